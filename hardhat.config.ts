@@ -13,6 +13,7 @@ import "tsx/cjs";
 import "./compiler/jobs";
 import "./compiler/progress";
 import { DEFAULT_SETTINGS, SOLC_VERSION, exceptionalSources, settingsOf, type CodeSettings } from "./compiler/settings";
+import "./compiler/threads";
 import { isLocalChain } from "./deploy/parameters";
 import "./tasks";
 
@@ -97,9 +98,9 @@ const solc = (settings: CodeSettings): SolcUserConfig => ({
   settings,
 });
 
-/** Loaded by each process of a parallel test run, Hardhat before the tests' own assertions. */
+/** Loaded by each process of a parallel test run. Hardhat comes first: its ts-node would replace an earlier tsx. */
 const workerModules = process.argv.includes("--parallel")
-  ? ["tsx/cjs", "hardhat/register", `${__dirname}/test/support/beforeTests.ts`]
+  ? ["hardhat/register", `${__dirname}/test/support/beforeTests.ts`]
   : [];
 
 const config: HardhatUserConfig = {

@@ -60,7 +60,7 @@ subtask(
       bySettings.set(key, [...(bySettings.get(key) ?? []), job]);
     }
     return [...bySettings.values()]
-      .flatMap((jobs) => (jobs.length < WORTH_SPLITTING ? [jobs] : split(jobs, 2 * availableParallelism())))
+      .flatMap((jobs) => (jobs.length < WORTH_SPLITTING ? [jobs] : split(jobs, availableParallelism())))
       .map(merge);
   },
 );

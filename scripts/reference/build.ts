@@ -1,7 +1,7 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import type { JsonFragment } from "ethers";
-import solc from "solc";
+import { loadSolc } from "../../compiler/solc";
 import { nodesOf, textOf, walk, type AstNode } from "./ast";
 
 /** The compiler's syntax trees: nodes by id, and the file of each definition. */
@@ -45,9 +45,8 @@ function outputOf(root: string): Output {
     sources: sourcesOf(root),
     settings: { evmVersion: "cancun", outputSelection: { "*": { "": ["ast"], "*": ["abi"] } } },
   };
-  const compile = solc.compile as (input: string, callbacks: object) => string;
   const output = JSON.parse(
-    compile(JSON.stringify(input), {
+    loadSolc().compile(JSON.stringify(input), {
       import: (path: string) => ({ contents: readFileSync(join(root, "node_modules", path), "utf8") }),
     }),
   ) as Output;

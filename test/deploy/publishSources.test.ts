@@ -2,7 +2,7 @@ import { expect } from "chai";
 import hre, { ethers } from "hardhat";
 import { impersonateAccount, loadFixture, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { Interface } from "ethers";
-import solc from "solc";
+import { loadSolc } from "../../compiler/solc";
 import { buildCompilations, isCodeOf, type Compilation } from "../../deploy/compilation";
 import type { ContractName } from "../../deploy/contracts";
 import type { Deployment } from "../../deploy/deployment";
@@ -70,7 +70,7 @@ describe("sources for an explorer", () => {
       expect(sent.chainid, name).to.equal("97");
       expect(sent.contractname, name).to.equal(qualifiedName);
       expect(sent.codeformat, name).to.equal("solidity-standard-json-input");
-      expect(sent.compilerversion, name).to.equal(`v${solc.version().replace(".Emscripten.clang", "")}`);
+      expect(sent.compilerversion, name).to.equal(`v${loadSolc().version().replace(".Emscripten.clang", "")}`);
       expect(sent.constructorArguements, name).to.equal(sent.constructorArguments);
       // Behind the proxy's salt and the creation code, as the chain has it.
       if (args.length > 0) expect(data.slice(2 + 64 + bytecode.length - 2), name).to.equal(sent.constructorArguments);
@@ -90,7 +90,7 @@ describe("sources for an explorer", () => {
       const address = deployment.record.contracts[name]?.address ?? "";
       const sent = stub.sources.get(address) ?? {};
       const [path, contract] = (sent.contractname ?? ":").split(":") as [string, string];
-      const output = JSON.parse(solc.compile(sent.sourceCode ?? "")) as SolcOutput;
+      const output = JSON.parse(loadSolc().compile(sent.sourceCode ?? "")) as SolcOutput;
       const object = output.contracts[path]?.[contract]?.evm.deployedBytecode.object;
       const compiled: Compilation = { ...(await compilations(name)), deployedBytecode: `0x${object}` };
       expect(isCodeOf(await ethers.provider.getCode(address), compiled), name).to.equal(true);

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { posix, resolve } from "node:path";
-import solc from "solc";
+import { loadSolc } from "../../../compiler/solc";
 import { config } from "hardhat";
 
 const ROOT = resolve(__dirname, "../../..");
@@ -63,7 +63,7 @@ export function compile(
   const [compiler] = config.solidity.compilers;
   const { optimizer, ...rest } = compiler?.settings as { readonly optimizer: object };
   const settings = { ...rest, optimizer: { ...optimizer, details: OPTIMIZER_STEPS }, outputSelection };
-  const output = JSON.parse(solc.compile(JSON.stringify({ language: "Solidity", sources, settings }))) as Output;
+  const output = JSON.parse(loadSolc().compile(JSON.stringify({ language: "Solidity", sources, settings }))) as Output;
   if (output.errors?.some(({ severity }) => severity === "error") === true) return undefined;
   return new Map(
     Object.entries(contracts).map(([name, path]) => {

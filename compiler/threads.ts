@@ -1,0 +1,28 @@
+import { once } from "node:events";
+import { join } from "node:path";
+import { Worker } from "node:worker_threads";
+import { TASK_COMPILE_SOLIDITY_COMPILE_JOBS, TASK_COMPILE_SOLIDITY_RUN_SOLCJS } from "hardhat/builtin-tasks/task-names";
+import { subtask } from "hardhat/config";
+import type { CompilerInput } from "hardhat/types";
+
+// Hardhat starts a process for each job, in which V8 translates the compiler again. Threads share and keep that work.
+const idle: Worker[] = [];
+
+subtask(TASK_COMPILE_SOLIDITY_RUN_SOLCJS, async ({ input }: { readonly input: CompilerInput }): Promise<unknown> => {
+  const execArgv = ["--require", require.resolve("tsx/cjs")];
+  const thread = idle.pop() ?? new Worker(join(__dirname, "solcThread.ts"), { execArgv });
+  thread.ref();
+  thread.postMessage(JSON.stringify(input));
+  const [output] = (await once(thread, "message")) as [string];
+  thread.unref();
+  idle.push(thread);
+  return JSON.parse(output);
+});
+
+subtask(TASK_COMPILE_SOLIDITY_COMPILE_JOBS, async (args: object, _hre, runSuper): Promise<unknown> => {
+  try {
+    return await runSuper(args);
+  } finally {
+    await Promise.all(idle.splice(0).map((thread) => thread.terminate()));
+  }
+});
