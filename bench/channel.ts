@@ -40,6 +40,7 @@ function channelOf(nonce: bigint): Channel {
   return {
     gameId: 1n,
     rules: toBeHex(1, 20),
+    callGas: 1_000_000n,
     token: ZeroAddress,
     participants: SECRETS.map((secret, index) => ({
       account: toBeHex(index + 1, 20),

@@ -28,7 +28,7 @@ const EXCEPTIONS: Readonly<Record<string, CodeSettings>> = {
   // With 1,000 runs the code would exceed the size limit, to save a few units of gas.
   "contracts/crosschain/Gateway.sol": optimizedFor(800),
   // Optimised for gas: posting is paid by every transaction of layer 2, and the code is below the size limit.
-  "contracts/rollup/Rollup.sol": optimizedFor(20_000),
+  "contracts/rollup/Rollup.sol": optimizedFor(2_000),
   "contracts/mocks/FurnaceGameMock.sol": GAME_SETTINGS,
   "contracts/mocks/PuppetGameMock.sol": GAME_SETTINGS,
   "contracts/mocks/ScriptedGameMock.sol": GAME_SETTINGS,

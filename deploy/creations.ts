@@ -88,6 +88,7 @@ function rollupCreations({
   bond,
   challengeSeconds,
   openSeconds,
+  rates,
   repaid,
   weiPerBatch,
 }: RollupParameters): readonly Creation[] {
@@ -98,7 +99,7 @@ function rollupCreations({
     {
       name: "Rollup",
       args: ({ AccessManager, Gateway, RollupVerifier, CalldataSegments, BlobSegments }) => {
-        const params = { bond, challengeSeconds, openSeconds };
+        const params = { bond, challengeSeconds, openSeconds, rates };
         return Promise.resolve([AccessManager, Gateway, RollupVerifier, CalldataSegments, BlobSegments, params]);
       },
     },

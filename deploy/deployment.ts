@@ -20,6 +20,7 @@ import { recordableArgs, type ContractRecord, type DeploymentRecord, type Origin
 import { revertData } from "./revertData";
 import { ADMIN_ROLE, CONTRACT_ROLES, ROLES, type RoleDefinition } from "./roles";
 import { awaitPending, sendAndWait, type Sending } from "./transactions";
+import { SAMPLE_CALL_GAS } from "../protocol/sampleCallGas";
 
 /** Progress of a run, reported as it happens. An observer that throws stops the run there; the next run goes on. */
 export interface DeploymentEvent {
@@ -222,7 +223,7 @@ class Run {
       }
       const rules = this.record.contracts[name]?.address ?? "";
       const uri = `data:application/json,${encodeURIComponent(JSON.stringify({ name }))}`;
-      const data = registry.interface.encodeFunctionData("registerGame", [rules, 0, uri]);
+      const data = registry.interface.encodeFunctionData("registerGame", [rules, 0, SAMPLE_CALL_GAS[name], uri]);
       await this.send(step, { to: await registry.getAddress(), data });
     }
   }

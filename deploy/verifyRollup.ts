@@ -3,6 +3,7 @@ import type { ContractTypes } from "./contracts";
 import type { Deployment } from "./deployment";
 import { eventsSince } from "./eventLogs";
 import { finding, withoutLogs, type Finding } from "./finding";
+import type { WorkRates } from "../protocol/ledger/workClock";
 
 /** Layer 2: what its contracts were made with, and what they were told. */
 export async function verifyRollup(
@@ -16,6 +17,7 @@ export async function verifyRollup(
   const { COSToken, GameAssets, GameRevenue, ValidatorRegistry } = record.contracts;
   const manager = await accessManager.getAddress();
   const [receiver, perBatch] = await vault.postingRepayment();
+  const rates = await rollup.workRates();
   return [
     finding("Rollup authority", manager, await rollup.authority()),
     finding("Rollup GATEWAY", Gateway?.address, await rollup.GATEWAY()),
@@ -25,6 +27,9 @@ export async function verifyRollup(
     finding("Rollup BOND", bond, await rollup.BOND()),
     finding("Rollup CHALLENGE_SECONDS", challengeSeconds, await rollup.CHALLENGE_SECONDS()),
     finding("Rollup OPEN_SECONDS", openSeconds, await rollup.OPEN_SECONDS()),
+    ...Object.entries(parameters.rollup.rates).map(([name, rate]: [string, bigint]) =>
+      finding(`Rollup ${name}`, rate, rates[name as keyof WorkRates]),
+    ),
     finding("Rollup vault", RollupVault?.address, await rollup.vault()),
     finding("Rollup entry price", entryPrice, await rollup.entryPrice()),
     finding("Rollup frozen", false, (await rollup.head()).frozen),

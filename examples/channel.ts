@@ -34,6 +34,7 @@ async function main(): Promise<boolean> {
     const channelOf = (nonce: bigint): Channel => ({
       gameId: chain.gameId,
       rules: chain.rules,
+      callGas: chain.callGas,
       token: BNB,
       participants: accounts.map(({ address }, index) => ({
         account: address,

@@ -14,6 +14,7 @@ import { GAME_REGISTRY } from "../protocol/abi/gameRegistry";
 import { anvilInstalled, nodeRpc, startAnvil, startHardhatNode } from "../devnet/nodes";
 import { DeploymentRecord } from "../sdk/deploymentRecord";
 import { deployLocally, type SessionContracts } from "../sdk/localGame";
+import { SAMPLE_CALL_GAS } from "../protocol/sampleCallGas";
 
 /** The usual test mnemonic, whose accounts have coins on local nodes only. */
 const MNEMONIC = Mnemonic.fromPhrase("test test test test test test test test test test test junk");
@@ -29,6 +30,7 @@ export interface LocalChain {
   readonly gameId: bigint;
   /** Address of the rules in the registry. */
   readonly rules: string;
+  readonly callGas: bigint;
   readonly channels: string;
   readonly engine: string;
   deploy(name: string, args: readonly unknown[]): Promise<Contract>;
@@ -58,7 +60,10 @@ export async function startLocalChain(): Promise<LocalChain> {
 
   const names = ["AccessManager", "GameRegistry", "RevenueSplitter", "GameRevenue", "GameEngine"] as const;
   const codes = Object.fromEntries(names.map((name) => [name, artifactOf(name).bytecode])) as SessionContracts;
-  const record = await deployLocally(deployer, codes, artifactOf("TicTacToe").bytecode, Number(RAKE_BPS));
+  const record = await deployLocally(deployer, codes, artifactOf("TicTacToe").bytecode, {
+    callGas: SAMPLE_CALL_GAS.TicTacToe,
+    rakeBps: Number(RAKE_BPS),
+  });
   const deployment = DeploymentRecord.read(record);
   const registry = new Contract(deployment.contract("GameRegistry").address, GAME_REGISTRY, deployer);
   const channels = await deploy("StateChannels", [await registry.getAddress()]);
@@ -69,6 +74,7 @@ export async function startLocalChain(): Promise<LocalChain> {
     chainId: deployment.chainId,
     gameId,
     rules: (await registry.getFunction("rulesForNew")(gameId)) as string,
+    callGas: BigInt(SAMPLE_CALL_GAS.TicTacToe),
     channels: await channels.getAddress(),
     engine: deployment.contract("GameEngine").address,
     deploy,

@@ -81,7 +81,7 @@ class Player {
 
   private async move(session: SessionView, left: number[], stopped: AbortController): Promise<void> {
     if (session.phase !== "playing") return;
-    const rules = await this.book.rulesAt(session.rules);
+    const rules = await this.book.rulesAt(session.rules, session.callGas);
     const turn = await rules.turn(getBytes(session.state));
     if (turn !== BigInt(session.accounts.indexOf(this.account.address))) return;
     for (let cell = left.shift(); cell !== undefined; cell = left.shift()) {

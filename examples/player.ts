@@ -116,7 +116,7 @@ async function main(): Promise<void> {
 async function takeSeat(channel: Channel, player: Player): Promise<Seat> {
   const { me, venue, sessionKey, provider, account, store, link, say } = player;
   const signatures = nodeSignatures();
-  const rules = await new RuleBook(provider).rulesAt(channel.rules);
+  const rules = await new RuleBook(provider).rulesAt(channel.rules, channel.callGas);
   const history: SignedState[] = [];
   const waiting = new Set<() => void>();
   const contract = new ChannelContract(channel, venue, provider);
@@ -208,6 +208,7 @@ async function connect(
 const channelSchema = z.object({
   gameId: z.string(),
   rules: z.string(),
+  callGas: z.string(),
   token: z.string(),
   participants: z.array(z.object({ account: z.string(), signer: z.string(), deposit: z.string() })),
   challengeSeconds: z.string(),
@@ -216,10 +217,12 @@ const channelSchema = z.object({
 });
 
 function parseChannel(value: unknown): Channel {
-  const { gameId, rules, token, participants, challengeSeconds, lifeSeconds, nonce } = channelSchema.parse(value);
+  const { gameId, rules, callGas, token, participants, challengeSeconds, lifeSeconds, nonce } =
+    channelSchema.parse(value);
   return {
     gameId: BigInt(gameId),
     rules,
+    callGas: BigInt(callGas),
     token,
     participants: participants.map((each) => ({ ...each, deposit: BigInt(each.deposit) })),
     challengeSeconds: BigInt(challengeSeconds),

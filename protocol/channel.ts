@@ -16,6 +16,8 @@ export interface Channel {
   readonly gameId: bigint;
   /** Address of the game's rules, as registered. */
   readonly rules: string;
+  /** Gas of each call to the rules, as registered. */
+  readonly callGas: bigint;
   /** Token of the deposits; the zero address is BNB. */
   readonly token: string;
   readonly participants: readonly Participant[];
@@ -91,7 +93,7 @@ export const CHANNEL_CLOSE_TYPES = {
 
 /** ABI type of the contract's `Channel`. */
 export const CHANNEL_ABI_TYPE =
-  "tuple(uint256 gameId, address rules, address token, " +
+  "tuple(uint256 gameId, address rules, uint32 callGas, address token, " +
   "tuple(address account, address signer, uint256 deposit)[] participants, " +
   "uint32 challengeSeconds, uint32 lifeSeconds, uint256 nonce)";
 

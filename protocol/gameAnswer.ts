@@ -3,8 +3,9 @@
  * rejected.
  */
 
-/** Gas of one call to rules. */
-export const GAME_CALL_GAS = 1_000_000n;
+/** Bounds of the gas that a game may name for each call to its rules. */
+export const MIN_CALL_GAS = 10_000;
+export const MAX_CALL_GAS = 1_000_000;
 export const MAX_STATE_BYTES = 1_024;
 /** Limit for setups and moves. */
 export const MAX_INPUT_BYTES = 256;

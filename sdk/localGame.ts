@@ -6,6 +6,7 @@ import { REVENUE_SPLITTER } from "../protocol/abi/revenueSplitter";
 import { ContractClient } from "./chain/contractClient";
 import type { DeployedContract } from "./deploymentRecord";
 import { SdkError } from "./errors";
+import { MAX_CALL_GAS } from "../protocol/gameAnswer";
 
 const ACCESS_MANAGER = new Interface(["constructor(address initialAdmin)"]);
 /** Parts of the revenue, in basis points: developer, stakers, treasury. */
@@ -23,17 +24,23 @@ export interface LocalRecord {
   readonly contracts: Readonly<Record<string, DeployedContract>>;
 }
 
+export interface LocalGameTerms {
+  /** Gas of each call to the rules; default: the most that a game may name. */
+  readonly callGas?: number;
+  /** The game's part of each pot, in basis points. */
+  readonly rakeBps?: number;
+}
+
 /**
  * Deploys the contracts of sessions to a local chain, and registers a game there: it is game 1. Throws CHAIN_REVERTED
  * if the registry refuses the rules.
  * @param rules Creation code of the rules.
- * @param rakeBps The game's part of each pot, in basis points.
  */
 export async function deployLocally(
   signer: Signer,
   contracts: SessionContracts,
   rules: string,
-  rakeBps = 0,
+  { callGas = MAX_CALL_GAS, rakeBps = 0 }: LocalGameTerms = {},
 ): Promise<LocalRecord> {
   const { provider } = signer;
   if (provider === null) throw new SdkError("CHAIN_FAILED", { context: { signer: "has no provider" } });
@@ -56,6 +63,11 @@ export async function deployLocally(
   await deploy("GameEngine", GAME_ENGINE, contracts.GameEngine, [registry, revenue]);
 
   const source = await deploy("Rules", new Interface([]), rules, []);
-  await new ContractClient(registry, GAME_REGISTRY, provider).write(signer, "registerGame", [source, rakeBps, "local"]);
+  await new ContractClient(registry, GAME_REGISTRY, provider).write(signer, "registerGame", [
+    source,
+    rakeBps,
+    callGas,
+    "local",
+  ]);
   return { chainId: Number((await provider.getNetwork()).chainId), contracts: deployed };
 }

@@ -1,10 +1,9 @@
 import { setCode, time } from "@nomicfoundation/hardhat-network-helpers";
 import { AbiCoder, HDNodeWallet, JsonRpcProvider, Mnemonic, hexlify, randomBytes } from "ethers";
-import { encodeSegments, type PostedSegment } from "../../protocol/ledger/batch";
+import { stateHash, encodeSegments, type PostedSegment } from "../../protocol/ledger/batch";
 import { BLOB_OPENING_TYPE, encodeBlobs, openBlobSegment } from "../../protocol/ledger/blobs";
 import { NO_KEY } from "../../protocol/ledger/transfers";
 import { Ledger } from "../../protocol/ledger/ledger";
-import { stateHash } from "../../protocol/ledger/segment";
 import { encodeTransaction, type TransactionOf } from "../../protocol/ledger/transactions";
 import { createKzg, type BlobKzg } from "../../relayer/rollup/kzg";
 import { createLedgerCrypto } from "../../relayer/rollup/ledgerCrypto";
@@ -183,10 +182,9 @@ async function heaviestProof(): Promise<number> {
   for (const { address, code } of Object.values(HEAVY_RULES)) await setCode(hexlify(address), code);
   const heavy = heaviestSegment(1, fixture.domain);
   const layer2 = new Layer2(fixture);
-  const claimOf = ({ root, nextLeaf, queue }: typeof heavy.before) => stateHash(crypto, root, nextLeaf, queue);
   const idle = await layer2.draft(Array.from({ length: SEGMENTS }, () => Uint8Array.of(0)));
   const segments = idle.segments.map((segment, i): DraftSegment => {
-    if (i === AT - 1) return { ...segment, claimed: claimOf(heavy.before) };
+    if (i === AT - 1) return { ...segment, claimed: stateHash(crypto, heavy.before) };
     if (i !== AT) return segment;
     const { indices, leaves, siblings } = heavy.witness;
     const witness = { leaves: indices.map((index, leaf) => ({ index, bytes: leaves[leaf]! })), siblings };

@@ -48,8 +48,8 @@ function batchesOf({ ledger, crypto, digests, bodies }: Load): {
   const leaves = new Map(Array.from({ length: ledger.nextLeaf }, (_, index) => [index, ledger.bytes(index)]));
   const known = (batch: KnownBatch["batch"]): KnownBatch => ({ batch, hash: hexlify(batchHash(crypto, batch)) });
   const stateOf = () => {
-    const { root, nextLeaf, queue } = ledger.state();
-    return { root, nextLeaf, queue };
+    const { root, nextLeaf, queue, gas } = ledger.state();
+    return { root, nextLeaf, queue, gas };
   };
   const context = contextOf(crypto, digests);
   const beginning = { ...firstBatch({ number: 1n, timestamp: context.time }), state: stateOf() };
@@ -68,8 +68,8 @@ function batchesOf({ ledger, crypto, digests, bodies }: Load): {
     batches.push({ ...next, segments });
     parent = next;
   }
-  const { nextLeaf, queue } = beginning.state;
-  return { first, batches, copyTo: (other) => other.revert({ leaves, nextLeaf, queue }) };
+  const { nextLeaf, queue, gas } = beginning.state;
+  return { first, batches, copyTo: (other) => other.revert({ leaves, nextLeaf, queue, gas }) };
 }
 
 function fail(message: string): never {

@@ -25,7 +25,15 @@ export async function makeMoves(sessions: number, senders: number): Promise<Move
   const evm = new EvmRules(await createRulesEvm(), getBytes(deployedBytecode));
   const state = (await evm.start(new Uint8Array(0), 2n)) as Uint8Array;
   const { time } = contextOf(crypto, digests);
-  const game = ledger.append({ kind: "Game", gameId: 1n, rules: new Uint8Array(20), asset: 0, rakeBps: 0, fees: 0n });
+  const game = ledger.append({
+    kind: "Game",
+    gameId: 1n,
+    rules: new Uint8Array(20),
+    asset: 0,
+    rakeBps: 0,
+    callGas: 1_000_000,
+    fees: 0n,
+  });
   const opened = Array.from({ length: sessions }, (_, session) =>
     ledger.append({
       ...{ kind: "Session", game, stake: 0n, players: 2, joined: 2, phase: RUNNING, moveSeconds: MOVE_SECONDS },

@@ -1,6 +1,6 @@
 import { getBytes } from "ethers";
 import { artifacts } from "hardhat";
-import { GAME_CALL_GAS } from "../../protocol/gameAnswer";
+import { MAX_CALL_GAS } from "../../protocol/gameAnswer";
 import type { RulesEvm } from "../../sdk/rules/engine/rulesEvm";
 import { EvmRules, createRulesEvm } from "../../sdk/rules/evmRules";
 import { assemble } from "../../test/support/rulesEvm/assemble";
@@ -61,7 +61,7 @@ function fastestMs(work: () => void): number {
 
 /** Finds the instruction with the lowest rate of gas: it bounds how long a call of a hostile game can take. */
 function worstLoop(evm: RulesEvm): { readonly rulesWorst: string; readonly rulesWorstGasPerSecond: number } {
-  const gas = Number(GAME_CALL_GAS);
+  const gas = MAX_CALL_GAS;
   const rates = Object.entries(LOOPS).map(([name, [words, body]]) => {
     const code = loopOf(words, body);
     const ms = fastestMs(() => evm.run(code, new Uint8Array(0), gas));

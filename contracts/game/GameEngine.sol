@@ -10,9 +10,9 @@ import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
 import {IRevenueSplitter} from "../staking/IRevenueSplitter.sol";
 import {IGame} from "./IGame.sol";
 import {IGameEngine, Phase, Session, Terms} from "./IGameEngine.sol";
-import {IGameRegistry} from "./IGameRegistry.sol";
+import {Game, IGameRegistry} from "./IGameRegistry.sol";
 import {IGameRevenue} from "./IGameRevenue.sol";
-import {GameCall} from "./libraries/GameCall.sol";
+import {GameCall, Rules} from "./libraries/GameCall.sol";
 
 /// @title GameEngine
 /// @notice See `IGameEngine` and `DESIGN.md`.
@@ -60,11 +60,11 @@ contract GameEngine is IGameEngine, ReentrancyGuardTransient {
         // Check
         _requireTerms(terms);
         IGame rules = REGISTRY.rulesForNew(gameId);
-        bytes memory state = _firstState(gameId, rules, terms);
+        Game memory game = REGISTRY.gameOf(gameId);
+        bytes memory state = _firstState(gameId, GameCall.rulesOf(rules, game.callGas), terms);
 
         // Effect
         sessionId = ++sessionCount;
-        uint16 rakeBps = REGISTRY.gameOf(gameId).rakeBps;
         _sessions[sessionId] = Session({
             rules: rules,
             deadline: 0,
@@ -74,14 +74,15 @@ contract GameEngine is IGameEngine, ReentrancyGuardTransient {
             gameId: SafeCast.toUint64(gameId),
             stake: terms.stake,
             moveSeconds: terms.moveSeconds,
-            rakeBps: rakeBps,
+            callGas: game.callGas,
+            rakeBps: game.rakeBps,
             inviteOnly: terms.invited.length != 0,
             token: terms.token,
             lifeSeconds: terms.lifeSeconds,
             endedAt: 0
         });
         _states[sessionId] = state;
-        emit SessionCreated(sessionId, gameId, msg.sender, terms, rakeBps, state);
+        emit SessionCreated(sessionId, gameId, msg.sender, terms, game.rakeBps, state);
         _invite(sessionId, terms.invited);
         _sit(sessionId, terms.players);
 
@@ -132,7 +133,7 @@ contract GameEngine is IGameEngine, ReentrancyGuardTransient {
         uint256 deadline = session.deadline;
         if (block.timestamp > deadline) revert MoveTooLate(block.timestamp, deadline);
         uint256 seat = _requireSeat(sessionId);
-        (bool ok, bytes memory next) = GameCall.play(session.rules, _states[sessionId], seat, move);
+        (bool ok, bytes memory next) = GameCall.play(_rulesOf(session), _states[sessionId], seat, move);
         if (!ok) revert MoveRefused(sessionId, seat);
 
         // Effect
@@ -150,7 +151,7 @@ contract GameEngine is IGameEngine, ReentrancyGuardTransient {
         // Effect: the result of a missed deadline does not depend on the time of this call.
         if (deadline < session.end) {
             bytes memory state = _states[sessionId];
-            (bool ok, bytes memory next) = GameCall.expire(session.rules, state);
+            (bool ok, bytes memory next) = GameCall.expire(_rulesOf(session), state);
             if (ok && keccak256(next) != keccak256(state)) {
                 emit MoveMissed(sessionId);
                 return _goOn(sessionId, session, next);
@@ -219,7 +220,7 @@ contract GameEngine is IGameEngine, ReentrancyGuardTransient {
     /// @dev Stores the state after a move was made or missed, then settles, voids or continues the session.
     function _goOn(uint256 sessionId, Session storage session, bytes memory next) private {
         _states[sessionId] = next;
-        (bool ok, bool over, uint256[] memory shareBps) = GameCall.outcome(session.rules, next, session.players);
+        (bool ok, bool over, uint256[] memory shareBps) = GameCall.outcome(_rulesOf(session), next, session.players);
         uint256 end = session.end;
         if (!ok || (!over && block.timestamp > end)) _void(sessionId, session);
         else if (over) _settle(sessionId, session, shareBps);
@@ -316,7 +317,7 @@ contract GameEngine is IGameEngine, ReentrancyGuardTransient {
     }
 
     /// @dev Initial state of the game. Rules are pure, so it would be the same at the start of the session.
-    function _firstState(uint256 gameId, IGame rules, Terms calldata terms) private view returns (bytes memory state) {
+    function _firstState(uint256 gameId, Rules rules, Terms calldata terms) private view returns (bytes memory state) {
         bool ok;
         (ok, state) = GameCall.start(rules, terms.setup, terms.players);
         if (!ok) revert StartRefused(gameId);
@@ -334,5 +335,9 @@ contract GameEngine is IGameEngine, ReentrancyGuardTransient {
         uint8 stored = _seats[sessionId][msg.sender];
         if (stored == 0 || stored == INVITED) revert NotSeated(sessionId, msg.sender);
         return stored - 1;
+    }
+
+    function _rulesOf(Session storage session) private view returns (Rules) {
+        return GameCall.rulesOf(session.rules, session.callGas);
     }
 }

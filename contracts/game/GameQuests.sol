@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.30;
 
-import {IGame} from "./IGame.sol";
 import {IGameAchievements} from "./IGameAchievements.sol";
 import {IGameAssets} from "./IGameAssets.sol";
 import {IGameEngine, Phase, Session} from "./IGameEngine.sol";
 import {IGameQuests, QuestTerms} from "./IGameQuests.sol";
 import {IGameRegistry} from "./IGameRegistry.sol";
 import {AssetId} from "./libraries/AssetId.sol";
-import {GameCall} from "./libraries/GameCall.sol";
+import {GameCall, Rules} from "./libraries/GameCall.sol";
 
 /// @title GameQuests
 /// @notice See `IGameQuests` and `DESIGN.md`.
@@ -128,7 +127,7 @@ contract GameQuests is IGameQuests {
     function _achieved(Session memory session, bytes memory state, uint256 seat) private view returns (uint256 bits) {
         uint256 size = 64 + 32 * uint256(session.players);
         bytes memory call = abi.encodeCall(IGameAchievements.achievements, (state));
-        bytes memory answer = GameCall.ask(session.rules, call, size);
+        bytes memory answer = GameCall.ask(GameCall.rulesOf(session.rules, session.callGas), call, size);
         if (answer.length != size) return 0;
         (uint256 offset, uint256 length) = abi.decode(answer, (uint256, uint256));
         if (offset != 32 || length != session.players) return 0;
@@ -154,7 +153,7 @@ contract GameQuests is IGameQuests {
         (bool joined, uint256 seat) = ENGINE.seatOf(sessionId, msg.sender);
         bool counts = joined && session.phase == Phase.Settled && session.gameId == gameId && session.endedAt >= since;
         if (!counts) revert SessionNotCounted(sessionId, msg.sender);
-        IGame rules = session.rules;
+        Rules rules = GameCall.rulesOf(session.rules, session.callGas);
         // The session was settled by this outcome, and the rules are pure.
         (, , uint256[] memory shareBps) = GameCall.outcome(rules, ENGINE.stateOf(sessionId), session.players);
         return shareBps[seat] * session.players > BPS;

@@ -50,9 +50,17 @@ contract GameRegistry is IGameRegistry, AccessManaged {
     }
 
     /// @inheritdoc IGameRegistry
-    function registerGame(IGame rules, uint16 rakeBps, string calldata uri) external returns (uint256 gameId) {
+    function registerGame(
+        IGame rules,
+        uint16 rakeBps,
+        uint32 callGas,
+        string calldata uri
+    ) external returns (uint256 gameId) {
         // Check
         if (rakeBps > MAX_RAKE_BPS) revert RakeTooHigh(rakeBps, MAX_RAKE_BPS);
+        if (callGas < GameCall.MIN_GAS || callGas > GameCall.MAX_GAS) {
+            revert CallGasOutOfRange(callGas, GameCall.MIN_GAS, GameCall.MAX_GAS);
+        }
         IGame copy = IGame(PurityChecker.copyOf(address(rules)));
 
         // Effect
@@ -61,22 +69,23 @@ contract GameRegistry is IGameRegistry, AccessManaged {
         _games[gameId] = Game({
             rules: copy,
             rakeBps: rakeBps,
+            callGas: callGas,
             retired: false,
             developer: msg.sender,
             developerBps: shares.developerBps,
             stakersBps: shares.stakersBps,
             treasuryBps: shares.treasuryBps
         });
-        emit GameRegistered(gameId, msg.sender, address(copy), rakeBps);
+        emit GameRegistered(gameId, msg.sender, address(copy), rakeBps, callGas);
         _setMetadata(gameId, uri);
     }
 
     /// @inheritdoc IGameRegistry
     function callGameFunction(uint256 gameId, bytes calldata call) external view returns (bytes memory result) {
-        IGame rules = _known(gameId).rules;
+        Game storage game = _known(gameId);
         bytes4 selector = bytes4(call);
         if (!_isGameFunction(selector)) revert NotAGameFunction(selector);
-        result = GameCall.ask(rules, call, MAX_ANSWER_BYTES);
+        result = GameCall.ask(GameCall.rulesOf(game.rules, game.callGas), call, MAX_ANSWER_BYTES);
         if (result.length == 0) revert GameCallFailed(gameId, selector);
     }
 

@@ -3,7 +3,8 @@ pragma solidity 0.8.30;
 
 /// @title A game's rules: one pure contract, the same bytecode on BSC, in a state channel and on layer 2
 /// @notice Each result depends on the arguments alone: `PurityChecker` defines the permitted bytecode. Players, at most
-/// 16, are numbered from 0. A state has 1 to 1,024 bytes, a setup or a move at most 256; a call may use 1,000,000 gas.
+/// 16, are numbered from 0. A state has 1 to 1,024 bytes, a setup or a move at most 256; a call gets the gas that
+/// the game was registered with, 10,000 to 1,000,000.
 /// A call that exceeds a limit, reverts, or returns anything but the exact ABI encoding changes nothing. Source: COS
 /// paper (game registry and engine).
 interface IGame {

@@ -47,6 +47,7 @@ struct Terms {
 /// @param gameId Number of the game.
 /// @param stake Stake of each player.
 /// @param moveSeconds Time for each move.
+/// @param callGas Gas of each call of the rules.
 /// @param rakeBps Share of the pot that is the game's revenue.
 /// @param inviteOnly True if only invited accounts may join.
 /// @param token Token of the stakes.
@@ -61,6 +62,7 @@ struct Session {
     uint64 gameId;
     uint128 stake;
     uint32 moveSeconds;
+    uint32 callGas;
     uint16 rakeBps;
     bool inviteOnly;
     address token;

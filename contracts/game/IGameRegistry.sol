@@ -7,12 +7,14 @@ import {IGame} from "./IGame.sol";
 /// @notice A registered game.
 /// @param rules Its pure rule contract.
 /// @param rakeBps Share of a pot that is the game's revenue; never changes.
+/// @param callGas Gas that each call of its rules gets, in every venue; never changes.
 /// @param retired True if no new session, channel or item can begin; running ones continue to their end.
 /// @param developer Receives the developer's part and administers the game.
 /// @param developerBps Division of its revenue, fixed at registration. The three parts sum to 10,000.
 struct Game {
     IGame rules;
     uint16 rakeBps;
+    uint32 callGas;
     bool retired;
     address developer;
     uint16 developerBps;
@@ -24,7 +26,13 @@ struct Game {
 /// @notice Numbers games from 1. It holds no assets and no roles. Source: COS paper (`registerGame`,
 /// `callGameFunction`).
 interface IGameRegistry {
-    event GameRegistered(uint256 indexed gameId, address indexed developer, address indexed rules, uint16 rakeBps);
+    event GameRegistered(
+        uint256 indexed gameId,
+        address indexed developer,
+        address indexed rules,
+        uint16 rakeBps,
+        uint32 callGas
+    );
     /// @dev Applies to games registered from now on.
     event SharesSet(uint256 developerBps, uint256 stakersBps, uint256 treasuryBps);
     event MetadataSet(uint256 indexed gameId, string uri);
@@ -42,6 +50,7 @@ interface IGameRegistry {
     /// @dev The three parts sum to `bps`.
     error RevenueNotWhole(uint256 bps, uint256 whole);
     error RakeTooHigh(uint256 rakeBps, uint256 max);
+    error CallGasOutOfRange(uint256 callGas, uint256 least, uint256 most);
     /// @dev `callGameFunction` forwards to the functions of `IGame` only.
     error NotAGameFunction(bytes4 selector);
     /// @dev The rules reverted, ran out of gas, or returned too much.
@@ -50,8 +59,15 @@ interface IGameRegistry {
     /// @notice Registers the caller's game. Anyone may call; reverts if the code of `rules` is not pure. The registry
     /// deploys a copy of that code and uses only the copy, so later changes at `rules` have no effect.
     /// @param rakeBps At most `MAX_RAKE_BPS`.
+    /// @param callGas Gas of each call of the rules, 10,000 to 1,000,000. A call that needs more fails; layer 2 charges
+    /// all of it, whatever a call uses.
     /// @param uri URI of the game's description: metadata JSON as in ERC-1155.
-    function registerGame(IGame rules, uint16 rakeBps, string calldata uri) external returns (uint256 gameId);
+    function registerGame(
+        IGame rules,
+        uint16 rakeBps,
+        uint32 callGas,
+        string calldata uri
+    ) external returns (uint256 gameId);
 
     /// @notice Calls a function of the game's rules without value, and returns its raw result.
     /// @param call ABI-encoded call of one of the functions of `IGame`.

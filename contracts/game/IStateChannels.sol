@@ -16,6 +16,7 @@ struct Participant {
 /// @notice Terms of a channel. Their hash with the chain id and the contract's address is the channel's id.
 /// @param gameId A registered game, not retired at the first deposit.
 /// @param rules The game's rules, as in the registry.
+/// @param callGas Gas of each call of the rules, as in the registry.
 /// @param token Token of the deposits; zero: BNB.
 /// @param challengeSeconds Time to answer a challenge, and then for each move on chain.
 /// @param lifeSeconds Maximum duration of all moves on chain; at least 100 times `challengeSeconds`.
@@ -23,6 +24,7 @@ struct Participant {
 struct Channel {
     uint256 gameId;
     IGame rules;
+    uint32 callGas;
     address token;
     Participant[] participants;
     uint32 challengeSeconds;
@@ -111,6 +113,7 @@ interface IStateChannels {
     error LifeOutOfRange(uint256 given, uint256 min, uint256 max);
     /// @dev The channel names other rules than the registry has for the game.
     error NotTheRules(address given, address registered);
+    error WrongCallGas(uint256 given, uint256 registered);
     /// @dev The call is not possible in this phase.
     error WrongChannelPhase(bytes32 channelId, ChannelPhase phase);
     error UnknownParticipant(uint256 participant, uint256 count);

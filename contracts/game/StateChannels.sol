@@ -12,7 +12,7 @@ import {IGameRegistry} from "./IGameRegistry.sol";
 import {Channel, ChannelPhase, ChannelState, ChannelStatus, IStateChannels, Participant} from "./IStateChannels.sol";
 import {BoundedPayment} from "./libraries/BoundedPayment.sol";
 import {ChannelHash} from "./libraries/ChannelHash.sol";
-import {GameCall} from "./libraries/GameCall.sol";
+import {GameCall, Rules} from "./libraries/GameCall.sol";
 import {RoundPayout} from "./libraries/RoundPayout.sol";
 
 /// @title StateChannels
@@ -173,7 +173,7 @@ contract StateChannels is IStateChannels, EIP712, ReentrancyGuardTransient {
         Participant calldata party = _participant(channel, participant);
         if (!_speaksFor(msg.sender, party)) revert NotTheParticipant(msg.sender, participant);
 
-        (bool ok, bytes memory next) = GameCall.play(channel.rules, state.gameState, participant, move);
+        (bool ok, bytes memory next) = GameCall.play(_rulesOf(channel), state.gameState, participant, move);
         if (!ok) revert ChannelMoveRefused(participant);
         (uint40 nextDeadline, uint256[] memory payouts) = _advance(channel, channelId, state, next);
         emit MovePlayed(channelId, participant, move, nextDeadline, next);
@@ -186,7 +186,7 @@ contract StateChannels is IStateChannels, EIP712, ReentrancyGuardTransient {
         uint256 deadline = _requirePlaying(channel, channelId, state);
         if (block.timestamp <= deadline) revert MoveStillPossible(block.timestamp, deadline);
 
-        (bool ok, bytes memory next) = GameCall.expire(channel.rules, state.gameState);
+        (bool ok, bytes memory next) = GameCall.expire(_rulesOf(channel), state.gameState);
         if (!ok || keccak256(next) == keccak256(state.gameState)) {
             _settle(channel, channelId, state.balances);
             return;
@@ -278,7 +278,7 @@ contract StateChannels is IStateChannels, EIP712, ReentrancyGuardTransient {
         bytes memory next
     ) private returns (uint40 deadline, uint256[] memory payouts) {
         (bool ok, bool isOver, uint256[] memory shareBps) = GameCall.outcome(
-            channel.rules,
+            _rulesOf(channel),
             next,
             channel.participants.length
         );
@@ -299,7 +299,7 @@ contract StateChannels is IStateChannels, EIP712, ReentrancyGuardTransient {
         if (state.gameState.length == 0) return (true, state.balances);
         uint256[] memory shareBps;
         bool ok;
-        (ok, isOver, shareBps) = GameCall.outcome(channel.rules, state.gameState, channel.participants.length);
+        (ok, isOver, shareBps) = GameCall.outcome(_rulesOf(channel), state.gameState, channel.participants.length);
         if (!ok) return (true, state.balances);
         if (isOver) payouts = RoundPayout.settle(state.balances, state.stake, shareBps);
     }
@@ -313,12 +313,12 @@ contract StateChannels is IStateChannels, EIP712, ReentrancyGuardTransient {
     ) private returns (uint256[] memory payouts) {
         ChannelStatus storage status = _channels[channelId];
         if (_moveDeadline(channel, status) >= status.end) return state.balances;
-        (bool ok, bytes memory next) = GameCall.expire(channel.rules, state.gameState);
+        (bool ok, bytes memory next) = GameCall.expire(_rulesOf(channel), state.gameState);
         if (!ok) return state.balances;
         emit MoveExpired(channelId, 0, next);
         bool isOver;
         uint256[] memory shareBps;
-        (ok, isOver, shareBps) = GameCall.outcome(channel.rules, next, channel.participants.length);
+        (ok, isOver, shareBps) = GameCall.outcome(_rulesOf(channel), next, channel.participants.length);
         return ok && isOver ? RoundPayout.settle(state.balances, state.stake, shareBps) : state.balances;
     }
 
@@ -382,6 +382,10 @@ contract StateChannels is IStateChannels, EIP712, ReentrancyGuardTransient {
         }
     }
 
+    function _rulesOf(Channel calldata channel) private pure returns (Rules) {
+        return GameCall.rulesOf(channel.rules, channel.callGas);
+    }
+
     function _requireBalances(Channel calldata channel, uint256[] calldata balances, uint256 stake) private pure {
         uint256 count = channel.participants.length;
         if (balances.length != count) revert BalanceCount(balances.length, count);
@@ -436,6 +440,8 @@ contract StateChannels is IStateChannels, EIP712, ReentrancyGuardTransient {
         }
         IGame rules = REGISTRY.rulesForNew(channel.gameId);
         if (channel.rules != rules) revert NotTheRules(address(channel.rules), address(rules));
+        uint256 callGas = REGISTRY.gameOf(channel.gameId).callGas;
+        if (channel.callGas != callGas) revert WrongCallGas(channel.callGas, callGas);
     }
 
     function _requireAnyParticipant(Channel calldata channel) private view {

@@ -2,7 +2,7 @@
 pragma solidity 0.8.30;
 
 import {IGame} from "../game/IGame.sol";
-import {GameCall} from "../game/libraries/GameCall.sol";
+import {GameCall, Rules} from "../game/libraries/GameCall.sol";
 
 /// @notice All answers of the rules of tic-tac-toe about many states, in one call.
 contract TicTacToeSurveyMock {
@@ -16,12 +16,12 @@ contract TicTacToeSurveyMock {
         records = new bytes[](states.length / STATE_BYTES);
         for (uint256 i = 0; i < records.length; ++i) {
             bytes memory state = states[i * STATE_BYTES:(i + 1) * STATE_BYTES];
-            (, uint256 turn) = GameCall.turn(rules, state);
-            (, bool over, uint256[] memory shares) = GameCall.outcome(rules, state, 2);
-            (bool ok, bytes memory next) = GameCall.expire(rules, state);
+            (, uint256 turn) = GameCall.turn(_withMostGas(rules), state);
+            (, bool over, uint256[] memory shares) = GameCall.outcome(_withMostGas(rules), state, 2);
+            (bool ok, bytes memory next) = GameCall.expire(_withMostGas(rules), state);
             bytes memory moves = _orRefused(ok, next);
             for (uint256 j = 0; j < 2 * CELLS; ++j) {
-                (ok, next) = GameCall.play(rules, state, j / CELLS, abi.encodePacked(uint8(j % CELLS)));
+                (ok, next) = GameCall.play(_withMostGas(rules), state, j / CELLS, abi.encodePacked(uint8(j % CELLS)));
                 moves = bytes.concat(moves, _orRefused(ok, next));
             }
             records[i] = abi.encodePacked(uint8(turn), over, uint16(shares[0]), uint16(shares[1]), moves);
@@ -33,14 +33,18 @@ contract TicTacToeSurveyMock {
         answers = new bytes(states.length / STATE_BYTES);
         for (uint256 i = 0; i < answers.length; ++i) {
             bytes memory state = states[i * STATE_BYTES:(i + 1) * STATE_BYTES];
-            (bool turn, ) = GameCall.turn(rules, state);
-            (bool expired, ) = GameCall.expire(rules, state);
-            (bool ended, , ) = GameCall.outcome(rules, state, 2);
+            (bool turn, ) = GameCall.turn(_withMostGas(rules), state);
+            (bool expired, ) = GameCall.expire(_withMostGas(rules), state);
+            (bool ended, , ) = GameCall.outcome(_withMostGas(rules), state, 2);
             answers[i] = bytes1(uint8((turn ? 1 : 0) | (expired ? 2 : 0) | (ended ? 4 : 0)));
         }
     }
 
     function _orRefused(bool ok, bytes memory next) private pure returns (bytes memory) {
         return ok ? next : bytes(hex"ffffff");
+    }
+
+    function _withMostGas(IGame rules) private pure returns (Rules) {
+        return GameCall.rulesOf(rules, GameCall.MAX_GAS);
     }
 }

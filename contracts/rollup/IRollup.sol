@@ -57,14 +57,42 @@ struct FraudProof {
     bytes32 salt;
 }
 
+/// @notice Time of layer 1 that a batch is charged for the work that it causes followers. None is zero.
+/// @param batchMicros Microseconds per batch.
+/// @param blobMicros Microseconds per blob.
+/// @param segmentMicros Microseconds per segment.
+/// @param gasPerMicro Gas granted to rules per microsecond.
+/// @param leafMillis Milliseconds of the growth clock per new leaf.
+struct WorkRates {
+    uint32 batchMicros;
+    uint32 blobMicros;
+    uint32 segmentMicros;
+    uint32 gasPerMicro;
+    uint32 leafMillis;
+}
+
+/// @notice The clocks that batches are charged to, in one slot. Neither may pass layer 1's time.
+/// @param gas `gas` of the latest batch's state.
+/// @param nextLeaf `nextLeaf` of the latest batch's state.
+/// @param busyUntil The work clock, in Unix microseconds. It never falls.
+/// @param grownUntil The growth clock, in Unix milliseconds. A rollback resets it.
+struct Work {
+    uint64 gas;
+    uint32 nextLeaf;
+    uint64 busyUntil;
+    uint64 grownUntil;
+}
+
 /// @notice Parameters of a rollup, fixed at deployment.
 /// @param bond Bond of a poster, in wei of BNB.
 /// @param challengeSeconds Seconds after which an unchallenged batch is final.
 /// @param openSeconds Seconds without a batch, or with an unconsumed entry, after which every bonded account may post.
+/// @param rates Time that batches are charged.
 struct RollupParams {
     uint128 bond;
     uint32 challengeSeconds;
     uint32 openSeconds;
+    WorkRates rates;
 }
 
 /// @title Rollup
@@ -131,6 +159,13 @@ interface IRollup {
     error VaultIsSet(address vault);
     error NotAVault(address account);
     error SegmentsOutOfRange(uint256 segments, uint256 most);
+    /// @dev The batch comes too early for its work. Both times are Unix microseconds.
+    error TooMuchWork(uint256 busyUntil, uint256 most);
+    /// @dev The batch comes too early for its new leaves. Both times are Unix milliseconds.
+    error TooManyLeaves(uint256 grownUntil, uint256 most);
+    /// @dev The claimed `gas` or `nextLeaf` is below the latest batch's.
+    error CounterFalls(uint256 claimed, uint256 least);
+    error ZeroRate();
     error BatchIsFinal(uint64 number);
     error BatchNotFinal(uint64 number, uint256 finalAt);
     error WrongParent(bytes32 given, bytes32 expected);
@@ -150,7 +185,7 @@ interface IRollup {
 
     /// @notice Posts the next batch, with its segments in calldata. Bonded accounts only: sequencers at any time,
     /// others once posting is open. `segments`: each has a `u16` length and a body, followed, except for the last, by
-    /// 32 bytes: the hash of the state after it.
+    /// 32 bytes: the hash of the state after it. Reverts with `TooMuchWork` or `TooManyLeaves` if it comes too early.
     function postBatch(BatchClaim calldata claim, bytes calldata segments) external returns (bytes32 batchHash);
 
     /// @notice Like `postBatch`, with the segments in the transaction's blobs (EIP-4844).
@@ -223,6 +258,12 @@ interface IRollup {
 
     /// @notice The latest batch and the end of the queue.
     function head() external view returns (Head memory);
+
+    /// @notice The clocks after the latest batch.
+    function work() external view returns (Work memory);
+
+    /// @notice Time that batches are charged; fixed at deployment.
+    function workRates() external view returns (WorkRates memory);
 
     /// @notice Hash of a canonical batch; zero beyond the latest.
     function batchHashOf(uint64 number) external view returns (bytes32);

@@ -11,6 +11,7 @@ import {IBatchData} from "./IBatchData.sol";
 import {FraudProof, Head, IRollup, RollupParams} from "./IRollup.sol";
 import {PosterBonds} from "./PosterBonds.sol";
 import {RollupVerifier} from "./RollupVerifier.sol";
+import {WorkClock} from "./WorkClock.sol";
 import {BatchCertificate} from "./libraries/BatchCertificate.sol";
 import {BatchContext} from "./libraries/LedgerAuthority.sol";
 import {Halt, MovesHalts} from "./libraries/MovesHalts.sol";
@@ -19,7 +20,7 @@ import {LedgerState} from "./types/Ledger.sol";
 
 /// @title Rollup
 /// @notice See `IRollup` and `DESIGN.md`.
-contract Rollup is IRollup, EntryQueue, PosterBonds, EIP712 {
+contract Rollup is IRollup, EntryQueue, PosterBonds, WorkClock, EIP712 {
     using MovesHalts for Halt[];
 
     /// @notice Longest time by which a batch's clock may lag behind its block.
@@ -64,7 +65,12 @@ contract Rollup is IRollup, EntryQueue, PosterBonds, EIP712 {
         CalldataSegments calldataSegments,
         IBatchData blobSegments,
         RollupParams memory params
-    ) AccessManaged(authority) PosterBonds(params.bond, params.challengeSeconds) EIP712("COS GameNet", "1") {
+    )
+        AccessManaged(authority)
+        PosterBonds(params.bond, params.challengeSeconds)
+        WorkClock(params.rates, params.challengeSeconds)
+        EIP712("COS GameNet", "1")
+    {
         if (params.openSeconds == 0) revert WindowTooShort(0, 1);
         OPEN_SECONDS = params.openSeconds;
         GATEWAY = gateway;
@@ -80,6 +86,7 @@ contract Rollup is IRollup, EntryQueue, PosterBonds, EIP712 {
         bytes32 beginningHash = beginning.batchHash();
         _batchHashes[0] = beginningHash;
         _setLatest(beginning, 0, false);
+        _countFrom(beginning.state);
         emit BatchPosted(0, beginningHash);
     }
 
@@ -88,6 +95,7 @@ contract Rollup is IRollup, EntryQueue, PosterBonds, EIP712 {
         Head memory latest = _latest();
         _requirePostable(latest, claim);
         (uint32 count, bytes32 data) = CALLDATA_SEGMENTS.commit(segments, claim.state.stateHash());
+        _charge(claim.state, claim.state.queue - latest.queue, count, 0);
         return _append(latest, claim, DataMode.Calldata, count, data);
     }
 
@@ -98,6 +106,7 @@ contract Rollup is IRollup, EntryQueue, PosterBonds, EIP712 {
         (uint256 blobs, bytes32 data) = _blobs();
         uint256 most = blobs * SEGMENTS_PER_BLOB;
         if (segments == 0 || segments > most) revert SegmentsOutOfRange(segments, most);
+        _charge(claim.state, claim.state.queue - latest.queue, segments, blobs);
         return _append(latest, claim, DataMode.Blobs, segments, data);
     }
 
@@ -135,6 +144,7 @@ contract Rollup is IRollup, EntryQueue, PosterBonds, EIP712 {
         // Uses the parent's clock: a poster who is rolled back every day must not delay a freeze.
         bool overdue = block.timestamp >= proof.parent.postedAt + OPEN_SECONDS + CHALLENGE_SECONDS;
         _setLatest(proof.parent, _head.queueLength, overdue);
+        _countFrom(proof.parent.state);
         emit FraudProven(batch.number, batchHash, batch.poster, proof.prover, reward);
         if (overdue) emit RollupFrozen(proof.parent.number, parentHash);
 
@@ -157,6 +167,7 @@ contract Rollup is IRollup, EntryQueue, PosterBonds, EIP712 {
 
         // Effect
         _setLatest(last, latest.queueLength, true);
+        _countFrom(last.state);
         emit RollupFrozen(last.number, lastHash);
     }
 

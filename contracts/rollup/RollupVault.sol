@@ -12,7 +12,7 @@ import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/Reentrancy
 import {BitMaps} from "@openzeppelin/contracts/utils/structs/BitMaps.sol";
 import {IGame} from "../game/IGame.sol";
 import {IGameAssets} from "../game/IGameAssets.sol";
-import {IGameRegistry} from "../game/IGameRegistry.sol";
+import {Game, IGameRegistry} from "../game/IGameRegistry.sol";
 import {IGameRevenue} from "../game/IGameRevenue.sol";
 import {BoundedPayment} from "../game/libraries/BoundedPayment.sol";
 import {IRevenueSplitter} from "../staking/IRevenueSplitter.sol";
@@ -137,11 +137,13 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Reentranc
         address token = tokenOf(asset);
         uint256 price = _requirePayment(0);
         IGame rules = _REGISTRY.rulesForNew(gameId);
-        uint16 rakeBps = _REGISTRY.gameOf(gameId).rakeBps;
-        if (rakeBps != 0 && !_SPLITTER.isTokenAllowed(token)) revert IRevenueSplitter.TokenNotAllowed(token);
+        Game memory game = _REGISTRY.gameOf(gameId);
+        if (game.rakeBps != 0 && !_SPLITTER.isTokenAllowed(token)) revert IRevenueSplitter.TokenNotAllowed(token);
 
         // Interaction: the cast is safe, because the registry numbers games in 64 bits.
-        entry = ROLLUP.enqueue{value: price}(VaultEntry.ofGame(uint64(gameId), address(rules), asset, rakeBps));
+        entry = ROLLUP.enqueue{value: price}(
+            VaultEntry.ofGame(uint64(gameId), address(rules), asset, game.rakeBps, game.callGas)
+        );
         emit GameListed(entry, gameId, asset);
     }
 

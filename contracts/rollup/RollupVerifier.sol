@@ -36,7 +36,7 @@ contract RollupVerifier {
         bytes calldata body,
         Witness calldata witness
     ) external view returns (LedgerState memory stateAfter, uint256[] memory results) {
-        Leaves memory leaves = Leaves(witness.indices, witness.leaves, state.nextLeaf);
+        Leaves memory leaves = Leaves(witness.indices, witness.leaves, state.nextLeaf, state.gas);
         leaves.requireAscending();
         bytes32[] memory before = _hashes(leaves.leaves);
         uint256 queue;
@@ -52,7 +52,7 @@ contract RollupVerifier {
             if (given != root) revert WrongRoot(given, root);
             root = current;
         }
-        stateAfter = LedgerState(root, uint32(leaves.next), uint64(queue));
+        stateAfter = LedgerState(root, uint32(leaves.next), uint64(queue), uint64(leaves.gas));
     }
 
     function _hashes(bytes[] memory leaves) private pure returns (bytes32[] memory hashes) {

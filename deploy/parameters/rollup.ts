@@ -3,6 +3,7 @@ import { DeploymentError } from "../deploymentError";
 import type { EnvironmentReader } from "../environment";
 import { readAccount, type AccountRules } from "./accounts";
 import { DAY, MINUTE } from "./time";
+import { WORK_RATES, type WorkRates } from "../../protocol/ledger/workClock";
 
 /** Layer 2, on the home chain, where what it holds comes from. */
 export interface RollupParameters {
@@ -12,6 +13,8 @@ export interface RollupParameters {
   readonly challengeSeconds: bigint;
   /** Seconds without a batch, or with an entry that waits, after which every bonded account may post. */
   readonly openSeconds: bigint;
+  /** Time of layer 1 that batches are charged for the work of followers. */
+  readonly rates: WorkRates;
   /** Wei that an entry of the queue pays for each unit of gas that its proof may cost. */
   readonly entryPrice: bigint;
   /** May post at any time, once it has paid its bond. */
@@ -30,6 +33,7 @@ const LIVE_ROLLUP: Values = {
   // Long enough that nobody can be kept from proving by being kept out of blocks.
   challengeSeconds: 7n * DAY,
   openSeconds: DAY,
+  rates: WORK_RATES,
   // Twice BSC's least gas price: whoever fills the queue pays for what it makes others do.
   entryPrice: 100_000_000n,
   // A batch of 1,024 transactions in calldata takes about 3,300,000 gas, at that price.
@@ -55,6 +59,7 @@ export function readRollup(read: EnvironmentReader, multisig: string): RollupPar
     bond: read.integer("SEQUENCER_BOND", LIVE_ROLLUP.bond / parseEther("1")) * parseEther("1"),
     challengeSeconds: read.integer("CHALLENGE_DAYS", LIVE_ROLLUP.challengeSeconds / DAY) * DAY,
     openSeconds: LIVE_ROLLUP.openSeconds,
+    rates: LIVE_ROLLUP.rates,
     entryPrice: read.integer("ENTRY_PRICE", LIVE_ROLLUP.entryPrice),
     sequencer,
     repaid: readAccount(read, "POSTING_RECEIVER", sequencer ?? multisig),

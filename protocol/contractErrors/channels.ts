@@ -8,6 +8,7 @@ export const CHANNEL_ERRORS: ErrorCatalogue = {
   DepositsTooLarge: ["the deposits exceed what a channel may hold", "deposit less"],
   ChallengeTimeOutOfRange: ["the time to answer is out of range", "give 5 minutes to 30 days"],
   LifeOutOfRange: ["the time for moves on chain is out of range", "give more, at most 365 days"],
+  WrongCallGas: ["the channel's callGas is not the game's", "use the value in the registry"],
   NotTheRules: ["the channel names other rules than the registry has", "take the rules from the registry"],
   WrongChannelPhase: ["the channel is in another phase", "read its status again"],
   UnknownParticipant: ["there is no participant of this number", "count from 0"],

@@ -10,7 +10,7 @@ export const GAME_ERRORS: ErrorCatalogue = {
   NotSpeaker: ["the account does not speak for the game", "the game's developer can admit the account as an operator"],
   NotEnoughGas: [
     "a call of the rules needs more gas than is left",
-    "send with a higher gas limit: each call needs 1,030,000",
+    "send with a higher gas limit: each call needs the game's callGas and 30,000 more",
   ],
   SeatsOutOfRange: ["the number of players is out of range", "give 1 to 16 that the game knows"],
   ZeroMoveTime: ["a move has no time", "give it a second at least"],

@@ -1,5 +1,4 @@
 import type { LedgerCrypto } from "./crypto";
-import { stateHash } from "./segment";
 
 /** Location of a batch's segments. */
 export const DATA_MODE = { Calldata: 0, Blobs: 1 } as const;
@@ -10,6 +9,8 @@ export interface StateHeader {
   readonly root: Uint8Array;
   readonly nextLeaf: number;
   readonly queue: bigint;
+  /** Gas granted to calls of rules so far. */
+  readonly gas: bigint;
 }
 
 /** A posted batch. Twin of `contracts/rollup/types/Batch.sol`. */
@@ -47,6 +48,7 @@ export function batchHash(crypto: LedgerCrypto, batch: Batch): Uint8Array {
     state.root,
     state.nextLeaf,
     state.queue,
+    state.gas,
     batch.time,
     batch.queueTime,
     batch.postedAt,
@@ -123,7 +125,18 @@ export function decodeSegments(bytes: Uint8Array, last: Uint8Array): readonly Po
   }
 }
 
+/** Hash of a state: commits to its root, next leaf, queue position and gas. */
+export function stateHash(crypto: LedgerCrypto, { root, nextLeaf, queue, gas }: StateHeader): Uint8Array {
+  const bytes = new Uint8Array(52);
+  bytes.set(root, 0);
+  const numbers = new DataView(bytes.buffer);
+  numbers.setUint32(32, nextLeaf);
+  numbers.setBigUint64(36, queue);
+  numbers.setBigUint64(44, gas);
+  return crypto.keccak256(bytes);
+}
+
 /** Hash of a batch's state. */
 export function claimedState(crypto: LedgerCrypto, { state }: Batch): Uint8Array {
-  return stateHash(crypto, state.root, state.nextLeaf, state.queue);
+  return stateHash(crypto, state);
 }

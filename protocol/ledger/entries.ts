@@ -5,7 +5,7 @@ import { WireReader, WireWriter, type Fields, type Values } from "./wireFormat";
 const ENTRIES = {
   Deposit: { kind: 1, fields: { to: "address", balance: "u32", asset: "u32", amount: "u128" } },
   ItemDeposit: { kind: 2, fields: { to: "address", account: "u32", id: "u256", amount: "u64" } },
-  ListGame: { kind: 4, fields: { gameId: "u64", rules: "address", asset: "u32", rakeBps: "u16" } },
+  ListGame: { kind: 4, fields: { gameId: "u64", rules: "address", asset: "u32", rakeBps: "u16", callGas: "u32" } },
   Allow: { kind: 5, fields: { to: "address", account: "u32", id: "u256", amount: "u64" } },
 } as const satisfies Record<string, { readonly kind: number; readonly fields: Fields }>;
 

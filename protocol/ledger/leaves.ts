@@ -9,7 +9,10 @@ const LEAVES = {
   Balance: { type: 2, fields: { account: "u32", asset: "u32", amount: "u128" } },
   Item: { type: 3, fields: { account: "u32", id: "u256", amount: "u64" } },
   Allowance: { type: 4, fields: { account: "u32", id: "u256", amount: "u64" } },
-  Game: { type: 5, fields: { gameId: "u64", rules: "address", asset: "u32", rakeBps: "u16", fees: "u128" } },
+  Game: {
+    type: 5,
+    fields: { gameId: "u64", rules: "address", asset: "u32", rakeBps: "u16", callGas: "u32", fees: "u128" },
+  },
   Exit: { type: 7, fields: { owner: "address", asset: "u32", amount: "u128" } },
   ItemExit: { type: 8, fields: { owner: "address", id: "u256", amount: "u64" } },
   FeeExit: { type: 9, fields: { gameId: "u64", asset: "u32", amount: "u128" } },

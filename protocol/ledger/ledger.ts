@@ -1,10 +1,10 @@
 import type { LedgerCrypto } from "./crypto";
 import { decodeLeaf, encodeLeaf, type Leaf } from "./leaves";
 import { LeafStore } from "./leafStore";
-import { stateHash } from "./segment";
 import { LedgerTree, TREE_PAGE_SETS, type Multiproof } from "./tree";
 import type { LedgerView } from "./ledgerView";
 import { MemoryPages, type OpenPages } from "./pages";
+import { stateHash } from "./batch";
 
 const EMPTY = new Uint8Array(32);
 
@@ -13,6 +13,7 @@ export interface LedgerState {
   readonly root: Uint8Array;
   readonly nextLeaf: number;
   readonly queue: bigint;
+  readonly gas: bigint;
   readonly hash: Uint8Array;
 }
 
@@ -21,6 +22,7 @@ export interface Undo {
   readonly leaves: ReadonlyMap<number, Uint8Array | undefined>;
   readonly nextLeaf: number;
   readonly queue: bigint;
+  readonly gas: bigint;
 }
 
 /** Everything needed to execute a segment without the full state: the leaves it reads and their multiproof. */
@@ -42,6 +44,8 @@ export class Ledger implements LedgerView {
   private next = 1;
   private committedNext = 1;
   private position = 0n;
+  private granted = 0n;
+  private committedGas = 0n;
 
   /** @param open Opens one of the `PAGE_SETS` sets of pages that hold the state; default: in memory. */
   constructor(
@@ -54,6 +58,11 @@ export class Ledger implements LedgerView {
 
   get nextLeaf(): number {
     return this.next;
+  }
+
+  /** Gas granted to calls of rules so far. */
+  get gas(): bigint {
+    return this.granted;
   }
 
   /** Number of queue entries consumed. */
@@ -90,6 +99,10 @@ export class Ledger implements LedgerView {
     return index;
   }
 
+  grant(gas: number): void {
+    this.granted += BigInt(gas);
+  }
+
   /** Witness of all leaves touched since the last commit, against the state before them. */
   witness(): Witness {
     const indices = [...this.touched.keys()].sort((a, b) => a - b);
@@ -105,7 +118,8 @@ export class Ledger implements LedgerView {
       const leaf = this.touched.get(index);
       this.write(index, leaf === undefined ? undefined : encodeLeaf(leaf));
     }
-    const undo = { leaves: before, nextLeaf: this.committedNext, queue: this.position };
+    const undo = { leaves: before, nextLeaf: this.committedNext, queue: this.position, gas: this.committedGas };
+    this.committedGas = this.granted;
     this.committedNext = this.next;
     this.position = queue;
     this.forget();
@@ -115,6 +129,7 @@ export class Ledger implements LedgerView {
   /** Drops all changes since the last commit. */
   discard(): void {
     this.next = this.committedNext;
+    this.granted = this.committedGas;
     this.forget();
   }
 
@@ -124,13 +139,14 @@ export class Ledger implements LedgerView {
     for (const [index, bytes] of undo.leaves) this.write(index, bytes);
     this.next = this.committedNext = undo.nextLeaf;
     this.position = undo.queue;
+    this.granted = this.committedGas = undo.gas;
   }
 
   /** Summary of the committed state. */
   state(): LedgerState {
     const root = this.tree.root();
-    const { committedNext: nextLeaf, position: queue } = this;
-    return { root, nextLeaf, queue, hash: stateHash(this.crypto, root, nextLeaf, queue) };
+    const header = { root, nextLeaf: this.committedNext, queue: this.position, gas: this.committedGas };
+    return { ...header, hash: stateHash(this.crypto, header) };
   }
 
   /** Siblings on the path of a committed leaf, from the leaf upwards. */

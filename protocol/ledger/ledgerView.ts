@@ -9,6 +9,8 @@ export interface LedgerView {
   put(index: number, leaf: Leaf | undefined): void;
   /** Writes to the first unused index and returns it. */
   append(leaf: Leaf): number;
+  /** Counts gas that a call to rules gets. It stays counted if the transaction is refused. */
+  grant(gas: number): void;
 }
 
 /** Capacity of the tree: the next free index must fit into 32 bits too. */

@@ -32,8 +32,8 @@ export function depositItem(view: LedgerView, entry: PlainEntryOf<"ItemDeposit" 
 
 export function listGame(view: LedgerView, entry: PlainEntryOf<"ListGame">): Result {
   if (!hasCapacity(view, 1)) return RESULT.TreeFull;
-  const { gameId, rules, asset, rakeBps } = entry;
-  view.append({ kind: "Game", gameId, rules, asset, rakeBps, fees: 0n });
+  const { gameId, rules, asset, rakeBps, callGas } = entry;
+  view.append({ kind: "Game", gameId, rules, asset, rakeBps, callGas, fees: 0n });
   return RESULT.Applied;
 }
 

@@ -1,5 +1,4 @@
 import type { BatchContext } from "./authority";
-import type { LedgerCrypto } from "./crypto";
 import type { Entry } from "./entries";
 import { MAX_IN_SEGMENT, METER, SEGMENT_METER, meterOf } from "./meter";
 import type { Result } from "./result";
@@ -53,14 +52,4 @@ export function* executeSegment(
     const step = { view, transaction, authority: { signatures }, clock: context.time, queue, context };
     transactions.push(yield* applyTransaction(step));
   }
-}
-
-/** Hash of a state: commits to its root, next leaf and queue position. */
-export function stateHash(crypto: LedgerCrypto, root: Uint8Array, nextLeaf: number, queue: bigint): Uint8Array {
-  const bytes = new Uint8Array(44);
-  bytes.set(root, 0);
-  const numbers = new DataView(bytes.buffer);
-  numbers.setUint32(32, nextLeaf);
-  numbers.setBigUint64(36, queue);
-  return crypto.keccak256(bytes);
 }

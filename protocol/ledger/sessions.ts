@@ -91,7 +91,7 @@ export function* joinSession(step: Step, transaction: TransactionOf<"SessionJoin
     view.put(transaction.session, seated);
     return RESULT.Applied;
   }
-  const answer = yield { call: "start", rules: game.rules, setup: session.state, players: session.players };
+  const answer = yield { call: "start", ...grantCall(view, game), setup: session.state, players: session.players };
   if (answer === undefined || !("state" in answer)) {
     giveBack(view, transaction.session, seated);
     return RESULT.Applied;
@@ -143,7 +143,7 @@ export function* playMove(step: Step, transaction: TransactionOf<"SessionMove">)
   const right = { scope: SCOPE.Games, game: session.game };
   const after = authorized(step, balance.account, 0, right);
   if (after === undefined) return RESULT.NotAuthorized;
-  const answer = yield { call: "play", rules: game.rules, state: session.state, player, move };
+  const answer = yield { call: "play", ...grantCall(view, game), state: session.state, player, move };
   if (answer === undefined || !("state" in answer)) return RESULT.RulesRefused;
 
   view.put(balance.account, after);
@@ -166,13 +166,15 @@ export function* timeOut(step: Step, transaction: TransactionOf<"SessionTimeout"
   const ended = session.endsBy < context.queueTime;
   if (!ended && session.deadline >= context.queueTime) return RESULT.WrongTime;
   if (context.time >= context.movesHalt) return RESULT.WrongTime;
-  const outcome = yield* outcomeOf(session, game);
+  const outcome = yield* outcomeOf(view, session, game);
   if (outcome?.over === true) {
     payOutcome(view, transaction.session, session, game, outcome.shareBps);
     return RESULT.Applied;
   }
   const answer =
-    ended || outcome === undefined ? undefined : yield { call: "expire", rules: game.rules, state: session.state };
+    ended || outcome === undefined
+      ? undefined
+      : yield { call: "expire", ...grantCall(view, game), state: session.state };
   if (answer === undefined || !("state" in answer) || same(answer.state, session.state)) {
     giveBack(view, transaction.session, session);
     return RESULT.Applied;
@@ -190,7 +192,7 @@ export function* settle(step: Step, transaction: TransactionOf<"SessionSettle">)
   if (session === undefined || game === undefined) return RESULT.WrongLeaf;
   if (session.phase !== RUNNING) return RESULT.WrongPhase;
   if (context.time >= context.movesHalt) return RESULT.WrongTime;
-  const outcome = yield* outcomeOf(session, game);
+  const outcome = yield* outcomeOf(view, session, game);
   if (outcome?.over === false) return RESULT.RulesRefused;
   if (outcome === undefined) giveBack(view, transaction.session, session);
   else payOutcome(view, transaction.session, session, game, outcome.shareBps);
@@ -198,10 +200,16 @@ export function* settle(step: Step, transaction: TransactionOf<"SessionSettle">)
 }
 
 /** Outcome of a session's state; undefined if the rules fail or answer malformed data. */
-function* outcomeOf(session: SessionLeaf, game: GameLeaf): Asking<Outcome | undefined> {
+function* outcomeOf(view: LedgerView, session: SessionLeaf, game: GameLeaf): Asking<Outcome | undefined> {
   const { players, state } = session;
-  const answer = yield { call: "outcome", rules: game.rules, state, players };
+  const answer = yield { call: "outcome", ...grantCall(view, game), state, players };
   return answer !== undefined && "over" in answer ? answer : undefined;
+}
+
+/** Counts the gas of one call, and returns the rules to call. */
+function grantCall(view: LedgerView, { rules, callGas }: GameLeaf): Pick<GameLeaf, "rules" | "callGas"> {
+  view.grant(callGas);
+  return { rules, callGas };
 }
 
 /** Pays the pot minus the rake by shares; the last player gets the rounding. */

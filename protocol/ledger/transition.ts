@@ -9,7 +9,7 @@ import { collectFees, joinSession, leaveSession, openSession, playMove, settle, 
 import { openBalance, transfer, transferToNew, withdraw } from "./transfers";
 import type { LedgerView } from "./ledgerView";
 
-/** Applies one transaction. Total: it is applied completely or changes nothing. */
+/** Applies one transaction. Total: it is applied completely or changes no leaf. */
 export function* applyTransaction(step: Step): Asking<Result> {
   const { transaction } = step;
   switch (transaction.kind) {

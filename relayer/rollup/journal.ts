@@ -40,9 +40,9 @@ function moveTo(
 ): void {
   const reached = journal.at(to);
   if (reached === undefined) throw new RangeError(`the journal has no batch ${to}`);
-  const { nextLeaf, queue } = reached.batch.state;
+  const { nextLeaf, queue, gas } = reached.batch.state;
   const leaves = changedLeaves(journal.changes(by), side, (index) => ledger.bytes(index));
-  ledger.revert({ leaves, nextLeaf, queue });
+  ledger.revert({ leaves, nextLeaf, queue, gas });
   // Now, as the tree remembers every change until its next root.
   ledger.state();
 }

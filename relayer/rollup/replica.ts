@@ -275,8 +275,8 @@ export class Replica {
 }
 
 function headerOf(ledger: Ledger): StateHeader {
-  const { root, nextLeaf, queue } = ledger.state();
-  return { root, nextLeaf, queue };
+  const { root, nextLeaf, queue, gas } = ledger.state();
+  return { root, nextLeaf, queue, gas };
 }
 
 /** Values of the leaves before the first of several commits. */

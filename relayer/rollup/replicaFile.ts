@@ -102,8 +102,8 @@ export class ReplicaFile implements ReplicaStorage {
 
 /** Continues a ledger whose pages have the state of a batch. */
 function standAt(ledger: Ledger, { batch }: KnownBatch): void {
-  const { nextLeaf, queue, root } = batch.state;
-  ledger.revert({ leaves: new Map(), nextLeaf, queue });
+  const { nextLeaf, queue, gas, root } = batch.state;
+  ledger.revert({ leaves: new Map(), nextLeaf, queue, gas });
   if (Buffer.compare(ledger.state().root, root) !== 0) throw damagedState(`batch ${batch.number} has another root`);
 }
 

@@ -2,6 +2,7 @@ import { getBytes, hexlify } from "ethers";
 import { ROLLUP } from "../../protocol/abi/rollup";
 import { hexToBytes } from "../../protocol/hex";
 import {
+  stateHash,
   DATA_MODE,
   batchHash,
   calldataCommitment,
@@ -12,7 +13,6 @@ import {
 } from "../../protocol/ledger/batch";
 import { blobsCommitment } from "../../protocol/ledger/blobs";
 import type { LedgerCrypto } from "../../protocol/ledger/crypto";
-import { stateHash } from "../../protocol/ledger/segment";
 import type { KnownBatch } from "./knownBatch";
 import type { PostedBatch } from "./replica";
 
@@ -57,6 +57,7 @@ interface AbiState {
   readonly root: string;
   readonly nextLeaf: bigint;
   readonly queue: bigint;
+  readonly gas: bigint;
 }
 
 type AbiClaim = Omit<BatchClaim, "parent" | "state"> & { readonly parent: string; readonly state: AbiState };
@@ -73,8 +74,8 @@ export function abiBatch(batch: Batch): Record<string, unknown> {
   };
 }
 
-export function abiState({ root, nextLeaf, queue }: StateHeader): Record<string, unknown> {
-  return { root: hexlify(root), nextLeaf, queue };
+export function abiState({ root, nextLeaf, queue, gas }: StateHeader): Record<string, unknown> {
+  return { root: hexlify(root), nextLeaf, queue, gas };
 }
 
 /** Decoded call that posts a batch. */
@@ -105,12 +106,12 @@ export function decodePosting(input: string): PostingCall | undefined {
     const head = input.slice(SELECTOR, SELECTOR + HEAD_WORDS * WORD);
     const args = ROLLUP.decodeFunctionData("postBlobs", `${postBlobs?.selector}${head}`);
     const [claim, count] = args as unknown as [AbiClaim, bigint];
-    const { root, nextLeaf, queue } = claim.state;
+    const { root, nextLeaf, queue, gas } = claim.state;
     return {
       claim: {
         parent: getBytes(claim.parent),
         parentBlock: claim.parentBlock,
-        state: { root: getBytes(root), nextLeaf: Number(nextLeaf), queue },
+        state: { root: getBytes(root), nextLeaf: Number(nextLeaf), queue, gas },
         time: claim.time,
         queueTime: claim.queueTime,
       },
@@ -139,7 +140,7 @@ export function firstBatch(block: { readonly number: bigint; readonly timestamp:
   return {
     number: 0n,
     parent: new Uint8Array(32),
-    state: { root: new Uint8Array(32), nextLeaf: 1, queue: 0n },
+    state: { root: new Uint8Array(32), nextLeaf: 1, queue: 0n, gas: 0n },
     time,
     queueTime: time,
     postedAt: time,
@@ -172,8 +173,7 @@ function batchOf(
 
 /** Batch posted in calldata; undefined if the contract would reject its segments. */
 export function calldataBatch(crypto: LedgerCrypto, call: PostingCall, place: PostingPlace): PostedBatch | undefined {
-  const { root, nextLeaf, queue } = call.claim.state;
-  const segments = decodeSegments(call.segments, stateHash(crypto, root, nextLeaf, queue));
+  const segments = decodeSegments(call.segments, stateHash(crypto, call.claim.state));
   if (segments === undefined) return undefined;
   const data = calldataCommitment(crypto, segments);
   const batch = batchOf(call, place, { segments: segments.length, data });

@@ -10,7 +10,7 @@ export interface RulesAnswers {
 
 /** Source of game rules by address; throws if their code is unavailable or not pure. */
 export interface RulesSource {
-  rulesAt(address: string): Promise<Rules>;
+  rulesAt(address: string, callGas: number): Promise<Rules>;
 }
 
 /**
@@ -21,7 +21,7 @@ export class BookAnswers implements RulesAnswers {
   constructor(private readonly source: RulesSource) {}
 
   async answer(call: RulesCall, meter?: GasMeter): Promise<RulesAnswer> {
-    const rules = await this.rules(hexlify(call.rules));
+    const rules = await this.rules(hexlify(call.rules), call.callGas);
     if (rules === undefined) return undefined;
     switch (call.call) {
       case "start":
@@ -35,9 +35,9 @@ export class BookAnswers implements RulesAnswers {
     }
   }
 
-  private async rules(address: string): Promise<Rules | undefined> {
+  private async rules(address: string, callGas: number): Promise<Rules | undefined> {
     try {
-      return await this.source.rulesAt(address);
+      return await this.source.rulesAt(address, callGas);
     } catch (error) {
       if (error instanceof SdkError && error.code === "RULES_MISSING") return undefined;
       throw error;

@@ -217,12 +217,12 @@ async function readHeader(input: Pieces): Promise<SnapshotHeader> {
 }
 
 async function readLeaves(input: Pieces, header: SnapshotHeader, ledgers: readonly Ledger[]): Promise<void> {
-  const { root, nextLeaf, queue } = header.batch.state;
+  const { root, nextLeaf, queue, gas } = header.batch.state;
   let last = 0;
   let leaves = new Map<number, Uint8Array>();
   const put = (): void => {
     for (const ledger of ledgers) {
-      ledger.revert({ leaves, nextLeaf, queue });
+      ledger.revert({ leaves, nextLeaf, queue, gas });
       // Now, as the tree remembers every change until its next root.
       ledger.state();
     }

@@ -16,6 +16,7 @@ export class Draft implements LedgerView {
   private readonly changed = new Map<number, Leaf | undefined>();
   private readonly first: number;
   private next: number;
+  private gas = 0;
 
   constructor(private readonly base: LedgerView) {
     this.first = this.next = base.nextLeaf;
@@ -39,9 +40,14 @@ export class Draft implements LedgerView {
     return index;
   }
 
+  grant(gas: number): void {
+    this.gas += gas;
+  }
+
   /** Writes the changes to the base, which must not have changed since. */
   apply(): readonly Change[] {
     const changes: Change[] = [];
+    if (this.gas !== 0) this.base.grant(this.gas);
     for (const [index, after] of this.changed) {
       if (index >= this.first) continue;
       changes.push({ index, before: this.base.leaf(index), after });

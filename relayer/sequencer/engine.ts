@@ -188,9 +188,9 @@ export class Engine {
       segment.entries += 1;
       segment.meter += meterOf(entry);
       segment.results.push(result);
-      if (result !== RESULT.Applied) continue;
+      // A refused entry changes no leaf, but its calls to rules count.
       const changes = draft.apply();
-      this.listener?.changed(changes);
+      if (result === RESULT.Applied) this.listener?.changed(changes);
     }
   }
 

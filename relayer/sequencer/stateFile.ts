@@ -22,7 +22,7 @@ const FILLER: Leaf = { kind: "Balance", account: 0, asset: 0, amount: 0n };
 
 /** Writes a committed state to a new file, durably: head with the root, each leaf with its length, checksum. */
 export async function writeState(path: string, { ledger, number, time }: StoredState): Promise<void> {
-  const { root, nextLeaf, queue } = ledger.state();
+  const { root, nextLeaf, queue, gas } = ledger.state();
   const head = new Uint8Array(HEAD_BYTES);
   const view = new DataView(head.buffer);
   view.setUint32(0, MAGIC);
@@ -31,6 +31,7 @@ export async function writeState(path: string, { ledger, number, time }: StoredS
   view.setBigUint64(16, number);
   view.setBigUint64(24, time);
   head.set(root, 32);
+  view.setBigUint64(64, gas);
   const handle = await open(path, "wx");
   try {
     let sum = crc32(head);
@@ -90,6 +91,7 @@ export async function readState(path: string, crypto: LedgerCrypto): Promise<Sto
     await turns.next();
   }
   ledger.commit(queue);
+  ledger.revert({ leaves: new Map(), nextLeaf, queue, gas: bytes.readBigUInt64BE(64) });
   if (!root.equals(ledger.state().root)) throw corrupt();
   return { ledger, number: bytes.readBigUInt64BE(16), time: bytes.readBigUInt64BE(24) };
 }

@@ -37,6 +37,7 @@ export const submissionCodec = z.strictObject({
   channel: z.strictObject({
     gameId: uint(256),
     rules: account,
+    callGas: uint(32),
     token: account,
     participants: z
       .array(z.strictObject({ account, signer: account, deposit: uint(256) }))

@@ -39,6 +39,7 @@ const LEAF = z.discriminatedUnion("kind", [
     rules: hex,
     asset: index,
     rakeBps: index,
+    callGas: index,
     fees: whole,
   }),
   z.object({ index, kind: z.literal("Session") }),
@@ -103,7 +104,7 @@ export type LedgerSession = z.infer<typeof SESSION>;
 const BATCH = z.object({
   number: whole,
   parent: hex,
-  state: z.object({ root: hex, nextLeaf: index, queue: whole }),
+  state: z.object({ root: hex, nextLeaf: index, queue: whole, gas: whole }),
   time: whole,
   queueTime: whole,
   postedAt: whole,

@@ -1,5 +1,5 @@
 import {
-  GAME_CALL_GAS,
+  MAX_CALL_GAS,
   isInput,
   isPlayerCount,
   isState,
@@ -27,6 +27,7 @@ export class EvmRules implements Rules {
   constructor(
     private readonly evm: RulesEvm,
     private readonly code: Uint8Array,
+    private readonly callGas = MAX_CALL_GAS,
   ) {}
 
   async start(setup: Uint8Array, players: bigint, meter?: GasMeter): Promise<Uint8Array | undefined> {
@@ -54,7 +55,7 @@ export class EvmRules implements Rules {
 
   /** Returns a call's result; empty bytes, which no function of the rules may return, if it fails. */
   private answer(data: Uint8Array, meter?: GasMeter): Uint8Array {
-    const { kind, output, gasUsed } = this.evm.run(this.code, data, Number(GAME_CALL_GAS));
+    const { kind, output, gasUsed } = this.evm.run(this.code, data, this.callGas);
     if (meter !== undefined) meter.used += BigInt(gasUsed);
     return kind === "returned" ? output : NOTHING;
   }

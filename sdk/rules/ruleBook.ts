@@ -12,13 +12,22 @@ export interface CodeSource {
 
 /** Fetches the rules of one chain's games by address, and checks them once: deployed code never changes. */
 export class RuleBook {
-  private readonly known = new Map<string, Promise<Rules>>();
+  private readonly known = new Map<string, Promise<Uint8Array>>();
   private evm: Promise<RulesEvm> | undefined;
 
   constructor(private readonly source: CodeSource) {}
 
-  /** Throws RULES_MISSING, RULES_IMPURE or CHAIN_FAILED. */
-  rulesAt(address: string): Promise<Rules> {
+  /**
+   * Throws RULES_MISSING, RULES_IMPURE or CHAIN_FAILED.
+   * @param callGas Gas of each call, as the game was registered: with another value the answers may not be the chain's.
+   */
+  async rulesAt(address: string, callGas: number | bigint): Promise<Rules> {
+    const code = await this.pureCodeAt(address);
+    this.evm ??= createRulesEvm();
+    return new EvmRules(await this.evm, code, Number(callGas));
+  }
+
+  private pureCodeAt(address: string): Promise<Uint8Array> {
     const key = getAddress(address);
     const known = this.known.get(key);
     if (known !== undefined) return known;
@@ -29,11 +38,10 @@ export class RuleBook {
     return fetched;
   }
 
-  private async fetch(address: string): Promise<Rules> {
+  private async fetch(address: string): Promise<Uint8Array> {
     const code = getBytes(await this.codeAt(address));
     requirePure(code, { address });
-    this.evm ??= createRulesEvm();
-    return new EvmRules(await this.evm, code);
+    return code;
   }
 
   private async codeAt(address: string): Promise<string> {
@@ -45,11 +53,14 @@ export class RuleBook {
   }
 }
 
-/** Runs rules by their deployed bytecode, such as a compiler's output. Throws RULES_MISSING or RULES_IMPURE. */
-export async function rulesOfCode(code: string): Promise<Rules> {
+/**
+ * Runs rules by their deployed bytecode, such as a compiler's output. Throws RULES_MISSING or RULES_IMPURE.
+ * @param callGas Gas of each call; default: the most that a game may name.
+ */
+export async function rulesOfCode(code: string, callGas?: number): Promise<Rules> {
   const bytes = getBytes(code);
   requirePure(bytes, {});
-  return new EvmRules(await createRulesEvm(), bytes);
+  return new EvmRules(await createRulesEvm(), bytes, callGas);
 }
 
 function requirePure(code: Uint8Array, context: Readonly<Record<string, unknown>>): void {

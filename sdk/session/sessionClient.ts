@@ -35,6 +35,7 @@ export interface SessionView {
   readonly phase: SessionPhase;
   readonly gameId: bigint;
   readonly rules: string;
+  readonly callGas: bigint;
   readonly token: string;
   readonly stake: bigint;
   readonly seats: number;
@@ -95,7 +96,7 @@ export class SessionClient {
     const account = (await player.getAddress()).toLowerCase();
     const seat = session.accounts.findIndex((each) => each.toLowerCase() === account);
     if (session.phase === "playing" && seat >= 0) {
-      const rules = await this.rules.rulesAt(session.rules);
+      const rules = await this.rules.rulesAt(session.rules, session.callGas);
       const next = await rules.play(getBytes(session.state), BigInt(seat), getBytes(move));
       if (next === undefined) throw new SdkError("ILLEGAL_MOVE", { context: { sessionId, seat, move } });
     }
@@ -124,9 +125,22 @@ export class SessionClient {
     ])) as unknown as [[RawSession], [readonly string[]], [string]];
     const phase = PHASES[Number(session.phase)];
     if (phase === undefined) throw new SdkError("CHAIN_FAILED", { context: { phase: session.phase } });
-    const { gameId, rules, token, stake, deadline, end } = session;
+    const { gameId, rules, callGas, token, stake, deadline, end } = session;
     const seats = Number(session.players);
-    return { sessionId, phase, gameId, rules, token, stake, seats, accounts: [...accounts], deadline, end, state };
+    return {
+      sessionId,
+      phase,
+      gameId,
+      rules,
+      callGas,
+      token,
+      stake,
+      seats,
+      accounts: [...accounts],
+      deadline,
+      end,
+      state,
+    };
   }
 
   /** Payouts by seat; undefined before the end, or if the session was voided. */
@@ -168,6 +182,7 @@ export class SessionClient {
 
 interface RawSession {
   readonly rules: string;
+  readonly callGas: bigint;
   readonly deadline: bigint;
   readonly end: bigint;
   readonly players: bigint;

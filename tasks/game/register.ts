@@ -8,11 +8,13 @@ import { withCommonParams, type BuildArgs } from "../taskParams";
 import { submit } from "../submit";
 import { compiledRules, openGames, parseBps } from "./openGames";
 import { requireAdmitted } from "./purity";
+import { parseCallGas } from "./callGas";
 
 interface RegisterArgs extends BuildArgs {
   readonly rules?: string;
   readonly contract?: string;
   readonly rake: string;
+  readonly callGas: string;
   readonly uri: string;
 }
 
@@ -23,6 +25,7 @@ export interface RegisteredGame {
 }
 
 withCommonParams(task("game:register", "Registers a game; who sends becomes its developer"))
+  .addParam("callGas", "Gas that each call of its rules gets, for good: 10000 to 1000000; see game:check")
   .addOptionalParam("rules", "Address of its rules, deployed already")
   .addOptionalParam("contract", "Name of a compiled contract, to deploy and register")
   .addOptionalParam("rake", "Percent of each pot that is the game's revenue, for good; at most 10", "0")
@@ -36,9 +39,10 @@ withCommonParams(task("game:register", "Registers a game; who sends becomes its 
     const session = await openSession(hre, args);
     const { registry } = await openGames(session);
     const rakeBps = parseBps("rake", args.rake, await registry.MAX_RAKE_BPS());
+    const callGas = parseCallGas(args.callGas);
     const rules = await rulesOf(session, args);
-    const what = `Register the game at ${rules}, with a rake of ${args.rake} %`;
-    const data = registry.interface.encodeFunctionData("registerGame", [rules, rakeBps, args.uri]);
+    const what = `Register the game at ${rules}, with a rake of ${args.rake} % and ${callGas} gas a call`;
+    const data = registry.interface.encodeFunctionData("registerGame", [rules, rakeBps, callGas, args.uri]);
     const to = await registry.getAddress();
     const receipt = await submit(session, what, { to, data });
     const event = receipt.logs

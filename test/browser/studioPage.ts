@@ -41,6 +41,7 @@ async function studio({ sequencer, tower, chainId, rollup, secrets }: StudioOpti
   const channel = {
     gameId: 1n,
     rules: rollup,
+    callGas: 1_000_000n,
     token: rollup,
     participants: [],
     challengeSeconds: 1n,

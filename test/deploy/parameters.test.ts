@@ -2,6 +2,7 @@ import { expect } from "chai";
 import { Wallet, ZeroAddress, id } from "ethers";
 import { cautionsOf, liveParameters, validateParameters, type DeploymentParameters } from "../../deploy/parameters";
 import { refusalOf } from "../support/refusal";
+import { WORK_RATES } from "../../protocol/ledger/workClock";
 
 const account = (name: string): string => new Wallet(id(name)).address;
 const DEV = "0xf39Fd6e51aad88F6F4ce6aB8827279cffFb92266";
@@ -136,6 +137,7 @@ describe("deployment parameters of a live network", () => {
       bond: 100n * 10n ** 18n,
       challengeSeconds: 7n * 86_400n,
       openSeconds: 86_400n,
+      rates: WORK_RATES,
       entryPrice: 100_000_000n,
       sequencer: undefined,
       repaid: HOME.MULTISIG,

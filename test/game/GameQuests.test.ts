@@ -24,7 +24,7 @@ async function deployQuests(): Promise<QuestFixture> {
     await engine.getAddress(),
     await assets.getAddress(),
   ]);
-  await registry.connect(developer).registerGame(await rules.getAddress(), RAKE_BPS, "");
+  await registry.connect(developer).registerGame(await rules.getAddress(), RAKE_BPS, 1_000_000, "");
   const items: bigint[] = [];
   for (const gameId of [1n, 2n]) {
     await registry.connect(developer).setOperator(gameId, quests, true);
@@ -392,7 +392,7 @@ describe("GameQuests", () => {
       const fixture = await loaded();
       const { quests, registry, engine, developer, alice, bob } = fixture;
       const plain = await deploy<TicTacToe>("TicTacToe");
-      await registry.connect(developer).registerGame(await plain.getAddress(), 0, "");
+      await registry.connect(developer).registerGame(await plain.getAddress(), 0, 1_000_000, "");
       const sessionId = await play(fixture, { stake: 0n }, 3n);
       const moves: readonly (readonly [Signer, string])[] = [
         [alice, "0x00"],

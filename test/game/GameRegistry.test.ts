@@ -25,34 +25,38 @@ describe("GameRegistry", () => {
   describe("registerGame", () => {
     it("reverts for a rake above the highest", async () => {
       const { registry, rules } = await loadFixture(deployGames);
-      await expect(registry.registerGame(await rules.getAddress(), 1_001, ""))
+      await expect(registry.registerGame(await rules.getAddress(), 1_001, 1_000_000, ""))
         .to.be.revertedWithCustomError(registry, "RakeTooHigh")
         .withArgs(1_001, 1_000);
-      await registry.registerGame(await rules.getAddress(), 1_000, "");
+      await registry.registerGame(await rules.getAddress(), 1_000, 1_000_000, "");
       expect(await registry.MAX_RAKE_BPS()).to.equal(1_000);
     });
 
     it("reverts for code that is not pure, and for none", async () => {
       const { registry, alice } = await loadFixture(deployGames);
-      await expect(registry.registerGame(alice, 0, ""))
+      await expect(registry.registerGame(alice, 0, 1_000_000, ""))
         .to.be.revertedWithCustomError(registry, "NoCode")
         .withArgs(alice);
-      await expect(registry.registerGame(registry, 0, "")).to.be.revertedWithCustomError(registry, "ImpureCode");
+      await expect(registry.registerGame(registry, 0, 1_000_000, "")).to.be.revertedWithCustomError(
+        registry,
+        "ImpureCode",
+      );
       expect(await registry.gameCount()).to.equal(1);
     });
 
     it("numbers games from 1 on, and tells all of them", async () => {
       const { registry, rules, developer, alice } = await loadFixture(deployGames);
       expect(await registry.gameCount()).to.equal(1);
-      const sent = registry.connect(alice).registerGame(await rules.getAddress(), 7, "ipfs://two");
+      const sent = registry.connect(alice).registerGame(await rules.getAddress(), 7, 1_000_000, "ipfs://two");
       await expect(sent).to.emit(registry, "MetadataSet").withArgs(2, "ipfs://two");
       const { rules: copy } = await registry.gameOf(2);
-      await expect(sent).to.emit(registry, "GameRegistered").withArgs(2, alice, copy, 7);
+      await expect(sent).to.emit(registry, "GameRegistered").withArgs(2, alice, copy, 7, 1_000_000);
       expect(await registry.gameCount()).to.equal(2);
       const { developerBps, stakersBps, treasuryBps } = SHARES;
       expect(await registry.gameOf(2)).to.deep.equal([
         copy,
         7n,
+        1_000_000n,
         false,
         await alice.getAddress(),
         developerBps,
@@ -74,8 +78,8 @@ describe("GameRegistry", () => {
     it("cannot be made to give anybody another's number, whichever rules it registers", async () => {
       const { registry, rules, developer, alice } = await loadFixture(deployGames);
       // In the white paper the caller chooses the number; here the same rules become another game.
-      await registry.connect(alice).registerGame(await rules.getAddress(), 0, "mine");
-      await registry.connect(alice).registerGame((await registry.gameOf(1)).rules, 0, "mine");
+      await registry.connect(alice).registerGame(await rules.getAddress(), 0, 1_000_000, "mine");
+      await registry.connect(alice).registerGame((await registry.gameOf(1)).rules, 0, 1_000_000, "mine");
       expect(registry.interface.getFunction("registerGame").inputs.map(({ name }) => name)).to.deep.equal([
         "rules",
         "rakeBps",
@@ -112,7 +116,7 @@ describe("GameRegistry", () => {
       await expect(registry.callGameFunction(1, "0x123456"))
         .to.be.revertedWithCustomError(registry, "NotAGameFunction")
         .withArgs("0x12345600");
-      await expect(registry.registerGame(await gold.getAddress(), 0, "")).to.be.revertedWithCustomError(
+      await expect(registry.registerGame(await gold.getAddress(), 0, 1_000_000, "")).to.be.revertedWithCustomError(
         registry,
         "ImpureCode",
       );
@@ -301,7 +305,7 @@ describe("GameRegistry", () => {
       await expect(registry.setShares(5_000, 4_000, 1_000))
         .to.emit(registry, "SharesSet")
         .withArgs(5_000, 4_000, 1_000);
-      await registry.connect(alice).registerGame(await rules.getAddress(), 0, "");
+      await registry.connect(alice).registerGame(await rules.getAddress(), 0, 1_000_000, "");
       const { developerBps, stakersBps, treasuryBps } = SHARES;
       const before = [await developer.getAddress(), developerBps, stakersBps, treasuryBps];
       expect(await registry.sharesOf(1)).to.deep.equal(before);

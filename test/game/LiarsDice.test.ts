@@ -14,6 +14,8 @@ import {
 import { ethers } from "hardhat";
 import { GameErrors__factory, type GameCallMock, type LiarsDice } from "../../typechain-types";
 import { Random } from "../support/random";
+import { SAMPLE_CALL_GAS } from "../../protocol/sampleCallGas";
+import { rulesOfCode } from "../../sdk/rules/ruleBook";
 
 const ERRORS = { interface: GameErrors__factory.createInterface() };
 type Phase = "commit" | "mix" | "bid" | "show" | "over";
@@ -536,7 +538,9 @@ describe("LiarsDice", () => {
     expect(dataLength(state)).to.be.lessThan(1_025);
     const [ok] = await call.play(rules, state, 5, model.secrets[5] ?? "");
     expect(ok).to.equal(true);
-    const intrinsic = 21_000n + 16n * BigInt(dataLength(state) + 4 + 32 * 6);
-    expect(await rules.play.estimateGas(state, 5, model.secrets[5] ?? "")).to.be.lessThan(intrinsic + 500_000n);
+    const meter = { used: 0n };
+    const local = await rulesOfCode(await ethers.provider.getCode(rules));
+    await local.play(ethers.getBytes(state), 5n, ethers.getBytes(model.secrets[5] ?? ""), meter);
+    expect(1.5 * Number(meter.used)).to.be.at.most(SAMPLE_CALL_GAS.LiarsDice);
   });
 });

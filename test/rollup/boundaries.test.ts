@@ -69,7 +69,7 @@ class Scene {
         return { kind: "ItemDeposit", ...common, to: player(who).address, account, id: 7n, amount };
       }),
       { kind: "Allow", ...common, to: player(ALICE).address, account: 1, id: 7n, amount: 20n },
-      { kind: "ListGame", ...common, gameId: 1n, rules, asset: 0, rakeBps: 500 },
+      { kind: "ListGame", ...common, gameId: 1n, rules, asset: 0, rakeBps: 500, callGas: 1_000_000 },
     ];
     expect(await scene.run([], { entries })).to.deep.equal(entries.map(() => RESULT.Applied));
     expect(scene.ledger.nextLeaf).to.equal(NEXT);
@@ -116,11 +116,13 @@ class Scene {
 
   /** Solidity's results for a segment that reads no leaf: the state must not change. */
   async execute(body: Uint8Array): Promise<readonly Result[]> {
-    const { root, nextLeaf, queue } = this.ledger.state();
+    const { root, nextLeaf, queue, gas } = this.ledger.state();
     const context = contextOf({ queueTo: queue });
     const witness = { indices: [], leaves: [], siblings: [], entries: [] };
     const verifier = await ethers.deployContract("RollupVerifier");
-    const [after, results] = await verifier.execute(...verifierCall({ root, nextLeaf, queue }, context, body, witness));
+    const [after, results] = await verifier.execute(
+      ...verifierCall({ root, nextLeaf, queue, gas }, context, body, witness),
+    );
     expect([after.root, after.nextLeaf, after.queue]).to.deep.equal([hexlify(root), BigInt(nextLeaf), queue]);
     return results.map((result) => Number(result) as Result);
   }
@@ -406,10 +408,10 @@ describe("boundaries of the ledger, in Solidity and in TypeScript", () => {
 
   it("executes over no leaf whose number is beyond those that a tree has", async () => {
     const scene = await Scene.open();
-    const { root, nextLeaf, queue } = scene.ledger.state();
+    const { root, nextLeaf, queue, gas } = scene.ledger.state();
     const witness = { indices: [2 ** 32], leaves: [new Uint8Array()], siblings: [], entries: [] };
     const verifier = await ethers.deployContract("RollupVerifier");
-    const call = verifierCall({ root, nextLeaf, queue }, contextOf({ queueTo: queue }), Uint8Array.of(0), witness);
+    const call = verifierCall({ root, nextLeaf, queue, gas }, contextOf({ queueTo: queue }), Uint8Array.of(0), witness);
     await expect(verifier.execute(...call))
       .to.be.revertedWithCustomError(verifier, "LeavesNotAscending")
       .withArgs(2 ** 32);

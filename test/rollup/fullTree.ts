@@ -13,6 +13,7 @@ const SPREAD_BITS = 8;
  */
 export class FullTree implements LedgerView {
   nextLeaf = TREE_CAPACITY - 2 ** 20;
+  gas = 0n;
   private readonly before = new Map<number, Uint8Array>();
   private readonly touched = new Map<number, Leaf | undefined>();
   private planted = 0;
@@ -52,6 +53,10 @@ export class FullTree implements LedgerView {
   append(leaf: Leaf): number {
     this.put(this.nextLeaf, leaf);
     return this.nextLeaf++;
+  }
+
+  grant(gas: number): void {
+    this.gas += BigInt(gas);
   }
 
   /** The touched leaves with siblings that represent the rest of the tree, and the roots before and after. */

@@ -9,6 +9,7 @@ import type { OperatorMock } from "../../typechain-types";
 import { deploy } from "../support/crosschain";
 import { player } from "../support/ledger";
 import { ENTRY_PRICE, bodyOf, loadPlayed } from "../support/rollup/rollup";
+import { WORK_RATES } from "../../protocol/ledger/workClock";
 
 const GWEI = 10n ** 9n;
 const WITHDRAW = { kind: "Withdraw", from: 2, amount: 5n } as const;
@@ -97,7 +98,7 @@ describe("the forced queue", () => {
     await expect(rollup.connect(admin).setVault(verifier))
       .to.be.revertedWithCustomError(rollup, "VaultIsSet")
       .withArgs(await vault.getAddress());
-    const params = { bond: 1n, challengeSeconds: 1n, openSeconds: 1n };
+    const params = { bond: 1n, challengeSeconds: 1n, openSeconds: 1n, rates: WORK_RATES };
     const parts = await Promise.all(
       [manager, gateway, verifier, calldataSegments, blobSegments].map((each) => each.getAddress()),
     );

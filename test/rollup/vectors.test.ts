@@ -109,7 +109,7 @@ describe("the ledger's vectors in Solidity", () => {
         after.nextLeaf,
         after.queue,
       ]);
-      const packed = ethers.solidityPacked(["bytes32", "uint32", "uint64"], [state.root, state.nextLeaf, state.queue]);
+      const packed = ethers.solidityPacked(["bytes32", "uint32", "uint64", "uint64"], [...state]);
       expect(hexlify(keccak256(packed))).to.equal(after.hash);
     }
   });

@@ -12,6 +12,7 @@ interface State {
   readonly root: Uint8Array;
   readonly nextLeaf: number;
   readonly queue: bigint;
+  readonly gas: bigint;
 }
 
 export interface VerifierWitness {
@@ -24,14 +25,14 @@ export interface VerifierWitness {
 
 /** Arguments of `RollupVerifier.execute`. */
 export function verifierCall(
-  { root, nextLeaf, queue }: State,
+  { root, nextLeaf, queue, gas }: State,
   { time, queueTime, queueTo, movesHalt }: BatchContext,
   body: Uint8Array,
   { indices, leaves, siblings, entries }: VerifierWitness,
 ): [LedgerStateStruct, BatchContextStruct, string, WitnessStruct] {
   const separator = TypedDataEncoder.hashDomain(DOMAIN);
   return [
-    { root: hexlify(root), nextLeaf, queue },
+    { root: hexlify(root), nextLeaf, queue, gas },
     { time, queueTime, queueTo, movesHalt, separator },
     hexlify(body),
     {

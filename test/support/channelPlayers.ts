@@ -24,6 +24,7 @@ export function channelOf(players: number, nonce = 1n): Channel {
   return {
     gameId: 1n,
     rules: toBeHex(0x1234, 20),
+    callGas: 1_000_000n,
     token: ZeroAddress,
     participants: Array.from({ length: players }, (_, index) => ({
       account: toBeHex(index + 1, 20),

@@ -93,7 +93,9 @@ export async function deployGames(): Promise<GamesFixture> {
   const developer = signers[2]!;
   const players = signers.slice(3);
   const rules = await deploy<ScriptedGameMock>("ScriptedGameMock");
-  await registry.connect(developer).registerGame(rules as unknown as AddressLike, RAKE_BPS, "ipfs://scripted");
+  await registry
+    .connect(developer)
+    .registerGame(rules as unknown as AddressLike, RAKE_BPS, 1_000_000, "ipfs://scripted");
   for (const token of [gold, silver]) {
     for (const player of players) {
       await token.mint(player, 1n << 100n);

@@ -58,7 +58,7 @@ export class MemoryChain implements PostingChain, QueueSource {
     const batch: Batch = {
       ...FIRST,
       parent: new Uint8Array(32),
-      state: { root: new Uint8Array(32), nextLeaf: 1, queue: 0n },
+      state: { root: new Uint8Array(32), nextLeaf: 1, queue: 0n, gas: 0n },
       time: now() - 1_000n,
       queueTime: now() - 1_000n,
       postedAt: now() - 1_000n,
@@ -133,12 +133,12 @@ export class MemoryChain implements PostingChain, QueueSource {
 
   take(sealed: SealedBatch, poster: Uint8Array): void {
     const { header, state, segments } = sealed;
-    const { root, nextLeaf, queue } = state;
+    const { root, nextLeaf, queue, gas } = state;
     this.block += 1n;
     const batch: Batch = {
       number: header.number,
       parent: this.latest.hash,
-      state: { root, nextLeaf, queue },
+      state: { root, nextLeaf, queue, gas },
       time: header.time,
       queueTime: header.queueTime,
       postedAt: this.time,

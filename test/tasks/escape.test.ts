@@ -60,7 +60,7 @@ async function deadWithBelongings() {
   if (games === undefined || token === undefined) throw new Error("not the home chain");
   const { user } = await parts();
   const other = (await ethers.getSigners())[OTHER]!;
-  await games.registry.connect(other).registerGame(await deployPureCode(), 0, "ipfs://game");
+  await games.registry.connect(other).registerGame(await deployPureCode(), 0, 1_000_000, "ipfs://game");
   const gameId = await games.registry.gameCount();
   await games.assets.connect(other).defineItem(gameId, params());
   const potion = idOf("item", 1n, { gameId });

@@ -46,6 +46,7 @@ describe("tasks of games", () => {
     const before = (await deployment.games?.registry.gameCount()) ?? 0n;
     const rules = deployment.record.contracts.TicTacToe?.address ?? "";
     const first = await run<RegisteredGame>(file, "game:register", {
+      callGas: "200000",
       rules,
       rake: "2.5",
       uri: "ipfs://x",
@@ -53,7 +54,7 @@ describe("tasks of games", () => {
     });
     expect(first.gameId).to.equal(before + 1n);
     const contract = { contract: "TicTacToe", from: ALICE, noCompile: true };
-    const second = await run<RegisteredGame>(file, "game:register", contract);
+    const second = await run<RegisteredGame>(file, "game:register", { ...contract, callGas: "200000" });
     expect(second.gameId).to.equal(before + 2n);
     const game = await deployment.games?.registry.gameOf(first.gameId);
     const [, , , , , , , alice] = await ethers.getSigners();
@@ -64,7 +65,11 @@ describe("tasks of games", () => {
   it("publish the source of a developer's rules, for the copy that decides", async () => {
     const { file } = await loadFixture(home);
     const contract = "PuppetGameMock";
-    const { gameId, rules } = await run<RegisteredGame>(file, "game:register", { contract, noCompile: true });
+    const { gameId, rules } = await run<RegisteredGame>(file, "game:register", {
+      callGas: "200000",
+      contract,
+      noCompile: true,
+    });
     const session = await openSession(hre, { deployment: file, quiet: true });
     const stub = await startExplorerStub({ apiKey: "a key", chainId: "97" });
     const publish = async (game: bigint, name: string): Promise<readonly PublishedSource[]> =>
@@ -92,7 +97,7 @@ describe("tasks of games", () => {
     const [sender] = await ethers.getSigners();
     const transactions = async (contract: string): Promise<number> => {
       const before = (await sender?.getNonce()) ?? 0;
-      await run(file, "game:register", { contract, noCompile: true }).catch(() => undefined);
+      await run(file, "game:register", { callGas: "200000", contract, noCompile: true }).catch(() => undefined);
       return ((await sender?.getNonce()) ?? 0) - before;
     };
     expect(await transactions("PuppetGameMock")).to.equal(2);
@@ -104,12 +109,15 @@ describe("tasks of games", () => {
     const { file, deployment } = await loadFixture(home);
     const token = deployment.record.contracts.COSToken?.address ?? "";
     const register = (args: Readonly<Record<string, unknown>>): Promise<string> =>
-      refusal(run(file, "game:register", { noCompile: true, ...args }));
+      refusal(run(file, "game:register", { callGas: "200000", noCompile: true, ...args }));
     expect(await register({})).to.contain("--rules or --contract");
     expect(await register({ rules: token, contract: "TicTacToe" })).to.contain("--rules or --contract");
     expect(await register({ rules: token })).to.contain("Impure code");
     expect(await register({ rules: token, rake: "10.01" })).to.contain("--rake 10.01: at most 10");
     expect(await register({ rules: token, rake: "much" })).to.contain("--rake much");
+    for (const callGas of ["9999", "1000001", "much"]) {
+      expect(await register({ rules: token, callGas })).to.contain(`--call-gas ${callGas}`);
+    }
     expect(await register({ contract: "NoSuchGame" })).to.contain("--contract NoSuchGame");
   });
 

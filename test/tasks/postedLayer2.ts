@@ -27,7 +27,7 @@ export async function postedLayer2(): Promise<PostedLayer2> {
   const beginning: BatchStruct = {
     number: 0n,
     parent: ZERO,
-    state: { root: ZERO, nextLeaf: 1, queue: 0n },
+    state: { root: ZERO, nextLeaf: 1, queue: 0n, gas: 0n },
     ...{ time: seconds, queueTime: seconds, postedAt: seconds, blockNumber: BigInt(block.number) },
     ...{ poster: ethers.ZeroAddress, mode: 0, segments: 0, data: ZERO },
   };

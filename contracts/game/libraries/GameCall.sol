@@ -3,9 +3,13 @@ pragma solidity 0.8.30;
 
 import {IGame} from "../IGame.sol";
 
+/// @notice A game's rules with the gas of their calls, in one word: the gas above the 160 bits of the address.
+type Rules is uint256;
+
 /// @title Calls of a game's rules, with bounded gas and returned data
-/// @notice A call gets exactly `GAS`, copies no more returned data than a valid answer has, and never reverts because
-/// of the rules. If they revert, run out of gas, or return anything but the exact ABI encoding of a value within the
+/// @notice A call gets exactly its game's `callGas`, copies no more returned data than a valid answer has, and never
+/// reverts because of the rules.
+/// If they revert, run out of gas, or return anything but the exact ABI encoding of a value within the
 /// limits, `ok` is false and the value empty. The same rules apply off chain, byte for byte:
 ///
 /// - an input beyond its limit fails without a call: a setup or move over `MAX_INPUT_BYTES`, a state that is empty or
@@ -16,11 +20,13 @@ import {IGame} from "../IGame.sol";
 /// - `outcome`: word 0 is 0 or 1, word 1 is 64, word 2 the number of players, followed by one word for each. If the
 /// game is over, they sum to `TOTAL_BPS`.
 library GameCall {
-    /// @notice Gas of a call, entirely available to the rules.
-    uint256 internal constant GAS = 1_000_000;
-    /// @notice Gas that must be left before a call: EIP-150 keeps back 1/64, that is 15,874. The rest covers the code
-    /// before the call and a cold account, 2,600, with a margin for forks that raise its price.
-    uint256 internal constant REQUIRED_GAS = 1_030_000;
+    /// @notice Least `callGas` of a game: it covers the time that a call takes off chain before its first instruction.
+    uint256 internal constant MIN_GAS = 10_000;
+    /// @notice Highest `callGas` of a game.
+    uint256 internal constant MAX_GAS = 1_000_000;
+    /// @notice Gas beyond `callGas` that must be left before a call: EIP-150 keeps back 1/64, at most 15,874. The rest
+    /// covers the code before the call and a cold account, 2,600, with a margin for forks that raise its price.
+    uint256 internal constant GAS_MARGIN = 30_000;
     uint256 internal constant MAX_STATE_BYTES = 1_024;
     /// @notice Maximum length of a setup and of a move.
     uint256 internal constant MAX_INPUT_BYTES = 256;
@@ -31,8 +37,13 @@ library GameCall {
     /// purpose.
     error NotEnoughGas(uint256 left, uint256 required);
 
+    /// @param callGas At most `MAX_GAS`, as the registry has checked.
+    function rulesOf(IGame code, uint256 callGas) internal pure returns (Rules) {
+        return Rules.wrap((callGas << 160) | uint160(address(code)));
+    }
+
     function start(
-        IGame rules,
+        Rules rules,
         bytes memory setup,
         uint256 players
     ) internal view returns (bool ok, bytes memory state) {
@@ -41,7 +52,7 @@ library GameCall {
     }
 
     function play(
-        IGame rules,
+        Rules rules,
         bytes memory state,
         uint256 player,
         bytes memory move
@@ -50,21 +61,21 @@ library GameCall {
         return _toState(ask(rules, abi.encodeCall(IGame.play, (state, player, move)), 64 + MAX_STATE_BYTES));
     }
 
-    function turn(IGame rules, bytes memory state) internal view returns (bool ok, uint256 player) {
+    function turn(Rules rules, bytes memory state) internal view returns (bool ok, uint256 player) {
         if (!_isState(state)) return (false, 0);
         bytes memory answer = ask(rules, abi.encodeCall(IGame.turn, (state)), 32);
         if (answer.length != 32) return (false, 0);
         return (true, _word(answer, 0));
     }
 
-    function expire(IGame rules, bytes memory state) internal view returns (bool ok, bytes memory next) {
+    function expire(Rules rules, bytes memory state) internal view returns (bool ok, bytes memory next) {
         if (!_isState(state)) return (false, "");
         return _toState(ask(rules, abi.encodeCall(IGame.expire, (state)), 64 + MAX_STATE_BYTES));
     }
 
     /// @param players Number of players, which is also the number of shares.
     function outcome(
-        IGame rules,
+        Rules rules,
         bytes memory state,
         uint256 players
     ) internal view returns (bool ok, bool over, uint256[] memory shareBps) {
@@ -121,12 +132,13 @@ library GameCall {
 
     /// @notice Result of any call of the rules; empty if the call failed or returned more than `maxBytes`. Solidity's
     /// own call would copy all returned data, at the caller's cost.
-    function ask(IGame rules, bytes memory input, uint256 maxBytes) internal view returns (bytes memory answer) {
-        uint256 left = gasleft();
-        if (left < REQUIRED_GAS) revert NotEnoughGas(left, REQUIRED_GAS);
+    function ask(Rules rules, bytes memory input, uint256 maxBytes) internal view returns (bytes memory answer) {
+        uint256 callGas = Rules.unwrap(rules) >> 160;
+        (uint256 left, uint256 required) = (gasleft(), callGas + GAS_MARGIN);
+        if (left < required) revert NotEnoughGas(left, required);
         assembly ("memory-safe") {
             let size := 0
-            if staticcall(GAS, rules, add(input, 32), mload(input), 0, 0) {
+            if staticcall(callGas, shr(96, shl(96, rules)), add(input, 32), mload(input), 0, 0) {
                 size := returndatasize()
             }
             if gt(size, maxBytes) {

@@ -5,10 +5,12 @@ pragma solidity 0.8.30;
 /// @param indices Strictly ascending.
 /// @param leaves Bytes of each leaf; empty for an empty leaf.
 /// @param next First index that was never used.
+/// @param gas Gas granted to calls of rules so far.
 struct Leaves {
     uint256[] indices;
     bytes[] leaves;
     uint256 next;
+    uint256 gas;
 }
 
 /// @title Leaves of the ledger in memory
@@ -51,7 +53,8 @@ library LedgerLeaves {
     uint256 internal constant RULES = (9 << 8) | 20;
     uint256 internal constant GAME_ASSET = (29 << 8) | 4;
     uint256 internal constant RAKE_BPS = (33 << 8) | 2;
-    uint256 internal constant FEES = (35 << 8) | 16;
+    uint256 internal constant CALL_GAS = (35 << 8) | 4;
+    uint256 internal constant FEES = (39 << 8) | 16;
 
     /// @notice Fields of exits, which have their owner at the same offset as accounts.
     uint256 internal constant EXIT_ASSET = (21 << 8) | 4;

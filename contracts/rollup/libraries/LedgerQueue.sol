@@ -93,10 +93,10 @@ library LedgerQueue {
     /// @dev The entry has the fields of the new leaf in the same order, except for the game's fees.
     function _list(Leaves memory leaves, bytes memory entry) private pure returns (uint256) {
         if (!leaves.hasRoom(1)) return LedgerRefusal.TREE_FULL;
-        bytes memory leaf = new bytes(51);
+        bytes memory leaf = new bytes(55);
         leaf[0] = bytes1(uint8(LedgerLeaves.GAME));
         assembly ("memory-safe") {
-            mcopy(add(leaf, 33), add(entry, 41), 34)
+            mcopy(add(leaf, 33), add(entry, 41), 38)
         }
         leaves.append(leaf);
         return LedgerRefusal.APPLIED;

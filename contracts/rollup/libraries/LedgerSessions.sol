@@ -2,7 +2,7 @@
 pragma solidity 0.8.30;
 
 import {IGame} from "../../game/IGame.sol";
-import {GameCall} from "../../game/libraries/GameCall.sol";
+import {GameCall, Rules} from "../../game/libraries/GameCall.sol";
 import {LedgerAuthority, Step} from "./LedgerAuthority.sol";
 import {LedgerLeaves, Leaves} from "./LedgerLeaves.sol";
 import {LedgerRefusal} from "./LedgerRefusal.sol";
@@ -100,7 +100,12 @@ library LedgerSessions {
         if (step.context.time >= step.context.movesHalt) return LedgerRefusal.WRONG_TIME;
         if (!step.mayAct(balance.get(LedgerLeaves.HOLDER), 0, LedgerAuthority.GAMES, gameLeaf))
             return LedgerRefusal.NOT_AUTHORIZED;
-        (bool ok, bytes memory next) = GameCall.play(_rules(game), session.stateOf(), v[1], step.transaction.data);
+        (bool ok, bytes memory next) = GameCall.play(
+            _grantCall(step, game),
+            session.stateOf(),
+            v[1],
+            step.transaction.data
+        );
         if (!ok) return LedgerRefusal.RULES_REFUSED;
 
         step.advance(account);
@@ -120,7 +125,7 @@ library LedgerSessions {
         bool ended = session.get(LedgerLeaves.ENDS_BY) < step.context.queueTime;
         if (!ended && session.get(LedgerLeaves.DEADLINE) >= step.context.queueTime) return LedgerRefusal.WRONG_TIME;
         if (step.context.time >= step.context.movesHalt) return LedgerRefusal.WRONG_TIME;
-        (bool ok, bool over, uint256[] memory shares) = _outcome(session, game);
+        (bool ok, bool over, uint256[] memory shares) = _outcome(step, session, game);
         if (ok && over) _payOutcome(step.leaves, index, session, game, shares);
         else if (!ok || ended) _giveBack(step.leaves, index, session);
         else _expire(step, index, session, game);
@@ -135,7 +140,7 @@ library LedgerSessions {
         bytes memory game = step.leaves.at(session.get(LedgerLeaves.SESSION_GAME));
         if (session.get(LedgerLeaves.PHASE) != RUNNING) return LedgerRefusal.WRONG_PHASE;
         if (step.context.time >= step.context.movesHalt) return LedgerRefusal.WRONG_TIME;
-        (bool ok, bool over, uint256[] memory shares) = _outcome(session, game);
+        (bool ok, bool over, uint256[] memory shares) = _outcome(step, session, game);
         if (ok && !over) return LedgerRefusal.RULES_REFUSED;
         if (ok) _payOutcome(step.leaves, index, session, game, shares);
         else _giveBack(step.leaves, index, session);
@@ -223,7 +228,7 @@ library LedgerSessions {
 
     function _start(Step memory step, uint256 index, bytes memory session, bytes memory game) private view {
         (bool ok, bytes memory state) = GameCall.start(
-            _rules(game),
+            _grantCall(step, game),
             session.stateOf(),
             session.get(LedgerLeaves.PLAYERS)
         );
@@ -238,16 +243,17 @@ library LedgerSessions {
 
     function _expire(Step memory step, uint256 index, bytes memory session, bytes memory game) private view {
         bytes memory state = session.stateOf();
-        (bool ok, bytes memory next) = GameCall.expire(_rules(game), state);
+        (bool ok, bytes memory next) = GameCall.expire(_grantCall(step, game), state);
         if (!ok || keccak256(next) == keccak256(state)) _giveBack(step.leaves, index, session);
         else _goOn(step, index, session, next);
     }
 
     function _outcome(
+        Step memory step,
         bytes memory session,
         bytes memory game
     ) private view returns (bool ok, bool over, uint256[] memory shares) {
-        return GameCall.outcome(_rules(game), session.stateOf(), session.get(LedgerLeaves.PLAYERS));
+        return GameCall.outcome(_grantCall(step, game), session.stateOf(), session.get(LedgerLeaves.PLAYERS));
     }
 
     /// @dev Pays the pot minus the rake, by shares.
@@ -299,7 +305,10 @@ library LedgerSessions {
         balance.set(LedgerLeaves.AMOUNT, uint128(balance.get(LedgerLeaves.AMOUNT) + amount));
     }
 
-    function _rules(bytes memory game) private pure returns (IGame) {
-        return IGame(address(uint160(game.get(LedgerLeaves.RULES))));
+    /// @dev Counts the gas of one call, and returns the rules to call.
+    function _grantCall(Step memory step, bytes memory game) private pure returns (Rules) {
+        uint256 callGas = game.get(LedgerLeaves.CALL_GAS);
+        step.leaves.gas += callGas;
+        return GameCall.rulesOf(IGame(address(uint160(game.get(LedgerLeaves.RULES)))), callGas);
     }
 }

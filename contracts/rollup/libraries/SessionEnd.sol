@@ -2,7 +2,7 @@
 pragma solidity 0.8.30;
 
 import {IGame} from "../../game/IGame.sol";
-import {GameCall} from "../../game/libraries/GameCall.sol";
+import {GameCall, Rules} from "../../game/libraries/GameCall.sol";
 import {LedgerLeaves} from "./LedgerLeaves.sol";
 
 /// @title Payout of a session that was open at a freeze
@@ -18,7 +18,8 @@ library SessionEnd {
         uint256 players = session.get(LedgerLeaves.JOINED);
         uint256 stake = session.get(LedgerLeaves.STAKE);
         if (session.get(LedgerLeaves.PHASE) == RUNNING) {
-            IGame rules = IGame(address(uint160(game.get(LedgerLeaves.RULES))));
+            IGame code = IGame(address(uint160(game.get(LedgerLeaves.RULES))));
+            Rules rules = GameCall.rulesOf(code, game.get(LedgerLeaves.CALL_GAS));
             (bool ok, bool over, uint256[] memory shares) = GameCall.outcome(rules, session.stateOf(), players);
             if (ok && over) return _divide(stake * players, shares);
         }

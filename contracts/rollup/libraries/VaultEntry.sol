@@ -32,8 +32,14 @@ library VaultEntry {
         return abi.encodePacked(uint8(kind), to, account, id, amount);
     }
 
-    function ofGame(uint64 gameId, address rules, uint32 asset, uint16 rakeBps) internal pure returns (bytes memory) {
-        return abi.encodePacked(uint8(LedgerQueue.LIST_GAME), gameId, rules, asset, rakeBps);
+    function ofGame(
+        uint64 gameId,
+        address rules,
+        uint32 asset,
+        uint16 rakeBps,
+        uint32 callGas
+    ) internal pure returns (bytes memory) {
+        return abi.encodePacked(uint8(LedgerQueue.LIST_GAME), gameId, rules, asset, rakeBps, callGas);
     }
 
     function isAsset(bytes memory entry) internal pure returns (bool) {

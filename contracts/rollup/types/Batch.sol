@@ -66,8 +66,8 @@ function batchHash(Batch memory batch) pure returns (bytes32 hash) {
     assembly ("memory-safe") {
         let words := mload(0x40)
         mcopy(words, batch, 64)
-        mcopy(add(words, 64), mload(add(batch, 64)), 96)
-        mcopy(add(words, 160), add(batch, 96), 256)
-        hash := keccak256(words, 416)
+        mcopy(add(words, 64), mload(add(batch, 64)), 128)
+        mcopy(add(words, 192), add(batch, 96), 256)
+        hash := keccak256(words, 448)
     }
 }

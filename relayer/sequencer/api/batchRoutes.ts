@@ -51,13 +51,13 @@ export function batchRoutes(
     const unknown = notFound("UNKNOWN_BATCH", `batch ${number} is not known here`);
     if (sealed === undefined && found === undefined) throw unknown;
     const { time, queueTime } = sealed?.header ?? found?.batch ?? refuse(unknown);
-    const { root, nextLeaf, queue } = sealed?.state ?? found?.batch.state ?? refuse(unknown);
+    const { root, nextLeaf, queue, gas } = sealed?.state ?? found?.batch.state ?? refuse(unknown);
     return jsonOf({
       number,
       status: progress.statusOf(number),
       time,
       queueTime,
-      state: { root, nextLeaf, queue },
+      state: { root, nextLeaf, queue, gas },
       segments: sealed?.segments.length ?? found?.batch.segments,
       ...(sealed !== undefined && { transactions: sealed.transactions }),
       ...(found !== undefined && { hash: found.hash, batch: found.batch }),

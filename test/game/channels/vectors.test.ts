@@ -32,6 +32,7 @@ const balances = fc.array(uint(256), { minLength: 2, maxLength: 16 });
 const channel: fc.Arbitrary<Channel> = fc.record({
   gameId: uint(256),
   rules: address,
+  callGas: uint(32),
   token: address,
   participants: fc.array(fc.record({ account: address, signer: address, deposit: uint(128) }), { maxLength: 16 }),
   challengeSeconds: uint(32),

@@ -103,7 +103,15 @@ describe("a signature over leaves", () => {
 
   it("moves in no other game, for no other stake, and behind no other setup", () => {
     const listed = (gameId: bigint): Entry => {
-      return { kind: "ListGame", queuedAt, gameId, rules: player(50).address, asset: 0, rakeBps: 0 };
+      return {
+        kind: "ListGame",
+        queuedAt,
+        gameId,
+        rules: player(50).address,
+        asset: 0,
+        rakeBps: 0,
+        callGas: 1_000_000,
+      };
     };
     /** Session 7 between both players: Alice opened it with her first nonce, Bob's next nonce is 1. */
     const sessionOf = (game: number, stake: bigint, setup = new Uint8Array()): Ledger => {

@@ -43,6 +43,7 @@ class Table {
       rules: new Uint8Array(20).fill(9),
       asset: 0,
       rakeBps: RAKE_BPS,
+      callGas: 1_000_000,
     };
     run(this.ledger, segmentOf(3), [...deposits, game]);
   }

@@ -24,8 +24,8 @@ function sample(): { readonly ledger: Ledger; readonly batch: Batch; readonly en
   ledger.append({ kind: "Exit", owner: player(1).address, asset: 0, amount: 1n });
   ledger.put(17, undefined);
   ledger.commit(3n);
-  const { root, nextLeaf, queue } = ledger.state();
-  const batch = { ...firstBatch({ number: 4n, timestamp: 1_000n }), number: 9n, state: { root, nextLeaf, queue } };
+  const { root, nextLeaf, queue, gas } = ledger.state();
+  const batch = { ...firstBatch({ number: 4n, timestamp: 1_000n }), number: 9n, state: { root, nextLeaf, queue, gas } };
   return { ledger, batch, entries: [Uint8Array.of(1, 2, 3), new Uint8Array(300).fill(9)] };
 }
 

@@ -57,7 +57,14 @@ describe("charging at the sequencer's door", () => {
     chain = new MemoryChain();
     directory = newDirectory();
     fund(chain, players);
-    chain.enqueue({ kind: "ListGame", gameId: GAME_ID, rules: new Uint8Array(20).fill(7), asset: 0, rakeBps: 0 });
+    chain.enqueue({
+      kind: "ListGame",
+      gameId: GAME_ID,
+      rules: new Uint8Array(20).fill(7),
+      asset: 0,
+      rakeBps: 0,
+      callGas: 1_000_000,
+    });
     running = await start(chain, directory, { quotas: QUOTAS, answer: furnace, clock: stoppedClock(), ...options });
     const game = 2 * players + 1;
     await until(() => running.sequencer.state?.leaf(game)?.kind === "Game");

@@ -28,7 +28,13 @@ const sealed = (...segments: readonly PostedSegment[]): SealedBatch => numbered(
 function numbered(number: bigint, ...segments: readonly PostedSegment[]): SealedBatch {
   const header = { number, time: 5n, queueTime: 4n, movesHalt: 0n, entries: [] };
   const hash = new Uint8Array(32).fill(9);
-  return { header, state: { root: hash, nextLeaf: 3, queue: 2n, hash }, segments, results: [], transactions: 1 };
+  return {
+    header,
+    state: { root: hash, nextLeaf: 3, queue: 2n, gas: 0n, hash },
+    segments,
+    results: [],
+    transactions: 1,
+  };
 }
 
 /** A poster on a chain that accepts everything. */

@@ -214,7 +214,14 @@ describe("sequencer and what layer 1 makes of its batches", () => {
       it(`a player who joins, where another's session for ${stake} came between`, async () => {
         const [chain, directory] = [funded(), newDirectory()];
         const [game, session] = [7, 8];
-        chain.enqueue({ kind: "ListGame", gameId: 1n, rules: player(50).address, asset: 0, rakeBps: 0 });
+        chain.enqueue({
+          kind: "ListGame",
+          gameId: 1n,
+          rules: player(50).address,
+          asset: 0,
+          rakeBps: 0,
+          callGas: 1_000_000,
+        });
         const terms = { players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() } as const;
         const open = (stake: bigint, balance: number) =>
           ({ kind: "SessionOpen", balance, game, stake, ...terms }) as const;

@@ -55,7 +55,7 @@ describe("a watchtower process over anvil", function () {
     const manager = await deploy<AccessManager>("AccessManager", alice.address);
     registry = await deploy<GameRegistry>("GameRegistry", await manager.getAddress(), 7_000, 2_000, 1_000);
     const game = await deploy<TicTacToe>("TicTacToe");
-    await (await registry.registerGame(await game.getAddress(), 0, "ipfs://tic-tac-toe")).wait();
+    await (await registry.registerGame(await game.getAddress(), 0, 1_000_000, "ipfs://tic-tac-toe")).wait();
     channels = await deploy<StateChannels>("StateChannels", await registry.getAddress());
     venue = { chainId: 31_337n, channels: await channels.getAddress() };
 
@@ -108,6 +108,7 @@ describe("a watchtower process over anvil", function () {
     const channel: Channel = {
       gameId: 1n,
       rules: (await registry.gameOf(1)).rules,
+      callGas: 1_000_000n,
       token: CHANNEL_BNB,
       participants: [alice, bob].map(({ address }, index) => ({
         account: address,

@@ -29,6 +29,7 @@ export function sampleChannel(nonce: bigint, challengeSeconds = 3_600n): Channel
   return {
     gameId: 1n,
     rules: "0x00000000000000000000000000000000000000a1",
+    callGas: 1_000_000n,
     token: CHANNEL_BNB,
     participants: keys.map((key) => ({ account: computeAddress(key), signer: computeAddress(key), deposit: 100n })),
     challengeSeconds,

@@ -1,5 +1,4 @@
-import type { StateHeader } from "../../../protocol/ledger/batch";
-import { stateHash } from "../../../protocol/ledger/segment";
+import { stateHash, type StateHeader } from "../../../protocol/ledger/batch";
 import { crypto } from "../../support/ledger";
 import { Layer2, type Draft } from "../../support/rollup/rollup";
 import { ALICE, BOB, expectCaught, openScene, type Scene } from "../../support/rollup/lies";
@@ -12,7 +11,7 @@ async function threeTransfers({ draft, body }: Scene): Promise<Draft> {
 
 /** Claims a different state after the last segment. */
 function ending(draft: Draft, state: StateHeader): Draft {
-  const claimed = stateHash(crypto, state.root, state.nextLeaf, state.queue);
+  const claimed = stateHash(crypto, state);
   const segments = draft.segments.map((segment, i) =>
     i + 1 === draft.segments.length ? { ...segment, claimed } : segment,
   );

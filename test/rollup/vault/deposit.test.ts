@@ -319,7 +319,7 @@ describe("RollupVault: deposits", () => {
       await expect(bank.connect(payer).listGame(GAME, 3, { value: price }))
         .to.be.revertedWithCustomError(games.splitter, "TokenNotAllowed")
         .withArgs(await token.getAddress());
-      await games.registry.connect(games.developer).registerGame(games.rules as never, 0, "ipfs://free");
+      await games.registry.connect(games.developer).registerGame(games.rules as never, 0, 1_000_000, "ipfs://free");
       await expect(bank.connect(payer).listGame(2, 3, { value: price })).to.emit(bank, "GameListed");
     });
 
@@ -334,6 +334,7 @@ describe("RollupVault: deposits", () => {
         rules: getBytes(rules),
         asset: SILVER_ASSET,
         rakeBps: Number(RAKE_BPS),
+        callGas: 1_000_000,
       });
       await expect(bank.connect(payer).listGame(GAME, SILVER_ASSET, { value: price }))
         .to.emit(bank, "GameListed")

@@ -36,7 +36,7 @@ interface Scene {
 async function deployed(): Promise<{ channels: string; rules: string; accounts: readonly string[] }> {
   const { registry, channels } = await deployChannels();
   const game = await ethers.deployContract("TicTacToe");
-  await registry.registerGame(await game.getAddress(), 0, "ipfs://tic-tac-toe");
+  await registry.registerGame(await game.getAddress(), 0, 1_000_000, "ipfs://tic-tac-toe");
   const { rules } = await registry.gameOf(TIC_TAC_TOE);
   const accounts = (await ethers.getSigners()).slice(0, 2).map(({ address }) => address);
   return { channels: await channels.getAddress(), rules, accounts };
@@ -50,6 +50,7 @@ async function scene(): Promise<Scene> {
   const channel = {
     gameId: TIC_TAC_TOE,
     rules: address,
+    callGas: 1_000_000n,
     token: ethers.ZeroAddress,
     participants: accounts.map((account, index) => ({ account, signer: keyOf(index).address, deposit: DEPOSIT })),
     challengeSeconds: CHALLENGE_SECONDS,
@@ -57,7 +58,7 @@ async function scene(): Promise<Scene> {
     nonce: 1n,
   };
   const contract = new ChannelContract(channel, venue, provider);
-  const rules = await new RuleBook(provider).rulesAt(address);
+  const rules = await new RuleBook(provider).rulesAt(address, channel.callGas);
   const links = mesh(2);
   const seats = await Promise.all(
     accounts.map(async (address, me): Promise<Seat> => {

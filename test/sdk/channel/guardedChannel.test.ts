@@ -68,7 +68,7 @@ const HOSTILE: Readonly<Record<string, Methods>> = {
 async function deployed(): Promise<{ channels: string; rules: string; accounts: readonly string[] }> {
   const { registry, channels } = await deployChannels();
   const game = await ethers.deployContract("TicTacToe");
-  await registry.registerGame(await game.getAddress(), 0, "ipfs://tic-tac-toe");
+  await registry.registerGame(await game.getAddress(), 0, 1_000_000, "ipfs://tic-tac-toe");
   const { rules } = await registry.gameOf(TIC_TAC_TOE);
   const accounts = (await ethers.getSigners()).slice(0, 2).map(({ address }) => address);
   return { channels: await channels.getAddress(), rules, accounts };
@@ -108,6 +108,7 @@ class Scene {
     const channel = {
       gameId: TIC_TAC_TOE,
       rules: address,
+      callGas: 1_000_000n,
       token: ethers.ZeroAddress,
       participants: accounts.map((account, me) => ({ account, signer: keyOf(me).address, deposit: DEPOSIT })),
       challengeSeconds: HOUR,
@@ -118,7 +119,7 @@ class Scene {
       JsonRpcSigner,
       JsonRpcSigner,
     ];
-    const rules = await new RuleBook(provider).rulesAt(address);
+    const rules = await new RuleBook(provider).rulesAt(address, channel.callGas);
     const contract = new ChannelContract(channel, venue, provider);
     const scene = new Scene(channel, venue, provider, signers, rules, contract);
     await scene.sit(hostile);

@@ -128,28 +128,27 @@ describe("RuleBook", () => {
         return "0x5f5ffd";
       },
     });
-    const [one, two] = await Promise.all([
-      book.rulesAt(CODE_AT),
-      book.rulesAt(CODE_AT.toUpperCase().replace("0X", "0x")),
+    await Promise.all([
+      book.rulesAt(CODE_AT, 1_000_000),
+      book.rulesAt(CODE_AT.toUpperCase().replace("0X", "0x"), 10_000),
     ]);
-    expect(one).to.equal(two);
     expect(asked).to.equal(1);
   });
 
   it("refuses an address without code, and asks again later", async () => {
     const codes = ["0x", "0x5f5ffd"];
     const book = new RuleBook({ getCode: async () => codes.shift() as string });
-    expect(await codeOf(book.rulesAt(CODE_AT))).to.equal("RULES_MISSING");
-    expect(await codeOf(book.rulesAt(CODE_AT))).to.equal("done");
+    expect(await codeOf(book.rulesAt(CODE_AT, 1_000_000))).to.equal("RULES_MISSING");
+    expect(await codeOf(book.rulesAt(CODE_AT, 1_000_000))).to.equal("done");
   });
 
   it("refuses rules that are not pure", async () => {
     const book = new RuleBook({ getCode: async () => "0x4200" });
-    expect(await codeOf(book.rulesAt(CODE_AT))).to.equal("RULES_IMPURE");
+    expect(await codeOf(book.rulesAt(CODE_AT, 1_000_000))).to.equal("RULES_IMPURE");
   });
 
   it("says that the endpoint failed", async () => {
     const book = new RuleBook({ getCode: () => Promise.reject(new Error("no")) });
-    expect(await codeOf(book.rulesAt(CODE_AT))).to.equal("CHAIN_FAILED");
+    expect(await codeOf(book.rulesAt(CODE_AT, 1_000_000))).to.equal("CHAIN_FAILED");
   });
 });

@@ -20,8 +20,18 @@ import { Random } from "../random";
 
 /** Input of a verifier for a segment, with the expected result. */
 export interface HeavySegment {
-  readonly before: { readonly root: Uint8Array; readonly nextLeaf: number; readonly queue: bigint };
-  readonly after: { readonly root: Uint8Array; readonly nextLeaf: number; readonly queue: bigint };
+  readonly before: {
+    readonly root: Uint8Array;
+    readonly nextLeaf: number;
+    readonly queue: bigint;
+    readonly gas: bigint;
+  };
+  readonly after: {
+    readonly root: Uint8Array;
+    readonly nextLeaf: number;
+    readonly queue: bigint;
+    readonly gas: bigint;
+  };
   readonly context: BatchContext;
   readonly body: Uint8Array;
   readonly witness: {
@@ -136,6 +146,7 @@ class Maker {
       rules: address,
       asset: ASSET,
       rakeBps: 0x0111,
+      callGas: 1_000_000,
       fees: AMOUNT,
     };
     return this.tree.plant(game);
@@ -274,7 +285,15 @@ class Maker {
       case "Allow":
         return encodeEntry({ kind: part, queuedAt, to, account: this.account(), id: this.id, amount: 0x11_22_33_44n });
       case "ListGame":
-        return encodeEntry({ kind: part, queuedAt, gameId: 0x11_22_33_44n, rules: to, asset: ASSET, rakeBps: 0x0111 });
+        return encodeEntry({
+          kind: part,
+          queuedAt,
+          gameId: 0x11_22_33_44n,
+          rules: to,
+          asset: ASSET,
+          rakeBps: 0x0111,
+          callGas: 1_000_000,
+        });
       case "Malformed":
         return encodeEntry({ kind: "Forced", queuedAt, sender: to, body: nonZero(this.random, MAX_FORCED_BYTES) });
       default: {
@@ -320,15 +339,15 @@ export function heavySegment(parts: readonly Part[], seed = 1, domain = DOMAIN, 
   const queue = 0x11_22_33_44n;
   const digests = new TransactionDigests(crypto, getBytes(TypedDataEncoder.hashDomain(domain)));
   const context = contextOf({ queueTo: queue + BigInt(entries.length), digests });
-  const nextLeaf = tree.nextLeaf;
+  const { nextLeaf, gas } = tree;
   const entryAt = (number: bigint): Entry => decodeEntry(entries[Number(number - queue)] as Uint8Array) as Entry;
   const steps = executeSegment(tree, body, queue, entryAt, context);
   let step = steps.next();
   while (step.done !== true) step = steps.next(answerOf(step.value));
   const { indices, leaves, siblings, before, after } = tree.proof();
   return {
-    before: { root: before, nextLeaf, queue },
-    after: { root: after, nextLeaf: tree.nextLeaf, queue: step.value.queue },
+    before: { root: before, nextLeaf, queue, gas },
+    after: { root: after, nextLeaf: tree.nextLeaf, queue: step.value.queue, gas: tree.gas },
     context,
     body,
     witness: { indices, leaves, siblings, entries },

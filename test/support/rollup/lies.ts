@@ -62,7 +62,7 @@ async function postScene() {
   const rules = await (await ethers.deployContract("TicTacToe")).getAddress();
   await layer2.deposit(ALICE.number, FUNDS);
   await layer2.deposit(BOB.number, FUNDS);
-  const game = { gameId: 1n, rules: getBytes(rules), asset: 0, rakeBps: 100 } as const;
+  const game = { gameId: 1n, rules: getBytes(rules), asset: 0, rakeBps: 100, callGas: 1_000_000 } as const;
   await layer2.enqueue({ kind: "ListGame", queuedAt: 0n, ...game });
   await layer2.post(await layer2.draft([bodyOf(layer2, 3)]));
   const open = { kind: "SessionOpen", balance: ALICE.balance, game: GAME, stake: STAKE, players: 2 } as const;

@@ -13,14 +13,20 @@ import {
   type Wallet,
 } from "ethers";
 import type { BatchContext } from "../../../protocol/ledger/authority";
-import { encodeSegments, segmentHash, type PostedSegment, type StateHeader } from "../../../protocol/ledger/batch";
+import {
+  stateHash,
+  encodeSegments,
+  segmentHash,
+  type PostedSegment,
+  type StateHeader,
+} from "../../../protocol/ledger/batch";
 import { encodeBlobs } from "../../../protocol/ledger/blobs";
 import { decodeEntry, encodeEntry, type Entry, type ForcedEntry } from "../../../protocol/ledger/entries";
 import { Ledger, type Undo, type Witness } from "../../../protocol/ledger/ledger";
 import type { Result } from "../../../protocol/ledger/result";
 import type { RulesAnswer, RulesCall } from "../../../protocol/ledger/rulesCall";
 import { leafContextOf } from "../../../protocol/ledger/leafContext";
-import { executeSegment, stateHash, type SegmentResult } from "../../../protocol/ledger/segment";
+import { executeSegment, type SegmentResult } from "../../../protocol/ledger/segment";
 import { TRANSACTIONS, TransactionDigests, type Transaction } from "../../../protocol/ledger/transactions";
 import type { BlobKzg } from "../../../relayer/rollup/kzg";
 import type {
@@ -34,10 +40,11 @@ import type {
 } from "../../../typechain-types";
 import { deploy, deployGatewayFrom } from "../crosschain";
 import { crypto, leafContextIn, player, segmentOf, signerAccountIn, type Seen } from "../ledger";
+import { WORK_RATES } from "../../../protocol/ledger/workClock";
 
 export const HOUR = 3_600n;
 export const DAY = 86_400n;
-export const PARAMS = { bond: 10n ** 18n, challengeSeconds: 7n * DAY, openSeconds: DAY };
+export const PARAMS = { bond: 10n ** 18n, challengeSeconds: 7n * DAY, openSeconds: DAY, rates: WORK_RATES };
 /** Price of entries, in wei per unit of the meter. */
 export const ENTRY_PRICE = 1_000n;
 
@@ -60,26 +67,28 @@ export interface StateStruct {
   readonly root: string;
   readonly nextLeaf: number;
   readonly queue: bigint;
+  readonly gas: bigint;
 }
 
 const BATCH_TYPE =
-  "tuple(uint64,bytes32,tuple(bytes32,uint32,uint64),uint64,uint64,uint64,uint64,address,uint8,uint32,bytes32)";
+  "tuple(uint64,bytes32,tuple(bytes32,uint32,uint64,uint64),uint64,uint64,uint64,uint64,address,uint8,uint32,bytes32)";
 
 export function hashOf(batch: BatchStruct): string {
-  const { root, nextLeaf, queue } = batch.state;
-  const words = [batch.number, batch.parent, [root, nextLeaf, queue], batch.time, batch.queueTime, batch.postedAt];
+  const { root, nextLeaf, queue, gas } = batch.state;
+  const words = [batch.number, batch.parent, [root, nextLeaf, queue, gas], batch.time, batch.queueTime, batch.postedAt];
   const rest = [batch.blockNumber, batch.poster, batch.mode, batch.segments, batch.data];
   return ethers.keccak256(AbiCoder.defaultAbiCoder().encode([BATCH_TYPE], [[...words, ...rest]]));
 }
 
-export const structOf = ({ root, nextLeaf, queue }: StateHeader): StateStruct => ({
+export const structOf = ({ root, nextLeaf, queue, gas }: StateHeader): StateStruct => ({
   root: hexlify(root),
   nextLeaf,
   queue,
+  gas,
 });
 
-export function stateHashOf({ root, nextLeaf, queue }: StateStruct): string {
-  return hexlify(stateHash(crypto, getBytes(root), nextLeaf, queue));
+export function stateHashOf(state: StateStruct): string {
+  return hexlify(stateHash(crypto, { ...state, root: getBytes(state.root) }));
 }
 
 export interface RollupFixture {
@@ -173,7 +182,7 @@ export async function deployRollupFrom(
   const beginning = {
     number: 0n,
     parent: ZERO,
-    state: { root: ZERO, nextLeaf: 1, queue: 0n },
+    state: { root: ZERO, nextLeaf: 1, queue: 0n, gas: 0n },
     time,
     queueTime: time,
     postedAt: time,
@@ -435,7 +444,7 @@ export class Layer2 {
     const segments = draft.segments.map((segment, i) => {
       if (i !== at) return segment;
       const after = change(segment.after);
-      return { ...segment, claimed: stateHash(crypto, after.root, after.nextLeaf, after.queue) };
+      return { ...segment, claimed: stateHash(crypto, after) };
     });
     return { ...draft, segments, state: last ? change(draft.state) : draft.state };
   }

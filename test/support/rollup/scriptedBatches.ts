@@ -88,11 +88,11 @@ export class ScriptedBatches {
       entries.map((bytes) => decodeEntry(bytes) as Entry),
     );
     for (let i = 0; i < SEGMENTS; i++) add(segmentOf(0, ...this.transfers()), []);
-    const { root, nextLeaf, queue } = ledger.state();
+    const { root, nextLeaf, queue, gas } = ledger.state();
     const batch = {
       ...parent.batch,
       ...{ number, time, queueTime: time, postedAt: time, blockNumber: number + 1n, segments: segments.length },
-      ...{ parent: Buffer.from(parent.hash.slice(2), "hex"), state: { root, nextLeaf, queue } },
+      ...{ parent: Buffer.from(parent.hash.slice(2), "hex"), state: { root, nextLeaf, queue, gas } },
     };
     const inputs = { entries, movesHalt: NO_HALT };
     this.made.push({ batch, hash: hexlify(batchHash(crypto, batch)), segments, inputs });

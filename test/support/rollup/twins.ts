@@ -48,10 +48,10 @@ export class Twins {
       games.push(sampleGame(name, await deployed(name)));
     }
     const answers = new BookAnswers({
-      rulesAt: async (address) => {
+      rulesAt: async (address, callGas) => {
         const code = codes.get(address);
         if (code === undefined) throw new SdkError("RULES_MISSING", { context: { address } });
-        return new EvmRules(evm, code);
+        return new EvmRules(evm, code, callGas);
       },
     });
     return new Twins(verifier, await verifier.getAddress(), answers, games);
@@ -83,7 +83,7 @@ export class Twins {
       siblings,
       entries: run.read,
     });
-    const expected = describe(hexlify(after.root), after.nextLeaf, after.queue, results);
+    const expected = describe(hexlify(after.root), after.nextLeaf, after.queue, after.gas, results);
     const found = await this.verify(call);
     return { results, undo, difference: found === expected ? undefined : `TypeScript ${expected}; Solidity ${found}` };
   }
@@ -94,13 +94,13 @@ export class Twins {
     try {
       const answer = (await network.provider.send("eth_call", [{ to: this.address, data }, "latest"])) as string;
       const [state, results] = abi.decodeFunctionResult("execute", answer);
-      return describe(state.root, Number(state.nextLeaf), state.queue, (results as bigint[]).map(Number));
+      return describe(state.root, Number(state.nextLeaf), state.queue, state.gas, (results as bigint[]).map(Number));
     } catch (error) {
       return `failed: ${error instanceof Error ? error.message : String(error)}`;
     }
   }
 }
 
-function describe(root: string, nextLeaf: number, queue: bigint, results: readonly number[]): string {
-  return `root ${root}, next leaf ${nextLeaf}, queue ${queue}, results [${results.join()}]`;
+function describe(root: string, nextLeaf: number, queue: bigint, gas: bigint, results: readonly number[]): string {
+  return `root ${root}, next leaf ${nextLeaf}, queue ${queue}, gas ${gas}, results [${results.join()}]`;
 }

@@ -45,6 +45,7 @@ interface StateVector {
   readonly root: string;
   readonly nextLeaf: number;
   readonly queue: string;
+  readonly gas: string;
 }
 
 export interface SegmentVector {

@@ -202,7 +202,15 @@ describe("the audit of layer 2", () => {
 
   it("counts the coins of balances, seats, fees and exits, but not of exits that were paid", () => {
     const nobody = new Uint8Array(20);
-    const game = { kind: "Game", gameId: 1n, rules: nobody, asset: 0, rakeBps: 0, fees: 7n } as const;
+    const game = {
+      kind: "Game",
+      gameId: 1n,
+      rules: nobody,
+      asset: 0,
+      rakeBps: 0,
+      callGas: 1_000_000,
+      fees: 7n,
+    } as const;
     const times = { moveSeconds: 1, lifeSeconds: 1, deadline: 0n, endsBy: 0n, opening: 0n };
     const seats = { stake: 10n, players: 2, joined: 2, balances: [3, 4] };
     const session: Leaf = { kind: "Session", game: 1, phase: RUNNING, state: new Uint8Array(), ...times, ...seats };

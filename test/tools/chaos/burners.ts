@@ -80,7 +80,7 @@ export class Burners {
 
     const furnace = await deployMock(home, "FurnaceGameMock");
     const registry = games.registry.connect(stranger);
-    await (await registry.registerGame(await furnace.getAddress(), 0, "ipfs://furnace")).wait();
+    await (await registry.registerGame(await furnace.getAddress(), 0, 1_000_000, "ipfs://furnace")).wait();
     const gameId = await registry.gameCount();
     await client.listGame(stranger, gameId, ASSET.BNB);
     type Opened = Pick<Burner, "api" | "signer" | "account"> & { readonly balance: number };

@@ -110,7 +110,7 @@ export class Forger {
     const transaction = log && (await provider.getTransaction(log.transactionHash));
     const posting = transaction && decodePosting(transaction.data);
     if (posting === undefined || posting === null) throw new Error(`no call of batch ${head.number} was found`);
-    const { root, nextLeaf, queue } = posting.claim.state;
+    const { root, nextLeaf, queue, gas } = posting.claim.state;
     const { queuedAt } = await rollup.entryOf(queue);
     const now = BigInt((await provider.getBlock("latest"))?.timestamp ?? 0);
     const time = now > head.time ? now : head.time;
@@ -118,7 +118,7 @@ export class Forger {
     return {
       parent,
       parentBlock: head.blockNumber,
-      state: { root: keccak256(root), nextLeaf, queue },
+      state: { root: keccak256(root), nextLeaf, queue, gas },
       time,
       queueTime,
     };

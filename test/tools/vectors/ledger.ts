@@ -110,7 +110,7 @@ function leaves(): readonly unknown[] {
     { kind: "Balance", account: 1, asset: 70_000, amount: (1n << 128n) - 1n },
     { kind: "Item", account: 1, id: (1n << 256n) - 2n, amount: 1n },
     { kind: "Allowance", account: 4_000_000_000, id: 3n, amount: (1n << 64n) - 1n },
-    { kind: "Game", gameId: 12n, rules: RULES, asset: 1, rakeBps: 1_000, fees: 77n },
+    { kind: "Game", gameId: 12n, rules: RULES, asset: 1, rakeBps: 1_000, callGas: 1_000_000, fees: 77n },
     {
       kind: "Session",
       game: 5,
@@ -152,11 +152,11 @@ function trees(): readonly unknown[] {
 async function segments(): Promise<unknown> {
   const path = resolve(__dirname, "../../../artifacts/contracts/mocks/ScriptedGameMock.sol/ScriptedGameMock.json");
   const { deployedBytecode } = JSON.parse(readFileSync(path, "utf8")) as { deployedBytecode: string };
-  const rules = new EvmRules(await createRulesEvm(), getBytes(deployedBytecode));
+  const [evm, code] = [await createRulesEvm(), getBytes(deployedBytecode)];
   const book = new BookAnswers({
-    rulesAt: async (address) => {
+    rulesAt: async (address, callGas) => {
       if (address !== hexlify(RULES)) throw new SdkError("RULES_MISSING", { context: { address } });
-      return rules;
+      return new EvmRules(evm, code, callGas);
     },
   });
   const ledger = new Ledger(crypto);
@@ -179,7 +179,7 @@ async function segments(): Promise<unknown> {
         return answer;
       },
     };
-    const { root, nextLeaf, queue } = ledger.state();
+    const { root, nextLeaf, queue, gas } = ledger.state();
     const { entries, time, queueTime, movesHalt } = segment;
     const context = { time, queueTime, queueTo: queue + BigInt(entries.length - segment.leftBehind), movesHalt };
     const body = bodyOf(segment);
@@ -189,7 +189,7 @@ async function segments(): Promise<unknown> {
     ledger.commit(run.queue);
     const after = ledger.state();
     vectors.push({
-      before: { root, nextLeaf, queue },
+      before: { root, nextLeaf, queue, gas },
       context,
       body,
       witness: {
@@ -200,7 +200,7 @@ async function segments(): Promise<unknown> {
       },
       answers,
       results: [...run.entries, ...run.transactions],
-      after: { root: after.root, nextLeaf: after.nextLeaf, queue: after.queue, hash: after.hash },
+      after: { root: after.root, nextLeaf: after.nextLeaf, queue: after.queue, gas: after.gas, hash: after.hash },
     });
   }
   return { rules: { address: RULES, code: deployedBytecode }, segments: vectors };
