@@ -1,4 +1,4 @@
-import type { ContractName } from "../contracts";
+import type { SAMPLE_CALL_GAS } from "../../protocol/sampleCallGas";
 import { DeploymentError } from "../deploymentError";
 import { parseInteger, type EnvironmentReader } from "../environment";
 
@@ -11,7 +11,7 @@ export interface GameParameters {
   /** Part of a sale of items that is the item's game's revenue, in basis points. */
   readonly marketFeeBps: bigint;
   /** Games to create and register, in this order. */
-  readonly samples: readonly ContractName[];
+  readonly samples: readonly (keyof typeof SAMPLE_CALL_GAS)[];
 }
 
 /** The white paper leaves the parts open; the environment may say otherwise. */
