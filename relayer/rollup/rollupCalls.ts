@@ -91,8 +91,8 @@ export interface PostingCall {
 /** Digits of a word, and of `0x` with a selector. */
 const WORD = 64;
 const SELECTOR = 10;
-/** Words before the segments: seven of the claim, then the position of the segments or, for blobs, their number. */
-const HEAD_WORDS = 8;
+/** Words before the segments: eight of the claim, then the position of the segments or, for blobs, their number. */
+const HEAD_WORDS = 9;
 
 /** Decodes a call of `postBatch` or `postBlobs`; undefined for any other or a malformed one. */
 export function decodePosting(input: string): PostingCall | undefined {

@@ -83,6 +83,7 @@ describe("GameRegistry", () => {
       expect(registry.interface.getFunction("registerGame").inputs.map(({ name }) => name)).to.deep.equal([
         "rules",
         "rakeBps",
+        "callGas",
         "uri",
       ]);
       const game = await registry.gameOf(1);

@@ -13,7 +13,7 @@ const SIZES: Readonly<Record<string, readonly number[]>> = {
   Balance: [4, 4, 16],
   Item: [4, 32, 8],
   Allowance: [4, 32, 8],
-  Game: [8, 20, 4, 2, 16],
+  Game: [8, 20, 4, 2, 4, 16],
   Session: [4, 16, 1, 1, 1, 4, 4, 8, 8, 32],
   Exit: [20, 4, 16],
   ItemExit: [20, 32, 8],

@@ -9,7 +9,7 @@ import type { ChainHead } from "../../../relayer/sequencer/sequencerPorts";
 const CLAIM = {
   parent: `0x${"11".repeat(32)}`,
   parentBlock: 7n,
-  state: { root: `0x${"22".repeat(32)}`, nextLeaf: 3n, queue: 4n, gas: 0n },
+  state: { root: `0x${"22".repeat(32)}`, nextLeaf: 3n, queue: 4n, gas: 9n },
   time: 5n,
   queueTime: 6n,
 };
@@ -32,7 +32,7 @@ describe("calls that post a batch", () => {
   it("are written as ethers does, however long their segments are", () => {
     const hash = new Uint8Array(32).fill(0x22);
     const header = { number: 1n, time: 5n, queueTime: 6n, movesHalt: 0n, entries: [] };
-    const state = { root: hash, nextLeaf: 3, queue: 4n, gas: 0n, hash };
+    const state = { root: hash, nextLeaf: 3, queue: 4n, gas: 9n, hash };
     const parent = { hash: new Uint8Array(32).fill(0x11), blockNumber: 7n } as ChainHead;
     for (const length of [1, 29, 30, 31, 6_000]) {
       const posted = [{ body: new Uint8Array(length).fill(length), claimed: hash }];
@@ -44,14 +44,14 @@ describe("calls that post a batch", () => {
   });
 
   it("are none where their segments would reach beyond the call, as the contract refuses them", () => {
-    const at = 10 + 7 * 64;
+    const at = 10 + 8 * 64;
     const withWord = (from: number, word: bigint): string =>
       call.slice(0, from) + word.toString(16).padStart(64, "0") + call.slice(from + 64);
     const rest = BigInt(call.length - at - 2 * 64) / 2n;
     expect(decodePosting(withWord(at + 64, rest))?.segments).to.have.length(Number(rest));
     for (const word of [rest + 1n, 2n ** 64n, 2n ** 256n - 1n]) {
       expect(decodePosting(withWord(at + 64, word))).to.equal(undefined);
-      expect(decodePosting(withWord(at, word + 256n))).to.equal(undefined);
+      expect(decodePosting(withWord(at, word + 288n))).to.equal(undefined);
     }
   });
 

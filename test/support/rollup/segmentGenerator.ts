@@ -196,15 +196,16 @@ export class SegmentGenerator {
       case 4: {
         const rules = random.below(10) === 0 ? random.bytes(20) : random.pick(this.games).rules;
         const asset = random.below(5) === 0 ? 1 : 0;
+        const rakeBps = random.below(1_001);
         // With the least gas some calls of the sample games fail.
-        const callGas = random.pick([10_000, 25_001, 1_000_000, 1_000_000]);
+        const callGas = [10_000, 25_001][rakeBps % 4] ?? 1_000_000;
         return encodeEntry({
           kind: "ListGame",
           queuedAt,
           gameId: id,
           rules,
           asset,
-          rakeBps: random.below(1_001),
+          rakeBps,
           callGas,
         });
       }
