@@ -1,4 +1,4 @@
-import { answerText } from "../base/answerText";
+import { answerText, httpRequest } from "../base/httpRequest";
 import { within } from "../base/abort";
 import { RelayerError } from "../base/errors";
 import type { Attestation, AttestationPeer, RotationAttestation } from "../base/ports";
@@ -40,9 +40,9 @@ export class HttpPeer implements AttestationPeer {
     }
     try {
       return await within(waitMs + TIMEOUT_MS, signal, async (limited) => {
-        const response = await fetch(url, { signal: limited, redirect: "error" });
+        const response = await httpRequest(url, limited);
         const text = await answerText(response, ANSWER_BYTES);
-        if (!response.ok) throw new Error(`HTTP status ${response.status}: ${text.slice(0, 200)}`);
+        if (response.status !== 200) throw new Error(`HTTP status ${response.status}: ${text.slice(0, 200)}`);
         return JSON.parse(text) as unknown;
       });
     } catch (error) {

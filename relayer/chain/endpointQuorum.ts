@@ -1,3 +1,4 @@
+import { bytesToHex } from "../../protocol/hex";
 import {
   QUORUM_SLOT,
   epochSlot,
@@ -136,7 +137,7 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
     if (epoch === 0n) return { epoch, validUntil: 0n, signers: [] };
     const { set, validUntil } = readEpoch(await word(epochSlot(epoch)));
     const { codeHash } = await this.proofs.account(set, [], block, signal);
-    return { epoch, validUntil, signers: readSignerSet(await this.proofs.code(set, codeHash, signal)) };
+    return { epoch, validUntil, signers: readSignerSet(bytesToHex(await this.proofs.code(set, codeHash, signal))) };
   }
 
   async logs(query: LogQuery, signal: AbortSignal): Promise<LogPage> {
@@ -172,7 +173,9 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
     if (this.calls === undefined)
       return this.agreedAt("eth_getCode", [account], `the code of ${account}`, block, signal);
     const code = async (at: VerifiedBlock): Promise<string> =>
-      this.proofs.code(account, (await this.proofs.account(account, [], at, signal)).codeHash, signal);
+      bytesToHex(
+        await this.proofs.code(account, (await this.proofs.account(account, [], at, signal)).codeHash, signal),
+      );
     return this.provenAt(block, code, signal);
   }
 

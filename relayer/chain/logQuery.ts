@@ -1,4 +1,4 @@
-import { AnswerTooLarge } from "../base/answerText";
+import { AnswerTooLarge } from "../base/httpRequest";
 import { RelayerError } from "../base/errors";
 import type { ChainLog, LogFilter } from "../base/ports";
 import { bytes, fields, list, quantity } from "./quantity";

@@ -1,4 +1,5 @@
 import { decodeRlp, keccak256, type RlpStructuredData } from "ethers";
+import { hexToBytes } from "../../protocol/hex";
 import { RelayerError } from "../base/errors";
 
 /** Root of an empty trie. */
@@ -10,7 +11,7 @@ function invalid(reason: string): RelayerError {
   return new RelayerError("PROOF_INVALID", `invalid trie proof: ${reason}`, { retriable: true, alert: true });
 }
 
-function decode(node: string): RlpStructuredData {
+function decode(node: Uint8Array): RlpStructuredData {
   try {
     return decodeRlp(node);
   } catch (cause) {
@@ -37,7 +38,7 @@ function decodePath(encoded: RlpStructuredData): { readonly nibbles: string; rea
  */
 export function proveTrieValue(root: string, key: string, proof: readonly string[]): string | undefined {
   if (root === EMPTY_TRIE_ROOT) return undefined;
-  const nodes = new Map(proof.map((node) => [keccak256(node), node]));
+  const nodes = new Map(Array.from(new Set(proof), hexToBytes).map((node) => [keccak256(node), node]));
   const nibbles = key.slice(2).toLowerCase();
 
   let reference: RlpStructuredData = root;

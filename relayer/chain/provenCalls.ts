@@ -50,7 +50,7 @@ class ProvenState extends SimpleStateManager {
   override async getCode(address: Address): Promise<Uint8Array> {
     const name = address.toString();
     const { codeHash } = await this.account(name);
-    return getBytes(await this.proofs.code(name, codeHash, this.signal));
+    return this.proofs.code(name, codeHash, this.signal);
   }
 
   override async getStorage(address: Address, key: Uint8Array): Promise<Uint8Array> {

@@ -1,5 +1,5 @@
 import { isHexBytes } from "../../protocol/hex";
-import { AnswerTooLarge, answerText } from "../base/answerText";
+import { AnswerTooLarge, answerText, httpRequest } from "../base/httpRequest";
 import { ContractRevert, RelayerError } from "../base/errors";
 import { TimedOut, within } from "../base/abort";
 import { EndpointWords } from "../base/endpointWords";
@@ -60,9 +60,8 @@ const ANSWERS = [RpcError, RelayerError, ContractRevert, AnswerTooLarge] as cons
 /** JSON-RPC over HTTP to one endpoint. All errors name the endpoint without its credentials. */
 export class RpcClient {
   readonly name: string;
-  private readonly url: string;
+  private readonly url: URL;
   private readonly words: EndpointWords;
-  private readonly headers: Readonly<Record<string, string>>;
   private nextId = 1;
 
   constructor(
@@ -73,18 +72,8 @@ export class RpcClient {
       throw new RelayerError("CONFIG_INVALID", "an endpoint is not an HTTP URL");
     }
     this.name = redactUrl(url);
-    // fetch rejects URLs with credentials, so they are sent as a header.
-    const bare = new URL(url);
+    this.url = new URL(url);
     this.words = new EndpointWords(url);
-    const { username, password } = bare;
-    bare.username = "";
-    bare.password = "";
-    this.url = bare.href;
-    const basic = Buffer.from(`${decodeURIComponent(username)}:${decodeURIComponent(password)}`).toString("base64");
-    this.headers = {
-      "content-type": "application/json",
-      ...(username || password ? { authorization: `Basic ${basic}` } : {}),
-    };
   }
 
   /**
@@ -102,13 +91,7 @@ export class RpcClient {
     const id = this.nextId++;
     try {
       return await within(this.timeoutMs, signal, async (limited) => {
-        const response = await fetch(this.url, {
-          method: "POST",
-          headers: this.headers,
-          body: JSON.stringify({ jsonrpc: "2.0", id, method, params }),
-          signal: limited,
-          redirect: "error",
-        });
+        const response = await httpRequest(this.url, limited, JSON.stringify({ jsonrpc: "2.0", id, method, params }));
         return this.result({ id, method }, response.status, await answerText(response, mostBytes));
       });
     } catch (error) {
@@ -165,7 +148,7 @@ export class RpcClient {
 
   private explain(error: unknown): string {
     if (!(error instanceof Error)) return "unknown failure";
-    const cause = error.cause instanceof Error ? `: ${error.cause.message}` : "";
-    return this.words.first(`${error.message}${cause}`);
+    // A host with several addresses fails with one error for each.
+    return this.words.first(error instanceof AggregateError ? error.errors.join(", ") : error.message);
   }
 }

@@ -1,4 +1,5 @@
 import { keccak256 } from "ethers";
+import { hexToBytes } from "../../protocol/hex";
 import { RelayerError } from "../base/errors";
 import { LruCache } from "../base/lruCache";
 import type { VerifiedBlock } from "../base/ports";
@@ -13,7 +14,7 @@ const KEPT_CODES = 64;
 
 /** State reads that are proven (EIP-1186), so any endpoint may answer them. */
 export class StateProofs {
-  private readonly codes = new LruCache<string, string>(KEPT_CODES);
+  private readonly codes = new LruCache<string, Uint8Array>(KEPT_CODES);
 
   constructor(
     private readonly chainId: bigint,
@@ -52,12 +53,12 @@ export class StateProofs {
   }
 
   /** Contract code with a proven hash, from any endpoint. */
-  async code(account: string, codeHash: string, signal: AbortSignal): Promise<string> {
-    const known = codeHash === EMPTY_CODE_HASH ? "0x" : this.codes.get(codeHash);
+  async code(account: string, codeHash: string, signal: AbortSignal): Promise<Uint8Array> {
+    const known = codeHash === EMPTY_CODE_HASH ? new Uint8Array() : this.codes.get(codeHash);
     if (known !== undefined) return known;
     try {
       const code = await this.pool.first(async (endpoint, abort) => {
-        const found = bytes(await endpoint.ask("eth_getCode", [account, "latest"], abort), "eth_getCode");
+        const found = hexToBytes(bytes(await endpoint.ask("eth_getCode", [account, "latest"], abort), "eth_getCode"));
         if (keccak256(found) === codeHash) return found;
         throw new RelayerError("PROOF_INVALID", `the code of ${account} is not the proven one`, { retriable: true });
       }, signal);

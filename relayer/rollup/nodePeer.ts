@@ -1,6 +1,6 @@
 import { getBytes } from "ethers";
 import type { z } from "zod";
-import { AnswerTooLarge, answerText } from "../base/answerText";
+import { AnswerTooLarge, answerText, httpRequest, type HttpAnswer } from "../base/httpRequest";
 import { within } from "../base/abort";
 import { RelayerError } from "../base/errors";
 import type { SignedCertificate } from "../base/ports";
@@ -33,9 +33,7 @@ export class NodePeer implements CertificatePeer, EntryPeer {
 
   /** Streams the node's newest snapshot. */
   async snapshot(signal: AbortSignal): Promise<AsyncIterable<Uint8Array>> {
-    const response = await this.get("rollup/snapshot", signal);
-    if (response.body === null) throw this.unusable("no body");
-    return response.body as unknown as AsyncIterable<Uint8Array>;
+    return (await this.get("rollup/snapshot", signal)).body;
   }
 
   private async page<Page extends z.ZodType>(path: string, page: Page, signal: AbortSignal): Promise<z.output<Page>> {
@@ -52,12 +50,12 @@ export class NodePeer implements CertificatePeer, EntryPeer {
     }
   }
 
-  private async get(path: string, signal: AbortSignal): Promise<Response> {
+  private async get(path: string, signal: AbortSignal): Promise<HttpAnswer> {
     const url = new URL(path, this.endpoint.endsWith("/") ? this.endpoint : `${this.endpoint}/`);
     try {
-      const response = await fetch(url, { signal, redirect: "error" });
-      if (response.ok) return response;
-      await response.body?.cancel();
+      const response = await httpRequest(url, signal);
+      if (response.status === 200) return response;
+      response.body.destroy();
       throw new Error(`HTTP status ${response.status}`);
     } catch (error) {
       signal.throwIfAborted();

@@ -1,6 +1,6 @@
 import type { FastifyInstance } from "fastify";
 import { z } from "zod";
-import { answerText } from "../base/answerText";
+import { answerText, httpRequest } from "../base/httpRequest";
 import { clientAddress } from "../base/clientAddress";
 import { EndpointWords } from "../base/endpointWords";
 import { HttpError, parseRequest } from "../base/httpError";
@@ -36,15 +36,14 @@ export function addChainProxy(
       throw new HttpError(429, "RATE_LIMITED", "too many requests from one address: wait");
     }
     const body = JSON.stringify(parseRequest(call, request.body));
-    const init = { method: "POST", headers: { "content-type": "application/json" }, body };
     const fail = (reason: string): never => {
       log.warn({ reason }, "the endpoint of layer 1 does not answer");
       throw new HttpError(502, "CHAIN_SILENT", "the endpoint of layer 1 does not answer: try again");
     };
     const lost = (error: Error): never => fail(words.first(`${error.cause ?? error}`));
-    const answer = await fetch(endpoint, { ...init, signal: AbortSignal.timeout(TIMEOUT_MS) }).catch(lost);
+    const answer = await httpRequest(new URL(endpoint), AbortSignal.timeout(TIMEOUT_MS), body).catch(lost);
     const text = await answerText(answer, ANSWER_BYTES).catch(lost);
-    if (!answer.ok) return fail(`HTTP status ${answer.status}: ${words.first(text)}`);
+    if (answer.status !== 200) return fail(`HTTP status ${answer.status}: ${words.first(text)}`);
     return reply.type("application/json").send(words.whole(text));
   });
 }

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { AnswerTooLarge } from "../../../relayer/base/answerText";
+import { AnswerTooLarge } from "../../../relayer/base/httpRequest";
 import { RelayerError } from "../../../relayer/base/errors";
 import { RpcClient, RpcError, redactUrl } from "../../../relayer/chain/rpc";
 import { FaultyEndpoint } from "../../support/faultyEndpoint";

@@ -1,0 +1,60 @@
+import * as http from "node:http";
+import * as https from "node:https";
+import { pipeline, type Readable } from "node:stream";
+import { createGunzip } from "node:zlib";
+
+/** An answer exceeds the caller's size limit. */
+export class AnswerTooLarge extends Error {
+  constructor(mostBytes: number) {
+    super(`the answer has more than ${mostBytes} bytes`);
+    this.name = "AnswerTooLarge";
+  }
+}
+
+export interface HttpAnswer {
+  readonly status: number;
+  /** Decompressed. Read it to its end, or destroy it. */
+  readonly body: Readable;
+}
+
+/** Idle connections are closed before a server does so, which many do after five seconds. */
+const CONNECTIONS = { keepAlive: true, timeout: 4_000 };
+const PLAIN = { request: http.request, agent: new http.Agent(CONNECTIONS) };
+const SECURE = { request: https.request, agent: new https.Agent(CONNECTIONS) };
+/** Some providers' firewalls refuse requests without a user agent. */
+const HEADERS = { "accept-encoding": "gzip", "user-agent": "cos-gamenet-relayer" };
+
+/**
+ * Sends a GET, or a POST of `json`. Credentials in the URL become basic authentication; redirects are not followed.
+ * `signal` also ends the reading of the body. Node's `fetch` takes several times the CPU, and a relayer polls all day.
+ */
+export function httpRequest(url: URL, signal: AbortSignal, json?: string): Promise<HttpAnswer> {
+  const { request, agent } = url.protocol === "https:" ? SECURE : PLAIN;
+  const post = json !== undefined && { method: "POST", headers: { ...HEADERS, "content-type": "application/json" } };
+  return new Promise((resolve, reject) => {
+    const sent = request(url, { agent, signal, headers: HEADERS, ...post }, (answer) => {
+      const isCompressed = answer.headers["content-encoding"] === "gzip";
+      // The reader of the body gets the pipeline's error.
+      const body = isCompressed ? pipeline(answer, createGunzip(), () => undefined) : answer;
+      resolve({ status: answer.statusCode ?? 0, body });
+    });
+    sent.on("error", reject);
+    // An answer that switches protocols ends the request without an error.
+    const closed = (): void => reject(new Error("the connection was closed without an answer"));
+    sent.once("close", closed).once("response", () => sent.off("close", closed));
+    sent.end(json);
+  });
+}
+
+/** Reads an HTTP body; throws AnswerTooLarge and stops reading beyond `mostBytes`. */
+export async function answerText({ body }: HttpAnswer, mostBytes: number): Promise<string> {
+  const decoder = new TextDecoder();
+  let text = "";
+  let size = 0;
+  for await (const chunk of body as AsyncIterable<Buffer>) {
+    size += chunk.length;
+    if (size > mostBytes) throw new AnswerTooLarge(mostBytes);
+    text += decoder.decode(chunk, { stream: true });
+  }
+  return text + decoder.decode();
+}

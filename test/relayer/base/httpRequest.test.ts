@@ -1,0 +1,58 @@
+import { once } from "node:events";
+import { createServer, type RequestListener, type Server } from "node:http";
+import type { AddressInfo } from "node:net";
+import { gzipSync } from "node:zlib";
+import { expect } from "chai";
+import { AnswerTooLarge, answerText, httpRequest } from "../../../relayer/base/httpRequest";
+
+const MOST_BYTES = 10_000;
+const GZIP = { "content-encoding": "gzip" };
+
+describe("a relayer's HTTP request", () => {
+  let server: Server;
+  let end: AbortController;
+  afterEach(() => server.close().closeAllConnections());
+
+  async function ask(listener: RequestListener) {
+    end = new AbortController();
+    server = createServer(listener).listen(0, "127.0.0.1");
+    await once(server, "listening");
+    return httpRequest(new URL(`http://127.0.0.1:${(server.address() as AddressInfo).port}`), end.signal);
+  }
+  const outcome = (listener: RequestListener): Promise<unknown> =>
+    ask(listener)
+      .then((answer) => answerText(answer, MOST_BYTES))
+      .catch((error: unknown) => error);
+
+  it("reads a compressed answer", async () => {
+    expect(await outcome((_, reply) => reply.writeHead(200, GZIP).end(gzipSync("größer")))).to.equal("größer");
+  });
+
+  it("limits an answer by its decompressed size", async () => {
+    const bomb = gzipSync(Buffer.alloc(100 * MOST_BYTES));
+    expect(await outcome((_, reply) => reply.writeHead(200, GZIP).end(bomb))).to.be.instanceOf(AnswerTooLarge);
+  });
+
+  it("follows no redirect", async () => {
+    const { status } = await ask(({ url }, reply) =>
+      reply.writeHead(url === "/" ? 302 : 200, { location: "/a" }).end(),
+    );
+    expect(status).to.equal(302);
+  });
+
+  for (const [fault, text] of [
+    ["is cut short", "200 OK\r\ncontent-length: 9\r\n\r\nhalf"],
+    ["only claims to be compressed", "200 OK\r\ncontent-encoding: gzip\r\ncontent-length: 5\r\n\r\nplain"],
+    ["switches protocols", "101 Switching Protocols\r\nconnection: upgrade\r\nupgrade: other\r\n\r\n"],
+  ]) {
+    it(`fails for an answer that ${fault}`, async () => {
+      expect(await outcome(({ socket }) => socket.end(`HTTP/1.1 ${text}`))).to.be.instanceOf(Error);
+    });
+  }
+
+  it("stops reading a body that never ends when its signal aborts", async () => {
+    const reading = answerText(await ask((_, reply) => reply.write("first")), MOST_BYTES);
+    end.abort();
+    expect(await reading.catch((error: unknown) => error)).to.be.instanceOf(Error);
+  });
+});
