@@ -103,6 +103,9 @@ const workerModules = process.argv.includes("--parallel")
   ? ["hardhat/register", `${__dirname}/test/support/beforeTests.ts`]
   : [];
 
+// Workers get the options of this process. Tests make much short-lived garbage.
+if (workerModules.length > 0) process.execArgv.push("--max-semi-space-size=64");
+
 const config: HardhatUserConfig = {
   solidity: {
     compilers: [solc(DEFAULT_SETTINGS)],

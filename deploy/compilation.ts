@@ -46,14 +46,21 @@ interface BuildInfo {
 
 export type CompilationSource = (name: ContractName | QualifiedName) => Promise<Compilation>;
 
+/** Build infos by path. Each has megabytes, and never changes: its name is the hash of its input. */
+const infos = new Map<string, Promise<BuildInfo>>();
+
+function infoAt(path: string): Promise<BuildInfo> {
+  // Without the syntax trees, which are most of it.
+  const info =
+    infos.get(path) ??
+    read<BuildInfo>(path).then(({ input, output: { contracts } }) => ({ input, output: { contracts } }));
+  infos.set(path, info);
+  info.catch(() => infos.delete(path));
+  return info;
+}
+
 /** Compilations of the build. */
 export function buildCompilations(root = resolve(__dirname, "../artifacts")): CompilationSource {
-  const infos = new Map<string, Promise<BuildInfo>>();
-  const infoAt = (path: string): Promise<BuildInfo> => {
-    const info = infos.get(path) ?? read<BuildInfo>(path);
-    infos.set(path, info);
-    return info;
-  };
   return async (name) => {
     const [source, contract] = placeOf(name);
     const pointer = join(root, source, `${contract}.dbg.json`);

@@ -3,6 +3,7 @@ import { existsSync, statfsSync } from "node:fs";
 import { inspect } from "node:util";
 import { useFastKeccak } from "../../relayer/base/fastKeccak";
 import { useQuickAssertions } from "./quickAssertions";
+import { useQuickEthers } from "./quickEthers";
 
 // Loaded by each process of a parallel test run. Tests also pass without it, but slower.
 
@@ -17,6 +18,7 @@ if (process.env.TMPDIR === undefined && existsSync(MEMORY)) {
 }
 
 useQuickAssertions();
+useQuickEthers();
 
 export const mochaHooks: RootHookObject = {
   beforeAll: useFastKeccak,

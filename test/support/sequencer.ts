@@ -196,6 +196,8 @@ export interface Running {
 }
 
 export interface StartOptions extends Partial<Omit<SequencerOptions, "directory">> {
+  /** Receives the events, also those before it has started. */
+  readonly events?: SequencerEvent[];
   readonly send?: boolean;
   readonly stakeOf?: (owner: Uint8Array) => bigint | Promise<bigint>;
   readonly answer?: (call: RulesCall, meter: GasMeter) => RulesAnswer;
@@ -207,7 +209,7 @@ export interface StartOptions extends Partial<Omit<SequencerOptions, "directory"
 export async function start(chain: MemoryChain, directory: string, options: StartOptions = {}): Promise<Running> {
   const { send = true, stakeOf = () => 0n, answer = () => undefined, states, clock = systemClock, ...rest } = options;
   const native = await createLedgerCrypto();
-  const events: SequencerEvent[] = [];
+  const { events = [] } = options;
   const sequencer = new Sequencer(
     { ...OPTIONS, ...rest, directory },
     {

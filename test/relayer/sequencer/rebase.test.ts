@@ -1,11 +1,11 @@
 import { expect } from "chai";
 import { once } from "node:events";
-import { setTimeout as delay } from "node:timers/promises";
 import type { LeafOf } from "../../../protocol/ledger/leaves";
 import { encodeTransaction } from "../../../protocol/ledger/transactions";
 import { RelayerError } from "../../../relayer/base/errors";
 import { Batcher } from "../../../relayer/sequencer/batcher";
 import type { SealedBatch } from "../../../relayer/sequencer/engine";
+import type { SequencerEvent } from "../../../relayer/sequencer/sequencerEvents";
 import {
   MemoryChain,
   OPTIONS,
@@ -286,7 +286,7 @@ describe("sequencer and what layer 1 makes of its batches", () => {
     await until(() => elsewhere.latest.sealed !== undefined);
     await other.stop();
     const strange = elsewhere.latest;
-    const refused = ({ events }: Running, part: string): boolean =>
+    const refused = ({ events }: Pick<Running, "events">, part: string): boolean =>
       events.some((event) => event.kind === "failed" && event.part === part);
 
     // While it runs, and when it starts: it waits both times.
@@ -296,11 +296,11 @@ describe("sequencer and what layer 1 makes of its batches", () => {
     await until(() => first.sequencer.progress.sealed >= 1n);
     await first.stop();
     chain.batches.push(strange);
-    const starting = start(chain, directory);
-    await delay(50);
+    const events: SequencerEvent[] = [];
+    const starting = start(chain, directory, { events });
+    await until(() => refused({ events }, "sequencer"));
     chain.batches.pop();
     const second = await starting;
-    expect(refused(second, "sequencer")).to.equal(true);
     await until(() => chain.batches.some(({ sealed }) => sealed?.transactions === 1));
     const own = chain.batches.splice(1);
     chain.batches.push(strange);
