@@ -28,6 +28,7 @@ import {
   type DelegationParameters,
   type RegistryParameters,
 } from "./parameters/validators";
+import { requireFollowable } from "./followerShare";
 
 /** Seconds between scheduling and executing, by what is decided. */
 export interface Delays {
@@ -256,6 +257,7 @@ export function validateParameters(parameters: DeploymentParameters, deployer: s
   if (games !== undefined) validateGames(games, live);
   if (revenue !== undefined) validateRevenue(revenue);
   if (rollup !== undefined) validateRollup(rollup, accounts);
+  if (rollup !== undefined && !isLocalChain(parameters.chainId)) requireFollowable(rollup.rates);
   const reached = new Set<bigint>();
   for (const { chainId } of parameters.lanes) {
     if (chainId === parameters.chainId) refuse("LANES", `leads from chain ${chainId} to itself`);

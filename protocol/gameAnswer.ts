@@ -18,6 +18,11 @@ export interface Outcome {
   readonly shareBps: readonly bigint[];
 }
 
+/** True if a game may name this gas for its calls. */
+export function isCallGas(gas: number): boolean {
+  return Number.isInteger(gas) && gas >= MIN_CALL_GAS && gas <= MAX_CALL_GAS;
+}
+
 /** True if rules may be called with this state. */
 export function isState(state: Uint8Array): boolean {
   return state.length !== 0 && state.length <= MAX_STATE_BYTES;

@@ -2,6 +2,7 @@ import { Interface, type InterfaceAbi } from "ethers";
 import { opcodeName } from "./opcodes";
 import { inspectCode } from "./purity";
 import { likelyCause } from "./purityCause";
+import { MICROS, WORK_RATES } from "./ledger/workClock";
 
 const FUNCTIONS = [
   "start(bytes,uint256)",
@@ -28,4 +29,10 @@ export function whyRefused(code: Uint8Array): string | undefined {
     `${opcodeName(opcode) ?? "no instruction"} (${byte}) at offset ${offset} of ${code.length} bytes`,
     `likely cause: ${likelyCause(code, offset, opcode)}`,
   ].join("\n");
+}
+
+/** Says what a game's `callGas` costs on layer 2, at the default rates. */
+export function describeCallGas(callGas: number): string {
+  const perSecond = (WORK_RATES.gasPerMicro * MICROS) / BigInt(callGas);
+  return `each call gets ${callGas} gas: layer 2 has time for at most ${perSecond} such calls a second`;
 }

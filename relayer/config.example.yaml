@@ -137,7 +137,7 @@ lanes:
 #     # Limits of transactions that wait for execution.
 #     mempool: { transactions: 20000, bytes: 8388608 }
 #     # Quotas in transfers a second, each about 0.1 ms of the executing thread; a game's move counts as three, and one more for each
-#     # 2,100 gas of its rules. Free ones are for each network address, and for all accounts that one deposit led to; with 0, nobody
+#     # 2,100 of its callGas. Free ones are for each network address, and for all accounts that one deposit led to; with 0, nobody
 #     # can settle games here either. An owner has perStakedCos for each staked COS, up to most. Unused transfers of the last
 #     # burstSeconds add up. All players of a game share its sponsor's quota.
 #     quotas:

@@ -1,17 +1,20 @@
 import { readFileSync } from "node:fs";
 import { getBytes, isHexString, type InterfaceAbi } from "ethers";
-import { missingFunctions, whyRefused } from "../protocol/rulesCheck";
+import { describeCallGas, missingFunctions, whyRefused } from "../protocol/rulesCheck";
 import { CommandError } from "./commandError";
+import { MAX_CALL_GAS, MIN_CALL_GAS, isCallGas } from "../protocol/gameAnswer";
 
 /** A compiler's artifact: Hardhat has the code as text, Foundry in `object`. */
 interface Artifact {
   readonly abi?: InterfaceAbi;
+  /** Added by the template's `compile.ts`. */
+  readonly callGas?: number;
   readonly deployedBytecode?: string | { readonly object?: string };
 }
 
-/** Returns a line that says how large the admitted rules are. Throws with the reason if the registry refuses them. */
+/** Returns the size of the admitted rules, and the gas of their calls. Throws with the reason if the registry refuses them. */
 export function checkRules(path: string): string {
-  const { abi, code } = readRules(path);
+  const { abi, code, callGas } = readRules(path);
   const missing = abi === undefined ? [] : missingFunctions(abi);
   if (missing.length > 0) throw new CommandError(`${path} is no game: it has no ${missing.join(", ")}`);
   if (!isHexString(code)) {
@@ -22,15 +25,19 @@ export function checkRules(path: string): string {
   const bytes = getBytes(code);
   const reason = whyRefused(bytes);
   if (reason !== undefined) throw new CommandError(`${path} is refused: ${reason}`);
-  return `${path} is admitted: ${bytes.length} bytes of pure code`;
+  const admitted = `${path} is admitted: ${bytes.length} bytes of pure code`;
+  if (callGas === undefined) return admitted;
+  if (!isCallGas(callGas))
+    throw new CommandError(`${path} is refused: callGas is ${callGas}, not ${MIN_CALL_GAS} to ${MAX_CALL_GAS}`);
+  return `${admitted}\n${describeCallGas(callGas)}`;
 }
 
-function readRules(path: string): { readonly abi?: InterfaceAbi; readonly code: string } {
+function readRules(path: string): Artifact & { readonly code: string } {
   const text = read(path).trim();
   if (!text.startsWith("{")) return { code: withPrefix(text) };
-  const { abi, deployedBytecode } = parse(path, text);
+  const { deployedBytecode, ...rest } = parse(path, text);
   const code = typeof deployedBytecode === "object" ? deployedBytecode.object : deployedBytecode;
-  return { ...(abi !== undefined && { abi }), code: withPrefix(code ?? "") };
+  return { ...rest, code: withPrefix(code ?? "") };
 }
 
 function read(path: string): string {

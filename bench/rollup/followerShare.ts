@@ -10,10 +10,9 @@ import { RollupRunner } from "../../relayer/rollup/runRollup";
 import { Store } from "../../relayer/store/store";
 import { Layer2, PARAMS, deployRollupFrom } from "../../test/support/rollup/rollup";
 import { segmentOf } from "../../test/support/ledger";
-import { IN_SEGMENT } from "./transfers";
+import { followerShares } from "../../deploy/followerShare";
+import { LIVE_RATES } from "../../deploy/parameters/rollup";
 
-/** Time that layer 1's clock charges for a follower's work, in milliseconds, and gas of rules a second. */
-const CHARGED = { segment: 1.75, blob: 10, batch: 100, rulesGasPerSecond: 20_000_000 } as const;
 const PHRASE = "test test test test test test test test test test test junk";
 const CHAIN_ID = 31_337;
 const BATCHES = 100;
@@ -78,22 +77,10 @@ function blobMs(): number {
   return Number(Math.min(...times).toPrecision(3));
 }
 
-interface Measured {
-  readonly followTps?: { readonly file: number };
-  readonly followerBatchMs?: number;
-  readonly followerBlobMs?: number;
-  readonly rulesWorstGasPerSecond?: number;
-}
-
-/** Time that a follower needs, divided by the time that is charged for it, by part; undefined before all are measured. */
-export function sharesOf(measured: Measured): { readonly [part: string]: number } | undefined {
-  const { followTps, followerBatchMs, followerBlobMs, rulesWorstGasPerSecond } = measured;
-  if (!followTps || !followerBatchMs || !followerBlobMs || !rulesWorstGasPerSecond) return undefined;
-  const shares = {
-    batch: followerBatchMs / CHARGED.batch,
-    blob: followerBlobMs / CHARGED.blob,
-    segment: (1_000 * IN_SEGMENT) / followTps.file / CHARGED.segment,
-    rules: CHARGED.rulesGasPerSecond / rulesWorstGasPerSecond,
-  };
-  return Object.fromEntries(Object.entries(shares).map(([part, share]) => [part, Number(share.toPrecision(2))]));
+/** Rounded shares of a follower's time at the rates of live networks; undefined before all parts are measured. */
+export function sharesOf(results: unknown): Readonly<Record<string, number>> | undefined {
+  const shares = followerShares(LIVE_RATES, results);
+  return (
+    shares && Object.fromEntries(Object.entries(shares).map(([part, share]) => [part, Number(share.toPrecision(2))]))
+  );
 }

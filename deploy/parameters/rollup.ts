@@ -27,21 +27,24 @@ export interface RollupParameters {
 
 type Values = Omit<RollupParameters, "sequencer" | "repaid">;
 
+/** The default charge for a segment is less than twice what the recorded follower needs (`requireFollowable`). */
+export const LIVE_RATES: WorkRates = { ...WORK_RATES, segmentMicros: 8_000n };
+
 const LIVE_ROLLUP: Values = {
   // As much as stands behind a core node.
   bond: parseEther("100"),
   // Long enough that nobody can be kept from proving by being kept out of blocks.
   challengeSeconds: 7n * DAY,
   openSeconds: DAY,
-  rates: WORK_RATES,
+  rates: LIVE_RATES,
   // Twice BSC's least gas price: whoever fills the queue pays for what it makes others do.
   entryPrice: 100_000_000n,
   // A batch of 1,024 transactions in calldata takes about 3,300,000 gas, at that price.
   weiPerBatch: 330_000_000_000_000n,
 };
 
-/** As on a live network, but for a window that one can wait for. */
-const LOCAL_ROLLUP: Values = { ...LIVE_ROLLUP, challengeSeconds: MINUTE };
+/** As on a live network, but for a window that one can wait for, and the default rates. */
+const LOCAL_ROLLUP: Values = { ...LIVE_ROLLUP, challengeSeconds: MINUTE, rates: WORK_RATES };
 
 /** More is wei or seconds, or a slip. */
 const [MAX_BOND, MAX_CHALLENGE_SECONDS] = [parseEther("10000"), 30n * DAY];

@@ -2,6 +2,7 @@ import type { StateReader, VerifiedBlock } from "../base/ports";
 import { ContractView } from "./contractView";
 import { ROLLUP } from "../../protocol/abi/rollup";
 import { type QueuedEntry, type RollupHead } from "./rollupCalls";
+import type { Work, WorkRates } from "../../protocol/ledger/workClock";
 
 /** State of a rollup's contract at the end of a final block. */
 export interface RollupAt {
@@ -16,6 +17,7 @@ export interface RollupConstants {
   readonly separator: string;
   readonly challengeSeconds: bigint;
   readonly openSeconds: bigint;
+  readonly rates: WorkRates;
 }
 
 /** Reads a rollup's contract at final blocks, without trust in a single endpoint. */
@@ -35,12 +37,25 @@ export class RollupView {
   }
 
   async constants(block: VerifiedBlock, signal: AbortSignal): Promise<RollupConstants> {
-    const [separator, challengeSeconds, openSeconds] = await Promise.all([
+    const [separator, challengeSeconds, openSeconds, rates] = await Promise.all([
       this.contract.read<string>("domainSeparator", [], block, signal),
       this.contract.read<bigint>("CHALLENGE_SECONDS", [], block, signal),
       this.contract.read<bigint>("OPEN_SECONDS", [], block, signal),
+      this.contract.read<WorkRates>("workRates", [], block, signal),
     ]);
-    return { separator, challengeSeconds, openSeconds };
+    // Plain objects: the sequencer reads them for each transaction, and fields of ethers' results are slow.
+    const { batchMicros, blobMicros, segmentMicros, gasPerMicro, leafMillis } = rates;
+    return {
+      separator,
+      challengeSeconds,
+      openSeconds,
+      rates: { batchMicros, blobMicros, segmentMicros, gasPerMicro, leafMillis },
+    };
+  }
+
+  async work(block: VerifiedBlock, signal: AbortSignal): Promise<Work> {
+    const { gas, nextLeaf, busyUntil, grownUntil } = await this.contract.read<Work>("work", [], block, signal);
+    return { gas, nextLeaf, busyUntil, grownUntil };
   }
 
   batchHash(number: bigint, block: VerifiedBlock, signal: AbortSignal): Promise<string> {

@@ -48,7 +48,7 @@ export class Assembler {
   }
 
   /** Executes a transaction in the open batch; undefined if the batch must be sealed first. */
-  async add({ signed, bytes }: Prepared): Promise<Execution | undefined> {
+  async add({ signed, bytes }: Prepared, mostLeaves?: number): Promise<Execution | undefined> {
     const { engine, limits } = this;
     const bodyBytes = bytes.length - 64 * signed.signatures.length;
     const fit = fitOf(engine, signed, bodyBytes, limits);
@@ -57,7 +57,7 @@ export class Assembler {
       engine.cut();
       this.record({ kind: "cut" });
     }
-    const execution = await engine.execute(signed);
+    const execution = await engine.execute(signed, mostLeaves);
     if (execution.result === 0) this.record({ kind: "transaction", bytes });
     return execution;
   }

@@ -5,6 +5,8 @@ import type { SignedTransaction } from "../../protocol/ledger/transactions";
 import { TRANSACTIONS } from "../../protocol/ledger/transactions";
 import type { DataRoute } from "../base/config";
 import type { Engine } from "./engine";
+import { MICROS, savedMicros, type WorkTerms } from "../../protocol/ledger/workClock";
+import { MAX_CALL_GAS } from "../../protocol/gameAnswer";
 
 /** Limits of a batch and its parts. */
 export interface BatchLimits {
@@ -15,6 +17,8 @@ export interface BatchLimits {
   readonly segmentBytes: number;
   /** Queue entries per batch. */
   readonly entries: number;
+  /** Gas granted to rules above which it takes no further transaction. */
+  readonly gas: bigint;
   /** Maximum age of a batch with content. */
   readonly ageMs: number;
   /** The same while others wait for layer 1, which takes one at a time: a batch that is sealed later carries more. */
@@ -32,6 +36,11 @@ const CALLDATA_SEGMENTS = 256;
 const MOST_BLOBS = 6;
 /** Entries that fit into a segment if all are forced transactions of the most expensive kind. */
 const HEAVIEST_ENTRIES = Math.floor(SEGMENT_METER / Math.max(...Object.values(METER)));
+/** Gas of a timeout, which calls rules twice. */
+const HEAVIEST_ENTRY_GAS = BigInt(2 * MAX_CALL_GAS);
+const MOST_RULES_MICROS = 60n * MICROS;
+/** Old entries that layer 1 requires of a batch: `Rollup.MAX_FORCED`. */
+const MAX_FORCED = 128;
 
 type HardLimits = Pick<BatchLimits, "bytes" | "segments" | "segmentBytes" | "entries">;
 
@@ -49,6 +58,16 @@ export function hardLimits(route: DataRoute, blobs: number): HardLimits {
  */
 function within(bytes: number, segments: number, segmentBytes: number): HardLimits {
   return { bytes, segments, segmentBytes, entries: HEAVIEST_ENTRIES * (segments - 1) };
+}
+
+/**
+ * Limits that keep a batch's work below what layer 1's clock saves up, or it could never be posted: rules get half of
+ * that, and at most a minute.
+ */
+export function workLimits({ rates, challengeSeconds }: WorkTerms): Pick<BatchLimits, "gas" | "entries"> {
+  const half = savedMicros(challengeSeconds) / 2n;
+  const gas = (half < MOST_RULES_MICROS ? half : MOST_RULES_MICROS) * rates.gasPerMicro;
+  return { gas, entries: Math.max(MAX_FORCED, Number(gas / HEAVIEST_ENTRY_GAS)) };
 }
 
 /**
@@ -72,7 +91,7 @@ export function fitOf(engine: Engine, signed: SignedTransaction, bodyBytes: numb
   if (batch === undefined) return "seal";
   const bytes = signedBytes(bodyBytes, signed);
   const { segment } = batch;
-  if (batch.transactions >= limits.transactions) return "seal";
+  if (batch.transactions >= limits.transactions || batch.gas > limits.gas) return "seal";
   if (batch.bytes + SEGMENT_OVERHEAD * (batch.segments + 2) + bytes + 1 > limits.bytes) return "seal";
   const fits =
     segment.count < MAX_IN_SEGMENT &&

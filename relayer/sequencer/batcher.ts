@@ -5,6 +5,7 @@ import type { SealedBatch } from "./engine";
 import type { EmitSequencer } from "./sequencerEvents";
 import type { ChainHead, PostingChain } from "./sequencerPorts";
 import { STALE_SECONDS } from "./replay";
+import type { WorkBudget } from "./workBudget";
 
 /** Sealed batches must be executed again, on another parent or with a newer clock. */
 export class RebaseNeeded extends Error {
@@ -15,7 +16,7 @@ export class RebaseNeeded extends Error {
 }
 
 /** Contract errors after which the same batch can be posted again later. */
-const RETRIABLE = new Set(["NotOnTheLatest", "WrongParentBlock", "QueueOutOfRange"]);
+const RETRIABLE = new Set(["NotOnTheLatest", "WrongParentBlock", "QueueOutOfRange", "TooMuchWork", "TooManyLeaves"]);
 /** Contract errors that need a new clock or another part of the queue. */
 const REBASING = new Set(["BatchTimeOutOfRange", "QueueTimeTooLate", "QueueTimeTooEarly", "QueueSkipped"]);
 
@@ -35,6 +36,7 @@ export class Batcher {
     private readonly chain: PostingChain,
     private readonly emit: EmitSequencer,
     base: bigint,
+    readonly budget: WorkBudget,
   ) {
     this.latest = base;
   }
@@ -57,6 +59,7 @@ export class Batcher {
 
   add(batch: SealedBatch): void {
     this.sealed.set(batch.header.number, batch);
+    this.budget.add(batch);
     if (batch.header.number > this.latest) this.chain.prepare(batch);
   }
 
@@ -72,9 +75,12 @@ export class Batcher {
     }
     await this.compare(head, signal);
     await this.forget(signal);
+    this.budget.update(await this.chain.work(signal));
     const next = this.sealed.get(head.number + 1n);
     if (next === undefined) return false;
     if (next.header.time + STALE_SECONDS < head.now) throw new RebaseNeeded("a clock is too old to be posted");
+    // An estimate cannot tell this for blobs, and a transaction that reverts is paid.
+    if (this.budget.isEarly(next.header.number)) return false;
     const outcome = await this.chain.post(next, head, signal);
     if (outcome.kind === "posted") {
       const { transactionHash, gasUsed, blobs } = outcome;

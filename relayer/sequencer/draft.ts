@@ -16,7 +16,8 @@ export class Draft implements LedgerView {
   private readonly changed = new Map<number, Leaf | undefined>();
   private readonly first: number;
   private next: number;
-  private gas = 0;
+  /** Gas granted to its calls to rules. */
+  gas = 0;
 
   constructor(private readonly base: LedgerView) {
     this.first = this.next = base.nextLeaf;

@@ -44,8 +44,8 @@ export interface Place {
 }
 
 export type Execution = {
-  /** Gas that its calls to rules used. */
-  readonly gasUsed: bigint;
+  /** Gas of its calls to rules: all that was granted if it applies, since layer 1 charges that; else what they used. */
+  readonly gas: bigint;
 } & (
   | { readonly result: Exclude<Result, 0> }
   | { readonly result: 0; readonly place: Place; readonly changes: readonly Change[] }
@@ -85,6 +85,7 @@ interface OpenBatch {
   readonly results: Result[][];
   readonly undos: Undo[];
   readonly before: bigint;
+  readonly gasBefore: bigint;
   segment: OpenSegment;
   queue: bigint;
   transactions: number;
@@ -124,6 +125,8 @@ export class Engine {
         readonly transactions: number;
         readonly segments: number;
         readonly bytes: number;
+        /** Gas granted to rules. */
+        readonly gas: bigint;
         /** Entries that it still has to consume. */
         readonly waiting: number;
         readonly segment: { readonly count: number; readonly meter: number; readonly bytes: number };
@@ -137,6 +140,7 @@ export class Engine {
       transactions,
       segments: segments.length,
       bytes: bytes + segment.bytes,
+      gas: this.ledger.gas - this.batch.gasBefore,
       waiting: header.entries.length - Number(queue - before),
       segment: { count: segment.results.length, meter: segment.meter, bytes: segment.bytes },
     };
@@ -159,6 +163,7 @@ export class Engine {
       results: [],
       undos: [],
       before: queue,
+      gasBefore: this.ledger.gas,
       segment: newSegment(),
       queue,
       transactions: 0,
@@ -194,8 +199,8 @@ export class Engine {
     }
   }
 
-  /** Executes a transaction; it is added to the batch only if it applies. */
-  async execute(signed: SignedTransaction): Promise<Execution> {
+  /** Executes a transaction; it is added to the batch only if it applies. More than `mostLeaves` leaves: `TreeFull`. */
+  async execute(signed: SignedTransaction, mostLeaves = Infinity): Promise<Execution> {
     const batch = this.requireOpen();
     const { segment, header, context } = batch;
     const { transaction, signatures } = signed;
@@ -210,7 +215,8 @@ export class Engine {
     };
     const meter: GasMeter = { used: 0n };
     const result = await this.drive(applyTransaction(step), meter);
-    if (result !== RESULT.Applied) return { result, gasUsed: meter.used };
+    if (result !== RESULT.Applied) return { result, gas: meter.used };
+    if (draft.nextLeaf - this.ledger.nextLeaf > mostLeaves) return { result: RESULT.TreeFull, gas: meter.used };
     const changes = draft.apply();
     const place = { batch: header.number, segment: batch.segments.length, position: segment.results.length };
     const bytes = encodeSigned(signed);
@@ -220,7 +226,7 @@ export class Engine {
     segment.results.push(RESULT.Applied);
     batch.transactions += 1;
     this.listener?.changed(changes);
-    return { result, place, changes, gasUsed: meter.used };
+    return { result, place, changes, gas: BigInt(draft.gas) };
   }
 
   /** Ends the segment. */

@@ -29,8 +29,8 @@ export type SubmissionResult = { readonly hash: Uint8Array | undefined } & (
 export interface Candidate extends Prepared, Waiting {
   /** True if its quotas owe so much that it must be rejected instead of executed. */
   readonly isOverdrawn: () => boolean;
-  /** Charges the gas that its calls to rules have used. */
-  readonly charge: (gasUsed: bigint) => void;
+  /** Charges the gas of its calls to rules. */
+  readonly charge: (gas: bigint) => void;
   /** Called when it is part of the pending state (true) or was rejected: it waits no longer. */
   readonly executed: (isApplied: boolean) => void;
   readonly settle: (result: SubmissionResult) => void;
@@ -208,9 +208,9 @@ export class Intake {
     const candidate: Candidate = {
       ...{ signed, bytes, hash, ...place, units, bytesHeld: bytes.length },
       isOverdrawn: () => quotas.isOverdrawn(payment),
-      charge: (gasUsed) => {
-        quotas.charge(payment, unitsOfGas(gasUsed));
-        mempool.charge(candidate, unitsOfGas(gasUsed));
+      charge: (gas) => {
+        quotas.charge(payment, unitsOfGas(gas));
+        mempool.charge(candidate, unitsOfGas(gas));
       },
       executed: (isApplied) => {
         for (const index of indices) this.dequeue(index, isApplied);

@@ -15,9 +15,18 @@ import type { RollupAt, RollupView } from "../rollup/rollupView";
 import { certainSeconds } from "./assembler";
 import type { SealedBatch } from "./engine";
 import { fitsIn } from "./batchLimits";
-import type { ChainHead, PostingChain, PostingOutcome, QueueSource, QueueView, SettledHead } from "./sequencerPorts";
+import type {
+  ChainHead,
+  PostingChain,
+  PostingOutcome,
+  QueueSource,
+  QueueView,
+  SettledHead,
+  SettledWork,
+} from "./sequencerPorts";
 import type { Poster } from "./poster";
 import type { Sidecars } from "./sidecars";
+import type { Work } from "../../protocol/ledger/workClock";
 
 export interface Layer1Deps {
   readonly rollup: string;
@@ -33,6 +42,7 @@ export interface Layer1Deps {
 /** The rollup's contract, as a sequencer reads it and posts to it. Data for execution is read at final blocks only. */
 export class Layer1 implements QueueSource, PostingChain {
   private seen: RollupAt | undefined;
+  private clocks: { readonly at: string; readonly work: Work } | undefined;
 
   constructor(private readonly deps: Layer1Deps) {}
 
@@ -59,7 +69,6 @@ export class Layer1 implements QueueSource, PostingChain {
     // Otherwise a final batch was just rolled back, which a later final block will show.
     if (!known)
       throw retriableError(`an endpoint's batch ${head.number} contradicts the quorum's batch ${settled.number}`);
-    const local = certainSeconds(this.deps.clock.now());
     const { number, time, postedAt, blockNumber, frozen } = head;
     return {
       number,
@@ -68,7 +77,7 @@ export class Layer1 implements QueueSource, PostingChain {
       postedAt,
       blockNumber,
       frozen,
-      now: block.timestamp > local ? block.timestamp : local,
+      now: this.nowAfter(block),
     };
   }
 
@@ -76,6 +85,13 @@ export class Layer1 implements QueueSource, PostingChain {
     const { head, headHash } = await this.final(signal);
     const { number, blockNumber, frozen } = head;
     return { number, hash: getBytes(headHash), blockNumber, frozen };
+  }
+
+  async work(signal: AbortSignal): Promise<SettledWork> {
+    const { block, head } = await this.final(signal);
+    const work = this.clocks?.at === block.hash ? this.clocks.work : await this.deps.view.work(block, signal);
+    this.clocks = { at: block.hash, work };
+    return { number: head.number, work, now: this.nowAfter(block) };
   }
 
   async isPosted(sealed: SealedBatch, head: SettledHead, signal: AbortSignal): Promise<boolean> {
@@ -119,6 +135,11 @@ export class Layer1 implements QueueSource, PostingChain {
 
   post(sealed: SealedBatch, parent: ChainHead, signal: AbortSignal): Promise<PostingOutcome> {
     return this.deps.poster.post(sealed, parent, signal);
+  }
+
+  private nowAfter({ timestamp }: VerifiedBlock): bigint {
+    const local = certainSeconds(this.deps.clock.now());
+    return timestamp > local ? timestamp : local;
   }
 
   private batchHashOf(number: bigint, signal: AbortSignal): Promise<Uint8Array> {

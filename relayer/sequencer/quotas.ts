@@ -1,11 +1,12 @@
 import { METER, SEGMENT_METER } from "../../protocol/ledger/meter";
 import type { TransactionKind } from "../../protocol/ledger/transactions";
 import type { Clock } from "../base/ports";
+import { WORK_RATES } from "../../protocol/ledger/workClock";
 
 /** Time in which a node executes a full segment, without calls to rules. */
-const SEGMENT_MICROSECONDS = 1_750;
-/** Gas of rules that a node executes in that unit: 20 million a second. */
-const GAS_PER_MICROSECOND = 20;
+const SEGMENT_MICROSECONDS = Number(WORK_RATES.segmentMicros);
+/** Gas of rules that a node executes in that unit. */
+const GAS_PER_MICROSECOND = Number(WORK_RATES.gasPerMicro);
 const TRANSFER_MICROSECONDS = (SEGMENT_MICROSECONDS * METER.Transfer) / SEGMENT_METER;
 
 /** Cost of a transaction in transfers, by its share of a segment. Its calls to rules cost extra (`unitsOfGas`). */
@@ -14,7 +15,7 @@ export const unitsOf = (kind: TransactionKind): number => METER[kind] / METER.Tr
 /** Cost of calls to rules in transfers, by the time that their gas takes the executing thread. */
 export const unitsOfGas = (gas: bigint): number => Number(gas) / GAS_PER_MICROSECOND / TRANSFER_MICROSECONDS;
 
-/** Quotas in transfers per second; a game's move counts as several, by the gas that its rules use. */
+/** Quotas in transfers per second; a game's move counts as several, by the game's `callGas`. */
 export interface QuotaTerms {
   /** Free quota of a network address, and of the accounts that one deposit led to. */
   readonly free: number;

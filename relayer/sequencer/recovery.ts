@@ -20,6 +20,8 @@ import { LEDGER_REFUSALS, refused } from "./refusals";
 import { replay, transactionsBehind, type Replayed } from "./replay";
 import { writeState, type StoredState } from "./stateFile";
 import { WriteAheadLog } from "./writeAheadLog";
+import { WorkBudget } from "./workBudget";
+import type { WorkTerms } from "../../protocol/ledger/workClock";
 
 /** State that a recovery creates anew. */
 export interface RecoveredState {
@@ -43,6 +45,7 @@ export interface RecoveryOptions {
   /** Identifies the rollup; the log of another one is rejected. */
   readonly scope: string;
   readonly limits: BatchLimits;
+  readonly work: WorkTerms;
   /** True: continue from batches that another sequencer posted. */
   readonly takeOver: boolean;
 }
@@ -134,6 +137,7 @@ export class Recovery {
     signal: AbortSignal,
   ): Promise<RecoveredState> {
     const { options, deps } = this;
+    const budget = new WorkBudget(options.work, await deps.chain.work(signal));
     const batches = [...sealed];
     let written = log;
     if (again !== undefined) {
@@ -163,7 +167,7 @@ export class Recovery {
       },
       takenBack: rebuild,
     });
-    const batcher = new Batcher(deps.chain, deps.emit, head);
+    const batcher = new Batcher(deps.chain, deps.emit, head, budget);
     for (const batch of batches) batcher.add(batch);
     this.found.progress.sealed = engine.sealed;
     const appended = written;

@@ -16,7 +16,7 @@ import type { SignatureRecovery } from "../rollup/signatureBatch";
 import { ChainStates } from "./chainStates";
 import type { EmitSequencer } from "./sequencerEvents";
 import { Layer1 } from "./layer1";
-import { hardLimits } from "./batchLimits";
+import { hardLimits, workLimits } from "./batchLimits";
 import { Poster } from "./poster";
 import { Sequencer, type SequencerOptions } from "./sequencer";
 import { Sidecars } from "./sidecars";
@@ -60,11 +60,12 @@ const AGE_BEHIND_MS = 15_000;
 export async function assembleSequencer(deps: SequencerRunDeps, signal: AbortSignal): Promise<RunningSequencer> {
   const { chainId, rollup, config, reader, sender, blobProver, store, clock, emit, runner } = deps;
   const { crypto, view, queue, rules } = runner.readers;
-  const { digests, openSeconds } = await domainOf(deps, signal);
+  const domain = await domainOf(deps, signal);
+  const { digests } = domain;
   const sidecars = new Sidecars(blobProver, clock, emit);
   const poster = new Poster({ chainId, rollup, route: config.mode, reader, sender, store, sidecars });
   const layer1 = new Layer1({ rollup, crypto, reader, view, queue, poster, sidecars, clock });
-  const sequencer = new Sequencer(optionsOf(deps, Number(openSeconds)), {
+  const sequencer = new Sequencer(optionsOf(deps, domain), {
     ...{ crypto, digests, rules, clock, emit },
     signers: new KnownSigners(crypto),
     recovery: deps.recovery,
@@ -142,9 +143,14 @@ async function requireBlobs(market: GasMarket, signal: AbortSignal): Promise<voi
   );
 }
 
-function optionsOf({ config, chainId, rollup, pollMs }: SequencerRunDeps, openSeconds: number): SequencerOptions {
+function optionsOf(
+  { config, chainId, rollup, pollMs }: SequencerRunDeps,
+  { openSeconds, challengeSeconds, rates }: RollupDomain,
+): SequencerOptions {
   const { mode, batch, quotas } = config;
   const limits = hardLimits(mode, batch.blobs);
+  const work = { rates, challengeSeconds };
+  const { gas, entries } = workLimits(work);
   return {
     directory: config.directory,
     scope: `${chainId}:${rollup}`,
@@ -152,17 +158,19 @@ function optionsOf({ config, chainId, rollup, pollMs }: SequencerRunDeps, openSe
       ...limits,
       transactions: batch.transactions,
       bytes: Math.min(limits.bytes, batch.bytes ?? limits.bytes),
-      entries: Math.min(limits.entries, batch.entries),
+      entries: Math.min(limits.entries, entries, batch.entries),
+      gas,
       ageMs: batch.ageMs,
       ageBehindMs: Math.max(batch.ageMs, AGE_BEHIND_MS),
       emptyAgeMs: Math.min(batch.ageMs, MOST_EMPTY_AGE_MS),
     },
+    work,
     mempool: config.mempool,
     quotas,
     receipts: config.receipts,
     mostUnposted: config.mostUnposted,
     // Well before posting opens to everyone.
-    heartbeatSeconds: Math.floor(openSeconds / 4),
+    heartbeatSeconds: Math.floor(Number(openSeconds) / 4),
     checkpointBytes: config.checkpointBytes,
     takeOver: config.takeOver,
     pollMs,

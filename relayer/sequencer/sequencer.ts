@@ -24,6 +24,7 @@ import { Progress, Receipts, type Receipt } from "./receipts";
 import { Recovery, type RecoveredState, type RecoveryDeps, type RecoveryOptions } from "./recovery";
 import { refused, type RefusedTransaction } from "./refusals";
 import { writeState } from "./stateFile";
+import { hasCapacity } from "../../protocol/ledger/ledgerView";
 
 export interface SequencerOptions extends RecoveryOptions {
   readonly mempool: MempoolLimits;
@@ -318,15 +319,20 @@ export class Sequencer {
     const { assembler, engine } = recovered;
     const { hash, signed } = candidate;
     for (;;) {
+      const leavesLeft = recovered.batcher.budget.allowance(engine, candidate.favoured);
+      if (leavesLeft === undefined) return { hash, refused: refused("BUSY") };
       const nonce = nonceOf(engine, candidate);
-      const execution = await assembler.add(candidate);
+      const execution = await assembler.add(candidate, leavesLeft);
       if (execution === undefined) {
         await this.seal(recovered);
         await this.begin(assembler, recovered.time, signal);
         recovered.openedAt = this.deps.clock.monotonic();
         continue;
       }
-      candidate.charge(execution.gasUsed);
+      candidate.charge(execution.gas);
+      if (execution.result === RESULT.TreeFull && hasCapacity(engine.ledger, leavesLeft + 1)) {
+        return { hash, refused: refused("BUSY") };
+      }
       if (execution.result === RESULT.Applied) {
         recovered.logged += candidate.bytes.length;
         return { hash, receipt: receiptOf(candidate, execution, nonce) };
@@ -355,6 +361,11 @@ export class Sequencer {
   private async openIfNeeded(recovered: RecoveredState, signal: AbortSignal): Promise<boolean> {
     const { engine, assembler } = recovered;
     const { clock, queue } = this.deps;
+    // Entries wait too: the clock of a batch that is opened now would be too old when layer 1 has time for it.
+    if (recovered.batcher.budget.allowance(engine, true) === undefined) {
+      this.refuseWaiting();
+      return false;
+    }
     const now = BigInt(Math.floor(clock.now() / 1_000));
     const isSilent = now >= recovered.time + BigInt(this.options.heartbeatSeconds);
     const isWanted = this.mempool.length > 0 || (isSilent && recovered.batcher.unposted === 0);

@@ -1,5 +1,6 @@
 import type { Ledger } from "../../protocol/ledger/ledger";
 import type { SealedBatch } from "./engine";
+import type { Work } from "../../protocol/ledger/workClock";
 
 /** Final part of layer 1's queue. */
 export interface QueueView {
@@ -31,6 +32,15 @@ export interface ChainHead {
 /** Latest batch at a final block. */
 export type SettledHead = Pick<ChainHead, "number" | "hash" | "blockNumber" | "frozen">;
 
+/** Layer 1's clocks at a final block. */
+export interface SettledWork {
+  /** Latest batch that they count. */
+  readonly number: bigint;
+  readonly work: Work;
+  /** Unix seconds that layer 1's time has reached. */
+  readonly now: bigint;
+}
+
 /** Result of posting a batch. `refused`: rejected before sending, or reverted. */
 export type PostingOutcome =
   | {
@@ -53,6 +63,8 @@ export interface PostingChain {
   head(signal: AbortSignal): Promise<ChainHead>;
   /** Latest batch at the finalized block, according to a quorum. */
   settled(signal: AbortSignal): Promise<SettledHead>;
+  /** The clocks at the finalized block, according to a quorum. */
+  work(signal: AbortSignal): Promise<SettledWork>;
   /** True if the latest batch has this content, whoever posted it. */
   isPosted(sealed: SealedBatch, head: SettledHead, signal: AbortSignal): Promise<boolean>;
   isProvenFalse(hash: Uint8Array, signal: AbortSignal): Promise<boolean>;

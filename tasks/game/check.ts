@@ -1,13 +1,17 @@
-import { getBytes, isHexString, type InterfaceAbi } from "ethers";
+import { getBytes, hexlify, isHexString, type InterfaceAbi } from "ethers";
 import { task } from "hardhat/config";
 import type { HardhatRuntimeEnvironment } from "hardhat/types";
-import { missingFunctions } from "../../protocol/rulesCheck";
+import { describeCallGas, missingFunctions } from "../../protocol/rulesCheck";
 import { parseAccount } from "../parseValues";
 import { Refusal } from "../refusal";
 import { requireAdmitted } from "./purity";
+import { parseCallGas, trialGas } from "./callGas";
+import { MAX_CALL_GAS, MIN_CALL_GAS } from "../../protocol/gameAnswer";
+import { rulesOfCode } from "../../sdk/rules/ruleBook";
 
 interface CheckArgs {
   readonly rules: string;
+  readonly callGas?: string;
   readonly noCompile?: boolean;
   readonly quiet?: boolean;
 }
@@ -30,11 +34,21 @@ async function codeOf(hre: HardhatRuntimeEnvironment, args: CheckArgs): Promise<
 
 task("game:check", "Says whether the registry admits a game's rules, and if not, what it refuses")
   .addParam("rules", "A contract of this build by its name, or one on the network by its address")
+  .addOptionalParam("callGas", "Gas that each call is to get; default: twice what trial games need")
   .addFlag("noCompile", "Do not compile before")
   .addFlag("quiet", "Print nothing but errors")
   .setAction(async (args: CheckArgs, hre): Promise<number> => {
     const code = await codeOf(hre, args);
     requireAdmitted(args.rules, code);
-    if (args.quiet !== true) console.log(`${args.rules} is admitted: ${code.length} bytes of pure code`);
+    const needed = await trialGas(await rulesOfCode(hexlify(code)));
+    const suggested = Math.min(MAX_CALL_GAS, Math.max(MIN_CALL_GAS, 2 * needed));
+    const callGas = args.callGas === undefined ? suggested : parseCallGas(args.callGas);
+    if (callGas < needed) throw new Refusal(`--call-gas ${callGas}: a call in a trial game needs ${needed}`);
+    if (args.quiet !== true) {
+      console.log(`${args.rules} is admitted: ${code.length} bytes of pure code`);
+      console.log(needed === 0 ? "no trial game starts" : `calls in trial games use up to ${needed} gas`);
+      console.log(`with --call-gas ${callGas} ${describeCallGas(callGas)}`);
+      console.log("trials have the default setup and moves of one byte: test your heaviest states with that gas");
+    }
     return code.length;
   });

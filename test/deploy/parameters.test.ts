@@ -2,7 +2,8 @@ import { expect } from "chai";
 import { Wallet, ZeroAddress, id } from "ethers";
 import { cautionsOf, liveParameters, validateParameters, type DeploymentParameters } from "../../deploy/parameters";
 import { refusalOf } from "../support/refusal";
-import { WORK_RATES } from "../../protocol/ledger/workClock";
+import { LIVE_RATES } from "../../deploy/parameters/rollup";
+import { requireFollowable } from "../../deploy/followerShare";
 
 const account = (name: string): string => new Wallet(id(name)).address;
 const DEV = "0xf39Fd6e51aad88F6F4ce6aB8827279cffFb92266";
@@ -137,7 +138,7 @@ describe("deployment parameters of a live network", () => {
       bond: 100n * 10n ** 18n,
       challengeSeconds: 7n * 86_400n,
       openSeconds: 86_400n,
-      rates: WORK_RATES,
+      rates: LIVE_RATES,
       entryPrice: 100_000_000n,
       sequencer: undefined,
       repaid: HOME.MULTISIG,
@@ -157,6 +158,33 @@ describe("deployment parameters of a live network", () => {
       weiPerBatch: 8n,
     });
     expect(parameters({}, "custom").rollup).to.equal(undefined);
+  });
+
+  it("have no rates at which the recorded follower needs more than half of its time", () => {
+    const live = parameters();
+    const rollup = { ...live.rollup!, rates: { ...LIVE_RATES, segmentMicros: 1n } };
+    expect(refusalOf(() => validateParameters({ ...live, rollup }, DEPLOYER)).key).to.equal("rates.segment");
+    validateParameters({ ...live, rollup, chainId: 31_337n }, DEPLOYER);
+
+    const costs = { followerBatchMs: 50, followerBlobMs: 5, followerSegmentMs: 1, rulesWorstGasPerSecond: 40e6 };
+    const rates = {
+      batchMicros: 100_000n,
+      blobMicros: 10_000n,
+      segmentMicros: 2_000n,
+      gasPerMicro: 20n,
+      leafMillis: 1n,
+    };
+    requireFollowable(rates, costs);
+    const changes = {
+      batch: { batchMicros: 99_999n },
+      blob: { blobMicros: 9_999n },
+      segment: { segmentMicros: 1_999n },
+      rules: { gasPerMicro: 21n },
+    };
+    for (const [part, change] of Object.entries(changes)) {
+      expect(refusalOf(() => requireFollowable({ ...rates, ...change }, costs)).key).to.equal(`rates.${part}`);
+    }
+    expect(refusalOf(() => requireFollowable(rates, { ...costs, followerBlobMs: undefined })).key).to.equal("rates");
   });
 
   it("pay what is slashed to the treasury and the community's part to the community, the multisig by default", () => {

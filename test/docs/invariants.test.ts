@@ -4,7 +4,7 @@ import { expect } from "chai";
 import { anchorOf, documents } from "./markdown";
 
 const DOCUMENT = "docs/INVARIANTS.md";
-const HELD_BY = /^\[`[^`]+`\]\((\.\.\/test\/[^)]+)\): (.+)$/;
+const HELD_BY = /^\[`[^`]+`\]\((?:\.\.\/)+(test\/[^)]+)\): (.+)$/;
 
 interface Row {
   readonly number: string;
@@ -36,7 +36,7 @@ function rowOf(line: string): Row {
   const tests = heldBy.split("<br>").map((entry) => {
     const [, file, title] = HELD_BY.exec(entry) ?? [];
     if (file === undefined || title === undefined) throw new Error(`no test: ${entry}`);
-    return { file: posix.join("docs", file), title };
+    return { file, title };
   });
   return { number, tests };
 }
@@ -61,6 +61,14 @@ function titlesOf(source: string): { readonly whole: ReadonlySet<string>; readon
   };
 }
 
+async function expectTests(tests: Row["tests"]): Promise<void> {
+  for (const { file, title } of tests) {
+    const { whole, begun } = titlesOf(await readFile(file, "utf8"));
+    const found = title.endsWith("…") ? begun.includes(title.slice(0, -1).trim()) : whole.has(title);
+    expect(found, `${file}: ${title}`).to.equal(true);
+  }
+}
+
 describe("The tables of docs/INVARIANTS.md", () => {
   it("have a line for every numbered invariant of the documents that they gather", async () => {
     for (const { document, anchor, rows } of modulesOf(await readFile(DOCUMENT, "utf8"))) {
@@ -82,10 +90,14 @@ describe("The tables of docs/INVARIANTS.md", () => {
 
   it("name files and titles of tests that are there", async () => {
     const tests = modulesOf(await readFile(DOCUMENT, "utf8")).flatMap(({ rows }) => rows.flatMap((row) => row.tests));
-    for (const { file, title } of tests) {
-      const { whole, begun } = titlesOf(await readFile(file, "utf8"));
-      const found = title.endsWith("…") ? begun.includes(title.slice(0, -1).trim()) : whole.has(title);
-      expect(found, `${file}: ${title}`).to.equal(true);
-    }
+    await expectTests(tests);
+  });
+});
+
+describe("The tables of contracts/rollup/L2BEAT.md", () => {
+  it("name in each row tests that are there", async () => {
+    const rows = (await readFile("contracts/rollup/L2BEAT.md", "utf8")).match(/^\| [A-Z].*/gm) ?? [];
+    expect(rows).to.have.length(14);
+    await expectTests(rows.flatMap((line) => rowOf(line).tests));
   });
 });

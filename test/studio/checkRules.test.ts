@@ -36,6 +36,13 @@ describe("cos-gamenet check", () => {
     expect(check(`${code.slice(2)}\n`)).to.contain(size);
   });
 
+  it("prints the gas of a call, and refuses one that the registry refuses", () => {
+    expect(check({ deployedBytecode: code, callGas: 25_000 })).to.contain("25000 gas");
+    for (const callGas of [9_999, 1_000_001]) {
+      expect(() => check({ deployedBytecode: code, callGas })).to.throw(CommandError);
+    }
+  });
+
   it("names the instruction that is refused, and its likely cause", () => {
     expect(refusal({ deployedBytecode: "0x5b33" }))
       .to.contain("CALLER (0x33) at offset 1")

@@ -11,13 +11,14 @@ import type { GasMeter } from "../../sdk/rules/rules";
 import { KnownSigners } from "../../relayer/rollup/knownSigners";
 import type { SealedBatch } from "../../relayer/sequencer/engine";
 import type { SequencerEvent } from "../../relayer/sequencer/sequencerEvents";
-import { hardLimits } from "../../relayer/sequencer/batchLimits";
+import { hardLimits, workLimits } from "../../relayer/sequencer/batchLimits";
 import type {
   ChainHead,
   PostingChain,
   PostingOutcome,
   QueueSource,
   SettledHead,
+  SettledWork,
   StateSource,
 } from "../../relayer/sequencer/sequencerPorts";
 import { Sequencer, type SequencerOptions } from "../../relayer/sequencer/sequencer";
@@ -25,9 +26,11 @@ import type { Clock } from "../../relayer/base/ports";
 import { systemClock } from "../../relayer/base/systemClock";
 import { DOMAIN, crypto, digests, player, sign, type Seen } from "./ledger";
 import { temporaryFolder } from "./temporaryFolder";
+import { WORK_RATES, charged, isWithinClocks, type Work, type WorkTerms } from "../../protocol/ledger/workClock";
 
 export const SCOPE = `${DOMAIN.chainId}:${DOMAIN.verifyingContract}`;
 export const NEVER = 2n ** 64n - 1n;
+const WORK: WorkTerms = { rates: WORK_RATES, challengeSeconds: 604_800n };
 const FIRST = { number: 0n, segments: 0, mode: 0 } as const;
 
 export const now = (): bigint => BigInt(Math.floor(Date.now() / 1_000));
@@ -53,6 +56,9 @@ export class MemoryChain implements PostingChain, QueueSource {
   /** Seconds that the chain's clock is ahead of this machine's. */
   ahead = 0n;
   block = 1n;
+  /** Its clocks after the latest batch. */
+  clocks: Work = { gas: 0n, nextLeaf: 1n, busyUntil: 0n, grownUntil: 0n };
+  terms = WORK;
 
   constructor() {
     const batch: Batch = {
@@ -102,6 +108,15 @@ export class MemoryChain implements PostingChain, QueueSource {
     return { number: batch.number, hash, blockNumber: batch.blockNumber, frozen: this.frozen && this.unsettled === 0 };
   }
 
+  async work(): Promise<SettledWork> {
+    return { number: this.latest.batch.number, work: this.clocks, now: this.time };
+  }
+
+  private clocksAfter({ state, header, segments }: SealedBatch): Work {
+    const load = { ...state, entries: header.entries.length, segments: segments.length, blobs: 0 };
+    return charged(this.terms, this.clocks, load, this.time);
+  }
+
   async isPosted({ state, segments, header }: SealedBatch, { hash }: SettledHead): Promise<boolean> {
     const batch = this.batches.find((one) => one.hash === hash)?.batch;
     return (
@@ -127,6 +142,9 @@ export class MemoryChain implements PostingChain, QueueSource {
     if (Buffer.compare(parent.hash, this.latest.hash) !== 0) {
       return { kind: "refused", error: "NotOnTheLatest", message: "another one was first" };
     }
+    if (!isWithinClocks(this.clocksAfter(sealed), this.time)) {
+      return { kind: "refused", error: "TooMuchWork", message: "too early" };
+    }
     this.take(sealed, this.poster);
     return { kind: "posted", transactionHash: "0x", gasUsed: 0n, blobs: 0 };
   }
@@ -135,6 +153,7 @@ export class MemoryChain implements PostingChain, QueueSource {
     const { header, state, segments } = sealed;
     const { root, nextLeaf, queue, gas } = state;
     this.block += 1n;
+    this.clocks = this.clocksAfter(sealed);
     const batch: Batch = {
       number: header.number,
       parent: this.latest.hash,
@@ -166,9 +185,11 @@ export const statesOf = (chain: MemoryChain): StateSource => ({
 
 export const OPTIONS: Omit<SequencerOptions, "directory"> = {
   scope: SCOPE,
+  work: WORK,
   limits: {
     transactions: 1_000,
     ...hardLimits("calldata", 0),
+    ...workLimits(WORK),
     entries: 128,
     ageMs: 150,
     ageBehindMs: 150,

@@ -10,6 +10,7 @@ import { opcodeName } from "../../protocol/opcodes";
 import { isAdmitted } from "../../protocol/purity";
 import { likelyCause, metadataOffset } from "../../protocol/purityCause";
 import { refusal } from "./support";
+import { deployFurnace } from "../support/furnace";
 
 const REPOSITORY = resolve(__dirname, "../..");
 const CLI = join(dirname(require.resolve("hardhat/package.json")), "internal/cli/cli.js");
@@ -71,6 +72,13 @@ describe("game:check [gas]", () => {
     const size = dataLength(await ethers.provider.getCode(rules));
     expect(await check("TicTacToe")).to.equal(size);
     expect(await check(await rules.getAddress())).to.equal(size);
+  });
+
+  it("refuses less gas for a call than a trial game needs", async () => {
+    const { address: rules, gas } = await deployFurnace(5);
+    const withGas = (callGas: number) => hre.run("game:check", { rules, callGas: `${callGas}`, quiet: true });
+    await withGas(gas);
+    expect(await refusal(withGas(gas - 1))).to.contain(`${gas}`);
   });
 
   it("names the instruction that is refused, its offset and what may be the cause", async () => {

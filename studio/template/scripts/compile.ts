@@ -3,6 +3,8 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import solc from "solc";
 
 const SOURCE = "contracts/MyGame.sol";
+/** Gas that each call of the rules gets, 10,000 to 1,000,000. A call that needs more fails; layer 2 charges all of it. */
+const CALL_GAS = 25_000;
 
 const input = {
   language: "Solidity",
@@ -32,4 +34,4 @@ if (errors.some(({ severity }: { severity: string }) => severity === "error")) p
 const { abi, evm } = contracts[SOURCE].MyGame;
 const compiled = { abi, bytecode: `0x${evm.bytecode.object}`, deployedBytecode: `0x${evm.deployedBytecode.object}` };
 mkdirSync("build", { recursive: true });
-writeFileSync("build/MyGame.json", JSON.stringify(compiled));
+writeFileSync("build/MyGame.json", JSON.stringify({ ...compiled, callGas: CALL_GAS }));

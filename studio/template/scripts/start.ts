@@ -11,8 +11,8 @@ const url = await startChain();
 console.log(`A local chain runs at ${url}`);
 
 const provider = new JsonRpcProvider(url, undefined, { pollingInterval: 50 });
-const { bytecode } = JSON.parse(readFileSync("build/MyGame.json", "utf8"));
-const network = await deployLocally(await provider.getSigner(), contracts, bytecode);
+const { bytecode, callGas } = JSON.parse(readFileSync("build/MyGame.json", "utf8"));
+const network = await deployLocally(await provider.getSigner(), contracts, bytecode, { callGas });
 provider.destroy();
 // The page reads the addresses from this file.
 mkdirSync("public", { recursive: true });

@@ -19,8 +19,8 @@ describe("MyGame", () => {
     rules.play(state, BigInt(player), Uint8Array.of(stones));
 
   before(async () => {
-    const { deployedBytecode } = JSON.parse(readFileSync("build/MyGame.json", "utf8"));
-    rules = await rulesOfCode(deployedBytecode);
+    const { deployedBytecode, callGas } = JSON.parse(readFileSync("build/MyGame.json", "utf8"));
+    rules = await rulesOfCode(deployedBytecode, callGas);
   });
 
   it("begins with 21 stones, and Alice moves first", async () => {

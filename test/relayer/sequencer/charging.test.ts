@@ -53,7 +53,11 @@ describe("charging at the sequencer's door", () => {
   let seen: Seen;
 
   /** Starts a sequencer with `players` funded accounts and one game; returns the game's leaf. */
-  async function open(players: number, options: Parameters<typeof start>[2] = {}): Promise<number> {
+  async function open(
+    players: number,
+    options: Parameters<typeof start>[2] = {},
+    callGas = 1_000_000,
+  ): Promise<number> {
     chain = new MemoryChain();
     directory = newDirectory();
     fund(chain, players);
@@ -63,7 +67,7 @@ describe("charging at the sequencer's door", () => {
       rules: new Uint8Array(20).fill(7),
       asset: 0,
       rakeBps: 0,
-      callGas: 1_000_000,
+      callGas,
     });
     running = await start(chain, directory, { quotas: QUOTAS, answer: furnace, clock: stoppedClock(), ...options });
     const game = 2 * players + 1;
@@ -101,11 +105,15 @@ describe("charging at the sequencer's door", () => {
 
   it("executes one heavy move of each free client, and a paid transfer before the second one", async () => {
     const [attackers, staked] = [12, 12];
+    let monotonic = 0;
     const game = await open(attackers + 1, {
+      clock: { ...stoppedClock(), monotonic: () => monotonic },
       stakeOf: (owner) => (hexlify(owner) === hexlify(player(staked).address) ? 10n ** 24n : 0n),
     });
     const heavy: Uint8Array[][] = [];
     for (let i = 0; i < attackers; i++) heavy.push([...moves(await seat(i, game), i, 4)]);
+    // The quotas recover from the calls that started the games.
+    monotonic += 600_000;
     const attack = heavy.map((transactions, i) => submit(`client ${i}`, transactions));
     const transfer = { kind: "Transfer", from: balanceOf(staked), to: balanceOf(0), amount: 1n } as const;
     const [paid] = await submit("payer", [signed(transfer, staked, 0n)]);
@@ -116,6 +124,12 @@ describe("charging at the sequencer's door", () => {
     );
     const order = places.map(({ batch, segment, position }) => 1e6 * Number(batch) + 100 * segment + position);
     expect(order.filter((place) => place < (order[0] as number))).to.have.length.at.most(1);
+  });
+
+  it("charges all gas that a game names, however little its calls use", async () => {
+    const game = await open(1, { answer: (call) => furnace(call, { used: 0n }) });
+    const session = await seat(0, game);
+    expect(countCodes(await submit("client 0", moves(session, 0, 1)))).to.deep.equal({ RATE_LIMITED: 1 });
   });
 
   it("gives other work of the process a turn after each heavy move", async () => {
@@ -149,10 +163,14 @@ describe("charging at the sequencer's door", () => {
   });
 
   it("leaves a sponsor's quota to players, whatever strangers send without a signature", async () => {
-    const game = await open(1, {
-      quotas: { ...QUOTAS, free: 0, sponsored: new Map([[GAME_ID, 1]]) },
-      answer: (call) => furnace(call, { used: 0n }),
-    });
+    const game = await open(
+      1,
+      {
+        quotas: { ...QUOTAS, free: 0, sponsored: new Map([[GAME_ID, 3]]) },
+        answer: (call) => furnace(call, { used: 0n }),
+      },
+      10_000,
+    );
     const session = await seat(0, game);
     const settle = encodeTransaction({ kind: "SessionSettle", session });
     const unsigned = new Array<Uint8Array>(100).fill(settle);

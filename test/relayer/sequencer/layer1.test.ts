@@ -180,7 +180,12 @@ describe("the layer 1 of a sequencer, over the contract", () => {
     await mine(2);
     const { hash, blockNumber } = await layer1.head(signal);
     expect(await layer1.settled(signal)).to.deep.equal({ number: 1n, hash, blockNumber, frozen: false });
+    expect((await layer1.work(signal)).work.busyUntil).to.be.above(0n);
     rig.reader.behind = 3n;
+    expect(await layer1.work(signal)).to.deep.include({
+      number: 0n,
+      work: { gas: 0n, nextLeaf: 1n, busyUntil: 0n, grownUntil: 0n },
+    });
     expect((await layer1.settled(signal)).number).to.equal(0n);
     expect((await layer1.head(signal)).number).to.equal(1n);
   });

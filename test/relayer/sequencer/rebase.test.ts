@@ -19,6 +19,7 @@ import {
   until,
   type Running,
 } from "../../support/sequencer";
+import { WorkBudget } from "../../../relayer/sequencer/workBudget";
 
 const SOURCE = "127.0.0.1";
 const transfer = (amount: bigint) => ({ kind: "Transfer", from: balanceOf(0), to: balanceOf(1), amount }) as const;
@@ -85,10 +86,20 @@ describe("sequencer and what layer 1 makes of its batches", () => {
 
   it("polls again at its next turn, not at once, where an endpoint is behind", async () => {
     const chain = funded();
-    const batcher = new Batcher(chain, () => undefined, 0n);
-    batcher.add({ header: { number: 1n, time: chain.time } } as SealedBatch);
-    chain.refusal = "NotOnTheLatest";
-    expect(await batcher.step(new AbortController().signal)).to.equal(false);
+    const batcher = new Batcher(chain, () => undefined, 0n, new WorkBudget(chain.terms, await chain.work()));
+    const header = {
+      number: 1n,
+      time: chain.time,
+      queueTime: chain.time,
+      movesHalt: await chain.movesHaltAt(),
+      entries: [],
+    };
+    const state = { ...chain.latest.batch.state, hash: chain.latest.hash };
+    batcher.add({ header, state, segments: [], results: [], transactions: 0 } satisfies SealedBatch);
+    for (const refusal of ["NotOnTheLatest", "TooMuchWork", "TooManyLeaves"]) {
+      chain.refusal = refusal;
+      expect(await batcher.step(new AbortController().signal)).to.equal(false);
+    }
   });
 
   it("executes its batches anew where layer 1 finds that they know too little, and moves their receipts", async () => {

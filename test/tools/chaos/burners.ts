@@ -9,6 +9,7 @@ import { SequencerApi } from "../../../sdk/rollup/sequencerApi";
 import { ACCOUNTS, type LocalNetwork } from "../../../devnet/network";
 import { Random } from "../../support/random";
 import { deployMock } from "./mocks";
+import { MAX_CALL_GAS } from "../../../protocol/gameAnswer";
 
 interface Burner {
   /** Asks from the burner's own network address. */
@@ -80,7 +81,7 @@ export class Burners {
 
     const furnace = await deployMock(home, "FurnaceGameMock");
     const registry = games.registry.connect(stranger);
-    await (await registry.registerGame(await furnace.getAddress(), 0, 1_000_000, "ipfs://furnace")).wait();
+    await (await registry.registerGame(await furnace.getAddress(), 0, MAX_CALL_GAS, "ipfs://furnace")).wait();
     const gameId = await registry.gameCount();
     await client.listGame(stranger, gameId, ASSET.BNB);
     type Opened = Pick<Burner, "api" | "signer" | "account"> & { readonly balance: number };
@@ -114,6 +115,11 @@ export class Burners {
       }
     }
     return new Burners(burners, seed);
+  }
+
+  /** Leaf of one of their sessions, which never ends. */
+  get session(): number {
+    return (this.burners[0] as Burner).session;
   }
 
   /** Lets all accounts move until `signal` aborts. */

@@ -1,26 +1,38 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { keccak256 } from "ethers";
 import { decodePosting } from "../../../relayer/rollup/rollupCalls";
 import { ACCOUNTS, type LocalNetwork } from "../../../devnet/network";
 import type { Actor } from "./actor";
+import { MAX_CALL_GAS } from "../../../protocol/gameAnswer";
+import { encodeSegments, stateHash, type StateHeader } from "../../../protocol/ledger/batch";
+import { METER, SEGMENT_METER } from "../../../protocol/ledger/meter";
+import { MICROS, MILLIS, charged } from "../../../protocol/ledger/workClock";
+import { crypto, segmentOf } from "../../support/ledger";
 
 /** Attempts to post on the latest batch before the sequencer does. */
 const ATTEMPTS = 6;
-/** An empty segment, as `postBatch` takes it. */
-const IDLE_SEGMENT = "0x000100";
+/** Segments of a false batch, each full of calls to rules. */
+const SEGMENTS = 16;
+const CALLS = Math.floor(SEGMENT_METER / METER.SessionSettle);
 const POLL_MS = 1_000;
 /** Usual time until a transaction is in a block. */
 const MINED_MS = 2_500;
 const GAS_LIMIT = 300_000;
 
-/** A second poster, admitted and bonded, that posts false batches. */
+/**
+ * A hostile poster, admitted and bonded. Its batches have true segments that burn gas, then a false one, which claims
+ * all the work and all the leaves that layer 1's clocks admit.
+ */
 export class Forger {
   /** Number of its batches that no reorg undid. */
   posted = 0;
+  /** Seconds of the work clock that they used up. */
+  drainedSeconds = 0;
 
   constructor(
     private readonly network: LocalNetwork,
     private readonly actor: Actor,
+    /** Leaf of a running session whose calls get the most gas. */
+    private readonly session: number,
   ) {}
 
   get address(): string {
@@ -71,13 +83,15 @@ export class Forger {
     }
     for (let attempt = 1; ; attempt++) {
       try {
-        const data = rollup.interface.encodeFunctionData("postBatch", [await this.falseClaim(), IDLE_SEGMENT]);
+        const { claim, segments, seconds } = await this.falseBatch();
+        const data = rollup.interface.encodeFunctionData("postBatch", [claim, segments]);
         const receipt = await this.actor.send({ to: target, data }, signal);
         for (const log of receipt.logs) {
           const parsed = rollup.interface.parseLog(log);
           if (parsed?.name !== "BatchPosted") continue;
           if (await this.stays(parsed.args.number, parsed.args.batchHash, signal)) {
             this.posted += 1;
+            this.drainedSeconds += seconds;
             return;
           }
         }
@@ -99,8 +113,7 @@ export class Forger {
     }
   }
 
-  /** Returns an empty batch that claims to change all leaves. */
-  private async falseClaim() {
+  private async falseBatch() {
     const { rollup } = this.contracts();
     const { provider } = this.network.home;
     const head = await rollup.head();
@@ -110,18 +123,36 @@ export class Forger {
     const transaction = log && (await provider.getTransaction(log.transactionHash));
     const posting = transaction && decodePosting(transaction.data);
     if (posting === undefined || posting === null) throw new Error(`no call of batch ${head.number} was found`);
-    const { root, nextLeaf, queue, gas } = posting.claim.state;
-    const { queuedAt } = await rollup.entryOf(queue);
+    const before = posting.claim.state;
+    const { queuedAt } = await rollup.entryOf(before.queue);
     const now = BigInt((await provider.getBlock("latest"))?.timestamp ?? 0);
     const time = now > head.time ? now : head.time;
     const queueTime = queuedAt === 0n || queuedAt > time ? time : queuedAt - 1n;
-    return {
-      parent,
-      parentBlock: head.blockNumber,
-      state: { root: keccak256(root), nextLeaf, queue, gas },
-      time,
-      queueTime,
+    const [rates, challengeSeconds, work] = await Promise.all([
+      rollup.workRates(),
+      rollup.CHALLENGE_SECONDS(),
+      rollup.work(),
+    ]);
+    const load = { ...before, entries: 0, segments: SEGMENTS, blobs: 0 };
+    const { busyUntil, grownUntil } = charged({ rates, challengeSeconds }, work, load, now);
+    const micros = now * MICROS - busyUntil;
+    const state = {
+      root: crypto.keccak256(before.root),
+      nextLeaf: before.nextLeaf + Number((now * MILLIS - grownUntil) / rates.leafMillis),
+      queue: before.queue,
+      gas: before.gas + micros * rates.gasPerMicro,
     };
+    const claim = { parent, parentBlock: head.blockNumber, state, time, queueTime };
+    return { claim, segments: this.segmentsAfter(before), seconds: Number(micros / MICROS) };
+  }
+
+  /** Settling a running game changes only the state's gas, so the true states are known without a ledger. */
+  private segmentsAfter(before: StateHeader): Uint8Array {
+    const settle = [{ kind: "SessionSettle", session: this.session }] as const;
+    const body = segmentOf(0, ...Array<typeof settle>(CALLS).fill(settle));
+    const claimed = (count: number): Uint8Array =>
+      stateHash(crypto, { ...before, gas: before.gas + BigInt(count * CALLS * MAX_CALL_GAS) });
+    return encodeSegments(Array.from({ length: SEGMENTS }, (_, i) => ({ body, claimed: claimed(i + 1) })));
   }
 
   private contracts() {

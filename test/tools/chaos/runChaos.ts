@@ -102,7 +102,7 @@ async function run(options: ChaosOptions, signal: AbortSignal): Promise<boolean>
       reclaimer: actorOf(home, RECLAIMER),
     };
     const messenger = new Messenger(network, tokens, receivers, actors, seed);
-    const forger = new Forger(network, actorOf(home, FORGER));
+    const forger = new Forger(network, actorOf(home, FORGER), burners.session);
     const supervisor = new Supervisor([...relayers, sequencer]);
     const fillers = { home: actorOf(home, FILLER), away: actorOf(away, FILLER) };
     const stranger = new Stranger(actorOf(home, STRANGER), relayers);
@@ -164,6 +164,7 @@ async function run(options: ChaosOptions, signal: AbortSignal): Promise<boolean>
       minutes,
       disturbances: Object.fromEntries(disturber.done),
       passedOver: disturber.passedOver,
+      drainedSeconds: forger.drainedSeconds,
       mostWaiting: filler.most,
       deaths: supervisor.deaths.length,
       calls: endpoints.calls,
