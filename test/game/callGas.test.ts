@@ -6,7 +6,7 @@ import { create, deployGames } from "../support/gamesFixture";
 import { ChallengerRig } from "../support/rollup/adversary";
 import { answer, furnaceScene, settling } from "../support/rollup/furnaceScene";
 import { commit } from "../support/rollup/rollup";
-import { Bout, DEPOSIT, deployChannels, deposit, newChannel } from "../support/stateChannels";
+import { Bout, deployChannels, deposit, newChannel } from "../support/stateChannels";
 
 const ROUNDS = 5;
 
@@ -51,7 +51,7 @@ describe("The gas that a game names for its calls", () => {
   });
 
   for (const missing of [0, 1]) {
-    const result = missing === 0 ? "suffices to the last unit" : "is one unit short, and stakes are returned";
+    const result = missing === 0 ? "suffices to the last unit" : "is one unit short, and the game ends";
 
     it(`in a channel ${result}`, async () => {
       const fixture = await loadFixture(deployChannels);
@@ -61,10 +61,9 @@ describe("The gas that a game names for its calls", () => {
       const bout = await Bout.funded(fixture, { gameId: 2n, rules, callGas });
       const state = bout.state({ gameState: "0x01" });
       await bout.dispute(state);
-      await expect(bout.play(state, 0, "0x")).to.changeEtherBalance(
-        fixture.channels,
-        missing === 0 ? 0n : -2n * DEPOSIT,
-      );
+      const move = bout.play(state, 0, "0x");
+      if (missing === 0) await expect(move).to.changeEtherBalance(fixture.channels, 0n);
+      else await expect(move).to.be.revertedWithCustomError(fixture.channels, "NothingToPlay").withArgs(bout.id);
     });
 
     it(`on layer 2 ${result}`, async () => {

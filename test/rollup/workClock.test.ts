@@ -2,11 +2,10 @@ import { loadFixture, setBalance, takeSnapshot, time } from "@nomicfoundation/ha
 import { expect } from "chai";
 import { HDNodeWallet, Mnemonic } from "ethers";
 import { ethers } from "hardhat";
-import { encodeBlobs } from "../../protocol/ledger/blobs";
+import { BLOB_BYTES } from "../../protocol/ledger/blobs";
 import { RESULT } from "../../protocol/ledger/result";
 import { encodeTransaction } from "../../protocol/ledger/transactions";
 import { MICROS, MILLIS, charged, isWithinClocks } from "../../protocol/ledger/workClock";
-import { createKzg } from "../../relayer/rollup/kzg";
 import { deployFurnace } from "../support/furnace";
 import { player, segmentOf } from "../support/ledger";
 import { Random } from "../support/random";
@@ -112,10 +111,9 @@ describe("The work clock", () => {
 
   it("charges every blob, also those without a segment", async () => {
     const { rollup, wallet, layer2, now } = await idle();
-    const kzg = createKzg();
-    const data = encodeBlobs([{ body: segmentOf(0), claimed: new Uint8Array(32) }])[0]!;
-    const commitment = kzg.blobToKzgCommitment(data);
-    const blob = { data, commitment, proof: kzg.computeBlobKzgProof(data, commitment) };
+    // Commitment and proof of a blob of zeros are the point at infinity.
+    const infinity = `0xc0${"00".repeat(47)}`;
+    const blob = { data: new Uint8Array(BLOB_BYTES), commitment: infinity, proof: infinity };
     await time.setNextBlockTimestamp(now);
     await rollup
       .connect(wallet)
