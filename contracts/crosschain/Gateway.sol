@@ -2,6 +2,8 @@
 pragma solidity 0.8.30;
 
 import {AccessManaged} from "@openzeppelin/contracts/access/manager/AccessManaged.sol";
+import {IRegistryBound} from "../validators/IRegistryBound.sol";
+import {RegistryBound} from "../validators/RegistryBound.sol";
 import {IGateway, LaneLimits, LaneView} from "./IGateway.sol";
 import {IQuorum} from "./IQuorum.sol";
 import {Inbox} from "./Inbox.sol";
@@ -15,7 +17,7 @@ import {LaneFees, Rotation} from "./types/QCP.sol";
 
 /// @title Gateway: opens, limits, pauses and restores the lanes of this chain
 /// @notice Roles are set in the AccessManager that the constructor names; `deploy/` lists each function's role.
-contract Gateway is IGateway, Inbox, AccessManaged {
+contract Gateway is IGateway, Inbox, AccessManaged, RegistryBound {
     using FeeLedger for Lane;
 
     /// @notice Lanes that `pauseAll` can reach in one transaction.
@@ -90,17 +92,20 @@ contract Gateway is IGateway, Inbox, AccessManaged {
         _setPaused(chainId, false);
     }
 
+    /// @inheritdoc IRegistryBound
+    function setRegistry(address account) external restricted {
+        if (currentEpoch() != 0) revert EpochsBegun();
+        _setRegistry(account);
+    }
+
     /// @inheritdoc IQuorum
-    function setEpoch(Rotation calldata rotation) external restricted {
+    function setEpoch(Rotation calldata rotation) external onlyRegistry {
         _installEpoch(rotation);
     }
 
     /// @inheritdoc IQuorum
     function restoreEpoch(Rotation calldata rotation) external restricted {
-        uint64 current = currentEpoch();
-        uint64 validUntil = epochValidUntil(current);
-        if (block.timestamp <= validUntil) revert EpochStillValid(current, validUntil);
-        _installEpoch(rotation);
+        _restoreEpoch(rotation);
     }
 
     /// @inheritdoc IQuorum

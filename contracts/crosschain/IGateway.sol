@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.30;
 
+import {IRegistryBound} from "../validators/IRegistryBound.sol";
 import {IInbox} from "./IInbox.sol";
 import {IOutbox} from "./IOutbox.sol";
 import {IQuorum} from "./IQuorum.sol";
@@ -32,7 +33,7 @@ struct LaneLimits {
 }
 
 /// @title Gateway: the outbox, the inbox and the quorum of one chain
-interface IGateway is IOutbox, IInbox, IQuorum {
+interface IGateway is IOutbox, IInbox, IQuorum, IRegistryBound {
     event LaneAdded(uint64 indexed chainId, address gateway);
     event LimitsSet(uint64 indexed chainId, uint16 cadence, uint32 maxGas, uint24 maxBytes);
     event FeesSet(uint64 indexed chainId, uint48 base, uint32 perGas, uint32 perByte);
@@ -62,7 +63,7 @@ interface IGateway is IOutbox, IInbox, IQuorum {
     /// @notice Stops all lanes. Guardian, or the validator registry when a third of a set is slashed.
     function pauseAll() external;
 
-    /// @notice Resumes a lane. Timelock only.
+    /// @notice Resumes a lane. Role RECOVERY.
     function unpauseLane(uint64 chainId) external;
 
     /// @notice Chain ids of all lanes, in the order of their addition.

@@ -2,6 +2,7 @@
 pragma solidity 0.8.30;
 
 import {IERC7786GatewaySource} from "@openzeppelin/contracts/interfaces/draft-IERC7786.sol";
+import {IPayouts} from "../token/IPayouts.sol";
 import {Status} from "./types/QCP.sol";
 
 /// @title Outbox: an ERC-7786 source gateway with one FIFO queue per lane
@@ -11,8 +12,9 @@ import {Status} from "./types/QCP.sol";
 /// - `reclaimable(bool)`: a failure is final, so the sender may take back the value that the message moved; default
 /// false
 /// The value of a call must equal `quote`, the message's fee. Nothing is refunded, so a send never calls the sender.
-/// The fee goes to the message's deliverer, whether the message succeeds, fails or expires; its result credits it.
-interface IOutbox is IERC7786GatewaySource {
+/// The fee goes to the message's deliverer, whether the message succeeds, fails or expires; its result credits it
+/// as a payout, which cannot be withdrawn while this gateway delivers.
+interface IOutbox is IERC7786GatewaySource, IPayouts {
     /// @dev One result record of the target was replayed.
     event ResultRecorded(uint64 indexed targetChainId, uint64 first, uint64 last, uint256 failures, address payout);
 
@@ -20,7 +22,6 @@ interface IOutbox is IERC7786GatewaySource {
     event MessageFunded(bytes32 indexed sendId, uint256 amount);
     /// @dev `amount` wei for the messages of the preceding `ResultRecorded`.
     event FeesCredited(address indexed payee, uint256 amount);
-    event FeesWithdrawn(address indexed payee, address to, uint256 amount);
 
     error UnknownLane(uint256 chainId);
     error LanePaused(uint64 chainId);
@@ -29,7 +30,6 @@ interface IOutbox is IERC7786GatewaySource {
     /// @dev The value is zero or not a multiple of the unit.
     error InvalidTopUp(uint256 value, uint256 unit);
     error NotPending(bytes32 sendId, Status status);
-    error NoFees(address payee);
     /// @dev Not an ERC-7930 address of an EVM account, or followed by more bytes.
     error InvalidRecipient(bytes recipient);
     error InvalidAttribute(bytes attribute);
@@ -49,18 +49,11 @@ interface IOutbox is IERC7786GatewaySource {
     /// the message is already delivered and only its result is missing, its deliverer earns the top-up.
     function topUp(bytes32 sendId) external payable;
 
-    /// @notice Pays the caller's earned delivery fees to `to`. A pause does not stop it; reverts while this gateway
-    /// delivers.
-    function withdrawFees(address to) external;
-
     /// @notice Price in wei of a message with this payload and gas limit (default 200,000). Reverts with UnknownLane.
     function quote(uint64 chainId, uint256 payloadBytes, uint256 gasLimit) external view returns (uint256 fee);
 
     /// @notice Wei that the deliverer of a message earns, whatever its outcome; 0 if the message was never sent.
     function feeOf(bytes32 sendId) external view returns (uint256 fee);
-
-    /// @notice Wei that `payee` has earned by deliveries and not yet withdrawn.
-    function earnedBy(address payee) external view returns (uint256);
 
     /// @notice Status of a message sent by this gateway; Unknown for any other id. Works during a pause.
     function statusOf(bytes32 sendId) external view returns (Status);

@@ -16,6 +16,9 @@ interface IQuorum {
     error EpochNotNewer(uint64 epoch, uint64 current);
     error EpochTooFar(uint64 epoch, uint64 max);
     error EpochStillValid(uint64 epoch, uint64 validUntil);
+    error EpochsBegun();
+    /// @dev More than a third of a restored set must be keys of the latest set that was not restored.
+    error TooFewSignersKept(uint256 kept, uint256 setSize);
     error FloorAboveCurrent(uint64 floor, uint64 current);
     /// @dev Signed rotations arrived faster than one per `ROTATION_DELAY`.
     error RotationTooEarly(uint256 timestamp, uint256 earliest);
@@ -35,14 +38,14 @@ interface IQuorum {
     /// @param signatures 64-byte EIP-2098 signatures in the order of the bits.
     function rotate(Rotation calldata rotation, uint256 signers, bytes calldata signatures) external;
 
-    /// @notice Installs the next epoch without signatures. Only the validator registry of this chain (AccessManager).
+    /// @notice Installs the next epoch without signatures. Only the validator registry of this chain.
     function setEpoch(Rotation calldata rotation) external;
 
-    /// @notice Installs the next epoch after the current one has expired. Only the timelock (AccessManager). It revives
-    /// a dead lane; it cannot deliver a message.
+    /// @notice Installs the next epoch after the current one has expired. Role RECOVERY. More than a third of the set
+    /// must be keys of the latest set that was not restored, so the keys that the caller adds are never a quorum.
     function restoreEpoch(Rotation calldata rotation) external;
 
-    /// @notice Voids all epochs below `floor`, the overlap included. Only the timelock (AccessManager).
+    /// @notice Voids all epochs below `floor`, the overlap included. Role RECOVERY.
     function raiseFloor(uint64 floor) external;
 
     /// @notice Number of the epoch that was installed last; 0 before the first.

@@ -3,7 +3,7 @@ pragma solidity 0.8.30;
 
 import {IERC7786GatewaySource} from "@openzeppelin/contracts/interfaces/draft-IERC7786.sol";
 import {Address} from "@openzeppelin/contracts/utils/Address.sol";
-import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/ReentrancyGuardTransient.sol";
+import {Payouts} from "../token/Payouts.sol";
 import {IOutbox} from "./IOutbox.sol";
 import {CompactAddress} from "./libraries/CompactAddress.sol";
 import {DeliveryCodec} from "./libraries/DeliveryCodec.sol";
@@ -15,7 +15,7 @@ import {MessageId, messageId, tagOf} from "./types/MessageId.sol";
 import {Envelope, Status} from "./types/QCP.sol";
 
 /// @title Outbox: one FIFO queue per lane, committed to by a hash chain
-abstract contract Outbox is IOutbox, ReentrancyGuardTransient {
+abstract contract Outbox is IOutbox, Payouts {
     using MessageCodec for Envelope;
     using DeliveryCodec for bytes;
     using FeeLedger for Lane;
@@ -32,9 +32,6 @@ abstract contract Outbox is IOutbox, ReentrancyGuardTransient {
     uint64 public constant MAX_IN_FLIGHT = 2_048;
     /// @notice Number of messages between two checkpoints.
     uint64 public constant CHECKPOINT_INTERVAL = 256;
-
-    /// @inheritdoc IOutbox
-    mapping(address payee => uint256 amount) public earnedBy;
 
     /// @inheritdoc IERC7786GatewaySource
     function supportsAttribute(bytes4 selector) external pure returns (bool) {
@@ -71,20 +68,6 @@ abstract contract Outbox is IOutbox, ReentrancyGuardTransient {
     }
 
     /// @inheritdoc IOutbox
-    function withdrawFees(address to) external nonReentrant {
-        // Check
-        uint256 amount = earnedBy[msg.sender];
-        if (amount == 0) revert NoFees(msg.sender);
-
-        // Effect
-        delete earnedBy[msg.sender];
-        emit FeesWithdrawn(msg.sender, to, amount);
-
-        // Interaction
-        Address.sendValue(payable(to), amount);
-    }
-
-    /// @inheritdoc IOutbox
     function quote(uint64 chainId, uint256 payloadBytes, uint256 gasLimit) external view returns (uint256 fee) {
         Lane storage lane = LaneStorage.lanes()[chainId];
         if (lane.maxGas == 0) revert UnknownLane(chainId);
@@ -117,6 +100,11 @@ abstract contract Outbox is IOutbox, ReentrancyGuardTransient {
     /// @inheritdoc IOutbox
     function checkpoint(uint64 chainId, uint64 index) external view returns (bytes32) {
         return LaneStorage.lanes()[chainId].checkpoints[index];
+    }
+
+    /// @dev Fees are in the native coin only.
+    function _transferOut(address, address to, uint256 amount) internal override {
+        Address.sendValue(payable(to), amount);
     }
 
     /// @dev Replays the first `count` of `records`, 68 bytes each, and skips those that are known. Together with the
@@ -178,7 +166,7 @@ abstract contract Outbox is IOutbox, ReentrancyGuardTransient {
         uint256 amount = lane.sum(first, last) * FeeLedger.UNIT;
         if (amount == 0) return;
         address payee = payout == address(0) ? msg.sender : payout;
-        earnedBy[payee] += amount;
+        _owe(payee, BNB, amount);
         emit FeesCredited(payee, amount);
     }
 

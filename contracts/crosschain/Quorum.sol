@@ -9,7 +9,6 @@ import {Rotation} from "./types/QCP.sol";
 
 /// @title Quorum: epochs of signer sets, rotation, and the check that two thirds signed
 abstract contract Quorum is IQuorum {
-    using SignerSet for bytes;
     using QCPHash for Rotation;
 
     struct Epoch {
@@ -24,6 +23,8 @@ abstract contract Quorum is IQuorum {
         uint64 previous;
         // Unix seconds from which the next signed rotation is accepted.
         uint64 opensAt;
+        // The latest epoch that was not restored: validators chose its set.
+        uint64 elected;
         mapping(uint64 epoch => Epoch) epochs;
     }
 
@@ -81,11 +82,11 @@ abstract contract Quorum is IQuorum {
     }
 
     /// @inheritdoc IQuorum
-    function signersOf(uint64 epoch) external view returns (address[] memory signers) {
+    function signersOf(uint64 epoch) public view returns (address[] memory signers) {
         bytes memory set = SignerSet.load(_quorum().epochs[epoch].set);
-        signers = new address[](set.count());
+        signers = new address[](SignerSet.count(set));
         for (uint256 i = 0; i < signers.length; ++i) {
-            signers[i] = set.at(i);
+            signers[i] = SignerSet.at(set, i);
         }
     }
 
@@ -113,8 +114,28 @@ abstract contract Quorum is IQuorum {
 
         $.previous = current;
         $.current = rotation.epoch;
+        $.elected = rotation.epoch;
         $.epochs[rotation.epoch] = Epoch(SignerSet.store(rotation.signers), rotation.validUntil);
         emit EpochRotated(rotation.epoch, rotation.validUntil, rotation.signers);
+    }
+
+    /// @dev Compares with the elected set, not with the current one: otherwise two restorations would replace all keys.
+    function _restoreEpoch(Rotation memory rotation) internal {
+        QuorumStorage storage $ = _quorum();
+        (uint64 current, uint64 elected) = ($.current, $.elected);
+        uint64 validUntil = epochValidUntil(current);
+        if (block.timestamp <= validUntil) revert EpochStillValid(current, validUntil);
+        _installEpoch(rotation);
+        $.elected = elected;
+
+        address[] memory known = signersOf(elected);
+        uint256 size = rotation.signers.length;
+        uint256 kept = 0;
+        for (uint256 i = 0; i < size; ++i) {
+            for (uint256 k = 0; k < known.length; ++k) if (rotation.signers[i] == known[k]) ++kept;
+        }
+        // With more than a third of the set, the kept keys are needed for every quorum.
+        if (3 * kept <= size) revert TooFewSignersKept(kept, size);
     }
 
     /// @dev At most two epochs are valid, so voiding the previous one voids all below.
@@ -135,7 +156,7 @@ abstract contract Quorum is IQuorum {
         uint256 offset
     ) internal view returns (uint256 end) {
         bytes memory set = _acceptedSet(epoch);
-        uint256 size = set.count();
+        uint256 size = SignerSet.count(set);
         if (signers >> size != 0) revert SignerBitOutOfRange(signers, size);
         uint256 needed;
         unchecked {
@@ -151,7 +172,7 @@ abstract contract Quorum is IQuorum {
             digest,
             data[offset:end]
         );
-        if (bad != 0) revert InvalidSignature(bad - 1, recovered, set.at(bad - 1));
+        if (bad != 0) revert InvalidSignature(bad - 1, recovered, SignerSet.at(set, bad - 1));
         if (given != needed) revert WrongSignatureCount(given, needed);
     }
 

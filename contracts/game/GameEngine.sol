@@ -3,11 +3,10 @@ pragma solidity 0.8.30;
 
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
-import {Address} from "@openzeppelin/contracts/utils/Address.sol";
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
-import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/ReentrancyGuardTransient.sol";
 import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
 import {IRevenueSplitter} from "../staking/IRevenueSplitter.sol";
+import {Payouts} from "../token/Payouts.sol";
 import {IGame} from "./IGame.sol";
 import {IGameEngine, Phase, Session, Terms} from "./IGameEngine.sol";
 import {IGameRegistry} from "./IGameRegistry.sol";
@@ -16,15 +15,13 @@ import {GameCall} from "./libraries/GameCall.sol";
 
 /// @title GameEngine
 /// @notice See `IGameEngine` and `DESIGN.md`.
-contract GameEngine is IGameEngine, ReentrancyGuardTransient {
+contract GameEngine is IGameEngine, Payouts {
     using SafeERC20 for IERC20;
 
     /// @inheritdoc IGameEngine
     uint256 public constant MAX_LIFE_SECONDS = 3_650 days;
     /// @inheritdoc IGameEngine
     uint256 public constant MIN_MOVES_IN_LIFE = 100;
-    /// @dev Stands for BNB among the tokens.
-    address private constant BNB = address(0);
     uint256 private constant BPS = 10_000;
     /// @dev Marks an invited account that has not joined. A seat is stored as its number plus 1.
     uint8 private constant INVITED = type(uint8).max;
@@ -37,8 +34,6 @@ contract GameEngine is IGameEngine, ReentrancyGuardTransient {
 
     /// @inheritdoc IGameEngine
     uint256 public sessionCount;
-    /// @inheritdoc IGameEngine
-    mapping(address account => mapping(address token => uint256)) public owed;
     /// @inheritdoc IGameEngine
     mapping(uint256 gameId => mapping(address token => uint256)) public rakeDue;
     mapping(uint256 sessionId => Session) private _sessions;
@@ -173,22 +168,6 @@ contract GameEngine is IGameEngine, ReentrancyGuardTransient {
     }
 
     /// @inheritdoc IGameEngine
-    function withdraw(address token, address to) external nonReentrant returns (uint256 amount) {
-        // Check
-        if (to == address(0)) revert IRevenueSplitter.ZeroReceiver();
-        amount = owed[msg.sender][token];
-        if (amount == 0) revert NothingOwed(token);
-
-        // Effect
-        delete owed[msg.sender][token];
-        emit PayoutWithdrawn(msg.sender, token, to, amount);
-
-        // Interaction
-        if (token == BNB) Address.sendValue(payable(to), amount);
-        else IERC20(token).safeTransfer(to, amount);
-    }
-
-    /// @inheritdoc IGameEngine
     function sessionOf(uint256 sessionId) external view returns (Session memory) {
         return _sessions[sessionId];
     }
@@ -258,10 +237,6 @@ contract GameEngine is IGameEngine, ReentrancyGuardTransient {
     function _end(Session storage session, Phase phase) private {
         session.phase = phase;
         session.endedAt = uint40(block.timestamp);
-    }
-
-    function _owe(address account, address token, uint256 amount) private {
-        if (amount != 0) owed[account][token] += amount;
     }
 
     /// @dev Gives the caller the next seat; the last seat starts the session.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.30;
 
+import {IPayouts} from "../token/IPayouts.sol";
 import {IGame} from "./IGame.sol";
 import {IGameRegistry} from "./IGameRegistry.sol";
 import {IGameRevenue} from "./IGameRevenue.sol";
@@ -72,7 +73,7 @@ struct Session {
 /// @notice Seats are numbered from 0 in the order of joining; the creator has seat 0. If a player leaves before the
 /// start, the last player to join takes over its seat. The engine has no administrator. Source: COS paper
 /// (`createGame`, `joinGame`, `playGame`).
-interface IGameEngine {
+interface IGameEngine is IPayouts {
     /// @dev `state` is the game's initial state.
     event SessionCreated(
         uint256 indexed sessionId,
@@ -94,7 +95,6 @@ interface IGameEngine {
     /// @dev `payouts` is in the order of the seats; together with `rake` they sum to the stakes.
     event SessionSettled(uint256 indexed sessionId, uint256[] payouts, uint256 rake);
     event SessionVoided(uint256 indexed sessionId);
-    event PayoutWithdrawn(address indexed account, address indexed token, address to, uint256 amount);
     event RakeCredited(uint256 indexed gameId, address indexed token, uint256 amount);
 
     error SeatsOutOfRange(uint256 players, uint256 max);
@@ -120,7 +120,6 @@ interface IGameEngine {
     /// @dev The rules refuse the move as illegal or out of turn, or they fail.
     error MoveRefused(uint256 sessionId, uint256 seat);
     error MoveStillDue(uint256 timestamp, uint256 deadline);
-    error NothingOwed(address token);
 
     /// @notice Opens a session and takes the caller's seat and stake; a session of one player starts at once. Reverts
     /// if the game is unknown or retired. The game's initial state is computed here, so the start cannot fail later.
@@ -146,10 +145,6 @@ interface IGameEngine {
     /// @notice Passes the collected rake of a game to the revenue splitter. Anyone may call.
     function creditRevenue(uint256 gameId, address token) external returns (uint256 amount);
 
-    /// @notice Pays the caller everything it is owed in `token`.
-    /// @param to Receiver; not zero.
-    function withdraw(address token, address to) external returns (uint256 amount);
-
     /// @notice A session with its current phase; all zero for an unknown number.
     function sessionOf(uint256 sessionId) external view returns (Session memory);
 
@@ -164,9 +159,6 @@ interface IGameEngine {
 
     /// @notice True if invitations and seats allow `account` to join now.
     function mayJoin(uint256 sessionId, address account) external view returns (bool);
-
-    /// @notice Amount that `account` can withdraw.
-    function owed(address account, address token) external view returns (uint256);
 
     /// @notice Rake that has not been credited yet.
     function rakeDue(uint256 gameId, address token) external view returns (uint256);

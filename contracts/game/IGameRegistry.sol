@@ -71,7 +71,7 @@ interface IGameRegistry {
     function retireUnsafe(uint256 gameId) external;
 
     /// @notice Changes the revenue division of games registered later, in basis points that sum to 10,000. Role
-    /// TIMELOCK.
+    /// PARAMETERS.
     function setShares(uint16 developerBps, uint16 stakersBps, uint16 treasuryBps) external;
 
     /// @notice Offers the game to another developer, who must accept; zero withdraws the offer. Developer of the game

@@ -2,6 +2,7 @@
 pragma solidity 0.8.30;
 
 import {IRevenueSplitter} from "../staking/IRevenueSplitter.sol";
+import {IPayouts} from "../token/IPayouts.sol";
 import {IGameAssets} from "./IGameAssets.sol";
 import {IGameRevenue} from "./IGameRevenue.sol";
 
@@ -45,7 +46,7 @@ struct Fill {
 /// @notice Orders are signed (EIP-712) and stored off chain; the market holds no assets. It holds BNB of accounts,
 /// royalties in other tokens, and fees that are not credited yet. A token is an ERC-20, or BNB as address zero. Source:
 /// COS paper (trade of assets among players, commission into the platform's revenue).
-interface IMarketplace {
+interface IMarketplace is IPayouts {
     /// @dev The buyer paid `total`: `royalty` to `royaltyReceiver`, `fee` to the game's revenue, the rest to the
     /// seller.
     event OrderFilled(
@@ -64,7 +65,6 @@ interface IMarketplace {
     event OrderCancelled(bytes32 indexed orderHash, address indexed maker);
     event CounterRaised(address indexed maker, uint256 counter);
     event Deposited(address indexed account, uint256 amount);
-    event Withdrawn(address indexed account, address indexed token, address to, uint256 amount);
     event FeesCredited(uint256 indexed gameId, address indexed token, uint256 amount);
     event FeeSet(uint16 bps);
 
@@ -91,8 +91,6 @@ interface IMarketplace {
     error DepositTooSmall(address account, uint256 deposit, uint256 cost);
     /// @dev The token transferred a different amount than it was told to.
     error TokenMovedOther(address token, uint256 received, uint256 amount);
-    error ZeroReceiver();
-    error NothingOwed(address token);
     error NoFees(uint256 gameId, address token);
 
     /// @notice Fills `amount` pieces of the order, or reverts. The buyer of an ask in BNB sends exactly its cost as the
@@ -112,16 +110,11 @@ interface IMarketplace {
     /// @notice Adds the value of the call to the caller's BNB, from which its bids in BNB are paid.
     function deposit() external payable;
 
-    /// @notice Pays the caller everything it is owed in `token`: BNB from sales, royalties and deposits; royalties in
-    /// other tokens.
-    /// @param to Receiver; not zero.
-    function withdraw(address token, address to) external returns (uint256 amount);
-
     /// @notice Credits the collected fees of a game as its revenue. Anyone may call. Reverts while the splitter does
     /// not allow the token: the fees stay here.
     function creditRevenue(uint256 gameId, address token) external returns (uint256 amount);
 
-    /// @notice Changes the fee of all later fills, up to each order's `maxFeeBps`. Role TIMELOCK.
+    /// @notice Changes the fee of all later fills, up to each order's `maxFeeBps`. Role PARAMETERS.
     /// @param bps At most `MAX_FEE_BPS`.
     function setFee(uint16 bps) external;
 
@@ -136,9 +129,6 @@ interface IMarketplace {
 
     /// @notice Counter that the maker's orders must contain to be valid.
     function counterOf(address maker) external view returns (uint256);
-
-    /// @notice Amount that `account` can withdraw.
-    function owed(address account, address token) external view returns (uint256);
 
     /// @notice Fees of a game's sales that are not credited yet.
     function feesOf(uint256 gameId, address token) external view returns (uint256);

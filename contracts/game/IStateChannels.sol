@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.30;
 
+import {IPayouts} from "../token/IPayouts.sol";
 import {IGame} from "./IGame.sol";
 
 /// @notice A participant of a channel; its player number is its index among the participants.
@@ -78,7 +79,7 @@ struct ChannelStatus {
 /// stake,uint256[] balances,bytes gameState)` and `Close(bytes32 channelId,uint64 version,uint256[] balances)`, twin of
 /// `protocol/channel.ts`. Every `signatures` parameter holds one signature per participant, in their order, 64 bytes
 /// each (EIP-2098).
-interface IStateChannels {
+interface IStateChannels is IPayouts {
     event ChannelOpened(bytes32 indexed channelId, uint256 indexed gameId, Channel channel);
     event DepositPaid(bytes32 indexed channelId, uint256 indexed participant);
     /// @dev All participants have paid.
@@ -97,9 +98,6 @@ interface IStateChannels {
     event MoveExpired(bytes32 indexed channelId, uint40 deadline, bytes gameState);
     /// @dev `payouts` is in the order of the participants. They sum to the deposits.
     event ChannelClosed(bytes32 indexed channelId, uint256[] payouts);
-    /// @dev The payment failed; the account can withdraw the amount.
-    event PayoutKept(address indexed account, address indexed token, uint256 amount);
-    event PayoutWithdrawn(address indexed account, address indexed token, address to, uint256 amount);
 
     /// @dev Fewer than 2 or more than 16.
     error ParticipantCount(uint256 count, uint256 min, uint256 max);
@@ -154,8 +152,6 @@ interface IStateChannels {
     error LifeOver(uint256 timestamp, uint256 end);
     /// @dev The round is not over, and its time has not run out.
     error RoundRuns(uint256 timestamp, uint256 end);
-    error NoPayoutReceiver();
-    error NoPayout(address account, address token);
 
     /// @notice Pays the caller's deposit; the first deposit opens the channel. Account of the participant only. A token
     /// must be approved, and arrive in full.
@@ -207,15 +203,9 @@ interface IStateChannels {
     /// @param state As in `play`.
     function conclude(Channel calldata channel, ChannelState calldata state) external;
 
-    /// @notice Pays the caller the payments that failed before.
-    function withdraw(address token, address to) external returns (uint256 amount);
-
     /// @notice Id of a channel: a hash of its terms, this contract and this chain.
     function channelIdOf(Channel calldata channel) external view returns (bytes32);
 
     /// @notice Status of a channel. From `Open` on the contract holds all deposits; in `Closed` it holds none.
     function statusOf(bytes32 channelId) external view returns (ChannelStatus memory);
-
-    /// @notice Amount that an account can withdraw.
-    function owed(address account, address token) external view returns (uint256);
 }

@@ -4,10 +4,9 @@ pragma solidity 0.8.30;
 import {AccessManaged} from "@openzeppelin/contracts/access/manager/AccessManaged.sol";
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
-import {Address} from "@openzeppelin/contracts/utils/Address.sol";
 import {EIP712} from "@openzeppelin/contracts/utils/cryptography/EIP712.sol";
-import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/ReentrancyGuardTransient.sol";
 import {IRevenueSplitter} from "../staking/IRevenueSplitter.sol";
+import {Payouts} from "../token/Payouts.sol";
 import {IGameAssets} from "./IGameAssets.sol";
 import {IGameRevenue} from "./IGameRevenue.sol";
 import {Fill, IMarketplace, Order, Side} from "./IMarketplace.sol";
@@ -16,7 +15,7 @@ import {AssetId} from "./libraries/AssetId.sol";
 
 /// @title Marketplace
 /// @notice See `IMarketplace` and `DESIGN.md`.
-contract Marketplace is IMarketplace, AccessManaged, EIP712, ReentrancyGuardTransient {
+contract Marketplace is IMarketplace, AccessManaged, EIP712, Payouts {
     using SafeERC20 for IERC20;
 
     /// @dev One slot, so that a sale in BNB reads the maker's counter and writes its balance together. `known` keeps
@@ -40,8 +39,6 @@ contract Marketplace is IMarketplace, AccessManaged, EIP712, ReentrancyGuardTran
     /// @inheritdoc IMarketplace
     uint16 public constant MAX_FEE_BPS = 1_000;
     uint256 private constant BPS = 10_000;
-    /// @dev Stands for BNB among the tokens.
-    address private constant BNB = address(0);
     uint256 private constant CANCELLED = type(uint256).max;
     uint256 private constant MAX_TOTAL = type(uint128).max;
     bytes32 private constant ORDER_TYPEHASH = keccak256(
@@ -63,8 +60,6 @@ contract Marketplace is IMarketplace, AccessManaged, EIP712, ReentrancyGuardTran
     /// @inheritdoc IMarketplace
     mapping(uint256 gameId => mapping(address token => uint256)) public feesOf;
     mapping(address account => Account) private _accounts;
-    /// @dev Dues in tokens other than BNB.
-    mapping(address account => mapping(address token => uint256)) private _owed;
 
     constructor(
         address authority,
@@ -116,25 +111,8 @@ contract Marketplace is IMarketplace, AccessManaged, EIP712, ReentrancyGuardTran
 
     /// @inheritdoc IMarketplace
     function deposit() external payable {
-        _add(msg.sender, msg.value);
+        _owe(msg.sender, BNB, msg.value);
         emit Deposited(msg.sender, msg.value);
-    }
-
-    /// @inheritdoc IMarketplace
-    function withdraw(address token, address to) external nonReentrant returns (uint256 amount) {
-        // Check
-        if (to == address(0)) revert ZeroReceiver();
-        amount = owed(msg.sender, token);
-        if (amount == 0) revert NothingOwed(token);
-
-        // Effect
-        if (token == BNB) _accounts[msg.sender].bnb = 0;
-        else _owed[msg.sender][token] = 0;
-        emit Withdrawn(msg.sender, token, to, amount);
-
-        // Interaction
-        if (token == BNB) Address.sendValue(payable(to), amount);
-        else IERC20(token).safeTransfer(to, amount);
     }
 
     /// @inheritdoc IMarketplace
@@ -167,13 +145,19 @@ contract Marketplace is IMarketplace, AccessManaged, EIP712, ReentrancyGuardTran
     }
 
     /// @inheritdoc IMarketplace
-    function owed(address account, address token) public view returns (uint256) {
-        return token == BNB ? _accounts[account].bnb : _owed[account][token];
-    }
-
-    /// @inheritdoc IMarketplace
     function hashOf(Order calldata order) public view returns (bytes32) {
         return _hashTypedDataV4(keccak256(abi.encode(ORDER_TYPEHASH, order)));
+    }
+
+    /// @dev BNB shares a slot with the account's counter; its total supply fits into 128 bits.
+    function _setOwed(address account, address token, uint256 amount) internal override {
+        if (token != BNB) return super._setOwed(account, token, amount);
+        Account storage state = _accounts[account];
+        (state.bnb, state.known) = (uint128(amount), true);
+    }
+
+    function _owedTo(address account, address token) internal view override returns (uint256) {
+        return token == BNB ? _accounts[account].bnb : super._owedTo(account, token);
     }
 
     /// @dev Fills one order. Returns the BNB that the caller must send for it.
@@ -245,21 +229,13 @@ contract Marketplace is IMarketplace, AccessManaged, EIP712, ReentrancyGuardTran
 
     /// @dev Books the amounts owed to seller, royalty receiver and game.
     function _account(Order calldata order, Sale memory sale) private returns (uint256 cost) {
-        if (order.token != BNB) {
-            if (sale.royalty != 0) _owed[sale.royaltyReceiver][order.token] += sale.royalty;
-        } else {
+        if (order.token == BNB) {
             if (order.side == Side.Ask) cost = sale.total;
             else _take(sale.buyer, sale.total);
-            _add(sale.seller, sale.total - sale.fee - sale.royalty);
-            if (sale.royalty != 0) _add(sale.royaltyReceiver, sale.royalty);
+            _owe(sale.seller, BNB, sale.total - sale.fee - sale.royalty);
         }
+        _owe(sale.royaltyReceiver, order.token, sale.royalty);
         if (sale.fee != 0) feesOf[AssetId.gameOf(order.id)][order.token] += sale.fee;
-    }
-
-    /// @dev The total supply of BNB fits into 128 bits.
-    function _add(address account, uint256 amount) private {
-        Account memory state = _accounts[account];
-        _accounts[account] = Account(state.bnb + uint128(amount), state.counter, true);
     }
 
     function _take(address account, uint256 amount) private {

@@ -3,21 +3,19 @@ pragma solidity 0.8.30;
 
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
-import {Address} from "@openzeppelin/contracts/utils/Address.sol";
-import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/ReentrancyGuardTransient.sol";
 import {EIP712} from "@openzeppelin/contracts/utils/cryptography/EIP712.sol";
 import {CompactSignature} from "../crosschain/libraries/CompactSignature.sol";
+import {Payouts} from "../token/Payouts.sol";
 import {IGame} from "./IGame.sol";
 import {IGameRegistry} from "./IGameRegistry.sol";
 import {Channel, ChannelPhase, ChannelState, ChannelStatus, IStateChannels, Participant} from "./IStateChannels.sol";
-import {BoundedPayment} from "./libraries/BoundedPayment.sol";
 import {ChannelHash} from "./libraries/ChannelHash.sol";
 import {GameCall} from "./libraries/GameCall.sol";
 import {RoundPayout} from "./libraries/RoundPayout.sol";
 
 /// @title StateChannels
 /// @notice See `IStateChannels` and `DESIGN.md`.
-contract StateChannels is IStateChannels, EIP712, ReentrancyGuardTransient {
+contract StateChannels is IStateChannels, EIP712, Payouts {
     using SafeERC20 for IERC20;
     using ChannelHash for bytes32;
 
@@ -41,8 +39,6 @@ contract StateChannels is IStateChannels, EIP712, ReentrancyGuardTransient {
     IGameRegistry public immutable REGISTRY;
 
     mapping(bytes32 channelId => ChannelStatus) private _channels;
-    /// @inheritdoc IStateChannels
-    mapping(address account => mapping(address token => uint256)) public owed;
 
     constructor(IGameRegistry registry) EIP712("StateChannels", "1") {
         REGISTRY = registry;
@@ -66,7 +62,7 @@ contract StateChannels is IStateChannels, EIP712, ReentrancyGuardTransient {
         uint256 required = _asAccount(channel, participant).deposit;
         uint256 funded = status.funded | (1 << participant);
         if (funded == status.funded) revert DepositPaidAlready(participant);
-        uint256 value = channel.token == BoundedPayment.BNB ? required : 0;
+        uint256 value = channel.token == BNB ? required : 0;
         if (msg.value != value) revert WrongDepositValue(msg.value, value);
 
         // Effect
@@ -76,7 +72,7 @@ contract StateChannels is IStateChannels, EIP712, ReentrancyGuardTransient {
         if (isFunded) emit ChannelFunded(channelId);
 
         // Interaction
-        if (channel.token != BoundedPayment.BNB) _pull(IERC20(channel.token), required);
+        if (channel.token != BNB) _pull(IERC20(channel.token), required);
     }
 
     /// @inheritdoc IStateChannels
@@ -96,7 +92,7 @@ contract StateChannels is IStateChannels, EIP712, ReentrancyGuardTransient {
         emit DepositWithdrawn(channelId, participant);
 
         // Interaction
-        _pay(channel.token, party.account, party.deposit);
+        _payOrOwe(party.account, channel.token, party.deposit);
     }
 
     /// @inheritdoc IStateChannels
@@ -213,22 +209,6 @@ contract StateChannels is IStateChannels, EIP712, ReentrancyGuardTransient {
     }
 
     /// @inheritdoc IStateChannels
-    function withdraw(address token, address to) external nonReentrant returns (uint256 amount) {
-        // Check
-        if (to == address(0)) revert NoPayoutReceiver();
-        amount = owed[msg.sender][token];
-        if (amount == 0) revert NoPayout(msg.sender, token);
-
-        // Effect
-        owed[msg.sender][token] = 0;
-        emit PayoutWithdrawn(msg.sender, token, to, amount);
-
-        // Interaction
-        if (token == BoundedPayment.BNB) Address.sendValue(payable(to), amount);
-        else IERC20(token).safeTransfer(to, amount);
-    }
-
-    /// @inheritdoc IStateChannels
     function channelIdOf(Channel calldata channel) external view returns (bytes32) {
         return _idOf(channel);
     }
@@ -249,13 +229,6 @@ contract StateChannels is IStateChannels, EIP712, ReentrancyGuardTransient {
         if (received != amount) revert WrongDepositReceived(received, amount);
     }
 
-    /// @dev Pays `account`, or records the amount as owed if the payment fails.
-    function _pay(address token, address account, uint256 amount) private {
-        if (amount == 0 || BoundedPayment.push(token, account, amount)) return;
-        owed[account][token] += amount;
-        emit PayoutKept(account, token, amount);
-    }
-
     /// @dev Closes the channel and pays its participants; `payouts` must sum to the deposits.
     function _settle(Channel calldata channel, bytes32 channelId, uint256[] memory payouts) private {
         // Effect
@@ -265,7 +238,9 @@ contract StateChannels is IStateChannels, EIP712, ReentrancyGuardTransient {
         emit ChannelClosed(channelId, payouts);
 
         // Interaction
-        for (uint256 i = 0; i < payouts.length; ++i) _pay(channel.token, channel.participants[i].account, payouts[i]);
+        for (uint256 i = 0; i < payouts.length; ++i) {
+            _payOrOwe(channel.participants[i].account, channel.token, payouts[i]);
+        }
     }
 
     /// @dev Stores the next game state, unless the round is over.

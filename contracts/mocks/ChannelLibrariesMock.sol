@@ -4,7 +4,7 @@ pragma solidity 0.8.30;
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
 import {Channel, ChannelState} from "../game/IStateChannels.sol";
-import {BoundedPayment} from "../game/libraries/BoundedPayment.sol";
+import {BoundedPayment} from "../token/libraries/BoundedPayment.sol";
 import {ChannelHash} from "../game/libraries/ChannelHash.sol";
 import {RoundPayout} from "../game/libraries/RoundPayout.sol";
 

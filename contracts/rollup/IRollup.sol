@@ -2,6 +2,7 @@
 pragma solidity 0.8.30;
 
 import {IGateway} from "../crosschain/IGateway.sol";
+import {IPayouts} from "../token/IPayouts.sol";
 import {CalldataSegments} from "./CalldataSegments.sol";
 import {IBatchData} from "./IBatchData.sol";
 import {RollupVerifier, Witness} from "./RollupVerifier.sol";
@@ -70,7 +71,7 @@ struct RollupParams {
 /// @title Rollup
 /// @notice Batches of layer 2: posted with a bond, and final after a window in which anyone can prove them false.
 /// Source: COS paper (layer 2, rollup). Signatures use its EIP-712 domain: `COS GameNet`, `1`.
-interface IRollup {
+interface IRollup is IPayouts {
     /// @dev The rest of the batch is in the calldata of the call.
     event BatchPosted(uint64 indexed number, bytes32 indexed batchHash);
     event BatchCertified(uint64 indexed number, bytes32 indexed batchHash, uint64 epoch);
@@ -88,7 +89,6 @@ interface IRollup {
     event BondPaid(address indexed poster, uint256 bond);
     event LeavingAnnounced(address indexed poster, uint256 withdrawableAt);
     event BondWithdrawn(address indexed poster, address indexed to, uint256 bond);
-    event RewardWithdrawn(address indexed prover, address indexed to, uint256 amount);
     event SequencerSet(address indexed sequencer, bool admitted);
     event EntryPriceSet(uint256 weiPerGas);
     event EntryFeesWithdrawn(address indexed to, uint256 amount);
@@ -168,7 +168,7 @@ interface IRollup {
     function commitProof(bytes32 commitment) external;
 
     /// @notice Rolls back to the parent of a batch that is proven false and takes its poster's bond: half is burned,
-    /// half goes to the prover (`withdrawReward`). Anyone may call for the prover. Reverts if the batch is correct,
+    /// half goes to the prover (`withdraw`). Anyone may call for the prover. Reverts if the batch is correct,
     /// final or rolled back, or if the witness does not fit. Freezes the rollup if that is overdue.
     function proveFraud(FraudProof calldata proof) external;
 
@@ -180,9 +180,6 @@ interface IRollup {
 
     /// @notice Pays the caller's bond to `to`, a challenge window after `announceLeaving`.
     function withdrawBond(address payable to) external;
-
-    /// @notice Pays the caller's rewards for fraud proofs to `to`. Reverts with `NothingToWithdraw`.
-    function withdrawReward(address payable to) external;
 
     /// @notice Queues a transaction without signatures; the caller counts as its signer. At most `MAX_FORCED_BYTES`.
     /// The value of the call must be `forcePrice(transaction)`. Eight more bytes at the end limit its validity to
@@ -208,7 +205,7 @@ interface IRollup {
 
     /// @notice Stops calls of rules in batches whose clock is in [from, to), for a hard fork that reprices instructions
     /// of rules. `from` must be at least a challenge window and a day ahead, and a day after the end of the previous
-    /// halt. A halt lasts at most 30 days. Role TIMELOCK.
+    /// halt. A halt lasts at most 30 days. Role PARAMETERS.
     function setMovesHalt(uint64 from, uint64 to) external;
 
     /// @notice Pays the collected prices of entries to `to`. Role ROLLUP_ADMIN.
@@ -232,9 +229,6 @@ interface IRollup {
 
     /// @notice Bond and rights of an account as a poster.
     function posterOf(address account) external view returns (Poster memory);
-
-    /// @notice Wei of BNB that a prover can withdraw.
-    function rewardOf(address prover) external view returns (uint256);
 
     /// @notice True if a quorum certified the batch, even if it was rolled back later.
     function isCertified(bytes32 batchHash) external view returns (bool);

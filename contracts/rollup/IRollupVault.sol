@@ -3,6 +3,7 @@ pragma solidity 0.8.30;
 
 import {IGameAssets} from "../game/IGameAssets.sol";
 import {IGameRevenue} from "../game/IGameRevenue.sol";
+import {IPayouts} from "../token/IPayouts.sol";
 import {IRollup} from "./IRollup.sol";
 import {Batch} from "./types/Batch.sol";
 
@@ -38,17 +39,17 @@ struct VaultParams {
 /// 2).
 ///
 /// Payments have a fixed gas limit. If the receiver or the token refuses a payment, the amount is recorded for the
-/// receiver (`withdrawOwed`), so no claim can be blocked. The caller must supply the gas of the payment, else the call
+/// receiver (`withdraw`), so no claim can be blocked. The caller must supply the gas of the payment, else the call
 /// reverts.
-interface IRollupVault {
+interface IRollupVault is IPayouts {
     event AssetListed(uint32 indexed asset, address indexed token);
     event Deposited(uint64 indexed entry, address indexed from, address indexed to, uint32 asset, uint128 amount);
     event ItemDeposited(uint64 indexed entry, address indexed from, address indexed to, uint256 id, uint64 amount);
     /// @dev `to` can mint these items on layer 2.
     event AllowanceDeposited(uint64 indexed entry, address indexed from, address indexed to, uint256 id, uint64 amount);
     event GameListed(uint64 indexed entry, uint256 indexed gameId, uint32 indexed asset);
-    /// @dev For an exit, or for a balance after a freeze; for a session once per player. Followed by `Owed` if the
-    /// payment failed.
+    /// @dev For an exit, or for a balance after a freeze; for a session once per player. Followed by `PayoutKept` if
+    /// the payment failed.
     event ExitClaimed(uint32 indexed leaf, address indexed owner, uint32 indexed asset, uint256 amount);
     /// @dev For an exit, or for an item or an allowance after a freeze. Followed by `ItemsOwed` if the payment failed.
     event ItemExitClaimed(uint32 indexed leaf, address indexed owner, uint256 indexed id, uint256 amount);
@@ -62,11 +63,8 @@ interface IRollupVault {
     );
     event Refunded(uint64 indexed entry, address indexed to);
     event SessionEscaped(uint32 indexed leaf, uint32 indexed game);
-    /// @dev The payment failed: the amount waits for `withdrawOwed`.
-    event Owed(address indexed owner, uint32 indexed asset, uint256 amount);
     /// @dev The transfer failed: the items wait for `withdrawOwedItems`.
     event ItemsOwed(address indexed owner, uint256 indexed id, uint256 amount);
-    event OwedWithdrawn(address indexed owner, uint32 indexed asset, address indexed to, uint256 amount);
     event OwedItemsWithdrawn(address indexed owner, uint256 indexed id, address indexed to, uint256 amount);
     event PostingRepaymentSet(address receiver, uint256 weiPerBatch);
 
@@ -97,7 +95,6 @@ interface IRollupVault {
     error EntryRefunded(uint64 number);
     /// @dev The entry is a forced transaction or a game.
     error NothingToRefund(uint64 number);
-    error NothingWaits(address owner);
     error RepaymentTooHigh(uint256 weiPerBatch, uint256 max);
     error RepaymentReceiverMissing(uint256 weiPerBatch);
 
@@ -165,10 +162,7 @@ interface IRollupVault {
     /// @param entry The queued entry, from `queuedAt` on.
     function refund(uint64 number, bytes calldata entry) external;
 
-    /// @notice Pays the caller an amount whose payment failed before.
-    function withdrawOwed(uint32 asset, address to) external returns (uint256 amount);
-
-    /// @notice Like `withdrawOwed`, for pieces of an item.
+    /// @notice Like `withdraw`, for pieces of an item.
     function withdrawOwedItems(uint256 id, address to) external returns (uint256 amount);
 
     /// @notice Sets the repayment of posting costs from fees in BNB: `weiPerBatch`, at most `MAX_WEI_PER_BATCH`, for
@@ -193,9 +187,6 @@ interface IRollupVault {
 
     /// @notice Like `heldOf`, for an item; includes allowances and pieces burned on layer 2.
     function heldItemsOf(uint256 id) external view returns (uint256);
-
-    /// @notice Amount of `owner` whose payment failed, in the asset's smallest unit.
-    function owed(address owner, uint32 asset) external view returns (uint256);
 
     /// @notice Pieces of `owner` whose transfer failed.
     function owedItems(address owner, uint256 id) external view returns (uint256);

@@ -3,20 +3,19 @@ pragma solidity 0.8.30;
 
 import {AccessManaged} from "@openzeppelin/contracts/access/manager/AccessManaged.sol";
 import {Address} from "@openzeppelin/contracts/utils/Address.sol";
+import {Payouts} from "../token/Payouts.sol";
 import {IRollup, Poster} from "./IRollup.sol";
 
 /// @title Bonds of batch posters
 /// @notice A bond can be withdrawn a challenge window after its poster stopped posting, when its last batch is final.
 /// So posting does not write here.
-abstract contract PosterBonds is IRollup, AccessManaged {
+abstract contract PosterBonds is IRollup, AccessManaged, Payouts {
     /// @inheritdoc IRollup
     uint256 public immutable BOND;
     /// @inheritdoc IRollup
     uint256 public immutable CHALLENGE_SECONDS;
 
     mapping(address account => Poster) private _posters;
-    /// @inheritdoc IRollup
-    mapping(address prover => uint256) public rewardOf;
     /// @dev Bonds and rewards, in wei. The rest of this contract's balance is prices of entries.
     uint256 internal _owed;
 
@@ -62,26 +61,10 @@ abstract contract PosterBonds is IRollup, AccessManaged {
         // Effect
         poster.bond = 0;
         poster.leavingAt = 0;
-        _owed -= bond;
         emit BondWithdrawn(msg.sender, to, bond);
 
         // Interaction
-        Address.sendValue(to, bond);
-    }
-
-    /// @inheritdoc IRollup
-    function withdrawReward(address payable to) external {
-        // Check
-        uint256 amount = rewardOf[msg.sender];
-        if (amount == 0) revert NothingToWithdraw(msg.sender);
-
-        // Effect
-        rewardOf[msg.sender] = 0;
-        _owed -= amount;
-        emit RewardWithdrawn(msg.sender, to, amount);
-
-        // Interaction
-        Address.sendValue(to, amount);
+        _transferOut(BNB, to, bond);
     }
 
     /// @inheritdoc IRollup
@@ -93,6 +76,12 @@ abstract contract PosterBonds is IRollup, AccessManaged {
     /// @inheritdoc IRollup
     function posterOf(address account) external view returns (Poster memory) {
         return _posters[account];
+    }
+
+    /// @dev Pays a bond or a reward; both are in BNB.
+    function _transferOut(address, address to, uint256 amount) internal override {
+        _owed -= amount;
+        Address.sendValue(payable(to), amount);
     }
 
     /// @dev Reverts unless the account has paid its whole bond and is not leaving. Returns true for a sequencer.
@@ -117,7 +106,7 @@ abstract contract PosterBonds is IRollup, AccessManaged {
         reward = bond / 2;
         burned = bond - reward;
         poster.bond = 0;
-        rewardOf[prover] += reward;
+        _owe(prover, BNB, reward);
         _owed -= burned;
     }
 }

@@ -5,17 +5,15 @@ import {AccessManaged} from "@openzeppelin/contracts/access/manager/AccessManage
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
 import {IERC1155Receiver} from "@openzeppelin/contracts/token/ERC1155/IERC1155Receiver.sol";
-import {Address} from "@openzeppelin/contracts/utils/Address.sol";
 import {IERC165} from "@openzeppelin/contracts/utils/introspection/IERC165.sol";
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
-import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/ReentrancyGuardTransient.sol";
 import {BitMaps} from "@openzeppelin/contracts/utils/structs/BitMaps.sol";
 import {IGame} from "../game/IGame.sol";
 import {IGameAssets} from "../game/IGameAssets.sol";
 import {IGameRegistry} from "../game/IGameRegistry.sol";
 import {IGameRevenue} from "../game/IGameRevenue.sol";
-import {BoundedPayment} from "../game/libraries/BoundedPayment.sol";
 import {IRevenueSplitter} from "../staking/IRevenueSplitter.sol";
+import {Payouts} from "../token/Payouts.sol";
 import {Head, IRollup} from "./IRollup.sol";
 import {IRollupVault, LeafProof, VaultParams} from "./IRollupVault.sol";
 import {ItemPayment} from "./libraries/ItemPayment.sol";
@@ -28,7 +26,7 @@ import {Batch} from "./types/Batch.sol";
 
 /// @title RollupVault
 /// @notice See `IRollupVault` and `DESIGN.md`.
-contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, ReentrancyGuardTransient {
+contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
     using BitMaps for BitMaps.BitMap;
     using LedgerLeaves for bytes;
     using LedgerProof for LeafProof;
@@ -46,7 +44,6 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Reentranc
     /// @inheritdoc IRollupVault
     uint256 public constant MAX_WEI_PER_BATCH = 0.1 ether;
     uint32 private constant BNB_ASSET = 0;
-    address private constant BNB = BoundedPayment.BNB;
 
     /// @inheritdoc IRollupVault
     IRollup public immutable ROLLUP;
@@ -61,8 +58,6 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Reentranc
     mapping(uint32 asset => uint256) public heldOf;
     /// @inheritdoc IRollupVault
     mapping(uint256 id => uint256) public heldItemsOf;
-    /// @inheritdoc IRollupVault
-    mapping(address owner => mapping(uint32 asset => uint256)) public owed;
     /// @inheritdoc IRollupVault
     mapping(address owner => mapping(uint256 id => uint256)) public owedItems;
     address[] private _tokens;
@@ -256,26 +251,10 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Reentranc
     }
 
     /// @inheritdoc IRollupVault
-    function withdrawOwed(uint32 asset, address to) external nonReentrant returns (uint256 amount) {
-        // Check
-        address token = tokenOf(asset);
-        amount = owed[msg.sender][asset];
-        if (amount == 0) revert NothingWaits(msg.sender);
-
-        // Effect
-        owed[msg.sender][asset] = 0;
-        emit OwedWithdrawn(msg.sender, asset, to, amount);
-
-        // Interaction
-        if (token == BNB) Address.sendValue(payable(to), amount);
-        else IERC20(token).safeTransfer(to, amount);
-    }
-
-    /// @inheritdoc IRollupVault
     function withdrawOwedItems(uint256 id, address to) external nonReentrant returns (uint256 amount) {
         // Check
         amount = owedItems[msg.sender][id];
-        if (amount == 0) revert NothingWaits(msg.sender);
+        if (amount == 0) revert NothingOwed(address(ASSETS));
 
         // Effect
         owedItems[msg.sender][id] = 0;
@@ -426,9 +405,7 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Reentranc
     /// deposited; amounts owed to others are not affected.
     function _pay(address to, uint32 asset, uint256 amount) private {
         heldOf[asset] -= amount;
-        if (amount == 0 || BoundedPayment.push(tokenOf(asset), to, amount)) return;
-        owed[to][asset] += amount;
-        emit Owed(to, asset, amount);
+        _payOrOwe(to, tokenOf(asset), amount);
     }
 
     function _payItems(address to, uint256 id, uint256 amount) private {

@@ -71,7 +71,7 @@ interface ICOSStaking is IStakePool {
     /// only. Reverts with `UnknownPosition`, `NotPositionOwner`, `ZeroReceiver`, `AlreadyWithdrawn`, `PledgeLocked`.
     function withdraw(uint256 position, address to) external returns (uint256 amount);
 
-    /// @notice Sets the multiplier of later pledges for `term`: 10,000 to 100,000. Timelock only. Reverts with
+    /// @notice Sets the multiplier of later pledges for `term`: 10,000 to 100,000. Role PARAMETERS. Reverts with
     /// `UnknownTerm`, `MultiplierOutOfRange`.
     function setMultiplier(uint256 term, uint256 multiplierBps) external;
 

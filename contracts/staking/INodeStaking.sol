@@ -1,18 +1,22 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.30;
 
+import {IRegistryBound} from "../validators/IRegistryBound.sol";
 import {IStakePool} from "./IStakePool.sol";
 
 /// @notice Parameters of a node pool: `constructor(address authority, IERC20 cos, address ecosystem, NodeParams
 /// params)`.
 /// @param cellularCap Maximum number of cellular nodes.
 /// @param coreCap Maximum number of core nodes, including the genesis operators'.
+/// @param coreOpensAt Number of cellular pledges in all from which anyone can open a core node; at most `cellularCap`.
+/// A withdrawal does not lower the count, and a renewal does not raise it.
 /// @param idleSeconds Time after which an ended node that is neither renewed nor withdrawn can lose its place.
 /// @param treasury Receives slashed principals.
 /// @param genesisOperators Each has one core place reserved from the start: distinct, at most `coreCap`.
 struct NodeParams {
     uint32 cellularCap;
     uint32 coreCap;
+    uint32 coreOpensAt;
     uint64 idleSeconds;
     address treasury;
     address[] genesisOperators;
@@ -41,13 +45,13 @@ enum NodeState {
 /// @title Nodes: BNB that is locked for two years and earns COS
 /// @notice BNB in wei. A node's weight is its principal, from the pledge until `end`, 63,072,000 seconds later. Source:
 /// COS paper (cellular and core nodes).
-interface INodeStaking is IStakePool {
+interface INodeStaking is IStakePool, IRegistryBound {
     event NodePledged(uint256 indexed position, address indexed owner, NodeKind kind, uint64 end);
     /// @dev Follows the `NodePledged` of `renewal`, which takes over the principal and the place of `position`.
     event NodeRenewed(uint256 indexed position, uint256 indexed renewal);
     event NodeWithdrawn(uint256 indexed position, address indexed to, uint256 amount);
     event PlaceReleased(uint256 indexed position, NodeKind kind);
-    /// @dev The last cellular place was filled: from now on anyone can open a core node.
+    /// @dev `CORE_OPENS_AT` cellular nodes were pledged: from now on anyone can open a core node.
     event CoreOpened();
     event NodeBound(address indexed operator, uint256 indexed position);
     event NodeUnbound(address indexed operator, uint256 indexed position, uint64 bondedUntil);
@@ -60,7 +64,7 @@ interface INodeStaking is IStakePool {
     error InvalidGenesisOperator(uint256 index, address operator);
     error WrongPledge(uint256 value, uint256 price);
     error NoPlaceLeft(NodeKind kind, uint256 cap);
-    error CoreNotOpen(uint256 cellularPlaces, uint256 cellularCap);
+    error CoreNotOpen(uint256 cellularPledges, uint256 coreOpensAt);
     error WrongNodeState(uint256 position, NodeState state, NodeState expected);
     /// @dev The pool no longer has the position's principal.
     error PrincipalGone(uint256 position, NodeState state);
@@ -73,8 +77,8 @@ interface INodeStaking is IStakePool {
     error NothingToSlash(address operator);
     error NothingToSweep();
 
-    /// @notice Opens a node of the caller for exactly `priceOf(kind)` wei, if a place is left. Core nodes open once all
-    /// cellular places have been taken; a genesis operator's first core node needs no such wait. Reverts with
+    /// @notice Opens a node of the caller for exactly `priceOf(kind)` wei, if a place is left. Core nodes open after
+    /// `CORE_OPENS_AT` cellular pledges; a genesis operator's first core node needs no such wait. Reverts with
     /// `WrongPledge`, `EmissionEndsTooEarly`, `NoPlaceLeft`, `CoreNotOpen`, `PokeFirst`.
     /// @param minEmissionEnd Reverts unless rewards are funded until this time; 0: any.
     function pledge(NodeKind kind, uint64 minEmissionEnd) external payable returns (uint256 position);
@@ -93,7 +97,8 @@ interface INodeStaking is IStakePool {
     /// its owner's. Anyone may call. Reverts with `UnknownPosition`, `WrongNodeState`, `NotIdle`.
     function release(uint256 position) external;
 
-    /// @notice Binds a core node of `operator`, which can then be slashed for the operator's signatures. Registry only.
+    /// @notice Binds a core node of `operator`, which can then be slashed for the operator's signatures. Registry only,
+    /// which does it in the owner's own `register` and nowhere else.
     /// Reverts with `UnknownPosition`, `NotPositionOwner`, `NotCore`, `WrongNodeState`, and with `NodeStillBound` while
     /// this node is bound, or another node of the operator is bound or not yet free.
     function bind(address operator, uint256 position) external;
@@ -109,7 +114,7 @@ interface INodeStaking is IStakePool {
     /// @notice Pays slashed principals to the treasury. Anyone may call. Reverts with `NothingToSweep`.
     function sweepSlashed() external;
 
-    /// @notice Sets the receiver of slashed principals; not zero. Timelock only.
+    /// @notice Sets the receiver of slashed principals; not zero. Role PARAMETERS.
     function setTreasury(address treasury) external;
 
     /// @notice Exact price of a node of this kind, in wei.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.30;
 
+import {IPayouts} from "../token/IPayouts.sol";
 import {IRevenuePool} from "./IRevenuePool.sol";
 
 /// @notice The stakers' pools: nodes with BNB, and pledges of COS.
@@ -31,8 +32,8 @@ struct SplitterParams {
 /// @title Revenue of the games, divided among developers, stakers and treasury
 /// @notice A token is an ERC-20, or BNB as address zero; amounts are in its smallest unit. An epoch is a week of 7 days
 /// from Unix time zero. The stakers' revenue of one epoch streams evenly over the next. Source: COS paper (revenue of
-/// the platform for stakers).
-interface IRevenueSplitter {
+/// the platform for stakers). A developer's part waits as a payout.
+interface IRevenueSplitter is IPayouts {
     /// @dev The parts sum to the growth of `outstanding`. `nodes + pledges` streams in the epoch after `epoch`.
     event RevenueCredited(
         bytes32 indexed source,
@@ -54,7 +55,6 @@ interface IRevenueSplitter {
         address to,
         uint256 amount
     );
-    event RevenueWithdrawn(address indexed developer, address indexed token, address to, uint256 amount);
     event TreasuryPaid(address indexed treasury, address indexed token, uint256 amount);
     event TokenAllowed(address indexed token, bool allowed);
     /// @dev Applies from the start of `epoch` on.
@@ -63,7 +63,6 @@ interface IRevenueSplitter {
 
     error NotAContract(address account);
     error ZeroTreasury();
-    error ZeroReceiver();
     error NodeShareOutOfRange(uint256 bps, uint256 max);
 
     error TokenNotAllowed(address token);
@@ -79,7 +78,6 @@ interface IRevenueSplitter {
     error NotPositionOwner(address caller, address owner);
     /// @dev Epochs from `open` up to `needed` must be closed before this claim: call `closeEpoch`.
     error EpochsOpen(uint256 open, uint256 needed);
-    error NothingDue(address token);
 
     /// @notice Takes `amount` of `token` from the caller and divides the received amount; rounding favours the stakers.
     /// Role CREDITOR. Reverts with `TokenNotAllowed`, `SharesNotWhole`, `DeveloperMissing`, `WrongValue`,
@@ -101,19 +99,16 @@ interface IRevenueSplitter {
     /// @param to Receiver; not zero.
     function claim(Pool pool, uint256 position, address token, address to) external returns (uint256 amount);
 
-    /// @notice Pays the caller's earnings as a developer to `to`.
-    function withdraw(address token, address to) external returns (uint256 amount);
-
     /// @notice Pays the treasury's earnings to the treasury. Anyone may call.
     function payTreasury(address token) external returns (uint256 amount);
 
-    /// @notice Allows or disallows a token; credited amounts stay claimable. Role TIMELOCK.
+    /// @notice Allows or disallows a token; credited amounts stay claimable. Role PARAMETERS.
     function setTokenAllowed(address token, bool allowed) external;
 
-    /// @notice Changes the nodes' part of the stakers' revenue from the next epoch on. Role TIMELOCK.
+    /// @notice Changes the nodes' part of the stakers' revenue from the next epoch on. Role PARAMETERS.
     function setNodeShare(uint16 bps) external;
 
-    /// @notice Changes the receiver of the treasury's parts, including those not yet paid. Role TIMELOCK.
+    /// @notice Changes the receiver of the treasury's parts, including those not yet paid. Role PARAMETERS.
     function setTreasury(address treasury) external;
 
     /// @notice True if revenue in `token` is accepted; the zero address is BNB.
@@ -121,9 +116,6 @@ interface IRevenueSplitter {
 
     /// @notice Amount of `token` that was credited and not paid; at most the balance, as long as the token is honest.
     function outstanding(address token) external view returns (uint256);
-
-    /// @notice Amount that a developer can withdraw.
-    function developerDue(address developer, address token) external view returns (uint256);
 
     /// @notice Amount that is due to the treasury.
     function treasuryDue(address token) external view returns (uint256);

@@ -4,13 +4,15 @@ pragma solidity 0.8.30;
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {Address} from "@openzeppelin/contracts/utils/Address.sol";
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
+import {IRegistryBound} from "../validators/IRegistryBound.sol";
+import {RegistryBound} from "../validators/RegistryBound.sol";
 import {INodeStaking, NodeKind, NodeParams, NodeState} from "./INodeStaking.sol";
 import {StakePool} from "./StakePool.sol";
 
 /// @title NodeStaking
 /// @notice See `INodeStaking` and `DESIGN.md`. The lock is constant, so positions end in the order of
 /// their numbers: a counter replaces the queue.
-contract NodeStaking is INodeStaking, StakePool {
+contract NodeStaking is INodeStaking, StakePool, RegistryBound {
     /// @dev `until` is BOUND while the node is bound, then the time from which it is free.
     struct Bond {
         uint64 position;
@@ -38,6 +40,8 @@ contract NodeStaking is INodeStaking, StakePool {
     uint32 public immutable CELLULAR_CAP;
     /// @notice Maximum number of core nodes, including the genesis operators'.
     uint32 public immutable CORE_CAP;
+    /// @notice Number of cellular pledges in all from which anyone can open a core node.
+    uint32 public immutable CORE_OPENS_AT;
     /// @notice Seconds for which a node keeps its place after it can be withdrawn.
     uint64 public immutable IDLE_SECONDS;
 
@@ -47,8 +51,8 @@ contract NodeStaking is INodeStaking, StakePool {
     uint32 private _corePlaces;
     /// @inheritdoc INodeStaking
     uint32 public genesisPlaces;
-    /// @inheritdoc INodeStaking
-    bool public coreOpen;
+    /// @dev Cellular nodes ever pledged, counted up to `CORE_OPENS_AT`.
+    uint32 private _cellularPledges;
     /// @inheritdoc INodeStaking
     address public treasury;
     /// @inheritdoc INodeStaking
@@ -65,10 +69,12 @@ contract NodeStaking is INodeStaking, StakePool {
         NodeParams memory params
     ) StakePool(authority, cos, ecosystem) {
         uint256 count = params.genesisOperators.length;
-        if (params.cellularCap == 0) revert CapOutOfRange(params.cellularCap, 1);
+        uint256 least = Math.max(params.coreOpensAt, 1);
+        if (params.cellularCap < least) revert CapOutOfRange(params.cellularCap, least);
         if (params.coreCap < count) revert CapOutOfRange(params.coreCap, count);
         CELLULAR_CAP = params.cellularCap;
         CORE_CAP = params.coreCap;
+        CORE_OPENS_AT = params.coreOpensAt;
         IDLE_SECONDS = params.idleSeconds;
         for (uint256 i = 0; i < count; ++i) {
             address operator = params.genesisOperators[i];
@@ -144,7 +150,7 @@ contract NodeStaking is INodeStaking, StakePool {
     }
 
     /// @inheritdoc INodeStaking
-    function bind(address operator, uint256 position) external restricted {
+    function bind(address operator, uint256 position) external onlyRegistry {
         // Check
         Stake storage stake = _stakeOf(position);
         if (operator != stake.owner) revert NotPositionOwner(operator, stake.owner);
@@ -161,7 +167,7 @@ contract NodeStaking is INodeStaking, StakePool {
     }
 
     /// @inheritdoc INodeStaking
-    function unbind(address operator) external restricted {
+    function unbind(address operator) external onlyRegistry {
         // Check
         Bond storage bond = _bonds[operator];
         if (bond.until != BOUND) revert NotBound(operator);
@@ -173,7 +179,7 @@ contract NodeStaking is INodeStaking, StakePool {
     }
 
     /// @inheritdoc INodeStaking
-    function slash(address operator) external restricted returns (uint256 amount) {
+    function slash(address operator) external onlyRegistry returns (uint256 amount) {
         // Check
         Bond storage bond = _bonds[operator];
         uint256 position = bond.position;
@@ -204,6 +210,11 @@ contract NodeStaking is INodeStaking, StakePool {
 
         // Interaction
         Address.sendValue(payable(treasury), amount);
+    }
+
+    /// @inheritdoc IRegistryBound
+    function setRegistry(address account) external restricted {
+        _setRegistry(account);
     }
 
     /// @inheritdoc INodeStaking
@@ -254,6 +265,11 @@ contract NodeStaking is INodeStaking, StakePool {
     }
 
     /// @inheritdoc INodeStaking
+    function coreOpen() public view returns (bool) {
+        return _cellularPledges == CORE_OPENS_AT;
+    }
+
+    /// @inheritdoc INodeStaking
     function isGenesisOperator(address account) public view returns (bool) {
         return _genesis[account] != GenesisPlace.None;
     }
@@ -291,18 +307,15 @@ contract NodeStaking is INodeStaking, StakePool {
         if (kind == NodeKind.Cellular) {
             uint32 taken = _cellularPlaces;
             if (taken >= CELLULAR_CAP) revert NoPlaceLeft(kind, CELLULAR_CAP);
-            _cellularPlaces = ++taken;
-            if (taken == CELLULAR_CAP && !coreOpen) {
-                coreOpen = true;
-                emit CoreOpened();
-            }
+            _cellularPlaces = taken + 1;
+            if (!coreOpen() && ++_cellularPledges == CORE_OPENS_AT) emit CoreOpened();
             return;
         }
         if (_genesis[msg.sender] == GenesisPlace.Kept) {
             _genesis[msg.sender] = GenesisPlace.Used;
             genesisPlaces -= 1;
         } else {
-            if (!coreOpen) revert CoreNotOpen(_cellularPlaces, CELLULAR_CAP);
+            if (!coreOpen()) revert CoreNotOpen(_cellularPledges, CORE_OPENS_AT);
             if (_corePlaces + genesisPlaces >= CORE_CAP) revert NoPlaceLeft(kind, CORE_CAP);
         }
         _corePlaces += 1;

@@ -4,15 +4,14 @@ pragma solidity 0.8.30;
 import {AccessManaged} from "@openzeppelin/contracts/access/manager/AccessManaged.sol";
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
-import {Address} from "@openzeppelin/contracts/utils/Address.sol";
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
-import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/ReentrancyGuardTransient.sol";
+import {Payouts} from "../token/Payouts.sol";
 import {INTEGRAL_SCALE, WEEK_SECONDS, IRevenuePool, Span} from "./IRevenuePool.sol";
 import {IRevenueSplitter, Pool, Shares, SplitterParams} from "./IRevenueSplitter.sol";
 
 /// @title RevenueSplitter
 /// @notice See `IRevenueSplitter` and `DESIGN.md`.
-contract RevenueSplitter is IRevenueSplitter, AccessManaged, ReentrancyGuardTransient {
+contract RevenueSplitter is IRevenueSplitter, AccessManaged, Payouts {
     using SafeERC20 for IERC20;
 
     /// @dev `bps` applies in epochs before `from`, `next` from then on.
@@ -24,8 +23,6 @@ contract RevenueSplitter is IRevenueSplitter, AccessManaged, ReentrancyGuardTran
 
     /// @notice Maximum number of epochs that a claim closes.
     uint256 public constant MAX_CLOSED_BY_CLAIM = 100;
-    /// @dev Stands for BNB among the tokens.
-    address private constant BNB = address(0);
     uint256 private constant BPS = 10_000;
     /// @dev Limits each stream, and with it the prefix sums.
     uint256 private constant MAX_OUTSTANDING = type(uint128).max;
@@ -45,8 +42,6 @@ contract RevenueSplitter is IRevenueSplitter, AccessManaged, ReentrancyGuardTran
     mapping(address token => uint256) public outstanding;
     /// @inheritdoc IRevenueSplitter
     mapping(address token => uint256) public treasuryDue;
-    /// @inheritdoc IRevenueSplitter
-    mapping(address developer => mapping(address token => uint256)) public developerDue;
     /// @inheritdoc IRevenueSplitter
     mapping(Pool pool => mapping(address token => uint256)) public openEpoch;
     /// @inheritdoc IRevenueSplitter
@@ -133,21 +128,7 @@ contract RevenueSplitter is IRevenueSplitter, AccessManaged, ReentrancyGuardTran
         emit RevenueClaimed(pool, position, token, to, amount);
 
         // Interaction
-        _pay(token, to, amount);
-    }
-
-    /// @inheritdoc IRevenueSplitter
-    function withdraw(address token, address to) external nonReentrant returns (uint256 amount) {
-        // Check
-        if (to == address(0)) revert ZeroReceiver();
-
-        // Effect
-        amount = developerDue[msg.sender][token];
-        developerDue[msg.sender][token] = 0;
-        emit RevenueWithdrawn(msg.sender, token, to, amount);
-
-        // Interaction
-        _pay(token, to, amount);
+        _transferOut(token, to, amount);
     }
 
     /// @inheritdoc IRevenueSplitter
@@ -158,7 +139,7 @@ contract RevenueSplitter is IRevenueSplitter, AccessManaged, ReentrancyGuardTran
         emit TreasuryPaid(treasury, token, amount);
 
         // Interaction
-        _pay(token, treasury, amount);
+        _transferOut(token, treasury, amount);
     }
 
     /// @inheritdoc IRevenueSplitter
@@ -187,6 +168,13 @@ contract RevenueSplitter is IRevenueSplitter, AccessManaged, ReentrancyGuardTran
         return _streams[token][epoch][uint256(pool)];
     }
 
+    /// @dev Pays a developer, a staker or the treasury.
+    function _transferOut(address token, address to, uint256 amount) internal override {
+        if (amount == 0) revert NothingOwed(token);
+        outstanding[token] -= amount;
+        super._transferOut(token, to, amount);
+    }
+
     /// @dev Takes `amount` from the caller; returns the received amount.
     function _pull(IERC20 token, uint256 amount) private returns (uint256) {
         uint256 before = token.balanceOf(address(this));
@@ -206,7 +194,7 @@ contract RevenueSplitter is IRevenueSplitter, AccessManaged, ReentrancyGuardTran
         uint256 nodes = Math.mulDiv(pledges, nodeShareBps(epoch), BPS);
         pledges -= nodes;
 
-        if (developerPart != 0) developerDue[shares.developer][token] += developerPart;
+        _owe(shares.developer, token, developerPart);
         if (treasuryPart != 0) treasuryDue[token] += treasuryPart;
         uint128[2] storage streams = _streams[token][epoch + 1];
         // The casts are safe: all outstanding amounts together fit.
@@ -253,13 +241,6 @@ contract RevenueSplitter is IRevenueSplitter, AccessManaged, ReentrancyGuardTran
         sum = prefixOf[pool][token][epoch];
         uint256 amount = _streams[token][epoch][uint256(pool)];
         if (amount != 0) sum += amount * (integral - target.integralAt(epoch));
-    }
-
-    function _pay(address token, address to, uint256 amount) private {
-        if (amount == 0) revert NothingDue(token);
-        outstanding[token] -= amount;
-        if (token == BNB) Address.sendValue(payable(to), amount);
-        else IERC20(token).safeTransfer(to, amount);
     }
 
     function _setTokenAllowed(address token, bool allowed) private {

@@ -19,6 +19,8 @@ contract COSToken is ICOSToken, ERC20, ERC20Permit, ERC20Votes {
         uint256 sum = 0;
         for (uint256 i = 0; i < table.length; ++i) {
             sum += table[i].amount;
+            // Vaults and vesting cannot vote. Their votes are a history of the COS that a quorum leaves out.
+            _delegate(table[i].vault, table[i].vault);
             _mint(table[i].vault, table[i].amount);
         }
         if (sum != SUPPLY) revert AllocationSumMismatch(sum, SUPPLY);

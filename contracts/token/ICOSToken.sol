@@ -11,7 +11,7 @@ struct COSAllocation {
 /// @title Cosmicbyte (COS): a fixed supply of a billion, minted at deployment
 /// @notice ERC-20, ERC-2612 permits, ERC-5805 votes on a timestamp clock (ERC-6372). It has no owner, no pause, no
 /// further minting and no burning. `constructor(COSAllocation[5] table)`: ecosystem, code contributors, advisors, early
-/// investors, airdrop. Source: COS paper (token distribution).
+/// investors, airdrop; each is its own delegate from the start. Source: COS paper (token distribution).
 interface ICOSToken {
     /// @dev The table's amounts must sum to the supply exactly.
     error AllocationSumMismatch(uint256 sum, uint256 supply);

@@ -22,6 +22,7 @@ struct AirdropRound {
 /// unit. Source: COS paper (airdrop).
 interface IMerkleAirdrop {
     event RoundOpened(uint256 indexed round, bytes32 root, uint256 amount, uint64 start, uint64 end);
+    event RoundToppedUp(uint256 indexed round, uint256 amount);
     event AirdropClaimed(uint256 indexed round, uint256 index, address indexed account, uint256 amount);
     event RoundSwept(uint256 indexed round, uint256 amount);
 
@@ -44,6 +45,10 @@ interface IMerkleAirdrop {
     /// @notice Opens the next round and takes `amount` from the vault, which must have approved it. The received amount
     /// is the round's budget. Treasurer only; reverts with EmptyRoot, InvalidWindow, EmptyRound.
     function openRound(bytes32 root, uint256 amount, uint64 start, uint64 end) external returns (uint256 round);
+
+    /// @notice Adds `amount` from the vault, which must have approved it, to a round that has not ended. The received
+    /// amount counts. Treasurer only; reverts with UnknownRound, RoundEnded, EmptyRound.
+    function topUp(uint256 round, uint256 amount) external;
 
     /// @notice Pays the caller the amount listed for it at `index` of `round`, once.
     function claim(uint256 round, uint256 index, uint256 amount, bytes32[] calldata proof) external;

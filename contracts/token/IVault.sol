@@ -6,8 +6,8 @@ import {IFundable} from "./IFundable.sol";
 
 /// @title Vault: holds tokens and spends them as governance decides
 /// @notice It takes the token with each call, because the vaults exist before COS, whose constructor mints to them.
-/// `constructor(address authority)`. Its COS is not delegated and never votes. Amounts are in the token's smallest
-/// unit.
+/// `constructor(address authority)`. Its COS is delegated to itself, and it can neither vote nor delegate. Amounts are
+/// in the token's smallest unit.
 interface IVault {
     event VaultApproved(address indexed token, address indexed spender, uint256 amount);
     event VaultFunded(address indexed token, address indexed target, uint256 amount, uint64 newEnd);

@@ -50,15 +50,26 @@ contract MerkleAirdrop is IMerkleAirdrop, AccessManaged, EIP712, ReentrancyGuard
         if (start >= end || end <= block.timestamp) revert InvalidWindow(start, end, block.timestamp);
 
         // Interaction: the received amount is the round's budget.
-        uint256 before = TOKEN.balanceOf(address(this));
-        TOKEN.safeTransferFrom(VAULT, address(this), amount);
-        uint256 funded = TOKEN.balanceOf(address(this)) - before;
-        if (funded == 0) revert EmptyRound();
+        uint128 funded = _pull(amount);
 
         // Effect
         round = roundCount++;
-        _rounds[round] = AirdropRound(root, SafeCast.toUint128(funded), start, end);
+        _rounds[round] = AirdropRound(root, funded, start, end);
         emit RoundOpened(round, root, funded, start, end);
+    }
+
+    /// @inheritdoc IMerkleAirdrop
+    function topUp(uint256 round, uint256 amount) external restricted nonReentrant {
+        // Check
+        AirdropRound storage open = _round(round);
+        if (block.timestamp >= open.end) revert RoundEnded(block.timestamp, open.end);
+
+        // Interaction: comes first, because it determines the received amount.
+        uint128 funded = _pull(amount);
+
+        // Effect
+        open.remaining += funded;
+        emit RoundToppedUp(round, funded);
     }
 
     /// @inheritdoc IMerkleAirdrop
@@ -131,6 +142,14 @@ contract MerkleAirdrop is IMerkleAirdrop, AccessManaged, EIP712, ReentrancyGuard
 
         // Interaction
         TOKEN.safeTransfer(account, amount);
+    }
+
+    /// @dev Takes `amount` from the vault; returns the received amount, which must not be zero.
+    function _pull(uint256 amount) private returns (uint128 received) {
+        uint256 before = TOKEN.balanceOf(address(this));
+        TOKEN.safeTransferFrom(VAULT, address(this), amount);
+        received = SafeCast.toUint128(TOKEN.balanceOf(address(this)) - before);
+        if (received == 0) revert EmptyRound();
     }
 
     function _round(uint256 round) private view returns (AirdropRound storage found) {

@@ -10,14 +10,15 @@ import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
 import {Checkpoints} from "@openzeppelin/contracts/utils/structs/Checkpoints.sol";
 import {Permit, Permits} from "../qsc/libraries/Permits.sol";
 import {BondPool, BondPosition, DelegationParams, IDelegation} from "./IDelegation.sol";
+import {IRegistryBound} from "./IRegistryBound.sol";
+import {RegistryBound} from "./RegistryBound.sol";
 import {BondMath} from "./libraries/BondMath.sol";
 
 /// @title Delegation
 /// @notice See `IDelegation` and `DESIGN.md`.
-contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient {
+contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, RegistryBound {
     using Checkpoints for Checkpoints.Trace208;
     using Permits for Permit;
-    using SafeCast for uint256;
     using SafeERC20 for IERC20;
 
     /// @dev `index` 0: never opened, or wiped. `commissionSetAt` 0: never opened. `leastBps` is the lowest commission
@@ -102,6 +103,8 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient {
     /// @inheritdoc IDelegation
     uint64 public immutable EPOCH_SECONDS;
 
+    /// @inheritdoc IDelegation
+    address public liveness;
     /// @inheritdoc IDelegation
     address public treasury;
     /// @inheritdoc IDelegation
@@ -260,7 +263,7 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient {
         uint16 maxCommissionBps,
         uint16 maxChangeBps,
         uint16 commissionBps
-    ) external restricted {
+    ) external onlyRegistry {
         // Check
         Pool storage pool = _pools[validator];
         if (pool.commissionSetAt != 0) revert PoolExists(validator);
@@ -280,7 +283,7 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient {
     }
 
     /// @inheritdoc IDelegation
-    function close(address validator) external restricted {
+    function close(address validator) external onlyRegistry {
         Pool storage pool = _pools[validator];
         if (pool.commissionSetAt == 0 || pool.closed) return;
         pool.closed = true;
@@ -288,7 +291,7 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient {
     }
 
     /// @inheritdoc IDelegation
-    function slash(address validator, uint256 bps) external restricted returns (uint256 taken) {
+    function slash(address validator, uint256 bps) external onlyRegistry returns (uint256 taken) {
         // Check
         if (bps > BondMath.BPS) revert SlashOutOfRange(bps, BondMath.BPS);
         Pool storage pool = _pools[validator];
@@ -305,7 +308,7 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient {
     }
 
     /// @inheritdoc IDelegation
-    function reseat(address leaving, address entering) external restricted {
+    function reseat(address leaving, address entering) external onlyRegistry {
         if (leaving != address(0)) {
             Pool storage pool = _pools[leaving];
             Seat memory seat = _seatNow(pool);
@@ -327,8 +330,9 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient {
         address proposer,
         address[] calldata signed,
         address[] calldata absent
-    ) external restricted {
+    ) external {
         // Check
+        if (msg.sender != liveness) revert WrongCaller(msg.sender, liveness);
         uint256 current = currentRewardEpoch();
         uint256 next = nextRewardEpoch;
         if (rewardEpoch >= current) revert RewardEpochRunning(rewardEpoch, current);
@@ -367,7 +371,7 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient {
         uint256 duration = newEnd - block.timestamp;
         uint256 rate = total / duration;
         if (block.timestamp < runningEnd && rate < running) revert RewardRateFell(rate, running);
-        rewardRate = rate.toUint128();
+        rewardRate = SafeCast.toUint128(rate);
         emissionEnd = newEnd;
         streamedUntil = uint64(block.timestamp);
         undistributed = total % duration;
@@ -400,6 +404,18 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient {
         unsweptCommunity = 0;
         emit CommunitySwept(community, amount);
         COS.safeTransfer(community, amount);
+    }
+
+    /// @inheritdoc IRegistryBound
+    function setRegistry(address account) external restricted {
+        _setRegistry(account);
+    }
+
+    /// @inheritdoc IDelegation
+    function setLiveness(address account) external restricted {
+        if (liveness != address(0)) revert AlreadySet(liveness);
+        liveness = account;
+        emit LivenessSet(account);
     }
 
     /// @inheritdoc IDelegation
@@ -519,7 +535,7 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient {
         uint24 credits = pool.seat.credits;
         if (position.credited == credits) return position;
         if (position.shares != 0 || position.shareSeconds != 0) {
-            position.accrued = (position.accrued + _pending(pool, position)).toUint96();
+            position.accrued = SafeCast.toUint96(position.accrued + _pending(pool, position));
             position.shareSeconds = 0;
             position.time = uint32(pool.credits[credits].time);
         }
@@ -538,9 +554,9 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient {
             if (position.since != 0) position.past.push(position.since, uint208(held));
             position.since = uint40(block.timestamp);
         }
-        (position.shares, position.time) = (shares.toUint128(), seat.time);
+        (position.shares, position.time) = (SafeCast.toUint128(shares), seat.time);
         uint256 active = pool.activeShares.latest() + shares - held;
-        pool.activeShares.push(uint48(block.timestamp), active.toUint128());
+        pool.activeShares.push(uint48(block.timestamp), SafeCast.toUint128(active));
     }
 
     /// @dev Lists a validator for the next settlement, once.
@@ -609,12 +625,12 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient {
         uint256 commission = Math.mulDiv(reward, _commissionIn(pool, settlement.first), BondMath.BPS);
         if (commission != 0) {
             Position storage own = _positions[validator][validator];
-            own.accrued = (own.accrued + commission).toUint96();
+            own.accrued = SafeCast.toUint96(own.accrued + commission);
         }
         uint256 toDelegators = 0;
         if (seat.shareSeconds != 0) {
             uint256 perShareSecond = Math.mulDiv(reward - commission, ACC, seat.shareSeconds);
-            last.perShare = (last.perShare + perShareSecond * (seat.time - last.time)).toUint216();
+            last.perShare = SafeCast.toUint216(last.perShare + perShareSecond * (seat.time - last.time));
             toDelegators = Math.mulDiv(perShareSecond, seat.shareSeconds, ACC, Math.Rounding.Ceil);
         }
         pool.credits[++seat.credits] = Credit(last.perShare, seat.time);

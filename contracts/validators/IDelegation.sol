@@ -5,6 +5,7 @@ import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {Permit} from "../qsc/libraries/Permits.sol";
 import {ICreditable} from "../token/ICreditable.sol";
 import {IFundable} from "../token/IFundable.sol";
+import {IRegistryBound} from "./IRegistryBound.sol";
 
 /// @notice Parameters of a delegation contract: `constructor(address authority, DelegationParams params)`.
 /// @param cos Token of the bonds and rewards.
@@ -66,7 +67,7 @@ struct BondPosition {
 /// account for which the registry opened a pool; its own bond is its delegation to itself. A bond earns in proportion
 /// to the seconds for which its validator had a seat since the last settlement. Source: QOS paper (delegation,
 /// commission, unbonding).
-interface IDelegation is IFundable, ICreditable {
+interface IDelegation is IFundable, ICreditable, IRegistryBound {
     event PoolOpened(address indexed validator, uint16 maxCommissionBps, uint16 maxChangeBps, uint16 commissionBps);
     event PoolShut(address indexed validator);
     event CommissionSet(address indexed validator, uint16 commissionBps);
@@ -103,6 +104,7 @@ interface IDelegation is IFundable, ICreditable {
     event RewardGiven(address indexed giver, uint256 amount);
     event SlashedBondSwept(address treasury, uint256 amount);
     event CommunitySwept(address community, uint256 amount);
+    event LivenessSet(address indexed liveness);
     event TreasurySet(address treasury);
     event CommunitySet(address community);
 
@@ -174,29 +176,29 @@ interface IDelegation is IFundable, ICreditable {
     /// higher one only to rewards earned after the next settlement.
     function setCommission(uint16 commissionBps) external;
 
-    /// @notice Opens the pool of `validator`, so that accounts can delegate to it; once per account. Role REGISTRY.
+    /// @notice Opens the pool of `validator`, so that accounts can delegate to it; once per account. Registry only.
     /// @param maxCommissionBps At most `MAX_COMMISSION_BPS`; never changes.
     /// @param maxChangeBps At most `MAX_COMMISSION_CHANGE_BPS`; never changes.
     /// @param commissionBps At most `maxCommissionBps`.
     function open(address validator, uint16 maxCommissionBps, uint16 maxChangeBps, uint16 commissionBps) external;
 
     /// @notice Ends delegation to `validator`, permanently. It slashes and releases nothing, and does nothing if there
-    /// is no pool or it is closed. Role REGISTRY.
+    /// is no pool or it is closed. Registry only.
     function close(address validator) external;
 
     /// @notice Takes `bps` basis points of all COS at `validator`: own, delegated and unbonding, also after `close`. If
-    /// a share would keep less than a billionth of its initial value, takes everything. Role REGISTRY.
+    /// a share would keep less than a billionth of its initial value, takes everything. Registry only.
     /// @return taken Slashed amount, for `sweepSlashed`; 0 if there was no pool or nothing is left.
     function slash(address validator, uint256 bps) external returns (uint256 taken);
 
     /// @notice Records that the validator `leaving` lost its seat and `entering` got one; zero for none. Accounts
-    /// without a pool can have a seat. Role REGISTRY.
+    /// without a pool can have a seat. Registry only.
     function reseat(address leaving, address entering) external;
 
     /// @notice Divides the rewards since the last settlement: `PROPOSER_BPS` go to the proposer's pool, in proportion
     /// to its time with a seat, the rest to the pools of `signed`, by bond times seconds with a seat. In each pool the
     /// validator gets the commission, and the delegators share the rest by shares times those seconds. Any remainder
-    /// goes to the community. Role LIVENESS.
+    /// goes to the community. Only `liveness` may call.
     /// @param rewardEpoch An epoch that is over, later than the last settled one.
     /// @param proposer One of `signed`; otherwise its part goes to the community.
     /// @param signed Validators that are paid, each once. A validator without a bond earns nothing.
@@ -224,10 +226,13 @@ interface IDelegation is IFundable, ICreditable {
     /// @notice Pays the community's part of the rewards to its account. Anyone may call.
     function sweepCommunity() external;
 
-    /// @notice Changes the receiver of slashed bonds. Role TIMELOCK.
+    /// @notice Names the contract that counts attestations, once. ADMIN, in the deployment; reverts with `AlreadySet`.
+    function setLiveness(address account) external;
+
+    /// @notice Changes the receiver of slashed bonds. Role PARAMETERS.
     function setTreasury(address treasury) external;
 
-    /// @notice Changes the receiver of the community's part. Role TIMELOCK.
+    /// @notice Changes the receiver of the community's part. Role PARAMETERS.
     function setCommunity(address community) external;
 
     /// @notice Active bond of `validator` in wei of COS, own and delegated, without unbondings; 0 if it was never
@@ -292,6 +297,9 @@ interface IDelegation is IFundable, ICreditable {
 
     /// @notice Wei of COS of the community that were not swept yet.
     function unsweptCommunity() external view returns (uint256);
+
+    /// @notice The contract that counts attestations.
+    function liveness() external view returns (address);
 
     /// @notice Receiver of slashed bonds.
     function treasury() external view returns (address);

@@ -135,8 +135,12 @@ interface IValidatorRegistry is IAdmission {
     /// set, and of earlier sets back to one without a slash, that were slashed since the last pause.
     event PauseDue(uint64 indexed epoch, uint256 slashed, uint256 setSize);
     event PauseDone();
+    event SlashersSet(address indexed slashing, address indexed certificateSlashing);
+    event LivenessSet(address indexed liveness);
 
     error NotAContract(address account);
+    error AlreadySet(address account);
+    error WrongCaller(address caller, address expected);
     error RenewalOutOfRange(uint256 renewAfter, uint256 min, uint256 max);
 
     error WrongOperatorStatus(address operator, OperatorStatus status, OperatorStatus expected);
@@ -146,6 +150,7 @@ interface IValidatorRegistry is IAdmission {
     error ZeroSigner();
     error ZeroPayout();
     error EndpointLengthOutOfRange(uint256 length, uint256 min, uint256 max);
+    error JailTooEarly(uint256 timestamp, uint256 earliest);
     error ReturnTooLate(uint256 timestamp, uint256 deadline);
     /// @dev The operator can still return, or the latest set still contains its key.
     error CloseTooEarly(uint256 timestamp, uint256 earliest);
@@ -185,11 +190,12 @@ interface IValidatorRegistry is IAdmission {
     /// withdrawn. Anyone may call.
     function close(address operator) external;
 
-    /// @notice Makes a member inactive at once; it can return by `unjail`. Guardian only (AccessManager).
+    /// @notice Makes a member inactive at once; it can return by `unjail`. Guardian only (AccessManager), from
+    /// `jailableFrom` on, and only if enough members for a set remain.
     function jail(address operator) external;
 
     /// @notice Makes a member that missed too many attestations inactive, and slashes 0.01 % of its bond; if it is
-    /// already inactive, only slashes. Only the contract that counts attestations (AccessManager).
+    /// already inactive, only slashes. Only `liveness` may call.
     function jailMissing(address operator) external;
 
     /// @notice Gives a standby member a seat: a free one, or that of the seated operator with the lowest bond if the
@@ -201,13 +207,33 @@ interface IValidatorRegistry is IAdmission {
     function publishEpoch() external returns (uint64 epoch);
 
     /// @notice Slashes the whole deposit and 20 % of the bond of the operator of a key with a proven offence. Only
-    /// contracts that verify the proofs (AccessManager); reverts with NotSlashable if no deposit is left.
+    /// `slashing` and `certificateSlashing` may call; reverts with NotSlashable if no deposit is left.
     /// @param evidence Hash of the proof, for the event: see `ISlashing`.
     function slash(address signer, Offence offence, bytes32 evidence) external;
 
     /// @notice Pauses all lanes if a third of a set was slashed and the automatic pause failed. Anyone may call, once;
     /// the count of slashes then starts anew.
     function pauseLanes() external;
+
+    /// @notice Names the contracts that verify proofs of offences, once. ADMIN, in the deployment; reverts with
+    /// `AlreadySet`, `NotAContract`.
+    /// @param ofCertificates Zero on a chain without layer 2.
+    function setSlashers(address ofStatements, address ofCertificates) external;
+
+    /// @notice Names the contract that counts attestations, once. ADMIN, in the deployment; reverts with `AlreadySet`.
+    function setLiveness(address account) external;
+
+    /// @notice The contract that verifies proofs about headers and rotations.
+    function slashing() external view returns (address);
+
+    /// @notice The contract that verifies proofs about certificates of batches.
+    function certificateSlashing() external view returns (address);
+
+    /// @notice The contract that counts attestations.
+    function liveness() external view returns (address);
+
+    /// @notice Unix seconds from which the guardian can jail again: a day after the last time.
+    function jailableFrom() external view returns (uint64);
 
     /// @notice An operator; all zero if it never registered.
     function operatorOf(address account) external view returns (Operator memory);

@@ -44,6 +44,8 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
     uint64 public constant VALIDITY_SECONDS = 7 days;
     /// @notice Seconds within which an inactive operator can return.
     uint64 public constant RETURN_SECONDS = 28_800;
+    /// @notice Minimum seconds between two jailings by the guardian.
+    uint64 public constant JAIL_INTERVAL_SECONDS = 1 days;
     /// @notice Part of the bond that is slashed for an offence, in basis points.
     uint256 public constant OFFENCE_BPS = 2_000;
     /// @notice Part of the bond that is slashed for missing too many attestations, in basis points.
@@ -66,6 +68,14 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
     /// @notice Minimum number of seats to publish: the gateway's smallest set.
     uint256 public immutable MIN_SEATS;
 
+    /// @inheritdoc IValidatorRegistry
+    address public slashing;
+    /// @inheritdoc IValidatorRegistry
+    address public certificateSlashing;
+    /// @inheritdoc IValidatorRegistry
+    address public liveness;
+    /// @inheritdoc IValidatorRegistry
+    uint64 public jailableFrom;
     Latest private _latest;
     /// @dev The signers with a seat, ascending, stored as code, because every publication reads them all.
     address private _seats;
@@ -163,11 +173,18 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
 
     /// @inheritdoc IValidatorRegistry
     function jail(address operator) external restricted {
+        // Check: without these bounds the guardian could choose the next set, or leave too few members for one.
+        if (block.timestamp < jailableFrom) revert JailTooEarly(block.timestamp, jailableFrom);
+        if (members <= MIN_SEATS) revert TooFewOperators(members, MIN_SEATS + 1);
+
+        // Effect
+        jailableFrom = uint64(block.timestamp) + JAIL_INTERVAL_SECONDS;
         _deactivate(operator, Absence.Jailed);
     }
 
     /// @inheritdoc IValidatorRegistry
-    function jailMissing(address operator) external restricted {
+    function jailMissing(address operator) external {
+        if (msg.sender != liveness) revert WrongCaller(msg.sender, liveness);
         // An operator that leaves just before it is counted loses the same part of its bond.
         if (_operators[operator].status != OperatorStatus.Inactive) _deactivate(operator, Absence.Missed);
         DELEGATION.slash(operator, MISSED_BPS);
@@ -213,8 +230,9 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
     }
 
     /// @inheritdoc IValidatorRegistry
-    function slash(address signer, Offence offence, bytes32 evidence) external restricted {
+    function slash(address signer, Offence offence, bytes32 evidence) external {
         // Check
+        if (msg.sender != slashing && msg.sender != certificateSlashing) revert WrongCaller(msg.sender, slashing);
         address account = _keys[signer].operator;
         OperatorStatus status = _operators[account].status;
         bool stands = status > OperatorStatus.Candidate && status < OperatorStatus.Slashed;
@@ -239,6 +257,21 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
         if (!_latest.pauseDue) revert NoPauseDue();
         _endPauseDue();
         GATEWAY.pauseAll();
+    }
+
+    /// @inheritdoc IValidatorRegistry
+    function setSlashers(address ofStatements, address ofCertificates) external restricted {
+        if (slashing != address(0)) revert AlreadySet(slashing);
+        _requireContract(ofStatements);
+        (slashing, certificateSlashing) = (ofStatements, ofCertificates);
+        emit SlashersSet(ofStatements, ofCertificates);
+    }
+
+    /// @inheritdoc IValidatorRegistry
+    function setLiveness(address account) external restricted {
+        if (liveness != address(0)) revert AlreadySet(liveness);
+        liveness = account;
+        emit LivenessSet(account);
     }
 
     /// @inheritdoc IValidatorRegistry
@@ -420,7 +453,7 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
     }
 
     /// @dev Pauses the lanes once a third of the latest set is slashed. Slashes outside of the latest set do not count,
-    /// so that they cannot undo a resumption by the timelock.
+    /// so that they cannot undo a resumption by RECOVERY.
     function _pauseIfThirdSlashed(address account) private {
         (bool held, uint256 size) = _inLatest(account);
         if (!held) return;
@@ -435,7 +468,7 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
         } catch {}
     }
 
-    /// @dev Resets the count, so that one more slash cannot undo a resumption by the timelock.
+    /// @dev Resets the count, so that one more slash cannot undo a resumption by RECOVERY.
     function _endPauseDue() private {
         _latest.pauseDue = false;
         _latest.recent = 0;

@@ -3,7 +3,7 @@ pragma solidity 0.8.30;
 
 import {IERC1155} from "@openzeppelin/contracts/token/ERC1155/IERC1155.sol";
 import {IGameAssets} from "../../game/IGameAssets.sol";
-import {BoundedPayment} from "../../game/libraries/BoundedPayment.sol";
+import {BoundedPayment} from "../../token/libraries/BoundedPayment.sol";
 
 /// @title Transfers of items with bounded gas, which no receiver can make revert
 /// @notice Like `BoundedPayment`: a fixed amount of gas, which includes the receiver's hook; no returned data is

@@ -85,8 +85,7 @@ library Falsehood {
         (uint64 validUntil, address[] memory signers) = registry.epochRecord(rotation.epoch);
         if (validUntil == 0) {
             if (home) return;
-            // The timelock or an earlier registry may have installed the epoch: honest relayers then sign it for other
-            // chains.
+            // RECOVERY may have restored the epoch: a signature of what the gateway has is not false.
             (validUntil, signers) = (rotation.validUntil, gateway.signersOf(rotation.epoch));
         }
         bytes32 content = QCPHash.structHash(rotation);

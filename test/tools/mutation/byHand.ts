@@ -374,7 +374,7 @@ const HAND_MADE: Readonly<Record<string, readonly HandMade[]>> = {
       "payouts[last] = balances[last] - stake + (pot * shareBps[last]) / BPS;",
     ],
   ],
-  "game/libraries/BoundedPayment.sol": [
+  "token/libraries/BoundedPayment.sol": [
     ["if (left < required) revert NotEnoughGasToPay(left, required);", ""],
     ["gt(extcodesize(token), 0)", "1"],
     ["paid := call(limit, to, amount, 0, 0, 0, 0)", "paid := call(gas(), to, amount, 0, 0, 0, 0)"],

@@ -172,7 +172,7 @@ export const TARGETS: readonly Target[] = [
     module: "game",
     sources: [
       "game/StateChannels.sol",
-      "game/libraries/BoundedPayment.sol",
+      "token/libraries/BoundedPayment.sol",
       "game/libraries/ChannelHash.sol",
       "game/libraries/RoundPayout.sol",
     ],

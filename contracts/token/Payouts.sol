@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: MIT
+pragma solidity 0.8.30;
+
+import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
+import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
+import {Address} from "@openzeppelin/contracts/utils/Address.sol";
+import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/ReentrancyGuardTransient.sol";
+import {IPayouts} from "./IPayouts.sol";
+import {BoundedPayment} from "./libraries/BoundedPayment.sol";
+
+/// @title Payouts
+/// @notice See `IPayouts` and `DESIGN.md`.
+abstract contract Payouts is IPayouts, ReentrancyGuardTransient {
+    /// @dev Stands for BNB among the tokens.
+    address internal constant BNB = address(0);
+
+    mapping(address account => mapping(address token => uint256)) private _payouts;
+
+    /// @inheritdoc IPayouts
+    function withdraw(address token, address to) external nonReentrant returns (uint256 amount) {
+        // Check
+        if (to == address(0)) revert ZeroReceiver();
+        amount = _owedTo(msg.sender, token);
+        if (amount == 0) revert NothingOwed(token);
+
+        // Effect
+        _setOwed(msg.sender, token, 0);
+        emit PayoutWithdrawn(msg.sender, token, to, amount);
+
+        // Interaction
+        _transferOut(token, to, amount);
+    }
+
+    /// @inheritdoc IPayouts
+    function owed(address account, address token) external view returns (uint256) {
+        return _owedTo(account, token);
+    }
+
+    /// @dev Adds to the amount that `account` can withdraw.
+    function _owe(address account, address token, uint256 amount) internal {
+        if (amount != 0) _setOwed(account, token, _owedTo(account, token) + amount);
+    }
+
+    /// @dev Pays `account` with bounded gas; if that fails, owes it the amount.
+    function _payOrOwe(address account, address token, uint256 amount) internal {
+        if (amount == 0 || BoundedPayment.push(token, account, amount)) return;
+        _owe(account, token, amount);
+        emit PayoutKept(account, token, amount);
+    }
+
+    /// @dev Transfers with all gas, or reverts. A contract that keeps a total of its debts lowers it here.
+    function _transferOut(address token, address to, uint256 amount) internal virtual {
+        if (token == BNB) Address.sendValue(payable(to), amount);
+        else SafeERC20.safeTransfer(IERC20(token), to, amount);
+    }
+
+    /// @dev Stores an owed amount. A contract with its own storage overrides this and `_owedTo`.
+    function _setOwed(address account, address token, uint256 amount) internal virtual {
+        _payouts[account][token] = amount;
+    }
+
+    function _owedTo(address account, address token) internal view virtual returns (uint256) {
+        return _payouts[account][token];
+    }
+}

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: MIT
+pragma solidity 0.8.30;
+
+import {IRegistryBound} from "./IRegistryBound.sol";
+
+/// @title RegistryBound
+/// @notice See `IRegistryBound` and `DESIGN.md`.
+abstract contract RegistryBound is IRegistryBound {
+    /// @inheritdoc IRegistryBound
+    address public registry;
+
+    modifier onlyRegistry() {
+        if (msg.sender != registry) revert WrongCaller(msg.sender, registry);
+        _;
+    }
+
+    function _setRegistry(address account) internal {
+        if (registry != address(0)) revert AlreadySet(registry);
+        registry = account;
+        emit RegistrySet(account);
+    }
+}
