@@ -9,7 +9,7 @@ const FLOOR_ZERO_BYTE_GAS = 10n;
 const FLOOR_BYTE_GAS = 40n;
 const ZERO_BYTE_GAS = 4n;
 const BYTE_GAS = 16n;
-/** Most gas that one of our constructors takes: it writes at most a dozen slots, and copies of its code. */
+/** Most gas that our constructors take: a dozen slots, and copies of the code. COS takes more, and can be estimated. */
 const CONSTRUCTOR_GAS = 400_000n;
 /** Gas that most of our constructors take. */
 const USUAL_CONSTRUCTOR_GAS = 80_000n;
@@ -36,7 +36,8 @@ export async function creationGasOf(
   // Refused where a constructor calls what is yet to be created.
   const estimated = await provider.estimateGas({ from: deployer, data: initCode }).catch(() => undefined);
   if (estimated === undefined) return { expected: most - CONSTRUCTOR_GAS + USUAL_CONSTRUCTOR_GAS, most };
-  return { expected: estimated + words * PROXY_WORD_GAS + PROXY_GAS, most };
+  const expected = estimated + words * PROXY_WORD_GAS + PROXY_GAS;
+  return { expected, most: expected > most ? expected : most };
 }
 
 function mostGasOf(initCode: string, codeBytes: number): bigint {

@@ -20,6 +20,7 @@ import { recordableArgs, type ContractRecord, type DeploymentRecord, type Origin
 import { revertData } from "./revertData";
 import { ADMIN_ROLE, CONTRACT_ROLES, ROLES, type RoleDefinition } from "./roles";
 import { awaitPending, sendAndWait, type Sending } from "./transactions";
+import { readWiring } from "./wiring";
 
 /** Progress of a run, reported as it happens. An observer that throws stops the run there; the next run goes on. */
 export interface DeploymentEvent {
@@ -182,7 +183,7 @@ class Run {
 
   async grantContractRoles(): Promise<void> {
     const step = "roles";
-    const calls = await this.missingGrants(CONTRACT_ROLES);
+    const calls = [...(await this.missingWires()), ...(await this.missingGrants(CONTRACT_ROLES))];
     if (calls.length === 0) return this.observe({ step, phase: "done" });
     await this.requireAdmin(step);
     await this.multicall(step, calls);
@@ -273,7 +274,8 @@ class Run {
     if (isAdmin) {
       const renounce = manager.interface.encodeFunctionData("renounceRole", [ADMIN_ROLE, this.deployer]);
       // Layer 2 first: its functions are the admin's until they get their role.
-      await this.multicall(step, [...(await this.rollupSetup()), ...(await this.missingGrants(ROLES)), renounce]);
+      const setup = [...(await this.missingWires()), ...(await this.rollupSetup())];
+      await this.multicall(step, [...setup, ...(await this.missingGrants(ROLES)), renounce]);
     } else {
       await this.observe({ step, phase: "done" });
     }
@@ -402,6 +404,14 @@ class Run {
     }
     const manager = await this.contract("AccessManager");
     return calls.map((data) => manager.interface.encodeFunctionData("execute", [target, data]));
+  }
+
+  /** Calls that set the wires which differ. One that was set to another account reverts, and so stops the hand-over. */
+  private async missingWires(): Promise<readonly string[]> {
+    const manager = await this.contract("AccessManager");
+    return (await readWiring(this.record, this.provider, this.artifacts))
+      .filter(({ findings }) => findings.some(({ verdict }) => verdict !== "same"))
+      .map(({ target, data }) => manager.interface.encodeFunctionData("execute", [target, data]));
   }
 
   /** Function roles, labels, guardians and members that the chain does not have yet. */

@@ -15,6 +15,7 @@ export const NETWORK_KEYS: readonly string[] = [
   "TREASURY",
   "CELLULAR_CAP",
   "CORE_CAP",
+  "CORE_OPENS_AT",
   "ADMISSION_BPS",
   "COMMUNITY",
   "CONTRIBUTORS",

@@ -283,7 +283,7 @@ function noSpareOperator(count: number): string {
   return (
     `GENESIS_OPERATORS names ${count} accounts, as many as the smallest set has: while one of them has left, or is jailed ` +
     "or slashed, no further epoch can be published, and 7 days after the last one all lanes stand still. Nobody else can " +
-    "take its place before all cellular places were taken. Name spare accounts: they may register at any time."
+    "take its place before core nodes open (CORE_OPENS_AT). Name spare accounts: they may register at any time."
   );
 }
 

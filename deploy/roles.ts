@@ -2,23 +2,11 @@ import type { ContractName } from "./contracts";
 
 /** Holder of a role: an account of the parameters, or a contract of the home chain. */
 export type Holder =
-  | "multisig"
-  | "guardian"
-  | "registry"
-  | "slashing"
-  | "certificateSlashing"
-  | "liveness"
-  | "gameRevenue"
-  | "gameEngine"
-  | "marketplace"
-  | "rollupVault";
+  "multisig" | "guardian" | "registry" | "gameRevenue" | "gameEngine" | "marketplace" | "rollupVault";
 
 /** The contracts that hold roles, on the chain where they are. */
 export const HOLDER_CONTRACTS: Readonly<Partial<Record<Holder, ContractName>>> = {
   registry: "ValidatorRegistry",
-  slashing: "Slashing",
-  certificateSlashing: "CertificateSlashing",
-  liveness: "Liveness",
   gameRevenue: "GameRevenue",
   gameEngine: "GameEngine",
   marketplace: "Marketplace",
@@ -49,8 +37,14 @@ export const ROLES: readonly RoleDefinition[] = [
   {
     id: ADMIN_ROLE,
     name: "ADMIN",
-    purpose: "changes roles, delays and members; names the rollup's vault, once",
-    functions: { Rollup: ["setVault"] },
+    purpose: "changes roles, delays and members; connects the contracts in the deployment, once",
+    functions: {
+      Rollup: ["setVault"],
+      Gateway: ["setRegistry"],
+      NodeStaking: ["setRegistry"],
+      Delegation: ["setRegistry", "setLiveness"],
+      ValidatorRegistry: ["setSlashers", "setLiveness"],
+    },
     holders: [{ holder: "multisig", delay: "admin" }],
   },
   {
@@ -80,12 +74,11 @@ export const ROLES: readonly RoleDefinition[] = [
   },
   {
     id: 4n,
-    name: "TIMELOCK",
+    name: "PARAMETERS",
     purpose:
-      "resumes a lane, voids old epochs, restores an expired one, names who receives what is slashed and the community's " +
-      "part, sets what later pledges weigh, divides revenue, and halts moves on layer 2 before a fork",
+      "names who receives what is slashed and the community's part, sets what later pledges weigh, divides revenue, and " +
+      "halts moves on layer 2 before a fork",
     functions: {
-      Gateway: ["unpauseLane", "raiseFloor", "restoreEpoch"],
       NodeStaking: ["setTreasury"],
       Delegation: ["setTreasury", "setCommunity"],
       COSStaking: ["setMultiplier"],
@@ -99,14 +92,11 @@ export const ROLES: readonly RoleDefinition[] = [
   },
   {
     id: 5n,
-    name: "REGISTRY",
-    purpose: "installs the signer set of the home chain; binds, frees and slashes what stands behind a validator",
-    functions: {
-      Gateway: ["setEpoch"],
-      NodeStaking: ["bind", "unbind", "slash"],
-      Delegation: ["open", "close", "reseat", "slash"],
-    },
-    holders: [{ holder: "registry", delay: "none" }],
+    name: "RECOVERY",
+    purpose: "resumes a lane, voids old epochs, restores an expired one",
+    functions: { Gateway: ["unpauseLane", "raiseFloor", "restoreEpoch"] },
+    holders: [{ holder: "multisig", delay: "timelock" }],
+    cancelledBy: GUARDIAN_ROLE,
   },
   {
     id: 6n,
@@ -117,34 +107,17 @@ export const ROLES: readonly RoleDefinition[] = [
     cancelledBy: GUARDIAN_ROLE,
   },
   {
-    id: 7n,
-    name: "SLASHER",
-    purpose: "takes the deposit behind a key that was proven false",
-    functions: { ValidatorRegistry: ["slash"] },
-    holders: [
-      { holder: "slashing", delay: "none" },
-      { holder: "certificateSlashing", delay: "none" },
-    ],
-  },
-  {
     id: 8n,
     name: "TREASURER",
     purpose: "spends from the vaults, opens airdrop rounds, changes what future phases give and to whom",
     functions: {
       EcosystemVault: ["approve", "fund", "transfer"],
       AirdropVault: ["approve", "fund", "transfer"],
-      MerkleAirdrop: ["openRound"],
+      MerkleAirdrop: ["openRound", "topUp"],
       ReleaseSchedule: ["setPhase", "setRecipient"],
     },
     holders: [{ holder: "multisig", delay: "timelock" }],
     cancelledBy: GUARDIAN_ROLE,
-  },
-  {
-    id: 9n,
-    name: "LIVENESS",
-    purpose: "jails who misses too much; has the rewards of a period split",
-    functions: { ValidatorRegistry: ["jailMissing"], Delegation: ["settle"] },
-    holders: [{ holder: "liveness", delay: "none" }],
   },
   {
     id: 10n,

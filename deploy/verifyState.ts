@@ -17,6 +17,7 @@ import { verifyCode } from "./verifyCode";
 import { verifyGames } from "./verifyGames";
 import { verifyLockboxes } from "./verifyLockboxes";
 import { verifyRollup } from "./verifyRollup";
+import { readWiring } from "./wiring";
 
 export interface VerifyOptions {
   readonly provider: Provider;
@@ -42,6 +43,7 @@ export async function verifyState(options: VerifyOptions): Promise<readonly Find
   const groups = await Promise.all([
     verifyCode({ provider, record, parameters, artifacts, compilations, ...(commit && { commit }) }),
     verifyValues(deployment),
+    readWiring(record, provider, artifacts).then((wires) => wires.flatMap(({ findings }) => findings)),
     verifyToken(deployment, decided),
     verifyRevenue(deployment),
     verifyGames(deployment),
@@ -102,6 +104,7 @@ async function verifyStakes(deployment: Deployment, registry: RegistryParameters
     finding("NodeStaking ECOSYSTEM", record.contracts.EcosystemVault?.address, await nodeStaking.ECOSYSTEM()),
     finding("NodeStaking CELLULAR_CAP", nodes.cellularCap, await nodeStaking.CELLULAR_CAP()),
     finding("NodeStaking CORE_CAP", nodes.coreCap, await nodeStaking.CORE_CAP()),
+    finding("NodeStaking CORE_OPENS_AT", nodes.coreOpensAt, await nodeStaking.CORE_OPENS_AT()),
     finding("NodeStaking IDLE_SECONDS", nodes.idleSeconds, await nodeStaking.IDLE_SECONDS()),
     finding("NodeStaking treasury", treasury, await nodeStaking.treasury()),
     ...genesisOperators.map((account, index) => finding(`genesis operator ${account}`, true, kept[index])),

@@ -60,6 +60,9 @@ export function readEpoch(value: bigint): { readonly set: string; readonly valid
 /** Decodes the value of {@link QUORUM_SLOT}: the current epoch. */
 export const readCurrentEpoch = (value: bigint): bigint => bits(value, 0n, 64n);
 
+/** Decodes the value of {@link QUORUM_SLOT}: the latest epoch that was not restored. */
+export const readElectedEpoch = (value: bigint): bigint => bits(value, 192n, 64n);
+
 /** Decodes a signer set from contract code: STOP, then 20 bytes per signer. */
 export function readSignerSet(code: string): readonly string[] {
   const count = (code.length - 4) / 40;

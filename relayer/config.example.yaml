@@ -83,7 +83,7 @@ chains:
     # either maximum, since nodes accept a replacement only at twice of each.
     # maxBlobGasPriceGwei: 5
     # Address on this chain that is paid for deliveries to other chains; default: the sender. It withdraws its
-    # fees itself: npx hardhat qcp:withdraw-fees
+    # fees itself: npx hardhat payouts --withdraw
     # payout: "0x…"
   - name: games
     chainId: 9700

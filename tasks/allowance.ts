@@ -1,6 +1,7 @@
 import { ZeroAddress } from "ethers";
 import { connect } from "../deploy/contracts";
 import { contractError, inWords } from "./explain";
+import { signPermit, type Permit } from "./permit";
 import { Refusal } from "./refusal";
 import type { Session } from "./session";
 import { rehearse, submit, type Call } from "./submit";
@@ -21,14 +22,45 @@ const APPROVAL = /^(ERC20InsufficientAllowance|ERC1155MissingApprovalForAll)$/;
 
 /** Lets a contract take a payment, where it may not yet. @param call What takes it, where that comes next. */
 export async function allowPayment(session: Session, payment: Payment, call?: Call): Promise<void> {
-  const { token, amount, show, payee, name } = payment;
-  if (token === ZeroAddress || amount === 0n) return;
+  if (await lacksAllowance(session, payment, call)) await approve(session, payment);
+}
+
+/**
+ * Returns the call to send for a payment: with a permit if it needs an allowance. Where there can be no permit, an approval
+ * is sent first.
+ * @param withPermit Encodes the variant of `call` that takes a permit.
+ */
+export async function permitPayment(
+  session: Session,
+  payment: Payment,
+  call: Call,
+  withPermit: (permit: Permit) => string,
+): Promise<Call> {
+  if (!(await lacksAllowance(session, payment, call))) return call;
+  const permit = await signPermit(session, payment.token, payment.payee, payment.amount);
+  if (permit !== undefined) return { ...call, data: withPermit(permit) };
+  await approve(session, payment);
+  return call;
+}
+
+/** True if the payment needs an allowance; refuses one that would fail with it, too. */
+async function lacksAllowance(
+  session: Session,
+  { token, amount, show, payee }: Payment,
+  call?: Call,
+): Promise<boolean> {
+  if (token === ZeroAddress || amount === 0n) return false;
   const erc20 = await connect("QSC", token, session.provider, session.artifacts);
   const { address } = await session.signer();
   const balance = await erc20.balanceOf(address);
   if (balance < amount) throw new Refusal(`${address} has ${show(balance)}, not ${show(amount)}`);
-  if ((await erc20.allowance(address, payee)) >= amount) return;
+  if ((await erc20.allowance(address, payee)) >= amount) return false;
   if (call !== undefined) await requireApprovalAlone(session, call);
+  return true;
+}
+
+async function approve(session: Session, { token, amount, show, payee, name }: Payment): Promise<void> {
+  const erc20 = await connect("QSC", token, session.provider, session.artifacts);
   const data = erc20.interface.encodeFunctionData("approve", [payee, amount]);
   await submit(session, `Let ${name} take ${show(amount)}`, { to: token, data });
 }

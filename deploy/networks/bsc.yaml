@@ -3,7 +3,7 @@
 # An empty value counts as absent: one that is required is then refused by its name, before anything is sent.
 
 # --- Who holds the roles afterwards ---
-# Multisig that holds the admin's, the lanes', the timelock's, the treasurer's and layer 2's role, each with its delay.
+# Multisig that holds ADMIN, LANE_ADMIN, PARAMETERS, RECOVERY, TREASURER and ROLLUP_ADMIN, each with its delay.
 MULTISIG: ""
 # Whether that may be a plain account, as for a trial on a testnet. Otherwise an address without code on this chain is refused.
 PLAIN_MULTISIG: false
@@ -27,6 +27,8 @@ GENESIS_OPERATORS: []
 CELLULAR_CAP: 10000
 # Places of core nodes, 100 BNB each: a validator stands with one.
 CORE_CAP: 1000
+# Cellular pledges in all, by any accounts, from which anyone can open a core node.
+CORE_OPENS_AT: 100
 # Share of the validators that an admission must exceed, in parts of 10,000: more than half.
 ADMISSION_BPS: 5000
 # Receives what is slashed. Empty: the multisig.

@@ -9,6 +9,8 @@ export interface NodeParameters {
   readonly cellularCap: bigint;
   /** Places of core nodes, the genesis operators' included. */
   readonly coreCap: bigint;
+  /** Cellular pledges in all from which anyone can open a core node. */
+  readonly coreOpensAt: bigint;
   /** Seconds after which an ended node that nobody renews may lose its place. */
   readonly idleSeconds: bigint;
 }
@@ -49,7 +51,7 @@ type RegistryValues = Omit<RegistryParameters, "treasury" | "genesisOperators">;
 
 export const LOCAL_REGISTRY: RegistryValues = {
   // Few cellular places, so that one can fill them and see core nodes open to all.
-  nodes: { cellularCap: 4n, coreCap: 40n, idleSeconds: 30n * DAY },
+  nodes: { cellularCap: 4n, coreCap: 40n, coreOpensAt: 4n, idleSeconds: 30n * DAY },
   // Long enough not to be in the way, short enough to be seen.
   renewAfter: 5n * MINUTE,
   votingSeconds: 10n * MINUTE,
@@ -60,7 +62,7 @@ export const LOCAL_REGISTRY: RegistryValues = {
 
 export const LIVE_REGISTRY: RegistryValues = {
   // 10,000 and 100,000 BNB in all. Whoever left an ended node alone for a month does not need its place.
-  nodes: { cellularCap: 10_000n, coreCap: 1_000n, idleSeconds: 30n * DAY },
+  nodes: { cellularCap: 10_000n, coreCap: 1_000n, coreOpensAt: 100n, idleSeconds: 30n * DAY },
   // Twice within the 7 days that a set is valid.
   renewAfter: 3n * DAY,
   // Every member has a week to look at a candidate.
@@ -88,6 +90,7 @@ export function readRegistry(read: EnvironmentReader, multisig: string): Registr
       ...nodes,
       cellularCap: read.integer("CELLULAR_CAP", nodes.cellularCap),
       coreCap: read.integer("CORE_CAP", nodes.coreCap),
+      coreOpensAt: read.integer("CORE_OPENS_AT", nodes.coreOpensAt),
     },
     treasury: readAccount(read, "TREASURY", multisig),
     admissionBps: read.integer("ADMISSION_BPS", admissionBps),
@@ -123,7 +126,10 @@ export function validateRegistry(registry: RegistryParameters, minSigners: bigin
   ] as const) {
     if (places > MAX_PLACES) refuse(key, `is ${places}: at most ${MAX_PLACES} places`);
   }
-  if (nodes.cellularCap === 0n) refuse("CELLULAR_CAP", "is 0: core nodes open once all cellular places were taken");
+  if (nodes.cellularCap === 0n) refuse("CELLULAR_CAP", "is 0: at least one place");
+  if (nodes.coreOpensAt > nodes.cellularCap) {
+    refuse("CORE_OPENS_AT", `is ${nodes.coreOpensAt}: at most CELLULAR_CAP, ${nodes.cellularCap}`);
+  }
   if (nodes.coreCap < count) refuse("CORE_CAP", `is ${nodes.coreCap}: each of ${count} genesis operators has a place`);
   if (admissionBps < MIN_ADMISSION_BPS || admissionBps > MAX_ADMISSION_BPS) {
     refuse("ADMISSION_BPS", `is ${admissionBps}: ${MIN_ADMISSION_BPS} (half) to ${MAX_ADMISSION_BPS} (all)`);

@@ -29,6 +29,7 @@ export const GAME_ENGINE = new Interface([
   "error ZeroReceiver()",
   "event MoveMade(uint256 indexed sessionId, address indexed account, bytes move)",
   "event MoveMissed(uint256 indexed sessionId)",
+  "event PayoutKept(address indexed account, address indexed token, uint256 amount)",
   "event PayoutWithdrawn(address indexed account, address indexed token, address to, uint256 amount)",
   "event PlayerJoined(uint256 indexed sessionId, address indexed account)",
   "event PlayerLeft(uint256 indexed sessionId, address indexed account)",

@@ -28,6 +28,7 @@ export const MERKLE_AIRDROP = new Interface([
   "event EIP712DomainChanged()",
   "event RoundOpened(uint256 indexed round, bytes32 root, uint256 amount, uint64 start, uint64 end)",
   "event RoundSwept(uint256 indexed round, uint256 amount)",
+  "event RoundToppedUp(uint256 indexed round, uint256 amount)",
   "function TOKEN() view returns (address)",
   "function VAULT() view returns (address)",
   "function authority() view returns (address)",
@@ -42,4 +43,5 @@ export const MERKLE_AIRDROP = new Interface([
   "function roundOf(uint256 round) view returns ((bytes32 root, uint128 remaining, uint64 start, uint64 end))",
   "function setAuthority(address newAuthority)",
   "function sweep(uint256 round)",
+  "function topUp(uint256 round, uint256 amount)",
 ]);

@@ -37,6 +37,4 @@ export const CHANNEL_ERRORS: ErrorCatalogue = {
   ChannelMoveRefused: ["the rules refuse the move: illegal, or not your turn", "choose another move"],
   LifeOver: ["the time for moves on chain is over", "conclude"],
   RoundRuns: ["the round is neither over nor out of time", "play on"],
-  NoPayoutReceiver: ["the receiver is the zero address", "name a receiver"],
-  NoPayout: ["nothing is kept for this account", "nothing to do"],
 };

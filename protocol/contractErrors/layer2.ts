@@ -27,7 +27,6 @@ export const LAYER2_ERRORS: ErrorCatalogue = {
   EntryConsumed: ["layer 2 has taken this entry", "leave with its balance"],
   EntryRefunded: ["this entry is refunded already", "nothing to do"],
   NothingToRefund: ["this entry deposited nothing", "nothing to do"],
-  NothingWaits: ["no refused payment waits for this account", "nothing to do"],
   RollupIsFrozen: ["layer 2 is frozen and takes no deposits", "leave by `escape` or `refund`"],
   RollupIsNotFrozen: ["layer 2 is not frozen", "withdraw there, and claim the exit once it is final"],
   NotCanonical: ["this batch does not exist, or was rolled back", "fetch the proof again"],

@@ -5,7 +5,7 @@ export const MESSAGE_ERRORS: ErrorCatalogue = {
   UnknownLane: ["there is no lane to this chain", "qcp:status lists those that are open"],
   LaneExists: ["there is a lane to this chain", "a lane is opened once, for good"],
   LaneFull: ["too many messages wait", "send again once some messages have arrived"],
-  LanePaused: ["the lane is paused", "the timelock can resume it"],
+  LanePaused: ["the lane is paused", "RECOVERY can resume it"],
   LimitsUndeliverable: ["no transaction could deliver such a message", "lower maxGas or maxBytes"],
   GasLimitTooHigh: ["the lane allows less gas", "ask for less: see qcp:status for the lane's limits"],
   PayloadTooLong: ["the lane allows fewer bytes", "send less: see qcp:status for the lane's limits"],
@@ -21,6 +21,11 @@ export const MESSAGE_ERRORS: ErrorCatalogue = {
   RetryFailed: ["the recipient refuses the message still", "retry once the recipient can take it"],
   AccumulatorMismatch: ["the messages are not those that were signed", "fetch messages and signatures again"],
   EpochNotAccepted: ["the signatures are of a set that has ended", "collect them from the current one"],
+  EpochsBegun: ["the gateway has had a signer set", "its registry can be named only before that"],
+  TooFewSignersKept: [
+    "the new keys would be a quorum",
+    "more than a third of the set must be keys of the last set that was not restored",
+  ],
   EpochNotNewer: ["this rotation has been made already", "nothing to do"],
   RotationTooEarly: ["the gateway rotated a short while ago", "wait until the time that the error names"],
 };

@@ -18,5 +18,8 @@ export const VALIDATOR_ERRORS: ErrorCatalogue = {
   ProposalOpen: ["a vote runs already", "the members can still vote"],
   PublishedTooEarly: ["the last epoch was published a short while ago", "wait until the time that the error names"],
   SetSizeOutOfRange: ["the set has too few or too many signers", "change the number of seats"],
+  AlreadySet: ["the deployment has set this permanently", "nothing to do"],
+  WrongCaller: ["only the named contract may call this", "no role can act in its place"],
+  JailTooEarly: ["the guardian jails one member a day", "wait until then; if more keys are stolen, pause the lanes"],
   TooFewOperators: ["there are too few operators for a set", "more operators have to register"],
 };

@@ -83,7 +83,7 @@ async function describeLane({ config, access, signal, lines, needs }: Status, la
     const source = await (access.get(lane.sourceChainId) as ChainAccess).lane(lane.targetChainId, signal);
     const target = await (access.get(lane.targetChainId) as ChainAccess).lane(lane.sourceChainId, signal);
     const paused = [...(source.paused ? ["source"] : []), ...(target.paused ? ["target"] : [])];
-    if (paused.length > 0) needs.push(`${name} is paused: its timelock can resume it`);
+    if (paused.length > 0) needs.push(`${name} is paused: RECOVERY can resume it`);
     lines.push(
       `${name}: sent ${source.outSeq}, executed ${target.inSeq}, acknowledged ${source.ackSeq}, ` +
         `backlog ${source.outSeq - target.inSeq}${paused.length === 0 ? "" : `, paused on ${paused.join(" and ")}`}`,

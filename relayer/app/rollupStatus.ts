@@ -1,4 +1,4 @@
-import { formatEther } from "ethers";
+import { ZeroAddress, formatEther } from "ethers";
 import type { ChainAccess } from "./chainAccess";
 import type { RelayerConfig, RollupConfig } from "../base/config";
 import { isoTime } from "../base/isoTime";
@@ -59,7 +59,7 @@ export async function describeRollup(
     lines.push(`  certifier ${signer}: ${last === undefined ? "certified nothing yet" : `certified up to ${last}`}`);
   }
   if (roles.challenger && sender !== undefined) {
-    const reward = await view<bigint>("rewardOf", [sender]);
+    const reward = await view<bigint>("owed", [sender, ZeroAddress]);
     lines.push(`  challenger ${sender}: ${formatEther(reward)} BNB of rewards to withdraw`);
   }
   if (roles.sequencer && sender !== undefined) {

@@ -78,6 +78,8 @@ export interface ProvenEpoch {
   readonly validUntil: bigint;
   /** Ascending; empty without an epoch. */
   readonly signers: readonly string[];
+  /** Present if RECOVERY installed the set, and not the validators. */
+  readonly restored?: true;
 }
 
 /** Proven reads of a gateway's signer set, which rotations are signed from. */

@@ -1,5 +1,5 @@
 import type { Rotation, Target } from "../../protocol/header";
-import type { ChainReader, EpochReader } from "../base/ports";
+import type { ChainReader, EpochReader, ProvenEpoch } from "../base/ports";
 import { GATEWAY } from "../../protocol/abi/gateway";
 import { VALIDATOR_REGISTRY } from "../../protocol/abi/validatorRegistry";
 import type { SignerSets } from "./signerSets";
@@ -20,7 +20,7 @@ export interface Authority extends Target {
 
 /** Epochs of the authority, as rotations for the other gateways. */
 export class AuthorityEpochs {
-  private proven: Rotation | undefined;
+  private proven: ProvenEpoch | undefined;
 
   constructor(
     private readonly authority: Authority,
@@ -32,7 +32,7 @@ export class AuthorityEpochs {
    * Current epoch at the latest finalized block, proven by storage and code hash: the one that may be signed. Proven
    * again only when a call reports a new epoch, since epochs never change.
    */
-  async current(signal: AbortSignal): Promise<Rotation> {
+  async current(signal: AbortSignal): Promise<ProvenEpoch> {
     const { gateway } = this.authority;
     const data = await this.reader.call(gateway, GATEWAY.encodeFunctionData("currentEpoch"), signal);
     const [epoch] = GATEWAY.decodeFunctionResult("currentEpoch", data) as unknown as [bigint];

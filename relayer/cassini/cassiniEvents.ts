@@ -153,7 +153,7 @@ export type CassiniEvent =
     }
   /**
    * A gateway cannot follow. NO_QUORUM: members of its set do not sign or are gone. SET_EXPIRED, ROTATION_EXPIRED: only
-   * its timelock can restore it.
+   * RECOVERY can restore it.
    */
   | {
       readonly kind: "rotation_stuck";

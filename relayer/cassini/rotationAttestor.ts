@@ -24,6 +24,8 @@ export class RotationAttestor {
   async step(signal: AbortSignal): Promise<void> {
     const rotation = await this.deps.epochs.current(signal);
     if (rotation.epoch === this.signed) return;
+    // Another gateway would count the keys that RECOVERY added as elected, and accept a restored set of these alone.
+    if (rotation.restored) return;
     // A gateway accepts signatures of its own current set, which may be any earlier epoch.
     if (!(await this.wasMemberBefore(rotation.epoch, signal))) return;
     for (const target of this.targets) await this.sign(rotation, target);

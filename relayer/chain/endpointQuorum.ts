@@ -3,6 +3,7 @@ import {
   epochSlot,
   laneSlots,
   readCurrentEpoch,
+  readElectedEpoch,
   readEpoch,
   readLaneState,
   readSignerSet,
@@ -132,11 +133,13 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
   async currentEpoch(gateway: string, block: VerifiedBlock, signal: AbortSignal): Promise<ProvenEpoch> {
     const word = async (slot: string): Promise<bigint> =>
       (await this.proofs.account(gateway, [slot], block, signal)).values[0] as bigint;
-    const epoch = readCurrentEpoch(await word(QUORUM_SLOT));
+    const quorum = await word(QUORUM_SLOT);
+    const epoch = readCurrentEpoch(quorum);
     if (epoch === 0n) return { epoch, validUntil: 0n, signers: [] };
     const { set, validUntil } = readEpoch(await word(epochSlot(epoch)));
     const { codeHash } = await this.proofs.account(set, [], block, signal);
-    return { epoch, validUntil, signers: readSignerSet(await this.proofs.code(set, codeHash, signal)) };
+    const signers = readSignerSet(await this.proofs.code(set, codeHash, signal));
+    return { epoch, validUntil, signers, ...(readElectedEpoch(quorum) !== epoch && { restored: true }) };
   }
 
   async logs(query: LogQuery, signal: AbortSignal): Promise<LogPage> {

@@ -1,4 +1,4 @@
-import { hexlify, randomBytes } from "ethers";
+import { ZeroAddress, hexlify, randomBytes } from "ethers";
 import type { RollupTarget } from "../../protocol/certificate";
 import type { LedgerCrypto } from "../../protocol/ledger/crypto";
 import { orAborted } from "../base/abort";
@@ -126,7 +126,7 @@ export class Challenger {
     if (this.rewardSeenAt === headHash) return;
     const amount = await view.reward(sender.address, block, signal);
     if (amount > 0n) {
-      const data = ROLLUP.encodeFunctionData("withdrawReward", [payout]);
+      const data = ROLLUP.encodeFunctionData("withdraw", [ZeroAddress, payout]);
       const sent = await this.send(`rollup:reward:${block.number}`, data, signal);
       if (typeof sent === "string") return;
       if (sent.outcome.succeeded && !sent.known) {

@@ -1,3 +1,4 @@
+import { ZeroAddress } from "ethers";
 import type { StateReader, VerifiedBlock } from "../base/ports";
 import { ContractView } from "./contractView";
 import { ROLLUP } from "../../protocol/abi/rollup";
@@ -64,6 +65,6 @@ export class RollupView {
   }
 
   reward(prover: string, block: VerifiedBlock, signal: AbortSignal): Promise<bigint> {
-    return this.contract.read("rewardOf", [prover], block, signal);
+    return this.contract.read("owed", [prover, ZeroAddress], block, signal);
   }
 }

@@ -114,11 +114,13 @@ export class RollupClient {
 
   /** The amount of refused payments that waits for `owner`. */
   async owed(owner: string, asset: number): Promise<bigint> {
-    return (await this.vault.read("owed", [owner, asset]))[0] as bigint;
+    const [token] = await this.vault.read("tokenOf", [asset]);
+    return (await this.vault.read("owed", [owner, token]))[0] as bigint;
   }
 
   async withdrawOwed(owner: Signer, asset: number, to: string): Promise<void> {
-    await this.vault.write(owner, "withdrawOwed", [asset, to]);
+    const [token] = await this.vault.read("tokenOf", [asset]);
+    await this.vault.write(owner, "withdraw", [token, to]);
   }
 
   private async price(method: "depositPrice" | "forcePrice", args: readonly unknown[]): Promise<bigint> {

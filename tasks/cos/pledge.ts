@@ -1,7 +1,7 @@
 import { formatEther, formatUnits } from "ethers";
 import { task } from "hardhat/config";
 import { COS } from "../../deploy/parameters/token";
-import { allowPayment } from "../allowance";
+import { permitPayment } from "../allowance";
 import { timeInWords } from "../explain";
 import { parseAmount } from "../qsc/amount";
 import { Refusal } from "../refusal";
@@ -45,9 +45,12 @@ withCommonParams(task("cos:pledge", "Locks COS for a term, in which it earns COS
     const [length, multiplier] = await pool.termOf(term);
 
     const to = await pool.getAddress();
-    const call = { to, data: pool.interface.encodeFunctionData("pledge", [term, amount, rewardsUntil]) };
+    const plain = { to, data: pool.interface.encodeFunctionData("pledge", [term, amount, rewardsUntil]) };
     const token = await cos.getAddress();
-    await allowPayment(session, { token, amount, show: showCOS, payee: to, name: "the pool" }, call);
+    const payment = { token, amount, show: showCOS, payee: to, name: "the pool" };
+    const call = await permitPayment(session, payment, plain, (permit) =>
+      pool.interface.encodeFunctionData("pledgeWithPermit", [term, amount, rewardsUntil, permit]),
+    );
     const what = `Pledge ${formatEther(amount)} COS, term ${termInWords(length)}, at ${formatUnits(multiplier, 4)} of its weight`;
     const receipt = await submit(session, what, call);
     const opened = receipt.logs

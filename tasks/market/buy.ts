@@ -46,6 +46,6 @@ withCommonParams(task("market:buy", "Fills an order: buys what it sells, or sell
     await submit(session, what, call);
     const { address } = await session.signer();
     session.say(`  you have ${await here.assets.balanceOf(address, order.id)} of it`);
-    if (!asks && order.token === ZeroAddress) session.say("  your part waits in the market: market:withdraw");
+    if (!asks && order.token === ZeroAddress) session.say("  your part waits in the market: payouts --withdraw");
     return { amount, total, left: left - amount };
   });

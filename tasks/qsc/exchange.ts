@@ -1,14 +1,15 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { formatEther } from "ethers";
 import { task } from "hardhat/config";
+import { connect } from "../../deploy/contracts";
 import { interoperableAddress, messageIdSeq } from "../../protocol/message";
-import { allowPayment } from "../allowance";
+import { permitPayment } from "../allowance";
 import { Refusal } from "../refusal";
 import { inWords, openSession, type Session } from "../session";
 import { openDeployment } from "../openDeployment";
 import { parseAccount, parseChainId, parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { submit } from "../submit";
+import { submit, type Call } from "../submit";
 import { unitOf } from "./amount";
 import { requireArrival } from "./arrival";
 import { openExchange, type ExchangedToken } from "./openExchange";
@@ -71,10 +72,13 @@ withCommonParams(task("qsc:exchange", "Moves tokens to another chain: burned or 
       deadline === undefined
         ? exchange.interface.encodeFunctionData("qcpExchange", [to, amount])
         : exchange.interface.encodeFunctionData("qcpExchangeUntil", [to, amount, deadline]);
-    const call = { to: await exchange.getAddress(), data, value };
+    let call: Call = { to: await exchange.getAddress(), data, value };
     if (token !== exchange) {
       const payment = { token: await token.getAddress(), amount, show: unit.show, payee: call.to, name: "the lockbox" };
-      await allowPayment(session, payment, call);
+      const lockbox = await connect("Lockbox", call.to, session.provider, session.artifacts);
+      call = await permitPayment(session, payment, call, (permit) =>
+        lockbox.interface.encodeFunctionData("qcpExchangeWithPermit", [to, amount, deadline ?? 0n, permit]),
+      );
     }
     const what = `Move ${unit.show(amount)} to ${recipient} on chain ${chainId}, for a fee of ${formatEther(value)}`;
     const receipt = await submit(session, what, call);

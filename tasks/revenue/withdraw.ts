@@ -27,7 +27,7 @@ export interface Payment {
   readonly amount: bigint;
 }
 
-withCommonParams(task("revenue:withdraw", "Fetches revenue: a developer's, a position's, or the treasury's"))
+withCommonParams(task("revenue:withdraw", "Fetches revenue: a position's, or the treasury's"))
   .addParam("token", "BNB, COS, the symbol of a QSC, or an address")
   .addOptionalParam("to", "Who receives it; default: the account that sends")
   .addOptionalParam("pool", "node or cos, for what a position earned")
@@ -42,21 +42,11 @@ withCommonParams(task("revenue:withdraw", "Fetches revenue: a developer's, a pos
     }
     if (args.treasury === true) return payTreasury(session, revenue, token, args);
     const to = args.to === undefined ? (await session.signer()).address : parseAccount("to", args.to);
-    if (args.pool === undefined || args.position === undefined) return withdraw(session, revenue, token, to);
+    if (args.pool === undefined || args.position === undefined) {
+      throw new Refusal("name --pool and --position, or --treasury; a developer is paid by `payouts --withdraw`");
+    }
     return claim(session, revenue, token, { to, pool: args.pool, position: args.position });
   });
-
-async function withdraw(session: Session, revenue: Revenue, token: RevenueToken, to: string): Promise<Payment> {
-  const { splitter, address } = revenue;
-  const { address: developer } = await session.signer();
-  const amount = await splitter.developerDue(developer, token.address);
-  const data = splitter.interface.encodeFunctionData("withdraw", [token.address, to]);
-  await submit(session, `Pay ${token.show(amount)}, due to the developer ${developer}, to ${to}`, {
-    to: address,
-    data,
-  });
-  return { to, amount };
-}
 
 async function payTreasury(
   session: Session,

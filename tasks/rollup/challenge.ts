@@ -1,4 +1,4 @@
-import { formatEther } from "ethers";
+import { ZeroAddress, formatEther } from "ethers";
 import { task } from "hardhat/config";
 import type { RollupContracts } from "../../deploy/deployedContracts";
 import { timeInWords } from "../explain";
@@ -94,9 +94,9 @@ async function withdrawEarlier(
   prover: string,
   payout: string,
 ): Promise<void> {
-  const owed = await rollup.rewardOf(prover);
+  const owed = await rollup.owed(prover, ZeroAddress);
   if (owed === 0n) return;
-  const data = rollup.interface.encodeFunctionData("withdrawReward", [payout]);
+  const data = rollup.interface.encodeFunctionData("withdraw", [ZeroAddress, payout]);
   const what = `Withdraw ${formatEther(owed)} BNB, the reward of earlier proofs, to ${payout}`;
   await submit(session, what, { to: await rollup.getAddress(), data });
 }

@@ -57,7 +57,7 @@ export class SignerSender implements TransactionSender {
     const { say } = this.session;
     const parsed = this.contracts.rollup.interface.parseLog({ topics: [...log.topics], data: log.data });
     if (parsed?.name === "ProofCommitted") say("  it can be proven two blocks later");
-    if (parsed?.name === "RewardWithdrawn") say(`  paid ${formatEther(parsed.args.amount)} BNB to ${parsed.args.to}`);
+    if (parsed?.name === "PayoutWithdrawn") say(`  paid ${formatEther(parsed.args.amount)} BNB to ${parsed.args.to}`);
     if (parsed?.name !== "FraudProven") return;
     const { number, poster, prover, reward } = parsed.args;
     this.earned += reward as bigint;
@@ -85,8 +85,8 @@ function wordsOf(data: string): string {
       const { batch, segment } = call.args[0] as { batch: { number: bigint }; segment: bigint };
       return `Prove segment ${segment} of batch ${batch.number} false`;
     }
-    case "withdrawReward":
-      return `Withdraw the reward to ${call.args[0]}`;
+    case "withdraw":
+      return `Withdraw the reward to ${call.args[1]}`;
     default:
       throw new Refusal(`a challenger does not call ${call?.name ?? hexlify(data).slice(0, 10)}`);
   }

@@ -1,5 +1,5 @@
 import { task } from "hardhat/config";
-import { allowPayment } from "../allowance";
+import { permitPayment } from "../allowance";
 import { parseAmount } from "../qsc/amount";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
@@ -20,9 +20,12 @@ withCommonParams(task("validator:delegate", "Bonds COS to a validator; a validat
     const validator = parseValidator(args.validator);
     const amount = parseAmount("amount", args.amount, 18n);
     const { address: delegator } = await session.signer();
-    const call = { to: address, data: delegation.interface.encodeFunctionData("delegate", [validator, amount]) };
+    const plain = { to: address, data: delegation.interface.encodeFunctionData("delegate", [validator, amount]) };
     const token = await cos.getAddress();
-    await allowPayment(session, { token, amount, show: showCOS, payee: address, name: "the bonds' contract" }, call);
+    const payment = { token, amount, show: showCOS, payee: address, name: "the bonds' contract" };
+    const call = await permitPayment(session, payment, plain, (permit) =>
+      delegation.interface.encodeFunctionData("delegateWithPermit", [validator, amount, permit]),
+    );
     const { commissionBps } = await delegation.poolOf(validator);
     const terms = `slashable, at a commission of ${Number(commissionBps) / 100} %, 15 days to leave`;
     await submit(session, `Bond ${showCOS(amount)} to ${validator}: ${terms}`, call);

@@ -178,7 +178,7 @@ describe("Fees", () => {
       await gateway.topUp(sendIdOf(target, 1n), { value: 7n * UNIT });
       const { payout } = remote.deliverBatch(1n);
       await acknowledge(fixture, 0);
-      expect(await gateway.earnedBy(payout)).to.equal(7n * UNIT);
+      expect(await gateway.owed(payout, ZeroAddress)).to.equal(7n * UNIT);
     });
   });
 
@@ -201,8 +201,8 @@ describe("Fees", () => {
       await expect(sent)
         .to.emit(gateway, "FeesCredited")
         .withArgs(await second.getAddress(), feeOf(2n));
-      expect(await gateway.earnedBy(first)).to.equal(feeOf(0n) + feeOf(1n));
-      expect(await gateway.earnedBy(second)).to.equal(feeOf(2n));
+      expect(await gateway.owed(first, ZeroAddress)).to.equal(feeOf(0n) + feeOf(1n));
+      expect(await gateway.owed(second, ZeroAddress)).to.equal(feeOf(2n));
       await expect(sent).to.changeEtherBalance(gateway, 0n);
     });
 
@@ -215,7 +215,7 @@ describe("Fees", () => {
       await expect(acknowledge(fixture, 0, undefined, by))
         .to.emit(gateway, "FeesCredited")
         .withArgs(await by.getAddress(), feeOf(0n));
-      expect(await gateway.earnedBy(ZeroAddress)).to.equal(0n);
+      expect(await gateway.owed(ZeroAddress, ZeroAddress)).to.equal(0n);
     });
 
     it("credits nothing for messages that paid nothing", async () => {
@@ -249,12 +249,12 @@ describe("Fees", () => {
         const { payout } = remote.deliverBatch(before + 256n);
         await acknowledge(fixture, before > 0n ? 1 : 0);
         // The last paid one is after the batch.
-        expect(await gateway.earnedBy(payout), `after ${before}`).to.equal(0b11111n * UNIT);
+        expect(await gateway.owed(payout, ZeroAddress), `after ${before}`).to.equal(0b11111n * UNIT);
       }
     });
   });
 
-  describe("withdrawFees", () => {
+  describe("withdraw", () => {
     const earn = async () => {
       const fixture = await deployPaid();
       const { gateway, remote } = fixture;
@@ -265,16 +265,16 @@ describe("Fees", () => {
       // The gateway also holds fees of others.
       await gateway.sendMessage(TO, "0x", [], { value: feeOf(0n) });
       const withdraw = (to: string) =>
-        operator.execute(gateway, gateway.interface.encodeFunctionData("withdrawFees", [to]));
+        operator.execute(gateway, gateway.interface.encodeFunctionData("withdraw", [ZeroAddress, to]));
       return { ...fixture, operator, withdraw };
     };
 
     it("reverts for whom nothing was credited", async () => {
       const { gateway } = await load(earn);
       const stranger = await payee();
-      await expect(gateway.connect(stranger).withdrawFees(stranger))
-        .to.be.revertedWithCustomError(gateway, "NoFees")
-        .withArgs(await stranger.getAddress());
+      await expect(gateway.connect(stranger).withdraw(ZeroAddress, stranger))
+        .to.be.revertedWithCustomError(gateway, "NothingOwed")
+        .withArgs(ZeroAddress);
     });
 
     it("pays to whom the payee says, once, also while the lane is paused", async () => {
@@ -284,22 +284,22 @@ describe("Fees", () => {
       const paid = withdraw(to);
       await expect(paid).to.changeEtherBalances([gateway, to], [-feeOf(0n), feeOf(0n)]);
       await expect(paid)
-        .to.emit(gateway, "FeesWithdrawn")
-        .withArgs(await operator.getAddress(), to, feeOf(0n));
-      expect(await gateway.earnedBy(operator)).to.equal(0n);
-      await expect(withdraw(to)).to.be.revertedWithCustomError(gateway, "NoFees");
+        .to.emit(gateway, "PayoutWithdrawn")
+        .withArgs(await operator.getAddress(), ZeroAddress, to, feeOf(0n));
+      expect(await gateway.owed(operator, ZeroAddress)).to.equal(0n);
+      await expect(withdraw(to)).to.be.revertedWithCustomError(gateway, "NothingOwed");
     });
 
     it("reverts where the receiver refuses, and keeps the credit", async () => {
       const { gateway, operator, withdraw } = await load(earn);
       await operator.setRefuses(true);
       await expect(withdraw(await operator.getAddress())).to.be.revertedWithCustomError(operator, "CoinRefused");
-      expect(await gateway.earnedBy(operator)).to.equal(feeOf(0n));
+      expect(await gateway.owed(operator, ZeroAddress)).to.equal(feeOf(0n));
     });
 
     it("pays a receiver that re-enters once", async () => {
       const { gateway, operator, withdraw } = await load(earn);
-      const again = gateway.interface.encodeFunctionData("withdrawFees", [await operator.getAddress()]);
+      const again = gateway.interface.encodeFunctionData("withdraw", [ZeroAddress, await operator.getAddress()]);
       await operator.setReaction(gateway, again);
       await expect(withdraw(await operator.getAddress())).to.changeEtherBalance(gateway, -feeOf(0n));
       expect(await operator.reacted()).to.equal(false);
@@ -309,7 +309,7 @@ describe("Fees", () => {
 
     it("is locked while the gateway delivers", async () => {
       const { gateway, remote, wallets, recipient, receiver } = await load(deployGatewayWithReceiver);
-      const call = gateway.interface.encodeFunctionData("withdrawFees", [recipient]);
+      const call = gateway.interface.encodeFunctionData("withdraw", [ZeroAddress, recipient]);
       remote.send({ recipient, payload: PAYLOAD.reenter(call), gasLimit: 2_000_000n });
       await gateway.deliver(encodeDelivery(remote.delivery(wallets)));
       const locked = gateway.interface.getError("ReentrancyGuardReentrantCall")!.selector;

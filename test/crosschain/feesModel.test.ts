@@ -155,8 +155,8 @@ describe("Fees against a model (invariants 10 and 11)", () => {
         }
         case "withdraw": {
           const amount = model.earned[op.payee]!;
-          const act = () => gateway.connect(payees[op.payee]!).withdrawFees(receivers[op.payee]!);
-          if (!(await attempt("withdraw", amount === 0n ? "NoFees" : undefined, act))) return;
+          const act = () => gateway.connect(payees[op.payee]!).withdraw(ZeroAddress, receivers[op.payee]!);
+          if (!(await attempt("withdraw", amount === 0n ? "NothingOwed" : undefined, act))) return;
           model.withdrawn[op.payee] = model.withdrawn[op.payee]! + amount;
           model.earned[op.payee] = 0n;
           return;
@@ -177,7 +177,7 @@ describe("Fees against a model (invariants 10 and 11)", () => {
       expect(await ethers.provider.getBalance(gateway), where).to.equal(held + model.forced);
       // Invariant 11
       for (const [which, payee] of payees.entries()) {
-        expect(await gateway.earnedBy(payee), where).to.equal(model.earned[which]);
+        expect(await gateway.owed(payee, ZeroAddress), where).to.equal(model.earned[which]);
       }
       const one = index % (model.paid.length + 1);
       expect(await gateway.feeOf(idAt(one)), `${where}, message ${one + 1}`).to.equal(model.paid[one] ?? 0n);
@@ -194,7 +194,7 @@ describe("Fees against a model (invariants 10 and 11)", () => {
       "topUp: InvalidTopUp",
       "acknowledge: done",
       "withdraw: done",
-      "withdraw: NoFees",
+      "withdraw: NothingOwed",
     ]) {
       expect(seen.get(outcome) ?? 0, outcome).to.be.greaterThan(0);
     }

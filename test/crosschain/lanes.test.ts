@@ -284,7 +284,7 @@ describe("Gateway lanes", () => {
         pauseLane: () => as.pauseLane(REMOTE_CHAIN),
         pauseAll: () => as.pauseAll(),
         unpauseLane: () => as.unpauseLane(REMOTE_CHAIN),
-        setEpoch: () => as.setEpoch(rotation),
+        setRegistry: () => as.setRegistry(stranger!),
         restoreEpoch: () => as.restoreEpoch(rotation),
         raiseFloor: () => as.raiseFloor(1n),
         setAuthority: () => as.setAuthority(stranger!.address),
@@ -294,12 +294,13 @@ describe("Gateway lanes", () => {
           .to.be.revertedWithCustomError(gateway, "AccessManagedUnauthorized")
           .withArgs(stranger!.address);
       }
-      const open = ["sendMessage", "deliver", "rotate", "retry", "topUp", "withdrawFees"];
+      await expect(as.setEpoch(rotation)).to.be.revertedWithCustomError(gateway, "WrongCaller");
+      const open = ["sendMessage", "deliver", "rotate", "retry", "topUp", "withdraw"];
       const writing: string[] = [];
       gateway.interface.forEachFunction((fragment) => {
         if (!["view", "pure"].includes(fragment.stateMutability)) writing.push(fragment.name);
       });
-      expect(writing.sort()).to.deep.equal([...open, ...Object.keys(calls)].sort());
+      expect(writing.sort()).to.deep.equal([...open, "setEpoch", ...Object.keys(calls)].sort());
     });
 
     it("lets a role call its own function and no other", async () => {

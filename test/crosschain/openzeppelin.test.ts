@@ -369,7 +369,7 @@ describe("Applications over two gateways", function () {
       await expect(home.qcpExchange(to, 10n, { value: fee })).to.changeEtherBalance(here.gateway, fee);
       await outward.relay();
       await back.relay();
-      expect(await here.gateway.earnedBy("0x000000000000000000000000000000000000dEaD")).to.equal(fee);
+      expect(await here.gateway.owed("0x000000000000000000000000000000000000dEaD", ZeroAddress)).to.equal(fee);
     });
 
     it("refuses an exchange that the counterpart did not send", async function () {

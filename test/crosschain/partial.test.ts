@@ -1,5 +1,6 @@
 import { expect } from "chai";
 import fc from "fast-check";
+import { ZeroAddress } from "ethers";
 import { encodeDelivery } from "../../protocol/delivery";
 import { extend, resultLeaf, resultSeed, type ResultRecord } from "../../protocol/hashChain";
 import { encodeMessage } from "../../protocol/message";
@@ -98,7 +99,7 @@ describe("A delivery of which somebody delivered a part", () => {
     const results = (resultsTo: number) =>
       encodeDelivery(remote.delivery(wallets, { header, from: 11n, resultsFrom: 0, resultsTo }));
     for (const count of [1, 3, 4]) await gateway.deliver(results(count));
-    expect(await gateway.earnedBy(remote.results[0]!.payout)).to.equal(55_000_000n);
+    expect(await gateway.owed(remote.results[0]!.payout, ZeroAddress)).to.equal(55_000_000n);
   });
 
   it("executes the rest of its messages where all of its results are known, and the other way round", async () => {

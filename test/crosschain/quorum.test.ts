@@ -2,8 +2,9 @@ import { expect } from "chai";
 import { Signature, ZeroAddress, concat, dataLength, dataSlice, toBeHex, type Wallet } from "ethers";
 import { ethers } from "hardhat";
 import { encodeDelivery } from "../../protocol/delivery";
-import { time } from "@nomicfoundation/hardhat-network-helpers";
+import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { headerDigest, rotationDigest, type Rotation } from "../../protocol/header";
+import { QUORUM_SLOT, readElectedEpoch } from "../../protocol/laneStorage";
 import { quorumOf } from "../../protocol/quorum";
 import type { Gateway } from "../../typechain-types";
 import { startAnvil } from "../../devnet/nodes";
@@ -48,6 +49,23 @@ async function ready(): Promise<GatewayFixture> {
   fixture.remote.send({ recipient: fixture.recipient });
   await time.increase(ROTATION_DELAY);
   return fixture;
+}
+
+/** A gateway with epoch 1 from its registry, which is the first account. */
+async function atHome(): Promise<Gateway> {
+  const [owner] = await ethers.getSigners();
+  const manager = await ethers.deployContract("AccessManager", [owner]);
+  const none = { epoch: 0n, validUntil: 0n, signers: [] };
+  const gateway = await deploy<Gateway>("Gateway", [manager, 4, 3600, 600, none]);
+  await gateway.setRegistry(owner!);
+  await gateway.setEpoch(await nextRotation(1n, signerWallets(4)));
+  return gateway;
+}
+
+/** A set of `kept` keys of epoch 1 and `added` others. */
+function mixed(kept: number, added: number): Wallet[] {
+  const wallets = [...signerWallets(kept), ...signerWallets(added, "added")];
+  return wallets.sort((a, b) => (BigInt(a.address) < BigInt(b.address) ? -1 : 1));
 }
 
 /** Rotates to a new set, derived from the epoch. */
@@ -488,14 +506,14 @@ describe("Quorum", () => {
 
   describe("setEpoch", () => {
     it("reverts when the epoch is not above the current one", async () => {
-      const { gateway } = await load(deployGateway);
+      const gateway = await loadFixture(atHome);
       await expect(gateway.setEpoch(await nextRotation(1n, signerWallets(4))))
         .to.be.revertedWithCustomError(gateway, "EpochNotNewer")
         .withArgs(1n, 1n);
     });
 
     it("never leaves more than two epochs valid, however fast they follow (invariant 7)", async () => {
-      const { gateway } = await load(deployGateway);
+      const gateway = await loadFixture(atHome);
       for (const epoch of [2n, 3n, 7n]) {
         const rotation = await nextRotation(epoch, signerWallets(4, `epoch ${epoch}`));
         await expect(gateway.setEpoch(rotation))
@@ -513,13 +531,17 @@ describe("Quorum", () => {
       expect(await gateway.epochValidUntil(2n)).to.equal(0n);
     });
 
+    it("is closed for good, also to ADMIN, at a gateway that started with an epoch", async () => {
+      const [admin] = await ethers.getSigners();
+      const { gateway } = await load(deployGateway);
+      await expect(gateway.setRegistry(admin!)).to.be.revertedWithCustomError(gateway, "EpochsBegun");
+      await expect(gateway.setEpoch(await nextRotation(2n, signerWallets(4, "own"))))
+        .to.be.revertedWithCustomError(gateway, "WrongCaller")
+        .withArgs(admin, ZeroAddress);
+    });
+
     it("opens a gateway that started without an epoch", async () => {
-      const [owner] = await ethers.getSigners();
-      const { manager } = await load(deployGateway);
-      const none = { epoch: 0n, validUntil: 0n, signers: [] };
-      const gateway = await deploy<Gateway>("Gateway", [await manager.getAddress(), 4, 3600, 600, none]);
-      expect(await manager.hasRole(0n, owner!.address)).to.deep.equal([true, 0n]);
-      await gateway.setEpoch(await nextRotation(1n, signerWallets(4)));
+      const gateway = await loadFixture(atHome);
       expect(await gateway.currentEpoch()).to.equal(1n);
       expect(await gateway.epochValidUntil(0n)).to.equal(0n);
     });
@@ -529,7 +551,7 @@ describe("Quorum", () => {
     it("reverts while the current set is valid, its last second included", async () => {
       const { gateway } = await load(ready);
       const validUntil = await gateway.epochValidUntil(1n);
-      const rotation = await nextRotation(2n, signerWallets(4, "restored"), { validUntil: validUntil + DAY });
+      const rotation = await nextRotation(2n, mixed(2, 2), { validUntil: validUntil + DAY });
       await time.setNextBlockTimestamp(validUntil);
       await expect(gateway.restoreEpoch(rotation))
         .to.be.revertedWithCustomError(gateway, "EpochStillValid")
@@ -548,10 +570,53 @@ describe("Quorum", () => {
         .withArgs(1n, 1n);
     });
 
-    it("brings a dead lane back, without the old set", async () => {
+    it("accepts exactly the sets in which the added keys are no quorum", async () => {
+      const { gateway } = await load(ready);
+      await time.increase(WEEK);
+      for (const [kept, added] of [
+        [0, 4],
+        [1, 3],
+        [2, 3],
+        [2, 4],
+        [4, 0],
+        [4, 7],
+        [4, 8],
+      ] as const) {
+        const restoring = gateway.restoreEpoch.staticCall(await nextRotation(2n, mixed(kept, added)));
+        if (added < quorumOf(kept + added)) await restoring;
+        else
+          await expect(restoring)
+            .to.be.revertedWithCustomError(gateway, "TooFewSignersKept")
+            .withArgs(kept, kept + added);
+      }
+    });
+
+    it("does not count the keys that an earlier restoration added", async () => {
+      const { gateway } = await load(ready);
+      await time.increase(WEEK);
+      await gateway.restoreEpoch(await nextRotation(2n, mixed(2, 3)));
+      expect(readElectedEpoch(BigInt(await ethers.provider.getStorage(gateway, QUORUM_SLOT)))).to.equal(1n);
+      await time.increase(WEEK);
+      await expect(gateway.restoreEpoch(await nextRotation(3n, mixed(0, 4))))
+        .to.be.revertedWithCustomError(gateway, "TooFewSignersKept")
+        .withArgs(0, 4);
+    });
+
+    it("does not count the keys that a rotation replaced", async () => {
+      const fixture = await load(ready);
+      const { gateway } = fixture;
+      const { wallets } = await rotateTo(fixture, 2n, fixture.wallets);
+      await time.increase(WEEK);
+      await expect(gateway.restoreEpoch(await nextRotation(3n, fixture.wallets)))
+        .to.be.revertedWithCustomError(gateway, "TooFewSignersKept")
+        .withArgs(0, 4);
+      await gateway.restoreEpoch(await nextRotation(3n, wallets));
+    });
+
+    it("brings a dead lane back, without a quorum of the old set", async () => {
       const { gateway, wallets, remote, target } = await load(ready);
       await time.increaseTo((await gateway.epochValidUntil(1n)) + 1n);
-      const restored = signerWallets(4, "restored");
+      const restored = mixed(2, 2);
       await gateway.restoreEpoch(await nextRotation(2n, restored));
       await expect(gateway.deliver(encodeDelivery(remote.delivery(wallets)))).to.be.revertedWithCustomError(
         gateway,

@@ -17,6 +17,7 @@ import { deploy, deployChain, handOver, openLane, type DeploymentEvent } from ".
 import { DeploymentError } from "../../deploy/deploymentError";
 import { memoryRecorder, type DeploymentRecord } from "../../deploy/record";
 import { ADMIN_ROLE, ROLES } from "../../deploy/roles";
+import { readWiring } from "../../deploy/wiring";
 import { readRoleTable } from "../../deploy/roleTable";
 import {
   REMOTE_CHAIN,
@@ -159,6 +160,7 @@ describe("deployment", () => {
     ] as const) {
       const holder = record.contracts[name]?.address ?? ZeroAddress;
       expect(await token.cos.balanceOf(holder), name).to.equal(millions * 10n ** 24n);
+      expect(await token.cos.delegates(holder), name).to.equal(holder);
     }
     for (const wallet of Object.values(token.vesting)) expect(await wallet.owner()).to.equal(parameters.multisig);
     const { budget } = parameters.token?.release ?? { budget: 0n };
@@ -319,7 +321,7 @@ describe("deployment", () => {
 
     it("gives each role to its holder with its delay", async () => {
       const deployment = await loadFixture(deployHome);
-      const { accessManager, parameters, validatorRegistry, slashing, liveness, games, rollup } = deployment;
+      const { accessManager, parameters, validatorRegistry, games, rollup } = deployment;
       const registry = await validatorRegistry?.getAddress();
       const { multisig, guardian } = parameters;
       const expected: readonly (readonly [string, string | undefined, bigint])[] = [
@@ -328,12 +330,9 @@ describe("deployment", () => {
         ["GUARDIAN", guardian, 0n],
         ["PAUSER", guardian, 0n],
         ["PAUSER", registry, 0n],
-        ["TIMELOCK", multisig, 60n],
-        ["REGISTRY", registry, 0n],
+        ["PARAMETERS", multisig, 60n],
+        ["RECOVERY", multisig, 60n],
         ["CERTIFIER", multisig, 0n],
-        ["SLASHER", await slashing?.getAddress(), 0n],
-        ["SLASHER", await rollup?.certificateSlashing.getAddress(), 0n],
-        ["LIVENESS", await liveness?.getAddress(), 0n],
         ["CREDITOR", await games?.revenue.getAddress(), 0n],
         ["GAME_CREDITOR", await games?.engine.getAddress(), 0n],
         ["GAME_CREDITOR", await games?.marketplace.getAddress(), 0n],
@@ -420,6 +419,24 @@ describe("deployment", () => {
       await deploy(options);
       const error = await rejection(openLane(options, { ...REMOTE_LANE, gateway: options.parameters.multisig }));
       expect(error.key).to.equal("LANES");
+    });
+  });
+
+  it("does not hand over nodes that obey another account than the registry", async () => {
+    const options = await optionsFor(await homeParameters());
+    const observe = ({ step }: DeploymentEvent): void => {
+      if (step === "roles") throw new Error("the machine stopped");
+    };
+    await stopped(deploy({ ...options, observe }));
+    const record = (await options.recorder.load())!;
+    const nodes = await ethers.getContractAt("NodeStaking", record.contracts.NodeStaking!.address);
+    await nodes.setRegistry(record.deployer);
+    await expect(deploy(options)).to.be.rejected;
+    expect((await options.recorder.load())?.handedOver).to.equal(false);
+    const findings = (await readWiring(record, ethers.provider, testArtifacts)).flatMap((wire) => wire.findings);
+    expect(findings.find(({ subject }) => subject === "NodeStaking registry")).to.include({
+      found: record.deployer,
+      verdict: "different",
     });
   });
 

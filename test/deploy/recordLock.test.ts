@@ -18,7 +18,7 @@ describe("the lock of a deployment's record", () => {
   it("lets one run at a time, and is gone after it, also where that failed", async () => {
     const record = join(temporaryFolder("lock-"), "deployments", "record.json");
     const inner = await holdingRecord(record, () => refusal(holdingRecord(record, () => Promise.resolve())));
-    expect(inner).to.contain(`${process.pid}`);
+    expect(inner).to.contain(record);
     const failed = holdingRecord(record, () => Promise.reject(new Error("stopped")));
     expect(await failed.catch((error: unknown) => (error as Error).message)).to.equal("stopped");
     expect(await holdingRecord(record, () => Promise.resolve(7))).to.equal(7);
@@ -47,10 +47,9 @@ describe("the lock of a deployment's record", () => {
     }
   });
 
-  it("is taken over from a process that was killed", async () => {
+  it("is taken over from a process that was killed, also if a running one has its number, as in a container", async () => {
     const record = join(temporaryFolder("lock-"), "record.json");
-    // No process has such a number, and a torn file has none.
-    for (const left of ["4194999\n", ""]) {
+    for (const left of [`${process.pid}\n`, "4194999\n", ""]) {
       await writeFile(`${record}.lock`, left);
       expect(await holdingRecord(record, () => Promise.resolve(left))).to.equal(left);
     }

@@ -54,11 +54,12 @@ describe("role table", () => {
     }
   });
 
-  it("shows roles that nobody holds on a business chain", async () => {
+  it("shows only the functions that a business chain has", async () => {
     const rows = await rowsOf(await loadFixture(deployBusiness));
     expect(rows.filter(({ verdict }) => verdict !== "same")).to.deep.equal([]);
-    const epoch = rows.find(({ ability }) => ability === "Gateway.setEpoch");
-    expect(epoch).to.include({ role: "REGISTRY", holder: "nobody" });
+    expect(rows.map(({ ability }) => ability))
+      .to.include("Gateway.restoreEpoch")
+      .and.not.include("Marketplace.setFee");
   });
 
   it("shows that the deployer is still the admin before its hand-over", async () => {
@@ -133,7 +134,7 @@ describe("role table", () => {
     const found = await differences(deployment);
     expect(found).to.include(`missing | GUARDIAN | Gateway.pauseLane | ${account} guardian | at once`);
     expect(found).to.include(
-      `missing | GUARDIAN | AccessManager.cancel, what TIMELOCK scheduled | ${account} guardian | at once`,
+      `missing | GUARDIAN | AccessManager.cancel, what PARAMETERS scheduled | ${account} guardian | at once`,
     );
   });
 

@@ -190,7 +190,8 @@ describe("verifyState", () => {
     expect(found.map(({ subject }) => subject)).to.have.members([
       "Gateway arguments",
       "Gateway MIN_SIGNERS",
-      `TIMELOCK of ${deployment.parameters.multisig}`,
+      `PARAMETERS of ${deployment.parameters.multisig}`,
+      `RECOVERY of ${deployment.parameters.multisig}`,
       `TREASURER of ${deployment.parameters.multisig}`,
       `ROLLUP_ADMIN of ${deployment.parameters.multisig}`,
     ]);

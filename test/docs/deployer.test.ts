@@ -33,7 +33,7 @@ describe("the README's commands for the deployer", () => {
       expect(code, user.output).to.equal(0);
       const [, safe] = /a Safe: (0x\w{40})/.exec(chain.output) ?? [];
       expect(user.output).to.contain("none differs");
-      const holder = `the multisig ${safe} (TIMELOCK, delay 172800 s)`;
+      const holder = `the multisig ${safe} (PARAMETERS, delay 172800 s)`;
       expect(user.output).to.contain(`${holder} can schedule now`).and.contain(`${holder} can execute from`);
       expect(user.output).to.contain(`Marketplace.setFee(bps 300)\n  scheduled by multisig ${safe}`);
       expect(user.output.match(/^executed batch\.json/gm)).to.have.lengthOf(2);

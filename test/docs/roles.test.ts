@@ -78,6 +78,14 @@ describe("The table of roles in deploy/README.md", () => {
   });
 });
 
+describe("The table of roles in docs/THREAT_MODEL.md", () => {
+  it("says for each role what it can do at worst", async () => {
+    const sections = (await readFile("docs/THREAT_MODEL.md", "utf8")).split(/^## /m);
+    const rows = rowsOf(sections.find((section) => section.startsWith("Roles at their worst")) ?? "").slice(1);
+    expect(rows.map(([name]) => name)).to.deep.equal(ROLES.map(({ name }) => name));
+  });
+});
+
 describe("The table in docs/ROLES.md", () => {
   it("has the roles of the deployment, with their holders and delays", async () => {
     const expected = ROLES.map(({ name, holders }) => [

@@ -848,7 +848,7 @@ describe("GameEngine", () => {
         await expect(engine.connect(players[7]!).creditRevenue(1, token))
           .to.emit(engine, "RakeCredited")
           .withArgs(1, token, RAKE);
-        expect(await splitter.developerDue(developer, token)).to.equal((RAKE * 7n) / 10n);
+        expect(await splitter.owed(developer, token)).to.equal((RAKE * 7n) / 10n);
         expect(await splitter.treasuryDue(token)).to.equal(RAKE / 10n);
         expect(await splitter.outstanding(token)).to.equal(RAKE);
         expect(await engine.rakeDue(1, token)).to.equal(0);

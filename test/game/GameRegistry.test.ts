@@ -2,7 +2,7 @@ import { loadFixture } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { ethers } from "hardhat";
 import { ZeroAddress } from "ethers";
-import { GUARDIAN_ROLE, RAKE_BPS, SHARES, TIMELOCK_ROLE, deed, deployGames, scripted } from "../support/gamesFixture";
+import { GUARDIAN_ROLE, RAKE_BPS, SHARES, PARAMETERS_ROLE, deed, deployGames, scripted } from "../support/gamesFixture";
 
 describe("GameRegistry", () => {
   describe("constructor", () => {
@@ -306,7 +306,7 @@ describe("GameRegistry", () => {
       const before = [await developer.getAddress(), developerBps, stakersBps, treasuryBps];
       expect(await registry.sharesOf(1)).to.deep.equal(before);
       expect(await registry.sharesOf(2)).to.deep.equal([await alice.getAddress(), 5_000n, 4_000n, 1_000n]);
-      await manager.revokeRole(TIMELOCK_ROLE, admin);
+      await manager.revokeRole(PARAMETERS_ROLE, admin);
       await expect(registry.setShares(0, 10_000, 0)).to.be.revertedWithCustomError(
         registry,
         "AccessManagedUnauthorized",

@@ -72,7 +72,7 @@ describe("GameRevenue", () => {
         await expect(sent)
           .to.emit(splitter, "RevenueCredited")
           .withArgs(source, token, developer, epoch, 7_000, 1_000, 1_200, 800);
-        expect(await splitter.developerDue(developer, token)).to.equal(7_000);
+        expect(await splitter.owed(developer, token)).to.equal(7_000);
       }
       expect(await ethers.provider.getBalance(revenue)).to.equal(0);
       expect(await gold.balanceOf(revenue)).to.equal(0);

@@ -1,5 +1,6 @@
 import { expect } from "chai";
 import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
+import { ZeroAddress } from "ethers";
 import { player } from "../support/ledger";
 import { Layer2, PARAMS, bodyOf, commit, deployRollup, hashOf, stateHashOf } from "../support/rollup/rollup";
 
@@ -42,7 +43,7 @@ describe("Rollup", () => {
     expect((await rollup.head()).number).to.equal(1);
     expect(await rollup.isProvenFalse(posted.hash)).to.equal(true);
     expect(await rollup.isProvenFalse(first.hash)).to.equal(false);
-    await expect(rollup.connect(prover).withdrawReward(prover)).to.changeEtherBalance(prover, reward);
+    await expect(rollup.connect(prover).withdraw(ZeroAddress, prover)).to.changeEtherBalance(prover, reward);
   });
 
   it("gives the state of a batch once it is final, and refuses to prove a true segment", async () => {

@@ -1,7 +1,15 @@
 import { mine, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { ethers } from "hardhat";
-import { AbiCoder, concat, getBytes, hexlify, type ContractTransactionResponse, type Signer } from "ethers";
+import {
+  ZeroAddress,
+  AbiCoder,
+  concat,
+  getBytes,
+  hexlify,
+  type ContractTransactionResponse,
+  type Signer,
+} from "ethers";
 import { Random } from "../support/random";
 import {
   DAY,
@@ -339,9 +347,11 @@ class Run {
 
   private async withdrawReward(): Promise<void> {
     const { rollup, prover } = this.fixture;
-    const refusal = this.model.reward === 0n ? "NothingToWithdraw" : undefined;
+    const refusal = this.model.reward === 0n ? "NothingOwed" : undefined;
     const as = rollup.connect(prover);
-    const sent = await this.send("withdrawReward", refusal, async () => as.withdrawReward(await prover.getAddress()));
+    const sent = await this.send("withdrawReward", refusal, async () =>
+      as.withdraw(ZeroAddress, await prover.getAddress()),
+    );
     if (sent !== undefined) this.model.reward = 0n;
   }
 

@@ -4,7 +4,7 @@ import { ethers } from "hardhat";
 import { TypedDataEncoder, concat, type Wallet } from "ethers";
 import type { CertificateSlashing } from "../../typechain-types";
 import { deploy, proveQuorum, signBits, signDigest } from "../support/crosschain";
-import { DEPOSIT, OFFENCE, SLASHER_ROLE, STATUS, deployPublished } from "../support/validators";
+import { DEPOSIT, OFFENCE, STATUS, deployRegistry, register } from "../support/validators";
 import {
   Layer2,
   PARAMS,
@@ -119,15 +119,17 @@ describe("certificates", () => {
  * one.
  */
 async function deployCertified() {
-  const registered = await deployPublished();
+  const registered = await deployRegistry({ slashers: false });
   const { manager, gateway, registry, members } = registered;
+  for (const member of members) await register(registry, member);
+  await registry.publishEpoch();
   const wallets = members.map(({ key }) => key).sort((a, b) => (BigInt(a.address) < BigInt(b.address) ? -1 : 1));
   const fixture = await deployRollupFrom(await ethers.getSigners(), PARAMS, undefined, { manager, gateway, wallets });
   const slashing = await deploy<CertificateSlashing>("CertificateSlashing", [
     await registry.getAddress(),
     await fixture.rollup.getAddress(),
   ]);
-  await manager.grantRole(SLASHER_ROLE, slashing, 0);
+  await registry.setSlashers(registered.slashing, slashing);
   const layer2 = new Layer2(fixture);
   const posted = await layer2.post(Layer2.lie(await layer2.draft([Uint8Array.of(0)]), 0));
   const above = await layer2.run([Uint8Array.of(0)]);

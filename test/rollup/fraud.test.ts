@@ -1,7 +1,7 @@
 import { time, mine } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { ethers } from "hardhat";
-import { getBytes, hexlify, id } from "ethers";
+import { ZeroAddress, getBytes, hexlify, id } from "ethers";
 import type { OperatorMock } from "../../typechain-types";
 import { deploy } from "../support/crosschain";
 import { player } from "../support/ledger";
@@ -223,8 +223,8 @@ describe("proving fraud", () => {
       .to.be.revertedWithCustomError(rollup, "CommitmentTooYoung")
       .withArgs(commitment, committing.blockNumber! + 2);
     await expect(rollup.connect(stranger).proveFraud(proof)).to.emit(rollup, "FraudProven");
-    expect(await rollup.rewardOf(prover)).to.equal(REWARD);
-    expect(await rollup.rewardOf(thief)).to.equal(0);
+    expect(await rollup.owed(prover, ZeroAddress)).to.equal(REWARD);
+    expect(await rollup.owed(thief, ZeroAddress)).to.equal(0);
   });
 
   it("counts a commitment from when it was made first", async () => {
@@ -298,7 +298,7 @@ describe("proving fraud", () => {
     await expect(rollup.proveFraud(layer2.proofOf(first, 2, proverAddress)))
       .to.emit(rollup, "FraudProven")
       .withArgs(2, first.hash, await sequencer.getAddress(), proverAddress, 0);
-    expect(await rollup.rewardOf(prover)).to.equal(REWARD);
+    expect(await rollup.owed(prover, ZeroAddress)).to.equal(REWARD);
     expect((await rollup.head()).number).to.equal(1);
   });
 
@@ -328,17 +328,17 @@ describe("proving fraud", () => {
     await receiver.execute(rollup, call);
     await mine(2);
     await rollup.proveFraud(layer2.proofOf(posted, 1, await receiver.getAddress()));
-    const withdrawal = rollup.interface.encodeFunctionData("withdrawReward", [await receiver.getAddress()]);
+    const withdrawal = rollup.interface.encodeFunctionData("withdraw", [ZeroAddress, await receiver.getAddress()]);
     await receiver.setReaction(rollup, withdrawal);
     const taking = receiver.execute(rollup, withdrawal);
     await expect(taking)
-      .to.emit(rollup, "RewardWithdrawn")
-      .withArgs(await receiver.getAddress(), await receiver.getAddress(), REWARD);
+      .to.emit(rollup, "PayoutWithdrawn")
+      .withArgs(await receiver.getAddress(), ZeroAddress, await receiver.getAddress(), REWARD);
     await expect(taking).to.changeEtherBalances([rollup, receiver], [-REWARD, REWARD]);
     expect(await receiver.reacted()).to.equal(false);
     await expect(receiver.execute(rollup, withdrawal))
-      .to.be.revertedWithCustomError(rollup, "NothingToWithdraw")
-      .withArgs(await receiver.getAddress());
+      .to.be.revertedWithCustomError(rollup, "NothingOwed")
+      .withArgs(ZeroAddress);
     await receiver.setRefuses(true);
   });
 

@@ -29,6 +29,7 @@ const NOBODY = "0x000000000000000000000000000000000000dEaD";
 /** Valid parameters. */
 const USUAL = {
   cellularCap: 3,
+  coreOpensAt: 3,
   coreCap: 6,
   idleSeconds: IDLE,
   treasury: NOBODY,
@@ -55,7 +56,10 @@ describe("NodeStaking", () => {
         .withArgs(...args);
     }
 
-    it("reverts without a cellular place", () => refused({ cellularCap: 0 }, "CapOutOfRange", [0, 1]));
+    it("reverts without a cellular place", () => refused({ cellularCap: 0, coreOpensAt: 0 }, "CapOutOfRange", [0, 1]));
+
+    it("reverts with fewer cellular places than open the core nodes", () =>
+      refused({ coreOpensAt: 4 }, "CapOutOfRange", [3, 4]));
 
     it("reverts with fewer core places than genesis operators", () => refused({ coreCap: 0 }, "CapOutOfRange", [0, 1]));
 
@@ -149,7 +153,7 @@ describe("NodeStaking", () => {
       await pool.connect(alice).pledge(KIND.cellular, end, { value: PRICE[0] });
     });
 
-    it("reverts for a core node before the cellular ones are full", async () => {
+    it("reverts for a core node before enough cellular ones were pledged", async () => {
       const { pool, alice } = await loadFixture(funded);
       await pledgeNode(pool, alice, KIND.cellular);
       await expect(pool.connect(alice).pledge(KIND.core, 0, { value: PRICE[1] }))
@@ -169,6 +173,21 @@ describe("NodeStaking", () => {
       expect(await pool.places(KIND.cellular)).to.equal(2);
       await pledgeNode(pool, bob, KIND.core);
       await expect(pool.connect(bob).pledge(KIND.cellular, 0, { value: PRICE[0] })).to.not.emit(pool, "CoreOpened");
+    });
+
+    it("opens core nodes after pledges in all: a withdrawn one counts, a renewal does not, and the places stay", async () => {
+      const { pool, alice, bob, carol } = await deployNodes({ cellularCap: 4, coreOpensAt: 3 });
+      for (const owner of [alice, bob]) await pledgeNode(pool, owner, KIND.cellular);
+      await time.increase(LOCK);
+      await pool.connect(alice).withdraw(1, NOBODY);
+      await pool.connect(bob).repledge(2, 0);
+      await expect(pledgeNode(pool, carol, KIND.core))
+        .to.be.revertedWithCustomError(pool, "CoreNotOpen")
+        .withArgs(2, 3);
+      await expect(pool.connect(alice).pledge(KIND.cellular, 0, { value: PRICE[0] })).to.emit(pool, "CoreOpened");
+      for (const owner of [alice, bob]) await pledgeNode(pool, owner, KIND.cellular);
+      await pledgeNode(pool, carol, KIND.core);
+      expect([await pool.places(KIND.cellular), await pool.places(KIND.core)]).to.deep.equal([4n, 1n]);
     });
 
     it("reverts whole for two that race for the last place, and the later one keeps its coin", async () => {

@@ -31,6 +31,7 @@ class NodeRun extends ModelRun<NodeStaking> {
   readonly places: [number, number] = [0, 0];
   readonly kept: Set<Player>;
   readonly bonds = new Map<Player, Bond>();
+  cellularPledges = 0;
   coreOpen = false;
   principal = 0n;
   unswept = 0n;
@@ -168,7 +169,7 @@ class NodeRun extends ModelRun<NodeStaking> {
     if (kind === 1) this.kept.delete(owner);
     this.places[kind] += 1;
     this.principal += value;
-    if (this.places[0] === CELLULAR_CAP) this.coreOpen = true;
+    if (kind === 0 && ++this.cellularPledges === CELLULAR_CAP) this.coreOpen = true;
   }
 
   private async claim(node: Node): Promise<void> {

@@ -207,7 +207,7 @@ describe("RevenueSplitter", () => {
         .withArgs(SOURCE, await gold.getAddress(), await developer.getAddress(), first, 7_005n, 1_000n, 1_201n, 802n);
       await expect(sent).to.changeTokenBalances(gold, [creditor, address], [-10_008n, 10_008n]);
       expect(await splitter.outstanding(gold)).to.equal(10_008n);
-      expect(await splitter.developerDue(developer, gold)).to.equal(7_005n);
+      expect(await splitter.owed(developer, gold)).to.equal(7_005n);
       expect(await splitter.treasuryDue(gold)).to.equal(1_000n);
       expect(await splitter.streamOf(POOL.node, gold, first + 1n)).to.equal(1_201n);
       expect(await splitter.streamOf(POOL.cos, gold, first + 1n)).to.equal(802n);
@@ -218,7 +218,7 @@ describe("RevenueSplitter", () => {
       const fixture = await loadFixture(deploySplitter);
       const { splitter, developer, address, first } = fixture;
       await expect(credit(fixture, BNB, 10_000n, await usual(fixture))).to.changeEtherBalance(address, 10_000n);
-      expect(await splitter.developerDue(developer, BNB)).to.equal(7_000n);
+      expect(await splitter.owed(developer, BNB)).to.equal(7_000n);
       expect(await splitter.treasuryDue(BNB)).to.equal(1_000n);
       expect(await splitter.streamOf(POOL.node, BNB, first + 1n)).to.equal(1_200n);
       expect(await splitter.outstanding(BNB)).to.equal(10_000n);
@@ -231,7 +231,7 @@ describe("RevenueSplitter", () => {
       await credit(fixture, gold, 10_000n, await usual(fixture));
       expect(await gold.balanceOf(address)).to.equal(9_000n);
       expect(await splitter.outstanding(gold)).to.equal(9_000n);
-      expect(await splitter.developerDue(developer, gold)).to.equal(6_300n);
+      expect(await splitter.owed(developer, gold)).to.equal(6_300n);
     });
 
     it("adds up, by developer, token and epoch", async () => {
@@ -245,9 +245,9 @@ describe("RevenueSplitter", () => {
       await at(startOf(first + 1n));
       await credit(fixture, gold, 80_000n, shares);
       await credit(fixture, silver, 100n, shares);
-      expect(await splitter.developerDue(developer, gold)).to.equal(91_000n);
-      expect(await splitter.developerDue(bob, gold)).to.equal(14_000n);
-      expect(await splitter.developerDue(developer, silver)).to.equal(70n);
+      expect(await splitter.owed(developer, gold)).to.equal(91_000n);
+      expect(await splitter.owed(bob, gold)).to.equal(14_000n);
+      expect(await splitter.owed(developer, silver)).to.equal(70n);
       expect(await splitter.treasuryDue(gold)).to.equal(15_000n);
       expect(await splitter.streamOf(POOL.node, gold, first + 1n)).to.equal(8_400n);
       expect(await splitter.streamOf(POOL.cos, gold, first + 1n)).to.equal(5_600n);
@@ -475,11 +475,11 @@ describe("RevenueSplitter", () => {
         splitter.connect(alice).claim(POOL.node, position, gold, RECEIVER);
       await at(startOf(first + 1n));
       await expect(claim())
-        .to.be.revertedWithCustomError(splitter, "NothingDue")
+        .to.be.revertedWithCustomError(splitter, "NothingOwed")
         .withArgs(await gold.getAddress());
       await at(startOf(first + 2n));
       await claim();
-      await expect(claim()).to.be.revertedWithCustomError(splitter, "NothingDue");
+      await expect(claim()).to.be.revertedWithCustomError(splitter, "NothingOwed");
     });
 
     it("pays evenly over the next epoch, to whom the owner says", async () => {
@@ -501,7 +501,7 @@ describe("RevenueSplitter", () => {
       await as.claim(POOL.node, position, gold, alice);
       expect(await gold.balanceOf(alice)).to.equal(NODES_PER_SECOND * (EPOCH - 1n));
       await at(begins + EPOCH + 1n);
-      await expect(as.claim(POOL.node, position, gold, alice)).to.be.revertedWithCustomError(splitter, "NothingDue");
+      await expect(as.claim(POOL.node, position, gold, alice)).to.be.revertedWithCustomError(splitter, "NothingOwed");
       expect(await splitter.claimed(POOL.node, position, gold)).to.equal(NODES_PER_SECOND * EPOCH);
     });
 
@@ -526,7 +526,7 @@ describe("RevenueSplitter", () => {
       await at(startOf(first + 2n));
       await expect(splitter.connect(bob).claim(POOL.node, hasty, gold, RECEIVER)).to.be.revertedWithCustomError(
         splitter,
-        "NothingDue",
+        "NothingOwed",
       );
       await splitter.connect(alice).claim(POOL.node, patient, gold, RECEIVER);
       // One second passed between its beginning and the epoch's.
@@ -560,7 +560,7 @@ describe("RevenueSplitter", () => {
       await time.increase(EPOCH);
       await expect(splitter.connect(bob).claim(POOL.node, 2n, gold, RECEIVER)).to.be.revertedWithCustomError(
         splitter,
-        "NothingDue",
+        "NothingOwed",
       );
     });
 
@@ -710,7 +710,7 @@ describe("RevenueSplitter", () => {
       const { splitter, alice, gold } = fixture;
       await credit(fixture, gold, 10_000n, await usual(fixture));
       await expect(splitter.connect(alice).withdraw(gold, RECEIVER))
-        .to.be.revertedWithCustomError(splitter, "NothingDue")
+        .to.be.revertedWithCustomError(splitter, "NothingOwed")
         .withArgs(await gold.getAddress());
     });
 
@@ -722,7 +722,7 @@ describe("RevenueSplitter", () => {
         account,
         "CoinRefused",
       );
-      expect(await splitter.developerDue(account, BNB)).to.equal(7_000n);
+      expect(await splitter.owed(account, BNB)).to.equal(7_000n);
       await expect(account.execute(address, call(RECEIVER))).to.changeEtherBalance(RECEIVER, 7_000n);
     });
 
@@ -742,13 +742,13 @@ describe("RevenueSplitter", () => {
       await credit(fixture, gold, 20_000n, await usual(fixture));
       const payment = splitter.connect(developer).withdraw(gold, RECEIVER);
       await expect(payment)
-        .to.emit(splitter, "RevenueWithdrawn")
+        .to.emit(splitter, "PayoutWithdrawn")
         .withArgs(await developer.getAddress(), await gold.getAddress(), RECEIVER, 21_000n);
       await expect(payment).to.changeTokenBalances(gold, [address, RECEIVER], [-21_000n, 21_000n]);
       expect(await splitter.outstanding(gold)).to.equal(9_000n);
       await expect(splitter.connect(developer).withdraw(gold, RECEIVER)).to.be.revertedWithCustomError(
         splitter,
-        "NothingDue",
+        "NothingOwed",
       );
     });
   });
@@ -756,7 +756,7 @@ describe("RevenueSplitter", () => {
   describe("payTreasury", () => {
     it("reverts when nothing is due", async () => {
       const { splitter } = await loadFixture(deploySplitter);
-      await expect(splitter.payTreasury(BNB)).to.be.revertedWithCustomError(splitter, "NothingDue").withArgs(BNB);
+      await expect(splitter.payTreasury(BNB)).to.be.revertedWithCustomError(splitter, "NothingOwed").withArgs(BNB);
     });
 
     it("pays the treasury for anyone, once", async () => {
@@ -767,7 +767,7 @@ describe("RevenueSplitter", () => {
       await expect(payment).to.emit(splitter, "TreasuryPaid").withArgs(treasury, BNB, 1_000n);
       await expect(payment).to.changeEtherBalance(treasury, 1_000n);
       expect(await splitter.outstanding(BNB)).to.equal(9_000n);
-      await expect(splitter.payTreasury(BNB)).to.be.revertedWithCustomError(splitter, "NothingDue");
+      await expect(splitter.payTreasury(BNB)).to.be.revertedWithCustomError(splitter, "NothingOwed");
     });
   });
 

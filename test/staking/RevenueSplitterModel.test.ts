@@ -114,7 +114,7 @@ describe("RevenueSplitter against a model (invariants 1 to 6 of revenue)", funct
         // If only the rounding decides whether an amount is due, there is no expectation.
         if (due > 0n && due <= tolerance) return false;
         const tooLate = model.open[pool] + MAX_CLOSED_BY_CLAIM < end / EPOCH;
-        const error = tooLate ? "EpochsOpen" : due === 0n ? "NothingDue" : undefined;
+        const error = tooLate ? "EpochsOpen" : due === 0n ? "NothingOwed" : undefined;
         const as = splitter.connect(owners[position.owner]!);
         const had = await balanceOf(token, RECEIVER);
         if (!(await attempt(() => as.claim(pool, id, tokens[token]!, RECEIVER), error))) return false;
@@ -210,7 +210,7 @@ describe("RevenueSplitter against a model (invariants 1 to 6 of revenue)", funct
           const before = await balanceOf(token, RECEIVER);
           await silver.setFee(0);
           const as = splitter.connect(developers[developer]!);
-          const error = due === 0n ? "NothingDue" : undefined;
+          const error = due === 0n ? "NothingOwed" : undefined;
           if (!(await send(() => as.withdraw(tokens[token]!, RECEIVER), error))) return false;
           expect(await balanceOf(token, RECEIVER)).to.equal(before + due);
           model.developerDue[developer] = 0n;
@@ -222,7 +222,7 @@ describe("RevenueSplitter against a model (invariants 1 to 6 of revenue)", funct
           const model = models[token]!;
           const before = await balanceOf(token, treasury);
           await silver.setFee(0);
-          const error = model.treasuryDue === 0n ? "NothingDue" : undefined;
+          const error = model.treasuryDue === 0n ? "NothingOwed" : undefined;
           if (!(await send(() => splitter.payTreasury(tokens[token]!), error))) return false;
           expect(await balanceOf(token, treasury)).to.equal(before + model.treasuryDue);
           model.outstanding -= model.treasuryDue;
@@ -287,9 +287,7 @@ describe("RevenueSplitter against a model (invariants 1 to 6 of revenue)", funct
           const token = random(3);
           const model = models[token]!;
           const developer = random(2);
-          expect(await splitter.developerDue(developers[developer]!, tokens[token]!)).to.equal(
-            model.developerDue[developer],
-          );
+          expect(await splitter.owed(developers[developer]!, tokens[token]!)).to.equal(model.developerDue[developer]);
           expect(await splitter.treasuryDue(tokens[token]!)).to.equal(model.treasuryDue);
           // Invariants 4 to 6.
           const pool = choose([POOL.node, POOL.cos]);

@@ -32,7 +32,7 @@ describe("NodeStaking, deposits of operators", () => {
         () => pool.connect(operator).unbind(operator),
         () => pool.connect(admin).slash(operator),
       ]) {
-        await expect(call()).to.be.revertedWithCustomError(pool, "AccessManagedUnauthorized");
+        await expect(call()).to.be.revertedWithCustomError(pool, "WrongCaller");
       }
     });
 

@@ -29,7 +29,7 @@ describe("the life of a game's revenue", () => {
     await splitter.connect(creditor).credit(GAME, BNB, SALE, shares, { value: SALE });
     await expect(splitter.connect(alice!).claim(POOL.node, 1, gold, RECEIVER)).to.be.revertedWithCustomError(
       splitter,
-      "NothingDue",
+      "NothingOwed",
     );
 
     // The second week: the sales stream, and there is another one. In its middle Dave pledges the same amount as Carol.
@@ -61,7 +61,7 @@ describe("the life of a game's revenue", () => {
       await splitter.connect(owner).claim(pool, position, token, RECEIVER);
       await expect(splitter.connect(owner).claim(pool, position, token, RECEIVER)).to.be.revertedWithCustomError(
         splitter,
-        "NothingDue",
+        "NothingOwed",
       );
     }
     await splitter.connect(developer).withdraw(gold, RECEIVER);

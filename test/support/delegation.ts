@@ -10,9 +10,8 @@ export const UNBONDING = 15n * DAY;
 export const SCALE = 10n ** 27n;
 export const cos = (amount: string | number): bigint => parseEther(String(amount));
 
-/** Roles of the tests' access manager. */
-const REGISTRY_ROLE = 1n;
-const TIMELOCK_ROLE = 2n;
+/** Role of the tests' access manager. */
+const PARAMETERS_ROLE = 2n;
 
 export interface Account {
   readonly signer: Signer;
@@ -24,7 +23,7 @@ export interface DelegationFixture {
   readonly token: COSToken;
   readonly delegation: Delegation;
   readonly address: string;
-  /** Account with the roles of the registry and of the timelock. */
+  /** Account in the place of the registry and of `Liveness`. */
   readonly registry: Account;
   readonly timelock: Account;
   readonly vault: Account;
@@ -73,16 +72,13 @@ export async function deployDelegation(): Promise<DelegationFixture> {
     },
   ]);
   const address = await delegation.getAddress();
-  const ofRegistry = (["open", "close", "reseat", "slash", "settle"] as const).map(
-    (name) => delegation.interface.getFunction(name).selector,
-  );
+  await delegation.setRegistry(registry.address);
+  await delegation.setLiveness(registry.address);
   const ofTimelock = (["setTreasury", "setCommunity"] as const).map(
     (name) => delegation.interface.getFunction(name).selector,
   );
-  await manager.setTargetFunctionRole(address, ofRegistry, REGISTRY_ROLE);
-  await manager.setTargetFunctionRole(address, ofTimelock, TIMELOCK_ROLE);
-  await manager.grantRole(REGISTRY_ROLE, registry.address, 0);
-  await manager.grantRole(TIMELOCK_ROLE, timelock.address, 0);
+  await manager.setTargetFunctionRole(address, ofTimelock, PARAMETERS_ROLE);
+  await manager.grantRole(PARAMETERS_ROLE, timelock.address, 0);
   await token.connect(vault.signer).approve(address, MaxUint256);
   for (const { signer, address: account } of [...validators, ...delegators]) {
     await token.connect(vault.signer).transfer(account, RICH);

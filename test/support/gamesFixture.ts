@@ -13,7 +13,7 @@ import type {
 import { deploy } from "./crosschain";
 import { BNB, CREDITOR_ROLE, deploySplitter } from "./revenue";
 
-export const TIMELOCK_ROLE = 20n;
+export const PARAMETERS_ROLE = 20n;
 export const GUARDIAN_ROLE = 21n;
 export const GAME_CREDITOR_ROLE = 22n;
 /** Revenue division in these tests. */
@@ -80,7 +80,7 @@ export async function deployGames(): Promise<GamesFixture> {
   const engine = await deploy<GameEngine>("GameEngine", [await registry.getAddress(), await revenue.getAddress()]);
   await manager.grantRole(CREDITOR_ROLE, revenue, 0);
   for (const [target, role, account, names] of [
-    [registry, TIMELOCK_ROLE, admin, ["setShares"]],
+    [registry, PARAMETERS_ROLE, admin, ["setShares"]],
     [registry, GUARDIAN_ROLE, admin, ["retireUnsafe"]],
     [revenue, GAME_CREDITOR_ROLE, engine, ["credit"]],
   ] as const) {

@@ -12,7 +12,7 @@ export const FEE_BPS = 250n;
 export const ROYALTY_BPS = 500n;
 export const PRICE = parseEther("0.1");
 const MARKET_ROLE = 2n;
-export const TIMELOCK_ROLE = 3n;
+export const PARAMETERS_ROLE = 3n;
 
 export interface MarketFixture extends AssetFixture, Items {
   readonly splitter: RevenueSplitter;
@@ -39,8 +39,8 @@ export async function deployMarket(): Promise<MarketFixture> {
   await manager.setTargetFunctionRole(revenue, [credit], MARKET_ROLE);
   await manager.grantRole(MARKET_ROLE, address, 0);
   const setFee = market.interface.getFunction("setFee").selector;
-  await manager.setTargetFunctionRole(market, [setFee], TIMELOCK_ROLE);
-  await manager.grantRole(TIMELOCK_ROLE, admin, 0);
+  await manager.setTargetFunctionRole(market, [setFee], PARAMETERS_ROLE);
+  await manager.grantRole(PARAMETERS_ROLE, admin, 0);
   for (const account of [alice, bob, carol, rival]) {
     await assets.connect(account).setApprovalForAll(address, true);
     for (const token of [gold, silver]) {

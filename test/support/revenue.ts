@@ -96,7 +96,14 @@ export async function deploySplitterOverPools(): Promise<PoolsFixture> {
     authority,
     await cos.getAddress(),
     authority,
-    { cellularCap: NODE_PLACES, coreCap: NODE_PLACES, idleSeconds: 0, treasury: TREASURY, genesisOperators: [] },
+    {
+      cellularCap: NODE_PLACES,
+      coreCap: NODE_PLACES,
+      coreOpensAt: NODE_PLACES,
+      idleSeconds: 0,
+      treasury: TREASURY,
+      genesisOperators: [],
+    },
   ]);
   const pledges = await deploy<COSStaking>("COSStaking", [
     authority,

@@ -24,8 +24,7 @@ export const STATE = { held: 0n, released: 1n, withdrawn: 2n, renewed: 3n, slash
 export const PRICE = [parseEther("1"), parseEther("100")] as const;
 
 const TREASURER_ROLE = 3n;
-const REGISTRY_ROLE = 1n;
-const TIMELOCK_ROLE = 2n;
+const PARAMETERS_ROLE = 2n;
 
 export interface PoolFixture {
   readonly manager: AccessManager;
@@ -53,6 +52,7 @@ export interface COSFixture extends PoolFixture {
 export interface NodeChoice {
   readonly cellularCap?: number;
   readonly coreCap?: number;
+  readonly coreOpensAt?: number;
   readonly cos?: string;
 }
 
@@ -71,21 +71,22 @@ async function deployParts(): Promise<PoolFixture> {
   return { manager, cos, vault, admin, registry, timelock, treasury, alice, bob, carol, operators };
 }
 
-async function open(
-  { manager, registry, timelock }: PoolFixture,
+async function allowSetter(
+  { manager, timelock }: PoolFixture,
   pool: NodeStaking | COSStaking,
-  functions: Readonly<Record<"registry" | "timelock", readonly string[]>>,
+  name: string,
 ): Promise<void> {
-  const selectors = (names: readonly string[]): string[] =>
-    names.map((name) => pool.interface.getFunction(name as "fund").selector);
-  await manager.setTargetFunctionRole(pool, selectors(functions.registry), REGISTRY_ROLE);
-  await manager.setTargetFunctionRole(pool, selectors(functions.timelock), TIMELOCK_ROLE);
-  await manager.grantRole(REGISTRY_ROLE, registry, 0);
-  await manager.grantRole(TIMELOCK_ROLE, timelock, 0);
+  await manager.setTargetFunctionRole(pool, [pool.interface.getFunction(name as "fund").selector], PARAMETERS_ROLE);
+  await manager.grantRole(PARAMETERS_ROLE, timelock, 0);
 }
 
 /** A node pool with small capacities, without pledges and funding. */
-export async function deployNodes({ cellularCap = 3, coreCap = 6, cos }: NodeChoice = {}): Promise<NodeFixture> {
+export async function deployNodes({
+  cellularCap = 3,
+  coreCap = 6,
+  coreOpensAt = cellularCap,
+  cos,
+}: NodeChoice = {}): Promise<NodeFixture> {
   const parts = await deployParts();
   const pool = await deploy<NodeStaking>("NodeStaking", [
     await parts.manager.getAddress(),
@@ -94,12 +95,14 @@ export async function deployNodes({ cellularCap = 3, coreCap = 6, cos }: NodeCho
     {
       cellularCap,
       coreCap,
+      coreOpensAt,
       idleSeconds: IDLE,
       treasury: parts.treasury,
       genesisOperators: await Promise.all(parts.operators.map((operator) => operator.getAddress())),
     },
   ]);
-  await open(parts, pool, { registry: ["bind", "unbind", "slash"], timelock: ["setTreasury"] });
+  await allowSetter(parts, pool, "setTreasury");
+  await pool.setRegistry(parts.registry);
   return { ...parts, pool };
 }
 
@@ -112,7 +115,7 @@ export async function deployCOSPool(terms: readonly bigint[] = TERMS, cos?: stri
     await parts.vault.getAddress(),
     { minimum: MINIMUM, cooldownSeconds: COOLDOWN, termSeconds: terms },
   ]);
-  await open(parts, pool, { registry: [], timelock: ["setMultiplier"] });
+  await allowSetter(parts, pool, "setMultiplier");
   for (const account of [parts.alice, parts.bob, parts.carol]) {
     await parts.vault.transfer(parts.cos, account, parseEther("1000000"));
     await parts.cos.connect(account).approve(pool, ethers.MaxUint256);

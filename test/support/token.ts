@@ -40,10 +40,15 @@ export async function deployVault(): Promise<TokenFixture> {
   return { ...of, manager, vault: vault.connect(of.treasurer), cos };
 }
 
-/** The token, with its whole supply in one account. */
+/** The token, with its whole supply in one account. That is an ordinary holder: only the first ones have a delegate. */
 export async function deployCOS(holder: string): Promise<COSToken> {
-  const nothing = { vault: holder, amount: 0n };
-  return ethers.deployContract("COSToken", [[{ vault: holder, amount: SUPPLY }, nothing, nothing, nothing, nothing]]);
+  const first = (await ethers.getSigners()).at(-1)!;
+  const nothing = { vault: first, amount: 0n };
+  const cos = await ethers.deployContract("COSToken", [
+    [{ vault: first, amount: SUPPLY }, nothing, nothing, nothing, nothing],
+  ]);
+  await cos.connect(first).transfer(holder, SUPPLY);
+  return cos;
 }
 
 /** Gives the named functions of `target` to the treasurer's role. */

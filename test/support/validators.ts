@@ -37,13 +37,7 @@ export const ADMISSION_BPS = 5_000n;
 export const SEATS = 21;
 export const ENDPOINT = "https://relayer.example:8443";
 /** Role of the registry at the gateway. */
-export const REGISTRY_ROLE = 1n;
-/** Role of the proofs at the registry. */
-export const SLASHER_ROLE = 2n;
-/** Role of accounts that can jail. */
-export const JAILER_ROLE = 3n;
-/** Role of the registry at the deposits and the bonds. */
-export const STAKE_ROLE = 4n;
+export const PAUSER_ROLE = 1n;
 const TREASURER_ROLE = 5n;
 /** Receives slashed deposits and bonds, and unearned rewards. */
 const TREASURY = getAddress("0x7000000000000000000000000000000000000007");
@@ -107,6 +101,8 @@ export interface RegistryChoice {
   readonly genesis?: number;
   readonly others?: number;
   readonly minSigners?: number;
+  /** False leaves them to the test; otherwise `admin` stands in for the proofs about certificates. */
+  readonly slashers?: boolean;
 }
 
 /** Accounts with BNB, each for the core node of its number. */
@@ -126,7 +122,7 @@ async function makeMembers(count: number, first: number): Promise<Member[]> {
 
 /** A gateway without an epoch, and a registry that can rotate and pause it, without operators. */
 export async function deployRegistry(choice: RegistryChoice = {}): Promise<RegistryFixture> {
-  const { genesis = 5, others: otherCount = 4, minSigners = 4 } = choice;
+  const { genesis = 5, others: otherCount = 4, minSigners = 4, slashers = true } = choice;
   const [admin, stranger, backer] = await ethers.getSigners();
   const manager = await deploy<AccessManager>("AccessManager", [await admin!.getAddress()]);
   const none = { epoch: 0n, validUntil: 0n, signers: [] };
@@ -145,12 +141,11 @@ export async function deployRegistry(choice: RegistryChoice = {}): Promise<Regis
     await gateway.getAddress(),
     await registryParams(nodes, delegation),
   ]);
-  await grantGateway(manager, gateway, registry);
-  await manager.grantRole(STAKE_ROLE, await registry.getAddress(), 0);
-  const jail = (["jail", "jailMissing"] as const).map((name) => registry.interface.getFunction(name).selector);
-  await manager.setTargetFunctionRole(await registry.getAddress(), jail, JAILER_ROLE);
-  await manager.grantRole(JAILER_ROLE, await admin!.getAddress(), 0);
-  const slashing = await deploySlashing(manager, registry);
+  for (const bound of [gateway, nodes, delegation]) await bound.setRegistry(registry);
+  await manager.setTargetFunctionRole(gateway, [gateway.interface.getFunction("pauseAll").selector], PAUSER_ROLE);
+  await manager.grantRole(PAUSER_ROLE, registry, 0);
+  const slashing = await deploy<Slashing>("Slashing", [await registry.getAddress()]);
+  if (slashers) await registry.setSlashers(slashing, admin!);
   const home = { chainId: (await ethers.provider.getNetwork()).chainId, gateway: await gateway.getAddress() };
   return {
     manager,
@@ -184,14 +179,13 @@ async function deployNodes(
     await vault.getAddress(),
     {
       cellularCap: 1,
+      coreOpensAt: 1,
       coreCap: members.length + others.length + 1,
       idleSeconds: 30n * DAY,
       treasury: TREASURY,
       genesisOperators: members.map(({ address }) => address),
     },
   ]);
-  const selectors = (["bind", "unbind", "slash"] as const).map((name) => nodes.interface.getFunction(name).selector);
-  await manager.setTargetFunctionRole(nodes, selectors, STAKE_ROLE);
   for (const { account } of members) await pledgeNode(nodes, account, KIND.core);
   await pledgeNode(nodes, admin, KIND.cellular);
   for (const { account } of others) await pledgeNode(nodes, account, KIND.core);
@@ -213,11 +207,6 @@ async function deployBonds({ manager, cos, vault, admin }: StakeParts, backer: S
       epochSeconds: DAY,
     },
   ]);
-  const selectors = (["open", "close", "reseat", "slash"] as const).map(
-    (name) => delegation.interface.getFunction(name).selector,
-  );
-  await manager.setTargetFunctionRole(delegation, selectors, STAKE_ROLE);
-  await manager.setTargetFunctionRole(delegation, [delegation.interface.getFunction("settle").selector], JAILER_ROLE);
   await vault.connect(admin).transfer(cos, backer, parseEther("100000000"));
   await cos.connect(backer).approve(delegation, MaxUint256);
   return delegation;
@@ -243,25 +232,6 @@ export async function registryParams(nodes: NodeStaking, delegation: Delegation)
     votingSeconds: VOTING,
     admissionBps: ADMISSION_BPS,
   };
-}
-
-/** The contract of the proofs, with the right to slash at `registry`. */
-export async function deploySlashing(manager: AccessManager, registry: ValidatorRegistry): Promise<Slashing> {
-  const slashing = await deploy<Slashing>("Slashing", [await registry.getAddress()]);
-  const selector = registry.interface.getFunction("slash").selector;
-  await manager.setTargetFunctionRole(await registry.getAddress(), [selector], SLASHER_ROLE);
-  await manager.grantRole(SLASHER_ROLE, await slashing.getAddress(), 0);
-  return slashing;
-}
-
-export async function grantGateway(
-  manager: AccessManager,
-  gateway: Gateway,
-  registry: ValidatorRegistry,
-): Promise<void> {
-  const selectors = (["setEpoch", "pauseAll"] as const).map((name) => gateway.interface.getFunction(name).selector);
-  await manager.setTargetFunctionRole(await gateway.getAddress(), selectors, REGISTRY_ROLE);
-  await manager.grantRole(REGISTRY_ROLE, await registry.getAddress(), 0);
 }
 
 /** Like {@link deployRegistry}, with all genesis operators registered. */

@@ -2,7 +2,7 @@ import { expect } from "chai";
 import hre, { ethers } from "hardhat";
 import { setCode } from "@nomicfoundation/hardhat-network-helpers";
 import { Interface, concat, dataLength, getAddress, toBeHex } from "ethers";
-import { allowPayment } from "../../tasks/allowance";
+import { allowPayment, permitPayment } from "../../tasks/allowance";
 import { openSession } from "../../tasks/session";
 import { recordFile, refusal } from "./support";
 
@@ -37,6 +37,18 @@ describe("an approval before a payment", () => {
     const text = "BEP20: transfer amount exceeds allowance";
     expect(await allowanceAfter(REASONS.encodeErrorResult("Error", [text]))).to.equal(AMOUNT);
     expect(await allowanceAfter(REASONS.encodeErrorResult("Panic", [0x11]))).to.equal(AMOUNT);
+  });
+
+  it("takes the place of a permit for a token that has none", async () => {
+    await setCode(PAYEE, "0x00");
+    const [payer] = await ethers.getSigners();
+    const token = await ethers.deployContract("HostileERC20Mock");
+    await token.mint(payer!, AMOUNT);
+    const payment = { token: await token.getAddress(), amount: AMOUNT, show: String, payee: PAYEE, name: "the payee" };
+    const session = await openSession(hre, { deployment: await recordFile(), quiet: true });
+    const call = { to: PAYEE, data: "0x" };
+    expect(await permitPayment(session, payment, call, () => "0x01")).to.equal(call);
+    expect(await token.allowance(payer!, PAYEE)).to.equal(AMOUNT);
   });
 
   it("is not paid for where the payment fails for another reason", async () => {

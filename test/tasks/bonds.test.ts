@@ -36,20 +36,16 @@ const recordFile = async (): Promise<string> => join(temporaryFolder("bonds-"), 
 async function opened(): Promise<BondsFixture> {
   const file = await recordFile();
   const options = { ...(await optionsFor(await homeParameters())), recorder: fileRecorder(file) };
-  const { delegation, token, validatorRegistry, accessManager, record } = await deploy(options);
+  const { delegation, token, validatorRegistry, record } = await deploy(options);
   if (delegation === undefined || token === undefined || validatorRegistry === undefined) throw new Error("not home");
   const signers = await ethers.getSigners();
   const [delegator, validator] = [signers[DELEGATOR]!.address, signers[VALIDATOR]!.address];
   const address = await delegation.getAddress();
   const { cos } = token;
-  const as = async (name: string) => {
-    const selector = delegation.interface.getFunction(name as "slash").selector;
-    const role = await accessManager.getTargetFunctionRole(address, selector);
-    const granted = await accessManager.queryFilter(accessManager.filters.RoleGranted(role));
-    return delegation.connect(await acting(granted[0]!.args.account));
-  };
-  await (await as("open")).open(validator, 2_000, 100, 1_000);
-  await (await as("reseat")).reseat(ZeroAddress, validator);
+  const byRegistry = delegation.connect(await acting(await delegation.registry()));
+  const byLiveness = delegation.connect(await acting(await delegation.liveness()));
+  await byRegistry.open(validator, 2_000, 100, 1_000);
+  await byRegistry.reseat(ZeroAddress, validator);
   const vault = await acting(record.contracts.EcosystemVault?.address ?? "");
   await cos.connect(vault).transfer(delegator, parseEther("1000"));
   await cos.connect(vault).approve(address, parseEther("86400"));
@@ -63,10 +59,10 @@ async function opened(): Promise<BondsFixture> {
     async settle() {
       await time.increase(DAY);
       const epoch = (await delegation.currentRewardEpoch()) - 1n;
-      await (await as("settle")).settle(epoch, validator, [validator], []);
+      await byLiveness.settle(epoch, validator, [validator], []);
     },
     async slash(bps) {
-      await (await as("slash")).slash(validator, bps);
+      await byRegistry.slash(validator, bps);
     },
   };
 }
@@ -102,10 +98,12 @@ async function refusal(promise: Promise<unknown>): Promise<string> {
 
 describe("tasks of bonds", () => {
   describe("validator:delegate", () => {
-    it("approves and bonds, and shows the bond", async () => {
+    it("bonds in one transaction, and shows the bond", async () => {
       const fixture = await loadFixture(opened);
       const { delegation, cos, delegator, validator } = fixture;
+      const sent = await ethers.provider.getTransactionCount(delegator);
       const result = await run(fixture, "validator:delegate", { amount: "12.5" });
+      expect(await ethers.provider.getTransactionCount(delegator)).to.equal(sent + 1);
       expect(result).to.deep.equal({ bond: parseEther("12.5"), total: parseEther("12.5") });
       expect((await delegation.positionOf(validator, delegator)).bond).to.equal(parseEther("12.5"));
       expect(await cos.allowance(delegator, await delegation.getAddress())).to.equal(0n);

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { ethers } from "hardhat";
 import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
-import { getAddress } from "ethers";
+import { ZeroAddress, getAddress } from "ethers";
 import type { Challenged } from "../../tasks/rollup/challenge";
 import { Layer2, bodyOf, commitmentOf } from "../support/rollup/rollup";
 import { parts } from "../support/deployment";
@@ -85,11 +85,11 @@ describe("rollup:challenge", () => {
     await ethers.provider.send("evm_mine", []);
     await rollup.connect(prover!).proveFraud(layer2.proofOf(lie, 0, prover!.address));
     const half = (await rollup.BOND()) / 2n;
-    expect(await rollup.rewardOf(prover!)).to.equal(half);
+    expect(await rollup.owed(prover!, ZeroAddress)).to.equal(half);
     const before = await ethers.provider.getBalance(PAYOUT);
     await challenge(file, { to: PAYOUT });
     expect((await ethers.provider.getBalance(PAYOUT)) - before).to.equal(half);
-    expect(await rollup.rewardOf(prover!)).to.equal(0n);
+    expect(await rollup.owed(prover!, ZeroAddress)).to.equal(0n);
   });
 
   it("says that a false batch is final, and that nothing helps any more", async () => {

@@ -106,7 +106,9 @@ describe("tasks for a lockbox", () => {
     const holder = await (await parts()).multisig.getAddress();
     const before = await cos.balanceOf(holder);
     const exchange = { token: "COS", chain: CHAIN, to: holder, amount: "100", from: "1", unchecked: true };
+    const sent = await ethers.provider.getTransactionCount(holder);
     await run(file, "qsc:exchange", exchange);
+    expect(await ethers.provider.getTransactionCount(holder)).to.equal(sent + 1);
     expect(await cos.balanceOf(lockbox)).to.equal(parseEther("100"));
     expect(await cos.allowance(holder, lockbox)).to.equal(0n);
     expect(await differences({ file, deployment })).to.deep.equal([]);

@@ -11,7 +11,7 @@ import { readOrderFile, type SignedOrder } from "../../protocol/marketOrder";
 import type { DefinedItem } from "../../tasks/asset/define";
 import type { Minted } from "../../tasks/asset/mint";
 import type { Trade } from "../../tasks/market/buy";
-import type { MarketPayment } from "../../tasks/market/withdraw";
+import type { Payout } from "../../tasks/payouts/findPayouts";
 import { deployPureCode, idOf, params } from "../support/assets";
 import { KIND, readAssetId } from "../../protocol/assetId";
 import { businessParameters, optionsFor } from "../support/deployment";
@@ -135,10 +135,10 @@ describe("tasks of assets and the market", () => {
 
     const due = await market.owed(seller, ZeroAddress);
     const before = await ethers.provider.getBalance(RECEIVER);
-    const paid = await run<MarketPayment>(file, "market:withdraw", { from: SELLER, to: RECEIVER });
-    expect(paid).to.deep.equal({ to: RECEIVER, amount: due });
+    const [paid] = await run<readonly Payout[]>(file, "payouts", { withdraw: true, from: SELLER, to: RECEIVER });
+    expect(paid?.amount).to.equal(due);
     expect((await ethers.provider.getBalance(RECEIVER)) - before).to.equal(due);
-    expect(await refusal(run(file, "market:withdraw", { from: SELLER }))).to.contain("owes");
+    expect(await run(file, "payouts", { from: SELLER })).to.deep.equal([]);
   });
 
   it("buy for BNB and for COS by a bid", async () => {
@@ -254,6 +254,6 @@ describe("tasks of assets and the market", () => {
   it("refuse a business chain, which trades no assets", async () => {
     const file = await recordFile();
     await deploy({ ...(await optionsFor(await businessParameters())), recorder: fileRecorder(file) });
-    expect(await refusal(run(file, "market:withdraw", {}))).to.contain("home chain");
+    expect(await refusal(run(file, "market:buy", { order: "order.json" }))).to.contain("home chain");
   });
 });

@@ -57,6 +57,13 @@ describe("the tasks of pledges", () => {
     expect(await refusal(run(file, "cos:claim", { position: `${position}`, from: "5" }))).to.contain("paid already");
   });
 
+  it("pledge in one transaction", async () => {
+    const { pledge } = await loadFixture(funded);
+    const height = await ethers.provider.getBlockNumber();
+    for (const amount of ["100", "200"]) await pledge({ amount, term: "90" });
+    expect(await ethers.provider.getBlockNumber()).to.equal(height + 2);
+  });
+
   it("leave an open-ended pledge first, and pay it when run again after the cooldown", async () => {
     const { file, pledge } = await loadFixture(funded);
     const { position } = await pledge({ amount: "100", term: "open" });

@@ -53,12 +53,9 @@ describe("tasks of revenue", () => {
 
   it("pay a developer, to itself or to whom it says", async () => {
     const { file } = await loadFixture(sold);
-    const paid = await run<Payment>(file, "revenue:withdraw", { token: "BNB", to: RECEIVER });
-    expect(paid).to.deep.equal({ to: RECEIVER, amount: (SALE * 7n) / 10n });
+    await run(file, "payouts", { token: "BNB", to: RECEIVER, withdraw: true });
     expect(await ethers.provider.getBalance(RECEIVER)).to.equal((SALE * 7n) / 10n);
-    expect(await refusal(run(file, "revenue:withdraw", { token: "BNB" }))).to.contain(
-      "Nothing due (token 0x0000000000000000000000000000000000000000): nothing came in",
-    );
+    expect(await refusal(run(file, "revenue:withdraw", { token: "BNB" }))).to.contain("payouts --withdraw");
   });
 
   it("pay the treasury", async () => {

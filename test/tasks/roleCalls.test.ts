@@ -15,9 +15,19 @@ import { afresh, differences, refusal, run, running, type TasksFixture } from ".
 const SETTER = { contract: "Marketplace", function: "setFee", args: "300" };
 const [MULTISIG, GUARDIAN] = [{ from: "1" }, { from: "2" }];
 
-/** Those that revert here: a vault is named already, no set has expired, no entry was paid, nothing takes from that vault. */
+/**
+ * Those that revert here: the deployment has connected the contracts, the set needs every member and has not expired, no entry
+ * was paid, nothing takes from that vault.
+ */
 const OUT_OF_REACH = [
   "Rollup.setVault",
+  "Gateway.setRegistry",
+  "NodeStaking.setRegistry",
+  "Delegation.setRegistry",
+  "Delegation.setLiveness",
+  "ValidatorRegistry.setSlashers",
+  "ValidatorRegistry.setLiveness",
+  "ValidatorRegistry.jail",
   "Gateway.restoreEpoch",
   "Rollup.withdrawEntryFees",
   "AirdropVault.fund",
@@ -29,8 +39,8 @@ const OUT_OF_REACH = [
 async function argumentsOf({ deployment }: TasksFixture): Promise<Readonly<Record<string, string>>> {
   const { contracts } = deployment.record;
   const address = (name: keyof typeof contracts): string => contracts[name]?.address ?? "";
-  const { operators, user } = await parts();
-  const [somebody, operator] = [await user.getAddress(), await operators[0]?.getAddress()];
+  const { user } = await parts();
+  const somebody = await user.getAddress();
   const now = BigInt(await time.latest());
   const [start, end] = [now + 10_000n, now + 20_000n];
   const cos = address("COSToken");
@@ -39,7 +49,6 @@ async function argumentsOf({ deployment }: TasksFixture): Promise<Readonly<Recor
   return {
     "Gateway.pauseLane": "56",
     "Gateway.pauseAll": "",
-    "ValidatorRegistry.jail": `${operator}`,
     "GameRegistry.retireUnsafe": "1",
     "Gateway.addLane": `97,${REMOTE_GATEWAY},[4,1000000,1000]`,
     "Gateway.setLimits": "56,[2,2000000,2000]",
@@ -63,7 +72,8 @@ async function argumentsOf({ deployment }: TasksFixture): Promise<Readonly<Recor
     "EcosystemVault.transfer": `${cos},${somebody},7`,
     "AirdropVault.approve": `${cos},${address("MerkleAirdrop")},9`,
     "AirdropVault.transfer": `${cos},${somebody},7`,
-    "MerkleAirdrop.openRound": `${id("root")},9,${start},${end}`,
+    "MerkleAirdrop.openRound": `${id("root")},8,${start},${end}`,
+    "MerkleAirdrop.topUp": "0,1",
     "ReleaseSchedule.setPhase": "6,1",
     "ReleaseSchedule.setRecipient": somebody,
     "Rollup.setSequencer": `${somebody},true`,
@@ -81,6 +91,20 @@ async function argumentsOf({ deployment }: TasksFixture): Promise<Readonly<Recor
   };
 }
 
+/** Opens round 0 of the airdrop, so that there is one to top up. */
+async function openRound({ deployment }: TasksFixture): Promise<void> {
+  const { multisig } = await parts();
+  const { cos, airdrop, airdropVault } = deployment.token!;
+  for (const call of [
+    await airdropVault.approve.populateTransaction(cos, airdrop, 1),
+    await airdrop.openRound.populateTransaction(id("first"), 1, 0, 2n ** 40n),
+  ]) {
+    await deployment.accessManager.connect(multisig).schedule(call.to, call.data, 0);
+    await time.increase(61);
+    await multisig.sendTransaction(call);
+  }
+}
+
 const nameOf = ({ contract, fragment }: RestrictedFunction): string => `${contract}.${fragment.name}`;
 
 describe("role:call", () => {
@@ -88,6 +112,7 @@ describe("role:call", () => {
     const fixture = await afresh(running);
     const { deployment, file } = fixture;
     const { record, parameters } = deployment;
+    await openRound(fixture);
     const wanted = await argumentsOf(fixture);
     const all = await restrictedFunctions(record, testArtifacts);
     expect([...Object.keys(wanted), ...OUT_OF_REACH]).to.have.members(all.map(nameOf));

@@ -158,7 +158,7 @@ describe("tasks", () => {
     it("refuses while another task writes the record", async () => {
       const { file } = await afresh(running);
       const busy = holdingRecord(file, () => refusal(run(file, "qcp:add-lane", { ...lane, from: "1" })));
-      expect(await busy).to.contain(`the process ${process.pid} writes`);
+      expect(await busy).to.contain("another task writes");
     });
 
     it("refuses a lane that is open, a chain without a number and the chain itself", async () => {
@@ -169,7 +169,7 @@ describe("tasks", () => {
     });
   });
 
-  describe("qcp:fees, qcp:top-up and qcp:withdraw-fees", () => {
+  describe("qcp:fees, qcp:top-up and payouts", () => {
     const prices = { chain: "56", base: "9000000", perGas: "100", perByte: "6400" };
     const fee = (9_000_000n + 100n * 200_000n + 6_400n * 2n) * 1_000_000n;
 
@@ -194,9 +194,8 @@ describe("tasks", () => {
       remote.deliverBatch(1n, 0n, await deployer.getAddress());
       await gateway.connect(user).deliver(encodeDelivery(remote.delivery([...attesters()], { resultsFrom: 0 })));
       const to = ethers.Wallet.createRandom().address;
-      const paid = await run<{ amount: bigint }>(file, "qcp:withdraw-fees", { to });
-      expect(await ethers.provider.getBalance(to)).to.equal(paid.amount);
-      expect(paid.amount).to.equal(fee + ethers.parseEther("0.5"));
+      await run(file, "payouts", { to, withdraw: true });
+      expect(await ethers.provider.getBalance(to)).to.equal(fee + ethers.parseEther("0.5"));
     });
 
     it("refuse what is incomplete, not pending or not earned, in words", async () => {
@@ -205,7 +204,7 @@ describe("tasks", () => {
       expect(await refusal(run(file, "qcp:top-up", { id: "0x12", amount: "1" }))).to.contain("32 bytes");
       const unknown = `0x${"11".repeat(32)}`;
       expect(await refusal(run(file, "qcp:top-up", { id: unknown, amount: "1" }))).to.contain("Not pending");
-      expect(await refusal(run(file, "qcp:withdraw-fees", {}))).to.contain("has earned nothing");
+      expect(await run(file, "payouts", { withdraw: true })).to.deep.equal([]);
     });
   });
 

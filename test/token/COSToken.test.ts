@@ -80,6 +80,17 @@ describe("COSToken", function () {
         .withArgs(ZeroAddress);
     });
 
+    it("keeps a history of what the vaults hold, which a quorum can leave out", async function () {
+      const rows = await table();
+      const token = await ethers.deployContract("COSToken", [rows]);
+      const before = await token.clock();
+      await token.transfer(token, 7n);
+      for (const { vault, amount } of rows) {
+        expect(await token.getPastVotes(vault, before)).to.equal(amount);
+        expect(await token.getVotes(vault)).to.equal(await token.balanceOf(vault));
+      }
+    });
+
     it("mints a billion to the five vaults, once", async function () {
       const rows = await table();
       const token: COSToken = await ethers.deployContract("COSToken", [rows]);

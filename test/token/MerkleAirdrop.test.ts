@@ -33,7 +33,7 @@ const CLAIM = {
 async function deploy(): Promise<AirdropFixture> {
   const fixture = await deployVault();
   const airdrop = await ethers.deployContract("MerkleAirdrop", [fixture.manager, fixture.cos, fixture.vault]);
-  await restrict(fixture.manager, airdrop, ["openRound"]);
+  await restrict(fixture.manager, airdrop, ["openRound", "topUp"]);
   await fixture.vault.approve(fixture.cos, airdrop, 1_000_000n);
   const named = new Map([
     [ALICE, fixture.alice.address],
@@ -457,6 +457,57 @@ describe("MerkleAirdrop", function () {
         expect(airdrop.interface.parseError(await token.answer())?.name).to.equal("ReentrancyGuardReentrantCall");
         await ethers.provider.send("evm_revert", [before]);
       }
+    });
+  });
+
+  describe("topUp", function () {
+    it("lets a round that lacked one wei pay its entry", async function () {
+      const fixture = await loadFixture(opened);
+      const { airdrop, tree, start, end, alice, cos, vault } = fixture;
+      const { amount, proof } = entry(fixture, ALICE);
+      await airdrop.openRound(tree.root, amount - 1n, start, end);
+      const claim = () => airdrop.connect(alice).claim(2, ALICE, amount, proof);
+      await expect(claim()).to.be.revertedWithCustomError(airdrop, "RoundExhausted");
+      const added = await airdrop.topUp(2, 1);
+      await expect(added).to.emit(airdrop, "RoundToppedUp").withArgs(2, 1);
+      await expect(added).to.changeTokenBalances(cos, [vault, airdrop], [-1, 1]);
+      await expect(claim()).to.changeTokenBalance(cos, alice, amount);
+      expect((await airdrop.roundOf(2)).remaining).to.equal(0);
+      expect((await airdrop.roundOf(0)).remaining).to.equal(tree.total);
+    });
+
+    it("reverts for a stranger, an unknown round and no amount", async function () {
+      const { airdrop, alice } = await loadFixture(opened);
+      await expect(airdrop.connect(alice).topUp(0, 1)).to.be.revertedWithCustomError(
+        airdrop,
+        "AccessManagedUnauthorized",
+      );
+      await expect(airdrop.topUp(2, 1)).to.be.revertedWithCustomError(airdrop, "UnknownRound").withArgs(2, 2);
+      await expect(airdrop.topUp(0, 0)).to.be.revertedWithCustomError(airdrop, "EmptyRound");
+    });
+
+    it("adds until the last second, and the sweep returns it", async function () {
+      const { airdrop, tree, end, cos, vault } = await loadFixture(opened);
+      await time.setNextBlockTimestamp(end - 1n);
+      await airdrop.topUp(0, 5);
+      await time.setNextBlockTimestamp(end);
+      await expect(airdrop.topUp(0, 5)).to.be.revertedWithCustomError(airdrop, "RoundEnded").withArgs(end, end);
+      await expect(airdrop.sweep(0)).to.changeTokenBalance(cos, vault, tree.total + 5n);
+    });
+
+    it("counts what arrives, and lets no token re-enter", async function () {
+      const { manager, vault, tree, start, end, admin } = await loadFixture(deploy);
+      const token = await ethers.deployContract("HostileERC20Mock");
+      const airdrop = await ethers.deployContract("MerkleAirdrop", [manager, token, vault], admin);
+      await token.mint(vault, 1_000);
+      await vault.approve(token, airdrop, 1_000);
+      await airdrop.openRound(tree.root, 100, start, end);
+      await manager.grantRole(0, token, 0);
+      await token.setFee(100);
+      await token.setReaction(airdrop, airdrop.interface.encodeFunctionData("topUp", [0, 100]));
+      await expect(airdrop.topUp(0, 100)).to.emit(airdrop, "RoundToppedUp").withArgs(0, 99);
+      expect(airdrop.interface.parseError(await token.answer())?.name).to.equal("ReentrancyGuardReentrantCall");
+      expect((await airdrop.roundOf(0)).remaining).to.equal(199);
     });
   });
 

@@ -1,4 +1,4 @@
-import { loadFixture, mine, time } from "@nomicfoundation/hardhat-network-helpers";
+import { loadFixture, mine, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { ethers } from "hardhat";
 import { ZeroAddress, ZeroHash, concat, parseEther, type ContractTransactionResponse, type Wallet } from "ethers";
@@ -11,7 +11,6 @@ import {
   ABSENCE,
   DAY,
   INTERVAL,
-  JAILER_ROLE,
   LANE,
   RENEW_AFTER,
   STATUS,
@@ -69,14 +68,14 @@ async function deployContested(): Promise<LivenessFixture> {
 }
 
 async function makeLiveness(
-  { manager, registry }: RegistryFixture,
+  { delegation, registry }: RegistryFixture,
   schedule: ReleaseMock,
   slots = SLOTS,
   grace = GRACE,
 ): Promise<Liveness> {
   const addresses = [await registry.getAddress(), await schedule.getAddress()];
   const liveness = await deploy<Liveness>("Liveness", [...addresses, slots, grace]);
-  await manager.grantRole(JAILER_ROLE, await liveness.getAddress(), 0);
+  for (const counted of [registry, delegation]) await counted.setLiveness(liveness);
   return liveness;
 }
 
@@ -664,10 +663,14 @@ describe("Liveness", () => {
       const weights = [3n, 1n, 0n, 4n, 1n];
       for (const [index, member] of members.entries()) await setBond(published, member, weights[index]!);
       await time.increase(DAY);
-      await published.delegation.settle((await now()) / DAY - 1n, ZeroAddress, [], operatorsOf(members));
       // An operator that was elected before the bonds changed would otherwise wait according to the old bonds.
       const schedule = await deploy<ReleaseMock>("ReleaseMock", []);
       const liveness = await makeLiveness(published, schedule);
+      const settler = await ethers.getImpersonatedSigner(await liveness.getAddress());
+      await setBalance(settler.address, parseEther("100"));
+      await published.delegation
+        .connect(settler)
+        .settle((await now()) / DAY - 1n, ZeroAddress, [], operatorsOf(members));
       const fixture = { ...published, liveness, schedule };
       const turns = new Map<string, number>();
       const rounds = 28;

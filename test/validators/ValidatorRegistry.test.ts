@@ -12,7 +12,6 @@ import {
   DAY,
   ENDPOINT,
   INTERVAL,
-  REGISTRY_ROLE,
   RENEW_AFTER,
   SEATS,
   STATUS,
@@ -414,10 +413,10 @@ describe("ValidatorRegistry", () => {
       await expect(registry.publishEpoch()).to.be.revertedWithCustomError(registry, "TooFewOperators").withArgs(3, 4);
     });
 
-    it("reverts while the registry has no role at the gateway", async () => {
+    it("needs no role at the gateway", async () => {
       const { registry, gateway, manager } = await loadFixture(deployRegistered);
-      await manager.revokeRole(REGISTRY_ROLE, await registry.getAddress());
-      await expect(registry.publishEpoch()).to.be.revertedWithCustomError(gateway, "AccessManagedUnauthorized");
+      await manager.setTargetClosed(gateway, true);
+      await expect(registry.publishEpoch()).to.emit(gateway, "EpochRotated");
     });
 
     it("installs the first set at once, ascending and valid for 7 days", async () => {

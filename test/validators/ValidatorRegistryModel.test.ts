@@ -13,7 +13,6 @@ import {
   OFFENCE,
   RENEW_AFTER,
   RETURN,
-  SLASHER_ROLE,
   STATUS,
   VALIDITY,
   VOTING,
@@ -181,11 +180,11 @@ describe("ValidatorRegistry against a model (invariants 1 to 7, 12 and 13)", fun
       deployRegistry({ genesis, others: OPERATORS - genesis, minSigners: MIN_SIGNERS });
 
     it(`agrees after each of ${OPERATIONS} operations of seed ${seed}, ${genesis} at genesis`, async () => {
-      const { registry, gateway, nodes, delegation, manager, admin, backer, members, others } =
+      const { registry, gateway, nodes, delegation, admin, backer, members, others } =
         await loadFixture(deployModelled);
       const bonds = delegation.connect(backer);
       const reader = await ethers.deployContract("ReaderMock");
-      await manager.grantRole(SLASHER_ROLE, await admin.getAddress(), 0);
+      await registry.setLiveness(admin);
       const model = new Model(members, others);
       const random = generator(seed);
       const pick = <Item>(list: readonly Item[]): Item => list[random(list.length)]!;
@@ -195,6 +194,7 @@ describe("ValidatorRegistry against a model (invariants 1 to 7, 12 and 13)", fun
         return meant.length > 0 && random(10) > 0 ? pick(meant) : pick(model.operators);
       };
       let keys = 0;
+      let jailableFrom = 0n;
       let ending = false;
 
       /** Must succeed, or fail with exactly the named error. */
@@ -304,13 +304,16 @@ describe("ValidatorRegistry against a model (invariants 1 to 7, 12 and 13)", fun
           const { address } = operator.member;
           const candidate = by === 0 && operator.status === STATUS.candidate;
           const again = by === 2 && operator.status === STATUS.inactive;
-          const error = candidate || again || model.members.includes(operator) ? undefined : "NotAMember";
+          let error = candidate || again || model.members.includes(operator) ? undefined : "NotAMember";
+          if (by === 1 && model.members.length <= MIN_SIGNERS) error = "TooFewOperators";
+          if (by === 1 && next < jailableFrom) error = "JailTooEarly";
           const sent = [() => as(operator).revoke(), () => registry.jail(address), () => registry.jailMissing(address)];
           if (!(await attempt(sent[by]!, error))) return false;
           if (!again) {
             model.leave(operator, candidate ? STATUS.closed : STATUS.inactive);
             operator.since = next;
           }
+          if (by === 1) jailableFrom = next + 86_400n;
           if (by === 2) devalue(operator, MISSED_BPS);
           return true;
         },

@@ -11,9 +11,8 @@ import {
   INTERVAL,
   LANE,
   OFFENCE,
-  REGISTRY_ROLE,
+  PAUSER_ROLE,
   RENEW_AFTER,
-  SLASHER_ROLE,
   STATUS,
   at,
   claim,
@@ -307,13 +306,12 @@ describe("ValidatorRegistry.slash", () => {
   it("reverts when anybody but the proofs calls it", async () => {
     const { registry, members, stranger: caller } = await loadFixture(deployPublished);
     await expect(registry.connect(caller).slash(members[0]!.key.address, OFFENCE.messages, ZeroHash))
-      .to.be.revertedWithCustomError(registry, "AccessManagedUnauthorized")
-      .withArgs(await caller.getAddress());
+      .to.be.revertedWithCustomError(registry, "WrongCaller")
+      .withArgs(caller, await registry.slashing());
   });
 
   it("reverts when nobody registered the key", async () => {
-    const { registry, manager, stranger: caller } = await loadFixture(deployPublished);
-    await manager.grantRole(SLASHER_ROLE, await caller.getAddress(), 0);
+    const { registry, admin: caller } = await loadFixture(deployPublished);
     await expect(registry.connect(caller).slash(stranger.address, OFFENCE.messages, ZeroHash))
       .to.be.revertedWithCustomError(registry, "NotSlashable")
       .withArgs(ZeroAddress, STATUS.none);
@@ -450,7 +448,7 @@ describe("ValidatorRegistry, pausing when a third is slashed", () => {
 
   it("slashes though the pause fails, and lets anyone do it once", async () => {
     const { registry, slashing, gateway, manager, members, stranger: caller } = await loadFixture(deployPublished);
-    await manager.revokeRole(REGISTRY_ROLE, await registry.getAddress());
+    await manager.revokeRole(PAUSER_ROLE, await registry.getAddress());
     await slashing.proveMessages(...messagesEvidence(members[0]!.key));
     const sent = slashing.proveMessages(...messagesEvidence(members[1]!.key));
     await expect(sent).to.emit(registry, "OperatorSlashed");
@@ -459,7 +457,7 @@ describe("ValidatorRegistry, pausing when a third is slashed", () => {
     expect([await paused(gateway), await registry.pauseDue()]).to.deep.equal([false, true]);
     await expect(registry.pauseLanes()).to.be.revertedWithCustomError(gateway, "AccessManagedUnauthorized");
 
-    await manager.grantRole(REGISTRY_ROLE, await registry.getAddress(), 0);
+    await manager.grantRole(PAUSER_ROLE, await registry.getAddress(), 0);
     await expect(registry.connect(caller).pauseLanes()).to.emit(registry, "PauseDone");
     expect([await paused(gateway), await registry.pauseDue()]).to.deep.equal([true, false]);
     await gateway.unpauseLane(REMOTE_CHAIN);
@@ -468,9 +466,9 @@ describe("ValidatorRegistry, pausing when a third is slashed", () => {
 
   it("stays due when a new set is published first", async () => {
     const { registry, slashing, gateway, manager, members } = await loadFixture(deploySix);
-    await manager.revokeRole(REGISTRY_ROLE, await registry.getAddress());
+    await manager.revokeRole(PAUSER_ROLE, await registry.getAddress());
     for (const member of members.slice(0, 2)) await slashing.proveMessages(...messagesEvidence(member.key));
-    await manager.grantRole(REGISTRY_ROLE, await registry.getAddress(), 0);
+    await manager.grantRole(PAUSER_ROLE, await registry.getAddress(), 0);
     await registry.publishEpoch();
     expect([await paused(gateway), await registry.pauseDue()]).to.deep.equal([false, true]);
     await registry.pauseLanes();
@@ -517,10 +515,10 @@ describe("ValidatorRegistry, pausing when a third is slashed", () => {
   it("counts anew after a pause, whether it was done with the slash or later", async () => {
     for (const late of [false, true]) {
       const { registry, slashing, gateway, manager, members } = await loadFixture(deployFull);
-      if (late) await manager.revokeRole(REGISTRY_ROLE, await registry.getAddress());
+      if (late) await manager.revokeRole(PAUSER_ROLE, await registry.getAddress());
       for (const member of members.slice(0, 7)) await slashing.proveMessages(...messagesEvidence(member.key));
       if (late) {
-        await manager.grantRole(REGISTRY_ROLE, await registry.getAddress(), 0);
+        await manager.grantRole(PAUSER_ROLE, await registry.getAddress(), 0);
         await registry.pauseLanes();
       }
       expect(await paused(gateway)).to.equal(true);

@@ -7,9 +7,10 @@ import {
   DAY,
   DEPOSIT,
   INTERVAL,
-  REGISTRY_ROLE,
+  PAUSER_ROLE,
   RETURN,
   STATUS,
+  admit,
   at,
   claim,
   deployPublished,
@@ -28,7 +29,11 @@ async function deployRevoked(): Promise<RegistryFixture & { since: bigint }> {
 describe("ValidatorRegistry, status", () => {
   describe("revoke, jail, jailMissing", () => {
     it("reverts when the operator is no member", async () => {
-      const { registry, members, stranger } = await loadFixture(deployRevoked);
+      const fixture = await loadFixture(deployPublished);
+      const { registry, members, others, stranger, admin } = fixture;
+      await admit(fixture, others[0]!);
+      await registry.setLiveness(admin);
+      await registry.connect(members[0]!.account).revoke();
       const [gone, never] = [members[0]!, await stranger.getAddress()];
       await expect(registry.connect(gone.account).revoke())
         .to.be.revertedWithCustomError(registry, "NotAMember")
@@ -45,20 +50,42 @@ describe("ValidatorRegistry, status", () => {
     it("reverts when the caller may not jail", async () => {
       const { registry, members, stranger } = await loadFixture(deployPublished);
       const as = registry.connect(stranger);
-      for (const jail of [as.jail, as.jailMissing]) {
-        await expect(jail(members[0]!.address))
-          .to.be.revertedWithCustomError(registry, "AccessManagedUnauthorized")
-          .withArgs(await stranger.getAddress());
-      }
+      await expect(as.jail(members[0]!.address))
+        .to.be.revertedWithCustomError(registry, "AccessManagedUnauthorized")
+        .withArgs(stranger);
+      await expect(as.jailMissing(members[0]!.address))
+        .to.be.revertedWithCustomError(registry, "WrongCaller")
+        .withArgs(stranger, await registry.liveness());
+    });
+
+    it("lets the guardian jail one member a day, so that it cannot choose a set", async () => {
+      const { registry, members } = await loadFixture(deployPublished);
+      await registry.jail(members[0]!.address);
+      const next = (await now()) + DAY;
+      await registry.connect(members[0]!.account).unjail();
+      await at(next - 1n);
+      await expect(registry.jail(members[1]!.address))
+        .to.be.revertedWithCustomError(registry, "JailTooEarly")
+        .withArgs(next - 1n, next);
+      await at(next);
+      await registry.jail(members[1]!.address);
+    });
+
+    it("lets the guardian jail no member that the smallest set needs", async () => {
+      const { registry, members } = await loadFixture(deployRevoked);
+      await expect(registry.jail(members[1]!.address))
+        .to.be.revertedWithCustomError(registry, "TooFewOperators")
+        .withArgs(4, 5);
     });
 
     it("takes a seat, a vote and nothing else", async () => {
       const fixture = await loadFixture(deployPublished);
       const { registry, nodes, delegation, members } = fixture;
+      await registry.setLiveness(fixture.admin);
       for (const member of members.slice(0, 3)) await setBond(fixture, member, 10_000n);
       for (const [index, absence, leave, bond] of [
-        [0, ABSENCE.revoked, () => registry.connect(members[0]!.account).revoke(), 10_000n],
-        [1, ABSENCE.jailed, () => registry.jail(members[1]!.address), 10_000n],
+        [0, ABSENCE.jailed, () => registry.jail(members[0]!.address), 10_000n],
+        [1, ABSENCE.revoked, () => registry.connect(members[1]!.account).revoke(), 10_000n],
         [2, ABSENCE.missed, () => registry.jailMissing(members[2]!.address), 9_999n],
       ] as const) {
         const { address, key, position } = members[index]!;
@@ -170,9 +197,9 @@ describe("ValidatorRegistry, status", () => {
 
     it("needs no role, no publication and no lane", async () => {
       const { registry, gateway, manager, admin, members } = await loadFixture(deployRevoked);
-      await manager.grantRole(REGISTRY_ROLE, await admin.getAddress(), 0);
+      await manager.grantRole(PAUSER_ROLE, await admin.getAddress(), 0);
       await gateway.pauseAll();
-      await manager.revokeRole(REGISTRY_ROLE, await registry.getAddress());
+      await manager.revokeRole(PAUSER_ROLE, await registry.getAddress());
       await manager.setTargetClosed(await registry.getAddress(), true);
       await time.increase(8n * DAY);
       await registry.close(members[0]!.address);

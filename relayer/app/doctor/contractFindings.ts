@@ -34,7 +34,7 @@ function codeFinding(
 
 function epochFinding(chain: ChainConfig, signal: AbortSignal): Promise<Finding> {
   const remedy =
-    "let relayers with send: true run, which renew it; one that has ended is restored by the timelock (restoreEpoch)";
+    "let relayers with send: true run, which renew it; one that has ended is restored by RECOVERY (restoreEpoch)";
   return find(chain.name, "has a signer set that holds on", remedy, async () => {
     const access = new ChainAccess(chain);
     const { epoch, validUntil } = await access.currentEpoch(signal);

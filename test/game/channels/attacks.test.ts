@@ -156,7 +156,7 @@ describe("StateChannels: attacks", () => {
     expect(there).to.equal(1_000_000n - 2n * DEPOSIT);
     await expect(channels.connect(accounts[0]!).withdraw(token, accounts[0]!)).to.be.revertedWithCustomError(
       channels,
-      "NoPayout",
+      "NothingOwed",
     );
     await expect(
       accounts[0]!.sendTransaction({ to: channels, value: 1n, gasLimit: 100_000 }),

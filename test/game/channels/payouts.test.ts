@@ -193,13 +193,10 @@ describe("StateChannels: payouts", () => {
 
   it("withdrawn to nobody, or where nothing is owed, revert", async () => {
     const { channels, accounts } = await loadFixture(deployChannels);
-    await expect(channels.withdraw(CHANNEL_BNB, ZeroAddress)).to.be.revertedWithCustomError(
-      channels,
-      "NoPayoutReceiver",
-    );
+    await expect(channels.withdraw(CHANNEL_BNB, ZeroAddress)).to.be.revertedWithCustomError(channels, "ZeroReceiver");
     await expect(channels.withdraw(CHANNEL_BNB, accounts[0]!))
-      .to.be.revertedWithCustomError(channels, "NoPayout")
-      .withArgs(accounts[0]!, CHANNEL_BNB);
+      .to.be.revertedWithCustomError(channels, "NothingOwed")
+      .withArgs(CHANNEL_BNB);
   });
 
   it("add up where several channels keep some", async () => {

@@ -298,7 +298,7 @@ describe("Marketplace: payments", () => {
       expect(await market.connect(artist).withdraw.staticCall(gold, RECEIVER)).to.equal(royalty);
       const paid = market.connect(artist).withdraw(gold, RECEIVER);
       await expect(paid).to.changeTokenBalances(gold, [market, RECEIVER], [-royalty, royalty]);
-      await expect(paid).to.emit(market, "Withdrawn").withArgs(artist.address, order.token, RECEIVER, royalty);
+      await expect(paid).to.emit(market, "PayoutWithdrawn").withArgs(artist.address, order.token, RECEIVER, royalty);
       expect(await market.owed(artist, BNB)).to.equal(royalty);
       await expect(market.connect(alice).withdraw(BNB, RECEIVER)).to.changeEtherBalances(
         [market, RECEIVER],
@@ -341,7 +341,7 @@ describe("Marketplace: payments", () => {
         await expect(market.connect(carol).creditRevenue(GAME, token))
           .to.emit(market, "FeesCredited")
           .withArgs(GAME, token, fee);
-        expect(await splitter.developerDue(developer, token)).to.equal((fee * 7n) / 10n);
+        expect(await splitter.owed(developer, token)).to.equal((fee * 7n) / 10n);
         expect(await splitter.outstanding(token)).to.equal(fee);
         expect(await market.feesOf(GAME, token)).to.equal(0n);
         expect(await held(fixture, token === BNB ? BNB : gold)).to.equal(await dues(fixture, token));

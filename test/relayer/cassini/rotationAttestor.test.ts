@@ -70,6 +70,13 @@ describe("rotations that an operator signs", () => {
     for (const target of TARGETS) expect(await signed(target)).to.deep.equal([first, home.epoch]);
   });
 
+  it("are none of a restored epoch", async () => {
+    const restored = { ...home.epoch, restored: true };
+    home.epoch = restored;
+    await step(await attestor());
+    for (const target of TARGETS) expect(await signed(target)).to.deep.equal([]);
+  });
+
   it("are signed once, after a restart as well", async () => {
     const started = await attestor();
     for (const again of [started, started, await attestor()]) await step(again);

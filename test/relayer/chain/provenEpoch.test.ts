@@ -41,8 +41,8 @@ describe("EndpointQuorum.currentEpoch", () => {
   });
 
   it("proves the current epoch and its set", async () => {
-    const floor = 1n << 64n;
-    await node.rpc("anvil_setStorageAt", [GATEWAY, QUORUM_SLOT, toBeHex(floor | 7n, 32)]);
+    const [previous, elected] = [1n << 64n, 7n << 192n];
+    await node.rpc("anvil_setStorageAt", [GATEWAY, QUORUM_SLOT, toBeHex(elected | previous | 7n, 32)]);
     await node.rpc("anvil_setStorageAt", [GATEWAY, epochSlot(7n), toBeHex((99n << 160n) | BigInt(SET), 32)]);
     await node.rpc("anvil_setCode", [SET, concat(["0x00", ...SIGNERS])]);
     expect(await reader.currentEpoch(GATEWAY, await latest(), signal)).to.deep.equal({
@@ -50,6 +50,11 @@ describe("EndpointQuorum.currentEpoch", () => {
       validUntil: 99n,
       signers: SIGNERS,
     });
+  });
+
+  it("proves that the current epoch was restored", async () => {
+    await node.rpc("anvil_setStorageAt", [GATEWAY, QUORUM_SLOT, toBeHex((6n << 192n) | 7n, 32)]);
+    expect(await reader.currentEpoch(GATEWAY, await latest(), signal)).to.include({ epoch: 7n, restored: true });
   });
 
   it("refuses a set that the block's state does not hold", async () => {

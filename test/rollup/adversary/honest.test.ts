@@ -1,6 +1,7 @@
 import { loadFixture, mine } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { ethers } from "hardhat";
+import { ZeroAddress } from "ethers";
 import type { Transaction } from "../../../protocol/ledger/transactions";
 import { Random } from "../../support/random";
 import { player, segmentOf } from "../../support/ledger";
@@ -218,7 +219,7 @@ describe("an honest sequencer", () => {
       await expect(rollup.connect(prover).proveFraud(proof)).to.be.revertedWithCustomError(refusing, error);
       expect(await rollup.batchHashOf(posted.batch.number)).to.equal(posted.hash);
       expect((await rollup.posterOf(sequencer)).bond).to.equal(PARAMS.bond);
-      expect(await rollup.rewardOf(prover)).to.equal(0n);
+      expect(await rollup.owed(prover, ZeroAddress)).to.equal(0n);
     });
   }
 });

@@ -1,5 +1,6 @@
 import { mine, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
+import { ZeroAddress } from "ethers";
 import { encodeTransaction } from "../../../protocol/ledger/transactions";
 import { DAY, Layer2, PARAMS, bodyOf } from "../../support/rollup/rollup";
 import { ALICE, BOB, expectCaught, openScene } from "../../support/rollup/lies";
@@ -74,7 +75,7 @@ describe("a challenger as a process", () => {
       PARAMS.bond / 2n,
       PARAMS.bond / 2n,
     ]);
-    expect(await rollup.rewardOf(rig.sender.address)).to.equal(0n);
+    expect(await rollup.owed(rig.sender.address, ZeroAddress)).to.equal(0n);
   });
 
   it("executes forced transactions whose logs nobody has any more", async () => {

@@ -1,6 +1,6 @@
 import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
-import { getBytes, hexlify } from "ethers";
+import { ZeroAddress, getBytes, hexlify } from "ethers";
 import type { OperatorMock } from "../../../typechain-types";
 import { deploy } from "../../support/crosschain";
 import { PARAMS } from "../../support/rollup/rollup";
@@ -278,7 +278,7 @@ describe("RollupVault: refunds", () => {
     await contract.setRefuses(true);
     await bankOf.freeze();
     await expect(bank.refund(number, bankOf.layer2.entries[Number(number)]!))
-      .to.emit(bank, "Owed")
-      .withArgs(contract, BNB_ASSET, 5);
+      .to.emit(bank, "PayoutKept")
+      .withArgs(contract, ZeroAddress, 5);
   });
 });

@@ -1,7 +1,7 @@
 import { setBalance, takeSnapshot } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { ethers } from "hardhat";
-import { concat, hexlify, keccak256, parseEther } from "ethers";
+import { ZeroAddress, concat, hexlify, keccak256, parseEther } from "ethers";
 import type { AssetReceiverMock, OperatorMock } from "../../../typechain-types";
 import { deploy } from "../../support/crosschain";
 import { PARAMS } from "../../support/rollup/rollup";
@@ -244,21 +244,19 @@ describe("RollupVault: exits", () => {
       await bankOf.finalize();
       await contract.setRefuses(true);
       const sent = bank.claimExit(batch, exit);
-      await expect(sent).to.emit(bank, "Owed").withArgs(contract, BNB_ASSET, 500);
+      await expect(sent).to.emit(bank, "PayoutKept").withArgs(contract, ZeroAddress, 500);
       await expect(sent).to.changeEtherBalances([bank, contract], [0, 0]);
-      expect(await bank.owed(contract, BNB_ASSET)).to.equal(500);
+      expect(await bank.owed(contract, ZeroAddress)).to.equal(500);
       expect(await bank.heldOf(BNB_ASSET)).to.equal(0);
       await expect(bank.claimExit(batch, exit)).to.be.revertedWithCustomError(bank, "LeafClaimed");
 
       const to = await games.players[7]!.getAddress();
-      await expect(bank.withdrawOwed(BNB_ASSET, to)).to.be.revertedWithCustomError(bank, "NothingWaits");
+      await expect(bank.withdraw(ZeroAddress, to)).to.be.revertedWithCustomError(bank, "NothingOwed");
       const withdrawal = (receiver: string) =>
-        contract.execute(bank, bank.interface.encodeFunctionData("withdrawOwed", [BNB_ASSET, receiver]));
+        contract.execute(bank, bank.interface.encodeFunctionData("withdraw", [ZeroAddress, receiver]));
       await expect(withdrawal(await contract.getAddress())).to.be.revertedWithCustomError(contract, "CoinRefused");
       await expect(withdrawal(to)).to.changeEtherBalances([bank, to], [-500, 500]);
-      await expect(withdrawal(to))
-        .to.be.revertedWithCustomError(bank, "NothingWaits")
-        .withArgs(await contract.getAddress());
+      await expect(withdrawal(to)).to.be.revertedWithCustomError(bank, "NothingOwed").withArgs(ZeroAddress);
     });
 
     describe("[gas]", () => {
@@ -276,8 +274,8 @@ describe("RollupVault: exits", () => {
           "NotEnoughGasToPay",
         );
         await expect(bank.escape(frozen, balance, account))
-          .to.emit(bank, "Owed")
-          .withArgs(burner, BNB_ASSET, 500);
+          .to.emit(bank, "PayoutKept")
+          .withArgs(burner, ZeroAddress, 500);
       });
     });
 
@@ -297,9 +295,7 @@ describe("RollupVault: exits", () => {
       const call = bank.interface.encodeFunctionData("withdrawOwedItems", [sword, to]);
       await expect(contract.execute(bank, call)).to.emit(bank, "OwedItemsWithdrawn").withArgs(contract, sword, to, 2);
       expect(await assets.balanceOf(to, sword)).to.equal(2);
-      await expect(contract.execute(bank, call))
-        .to.be.revertedWithCustomError(bank, "NothingWaits")
-        .withArgs(await contract.getAddress());
+      await expect(contract.execute(bank, call)).to.be.revertedWithCustomError(bank, "NothingOwed").withArgs(assets);
     });
 
     it("gain nothing by calling back in", async () => {
@@ -320,17 +316,19 @@ describe("RollupVault: exits", () => {
     it("wait where the token answers false, and are paid once it moves again", async () => {
       const { bank, batch, gold, bnb, games } = await load(withFinalExits);
       await games.gold.setAnswersFalse(true);
-      await expect(bank.claimExit(batch, gold)).to.emit(bank, "Owed").withArgs(alice.address, GOLD_ASSET, 200);
+      await expect(bank.claimExit(batch, gold))
+        .to.emit(bank, "PayoutKept")
+        .withArgs(alice.address, games.gold.target, 200);
       await expect(bank.claimExit(batch, bnb)).to.changeEtherBalance(alice.address, 100);
       const owner = await ethers.getImpersonatedSigner(alice.address);
       await setBalance(alice.address, parseEther("1"));
-      await expect(bank.connect(owner).withdrawOwed(GOLD_ASSET, alice.address))
+      await expect(bank.connect(owner).withdraw(games.gold.target, alice.address))
         .to.be.revertedWithCustomError(bank, "SafeERC20FailedOperation")
         .withArgs(await games.gold.getAddress());
       await games.gold.setAnswersFalse(false);
-      await expect(bank.connect(owner).withdrawOwed(GOLD_ASSET, alice.address))
-        .to.emit(bank, "OwedWithdrawn")
-        .withArgs(alice.address, GOLD_ASSET, alice.address, 200);
+      await expect(bank.connect(owner).withdraw(games.gold.target, alice.address))
+        .to.emit(bank, "PayoutWithdrawn")
+        .withArgs(alice.address, games.gold.target, alice.address, 200);
       expect(await games.gold.balanceOf(alice.address)).to.equal(200);
     });
 
@@ -351,7 +349,7 @@ describe("RollupVault: exits", () => {
         abi.encodeFunctionData("escape", [batch as never, leaf, other]),
         abi.encodeFunctionData("escapeSession", [batch as never, leaf, leaf, [], []]),
         abi.encodeFunctionData("refund", [0, "0x"]),
-        abi.encodeFunctionData("withdrawOwed", [GOLD_ASSET, to]),
+        abi.encodeFunctionData("withdraw", [games.gold.target, to]),
         abi.encodeFunctionData("withdrawOwedItems", [sword, to]),
         abi.encodeFunctionData("deposit", [GOLD_ASSET, 1, to, 0]),
         abi.encodeFunctionData("depositItems", [sword, 1, to, 0]),
@@ -380,17 +378,17 @@ describe("RollupVault: exits", () => {
       await bankOf.finalize();
       await qsc.connect(of.pauser).pause();
       await expect(bank.claimExit(batch, bankOf.proof(3)))
-        .to.emit(bank, "Owed")
-        .withArgs(alice.address, 3, 100);
+        .to.emit(bank, "PayoutKept")
+        .withArgs(alice.address, qsc, 100);
       await qsc.connect(of.pauser).unpause();
       await qsc.connect(of.freezer).setFrozenTokens(bank, 300);
       await expect(bank.claimExit(batch, bankOf.proof(4)))
-        .to.emit(bank, "Owed")
-        .withArgs(alice.address, 3, 50);
+        .to.emit(bank, "PayoutKept")
+        .withArgs(alice.address, qsc, 50);
       await qsc.connect(of.freezer).setFrozenTokens(bank, 0);
       const owner = await ethers.getImpersonatedSigner(alice.address);
       await setBalance(alice.address, parseEther("1"));
-      await expect(bank.connect(owner).withdrawOwed(3, of.bob)).to.changeTokenBalance(qsc, of.bob, 150);
+      await expect(bank.connect(owner).withdraw(qsc, of.bob)).to.changeTokenBalance(qsc, of.bob, 150);
     });
   });
 

@@ -145,8 +145,8 @@ describe("RollupVault: fees", () => {
     await vault.setRefuses(true);
     await bank.setPostingRepayment(vault, 1);
     await expect(bank.claimFees(batch, bankOf.proof(7)))
-      .to.emit(bank, "Owed")
-      .withArgs(vault, BNB_ASSET, 4);
+      .to.emit(bank, "PayoutKept")
+      .withArgs(vault, ZeroAddress, 4);
   });
 
   it("that a game has not collected leave after a freeze, and not before", async () => {

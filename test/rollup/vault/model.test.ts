@@ -403,15 +403,19 @@ class Run {
     this.claimed.add(proof.index);
   }
 
+  private async assetOf(token: string): Promise<number> {
+    for (let asset = 0; ; asset++) if ((await this.fixture.bank.tokenOf(asset)) === token) return asset;
+  }
+
   /** Records a failed payment. */
   private async settle(sent: ReturnType<VaultFixture["bank"]["claimExit"]>): Promise<void> {
     const { bank } = this.fixture;
     const receipt = await (await sent).wait();
     for (const log of receipt?.logs ?? []) {
       const parsed = bank.interface.parseLog(log);
-      if (parsed?.name !== "Owed" && parsed?.name !== "ItemsOwed") continue;
-      const [owner, what, amount] = [...parsed.args] as [string, bigint, bigint];
-      const key = parsed.name === "Owed" ? Sums.asset(Number(what)) : Sums.item(what);
+      if (parsed?.name !== "PayoutKept" && parsed?.name !== "ItemsOwed") continue;
+      const [owner, what, amount] = [...parsed.args] as [string, string | bigint, bigint];
+      const key = typeof what === "string" ? Sums.asset(await this.assetOf(what)) : Sums.item(what);
       const known = this.owed.get(`${owner} ${key}`);
       if (known === undefined) this.owed.set(`${owner} ${key}`, { owner, key, amount });
       else known.amount += amount;
@@ -446,7 +450,7 @@ class Run {
     const [what, number] = owed.key.split(" ") as [string, string];
     const call =
       what === "asset"
-        ? bank.interface.encodeFunctionData("withdrawOwed", [number, to])
+        ? bank.interface.encodeFunctionData("withdraw", [await bank.tokenOf(number), to])
         : bank.interface.encodeFunctionData("withdrawOwedItems", [number, to]);
     if (owed.key === Sums.asset(SILVER_ASSET) && !this.silverMoves) return this.moods();
     const contract = await this.contractAt(owed.owner);

@@ -204,6 +204,6 @@ describe("Dispute", () => {
     expect(await failureOf(it.contract.conclude(first.account, first.client.state))).to.equal("WrongChannelPhase");
     expect(
       await failureOf(it.contract.withdraw(first.account, it.channel.participants[0]?.account as string)),
-    ).to.equal("NoPayout");
+    ).to.equal("NothingOwed");
   });
 });

@@ -55,7 +55,12 @@ export const TARGETS: readonly Target[] = [
     module: "staking",
     sources: [...POOL, "staking/NodeStaking.sol"],
     contracts: { NodeStaking: "staking/NodeStaking.sol" },
-    tests: ["staking/NodeStaking.test.ts", "staking/nodeBonds.test.ts", "staking/NodeStakingModel.test.ts"],
+    tests: [
+      "staking/NodeStaking.test.ts",
+      "staking/nodeBonds.test.ts",
+      "validators/authority.test.ts",
+      "staking/NodeStakingModel.test.ts",
+    ],
   },
   {
     module: "staking",
@@ -79,8 +84,21 @@ export const TARGETS: readonly Target[] = [
       "validators/delegation/rewards.test.ts",
       "validators/delegation/slash.test.ts",
       "validators/delegation/hostileToken.test.ts",
+      "validators/authority.test.ts",
       "validators/delegation/model.test.ts",
     ],
+  },
+  {
+    module: "qsc",
+    sources: ["qsc/Lockbox.sol", "qsc/libraries/Permits.sol"],
+    contracts: { Lockbox: "qsc/Lockbox.sol" },
+    tests: ["qsc/Lockbox.test.ts", "qsc/LockboxHostile.test.ts", "qsc/LockboxModel.test.ts"],
+  },
+  {
+    module: "validators",
+    sources: ["validators/RegistryBound.sol"],
+    contracts: { NodeStaking: "staking/NodeStaking.sol" },
+    tests: ["validators/authority.test.ts"],
   },
   {
     module: "validators",
@@ -100,6 +118,7 @@ export const TARGETS: readonly Target[] = [
       "validators/ValidatorRegistry.test.ts",
       "validators/admission.test.ts",
       "validators/status.test.ts",
+      "validators/authority.test.ts",
       "validators/equivocation.test.ts",
       "validators/ValidatorRegistryModel.test.ts",
     ],
@@ -172,6 +191,7 @@ export const TARGETS: readonly Target[] = [
     module: "game",
     sources: [
       "game/StateChannels.sol",
+      "token/Payouts.sol",
       "token/libraries/BoundedPayment.sol",
       "game/libraries/ChannelHash.sol",
       "game/libraries/RoundPayout.sol",

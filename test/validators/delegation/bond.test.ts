@@ -234,7 +234,10 @@ describe("Delegation: bonding and leaving", () => {
         await loadFixture(unbonding);
       await close(validator);
       await manager.setTargetClosed(address, true);
-      await expect(close(validator)).to.be.revertedWithCustomError(delegation, "AccessManagedUnauthorized");
+      await expect(delegation.setRegistry(ann.address)).to.be.revertedWithCustomError(
+        delegation,
+        "AccessManagedUnauthorized",
+      );
       await undelegate(ann, validator, cos(70));
       await at(readyAt + UNBONDING);
       await expect(withdraw(ann, validator, 0)).to.changeTokenBalance(token, ann.address, cos(30));

@@ -27,7 +27,8 @@ async function deployed() {
     await token.mint(account.address, cos(1_000));
     await token.connect(account).approve(address, MaxUint256);
   }
-  // The admin holds every role here.
+  await delegation.setRegistry(admin);
+  await delegation.setLiveness(admin);
   await delegation.open(validator.address, 0, 0, 0);
   await delegation.reseat(ZeroAddress, validator.address);
   await delegation.connect(ann).delegate(validator.address, cos(100));

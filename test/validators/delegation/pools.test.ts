@@ -57,8 +57,8 @@ describe("Delegation: pools and their terms", () => {
       const { delegation, delegators } = await loadFixture(deployDelegation);
       const [stranger] = delegators;
       await expect(delegation.connect(stranger!.signer).open(stranger!.address, 0, 0, 0))
-        .to.be.revertedWithCustomError(delegation, "AccessManagedUnauthorized")
-        .withArgs(stranger!.address);
+        .to.be.revertedWithCustomError(delegation, "WrongCaller")
+        .withArgs(stranger!.address, await delegation.registry());
     });
 
     it("reverts the second time, also when the pool is closed", async () => {
@@ -103,8 +103,8 @@ describe("Delegation: pools and their terms", () => {
     it("reverts for anybody but the registry", async () => {
       const { delegation, validators } = await loadFixture(deployDelegation);
       await expect(delegation.connect(validators[0]!.signer).close(validators[0]!.address))
-        .to.be.revertedWithCustomError(delegation, "AccessManagedUnauthorized")
-        .withArgs(validators[0]!.address);
+        .to.be.revertedWithCustomError(delegation, "WrongCaller")
+        .withArgs(validators[0]!.address, await delegation.registry());
     });
 
     it("does nothing for an account without a pool, which can be opened later", async () => {

@@ -157,8 +157,8 @@ describe("Delegation: rewards", () => {
     it("reverts for anybody but the registry", async () => {
       const { delegation, one } = await loadFixture(deployed);
       await expect(delegation.connect(one.signer).settle(1, ZeroAddress, [], []))
-        .to.be.revertedWithCustomError(delegation, "AccessManagedUnauthorized")
-        .withArgs(one.address);
+        .to.be.revertedWithCustomError(delegation, "WrongCaller")
+        .withArgs(one.address, await delegation.registry());
     });
 
     it("reverts a second before the epoch's end, and succeeds at the second", async () => {
@@ -459,8 +459,8 @@ describe("Delegation: rewards", () => {
     it("begins and ends by the registry alone", async () => {
       const { delegation, one, two } = await loadFixture(deployed);
       await expect(delegation.connect(one.signer).reseat(two.address, one.address))
-        .to.be.revertedWithCustomError(delegation, "AccessManagedUnauthorized")
-        .withArgs(one.address);
+        .to.be.revertedWithCustomError(delegation, "WrongCaller")
+        .withArgs(one.address, await delegation.registry());
     });
   });
 

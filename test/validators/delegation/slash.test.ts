@@ -20,8 +20,8 @@ describe("Delegation: slashing", () => {
   it("reverts for anybody but the registry", async () => {
     const { delegation, ann, validator } = await loadFixture(bonded);
     await expect(delegation.connect(ann.signer).slash(validator.address, 1))
-      .to.be.revertedWithCustomError(delegation, "AccessManagedUnauthorized")
-      .withArgs(ann.address);
+      .to.be.revertedWithCustomError(delegation, "WrongCaller")
+      .withArgs(ann.address, await delegation.registry());
   });
 
   it("reverts for more than everything", async () => {

@@ -37,7 +37,16 @@ export class RealChain {
       return contract as Contract;
     };
     const manager = await create("AccessManager", [await deployer.getAddress()]);
-    const gateway = await create("Gateway", [await manager.getAddress(), minSigners, 1n, 1n, genesis]);
+    const gateway = await create("Gateway", [
+      await manager.getAddress(),
+      minSigners,
+      1n,
+      1n,
+      { ...genesis, epoch: 0n },
+    ]);
+    // The deployer stands in for the registry.
+    await (await gateway.getFunction("setRegistry")(await deployer.getAddress())).wait();
+    await (await gateway.getFunction("setEpoch")(genesis)).wait();
     const receiver = await create("ReceiverMock");
     const burst = await create("BurstSenderMock");
     const addresses = {

@@ -1,0 +1,54 @@
+import { task } from "hardhat/config";
+import { openDeployment } from "../openDeployment";
+import { parseAccount } from "../parseValues";
+import { Refusal } from "../refusal";
+import { openRevenueToken } from "../revenue/splitter";
+import { inWords, openSession, type Session } from "../session";
+import { rehearse, submit } from "../submit";
+import { withCommonParams, type CommonArgs } from "../taskParams";
+import { findHoldings, findPayouts, type Payout } from "./findPayouts";
+
+interface PayoutsArgs extends CommonArgs {
+  readonly withdraw?: boolean;
+  readonly token?: string;
+  readonly to?: string;
+}
+
+withCommonParams(task("payouts", "Shows everything that the contracts owe to an account, and withdraws it"))
+  .addFlag("withdraw", "Withdraw all of it; without this flag --from may be any address")
+  .addOptionalParam("token", "Only this one, which needs no logs: BNB, COS, the symbol of a QSC, or an address")
+  .addOptionalParam("to", "Who receives it; default: the account that sends")
+  .setAction(async (args: PayoutsArgs, hre): Promise<readonly Payout[]> => {
+    const session = await openSession(hre, args);
+    const deployment = await openDeployment(session);
+    const account = session.from ?? (await session.signer()).address;
+    const to = args.to === undefined ? account : parseAccount("to", args.to);
+    const payouts = await inWords(session, async () => {
+      const holdings =
+        args.token === undefined
+          ? await findHoldings(session, deployment, account)
+          : { tokens: [await tokenAddress(session, args.token)], items: [] };
+      return findPayouts(session, deployment, { ...holdings, account, to });
+    });
+    session.say(`${account} is owed${payouts.length === 0 ? " nothing" : ":"}`);
+    for (const { shown, source } of payouts) session.say(`  ${shown} from ${source}`);
+    if (args.withdraw === true) await withdrawAll(session, payouts, to);
+    else if (payouts.length > 0) session.say("Add --withdraw to have it paid");
+    return payouts;
+  });
+
+async function tokenAddress(session: Session, name: string): Promise<string> {
+  return name.startsWith("0x") ? parseAccount("token", name) : (await openRevenueToken(session, name)).address;
+}
+
+/** Withdraws each payout that can be paid: a token that is paused or frozen does not hold up the others. */
+async function withdrawAll(session: Session, payouts: readonly Payout[], to: string): Promise<void> {
+  const { address } = await session.signer();
+  const failures: string[] = [];
+  for (const { shown, source, call } of payouts) {
+    const failure = await rehearse(session, address, call).catch((error: Error) => error);
+    if (failure instanceof Error) failures.push(`${shown} from ${source}: ${failure.message}`);
+    else await submit(session, `Pay ${shown} from ${source} to ${to}`, call);
+  }
+  if (failures.length > 0) throw new Refusal(`still owed: ${failures.join("; ")}`);
+}

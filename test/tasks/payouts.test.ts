@@ -1,0 +1,54 @@
+import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { ethers } from "hardhat";
+import { MaxUint256, Wallet, ZeroAddress } from "ethers";
+import type { Payout } from "../../tasks/payouts/findPayouts";
+import { parts } from "../support/deployment";
+import { refusal, run, running } from "./support";
+
+/** The first account is owed BNB by the engine and the market, and by the engine and the splitter a token that only logs name. */
+async function owing() {
+  const { file, deployment } = await running();
+  const { deployer, multisig } = await parts();
+  const { engine, marketplace, revenue } = deployment.games!;
+  const token = await ethers.deployContract("HostileERC20Mock");
+  const allow = await deployment.revenueSplitter!.setTokenAllowed.populateTransaction(token, true);
+  await deployment.accessManager.connect(multisig).schedule(allow.to, allow.data, 0);
+  await time.increase(61);
+  await multisig.sendTransaction(allow);
+  await token.mint(deployer, 103);
+  for (const spender of [engine, revenue]) await token.approve(spender, MaxUint256);
+  await revenue.credit(1, token, 100);
+  const terms = { setup: "0x", players: 2, moveSeconds: 60, lifeSeconds: 6_000, invited: [] };
+  await engine.createGame(1, { ...terms, token: ZeroAddress, stake: 5 }, { value: 5 });
+  await engine.createGame(1, { ...terms, token, stake: 3 });
+  for (const session of [1, 2]) await engine.leaveGame(session);
+  await marketplace.deposit({ value: 7 });
+  const amounts = async (args = {}) =>
+    (await run<readonly Payout[]>(file, "payouts", args)).map(({ amount }) => amount);
+  return { token, amounts, to: Wallet.createRandom().address };
+}
+
+describe("payouts", () => {
+  it("shows what each contract owes in each token, to any address, and sends nothing", async () => {
+    const { token, amounts, to } = await loadFixture(owing);
+    expect(await amounts()).to.deep.equal([5n, 3n, 7n, 70n]);
+    expect(await amounts({ token: await token.getAddress() })).to.deep.equal([3n, 70n]);
+    expect(await amounts({ from: to })).to.deep.equal([]);
+  });
+
+  it("withdraws all of it", async () => {
+    const { token, amounts, to } = await loadFixture(owing);
+    await amounts({ withdraw: true, to });
+    expect([await ethers.provider.getBalance(to), await token.balanceOf(to)]).to.deep.equal([12n, 73n]);
+    expect(await amounts()).to.deep.equal([]);
+  });
+
+  it("withdraws the rest where one token refuses, and fails", async () => {
+    const { token, amounts, to } = await loadFixture(owing);
+    await token.setAnswersFalse(true);
+    await refusal(amounts({ withdraw: true, to }));
+    expect(await ethers.provider.getBalance(to)).to.equal(12n);
+    expect(await amounts()).to.deep.equal([3n, 70n]);
+  });
+});
