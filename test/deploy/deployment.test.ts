@@ -431,7 +431,7 @@ describe("deployment", () => {
     const record = (await options.recorder.load())!;
     const nodes = await ethers.getContractAt("NodeStaking", record.contracts.NodeStaking!.address);
     await nodes.setRegistry(record.deployer);
-    await expect(deploy(options)).to.be.rejected;
+    expect(await deploy(options).catch((error: unknown) => error)).to.be.instanceOf(Error);
     expect((await options.recorder.load())?.handedOver).to.equal(false);
     const findings = (await readWiring(record, ethers.provider, testArtifacts)).flatMap((wire) => wire.findings);
     expect(findings.find(({ subject }) => subject === "NodeStaking registry")).to.include({
