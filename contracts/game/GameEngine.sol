@@ -9,9 +9,9 @@ import {IRevenueSplitter} from "../staking/IRevenueSplitter.sol";
 import {Payouts} from "../token/Payouts.sol";
 import {IGame} from "./IGame.sol";
 import {IGameEngine, Phase, Session, Terms} from "./IGameEngine.sol";
-import {IGameRegistry} from "./IGameRegistry.sol";
+import {Game, IGameRegistry} from "./IGameRegistry.sol";
 import {IGameRevenue} from "./IGameRevenue.sol";
-import {GameCall} from "./libraries/GameCall.sol";
+import {GameCall, Rules} from "./libraries/GameCall.sol";
 
 /// @title GameEngine
 /// @notice See `IGameEngine` and `DESIGN.md`.
@@ -55,11 +55,11 @@ contract GameEngine is IGameEngine, Payouts {
         // Check
         _requireTerms(terms);
         IGame rules = REGISTRY.rulesForNew(gameId);
-        bytes memory state = _firstState(gameId, rules, terms);
+        Game memory game = REGISTRY.gameOf(gameId);
+        bytes memory state = _firstState(gameId, GameCall.rulesOf(rules, game.callGas), terms);
 
         // Effect
         sessionId = ++sessionCount;
-        uint16 rakeBps = REGISTRY.gameOf(gameId).rakeBps;
         _sessions[sessionId] = Session({
             rules: rules,
             deadline: 0,
@@ -69,14 +69,15 @@ contract GameEngine is IGameEngine, Payouts {
             gameId: SafeCast.toUint64(gameId),
             stake: terms.stake,
             moveSeconds: terms.moveSeconds,
-            rakeBps: rakeBps,
+            callGas: game.callGas,
+            rakeBps: game.rakeBps,
             inviteOnly: terms.invited.length != 0,
             token: terms.token,
             lifeSeconds: terms.lifeSeconds,
             endedAt: 0
         });
         _states[sessionId] = state;
-        emit SessionCreated(sessionId, gameId, msg.sender, terms, rakeBps, state);
+        emit SessionCreated(sessionId, gameId, msg.sender, terms, game.rakeBps, state);
         _invite(sessionId, terms.invited);
         _sit(sessionId, terms.players);
 
@@ -127,7 +128,7 @@ contract GameEngine is IGameEngine, Payouts {
         uint256 deadline = session.deadline;
         if (block.timestamp > deadline) revert MoveTooLate(block.timestamp, deadline);
         uint256 seat = _requireSeat(sessionId);
-        (bool ok, bytes memory next) = GameCall.play(session.rules, _states[sessionId], seat, move);
+        (bool ok, bytes memory next) = GameCall.play(_rulesOf(session), _states[sessionId], seat, move);
         if (!ok) revert MoveRefused(sessionId, seat);
 
         // Effect
@@ -145,7 +146,7 @@ contract GameEngine is IGameEngine, Payouts {
         // Effect: the result of a missed deadline does not depend on the time of this call.
         if (deadline < session.end) {
             bytes memory state = _states[sessionId];
-            (bool ok, bytes memory next) = GameCall.expire(session.rules, state);
+            (bool ok, bytes memory next) = GameCall.expire(_rulesOf(session), state);
             if (ok && keccak256(next) != keccak256(state)) {
                 emit MoveMissed(sessionId);
                 return _goOn(sessionId, session, next);
@@ -198,7 +199,7 @@ contract GameEngine is IGameEngine, Payouts {
     /// @dev Stores the state after a move was made or missed, then settles, voids or continues the session.
     function _goOn(uint256 sessionId, Session storage session, bytes memory next) private {
         _states[sessionId] = next;
-        (bool ok, bool over, uint256[] memory shareBps) = GameCall.outcome(session.rules, next, session.players);
+        (bool ok, bool over, uint256[] memory shareBps) = GameCall.outcome(_rulesOf(session), next, session.players);
         uint256 end = session.end;
         if (!ok || (!over && block.timestamp > end)) _void(sessionId, session);
         else if (over) _settle(sessionId, session, shareBps);
@@ -291,7 +292,7 @@ contract GameEngine is IGameEngine, Payouts {
     }
 
     /// @dev Initial state of the game. Rules are pure, so it would be the same at the start of the session.
-    function _firstState(uint256 gameId, IGame rules, Terms calldata terms) private view returns (bytes memory state) {
+    function _firstState(uint256 gameId, Rules rules, Terms calldata terms) private view returns (bytes memory state) {
         bool ok;
         (ok, state) = GameCall.start(rules, terms.setup, terms.players);
         if (!ok) revert StartRefused(gameId);
@@ -309,5 +310,9 @@ contract GameEngine is IGameEngine, Payouts {
         uint8 stored = _seats[sessionId][msg.sender];
         if (stored == 0 || stored == INVITED) revert NotSeated(sessionId, msg.sender);
         return stored - 1;
+    }
+
+    function _rulesOf(Session storage session) private view returns (Rules) {
+        return GameCall.rulesOf(session.rules, session.callGas);
     }
 }

@@ -13,7 +13,7 @@ const SIZES: Readonly<Record<string, readonly number[]>> = {
   Balance: [4, 4, 16],
   Item: [4, 32, 8],
   Allowance: [4, 32, 8],
-  Game: [8, 20, 4, 2, 16],
+  Game: [8, 20, 4, 2, 4, 16],
   Session: [4, 16, 1, 1, 1, 4, 4, 8, 8, 32],
   Exit: [20, 4, 16],
   ItemExit: [20, 32, 8],
@@ -109,7 +109,7 @@ describe("the ledger's vectors in Solidity", () => {
         after.nextLeaf,
         after.queue,
       ]);
-      const packed = ethers.solidityPacked(["bytes32", "uint32", "uint64"], [state.root, state.nextLeaf, state.queue]);
+      const packed = ethers.solidityPacked(["bytes32", "uint32", "uint64", "uint64"], [...state]);
       expect(hexlify(keccak256(packed))).to.equal(after.hash);
     }
   });
