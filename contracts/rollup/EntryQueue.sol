@@ -5,7 +5,7 @@ import {AccessManaged} from "@openzeppelin/contracts/access/manager/AccessManage
 import {Head, IRollup} from "./IRollup.sol";
 import {LedgerMeter} from "./libraries/LedgerMeter.sol";
 import {LedgerQueue} from "./libraries/LedgerQueue.sol";
-import {QueuedEntry} from "./types/Batch.sol";
+import {QueuedEntry, nextQueueHash} from "./types/Batch.sol";
 
 /// @title The forced queue, whose entries every batch must consume in time
 /// @notice The vault queues deposits; anyone can queue transactions.
@@ -13,8 +13,7 @@ abstract contract EntryQueue is IRollup, AccessManaged {
     /// @notice Maximum length of a forced transaction; every valid one is shorter.
     uint256 public constant MAX_FORCED_BYTES = 512;
     /// @notice Highest price per unit of the meter, so that the queue stays affordable: the most expensive entry costs
-    /// less than 0.002 BNB.
-    /// 0.002 BNB.
+    /// less than 0.003 BNB.
     uint256 public constant MAX_ENTRY_PRICE = 1 gwei;
 
     /// @dev `queueLength` is maintained here, the other fields by `Rollup`.
@@ -76,9 +75,14 @@ abstract contract EntryQueue is IRollup, AccessManaged {
     /// @dev Reverts unless these are the queue's entries from `first` on.
     function _requireEntries(uint256 first, bytes[] calldata entries) internal view {
         for (uint256 i = 0; i < entries.length; ++i) {
-            (bytes27 given, bytes27 expected) = (bytes27(keccak256(entries[i])), _entries[first + i].entryHash);
+            bytes27 given = _queueHashWith(first + i, keccak256(entries[i]));
+            bytes27 expected = _entries[first + i].queueHash;
             if (given != expected) revert WrongEntry(first + i, given, expected);
         }
+    }
+
+    function _queueHashWith(uint256 number, bytes32 entryHash) private view returns (bytes27) {
+        return nextQueueHash(number == 0 ? bytes27(0) : _entries[number - 1].queueHash, entryHash);
     }
 
     function _requireFee(uint256 fee) private view {
@@ -88,7 +92,7 @@ abstract contract EntryQueue is IRollup, AccessManaged {
     function _enqueue(bytes memory entry) private returns (uint64 number) {
         if (_head.frozen) revert RollupIsFrozen();
         number = _head.queueLength++;
-        _entries[number] = QueuedEntry(bytes27(keccak256(entry)), uint40(block.timestamp));
+        _entries[number] = QueuedEntry(_queueHashWith(number, keccak256(entry)), uint40(block.timestamp));
         emit EntryQueued(number, entry);
     }
 }

@@ -70,6 +70,7 @@ interface IRollupVault is IPayouts {
 
     error AssetNotListed(uint32 asset);
     error AssetListedAlready(address token, uint32 asset);
+    error ListingTooEarly(uint256 at);
     error NotAToken(address token);
     /// @dev The value of the call must be the price of an entry, plus the amount if the asset is BNB.
     error WrongDepositPayment(uint256 value, uint256 required);
@@ -128,6 +129,7 @@ interface IRollupVault is IPayouts {
 
     /// @notice Queues a game in an asset, with its rules and rake from the registry. Anyone may call, repeatedly.
     /// Reverts if the game is unknown or retired, or if it takes a rake in a token that the splitter does not allow.
+    /// All callers together can list one game a second, and 16 at once.
     function listGame(uint256 gameId, uint32 asset) external payable returns (uint64 entry);
 
     /// @notice Pays an exit leaf (`Exit` or `ItemExit`) of a final state to its owner, once. Anyone may call.

@@ -22,7 +22,7 @@ import {LedgerProof} from "./libraries/LedgerProof.sol";
 import {LedgerQueue} from "./libraries/LedgerQueue.sol";
 import {SessionEnd} from "./libraries/SessionEnd.sol";
 import {VaultEntry} from "./libraries/VaultEntry.sol";
-import {Batch} from "./types/Batch.sol";
+import {Batch, nextQueueHash} from "./types/Batch.sol";
 
 /// @title RollupVault
 /// @notice See `IRollupVault` and `DESIGN.md`.
@@ -44,6 +44,8 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
     /// @inheritdoc IRollupVault
     uint256 public constant MAX_WEI_PER_BATCH = 0.1 ether;
     uint32 private constant BNB_ASSET = 0;
+    /// @dev Listings that are possible at once; each second adds one. Every follower fetches the code of each.
+    uint256 private constant MAX_SAVED_LISTINGS = 16;
 
     /// @inheritdoc IRollupVault
     IRollup public immutable ROLLUP;
@@ -64,6 +66,8 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
     BitMaps.BitMap private _claimed;
     BitMaps.BitMap private _refunded;
     Repayment private _repayment;
+    /// @dev Unix seconds up to which listings have used layer 1's time.
+    uint256 private _listedUntil;
 
     constructor(address authority, VaultParams memory params) AccessManaged(authority) {
         ROLLUP = params.rollup;
@@ -134,6 +138,11 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
         IGame rules = _REGISTRY.rulesForNew(gameId);
         Game memory game = _REGISTRY.gameOf(gameId);
         if (game.rakeBps != 0 && !_SPLITTER.isTokenAllowed(token)) revert IRevenueSplitter.TokenNotAllowed(token);
+        uint256 listedUntil = Math.max(_listedUntil, block.timestamp - MAX_SAVED_LISTINGS) + 1;
+        if (listedUntil > block.timestamp) revert ListingTooEarly(listedUntil);
+
+        // Effect
+        _listedUntil = listedUntil;
 
         // Interaction: the cast is safe, because the registry numbers games in 64 bits.
         entry = ROLLUP.enqueue{value: price}(
@@ -230,7 +239,8 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
         Head memory head = ROLLUP.head();
         if (!head.frozen) revert IRollup.RollupIsNotFrozen();
         if (number < head.queue) revert EntryConsumed(number);
-        (bytes27 given, bytes27 expected) = (bytes27(keccak256(entry)), ROLLUP.entryOf(number).entryHash);
+        bytes27 before = number == 0 ? bytes27(0) : ROLLUP.entryOf(number - 1).queueHash;
+        (bytes27 given, bytes27 expected) = (nextQueueHash(before, keccak256(entry)), ROLLUP.entryOf(number).queueHash);
         if (given != expected) revert IRollup.WrongEntry(number, given, expected);
         bytes memory content = entry;
         bool isItems = content.isItems();

@@ -4,6 +4,7 @@ import type { ErrorCatalogue } from "./words";
 export const LAYER2_ERRORS: ErrorCatalogue = {
   AssetNotListed: ["the token is not listed on layer 2", "deposit one that is"],
   AssetListedAlready: ["the token is listed already", "use its number"],
+  ListingTooEarly: ["layer 2 lists one game a second, and others came first", "send it again"],
   NotAToken: ["there is no token at this address", "check the address"],
   NotADeposit: ["items sent directly would be lost", "deposit them by depositItems"],
   RepaymentTooHigh: ["the repayment exceeds the most that a batch may cost", "repay less"],

@@ -1,4 +1,4 @@
-import { getBytes, keccak256 } from "ethers";
+import { getBytes } from "ethers";
 import type { RollupTarget } from "../../protocol/certificate";
 import { RelayerError, isRetriable } from "../base/errors";
 import type { BlockBody, BodyReader, ChainReader, VerifiedBlock } from "../base/ports";
@@ -7,6 +7,7 @@ import { entriesWithin } from "./queuedEntries";
 import { ROLLUP } from "../../protocol/abi/rollup";
 import { type QueuedEntry } from "./rollupCalls";
 import type { RollupView } from "./rollupView";
+import { EMPTY_QUEUE_HASH, nextQueueHash } from "./queueHash";
 
 /** Another node, for entries whose logs no endpoint has any more. */
 export interface EntryPeer {
@@ -17,18 +18,21 @@ export interface EntryPeer {
   ): Promise<ReadonlyMap<bigint, Uint8Array>>;
 }
 
+/** The contract's record of the last one of consecutive entries, and the queue's hash before the first. */
+interface Expected extends QueuedEntry {
+  readonly before: string;
+}
+
 /** Old blocks that are skipped at once if no endpoint has their logs any more. */
 const BLOCKS_WITHOUT_LOGS = 20_000n;
 /** Age up to which every endpoint should have logs. */
 const LOGS_KEPT_SECONDS = 86_400n;
-/** Concurrent reads of entry hashes. */
-const CONCURRENT = 16;
+/** Missing entries that are searched concurrently. */
+const CONCURRENT = 16n;
 /** Endpoints that are asked in turn for a missing log. */
 const LOG_ATTEMPTS = 3;
 /** Most blocks searched per second of chain time. */
 const BLOCKS_OF_A_SECOND = 16n;
-/** Length of a bytes27 in hex, with its prefix. */
-const HASH_DIGITS = 56;
 
 const ENTRY_QUEUED = ROLLUP.getEvent("EntryQueued")?.topicHash ?? "";
 
@@ -38,9 +42,6 @@ const ENTRY_QUEUED = ROLLUP.getEvent("EntryQueued")?.topicHash ?? "";
  * hash in the contract.
  */
 export class QueueReader {
-  /** Numbers of stored entries that match the contract's hash. */
-  private readonly verified = new Set<bigint>();
-
   constructor(
     private readonly rollup: RollupTarget,
     private readonly deps: {
@@ -75,45 +76,45 @@ export class QueueReader {
 
   /** Returns the entries `from` (inclusive) to `to` (exclusive) as the contract has them at the end of `block`. */
   async entries(from: bigint, to: bigint, block: VerifiedBlock, signal: AbortSignal): Promise<readonly Uint8Array[]> {
-    const { store } = this.deps;
+    if (to <= from) return [];
+    const { store, view } = this.deps;
     const kept = new Map(await store.rollup.entries(this.rollup, from, to));
-    const unverified: bigint[] = [];
-    for (let number = from; number < to; number++) {
-      if (!kept.has(number) || !this.verified.has(number)) unverified.push(number);
-    }
-    for (let at = 0; at < unverified.length; at += CONCURRENT) {
-      await Promise.all(
-        unverified.slice(at, at + CONCURRENT).map(async (number) => {
-          kept.set(number, await this.verify(number, kept.get(number), block, signal));
-        }),
-      );
-    }
+    const [previous, { queueHash, queuedAt }] = await Promise.all([
+      from === 0n ? undefined : view.entry(from - 1n, block, signal),
+      view.entry(to - 1n, block, signal),
+    ]);
+    const expected = { before: previous?.queueHash ?? EMPTY_QUEUE_HASH, queueHash, queuedAt };
+    await this.repair(kept, [from, to], expected, block, signal);
     return Array.from({ length: Number(to - from) }, (_, i) => kept.get(from + BigInt(i)) as Uint8Array);
   }
 
-  private async verify(
-    number: bigint,
-    kept: Uint8Array | undefined,
+  /** Verifies a range of `kept`; finds wrong and missing entries by bisection, and replaces them, in the store too. */
+  private async repair(
+    kept: Map<bigint, Uint8Array>,
+    [from, to]: readonly [bigint, bigint],
+    expected: Expected,
     block: VerifiedBlock,
     signal: AbortSignal,
-  ): Promise<Uint8Array> {
+  ): Promise<void> {
     const { store, view } = this.deps;
-    const expected = await view.entry(number, block, signal);
-    if (kept !== undefined && isEntry(kept, expected)) {
-      this.verified.add(number);
-      return kept;
+    if (hashAfter(expected.before, kept, from, to) === expected.queueHash) return;
+    if (to - from === 1n) {
+      if (kept.has(from)) await store.rollup.dropEntry(this.rollup, from);
+      const found = await this.find(from, expected, block, signal);
+      kept.set(from, found);
+      return store.rollup.keepEntries(this.rollup, new Map([[from, found]]), undefined);
     }
-    if (kept !== undefined) await store.rollup.dropEntry(this.rollup, number);
-    const found = await this.find(number, expected, block, signal);
-    await store.rollup.keepEntries(this.rollup, new Map([[number, found]]), undefined);
-    this.verified.add(number);
-    return found;
+    const middle = (from + to) / 2n;
+    const { queueHash, queuedAt } = await view.entry(middle - 1n, block, signal);
+    const lower = this.repair(kept, [from, middle], { ...expected, queueHash, queuedAt }, block, signal);
+    if (to - from > CONCURRENT) await lower;
+    await Promise.all([lower, this.repair(kept, [middle, to], { ...expected, before: queueHash }, block, signal)]);
   }
 
   /** Searches an entry that was missing in the logs. */
   private async find(
     number: bigint,
-    expected: QueuedEntry,
+    expected: Expected,
     last: VerifiedBlock,
     signal: AbortSignal,
   ): Promise<Uint8Array> {
@@ -132,7 +133,7 @@ export class QueueReader {
 
   private async fromLogs(
     number: bigint,
-    expected: QueuedEntry,
+    expected: Expected,
     blocks: readonly bigint[],
     signal: AbortSignal,
   ): Promise<Uint8Array | undefined> {
@@ -157,7 +158,7 @@ export class QueueReader {
   }
 
   private async fromBodies(
-    expected: QueuedEntry,
+    expected: Expected,
     blocks: readonly bigint[],
     signal: AbortSignal,
   ): Promise<Uint8Array | undefined> {
@@ -171,7 +172,7 @@ export class QueueReader {
     return undefined;
   }
 
-  private async fromPeers(number: bigint, expected: QueuedEntry, signal: AbortSignal): Promise<Uint8Array | undefined> {
+  private async fromPeers(number: bigint, expected: Expected, signal: AbortSignal): Promise<Uint8Array | undefined> {
     for (const peer of this.deps.peers()) {
       const entries = await peer.entries({ from: number, limit: 1 }, signal).catch((error: unknown) => {
         if (signal.aborted) throw error;
@@ -211,7 +212,7 @@ function readLog(topics: readonly string[], data: string): readonly (readonly [b
   }
 }
 
-function entryWithin(body: BlockBody, expected: QueuedEntry): Uint8Array | undefined {
+function entryWithin(body: BlockBody, expected: Expected): Uint8Array | undefined {
   for (const entry of entriesWithin(body)) if (isEntry(entry, expected)) return entry;
   return undefined;
 }
@@ -220,6 +221,22 @@ function unheld(error: unknown): undefined {
   if (!(error instanceof RelayerError) || error.code !== "DATA_UNAVAILABLE") throw error;
 }
 
-function isEntry(entry: Uint8Array, { entryHash }: QueuedEntry): boolean {
-  return keccak256(entry).slice(0, HASH_DIGITS) === entryHash;
+/** Hash of the queue after a range of entries; undefined if one is missing. */
+function hashAfter(
+  before: string,
+  kept: ReadonlyMap<bigint, Uint8Array>,
+  from: bigint,
+  to: bigint,
+): string | undefined {
+  let hash = before;
+  for (let number = from; number < to; number++) {
+    const entry = kept.get(number);
+    if (entry === undefined) return undefined;
+    hash = nextQueueHash(hash, entry);
+  }
+  return hash;
+}
+
+function isEntry(entry: Uint8Array, { before, queueHash }: Expected): boolean {
+  return nextQueueHash(before, entry) === queueHash;
 }

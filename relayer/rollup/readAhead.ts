@@ -6,6 +6,8 @@ import type { BatchPlace } from "./postingReader";
 import type { QueueReader } from "./queueReader";
 import type { BatchInputs, PostedBatch } from "./replica";
 import type { RollupView } from "./rollupView";
+import type { StoredRules } from "./storedRules";
+import { MAX_IN_SEGMENT } from "../../protocol/ledger/meter";
 
 /** A batch with all that its execution needs. */
 export interface ReadyBatch {
@@ -25,7 +27,7 @@ const AHEAD = 8;
 export async function* readAhead(
   places: readonly BatchPlace[],
   from: bigint,
-  { batches, queue, view }: ReadAheadDeps,
+  { batches, queue, codes, view }: ReadAheadDeps,
   block: VerifiedBlock,
   signal: AbortSignal,
 ): AsyncGenerator<ReadyBatch, void, undefined> {
@@ -39,8 +41,12 @@ export async function* readAhead(
   };
   const ready = async (parentQueue: Promise<bigint>, reading: Promise<PostedBatch>): Promise<ReadyBatch> => {
     const [consumed, posted] = await Promise.all([parentQueue, reading]);
-    const { time, state } = posted.batch;
-    const [entries, movesHalt] = await Promise.all([queue.entries(consumed, state.queue, block, until), haltAt(time)]);
+    const { time, state, segments } = posted.batch;
+    // A false batch may claim the whole queue, but is charged only for its segments. The last may read one entry more.
+    const most = consumed + BigInt(segments * MAX_IN_SEGMENT + 1);
+    const to = state.queue < most ? state.queue : most;
+    const [entries, movesHalt] = await Promise.all([queue.entries(consumed, to, block, until), haltAt(time)]);
+    await codes.keepListed(entries);
     return { posted, inputs: { entries, movesHalt } };
   };
   const started: Promise<ReadyBatch>[] = [];
@@ -64,5 +70,6 @@ export async function* readAhead(
 interface ReadAheadDeps {
   readonly batches: Pick<BatchReader, "read">;
   readonly queue: Pick<QueueReader, "entries">;
+  readonly codes: Pick<StoredRules, "keepListed">;
   readonly view: Pick<RollupView, "movesHalt">;
 }

@@ -18,8 +18,8 @@ import type { PostedBatch } from "./replica";
 
 /** A queue entry as stored by layer 1. */
 export interface QueuedEntry {
-  /** First 27 bytes of the entry's keccak256; zero if there is none. */
-  readonly entryHash: string;
+  /** Hash of the queue up to this entry, as 27 bytes of hex. */
+  readonly queueHash: string;
   /** Unix seconds. */
   readonly queuedAt: bigint;
 }

@@ -6,6 +6,7 @@ import type { EmitRollup } from "./rollupEvents";
 import type { QueueReader } from "./queueReader";
 import type { FalseSegment, Replica } from "./replica";
 import type { RollupAt, RollupConstants, RollupView } from "./rollupView";
+import type { StoredRules } from "./storedRules";
 
 /**
  * Follows a rollup: reads its contract at final blocks, re-executes every batch, follows rollbacks and stops at a false
@@ -22,6 +23,7 @@ export class RollupNode {
       readonly view: Pick<RollupView, "at" | "movesHalt">;
       readonly batches: Pick<BatchReader, "pathTo" | "read">;
       readonly queue: Pick<QueueReader, "sync" | "entries">;
+      readonly codes: Pick<StoredRules, "keepListed">;
       readonly replica: Replica;
       readonly constants: Pick<RollupConstants, "challengeSeconds">;
       readonly emit: EmitRollup;

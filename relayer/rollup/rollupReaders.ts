@@ -2,12 +2,12 @@ import { getBytes } from "ethers";
 import type { RollupTarget } from "../../protocol/certificate";
 import type { LedgerCrypto } from "../../protocol/ledger/crypto";
 import { TransactionDigests } from "../../protocol/ledger/transactions";
-import { RuleBook } from "../../sdk/rules/ruleBook";
 import type { BodyReader, ChainReader, StateReader } from "../base/ports";
 import type { Store } from "../store/store";
 import { QueueReader, type EntryPeer } from "./queueReader";
 import { RollupView, type RollupConstants } from "./rollupView";
 import { BookAnswers, type RulesAnswers } from "./rulesAnswers";
+import { StoredRules } from "./storedRules";
 
 /** A rollup's constants, and the digests of transactions that follow from them. */
 export interface RollupDomain extends RollupConstants {
@@ -19,6 +19,7 @@ export class RollupReaders {
   readonly crypto: LedgerCrypto;
   readonly view: RollupView;
   readonly queue: QueueReader;
+  readonly codes: StoredRules;
   readonly rules: RulesAnswers;
   private readonly reader: ChainReader & StateReader;
   private known: RollupDomain | undefined;
@@ -38,7 +39,8 @@ export class RollupReaders {
     this.reader = reader;
     this.view = new RollupView(rollup.rollup, reader);
     this.queue = new QueueReader(rollup, { reader, view: this.view, store, peers, startBlock });
-    this.rules = new BookAnswers(new RuleBook({ getCode: (address) => this.codeAt(address) }));
+    this.codes = new StoredRules(rollup, store, { getCode: (address) => this.codeAt(address) });
+    this.rules = new BookAnswers(this.codes);
   }
 
   /** Reads the rollup's constants; a second call returns the same object. */

@@ -189,14 +189,14 @@ export class RollupRunner {
 
   private async assemble(signal: AbortSignal): Promise<Running> {
     const { rollup, reader, store, crypto, blobProver, recovery, clock, emit } = this.deps;
-    const { view, queue, rules } = this.readers;
+    const { view, queue, codes, rules } = this.readers;
     const constants = await this.readers.domain(signal);
     const batches = new BatchReader(rollup.rollup, { reader, crypto, prover: blobProver });
     const begun = await this.begin(view, constants, batches, signal);
     const { digests } = constants;
     const replica = new Replica({ ...begun, crypto, digests, rules, recovery }, begun.journal);
     await replica.save(true);
-    const node = new RollupNode({ reader, view, batches, queue, replica, constants, emit });
+    const node = new RollupNode({ reader, view, batches, queue, codes, replica, constants, emit });
     const epochs = new CertifierEpochs(this.deps.gateway, reader);
     const shared = { node, reader, view, store, clock, emit };
     const { certifier, challenger } = this.deps;

@@ -310,6 +310,18 @@ export const MIGRATIONS: readonly Migration[] = [
       ) where scope in (select id from lanes)`,
     ],
   },
+  {
+    name: "the code of listed games",
+    statements: [
+      `create table rollup_codes (
+        chain_id bigint not null,
+        rollup text not null,
+        address text not null,
+        code text not null,
+        primary key (chain_id, rollup, address)
+      )`,
+    ],
+  },
 ];
 
 /** Applies one migration; the caller holds the lock and the transaction. */

@@ -20,7 +20,7 @@ const ROWS = 256;
 
 const columns = ({ chainId, rollup }: RollupTarget) => ({ chain_id: chainId, rollup: rollup.toLowerCase() });
 
-/** Data of rollup nodes: queue entries, certificates and salts of fraud proofs. */
+/** Data of rollup nodes: queue entries, code of games, certificates and salts of fraud proofs. */
 export class RollupRepository {
   constructor(
     private readonly db: Kysely<Schema>,
@@ -87,6 +87,27 @@ export class RollupRepository {
       .orderBy("number")
       .execute();
     return new Map(rows.map(({ number, entry }) => [number, getBytes(entry)]));
+  }
+
+  /** Stores the code of a game's rules, which the caller has verified, by its lowercase address. */
+  async keepCode(rollup: RollupTarget, address: string, code: Uint8Array): Promise<void> {
+    await this.db
+      .insertInto("rollup_codes")
+      .values({ ...columns(rollup), address, code: Buffer.from(code).toString("base64") })
+      .onConflict((conflict) => conflict.doNothing())
+      .execute();
+  }
+
+  /** Stored code at a lowercase address; undefined if none. */
+  async code({ chainId, rollup }: RollupTarget, address: string): Promise<Uint8Array | undefined> {
+    const row = await this.db
+      .selectFrom("rollup_codes")
+      .select("code")
+      .where("chain_id", "=", chainId)
+      .where("rollup", "=", rollup.toLowerCase())
+      .where("address", "=", address)
+      .executeTakeFirst();
+    return row && Buffer.from(row.code, "base64");
   }
 
   /**

@@ -175,6 +175,13 @@ export interface Schema {
     number: bigint;
     entry: string;
   };
+  rollup_codes: {
+    chain_id: bigint;
+    rollup: string;
+    address: string;
+    /** Base64. */
+    code: string;
+  };
   rollup_queues: {
     chain_id: bigint;
     rollup: string;

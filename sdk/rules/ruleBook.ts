@@ -63,7 +63,8 @@ export async function rulesOfCode(code: string, callGas?: number): Promise<Rules
   return new EvmRules(await createRulesEvm(), bytes, callGas);
 }
 
-function requirePure(code: Uint8Array, context: Readonly<Record<string, unknown>>): void {
+/** Throws RULES_MISSING or RULES_IMPURE unless the registry admits this code. */
+export function requirePure(code: Uint8Array, context: Readonly<Record<string, unknown>>): void {
   const purity = inspectCode(code);
   if (purity.kind === "empty") throw new SdkError("RULES_MISSING", { context });
   if (purity.kind === "impure") throw new SdkError("RULES_IMPURE", { context: { ...context, ...purity } });

@@ -22,6 +22,7 @@ import {
   type Draft,
   type Played,
 } from "../support/rollup/rollup";
+import { nextQueueHash } from "../../relayer/rollup/queueHash";
 
 const ALICE = player(0);
 const TRANSFER = { kind: "Transfer", from: 2, to: 4, amount: 7n } as const;
@@ -169,8 +170,8 @@ describe("proving fraud", () => {
     const entry = "0x1234";
     await refused({ ...proof, witness: { ...proof.witness, entries: [entry] } }, "WrongEntry").withArgs(
       2,
-      ethers.keccak256(entry).slice(0, 56),
-      ethers.keccak256(layer2.entries[2]!).slice(0, 56),
+      nextQueueHash((await rollup.entryOf(1)).queueHash, ethers.getBytes(entry)),
+      (await rollup.entryOf(2)).queueHash,
     );
   });
 

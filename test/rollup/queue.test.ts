@@ -31,7 +31,8 @@ describe("the forced queue", () => {
     const queuedAt = await layer2.now();
     const entry = concat([toBeHex(queuedAt, 8), "0x03", await stranger.getAddress(), bytes]);
     await expect(forcing).to.emit(rollup, "EntryQueued").withArgs(2, entry);
-    expect([...(await rollup.entryOf(2))]).to.deep.equal([keccak256(entry).slice(0, 56), queuedAt]);
+    const words = concat([(await rollup.entryOf(1)).queueHash, "0x0000000000", keccak256(entry)]);
+    expect([...(await rollup.entryOf(2))]).to.deep.equal([keccak256(words).slice(0, 56), queuedAt]);
     expect([...(await rollup.entryOf(3))]).to.deep.equal([`0x${"0".repeat(54)}`, 0n]);
     expect((await rollup.head()).queueLength).to.equal(3);
   });

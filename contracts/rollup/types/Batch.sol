@@ -51,11 +51,17 @@ struct BatchClaim {
 }
 
 /// @notice An entry of the queue, as stored on layer 1.
-/// @param entryHash First 27 bytes of keccak256(entry).
+/// @param queueHash Hash of the queue up to this entry (`nextQueueHash`).
 /// @param queuedAt Unix seconds; also the first field of the entry.
 struct QueuedEntry {
-    bytes27 entryHash;
+    bytes27 queueHash;
     uint40 queuedAt;
+}
+
+/// @dev Hash of the queue after one more entry; zero before the first. With this chain a follower verifies all entries
+/// of a batch by two stored hashes.
+function nextQueueHash(bytes27 before, bytes32 entryHash) pure returns (bytes27) {
+    return bytes27(keccak256(abi.encode(before, entryHash)));
 }
 
 using {batchHash} for Batch global;

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { concat, getBytes, hexlify, keccak256, zeroPadValue, toBeHex } from "ethers";
+import { concat, getBytes, hexlify, zeroPadValue, toBeHex } from "ethers";
 import { encodeEntry } from "../../../protocol/ledger/entries";
 import { RelayerError } from "../../../relayer/base/errors";
 import type { BlockBody, BlockCall, ChainLog, VerifiedBlock } from "../../../relayer/base/ports";
@@ -7,6 +7,7 @@ import { QueueReader } from "../../../relayer/rollup/queueReader";
 import { ROLLUP } from "../../../protocol/abi/rollup";
 import { Store } from "../../../relayer/store/store";
 import { EntryQueue__factory, RollupVault__factory } from "../../../typechain-types";
+import { EMPTY_QUEUE_HASH, nextQueueHash } from "../../../relayer/rollup/queueHash";
 
 const TARGET = { chainId: 31_337n, rollup: `0x${"11".repeat(20)}` };
 const ENTRY = `0x${"ab".repeat(40)}`;
@@ -35,7 +36,7 @@ describe("queue reader", () => {
     };
     return new QueueReader(TARGET, {
       reader: { logs: async ({ to }) => ({ logs, to }), timestampOf: unused, fromBody: unused },
-      view: { entry: async () => ({ entryHash: keccak256(ENTRY).slice(0, 56), queuedAt: 900n }) },
+      view: { entry: async () => ({ queueHash: nextQueueHash(EMPTY_QUEUE_HASH, getBytes(ENTRY)), queuedAt: 900n }) },
       store,
       peers: () => [],
       startBlock: 1n,
@@ -72,7 +73,7 @@ describe("queue reader", () => {
           throw new RelayerError("DATA_UNAVAILABLE", "no endpoint has it", { retriable: true });
         },
       },
-      view: { entry: async () => ({ entryHash: keccak256(expected).slice(0, 56), queuedAt: 5n }) },
+      view: { entry: async () => ({ queueHash: nextQueueHash(EMPTY_QUEUE_HASH, getBytes(expected)), queuedAt: 5n }) },
       store,
       peers: () => [],
       startBlock: 1n,
@@ -91,8 +92,9 @@ describe("queue reader", () => {
     ];
     const [entry] = await withoutLogs(bodies, FORCED).entries(0n, 1n, BLOCK, signal);
     expect(hexlify(entry as Uint8Array)).to.equal(FORCED.toLowerCase());
+    await store.rollup.dropEntry(TARGET, 0n);
     const refused = await withoutLogs(bodies.slice(0, 1), FORCED)
-      .entries(1n, 2n, BLOCK, signal)
+      .entries(0n, 1n, BLOCK, signal)
       .catch((error: unknown) => error);
     expect(refused).to.have.property("code", "DATA_UNAVAILABLE");
   });
@@ -125,6 +127,37 @@ describe("queue reader", () => {
     const stranger = { ...forcing("0x"), input: `0x${selector.repeat(32_000)}` };
     const body = { number: 5n, timestamp: 5n, calls: [stranger, forcing("0xabcd")] };
     expect(await withoutLogs([body], FORCED).entries(0n, 1n, BLOCK, signal)).to.have.length(1);
+  });
+
+  it("verifies any number of entries by two reads, and finds a wrong and a missing one by a few more", async () => {
+    const entries = Array.from({ length: 257 }, (_, i) => getBytes(toBeHex(i, 2)));
+    let hash = EMPTY_QUEUE_HASH;
+    const hashes = entries.map((entry) => (hash = nextQueueHash(hash, entry)));
+    const all = new Map(entries.map((entry, i) => [BigInt(i), entry]));
+    let reads = 0;
+    const reader = new QueueReader(TARGET, {
+      reader: {
+        logs: async ({ to }) => ({ logs: [], to }),
+        timestampOf: async () => 0n,
+        fromBody: () => Promise.reject(new Error("no block has that second")),
+      },
+      view: {
+        entry: async (number) => {
+          reads += 1;
+          return { queueHash: hashes[Number(number)]!, queuedAt: 5n };
+        },
+      },
+      store,
+      peers: () => [{ endpoint: "peer", entries: async () => all }],
+      startBlock: 1n,
+    });
+    await store.rollup.keepEntries(TARGET, new Map([...all, [7n, Uint8Array.of(1)]]), undefined);
+    await store.rollup.dropEntry(TARGET, 200n);
+    for (const expected of [17, 2]) {
+      reads = 0;
+      expect(await reader.entries(1n, 257n, BLOCK, signal)).to.deep.equal(entries.slice(1));
+      expect(reads).to.equal(expected);
+    }
   });
 
   it("takes the contract's word over that of a log", async () => {

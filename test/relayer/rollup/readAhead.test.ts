@@ -14,6 +14,8 @@ class Source {
   readonly read: bigint[] = [];
   readonly entriesAsked: (readonly [bigint, bigint])[] = [];
   readonly haltsAsked: bigint[] = [];
+  /** Entries that each batch claims to consume. */
+  claimed = 2n;
   missing: bigint | undefined;
 
   readonly batches = {
@@ -21,7 +23,9 @@ class Source {
       this.read.push(number);
       await setImmediate();
       if (number === this.missing) throw new Error(`no endpoint has batch ${number}`);
-      return { batch: { number, time: number / 10n, state: { queue: QUEUE + 2n * number } } } as PostedBatch;
+      return {
+        batch: { number, segments: 1, time: number / 10n, state: { queue: QUEUE + this.claimed * number } },
+      } as PostedBatch;
     },
   };
   readonly queue = {
@@ -30,6 +34,7 @@ class Source {
       return [Uint8Array.of(Number(from)), Uint8Array.of(Number(from) + 1)];
     },
   };
+  readonly codes = { keepListed: async (): Promise<void> => undefined };
   readonly view = {
     movesHalt: async (time: bigint): Promise<bigint> => {
       this.haltsAsked.push(time);
@@ -55,6 +60,13 @@ describe("batches read ahead of their execution", () => {
     expect(found).to.deep.equal(expected);
     expect(source.haltsAsked).to.deep.equal([0n, 1n, 2n]);
     expect(source.entriesAsked).to.have.length(20);
+  });
+
+  it("come with no more entries than their segments can read, whatever they claim", async () => {
+    const source = new Source();
+    source.claimed = 1_000_000n;
+    await source.from(1).next();
+    expect(source.entriesAsked).to.deep.equal([[QUEUE, QUEUE + 17n]]);
   });
 
   it("are eight while one is executed", async () => {

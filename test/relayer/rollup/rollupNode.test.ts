@@ -36,6 +36,7 @@ describe("a node that follows a rollup from its first batch", () => {
         entries: async (from: bigint, to: bigint) =>
           batches.made.flatMap(({ inputs }) => inputs.entries).slice(Number(from), Number(to)),
       },
+      codes: { keepListed: async () => undefined },
       replica,
       constants: { challengeSeconds: BigInt(OPEN) * INTERVAL },
       emit: () => kept.push([...replica.batches].length),

@@ -1,11 +1,13 @@
 import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
+import { getBytes } from "ethers";
 import { METER, SEGMENT_METER } from "../../../protocol/ledger/meter";
 import { MICROS } from "../../../protocol/ledger/workClock";
 import { deployFurnace } from "../../support/furnace";
 import { ChallengerRig } from "../../support/rollup/adversary";
 import { answer, furnaceScene, settling } from "../../support/rollup/furnaceScene";
-import { Layer2, type PostedBatch } from "../../support/rollup/rollup";
+import { Layer2, deployRollup, type PostedBatch } from "../../support/rollup/rollup";
+import { StoredRules } from "../../../relayer/rollup/storedRules";
 
 const CALLS = Math.floor(SEGMENT_METER / METER.SessionSettle);
 /** Costs of the slowest supported follower. The chain's time passes by them, whatever this machine needs. */
@@ -61,6 +63,27 @@ describe("A poster that tries to outrun the challenger", () => {
     await expect(post(layer2, now, 256 * CALLS)).to.be.revertedWithCustomError(rollup, "TooMuchWork");
     await post(layer2, now + 1n, CALLS, true);
     await expectProven(layer2, rig);
+  });
+
+  it("causes no request by the first call of a game that was listed long before, even after a restart", async () => {
+    const layer2 = new Layer2(await deployRollup());
+    const { address } = await deployFurnace(1);
+    await layer2.enqueue({
+      kind: "ListGame",
+      queuedAt: 0n,
+      gameId: 1n,
+      rules: getBytes(address),
+      asset: 0,
+      rakeBps: 0,
+      callGas: 10_000,
+    });
+    await layer2.run([Uint8Array.of(1)]);
+    const { node, store, signal } = await ChallengerRig.start(layer2.fixture);
+    await node.step(signal);
+    const target = { chainId: 31_337n, rollup: await layer2.fixture.rollup.getAddress() };
+    const restarted = new StoredRules(target, store, { getCode: () => Promise.reject(new Error("a request")) });
+    const rules = await restarted.rulesAt(address, 10_000);
+    expect(await rules.outcome(Uint8Array.of(0), 2n)).to.deep.equal({ over: false, shareBps: [0n, 0n] });
   });
 
   it("is proven false within 30 seconds behind all the work that the clock admits", async () => {

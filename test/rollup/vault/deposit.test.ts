@@ -1,4 +1,5 @@
 import { expect } from "chai";
+import { ethers } from "hardhat";
 import { ZeroAddress, getBytes, hexlify } from "ethers";
 import { encodeEntry } from "../../../protocol/ledger/entries";
 import { deploy } from "../../support/crosschain";
@@ -321,6 +322,28 @@ describe("RollupVault: deposits", () => {
         .withArgs(await token.getAddress());
       await games.registry.connect(games.developer).registerGame(games.rules as never, 0, 1_000_000, "ipfs://free");
       await expect(bank.connect(payer).listGame(2, 3, { value: price })).to.emit(bank, "GameListed");
+    });
+
+    it("admits 16 at once, and then one a second", async () => {
+      const { bank, rollup, payer, price } = await load(deployed);
+      const options = { value: price, gasLimit: 300_000 };
+      const { timestamp } = (await ethers.provider.getBlock("latest"))!;
+      await ethers.provider.send("evm_setAutomine", [false]);
+      try {
+        for (const [seconds, sent, listed] of [
+          [100, 17, 16],
+          [101, 2, 17],
+        ] as const) {
+          for (let i = 0; i < sent; i++) await bank.connect(payer).listGame(GAME, SILVER_ASSET, options);
+          await ethers.provider.send("evm_mine", [timestamp + seconds]);
+          expect((await rollup.head()).queueLength).to.equal(listed);
+        }
+      } finally {
+        await ethers.provider.send("evm_setAutomine", [true]);
+      }
+      await expect(bank.connect(payer).listGame.staticCall(GAME, SILVER_ASSET, options))
+        .to.be.revertedWithCustomError(bank, "ListingTooEarly")
+        .withArgs(timestamp + 102);
     });
 
     it("queues the rules and the rake that the registry has", async () => {

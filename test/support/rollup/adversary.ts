@@ -26,9 +26,9 @@ import { BookAnswers } from "../../../relayer/rollup/rulesAnswers";
 import { RollupView } from "../../../relayer/rollup/rollupView";
 import { firstBatch } from "../../../relayer/rollup/rollupCalls";
 import { Store } from "../../../relayer/store/store";
-import { RuleBook } from "../../../sdk/rules/ruleBook";
 import { crypto } from "../ledger";
 import { hashOf, type RollupFixture } from "./rollup";
+import { StoredRules } from "../../../relayer/rollup/storedRules";
 
 type Reads = Pick<ChainReader, "finalized" | "block" | "timestampOf" | "logs" | "estimateGas"> &
   StateReader &
@@ -166,10 +166,10 @@ export class ChallengerRig {
 
     const view = new RollupView(target.rollup, reader);
     const constants = await view.constants(await reader.finalized(), signal);
-    const book = new RuleBook({ getCode: (address) => reader.codeAt(address) });
+    const codes = new StoredRules(target, store, { getCode: (address) => reader.codeAt(address) });
     const batch = firstBatch({ number: beginning.blockNumber, timestamp: beginning.time });
     const replica = new Replica(
-      { ledger: new Ledger(crypto), crypto, digests, rules: new BookAnswers(book) },
+      { ledger: new Ledger(crypto), crypto, digests, rules: new BookAnswers(codes) },
       new MemoryJournal({ batch, hash: hashOf(beginning) }),
     );
     const node = new RollupNode({
@@ -181,6 +181,7 @@ export class ChallengerRig {
         prover: { commit: noBlobs, verify: noBlobs },
       }),
       queue: new QueueReader(target, { reader, view, store, peers: () => [], startBlock: beginning.blockNumber }),
+      codes,
       replica,
       constants,
       emit,

@@ -1,0 +1,69 @@
+import { hexlify } from "ethers";
+import type { RollupTarget } from "../../protocol/certificate";
+import { hexToBytes } from "../../protocol/hex";
+import { decodeEntry } from "../../protocol/ledger/entries";
+import { SdkError } from "../../sdk/errors";
+import type { RulesEvm } from "../../sdk/rules/engine/rulesEvm";
+import { EvmRules, createRulesEvm } from "../../sdk/rules/evmRules";
+import { requirePure, type CodeSource } from "../../sdk/rules/ruleBook";
+import type { Rules } from "../../sdk/rules/rules";
+import { LruCache } from "../base/lruCache";
+import type { Store } from "../store/store";
+import type { RulesSource } from "./rulesAnswers";
+
+/** Codes in memory: at most 50 MB. */
+const CACHED = 2_048;
+/** Concurrent requests for the codes of one batch. */
+const CONCURRENT = 16;
+
+/**
+ * The code of listed games. It is fetched when a batch lists the game, and kept in the store: layer 1's clock charges a
+ * call for its gas, which does not pay for a request.
+ */
+export class StoredRules implements RulesSource {
+  private readonly codes = new LruCache<string, Uint8Array>(CACHED);
+  private evm: Promise<RulesEvm> | undefined;
+
+  constructor(
+    private readonly rollup: RollupTarget,
+    private readonly store: Pick<Store, "rollup">,
+    private readonly chain: CodeSource,
+  ) {}
+
+  /** Stores the code of the games that these entries of the queue list. */
+  async keepListed(entries: readonly Uint8Array[]): Promise<void> {
+    const listed = entries
+      .map(decodeEntry)
+      .flatMap((entry) => (entry?.kind === "ListGame" ? [hexlify(entry.rules)] : []));
+    const addresses = [...new Set(listed)];
+    while (addresses.length > 0) {
+      await Promise.all(addresses.splice(0, CONCURRENT).map((address) => this.codeAt(address).catch(leaveToCall)));
+    }
+  }
+
+  /** @param address Lowercase. */
+  async rulesAt(address: string, callGas: number): Promise<Rules> {
+    const code = await this.codeAt(address);
+    this.evm ??= createRulesEvm();
+    return new EvmRules(await this.evm, code, callGas);
+  }
+
+  private async codeAt(address: string): Promise<Uint8Array> {
+    const { codes, store, rollup } = this;
+    const code = codes.get(address) ?? (await store.rollup.code(rollup, address)) ?? (await this.fetch(address));
+    codes.set(address, code);
+    return code;
+  }
+
+  private async fetch(address: string): Promise<Uint8Array> {
+    const code = hexToBytes(await this.chain.getCode(address));
+    requirePure(code, { address });
+    await this.store.rollup.keepCode(this.rollup, address, code);
+    return code;
+  }
+}
+
+/** Missing or impure code matters only to a transaction that calls it. */
+function leaveToCall(error: unknown): void {
+  if (!(error instanceof SdkError)) throw error;
+}
