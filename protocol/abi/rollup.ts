@@ -105,7 +105,7 @@ export const ROLLUP = new Interface([
   "function domainSeparator() view returns (bytes32)",
   "function eip712Domain() view returns (bytes1 fields, string name, string version, uint256 chainId, address verifyingContract, bytes32 salt, uint256[] extensions)",
   "function enqueue(bytes entry) payable returns (uint64 number)",
-  "function entryOf(uint64 number) view returns ((bytes27 entryHash, uint40 queuedAt))",
+  "function entryOf(uint64 number) view returns ((bytes27 queueHash, uint40 queuedAt))",
   "function entryPrice() view returns (uint256)",
   "function finalState((uint64 number, bytes32 parent, (bytes32 root, uint32 nextLeaf, uint64 queue, uint64 gas) state, uint64 time, uint64 queueTime, uint64 postedAt, uint64 blockNumber, address poster, uint8 mode, uint32 segments, bytes32 data) batch) view returns ((bytes32 root, uint32 nextLeaf, uint64 queue, uint64 gas))",
   "function force(bytes transaction) payable returns (uint64 number)",

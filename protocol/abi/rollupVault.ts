@@ -15,6 +15,7 @@ export const ROLLUP_VAULT = new Interface([
   "error FailedCall()",
   "error InsufficientBalance(uint256 balance, uint256 needed)",
   "error LeafClaimed(uint32 index)",
+  "error ListingTooEarly(uint256 at)",
   "error NotADeposit(address operator)",
   "error NotAToken(address token)",
   "error NotEnoughGas(uint256 left, uint256 required)",
