@@ -24,6 +24,7 @@ import {
   type RollupFixture,
   type StateStruct,
 } from "../support/rollup/rollup";
+import { EMPTY_QUEUE_HASH, nextQueueHash } from "../../relayer/rollup/queueHash";
 
 const OPERATIONS = 1_200;
 const SEEDS = [1, 2, 3, 4];
@@ -392,9 +393,11 @@ class Run {
       else if (!model.isFinal(known, now)) await expect(final).to.be.revertedWithCustomError(rollup, "BatchNotFinal");
       else expect((await final).root).to.equal(batch.state.root);
     }
+    let queueHash = EMPTY_QUEUE_HASH;
     for (const [number, { queuedAt, bytes }] of model.entries.entries()) {
       const entry = await rollup.entryOf(number);
-      expect([...entry]).to.deep.equal([hexlify(getBytes(ethers.keccak256(bytes)).slice(0, 27)), queuedAt]);
+      queueHash = nextQueueHash(queueHash, getBytes(bytes));
+      expect([...entry]).to.deep.equal([queueHash, queuedAt]);
     }
   }
 }
