@@ -16,6 +16,13 @@ export interface Creation {
   readonly args: (addresses: Addresses) => Promise<readonly unknown[]>;
 }
 
+/** Quests count sessions of the engine and of layer 2, so they come after both. */
+const QUESTS: Creation = {
+  name: "GameQuests",
+  args: ({ GameRegistry, GameEngine, GameAssets, Rollup }) =>
+    Promise.resolve([GameRegistry, GameEngine, GameAssets, Rollup ?? ZeroAddress]),
+};
+
 /** The contracts in the order of their creation. */
 export function creationsOf(
   parameters: DeploymentParameters,
@@ -38,6 +45,7 @@ export function creationsOf(
     ...(revenue === undefined ? [] : [revenueCreation(revenue)]),
     ...(games === undefined ? [] : gameCreations(games)),
     ...(rollup === undefined ? [] : rollupCreations(rollup)),
+    ...(games === undefined ? [] : [QUESTS]),
     {
       name: "QSCFactory",
       args: async ({ AccessManager, Gateway }) => [
@@ -69,10 +77,6 @@ function gameCreations({
     },
     { name: "GameEngine", args: ({ GameRegistry, GameRevenue }) => Promise.resolve([GameRegistry, GameRevenue]) },
     { name: "GameAssets", args: ({ GameRegistry }) => Promise.resolve([GameRegistry]) },
-    {
-      name: "GameQuests",
-      args: ({ GameRegistry, GameEngine, GameAssets }) => Promise.resolve([GameRegistry, GameEngine, GameAssets]),
-    },
     {
       name: "Marketplace",
       args: ({ AccessManager, GameAssets, GameRevenue }) =>

@@ -1,3 +1,4 @@
+import { ZeroAddress } from "ethers";
 import type { Deployment } from "./deployment";
 import { finding, type Finding } from "./finding";
 
@@ -7,7 +8,7 @@ export async function verifyGames(deployment: Deployment): Promise<readonly Find
   if (games === undefined || parameters.games === undefined) return [];
   const { registry, revenue, engine, assets, quests, marketplace, channels } = games;
   const { developerBps, stakersBps, treasuryBps, marketFeeBps } = parameters.games;
-  const { GameRegistry, GameRevenue, GameEngine, GameAssets, RevenueSplitter } = record.contracts;
+  const { GameRegistry, GameRevenue, GameEngine, GameAssets, RevenueSplitter, Rollup } = record.contracts;
   const manager = await accessManager.getAddress();
   return [
     finding("GameRegistry authority", manager, await registry.authority()),
@@ -21,6 +22,7 @@ export async function verifyGames(deployment: Deployment): Promise<readonly Find
     finding("GameQuests REGISTRY", GameRegistry?.address, await quests.REGISTRY()),
     finding("GameQuests ENGINE", GameEngine?.address, await quests.ENGINE()),
     finding("GameQuests ASSETS", GameAssets?.address, await quests.ASSETS()),
+    finding("GameQuests ROLLUP", Rollup?.address ?? ZeroAddress, await quests.ROLLUP()),
     finding("Marketplace authority", manager, await marketplace.authority()),
     finding("Marketplace ASSETS", GameAssets?.address, await marketplace.ASSETS()),
     finding("Marketplace REVENUE", GameRevenue?.address, await marketplace.REVENUE()),

@@ -86,15 +86,14 @@ async function play(network: LocalNetwork, say: (line: string) => void, deadline
   say("layer 2: two players without BNB have been paid in for");
 
   const receipts: Receipt[] = [];
-  const keep = async (sent: Promise<Receipt>): Promise<Receipt> => {
+  const keep = async <Kept extends Receipt>(sent: Promise<Kept>): Promise<Kept> => {
     const receipt = await sent;
     receipts.push(receipt);
     return receipt;
   };
   const game = await gameOf(api, deadline);
-  const open = await keep(first.account.openSession(first.balance, { game: game.index, stake: STAKE, ...TERMS }));
-  const session = open.leaves[0] as number;
-  await keep(second.account.joinSession(session, second.balance, STAKE));
+  const { session } = await keep(first.account.openSession(first.balance, { game, stake: STAKE, ...TERMS }));
+  await keep(second.account.joinSession(session, second.balance));
   for (const [player, cell] of MOVES) {
     await keep((players[player] as Player).account.play(session, player, Uint8Array.of(cell)));
   }

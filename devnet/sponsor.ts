@@ -112,8 +112,9 @@ function coinRoutes(app: FastifyInstance, api: SequencerApi, { account, balance 
     const receiver = parseRequest(coinsBody, request.body).address;
     const accounts = await answered(api.accountsOf(receiver.toLowerCase()));
     const [held] = accounts.flatMap(({ balances }) => balances.filter(isCoins)).sort(byAmount);
-    if (held === undefined) await answered(account.transferToNew(balance, receiver, GIFT));
-    else if (held.amount < ENOUGH) await answered(account.transfer(balance, held.index, GIFT, receiver));
+    if (held === undefined) await answered(account.transferToNew(balance, receiver, GIFT, ASSET.BNB));
+    else if (held.amount < ENOUGH)
+      await answered(account.transfer(balance, held.index, GIFT, { receiver, asset: ASSET.BNB }));
     else throw new HttpError(409, "ENOUGH_COINS", "this player still has enough coins");
     return { given: GIFT.toString() };
   });

@@ -79,18 +79,19 @@ async function play({ home, sequencer }: LocalNetwork): Promise<boolean> {
   const [alice, bob] = players as [Player, Player];
 
   const terms = { players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() };
-  const opened = await alice.keyed.openSession(alice.balance, { ...terms, game: game.index, stake: STAKE });
-  const session = opened.leaves[0] as number;
-  await bob.keyed.joinSession(session, bob.balance, STAKE);
+  const { session } = await alice.keyed.openSession(alice.balance, { ...terms, game, stake: STAKE });
+  await bob.keyed.joinSession(session, bob.balance);
   console.log(
-    `Alice and Bob play session ${session} for ${formatEther(STAKE)} BNB each, with keys that have no coins.`,
+    `Alice and Bob play session ${session.index} for ${formatEther(STAKE)} BNB each, with keys that have no coins.`,
   );
   for (const [player, cell] of MOVES) {
     const { name, keyed } = players[player] as Player;
     await keyed.play(session, player, Uint8Array.of(cell));
     console.log(`${name}: cell ${cell + 1}`);
   }
-  const stolen = await refusal(bob.keyed.transfer(bob.balance, alice.balance, 1n));
+  const stolen = await refusal(
+    bob.keyed.transfer(bob.balance, alice.balance, 1n, { receiver: alice.wallet.address, asset: ASSET.BNB }),
+  );
   console.log(`Bob's key tries to pay somebody: ${stolen}`);
   await alice.keyed.settle(session);
 

@@ -21,7 +21,7 @@ export const SDK_ERRORS = {
   NOT_OVER: ["the rules say that the game is not over", "play on, or dispute once the other does not move"],
   STAKE_TOO_HIGH: ["a player's balance is below the stake", "agree on a lower stake, or close and open with more"],
   TERMS_DECLINED: ["a player does not want this round", "propose other terms, or close the channel"],
-  OTHER_TERMS: ["the session's terms differ from those shown to the player", "show the current terms, and ask again"],
+  OTHER_TERMS: ["the terms differ from those shown to the player", "show the current terms, and ask again"],
 
   // Messages of peers
   GARBAGE: ["the message is not one of this protocol", "use the same version of the SDK on both sides"],
@@ -93,6 +93,10 @@ export const SDK_ERRORS = {
   AMOUNT_NOT_PAYABLE: [
     "a transfer carries 35 bits of digits and a power of ten: this amount has more digits",
     "use the nearest amount (`payable`); a withdrawal carries any",
+  ],
+  CONTEXT_MISSING: [
+    "a forced transaction does not say what its leaves must be",
+    "pass their whole context, such as `sessionContext(session)`",
   ],
   TWO_SIGNATURES: [
     "both parties sign this transaction",

@@ -62,6 +62,7 @@ import "./market/withdraw";
 import "./revenue/closeEpoch";
 import "./revenue/withdraw";
 import "./l2/deposit";
+import "./l2/sale";
 import "./l2/transfer";
 import "./l2/withdraw";
 import "./l2/listGame";

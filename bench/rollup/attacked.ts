@@ -75,8 +75,9 @@ async function staker({ home, sequencer }: LocalNetwork): Promise<() => Promise<
     const [account] = await LedgerAccount.of(api, signer);
     const balance = await account?.balance(ASSET.BNB);
     if (account !== undefined && balance !== undefined) {
-      const { leaves } = await account.transferToNew(balance.index, Wallet.createRandom().address, 1n);
-      return () => account.transfer(balance.index, leaves[1] as number, 1n);
+      const receiver = Wallet.createRandom().address;
+      const { leaves } = await account.transferToNew(balance.index, receiver, 1n, balance.asset);
+      return () => account.transfer(balance.index, leaves[1] as number, 1n, { receiver, asset: balance.asset });
     }
     await delay(PAUSE_MS);
   }

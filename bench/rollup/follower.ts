@@ -14,6 +14,7 @@ import { ReplicaFile } from "../../relayer/rollup/replicaFile";
 import { MemoryStorage, type ReplicaStorage } from "../../relayer/rollup/replicaStorage";
 import { firstBatch } from "../../relayer/rollup/rollupCalls";
 import { IN_SEGMENT, contextOf, makeLoad, type Load } from "./transfers";
+import { NO_HALT } from "../../protocol/ledger/gameClock";
 
 /** Measures a node that follows the chain: its memory over several challenge windows, and its transfers per second. */
 const ACCOUNTS = 10_000;
@@ -100,7 +101,7 @@ async function follow(storageOf: (load: Load) => ReplicaStorage): Promise<Follow
   for (let window = 0; window < WINDOWS; window++) {
     const began = process.hrtime.bigint();
     for (const posted of batches.slice(window * WINDOW, (window + 1) * WINDOW)) {
-      const { kind } = await replica.apply(posted, { entries: [], movesHalt: 2n ** 64n - 1n });
+      const { kind } = await replica.apply(posted, { entries: [], movesHalt: NO_HALT });
       if (kind !== "applied") fail("a true batch was found false");
       await replica.save();
     }

@@ -5,6 +5,7 @@ import type { LedgerCrypto } from "../../protocol/ledger/crypto";
 import { Ledger } from "../../protocol/ledger/ledger";
 import { TransactionDigests, encodeTransaction, type Transaction } from "../../protocol/ledger/transactions";
 import { createLedgerCrypto } from "../../relayer/rollup/ledgerCrypto";
+import { NO_HALT } from "../../protocol/ledger/gameClock";
 
 /** The part of the package `secp256k1` that is used here. */
 interface Secp256k1 {
@@ -106,5 +107,5 @@ export async function makeLoad(accounts: number, senders: number, transfers: num
 }
 
 export function contextOf(crypto: LedgerCrypto, digests: TransactionDigests): BatchContext {
-  return { time: TIME, queueTime: TIME, queueTo: 0n, movesHalt: TIME * 2n, digests, crypto };
+  return { time: TIME, queueTime: TIME, queueTo: 0n, movesHalt: NO_HALT, digests, crypto };
 }

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.30;
 
+import {IRollup} from "../rollup/IRollup.sol";
+import {LeafProof} from "../rollup/IRollupVault.sol";
+import {Batch} from "../rollup/types/Batch.sol";
 import {IGameAssets} from "./IGameAssets.sol";
 import {IGameEngine} from "./IGameEngine.sol";
 import {IGameRegistry} from "./IGameRegistry.sol";
@@ -23,6 +26,21 @@ struct QuestTerms {
     uint256 achievements;
     uint256 item;
     uint128 amount;
+}
+
+/// @notice Proof of a seat in a finished session of layer 2: four leaves in the state of one final batch.
+/// @param seat Number of the player.
+/// @param session The finished session.
+/// @param game Its game.
+/// @param balance The balance of that seat.
+/// @param account The account of that balance.
+struct Layer2Seat {
+    Batch batch;
+    uint8 seat;
+    LeafProof session;
+    LeafProof game;
+    LeafProof balance;
+    LeafProof account;
 }
 
 /// @title Achievements and quests of games
@@ -56,6 +74,11 @@ interface IGameQuests {
     /// call. Records nothing if the rules define no achievements.
     /// @return bits Achievements in that session.
     function recordAchievements(uint256 sessionId, address account) external returns (uint256 bits);
+
+    /// @notice Records a finished session of layer 2 for the owner of one of its seats, with its achievements. Anyone
+    /// may call. Reverts unless the batch is final and has these leaves.
+    /// @return sessionId The session's opening, by which `claimQuest` counts it.
+    function recordLayer2Session(Layer2Seat calldata proof) external returns (uint256 sessionId);
 
     /// @notice Grants achievements outside of any session. Developer and operators of the game only.
     function grantAchievements(uint256 gameId, address account, uint256 bits) external;
@@ -97,6 +120,9 @@ interface IGameQuests {
 
     /// @notice Engine whose settled sessions count.
     function ENGINE() external view returns (IGameEngine);
+
+    /// @notice Layer 2 whose finished sessions count; zero if the chain has none.
+    function ROLLUP() external view returns (IRollup);
 
     /// @notice Contract that mints the rewards.
     function ASSETS() external view returns (IGameAssets);

@@ -15,17 +15,19 @@ contract LedgerFormatsMock {
     /// @param leafContext Context of its leaves, as in `LedgerLeafContext`.
     /// @param signerAccount The signing account: its leaf, its owner, its nonce.
     function transaction(
-        bytes calldata data,
-        uint256[] calldata leafContext,
+        bytes memory data,
+        uint256[] memory leafContext,
         uint256[3] calldata signerAccount,
         bytes32 separator
     ) external pure returns (bool ok, uint256 kind, uint256[] memory values, bytes32 digest) {
-        bytes memory copy = data;
         LedgerTx memory read;
         uint256 end;
-        (ok, read, end) = copy.read(0, false);
-        ok = ok && end == copy.length;
-        if (ok) (kind, values, digest) = (read.kind, read.values, read.digest(leafContext, signerAccount, separator));
+        (ok, read, end) = data.read(0, false);
+        ok = ok && end == data.length;
+        if (!ok) return (ok, kind, values, digest);
+        (kind, values) = (read.kind, new uint256[](read.count));
+        for (uint256 i = 0; i < values.length; ++i) values[i] = read.values[i];
+        digest = read.digest(abi.encodePacked(leafContext), signerAccount, separator);
     }
 
     /// @notice Fields of a leaf, encoded as in `LedgerLeaves`.

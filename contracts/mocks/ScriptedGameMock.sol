@@ -2,11 +2,12 @@
 pragma solidity 0.8.30;
 
 import {IGameAchievements} from "../game/IGameAchievements.sol";
+import {IGameItems} from "../game/IGameItems.sol";
 
 /// @notice Pure rules whose state determines their answers, valid or not. A state is `[over, expiry, shares…]`: the
 /// behaviour of `outcome` and of `expire`, and a share of two bytes per player. A setup is the first state. A move of
 /// one byte selects the behaviour of `play`; any other move is the next state. `turn` always allows any player.
-contract ScriptedGameMock is IGameAchievements {
+contract ScriptedGameMock is IGameAchievements, IGameItems {
     enum Deed {
         // In `outcome`: not over. In `expire`: the same state.
         Nothing,
@@ -35,6 +36,12 @@ contract ScriptedGameMock is IGameAchievements {
         if (setup.length != 0) return setup;
         state = abi.encodePacked(Deed.Nothing, Deed.Nothing);
         for (uint256 i = 0; i < players; ++i) state = abi.encodePacked(state, uint16(i == 0 ? 10_000 : 0));
+    }
+
+    /// @notice The setup, followed by each item's id as a share.
+    function startWithItems(bytes calldata setup, uint256[] calldata items) external pure returns (bytes memory state) {
+        state = setup;
+        for (uint256 i = 0; i < items.length; ++i) state = abi.encodePacked(state, uint16(items[i]));
     }
 
     function play(bytes calldata state, uint256, bytes calldata move) external pure returns (bytes memory next) {

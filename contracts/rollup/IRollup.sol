@@ -5,6 +5,7 @@ import {IGateway} from "../crosschain/IGateway.sol";
 import {CalldataSegments} from "./CalldataSegments.sol";
 import {IBatchData} from "./IBatchData.sol";
 import {RollupVerifier, Witness} from "./RollupVerifier.sol";
+import {Halt} from "./libraries/MovesHalts.sol";
 import {Batch, BatchClaim, QueuedEntry} from "./types/Batch.sol";
 import {LedgerState} from "./types/Ledger.sol";
 
@@ -206,9 +207,10 @@ interface IRollup {
     /// @notice Sets the price of entries, in wei per unit of the meter; at most `MAX_ENTRY_PRICE`. Role ROLLUP_ADMIN.
     function setEntryPrice(uint256 weiPerGas) external;
 
-    /// @notice Stops calls of rules in batches whose clock is in [from, to), for a hard fork that reprices instructions
-    /// of rules. `from` must be at least a challenge window and a day ahead, and a day after the end of the previous
-    /// halt. A halt lasts at most 30 days. Role TIMELOCK.
+    /// @notice Stops calls of rules by transactions whose clock is in [from, to), and the deadlines of sessions, for a
+    /// hard fork that reprices instructions of rules. Transactions that were forced before `from` still call rules.
+    /// `from` must be at least a challenge window and a day ahead, and a day after the end of the previous halt. A halt
+    /// lasts at most 30 days. Role TIMELOCK.
     function setMovesHalt(uint64 from, uint64 to) external;
 
     /// @notice Pays the collected prices of entries to `to`. Role ROLLUP_ADMIN.
@@ -242,8 +244,9 @@ interface IRollup {
     /// @notice True if the batch was proven false: its certifiers can be slashed.
     function isProvenFalse(bytes32 batchHash) external view returns (bool);
 
-    /// @notice Start of the halt that includes a batch with this clock; the largest `uint64` if there is none.
-    function movesHaltAt(uint64 time) external view returns (uint64);
+    /// @notice The halt that a batch with this clock is executed with: the latest one that begins at most
+    /// `MAX_CLOCK_LAG` after it. All zero if there is none.
+    function movesHaltAt(uint64 time) external view returns (Halt memory);
 
     /// @notice Price in wei to queue a deposit.
     function depositPrice() external view returns (uint256);

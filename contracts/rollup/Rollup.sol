@@ -192,8 +192,9 @@ contract Rollup is IRollup, EntryQueue, PosterBonds, EIP712 {
     }
 
     /// @inheritdoc IRollup
-    function movesHaltAt(uint64 time) external view returns (uint64) {
-        return _halts.at(time);
+    function movesHaltAt(uint64 time) public view returns (Halt memory) {
+        // A batch may consume entries that were queued after its clock.
+        return _halts.latest(time + MAX_CLOCK_LAG);
     }
 
     /// @inheritdoc IRollup
@@ -363,7 +364,7 @@ contract Rollup is IRollup, EntryQueue, PosterBonds, EIP712 {
                 time: batch.time,
                 queueTime: batch.queueTime,
                 queueTo: batch.state.queue,
-                movesHalt: _halts.at(batch.time),
+                movesHalt: movesHaltAt(batch.time),
                 separator: _domainSeparatorV4()
             });
     }

@@ -1,8 +1,10 @@
 import type { LeafOf } from "./leaves";
-import type { Transaction, TransactionDigests } from "./transactions";
+import { contextHashOf, type Transaction, type TransactionDigests } from "./transactions";
 import type { LedgerCrypto } from "./crypto";
 import { leafContextOf } from "./leafContext";
 import { leafOf, type LedgerView } from "./ledgerView";
+import type { Halt } from "./gameClock";
+import { needsContext } from "./entries";
 
 /** Values shared by all transactions of a batch. */
 export interface BatchContext {
@@ -12,8 +14,8 @@ export interface BatchContext {
   readonly queueTime: bigint;
   /** Queue position after the batch. */
   readonly queueTo: bigint;
-  /** Rules are not called from this time on, in Unix seconds. */
-  readonly movesHalt: bigint;
+  /** The latest halt of moves (`Rollup.movesHaltAt`). */
+  readonly movesHalt: Halt;
   readonly digests: TransactionDigests;
   readonly crypto: LedgerCrypto;
 }
@@ -28,6 +30,8 @@ export type Authority =
        * at any nonce, uses none.
        */
       readonly lastNonce: bigint | undefined;
+      /** Hash of the leaves' context that the sender expects; undefined for any. */
+      readonly contextHash: Uint8Array | undefined;
     };
 
 /** A transaction with all that decides whether it applies. Twin of `Step` in `LedgerAuthority.sol`. */
@@ -35,6 +39,8 @@ export interface Step {
   readonly view: LedgerView;
   readonly transaction: Transaction;
   readonly authority: Authority;
+  /** Leaf that the poster chose for a `SessionOpen`; undefined for a new one. */
+  readonly at?: number | undefined;
   /** The batch's time, or the time at which a forced transaction was queued. */
   readonly clock: bigint;
   /** Number of the queue's entries consumed so far. */
@@ -67,7 +73,7 @@ export function signerOf(step: Step, index: number, holder: number): Uint8Array 
     // The zero address is never a valid signer, even for accounts that it owns.
     const isKnown = sender.some((byte) => byte !== 0);
     const holds = nonce <= lastNonce && lastNonce - nonce < MOST_NONCES;
-    return index === 0 && isKnown && holds ? sender : undefined;
+    return index === 0 && isKnown && holds && isExpected(step, authority.contextHash) ? sender : undefined;
   }
   const signature = authority.signatures[index];
   if (signature === undefined) return undefined;
@@ -76,6 +82,13 @@ export function signerOf(step: Step, index: number, holder: number): Uint8Array 
     leafContext &&
     context.crypto.recover(context.digests.digest(transaction, leafContext, { holder, owner, nonce }), signature)
   );
+}
+
+/** True if the leaves of a forced transaction have the context that its sender expects. */
+function isExpected({ view, transaction, context }: Step, expected: Uint8Array | undefined): boolean {
+  if (expected === undefined) return !needsContext(transaction);
+  const leafContext = leafContextOf(view, transaction);
+  return leafContext !== undefined && same(expected, contextHashOf(context.crypto, transaction.kind, leafContext));
 }
 
 /** True if `address` may act for `account` at `clock`. */

@@ -77,8 +77,30 @@ export function withdrawItem(step: Step, transaction: TransactionOf<"ItemWithdra
   return RESULT.Applied;
 }
 
-/** Swaps an item for a price, atomically. The seller signs first, then the buyer. */
-export function swapItem(step: Step, transaction: TransactionOf<"ItemSwap">): Result {
+/** Offers pieces of an item to anyone, in place of an earlier offer. An amount of 0 only ends that one. */
+export function offerItem(step: Step, transaction: TransactionOf<"ItemOffer">): Result {
+  const { view } = step;
+  const { amount, receive, price, until } = transaction;
+  const item = leafOf(view, transaction.item, "Item");
+  const receiving = leafOf(view, receive, "Balance");
+  if (item === undefined || receiving?.account !== item.account) return RESULT.WrongLeaf;
+  if (amount > item.amount || (amount !== 0n && price === 0n)) return RESULT.WrongAmount;
+  const after = authorized(step, item.account, 0, ITEMS);
+  if (after === undefined) return RESULT.NotAuthorized;
+
+  view.put(item.account, after);
+  view.put(
+    transaction.item,
+    amount === 0n ? withoutOffer(item) : { ...item, offer: { amount, receive, price, until } },
+  );
+  return RESULT.Applied;
+}
+
+/**
+ * Exchanges an item for a price, atomically. For `ItemSwap` the seller signs first, then the buyer; for `ItemBuy` the
+ * item's offer replaces the seller's signature.
+ */
+export function swapItem(step: Step, transaction: TransactionOf<"ItemSwap" | "ItemBuy">): Result {
   const { view } = step;
   const item = leafOf(view, transaction.item, "Item");
   const pay = leafOf(view, transaction.pay, "Balance");
@@ -94,8 +116,16 @@ export function swapItem(step: Step, transaction: TransactionOf<"ItemSwap">): Re
   const { price } = transaction;
   if (price === 0n || price > pay.amount) return RESULT.WrongAmount;
   if (receive.amount + price >= AMOUNT_LIMIT) return RESULT.Overflow;
-  const sold = authorized(step, item.account, 0, ITEMS);
-  const bought = sold && authorized(step, pay.account, 1, { scope: SCOPE.Transfers });
+  const isSwap = transaction.kind === "ItemSwap";
+  if (!isSwap) {
+    const { offer } = item;
+    if (offer?.amount !== transaction.amount || offer.receive !== transaction.receive || offer.price !== price) {
+      return RESULT.WrongTerms;
+    }
+    if (step.clock > offer.until) return RESULT.WrongTime;
+  }
+  const sold = isSwap ? authorized(step, item.account, 0, ITEMS) : seller;
+  const bought = sold && authorized(step, pay.account, isSwap ? 1 : 0, { scope: SCOPE.Transfers });
   if (sold === undefined || bought === undefined) return RESULT.NotAuthorized;
 
   view.put(item.account, sold);
@@ -132,13 +162,18 @@ function moveItem(view: LedgerView, item: Item, { item: from, account, into, amo
     view.put(into, { ...target, amount: target.amount + amount });
     takeItem(view, from, item, amount);
   } else if (amount === item.amount) {
-    view.put(from, { ...item, account });
+    view.put(from, { ...withoutOffer(item), account });
   } else {
     takeItem(view, from, item, amount);
-    view.append({ ...item, account, amount });
+    view.append({ ...withoutOffer(item), account, amount });
   }
 }
 
 function takeItem(view: LedgerView, index: number, item: Item, amount: bigint): void {
-  view.put(index, amount === item.amount ? undefined : { ...item, amount: item.amount - amount });
+  view.put(index, amount === item.amount ? undefined : { ...withoutOffer(item), amount: item.amount - amount });
+}
+
+/** An offer ends when any piece leaves its leaf or its holder. */
+function withoutOffer({ kind, account, id, amount }: Item): Item {
+  return { kind, account, id, amount };
 }

@@ -1,5 +1,6 @@
 import type { Leaf, LeafKind, LeafOf, SessionLeaf } from "./leaves";
 import type { LeafContext, Transaction } from "./transactions";
+import { WireWriter } from "./wireFormat";
 
 interface Leaves {
   /** Undefined for an empty leaf. */
@@ -47,15 +48,23 @@ function read(transaction: Transaction, leaf: Read): LeafContext {
     case "ItemBurn":
     case "ItemWithdraw":
       return { id: leaf(transaction.item, "Item").id };
-    case "ItemSwap": {
+    case "ItemOffer":
+      return { id: leaf(transaction.item, "Item").id, asset: leaf(transaction.receive, "Balance").asset };
+    case "ItemSwap":
+    case "ItemBuy": {
       const { id, account } = leaf(transaction.item, "Item");
       return { id, asset: leaf(transaction.pay, "Balance").asset, seller: leaf(account, "Account").owner };
     }
     case "SessionOpen":
-      return termsOf(leaf(transaction.game, "Game"));
+      return { ...termsOf(leaf(transaction.game, "Game")), id: shownId(transaction.item, leaf) };
     case "SessionJoin": {
       const session: SessionLeaf = leaf(transaction.session, "Session");
-      return { ...sessionOf(session, leaf(session.game, "Game")), setup: session.state };
+      return {
+        ...sessionOf(session, leaf(session.game, "Game")),
+        setup: session.state,
+        items: itemWords(session.items),
+        id: shownId(transaction.item, leaf),
+      };
     }
     case "SessionLeave": {
       const { opening } = leaf(transaction.session, "Session");
@@ -73,6 +82,15 @@ function read(transaction: Transaction, leaf: Read): LeafContext {
     case "CollectFees":
       return NOTHING;
   }
+}
+
+function shownId(item: number, leaf: Read): bigint {
+  return item === 0 ? 0n : leaf(item, "Item").id;
+}
+
+/** The items of a session as a joining player signs them: a word for each id. */
+export function itemWords(items: readonly bigint[]): Uint8Array {
+  return items.reduce((writer, id) => writer.write("u256", id), new WireWriter()).bytes();
 }
 
 function sessionOf(session: SessionLeaf, game: LeafOf<"Game">): LeafContext {

@@ -19,6 +19,7 @@ type FlatLeaves = typeof LEAVES;
 type FlatKind = keyof FlatLeaves;
 
 const SESSION_TYPE = 6;
+const FINISHED_SESSION_TYPE = 10;
 const SESSION_HEAD = {
   game: "u32",
   stake: "u128",
@@ -27,13 +28,14 @@ const SESSION_HEAD = {
   phase: "u8",
   moveSeconds: "u32",
   lifeSeconds: "u32",
+  /** On the game clock, as is `endsBy`. */
   deadline: "u64",
   endsBy: "u64",
-  /** Hash of the opener's address, its nonce and the setup. */
+  /** Hash of the opener's account, its owner, its nonce and the setup: no two sessions have the same. */
   opening: "u256",
 } as const satisfies Fields;
 
-/** Phases of a session; a finished session has no leaf. */
+/** Phases of a session. */
 export const WAITING = 0;
 export const RUNNING = 1;
 
@@ -43,13 +45,25 @@ export interface SessionLeaf extends Values<typeof SESSION_HEAD> {
   readonly balances: readonly number[];
   /** Game state; the setup while the session waits for players. */
   readonly state: Uint8Array;
+  /** Id of the item that each player has shown, 0 for none; empty once it runs, and if it is played without items. */
+  readonly items: readonly bigint[];
 }
 
+/** A session that was paid by its outcome, until its leaf is reused. `endsBy` is the Unix time of the payment. */
+export interface FinishedSessionLeaf extends Omit<SessionLeaf, "kind"> {
+  readonly kind: "FinishedSession";
+}
+
+/** Fields behind those of an item that is for sale: `amount` pieces for `price`, paid to the balance `receive`. */
+const OFFER = { amount: "u64", receive: "u32", price: "u128", until: "u64" } as const satisfies Fields;
+export type Offer = Values<typeof OFFER>;
+
 export type LeafOf<Kind extends FlatKind | "Session"> = Kind extends FlatKind
-  ? { readonly kind: Kind } & Values<FlatLeaves[Kind]["fields"]>
+  ? { readonly kind: Kind } & Values<FlatLeaves[Kind]["fields"]> &
+      (Kind extends "Item" ? { readonly offer?: Offer } : unknown)
   : SessionLeaf;
 
-export type Leaf = { [Kind in FlatKind]: LeafOf<Kind> }[FlatKind] | SessionLeaf;
+export type Leaf = { [Kind in FlatKind]: LeafOf<Kind> }[FlatKind] | SessionLeaf | FinishedSessionLeaf;
 export type LeafKind = Leaf["kind"];
 
 const KINDS = new Map<number, FlatKind>(
@@ -60,16 +74,17 @@ const writer = new WireWriter();
 
 export function encodeLeaf(leaf: Leaf): Uint8Array {
   writer.clear();
-  if (leaf.kind === "Session") {
-    writer.write("u8", SESSION_TYPE).writeAll(SESSION_HEAD, leaf);
+  if (leaf.kind === "Session" || leaf.kind === "FinishedSession") {
+    writer.write("u8", leaf.kind === "Session" ? SESSION_TYPE : FINISHED_SESSION_TYPE).writeAll(SESSION_HEAD, leaf);
     for (const balance of leaf.balances) writer.write("u32", balance);
-    return writer.write("bytes16", leaf.state).bytes();
+    writer.write("bytes16", leaf.state);
+    for (const id of leaf.items) writer.write("u256", id);
+    return writer.bytes();
   }
   const { type, fields } = LEAVES[leaf.kind];
-  return writer
-    .write("u8", type)
-    .writeAll(fields as Fields, leaf as unknown as Values<Fields>)
-    .bytes();
+  writer.write("u8", type).writeAll(fields as Fields, leaf as unknown as Values<Fields>);
+  if (leaf.kind === "Item" && leaf.offer !== undefined) writer.writeAll(OFFER, leaf.offer);
+  return writer.bytes();
 }
 
 /** Decodes a leaf; undefined if the bytes are not exactly one leaf. */
@@ -78,15 +93,19 @@ export function decodeLeaf(bytes: Uint8Array): Leaf | undefined {
   const type = reader.read("u8") as number | undefined;
   if (type === undefined) return undefined;
   const kind = KINDS.get(type);
-  const leaf = type === SESSION_TYPE ? readSession(reader) : kind === undefined ? undefined : readFlat(reader, kind);
+  const leaf = kind === undefined ? readSession(reader, type) : readFlat(reader, kind);
   return reader.left === 0 ? leaf : undefined;
 }
 
 function readFlat(reader: WireReader, kind: FlatKind): Leaf | undefined {
-  return reader.readInto({ kind }, LEAVES[kind].fields as Fields) as Leaf | undefined;
+  const leaf = reader.readInto({ kind }, LEAVES[kind].fields as Fields) as Leaf | undefined;
+  if (leaf?.kind !== "Item" || reader.left === 0) return leaf;
+  const offer = reader.readAll(OFFER);
+  return offer && { ...leaf, offer };
 }
 
-function readSession(reader: WireReader): Leaf | undefined {
+function readSession(reader: WireReader, type: number): Leaf | undefined {
+  if (type !== SESSION_TYPE && type !== FINISHED_SESSION_TYPE) return undefined;
   const head = reader.readAll(SESSION_HEAD);
   if (head === undefined) return undefined;
   const balances: number[] = [];
@@ -96,5 +115,7 @@ function readSession(reader: WireReader): Leaf | undefined {
     balances.push(balance);
   }
   const state = reader.read("bytes16") as Uint8Array | undefined;
-  return state === undefined ? undefined : { kind: "Session", ...head, balances, state };
+  if (state === undefined) return undefined;
+  const items = Array.from({ length: Math.floor(reader.left / 32) }, () => reader.read("u256") as bigint);
+  return { kind: type === SESSION_TYPE ? "Session" : "FinishedSession", ...head, balances, state, items };
 }

@@ -14,9 +14,12 @@ export const BYTE = 110;
 
 /** Cost of a transaction without its leaves, one signature included. */
 const BASE = 20_000;
-const SECOND_SIGNATURE = 10_000;
+/** Cost by the work of followers: two sixteenths of a segment. */
+const TWO_SIGNATURES = 1_125_000;
 /** Cost by bytes: a path of 32 siblings, the index and up to 62 encoded bytes. */
 const LEAF = 130_000;
+/** Cost by bytes: a session of 1,138. Any index that a transaction names may be one, if only to be refused. */
+const LONG_LEAF = 255_000;
 /** Cost by bytes: a setup of 255 bytes. */
 const SETUP = 20_000;
 /** Cost by gas: one call to rules, with a state of 1,024 bytes before and after it. */
@@ -30,19 +33,21 @@ export const METER: Readonly<Record<TransactionKind, number>> = {
   OpenBalance: BASE + 2 * LEAF,
   Withdraw: BASE + 3 * LEAF,
   ItemMint: BASE + 4 * LEAF,
-  ItemTransfer: BASE + 4 * LEAF,
+  ItemTransfer: BASE + 3 * LEAF + LONG_LEAF,
   ItemBurn: BASE + 2 * LEAF,
-  ItemSwap: BASE + SECOND_SIGNATURE + 6 * LEAF,
+  ItemSwap: TWO_SIGNATURES,
   ItemWithdraw: BASE + 3 * LEAF,
-  GrantKey: BASE + LEAF,
-  RevokeKey: BASE + LEAF,
-  SessionOpen: BASE + SETUP + 4 * LEAF,
-  SessionJoin: BASE + CALL + 11 * CALL_LEAF,
-  SessionLeave: BASE + SETUP + 3 * LEAF,
+  GrantKey: BASE + LONG_LEAF,
+  RevokeKey: BASE + LONG_LEAF,
+  SessionOpen: BASE + SETUP + 4 * LEAF + LONG_LEAF,
+  SessionJoin: BASE + 11 * LEAF + LONG_LEAF,
+  SessionLeave: BASE + 2 * LEAF + LONG_LEAF,
   SessionMove: BASE + CALL + 4 * CALL_LEAF,
   SessionTimeout: BASE + 2 * CALL + 10 * CALL_LEAF,
   SessionSettle: BASE + CALL + 10 * CALL_LEAF,
   CollectFees: BASE + 2 * LEAF,
+  ItemOffer: BASE + 2 * LONG_LEAF,
+  ItemBuy: BASE + 5 * LEAF + LONG_LEAF,
 };
 
 /** Cost of a plain entry, and of a forced one that is no valid transaction. */

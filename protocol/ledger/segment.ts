@@ -49,8 +49,8 @@ export function* executeSegment(
   for (;;) {
     const signed = readSigned(reader);
     if (signed === undefined || !admits(METER[signed.transaction.kind])) return { entries, transactions, queue };
-    const { transaction, signatures } = signed;
-    const step = { view, transaction, authority: { signatures }, clock: context.time, queue, context };
+    const { transaction, signatures, at } = signed;
+    const step = { view, transaction, authority: { signatures }, at, clock: context.time, queue, context };
     transactions.push(yield* applyTransaction(step));
   }
 }

@@ -1,16 +1,20 @@
 import { authorized, same, type Step } from "./authority";
 import type { LedgerCrypto } from "./crypto";
-import { RUNNING, WAITING, type LeafOf, type SessionLeaf } from "./leaves";
+import { RUNNING, WAITING, type LeafOf, type SessionLeaf, type Leaf } from "./leaves";
 import { RESULT, type Result } from "./result";
 import type { Asking, Outcome } from "./rulesCall";
-import { SCOPE, type TransactionOf } from "./transactions";
+import { SCOPE, type TransactionOf, type SignerAccount } from "./transactions";
 import { AMOUNT_LIMIT } from "./transfers";
 import { hasCapacity, leafOf, type LedgerView } from "./ledgerView";
 import { WireReader, WireWriter } from "./wireFormat";
+import { gameTime, isHalted } from "./gameClock";
 
 export const MAX_PLAYERS = 8;
-/** Minimum time per move: a forced move is consumed within an hour, and the opponent must have longer than that. */
-export const MIN_MOVE_SECONDS = 7_200;
+/**
+ * Minimum time per move. A poster may show the opponent's move 15 minutes late, and keep a follower 30 minutes behind:
+ * 15 minutes remain to force the answer, which counts when it is queued.
+ */
+export const MIN_MOVE_SECONDS = 3_600;
 export const MAX_LIFE_SECONDS = 90 * 86_400;
 /** Minimum life of a session in moves: it ends games whose rules never do, not games that are being lost. */
 export const MIN_MOVES_IN_LIFE = 100;
@@ -20,11 +24,13 @@ type Balance = LeafOf<"Balance">;
 type GameLeaf = LeafOf<"Game">;
 
 export function openSession(step: Step, transaction: TransactionOf<"SessionOpen">): Result {
-  const { view, context } = step;
+  const { view, context, at } = step;
   const balance = leafOf(view, transaction.balance, "Balance");
   const game = leafOf(view, transaction.game, "Game");
   const account = balance && leafOf(view, balance.account, "Account");
   if (balance === undefined || account === undefined || game?.asset !== balance.asset) return RESULT.WrongLeaf;
+  const id = shownId(view, transaction.item, balance);
+  if (id === undefined) return RESULT.WrongLeaf;
   const { stake, players, moveSeconds, lifeSeconds, setup } = transaction;
   if (players < 2 || players > MAX_PLAYERS) return RESULT.WrongTerms;
   if (
@@ -35,14 +41,16 @@ export function openSession(step: Step, transaction: TransactionOf<"SessionOpen"
     return RESULT.WrongTerms;
   }
   if (stake > balance.amount) return RESULT.WrongAmount;
-  if (!hasCapacity(view, 1)) return RESULT.TreeFull;
+  if (at === undefined && !hasCapacity(view, 1)) return RESULT.TreeFull;
+  if (at !== undefined && (at >= view.nextLeaf || !isFree(view.leaf(at)))) return RESULT.WrongLeaf;
   const right = { scope: SCOPE.Games, game: transaction.game };
   const after = authorized(step, balance.account, 0, right);
   if (after === undefined) return RESULT.NotAuthorized;
 
-  view.put(balance.account, after);
+  // Also a forced transaction uses a nonce here, so that no two sessions have the same opening.
+  view.put(balance.account, after.nonce === account.nonce ? { ...after, nonce: after.nonce + 1n } : after);
   view.put(transaction.balance, { ...balance, amount: balance.amount - stake });
-  view.append({
+  const session: SessionLeaf = {
     kind: "Session",
     game: transaction.game,
     stake,
@@ -53,16 +61,45 @@ export function openSession(step: Step, transaction: TransactionOf<"SessionOpen"
     lifeSeconds,
     deadline: 0n,
     endsBy: 0n,
-    opening: openingOf(account, setup, context.crypto),
+    opening: openingOf({ ...account, holder: balance.account }, setup, context.crypto),
     balances: [transaction.balance, ...Array<number>(players - 1).fill(0)],
     state: setup,
-  });
+    items: transaction.item === 0 ? [] : [id],
+  };
+  if (at === undefined) view.append(session);
+  else view.put(at, session);
   return RESULT.Applied;
 }
 
-/** Hash of the opener's address, its nonce and the setup. */
-function openingOf({ owner, nonce }: LeafOf<"Account">, setup: Uint8Array, { keccak256 }: LedgerCrypto): bigint {
-  const bytes = new WireWriter().write("address", owner).write("u64", nonce).write("bytes8", setup).bytes();
+/** True if a new session may take a leaf that was used before. */
+export function isFree(leaf: Leaf | undefined): boolean {
+  return leaf === undefined || leaf.kind === "FinishedSession";
+}
+
+/** Id of the item that a player shows, 0 for none; undefined unless it is an item of the balance's account. */
+function shownId(view: LedgerView, index: number, { account }: Balance): bigint | undefined {
+  if (index === 0) return 0n;
+  const item = leafOf(view, index, "Item");
+  return item?.account === account ? item.id : undefined;
+}
+
+/** The game clock some seconds after the batch's time. */
+function fromNow({ movesHalt, time }: Step["context"], seconds: number): bigint {
+  return gameTime(movesHalt, time) + BigInt(seconds);
+}
+
+/** Identity of a session: the hash of the opener's account, its owner, its nonce and the setup. */
+export function openingOf(
+  { holder, owner, nonce }: SignerAccount,
+  setup: Uint8Array,
+  { keccak256 }: Pick<LedgerCrypto, "keccak256">,
+): bigint {
+  const bytes = new WireWriter()
+    .write("u32", holder)
+    .write("address", owner)
+    .write("u64", nonce)
+    .write("bytes8", setup)
+    .bytes();
   return new WireReader(keccak256(bytes)).read("u256") as bigint;
 }
 
@@ -75,10 +112,13 @@ export function* joinSession(step: Step, transaction: TransactionOf<"SessionJoin
   if (session === undefined || balance === undefined || account === undefined) return RESULT.WrongLeaf;
   if (game?.asset !== balance.asset) return RESULT.WrongLeaf;
   if (session.phase !== WAITING) return RESULT.WrongPhase;
+  const id = shownId(view, transaction.item, balance);
+  if (id === undefined) return RESULT.WrongLeaf;
+  if (transaction.item !== 0 && session.items.length === 0) return RESULT.WrongTerms;
   if (session.stake > balance.amount) return RESULT.WrongAmount;
   const joined = session.joined + 1;
   const full = joined === session.players;
-  if (full && context.time >= context.movesHalt) return RESULT.WrongTime;
+  if (full && isHalted(context.movesHalt, step.clock)) return RESULT.WrongTime;
   const right = { scope: SCOPE.Games, game: session.game };
   const after = authorized(step, balance.account, 0, right);
   if (after === undefined) return RESULT.NotAuthorized;
@@ -86,7 +126,8 @@ export function* joinSession(step: Step, transaction: TransactionOf<"SessionJoin
   view.put(balance.account, after);
   view.put(transaction.balance, { ...balance, amount: balance.amount - session.stake });
   const balances = session.balances.map((seat, player) => (player === session.joined ? transaction.balance : seat));
-  const seated: SessionLeaf = { ...session, joined, balances };
+  const items = session.items.length === 0 ? [] : [...session.items, id];
+  const seated: SessionLeaf = { ...session, joined, balances, items };
   if (!full) {
     view.put(transaction.session, seated);
     return RESULT.Applied;
@@ -99,9 +140,10 @@ export function* joinSession(step: Step, transaction: TransactionOf<"SessionJoin
   view.put(transaction.session, {
     ...seated,
     phase: RUNNING,
-    deadline: context.time + BigInt(session.moveSeconds),
-    endsBy: context.time + BigInt(session.lifeSeconds),
+    deadline: fromNow(context, session.moveSeconds),
+    endsBy: fromNow(context, session.lifeSeconds),
     state: answer.state,
+    items: [],
   });
   return RESULT.Applied;
 }
@@ -123,13 +165,14 @@ export function leaveSession(step: Step, transaction: TransactionOf<"SessionLeav
   view.put(balance.account, after);
   view.put(seat, credited(balance, session.stake));
   const others = session.balances.filter((_, player) => player !== transaction.player);
+  const items = session.items.filter((_, player) => player !== transaction.player);
   const joined = session.joined - 1;
-  view.put(transaction.session, joined === 0 ? undefined : { ...session, joined, balances: [...others, 0] });
+  view.put(transaction.session, joined === 0 ? undefined : { ...session, joined, balances: [...others, 0], items });
   return RESULT.Applied;
 }
 
 export function* playMove(step: Step, transaction: TransactionOf<"SessionMove">): Asking<Result> {
-  const { view, clock, context } = step;
+  const { view, context } = step;
   const session = leafOf(view, transaction.session, "Session");
   const game = session && leafOf(view, session.game, "Game");
   if (session === undefined || game === undefined) return RESULT.WrongLeaf;
@@ -138,8 +181,9 @@ export function* playMove(step: Step, transaction: TransactionOf<"SessionMove">)
   const balance = leafOf(view, session.balances[player] as number, "Balance");
   const account = balance && leafOf(view, balance.account, "Account");
   if (balance === undefined || account === undefined) return RESULT.WrongLeaf;
+  const clock = gameTime(context.movesHalt, step.clock);
   if (clock > session.deadline || clock > session.endsBy) return RESULT.WrongTime;
-  if (context.time >= context.movesHalt) return RESULT.WrongTime;
+  if (isHalted(context.movesHalt, step.clock)) return RESULT.WrongTime;
   const right = { scope: SCOPE.Games, game: session.game };
   const after = authorized(step, balance.account, 0, right);
   if (after === undefined) return RESULT.NotAuthorized;
@@ -147,14 +191,14 @@ export function* playMove(step: Step, transaction: TransactionOf<"SessionMove">)
   if (answer === undefined || !("state" in answer)) return RESULT.RulesRefused;
 
   view.put(balance.account, after);
-  const deadline = context.time + BigInt(session.moveSeconds);
+  const deadline = fromNow(context, session.moveSeconds);
   view.put(transaction.session, { ...session, deadline, state: answer.state });
   return RESULT.Applied;
 }
 
 /**
  * Handles an expired deadline. A finished game is paid out, however late; otherwise the rules decide. Stakes are
- * refunded if they cannot, or if the session's life is over.
+ * refunded if they cannot, or if the session's life ended before the deadline.
  */
 export function* timeOut(step: Step, transaction: TransactionOf<"SessionTimeout">): Asking<Result> {
   const { view, queue, context } = step;
@@ -162,13 +206,16 @@ export function* timeOut(step: Step, transaction: TransactionOf<"SessionTimeout"
   const game = session && leafOf(view, session.game, "Game");
   if (session === undefined || game === undefined) return RESULT.WrongLeaf;
   if (session.phase !== RUNNING) return RESULT.WrongPhase;
-  if (queue !== context.queueTo) return RESULT.WrongTime;
-  const ended = session.endsBy < context.queueTime;
-  if (!ended && session.deadline >= context.queueTime) return RESULT.WrongTime;
-  if (context.time >= context.movesHalt) return RESULT.WrongTime;
+  // All moves that were forced in time come first: they are before a forced time-out in the queue.
+  const isForced = "sender" in step.authority && step.authority.sender.some((byte) => byte !== 0);
+  if (!isForced && queue !== context.queueTo) return RESULT.WrongTime;
+  const clock = gameTime(context.movesHalt, isForced ? step.clock : context.queueTime);
+  const ended = session.deadline >= session.endsBy;
+  if (clock <= (ended ? session.endsBy : session.deadline)) return RESULT.WrongTime;
+  if (isHalted(context.movesHalt, step.clock)) return RESULT.WrongTime;
   const outcome = yield* outcomeOf(session, game);
   if (outcome?.over === true) {
-    payOutcome(view, transaction.session, session, game, outcome.shareBps);
+    payOutcome(step, transaction.session, session, game, outcome.shareBps);
     return RESULT.Applied;
   }
   const answer =
@@ -177,7 +224,7 @@ export function* timeOut(step: Step, transaction: TransactionOf<"SessionTimeout"
     giveBack(view, transaction.session, session);
     return RESULT.Applied;
   }
-  const deadline = context.time + BigInt(session.moveSeconds);
+  const deadline = fromNow(context, session.moveSeconds);
   view.put(transaction.session, { ...session, deadline, state: answer.state });
   return RESULT.Applied;
 }
@@ -189,11 +236,11 @@ export function* settle(step: Step, transaction: TransactionOf<"SessionSettle">)
   const game = session && leafOf(view, session.game, "Game");
   if (session === undefined || game === undefined) return RESULT.WrongLeaf;
   if (session.phase !== RUNNING) return RESULT.WrongPhase;
-  if (context.time >= context.movesHalt) return RESULT.WrongTime;
+  if (isHalted(context.movesHalt, step.clock)) return RESULT.WrongTime;
   const outcome = yield* outcomeOf(session, game);
   if (outcome?.over === false) return RESULT.RulesRefused;
   if (outcome === undefined) giveBack(view, transaction.session, session);
-  else payOutcome(view, transaction.session, session, game, outcome.shareBps);
+  else payOutcome(step, transaction.session, session, game, outcome.shareBps);
   return RESULT.Applied;
 }
 
@@ -204,9 +251,9 @@ function* outcomeOf(session: SessionLeaf, game: GameLeaf): Asking<Outcome | unde
   return answer !== undefined && "over" in answer ? answer : undefined;
 }
 
-/** Pays the pot minus the rake by shares; the last player gets the rounding. */
+/** Pays the pot minus the rake by shares; the last player gets the rounding. The session stays as a finished one. */
 function payOutcome(
-  view: LedgerView,
+  { view, context }: Step,
   index: number,
   session: SessionLeaf,
   game: GameLeaf,
@@ -220,6 +267,7 @@ function payOutcome(
   const rounding = prize - last - parts.reduce((sum, part) => sum + part, 0n);
   view.put(session.game, { ...game, fees: (game.fees + rake) % AMOUNT_LIMIT });
   pay(view, index, session, [...parts, last + rounding]);
+  view.put(index, { ...session, kind: "FinishedSession", endsBy: context.time });
 }
 
 export function collectFees(view: LedgerView, transaction: TransactionOf<"CollectFees">): Result {

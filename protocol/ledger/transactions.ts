@@ -13,7 +13,7 @@ interface Definition {
 }
 
 const GAME = { gameId: "u64", rules: "address", rakeBps: "u16", asset: "u32" } as const;
-/** Hash of the opener's address, its nonce and the setup. */
+/** Hash of the opener's account, its owner, its nonce and the setup. */
 const OPENING = { opening: "u256" } as const;
 /** Identity and terms of a session. */
 const SESSION = {
@@ -23,6 +23,11 @@ const SESSION = {
   moveSeconds: "u32",
   lifeSeconds: "u32",
   ...OPENING,
+} as const;
+
+const SALE = {
+  fields: { item: "u32", into: "u32", amount: "u64", pay: "u32", receive: "u32", price: "f40" },
+  leafContext: { id: "u256", asset: "u32", seller: "address" },
 } as const;
 
 /** Transaction types: fields in the order of the data and of the signed struct. */
@@ -54,12 +59,7 @@ export const TRANSACTIONS = {
     leafContext: { id: "u256", receiver: "address" },
   },
   ItemBurn: { type: 7, signatures: 1, fields: { item: "u32", amount: "u64" }, leafContext: { id: "u256" } },
-  ItemSwap: {
-    type: 8,
-    signatures: 2,
-    fields: { item: "u32", into: "u32", amount: "u64", pay: "u32", receive: "u32", price: "f40" },
-    leafContext: { id: "u256", asset: "u32", seller: "address" },
-  },
+  ItemSwap: { type: 8, signatures: 2, ...SALE },
   ItemWithdraw: { type: 9, signatures: 1, fields: { item: "u32", amount: "u64" }, leafContext: { id: "u256" } },
   GrantKey: {
     type: 10,
@@ -79,14 +79,15 @@ export const TRANSACTIONS = {
       moveSeconds: "u32",
       lifeSeconds: "u32",
       setup: "bytes8",
+      item: "u32",
     },
-    leafContext: GAME,
+    leafContext: { ...GAME, id: "u256" },
   },
   SessionJoin: {
     type: 13,
     signatures: 1,
-    fields: { session: "u32", balance: "u32" },
-    leafContext: { ...SESSION, setup: "bytes8" },
+    fields: { session: "u32", balance: "u32", item: "u32" },
+    leafContext: { ...SESSION, setup: "bytes8", items: "bytes8", id: "u256" },
   },
   SessionLeave: { type: 14, signatures: 1, fields: { session: "u32", player: "u8" }, leafContext: OPENING },
   SessionMove: {
@@ -98,6 +99,13 @@ export const TRANSACTIONS = {
   SessionTimeout: { type: 16, signatures: 0, fields: { session: "u32" }, leafContext: {} },
   SessionSettle: { type: 17, signatures: 0, fields: { session: "u32" }, leafContext: {} },
   CollectFees: { type: 18, signatures: 0, fields: { game: "u32" }, leafContext: {} },
+  ItemOffer: {
+    type: 19,
+    signatures: 1,
+    fields: { item: "u32", amount: "u64", receive: "u32", price: "f40", until: "u64" },
+    leafContext: { id: "u256", asset: "u32" },
+  },
+  ItemBuy: { type: 20, signatures: 1, ...SALE },
 } as const satisfies Record<string, Definition>;
 
 type Definitions = typeof TRANSACTIONS;
@@ -124,6 +132,8 @@ export interface SignedTransaction {
   readonly transaction: Transaction;
   /** 64 bytes each. */
   readonly signatures: readonly Uint8Array[];
+  /** Leaf that the poster chose for a `SessionOpen`, in a prefix that nobody signs; absent for a new leaf. */
+  readonly at?: number;
 }
 
 const KINDS = new Map<number, TransactionKind>(
@@ -131,6 +141,14 @@ const KINDS = new Map<number, TransactionKind>(
 );
 
 const SIGNATURE_BYTES = 64;
+/** First byte of the prefix that names the leaf for a `SessionOpen`. */
+const AT = 128;
+export const AT_BYTES = 5;
+
+/** Puts the prefix that names a leaf before the bytes of a signed `SessionOpen`. */
+export function placedAt(at: number, signed: Uint8Array): Uint8Array {
+  return Uint8Array.from([...new WireWriter().write("u8", AT).write("u32", at).bytes(), ...signed]);
+}
 
 export function encodeTransaction(transaction: Transaction): Uint8Array {
   const { type, fields } = TRANSACTIONS[transaction.kind];
@@ -149,15 +167,19 @@ export function readTransaction(reader: WireReader): Transaction | undefined {
 
 /** Reads the next transaction with its signatures; undefined if unknown or truncated. */
 export function readSigned(reader: WireReader): SignedTransaction | undefined {
+  const start = reader.offset;
+  const at = reader.read("u8") === AT ? (reader.read("u32") as number | undefined) : undefined;
+  if (at === undefined) reader.offset = start;
   const transaction = readTransaction(reader);
   if (transaction === undefined) return undefined;
+  if (at !== undefined && (at === 0 || transaction.kind !== "SessionOpen")) return undefined;
   const signatures: Uint8Array[] = [];
   for (let i = 0; i < TRANSACTIONS[transaction.kind].signatures; i++) {
     const signature = reader.take(SIGNATURE_BYTES);
     if (signature === undefined) return undefined;
     signatures.push(signature);
   }
-  return { transaction, signatures };
+  return at === undefined ? { transaction, signatures } : { transaction, signatures, at };
 }
 
 const SOLIDITY: Readonly<Record<Wire, string>> = {
@@ -191,6 +213,18 @@ interface TypedKind {
 }
 
 const WORD = 32;
+
+/** Hash of a context's words as they are signed; a forced transaction names its context by it. */
+export function contextHashOf(
+  { keccak256 }: Pick<LedgerCrypto, "keccak256">,
+  kind: TransactionKind,
+  leafContext: LeafContext,
+): Uint8Array {
+  const members = Object.entries(TRANSACTIONS[kind].leafContext as Fields);
+  const words = new Uint8Array(WORD * members.length);
+  putWords(keccak256, { words, view: new DataView(words.buffer) }, members, leafContext, 0);
+  return keccak256(words);
+}
 
 /** Digests of transactions for one rollup. */
 export class TransactionDigests {
@@ -227,32 +261,38 @@ export class TransactionDigests {
     const typed = this.kinds[transaction.kind];
     const { words, view } = typed;
     words.fill(0, WORD);
-    const middle = this.put(typed, typed.fields, transaction as unknown as LeafContext, WORD);
-    const end = this.put(typed, typed.leafContext, leafContext, middle);
+    const middle = putWords(this.crypto.keccak256, typed, typed.fields, transaction as unknown as LeafContext, WORD);
+    const end = putWords(this.crypto.keccak256, typed, typed.leafContext, leafContext, middle);
     view.setUint32(end + WORD - 4, holder);
     words.set(owner, end + 2 * WORD - owner.length);
     putBig(view, end + 3 * WORD, nonce);
     this.message.set(this.crypto.keccak256(words), 2 + WORD);
     return this.crypto.keccak256(this.message);
   }
+}
 
-  /** Writes members after `offset`; returns the end. */
-  private put({ words, view }: TypedKind, members: Members, values: LeafContext, offset: number): number {
-    let end = offset;
-    for (const [name, wire] of members) {
-      end += WORD;
-      const value = values[name] as Value<Wire>;
-      if (typeof value === "number") {
-        view.setUint32(end - 4, value);
-      } else if (typeof value === "bigint") {
-        putBig(view, end, value);
-      } else {
-        const bytes = wire === "address" ? value : this.crypto.keccak256(value);
-        words.set(bytes, end - bytes.length);
-      }
+/** Writes members after `offset`; returns the end. */
+function putWords(
+  keccak256: LedgerCrypto["keccak256"],
+  { words, view }: Pick<TypedKind, "words" | "view">,
+  members: Members,
+  values: LeafContext,
+  offset: number,
+): number {
+  let end = offset;
+  for (const [name, wire] of members) {
+    end += WORD;
+    const value = values[name] as Value<Wire>;
+    if (typeof value === "number") {
+      view.setUint32(end - 4, value);
+    } else if (typeof value === "bigint") {
+      putBig(view, end, value);
+    } else {
+      const bytes = wire === "address" ? value : keccak256(value);
+      words.set(bytes, end - bytes.length);
     }
-    return end;
   }
+  return end;
 }
 
 /** Writes a number below 2^256 big-endian, ending before `end`. */

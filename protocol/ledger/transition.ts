@@ -1,6 +1,6 @@
 import type { BatchContext, Step } from "./authority";
 import type { Entry } from "./entries";
-import { burnItem, mintItem, swapItem, transferItem, withdrawItem } from "./items";
+import { burnItem, mintItem, offerItem, swapItem, transferItem, withdrawItem } from "./items";
 import { grantKey, revokeKey } from "./sessionKeys";
 import { deposit, depositItem, listGame } from "./queue";
 import { RESULT, type Result } from "./result";
@@ -27,7 +27,10 @@ export function* applyTransaction(step: Step): Asking<Result> {
       return transferItem(step, transaction);
     case "ItemBurn":
       return burnItem(step, transaction);
+    case "ItemOffer":
+      return offerItem(step, transaction);
     case "ItemSwap":
+    case "ItemBuy":
       return swapItem(step, transaction);
     case "ItemWithdraw":
       return withdrawItem(step, transaction);
@@ -63,9 +66,9 @@ export function* applyEntry(view: LedgerView, entry: Entry, queue: bigint, conte
     case "ListGame":
       return listGame(view, entry);
     case "Forced": {
-      const { transaction, sender, lastNonce, queuedAt } = entry;
+      const { transaction, sender, lastNonce, contextHash, queuedAt } = entry;
       if (transaction === undefined) return RESULT.Malformed;
-      const authority = { sender, lastNonce };
+      const authority = { sender, lastNonce, contextHash };
       return yield* applyTransaction({ view, transaction, authority, clock: queuedAt, queue, context });
     }
   }

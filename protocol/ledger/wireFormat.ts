@@ -31,8 +31,8 @@ const POWERS = Array.from({ length: 32 }, (_, exponent) => 10n ** BigInt(exponen
 const MAX_MANTISSA = (1n << 35n) - 1n;
 
 /**
- * Reads consecutive fields; returns undefined if the bytes end too early or an amount exceeds 128 bits. Values are
- * copies.
+ * Reads consecutive fields; returns undefined if the bytes end too early or an amount exceeds 128 bits or is not
+ * canonical. Values are copies.
  */
 export class WireReader {
   constructor(
@@ -106,7 +106,10 @@ export class WireReader {
   private amount(): bigint | undefined {
     const high = BigInt(this.small(1));
     const low = this.small(4);
-    const value = ((high << 27n) | BigInt(low >>> 5)) * (POWERS[low & 31] as bigint);
+    const mantissa = (high << 27n) | BigInt(low >>> 5);
+    // Each amount has one encoding: the one with the smallest exponent.
+    if ((low & 31) !== 0 && mantissa * 10n <= MAX_MANTISSA) return undefined;
+    const value = mantissa * (POWERS[low & 31] as bigint);
     return value > MAX_U128 ? undefined : value;
   }
 }

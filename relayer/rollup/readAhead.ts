@@ -6,6 +6,7 @@ import type { BatchPlace } from "./postingReader";
 import type { QueueReader } from "./queueReader";
 import type { BatchInputs, PostedBatch } from "./replica";
 import type { RollupView } from "./rollupView";
+import type { Halt } from "../../protocol/ledger/gameClock";
 
 /** A batch with all that its execution needs. */
 export interface ReadyBatch {
@@ -31,8 +32,8 @@ export async function* readAhead(
 ): AsyncGenerator<ReadyBatch, void, undefined> {
   const { controller, unlink } = linkAbort(signal);
   const until = controller.signal;
-  const halts = new LruCache<bigint, Promise<bigint>>(AHEAD);
-  const haltAt = (time: bigint): Promise<bigint> => {
+  const halts = new LruCache<bigint, Promise<Halt>>(AHEAD);
+  const haltAt = (time: bigint): Promise<Halt> => {
     const halt = halts.get(time) ?? view.movesHalt(time, block, until);
     halts.set(time, halt);
     return halt;

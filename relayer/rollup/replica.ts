@@ -16,6 +16,7 @@ import type { RulesAnswers } from "./rulesAnswers";
 import { runSegment, type EntryBytes } from "./segmentRun";
 import { SignersAhead } from "./signersAhead";
 import type { SignatureRecovery } from "./signatureBatch";
+import type { Halt } from "../../protocol/ledger/gameClock";
 
 /** Segments whose signers are recovered together. */
 const IN_GROUP = 4;
@@ -34,7 +35,7 @@ export interface BatchInputs {
   /** Queue entries from the parent's position to the batch's. */
   readonly entries: readonly Uint8Array[];
   /** Rules are not called from this time on, in Unix seconds. */
-  readonly movesHalt: bigint;
+  readonly movesHalt: Halt;
 }
 
 /** A segment whose claimed state is wrong, with the data for `proveFraud`. */
@@ -263,7 +264,7 @@ export class Replica {
     }
   }
 
-  private contextOf(batch: Batch, movesHalt: bigint): BatchContext {
+  private contextOf(batch: Batch, movesHalt: Halt): BatchContext {
     const { time, queueTime, state } = batch;
     return { time, queueTime, queueTo: state.queue, movesHalt, digests: this.deps.digests, crypto: this.signers };
   }

@@ -2,6 +2,7 @@ import type { StateReader, VerifiedBlock } from "../base/ports";
 import { ContractView } from "./contractView";
 import { ROLLUP } from "../../protocol/abi/rollup";
 import { type QueuedEntry, type RollupHead } from "./rollupCalls";
+import type { Halt } from "../../protocol/ledger/gameClock";
 
 /** State of a rollup's contract at the end of a final block. */
 export interface RollupAt {
@@ -51,8 +52,9 @@ export class RollupView {
     return this.contract.read("entryOf", [number], block, signal);
   }
 
-  movesHalt(time: bigint, block: VerifiedBlock, signal: AbortSignal): Promise<bigint> {
-    return this.contract.read("movesHaltAt", [time], block, signal);
+  async movesHalt(time: bigint, block: VerifiedBlock, signal: AbortSignal): Promise<Halt> {
+    const { from, to, before } = await this.contract.read<Halt>("movesHaltAt", [time], block, signal);
+    return { from, to, before };
   }
 
   isCertified(batchHash: string, block: VerifiedBlock, signal: AbortSignal): Promise<boolean> {

@@ -74,9 +74,12 @@ export class SignersAhead {
       case "ItemMint":
         return this.holder(transaction.allowance);
       case "ItemTransfer":
+      case "ItemOffer":
       case "ItemBurn":
       case "ItemWithdraw":
         return this.holder(transaction.item);
+      case "ItemBuy":
+        return this.holder(transaction.pay);
       case "ItemSwap":
         return this.holder(index === 0 ? transaction.item : transaction.pay);
       case "SessionLeave":

@@ -5,6 +5,7 @@ import type { BatchHeader, Engine, Execution, SealedBatch } from "./engine";
 import type { LogRecord } from "./logRecord";
 import { entryFits, fitOf, type BatchLimits } from "./batchLimits";
 import type { QueueSource, QueueView } from "./sequencerPorts";
+import type { Halt } from "../../protocol/ledger/gameClock";
 
 /** Safety margin for this machine's clock, which may be ahead of layer 1's. */
 const CLOCK_MARGIN_SECONDS = 60n;
@@ -12,7 +13,7 @@ const CLOCK_MARGIN_SECONDS = 60n;
 /** Layer 1's time in Unix seconds, as far as this machine's clock can tell: batches are dated by it. */
 export const certainSeconds = (nowMs: number): bigint => BigInt(Math.floor(nowMs / 1_000)) - CLOCK_MARGIN_SECONDS;
 
-/** A signed transaction with its bytes and hash. */
+/** A signed transaction with its bytes in a segment, and its hash: that of the bytes without the prefix for `at`. */
 export interface Prepared {
   readonly signed: SignedTransaction;
   readonly bytes: Uint8Array;
@@ -94,7 +95,7 @@ export async function openBatch(
 ): Promise<void> {
   const { engine } = assembler;
   const view = await queue.queue(engine.ledger.queue, most + 1, signal);
-  const halt = (at: bigint): Promise<bigint> => queue.movesHaltAt(at, signal);
+  const halt = (at: bigint): Promise<Halt> => queue.movesHaltAt(at, signal);
   await assembler.begin(await headerFor({ number: engine.sealed, time: parentTime }, view, most, halt, clock.now()));
 }
 
@@ -106,7 +107,7 @@ export function headerFor(
   parent: { readonly number: bigint; readonly time: bigint },
   queue: QueueView,
   most: number,
-  movesHaltAt: (time: bigint) => Promise<bigint>,
+  movesHaltAt: (time: bigint) => Promise<Halt>,
   nowMs: number,
 ): Promise<BatchHeader> {
   const local = certainSeconds(nowMs);

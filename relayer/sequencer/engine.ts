@@ -6,12 +6,18 @@ import type { Ledger, LedgerState, Undo } from "../../protocol/ledger/ledger";
 import { METER, meterOf } from "../../protocol/ledger/meter";
 import { RESULT, type Result } from "../../protocol/ledger/result";
 import type { Asking, RulesAnswer, RulesCall } from "../../protocol/ledger/rulesCall";
-import { encodeTransaction, type SignedTransaction, type TransactionDigests } from "../../protocol/ledger/transactions";
+import {
+  encodeTransaction,
+  placedAt,
+  type SignedTransaction,
+  type TransactionDigests,
+} from "../../protocol/ledger/transactions";
 import { applyEntry, applyTransaction } from "../../protocol/ledger/transition";
 import type { GasMeter } from "../../sdk/rules/rules";
 import { hexlify } from "ethers";
 import { RelayerError } from "../base/errors";
 import { Draft, type Change } from "./draft";
+import type { Halt } from "../../protocol/ledger/gameClock";
 
 /** Inputs of a batch, fixed when it is opened. */
 export interface BatchHeader {
@@ -19,8 +25,7 @@ export interface BatchHeader {
   /** Layer 2's clock, Unix seconds. */
   readonly time: bigint;
   readonly queueTime: bigint;
-  /** Rules are not called from this time on, in Unix seconds. */
-  readonly movesHalt: bigint;
+  readonly movesHalt: Halt;
   /** Queue entries that it consumes, from the parent's position on. */
   readonly entries: readonly Uint8Array[];
 }
@@ -204,6 +209,7 @@ export class Engine {
       view: draft,
       transaction,
       authority: { signatures },
+      at: signed.at,
       clock: header.time,
       queue: batch.queue,
       context,
@@ -310,7 +316,7 @@ function requireEntry(bytes: Uint8Array): NonNullable<ReturnType<typeof decodeEn
 }
 
 /** Encodes a transaction as in a segment. */
-export function encodeSigned({ transaction, signatures }: SignedTransaction): Uint8Array {
+export function encodeSigned({ transaction, signatures, at }: SignedTransaction): Uint8Array {
   const head = encodeTransaction(transaction);
   const bytes = new Uint8Array(head.length + signatures.reduce((sum, { length }) => sum + length, 0));
   bytes.set(head, 0);
@@ -319,5 +325,5 @@ export function encodeSigned({ transaction, signatures }: SignedTransaction): Ui
     bytes.set(signature, offset);
     offset += signature.length;
   }
-  return bytes;
+  return at === undefined ? bytes : placedAt(at, bytes);
 }

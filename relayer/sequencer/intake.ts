@@ -1,6 +1,6 @@
 import { same } from "../../protocol/ledger/authority";
 import { leafContextOf } from "../../protocol/ledger/leafContext";
-import { readSigned } from "../../protocol/ledger/transactions";
+import { readSigned, encodeTransaction, type Transaction } from "../../protocol/ledger/transactions";
 import { WireReader } from "../../protocol/ledger/wireFormat";
 import type { KnownSigners } from "../rollup/knownSigners";
 import type { SignatureItem, SignatureRecovery } from "../rollup/signatureBatch";
@@ -95,6 +95,24 @@ export class Intake {
     return Promise.all(await this.enter(source, transactions));
   }
 
+  /** Submits a transaction of the sequencer itself that needs no signature. It waits its turn, and uses no quota. */
+  submitOwn(transaction: Transaction): Promise<SubmissionResult> {
+    const { crypto, mempool, closed } = this.deps;
+    const bytes = encodeTransaction(transaction);
+    const hash = crypto.keccak256(bytes);
+    if (closed()) return Promise.resolve({ hash, refused: refused("BUSY") });
+    return new Promise((settle) => {
+      const candidate: Candidate = {
+        ...{ signed: { transaction, signatures: [] }, bytes, hash, settle },
+        ...{ line: "sequencer", favoured: true, units: unitsOf(transaction.kind), bytesHeld: bytes.length },
+        isOverdrawn: () => false,
+        charge: (gasUsed) => mempool.charge(candidate, unitsOfGas(gasUsed)),
+        executed: () => undefined,
+      };
+      this.enqueue(candidate);
+    });
+  }
+
   /** Returns the pending results in order. Submissions of one source are processed one at a time. */
   private async enter(
     source: string,
@@ -143,7 +161,7 @@ export class Intake {
   private read(bytes: Uint8Array): Prepared | Uint8Array {
     const reader = new WireReader(bytes);
     const signed = bytes.length > MAX_TRANSACTION_BYTES ? undefined : readSigned(reader);
-    if (signed === undefined || reader.left !== 0) return bytes;
+    if (signed === undefined || signed.at !== undefined || reader.left !== 0) return bytes;
     return { signed, bytes, hash: this.deps.crypto.keccak256(bytes) };
   }
 
@@ -225,12 +243,16 @@ export class Intake {
       this.waiting.set(index, { count: (this.waiting.get(index)?.count ?? 0) + 1, next, place });
     }
     if (signed.signatures.length > 0) this.underway.set(key, result);
-    for (const dropped of mempool.add(candidate)) {
+    this.enqueue(candidate);
+    return result;
+  }
+
+  private enqueue(candidate: Candidate): void {
+    for (const dropped of this.deps.mempool.add(candidate)) {
       dropped.executed(false);
       dropped.settle({ hash: dropped.hash, refused: refused("BUSY") });
     }
     this.deps.onWaiting();
-    return result;
   }
 
   /** Removes one of an account's waiting transactions; a rejected one leaves its nonce to the next. */

@@ -18,6 +18,7 @@ import { fitsIn } from "./batchLimits";
 import type { ChainHead, PostingChain, PostingOutcome, QueueSource, QueueView, SettledHead } from "./sequencerPorts";
 import type { Poster } from "./poster";
 import type { Sidecars } from "./sidecars";
+import type { Halt } from "../../protocol/ledger/gameClock";
 
 export interface Layer1Deps {
   readonly rollup: string;
@@ -46,7 +47,7 @@ export class Layer1 implements QueueSource, PostingChain {
     return { entries: await this.deps.queue.entries(from, to, block, signal), knownUntil };
   }
 
-  async movesHaltAt(time: bigint, signal: AbortSignal): Promise<bigint> {
+  async movesHaltAt(time: bigint, signal: AbortSignal): Promise<Halt> {
     const { block } = await this.final(signal);
     return this.deps.view.movesHalt(time, block, signal);
   }

@@ -23,7 +23,8 @@ export function encodeRecord(record: LogRecord): Uint8Array {
       const { number, time, queueTime, movesHalt, entries } = record.header;
       const writer = new WireWriter()
         .write("u8", TYPES.open)
-        .writeAll(HEADER, { number, time, queueTime, movesHalt, entries: entries.length });
+        .writeAll(HEADER, { number, time, queueTime, entries: entries.length })
+        .writeAll(HALT, movesHalt);
       for (const entry of entries) writer.write("bytes16", entry);
       return writer.bytes();
     }
@@ -60,20 +61,22 @@ export function decodeRecord(bytes: Uint8Array): LogRecord {
   return record;
 }
 
-const HEADER = { number: "u64", time: "u64", queueTime: "u64", movesHalt: "u64", entries: "u32" } as const;
+const HEADER = { number: "u64", time: "u64", queueTime: "u64", entries: "u32" } as const;
+const HALT = { from: "u64", to: "u64", before: "u64" } as const;
 
 function read(type: number | undefined, reader: WireReader): LogRecord | undefined {
   switch (type) {
     case TYPES.open: {
       const head = reader.readAll(HEADER);
-      if (head === undefined) return undefined;
+      const movesHalt = reader.readAll(HALT);
+      if (head === undefined || movesHalt === undefined) return undefined;
       const entries: Uint8Array[] = [];
       for (let i = 0; i < head.entries; i++) {
         const entry = reader.read("bytes16") as Uint8Array | undefined;
         if (entry === undefined) return undefined;
         entries.push(entry.slice());
       }
-      return { kind: "open", header: { ...head, entries } };
+      return { kind: "open", header: { ...head, movesHalt, entries } };
     }
     case TYPES.entries: {
       const count = reader.read("u8") as number | undefined;

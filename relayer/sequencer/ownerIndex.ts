@@ -67,6 +67,9 @@ function isListedAlike(before: Leaf, after: Leaf): boolean {
   if (before.kind === "Session" && after.kind === "Session") {
     return before.balances.every((balance, seat) => balance === after.balances[seat]);
   }
+  if (before.kind === "Item" && after.kind === "Item") {
+    return before.account === after.account && (before.offer === undefined) === (after.offer === undefined);
+  }
   return before.kind === after.kind;
 }
 
@@ -88,6 +91,8 @@ export class OwnerIndex {
   private readonly balances = new Lists<number>();
   /** Items and allowances by account. */
   private readonly items = new Lists<number>();
+  /** Items with an offer, by id. */
+  private readonly offers = new Lists<bigint>();
   private readonly gameLeaves = new Lists<"all">();
 
   /** @param leaf Reads the newest state, which has the changes already. */
@@ -101,13 +106,14 @@ export class OwnerIndex {
     }
   }
 
-  /** Rebuilds the index from all leaves. */
-  rebuild(nextLeaf: number): void {
-    const { leaves, signed, exits, sessions, keys, balances, items, gameLeaves } = this;
-    for (const lists of [leaves, signed, exits, sessions, keys, balances, items, gameLeaves]) lists.clear();
+  /** Rebuilds the index from all leaves. @param visit Gets each of them, empty ones too. */
+  rebuild(nextLeaf: number, visit?: (index: number, leaf: Leaf | undefined) => void): void {
+    const { leaves, signed, exits, sessions, keys, balances, items, offers, gameLeaves } = this;
+    for (const lists of [leaves, signed, exits, sessions, keys, balances, items, offers, gameLeaves]) lists.clear();
     for (let index = 1; index < nextLeaf; index++) {
       const found = this.leaf(index);
       if (found !== undefined) this.link(index, found, "add");
+      visit?.(index, found);
     }
   }
 
@@ -148,6 +154,11 @@ export class OwnerIndex {
     return this.items.page(account, page);
   }
 
+  /** Items of one id that have an offer, expired or not. */
+  offersOf(id: bigint, page: Page): readonly number[] {
+    return this.offers.page(id, page);
+  }
+
   private link(index: number, leaf: Leaf, way: "add" | "remove"): void {
     switch (leaf.kind) {
       case "Account":
@@ -164,12 +175,14 @@ export class OwnerIndex {
         return this.balances[way](leaf.account, index);
       case "Item":
       case "Allowance":
+        if (leaf.kind === "Item" && leaf.offer !== undefined) this.offers[way](leaf.id, index);
         this.linkHolding(index, leaf.account, way);
         return this.items[way](leaf.account, index);
       case "Session":
         return this.linkSession(index, leaf.balances, way);
       case "Game":
         return this.gameLeaves[way]("all", index);
+      case "FinishedSession":
       case "FeeExit":
         return;
     }

@@ -3,6 +3,7 @@ import type { Prepared } from "./assembler";
 import { requiredSigners } from "./requiredSigners";
 import type { Engine, Execution } from "./engine";
 import type { Receipt } from "./receipts";
+import { isFree } from "../../protocol/ledger/sessions";
 
 /** Returns a leaf of the pending state, open batch included. */
 export function leafOf(engine: Engine, index: number): Leaf | undefined {
@@ -29,6 +30,6 @@ export function receiptOf(
   { place, changes }: Execution & { readonly result: 0 },
   nonce: bigint | undefined,
 ): Receipt {
-  const leaves = changes.filter(({ before, after }) => before === undefined && after !== undefined);
+  const leaves = changes.filter(({ before, after }) => isFree(before) && after !== undefined);
   return { hash, kind: signed.transaction.kind, place, nonce, leaves: leaves.map(({ index }) => index) };
 }

@@ -20,6 +20,8 @@ import { LEDGER_REFUSALS, refused } from "./refusals";
 import { replay, transactionsBehind, type Replayed } from "./replay";
 import { writeState, type StoredState } from "./stateFile";
 import { WriteAheadLog } from "./writeAheadLog";
+import { FreeLeaves, placeAgain } from "./freeLeaves";
+import { Timeouts } from "./timeouts";
 
 /** State that a recovery creates anew. */
 export interface RecoveredState {
@@ -28,6 +30,8 @@ export interface RecoveredState {
   readonly assembler: Assembler;
   readonly batcher: Batcher;
   readonly index: OwnerIndex;
+  readonly freeLeaves: FreeLeaves;
+  readonly timeouts: Timeouts;
   /** Changes of the pending state that are not published yet. */
   readonly news: Change[];
   /** Clock of the latest sealed batch. */
@@ -151,18 +155,6 @@ export class Recovery {
       deps.emit({ kind: "rebased", from, ...counts });
     }
     if (written === undefined) throw new TypeError("no log was written");
-    const index = new OwnerIndex((leaf) => leafOf(engine, leaf));
-    const news: Change[] = [];
-    const rebuild = (): void => index.rebuild(engine.ledger.nextLeaf);
-    rebuild();
-    engine.listen({
-      changed: (changes) => {
-        this.found.origins.update(changes);
-        index.update(changes);
-        news.push(...changes);
-      },
-      takenBack: rebuild,
-    });
     const batcher = new Batcher(deps.chain, deps.emit, head);
     for (const batch of batches) batcher.add(batch);
     this.found.progress.sealed = engine.sealed;
@@ -172,12 +164,35 @@ export class Recovery {
       engine,
       assembler: new Assembler(engine, options.limits, (record) => appended.append(encodeRecord(record))),
       batcher,
-      index,
-      news,
+      ...this.follow(engine),
       time: batches.findLast(({ header }) => header.number === engine.sealed)?.header.time ?? time,
       openedAt: deps.clock.monotonic(),
       logged: written.tailBytes,
     };
+  }
+
+  /** Builds the indices of the pending state, and keeps them current. */
+  private follow(engine: Engine): Pick<RecoveredState, "index" | "freeLeaves" | "timeouts" | "news"> {
+    const index = new OwnerIndex((leaf) => leafOf(engine, leaf));
+    const freeLeaves = new FreeLeaves(this.deps.clock);
+    const timeouts = new Timeouts((leaf) => leafOf(engine, leaf));
+    const news: Change[] = [];
+    const rebuild = (): void => {
+      const { nextLeaf } = engine.ledger;
+      for (const each of [freeLeaves, timeouts]) each.truncate(nextLeaf);
+      index.rebuild(nextLeaf, (leaf, after) => {
+        for (const each of [freeLeaves, timeouts]) each.update([{ index: leaf, after }]);
+      });
+    };
+    rebuild();
+    engine.listen({
+      changed: (changes) => {
+        for (const each of [this.found.origins, index, freeLeaves, timeouts]) each.update(changes);
+        news.push(...changes);
+      },
+      takenBack: rebuild,
+    });
+    return { index, freeLeaves, timeouts, news };
   }
 
   private async executeAgain(
@@ -195,7 +210,7 @@ export class Recovery {
       for (;;) {
         if (engine.open === undefined) await openBatch(assembler, time, opening, signal);
         const nonce = nonceOf(engine, prepared);
-        const execution = await assembler.add(prepared);
+        const execution = await assembler.add(placeAgain(engine, prepared));
         if (execution === undefined) {
           const batch = assembler.seal();
           time = batch.header.time;

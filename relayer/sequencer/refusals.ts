@@ -44,7 +44,7 @@ export const REMEDIES: Readonly<Record<RefusalCode, string>> = {
   WRONG_AMOUNT: "the amount must be above zero",
   OVERFLOW: "the receiver can hold no such sum",
   TREE_FULL: "layer 2 has no capacity for another leaf",
-  WRONG_TERMS: "the terms are out of range: see contracts/rollup/DESIGN.md",
+  WRONG_TERMS: "the terms are out of range, or not those of the offer or the session: see contracts/rollup/DESIGN.md",
   WRONG_PHASE: "the session is not in the phase for this, or there is no such player: read it again",
   WRONG_TIME: "it is too late for this, or too early",
   RULES_REFUSED: "the game's rules refuse it, or the game is not over",

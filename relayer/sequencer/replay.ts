@@ -1,7 +1,7 @@
 import { same } from "../../protocol/ledger/authority";
 import type { LedgerCrypto } from "../../protocol/ledger/crypto";
 import { RESULT, type Result } from "../../protocol/ledger/result";
-import { readSigned } from "../../protocol/ledger/transactions";
+import { readSigned, AT_BYTES } from "../../protocol/ledger/transactions";
 import { WireReader } from "../../protocol/ledger/wireFormat";
 import { hexlify } from "ethers";
 import { RelayerError } from "../base/errors";
@@ -195,5 +195,5 @@ export function prepare(bytes: Uint8Array, { crypto }: { readonly crypto: Ledger
   const reader = new WireReader(bytes);
   const signed = readSigned(reader);
   if (signed === undefined || reader.left !== 0) throw new RangeError("these bytes are no signed transaction");
-  return { signed, bytes, hash: crypto.keccak256(bytes) };
+  return { signed, bytes, hash: crypto.keccak256(signed.at === undefined ? bytes : bytes.subarray(AT_BYTES)) };
 }

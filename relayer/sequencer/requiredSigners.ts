@@ -91,10 +91,13 @@ function signingAccounts(leaves: Leaves, transaction: Transaction): readonly Wan
     case "ItemMint":
       return [{ index: holder(transaction.allowance), right: ITEMS }];
     case "ItemTransfer":
+    case "ItemOffer":
     case "ItemBurn":
       return [{ index: holder(transaction.item), right: ITEMS }];
     case "ItemWithdraw":
       return [{ index: holder(transaction.item), right: undefined }];
+    case "ItemBuy":
+      return [{ index: holder(transaction.pay), right: TRANSFERS }];
     case "ItemSwap":
       return [
         { index: holder(transaction.item), right: ITEMS },

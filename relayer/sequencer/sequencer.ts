@@ -2,7 +2,7 @@ import { mkdir } from "node:fs/promises";
 import { setImmediate } from "node:timers/promises";
 import type { Leaf } from "../../protocol/ledger/leaves";
 import { RESULT } from "../../protocol/ledger/result";
-import { linkAbort } from "../base/abort";
+import { linkAbort, orAborted } from "../base/abort";
 import { isRetriable } from "../base/errors";
 import { repeat } from "../base/loop";
 import { RateLimit } from "../base/rateLimit";
@@ -24,6 +24,8 @@ import { Progress, Receipts, type Receipt } from "./receipts";
 import { Recovery, type RecoveredState, type RecoveryDeps, type RecoveryOptions } from "./recovery";
 import { refused, type RefusedTransaction } from "./refusals";
 import { writeState } from "./stateFile";
+import { NO_HALT, gameTime, isHalted, type Halt } from "../../protocol/ledger/gameClock";
+import { ROUND_MS } from "./timeouts";
 
 export interface SequencerOptions extends RecoveryOptions {
   readonly mempool: MempoolLimits;
@@ -92,6 +94,8 @@ export class Sequencer {
   private recovered: RecoveredState | undefined;
   private wake: () => void = () => undefined;
   private chunks = 0;
+  /** The halt of moves as it was last read. */
+  private halt = NO_HALT;
 
   constructor(
     private readonly options: SequencerOptions,
@@ -118,11 +122,21 @@ export class Sequencer {
 
   /** The pending state; undefined during a recovery. */
   get state():
-    | { readonly leaf: (index: number) => Leaf | undefined; readonly index: OwnerIndex; readonly engine: Engine }
+    | {
+        readonly leaf: (index: number) => Leaf | undefined;
+        readonly index: OwnerIndex;
+        readonly engine: Engine;
+        readonly halt: Halt;
+      }
     | undefined {
     const { recovered } = this;
     if (recovered === undefined) return undefined;
-    return { leaf: (index) => leafOf(recovered.engine, index), index: recovered.index, engine: recovered.engine };
+    return {
+      leaf: (index) => leafOf(recovered.engine, index),
+      index: recovered.index,
+      engine: recovered.engine,
+      halt: this.halt,
+    };
   }
 
   /** Throws during a recovery, when nothing is accepted. */
@@ -174,7 +188,7 @@ export class Sequencer {
     const end = new AbortController();
     const until = AbortSignal.any([signal, end.signal]);
     const posting = this.deps.send ? [this.post(recovered, until)] : [];
-    const parts = [this.execute(recovered, until), ...posting];
+    const parts = [this.execute(recovered, until), this.timeOut(recovered, until), ...posting];
     for (const part of parts) part.catch(() => undefined).finally(() => end.abort());
     const wake = (): void => this.wake();
     until.addEventListener("abort", wake, { once: true });
@@ -201,6 +215,22 @@ export class Sequencer {
       if (!more) await this.deps.clock.sleep(this.options.pollMs, until);
     };
     return this.repeat("batcher", step, (error) => !isRetriable(error), signal);
+  }
+
+  private timeOut({ timeouts, engine }: RecoveredState, signal: AbortSignal): Promise<void> {
+    const { queue, clock } = this.deps;
+    const step = async (until: AbortSignal): Promise<void> => {
+      if (!timeouts.isIdle) {
+        const { knownUntil } = await queue.queue(engine.ledger.queue, 0, until);
+        this.halt = await queue.movesHaltAt(knownUntil, until);
+        if (!isHalted(this.halt, knownUntil)) {
+          const now = gameTime(this.halt, knownUntil - 1n);
+          await timeouts.round(now, (transaction) => orAborted(this.intake.submitOwn(transaction), until));
+        }
+      }
+      await clock.sleep(ROUND_MS, until);
+    };
+    return this.repeat("timeouts", step, (error) => !isRetriable(error), signal);
   }
 
   private repeat(
@@ -319,7 +349,7 @@ export class Sequencer {
     const { hash, signed } = candidate;
     for (;;) {
       const nonce = nonceOf(engine, candidate);
-      const execution = await assembler.add(candidate);
+      const execution = await assembler.add(recovered.freeLeaves.place(candidate));
       if (execution === undefined) {
         await this.seal(recovered);
         await this.begin(assembler, recovered.time, signal);
@@ -366,9 +396,10 @@ export class Sequencer {
     return false;
   }
 
-  private begin(assembler: Assembler, time: bigint, signal: AbortSignal): Promise<void> {
+  private async begin(assembler: Assembler, time: bigint, signal: AbortSignal): Promise<void> {
     const { queue, clock } = this.deps;
-    return openBatch(assembler, time, { queue, clock, most: this.options.limits.entries }, signal);
+    await openBatch(assembler, time, { queue, clock, most: this.options.limits.entries }, signal);
+    this.halt = assembler.engine.open?.header.movesHalt ?? this.halt;
   }
 
   private sealIsDue(recovered: RecoveredState): boolean {

@@ -1,5 +1,6 @@
 import type { Ledger } from "../../protocol/ledger/ledger";
 import type { SealedBatch } from "./engine";
+import type { Halt } from "../../protocol/ledger/gameClock";
 
 /** Final part of layer 1's queue. */
 export interface QueueView {
@@ -12,8 +13,8 @@ export interface QueueView {
 /** Data of layer 1 that the sequencer needs to open a batch. */
 export interface QueueSource {
   queue(from: bigint, limit: number, signal: AbortSignal): Promise<QueueView>;
-  /** Clock from which on a batch with this `time` calls no rules. */
-  movesHaltAt(time: bigint, signal: AbortSignal): Promise<bigint>;
+  /** The halt of moves that a batch with this `time` is executed with. */
+  movesHaltAt(time: bigint, signal: AbortSignal): Promise<Halt>;
 }
 
 /** The latest batch on layer 1. */

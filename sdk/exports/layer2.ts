@@ -11,3 +11,7 @@ export type { LedgerSigner } from "../rollup/ledgerSigner";
 export { ASSET, RollupClient } from "../rollup/rollupClient";
 export { SequencerApi } from "../rollup/sequencerApi";
 export type { LeafEvidence, LedgerLeaf, LedgerSession, Receipt, ReceiptStatus } from "../rollup/sequencerApi";
+export { questEvidence } from "../rollup/questEvidence";
+export type { QuestEvidence } from "../rollup/questEvidence";
+export { sessionContext } from "../rollup/terms";
+export type { AccountId, BalanceId, GameTerms, ItemId, SessionId, ShownSession } from "../rollup/terms";

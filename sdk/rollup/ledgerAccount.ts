@@ -1,5 +1,5 @@
 import { concat, getBytes, hexlify, keccak256 } from "ethers";
-import type { Leaf } from "../../protocol/ledger/leaves";
+import type { Leaf, Offer } from "../../protocol/ledger/leaves";
 import {
   encodeTransaction,
   TRANSACTIONS,
@@ -14,11 +14,23 @@ import { Turns } from "../turns";
 import { leafContextFor } from "./leafContextFor";
 import type { SequencerApi, Receipt, ReceiptStatus, LeafNamed, LeafPage } from "./sequencerApi";
 import type { LedgerSigner } from "./ledgerSigner";
+import { openingOf } from "../../protocol/ledger/sessions";
+import { hashing } from "./ledgerDomain";
+import {
+  NO_ITEM,
+  gameContext,
+  sessionContext,
+  type AccountId,
+  type BalanceId,
+  type GameTerms,
+  type ItemId,
+  type SessionId,
+  type ShownSession,
+} from "./terms";
 
 /** Terms of a new session. */
 export interface LedgerSessionTerms {
-  /** Leaf of the game, which determines the asset. */
-  readonly game: number;
+  readonly game: GameTerms;
   /** Stake of each player, in the asset's units; at most 35 bits of digits (`payable`). */
   readonly stake: bigint;
   readonly players: number;
@@ -26,6 +38,8 @@ export interface LedgerSessionTerms {
   readonly lifeSeconds: number;
   /** Options of the game. */
   readonly setup: Uint8Array;
+  /** The item that the opener shows. With one, all players may show one, and the rules must implement `IGameItems`. */
+  readonly item?: ItemId;
 }
 
 /** A session key's rights: `SCOPE` bits of `protocol/ledger/transactions`. */
@@ -53,6 +67,7 @@ export function payable(amount: bigint): bigint {
 
 /**
  * Client of one account on layer 2, for its owner or a session key. Transactions are signed in the order of the calls.
+ * A call throws OTHER_TERMS and signs nothing if a leaf is not what its arguments say.
  */
 export class LedgerAccount {
   private readonly queue = new Turns();
@@ -60,7 +75,7 @@ export class LedgerAccount {
   private readonly known = new Map<number, Leaf | undefined>();
   /** The highest nonce used in a signature. */
   private signed = -1n;
-  /** Signed transactions without an acknowledgement, by their bytes without the signature. */
+  /** Signed transactions without an acknowledgement, by their bytes without the signature and their session. */
   private readonly open = new Map<string, SignedFor>();
 
   /** @param index Leaf of the account. */
@@ -105,16 +120,21 @@ export class LedgerAccount {
   /**
    * Pays an amount to another balance.
    * @param from Leaf of a balance of this account. @param to Leaf of a balance in the same asset.
-   * @param receiver Expected owner of `to`: throws OTHER_TERMS if it belongs to another address.
+   * @param expected Owner and asset of `to`.
    */
-  async transfer(from: number, to: number, amount: bigint, receiver?: string): Promise<Receipt> {
-    const expected = receiver === undefined ? {} : { receiver: getBytes(receiver) };
-    return this.send({ kind: "Transfer", from, to, amount: exact(amount) }, expected);
+  async transfer(
+    from: number,
+    to: number,
+    amount: bigint,
+    expected: { readonly receiver: string; readonly asset: number },
+  ): Promise<Receipt> {
+    const { receiver, asset } = expected;
+    return this.send({ kind: "Transfer", from, to, amount: exact(amount) }, { receiver: getBytes(receiver), asset });
   }
 
   /** Pays an address that has no account, and opens one for it; the receipt's leaves are its account and balance. */
-  async transferToNew(from: number, to: string, amount: bigint): Promise<Receipt> {
-    return this.send({ kind: "TransferToNew", from, to: getBytes(to), amount: exact(amount) });
+  async transferToNew(from: number, to: string, amount: bigint, asset: number): Promise<Receipt> {
+    return this.send({ kind: "TransferToNew", from, to: getBytes(to), amount: exact(amount) }, { asset });
   }
 
   /**
@@ -126,22 +146,42 @@ export class LedgerAccount {
   }
 
   /** Mints items from an allowance to an account. */
-  mintItem(allowance: number, to: number, amount: bigint): Promise<Receipt> {
-    return this.send({ kind: "ItemMint", allowance, to, amount });
+  async mintItem({ index: allowance, id }: ItemId, to: AccountId, amount: bigint): Promise<Receipt> {
+    return this.send({ kind: "ItemMint", allowance, to: to.index, amount }, { id, receiver: getBytes(to.owner) });
   }
 
   /** Sends items to another account. @param into Leaf of the receiver's same item to add to; 0 creates a new leaf. */
-  transferItem(item: number, to: number, amount: bigint, into = 0): Promise<Receipt> {
-    return this.send({ kind: "ItemTransfer", item, to, into, amount });
+  async transferItem({ index: item, id }: ItemId, to: AccountId, amount: bigint, into = 0): Promise<Receipt> {
+    return this.send({ kind: "ItemTransfer", item, to: to.index, into, amount }, { id, receiver: getBytes(to.owner) });
   }
 
-  burnItem(item: number, amount: bigint): Promise<Receipt> {
-    return this.send({ kind: "ItemBurn", item, amount });
+  burnItem({ index: item, id }: ItemId, amount: bigint): Promise<Receipt> {
+    return this.send({ kind: "ItemBurn", item, amount }, { id });
   }
 
   /** Withdraws items to layer 1; owner only. The exit is paid as in `withdraw`. */
-  withdrawItem(item: number, amount: bigint): Promise<Receipt> {
-    return this.send({ kind: "ItemWithdraw", item, amount });
+  withdrawItem({ index: item, id }: ItemId, amount: bigint): Promise<Receipt> {
+    return this.send({ kind: "ItemWithdraw", item, amount }, { id });
+  }
+
+  /**
+   * Offers `amount` pieces of an item for `price` in all, until a Unix second, in place of an earlier offer. An amount
+   * of 0 only ends that one.
+   * @param receive Balance of this account that gets the price.
+   */
+  async offerItem(
+    item: ItemId,
+    receive: BalanceId,
+    { amount, price, until }: Omit<Offer, "receive">,
+  ): Promise<Receipt> {
+    const offer = { amount, receive: receive.index, price: exact(price), until };
+    return this.send({ kind: "ItemOffer", item: item.index, ...offer }, { id: item.id, asset: receive.asset });
+  }
+
+  /** Buys an item on the terms of its offer, without the seller. @param into As in `transferItem`. */
+  buyItem(item: ItemId, { amount, receive, price }: Offer, pay: BalanceId, into = 0): Promise<Receipt> {
+    const sale = { item: item.index, into, amount, pay: pay.index, receive, price };
+    return this.send({ kind: "ItemBuy", ...sale }, { id: item.id, asset: pay.asset });
   }
 
   /** Grants a session key; owner only. An account has one key, and a new one replaces it. */
@@ -154,43 +194,46 @@ export class LedgerAccount {
     return this.send({ kind: "RevokeKey", account: this.index });
   }
 
-  /**
-   * Opens a session and takes its first seat; the receipt's leaf is the session.
-   * @param expected Other terms shown to the player, such as `gameId`: throws OTHER_TERMS if the game's leaf differs.
-   */
-  async openSession(
-    balance: number,
-    { stake, ...terms }: LedgerSessionTerms,
-    expected: LeafContext = {},
-  ): Promise<Receipt> {
-    return this.send({ kind: "SessionOpen", balance, stake: exact(stake), ...terms }, expected);
+  /** Opens a session and takes its first seat. The receipt's `session` is what the other players join. */
+  async openSession(balance: number, terms: LedgerSessionTerms): Promise<Receipt & { readonly session: ShownSession }> {
+    const { game, players, setup, item = NO_ITEM } = terms;
+    const common = { stake: exact(terms.stake), moveSeconds: terms.moveSeconds, lifeSeconds: terms.lifeSeconds };
+    const { receipt, signerAccount } = await this.submit(
+      { kind: "SessionOpen", balance, game: game.index, players, setup, item: item.index, ...common },
+      { ...gameContext(game), id: item.id },
+    );
+    const [index] = receipt.leaves;
+    if (index === undefined) throw new SdkError("SEQUENCER_FAILED", { context: { ...receipt } });
+    const opening = openingOf(signerAccount as SignerAccount, setup, hashing);
+    const items = item.index === 0 ? [] : [item.id];
+    return { ...receipt, session: { index, opening, game, seats: players, state: hexlify(setup), items, ...common } };
   }
 
-  /**
-   * Takes a seat at the stake shown to the player: throws OTHER_TERMS if the session's stake differs.
-   * @param expected Other terms shown to the player, such as `gameId`, `players`, `setup` and `moveSeconds`.
-   */
-  async joinSession(session: number, balance: number, stake: bigint, expected: LeafContext = {}): Promise<Receipt> {
-    return this.send({ kind: "SessionJoin", session, balance }, { ...expected, stake });
+  /** Takes a seat on exactly the terms that were shown to the player. @param item The item that the player shows. */
+  async joinSession(session: ShownSession, balance: number, item = NO_ITEM): Promise<Receipt> {
+    return this.send(
+      { kind: "SessionJoin", session: session.index, balance, item: item.index },
+      sessionContext(session, item),
+    );
   }
 
   /** Gives the seat back while the session waits for players. */
-  leaveSession(session: number, player: number): Promise<Receipt> {
-    return this.send({ kind: "SessionLeave", session, player });
+  leaveSession({ index: session, opening }: SessionId, player: number): Promise<Receipt> {
+    return this.send({ kind: "SessionLeave", session, player }, { opening });
   }
 
   /** Makes a move, which costs nothing. The sequencer refuses illegal moves. */
-  play(session: number, player: number, move: Uint8Array): Promise<Receipt> {
-    return this.send({ kind: "SessionMove", session, player, move });
+  play({ index: session, opening }: SessionId, player: number, move: Uint8Array): Promise<Receipt> {
+    return this.send({ kind: "SessionMove", session, player, move }, { opening });
   }
 
-  /** Lets the rules decide after a player has missed the deadline for a move. */
-  timeOut(session: number): Promise<Receipt> {
+  /** Lets the rules decide after a player has missed the deadline for a move; the sequencer does it by itself, too. */
+  timeOut({ index: session }: Pick<SessionId, "index">): Promise<Receipt> {
     return this.send({ kind: "SessionTimeout", session });
   }
 
   /** Pays out a finished session. */
-  settle(session: number): Promise<Receipt> {
+  settle({ index: session }: Pick<SessionId, "index">): Promise<Receipt> {
     return this.send({ kind: "SessionSettle", session });
   }
 
@@ -215,12 +258,21 @@ export class LedgerAccount {
    * been executed, and NONCE_WENT_BACK if a transaction signed for a later nonce may still be executed.
    * @param expected Expected content of the named leaves: throws OTHER_TERMS if it differs.
    */
-  send(transaction: Transaction, expected: LeafContext = {}): Promise<Receipt> {
+  async send(transaction: Transaction, expected: LeafContext = {}): Promise<Receipt> {
+    return (await this.submit(transaction, expected)).receipt;
+  }
+
+  private submit(
+    transaction: Transaction,
+    expected: LeafContext,
+  ): Promise<{ readonly receipt: Receipt; readonly signerAccount: SignerAccount | undefined }> {
     return this.queue.next(async () => {
       const { signatures } = TRANSACTIONS[transaction.kind];
       if (signatures > 1) throw new SdkError("TWO_SIGNATURES", { context: { kind: transaction.kind } });
       const body = hexlify(encodeTransaction(transaction));
-      const signerAccount = signatures === 0 ? undefined : await this.signerAccount(body);
+      // The same bytes are another transaction in a later session at this leaf.
+      const key = `${body} ${String(expected.opening)}`;
+      const signerAccount = signatures === 0 ? undefined : await this.signerAccount(key);
       const signature =
         signerAccount === undefined
           ? new Uint8Array()
@@ -229,7 +281,7 @@ export class LedgerAccount {
       const named = { hash: keccak256(signed), nonce: signerAccount?.nonce };
       if (signerAccount !== undefined) {
         this.signed = signerAccount.nonce;
-        this.open.set(body, { hash: named.hash, nonce: signerAccount.nonce });
+        this.open.set(key, { hash: named.hash, nonce: signerAccount.nonce });
       }
       const [result] = await this.sequencer.submit([signed]).catch((cause: unknown) => {
         if (cause instanceof SdkError) {
@@ -244,7 +296,7 @@ export class LedgerAccount {
       }
       // Only one transaction per nonce is executed.
       for (const [other, { nonce }] of this.open) if (nonce === signerAccount?.nonce) this.open.delete(other);
-      return result;
+      return { receipt: result, signerAccount };
     });
   }
 
@@ -252,23 +304,27 @@ export class LedgerAccount {
    * Signs a transaction for the account's next nonce without submitting it, so that another party can. It has no effect
    * once another transaction has used that nonce. Throws the errors of `send`.
    */
-  signOnly(transaction: Transaction): Promise<Uint8Array> {
+  signOnly(transaction: Transaction, expected: LeafContext = {}): Promise<Uint8Array> {
     return this.queue.next(async () => {
       const account = await this.sequencer.stateOf(this.index);
       if (account?.kind !== "Account") {
         throw new SdkError("UNKNOWN_LEDGER_ACCOUNT", { context: { account: this.index } });
       }
       const signerAccount = { holder: this.index, owner: account.owner, nonce: await this.sequencer.nonce(this.index) };
-      const signature = await this.signer.sign(transaction, await this.leafContext(transaction, {}), signerAccount);
+      const signature = await this.signer.sign(
+        transaction,
+        await this.leafContext(transaction, expected),
+        signerAccount,
+      );
       return Uint8Array.from([...encodeTransaction(transaction), ...signature]);
     });
   }
 
   /**
-   * Returns leaf, owner and next nonce of the account, for a signature over `body`. Throws SIGNED_BEFORE and
+   * Returns leaf, owner and next nonce of the account, for a transaction by its key in `open`. Throws SIGNED_BEFORE and
    * NONCE_WENT_BACK.
    */
-  private async signerAccount(body: string): Promise<SignerAccount> {
+  private async signerAccount(key: string): Promise<SignerAccount> {
     const account = this.known.get(this.index) ?? (await this.sequencer.stateOf(this.index));
     if (account?.kind !== "Account") {
       throw new SdkError("UNKNOWN_LEDGER_ACCOUNT", { context: { account: this.index } });
@@ -276,23 +332,31 @@ export class LedgerAccount {
     this.known.set(this.index, account);
     const nonce = await this.sequencer.nonce(this.index);
     if (nonce < this.signed) throw new SdkError("NONCE_WENT_BACK", { context: { nonce, signed: this.signed } });
-    const before = this.open.get(body);
+    const before = this.open.get(key);
     if (before !== undefined && before.nonce < nonce) {
-      this.open.delete(body);
+      this.open.delete(key);
       throw new SdkError("SIGNED_BEFORE", { context: { ...before } });
     }
     return { holder: this.index, owner: account.owner, nonce };
   }
 
   private async leafContext(transaction: Transaction, expected: LeafContext): Promise<LeafContext> {
-    const leafContext = await leafContextFor(this.sequencer, transaction, this.known);
-    for (const [name, value] of Object.entries(expected)) {
-      const found = leafContext[name];
-      if (equal(found, value)) continue;
-      this.known.clear();
-      throw new SdkError("OTHER_TERMS", { context: { ...transaction, [name]: value, found } });
+    // A cached session may have made way for another one, and a cached item may have another holder.
+    if ("session" in transaction) {
+      const cached = this.known.get(transaction.session);
+      if (cached?.kind !== "Session" || cached.opening !== expected.opening) this.known.delete(transaction.session);
     }
-    return leafContext;
+    if (transaction.kind === "ItemBuy") this.known.delete(transaction.item);
+    for (let isFresh = false; ; isFresh = true) {
+      const leafContext = await leafContextFor(this.sequencer, transaction, this.known);
+      const name = Object.entries(expected).find(([each, value]) => !equal(leafContext[each], value))?.[0];
+      if (name === undefined) return leafContext;
+      this.known.clear();
+      if (!isFresh) continue;
+      throw new SdkError("OTHER_TERMS", {
+        context: { ...transaction, [name]: expected[name], found: leafContext[name] },
+      });
+    }
   }
 }
 

@@ -14,11 +14,11 @@ export function ledgerDomain({ chainId, rollup }: LedgerVenue): TypedDataDomain 
   return { name: "COS GameNet", version: "1", chainId, verifyingContract: rollup };
 }
 
-const crypto: Pick<LedgerCrypto, "keccak256"> = { keccak256: (bytes) => getBytes(keccak256(bytes)) };
+export const hashing: Pick<LedgerCrypto, "keccak256"> = { keccak256: (bytes) => getBytes(keccak256(bytes)) };
 
 /** Digests of the transactions of one rollup. */
 export function ledgerDigests(venue: LedgerVenue): TransactionDigests {
   const separator = getBytes(TypedDataEncoder.hashDomain(ledgerDomain(venue)));
   // Digests need no recovery of signers.
-  return new TransactionDigests({ ...crypto, recover: () => undefined }, separator);
+  return new TransactionDigests({ ...hashing, recover: () => undefined }, separator);
 }

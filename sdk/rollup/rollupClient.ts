@@ -1,12 +1,13 @@
 import { ZeroAddress, type Provider, type Signer, type TransactionReceipt } from "ethers";
 import { TOKEN_TRANSFER_ERRORS } from "../../protocol/tokenErrors";
-import { forcedBytes } from "../../protocol/ledger/entries";
-import type { Transaction } from "../../protocol/ledger/transactions";
+import { forcedBytes, needsContext } from "../../protocol/ledger/entries";
+import { TRANSACTIONS, contextHashOf, type Transaction, type LeafContext } from "../../protocol/ledger/transactions";
 import { ContractClient } from "../chain/contractClient";
 import { ROLLUP } from "../../protocol/abi/rollup";
 import { ROLLUP_VAULT } from "../../protocol/abi/rollupVault";
 import { SdkError } from "../errors";
 import type { LeafEvidence } from "./sequencerApi";
+import { hashing } from "./ledgerDomain";
 
 /** Asset numbers on layer 2. */
 export const ASSET = { BNB: 0, COS: 1 } as const;
@@ -64,9 +65,21 @@ export class RollupClient {
    * Queues a transaction of `owner` on layer 1, which the sequencer must execute. It needs no signature on layer 2.
    * @param nonce The nonce of an earlier signature for the same transaction: then only one of the two is executed.
    * Signatures for earlier nonces that are not executed yet become void.
+   * @param expected The whole context of the named leaves: the transaction has no effect if it differs. Required for
+   * joining, leaving and moving (`sessionContext`): throws CONTEXT_MISSING without it.
    */
-  async force(owner: Signer, transaction: Transaction, nonce?: bigint): Promise<TransactionReceipt> {
-    const bytes = forcedBytes(transaction, nonce);
+  async force(
+    owner: Signer,
+    transaction: Transaction,
+    nonce?: bigint,
+    expected?: LeafContext,
+  ): Promise<TransactionReceipt> {
+    const { kind } = transaction;
+    const missing = Object.keys(TRANSACTIONS[kind].leafContext).filter((name) => expected?.[name] === undefined);
+    if (missing.length > 0 && (expected !== undefined || needsContext(transaction))) {
+      throw new SdkError("CONTEXT_MISSING", { context: { kind, missing } });
+    }
+    const bytes = forcedBytes(transaction, nonce, expected && contextHashOf(hashing, kind, expected));
     return this.rollup.write(owner, "force", [bytes], await this.price("forcePrice", [bytes]));
   }
 

@@ -4,6 +4,7 @@ import { isHexBytes } from "../../protocol/hex";
 import { decodeLeaf, type Leaf } from "../../protocol/ledger/leaves";
 import { SdkError } from "../errors";
 import { firstWords, request, type Answer, type Fetch } from "../transport/fetch";
+import type { SessionId } from "./terms";
 
 const whole = z
   .string()
@@ -26,22 +27,32 @@ const ACCOUNT = z.object({
   keyGame: index,
 });
 const BALANCE = z.object({ index, kind: z.literal("Balance"), account: index, asset: index, amount: whole });
+const GAME = z.object({
+  index,
+  kind: z.literal("Game"),
+  gameId: whole,
+  rules: hex,
+  asset: index,
+  rakeBps: index,
+  fees: whole,
+});
+const OFFER = z.object({ amount: whole, receive: index, price: whole, until: whole });
 
 const LEAF = z.discriminatedUnion("kind", [
   ACCOUNT,
   BALANCE,
-  z.object({ index, kind: z.literal("Item"), account: index, id: whole, amount: whole }),
+  z.object({ index, kind: z.literal("Item"), account: index, id: whole, amount: whole, offer: OFFER.optional() }),
   z.object({ index, kind: z.literal("Allowance"), account: index, id: whole, amount: whole }),
+  GAME,
+  z.object({ index, kind: z.literal("Session") }),
   z.object({
     index,
-    kind: z.literal("Game"),
-    gameId: whole,
-    rules: hex,
-    asset: index,
-    rakeBps: index,
-    fees: whole,
+    kind: z.literal("FinishedSession"),
+    opening: whole,
+    game: index,
+    balances: z.array(index),
+    state: hex,
   }),
-  z.object({ index, kind: z.literal("Session") }),
   z.object({ index, kind: z.literal("Exit"), owner: hex, asset: index, amount: whole }),
   z.object({ index, kind: z.literal("ItemExit"), owner: hex, id: whole, amount: whole }),
   z.object({ index, kind: z.literal("FeeExit"), gameId: whole, asset: index, amount: whole }),
@@ -87,7 +98,8 @@ export type Submitted = z.infer<typeof REFUSED> | Receipt;
 const SESSION = z.object({
   index,
   phase: z.enum(["waiting", "running"]),
-  game: LEAF,
+  opening: whole,
+  game: GAME,
   stake: whole,
   seats: index,
   moveSeconds: index,
@@ -95,9 +107,10 @@ const SESSION = z.object({
   deadline: whole,
   endsBy: whole,
   state: hex,
+  items: z.array(whole),
   players: z.array(z.object({ player: index, balance: index, account: index, owner: hex, key: hex })),
 });
-/** A session on layer 2 with its players and the game's state. Settled sessions are deleted. */
+/** A session on layer 2 with its players and the game's state. Deadlines are Unix seconds. */
 export type LedgerSession = z.infer<typeof SESSION>;
 
 const BATCH = z.object({
@@ -223,9 +236,25 @@ export class SequencerApi {
     return this.get(`/rollup/keys/${key}?after=${after}`, PAGE);
   }
 
-  /** Returns a session; undefined if it is over or never existed. */
-  session(session: number): Promise<LedgerSession | undefined> {
-    return this.find(`/rollup/sessions/${session}`, SESSION);
+  /** Returns some of the items of one id that have an offer, expired or not, oldest leaf first. */
+  offersOf(id: bigint, after = 0): Promise<LeafPage> {
+    return this.get(`/rollup/offers?id=${id}&after=${after}`, PAGE);
+  }
+
+  /**
+   * Returns a session; undefined if it is over or never existed.
+   * @param session Its identity, or a leaf for whichever session is there now.
+   */
+  async session(session: SessionId | number): Promise<LedgerSession | undefined> {
+    if (typeof session === "number") return this.find(`/rollup/sessions/${session}`, SESSION);
+    const found = await this.session(session.index);
+    return found?.opening === session.opening ? found : undefined;
+  }
+
+  /** Returns a session that was paid by its outcome, with its last state; undefined once its leaf is reused. */
+  async finished({ index, opening }: SessionId): Promise<LeafNamed<"FinishedSession"> | undefined> {
+    const found = await this.leaf(index);
+    return found?.kind === "FinishedSession" && found.opening === opening ? found : undefined;
   }
 
   /** Returns the sessions in which an owner's accounts have a seat. */

@@ -4,7 +4,7 @@ import { task } from "hardhat/config";
 import { connect } from "../../deploy/contracts";
 import { MAX_LIFE_SECONDS, MAX_PLAYERS, MIN_MOVES_IN_LIFE, MIN_MOVE_SECONDS } from "../../protocol/ledger/sessions";
 import { payable, type LedgerAccount } from "../../sdk/rollup/ledgerAccount";
-import type { LeafNamed, LedgerSession } from "../../sdk/rollup/sequencerApi";
+import type { LedgerSession } from "../../sdk/rollup/sequencerApi";
 import type { Board, Position } from "../game/board";
 import { boardOf } from "../game/boards";
 import { parseNumber } from "../game/openGames";
@@ -26,6 +26,8 @@ import {
   type SpendingArgs,
 } from "./layer2";
 import { onLayer2 } from "./onLayer2";
+import { NO_ITEM, type ItemId, type GameTerms } from "../../sdk/rollup/terms";
+import { heldItem } from "./heldItem";
 
 interface PlayArgs extends SpendingArgs {
   readonly game?: string;
@@ -35,6 +37,7 @@ interface PlayArgs extends SpendingArgs {
   readonly moveTime: string;
   readonly life?: string;
   readonly setup: string;
+  readonly item?: string;
   readonly move?: string;
   readonly leave?: boolean;
   readonly expire?: boolean;
@@ -55,6 +58,7 @@ withSpending(withCommonParams(task("l2:play", "Plays a session on layer 2, where
   .addOptionalParam("moveTime", "Seconds for a move", `${MIN_MOVE_SECONDS}`)
   .addOptionalParam("life", "Seconds after which the session ends, whatever happens; default: a hundred moves' time")
   .addOptionalParam("setup", "The game's own options, in hex", "0x")
+  .addOptionalParam("item", "Id of an item of yours to show, where a session is opened or joined")
   .addOptionalParam("move", "Make this move, and no other")
   .addFlag("leave", "Give the seat back before the start")
   .addFlag("expire", "Have a missed deadline decided")
@@ -74,7 +78,7 @@ withSpending(withCommonParams(task("l2:play", "Plays a session on layer 2, where
     const index = given ?? (await open(session, layer2, account, asset, args));
     const player = await LedgerPlayer.sit(session, layer2, account, index);
     const plays = args.show !== true && args.leave !== true && args.expire !== true;
-    if (plays && args.session !== undefined) await player.join(args.stake);
+    if (plays && args.session !== undefined) await player.join(args.stake, await shownItem(account, args));
     if (args.leave === true) await player.leave();
     else if (args.expire === true) await player.expire();
     else if (args.move !== undefined) await player.move(args.move, `--move ${args.move}: `);
@@ -86,7 +90,7 @@ withSpending(withCommonParams(task("l2:play", "Plays a session on layer 2, where
 async function assetPlayed(session: Session, { contracts, sequencer }: Layer2, index: number): Promise<Asset> {
   const found = await onLayer2(() => sequencer.session(index));
   if (found === undefined) throw new Refusal(`--session ${index}: there is none, or it is over`);
-  return assetOf(session, contracts, (found.game as LeafNamed<"Game">).asset);
+  return assetOf(session, contracts, found.game.asset);
 }
 
 async function open(
@@ -108,22 +112,20 @@ async function open(
   const players = Number(parseNumber("players", args.players));
   if (players < 2 || players > MAX_PLAYERS) throw new Refusal(`--players ${players}: 2 to ${MAX_PLAYERS} play`);
   if (!/^0x([0-9a-fA-F]{2}){0,255}$/.test(args.setup)) throw new Refusal(`--setup ${args.setup}: not bytes in hex`);
-  await session.confirm(`Open a session of game ${gameId} on layer 2, with a stake of ${asset.show(stake)} each`);
-  const receipt = await onLayer2(() =>
-    account.openSession(balance, {
-      game: game.index,
-      stake,
-      players,
-      moveSeconds,
-      lifeSeconds,
-      setup: getBytes(args.setup),
-    }),
-  );
-  const [index] = receipt.leaves;
-  if (index === undefined) throw new Refusal(`the sequencer names no session of ${receipt.hash}: see its receipt`);
+  const item = await shownItem(account, args);
+  await session.confirm(`Open a session of ${gameInWords(game)} on layer 2, with a stake of ${asset.show(stake)} each`);
+  const terms = { game, stake, players, moveSeconds, lifeSeconds, setup: getBytes(args.setup), item };
+  const { index } = (await onLayer2(() => account.openSession(balance, terms))).session;
   session.say(`  session ${index}. Whoever is to play with you joins, from an account of their own, by`);
   session.say(`  npx hardhat l2:play --network ${session.network} --session ${index} --stake ${args.stake}`);
   return index;
+}
+
+const gameInWords = ({ gameId, rules, rakeBps }: GameTerms): string =>
+  `game ${gameId} (rules ${rules}, rake ${rakeBps / 100} %)`;
+
+async function shownItem(account: LedgerAccount, { item }: PlayArgs): Promise<ItemId> {
+  return item === undefined ? NO_ITEM : heldItem(account, item, 1n);
 }
 
 function parseTimes(args: PlayArgs): { readonly moveSeconds: number; readonly lifeSeconds: number } {
@@ -166,13 +168,13 @@ class LedgerPlayer implements Seat<LedgerTable> {
   static async sit(session: Session, layer2: Layer2, account: LedgerAccount, index: number): Promise<LedgerPlayer> {
     const found = await onLayer2(() => layer2.sequencer.session(index));
     if (found === undefined) throw new Refusal(`--session ${index}: there is none, or it is over`);
-    const { rules, asset } = found.game as LeafNamed<"Game">;
+    const { rules, asset } = found.game;
     const shown = await assetOf(session, layer2.contracts, asset);
     return new LedgerPlayer(session, layer2, account, index, found, shown, await boardOf(session, rules));
   }
 
   async table(): Promise<LedgerTable> {
-    const found = await onLayer2(() => this.layer2.sequencer.session(this.index));
+    const found = await onLayer2(() => this.layer2.sequencer.session(this.last));
     if (found !== undefined) this.last = found;
     const { players, state, deadline } = this.last;
     const seat = players.find(({ account }) => account === this.account.index)?.player;
@@ -209,7 +211,7 @@ class LedgerPlayer implements Seat<LedgerTable> {
     return table;
   }
 
-  async join(stake: string): Promise<void> {
+  async join(stake: string, item: ItemId): Promise<void> {
     const { phase, seat } = await this.table();
     if (phase !== "waiting" || seat !== undefined) return;
     const amount = parseStake(this.asset, stake);
@@ -217,12 +219,14 @@ class LedgerPlayer implements Seat<LedgerTable> {
       throw new Refusal(`--stake ${stake}: this session is for ${this.asset.show(this.last.stake)} each: name that`);
     }
     const { index: balance } = await openBalance(this.account, this.asset, amount);
-    await this.session.confirm(`Join session ${this.index} on layer 2 with ${this.asset.show(amount)}`);
-    await onLayer2(() => this.account.joinSession(this.index, balance, amount));
+    await this.session.confirm(
+      `Join session ${this.index} of ${gameInWords(this.last.game)} on layer 2 with ${this.asset.show(amount)}`,
+    );
+    await onLayer2(() => this.account.joinSession(this.last, balance, item));
   }
 
   async leave(): Promise<void> {
-    await onLayer2(async () => this.account.leaveSession(this.index, await this.seat()));
+    await onLayer2(async () => this.account.leaveSession(this.last, await this.seat()));
   }
 
   async expire(): Promise<void> {
@@ -230,7 +234,7 @@ class LedgerPlayer implements Seat<LedgerTable> {
     if (deadline >= (await this.session.time())) {
       throw new Refusal(`--expire: the deadline is ${timeInWords(deadline)}, until then nothing is decided`);
     }
-    await onLayer2(() => this.account.timeOut(this.index));
+    await onLayer2(() => this.account.timeOut(this.last));
   }
 
   async hint(table: LedgerTable): Promise<string> {
@@ -251,10 +255,10 @@ class LedgerPlayer implements Seat<LedgerTable> {
     const move = await this.board.move(text.trim(), position).catch((cause: Error) => {
       throw new Refusal(`${where}${cause.message}`, cause);
     });
-    await onLayer2(async () => this.account.play(this.index, await this.seat(), getBytes(move)));
+    await onLayer2(async () => this.account.play(this.last, await this.seat(), getBytes(move)));
     this.session.say(`  moved ${text.trim()}`);
     const { state } = await this.table();
-    if (await this.isOver(state)) await onLayer2(() => this.account.settle(this.index));
+    if (await this.isOver(state)) await onLayer2(() => this.account.settle(this.last));
   }
 
   /** Nothing waits: what layer 2 pays is in the balance. */
@@ -280,7 +284,7 @@ class LedgerPlayer implements Seat<LedgerTable> {
   }
 
   private rules(): ReturnType<typeof connect<"TicTacToe">> {
-    const { rules } = this.last.game as LeafNamed<"Game">;
+    const { rules } = this.last.game;
     // Any game has these functions; the name only chooses the interface.
     return connect("TicTacToe", rules, this.session.provider, this.session.artifacts);
   }
@@ -288,7 +292,10 @@ class LedgerPlayer implements Seat<LedgerTable> {
   private async position({ state, seat }: LedgerTable): Promise<Position> {
     const { address } = await this.session.signer();
     const folder = resolve(this.session.hre.config.paths.root, ".data", "secrets");
-    const secretFile = resolve(folder, `${this.session.chainId}-l2-${this.index}-${address.toLowerCase()}.json`);
+    const secretFile = resolve(
+      folder,
+      `${this.session.chainId}-l2-${this.last.opening.toString(16)}-${address.toLowerCase()}.json`,
+    );
     return { state, players: this.last.seats, seat, secretFile };
   }
 }

@@ -1,6 +1,6 @@
 import { task } from "hardhat/config";
 import { payable } from "../../sdk/rollup/ledgerAccount";
-import type { Receipt } from "../../sdk/rollup/sequencerApi";
+import type { Receipt, SequencerApi } from "../../sdk/rollup/sequencerApi";
 import { Refusal } from "../refusal";
 import { openSession } from "../session";
 import { parseAccount } from "../parseValues";
@@ -24,16 +24,32 @@ withSpending(withCommonParams(task("l2:transfer", "Pays somebody on layer 2; it 
       throw new Refusal(`--amount ${args.amount}: too many digits for a transfer; ${asset.show(payable(amount))} goes`);
     }
 
-    await session.confirm(`Pay ${asset.show(amount)} to ${args.to} on layer 2`);
-    const receipt = await onLayer2(async () => {
-      if (/^\d+$/.test(args.to)) return account.transfer(from, parseLeaf("to", args.to), amount);
-      const address = parseAccount("to", args.to);
-      const [balance] = balancesIn(await layer2.sequencer.accountsOf(address.toLowerCase()), asset.number);
-      if (balance !== undefined) return account.transfer(from, balance.index, amount, address);
-      return account.transferToNew(from, address, amount);
-    });
+    const { receiver, balance } = await onLayer2(() => receiverOf(layer2.sequencer, args.to, asset.number));
+    await session.confirm(`Pay ${asset.show(amount)} to ${receiver} on layer 2`);
+    const receipt = await onLayer2(() =>
+      balance === undefined
+        ? account.transferToNew(from, receiver, amount, asset.number)
+        : account.transfer(from, balance, amount, { receiver, asset: asset.number }),
+    );
     const left = await onLayer2(() => account.balance(asset.number));
     session.say(`  paid, in batch ${receipt.batch}: ${receipt.hash}`);
     session.say(`  account ${account.index} has ${asset.show(left?.amount ?? 0n)} left`);
     return receipt;
   });
+
+/** The address that `--to` stands for, and its balance if it has one. */
+async function receiverOf(
+  sequencer: SequencerApi,
+  to: string,
+  asset: number,
+): Promise<{ readonly receiver: string; readonly balance: number | undefined }> {
+  if (!/^\d+$/.test(to)) {
+    const receiver = parseAccount("to", to);
+    return { receiver, balance: balancesIn(await sequencer.accountsOf(receiver.toLowerCase()), asset)[0]?.index };
+  }
+  const balance = parseLeaf("to", to);
+  const leaf = await sequencer.leaf(balance);
+  const account = leaf?.kind === "Balance" && leaf.asset === asset ? await sequencer.account(leaf.account) : undefined;
+  if (account === undefined) throw new Refusal(`--to ${to}: there is no such balance in this asset`);
+  return { receiver: account.owner, balance };
+}

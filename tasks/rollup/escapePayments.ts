@@ -83,6 +83,7 @@ async function paymentOf(scene: Scene, index: number): Promise<Payment | undefin
   const leaf = proofOf(found);
   switch (content.kind) {
     case "Account":
+    case "FinishedSession":
       return undefined;
     case "Balance":
     case "Item":

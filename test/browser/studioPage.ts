@@ -32,7 +32,7 @@ async function studio({ sequencer, tower, chainId, rollup, secrets }: StudioOpti
   await mine.grantKey({ key: key.address, expiry, scope: SCOPE.Games, game: game.index });
   const [player] = await LedgerAccount.of(api, keySigner(key, venue), owner.address);
   const times = { moveSeconds: 7_200, lifeSeconds: 720_000 };
-  const terms = { game: game.index, stake: 1_000n, players: 2, setup: new Uint8Array(), ...times };
+  const terms = { game, stake: 1_000n, players: 2, setup: new Uint8Array(), ...times };
   const opened = await player?.openSession(purse.index, terms);
   const session = await api.session(opened?.leaves[0] ?? 0);
 

@@ -116,7 +116,6 @@ describe("deployment", () => {
       "GameRevenue",
       "GameEngine",
       "GameAssets",
-      "GameQuests",
       "Marketplace",
       "StateChannels",
       "TicTacToe",
@@ -128,6 +127,7 @@ describe("deployment", () => {
       "Rollup",
       "RollupVault",
       "CertificateSlashing",
+      "GameQuests",
       "QSCFactory",
     ]);
     expect(record.handedOver).to.equal(true);

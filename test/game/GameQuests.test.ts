@@ -23,6 +23,7 @@ async function deployQuests(): Promise<QuestFixture> {
     await registry.getAddress(),
     await engine.getAddress(),
     await assets.getAddress(),
+    ZeroAddress,
   ]);
   await registry.connect(developer).registerGame(await rules.getAddress(), RAKE_BPS, "");
   const items: bigint[] = [];

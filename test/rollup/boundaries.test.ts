@@ -6,11 +6,12 @@ import { encodeEntry } from "../../protocol/ledger/entries";
 import { RUNNING, WAITING, type Leaf } from "../../protocol/ledger/leaves";
 import { Ledger } from "../../protocol/ledger/ledger";
 import { RESULT, type Result } from "../../protocol/ledger/result";
-import { SCOPE, encodeTransaction, type Transaction } from "../../protocol/ledger/transactions";
+import { SCOPE, encodeTransaction, placedAt, type Transaction } from "../../protocol/ledger/transactions";
 import { scripted } from "../support/gamesFixture";
-import { TIME, contextOf, crypto, digests, leafContextIn, player, signInContext } from "../support/ledger";
+import { TIME, contextOf, crypto, digests, leafContextIn, player, signInContext, forcedIn } from "../support/ledger";
 import { Twins } from "../support/rollup/twins";
 import { verifierCall } from "./verifierCall";
+import { NO_HALT } from "../../protocol/ledger/gameClock";
 
 const [ALICE, BOB, CAROL, DORA] = [0, 1, 2, 3];
 /** Players, each with the numbers of its account and its balance. */
@@ -24,8 +25,8 @@ const [SWORDS, MANY_SWORDS, CAROLS_SWORDS, ALLOWANCE, GAME] = [7, 8, 9, 10, 11];
 /** The first leaf that a test adds. */
 const NEXT = 12;
 const FUNDS = 1_000n;
-const MOVE_SECONDS = 7_200;
-const LIFE_SECONDS = 720_000;
+const MOVE_SECONDS = 3_600;
+const LIFE_SECONDS = 360_000;
 const NOTHING = scripted("nothing", "nothing", [10_000, 0]);
 
 type Queued = Parameters<typeof encodeEntry>[0];
@@ -49,6 +50,7 @@ const owner = (who: number): Signer => ({ who, account: HOLDERS[who]!.account })
 class Scene {
   readonly ledger = new Ledger(crypto);
   time = TIME;
+  halt = NO_HALT;
   private waiting: readonly Uint8Array[] = [];
 
   private constructor(private readonly twins: Twins) {}
@@ -81,7 +83,7 @@ class Scene {
     const { entries = [], wanted = entries.length } = options;
     const { time, twins, ledger } = this;
     const queued = [...this.waiting, ...entries.map((entry) => encodeEntry(entry))];
-    const times = { time, queueTime: time, movesHalt: TIME + 10n ** 9n };
+    const times = { time, queueTime: time, movesHalt: this.halt };
     const segment = { wanted, entries: queued, parts, ...times, leftBehind: 0 };
     const { results, difference } = await twins.execute(ledger, segment, { digests, crypto });
     expect(difference).to.equal(undefined);
@@ -102,6 +104,15 @@ class Scene {
 
   async do(transaction: Transaction, ...signers: readonly Signer[]): Promise<Result | undefined> {
     return (await this.run([this.signed(transaction, ...signers)]))[0];
+  }
+
+  /** An entry of a player who expects the leaves as they are now. */
+  forced(transaction: Transaction, who: number, queuedAt = this.time): Queued {
+    return { kind: "Forced", queuedAt, sender: player(who).address, body: forcedIn(this.ledger, transaction) };
+  }
+
+  async reopen(at: number, open = openOf()): Promise<Result | undefined> {
+    return (await this.run([placedAt(at, this.signed(open, owner(ALICE)))]))[0];
   }
 
   /** Requires the expected result of each case; a refusal must change nothing. */
@@ -140,14 +151,14 @@ class Scene {
     const session = this.ledger.nextLeaf;
     expect(await this.do(openOf({ players, setup: getBytes(state) }), owner(ALICE))).to.equal(RESULT.Applied);
     if (players !== 2) return session;
-    expect(await this.do({ kind: "SessionJoin", session, balance: 4 }, owner(BOB))).to.equal(RESULT.Applied);
+    expect(await this.do({ kind: "SessionJoin", item: 0, session, balance: 4 }, owner(BOB))).to.equal(RESULT.Applied);
     expect(this.leaf(session, "Session").phase).to.equal(RUNNING);
     return session;
   }
 }
 
 const openOf = (change: Partial<Extract<Transaction, { readonly kind: "SessionOpen" }>> = {}): Transaction => ({
-  ...{ kind: "SessionOpen", balance: 2, game: GAME, stake: 100n, players: 2 },
+  ...{ kind: "SessionOpen", item: 0, balance: 2, game: GAME, stake: 100n, players: 2 },
   ...{ moveSeconds: MOVE_SECONDS, lifeSeconds: LIFE_SECONDS, setup: getBytes(NOTHING) },
   ...change,
 });
@@ -303,7 +314,7 @@ describe("boundaries of the ledger, in Solidity and in TypeScript", () => {
       [openOf({ players: 8 }), alice, Applied],
     ]);
     const session = await scene.openSession(NOTHING, 3);
-    const join: Transaction = { kind: "SessionJoin", session, balance: 4 };
+    const join: Transaction = { kind: "SessionJoin", item: 0, session, balance: 4 };
     const leave = (seat: number): Transaction => ({ kind: "SessionLeave", session, player: seat });
     await scene.expectAll([
       [join, [{ who: ALICE, account: 3 }], NotAuthorized],
@@ -316,7 +327,7 @@ describe("boundaries of the ledger, in Solidity and in TypeScript", () => {
     expect([scene.amount(ALICE), scene.amount(BOB)]).to.deep.equal([FUNDS - 100n, FUNDS - 100n]);
     await scene.expectAll([
       [{ kind: "Withdraw", from: 2, amount: FUNDS - 199n }, alice, Applied],
-      [{ kind: "SessionJoin", session, balance: 2 }, alice, WrongAmount],
+      [{ kind: "SessionJoin", item: 0, session, balance: 2 }, alice, WrongAmount],
       [leave(0), [owner(BOB)], Applied],
     ]);
     expect(scene.ledger.committedLeaf(session)).to.equal(undefined);
@@ -343,7 +354,8 @@ describe("boundaries of the ledger, in Solidity and in TypeScript", () => {
     expect(await scene.do(timeOut)).to.equal(Applied);
     expect(scene.leaf(session, "Session").deadline).to.equal(endsBy - 1n + BigInt(MOVE_SECONDS));
     scene.time = endsBy;
-    expect(await scene.do(move(0), owner(ALICE))).to.equal(Applied);
+    const losing = getBytes(scripted("nothing", "finish", [10_000, 0]));
+    expect(await scene.do({ kind: "SessionMove", session, player: 0, move: losing }, owner(ALICE))).to.equal(Applied);
     scene.time = endsBy + 1n;
     expect(await scene.do(move(0), owner(ALICE))).to.equal(WrongTime);
     expect(await scene.do(timeOut)).to.equal(Applied);
@@ -357,7 +369,6 @@ describe("boundaries of the ledger, in Solidity and in TypeScript", () => {
     ["pays what is over", scripted("finish", "nothing", [10_000, 0]), MOVE_SECONDS, WON],
     ["pays what is over, however late", scripted("finish", "revert", [10_000, 0]), LIFE_SECONDS, WON],
     ["gives stakes back where the rules fail about it", scripted("revert", "change", [10_000, 0]), MOVE_SECONDS, BACK],
-    ["gives stakes back at the end of a life", scripted("nothing", "change", [10_000, 0]), LIFE_SECONDS, BACK],
     ["gives stakes back where nothing changes", NOTHING, MOVE_SECONDS, BACK],
     ["gives stakes back where the rules refuse", scripted("nothing", "revert", [10_000, 0]), MOVE_SECONDS, BACK],
   ] as const) {
@@ -367,9 +378,18 @@ describe("boundaries of the ledger, in Solidity and in TypeScript", () => {
       scene.time += BigInt(seconds) + 1n;
       expect(await scene.do({ kind: "SessionTimeout", session })).to.equal(Applied);
       expect([scene.amount(ALICE), scene.amount(BOB), scene.leaf(GAME, "Game").fees]).to.deep.equal(expected);
-      expect(scene.ledger.committedLeaf(session)).to.equal(undefined);
+      expect(scene.ledger.committedLeaf(session)?.kind).to.equal(expected === WON ? "FinishedSession" : undefined);
     });
   }
+
+  it("lets the rules judge a move that was missed before the end of a life, however late", async () => {
+    const scene = await Scene.open();
+    const session = await scene.openSession(scripted("nothing", "finish", [10_000, 0]));
+    scene.time += BigInt(LIFE_SECONDS) + 1n;
+    for (const kind of ["SessionTimeout", "SessionSettle"] as const)
+      expect(await scene.do({ kind, session })).to.equal(Applied);
+    expect([scene.amount(ALICE), scene.amount(BOB), scene.leaf(GAME, "Game").fees]).to.deep.equal(WON);
+  });
 
   it("settles what is over, gives stakes back where the rules fail, and collects the fees of games alone", async () => {
     const scene = await Scene.open();
@@ -404,6 +424,16 @@ describe("boundaries of the ledger, in Solidity and in TypeScript", () => {
     expect(scene.amount(BOB)).to.equal(FUNDS + 1n);
   });
 
+  it("ends a segment at an amount that has an encoding with a smaller exponent", async () => {
+    const scene = await Scene.open();
+    const signed = scene.signed({ kind: "Transfer", from: 6, to: 4, amount: 34_359_738_370n }, owner(CAROL));
+    // The mantissa before it, 3,435,973,836, fits into 35 bits ten times.
+    const other = Buffer.from(signed);
+    other.writeUIntBE(other.readUIntBE(9, 5) - 32, 9, 5);
+    expect(await scene.run([other])).to.deep.equal([]);
+    expect(await scene.run([signed])).to.deep.equal([Applied]);
+  });
+
   it("executes over no leaf whose number is beyond those that a tree has", async () => {
     const scene = await Scene.open();
     const { root, nextLeaf, queue } = scene.ledger.state();
@@ -426,5 +456,177 @@ describe("boundaries of the ledger, in Solidity and in TypeScript", () => {
     expect(await scene.run([timeOut], { entries, wanted: 0 })).to.deep.equal([WrongTime]);
     expect(await scene.run([timeOut], { wanted: 1 })).to.deep.equal([Applied, Applied]);
     expect([scene.amount(ALICE), scene.amount(BOB)]).to.deep.equal([FUNDS, FUNDS + 1n]);
+  });
+});
+
+const moveOf = (session: number, seat: number): Transaction => ({
+  kind: "SessionMove",
+  session,
+  player: seat,
+  move: getBytes(NOTHING),
+});
+const DEADLINE = TIME + BigInt(MOVE_SECONDS);
+const DAYS_3 = 3n * 86_400n;
+
+describe("the clocks of sessions, in Solidity and in TypeScript", () => {
+  it("takes a forced time-out by the time at which it was queued, whatever is queued behind it", async () => {
+    const scene = await Scene.open();
+    const session = await scene.openSession(scripted("nothing", "finish", [0, 10_000]));
+    scene.time += BigInt(LIFE_SECONDS) + 1n;
+    const entries: readonly Queued[] = [
+      scene.forced({ kind: "SessionTimeout", session }, BOB, DEADLINE),
+      scene.forced({ kind: "SessionTimeout", session }, BOB, DEADLINE + 1n),
+      scene.forced({ kind: "SessionSettle", session }, BOB, DEADLINE + 1n),
+      { kind: "Forced", queuedAt: DEADLINE + 1n, sender: player(ALICE).address, body: new Uint8Array() },
+    ];
+    expect(await scene.run([], { entries })).to.deep.equal([WrongTime, Applied, Applied, RESULT.Malformed]);
+    expect([scene.amount(ALICE), scene.amount(BOB)]).to.deep.equal([FUNDS - 100n, FUNDS + 90n]);
+  });
+
+  it("takes a move that was forced in time before a time-out that was forced behind it", async () => {
+    const scene = await Scene.open();
+    const session = await scene.openSession();
+    scene.time = DEADLINE + 3_600n;
+    const entries = [
+      scene.forced(moveOf(session, 0), ALICE, DEADLINE),
+      scene.forced({ kind: "SessionTimeout", session }, BOB),
+    ];
+    expect(await scene.run([], { entries })).to.deep.equal([Applied, WrongTime]);
+  });
+
+  it("gives a player the rest of the turn after a halt, to the second, and the session the rest of its life", async () => {
+    const scene = await Scene.open();
+    scene.halt = { from: TIME + 10n, to: TIME + 10n + 10n * DAYS_3, before: 500n };
+    const [answered, missed] = [await scene.openSession(), await scene.openSession()];
+    scene.time = scene.halt.to - 1n;
+    expect(await scene.do(moveOf(answered, 1), owner(BOB))).to.equal(WrongTime);
+    scene.time = scene.halt.to + BigInt(MOVE_SECONDS) - 10n;
+    expect(await scene.do({ kind: "SessionTimeout", session: missed })).to.equal(WrongTime);
+    expect(await scene.do(moveOf(answered, 1), owner(BOB))).to.equal(Applied);
+    scene.time += 1n;
+    expect(await scene.do(moveOf(missed, 1), owner(BOB))).to.equal(WrongTime);
+    expect(await scene.do({ kind: "SessionTimeout", session: missed })).to.equal(Applied);
+  });
+
+  it("takes a move in a halt that was forced before it, and starts the next turn at its end", async () => {
+    const scene = await Scene.open();
+    const session = await scene.openSession();
+    scene.halt = { from: TIME + 10n, to: TIME + 10n + DAYS_3, before: 0n };
+    scene.time += 3_000n;
+    const entries = [
+      scene.forced(moveOf(session, 0), ALICE, TIME + 9n),
+      scene.forced(moveOf(session, 1), BOB, TIME + 10n),
+    ];
+    expect(await scene.run([], { entries })).to.deep.equal([Applied, WrongTime]);
+    expect(scene.leaf(session, "Session").deadline).to.equal(DEADLINE + 10n);
+  });
+});
+
+describe("reused leaves, in Solidity and in TypeScript", () => {
+  it("opens a session in the leaf of a closed one, and in none that holds anything or was never used", async () => {
+    const scene = await Scene.open();
+    const session = await scene.openSession(scripted("finish", "nothing", [10_000, 0]));
+    await scene.do({ kind: "Withdraw", from: 2, amount: 1n }, owner(ALICE));
+    for (const at of [1, 2, SWORDS, GAME, session, session + 1, session + 2]) {
+      expect(await scene.reopen(at), `leaf ${at}`).to.equal(WrongLeaf);
+    }
+    await scene.do({ kind: "SessionSettle", session });
+    expect(await scene.do({ kind: "SessionSettle", session })).to.equal(WrongLeaf);
+    expect(await scene.reopen(0)).to.equal(undefined);
+    expect(await scene.reopen(session, { kind: "Withdraw", from: 2, amount: 1n })).to.equal(undefined);
+    expect(await scene.reopen(session)).to.equal(Applied);
+    expect(scene.leaf(session, "Session").phase).to.equal(WAITING);
+    expect(scene.ledger.nextLeaf).to.equal(session + 2);
+  });
+
+  it("refuses a join, forced or signed, of a session that was reopened meanwhile, even by a clock that lags", async () => {
+    const scene = await Scene.open();
+    // Forced without a nonce, and reopened on the same terms: the opening differs all the same.
+    await scene.run([], { entries: [scene.forced(openOf(), ALICE)] });
+    const join: Transaction = { kind: "SessionJoin", session: NEXT, balance: 4, item: 0 };
+    const [forced, signed] = [scene.forced(join, BOB, TIME + 900n), scene.signed(join, owner(BOB))];
+    await scene.run([], { entries: [scene.forced({ kind: "SessionLeave", session: NEXT, player: 0 }, ALICE)] });
+    expect(await scene.reopen(NEXT)).to.equal(Applied);
+    const blind: Queued = {
+      kind: "Forced",
+      queuedAt: TIME + 900n,
+      sender: player(BOB).address,
+      body: encodeTransaction(join),
+    };
+    expect(await scene.run([signed], { entries: [forced, blind] })).to.deep.equal([
+      NotAuthorized,
+      NotAuthorized,
+      NotAuthorized,
+    ]);
+    expect(scene.amount(BOB)).to.equal(FUNDS);
+    expect(await scene.run([], { entries: [scene.forced(join, BOB)] })).to.deep.equal([Applied]);
+  });
+});
+
+describe("items in play and on offer, in Solidity and in TypeScript", () => {
+  const [alice, bob] = [[owner(ALICE)], [owner(BOB)]];
+  const offer = { kind: "ItemOffer", item: SWORDS, amount: 3n, receive: 2, price: 50n, until: TIME + 10n } as const;
+  const buy = { kind: "ItemBuy", item: SWORDS, into: 0, amount: 3n, pay: 4, receive: 2, price: 50n } as const;
+
+  it("gives the rules the items that the seated players have shown, each its own", async () => {
+    const scene = await Scene.open();
+    const join = (balance: number, item: number, session = NEXT): Transaction => ({
+      kind: "SessionJoin",
+      session,
+      balance,
+      item,
+    });
+    await scene.expectAll([
+      [openOf({ item: CAROLS_SWORDS }), alice, WrongLeaf],
+      [openOf({ item: ALLOWANCE }), alice, WrongLeaf],
+      [openOf({ item: SWORDS, players: 3, setup: Uint8Array.of(0, 0) }), alice, Applied],
+      [join(4, SWORDS), bob, WrongLeaf],
+      [join(4, 0), bob, Applied],
+      [{ kind: "SessionLeave", session: NEXT, player: 0 }, alice, Applied],
+      [join(6, CAROLS_SWORDS), [owner(CAROL)], Applied],
+      [join(2, 0), alice, Applied],
+      [openOf(), alice, Applied],
+      [join(4, MANY_SWORDS, NEXT + 1), bob, WrongTerms],
+    ]);
+    expect(hexlify(scene.leaf(NEXT, "Session").state)).to.equal(scripted("nothing", "nothing", [0, 7, 0]));
+  });
+
+  it("sells to a buyer alone, on the terms of the offer, once, until its last second", async () => {
+    const scene = await Scene.open();
+    await scene.expectAll([
+      [buy, bob, WrongTerms],
+      [offer, bob, NotAuthorized],
+      [{ ...offer, receive: 4 }, alice, WrongLeaf],
+      [{ ...offer, amount: 11n }, alice, WrongAmount],
+      [{ ...offer, price: 0n }, alice, WrongAmount],
+      [offer, alice, Applied],
+      [{ kind: "ItemTransfer", item: MANY_SWORDS, to: 1, into: SWORDS, amount: 1n }, bob, Applied],
+      [{ kind: "OpenBalance", account: 1, asset: 0 }, alice, Applied],
+      [{ ...buy, receive: NEXT }, bob, WrongTerms],
+      [{ ...buy, price: 49n }, bob, WrongTerms],
+      [{ ...buy, amount: 4n }, bob, WrongTerms],
+      [buy, alice, NotAuthorized],
+    ]);
+    scene.time += 11n;
+    expect(await scene.do(buy, ...bob)).to.equal(WrongTime);
+    const inTime = scene.forced(buy, BOB, TIME + 10n);
+    expect(await scene.run([], { entries: [inTime, inTime] })).to.deep.equal([Applied, WrongTerms]);
+    expect([scene.amount(ALICE), scene.amount(BOB)]).to.deep.equal([FUNDS + 50n, FUNDS - 50n]);
+    expect(scene.leaf(NEXT + 1, "Item")).to.deep.equal({ kind: "Item", account: 3, id: 7n, amount: 3n });
+  });
+
+  it("ends an offer when its seller says so, or any piece leaves", async () => {
+    const scene = await Scene.open();
+    for (const end of [
+      { ...offer, amount: 0n },
+      { kind: "ItemBurn", item: SWORDS, amount: 1n },
+      { kind: "ItemTransfer", item: SWORDS, to: 5, into: 0, amount: 9n },
+    ] as const) {
+      await scene.expectAll([
+        [offer, alice, Applied],
+        [end, alice, Applied],
+      ]);
+      expect(scene.leaf(SWORDS, "Item").offer, end.kind).to.equal(undefined);
+    }
   });
 });

@@ -8,6 +8,7 @@ import { TIME, crypto, digests, signInContext } from "../support/ledger";
 import { Random } from "../support/random";
 import { PLAYERS, SegmentGenerator } from "../support/rollup/segmentGenerator";
 import { Twins } from "../support/rollup/twins";
+import { NO_HALT } from "../../protocol/ledger/gameClock";
 
 const SEEDS = [7, 11, 13];
 const SEGMENTS = 40;
@@ -49,7 +50,7 @@ describe("the ledger in Solidity and in TypeScript", () => {
       encodeEntry({ kind: "Deposit", queuedAt: TIME, to: nobody, balance: 0, asset: 0, amount: 5n }),
       encodeEntry({ kind: "Forced", queuedAt: TIME, sender: nobody, body }),
     ];
-    const times = { time: TIME, queueTime: TIME, movesHalt: TIME + 1n };
+    const times = { time: TIME, queueTime: TIME, movesHalt: NO_HALT };
     const segment = { wanted: 2, entries, parts: [], ...times, leftBehind: 0 };
     const { results, difference } = await twins.execute(ledger, segment, { digests, crypto });
     expect(difference).to.equal(undefined);

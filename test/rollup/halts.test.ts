@@ -2,7 +2,9 @@ import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { DAY, PARAMS, loadPlayed } from "../support/rollup/rollup";
 
-const NEVER = (1n << 64n) - 1n;
+const NONE = [0n, 0n, 0n];
+/** A batch may consume entries that were queued so long after its clock. */
+const LAG = 900n;
 
 describe("halts of moves", () => {
   it("are announced a window and a day ahead, one after the other, for at most 30 days, by the timelock alone", async () => {
@@ -27,7 +29,7 @@ describe("halts of moves", () => {
     await time.setNextBlockTimestamp(now + 3n);
     const [from, to] = [least + 3n, least + 3n + 30n * DAY];
     await expect(rollup.setMovesHalt(from, to)).to.emit(rollup, "MovesHaltSet").withArgs(from, to);
-    // A day between two halts, in which sessions can be settled.
+    // A day between two halts, in which games go on.
     const next = to + DAY;
     await refused(next - 1n, next + DAY, next);
     await expect(rollup.setMovesHalt(next, next + DAY))
@@ -35,21 +37,21 @@ describe("halts of moves", () => {
       .withArgs(next, next + DAY);
   });
 
-  it("are for batches whose clock is in them, for ever", async () => {
+  it("are for batches from their beginning until the next one, with the time of all earlier ones, for ever", async () => {
     const { rollup, layer2 } = await loadPlayed();
-    expect(await rollup.movesHaltAt(await layer2.now())).to.equal(NEVER);
+    expect(await rollup.movesHaltAt(await layer2.now())).to.deep.equal(NONE);
     const from = (await layer2.now()) + PARAMS.challengeSeconds + 2n * DAY;
     await rollup.setMovesHalt(from, from + DAY);
     await rollup.setMovesHalt(from + 5n * DAY, from + 6n * DAY);
     const at = (clock: bigint) => rollup.movesHaltAt(clock);
     const check = async () => {
-      expect(await at(from - 1n)).to.equal(NEVER);
-      expect(await at(from)).to.equal(from);
-      expect(await at(from + DAY - 1n)).to.equal(from);
-      expect(await at(from + DAY)).to.equal(NEVER);
-      expect(await at(from + 5n * DAY - 1n)).to.equal(NEVER);
-      expect(await at(from + 6n * DAY - 1n)).to.equal(from + 5n * DAY);
-      expect(await at(from + 6n * DAY)).to.equal(NEVER);
+      expect(await at(from - LAG - 1n)).to.deep.equal(NONE);
+      for (const clock of [from - LAG, from + 5n * DAY - LAG - 1n]) {
+        expect(await at(clock)).to.deep.equal([from, from + DAY, 0n]);
+      }
+      for (const clock of [from + 5n * DAY - LAG, from + 6n * DAY]) {
+        expect(await at(clock)).to.deep.equal([from + 5n * DAY, from + 6n * DAY, DAY]);
+      }
     };
     await check();
     // A later halt does not change the result of a past batch.
@@ -57,7 +59,7 @@ describe("halts of moves", () => {
     const next = from + 40n * DAY;
     await rollup.setMovesHalt(next, next + DAY);
     await check();
-    expect(await at(next)).to.equal(next);
+    expect(await at(next)).to.deep.equal([next, next + DAY, 2n * DAY]);
   });
 
   describe("[gas]", () => {
@@ -69,8 +71,7 @@ describe("halts of moves", () => {
       const begin = (index: bigint) => from + 2n * DAY * index;
       for (let index = 0n; index < COUNT; index++) await rollup.setMovesHalt(begin(index), begin(index) + 1n);
       for (let index = 0n; index < COUNT; index++) {
-        expect(await rollup.movesHaltAt(begin(index))).to.equal(begin(index));
-        expect(await rollup.movesHaltAt(begin(index) + 1n)).to.equal(NEVER);
+        expect(await rollup.movesHaltAt(begin(index))).to.deep.equal([begin(index), begin(index) + 1n, index]);
       }
       // A cold read is 2,100 gas (EIP-2929): a binary search over 70 needs seven, plus one for the length. Reading all
       // would cost 147,000.

@@ -2,7 +2,7 @@ import { loadFixture } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { dataLength, hexlify } from "ethers";
 import { ethers, network } from "hardhat";
-import { BYTE, SEGMENT_METER } from "../../protocol/ledger/meter";
+import { BYTE, SEGMENT_METER, MAX_IN_SEGMENT } from "../../protocol/ledger/meter";
 import {
   HEAVY_RULES,
   TRANSACTION_KINDS,
@@ -13,6 +13,7 @@ import {
   type Part,
 } from "../support/rollup/heaviestSegments";
 import { verifierCall } from "./verifierCall";
+import { TRANSACTIONS } from "../../protocol/ledger/transactions";
 
 /** Gas of a proof in one transaction: the rest is for the contract that calls the verifier. */
 const MAX_GAS = 9_500_000;
@@ -61,6 +62,26 @@ describe("the meter of the ledger [gas]", () => {
     }
   });
 
+  it("charges each kind at least its bytes where it is refused for naming the longest leaves", async () => {
+    const { costOf, nothing } = await loadFixture(deployVerifier);
+    const cases: (readonly [Part, readonly string[]])[] = [["SessionOpen", ["at"]]];
+    for (const kind of TRANSACTION_KINDS) {
+      const fields = Object.entries(TRANSACTIONS[kind].fields);
+      const names = fields.filter(([name, wire]) => wire === "u32" && !name.endsWith("Seconds")).map(([name]) => name);
+      // A forced transaction has more bytes than a signed one.
+      for (const long of [names, ...(names.length > 1 ? names.map((name) => [name]) : [])])
+        cases.push([`Forced${kind}`, long]);
+    }
+    for (const [part, long] of cases) {
+      const { bytes } = await costOf(heavySegment([part], 1, undefined, undefined, long));
+      expect(meterOfPart(part), `${part}: ${long.join()}`).to.be.at.least(BYTE * (bytes - nothing.bytes));
+    }
+  });
+
+  it("admits eight swaps to a segment, which are sixteen signatures", () => {
+    expect(2 * fill("ItemSwap").length).to.equal(MAX_IN_SEGMENT);
+  });
+
   it("admits no segment whose proof does not fit in one transaction", async () => {
     const { costOf } = await loadFixture(deployVerifier);
     const segments: readonly (readonly Part[])[] = [
@@ -69,12 +90,13 @@ describe("the meter of the ledger [gas]", () => {
       fill("ForcedSessionJoin", "CollectFees"),
       fill("SessionSettle", "OpenBalance"),
       fill("ItemSwap", "Transfer", "RevokeKey"),
+      fill("ItemBuy", "ItemBurn"),
       fill("ItemTransfer"),
       fill("SessionOpen"),
       fill("ForcedSessionOpen"),
       fill("Deposit"),
       fill("SessionTimeout", "OpenBalance"),
-      [...fill("SessionTimeout").slice(0, 2), ...fill("ItemTransfer").slice(0, 7)],
+      [...fill("SessionTimeout").slice(0, 2), ...fill("ItemTransfer").slice(0, 5)],
     ];
     for (const parts of segments) {
       const segment = heavySegment(parts);

@@ -11,7 +11,7 @@ const field = (offset: number, bytes: number): number => (offset << 8) | bytes;
 const SIZES: Readonly<Record<string, readonly number[]>> = {
   Account: [20, 8, 20, 8, 1, 4],
   Balance: [4, 4, 16],
-  Item: [4, 32, 8],
+  Item: [4, 32, 8, 8, 4, 16, 8],
   Allowance: [4, 32, 8],
   Game: [8, 20, 4, 2, 16],
   Session: [4, 16, 1, 1, 1, 4, 4, 8, 8, 32],
@@ -36,7 +36,7 @@ describe("the ledger's vectors in Solidity", () => {
     const { domain, transactions } = transactionVectors();
     expect(transactions).to.have.lengthOf(Object.keys(TRANSACTIONS).length);
     const word = ([name, value]: [string, string | number]): bigint =>
-      name === "setup" || name === "move" ? BigInt(keccak256(value as string)) : BigInt(value);
+      ["setup", "move", "items"].includes(name) ? BigInt(keccak256(value as string)) : BigInt(value);
     for (const { transaction, bytes, leafContext = {}, signerAccount, digest } of transactions) {
       const { kind, ...values } = transaction;
       const words = Object.entries(leafContext).map(word);
@@ -58,11 +58,12 @@ describe("the ledger's vectors in Solidity", () => {
   it("finds each leaf's fields where they are", async () => {
     const { formats } = await loadFixture(deployFormats);
     for (const { leaf, bytes, hash } of leafVectors()) {
-      const { kind, balances, state, ...fields } = leaf;
+      const { kind, balances, state, items: _, offer, ...own } = leaf;
+      const fields = [...Object.values(own), ...Object.values(offer ?? {})];
       let offset = 1;
-      const places = SIZES[kind]!.map((size) => field((offset += size) - size, size));
+      const places = SIZES[kind]!.slice(0, fields.length).map((size) => field((offset += size) - size, size));
       const values = await formats.leaf(bytes, places);
-      expect([...values], kind).to.deep.equal(Object.values(fields).map((value) => BigInt(value as string)));
+      expect([...values], kind).to.deep.equal(fields.map((value) => BigInt(value as string)));
       expect(keccak256(bytes), kind).to.equal(hash);
       if (kind !== "Session") continue;
       const [seats, found] = await formats.session(bytes);

@@ -10,7 +10,8 @@ import { LedgerAccount } from "../../sdk/rollup/ledgerAccount";
 import { SequencerApi } from "../../sdk/rollup/sequencerApi";
 import { walletSigner } from "../../sdk/rollup/ledgerSigner";
 import { DOMAIN, player } from "./ledger";
-import { MemoryChain, accountOf, fund, newDirectory, start, until } from "./sequencer";
+import { MemoryChain, accountOf, fund, newDirectory, start, until, type StartOptions } from "./sequencer";
+import type { GameTerms } from "../../sdk/rollup/terms";
 
 export const VENUE = { chainId: DOMAIN.chainId, rollup: DOMAIN.verifyingContract };
 
@@ -22,7 +23,7 @@ export interface Scene {
   readonly chain: MemoryChain;
   /** The account of player `number`, signed for by its wallet. */
   account(number: number): Promise<LedgerAccount>;
-  readonly game: number;
+  readonly game: GameTerms;
 }
 
 /** Runs a test with a sequencer and its HTTP interface, an in-memory layer 1, three funded players and a game. */
@@ -30,12 +31,13 @@ export async function withScene(
   answer: (call: RulesCall) => RulesAnswer,
   funds: bigint,
   play: (scene: Scene) => Promise<void>,
+  options: StartOptions = {},
 ): Promise<void> {
   const chain = new MemoryChain();
   fund(chain, 3, funds);
   const rules = new Uint8Array(20).fill(9);
   chain.enqueue({ kind: "ListGame", gameId: 1n, rules, asset: 0, rakeBps: 0 } as never);
-  const running = await start(chain, newDirectory(), { answer });
+  const running = await start(chain, newDirectory(), { answer, ...options });
   const app = fastify();
   app.setErrorHandler((error, _request, reply) => {
     if (!(error instanceof HttpError)) throw error;
@@ -62,7 +64,7 @@ export async function withScene(
       endpoint,
       api,
       chain,
-      game: game?.index ?? 0,
+      game: game as GameTerms,
       account: async (number) => new LedgerAccount(api, accountOf(number), await walletSigner(walletOf(number), VENUE)),
     });
   } finally {

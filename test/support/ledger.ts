@@ -11,7 +11,7 @@ import {
 } from "ethers";
 import type { BatchContext } from "../../protocol/ledger/authority";
 import type { LedgerCrypto } from "../../protocol/ledger/crypto";
-import type { Entry } from "../../protocol/ledger/entries";
+import { forcedBytes, type Entry } from "../../protocol/ledger/entries";
 import { Ledger, type Undo } from "../../protocol/ledger/ledger";
 import type { RulesAnswer, RulesCall } from "../../protocol/ledger/rulesCall";
 import { executeSegment, type SegmentResult } from "../../protocol/ledger/segment";
@@ -21,6 +21,7 @@ import {
   TransactionDigests,
   encodeTransaction,
   typedFields,
+  contextHashOf,
   type LeafContext,
   type SignerAccount,
   type Transaction,
@@ -28,6 +29,7 @@ import {
 } from "../../protocol/ledger/transactions";
 import type { Value, Wire } from "../../protocol/ledger/wireFormat";
 import { requiredSigners, signerAccountOf } from "../../relayer/sequencer/requiredSigners";
+import { NO_HALT } from "../../protocol/ledger/gameClock";
 
 /** Half the order of secp256k1: an `s` above it is high, which ethers accepts and the ledger does not. */
 const HALF_ORDER = 0x7fffffffffffffffffffffffffffffff5d576e7357a4501ddfe92f46681b20a0n;
@@ -67,6 +69,11 @@ export type Seen = Pick<Ledger, "committedLeaf">;
 export function leafContextIn(seen: Seen, transaction: Transaction): LeafContext {
   const leafContext = leafContextOf({ leaf: (index) => seen.committedLeaf(index) }, transaction);
   return leafContext ?? zeros(transaction.kind);
+}
+
+/** Bytes of a forced transaction whose sender expects its leaves to stay as they are in `seen`. */
+export function forcedIn(seen: Seen, transaction: Transaction, lastNonce?: bigint): Uint8Array {
+  return forcedBytes(transaction, lastNonce, contextHashOf(crypto, transaction.kind, leafContextIn(seen, transaction)));
 }
 
 export function zeros(kind: TransactionKind): LeafContext {
@@ -128,7 +135,7 @@ export function segmentOf(
 export const TIME = 1_800_000_000n;
 
 export function contextOf(overrides: Partial<BatchContext> = {}): BatchContext {
-  return { time: TIME, queueTime: TIME - 60n, queueTo: 0n, movesHalt: TIME + 10n ** 9n, digests, crypto, ...overrides };
+  return { time: TIME, queueTime: TIME - 60n, queueTo: 0n, movesHalt: NO_HALT, digests, crypto, ...overrides };
 }
 
 /** Executes a segment on a ledger and commits it. */

@@ -25,9 +25,9 @@ import type { Clock } from "../../relayer/base/ports";
 import { systemClock } from "../../relayer/base/systemClock";
 import { DOMAIN, crypto, digests, player, sign, type Seen } from "./ledger";
 import { temporaryFolder } from "./temporaryFolder";
+import { NO_HALT, type Halt } from "../../protocol/ledger/gameClock";
 
 export const SCOPE = `${DOMAIN.chainId}:${DOMAIN.verifyingContract}`;
-export const NEVER = 2n ** 64n - 1n;
 const FIRST = { number: 0n, segments: 0, mode: 0 } as const;
 
 export const now = (): bigint => BigInt(Math.floor(Date.now() / 1_000));
@@ -44,6 +44,7 @@ export class MemoryChain implements PostingChain, QueueSource {
   /** Numbers of batches that were announced for posting. */
   readonly prepared: bigint[] = [];
   frozen = false;
+  halt = NO_HALT;
   /** Number of latest batches that are not final. */
   unsettled = 2;
   /** Error with which the next post is rejected. */
@@ -86,8 +87,8 @@ export class MemoryChain implements PostingChain, QueueSource {
     return { entries: this.entries.slice(Number(from), Number(from) + limit), knownUntil: this.time };
   }
 
-  async movesHaltAt(): Promise<bigint> {
-    return NEVER;
+  async movesHaltAt(): Promise<Halt> {
+    return this.halt;
   }
 
   async head(): Promise<ChainHead> {

@@ -11,6 +11,7 @@ import { parts } from "../support/deployment";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../support/inProcessEndpoint";
 import { postedLayer2, type PostedLayer2 } from "./postedLayer2";
 import { recordingSay, refusal, run } from "./support";
+import { forcedIn } from "../support/ledger";
 
 const STRANGER = "15";
 const OTHER = 14;
@@ -36,10 +37,14 @@ async function silent() {
   await deposit(300n, other.address);
   layer2.recordEntry(await (await vault.connect(user).listGame(GAME, 0, { value: price })).wait());
   const terms = { players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() };
-  await layer2.force(user, encodeTransaction({ kind: "SessionOpen", balance: 2, game: 5, stake: 200n, ...terms }));
-  await layer2.force(other, encodeTransaction({ kind: "SessionJoin", session: 6, balance: 4 }));
+  await layer2.force(
+    user,
+    encodeTransaction({ kind: "SessionOpen", item: 0, balance: 2, game: 5, stake: 200n, ...terms }),
+  );
+  await layer2.run([bodyOf(layer2, 3)]);
+  await layer2.force(other, forcedIn(layer2.ledger, { kind: "SessionJoin", item: 0, session: 6, balance: 4 }));
   await layer2.force(user, encodeTransaction({ kind: "Withdraw", from: 2, amount: 100n }));
-  await layer2.run([bodyOf(layer2, 3), bodyOf(layer2, 2)], { answer: answerOf });
+  await layer2.run([bodyOf(layer2, 2)], { answer: answerOf });
   await deposit(70n, await user.getAddress());
   return { ...fixture, user: await user.getAddress(), other: other.address };
 }

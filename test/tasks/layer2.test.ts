@@ -216,6 +216,40 @@ describe("tasks of layer 2", () => {
     });
   });
 
+  describe("l2:offer and l2:buy", () => {
+    it("sells an item to a buyer who names at least its price, once", async () => {
+      const { assets, registry } = fixture.deployment.games!;
+      const developer = await ethers.getSigner((await registry.gameOf(TIC_TAC_TOE)).developer);
+      const own = assets.connect(developer);
+      const params = {
+        kind: 1,
+        unique: false,
+        bound: false,
+        cap: 9n,
+        royaltyReceiver: ZeroAddress,
+        royaltyBps: 0,
+        uri: "",
+      };
+      const id = await own.defineItem.staticCall(TIC_TAC_TOE, params);
+      await own.defineItem(TIC_TAC_TOE, params);
+      await own.mint(developer, id, 1n);
+      await own.setApprovalForAll(vault, true);
+      const { index, owner } = (await api.accountsOf((await address(CAROL)).toLowerCase()))[0]!;
+      await vault.connect(developer).depositItems(id, 1n, owner, index, { value: await rollup.depositPrice() });
+      while ((await api.itemsOf(index)).leaves.length === 0) await delay(50);
+
+      const [item, before] = [`${id}`, await balanceOf(CAROL)];
+      expect(await refused("l2:offer", CAROL, { item, price: "0.125", amount: "2" })).to.contain("--item");
+      await ask("l2:offer", CAROL, { item, price: "0.125" });
+      expect(await refused("l2:buy", ALICE, { item, price: "0.1" })).to.contain("nobody offers");
+      await ask("l2:buy", ALICE, { item, price: "0.2" });
+      expect((await balanceOf(CAROL)) - before).to.equal(parseEther("0.125"));
+      expect(await refused("l2:buy", ALICE, { item, price: "0.2" })).to.contain("nobody offers");
+      const { session } = await ask<LedgerTable>("l2:play", ALICE, { game: TIC_TAC_TOE, item });
+      expect((await api.session(session))?.items).to.deep.equal([id]);
+    });
+  });
+
   describe("l2:withdraw, rollup:exit-proof and rollup:status", () => {
     it("leaves layer 2, is refused until its batch is final, and is then paid once", async () => {
       const { exits } = await ask<Withdrawn>("l2:withdraw", ALICE, { amount: "0.5" });

@@ -11,6 +11,7 @@ import { Table, type TableView } from "../../web/src/play/table";
 import { accountOf, balanceOf } from "../support/sequencer";
 import { VENUE, walletOf, withScene, type Scene } from "../support/layer2Scene";
 import { memorySecrets } from "../support/boardGames";
+import type { SessionId } from "../../sdk/rollup/terms";
 
 const FUNDS = 1_000n;
 const STAKE = 100n;
@@ -35,7 +36,7 @@ describe("A seat at a table of the pages", () => {
   async function seat(
     { endpoint, api, account, game }: Scene,
     fetcher: Fetch,
-  ): Promise<readonly [Guest, Guest, number]> {
+  ): Promise<readonly [Guest, Guest, SessionId]> {
     const own = new SequencerApi(endpoint, fetcher);
     const signer = await walletSigner(walletOf(0), VENUE);
     const ada = {
@@ -46,9 +47,8 @@ describe("A seat at a table of the pages", () => {
     };
     const bob = { address: walletOf(1).address, api, account: await account(1), balance: balanceOf(1) };
     const terms = { players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() };
-    const opened = await ada.account.openSession(ada.balance, { ...terms, game, stake: STAKE });
-    const session = opened.leaves[0] as number;
-    await bob.account.joinSession(session, bob.balance, STAKE);
+    const { session } = await ada.account.openSession(ada.balance, { ...terms, game, stake: STAKE });
+    await bob.account.joinSession(session, bob.balance);
     return [ada, bob, session];
   }
 

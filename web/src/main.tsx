@@ -22,10 +22,10 @@ function Page() {
   if (first === "") return <Home />;
   if (first === "play" && game !== undefined) return <Lazy key={path.value} load={gamePage} props={{ game }} />;
   if (first === "coins") return <Lazy key={path.value} load={coinsPage} props={{}} />;
-  if (first === "table" && /^\d{1,10}$/.test(second)) {
+  if (first === "table" && /^\d{1,10}(-\w+)?$/.test(second)) {
     // Tables can only be found once the network answers.
     if (network.value?.state !== "ready") return <p class="muted">Waiting for the network…</p>;
-    return <Lazy key={`${network.value.id} ${path.value}`} load={tablePage} props={{ session: Number(second) }} />;
+    return <Lazy key={`${network.value.id} ${path.value}`} load={tablePage} props={{ name: second }} />;
   }
   return (
     <section class="notice">

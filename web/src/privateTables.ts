@@ -1,10 +1,13 @@
-const name = (session: number): string => `private:${session}`;
+import type { SessionId } from "../../sdk/rollup/terms";
+import { tableName } from "./play/tableName";
+
+const name = (session: SessionId): string => `private:${tableName(session)}`;
 
 /** Marks a table as private in all tabs: it stays out of the lobby, and only its link leads there. */
-export function rememberPrivate(session: number): void {
+export function rememberPrivate(session: SessionId): void {
   localStorage.setItem(name(session), "");
 }
 
-export function isPrivate(session: number): boolean {
+export function isPrivate(session: SessionId): boolean {
   return localStorage.getItem(name(session)) !== null;
 }

@@ -5,18 +5,19 @@ import {CompactSignature} from "../../crosschain/libraries/CompactSignature.sol"
 import {LedgerLeaves, Leaves} from "./LedgerLeaves.sol";
 import {LedgerLeafContext} from "./LedgerLeafContext.sol";
 import {LedgerTransaction, LedgerTx} from "./LedgerTransaction.sol";
+import {Halt} from "./MovesHalts.sol";
 
 /// @notice Context that all transactions of a batch share.
 /// @param time The batch's clock, in Unix seconds.
 /// @param queueTime Time up to which the batch consumes all queued entries.
 /// @param queueTo Number of entries consumed at the end of the batch.
-/// @param movesHalt Time from which rules must not be called.
+/// @param movesHalt The latest halt of moves (`IRollup.movesHaltAt`).
 /// @param separator EIP-712 domain separator of the rollup.
 struct BatchContext {
     uint256 time;
     uint256 queueTime;
     uint256 queueTo;
-    uint256 movesHalt;
+    Halt movesHalt;
     bytes32 separator;
 }
 
@@ -85,7 +86,7 @@ library LedgerAuthority {
     /// @notice Signer number `index` of the account at leaf `holder`; zero if there is none.
     function signerOf(Step memory step, uint256 index, uint256 holder) internal pure returns (address) {
         if (step.sender != address(0)) {
-            return index == 0 && _holds(step, holder) ? step.sender : address(0);
+            return index == 0 && _holds(step, holder) && _isExpected(step) ? step.sender : address(0);
         }
         bytes memory signatures = step.transaction.signatures;
         uint256 offset = CompactSignature.BYTES * index;
@@ -106,11 +107,19 @@ library LedgerAuthority {
         return nonce <= step.lastNonce && step.lastNonce - nonce < MOST_NONCES;
     }
 
+    /// @dev True if the leaves of a forced transaction have the context that its sender expects. A player must name it:
+    /// a session's index may be another session's by now.
+    function _isExpected(Step memory step) private pure returns (bool) {
+        (uint256 kind, bytes32 expected) = (step.transaction.kind, step.transaction.contextHash);
+        if (expected == 0) return kind < LedgerTransaction.SESSION_JOIN || kind > LedgerTransaction.SESSION_MOVE;
+        return expected == keccak256(LedgerLeafContext.wordsOf(step.leaves, step.transaction));
+    }
+
     /// @dev Digest that the account at leaf `holder` signs.
     function _digest(Step memory step, uint256 holder) private pure returns (bytes32) {
         bytes memory account = step.leaves.at(holder);
         uint256[3] memory signerAccount = [holder, account.get(LedgerLeaves.OWNER), account.get(LedgerLeaves.NONCE)];
-        uint256[] memory leafContext = LedgerLeafContext.wordsOf(step.leaves, step.transaction);
+        bytes memory leafContext = LedgerLeafContext.wordsOf(step.leaves, step.transaction);
         return step.transaction.digest(leafContext, signerAccount, step.context.separator);
     }
 }

@@ -103,7 +103,7 @@ library LedgerExecutor {
         if (kind == LedgerTransaction.ITEM_MINT) return LedgerItems.mint(step);
         if (kind == LedgerTransaction.ITEM_TRANSFER) return LedgerItems.transfer(step);
         if (kind == LedgerTransaction.ITEM_BURN) return LedgerItems.burn(step);
-        if (kind == LedgerTransaction.ITEM_SWAP) return LedgerItems.swap(step);
+        if (kind == LedgerTransaction.ITEM_SWAP || kind == LedgerTransaction.ITEM_BUY) return LedgerItems.swap(step);
         if (kind == LedgerTransaction.ITEM_WITHDRAW) return LedgerItems.withdraw(step);
         if (kind == LedgerTransaction.GRANT_KEY) return LedgerTransfers.grantKey(step);
         if (kind == LedgerTransaction.REVOKE_KEY) return LedgerTransfers.revokeKey(step);
@@ -112,6 +112,7 @@ library LedgerExecutor {
         if (kind == LedgerTransaction.SESSION_LEAVE) return LedgerSessions.leave(step);
         if (kind == LedgerTransaction.SESSION_TIMEOUT) return LedgerSessions.timeOut(step);
         if (kind == LedgerTransaction.SESSION_SETTLE) return LedgerSessions.settle(step);
+        if (kind == LedgerTransaction.ITEM_OFFER) return LedgerItems.offer(step);
         return LedgerSessions.collectFees(step);
     }
 }

@@ -4,6 +4,7 @@ pragma solidity 0.8.30;
 import {LedgerAuthority, Step} from "./LedgerAuthority.sol";
 import {LedgerLeaves, Leaves} from "./LedgerLeaves.sol";
 import {LedgerRefusal} from "./LedgerRefusal.sol";
+import {LedgerTransaction} from "./LedgerTransaction.sol";
 
 /// @title Items on the ledger
 /// @notice Twin of `protocol/ledger/items.ts`.
@@ -13,7 +14,7 @@ library LedgerItems {
     using LedgerLeaves for bytes;
 
     function mint(Step memory step) internal pure returns (uint256) {
-        uint256[] memory v = step.transaction.values;
+        uint256[8] memory v = step.transaction.values;
         (bool isAllowance, bytes memory allowance) = step.leaves.ofKind(v[0], LedgerLeaves.ALLOWANCE);
         (bool isTo, ) = step.leaves.ofKind(v[1], LedgerLeaves.ACCOUNT);
         if (!isAllowance || !isTo) return LedgerRefusal.WRONG_LEAF;
@@ -31,7 +32,7 @@ library LedgerItems {
     }
 
     function transfer(Step memory step) internal pure returns (uint256) {
-        uint256[] memory v = step.transaction.values;
+        uint256[8] memory v = step.transaction.values;
         (bool isItem, bytes memory item) = step.leaves.ofKind(v[0], LedgerLeaves.ITEM);
         (bool isTo, ) = step.leaves.ofKind(v[1], LedgerLeaves.ACCOUNT);
         if (!isItem || !isTo) return LedgerRefusal.WRONG_LEAF;
@@ -54,9 +55,28 @@ library LedgerItems {
         return _remove(step, LedgerAuthority.OWNER_ONLY, true);
     }
 
-    /// @dev Exchanges an item for a price, atomically: the seller signs first, then the buyer.
+    /// @dev Offers pieces of an item to anyone, in place of an earlier offer. An amount of 0 only ends that one.
+    function offer(Step memory step) internal pure returns (uint256) {
+        uint256[8] memory v = step.transaction.values;
+        (bool isItem, bytes memory item) = step.leaves.ofKind(v[0], LedgerLeaves.ITEM);
+        (bool isReceive, bytes memory receiving) = step.leaves.ofKind(v[2], LedgerLeaves.BALANCE);
+        if (!isItem || !isReceive) return LedgerRefusal.WRONG_LEAF;
+        uint256 seller = item.get(LedgerLeaves.HOLDER);
+        if (receiving.get(LedgerLeaves.HOLDER) != seller) return LedgerRefusal.WRONG_LEAF;
+        if (v[1] > item.get(LedgerLeaves.ITEM_AMOUNT) || (v[1] != 0 && v[3] == 0)) return LedgerRefusal.WRONG_AMOUNT;
+        if (!step.mayAct(seller, 0, LedgerAuthority.ITEMS, 0)) return LedgerRefusal.NOT_AUTHORIZED;
+
+        step.advance(step.leaves.at(seller));
+        item = _withoutOffer(item);
+        if (v[1] != 0) item = abi.encodePacked(item, uint64(v[1]), uint32(v[2]), uint128(v[3]), uint64(v[4]));
+        step.leaves.put(v[0], item);
+        return LedgerRefusal.APPLIED;
+    }
+
+    /// @dev Exchanges an item for a price, atomically. For `ItemSwap` the seller signs first, then the buyer; for
+    /// `ItemBuy` the item's offer replaces the seller's signature.
     function swap(Step memory step) internal pure returns (uint256) {
-        uint256[] memory v = step.transaction.values;
+        uint256[8] memory v = step.transaction.values;
         (bool isItem, bytes memory item) = step.leaves.ofKind(v[0], LedgerLeaves.ITEM);
         (bool isPay, bytes memory pay) = step.leaves.ofKind(v[3], LedgerLeaves.BALANCE);
         (bool isReceive, bytes memory receiving) = step.leaves.ofKind(v[4], LedgerLeaves.BALANCE);
@@ -66,7 +86,7 @@ library LedgerItems {
         if (receiving.get(LedgerLeaves.HOLDER) != item.get(LedgerLeaves.HOLDER)) return LedgerRefusal.WRONG_LEAF;
         if (receiving.get(LedgerLeaves.ASSET) != pay.get(LedgerLeaves.ASSET)) return LedgerRefusal.WRONG_LEAF;
         uint256 refusal = _refuseMove(step.leaves, item, v[0], buyer, v[1], v[2]);
-        if (refusal == LedgerRefusal.APPLIED) refusal = _exchange(step, pay, receiving, v[5]);
+        if (refusal == LedgerRefusal.APPLIED) refusal = _exchange(step, item, pay, receiving);
         if (refusal == LedgerRefusal.APPLIED) _move(step.leaves, item, v[0], buyer, v[1], v[2]);
         return refusal;
     }
@@ -74,30 +94,46 @@ library LedgerItems {
     /// @dev Pays the price of a swap; the item is moved afterwards if this was applied.
     function _exchange(
         Step memory step,
+        bytes memory item,
         bytes memory pay,
-        bytes memory receiving,
-        uint256 price
+        bytes memory receiving
     ) private pure returns (uint256) {
-        bytes memory seller = step.leaves.at(receiving.get(LedgerLeaves.HOLDER));
-        bytes memory buyer = step.leaves.at(pay.get(LedgerLeaves.HOLDER));
+        uint256 price = step.transaction.values[5];
         uint256 available = pay.get(LedgerLeaves.AMOUNT);
         if (price == 0 || price > available) return LedgerRefusal.WRONG_AMOUNT;
         uint256 sum = receiving.get(LedgerLeaves.AMOUNT) + price;
         if (sum > type(uint128).max) return LedgerRefusal.OVERFLOW;
-        if (!step.mayAct(receiving.get(LedgerLeaves.HOLDER), 0, LedgerAuthority.ITEMS, 0))
-            return LedgerRefusal.NOT_AUTHORIZED;
-        if (!step.mayAct(pay.get(LedgerLeaves.HOLDER), 1, LedgerAuthority.TRANSFERS, 0))
+        bool isSwap = step.transaction.kind == LedgerTransaction.ITEM_SWAP;
+        if (isSwap) {
+            if (!step.mayAct(item.get(LedgerLeaves.HOLDER), 0, LedgerAuthority.ITEMS, 0))
+                return LedgerRefusal.NOT_AUTHORIZED;
+        } else {
+            if (!_isOffered(item, step.transaction.values)) return LedgerRefusal.WRONG_TERMS;
+            if (step.clock > item.get(LedgerLeaves.OFFER_UNTIL)) return LedgerRefusal.WRONG_TIME;
+        }
+        if (!step.mayAct(pay.get(LedgerLeaves.HOLDER), isSwap ? 1 : 0, LedgerAuthority.TRANSFERS, 0))
             return LedgerRefusal.NOT_AUTHORIZED;
 
-        step.advance(seller);
-        step.advance(buyer);
+        if (isSwap) step.advance(step.leaves.at(item.get(LedgerLeaves.HOLDER)));
+        step.advance(step.leaves.at(pay.get(LedgerLeaves.HOLDER)));
         pay.set(LedgerLeaves.AMOUNT, available - price);
         receiving.set(LedgerLeaves.AMOUNT, sum);
         return LedgerRefusal.APPLIED;
     }
 
+    /// @dev True if the item is offered on the terms in the fields of an `ItemBuy`.
+    function _isOffered(bytes memory item, uint256[8] memory v) private pure returns (bool) {
+        if (item.length == LedgerLeaves.ITEM_BYTES || item.get(LedgerLeaves.OFFER_AMOUNT) != v[2]) return false;
+        return item.get(LedgerLeaves.OFFER_RECEIVE) == v[4] && item.get(LedgerLeaves.OFFER_PRICE) == v[5];
+    }
+
+    /// @dev An offer ends when any piece leaves its leaf or its holder.
+    function _withoutOffer(bytes memory item) private pure returns (bytes memory) {
+        return item.slice(0, LedgerLeaves.ITEM_BYTES);
+    }
+
     function _remove(Step memory step, uint256 scope, bool exits) private pure returns (uint256) {
-        uint256[] memory v = step.transaction.values;
+        uint256[8] memory v = step.transaction.values;
         (bool isItem, bytes memory item) = step.leaves.ofKind(v[0], LedgerLeaves.ITEM);
         if (!isItem) return LedgerRefusal.WRONG_LEAF;
         bytes memory account = step.leaves.at(item.get(LedgerLeaves.HOLDER));
@@ -154,6 +190,7 @@ library LedgerItems {
             _take(leaves, item, from, amount);
         } else if (amount == item.get(LedgerLeaves.ITEM_AMOUNT)) {
             item.set(LedgerLeaves.HOLDER, receiver);
+            leaves.put(from, _withoutOffer(item));
         } else {
             _take(leaves, item, from, amount);
             leaves.append(LedgerLeaves.item(LedgerLeaves.ITEM, receiver, item.get(LedgerLeaves.ITEM_ID), amount));
@@ -162,7 +199,8 @@ library LedgerItems {
 
     function _take(Leaves memory leaves, bytes memory item, uint256 index, uint256 amount) private pure {
         uint256 left = item.get(LedgerLeaves.ITEM_AMOUNT) - amount;
+        item.set(LedgerLeaves.ITEM_AMOUNT, left);
         if (left == 0) leaves.clear(index);
-        else item.set(LedgerLeaves.ITEM_AMOUNT, left);
+        else leaves.put(index, _withoutOffer(item));
     }
 }

@@ -16,37 +16,34 @@ library LedgerLeafContext {
     function wordsOf(
         Leaves memory leaves,
         LedgerTx memory transaction
-    ) internal pure returns (uint256[] memory leafContext) {
+    ) internal pure returns (bytes memory leafContext) {
         uint256 kind = transaction.kind;
-        uint256[] memory v = transaction.values;
+        uint256[8] memory v = transaction.values;
         if (kind == LedgerTransaction.TRANSFER) {
             bytes memory to = leaves.at(v[1]);
             return _two(_ownerOf(leaves, to.get(LedgerLeaves.HOLDER)), to.get(LedgerLeaves.ASSET));
         }
-        if (kind == LedgerTransaction.SESSION_MOVE) return _session(leaves, leaves.at(v[0]), 9);
+        if (kind == LedgerTransaction.SESSION_MOVE) return _session(leaves, leaves.at(v[0]));
         if (kind == LedgerTransaction.TRANSFER_TO_NEW || kind == LedgerTransaction.WITHDRAW) {
             return _one(leaves.at(v[0]).get(LedgerLeaves.ASSET));
         }
         if (kind == LedgerTransaction.ITEM_MINT || kind == LedgerTransaction.ITEM_TRANSFER) {
-            return _two(leaves.at(v[0]).get(LedgerLeaves.ITEM_ID), _ownerOf(leaves, v[1]));
+            return _two(idOf(leaves, v[0]), _ownerOf(leaves, v[1]));
         }
         if (kind == LedgerTransaction.ITEM_BURN || kind == LedgerTransaction.ITEM_WITHDRAW) {
-            return _one(leaves.at(v[0]).get(LedgerLeaves.ITEM_ID));
+            return _one(idOf(leaves, v[0]));
         }
-        if (kind == LedgerTransaction.ITEM_SWAP) {
-            bytes memory item = leaves.at(v[0]);
-            leafContext = new uint256[](3);
-            leafContext[0] = item.get(LedgerLeaves.ITEM_ID);
-            leafContext[1] = leaves.at(v[3]).get(LedgerLeaves.ASSET);
-            leafContext[2] = _ownerOf(leaves, item.get(LedgerLeaves.HOLDER));
-            return leafContext;
+        if (kind == LedgerTransaction.ITEM_SWAP || kind == LedgerTransaction.ITEM_BUY) {
+            uint256 seller = _ownerOf(leaves, leaves.at(v[0]).get(LedgerLeaves.HOLDER));
+            return _and(_two(idOf(leaves, v[0]), leaves.at(v[3]).get(LedgerLeaves.ASSET)), seller);
         }
-        if (kind == LedgerTransaction.SESSION_OPEN) return _terms(leaves.at(v[1]), 4);
+        if (kind == LedgerTransaction.ITEM_OFFER)
+            return _two(idOf(leaves, v[0]), leaves.at(v[2]).get(LedgerLeaves.ASSET));
+        if (kind == LedgerTransaction.SESSION_OPEN) return _and(_terms(leaves.at(v[1])), idOf(leaves, v[7]));
         if (kind == LedgerTransaction.SESSION_JOIN) {
             bytes memory session = leaves.at(v[0]);
-            leafContext = _session(leaves, session, 10);
-            leafContext[9] = uint256(keccak256(session.stateOf()));
-            return leafContext;
+            leafContext = _and(_session(leaves, session), uint256(keccak256(session.stateOf())));
+            return _and(_and(leafContext, uint256(keccak256(session.itemsOf()))), idOf(leaves, v[2]));
         }
         if (kind == LedgerTransaction.SESSION_LEAVE) {
             return _one(leaves.at(v[0]).get(LedgerLeaves.OPENING));
@@ -55,40 +52,36 @@ library LedgerLeafContext {
         return leafContext;
     }
 
-    /// @dev Identity and terms of the session, in the first nine of `length` words.
-    function _session(
-        Leaves memory leaves,
-        bytes memory session,
-        uint256 length
-    ) private pure returns (uint256[] memory leafContext) {
-        leafContext = _terms(leaves.at(session.get(LedgerLeaves.SESSION_GAME)), length);
-        leafContext[4] = session.get(LedgerLeaves.STAKE);
-        leafContext[5] = session.get(LedgerLeaves.PLAYERS);
-        leafContext[6] = session.get(LedgerLeaves.MOVE_SECONDS);
-        leafContext[7] = session.get(LedgerLeaves.LIFE_SECONDS);
-        leafContext[8] = session.get(LedgerLeaves.OPENING);
+    /// @notice Id of the item or allowance at a leaf; 0 for index 0.
+    function idOf(Leaves memory leaves, uint256 item) internal pure returns (uint256) {
+        return item == 0 ? 0 : leaves.at(item).get(LedgerLeaves.ITEM_ID);
     }
 
-    /// @dev Terms of the game, in the first four of `length` words.
-    function _terms(bytes memory game, uint256 length) private pure returns (uint256[] memory terms) {
-        terms = new uint256[](length);
-        terms[0] = game.get(LedgerLeaves.GAME_ID);
-        terms[1] = game.get(LedgerLeaves.RULES);
-        terms[2] = game.get(LedgerLeaves.RAKE_BPS);
-        terms[3] = game.get(LedgerLeaves.GAME_ASSET);
+    /// @dev Identity and terms of a session.
+    function _session(Leaves memory leaves, bytes memory session) private pure returns (bytes memory words) {
+        words = _and(_terms(leaves.at(session.get(LedgerLeaves.SESSION_GAME))), session.get(LedgerLeaves.STAKE));
+        words = _and(_and(words, session.get(LedgerLeaves.PLAYERS)), session.get(LedgerLeaves.MOVE_SECONDS));
+        return _and(_and(words, session.get(LedgerLeaves.LIFE_SECONDS)), session.get(LedgerLeaves.OPENING));
+    }
+
+    function _terms(bytes memory game) private pure returns (bytes memory words) {
+        words = _two(game.get(LedgerLeaves.GAME_ID), game.get(LedgerLeaves.RULES));
+        return _and(_and(words, game.get(LedgerLeaves.RAKE_BPS)), game.get(LedgerLeaves.GAME_ASSET));
     }
 
     function _ownerOf(Leaves memory leaves, uint256 account) private pure returns (uint256) {
         return leaves.at(account).get(LedgerLeaves.OWNER);
     }
 
-    function _one(uint256 word) private pure returns (uint256[] memory words) {
-        words = new uint256[](1);
-        words[0] = word;
+    function _one(uint256 word) private pure returns (bytes memory) {
+        return abi.encode(word);
     }
 
-    function _two(uint256 first, uint256 second) private pure returns (uint256[] memory words) {
-        words = new uint256[](2);
-        (words[0], words[1]) = (first, second);
+    function _two(uint256 first, uint256 second) private pure returns (bytes memory) {
+        return _and(_one(first), second);
+    }
+
+    function _and(bytes memory words, uint256 word) private pure returns (bytes memory) {
+        return abi.encodePacked(words, word);
     }
 }

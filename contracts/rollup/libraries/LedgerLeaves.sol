@@ -24,6 +24,8 @@ library LedgerLeaves {
     uint256 internal constant EXIT = 7;
     uint256 internal constant ITEM_EXIT = 8;
     uint256 internal constant FEE_EXIT = 9;
+    /// @notice A session that was paid by its outcome. It has the fields of a session, and holds nothing.
+    uint256 internal constant FINISHED_SESSION = 10;
 
     /// @notice Maximum number of leaves, so that the first unused index fits into 32 bits too.
     uint256 internal constant CAPACITY = (1 << 32) - 1;
@@ -31,6 +33,8 @@ library LedgerLeaves {
     /// @dev A field is encoded as its offset, shifted by `SIZE_BITS`, and its length in bytes.
     uint256 private constant SIZE_BITS = 8;
     uint256 private constant SIZE_MASK = 255;
+
+    uint256 internal constant KIND = (0 << 8) | 1;
 
     uint256 internal constant OWNER = (1 << 8) | 20;
     uint256 internal constant NONCE = (21 << 8) | 8;
@@ -46,6 +50,12 @@ library LedgerLeaves {
     /// @notice Fields of items and allowances.
     uint256 internal constant ITEM_ID = (5 << 8) | 32;
     uint256 internal constant ITEM_AMOUNT = (37 << 8) | 8;
+    /// @notice Length of an item that is not offered; the fields of an offer follow.
+    uint256 internal constant ITEM_BYTES = 45;
+    uint256 internal constant OFFER_AMOUNT = (45 << 8) | 8;
+    uint256 internal constant OFFER_RECEIVE = (53 << 8) | 4;
+    uint256 internal constant OFFER_PRICE = (57 << 8) | 16;
+    uint256 internal constant OFFER_UNTIL = (73 << 8) | 8;
 
     uint256 internal constant GAME_ID = (1 << 8) | 8;
     uint256 internal constant RULES = (9 << 8) | 20;
@@ -71,7 +81,7 @@ library LedgerLeaves {
     uint256 internal constant LIFE_SECONDS = (28 << 8) | 4;
     uint256 internal constant DEADLINE = (32 << 8) | 8;
     uint256 internal constant ENDS_BY = (40 << 8) | 8;
-    /// @notice Hash of the opening account's owner, its nonce and the setup.
+    /// @notice Hash of the opening account's leaf, its owner, its nonce and the setup.
     uint256 internal constant OPENING = (48 << 8) | 32;
     uint256 private constant SEATS_OFFSET = 80;
     uint256 private constant SEAT_BYTES = 4;
@@ -143,21 +153,29 @@ library LedgerLeaves {
     /// @notice State of a session's game; its setup while the session waits for players.
     function stateOf(bytes memory session) internal pure returns (bytes memory state) {
         uint256 offset = SEATS_OFFSET + SEAT_BYTES * get(session, PLAYERS);
-        state = new bytes(_get(session, offset, 2));
+        return slice(session, offset + 2, _get(session, offset, 2));
+    }
+
+    /// @notice Ids of the items that the players of a waiting session have shown, a word each; none if it is played
+    /// without items.
+    function itemsOf(bytes memory session) internal pure returns (bytes memory) {
+        uint256 offset = SEATS_OFFSET + SEAT_BYTES * get(session, PLAYERS);
+        offset += 2 + _get(session, offset, 2);
+        return slice(session, offset, session.length - offset);
+    }
+
+    /// @notice Copy of a part of `data`, which must be long enough.
+    function slice(bytes memory data, uint256 offset, uint256 size) internal pure returns (bytes memory part) {
+        part = new bytes(size);
         assembly ("memory-safe") {
-            mcopy(add(state, 32), add(add(session, 34), offset), mload(state))
+            mcopy(add(part, 32), add(add(data, 32), offset), size)
         }
     }
 
-    /// @notice Copy of the session with another game state.
-    function withState(bytes memory session, bytes memory state) internal pure returns (bytes memory changed) {
+    /// @notice Copy of the session with another game state, and without items.
+    function withState(bytes memory session, bytes memory state) internal pure returns (bytes memory) {
         uint256 head = SEATS_OFFSET + SEAT_BYTES * get(session, PLAYERS);
-        changed = new bytes(head + 2 + state.length);
-        assembly ("memory-safe") {
-            mcopy(add(changed, 32), add(session, 32), head)
-            mcopy(add(add(changed, 34), head), add(state, 32), mload(state))
-        }
-        _set(changed, head, 2, state.length);
+        return abi.encodePacked(slice(session, 0, head), uint16(state.length), state);
     }
 
     function account(address owner) internal pure returns (bytes memory) {

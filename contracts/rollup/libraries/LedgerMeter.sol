@@ -15,9 +15,12 @@ library LedgerMeter {
 
     /// @dev Cost of a transaction without its leaves, with one signature.
     uint256 private constant BASE = 20_000;
-    uint256 private constant SECOND_SIGNATURE = 10_000;
+    /// @dev Limited by the work of followers: two sixteenths of a segment.
+    uint256 private constant TWO_SIGNATURES = 1_125_000;
     /// @dev Limited by bytes: a path of 32 siblings, the index, and up to 62 encoded bytes.
     uint256 private constant LEAF = 130_000;
+    /// @dev Limited by bytes: a session of 1,138. Any index that a transaction names may be one, if only to be refused.
+    uint256 private constant LONG_LEAF = 255_000;
     /// @dev Limited by bytes: 255 more for a setup.
     uint256 private constant SETUP = 20_000;
     /// @dev Limited by gas: a call of rules, with a state of 1,024 bytes before and after it.
@@ -32,16 +35,18 @@ library LedgerMeter {
         if (kind == LedgerTransaction.OPEN_BALANCE) return BASE + 2 * LEAF;
         if (kind == LedgerTransaction.WITHDRAW) return BASE + 3 * LEAF;
         if (kind == LedgerTransaction.ITEM_MINT) return BASE + 4 * LEAF;
-        if (kind == LedgerTransaction.ITEM_TRANSFER) return BASE + 4 * LEAF;
+        if (kind == LedgerTransaction.ITEM_TRANSFER) return BASE + 3 * LEAF + LONG_LEAF;
         if (kind == LedgerTransaction.ITEM_BURN) return BASE + 2 * LEAF;
-        if (kind == LedgerTransaction.ITEM_SWAP) return BASE + SECOND_SIGNATURE + 6 * LEAF;
+        if (kind == LedgerTransaction.ITEM_SWAP) return TWO_SIGNATURES;
         if (kind == LedgerTransaction.ITEM_WITHDRAW) return BASE + 3 * LEAF;
-        if (kind == LedgerTransaction.GRANT_KEY || kind == LedgerTransaction.REVOKE_KEY) return BASE + LEAF;
-        if (kind == LedgerTransaction.SESSION_OPEN) return BASE + SETUP + 4 * LEAF;
-        if (kind == LedgerTransaction.SESSION_JOIN) return BASE + CALL + 11 * CALL_LEAF;
-        if (kind == LedgerTransaction.SESSION_LEAVE) return BASE + SETUP + 3 * LEAF;
+        if (kind == LedgerTransaction.GRANT_KEY || kind == LedgerTransaction.REVOKE_KEY) return BASE + LONG_LEAF;
+        if (kind == LedgerTransaction.SESSION_OPEN) return BASE + SETUP + 4 * LEAF + LONG_LEAF;
+        if (kind == LedgerTransaction.SESSION_JOIN) return BASE + 11 * LEAF + LONG_LEAF;
+        if (kind == LedgerTransaction.SESSION_LEAVE) return BASE + 2 * LEAF + LONG_LEAF;
         if (kind == LedgerTransaction.COLLECT_FEES) return BASE + 2 * LEAF;
         if (kind == LedgerTransaction.SESSION_TIMEOUT) return BASE + 2 * CALL + 10 * CALL_LEAF;
+        if (kind == LedgerTransaction.ITEM_OFFER) return BASE + 2 * LONG_LEAF;
+        if (kind == LedgerTransaction.ITEM_BUY) return BASE + 5 * LEAF + LONG_LEAF;
         // SESSION_SETTLE
         return BASE + CALL + 10 * CALL_LEAF;
     }
@@ -53,7 +58,7 @@ library LedgerMeter {
 
     /// @notice Highest meter of a forced entry whose bytes begin with this type.
     function ofForced(uint256 kind) internal pure returns (uint256) {
-        if (kind == 0 || kind > LedgerTransaction.COLLECT_FEES) return ofMalformed();
+        if (kind == 0 || kind > LedgerTransaction.ITEM_BUY) return ofMalformed();
         return ofTransaction(kind);
     }
 

@@ -26,6 +26,7 @@ library LedgerQueue {
     uint256 private constant WHO = (9 << 8) | 20;
     uint256 private constant FORCED_OFFSET = 29;
     uint256 private constant NONCE_BYTES = 8;
+    uint256 private constant HASH_BYTES = 32;
     uint256 private constant TARGET = (29 << 8) | 4;
     uint256 private constant DEPOSIT_ASSET = (33 << 8) | 4;
     uint256 private constant DEPOSIT_AMOUNT = (37 << 8) | 16;
@@ -40,8 +41,8 @@ library LedgerQueue {
         return entry.get(QUEUED_AT);
     }
 
-    /// @notice Decodes a forced entry; `ok` is false unless its bytes are exactly one transaction, with or without a
-    /// nonce after it.
+    /// @notice Decodes a forced entry; `ok` is false unless its bytes are exactly one transaction, with or without the
+    /// hash of its context and a nonce after it.
     /// @dev `lastNonce` is that nonce, or `LedgerAuthority.ANY_NONCE` if there is none.
     function forced(
         bytes memory entry
@@ -49,6 +50,10 @@ library LedgerQueue {
         uint256 end;
         (ok, transaction, end) = LedgerTransaction.read(entry, FORCED_OFFSET, false);
         lastNonce = LedgerAuthority.ANY_NONCE;
+        if (ok && end + HASH_BYTES <= entry.length) {
+            transaction.contextHash = bytes32(entry.get((end << 8) | HASH_BYTES));
+            end += HASH_BYTES;
+        }
         if (ok && end + NONCE_BYTES == entry.length) {
             lastNonce = entry.get((end << 8) | NONCE_BYTES);
             end = entry.length;

@@ -4,8 +4,10 @@ pragma solidity 0.8.30;
 import {IGame} from "../../game/IGame.sol";
 import {GameCall} from "../../game/libraries/GameCall.sol";
 import {LedgerAuthority, Step} from "./LedgerAuthority.sol";
+import {LedgerLeafContext} from "./LedgerLeafContext.sol";
 import {LedgerLeaves, Leaves} from "./LedgerLeaves.sol";
 import {LedgerRefusal} from "./LedgerRefusal.sol";
+import {MovesHalts} from "./MovesHalts.sol";
 
 /// @title Sessions of games on the ledger
 /// @notice Twin of `protocol/ledger/sessions.ts`.
@@ -15,7 +17,7 @@ library LedgerSessions {
     using LedgerLeaves for bytes;
 
     uint256 internal constant MAX_PLAYERS = 8;
-    uint256 internal constant MIN_MOVE_SECONDS = 2 hours;
+    uint256 internal constant MIN_MOVE_SECONDS = 1 hours;
     uint256 internal constant MAX_LIFE_SECONDS = 90 days;
     uint256 internal constant MIN_MOVES_IN_LIFE = 100;
     uint256 private constant WAITING = 0;
@@ -23,43 +25,52 @@ library LedgerSessions {
     uint256 private constant BPS = 10_000;
 
     function open(Step memory step) internal pure returns (uint256) {
-        uint256[] memory v = step.transaction.values;
+        uint256[8] memory v = step.transaction.values;
         (bool isBalance, bytes memory balance) = step.leaves.ofKind(v[0], LedgerLeaves.BALANCE);
         (bool isGame, bytes memory game) = step.leaves.ofKind(v[1], LedgerLeaves.GAME);
         if (!isBalance || !isGame) return LedgerRefusal.WRONG_LEAF;
         bytes memory account = step.leaves.at(balance.get(LedgerLeaves.HOLDER));
         if (game.get(LedgerLeaves.GAME_ASSET) != balance.get(LedgerLeaves.ASSET)) return LedgerRefusal.WRONG_LEAF;
+        if (!_mayShow(step, v[7], balance)) return LedgerRefusal.WRONG_LEAF;
         if (v[3] < 2 || v[3] > MAX_PLAYERS) return LedgerRefusal.WRONG_TERMS;
         if (v[4] < MIN_MOVE_SECONDS || v[5] < MIN_MOVES_IN_LIFE * v[4] || v[5] > MAX_LIFE_SECONDS)
             return LedgerRefusal.WRONG_TERMS;
         uint256 available = balance.get(LedgerLeaves.AMOUNT);
         if (v[2] > available) return LedgerRefusal.WRONG_AMOUNT;
-        if (!step.leaves.hasRoom(1)) return LedgerRefusal.TREE_FULL;
+        uint256 at = step.transaction.at;
+        if (at == 0 && !step.leaves.hasRoom(1)) return LedgerRefusal.TREE_FULL;
+        if (at != 0 && !_isFree(step.leaves, at)) return LedgerRefusal.WRONG_LEAF;
         if (!step.mayAct(balance.get(LedgerLeaves.HOLDER), 0, LedgerAuthority.GAMES, v[1]))
             return LedgerRefusal.NOT_AUTHORIZED;
 
-        bytes32 opening = _openingOf(account, step.transaction.data);
+        bytes32 opening = _openingOf(balance.get(LedgerLeaves.HOLDER), account, step.transaction.data);
+        // Also a forced transaction uses a nonce here, so that no two sessions have the same opening.
+        if (step.lastNonce == LedgerAuthority.ANY_NONCE) step.lastNonce = account.get(LedgerLeaves.NONCE);
         step.advance(account);
         balance.set(LedgerLeaves.AMOUNT, available - v[2]);
-        _append(step, opening);
+        _create(step, opening);
         return LedgerRefusal.APPLIED;
     }
 
     function join(Step memory step) internal view returns (uint256) {
-        uint256[] memory v = step.transaction.values;
+        uint256[8] memory v = step.transaction.values;
         (bool isSession, bytes memory session) = step.leaves.ofKind(v[0], LedgerLeaves.SESSION);
         (bool isBalance, bytes memory balance) = step.leaves.ofKind(v[1], LedgerLeaves.BALANCE);
         if (!isSession || !isBalance) return LedgerRefusal.WRONG_LEAF;
         bytes memory game = step.leaves.at(session.get(LedgerLeaves.SESSION_GAME));
         uint256 refusal = _seat(step, session, balance, game);
         if (refusal != LedgerRefusal.APPLIED) return refusal;
+        if (session.itemsOf().length != 0) {
+            session = abi.encodePacked(session, LedgerLeafContext.idOf(step.leaves, v[2]));
+            step.leaves.put(v[0], session);
+        }
         if (session.get(LedgerLeaves.JOINED) == session.get(LedgerLeaves.PLAYERS)) _start(step, v[0], session, game);
         return LedgerRefusal.APPLIED;
     }
 
     /// @dev Removes a player before the session is full; later players move up.
     function leave(Step memory step) internal pure returns (uint256) {
-        uint256[] memory v = step.transaction.values;
+        uint256[8] memory v = step.transaction.values;
         (bool isSession, bytes memory session) = step.leaves.ofKind(v[0], LedgerLeaves.SESSION);
         if (!isSession) return LedgerRefusal.WRONG_LEAF;
         uint256 joined = session.get(LedgerLeaves.JOINED);
@@ -79,11 +90,16 @@ library LedgerSessions {
         for (uint256 i = v[1]; i + 1 < joined; ++i) session.setSeat(i, session.seat(i + 1));
         session.setSeat(joined - 1, 0);
         session.set(LedgerLeaves.JOINED, joined - 1);
+        if (session.itemsOf().length != 0) {
+            uint256 later = 32 * (joined - 1 - v[1]);
+            uint256 end = session.length - later;
+            step.leaves.put(v[0], abi.encodePacked(session.slice(0, end - 32), session.slice(end, later)));
+        }
         return LedgerRefusal.APPLIED;
     }
 
     function play(Step memory step) internal view returns (uint256) {
-        uint256[] memory v = step.transaction.values;
+        uint256[8] memory v = step.transaction.values;
         (bool isSession, bytes memory session) = step.leaves.ofKind(v[0], LedgerLeaves.SESSION);
         if (!isSession) return LedgerRefusal.WRONG_LEAF;
         uint256 gameLeaf = session.get(LedgerLeaves.SESSION_GAME);
@@ -93,11 +109,11 @@ library LedgerSessions {
         }
         bytes memory balance = step.leaves.at(session.seat(v[1]));
         bytes memory account = step.leaves.at(balance.get(LedgerLeaves.HOLDER));
-        uint256 clock = step.clock;
+        uint256 clock = _gameTime(step, step.clock);
         if (clock > session.get(LedgerLeaves.DEADLINE) || clock > session.get(LedgerLeaves.ENDS_BY)) {
             return LedgerRefusal.WRONG_TIME;
         }
-        if (step.context.time >= step.context.movesHalt) return LedgerRefusal.WRONG_TIME;
+        if (_isHalted(step)) return LedgerRefusal.WRONG_TIME;
         if (!step.mayAct(balance.get(LedgerLeaves.HOLDER), 0, LedgerAuthority.GAMES, gameLeaf))
             return LedgerRefusal.NOT_AUTHORIZED;
         (bool ok, bytes memory next) = GameCall.play(_rules(game), session.stateOf(), v[1], step.transaction.data);
@@ -109,19 +125,22 @@ library LedgerSessions {
     }
 
     /// @dev Ends or continues a session after a deadline. If the game is over, pays its outcome, however late.
-    /// Otherwise the rules decide; if they fail, or the session's life is over, all stakes are returned.
+    /// Otherwise the rules decide; if they fail, or the session's life ended first, all stakes are returned.
     function timeOut(Step memory step) internal view returns (uint256) {
         uint256 index = step.transaction.values[0];
         (bool isSession, bytes memory session) = step.leaves.ofKind(index, LedgerLeaves.SESSION);
         if (!isSession) return LedgerRefusal.WRONG_LEAF;
         bytes memory game = step.leaves.at(session.get(LedgerLeaves.SESSION_GAME));
         if (session.get(LedgerLeaves.PHASE) != RUNNING) return LedgerRefusal.WRONG_PHASE;
-        if (step.queue != step.context.queueTo) return LedgerRefusal.WRONG_TIME;
-        bool ended = session.get(LedgerLeaves.ENDS_BY) < step.context.queueTime;
-        if (!ended && session.get(LedgerLeaves.DEADLINE) >= step.context.queueTime) return LedgerRefusal.WRONG_TIME;
-        if (step.context.time >= step.context.movesHalt) return LedgerRefusal.WRONG_TIME;
+        // All moves that were forced in time come first: they are before a forced time-out in the queue.
+        bool isForced = step.sender != address(0);
+        if (!isForced && step.queue != step.context.queueTo) return LedgerRefusal.WRONG_TIME;
+        uint256 clock = _gameTime(step, isForced ? step.clock : step.context.queueTime);
+        bool ended = session.get(LedgerLeaves.DEADLINE) >= session.get(LedgerLeaves.ENDS_BY);
+        if (clock <= session.get(ended ? LedgerLeaves.ENDS_BY : LedgerLeaves.DEADLINE)) return LedgerRefusal.WRONG_TIME;
+        if (_isHalted(step)) return LedgerRefusal.WRONG_TIME;
         (bool ok, bool over, uint256[] memory shares) = _outcome(session, game);
-        if (ok && over) _payOutcome(step.leaves, index, session, game, shares);
+        if (ok && over) _payOutcome(step, index, session, game, shares);
         else if (!ok || ended) _giveBack(step.leaves, index, session);
         else _expire(step, index, session, game);
         return LedgerRefusal.APPLIED;
@@ -134,10 +153,10 @@ library LedgerSessions {
         if (!isSession) return LedgerRefusal.WRONG_LEAF;
         bytes memory game = step.leaves.at(session.get(LedgerLeaves.SESSION_GAME));
         if (session.get(LedgerLeaves.PHASE) != RUNNING) return LedgerRefusal.WRONG_PHASE;
-        if (step.context.time >= step.context.movesHalt) return LedgerRefusal.WRONG_TIME;
+        if (_isHalted(step)) return LedgerRefusal.WRONG_TIME;
         (bool ok, bool over, uint256[] memory shares) = _outcome(session, game);
         if (ok && !over) return LedgerRefusal.RULES_REFUSED;
-        if (ok) _payOutcome(step.leaves, index, session, game, shares);
+        if (ok) _payOutcome(step, index, session, game, shares);
         else _giveBack(step.leaves, index, session);
         return LedgerRefusal.APPLIED;
     }
@@ -161,16 +180,38 @@ library LedgerSessions {
         return LedgerRefusal.APPLIED;
     }
 
-    /// @dev Hash of the opening account's owner, its nonce and the setup.
-    function _openingOf(bytes memory account, bytes memory setup) private pure returns (bytes32) {
-        address owner = address(uint160(account.get(LedgerLeaves.OWNER)));
-        uint64 nonce = uint64(account.get(LedgerLeaves.NONCE));
-        return keccak256(abi.encodePacked(owner, nonce, uint8(setup.length), setup));
+    /// @dev True if a new session may take this leaf: it was used before, and holds nothing now.
+    function _isFree(Leaves memory leaves, uint256 index) private pure returns (bool) {
+        if (index >= leaves.next) return false;
+        (bool isFinished, bytes memory leaf) = leaves.ofKind(index, LedgerLeaves.FINISHED_SESSION);
+        return isFinished || leaf.length == 0;
     }
 
-    /// @dev Appends the new session, with its first player.
-    function _append(Step memory step, bytes32 opening) private pure {
-        uint256[] memory v = step.transaction.values;
+    /// @dev True for no item, and for an item of the account that holds `balance`.
+    function _mayShow(Step memory step, uint256 index, bytes memory balance) private pure returns (bool) {
+        if (index == 0) return true;
+        (bool isItem, bytes memory item) = step.leaves.ofKind(index, LedgerLeaves.ITEM);
+        return isItem && item.get(LedgerLeaves.HOLDER) == balance.get(LedgerLeaves.HOLDER);
+    }
+
+    function _isHalted(Step memory step) private pure returns (bool) {
+        return MovesHalts.includes(step.context.movesHalt, step.clock);
+    }
+
+    function _gameTime(Step memory step, uint256 time) private pure returns (uint256) {
+        return MovesHalts.gameTime(step.context.movesHalt, time);
+    }
+
+    /// @dev Hash of the opening account's leaf, its owner, its nonce and the setup.
+    function _openingOf(uint256 holder, bytes memory account, bytes memory setup) private pure returns (bytes32) {
+        address owner = address(uint160(account.get(LedgerLeaves.OWNER)));
+        uint64 nonce = uint64(account.get(LedgerLeaves.NONCE));
+        return keccak256(abi.encodePacked(uint32(holder), owner, nonce, uint8(setup.length), setup));
+    }
+
+    /// @dev Writes the new session, with its first player.
+    function _create(Step memory step, bytes32 opening) private pure {
+        uint256[8] memory v = step.transaction.values;
         bytes memory setup = step.transaction.data;
         bytes memory head = abi.encodePacked(
             uint8(LedgerLeaves.SESSION),
@@ -181,11 +222,14 @@ library LedgerSessions {
             uint8(WAITING),
             uint32(v[4]),
             uint32(v[5]),
-            new bytes(16),
+            uint128(0),
             opening
         );
         bytes memory others = new bytes(4 * (v[3] - 1));
-        step.leaves.append(abi.encodePacked(head, uint32(v[0]), others, uint16(setup.length), setup));
+        bytes memory session = abi.encodePacked(head, uint32(v[0]), others).withState(setup);
+        if (v[7] != 0) session = abi.encodePacked(session, LedgerLeafContext.idOf(step.leaves, v[7]));
+        if (step.transaction.at == 0) step.leaves.append(session);
+        else step.leaves.put(step.transaction.at, session);
     }
 
     /// @dev Takes the stake of the joining player, and assigns the next seat.
@@ -198,11 +242,13 @@ library LedgerSessions {
         bytes memory account = step.leaves.at(balance.get(LedgerLeaves.HOLDER));
         if (game.get(LedgerLeaves.GAME_ASSET) != balance.get(LedgerLeaves.ASSET)) return LedgerRefusal.WRONG_LEAF;
         if (session.get(LedgerLeaves.PHASE) != WAITING) return LedgerRefusal.WRONG_PHASE;
+        if (!_mayShow(step, step.transaction.values[2], balance)) return LedgerRefusal.WRONG_LEAF;
+        if (step.transaction.values[2] != 0 && session.itemsOf().length == 0) return LedgerRefusal.WRONG_TERMS;
         (uint256 stake, uint256 available) = (session.get(LedgerLeaves.STAKE), balance.get(LedgerLeaves.AMOUNT));
         if (stake > available) return LedgerRefusal.WRONG_AMOUNT;
         uint256 joined = session.get(LedgerLeaves.JOINED);
         bool full = joined + 1 == session.get(LedgerLeaves.PLAYERS);
-        if (full && step.context.time >= step.context.movesHalt) return LedgerRefusal.WRONG_TIME;
+        if (full && _isHalted(step)) return LedgerRefusal.WRONG_TIME;
         if (
             !step.mayAct(
                 balance.get(LedgerLeaves.HOLDER),
@@ -232,7 +278,7 @@ library LedgerSessions {
             return;
         }
         session.set(LedgerLeaves.PHASE, RUNNING);
-        session.set(LedgerLeaves.ENDS_BY, step.context.time + session.get(LedgerLeaves.LIFE_SECONDS));
+        session.set(LedgerLeaves.ENDS_BY, _gameTime(step, step.context.time) + session.get(LedgerLeaves.LIFE_SECONDS));
         _goOn(step, index, session, state);
     }
 
@@ -250,9 +296,9 @@ library LedgerSessions {
         return GameCall.outcome(_rules(game), session.stateOf(), session.get(LedgerLeaves.PLAYERS));
     }
 
-    /// @dev Pays the pot minus the rake, by shares.
+    /// @dev Pays the pot minus the rake, by shares, and keeps the session as a finished one.
     function _payOutcome(
-        Leaves memory leaves,
+        Step memory step,
         uint256 index,
         bytes memory session,
         bytes memory game,
@@ -262,11 +308,14 @@ library LedgerSessions {
         uint256 rake = (pot * game.get(LedgerLeaves.RAKE_BPS)) / BPS;
         game.set(LedgerLeaves.FEES, game.get(LedgerLeaves.FEES) + rake);
         _divide(pot - rake, shares);
-        _pay(leaves, index, session, shares);
+        _pay(step.leaves, index, session, shares);
+        session.set(LedgerLeaves.KIND, LedgerLeaves.FINISHED_SESSION);
+        session.set(LedgerLeaves.ENDS_BY, step.context.time);
+        step.leaves.put(index, session);
     }
 
     function _goOn(Step memory step, uint256 index, bytes memory session, bytes memory state) private pure {
-        session.set(LedgerLeaves.DEADLINE, step.context.time + session.get(LedgerLeaves.MOVE_SECONDS));
+        session.set(LedgerLeaves.DEADLINE, _gameTime(step, step.context.time) + session.get(LedgerLeaves.MOVE_SECONDS));
         step.leaves.put(index, session.withState(state));
     }
 

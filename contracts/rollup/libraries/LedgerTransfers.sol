@@ -13,7 +13,7 @@ library LedgerTransfers {
     using LedgerLeaves for bytes;
 
     function transfer(Step memory step) internal pure returns (uint256) {
-        uint256[] memory v = step.transaction.values;
+        uint256[8] memory v = step.transaction.values;
         (bool isFrom, bytes memory from) = step.leaves.ofKind(v[0], LedgerLeaves.BALANCE);
         (bool isTo, bytes memory to) = step.leaves.ofKind(v[1], LedgerLeaves.BALANCE);
         if (!isFrom || !isTo || v[0] == v[1]) return LedgerRefusal.WRONG_LEAF;
@@ -33,7 +33,7 @@ library LedgerTransfers {
     }
 
     function transferToNew(Step memory step) internal pure returns (uint256) {
-        uint256[] memory v = step.transaction.values;
+        uint256[8] memory v = step.transaction.values;
         (bool isFrom, bytes memory from) = step.leaves.ofKind(v[0], LedgerLeaves.BALANCE);
         if (!isFrom) return LedgerRefusal.WRONG_LEAF;
         bytes memory account = step.leaves.at(from.get(LedgerLeaves.HOLDER));
@@ -50,7 +50,7 @@ library LedgerTransfers {
     }
 
     function openBalance(Step memory step) internal pure returns (uint256) {
-        uint256[] memory v = step.transaction.values;
+        uint256[8] memory v = step.transaction.values;
         (bool isAccount, bytes memory account) = step.leaves.ofKind(v[0], LedgerLeaves.ACCOUNT);
         if (!isAccount) return LedgerRefusal.WRONG_LEAF;
         if (!step.leaves.hasRoom(1)) return LedgerRefusal.TREE_FULL;
@@ -62,7 +62,7 @@ library LedgerTransfers {
     }
 
     function withdraw(Step memory step) internal pure returns (uint256) {
-        uint256[] memory v = step.transaction.values;
+        uint256[8] memory v = step.transaction.values;
         (bool isFrom, bytes memory from) = step.leaves.ofKind(v[0], LedgerLeaves.BALANCE);
         if (!isFrom) return LedgerRefusal.WRONG_LEAF;
         bytes memory account = step.leaves.at(from.get(LedgerLeaves.HOLDER));
@@ -86,7 +86,7 @@ library LedgerTransfers {
     }
 
     function grantKey(Step memory step) internal pure returns (uint256) {
-        uint256[] memory v = step.transaction.values;
+        uint256[8] memory v = step.transaction.values;
         (bool isAccount, bytes memory account) = step.leaves.ofKind(v[0], LedgerLeaves.ACCOUNT);
         if (!isAccount) return LedgerRefusal.WRONG_LEAF;
         if (v[2] <= step.clock || v[3] == 0 || v[3] > LedgerAuthority.ALL_SCOPES || v[1] == 0) {

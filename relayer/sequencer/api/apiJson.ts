@@ -7,11 +7,13 @@ import { addressKey, type OwnerIndex } from "../ownerIndex";
 import type { BatchStatus, Receipt } from "../receipts";
 import { refused } from "../refusals";
 import { jsonOf, leafJson, type JsonValue } from "./leafJson";
+import { unixTime, type Halt } from "../../../protocol/ledger/gameClock";
 
 /** The pending state, for the API. */
 export interface PendingState {
   readonly leaf: (index: number) => Leaf | undefined;
   readonly index: OwnerIndex;
+  readonly halt: Halt;
 }
 
 const PHASES = ["waiting", "running"] as const;
@@ -74,18 +76,21 @@ export function accountsJson(state: PendingState, owner: Uint8Array): readonly J
   return accounts.map((account) => accountJson(state, account, MOST_LISTED) as JsonValue);
 }
 
-/** JSON of a session with its game and players; undefined if there is none. */
-export function sessionJson({ leaf }: PendingState, index: number): JsonValue | undefined {
+/** JSON of a session with its game and players, and its deadlines in Unix seconds; undefined if there is none. */
+export function sessionJson({ leaf, halt }: PendingState, index: number): JsonValue | undefined {
   const session = leaf(index);
   if (session?.kind !== "Session") return undefined;
-  const { stake, moveSeconds, lifeSeconds, deadline, endsBy, state, balances, players } = session;
+  const { stake, moveSeconds, lifeSeconds, opening, state, items, balances, players } = session;
+  const [deadline, endsBy] = [session.deadline, session.endsBy].map((time) =>
+    time === 0n ? 0n : unixTime(halt, time),
+  );
   const game = leaf(session.game) as LeafOf<"Game">;
   return {
     index,
     phase: PHASES[session.phase === RUNNING ? 1 : 0],
     game: leafJson(session.game, game),
     seats: players,
-    ...(jsonOf({ stake, moveSeconds, lifeSeconds, deadline, endsBy, state }) as object),
+    ...(jsonOf({ stake, moveSeconds, lifeSeconds, deadline, endsBy, opening, state, items }) as object),
     players: balances.flatMap((balance, player): JsonValue[] => {
       const held = balance === 0 ? undefined : leaf(balance);
       const account = held?.kind === "Balance" ? leaf(held.account) : undefined;

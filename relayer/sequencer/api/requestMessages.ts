@@ -44,6 +44,12 @@ export const addressParams = z.strictObject({ address: addressBytes });
 export const page = z.strictObject({ after: leafIndex.default(0), limit: wholeNumber(PAGE).default(PAGE) });
 export const ownedQuery = page.extend({ kind: z.literal("Exit", "give Exit, or no kind").optional() });
 export const sessionsQuery = page.extend({ owner: addressBytes });
+export const offersQuery = page.extend({
+  id: z
+    .string()
+    .regex(/^[0-9]{1,78}$/, "give a decimal integer")
+    .transform((value) => BigInt(value)),
+});
 export const proofQuery = z.strictObject({ at: z.enum(["posted", "final"], "give posted or final").default("final") });
 
 const uint64 = z

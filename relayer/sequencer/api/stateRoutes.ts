@@ -6,7 +6,7 @@ import type { Sequencer } from "../sequencer";
 import type { Page } from "../ownerIndex";
 import { accountJson, accountsJson, busyMessage, sessionJson } from "./apiJson";
 import { leafJson } from "./leafJson";
-import { PAGE, addressParams, indexParams, ownedQuery, page, sessionsQuery } from "./requestMessages";
+import { PAGE, addressParams, indexParams, offersQuery, ownedQuery, page, sessionsQuery } from "./requestMessages";
 
 /** Returns the pending state; throws BUSY while the sequencer recovers it. */
 export function stateOf({ state }: Pick<Sequencer, "state">): NonNullable<Sequencer["state"]> {
@@ -72,7 +72,7 @@ export function stateRoutes(api: FastifyInstance, sequencer: Pick<Sequencer, "in
   ownerRoutes(api, sequencer);
 }
 
-/** Adds the routes that find leaves by owner, account and key. */
+/** Adds the routes that find leaves by owner, account, key and offered item. */
 function ownerRoutes(api: FastifyInstance, sequencer: Pick<Sequencer, "state">): void {
   const leafPage = (page: Page, read: (page: Page) => readonly number[]): object => {
     const { found, ...next } = pageOf(page, read);
@@ -84,6 +84,11 @@ function ownerRoutes(api: FastifyInstance, sequencer: Pick<Sequencer, "state">):
     const { index } = parseRequest(indexParams, request.params);
     const query = parseRequest(page, request.query);
     return leafPage(query, (part) => stateOf(sequencer).index.itemsOf(index, part));
+  });
+
+  api.get("/rollup/offers", async (request) => {
+    const { id, ...query } = parseRequest(offersQuery, request.query);
+    return leafPage(query, (part) => stateOf(sequencer).index.offersOf(id, part));
   });
 
   api.get("/rollup/owners/:address", async (request) => {

@@ -109,8 +109,8 @@ describe("a signature over leaves", () => {
     const sessionOf = (game: number, stake: bigint, setup = new Uint8Array()): Ledger => {
       const ledger = ledgerOf(deposit(alice.address), deposit(bob.address), listed(1n), listed(2n));
       const terms = { players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup };
-      const open: Transaction = { kind: "SessionOpen", balance: 2, game, stake, ...terms };
-      const join: Transaction = { kind: "SessionJoin", session: 7, balance: 4 };
+      const open: Transaction = { kind: "SessionOpen", item: 0, balance: 2, game, stake, ...terms };
+      const join: Transaction = { kind: "SessionJoin", item: 0, session: 7, balance: 4 };
       play(ledger, open, sign(alice.key, open, 0n, ledger));
       play(ledger, join, sign(bob.key, join, 0n, ledger));
       return ledger;

@@ -63,6 +63,7 @@ class Table {
   open(stake = 100n): Result {
     return this.do(0, {
       kind: "SessionOpen",
+      item: 0,
       balance: 2,
       game: GAME,
       stake,
@@ -74,7 +75,7 @@ class Table {
   }
 
   join(answer: Answers = () => ({ state: START })): Result {
-    return this.do(1, { kind: "SessionJoin", session: SESSION, balance: 4 }, answer);
+    return this.do(1, { kind: "SessionJoin", item: 0, session: SESSION, balance: 4 }, answer);
   }
 
   move(who: number, answer: Answers = () => state(2), signer = who): Result {
@@ -117,7 +118,7 @@ describe("sessions on the ledger", () => {
 
     // Of 202, 5 % are 10 (10.1); of 192, 33.33 % are 63 (63.99).
     expect(table.amounts()).to.deep.equal([899n + 63n, 899n + 129n, 10n]);
-    expect(table.ledger.leaf(SESSION)).to.equal(undefined);
+    expect(table.ledger.leaf(SESSION)?.kind).to.equal("FinishedSession");
     expect(calls[0]).to.deep.include({ call: "start", setup: Uint8Array.of(42), players: 2 });
     expect(calls[1]).to.deep.include({ call: "outcome", state: START, players: 2 });
   });
@@ -168,13 +169,13 @@ describe("sessions on the ledger", () => {
     });
   });
 
-  it("gives stakes back where nothing changes by a missed deadline, at the end of a life, and where rules fail", () => {
+  it("gives stakes back where nothing changes by a missed deadline, however late, and where rules fail", () => {
     const timeOut: Transaction = { kind: "SessionTimeout", session: SESSION };
     const cases: readonly (readonly [number, Answers])[] = [
       [MOVE_SECONDS, undecided(() => ({ state: START }))],
       [MOVE_SECONDS, undecided(() => undefined)],
       [MOVE_SECONDS, () => undefined],
-      [LIFE_SECONDS, undecided(unanswered)],
+      [LIFE_SECONDS, undecided(() => undefined)],
       [LIFE_SECONDS, () => undefined],
     ];
     for (const [seconds, answer] of cases) {
@@ -195,7 +196,7 @@ describe("sessions on the ledger", () => {
       table.time += BigInt(seconds) + 1n;
       expect(table.call(timeOut, won)).to.equal(RESULT.Applied);
       expect(table.amounts()).to.deep.equal([900n, 1_090n, 10n]);
-      expect(table.ledger.leaf(SESSION)).to.equal(undefined);
+      expect(table.ledger.leaf(SESSION)?.kind).to.equal("FinishedSession");
     }
   });
 
@@ -243,7 +244,12 @@ describe("sessions on the ledger", () => {
 
   it("calls no rules once moves are halted, and ends no session before they are called again", () => {
     const table = running();
-    const halted = { time: table.time, queueTime: table.time, movesHalt: table.time };
+    const late = table.time + BigInt(LIFE_SECONDS) + 1n;
+    const halted = {
+      time: table.time,
+      queueTime: table.time,
+      movesHalt: { from: table.time, to: late + 1n, before: 0n },
+    };
     const move: Transaction = { kind: "SessionMove", session: SESSION, player: 0, move: Uint8Array.of(3) };
     const body = segmentOf(
       0,
@@ -254,12 +260,20 @@ describe("sessions on the ledger", () => {
       RESULT.WrongTime,
       RESULT.WrongTime,
     ]);
-    const late = table.time + BigInt(LIFE_SECONDS) + 1n;
     const end = segmentOf(0, [{ kind: "SessionTimeout", session: SESSION }]);
     const during = { ...halted, time: late, queueTime: late };
     expect(run(table.ledger, end, [], during, unanswered).transactions).to.deep.equal([RESULT.WrongTime]);
-    const after = { time: late, queueTime: late, movesHalt: late + 1n };
-    expect(run(table.ledger, end, [], after, undecided(unanswered)).transactions).to.deep.equal([RESULT.Applied]);
+    const ended = halted.movesHalt.to + BigInt(LIFE_SECONDS) + 1n;
+    const after = { ...halted, time: ended, queueTime: ended };
+    expect(
+      run(
+        table.ledger,
+        end,
+        [],
+        after,
+        undecided(() => undefined),
+      ).transactions,
+    ).to.deep.equal([RESULT.Applied]);
     expect(table.amounts()).to.deep.equal([1_000n, 1_000n, 0n]);
   });
 });

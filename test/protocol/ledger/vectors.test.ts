@@ -106,7 +106,7 @@ describe("the ledger's vectors in TypeScript", () => {
           time: BigInt(time),
           queueTime: BigInt(queueTime),
           queueTo: BigInt(queueTo),
-          movesHalt: BigInt(movesHalt),
+          movesHalt: { from: BigInt(movesHalt.from), to: BigInt(movesHalt.to), before: BigInt(movesHalt.before) },
         }),
       );
       let step = steps.next();

@@ -4,6 +4,7 @@ import type { VerifiedBlock } from "../../../relayer/base/ports";
 import type { BatchPlace } from "../../../relayer/rollup/postingReader";
 import { readAhead } from "../../../relayer/rollup/readAhead";
 import type { PostedBatch } from "../../../relayer/rollup/replica";
+import { NO_HALT, type Halt } from "../../../protocol/ledger/gameClock";
 
 const BLOCK = { number: 99n } as VerifiedBlock;
 const QUEUE = 7n;
@@ -31,9 +32,9 @@ class Source {
     },
   };
   readonly view = {
-    movesHalt: async (time: bigint): Promise<bigint> => {
+    movesHalt: async (time: bigint): Promise<Halt> => {
       this.haltsAsked.push(time);
-      return 100n + time;
+      return { ...NO_HALT, before: 100n + time };
     },
   };
 
@@ -50,7 +51,13 @@ describe("batches read ahead of their execution", () => {
     for await (const { posted, inputs } of source.from(20)) found.push([posted.batch.number, inputs]);
     const expected = Array.from({ length: 20 }, (_, i) => {
       const [number, from] = [BigInt(i + 1), 7 + 2 * i];
-      return [number, { entries: [Uint8Array.of(from), Uint8Array.of(from + 1)], movesHalt: 100n + number / 10n }];
+      return [
+        number,
+        {
+          entries: [Uint8Array.of(from), Uint8Array.of(from + 1)],
+          movesHalt: { ...NO_HALT, before: 100n + number / 10n },
+        },
+      ];
     });
     expect(found).to.deep.equal(expected);
     expect(source.haltsAsked).to.deep.equal([0n, 1n, 2n]);

@@ -4,6 +4,7 @@ import { MemoryJournal } from "../../../relayer/rollup/journal";
 import { MemoryStorage } from "../../../relayer/rollup/replicaStorage";
 import { RollupNode } from "../../../relayer/rollup/rollupNode";
 import { INTERVAL, ScriptedBatches } from "../../support/rollup/scriptedBatches";
+import { NO_HALT } from "../../../protocol/ledger/gameClock";
 
 const COUNT = 20;
 /** Batches whose window is open at a time. */
@@ -22,7 +23,7 @@ describe("a node that follows a rollup from its first batch", () => {
       reader: { finalized: async () => block },
       view: {
         at: async () => ({ block, head: latest.batch, headHash: latest.hash }),
-        movesHalt: async () => 2n ** 64n - 1n,
+        movesHalt: async () => NO_HALT,
       },
       batches: {
         pathTo: async () => ({

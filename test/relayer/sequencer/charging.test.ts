@@ -81,8 +81,14 @@ describe("charging at the sequencer's door", () => {
   /** Seats a player twice at a table of its own; returns the session. */
   async function seat(number: number, game: number): Promise<number> {
     const balance = balanceOf(number);
-    const session = await send(`client ${number}`, number, 0n, { kind: "SessionOpen", balance, game, ...terms });
-    await send(`client ${number}`, number, 1n, { kind: "SessionJoin", session, balance });
+    const session = await send(`client ${number}`, number, 0n, {
+      kind: "SessionOpen",
+      item: 0,
+      balance,
+      game,
+      ...terms,
+    });
+    await send(`client ${number}`, number, 1n, { kind: "SessionJoin", item: 0, session, balance });
     return session;
   }
 

@@ -19,6 +19,7 @@ import {
   type RollupFixture,
 } from "../../support/rollup/rollup";
 import { Layer1Rig } from "./layer1Rig";
+import { NO_HALT } from "../../../protocol/ledger/gameClock";
 
 const FUNDS = 1_000n;
 const MINUTE = 60n;
@@ -95,8 +96,8 @@ describe("the layer 1 of a sequencer, over the contract", () => {
     const now = BigInt(await time.latest());
     const from = now + PARAMS.challengeSeconds + 2n * DAY;
     await rollup.setMovesHalt(from, from + DAY);
-    expect(await layer1.movesHaltAt(from - 1n, signal)).to.equal(2n ** 64n - 1n);
-    expect(await layer1.movesHaltAt(from, signal)).to.equal(from);
+    expect(await layer1.movesHaltAt(from - DAY, signal)).to.deep.equal(NO_HALT);
+    expect(await layer1.movesHaltAt(from, signal)).to.deep.equal({ from, to: from + DAY, before: 0n });
   });
 
   it("posts what was sealed, batch upon batch, and finds each again; a node that re-executes them agrees", async () => {

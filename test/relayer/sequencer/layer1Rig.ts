@@ -70,7 +70,7 @@ export class Layer1Rig {
     const { layer1, engine, signal } = this;
     const { time } = await layer1.head(signal);
     const queue = await layer1.queue(engine.ledger.queue, most + 1, signal);
-    const halt = (at: bigint): Promise<bigint> => layer1.movesHaltAt(at, signal);
+    const halt = (at: bigint) => layer1.movesHaltAt(at, signal);
     return { ...(await headerFor({ number: engine.sealed, time }, queue, most, halt, 0)), ...change };
   }
 

@@ -10,6 +10,7 @@ import { fitsIn, hardLimits } from "../../../relayer/sequencer/batchLimits";
 import type { ChainHead } from "../../../relayer/sequencer/sequencerPorts";
 import { Poster } from "../../../relayer/sequencer/poster";
 import { Sidecars } from "../../../relayer/sequencer/sidecars";
+import { NO_HALT } from "../../../protocol/ledger/gameClock";
 
 const CHAIN_ID = 31_337n;
 const ADDRESS = "0x00000000000000000000000000000000000c0de0";
@@ -26,7 +27,7 @@ const segment = (bytes: number): PostedSegment => ({
 const sealed = (...segments: readonly PostedSegment[]): SealedBatch => numbered(7n, ...segments);
 
 function numbered(number: bigint, ...segments: readonly PostedSegment[]): SealedBatch {
-  const header = { number, time: 5n, queueTime: 4n, movesHalt: 0n, entries: [] };
+  const header = { number, time: 5n, queueTime: 4n, movesHalt: NO_HALT, entries: [] };
   const hash = new Uint8Array(32).fill(9);
   return { header, state: { root: hash, nextLeaf: 3, queue: 2n, hash }, segments, results: [], transactions: 1 };
 }

@@ -5,6 +5,7 @@ import { ROLLUP } from "../../../protocol/abi/rollup";
 import { decodePosting } from "../../../relayer/rollup/rollupCalls";
 import { calldataCall } from "../../../relayer/sequencer/postingCall";
 import type { ChainHead } from "../../../relayer/sequencer/sequencerPorts";
+import { NO_HALT } from "../../../protocol/ledger/gameClock";
 
 const CLAIM = {
   parent: `0x${"11".repeat(32)}`,
@@ -31,7 +32,7 @@ describe("calls that post a batch", () => {
 
   it("are written as ethers does, however long their segments are", () => {
     const hash = new Uint8Array(32).fill(0x22);
-    const header = { number: 1n, time: 5n, queueTime: 6n, movesHalt: 0n, entries: [] };
+    const header = { number: 1n, time: 5n, queueTime: 6n, movesHalt: NO_HALT, entries: [] };
     const state = { root: hash, nextLeaf: 3, queue: 4n, hash };
     const parent = { hash: new Uint8Array(32).fill(0x11), blockNumber: 7n } as ChainHead;
     for (const length of [1, 29, 30, 31, 6_000]) {

@@ -217,12 +217,12 @@ describe("sequencer and what layer 1 makes of its batches", () => {
         chain.enqueue({ kind: "ListGame", gameId: 1n, rules: player(50).address, asset: 0, rakeBps: 0 });
         const terms = { players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() } as const;
         const open = (stake: bigint, balance: number) =>
-          ({ kind: "SessionOpen", balance, game, stake, ...terms }) as const;
+          ({ kind: "SessionOpen", item: 0, balance, game, stake, ...terms }) as const;
         const answer = () => ({ state: Uint8Array.of(1) });
         const first = await begin(directory, chain, { send: false, answer });
         await until(() => first.sequencer.state?.leaf(game) !== undefined);
         await first.sequencer.intake.submit(SOURCE, [signedNow(first, open(1n, balanceOf(0)), 0, 0n)]);
-        const join = { kind: "SessionJoin", session, balance: balanceOf(1) } as const;
+        const join = { kind: "SessionJoin", item: 0, session, balance: balanceOf(1) } as const;
         const [joined] = await first.sequencer.intake.submit(SOURCE, [signedNow(first, join, 1, 0n)]);
         expect(joined).to.have.property("receipt");
         await first.stop();

@@ -5,13 +5,14 @@ import type { Transaction } from "../../../protocol/ledger/transactions";
 import { DAY, HOUR, Layer2, PARAMS, commit, type Draft, type PostedBatch } from "../../support/rollup/rollup";
 import { ALICE, BOB, GAME, STAKE, answerOf, expectCaught, openScene, type Scene } from "../../support/rollup/lies";
 import { ChallengerRig } from "../../support/rollup/adversary";
+import { NO_HALT, type Halt } from "../../../protocol/ledger/gameClock";
 
-const NEVER = (1n << 64n) - 1n;
 /** Sessions: a game that begins just before the halt, and one that waits for its second player. */
 const [RUNNING, WAITING] = [7, 8];
 const TERMS = { game: GAME, stake: STAKE, players: 2, moveSeconds: 77_760, lifeSeconds: 7_776_000 } as const;
 
 interface Halted extends Scene {
+  readonly halt: Halt;
   /** Start of the halt; the next field is its end. */
   readonly from: bigint;
   readonly to: bigint;
@@ -30,17 +31,23 @@ async function beforeHalt(): Promise<Halted> {
   await time.increaseTo(from - 5n * DAY);
   await layer2.post(await scene.draft([body()]));
   await time.increaseTo(from - HOUR);
-  const open: Transaction = { kind: "SessionOpen", balance: ALICE.balance, ...TERMS, setup: new Uint8Array() };
-  const join: Transaction = { kind: "SessionJoin", session: RUNNING, balance: BOB.balance };
+  const open: Transaction = { kind: "SessionOpen", item: 0, balance: ALICE.balance, ...TERMS, setup: new Uint8Array() };
+  const join: Transaction = { kind: "SessionJoin", item: 0, session: RUNNING, balance: BOB.balance };
   const games = body([ALICE.number, open, 1n], [BOB.number, join, 1n], [ALICE.number, open, 2n]);
   await layer2.post(await scene.draft([games]));
   const move: Transaction = { kind: "SessionMove", session: RUNNING, player: 0, move: Uint8Array.of(4) };
   const pay: Transaction = { kind: "Transfer", from: BOB.balance, to: ALICE.balance, amount: 5n };
-  return { ...scene, from, to, moving: (nonce = 3n) => body([ALICE.number, move, nonce], [BOB.number, pay, 2n]) };
+  return {
+    ...scene,
+    from,
+    to,
+    halt: { from, to, before: 0n },
+    moving: (nonce = 3n) => body([ALICE.number, move, nonce], [BOB.number, pay, 2n]),
+  };
 }
 
 /** A draft by a poster that assumes `movesHalt` as the halt of its clock. */
-const draftBy = ({ layer2 }: Halted, movesHalt: bigint, ...bodies: readonly Uint8Array[]): Promise<Draft> =>
+const draftBy = ({ layer2 }: Halted, movesHalt: Halt, ...bodies: readonly Uint8Array[]): Promise<Draft> =>
   layer2.draft(bodies, { answer: answerOf, movesHalt });
 
 /** Requires that a challenger finds no fault, and that the contract accepts no proof of any segment. */
@@ -66,9 +73,9 @@ describe("a halt of moves", () => {
     const scene = await beforeHalt();
     const { layer2, from, to, body, moving } = scene;
     await time.increaseTo(from);
-    const join: Transaction = { kind: "SessionJoin", session: WAITING, balance: BOB.balance };
+    const join: Transaction = { kind: "SessionJoin", item: 0, session: WAITING, balance: BOB.balance };
     const settle: Transaction = { kind: "SessionSettle", session: RUNNING };
-    const draft = await draftBy(scene, from, moving(), body([BOB.number, join, 3n], [ALICE.number, settle, 3n]));
+    const draft = await draftBy(scene, scene.halt, moving(), body([BOB.number, join, 3n], [ALICE.number, settle, 3n]));
     // Transactions that call no rules continue.
     expect(resultsOf(draft)).to.deep.equal([
       [RESULT.WrongTime, RESULT.Applied],
@@ -83,7 +90,7 @@ describe("a halt of moves", () => {
   it("lets nobody prove a batch false that took moves before it, once it has begun", async () => {
     const scene = await beforeHalt();
     const { layer2, from, moving } = scene;
-    const draft = await draftBy(scene, NEVER, moving());
+    const draft = await draftBy(scene, NO_HALT, moving());
     expect(resultsOf(draft)).to.deep.equal([[RESULT.Applied, RESULT.Applied]]);
     const posted = await layer2.post(draft);
     await time.increaseTo(from + HOUR);
@@ -92,12 +99,12 @@ describe("a halt of moves", () => {
 
   it("lets moves be taken again behind it", async () => {
     const scene = await beforeHalt();
-    const { layer2, to, body } = scene;
+    const { layer2, to, body, moving } = scene;
     await time.increaseTo(to);
-    // The running game's time is over; bob joins the other one.
-    const join: Transaction = { kind: "SessionJoin", session: WAITING, balance: BOB.balance };
-    const draft = await draftBy(scene, NEVER, body([BOB.number, join, 2n]));
-    expect(resultsOf(draft)).to.deep.equal([[RESULT.Applied]]);
+    // The halt was longer than the time for alice's move.
+    const join: Transaction = { kind: "SessionJoin", item: 0, session: WAITING, balance: BOB.balance };
+    const draft = await draftBy(scene, scene.halt, moving(), body([BOB.number, join, 3n]));
+    expect(resultsOf(draft)).to.deep.equal([[RESULT.Applied, RESULT.Applied], [RESULT.Applied]]);
     await expectTrue(scene, await layer2.post(draft));
   });
 
@@ -105,7 +112,7 @@ describe("a halt of moves", () => {
     const scene = await beforeHalt();
     const { layer2, from, moving, body } = scene;
     await time.increaseTo(from);
-    const posted = await layer2.post(await draftBy(scene, NEVER, body(), moving()));
+    const posted = await layer2.post(await draftBy(scene, NO_HALT, body(), moving()));
     await expectCaught(scene, posted, 1);
   });
 
@@ -113,7 +120,7 @@ describe("a halt of moves", () => {
     const scene = await beforeHalt();
     const { layer2, to, from, moving } = scene;
     await time.increaseTo(from);
-    const posted = await layer2.post(await draftBy(scene, NEVER, moving()));
+    const posted = await layer2.post(await draftBy(scene, NO_HALT, moving()));
     await time.increaseTo(to + DAY);
     await expectCaught(scene, posted, 0);
   });
@@ -122,8 +129,8 @@ describe("a halt of moves", () => {
     const scene = await beforeHalt();
     const { layer2, from, body } = scene;
     await time.increaseTo(from);
-    const join: Transaction = { kind: "SessionJoin", session: WAITING, balance: BOB.balance };
-    const posted = await layer2.post(await draftBy(scene, NEVER, body([BOB.number, join, 2n])));
+    const join: Transaction = { kind: "SessionJoin", item: 0, session: WAITING, balance: BOB.balance };
+    const posted = await layer2.post(await draftBy(scene, NO_HALT, body([BOB.number, join, 2n])));
     await expectCaught(scene, posted, 0);
   });
 
@@ -137,8 +144,12 @@ describe("a halt of moves", () => {
         const scene = await beforeHalt();
         const { layer2, body } = scene;
         await time.increaseTo(halted(scene));
-        const join: Transaction = { kind: "SessionJoin", session: WAITING, balance: BOB.balance };
-        const draft = await draftBy(scene, 0n, body([BOB.number, join, 2n]));
+        const join: Transaction = { kind: "SessionJoin", item: 0, session: WAITING, balance: BOB.balance };
+        const draft = await draftBy(
+          scene,
+          { ...scene.halt, from: scene.from - DAY, to: scene.to + DAY },
+          body([BOB.number, join, 2n]),
+        );
         expect(resultsOf(draft)).to.deep.equal([[RESULT.WrongTime]]);
         await expectCaught(scene, await layer2.post(draft), 0);
       });
@@ -149,7 +160,7 @@ describe("a halt of moves", () => {
     const scene = await beforeHalt();
     const { layer2, from, moving } = scene;
     await time.increaseTo(from);
-    const lie = Layer2.lie(await draftBy(scene, from, moving()), 0);
+    const lie = Layer2.lie(await draftBy(scene, scene.halt, moving()), 0);
     await expectCaught(scene, await layer2.post(lie), 0);
   });
 });

@@ -1,11 +1,14 @@
 import { expect } from "chai";
+import { hexlify } from "ethers";
 import { until } from "../../support/operators";
 import { FaultyEndpoint } from "../../support/faultyEndpoint";
 import { Layer1Process, PATIENCE_MS, leafOf } from "./support";
+import { player } from "../../support/ledger";
 
 const FUNDS = 1_000_000n;
 const PAYMENT = 300n;
 const AGE_MS = 300;
+const EXPECTED = { receiver: hexlify(player(1).address), asset: 0 };
 
 describe("a sequencer that posts by blobs, over a chain as a process", function () {
   this.timeout(4 * PATIENCE_MS);
@@ -37,7 +40,7 @@ describe("a sequencer that posts by blobs, over a chain as a process", function 
     // The sequencer assumes that its transaction was sent, but no pool has it.
     endpoint.set({ kind: "swallowTransactions" });
     const account = await sequencer.player(0);
-    const receipt = await account.transfer(leafOf.balance(0), leafOf.balance(1), PAYMENT);
+    const receipt = await account.transfer(leafOf.balance(0), leafOf.balance(1), PAYMENT, EXPECTED);
     expect(receipt.nonce).to.equal(0n);
     await until(() => endpoint.count("eth_sendRawTransaction") > 0, sequencer.said, PATIENCE_MS);
     await sequencer.kill();
@@ -57,6 +60,6 @@ describe("a sequencer that posts by blobs, over a chain as a process", function 
       1,
     ]);
     await until(async () => (await sequencer.api.info()).posted === 2n, sequencer.said, PATIENCE_MS);
-    expect((await account.transfer(leafOf.balance(0), leafOf.balance(1), 1n)).nonce).to.equal(1n);
+    expect((await account.transfer(leafOf.balance(0), leafOf.balance(1), 1n, EXPECTED)).nonce).to.equal(1n);
   });
 });

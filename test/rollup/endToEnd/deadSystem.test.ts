@@ -63,15 +63,15 @@ async function died(): Promise<{ readonly fixture: VaultFixture; readonly bankOf
   await bankOf.depositAllowance(sword, 20n, dave.address, 8);
   await bankOf.post();
   const open = (stake: bigint, state: string) =>
-    ({ kind: "SessionOpen", balance: 2, game: 7, stake, ...TERMS, setup: bytesOf(state) }) as const;
+    ({ kind: "SessionOpen", item: 0, balance: 2, game: 7, stake, ...TERMS, setup: bytesOf(state) }) as const;
   await bankOf.post(
     [alice.key, open(PLAYED, scripted("finish", "nothing", [10_000, 0])), 0n],
-    [bob.key, { kind: "SessionJoin", session: 11, balance: 4 }, 0n],
+    [bob.key, { kind: "SessionJoin", item: 0, session: 11, balance: 4 }, 0n],
   );
   await bankOf.post(
     [alice.key, { kind: "SessionSettle", session: 11 }, 0n],
     [alice.key, open(OPEN, scripted("nothing", "nothing", [10_000, 0])), 1n],
-    [bob.key, { kind: "SessionJoin", session: 12, balance: 4 }, 1n],
+    [bob.key, { kind: "SessionJoin", item: 0, session: 12, balance: 4 }, 1n],
     [alice.key, withdraw(2, 700n), 2n],
     [carol.key, withdraw(6, 100n), 0n],
     [dave.key, { kind: "ItemWithdraw", item: 9, amount: 4n }, 0n],

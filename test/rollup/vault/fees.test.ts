@@ -36,6 +36,7 @@ async function settled(asset: number) {
       alice.key,
       {
         kind: "SessionOpen",
+        item: 0,
         balance: 2,
         game: 5,
         stake: STAKE,
@@ -46,7 +47,7 @@ async function settled(asset: number) {
       },
       0n,
     ],
-    [bob.key, { kind: "SessionJoin", session: 6, balance: 4 }, 0n],
+    [bob.key, { kind: "SessionJoin", item: 0, session: 6, balance: 4 }, 0n],
   );
   await bankOf.post([alice.key, { kind: "SessionSettle", session: 6 }, 0n]);
   return { ...fixture, bankOf };

@@ -275,10 +275,10 @@ class Run {
       const setup = bytesOf(scripted(over, "nothing", [share, random.below(8) === 0 ? 1 : 10_000 - share]));
       const terms = { players: 2, moveSeconds: 2 * HOUR, lifeSeconds: 200 * HOUR, setup };
       const game = listed[0]!.index;
-      return { by, transaction: { kind: "SessionOpen", balance: balance.index, game, stake: part, ...terms } };
+      return { by, transaction: { kind: "SessionOpen", item: 0, balance: balance.index, game, stake: part, ...terms } };
     }
     if (kind < 9 && session !== undefined) {
-      return { by, transaction: { kind: "SessionJoin", session: session.index, balance: balance.index } };
+      return { by, transaction: { kind: "SessionJoin", item: 0, session: session.index, balance: balance.index } };
     }
     if (kind < 12 && session !== undefined) {
       const seat = ledger.leaf(session.leaf.balances[0] ?? 0) as LeafOf<"Balance">;

@@ -28,6 +28,7 @@ async function opened(state: string, joins: boolean) {
   await bankOf.post();
   const open: Transaction = {
     kind: "SessionOpen",
+    item: 0,
     balance: 2,
     game: GAME_LEAF,
     stake: STAKE,
@@ -37,7 +38,7 @@ async function opened(state: string, joins: boolean) {
     setup: bytesOf(state),
   };
   await bankOf.post([alice.key, open, 0n]);
-  if (joins) await bankOf.post([bob.key, { kind: "SessionJoin", session: SESSION, balance: 4 }, 0n]);
+  if (joins) await bankOf.post([bob.key, { kind: "SessionJoin", item: 0, session: SESSION, balance: 4 }, 0n]);
   return { ...fixture, bankOf };
 }
 

@@ -14,6 +14,7 @@ import { VENUE, walletOf, withScene, type Scene } from "../../support/layer2Scen
 
 const TERMS = { players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() };
 const FUNDS = 1_000_000n;
+const TO_BOB = { receiver: walletOf(1).address, asset: 0 };
 
 /** Player 0 moves once, and has won. */
 function oneMove(call: RulesCall): RulesAnswer {
@@ -47,11 +48,11 @@ describe("LedgerAccount", () => {
   it("pays, signed by a wallet that shows each field", () =>
     withSequencer(async ({ api, account }) => {
       const alice = await account(0);
-      const receipt = await alice.transfer(balanceOf(0), balanceOf(1), 400n);
+      const receipt = await alice.transfer(balanceOf(0), balanceOf(1), 400n, TO_BOB);
       expect(receipt.nonce).to.equal(0n);
       expect(await (await account(1)).balance(0)).to.include({ amount: FUNDS + 400n });
       const stranger = Wallet.createRandom().address;
-      const opened = await alice.transferToNew(balanceOf(0), stranger, 600n);
+      const opened = await alice.transferToNew(balanceOf(0), stranger, 600n, 0);
       expect(opened.leaves).to.have.length(2);
       expect((await api.leavesOf(stranger.toLowerCase())).leaves).to.have.length(2);
       expect(await alice.balance(0)).to.include({ amount: FUNDS - 1_000n });
@@ -63,7 +64,7 @@ describe("LedgerAccount", () => {
     withSequencer(async ({ account }) => {
       const alice = await account(0);
       const receipts = await Promise.all(
-        [1n, 2n, 3n].map((amount) => alice.transfer(balanceOf(0), balanceOf(1), amount)),
+        [1n, 2n, 3n].map((amount) => alice.transfer(balanceOf(0), balanceOf(1), amount, TO_BOB)),
       );
       expect(receipts.map(({ nonce }) => nonce)).to.deep.equal([0n, 1n, 2n]);
       expect(await alice.balance(0)).to.include({ amount: FUNDS - 6n });
@@ -75,13 +76,12 @@ describe("LedgerAccount", () => {
       const secret = Wallet.createRandom();
       const key = keySigner(nobleSignatures.keyOf(secret.privateKey), VENUE);
       const expiry = BigInt(Math.floor(Date.now() / 1_000) + 3_600);
-      await alice.grantKey({ key: secret.address, expiry, scope: SCOPE.Games, game });
+      await alice.grantKey({ key: secret.address, expiry, scope: SCOPE.Games, game: game.index });
       const [keyed] = await LedgerAccount.of(api, key);
       expect(keyed?.index).to.equal(accountOf(0));
 
-      const opened = await (keyed as LedgerAccount).openSession(balanceOf(0), { ...TERMS, game, stake: 1_000n });
-      const session = opened.leaves[0] as number;
-      await bob.joinSession(session, balanceOf(1), 1_000n);
+      const { session } = await (keyed as LedgerAccount).openSession(balanceOf(0), { ...TERMS, game, stake: 1_000n });
+      await bob.joinSession(session, balanceOf(1));
       expect(await api.session(session)).to.include({ phase: "running", seats: 2, state: "0x01" });
       const refused = await failure((keyed as LedgerAccount).play(session, 0, Uint8Array.of(7)));
       expect(refused.context).to.include({ error: "RULES_REFUSED" });
@@ -90,7 +90,7 @@ describe("LedgerAccount", () => {
       expect(await api.session(session)).to.equal(undefined);
       expect(await alice.balance(0)).to.include({ amount: FUNDS + 1_000n });
 
-      const beyond = await failure((keyed as LedgerAccount).transfer(balanceOf(0), balanceOf(1), 1n));
+      const beyond = await failure((keyed as LedgerAccount).transfer(balanceOf(0), balanceOf(1), 1n, TO_BOB));
       expect(beyond.code).to.equal("LEDGER_REFUSED");
       expect(beyond.context).to.include({ error: "WRONG_SCOPE" });
       await (keyed as LedgerAccount).revokeKey();
@@ -103,7 +103,7 @@ describe("LedgerAccount", () => {
       const key = keySigner(nobleSignatures.keyOf(secret.privateKey), VENUE);
       const expiry = BigInt(Math.floor(Date.now() / 1_000) + 3_600);
       for (const stranger of [0, 1, 2]) {
-        await (await account(stranger)).grantKey({ key: secret.address, expiry, scope: SCOPE.Games, game });
+        await (await account(stranger)).grantKey({ key: secret.address, expiry, scope: SCOPE.Games, game: game.index });
       }
       const indices = async (owner?: string): Promise<readonly number[]> =>
         (await LedgerAccount.of(api, key, owner)).map(({ index }) => index);
@@ -116,9 +116,8 @@ describe("LedgerAccount", () => {
     withSequencer(async ({ api, game }) => {
       const signer = keySigner(nobleSignatures.keyOf(walletOf(0).privateKey), VENUE);
       const alice = new LedgerAccount(api, accountOf(0), signer);
-      const opened = await alice.openSession(balanceOf(0), { ...TERMS, game, stake: 1_000n });
-      const session = opened.leaves[0] as number;
-      const leave = { kind: "SessionLeave", session, player: 0 } as const;
+      const { session } = await alice.openSession(balanceOf(0), { ...TERMS, game, stake: 1_000n });
+      const leave = { kind: "SessionLeave", session: session.index, player: 0 } as const;
       const signed = await alice.signOnly(leave);
       expect(await alice.signOnly(leave)).to.deep.equal(signed);
       expect(await api.session(session)).to.include({ phase: "waiting" });
@@ -130,9 +129,8 @@ describe("LedgerAccount", () => {
   it("joins only at the stake that the player saw", () =>
     withSequencer(async ({ account, game }) => {
       const [alice, bob] = [await account(0), await account(1)];
-      const opened = await alice.openSession(balanceOf(0), { ...TERMS, game, stake: 500n });
-      const session = opened.leaves[0] as number;
-      const error = await failure(bob.joinSession(session, balanceOf(1), 50n));
+      const { session } = await alice.openSession(balanceOf(0), { ...TERMS, game, stake: 500n });
+      const error = await failure(bob.joinSession({ ...session, stake: 50n }, balanceOf(1)));
       expect(error.code).to.equal("OTHER_TERMS");
       expect(error.context).to.include({ found: 500n });
       await alice.leaveSession(session, 0);
@@ -149,7 +147,7 @@ describe("LedgerAccount", () => {
   it("refuses amounts that a transfer cannot carry, and says which can", () =>
     withSequencer(async ({ account }) => {
       const amount = 10n ** 18n + 1n;
-      const error = await failure((await account(0)).transfer(balanceOf(0), balanceOf(1), amount));
+      const error = await failure((await account(0)).transfer(balanceOf(0), balanceOf(1), amount, TO_BOB));
       expect(error.code).to.equal("AMOUNT_NOT_PAYABLE");
       expect(error.context).to.include({ amount, nearest: payable(amount) });
       expect(payable(amount)).to.equal(10n ** 18n);
@@ -157,7 +155,7 @@ describe("LedgerAccount", () => {
 
   it("says why the sequencer refuses a payment", () =>
     withSequencer(async ({ account }) => {
-      const error = await failure((await account(0)).transfer(balanceOf(0), balanceOf(1), FUNDS + 1n));
+      const error = await failure((await account(0)).transfer(balanceOf(0), balanceOf(1), FUNDS + 1n, TO_BOB));
       expect(error.context).to.include({ kind: "Transfer", error: "UNDERFUNDED", nonce: 0n });
     }));
 
@@ -170,16 +168,16 @@ describe("LedgerAccount", () => {
       };
       const signer: LedgerSigner = await walletSigner(walletOf(0), VENUE);
       const alice = new LedgerAccount(new SequencerApi(endpoint, deaf), accountOf(0), signer);
-      const error = await failure(alice.transfer(balanceOf(0), balanceOf(1), 9n));
+      const error = await failure(alice.transfer(balanceOf(0), balanceOf(1), 9n, TO_BOB));
       expect(error.code).to.equal("SEQUENCER_SILENT");
       const receipt = await api.receipt(error.context.hash as string);
       expect(receipt?.nonce).to.equal(0n);
       expect(error.context.nonce).to.equal(0n);
-      const again = await failure(alice.transfer(balanceOf(0), balanceOf(1), 9n));
+      const again = await failure(alice.transfer(balanceOf(0), balanceOf(1), 9n, TO_BOB));
       expect(again.code).to.equal("SIGNED_BEFORE");
       expect(again.context).to.include({ hash: error.context.hash, nonce: 0n });
       expect(await (await account(1)).balance(0)).to.include({ amount: FUNDS + 9n });
-      const wanted = await failure(alice.transfer(balanceOf(0), balanceOf(1), 9n));
+      const wanted = await failure(alice.transfer(balanceOf(0), balanceOf(1), 9n, TO_BOB));
       expect(wanted.context).to.include({ nonce: 1n });
       expect(await (await account(1)).balance(0)).to.include({ amount: FUNDS + 18n });
     }));
@@ -195,25 +193,25 @@ describe("LedgerAccount", () => {
       const alice = new LedgerAccount(api, accountOf(0), { address: signer.address, sign });
       const nonceOf = api.nonce.bind(api);
       api.nonce = async () => 5n;
-      const declined = await alice.transfer(balanceOf(0), balanceOf(1), 1n).catch((error: unknown) => error);
+      const declined = await alice.transfer(balanceOf(0), balanceOf(1), 1n, TO_BOB).catch((error: unknown) => error);
       expect(declined).to.have.property("message", "declined");
       api.nonce = nonceOf;
       declines = false;
       for (const time of [1, 2]) {
-        const error = await failure(alice.transfer(balanceOf(0), balanceOf(1), FUNDS + 1n));
+        const error = await failure(alice.transfer(balanceOf(0), balanceOf(1), FUNDS + 1n, TO_BOB));
         expect(error.context, `time ${time}`).to.include({ error: "UNDERFUNDED", nonce: 0n });
       }
-      expect(await alice.transfer(balanceOf(0), balanceOf(1), 1n)).to.include({ nonce: 0n });
-      const late = await failure(alice.transfer(balanceOf(0), balanceOf(1), FUNDS + 1n));
+      expect(await alice.transfer(balanceOf(0), balanceOf(1), 1n, TO_BOB)).to.include({ nonce: 0n });
+      const late = await failure(alice.transfer(balanceOf(0), balanceOf(1), FUNDS + 1n, TO_BOB));
       expect(late.context).to.include({ error: "UNDERFUNDED", nonce: 1n });
     }));
 
   it("signs for no nonce before one that it has signed for, whatever the sequencer says", () =>
     withSequencer(async ({ api, account }) => {
       const alice = await account(0);
-      for (const amount of [1n, 2n]) await alice.transfer(balanceOf(0), balanceOf(1), amount);
+      for (const amount of [1n, 2n]) await alice.transfer(balanceOf(0), balanceOf(1), amount, TO_BOB);
       api.nonce = async () => 0n;
-      const error = await failure(alice.transfer(balanceOf(0), balanceOf(1), 3n));
+      const error = await failure(alice.transfer(balanceOf(0), balanceOf(1), 3n, TO_BOB));
       expect(error.code).to.equal("NONCE_WENT_BACK");
       expect(error.context).to.include({ nonce: 0n, signed: 1n });
     }));

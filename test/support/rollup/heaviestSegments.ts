@@ -8,13 +8,13 @@ import { executeSegment, type SegmentResult } from "../../../protocol/ledger/seg
 import {
   TRANSACTIONS,
   TransactionDigests,
-  encodeTransaction,
+  placedAt,
   type Transaction,
   type TransactionKind,
 } from "../../../protocol/ledger/transactions";
 import type { Multiproof } from "../../../protocol/ledger/tree";
 import { TREE_CAPACITY } from "../../../protocol/ledger/ledgerView";
-import { DOMAIN, TIME, contextOf, crypto, player, segmentOf, sign } from "../ledger";
+import { DOMAIN, TIME, contextOf, crypto, player, segmentOf, sign, forcedIn } from "../ledger";
 import { FullTree, nonZero } from "../../rollup/fullTree";
 import { Random } from "../random";
 
@@ -97,6 +97,7 @@ class Maker {
   constructor(
     private readonly random: Random,
     private readonly domain: typeof DOMAIN,
+    private readonly long: readonly string[] = [],
   ) {
     this.tree = new FullTree(random);
   }
@@ -122,8 +123,15 @@ class Maker {
     return this.tree.plant({ kind: "Balance", account, asset: ASSET, amount: AMOUNT });
   }
 
-  item(kind: "Item" | "Allowance" = "Item", account = this.account(), id = this.id): number {
-    return this.tree.plant({ kind, account, id, amount: 0x11_22_33_44_55_66_77n });
+  item(kind: "Item" | "Allowance" = "Item", account = this.account(), receive = ASSET): number {
+    const offer = { amount: 0x11_22_33_44_55n, receive, price: PAID, until: (1n << 64n) - 1n };
+    return this.tree.plant({
+      kind,
+      account,
+      id: this.id,
+      amount: 0x11_22_33_44_55_66_77n,
+      ...(kind === "Item" && { offer }),
+    });
   }
 
   private readonly id = BigInt(`0x${"5a".repeat(32)}`);
@@ -163,6 +171,7 @@ class Maker {
       opening: (1n << 256n) - 1n,
       balances: waiting ? [...balances.slice(0, PLAYERS - 1), 0] : balances,
       state: nonZero(this.random, waiting ? SETUP_BYTES : STATE_BYTES),
+      items: Array<bigint>(waiting ? PLAYERS - 1 : 0).fill(this.id),
     };
     return { index: this.tree.plant(session), balances };
   }
@@ -202,11 +211,16 @@ class Maker {
         const item = this.item();
         return one({ kind, item, amount: 0x11_22_33_44_55n }, item);
       }
-      case "ItemSwap": {
-        const [item, pay] = [this.item(), this.balance()];
-        const receive = this.balance(of(item));
-        const into = this.item("Item", of(pay));
-        return one({ kind, item, into, amount: 0x11_22_33_44_55n, pay, receive, price: PAID }, item, pay);
+      case "ItemOffer": {
+        const item = this.item();
+        return one({ kind, item, amount: 0x11_22n, receive: this.balance(of(item)), price: PAID, until: TIME }, item);
+      }
+      case "ItemSwap":
+      case "ItemBuy": {
+        const [receive, pay] = [this.balance(), this.balance()];
+        const [item, into] = [this.item("Item", of(receive), receive), this.item("Item", of(pay))];
+        const signers = kind === "ItemSwap" ? [item, pay] : [pay];
+        return one({ kind, item, into, amount: 0x11_22_33_44_55n, pay, receive, price: PAID }, ...signers);
       }
       case "ItemWithdraw": {
         const item = this.item("Item", this.account(true));
@@ -226,12 +240,25 @@ class Maker {
         const balance = this.balance();
         const [moveSeconds, lifeSeconds] = [MOVE_SECONDS, LIFE_SECONDS];
         const game = this.game("garbage");
-        return one({ kind, balance, game, stake: PAID, players: 8, moveSeconds, lifeSeconds, setup: move }, balance);
+        return one(
+          {
+            kind,
+            balance,
+            game,
+            stake: PAID,
+            players: 8,
+            moveSeconds,
+            lifeSeconds,
+            setup: move,
+            item: this.item("Item", of(balance)),
+          },
+          balance,
+        );
       }
       case "SessionJoin": {
         const { index, balances } = this.session(WAITING, "garbage");
         const balance = balances[PLAYERS - 1] as number;
-        return one({ kind, session: index, balance }, balance);
+        return one({ kind, session: index, balance, item: this.item("Item", of(balance)) }, balance);
       }
       case "SessionLeave": {
         const { index, balances } = this.session(WAITING, "garbage");
@@ -252,8 +279,15 @@ class Maker {
     }
   }
 
-  signed(kind: TransactionKind): readonly [Transaction, ...Uint8Array[]] {
+  /** The heaviest transaction of a kind, in which the fields of `long` name the longest leaves instead. */
+  private misnamed(kind: TransactionKind): ReturnType<Maker["transaction"]> {
     const { transaction, accounts } = this.transaction(kind);
+    const others = this.long.map((name) => [name, this.session(RUNNING, "garbage").index] as const);
+    return { transaction: { ...transaction, ...Object.fromEntries(others) }, accounts };
+  }
+
+  signed(kind: TransactionKind): readonly [Transaction, ...Uint8Array[]] {
+    const { transaction, accounts } = this.misnamed(kind);
     const signatures = accounts.map((account) => {
       const { key } = player(this.accounts.get(account) as number);
       const { nonce } = this.tree.peek(account) as LeafOf<"Account">;
@@ -278,11 +312,16 @@ class Maker {
       case "Malformed":
         return encodeEntry({ kind: "Forced", queuedAt, sender: to, body: nonZero(this.random, MAX_FORCED_BYTES) });
       default: {
-        const { transaction, accounts } = this.transaction(part.slice("Forced".length) as TransactionKind);
+        const { transaction, accounts } = this.misnamed(part.slice("Forced".length) as TransactionKind);
         const account = accounts[0] === undefined ? undefined : (this.tree.peek(accounts[0]) as LeafOf<"Account">);
         const signer = accounts[0] === undefined ? undefined : player(this.accounts.get(accounts[0]) as number);
         const sender = account === undefined ? to : (signer?.address ?? to);
-        return encodeEntry({ kind: "Forced", queuedAt, sender, body: encodeTransaction(transaction) });
+        return encodeEntry({
+          kind: "Forced",
+          queuedAt,
+          sender,
+          body: forcedIn({ committedLeaf: (index) => this.tree.peek(index) }, transaction, account?.nonce),
+        });
       }
     }
   }
@@ -309,13 +348,22 @@ export function mostOf(part: Part): number {
 /**
  * A segment of these parts, each the heaviest of its kind, over different leaves of a full tree. Entries come first.
  * @param free Number of unused indices; by default more than needed.
+ * @param long Fields that name a running session instead of their own leaf; `at` does so for a single `SessionOpen`.
  */
-export function heavySegment(parts: readonly Part[], seed = 1, domain = DOMAIN, free?: number): HeavySegment {
-  const maker = new Maker(new Random(seed), domain);
+export function heavySegment(
+  parts: readonly Part[],
+  seed = 1,
+  domain = DOMAIN,
+  free?: number,
+  long: readonly string[] = [],
+): HeavySegment {
+  const maker = new Maker(new Random(seed), domain, long);
   if (free !== undefined) maker.tree.nextLeaf = TREE_CAPACITY - free;
   const entries = parts.flatMap((part) => (isTransaction(part) ? [] : [maker.entry(part)]));
   const transactions = parts.flatMap((part) => (isTransaction(part) ? [maker.signed(part)] : []));
-  const body = segmentOf(entries.length, ...transactions);
+  const plain = segmentOf(entries.length, ...transactions);
+  const at = long.includes("at") ? maker.session(RUNNING, "garbage").index : undefined;
+  const body = at === undefined ? plain : Uint8Array.of(0, ...placedAt(at, plain.subarray(1)));
   const { tree } = maker;
   const queue = 0x11_22_33_44n;
   const digests = new TransactionDigests(crypto, getBytes(TypedDataEncoder.hashDomain(domain)));

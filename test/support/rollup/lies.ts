@@ -65,9 +65,9 @@ async function postScene() {
   const game = { gameId: 1n, rules: getBytes(rules), asset: 0, rakeBps: 100 } as const;
   await layer2.enqueue({ kind: "ListGame", queuedAt: 0n, ...game });
   await layer2.post(await layer2.draft([bodyOf(layer2, 3)]));
-  const open = { kind: "SessionOpen", balance: ALICE.balance, game: GAME, stake: STAKE, players: 2 } as const;
+  const open = { kind: "SessionOpen", item: 0, balance: ALICE.balance, game: GAME, stake: STAKE, players: 2 } as const;
   const terms = { moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() };
-  const join = { kind: "SessionJoin", session: SESSION, balance: BOB.balance } as const;
+  const join = { kind: "SessionJoin", item: 0, session: SESSION, balance: BOB.balance } as const;
   const { key: alice } = player(ALICE.number);
   const { key: bob } = player(BOB.number);
   const session = bodyOf(layer2, 0, [alice, { ...open, ...terms }, 0n], [bob, join, 0n]);

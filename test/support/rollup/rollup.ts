@@ -34,6 +34,7 @@ import type {
 } from "../../../typechain-types";
 import { deploy, deployGatewayFrom } from "../crosschain";
 import { crypto, leafContextIn, player, segmentOf, signerAccountIn, type Seen } from "../ledger";
+import { NO_HALT, type Halt } from "../../../protocol/ledger/gameClock";
 
 export const HOUR = 3_600n;
 export const DAY = 86_400n;
@@ -230,11 +231,9 @@ export interface PostedBatch extends Draft {
 export interface DraftOptions {
   readonly time?: bigint;
   readonly queueTime?: bigint;
-  readonly movesHalt?: bigint;
+  readonly movesHalt?: Halt;
   readonly answer?: (call: RulesCall) => RulesAnswer;
 }
-
-const NO_HALT = (1n << 64n) - 1n;
 
 /** A state that differs from the true one. */
 export const falsified = (state: StateHeader): StateHeader => ({ ...state, root: crypto.keccak256(state.root) });

@@ -12,13 +12,13 @@ import { firstBatch } from "../../../relayer/rollup/rollupCalls";
 import type { SignatureRecovery } from "../../../relayer/rollup/signatureBatch";
 import { TIME, digests, player, run, segmentOf, sign } from "../ledger";
 import { Random } from "../random";
+import { NO_HALT } from "../../../protocol/ledger/gameClock";
 
 const PLAYERS = 4;
 const SEGMENTS = 2;
 const TRANSFERS = 4;
 /** Time between two batches. */
 export const INTERVAL = 15n;
-const NO_HALT = 2n ** 64n - 1n;
 
 type LedgerCrypto = Awaited<ReturnType<typeof createLedgerCrypto>>;
 

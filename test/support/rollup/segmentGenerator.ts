@@ -5,14 +5,18 @@ import type { Ledger } from "../../../protocol/ledger/ledger";
 import {
   TRANSACTIONS,
   encodeTransaction,
+  placedAt,
   type LeafContext,
   type SignerAccount,
   type Transaction,
+  type TransactionOf,
 } from "../../../protocol/ledger/transactions";
 import { floorAmount } from "../../../protocol/ledger/wireFormat";
-import { TIME, leafContextIn, player, zeros } from "../ledger";
+import { TIME, leafContextIn, player, zeros, forcedIn } from "../ledger";
 import { SAMPLES } from "../gameRules";
 import type { Random } from "../random";
+import { NO_HALT, type Halt } from "../../../protocol/ledger/gameClock";
+import { isFree } from "../../../protocol/ledger/sessions";
 
 /** Six players, each of whom can sign for its own accounts. */
 export const PLAYERS = Array.from({ length: 6 }, (_, number) => player(number));
@@ -66,7 +70,7 @@ export interface GeneratedSegment {
   readonly parts: readonly Uint8Array[];
   readonly time: bigint;
   readonly queueTime: bigint;
-  readonly movesHalt: bigint;
+  readonly movesHalt: Halt;
   /** Number of available entries that the batch leaves for later. */
   readonly leftBehind: number;
 }
@@ -75,6 +79,7 @@ export interface GeneratedSegment {
 export class SegmentGenerator {
   /** Clock of the current batch. */
   private time = TIME;
+  private halt = NO_HALT;
   private nonces = new Map<number, bigint>();
 
   constructor(
@@ -98,12 +103,22 @@ export class SegmentGenerator {
       parts: random.below(10) === 0 ? this.spoilt(parts) : parts,
       time,
       queueTime: time - BigInt(random.below(2)),
-      movesHalt: time + BigInt(random.pick([0, 1, 1_000_000, 1_000_000, 1_000_000, 1_000_000])),
+      movesHalt: this.nextHalt(),
       leftBehind: entries.length === 0 ? 0 : random.pick([0, 0, 0, random.below(entries.length)]),
     };
     // The clock ends sessions: most of them should continue for a while.
     this.time += BigInt(random.pick([0, 0, 0, 1, 100, 100, 7_200, 7_201, 100_000, 1_000_000]));
     return segment;
+  }
+
+  /** The latest halt; now and then a new one, which begins about now. */
+  private nextHalt(): Halt {
+    const { random, halt, time } = this;
+    if (time > halt.to + 100n && random.below(6) === 0) {
+      const from = time + random.pick([-50n, 0n, 1n, 100n]);
+      this.halt = { from, to: from + random.pick([1n, 50n, 7_200n]), before: halt.before + halt.to - halt.from };
+    }
+    return this.halt;
   }
 
   /** Bytes that are no transactions, or damaged ones. */
@@ -130,7 +145,24 @@ export class SegmentGenerator {
     const transaction = this.transaction();
     const count = TRANSACTIONS[transaction.kind].signatures;
     const signatures = Array.from({ length: count }, (_, index) => this.signature(transaction, index));
-    return Uint8Array.from([encodeTransaction(transaction), ...signatures].flatMap((bytes) => [...bytes]));
+    const signed = Uint8Array.from([encodeTransaction(transaction), ...signatures].flatMap((bytes) => [...bytes]));
+    const isPlaced = this.random.below(transaction.kind === "SessionOpen" ? 2 : 300) === 0;
+    const at = isPlaced ? this.free() : undefined;
+    return at === undefined ? signed : placedAt(at, signed);
+  }
+
+  /** Mostly a leaf that a new session can take, if there is one. */
+  private free(): number | undefined {
+    if (this.random.below(6) === 0) return this.index();
+    for (let index = this.ledger.nextLeaf - 1; index > 0; index--) if (isFree(this.ledger.leaf(index))) return index;
+    return undefined;
+  }
+
+  /** Now and then an item, mostly of the balance's account. */
+  private shown(balance: number): number {
+    if (this.random.below(4) !== 0) return 0;
+    if (this.random.below(6) === 0) return this.of("Item");
+    return this.find((leaf) => leaf.kind === "Item" && leaf.account === this.holder(balance)) ?? 0;
   }
 
   /** An index that often has the kind that a field requires. */
@@ -168,7 +200,7 @@ export class SegmentGenerator {
   private entry(): Uint8Array {
     const { random } = this;
     const to = random.pick(PLAYERS).address;
-    const queuedAt = this.time - BigInt(random.pick([0, 1, 50, 100, 8_000]));
+    const queuedAt = this.time - BigInt(random.pick([-100, 0, 1, 50, 100, 8_000]));
     const id = BigInt(1 + random.below(3));
     switch (random.below(7)) {
       case 0:
@@ -216,7 +248,10 @@ export class SegmentGenerator {
     const account = this.account(this.accountOf(transaction, 0));
     const nonce = (account?.nonce ?? 0n) + random.pick([0n, 0n, -1n, 1n, 5n, 2n ** 32n]);
     const lastNonce = random.below(3) === 0 && nonce >= 0n ? nonce : undefined;
-    const bytes = forcedBytes(transaction, lastNonce);
+    const bytes =
+      random.below(3) === 0
+        ? forcedBytes(transaction, lastNonce, random.pick([undefined, undefined, new Uint8Array(32), random.bytes(32)]))
+        : forcedIn(this.ledger, transaction, lastNonce);
     const body = random.below(8) === 0 ? bytes.subarray(0, random.below(bytes.length)) : bytes;
     return { sender: account === undefined || random.below(5) === 0 ? stranger : account.owner, body };
   }
@@ -235,6 +270,8 @@ export class SegmentGenerator {
       () => this.itemTransfer(),
       () => ({ kind: "ItemBurn", item: this.of("Item"), amount: this.items() }),
       () => this.swap(),
+      () => this.offer(),
+      () => this.buy(),
       () => ({ kind: "ItemWithdraw", item: this.of("Item"), amount: this.items() }),
       () => ({
         kind: "GrantKey",
@@ -270,13 +307,36 @@ export class SegmentGenerator {
   }
 
   /** An item in exchange for a balance of another account. */
-  private swap(): Transaction {
+  private swap(): TransactionOf<"ItemSwap"> {
     const item = this.of("Item");
     const pay = this.of("Balance");
     const seller = this.holder(item);
     const receive = this.find((leaf) => leaf.kind === "Balance" && leaf.account === seller) ?? this.of("Balance");
     const into = this.random.below(2) === 0 ? 0 : this.like(item, this.holder(pay) ?? 0);
     return { kind: "ItemSwap", item, into, amount: this.share(item), pay, receive, price: this.small() };
+  }
+
+  private offer(): Transaction {
+    const { item, amount, receive, price } = this.swap();
+    const until = this.time + this.random.pick([0n, 100n, 10_000_000n, 10_000_000n]);
+    return { kind: "ItemOffer", item, amount, receive, price, until };
+  }
+
+  /** Mostly on the terms of an offer. */
+  private buy(): Transaction {
+    const any = { ...this.swap(), kind: "ItemBuy" } as const;
+    const item = this.find((leaf) => leaf.kind === "Item" && leaf.offer !== undefined);
+    if (item === undefined) return any;
+    const { amount, receive, price } = (this.ledger.leaf(item) as LeafOf<"Item">).offer!;
+    const other = this.random.pick([
+      {},
+      {},
+      {},
+      { amount: 1n },
+      { price: 1n },
+      { into: this.like(item, this.holder(any.pay) ?? 0) },
+    ]);
+    return { ...any, item, into: 0, amount, receive, price, ...other };
   }
 
   /** All pieces of an item, or some. */
@@ -297,20 +357,23 @@ export class SegmentGenerator {
     const { random } = this;
     const game = this.of("Game");
     const rules = this.rulesOf(game);
+    const balance = this.of("Balance");
     return {
       kind: "SessionOpen",
-      balance: this.of("Balance"),
+      item: this.shown(balance),
+      balance,
       game,
       stake: random.below(8) === 0 ? this.amount() : BigInt(random.below(20)),
       players: random.below(6) === 0 ? random.pick([1, 2, 3, 8, 9]) : (rules?.players ?? 2),
-      moveSeconds: random.pick([7_199, 7_200, 7_200, 7_200, 7_200]),
+      moveSeconds: random.pick([3_599, 3_600, 7_200, 7_200, 7_200]),
       lifeSeconds: random.pick([719_999, 720_000, 720_000, 720_000, 7_776_000, 7_776_001]),
       setup: rules?.setup(random) ?? random.bytes(random.below(256)),
     };
   }
 
   private join(): Transaction {
-    return { kind: "SessionJoin", session: this.session(0), balance: this.of("Balance") };
+    const balance = this.of("Balance");
+    return { kind: "SessionJoin", session: this.session(0), balance, item: this.shown(balance) };
   }
 
   private move(): Transaction {
@@ -383,9 +446,10 @@ export class SegmentGenerator {
     if ("account" in transaction) return transaction.account;
     if (transaction.kind === "ItemSwap" && index === 1) return this.holder(transaction.pay);
     if ("from" in transaction) return this.holder(transaction.from);
+    if (transaction.kind === "ItemBuy") return this.holder(transaction.pay);
+    if ("balance" in transaction) return this.holder(transaction.balance);
     if ("item" in transaction) return this.holder(transaction.item);
     if ("allowance" in transaction) return this.holder(transaction.allowance);
-    if ("balance" in transaction) return this.holder(transaction.balance);
     if (transaction.kind === "SessionLeave" || transaction.kind === "SessionMove") {
       const session = this.ledger.leaf(transaction.session);
       return session?.kind === "Session" ? this.holder(session.balances[transaction.player] ?? 0) : undefined;

@@ -53,7 +53,7 @@ export interface SegmentVector {
     readonly time: string;
     readonly queueTime: string;
     readonly queueTo: string;
-    readonly movesHalt: string;
+    readonly movesHalt: { readonly from: string; readonly to: string; readonly before: string };
   };
   readonly body: string;
   readonly witness: {

@@ -9,13 +9,14 @@ import { SequencerApi } from "../../../sdk/rollup/sequencerApi";
 import { ACCOUNTS, type LocalNetwork } from "../../../devnet/network";
 import { Random } from "../../support/random";
 import { deployMock } from "./mocks";
+import type { SessionId } from "../../../sdk/rollup/terms";
 
 interface Burner {
   /** Asks from the burner's own network address. */
   readonly api: SequencerApi;
   readonly signer: LedgerSigner;
   account: LedgerAccount;
-  readonly session: number;
+  readonly session: SessionId;
   readonly player: number;
 }
 
@@ -94,21 +95,20 @@ export class Burners {
     const purse = await deposited(api);
     const paid = async (own: SequencerApi): Promise<Opened> => {
       const wallet = Wallet.createRandom();
-      const { leaves } = await purse.account.transferToNew(purse.balance, wallet.address, 1n);
+      const { leaves } = await purse.account.transferToNew(purse.balance, wallet.address, 1n, ASSET.BNB);
       const [index, balance] = [leaves[0] as number, leaves[1] as number];
       const signer = await walletSigner(wallet, domain);
       return { api: own, signer, account: new LedgerAccount(own, index, signer), balance };
     };
     const open = deposits === "each" ? deposited : paid;
-    const { index: game } = await until(async () => (await api.games()).find((each) => each.gameId === gameId));
+    const game = await until(async () => (await api.games()).find((each) => each.gameId === gameId));
 
     const burners: Burner[] = [];
     for (let table = 0; table < TABLES; table++) {
       const first = await open(apiFrom(2 * table + 1));
       const second = await open(apiFrom(2 * table + 2));
-      const { leaves } = await first.account.openSession(first.balance, { game, ...TERMS });
-      const session = leaves[0] as number;
-      await second.account.joinSession(session, second.balance, TERMS.stake);
+      const { session } = await first.account.openSession(first.balance, { game, ...TERMS });
+      await second.account.joinSession(session, second.balance);
       for (const [player, { api: own, signer, account }] of [first, second].entries()) {
         burners.push({ api: own, signer, account, session, player });
       }

@@ -11,6 +11,7 @@ import { Random } from "../../support/random";
 import { ACCOUNTS, type LocalNetwork } from "../../../devnet/network";
 import type { Actor } from "./actor";
 import type { Journal } from "./journal";
+import type { GameTerms } from "../../../sdk/rollup/terms";
 
 interface Gamer {
   readonly address: string;
@@ -50,7 +51,7 @@ export class Gamers {
   /** Leaves of acknowledged exits. */
   readonly exits: number[] = [];
   private players: readonly Gamer[] = [];
-  private game = 0;
+  private game!: GameTerms;
   private readonly client: RollupClient;
   private readonly api: SequencerApi;
 
@@ -108,7 +109,7 @@ export class Gamers {
     }
     const game = (await this.api.games()).find(({ gameId, asset }) => gameId === TIC_TAC_TOE && asset === ASSET.BNB);
     if (game === undefined) throw new Error("the game is not on layer 2");
-    this.game = game.index;
+    this.game = game;
     this.players = players;
   }
 
@@ -141,16 +142,18 @@ export class Gamers {
     }
     if (action < 5) return this.play(me, other);
     const amount = BigInt(1 + random.below(LARGEST_PAYMENT)) * PAYMENT_UNIT;
-    await this.keep("Transfer", me.account.transfer(me.balance, other.balance, amount));
+    await this.keep(
+      "Transfer",
+      me.account.transfer(me.balance, other.balance, amount, { receiver: other.address, asset: ASSET.BNB }),
+    );
   }
 
   private async play(me: Gamer, other: Gamer): Promise<void> {
-    const open = await this.keep(
+    const { session } = await this.keep(
       "SessionOpen",
       me.account.openSession(me.balance, { game: this.game, stake: STAKE, ...TERMS }),
     );
-    const session = open.leaves[0] as number;
-    await this.keep("SessionJoin", other.account.joinSession(session, other.balance, STAKE));
+    await this.keep("SessionJoin", other.account.joinSession(session, other.balance));
     for (const [player, cell] of MOVES) {
       await this.keep("SessionMove", [me, other][player]!.account.play(session, player, Uint8Array.of(cell)));
     }
@@ -172,7 +175,7 @@ export class Gamers {
     }
   }
 
-  private async keep(kind: string, sent: Promise<Receipt>): Promise<Receipt> {
+  private async keep<Kept extends Receipt>(kind: string, sent: Promise<Kept>): Promise<Kept> {
     const receipt = await sent;
     this.journal.note(kind, receipt);
     return receipt;

@@ -1,5 +1,5 @@
 import { TypedDataEncoder, getBytes, hexlify } from "ethers";
-import { Ledger } from "../../../protocol/ledger/ledger";
+import { Ledger, type Undo } from "../../../protocol/ledger/ledger";
 import { RESULT } from "../../../protocol/ledger/result";
 import {
   TransactionDigests,
@@ -14,6 +14,8 @@ import { bodyOf } from "../../support/rollup/segmentBody";
 import { Twins } from "../../support/rollup/twins";
 import { Random } from "../../support/random";
 import { DOMAIN } from "../../support/ledger";
+import { decodeLeaf } from "../../../protocol/ledger/leaves";
+import { isFree } from "../../../protocol/ledger/sessions";
 
 /**
  * Differential fuzzing: executes generated segments in Solidity and in TypeScript, and compares state, results and
@@ -61,6 +63,12 @@ async function smallest(
   return { segment: least, difference };
 }
 
+/** Number of sessions that a segment has opened in leaves that were used before. */
+function reopenedBy({ leaves, nextLeaf }: Undo, ledger: Ledger): number {
+  const freed = [...leaves].filter(([index, bytes]) => index < nextLeaf && isFree(bytes && decodeLeaf(bytes)));
+  return freed.filter(([index]) => ledger.committedLeaf(index)?.kind === "Session").length;
+}
+
 async function main(): Promise<void> {
   const twins = await Twins.deploy();
   const crypto = await createLedgerCrypto();
@@ -76,6 +84,7 @@ async function main(): Promise<void> {
 
   const results = new Map<number, number>();
   let executed = 0;
+  let reopened = 0;
   let shown = performance.now();
   let seed = FIRST_SEED;
   const show = (): void => console.log(`${executed} of ${TRANSACTIONS} transactions and entries, seed ${seed}`);
@@ -97,6 +106,7 @@ async function main(): Promise<void> {
         return;
       }
       for (const result of compared.results) results.set(result, (results.get(result) ?? 0) + 1);
+      reopened += reopenedBy(compared.undo, ledger);
       executed += compared.results.length;
       if (performance.now() - shown > PROGRESS_MS) {
         shown = performance.now();
@@ -105,6 +115,7 @@ async function main(): Promise<void> {
     }
   }
   show();
+  console.log(`sessions in reused leaves: ${reopened}`);
   for (const [name, value] of Object.entries(RESULT)) console.log(`${name}: ${results.get(value) ?? 0}`);
 }
 

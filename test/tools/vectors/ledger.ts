@@ -50,7 +50,7 @@ function someLeafContext(kind: TransactionKind): LeafContext {
     ...{ receiver: player(2).address, asset: 3, id: (1n << 255n) + 7n },
     ...{ gameId: 9n, rules: RULES, rakeBps: 250, stake: (1n << 127n) + 1n },
     ...{ players: 3, moveSeconds: 7_200, lifeSeconds: 720_000, setup: Uint8Array.of(5, 0, 5) },
-    ...{ opening: (1n << 254n) + 5n, seller: player(6).address },
+    ...{ opening: (1n << 254n) + 5n, seller: player(6).address, items: new Uint8Array(64).fill(3) },
   };
   return Object.fromEntries(
     Object.keys(TRANSACTIONS[kind].leafContext).map((name) => [name, some[name]]),
@@ -79,13 +79,16 @@ function transactions(): readonly unknown[] {
       moveSeconds: 7_200,
       lifeSeconds: 7_776_000,
       setup: Uint8Array.from({ length: 255 }, (_, i) => i),
+      item: 10,
     },
-    SessionJoin: { session: 6, balance: 4 },
+    SessionJoin: { session: 6, balance: 4, item: 0 },
     SessionLeave: { session: 6, player: 1 },
     SessionMove: { session: 6, player: 0, move: new Uint8Array() },
     SessionTimeout: { session: 6 },
     SessionSettle: { session: 4_294_967_295 },
     CollectFees: { game: 5 },
+    ItemOffer: { item: 10, amount: 2n, receive: 2, price: 10n ** 18n, until: 1_800_000_000n },
+    ItemBuy: { item: 10, into: 0, amount: 2n, pay: 4, receive: 2, price: 10n ** 18n },
   };
   return Object.entries(all).map(([kind, fields], number) => {
     const transaction = { kind, ...fields } as Transaction;
@@ -109,6 +112,13 @@ function leaves(): readonly unknown[] {
     { kind: "Account", owner, nonce: 5n, key: player(1).address, keyExpiry: 1_900_000_000n, keyScope: 5, keyGame: 9 },
     { kind: "Balance", account: 1, asset: 70_000, amount: (1n << 128n) - 1n },
     { kind: "Item", account: 1, id: (1n << 256n) - 2n, amount: 1n },
+    {
+      kind: "Item",
+      account: 1,
+      id: 3n,
+      amount: 5n,
+      offer: { amount: 2n, receive: 2, price: 9n, until: 1_800_000_000n },
+    },
     { kind: "Allowance", account: 4_000_000_000, id: 3n, amount: (1n << 64n) - 1n },
     { kind: "Game", gameId: 12n, rules: RULES, asset: 1, rakeBps: 1_000, fees: 77n },
     {
@@ -125,6 +135,7 @@ function leaves(): readonly unknown[] {
       opening: (1n << 255n) + 6n,
       balances: [2, 4, 0],
       state: Uint8Array.of(1, 2, 3),
+      items: [1n << 200n, 0n],
     },
     { kind: "Exit", owner, asset: 0, amount: 10n ** 20n },
     { kind: "ItemExit", owner, id: 1n << 200n, amount: 9n },

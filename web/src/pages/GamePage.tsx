@@ -12,6 +12,7 @@ import { BrowserKeyNote } from "./BrowserKeyNote";
 import { KeyChoices } from "./KeyChoices";
 import { Starting } from "./Starting";
 import { Problem, useAttempt } from "./useAttempt";
+import { tableName } from "../play/tableName";
 
 /** Page of one game: a practice board, and buttons to play against another person. */
 export function GamePage({ game }: { readonly game: GamePageInfo }) {
@@ -29,7 +30,7 @@ export function GamePage({ game }: { readonly game: GamePageInfo }) {
       const found = invites.value ? undefined : await findTable(server, ready, guest, game.name);
       const table = found ?? (await openTable(ready, guest, game.name));
       if (invites.value) rememberPrivate(table);
-      go(`/table/${table}`);
+      go(`/table/${tableName(table)}`);
     });
   const press = (invitesFriend: boolean): void => {
     invites.value = invitesFriend;

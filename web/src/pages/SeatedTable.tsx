@@ -12,11 +12,13 @@ import { isPrivate } from "../privateTables";
 import { sentenceOf } from "../words";
 import { BrowserKeyNote } from "./BrowserKeyNote";
 import { Problem, useAttempt, type Attempt } from "./useAttempt";
+import type { SessionId } from "../../../sdk/rollup/terms";
+import { tableName } from "../play/tableName";
 
 interface SeatedTableProps<View, Choice> {
   readonly known: KnownGame<View, Choice>;
   readonly guest: Guest;
-  readonly session: number;
+  readonly session: SessionId;
 }
 
 /** A table as a seated player sees it, from waiting to the end. */
@@ -100,10 +102,8 @@ function useTable<View, Choice>({ known, guest, session }: SeatedTableProps<View
     const poll = (): void => own.poll();
     for (const event of ["online", "pageshow", "focus"]) addEventListener(event, poll, { signal });
     document.addEventListener("visibilitychange", poll, { signal });
-    // Errors are ignored: if this fails, another player's page pays the pot.
-    addEventListener("pagehide", () => void own.close().catch(() => undefined), { signal });
     return () => closed.abort();
-  }, [session]);
+  }, [session.opening]);
   return { table, now: view.value };
 }
 
@@ -147,7 +147,7 @@ function turnOf({ isSending, deadline }: TableView<unknown>, isYours: boolean, i
 
 interface WaitingProps<View, Choice> {
   readonly known: KnownGame<View, Choice>;
-  readonly session: number;
+  readonly session: SessionId;
   readonly stake: bigint;
   readonly leave: () => Promise<void>;
 }
@@ -155,7 +155,7 @@ interface WaitingProps<View, Choice> {
 function Waiting<View, Choice>({ known, session, stake, leave }: WaitingProps<View, Choice>) {
   const attempt = useAttempt();
   const isCopied = useSignal(false);
-  const link = `${location.origin}/table/${session}`;
+  const link = `${location.origin}/table/${tableName(session)}`;
   const share = async (): Promise<void> => {
     if (typeof navigator.share === "function") {
       // Closing the share dialog is not an error.
@@ -182,8 +182,8 @@ function Waiting<View, Choice>({ known, session, stake, leave }: WaitingProps<Vi
         </div>
         <Problem error={attempt.error} />
         <p class="muted" role="status">
-          The game begins by itself as soon as somebody sits down. From then on each move has two hours: whoever lets
-          them pass has lost.
+          The game begins by itself as soon as somebody sits down. From then on each move has an hour: whoever lets them
+          pass has lost.
         </p>
       </section>
       <section class="practice" aria-label="Practice">

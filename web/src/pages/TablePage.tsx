@@ -14,6 +14,8 @@ import { Stakes } from "./GamePage";
 import { KeyChoices } from "./KeyChoices";
 import { SeatedTable } from "./SeatedTable";
 import { Problem, useAttempt, type Attempt } from "./useAttempt";
+import type { SessionId, ShownSession } from "../../../sdk/rollup/terms";
+import { tableName } from "../play/tableName";
 
 /** Clicks are ignored for this time after the page appears: they were meant for the previous page. */
 const ARM_MS = 700;
@@ -22,20 +24,21 @@ const LOOK_AGAIN_MS = 3_000;
 /** The states of a table's page. */
 type Scene =
   | { readonly kind: "loading" }
-  | { readonly kind: "invited"; readonly game: GameName }
+  | { readonly kind: "invited"; readonly game: GameName; readonly session: ShownSession }
   | { readonly kind: "locked" }
-  | { readonly kind: "elsewhere"; readonly game: GameName; readonly guest: Guest }
-  | { readonly kind: "seated"; readonly game: GameName; readonly guest: Guest }
+  | { readonly kind: "elsewhere"; readonly game: GameName; readonly guest: Guest; readonly session: SessionId }
+  | { readonly kind: "seated"; readonly game: GameName; readonly guest: Guest; readonly session: SessionId }
   | { readonly kind: Obstacle }
   | { readonly kind: "failed"; readonly why: string };
 
-export function TablePage({ session }: { readonly session: number }) {
-  const { scene: now, isArmed, seat, refresh } = useScene(session);
+/** @param name Name of a table (`tableName`), or a leaf for whichever table is there now. */
+export function TablePage({ name }: { readonly name: string }) {
+  const { scene: now, isArmed, seat, refresh } = useScene(name);
   const attempt = useAttempt();
-  const sit = (game: GameName, withPasskey = true): Promise<void> =>
+  const sit = (session: ShownSession, withPasskey = true): Promise<void> =>
     attempt.run(async () => {
       const guest = await becomePlayer({ withPasskey });
-      if (!(await joinTable(requireNetwork(), guest, session, game))) throw new ServerError("WRONG_PHASE");
+      if (!(await joinTable(guest, session))) throw new ServerError("WRONG_PHASE");
       await refreshPurse(guest);
       await refresh(guest);
     });
@@ -44,11 +47,11 @@ export function TablePage({ session }: { readonly session: number }) {
     case "loading":
       return <p class="muted">Looking at the table…</p>;
     case "seated":
-      return withGame(now.game, (known) => <SeatedTable known={known} guest={now.guest} session={session} />);
+      return withGame(now.game, (known) => <SeatedTable known={known} guest={now.guest} session={now.session} />);
     case "elsewhere":
-      return <Elsewhere attempt={attempt} takeOver={() => seat(now.guest, now.game, true)} />;
+      return <Elsewhere attempt={attempt} takeOver={() => seat(now.guest, now.game, now.session, true)} />;
     case "invited":
-      return <Invitation game={now.game} attempt={attempt} isArmed={isArmed} sit={(key) => sit(now.game, key)} />;
+      return <Invitation game={now.game} attempt={attempt} isArmed={isArmed} sit={(key) => sit(now.session, key)} />;
     case "locked":
       return <Locked attempt={attempt} playOn={async () => refresh(await becomePlayer())} />;
     case "failed":
@@ -61,39 +64,42 @@ export function TablePage({ session }: { readonly session: number }) {
 }
 
 /** Finds out what this player can do at a table, and locks the player's seat for this tab. */
-function useScene(session: number) {
+function useScene(name: string) {
+  const index = Number.parseInt(name);
   const scene = useSignal<Scene>({ kind: "loading" });
   const lock = useRef<SeatLock | undefined>(undefined);
   const isShown = useRef(true);
   const isArmed = useSignal(false);
 
-  const seat = async (guest: Guest, game: GameName, takeOver = false): Promise<void> => {
-    const held = await lockSeat(`table-${requireNetwork().id}-${session}`, takeOver);
+  const seat = async (guest: Guest, game: GameName, session: SessionId, takeOver = false): Promise<void> => {
+    const held = await lockSeat(`table-${requireNetwork().id}-${tableName(session)}`, takeOver);
     if (!isShown.current) return held?.release();
     lock.current = held;
-    if (held === undefined) return void (scene.value = { kind: "elsewhere", game, guest });
-    void held.lost.then(() => (scene.value = { kind: "elsewhere", game, guest }));
-    scene.value = { kind: "seated", game, guest };
+    if (held === undefined) return void (scene.value = { kind: "elsewhere", game, guest, session });
+    void held.lost.then(() => (scene.value = { kind: "elsewhere", game, guest, session }));
+    scene.value = { kind: "seated", game, guest, session };
   };
 
   /** Reads the table and decides what this player can do here. */
   const refresh = async (known?: Guest): Promise<void> => {
     const network = requireNetwork();
-    const found = await apiOf(server).session(session);
+    const found = await apiOf(server).session(index);
+    if (found === undefined || ![`${index}`, tableName(found)].includes(name))
+      return void (scene.value = { kind: "gone" });
     const game = gameAt(network, found);
-    const isMine = found?.players.some(({ owner }) => owner === player.value?.address.toLowerCase()) === true;
+    const isMine = found.players.some(({ owner }) => owner === player.value?.address.toLowerCase());
     if (isMine && game !== undefined) {
       const guest = known ?? (await knownGuest());
       if (guest === undefined || !hasSeat(found, guest)) return void (scene.value = { kind: "locked" });
-      return seat(guest, game);
+      return seat(guest, game, found);
     }
     const offered = gameOf(network, found);
-    scene.value = isObstacle(offered) ? { kind: offered } : { kind: "invited", game: offered };
+    scene.value = isObstacle(offered) ? { kind: offered } : { kind: "invited", game: offered, session: found };
   };
 
   useEffect(() => {
     isShown.current = true;
-    document.title = `Table ${session} · COS GameNet`;
+    document.title = `Table ${index} · COS GameNet`;
     let again: ReturnType<typeof setTimeout> | undefined;
     const tryLook = (): void =>
       void refresh().catch((error: unknown) => {
@@ -108,7 +114,7 @@ function useScene(session: number) {
       clearTimeout(arm);
       lock.current?.release();
     };
-  }, [session]);
+  }, [name]);
   return { scene: scene.value, isArmed: isArmed.value, seat, refresh };
 }
 

@@ -103,9 +103,9 @@ export async function coinsOf({ account }: Guest): Promise<bigint> {
 
 /** Pays out the player's finished games that no page has settled. */
 export async function collect({ api, account, address }: Guest): Promise<void> {
-  for (const session of await api.sessionsOf(address.toLowerCase())) {
+  for (const index of await api.sessionsOf(address.toLowerCase())) {
     // Refused while the game is running.
-    await account.settle(session).catch((error: unknown) => {
+    await account.settle({ index }).catch((error: unknown) => {
       if (!(error instanceof SdkError) || error.code !== "LEDGER_REFUSED") throw error;
     });
   }

@@ -3,6 +3,7 @@ import { SdkError } from "../../../sdk/errors";
 import type { LedgerSession } from "../../../sdk/rollup/sequencerApi";
 import type { Guest } from "./guest";
 import { ServerError, ask, type GameName, type ReadyNetwork, type Server } from "./network";
+import type { SessionId, ShownSession } from "../../../sdk/rollup/terms";
 
 /** Each player's stake, in wei. */
 export const STAKE = 10n ** 17n;
@@ -11,7 +12,7 @@ export const KEEP_EVERY_MS = 5_000;
 
 const PLAYERS = 2;
 /** Time for a move: the shortest that layer 2 allows. */
-const MOVE_SECONDS = 7_200;
+const MOVE_SECONDS = 3_600;
 /**
  * Lifetime of a session: time for as many moves as the game can have, so that a losing player cannot run out the clock;
  * layer 2 requires at least a hundred moves.
@@ -26,7 +27,7 @@ export const isObstacle = (found: GameName | Obstacle): found is Obstacle =>
 
 /** Returns a session's game, regardless of its other terms; undefined if this site has no board for it. */
 export function gameAt(network: ReadyNetwork, found: LedgerSession | undefined): GameName | undefined {
-  if (found?.game.kind !== "Game" || found.game.asset !== 0) return undefined;
+  if (found === undefined || found.game.asset !== 0) return undefined;
   const { gameId } = found.game;
   return (Object.keys(LIFE_SECONDS) as GameName[]).find((name) => network.games[name] === Number(gameId));
 }
@@ -37,10 +38,10 @@ export function gameOf(network: ReadyNetwork, found: LedgerSession | undefined):
   const game = gameAt(network, found);
   if (game === undefined) return "unusual";
   if (found.phase !== "waiting") return "taken";
-  const { stake, seats, moveSeconds, lifeSeconds, state } = found;
+  const { stake, seats, moveSeconds, lifeSeconds, state, items } = found;
   // The state of a waiting session is its setup.
   const isUsual = stake === STAKE && seats === PLAYERS && moveSeconds === MOVE_SECONDS && state === "0x";
-  return isUsual && lifeSeconds === LIFE_SECONDS[game] ? game : "unusual";
+  return isUsual && items.length === 0 && lifeSeconds === LIFE_SECONDS[game] ? game : "unusual";
 }
 
 /** Joins a player who waits for any opponent. Resolves to the table; undefined if no player waits. */
@@ -49,35 +50,23 @@ export async function findTable(
   network: ReadyNetwork,
   guest: Guest,
   game: GameName,
-): Promise<number | undefined> {
+): Promise<SessionId | undefined> {
   const { sessions } = await ask<{ readonly sessions: readonly number[] }>(server, `/lobby?game=${game}`);
   for (const session of sessions) {
     const found = await guest.api.session(session);
-    if (gameOf(network, found) !== game || hasSeat(found, guest)) continue;
-    if (await joinTable(network, guest, session, game)) return session;
+    if (found === undefined || gameOf(network, found) !== game || hasSeat(found, guest)) continue;
+    if (await joinTable(guest, found)) return found;
   }
   return undefined;
 }
 
 /**
- * Joins a waiting table on this site's terms. Resolves to true if the guest has the seat, also if the answer to an
+ * Joins a waiting table on the terms shown. Resolves to true if the guest has the seat, also if the answer to an
  * earlier attempt was lost; false if another player took it. Throws other errors.
  */
-export async function joinTable(
-  network: ReadyNetwork,
-  guest: Guest,
-  session: number,
-  game: GameName,
-): Promise<boolean> {
-  const terms = {
-    gameId: BigInt(network.games[game] ?? 0),
-    players: PLAYERS,
-    moveSeconds: MOVE_SECONDS,
-    lifeSeconds: LIFE_SECONDS[game],
-    setup: new Uint8Array(),
-  };
+export async function joinTable(guest: Guest, session: ShownSession): Promise<boolean> {
   try {
-    await guest.account.joinSession(session, guest.balance, STAKE, terms);
+    await guest.account.joinSession(session, guest.balance);
     return true;
   } catch (error) {
     if (!(error instanceof SdkError)) throw error;
@@ -89,14 +78,13 @@ export async function joinTable(
 }
 
 /** Opens a table and takes its first seat. Throws ServerError `NO_GAME` if the game is not listed on layer 2. */
-export async function openTable(network: ReadyNetwork, guest: Guest, game: GameName): Promise<number> {
+export async function openTable(network: ReadyNetwork, guest: Guest, game: GameName): Promise<SessionId> {
   const gameId = BigInt(network.games[game] ?? 0);
   const leaf = (await guest.api.games()).find((each) => each.asset === 0 && each.gameId === gameId);
   if (leaf === undefined) throw new ServerError("NO_GAME");
   const times = { moveSeconds: MOVE_SECONDS, lifeSeconds: LIFE_SECONDS[game] };
-  const terms = { game: leaf.index, stake: STAKE, players: PLAYERS, setup: new Uint8Array(), ...times };
-  const receipt = await guest.account.openSession(guest.balance, terms, { gameId });
-  return receipt.leaves[0] as number;
+  const terms = { game: leaf, stake: STAKE, players: PLAYERS, setup: new Uint8Array(), ...times };
+  return (await guest.account.openSession(guest.balance, terms)).session;
 }
 
 /**
@@ -106,11 +94,11 @@ export async function openTable(network: ReadyNetwork, guest: Guest, game: GameN
 export async function keepTable(
   server: Server,
   guest: Guest,
-  session: number,
+  { index: session, opening }: SessionId,
   game: GameName,
   isPrivate: boolean,
 ): Promise<void> {
-  const leave = hexlify(await guest.account.signOnly({ kind: "SessionLeave", session, player: 0 }));
+  const leave = hexlify(await guest.account.signOnly({ kind: "SessionLeave", session, player: 0 }, { opening }));
   await ask(server, "/lobby", { game, session, isPrivate, leave });
 }
 
@@ -120,7 +108,7 @@ export async function leaveWaiting(guest: Guest): Promise<void> {
     const found = await guest.api.session(session);
     const [seat] = found?.players.filter(({ account }) => account === guest.account.index) ?? [];
     if (found?.phase !== "waiting" || seat === undefined) continue;
-    await guest.account.leaveSession(session, seat.player).catch((error: unknown) => {
+    await guest.account.leaveSession(found, seat.player).catch((error: unknown) => {
       // An opponent has just joined: the table now counts as open.
       if (!(error instanceof SdkError) || error.code !== "LEDGER_REFUSED") throw error;
     });

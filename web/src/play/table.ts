@@ -1,22 +1,15 @@
 import { getBytes } from "ethers";
 import { SdkError } from "../../../sdk/errors";
 import type { GameBoard, Secrets } from "../../../sdk/games/gameBoard";
-import type { LedgerSession } from "../../../sdk/rollup/sequencerApi";
 import type { Guest } from "./guest";
+import type { SessionId } from "../../../sdk/rollup/terms";
 
 const POLL_MS = 500;
 const MOST_PAUSE_MS = 8_000;
-/**
- * Delay before the last mover's page pays the pot: a paid session is deleted, and the others must see its end first.
- */
-const SHOW_END_MS = 1_500;
-/** Delay before another player's page pays the pot instead. */
-const SHOW_END_OTHERS_MS = 5_000;
-const EXPIRE_EVERY_MS = 15_000;
 
 /** A table as seen from one seat. */
 export interface TableView<View> {
-  /** `gone`: the session ended unseen by this page, or never existed. */
+  /** `gone`: the session ended without an outcome or long ago, or never existed. */
   readonly phase: "waiting" | "playing" | "over" | "gone";
   /** The last known state of the game; undefined before it begins. */
   readonly game: View | undefined;
@@ -59,15 +52,12 @@ export class Table<View, Choice> {
     refusal: undefined,
   };
   private wanted: Wanted<Choice> | undefined;
-  private movedLast = false;
-  private overSince: number | undefined;
-  private expiredAt = Number.NEGATIVE_INFINITY;
   private isDue = false;
   private endPause: () => void = () => undefined;
 
   constructor(
     private readonly guest: Guest,
-    readonly session: number,
+    readonly session: SessionId,
     private readonly board: GameBoard<View, Choice>,
     private readonly secrets: Secrets,
     private readonly onView: (view: TableView<View>) => void,
@@ -86,17 +76,9 @@ export class Table<View, Choice> {
         failures++;
         this.explain(error);
       }
-      if (this.view.phase === "gone" || (this.view.phase === "over" && this.overSince === undefined)) return;
+      if (this.view.phase === "gone" || this.view.isPaid) return;
       if (!again) await this.pause(Math.min(POLL_MS * 2 ** Math.max(0, failures - 1), MOST_PAUSE_MS));
     }
-    await this.close();
-  }
-
-  /** Pays a finished game at once, for a page that is being closed. */
-  async close(): Promise<void> {
-    if (this.overSince === undefined) return;
-    this.overSince = undefined;
-    await this.guest.account.settle(this.session).catch(ignoreRefusal);
   }
 
   /** Sends a choice, and repeats it until layer 2 has it. */
@@ -140,10 +122,10 @@ export class Table<View, Choice> {
     const isOver = this.board.result(game) !== undefined;
     this.show({ phase: isOver ? "over" : "playing", game, ...common });
     if (seat === undefined) return false;
-    return isOver ? this.settle() : this.move(found, game, seat);
+    return isOver ? this.settle() : this.move(game, seat);
   }
 
-  private async move(found: LedgerSession, game: View, seat: number): Promise<boolean> {
+  private async move(game: View, seat: number): Promise<boolean> {
     if (await this.wasTaken()) return true;
     const due = await this.board.followUp(game, seat, this.secrets);
     if (due !== undefined) return this.play(seat, due);
@@ -152,13 +134,6 @@ export class Table<View, Choice> {
       const isPossible = this.board.choices(game, seat).some((choice) => isSame(choice, wanted.choice));
       if (isPossible) return this.play(seat, await this.board.move(game, seat, wanted.choice, this.secrets));
       this.drop();
-    }
-    const isLate = Date.now() > Number(found.deadline) * 1_000;
-    const waitsForOthers = !this.board.waitingFor(game).includes(seat);
-    if (isLate && waitsForOthers && performance.now() > this.expiredAt + EXPIRE_EVERY_MS) {
-      this.expiredAt = performance.now();
-      // Refused until the deadline has passed on layer 2's clock.
-      await this.guest.account.timeOut(this.session).catch(ignoreRefusal);
     }
     return false;
   }
@@ -184,7 +159,6 @@ export class Table<View, Choice> {
       }
       throw error;
     }
-    this.movedLast = true;
     // Still shown as sent until the state contains the move.
     this.wanted = undefined;
     return true;
@@ -192,19 +166,18 @@ export class Table<View, Choice> {
 
   /** Pays out the pot; one player's call pays all. */
   private async settle(): Promise<boolean> {
-    this.overSince ??= performance.now();
     this.drop();
-    const shownFor = this.movedLast ? SHOW_END_MS : SHOW_END_OTHERS_MS;
-    if (performance.now() < this.overSince + shownFor) return false;
-    await this.guest.account.settle(this.session).catch(ignoreRefusal);
-    return true;
+    // Refused if another page was faster, or while moves are halted.
+    return (await this.guest.account.settle(this.session).catch(ignoreRefusal)) !== undefined;
   }
 
-  /** Handles a session that no longer exists: it was paid, or its player left before an opponent came. */
-  private end(): boolean {
-    this.overSince = undefined;
+  /** Handles a session that is closed: it was paid, or its player left before an opponent came. */
+  private async end(): Promise<boolean> {
+    const finished = await this.guest.api.finished(this.session);
     this.drop();
-    this.show(this.view.phase === "over" ? { isPaid: true } : { phase: "gone" });
+    if (finished !== undefined && this.view.seat !== undefined) {
+      this.show({ phase: "over", game: this.board.read(getBytes(finished.state)), isPaid: true });
+    } else this.show(this.view.phase === "over" ? { isPaid: true } : { phase: "gone" });
     return false;
   }
 
