@@ -17,7 +17,7 @@ const ENTRIES = join(ROOT, "sdk/exports");
 const OUT = join(ROOT, ".data/sdk");
 const COMMAND = join(ROOT, "studio/cosGamenet.ts");
 /** Contracts that rules import. */
-const CONTRACTS = ["game/IGame.sol", "game/libraries/GameErrors.sol"];
+const CONTRACTS = ["game/IGame.sol", "game/IGameItems.sol", "game/libraries/GameErrors.sol"];
 /** Contracts that a local chain needs for sessions. */
 const SESSION_CONTRACTS = ["AccessManager", "GameRegistry", "RevenueSplitter", "GameRevenue", "GameEngine"] as const;
 
