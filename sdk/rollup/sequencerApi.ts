@@ -34,6 +34,7 @@ const GAME = z.object({
   rules: hex,
   asset: index,
   rakeBps: index,
+  callGas: index,
   fees: whole,
 });
 const OFFER = z.object({ amount: whole, receive: index, price: whole, until: whole });
@@ -116,7 +117,7 @@ export type LedgerSession = z.infer<typeof SESSION>;
 const BATCH = z.object({
   number: whole,
   parent: hex,
-  state: z.object({ root: hex, nextLeaf: index, queue: whole }),
+  state: z.object({ root: hex, nextLeaf: index, queue: whole, gas: whole }),
   time: whole,
   queueTime: whole,
   postedAt: whole,

@@ -1,5 +1,5 @@
 import {
-  GAME_CALL_GAS,
+  MAX_CALL_GAS,
   isInput,
   isPlayerCount,
   isState,
@@ -11,7 +11,7 @@ import {
 import { BigIntEvm } from "./engine/bigIntEvm";
 import type { RulesEvm } from "./engine/rulesEvm";
 import { WasmEvm, type WebAssemblyApi } from "./engine/wasmEvm";
-import { playInput, startInput, stateInput } from "./gameInput";
+import { playInput, startInput, stateInput, startWithItemsInput } from "./gameInput";
 import type { GasMeter, Rules } from "./rules";
 
 const MAX_WORD = (1n << 256n) - 1n;
@@ -27,11 +27,17 @@ export class EvmRules implements Rules {
   constructor(
     private readonly evm: RulesEvm,
     private readonly code: Uint8Array,
+    private readonly callGas = MAX_CALL_GAS,
   ) {}
 
   async start(setup: Uint8Array, players: bigint, meter?: GasMeter): Promise<Uint8Array | undefined> {
     if (!isInput(setup) || !isPlayerCount(players)) return undefined;
     return readState(this.answer(startInput(setup, players), meter));
+  }
+
+  async startWithItems(setup: Uint8Array, items: readonly bigint[], meter?: GasMeter): Promise<Uint8Array | undefined> {
+    if (!isInput(setup) || !isPlayerCount(BigInt(items.length))) return undefined;
+    return readState(this.answer(startWithItemsInput(setup, items), meter));
   }
 
   async play(state: Uint8Array, player: bigint, move: Uint8Array, meter?: GasMeter): Promise<Uint8Array | undefined> {
@@ -54,7 +60,7 @@ export class EvmRules implements Rules {
 
   /** Returns a call's result; empty bytes, which no function of the rules may return, if it fails. */
   private answer(data: Uint8Array, meter?: GasMeter): Uint8Array {
-    const { kind, output, gasUsed } = this.evm.run(this.code, data, Number(GAME_CALL_GAS));
+    const { kind, output, gasUsed } = this.evm.run(this.code, data, this.callGas);
     if (meter !== undefined) meter.used += BigInt(gasUsed);
     return kind === "returned" ? output : NOTHING;
   }

@@ -12,6 +12,10 @@ export class CountdownRules implements Rules {
     return Uint8Array.of(setup[0] as number, setup.length === 2 ? 0xff : 0, Number(players), 0);
   }
 
+  async startWithItems(): Promise<undefined> {
+    return undefined;
+  }
+
   async play(state: Uint8Array, player: bigint, move: Uint8Array): Promise<Uint8Array | undefined> {
     const [heap, turn, players] = [...state] as [number, number, number];
     const taken = move[0] ?? 0;

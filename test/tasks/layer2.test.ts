@@ -14,6 +14,9 @@ import type { RollupStatus } from "../../tasks/rollup/status";
 import { startLayer2, type RunningLayer2 } from "../support/layer2";
 import { refusal, run, running, type TasksFixture } from "./support";
 import { temporaryFolder } from "../support/temporaryFolder";
+import { questEvidence } from "../../sdk/rollup/questEvidence";
+import { RollupClient } from "../../sdk/rollup/rollupClient";
+import { sessionContext } from "../../sdk/rollup/terms";
 
 /** Accounts of the local network. */
 const [ALICE, BOB, CAROL, DAVE] = ["10", "11", "12", "13"] as const;
@@ -273,6 +276,21 @@ describe("tasks of layer 2", () => {
       expect(vaultHad - (await ethers.provider.getBalance(vault))).to.equal(parseEther("0.5"));
       expect(await refused("l2:withdraw", ALICE, { claim: `${exit}` })).to.contain("is paid");
       expect(await ask<Withdrawn>("l2:withdraw", ALICE, { claim: "all" })).to.deep.equal({ exits: [] });
+    });
+
+    it("takes a join and moves that the SDK forces, and shows the finished session to the quests", async () => {
+      const { session } = await ask<LedgerTable>("l2:play", ALICE, { game: TIC_TAC_TOE });
+      const shown = (await api.session(session))!;
+      const alice = accounts[Number(ALICE)]!;
+      const client = new RollupClient({ rollup: await rollup.getAddress(), vault: await vault.getAddress() }, ethers.provider);
+      const join = { kind: "SessionJoin", session, balance: shown.players[0]!.balance, item: 0 } as const;
+      expect(await client.force(alice, join).catch((error: unknown) => error)).to.include({ code: "CONTEXT_MISSING" });
+      const moves = [0, 3, 1, 4, 2].map((cell, i) => ({ kind: "SessionMove", session, player: i % 2, move: Uint8Array.of(cell) }) as const);
+      for (const each of [join, ...moves]) await client.force(alice, each, undefined, sessionContext(shown));
+      await client.force(alice, { kind: "SessionSettle", session });
+      const evidence = await until(() => questEvidence(api, shown, 0));
+      await layer2.wait(await rollup.CHALLENGE_SECONDS());
+      expect(await fixture.deployment.games!.quests.recordLayer2Session.staticCall(evidence)).to.equal(shown.opening);
     });
 
     it("refuses what cannot leave, in words", async () => {
