@@ -75,7 +75,12 @@ contract GameQuests is IGameQuests {
         Session memory session = ENGINE.sessionOf(sessionId);
         (bool joined, uint256 seat) = ENGINE.seatOf(sessionId, account);
         if (session.phase != Phase.Settled || !joined) revert SessionNotCounted(sessionId, account);
-        bits = _achieved(GameCall.rulesOf(session.rules, session.callGas), ENGINE.stateOf(sessionId), session.players, seat);
+        bits = _achieved(
+            GameCall.rulesOf(session.rules, session.callGas),
+            ENGINE.stateOf(sessionId),
+            session.players,
+            seat
+        );
         uint256 added = _earn(session.gameId, account, bits, session.endedAt);
         emit AchievementsEarned(session.gameId, account, added, sessionId);
     }
@@ -84,7 +89,10 @@ contract GameQuests is IGameQuests {
     function recordLayer2Session(Layer2Seat calldata proof) external returns (uint256 sessionId) {
         (bytes memory session, bytes memory game, address account) = _open(proof);
         sessionId = session.get(LedgerLeaves.OPENING);
-        Rules rules = GameCall.rulesOf(IGame(address(uint160(game.get(LedgerLeaves.RULES)))), game.get(LedgerLeaves.CALL_GAS));
+        Rules rules = GameCall.rulesOf(
+            IGame(address(uint160(game.get(LedgerLeaves.RULES)))),
+            game.get(LedgerLeaves.CALL_GAS)
+        );
         uint256 players = session.get(LedgerLeaves.PLAYERS);
         Layer2Result storage result = _layer2Results[sessionId][account];
         result.gameId = uint64(game.get(LedgerLeaves.GAME_ID));
@@ -159,7 +167,9 @@ contract GameQuests is IGameQuests {
     }
 
     /// @dev Verifies the leaves of a seat on layer 2.
-    function _open(Layer2Seat calldata proof) private view returns (bytes memory session, bytes memory game, address owner) {
+    function _open(
+        Layer2Seat calldata proof
+    ) private view returns (bytes memory session, bytes memory game, address owner) {
         bytes32 root = ROLLUP.finalState(proof.batch).root;
         session = proof.session.openNamed(root, proof.session.index, LedgerLeaves.FINISHED_SESSION);
         game = proof.game.openNamed(root, session.get(LedgerLeaves.SESSION_GAME), LedgerLeaves.GAME);
@@ -170,7 +180,12 @@ contract GameQuests is IGameQuests {
     }
 
     /// @dev Achievements of a seat according to the rules; 0 unless they return exactly one bitmap per player.
-    function _achieved(Rules rules, bytes memory state, uint256 players, uint256 seat) private view returns (uint256 bits) {
+    function _achieved(
+        Rules rules,
+        bytes memory state,
+        uint256 players,
+        uint256 seat
+    ) private view returns (uint256 bits) {
         uint256 size = 64 + 32 * players;
         bytes memory call = abi.encodeCall(IGameAchievements.achievements, (state));
         bytes memory answer = GameCall.ask(rules, call, size);

@@ -53,7 +53,7 @@ export const GAME_ENGINE = new Interface([
   "function rakeDue(uint256 gameId, address token) view returns (uint256)",
   "function seatOf(uint256 sessionId, address account) view returns (bool joined, uint256 seat)",
   "function sessionCount() view returns (uint256)",
-  "function sessionOf(uint256 sessionId) view returns ((address rules, uint40 deadline, uint40 end, uint8 players, uint8 phase, uint64 gameId, uint128 stake, uint32 moveSeconds, uint16 rakeBps, bool inviteOnly, address token, uint32 lifeSeconds, uint40 endedAt))",
+  "function sessionOf(uint256 sessionId) view returns ((address rules, uint40 deadline, uint40 end, uint8 players, uint8 phase, uint64 gameId, uint128 stake, uint32 moveSeconds, uint32 callGas, uint16 rakeBps, bool inviteOnly, address token, uint32 lifeSeconds, uint40 endedAt))",
   "function stateOf(uint256 sessionId) view returns (bytes)",
   "function withdraw(address token, address to) returns (uint256 amount)",
 ]);

@@ -2,10 +2,11 @@
 import { Interface } from "ethers";
 
 export const GAME_QUESTS = new Interface([
-  "constructor(address registry, address engine, address assets)",
+  "constructor(address registry, address engine, address assets, address rollup)",
   "error AchievementMissing(uint256 bit, uint256 earnedAt, uint256 since)",
   "error NotEnoughGas(uint256 left, uint256 required)",
   "error NotSpeaker(uint256 gameId, address account)",
+  "error OtherLeafNamed(uint32 index, uint256 named)",
   "error QuestClaimedAlready(uint256 questId, address account)",
   "error QuestDefinerGone(uint256 questId, address definer)",
   "error QuestEmpty()",
@@ -16,7 +17,10 @@ export const GAME_QUESTS = new Interface([
   "error RewardOfAnotherGame(uint256 item, uint256 gameId)",
   "error SessionNotCounted(uint256 sessionId, address account)",
   "error SessionsNotAscending(uint256 sessionId, uint256 previous)",
+  "error SiblingsLeft(uint256 given, uint256 used)",
   "error UnknownQuest(uint256 questId)",
+  "error WrongLeaf(uint32 index, bytes32 root, bytes32 expected)",
+  "error WrongLeafKind(uint32 index, uint256 kind)",
   "event AchievementsEarned(uint256 indexed gameId, address indexed account, uint256 bits, uint256 indexed sessionId)",
   "event AchievementsGranted(uint256 indexed gameId, address indexed account, uint256 bits, address operator)",
   "event QuestClaimed(uint256 indexed questId, address indexed account, uint256 item, uint256 amount)",
@@ -25,6 +29,7 @@ export const GAME_QUESTS = new Interface([
   "function ENGINE() view returns (address)",
   "function MAX_SESSIONS() view returns (uint256)",
   "function REGISTRY() view returns (address)",
+  "function ROLLUP() view returns (address)",
   "function achievementsOf(uint256 gameId, address account) view returns (uint256)",
   "function claimQuest(uint256 questId, uint256[] sessionIds)",
   "function defineQuest((uint64 gameId, uint40 until, uint16 played, uint16 won, uint32 claims, uint256 achievements, uint256 item, uint128 amount) terms) returns (uint256 questId)",
@@ -34,4 +39,5 @@ export const GAME_QUESTS = new Interface([
   "function questCount() view returns (uint256)",
   "function questOf(uint256 questId) view returns ((uint64 gameId, uint40 until, uint16 played, uint16 won, uint32 claims, uint256 achievements, uint256 item, uint128 amount) terms, address definer, uint256 since, uint256 claimed)",
   "function recordAchievements(uint256 sessionId, address account) returns (uint256 bits)",
+  "function recordLayer2Session(((uint64 number, bytes32 parent, (bytes32 root, uint32 nextLeaf, uint64 queue, uint64 gas) state, uint64 time, uint64 queueTime, uint64 postedAt, uint64 blockNumber, address poster, uint8 mode, uint32 segments, bytes32 data) batch, uint8 seat, (uint32 index, bytes leaf, bytes32[] siblings) session, (uint32 index, bytes leaf, bytes32[] siblings) game, (uint32 index, bytes leaf, bytes32[] siblings) balance, (uint32 index, bytes leaf, bytes32[] siblings) account) proof) returns (uint256 sessionId)",
 ]);

@@ -10,5 +10,5 @@ export const ROLLUP_VERIFIER = new Interface([
   "error SiblingsLeft(uint256 given, uint256 used)",
   "error SiblingsMissing(uint256 given)",
   "error WrongRoot(bytes32 given, bytes32 expected)",
-  "function execute((bytes32 root, uint32 nextLeaf, uint64 queue) state, (uint256 time, uint256 queueTime, uint256 queueTo, uint256 movesHalt, bytes32 separator) context, bytes body, (uint256[] indices, bytes[] leaves, bytes32[] siblings, bytes[] entries) witness) view returns ((bytes32 root, uint32 nextLeaf, uint64 queue) stateAfter, uint256[] results)",
+  "function execute((bytes32 root, uint32 nextLeaf, uint64 queue, uint64 gas) state, (uint256 time, uint256 queueTime, uint256 queueTo, (uint64 from, uint64 to, uint64 before) movesHalt, bytes32 separator) context, bytes body, (uint256[] indices, bytes[] leaves, bytes32[] siblings, bytes[] entries) witness) view returns ((bytes32 root, uint32 nextLeaf, uint64 queue, uint64 gas) stateAfter, uint256[] results)",
 ]);

@@ -53,7 +53,11 @@ library GameCall {
     }
 
     /// @param items A word for each player. The caller keeps setup and players within their limits.
-    function startWithItems(Rules rules, bytes memory setup, bytes memory items) internal view returns (bool ok, bytes memory state) {
+    function startWithItems(
+        Rules rules,
+        bytes memory setup,
+        bytes memory items
+    ) internal view returns (bool ok, bytes memory state) {
         uint256[] memory ids = new uint256[](items.length / 32);
         for (uint256 i = 0; i < ids.length; ++i) ids[i] = _word(items, 32 * i);
         return _toState(ask(rules, abi.encodeCall(IGameItems.startWithItems, (setup, ids)), 64 + MAX_STATE_BYTES));
