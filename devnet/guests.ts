@@ -5,6 +5,7 @@ import { enter, type Guest, type KeyStore } from "../web/src/play/guest";
 import { STAKE, findTable, keepTable, openTable } from "../web/src/play/match";
 import { ask, type ReadyNetwork, type Server } from "../web/src/play/network";
 import { Table, type TableView } from "../web/src/play/table";
+import type { SessionId } from "../sdk/rollup/terms";
 
 const TIMEOUT_MS = 60_000;
 
@@ -19,7 +20,8 @@ export async function playAsGuests(origin: string): Promise<void> {
   const session = await openTable(network, guests[0], "TicTacToe");
   await keepTable(server, guests[0], session, "TicTacToe", false);
   const found = await findTable(server, network, guests[1], "TicTacToe");
-  if (found !== session) throw new Error(`the lobby leads to ${found ?? "no table"}, not to ${session}`);
+  if (found?.opening !== session.opening)
+    throw new Error(`the lobby leads to ${found?.index ?? "no table"}, not to ${session.index}`);
   const before = await coinsOnTable(guests);
   const views = await Promise.all(guests.map((guest) => play(guest, session)));
   const shares = ticTacToe.result(views[0]?.game as TicTacToeView);
@@ -34,7 +36,7 @@ async function enterAnew(server: Server, network: ReadyNetwork): Promise<Guest> 
 }
 
 /** Plays from one seat until the table is paid. */
-async function play(guest: Guest, session: number): Promise<TableView<TicTacToeView>> {
+async function play(guest: Guest, session: SessionId): Promise<TableView<TicTacToeView>> {
   const secrets = { keep: async () => undefined, find: async () => undefined };
   const table: Table<TicTacToeView, number> = new Table(
     guest,
@@ -47,7 +49,7 @@ async function play(guest: Guest, session: number): Promise<TableView<TicTacToeV
     },
   );
   await table.follow(AbortSignal.timeout(TIMEOUT_MS));
-  if (!table.view.isPaid) throw new Error(`table ${session} was not paid: it is ${table.view.phase}`);
+  if (!table.view.isPaid) throw new Error(`table ${session.index} was not paid: it is ${table.view.phase}`);
   return table.view;
 }
 

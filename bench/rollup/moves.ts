@@ -37,7 +37,14 @@ export async function makeMoves(sessions: number, senders: number): Promise<Move
   const opened = Array.from({ length: sessions }, (_, session) =>
     ledger.append({
       ...{ kind: "Session", game, stake: 0n, players: 2, joined: 2, phase: RUNNING, moveSeconds: MOVE_SECONDS },
-      ...{ lifeSeconds: 100 * MOVE_SECONDS, deadline: 2n * time, endsBy: 2n * time, opening: BigInt(session), state },
+      ...{
+        lifeSeconds: 100 * MOVE_SECONDS,
+        deadline: 2n * time,
+        endsBy: 2n * time,
+        items: [],
+        opening: BigInt(session),
+        state,
+      },
       balances: [4 * session + 2, 4 * session + 4],
     }),
   );

@@ -61,10 +61,10 @@ export interface FinishedSessionLeaf extends Omit<SessionLeaf, "kind"> {
 const OFFER = { amount: "u64", receive: "u32", price: "u128", until: "u64" } as const satisfies Fields;
 export type Offer = Values<typeof OFFER>;
 
-export type LeafOf<Kind extends FlatKind | "Session"> = Kind extends FlatKind
+export type LeafOf<Kind extends FlatKind | "Session" | "FinishedSession"> = Kind extends FlatKind
   ? { readonly kind: Kind } & Values<FlatLeaves[Kind]["fields"]> &
       (Kind extends "Item" ? { readonly offer?: Offer } : unknown)
-  : SessionLeaf;
+  : Extract<SessionLeaf | FinishedSessionLeaf, { readonly kind: Kind }>;
 
 export type Leaf = { [Kind in FlatKind]: LeafOf<Kind> }[FlatKind] | SessionLeaf | FinishedSessionLeaf;
 export type LeafKind = Leaf["kind"];

@@ -1,8 +1,12 @@
 /** A call to a game's rules. The ledger runs no bytecode; its caller answers. */
 export type RulesCall = { readonly rules: Uint8Array; readonly callGas: number } & (
-  | { readonly call: "start"; readonly setup: Uint8Array; readonly players: number;
-/** One id per player for `IGameItems.startWithItems`; empty for `IGame.start`. */
-readonly items: readonly bigint[] }
+  | {
+      readonly call: "start";
+      readonly setup: Uint8Array;
+      readonly players: number;
+      /** One id per player for `IGameItems.startWithItems`; empty for `IGame.start`. */
+      readonly items: readonly bigint[];
+    }
   | { readonly call: "play"; readonly state: Uint8Array; readonly player: number; readonly move: Uint8Array }
   | { readonly call: "expire"; readonly state: Uint8Array }
   | { readonly call: "outcome"; readonly state: Uint8Array; readonly players: number }

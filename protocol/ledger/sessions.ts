@@ -132,7 +132,13 @@ export function* joinSession(step: Step, transaction: TransactionOf<"SessionJoin
     view.put(transaction.session, seated);
     return RESULT.Applied;
   }
-  const answer = yield { call: "start", ...grantCall(view, game), setup: session.state, players: session.players, items };
+  const answer = yield {
+    call: "start",
+    ...grantCall(view, game),
+    setup: session.state,
+    players: session.players,
+    items,
+  };
   if (answer === undefined || !("state" in answer)) {
     giveBack(view, transaction.session, seated);
     return RESULT.Applied;

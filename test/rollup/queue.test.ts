@@ -40,7 +40,7 @@ describe("the forced queue", () => {
     const { rollup } = await loadPlayed();
     const malformed = await rollup.forcePrice("0x");
     expect(malformed).to.be.greaterThan(0);
-    for (const bytes of ["0x00", "0x13", "0xff1234"]) expect(await rollup.forcePrice(bytes)).to.equal(malformed);
+    for (const bytes of ["0x00", "0x15", "0xff1234"]) expect(await rollup.forcePrice(bytes)).to.equal(malformed);
     expect(await rollup.forcePrice("0x01")).to.equal(BigInt(METER.Transfer) * ENTRY_PRICE);
     expect(await rollup.forcePrice("0x0d")).to.equal(BigInt(METER.SessionJoin) * ENTRY_PRICE);
     expect(await rollup.forcePrice("0x12")).to.equal(BigInt(METER.CollectFees) * ENTRY_PRICE);
@@ -125,7 +125,7 @@ describe("the forced queue", () => {
       .to.be.revertedWithCustomError(rollup, "EntryPriceTooHigh")
       .withArgs(GWEI + 1n, GWEI);
     await expect(rollup.setEntryPrice(GWEI)).to.emit(rollup, "EntryPriceSet").withArgs(GWEI);
-    const prices = await Promise.all(Array.from({ length: 19 }, (_, kind) => rollup.forcePrice(toBeHex(kind, 1))));
+    const prices = await Promise.all(Array.from({ length: 21 }, (_, kind) => rollup.forcePrice(toBeHex(kind, 1))));
     for (const price of prices) expect(price).to.be.lessThan(3n * 10n ** 15n);
   });
 

@@ -282,10 +282,15 @@ describe("tasks of layer 2", () => {
       const { session } = await ask<LedgerTable>("l2:play", ALICE, { game: TIC_TAC_TOE });
       const shown = (await api.session(session))!;
       const alice = accounts[Number(ALICE)]!;
-      const client = new RollupClient({ rollup: await rollup.getAddress(), vault: await vault.getAddress() }, ethers.provider);
+      const client = new RollupClient(
+        { rollup: await rollup.getAddress(), vault: await vault.getAddress() },
+        ethers.provider,
+      );
       const join = { kind: "SessionJoin", session, balance: shown.players[0]!.balance, item: 0 } as const;
       expect(await client.force(alice, join).catch((error: unknown) => error)).to.include({ code: "CONTEXT_MISSING" });
-      const moves = [0, 3, 1, 4, 2].map((cell, i) => ({ kind: "SessionMove", session, player: i % 2, move: Uint8Array.of(cell) }) as const);
+      const moves = [0, 3, 1, 4, 2].map(
+        (cell, i) => ({ kind: "SessionMove", session, player: i % 2, move: Uint8Array.of(cell) }) as const,
+      );
       for (const each of [join, ...moves]) await client.force(alice, each, undefined, sessionContext(shown));
       await client.force(alice, { kind: "SessionSettle", session });
       const evidence = await until(() => questEvidence(api, shown, 0));

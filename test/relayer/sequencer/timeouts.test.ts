@@ -8,7 +8,15 @@ const NOTHING = new Uint8Array();
 /** Sessions from leaf 1 on with deadline 10, of games with these `callGas`. */
 function overdue(...gases: readonly number[]): Timeouts {
   // A game's leaf is its gas.
-  const timeouts = new Timeouts((callGas) => ({ kind: "Game", gameId: 1n, rules: NOTHING, asset: 0, rakeBps: 0, callGas, fees: 0n }));
+  const timeouts = new Timeouts((callGas) => ({
+    kind: "Game",
+    gameId: 1n,
+    rules: NOTHING,
+    asset: 0,
+    rakeBps: 0,
+    callGas,
+    fees: 0n,
+  }));
   const sessionOf = (game: number): SessionLeaf => ({
     ...{ kind: "Session", game, stake: 0n, players: 2, joined: 2, phase: RUNNING, moveSeconds: 1, lifeSeconds: 1 },
     ...{ deadline: 10n, endsBy: 99n, opening: 1n, balances: [], state: NOTHING, items: [] },
@@ -18,13 +26,20 @@ function overdue(...gases: readonly number[]): Timeouts {
 }
 
 /** Transactions of a round, in which time-outs are applied and settlements refused. */
-async function round(timeouts: Timeouts, now: bigint, refusal: RefusalCode = "RULES_REFUSED"): Promise<readonly string[]> {
+async function round(
+  timeouts: Timeouts,
+  now: bigint,
+  refusal: RefusalCode = "RULES_REFUSED",
+): Promise<readonly string[]> {
   const sent: string[] = [];
   await timeouts.round(now, async (transaction) => {
     const [{ kind }, hash] = [transaction, NOTHING];
     sent.push(Object.values(transaction).join(" "));
     if (kind === "SessionSettle") return { hash, refused: refused(refusal) };
-    return { hash, receipt: { hash, kind, place: { batch: 1n, segment: 0, position: 0 }, nonce: undefined, leaves: [] } };
+    return {
+      hash,
+      receipt: { hash, kind, place: { batch: 1n, segment: 0, position: 0 }, nonce: undefined, leaves: [] },
+    };
   });
   return sent;
 }

@@ -176,6 +176,7 @@ async function payEverybody(node: Anybody, client: RollupClient, payer: Signer):
     const { content } = leaf;
     switch (content.kind) {
       case "Account":
+      case "FinishedSession":
         continue;
       case "Balance":
       case "Item":

@@ -1,8 +1,10 @@
 import { expect } from "chai";
+import { hexlify } from "ethers";
 import { setTimeout as delay } from "node:timers/promises";
 import { until } from "../../support/operators";
 import { generator } from "../../support/random";
 import { Layer1Process, NEVER_MS, PATIENCE_MS, leafOf, type Observer, type SequencerProcess } from "./support";
+import { player } from "../../support/ledger";
 
 const FUNDS = 1_000_000_000n;
 const SENDERS = [0, 1, 2] as const;
@@ -34,7 +36,10 @@ class Payments {
           if (nonce > this.count(sender) + 1n) throw new Error(`payments of ${sender} that nobody made: ${nonce}`);
           if (nonce < this.count(sender)) throw new Error(`payments of ${sender} are lost: ${nonce}`);
           const receipt = await account
-            .transfer(leafOf.balance(sender), leafOf.balance(PAID), nonce + 1n)
+            .transfer(leafOf.balance(sender), leafOf.balance(PAID), nonce + 1n, {
+              receiver: hexlify(player(PAID).address),
+              asset: 0,
+            })
             .catch(() => undefined);
           if (receipt === undefined) continue;
           expect(receipt.nonce).to.equal(nonce);

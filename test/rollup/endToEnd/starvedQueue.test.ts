@@ -1,4 +1,5 @@
 import { expect } from "chai";
+import { hexlify } from "ethers";
 import { encodeTransaction } from "../../../protocol/ledger/transactions";
 import { encodeSegments } from "../../../protocol/ledger/batch";
 import { player } from "../../support/ledger";
@@ -29,7 +30,12 @@ describe("a sequencer that starves the forced queue", function () {
     // It has acknowledged a payment of Bob that it has not posted, and stops.
     const starving = await layer1.sequencer({ name: "starving", key: keys.sequencer, ageMs: NEVER_MS });
     await layer1.taking(starving);
-    const receipt = await (await starving.player(BOB)).transfer(leafOf.balance(BOB), leafOf.balance(ALICE), PAID);
+    const receipt = await (
+      await starving.player(BOB)
+    ).transfer(leafOf.balance(BOB), leafOf.balance(ALICE), PAID, {
+      receiver: hexlify(player(ALICE).address),
+      asset: 0,
+    });
     expect(receipt.status).to.equal("pending");
     await starving.kill();
 

@@ -6,7 +6,11 @@ export interface LedgerFacts {
   readonly batches: readonly {
     readonly number: bigint;
     readonly isTrue: boolean;
-    readonly transactions: readonly { readonly hash: string; readonly applied: boolean }[];
+    readonly transactions: readonly {
+      readonly hash: string;
+      readonly applied: boolean;
+      readonly isUnsigned?: boolean;
+    }[];
   }[];
   /** Leaves that differ between the sequencer and the re-execution. */
   readonly differentLeaves: readonly number[];
@@ -36,8 +40,9 @@ export function auditLedger(facts: LedgerFacts): readonly string[] {
   const times = new Map<string, number>();
   for (const { number, isTrue, transactions } of batches) {
     if (!isTrue) problems.push(`batch ${number} on layer 1 is false`);
-    for (const { hash, applied } of transactions) {
-      times.set(hash, (times.get(hash) ?? 0) + 1);
+    for (const { hash, applied, isUnsigned } of transactions) {
+      // The same unsigned bytes settle each session that has had a leaf.
+      times.set(hash, isUnsigned === true ? 1 : (times.get(hash) ?? 0) + 1);
       if (!applied) problems.push(`transaction ${hash} in batch ${number} does not apply`);
     }
   }

@@ -2,7 +2,7 @@ import { getBytes, hexlify, keccak256 } from "ethers";
 import { decodeLeaf, type Leaf } from "../../../../protocol/ledger/leaves";
 import { Ledger } from "../../../../protocol/ledger/ledger";
 import { RESULT } from "../../../../protocol/ledger/result";
-import { TransactionDigests, readSigned } from "../../../../protocol/ledger/transactions";
+import { TransactionDigests, readSigned, AT_BYTES } from "../../../../protocol/ledger/transactions";
 import { WireReader } from "../../../../protocol/ledger/wireFormat";
 import { createLedgerCrypto } from "../../../../relayer/rollup/ledgerCrypto";
 import { MemoryJournal } from "../../../../relayer/rollup/journal";
@@ -63,7 +63,7 @@ export async function readLedger(
     }
     const transactions = posted.segments.flatMap(({ body }, segment) => {
       const results = verdict.results[segment]?.transactions ?? [];
-      return hashesOf(body).map((one, index) => ({ hash: one, applied: results[index] === RESULT.Applied }));
+      return hashesOf(body).map((one, index) => ({ ...one, applied: results[index] === RESULT.Applied }));
     });
     batches.push({ number, isTrue: true, transactions });
   }
@@ -122,14 +122,16 @@ export async function readLedger(
 }
 
 /** Returns the hashes of a segment's signed transactions, in order. */
-export function hashesOf(body: Uint8Array): readonly string[] {
+export function hashesOf(body: Uint8Array) {
   const reader = new WireReader(body);
   reader.read("u8");
-  const hashes: string[] = [];
+  const hashes: { readonly hash: string; readonly isUnsigned: boolean }[] = [];
   for (;;) {
     const from = body.length - reader.left;
-    if (readSigned(reader) === undefined) return hashes;
-    hashes.push(keccak256(body.subarray(from, body.length - reader.left)));
+    const signed = readSigned(reader);
+    if (signed === undefined) return hashes;
+    const bytes = body.subarray(signed.at === undefined ? from : from + AT_BYTES, reader.offset);
+    hashes.push({ hash: keccak256(bytes), isUnsigned: signed.signatures.length === 0 });
   }
 }
 
