@@ -78,8 +78,10 @@ describe("the meter of the ledger [gas]", () => {
     }
   });
 
-  it("admits eight swaps to a segment, which are sixteen signatures", () => {
-    expect(2 * fill("ItemSwap").length).to.equal(MAX_IN_SEGMENT);
+  it("admits no segment with more than sixteen signatures, in any mix of kinds", () => {
+    for (const kind of TRANSACTION_KINDS) {
+      expect((MAX_IN_SEGMENT + 1) * meterOfPart(kind), kind).to.be.above(TRANSACTIONS[kind].signatures * SEGMENT_METER);
+    }
   });
 
   it("admits no segment whose proof does not fit in one transaction", async () => {
