@@ -107,7 +107,7 @@ export class SegmentGenerator {
       leftBehind: entries.length === 0 ? 0 : random.pick([0, 0, 0, random.below(entries.length)]),
     };
     // The clock ends sessions: most of them should continue for a while.
-    this.time += BigInt(random.pick([0, 0, 0, 1, 100, 100, 7_200, 7_201, 100_000, 1_000_000]));
+    this.time += BigInt(random.pick(random.below(5) === 0 ? [7_200, 7_201, 100_000, 1_000_000] : [0, 0, 1, 100]));
     return segment;
   }
 
@@ -302,12 +302,13 @@ export class SegmentGenerator {
       () => this.move(),
       () => this.move(),
       () => this.move(),
-      () => ({ kind: "SessionTimeout", session: this.of("Session") }),
-      () => ({ kind: "SessionSettle", session: this.of("Session") }),
-      () => ({ kind: "SessionLeave", session: this.of("Session"), player: random.below(3) }),
+      () => ({ kind: "SessionTimeout", session: this.session(1) }),
+      () => ({ kind: "SessionSettle", session: this.session(1) }),
+      () => ({ kind: "SessionLeave", session: this.session(0), player: random.pick([0, 0, 1, 2]) }),
       () => ({ kind: "CollectFees", game: this.of("Game") }),
     ];
-    return random.pick(make)();
+    // The second half is about sessions, which take several steps to get anywhere.
+    return random.pick(random.below(3) === 0 ? make.slice(make.length / 2) : make)();
   }
 
   private itemTransfer(): Transaction {
@@ -368,7 +369,7 @@ export class SegmentGenerator {
     const { random } = this;
     const game = this.of("Game");
     const rules = this.rulesOf(game);
-    const balance = this.of("Balance");
+    const balance = this.playing(game);
     return {
       kind: "SessionOpen",
       item: this.shown(balance),
@@ -383,8 +384,18 @@ export class SegmentGenerator {
   }
 
   private join(): Transaction {
-    const balance = this.of("Balance");
-    return { kind: "SessionJoin", session: this.session(0), balance, item: this.shown(balance) };
+    const session = this.session(0);
+    const leaf = this.ledger.leaf(session);
+    const balance = this.playing(leaf?.kind === "Session" ? leaf.game : 0);
+    return { kind: "SessionJoin", session, balance, item: this.shown(balance) };
+  }
+
+  /** Mostly a balance that can play a game, of an account that has not signed in this segment. */
+  private playing(game: number): number {
+    const terms = this.ledger.leaf(game);
+    const asset = terms?.kind === "Game" && this.random.below(10) !== 0 ? terms.asset : undefined;
+    const fits = (leaf: Leaf): boolean => leaf.kind === "Balance" && leaf.asset === asset && leaf.amount >= 20n && !this.nonces.has(leaf.account);
+    return this.find(fits) ?? this.of("Balance");
   }
 
   private move(): Transaction {

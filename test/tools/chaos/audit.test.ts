@@ -197,7 +197,7 @@ describe("the audit of layer 2", () => {
       Uint8Array.from([...encodeTransaction(transfer(to)), ...new Uint8Array(64).fill(to)]),
     );
     const body = Uint8Array.from([0, ...signed.flatMap((bytes) => [...bytes])]);
-    expect(hashesOf(body)).to.deep.equal(signed.map((bytes) => keccak256(hexlify(bytes))));
+    expect(hashesOf(body).map(({ hash }) => hash)).to.deep.equal(signed.map((bytes) => keccak256(hexlify(bytes))));
   });
 
   it("counts the coins of balances, seats, fees and exits, but not of exits that were paid", () => {
