@@ -22,6 +22,8 @@ import { writeState, type StoredState } from "./stateFile";
 import { WriteAheadLog } from "./writeAheadLog";
 import { FreeLeaves, placeAgain } from "./freeLeaves";
 import { Timeouts } from "./timeouts";
+import { WorkBudget } from "./workBudget";
+import type { WorkTerms } from "../../protocol/ledger/workClock";
 
 /** State that a recovery creates anew. */
 export interface RecoveredState {
@@ -47,6 +49,7 @@ export interface RecoveryOptions {
   /** Identifies the rollup; the log of another one is rejected. */
   readonly scope: string;
   readonly limits: BatchLimits;
+  readonly work: WorkTerms;
   /** True: continue from batches that another sequencer posted. */
   readonly takeOver: boolean;
 }
@@ -138,6 +141,7 @@ export class Recovery {
     signal: AbortSignal,
   ): Promise<RecoveredState> {
     const { options, deps } = this;
+    const budget = new WorkBudget(options.work, await deps.chain.work(signal));
     const batches = [...sealed];
     let written = log;
     if (again !== undefined) {
@@ -155,7 +159,7 @@ export class Recovery {
       deps.emit({ kind: "rebased", from, ...counts });
     }
     if (written === undefined) throw new TypeError("no log was written");
-    const batcher = new Batcher(deps.chain, deps.emit, head);
+    const batcher = new Batcher(deps.chain, deps.emit, head, budget);
     for (const batch of batches) batcher.add(batch);
     this.found.progress.sealed = engine.sealed;
     const appended = written;
