@@ -119,7 +119,7 @@ export class Burners {
 
   /** Leaf of one of their sessions, which never ends. */
   get session(): number {
-    return (this.burners[0] as Burner).session;
+    return (this.burners[0] as Burner).session.index;
   }
 
   /** Lets all accounts move until `signal` aborts. */
