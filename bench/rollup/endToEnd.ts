@@ -107,6 +107,7 @@ async function transfersPerSecond(mode: "calldata" | "blobs"): Promise<number> {
         }
       };
       await inTime(() => sequencer.sequencer.state?.leaf(2 * PLAYERS) !== undefined);
+      await inTime(() => sequencer.sequencer.progress.posted > 0n);
       await inTime(() => sequencer.sequencer.unposted === 0 && sequencer.sequencer.state?.engine.open === undefined);
       const began = performance.now();
       const last = Math.max(...(await Promise.all(requests.map((own) => submitAll(url, own)))));

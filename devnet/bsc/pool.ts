@@ -1,4 +1,6 @@
-import { Transaction, getBytes, hexlify, toQuantity, type TransactionLike } from "ethers";
+import { RLP, type NestedUint8Array } from "@ethereumjs/rlp";
+import { Transaction, keccak256, toQuantity, type TransactionLike } from "ethers";
+import { hexToBytes } from "../../protocol/hex";
 import { nodeSignatures } from "../../sdk/keys/nativeSignatures";
 import { BlobQueue } from "./blobQueue";
 import { LruCache } from "../../relayer/base/lruCache";
@@ -56,16 +58,16 @@ export class Pool {
    * refusal.
    */
   async admit(raw: string): Promise<string | undefined> {
-    const transaction = parse(raw);
+    const signed = parse(raw);
     // Malformed: the node's error explains it.
-    if (transaction === undefined) return undefined;
+    if (signed === undefined) return undefined;
+    const { transaction, hash, from } = signed;
     this.checkFields(transaction, raw);
-    const from = senderOf(transaction);
     if (from === undefined) return undefined;
-    await this.checkAccount(transaction, from);
+    await this.checkAccount(transaction, hash, from);
     if (transaction.type !== 3 || this.rules.blobInterval === 1) return undefined;
     this.blobs.add({ transaction, from, raw });
-    return transaction.hash as string;
+    return hash;
   }
 
   private checkFields(transaction: Transaction, raw: string): void {
@@ -83,8 +85,8 @@ export class Pool {
     }
   }
 
-  private async checkAccount(transaction: Transaction, from: string): Promise<void> {
-    const { nonce, hash, chainId } = transaction;
+  private async checkAccount(transaction: Transaction, hash: string, from: string): Promise<void> {
+    const { nonce, chainId } = transaction;
     const [id, count, balance, pooled] = (await this.node.askAll([
       ["eth_chainId", []],
       ["eth_getTransactionCount", [from, "latest"]],
@@ -135,41 +137,38 @@ function costOf(transaction: Transaction): bigint {
   return gasLimit * cap + value + BigInt(blobVersionedHashes?.length ?? 0) * BLOB_GAS * blob;
 }
 
-/** Recovers the sender, with libsecp256k1 if it is installed: ethers takes 3 ms. */
-function senderOf({ unsignedHash, signature }: Transaction): string | undefined {
-  return signature === null ? undefined : signatures.recover(unsignedHash, signature.compactSerialized);
+/** A transaction with its hash and sender, which ethers would take a tenth of a second to compute for a full one. */
+interface Signed {
+  /** Without its sidecar. */
+  readonly transaction: Transaction;
+  readonly hash: string;
+  readonly from: string | undefined;
 }
 
 /** By their text: senders repeat a transaction until it is mined, at each endpoint, and parsing takes milliseconds. */
-const parsed = new LruCache<string, Transaction>(KEPT);
+const parsed = new LruCache<string, Signed>(KEPT);
 
-function parse(raw: string): Transaction | undefined {
-  const known = parsed.get(raw);
-  if (known !== undefined) return known;
+function parse(raw: string): Signed | undefined {
   try {
-    const transaction = Transaction.from(withoutSidecar(raw));
-    parsed.set(raw, transaction);
-    return transaction;
+    const signed = parsed.get(raw) ?? decode(hexToBytes(raw));
+    parsed.set(raw, signed);
+    return signed;
   } catch {
     return undefined;
   }
 }
 
-/** Removes the sidecar, which takes ethers a quarter of a second per blob to parse. */
-function withoutSidecar(raw: string): string {
-  if (!raw.startsWith("0x03")) return raw;
-  const head = getBytes(raw.slice(0, 64));
-  const start = 1 + listHead(head, 1).bytes;
-  // Without a sidecar the list begins with a number, not with another list.
-  if ((head[start] as number) < 0xc0) return raw;
-  const { bytes, length } = listHead(head, start);
-  return `0x03${raw.slice(2 + 2 * start, 2 + 2 * (start + bytes + length))}`;
-}
-
-/** Decodes an RLP list's header: its size, and the length of the content. */
-function listHead(from: Uint8Array, at: number): { readonly bytes: number; readonly length: number } {
-  const first = from[at] as number;
-  if (first <= 0xf7) return { bytes: 1, length: first - 0xc0 };
-  const digits = first - 0xf7;
-  return { bytes: 1 + digits, length: Number(hexlify(from.subarray(at + 1, at + 1 + digits))) };
+function decode(raw: Uint8Array): Signed {
+  // A legacy transaction is a list without a type before it (EIP-2718).
+  const type = raw.subarray(0, (raw[0] as number) < 0x80 ? 1 : 0);
+  const list = RLP.decode(raw.subarray(type.length)) as NestedUint8Array;
+  // With a sidecar, the transaction is the first item.
+  const fields = Array.isArray(list[0]) ? list[0] : list;
+  const bytes = Buffer.concat([type, RLP.encode(fields)]);
+  const transaction = Transaction.from(`0x${bytes.toString("hex")}`);
+  const { chainId, signature } = transaction;
+  const unsigned = [...fields.slice(0, -3), ...(type.length === 0 ? [chainId, 0, 0] : [])];
+  const digest = keccak256(Buffer.concat([type, RLP.encode(unsigned)]));
+  const from = signature === null ? undefined : signatures.recover(digest, signature.compactSerialized);
+  return { transaction, hash: keccak256(bytes), from };
 }

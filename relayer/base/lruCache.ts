@@ -1,4 +1,7 @@
-/** A map that evicts the least recently used entry. */
+/** One entry of so many is evicted at a time: a Map finds its first key only by passing all that were deleted before it. */
+const EVICTED_OF = 1_024;
+
+/** A map that evicts the least recently used entries. */
 export class LruCache<Key, Value> {
   private readonly entries = new Map<Key, Value>();
 
@@ -14,9 +17,10 @@ export class LruCache<Key, Value> {
     this.entries.delete(key);
     this.entries.set(key, value);
     if (this.entries.size <= this.capacity) return;
+    let left = Math.ceil(this.capacity / EVICTED_OF);
     for (const oldest of this.entries.keys()) {
       this.entries.delete(oldest);
-      return;
+      if (--left === 0) return;
     }
   }
 

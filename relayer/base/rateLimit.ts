@@ -1,3 +1,4 @@
+import { LruCache } from "./lruCache";
 import type { Clock } from "./ports";
 
 /** Most keys in memory; the least recently used one is dropped first. */
@@ -5,7 +6,7 @@ const MAX_KEYS = 10_000;
 
 /** Token bucket per key: `perSecond` actions a second, up to `burst` at once. */
 export class RateLimit {
-  private readonly buckets = new Map<string, { left: number; at: number }>();
+  private readonly buckets = new LruCache<string, { left: number; at: number }>(MAX_KEYS);
 
   constructor(
     private readonly perSecond: number,
@@ -18,9 +19,6 @@ export class RateLimit {
     const now = this.clock.monotonic();
     const known = this.buckets.get(key) ?? { left: this.burst, at: now };
     const left = Math.min(this.burst, known.left + ((now - known.at) * this.perSecond) / 1_000);
-    this.buckets.delete(key);
-    const oldest = this.buckets.keys().next();
-    if (this.buckets.size >= MAX_KEYS && oldest.done === false) this.buckets.delete(oldest.value);
     this.buckets.set(key, { left: left >= 1 ? left - 1 : left, at: now });
     return left >= 1;
   }

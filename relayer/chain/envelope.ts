@@ -1,4 +1,6 @@
-import { Transaction } from "ethers";
+import { RLP, type Input } from "@ethereumjs/rlp";
+import { keccak256, type SigningKey } from "ethers";
+import { hexToBytes } from "../../protocol/hex";
 import type { SidecarBlob } from "../base/ports";
 import type { Fees } from "./gasPrice";
 import { EMPTY_BLOB, versionedHash, withSidecar } from "./sidecar";
@@ -7,22 +9,49 @@ import type { TransactionAttempt, TransactionRow } from "./transactionStore";
 /** Gas of a transaction that only uses up its nonce. */
 export const NOOP_GAS = 21_000n;
 
+/** Key of one account, such as an ethers `Wallet`. */
+export interface TransactionSigner {
+  readonly address: string;
+  readonly signingKey: Pick<SigningKey, "sign">;
+}
+
+type Call = Pick<TransactionRow, "key" | "chainId" | "sender" | "nonce" | "to" | "data" | "gasLimit" | "blobs">;
+
 /**
- * Builds the unsigned transaction of a row's call, or a no-op in its place; with blobs if the fees include a blob
- * price.
+ * Signs a row's call, or a no-op in its place (EIP-155, EIP-1559); with blobs if the fees include a blob price
+ * (EIP-4844). ethers would keep the thread for a quarter of a block to encode a full transaction.
  */
-export function unsigned(row: TransactionRow, kind: TransactionAttempt["kind"], fees: Fees): Transaction {
+export function signAttempt(
+  { signingKey }: TransactionSigner,
+  row: Call,
+  kind: TransactionAttempt["kind"],
+  fees: Fees,
+): string {
   const { maxFeePerGas, maxPriorityFeePerGas, maxFeePerBlobGas } = fees;
-  const { chainId, sender, nonce, to, data, gasLimit } = row;
-  const call = kind === "call" ? { to, data, gasLimit } : { to: sender, data: "0x", gasLimit: NOOP_GAS };
-  const common = { chainId, nonce: Number(nonce), value: 0n, ...call };
+  const { chainId, nonce } = row;
+  const { gasLimit, to, data } = kind === "call" ? row : { gasLimit: NOOP_GAS, to: row.sender, data: "0x" };
+  const value = 0n;
+  const call = [gasLimit, hexToBytes(to), value, hexToBytes(data)];
+  const sign = (
+    type: readonly number[],
+    fields: readonly Input[],
+    unsignedEnd: readonly Input[] = [],
+    firstV = 0n,
+  ): string => {
+    const encode = (end: readonly Input[]): Buffer =>
+      Buffer.concat([Buffer.from(type), RLP.encode([...fields, ...end])]);
+    const { yParity, r, s } = signingKey.sign(keccak256(encode(unsignedEnd)));
+    return `0x${encode([firstV + BigInt(yParity), BigInt(r), BigInt(s)]).toString("hex")}`;
+  };
+  const accessList: Input = [];
+  const typed = [chainId, nonce, maxPriorityFeePerGas, maxFeePerGas, ...call, accessList];
   if (maxFeePerBlobGas !== undefined) {
-    const blobVersionedHashes = carriedBy(row, kind).map(({ commitment }) => versionedHash(commitment));
-    const prices = { maxFeePerGas, maxPriorityFeePerGas, maxFeePerBlobGas };
-    return Transaction.from({ ...common, type: 3, ...prices, blobVersionedHashes });
+    const hashes = carriedBy(row, kind).map(({ commitment }) => hexToBytes(versionedHash(commitment)));
+    return sign([3], [...typed, maxFeePerBlobGas, hashes]);
   }
-  if (fees.legacy) return Transaction.from({ ...common, type: 0, gasPrice: maxFeePerGas });
-  return Transaction.from({ ...common, type: 2, maxFeePerGas, maxPriorityFeePerGas });
+  return fees.legacy
+    ? sign([], [nonce, maxFeePerGas, ...call], [chainId, 0n, 0n], 2n * chainId + 35n)
+    : sign([2], typed);
 }
 
 /** Signed transaction with its sidecar, as nodes accept it. */
@@ -31,7 +60,7 @@ export function broadcastForm(row: TransactionRow, { raw, kind, maxFeePerBlobGas
 }
 
 /** Pools replace a blob transaction only by another one with blobs, so a no-op carries one empty blob. */
-function carriedBy({ key, blobs }: TransactionRow, kind: TransactionAttempt["kind"]): readonly SidecarBlob[] {
+function carriedBy({ key, blobs }: Call, kind: TransactionAttempt["kind"]): readonly SidecarBlob[] {
   if (kind === "noop") return [EMPTY_BLOB];
   if (blobs === undefined) throw new TypeError(`the blobs of ${key} are forgotten`);
   return blobs;

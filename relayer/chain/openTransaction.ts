@@ -1,20 +1,15 @@
-import { formatUnits, keccak256, type Transaction } from "ethers";
+import { formatUnits, keccak256 } from "ethers";
+import { hexToBytes } from "../../protocol/hex";
 import { RelayerError } from "../base/errors";
 import type { Clock, TransactionOutcome } from "../base/ports";
 import { broadcast, type Broadcast } from "./broadcast";
 import { describeError, type EndpointPool } from "./endpointPool";
-import { broadcastForm, unsigned } from "./envelope";
+import { broadcastForm, signAttempt, type TransactionSigner } from "./envelope";
 import type { FeeMarket } from "./feeMarket";
 import { bumpedFees, priceCap, raisedFees, type FeePolicy, type Fees } from "./gasPrice";
 import type { SenderEvent } from "./senderEvents";
 import { GAS_PER_BLOB } from "./sidecar";
 import type { MinedOutcome, TransactionAttempt, TransactionRow, TransactionStore } from "./transactionStore";
-
-/** Signs transactions of one account, such as an ethers `Wallet`. */
-export interface TransactionSigner {
-  readonly address: string;
-  signTransaction(transaction: Transaction): Promise<string>;
-}
 
 export interface SendingLimits {
   readonly pollMs: number;
@@ -229,9 +224,9 @@ export class OpenTransaction {
     const { signer, store, clock, observe } = this.deps;
     const row = this.current;
     const { maxFeePerGas, maxPriorityFeePerGas, maxFeePerBlobGas } = fees;
-    const raw = await signer.signTransaction(unsigned(row, kind, fees));
+    const raw = signAttempt(signer, row, kind, fees);
     const attempt: TransactionAttempt = {
-      hash: keccak256(raw),
+      hash: keccak256(hexToBytes(raw)),
       raw,
       nonce: row.nonce,
       kind,

@@ -13,7 +13,8 @@ import { EndpointPool, describeError, type EndpointPoolOptions } from "./endpoin
 import { FeeMarket } from "./feeMarket";
 import type { FeePolicy } from "./gasPrice";
 import { NonceGaps, gapKey } from "./nonceGaps";
-import { OpenTransaction, type SendingDeps, type SendingLimits, type TransactionSigner } from "./openTransaction";
+import { OpenTransaction, type SendingDeps, type SendingLimits } from "./openTransaction";
+import type { TransactionSigner } from "./envelope";
 import { Receipts } from "./transactionReceipts";
 import type { SenderEvent } from "./senderEvents";
 import type { TransactionAccount, TransactionRequest, TransactionRow, TransactionStore } from "./transactionStore";

@@ -1,3 +1,4 @@
+import { RLP } from "@ethereumjs/rlp";
 import { sha256 } from "ethers";
 import type { SidecarBlob } from "../base/ports";
 
@@ -25,24 +26,7 @@ export function versionedHash(commitment: Uint8Array): string {
  */
 export function withSidecar(raw: string, blobs: readonly SidecarBlob[]): string {
   if (!raw.startsWith(`0x${TYPE}`)) throw new TypeError("only a transaction of type 3 carries blobs");
-  const strings = (of: keyof SidecarBlob): Buffer => rlpList(blobs.map((each) => rlpString(each[of])));
-  const signed = Buffer.from(raw.slice(4), "hex");
-  return `0x${TYPE}${rlpList([signed, strings("blob"), strings("commitment"), strings("proof")]).toString("hex")}`;
-}
-
-/** RLP of a string longer than one byte. */
-function rlpString(content: Uint8Array): Buffer {
-  return Buffer.concat([rlpHead(0x80, content.length), content]);
-}
-
-function rlpList(items: readonly Buffer[]): Buffer {
-  const content = Buffer.concat(items);
-  return Buffer.concat([rlpHead(0xc0, content.length), content]);
-}
-
-function rlpHead(kind: 0x80 | 0xc0, length: number): Buffer {
-  if (length <= 55) return Buffer.of(kind + length);
-  const digits = length.toString(16);
-  const size = Buffer.from(digits.padStart(digits.length + (digits.length % 2), "0"), "hex");
-  return Buffer.concat([Buffer.of(kind + 55 + size.length), size]);
+  const all = (of: keyof SidecarBlob): Uint8Array[] => blobs.map((each) => each[of]);
+  const signed = RLP.decode(Buffer.from(raw.slice(4), "hex"));
+  return `0x${TYPE}${Buffer.from(RLP.encode([signed, all("blob"), all("commitment"), all("proof")])).toString("hex")}`;
 }

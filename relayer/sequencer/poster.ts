@@ -1,4 +1,5 @@
-import { concat, keccak256 } from "ethers";
+import { keccak256 } from "ethers";
+import { hexToBytes } from "../../protocol/hex";
 import { SLOTS_PER_BLOB } from "../../protocol/ledger/blobs";
 import { submitAttempt } from "../store/submitAttempt";
 import { gasLimitFor } from "../chain/gasLimit";
@@ -126,7 +127,8 @@ export class Poster {
   ): Promise<PostingOutcome> {
     const { sender, store, chainId, rollup: to } = this.deps;
     const blobs = call.blobs ?? [];
-    const content = keccak256(concat([call.data, ...blobs.map(({ commitment }) => versionedHash(commitment))]));
+    const parts = [call.data, ...blobs.map(({ commitment }) => versionedHash(commitment))];
+    const content = keccak256(Buffer.concat(parts.map(hexToBytes)));
     const key = `batch ${sealed.header.number} ${content.slice(2, 18)}`;
     const { succeeded, hash, gasUsed } = await submitAttempt(store, sender, { chainId, key, to, ...call }, signal);
     if (succeeded) return { kind: "posted", transactionHash: hash, gasUsed, blobs: blobs.length };

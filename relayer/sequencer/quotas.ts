@@ -1,5 +1,6 @@
 import { METER, SEGMENT_METER } from "../../protocol/ledger/meter";
 import type { TransactionKind } from "../../protocol/ledger/transactions";
+import { LruCache } from "../base/lruCache";
 import type { Clock } from "../base/ports";
 
 /** Time in which a node executes a full segment, without calls to rules. */
@@ -66,7 +67,7 @@ export interface Payment {
 
 /** Rate limits of submissions: by stake, by a game's sponsor, or free by network address and deposit. */
 export class Quotas {
-  private readonly buckets = new Map<string, Bucket>();
+  private readonly buckets = new LruCache<string, Bucket>(MAX_BUCKETS);
 
   constructor(
     private readonly terms: QuotaTerms,
@@ -121,9 +122,6 @@ export class Quotas {
   private draw(quota: Quota, units: number): void {
     const [key] = quota;
     const left = this.left(quota, units) - units;
-    this.buckets.delete(key);
-    const oldest = this.buckets.keys().next();
-    if (this.buckets.size >= MAX_BUCKETS && oldest.done === false) this.buckets.delete(oldest.value);
     this.buckets.set(key, { left, at: this.clock.monotonic() });
   }
 }

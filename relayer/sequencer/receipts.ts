@@ -1,4 +1,5 @@
 import type { TransactionKind } from "../../protocol/ledger/transactions";
+import { LruCache } from "../base/lruCache";
 import type { Place } from "./engine";
 import type { RefusedTransaction } from "./refusals";
 
@@ -20,22 +21,20 @@ export interface Receipt {
 export const hashKey = (hash: Uint8Array): string =>
   Buffer.from(hash.buffer, hash.byteOffset, hash.length).toString("latin1");
 
-/** Cache of the newest receipts. */
+/** Cache of the receipts that were made or read last. */
 export class Receipts {
-  private readonly byHash = new Map<string, Receipt>();
+  private readonly byHash: LruCache<string, Receipt>;
 
-  constructor(private readonly capacity: number) {}
+  constructor(capacity: number) {
+    this.byHash = new LruCache(capacity);
+  }
 
   get(hash: Uint8Array): Receipt | undefined {
     return this.byHash.get(hashKey(hash));
   }
 
   put(receipt: Receipt): void {
-    const key = hashKey(receipt.hash);
-    this.byHash.delete(key);
-    this.byHash.set(key, receipt);
-    const oldest = this.byHash.keys().next();
-    if (this.byHash.size > this.capacity && oldest.done === false) this.byHash.delete(oldest.value);
+    this.byHash.set(hashKey(receipt.hash), receipt);
   }
 }
 

@@ -1,13 +1,14 @@
 import { hexlify } from "ethers";
 import { COS_STAKING } from "../../protocol/abi/cosStaking";
 import { contractAnswer } from "../chain/contractAnswer";
+import { LruCache } from "../base/lruCache";
 import type { ChainReader, Clock } from "../base/ports";
 import { addressKey } from "./ownerIndex";
 import type { StakeSource } from "./sequencerPorts";
 
 /** Time for which a stake is cached. */
 const KEPT_MS = 60_000;
-/** Most owners in memory; the oldest entry is dropped first. */
+/** Most owners in memory; the least recently used one is dropped first. */
 const MAX_OWNERS = 100_000;
 
 interface Known {
@@ -17,7 +18,7 @@ interface Known {
 
 /** Stakes from `COSStaking`, read at most once a minute: quotas may lag by that much. */
 export class ChainStakes implements StakeSource {
-  private readonly known = new Map<string, Known>();
+  private readonly known = new LruCache<string, Known>(MAX_OWNERS);
   private readonly asked = new Map<string, Promise<bigint>>();
 
   constructor(
@@ -42,9 +43,6 @@ export class ChainStakes implements StakeSource {
       .call(this.staking, data, AbortSignal.timeout(5_000))
       .then((answer) => contractAnswer<bigint>(COS_STAKING, "stakedOf", answer))
       .catch(() => 0n);
-    this.known.delete(key);
-    const oldest = this.known.keys().next();
-    if (this.known.size >= MAX_OWNERS && oldest.done === false) this.known.delete(oldest.value);
     this.known.set(key, { stake, at: this.clock.monotonic() });
     return stake;
   }

@@ -1,4 +1,5 @@
 import { getAddress, getBytes, hexlify } from "ethers";
+import { hexToBytes } from "../../protocol/hex";
 import { sql, type Kysely, type Selectable, type Transaction } from "kysely";
 import type { SenderLease } from "../chain/senderLease";
 import type {
@@ -120,7 +121,7 @@ async function blobsOf(db: Kysely<Schema>, rows: readonly RowOf[]): Promise<Read
     .orderBy("idx")
     .execute();
   for (const { key, content, commitment, proof } of kept) {
-    const blob = { blob: getBytes(content), commitment: getBytes(commitment), proof: getBytes(proof) };
+    const blob = { blob: hexToBytes(content), commitment: getBytes(commitment), proof: getBytes(proof) };
     found.set(key, [...(found.get(key) ?? []), blob]);
   }
   return found;
@@ -135,7 +136,7 @@ async function keep(tx: Transaction<Schema>, id: TransactionId, blobs: readonly 
         sender: senderOf(id),
         key: id.key,
         idx: BigInt(at),
-        content: hexlify(blob),
+        content: `0x${Buffer.from(blob).toString("hex")}`,
         commitment: hexlify(commitment),
         proof: hexlify(proof),
       })
