@@ -1,153 +1,138 @@
-import { spawnSync } from "node:child_process";
-import { mkdtempSync, rmSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { hexlify } from "ethers";
+import { deserialize, serialize } from "node:v8";
+import { getBytes, hexlify } from "ethers";
+import { LIVE_RATES } from "../../deploy/parameters/rollup";
 import { batchHash, type PostedSegment } from "../../protocol/ledger/batch";
-import type { Ledger } from "../../protocol/ledger/ledger";
+import { RESULT } from "../../protocol/ledger/result";
 import { executeSegment } from "../../protocol/ledger/segment";
 import { systemClock } from "../../relayer/base/systemClock";
-import type { KnownBatch } from "../../relayer/rollup/knownBatch";
+import { KnownSigners } from "../../relayer/rollup/knownSigners";
 import { Replica, type PostedBatch } from "../../relayer/rollup/replica";
-import { SignatureWorkers } from "../../relayer/rollup/signatureWorkers";
 import { ReplicaFile } from "../../relayer/rollup/replicaFile";
-import { MemoryStorage, type ReplicaStorage } from "../../relayer/rollup/replicaStorage";
 import { firstBatch } from "../../relayer/rollup/rollupCalls";
-import { IN_SEGMENT, contextOf, makeLoad, type Load } from "./transfers";
+import type { SignatureRecovery } from "../../relayer/rollup/signatureBatch";
+import { SignatureWorkers } from "../../relayer/rollup/signatureWorkers";
+import { IN_SEGMENT, contextOf, makeAccounts, openAccounts, transferSegments } from "./transfers";
 
-/** Measures a node that follows the chain: its memory over several challenge windows, and its transfers per second. */
-const ACCOUNTS = 10_000;
-const SENDERS = 1_000;
-const SEGMENTS = 64;
-/** Batches that are not final at a time. */
-const WINDOW = 4;
+/**
+ * Measures a follower with its state in a file, over ten challenge windows that are as full of transfers as layer 1's
+ * clock admits on a live network. One process writes the batches, and another one follows them.
+ */
+const ACCOUNTS = 1_000_000;
+const SENDERS = 2_000;
 const WINDOWS = 10;
-/** Less than the state needs, so that pages are dropped and read again. */
-const SMALL_CACHE = 1_000_000;
-const LARGE_CACHE = 512_000_000;
-
-interface Growth {
-  readonly afterTwo: number;
-  readonly afterTen: number;
-  /** Growth between both for each transfer. */
-  readonly perTransfer: number;
-}
-
-interface Followed {
-  /** Bytes of memory after two and after ten windows. */
-  readonly memoryGrowth: Growth;
-  readonly tps: number;
-}
-
-/** Packs the load into batches; `copyTo` fills a ledger with the state before them. */
-function batchesOf({ ledger, crypto, digests, bodies }: Load): {
-  readonly first: KnownBatch;
-  readonly batches: readonly PostedBatch[];
-  readonly copyTo: (other: Ledger) => void;
-} {
-  const leaves = new Map(Array.from({ length: ledger.nextLeaf }, (_, index) => [index, ledger.bytes(index)]));
-  const known = (batch: KnownBatch["batch"]): KnownBatch => ({ batch, hash: hexlify(batchHash(crypto, batch)) });
-  const stateOf = () => {
-    const { root, nextLeaf, queue, gas } = ledger.state();
-    return { root, nextLeaf, queue, gas };
-  };
-  const context = contextOf(crypto, digests);
-  const beginning = { ...firstBatch({ number: 1n, timestamp: context.time }), state: stateOf() };
-  const first = known(beginning);
-  const batches: PostedBatch[] = [];
-  let parent = first;
-  for (let from = 0; from < bodies.length; from += SEGMENTS) {
-    const segments = bodies.slice(from, from + SEGMENTS).map((body): PostedSegment => {
-      const step = executeSegment(ledger, body, 0n, () => fail("no entry was queued"), context).next();
-      if (step.done !== true) return fail("a transfer asked for rules");
-      ledger.commit(step.value.queue);
-      return { body, claimed: ledger.state().hash };
-    });
-    const number = parent.batch.number + 1n;
-    const next = known({ ...beginning, number, parent: Buffer.from(parent.hash.slice(2), "hex"), state: stateOf() });
-    batches.push({ ...next, segments });
-    parent = next;
-  }
-  const { nextLeaf, queue, gas } = beginning.state;
-  return { first, batches, copyTo: (other) => other.revert({ leaves, nextLeaf, queue, gas }) };
-}
+const WINDOW_SECONDS = Number(process.env.WINDOW_SECONDS ?? 60);
+/** Segments of six blobs. */
+const SEGMENTS = 384;
+const BATCH_MICROS = LIVE_RATES.batchMicros + 6n * LIVE_RATES.blobMicros + BigInt(SEGMENTS) * LIVE_RATES.segmentMicros;
+const BATCHES_IN_WINDOW = Math.ceil((WINDOW_SECONDS * 1e6) / Number(BATCH_MICROS));
+/** Default of `rollup.cacheMegabytes`. */
+const CACHE_BYTES = 512_000_000;
 
 function fail(message: string): never {
   throw new Error(message);
 }
 
+/** Writes all batches into files, named by their numbers. */
+async function post(folder: string): Promise<void> {
+  const accounts = await makeAccounts(ACCOUNTS, SENDERS);
+  const { ledger, crypto, digests } = accounts;
+  const signers = new KnownSigners(crypto);
+  const context = contextOf(signers, digests);
+  const nextBody = transferSegments(accounts, signers);
+  const nextSegment = (): PostedSegment => {
+    const body = nextBody();
+    const step = executeSegment(ledger, body, 0n, () => fail("no entry was queued"), context).next();
+    if (step.done !== true) return fail("a transfer asked for rules");
+    if (step.value.transactions.some((result) => result !== RESULT.Applied)) fail("a transfer was refused");
+    ledger.commit(0n);
+    return { body, claimed: ledger.state().hash };
+  };
+  const first = firstBatch({ number: 1n, timestamp: context.time });
+  let { parent } = first;
+  for (let number = 0; number <= WINDOWS * BATCHES_IN_WINDOW; number++) {
+    const segments = Array.from({ length: number === 0 ? 0 : SEGMENTS }, nextSegment);
+    const { hash: _hash, ...state } = ledger.state();
+    const batch = { ...first, number: BigInt(number), parent, state };
+    const posted: PostedBatch = { batch, hash: hexlify(batchHash(crypto, batch)), segments };
+    writeFileSync(join(folder, `${number}`), serialize(posted));
+    parent = getBytes(posted.hash);
+    if (number % BATCHES_IN_WINDOW === 0) console.error(`posted ${number / BATCHES_IN_WINDOW} of ${WINDOWS} windows`);
+  }
+}
+
+/** Resident bytes of this process, its threads and SQLite included. */
 function memory(): number {
   (globalThis as { gc?: () => void }).gc?.();
-  const { heapUsed, external } = process.memoryUsage();
-  return heapUsed + external;
+  return process.memoryUsage.rss();
 }
 
-/** Follows ten windows. The best window counts for the rate, since other load on the machine can only slow it down. */
-async function follow(storageOf: (load: Load) => ReplicaStorage): Promise<Followed> {
-  const load = await makeLoad(ACCOUNTS, SENDERS, WINDOWS * WINDOW * SEGMENTS * IN_SEGMENT);
-  const { first, batches, copyTo } = batchesOf(load);
-  const storage = storageOf(load);
-  const ledgers = storage.clear();
-  copyTo(ledgers.ledger);
-  const rules = { answer: () => Promise.reject(new Error("nobody plays here")) };
-  const { crypto, digests } = load;
-  // As in a relayer's process.
-  const recovery = SignatureWorkers.start(1);
-  const replica = new Replica({ ...ledgers, crypto, digests, rules, recovery }, storage.begin(first));
+async function follow(directory: string): Promise<Record<string, unknown>> {
+  const { crypto, digests, owners } = await makeAccounts(0, SENDERS);
+  const { movesHalt } = contextOf(crypto, digests);
+  const batchOf = (number: bigint) => deserialize(readFileSync(join(directory, `${number}`))) as PostedBatch;
+  const rollup = { chainId: 56n, rollup: `0x${"c0".repeat(20)}` };
+  const file = new ReplicaFile({
+    directory,
+    rollup,
+    provesFinal: false,
+    cacheBytes: CACHE_BYTES,
+    crypto,
+    clock: systemClock,
+  });
+  const { ledger } = file.clear();
+  openAccounts(ledger, owners, ACCOUNTS);
+  const workers = SignatureWorkers.start(1);
+  // A hostile poster makes every predicted nonce wrong: the thread works in vain, and the execution recovers again.
+  let poster: "honest" | "hostile" = "honest";
+  const recovery: SignatureRecovery = {
+    recover: (items) => workers.recover(items).then((found) => (poster === "honest" ? found : fail("in vain"))),
+  };
+  const rules = { answer: () => fail("nobody plays here") };
+  const replica = new Replica({ ledger, crypto, digests, rules, recovery }, file.begin(batchOf(0n)));
   await replica.save(true);
   const used: number[] = [];
-  let best = Infinity;
-  for (let window = 0; window < WINDOWS; window++) {
-    const began = process.hrtime.bigint();
-    for (const posted of batches.slice(window * WINDOW, (window + 1) * WINDOW)) {
-      const { kind } = await replica.apply(posted, { entries: [], movesHalt: 2n ** 64n - 1n });
+  const spentMs = { honest: 0, hostile: 0 };
+  for (let window = 1; window <= WINDOWS; window++) {
+    poster = window % 2 === 0 ? "hostile" : "honest";
+    const began = performance.now();
+    for (let count = 0; count < BATCHES_IN_WINDOW; count++) {
+      const number = replica.at.batch.number + 1n;
+      const { kind } = await replica.apply(batchOf(number), { entries: [], movesHalt });
       if (kind !== "applied") fail("a true batch was found false");
+      replica.finalize(number - BigInt(BATCHES_IN_WINDOW));
       await replica.save();
     }
-    best = Math.min(best, Number(process.hrtime.bigint() - began) / 1e9);
-    await replica.save(true);
+    const ms = performance.now() - began;
+    spentMs[poster] += ms;
     used.push(memory());
+    console.error(`followed window ${window} (${poster} poster) in ${Math.round(ms)} ms, with ${used.at(-1)} bytes`);
   }
-  await recovery.close();
+  await Promise.all([workers.close(), file.close()]);
+  const segmentsOfEach = (WINDOWS / 2) * BATCHES_IN_WINDOW * SEGMENTS;
   const [afterTwo, afterTen] = [used[1] as number, used[WINDOWS - 1] as number];
-  const perWindow = WINDOW * SEGMENTS * IN_SEGMENT;
-  const perTransfer = Math.round((afterTen - afterTwo) / ((WINDOWS - 2) * perWindow));
-  return { memoryGrowth: { afterTwo, afterTen, perTransfer }, tps: Math.round(perWindow / best) };
+  return {
+    followerMemory: { accounts: ACCOUNTS, transfers: 2 * segmentsOfEach * IN_SEGMENT, afterTwo, afterTen },
+    memoryGrowth: Number((afterTen / afterTwo - 1).toFixed(3)),
+    followTps: Math.round((1_000 * segmentsOfEach * IN_SEGMENT) / spentMs.honest),
+    followerSegmentMs: Number((spentMs.hostile / segmentsOfEach).toPrecision(3)),
+  };
 }
 
-const STORAGES = {
-  memory: ({ crypto }: Load) => new MemoryStorage(crypto, false),
-  file: (load: Load) => fileWith(load, LARGE_CACHE),
-  fileBeyondCache: (load: Load) => fileWith(load, SMALL_CACHE),
-} as const;
-
-function fileWith({ crypto }: Load, cacheBytes: number): ReplicaStorage {
-  const directory = mkdtempSync(join(tmpdir(), "follower-"));
-  process.once("exit", () => rmSync(directory, { recursive: true, force: true }));
-  const rollup = { chainId: 56n, rollup: `0x${"c0".repeat(20)}` };
-  return new ReplicaFile({ directory, rollup, provesFinal: false, cacheBytes, crypto, clock: systemClock });
-}
-
-/** Measures followers with their state in memory, and in a file, each in a process of its own. */
+/** Measures a follower's memory, its rate behind an honest poster, and its time for a segment of a hostile one. */
 export async function followers(): Promise<Record<string, unknown>> {
-  const results: Record<string, Followed> = {};
-  for (const name of Object.keys(STORAGES)) {
-    const args = ["--expose-gc", "--require", require.resolve("tsx/cjs"), __filename, name];
-    const { status, stdout, stderr } = spawnSync(process.execPath, args, { encoding: "utf8" });
-    if (status !== 0) fail(`${name}: ${stderr}`);
-    results[name] = JSON.parse(stdout) as Followed;
+  const folder = mkdtempSync(join(tmpdir(), "follower-"));
+  try {
+    await post(folder);
+    const args = ["--expose-gc", "--require", require.resolve("tsx/cjs"), __filename, folder];
+    const output = execFileSync(process.execPath, args, { encoding: "utf8", stdio: ["ignore", "pipe", "inherit"] });
+    return JSON.parse(output) as Record<string, unknown>;
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
   }
-  const part = <Key extends keyof Followed>(key: Key): Record<string, Followed[Key]> =>
-    Object.fromEntries(Object.entries(results).map(([name, each]) => [name, each[key]]));
-  return { memoryGrowth: part("memoryGrowth"), followTps: part("tps") };
 }
 
-if (require.main === module) {
-  follow(STORAGES[process.argv[2] as keyof typeof STORAGES]).then(
-    (followed) => console.log(JSON.stringify(followed)),
-    (error: unknown) => {
-      console.error(error);
-      process.exitCode = 1;
-    },
-  );
-}
+if (require.main === module) void follow(process.argv[2] as string).then((found) => console.log(JSON.stringify(found)));

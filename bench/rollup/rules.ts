@@ -1,6 +1,8 @@
 import { getBytes } from "ethers";
 import { artifacts } from "hardhat";
 import { MAX_CALL_GAS } from "../../protocol/gameAnswer";
+import { opcodeName } from "../../protocol/opcodes";
+import { isAdmitted } from "../../protocol/purity";
 import type { RulesEvm } from "../../sdk/rules/engine/rulesEvm";
 import { EvmRules, createRulesEvm } from "../../sdk/rules/evmRules";
 import { assemble } from "../../test/support/rulesEvm/assemble";
@@ -16,15 +18,34 @@ const ODD = `0x${"ff".repeat(31)}01`;
 const HALF = `0x80${"00".repeat(14)}01`;
 const LONG = `0x${"ff".repeat(19)}f1`;
 
-/** Loops that are slow for their gas: the words that they begin with, and the instructions that are repeated. */
-const LOOPS: Readonly<Record<string, readonly [words: string, body: string]>> = {
-  JUMPDEST: ["", "JUMPDEST"],
-  PUSH32: ["", `${MAX} POP`],
-  SWAP16: [`${MAX} `.repeat(17), "SWAP16"],
+/** The words that a loop begins with, and the instructions that it repeats. */
+type Loop = readonly [words: string, body: string];
+
+const ADMITTED = Array.from({ length: 256 }, (_, opcode) => opcode)
+  .filter(isAdmitted)
+  .map((opcode) => opcodeName(opcode) as string);
+/** A call executes at most one of these. */
+const ENDINGS = ["STOP", "RETURN", "REVERT", "INVALID"];
+
+const each = (names: RegExp, loop: (name: string) => Loop): Record<string, Loop> =>
+  Object.fromEntries(ADMITTED.filter((name) => names.test(name)).map((name) => [name, loop(name)]));
+
+/** A loop for every admitted instruction, with operands that make it slow for its gas. */
+const LOOPS: Readonly<Record<string, Loop>> = {
+  ...each(/^PUSH[1-9]/, (name) => ["", `0x${"ff".repeat(Number(name.slice(4)))} POP`]),
+  ...each(/^(PUSH0|DUP\d+|CALLVALUE|CALLDATASIZE|CODESIZE)$/, (name) => [`${MAX} `.repeat(16), `${name} POP`]),
+  ...each(/^(JUMPDEST|SWAP\d+|ISZERO|NOT)$/, (name) => [`${MAX} `.repeat(17), name]),
+  ...each(/^(ADD|SUB|S?LT|S?GT|EQ|AND|X?OR)$/, (name) => [`${ODD} ${MAX}`, `DUP2 ${name}`]),
+  ...each(/^(SIGNEXTEND|BYTE|SHL|SHR|SAR)$/, (name) => [`0x05 ${ODD}`, `DUP2 ${name}`]),
+  ...each(/^(SDIV|S?MOD)$/, (name) => [`${HALF} 0x80${"ff".repeat(30)}01`, `DUP2 DUP2 ${name} POP`]),
+  ...each(/^(MLOAD|CALLDATALOAD)$/, (name) => ["PUSH0", name]),
+  ...each(/^MSTORE/, (name) => [MAX, `DUP1 PUSH0 ${name}`]),
+  ...each(/^(CODE|CALLDATA)COPY$/, (name) => ["", `0x6000 PUSH0 PUSH0 ${name}`]),
+  POP: ["", "PUSH0 POP"],
+  JUMPI: ["", "PUSH0 PUSH0 JUMPI"],
   MUL: [ODD, "DUP1 MUL"],
   "DIV by 128 bits": [`${HALF} ${ODD}`, "DUP2 DUP2 DIV POP"],
   "DIV by 160 bits": [`${LONG} ${ODD}`, "DUP2 DUP2 DIV POP"],
-  SDIV: [`${HALF} 0x80${"ff".repeat(30)}01`, "DUP2 DUP2 SDIV POP"],
   ADDMOD: [`${HALF} ${ODD} ${MAX}`, "DUP3 DUP3 DUP3 ADDMOD POP"],
   "MULMOD by 128 bits": [`${HALF} ${MAX} ${MAX}`, "DUP3 DUP3 DUP3 MULMOD POP"],
   "MULMOD by 160 bits": [`${LONG} ${MAX} ${MAX}`, "DUP3 DUP3 DUP3 MULMOD POP"],
@@ -34,8 +55,6 @@ const LOOPS: Readonly<Record<string, readonly [words: string, body: string]>> = 
   "KECCAK256 of nothing": ["", "PUSH0 PUSH0 KECCAK256 POP"],
   "KECCAK256 of 136 bytes": ["", "0x88 PUSH0 KECCAK256 POP"],
   "KECCAK256 of 13 kB": ["", "0x34ff PUSH0 KECCAK256 POP"],
-  MSTORE: [MAX, "DUP1 PUSH0 MSTORE"],
-  CODECOPY: ["", "0x6000 PUSH0 PUSH0 CODECOPY"],
   MCOPY: ["", "0x6000 PUSH0 0x01 MCOPY"],
   JUMP: ["", "JUMPDEST PUSH0 JUMP"],
 };
@@ -61,6 +80,9 @@ function fastestMs(work: () => void): number {
 
 /** Finds the instruction with the lowest rate of gas: it bounds how long a call of a hostile game can take. */
 function worstLoop(evm: RulesEvm): { readonly rulesWorst: string; readonly rulesWorstGasPerSecond: number } {
+  const measured = new Set([...ENDINGS, ...Object.keys(LOOPS).map((name) => name.split(" ")[0])]);
+  const missing = ADMITTED.filter((name) => !measured.has(name));
+  if (missing.length > 0) throw new Error(`there is no loop for ${missing.join(", ")}`);
   const gas = MAX_CALL_GAS;
   const rates = Object.entries(LOOPS).map(([name, [words, body]]) => {
     const code = loopOf(words, body);
@@ -68,6 +90,12 @@ function worstLoop(evm: RulesEvm): { readonly rulesWorst: string; readonly rules
     return { rulesWorst: name, rulesWorstGasPerSecond: Math.round((gas / ms) * 1_000) };
   });
   return rates.reduce((worst, rate) => (rate.rulesWorstGasPerSecond < worst.rulesWorstGasPerSecond ? rate : worst));
+}
+
+/** Measures the first call to the longest code, without gas: a poster with many games makes every call a first one. */
+function loadMs(evm: RulesEvm): number {
+  const code = loopOf("", "JUMPDEST");
+  return Number(fastestMs(() => evm.run(code.slice(), new Uint8Array(0), 0)).toPrecision(2));
 }
 
 /** Measures a legal move of TicTacToe, with its encoding. */
@@ -86,5 +114,5 @@ async function moveMs(evm: RulesEvm): Promise<number> {
 /** Measures the rules of games: how much gas a second they use at worst, and the time of a small move. */
 export async function rulesRates(): Promise<Record<string, unknown>> {
   const evm = await createRulesEvm();
-  return { ...worstLoop(evm), rulesMoveMs: await moveMs(evm) };
+  return { ...worstLoop(evm), rulesLoadMs: loadMs(evm), rulesMoveMs: await moveMs(evm) };
 }

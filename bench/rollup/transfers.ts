@@ -4,6 +4,7 @@ import type { BatchContext } from "../../protocol/ledger/authority";
 import type { LedgerCrypto } from "../../protocol/ledger/crypto";
 import { Ledger } from "../../protocol/ledger/ledger";
 import { TransactionDigests, encodeTransaction, type Transaction } from "../../protocol/ledger/transactions";
+import type { KnownSigners } from "../../relayer/rollup/knownSigners";
 import { createLedgerCrypto } from "../../relayer/rollup/ledgerCrypto";
 
 /** The part of the package `secp256k1` that is used here. */
@@ -43,6 +44,8 @@ export function openAccounts(ledger: Ledger, owners: readonly Uint8Array[], acco
     });
     ledger.append({ kind: "Balance", account, asset: 0, amount: AMOUNT });
     if (i % IN_SEGMENT === 0) ledger.commit(0n);
+    // The tree remembers every change until its next root.
+    if (i % 4_096 === 0) ledger.state();
   }
   ledger.commit(0n);
   ledger.state();
@@ -78,16 +81,23 @@ export async function makeAccounts(accounts: number, senders: number) {
 }
 
 export async function makeLoad(accounts: number, senders: number, transfers: number): Promise<Load> {
-  const { ledger, crypto, digests, secrets, owners, sign } = await makeAccounts(accounts, senders);
+  const made = await makeAccounts(accounts, senders);
+  return { ...made, bodies: Array.from({ length: Math.ceil(transfers / IN_SEGMENT) }, transferSegments(made)) };
+}
 
+/** Returns a function that signs the next segment of transfers between random accounts; `signers` learns who signed. */
+export function transferSegments(
+  { ledger, digests, secrets, owners, sign }: Awaited<ReturnType<typeof makeAccounts>>,
+  signers?: KnownSigners,
+): () => Uint8Array {
+  const [accounts, senders] = [(ledger.nextLeaf - 1) / 2, secrets.length];
   const nonces = new Map<number, bigint>();
-  const bodies: Uint8Array[] = [];
   let state = 1;
   const below = (limit: number): number => {
     state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
     return Math.floor((state / 2 ** 32) * limit);
   };
-  for (let made = 0; made < transfers; made += IN_SEGMENT) {
+  return () => {
     const parts: Uint8Array[] = [Uint8Array.of(0)];
     for (let i = 0; i < IN_SEGMENT; i++) {
       const from = below(accounts);
@@ -98,11 +108,13 @@ export async function makeLoad(accounts: number, senders: number, transfers: num
       const secret = secrets[from % senders] as Uint8Array;
       const leafContext = { receiver: owners[to % senders] as Uint8Array, asset: 0 };
       const signerAccount = { holder: 2 * from + 1, owner: owners[from % senders] as Uint8Array, nonce };
-      parts.push(encodeTransaction(transaction), sign(secret, digests.digest(transaction, leafContext, signerAccount)));
+      const digest = digests.digest(transaction, leafContext, signerAccount);
+      const signature = sign(secret, digest);
+      signers?.learn([{ digest, signature }], [signerAccount.owner]);
+      parts.push(encodeTransaction(transaction), signature);
     }
-    bodies.push(new Uint8Array(Buffer.concat(parts)));
-  }
-  return { ledger, crypto, digests, bodies };
+    return new Uint8Array(Buffer.concat(parts));
+  };
 }
 
 export function contextOf(crypto: LedgerCrypto, digests: TransactionDigests): BatchContext {
