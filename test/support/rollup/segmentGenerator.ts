@@ -394,7 +394,8 @@ export class SegmentGenerator {
   private playing(game: number): number {
     const terms = this.ledger.leaf(game);
     const asset = terms?.kind === "Game" && this.random.below(10) !== 0 ? terms.asset : undefined;
-    const fits = (leaf: Leaf): boolean => leaf.kind === "Balance" && leaf.asset === asset && leaf.amount >= 20n && !this.nonces.has(leaf.account);
+    const fits = (leaf: Leaf): boolean =>
+      leaf.kind === "Balance" && leaf.asset === asset && leaf.amount >= 20n && !this.nonces.has(leaf.account);
     return this.find(fits) ?? this.of("Balance");
   }
 
