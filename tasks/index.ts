@@ -61,6 +61,7 @@ import "./market/cancel";
 import "./revenue/closeEpoch";
 import "./revenue/withdraw";
 import "./l2/deposit";
+import "./l2/sale";
 import "./l2/transfer";
 import "./l2/withdraw";
 import "./l2/listGame";

@@ -1,10 +1,15 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.30;
 
+import {IRollup} from "../rollup/IRollup.sol";
+import {LeafProof} from "../rollup/IRollupVault.sol";
+import {LedgerLeaves} from "../rollup/libraries/LedgerLeaves.sol";
+import {LedgerProof} from "../rollup/libraries/LedgerProof.sol";
+import {IGame} from "./IGame.sol";
 import {IGameAchievements} from "./IGameAchievements.sol";
 import {IGameAssets} from "./IGameAssets.sol";
 import {IGameEngine, Phase, Session} from "./IGameEngine.sol";
-import {IGameQuests, QuestTerms} from "./IGameQuests.sol";
+import {IGameQuests, Layer2Seat, QuestTerms} from "./IGameQuests.sol";
 import {IGameRegistry} from "./IGameRegistry.sol";
 import {AssetId} from "./libraries/AssetId.sol";
 import {GameCall, Rules} from "./libraries/GameCall.sol";
@@ -12,6 +17,16 @@ import {GameCall, Rules} from "./libraries/GameCall.sol";
 /// @title GameQuests
 /// @notice See `IGameQuests` and `DESIGN.md`.
 contract GameQuests is IGameQuests {
+    using LedgerLeaves for bytes;
+    using LedgerProof for LeafProof;
+
+    /// @dev An account's part in a finished session of layer 2.
+    struct Layer2Result {
+        uint64 gameId;
+        uint64 endedAt;
+        bool hasWon;
+    }
+
     struct Quest {
         QuestTerms terms;
         address definer;
@@ -29,6 +44,8 @@ contract GameQuests is IGameQuests {
     IGameEngine public immutable ENGINE;
     /// @inheritdoc IGameQuests
     IGameAssets public immutable ASSETS;
+    /// @inheritdoc IGameQuests
+    IRollup public immutable ROLLUP;
 
     /// @inheritdoc IGameQuests
     uint256 public questCount;
@@ -39,16 +56,18 @@ contract GameQuests is IGameQuests {
     /// @inheritdoc IGameQuests
     mapping(uint256 questId => mapping(address account => bool)) public hasClaimed;
     mapping(uint256 questId => Quest) private _quests;
+    mapping(uint256 opening => mapping(address account => Layer2Result)) private _layer2Results;
 
     modifier onlySpeaker(uint256 gameId) {
         if (!REGISTRY.speaksFor(gameId, msg.sender)) revert IGameAssets.NotSpeaker(gameId, msg.sender);
         _;
     }
 
-    constructor(IGameRegistry registry, IGameEngine engine, IGameAssets assets) {
+    constructor(IGameRegistry registry, IGameEngine engine, IGameAssets assets, IRollup rollup) {
         REGISTRY = registry;
         ENGINE = engine;
         ASSETS = assets;
+        ROLLUP = rollup;
     }
 
     /// @inheritdoc IGameQuests
@@ -56,9 +75,33 @@ contract GameQuests is IGameQuests {
         Session memory session = ENGINE.sessionOf(sessionId);
         (bool joined, uint256 seat) = ENGINE.seatOf(sessionId, account);
         if (session.phase != Phase.Settled || !joined) revert SessionNotCounted(sessionId, account);
-        bits = _achieved(session, ENGINE.stateOf(sessionId), seat);
+        bits = _achieved(
+            GameCall.rulesOf(session.rules, session.callGas),
+            ENGINE.stateOf(sessionId),
+            session.players,
+            seat
+        );
         uint256 added = _earn(session.gameId, account, bits, session.endedAt);
         emit AchievementsEarned(session.gameId, account, added, sessionId);
+    }
+
+    /// @inheritdoc IGameQuests
+    function recordLayer2Session(Layer2Seat calldata proof) external returns (uint256 sessionId) {
+        (bytes memory session, bytes memory game, address account) = _open(proof);
+        sessionId = session.get(LedgerLeaves.OPENING);
+        Rules rules = GameCall.rulesOf(
+            IGame(address(uint160(game.get(LedgerLeaves.RULES)))),
+            game.get(LedgerLeaves.CALL_GAS)
+        );
+        uint256 players = session.get(LedgerLeaves.PLAYERS);
+        Layer2Result storage result = _layer2Results[sessionId][account];
+        result.gameId = uint64(game.get(LedgerLeaves.GAME_ID));
+        result.endedAt = uint64(session.get(LedgerLeaves.ENDS_BY));
+        // An account may have several seats: recording a lost one must not undo a won one.
+        if (_isWinner(rules, session.stateOf(), players, proof.seat)) result.hasWon = true;
+        uint256 bits = _achieved(rules, session.stateOf(), players, proof.seat);
+        bits = _earn(result.gameId, account, bits, result.endedAt);
+        emit AchievementsEarned(result.gameId, account, bits, sessionId);
     }
 
     /// @inheritdoc IGameQuests
@@ -123,14 +166,32 @@ contract GameQuests is IGameQuests {
         }
     }
 
+    /// @dev Verifies the leaves of a seat on layer 2.
+    function _open(
+        Layer2Seat calldata proof
+    ) private view returns (bytes memory session, bytes memory game, address owner) {
+        bytes32 root = ROLLUP.finalState(proof.batch).root;
+        session = proof.session.openNamed(root, proof.session.index, LedgerLeaves.FINISHED_SESSION);
+        game = proof.game.openNamed(root, session.get(LedgerLeaves.SESSION_GAME), LedgerLeaves.GAME);
+        // Leaf 0 cannot be proven.
+        uint256 seated = proof.seat < session.get(LedgerLeaves.PLAYERS) ? session.seat(proof.seat) : 0;
+        uint256 holder = proof.balance.openNamed(root, seated, LedgerLeaves.BALANCE).get(LedgerLeaves.HOLDER);
+        owner = address(uint160(proof.account.openNamed(root, holder, LedgerLeaves.ACCOUNT).get(LedgerLeaves.OWNER)));
+    }
+
     /// @dev Achievements of a seat according to the rules; 0 unless they return exactly one bitmap per player.
-    function _achieved(Session memory session, bytes memory state, uint256 seat) private view returns (uint256 bits) {
-        uint256 size = 64 + 32 * uint256(session.players);
+    function _achieved(
+        Rules rules,
+        bytes memory state,
+        uint256 players,
+        uint256 seat
+    ) private view returns (uint256 bits) {
+        uint256 size = 64 + 32 * players;
         bytes memory call = abi.encodeCall(IGameAchievements.achievements, (state));
-        bytes memory answer = GameCall.ask(GameCall.rulesOf(session.rules, session.callGas), call, size);
+        bytes memory answer = GameCall.ask(rules, call, size);
         if (answer.length != size) return 0;
         (uint256 offset, uint256 length) = abi.decode(answer, (uint256, uint256));
-        if (offset != 32 || length != session.players) return 0;
+        if (offset != 32 || length != players) return 0;
         return abi.decode(answer, (uint256[]))[seat];
     }
 
@@ -149,14 +210,20 @@ contract GameQuests is IGameQuests {
 
     /// @dev True if the caller got more than an equal share in the session; reverts if the session does not count.
     function _hasWon(uint256 sessionId, uint256 gameId, uint256 since) private view returns (bool) {
+        Layer2Result memory result = _layer2Results[sessionId][msg.sender];
+        if (result.gameId == gameId && result.endedAt >= since) return result.hasWon;
         Session memory session = ENGINE.sessionOf(sessionId);
         (bool joined, uint256 seat) = ENGINE.seatOf(sessionId, msg.sender);
         bool counts = joined && session.phase == Phase.Settled && session.gameId == gameId && session.endedAt >= since;
         if (!counts) revert SessionNotCounted(sessionId, msg.sender);
         Rules rules = GameCall.rulesOf(session.rules, session.callGas);
+        return _isWinner(rules, ENGINE.stateOf(sessionId), session.players, seat);
+    }
+
+    function _isWinner(Rules rules, bytes memory state, uint256 players, uint256 seat) private view returns (bool) {
         // The session was settled by this outcome, and the rules are pure.
-        (, , uint256[] memory shareBps) = GameCall.outcome(rules, ENGINE.stateOf(sessionId), session.players);
-        return shareBps[seat] * session.players > BPS;
+        (, , uint256[] memory shareBps) = GameCall.outcome(rules, state, players);
+        return shareBps[seat] * players > BPS;
     }
 
     function _requireAchievements(QuestTerms memory terms, uint256 since) private view {

@@ -14,6 +14,9 @@ import type { RollupStatus } from "../../tasks/rollup/status";
 import { startLayer2, type RunningLayer2 } from "../support/layer2";
 import { refusal, run, running, type TasksFixture } from "./support";
 import { temporaryFolder } from "../support/temporaryFolder";
+import { questEvidence } from "../../sdk/rollup/questEvidence";
+import { RollupClient } from "../../sdk/rollup/rollupClient";
+import { sessionContext } from "../../sdk/rollup/terms";
 
 /** Accounts of the local network. */
 const [ALICE, BOB, CAROL, DAVE] = ["10", "11", "12", "13"] as const;
@@ -216,6 +219,40 @@ describe("tasks of layer 2", () => {
     });
   });
 
+  describe("l2:offer and l2:buy", () => {
+    it("sells an item to a buyer who names at least its price, once", async () => {
+      const { assets, registry } = fixture.deployment.games!;
+      const developer = await ethers.getSigner((await registry.gameOf(TIC_TAC_TOE)).developer);
+      const own = assets.connect(developer);
+      const params = {
+        kind: 1,
+        unique: false,
+        bound: false,
+        cap: 9n,
+        royaltyReceiver: ZeroAddress,
+        royaltyBps: 0,
+        uri: "",
+      };
+      const id = await own.defineItem.staticCall(TIC_TAC_TOE, params);
+      await own.defineItem(TIC_TAC_TOE, params);
+      await own.mint(developer, id, 1n);
+      await own.setApprovalForAll(vault, true);
+      const { index, owner } = (await api.accountsOf((await address(CAROL)).toLowerCase()))[0]!;
+      await vault.connect(developer).depositItems(id, 1n, owner, index, { value: await rollup.depositPrice() });
+      while ((await api.itemsOf(index)).leaves.length === 0) await delay(50);
+
+      const [item, before] = [`${id}`, await balanceOf(CAROL)];
+      expect(await refused("l2:offer", CAROL, { item, price: "0.125", amount: "2" })).to.contain("--item");
+      await ask("l2:offer", CAROL, { item, price: "0.125" });
+      expect(await refused("l2:buy", ALICE, { item, price: "0.1" })).to.contain("nobody offers");
+      await ask("l2:buy", ALICE, { item, price: "0.2" });
+      expect((await balanceOf(CAROL)) - before).to.equal(parseEther("0.125"));
+      expect(await refused("l2:buy", ALICE, { item, price: "0.2" })).to.contain("nobody offers");
+      const { session } = await ask<LedgerTable>("l2:play", ALICE, { game: TIC_TAC_TOE, item });
+      expect((await api.session(session))?.items).to.deep.equal([id]);
+    });
+  });
+
   describe("l2:withdraw, rollup:exit-proof and rollup:status", () => {
     it("leaves layer 2, is refused until its batch is final, and is then paid once", async () => {
       const { exits } = await ask<Withdrawn>("l2:withdraw", ALICE, { amount: "0.5" });
@@ -239,6 +276,26 @@ describe("tasks of layer 2", () => {
       expect(vaultHad - (await ethers.provider.getBalance(vault))).to.equal(parseEther("0.5"));
       expect(await refused("l2:withdraw", ALICE, { claim: `${exit}` })).to.contain("is paid");
       expect(await ask<Withdrawn>("l2:withdraw", ALICE, { claim: "all" })).to.deep.equal({ exits: [] });
+    });
+
+    it("takes a join and moves that the SDK forces, and shows the finished session to the quests", async () => {
+      const { session } = await ask<LedgerTable>("l2:play", ALICE, { game: TIC_TAC_TOE });
+      const shown = (await api.session(session))!;
+      const alice = accounts[Number(ALICE)]!;
+      const client = new RollupClient(
+        { rollup: await rollup.getAddress(), vault: await vault.getAddress() },
+        ethers.provider,
+      );
+      const join = { kind: "SessionJoin", session, balance: shown.players[0]!.balance, item: 0 } as const;
+      expect(await client.force(alice, join).catch((error: unknown) => error)).to.include({ code: "CONTEXT_MISSING" });
+      const moves = [0, 3, 1, 4, 2].map(
+        (cell, i) => ({ kind: "SessionMove", session, player: i % 2, move: Uint8Array.of(cell) }) as const,
+      );
+      for (const each of [join, ...moves]) await client.force(alice, each, undefined, sessionContext(shown));
+      await client.force(alice, { kind: "SessionSettle", session });
+      const evidence = await until(() => questEvidence(api, shown, 0));
+      await layer2.wait(await rollup.CHALLENGE_SECONDS());
+      expect(await fixture.deployment.games!.quests.recordLayer2Session.staticCall(evidence)).to.equal(shown.opening);
     });
 
     it("refuses what cannot leave, in words", async () => {

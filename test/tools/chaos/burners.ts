@@ -9,6 +9,7 @@ import { SequencerApi } from "../../../sdk/rollup/sequencerApi";
 import { ACCOUNTS, type LocalNetwork } from "../../../devnet/network";
 import { Random } from "../../support/random";
 import { deployMock } from "./mocks";
+import type { SessionId } from "../../../sdk/rollup/terms";
 import { MAX_CALL_GAS } from "../../../protocol/gameAnswer";
 
 interface Burner {
@@ -16,7 +17,7 @@ interface Burner {
   readonly api: SequencerApi;
   readonly signer: LedgerSigner;
   account: LedgerAccount;
-  readonly session: number;
+  readonly session: SessionId;
   readonly player: number;
 }
 
@@ -95,21 +96,20 @@ export class Burners {
     const purse = await deposited(api);
     const paid = async (own: SequencerApi): Promise<Opened> => {
       const wallet = Wallet.createRandom();
-      const { leaves } = await purse.account.transferToNew(purse.balance, wallet.address, 1n);
+      const { leaves } = await purse.account.transferToNew(purse.balance, wallet.address, 1n, ASSET.BNB);
       const [index, balance] = [leaves[0] as number, leaves[1] as number];
       const signer = await walletSigner(wallet, domain);
       return { api: own, signer, account: new LedgerAccount(own, index, signer), balance };
     };
     const open = deposits === "each" ? deposited : paid;
-    const { index: game } = await until(async () => (await api.games()).find((each) => each.gameId === gameId));
+    const game = await until(async () => (await api.games()).find((each) => each.gameId === gameId));
 
     const burners: Burner[] = [];
     for (let table = 0; table < TABLES; table++) {
       const first = await open(apiFrom(2 * table + 1));
       const second = await open(apiFrom(2 * table + 2));
-      const { leaves } = await first.account.openSession(first.balance, { game, ...TERMS });
-      const session = leaves[0] as number;
-      await second.account.joinSession(session, second.balance, TERMS.stake);
+      const { session } = await first.account.openSession(first.balance, { game, ...TERMS });
+      await second.account.joinSession(session, second.balance);
       for (const [player, { api: own, signer, account }] of [first, second].entries()) {
         burners.push({ api: own, signer, account, session, player });
       }
@@ -119,7 +119,7 @@ export class Burners {
 
   /** Leaf of one of their sessions, which never ends. */
   get session(): number {
-    return (this.burners[0] as Burner).session;
+    return (this.burners[0] as Burner).session.index;
   }
 
   /** Lets all accounts move until `signal` aborts. */
