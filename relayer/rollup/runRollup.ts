@@ -196,6 +196,7 @@ export class RollupRunner {
     const { digests } = constants;
     const replica = new Replica({ ...begun, crypto, digests, rules, recovery }, begun.journal);
     await replica.save(true);
+    await codes.keepAll(replica.ledger, signal);
     const node = new RollupNode({ reader, view, batches, queue, codes, replica, constants, emit });
     const epochs = new CertifierEpochs(this.deps.gateway, reader);
     const shared = { node, reader, view, store, clock, emit };

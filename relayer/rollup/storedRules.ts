@@ -10,11 +10,14 @@ import type { Rules } from "../../sdk/rules/rules";
 import { LruCache } from "../base/lruCache";
 import type { Store } from "../store/store";
 import type { RulesSource } from "./rulesAnswers";
+import { Turns } from "../base/turns";
+import type { Ledger } from "../../protocol/ledger/ledger";
 
 /** Codes in memory: at most 50 MB. */
 const CACHED = 2_048;
 /** Concurrent requests for the codes of one batch. */
 const CONCURRENT = 16;
+const LEAVES_IN_TURN = 1_024;
 
 /**
  * The code of listed games. It is fetched when a batch lists the game, and kept in the store: layer 1's clock charges a
@@ -35,6 +38,25 @@ export class StoredRules implements RulesSource {
     const listed = entries
       .map(decodeEntry)
       .flatMap((entry) => (entry?.kind === "ListGame" ? [hexlify(entry.rules)] : []));
+    await this.keep(listed);
+  }
+
+  /** Stores the code of all games in a ledger, whose listings this store may never have seen. */
+  async keepAll(ledger: Ledger, signal: AbortSignal): Promise<void> {
+    const turns = new Turns();
+    const listed: string[] = [];
+    for (let index = 1; index < ledger.nextLeaf; index++) {
+      const leaf = ledger.committedLeaf(index);
+      if (leaf?.kind === "Game") listed.push(hexlify(leaf.rules));
+      if (listed.length === CONCURRENT) await this.keep(listed.splice(0));
+      if (index % LEAVES_IN_TURN !== 0) continue;
+      signal.throwIfAborted();
+      await turns.next();
+    }
+    await this.keep(listed);
+  }
+
+  private async keep(listed: readonly string[]): Promise<void> {
     const addresses = [...new Set(listed)];
     while (addresses.length > 0) {
       await Promise.all(addresses.splice(0, CONCURRENT).map((address) => this.codeAt(address).catch(leaveToCall)));

@@ -67,7 +67,12 @@ function within(bytes: number, segments: number, segmentBytes: number): HardLimi
 export function workLimits({ rates, challengeSeconds }: WorkTerms): Pick<BatchLimits, "gas" | "entries"> {
   const half = savedMicros(challengeSeconds) / 2n;
   const gas = (half < MOST_RULES_MICROS ? half : MOST_RULES_MICROS) * rates.gasPerMicro;
-  return { gas, entries: Math.max(MAX_FORCED, Number(gas / HEAVIEST_ENTRY_GAS)) };
+  return { gas, entries: entriesFor(gas) };
+}
+
+/** Entries whose calls cannot get more than `gas`, but at least as many as layer 1 may require. */
+export function entriesFor(gas: bigint): number {
+  return Math.max(MAX_FORCED, Number(gas / HEAVIEST_ENTRY_GAS));
 }
 
 /**

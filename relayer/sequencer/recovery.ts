@@ -150,6 +150,7 @@ export class Recovery {
       const from = engine.sealed;
       const counts = await this.executeAgain(
         assembler,
+        budget,
         time,
         again.transactions,
         (batch) => batches.push(batch),
@@ -201,18 +202,23 @@ export class Recovery {
 
   private async executeAgain(
     assembler: Assembler,
+    budget: WorkBudget,
     parentTime: bigint,
     again: readonly Prepared[],
     onSealed: (batch: SealedBatch) => void,
     signal: AbortSignal,
   ): Promise<{ readonly again: number; readonly dropped: number }> {
     const { engine } = assembler;
-    const opening = { queue: this.deps.queue, clock: this.deps.clock, most: this.options.limits.entries };
+    const opening = () => ({
+      queue: this.deps.queue,
+      clock: this.deps.clock,
+      most: budget.entries(engine, this.options.limits.entries),
+    });
     let time = parentTime;
     let dropped = 0;
     for (const prepared of again) {
       for (;;) {
-        if (engine.open === undefined) await openBatch(assembler, time, opening, signal);
+        if (engine.open === undefined) await openBatch(assembler, time, opening(), signal);
         const nonce = nonceOf(engine, prepared);
         const execution = await assembler.add(placeAgain(engine, prepared));
         if (execution === undefined) {

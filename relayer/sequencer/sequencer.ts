@@ -7,7 +7,7 @@ import { isRetriable } from "../base/errors";
 import { repeat } from "../base/loop";
 import { RateLimit } from "../base/rateLimit";
 import { AccountOrigins } from "./accountOrigins";
-import { openBatch, type Assembler } from "./assembler";
+import { openBatch } from "./assembler";
 import { RebaseNeeded } from "./batcher";
 import { diagnose } from "./diagnosis";
 import { lockDirectory } from "./directoryLock";
@@ -355,7 +355,7 @@ export class Sequencer {
       const execution = await assembler.add(recovered.freeLeaves.place(candidate), leavesLeft);
       if (execution === undefined) {
         await this.seal(recovered);
-        await this.begin(assembler, recovered.time, signal);
+        await this.begin(recovered, signal);
         recovered.openedAt = this.deps.clock.monotonic();
         continue;
       }
@@ -389,7 +389,7 @@ export class Sequencer {
 
   /** Opens a batch if there is something for it; true if one is open. */
   private async openIfNeeded(recovered: RecoveredState, signal: AbortSignal): Promise<boolean> {
-    const { engine, assembler } = recovered;
+    const { engine } = recovered;
     const { clock, queue } = this.deps;
     // Entries wait too: the clock of a batch that is opened now would be too old when layer 1 has time for it.
     if (recovered.batcher.budget.allowance(engine, true) === undefined) {
@@ -400,16 +400,17 @@ export class Sequencer {
     const isSilent = now >= recovered.time + BigInt(this.options.heartbeatSeconds);
     const isWanted = this.mempool.length > 0 || (isSilent && recovered.batcher.unposted === 0);
     if (!isWanted && (await queue.queue(engine.ledger.queue, 1, signal)).entries.length === 0) return false;
-    await this.begin(assembler, recovered.time, signal);
+    await this.begin(recovered, signal);
     recovered.openedAt = clock.monotonic();
     if (!isWanted || this.mempool.length > 0) return true;
     await this.seal(recovered);
     return false;
   }
 
-  private async begin(assembler: Assembler, time: bigint, signal: AbortSignal): Promise<void> {
+  private async begin({ assembler, engine, batcher, time }: RecoveredState, signal: AbortSignal): Promise<void> {
     const { queue, clock } = this.deps;
-    await openBatch(assembler, time, { queue, clock, most: this.options.limits.entries }, signal);
+    const most = batcher.budget.entries(engine, this.options.limits.entries);
+    await openBatch(assembler, time, { queue, clock, most }, signal);
     this.halt = assembler.engine.open?.header.movesHalt ?? this.halt;
   }
 

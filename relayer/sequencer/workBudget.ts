@@ -10,6 +10,7 @@ import {
 } from "../../protocol/ledger/workClock";
 import type { Engine, SealedBatch } from "./engine";
 import type { SettledWork } from "./sequencerPorts";
+import { entriesFor } from "./batchLimits";
 
 /** Time of both clocks that only stakers, sponsored games and the queue may use. */
 const RESERVED_SECONDS = 60n;
@@ -52,6 +53,15 @@ export class WorkBudget {
     const until = this.settled.now - (favoured ? 0n : RESERVED_SECONDS);
     if (busyUntil > (until + RESERVED_SECONDS) * MICROS) return undefined;
     return Math.max(0, Number((until * MILLIS - grownUntil) / this.terms.rates.leafMillis));
+  }
+
+  /**
+   * Returns the number of entries that the next batch may consume: as many as the work clock has time for now. More
+   * would leave no time for transactions, and would lose to any poster whose batches need less.
+   */
+  entries({ ledger }: Engine, most: number): number {
+    const micros = this.settled.now * MICROS - this.after(loadOf(ledger, 0, 1)).busyUntil;
+    return Math.min(most, entriesFor(micros * this.terms.rates.gasPerMicro));
   }
 
   private count(number: bigint, load: BatchLoad): void {

@@ -160,6 +160,20 @@ describe("The sequencer under layer 1's clocks", () => {
     await postAll();
   });
 
+  it("takes no more entries than it must while the work clock is used up, and more once it has time", async () => {
+    await drained({ rates: { ...TERMS.rates, gasPerMicro: 20n }, challengeSeconds: 604_800n });
+    const sizes = async (): Promise<readonly (number | undefined)[]> => {
+      const { length } = chain.batches;
+      fund(chain, 1);
+      chain.entries.push(...Array<Uint8Array>(149).fill(chain.entries.at(-1)!));
+      await postAll();
+      return chain.batches.slice(length).map(({ sealed }) => sealed?.header.entries.length);
+    };
+    expect(await sizes()).to.deep.equal([128, 22]);
+    await pass(20n);
+    expect(await sizes()).to.deep.equal([150]);
+  });
+
   it("executes a forced exit behind minutes of forced work, with both clocks used up", async () => {
     await drained({ ...TERMS, rates: { ...TERMS.rates, gasPerMicro: 20n, leafMillis: 1_000_000n } });
     const before = chain.latest.batch.state;

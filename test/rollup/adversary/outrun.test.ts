@@ -1,6 +1,7 @@
 import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { getBytes } from "ethers";
+import { ethers } from "hardhat";
 import { METER, SEGMENT_METER } from "../../../protocol/ledger/meter";
 import { MICROS } from "../../../protocol/ledger/workClock";
 import { deployFurnace } from "../../support/furnace";
@@ -8,6 +9,7 @@ import { ChallengerRig } from "../../support/rollup/adversary";
 import { answer, furnaceScene, settling } from "../../support/rollup/furnaceScene";
 import { Layer2, deployRollup, type PostedBatch } from "../../support/rollup/rollup";
 import { StoredRules } from "../../../relayer/rollup/storedRules";
+import { Store } from "../../../relayer/store/store";
 
 const CALLS = Math.floor(SEGMENT_METER / METER.SessionSettle);
 /** Costs of the slowest supported follower. The chain's time passes by them, whatever this machine needs. */
@@ -65,7 +67,7 @@ describe("A poster that tries to outrun the challenger", () => {
     await expectProven(layer2, rig);
   });
 
-  it("causes no request by the first call of a game that was listed long before, even after a restart", async () => {
+  it("causes no request by the first call of a game that was listed long before, even after a restart or with a new store", async () => {
     const layer2 = new Layer2(await deployRollup());
     const { address } = await deployFurnace(1);
     await layer2.enqueue({
@@ -84,6 +86,11 @@ describe("A poster that tries to outrun the challenger", () => {
     const restarted = new StoredRules(target, store, { getCode: () => Promise.reject(new Error("a request")) });
     const rules = await restarted.rulesAt(address, 10_000);
     expect(await rules.outcome(Uint8Array.of(0), 2n)).to.deep.equal({ over: false, shareBps: [0n, 0n] });
+
+    const fresh = await Store.open({ sqlite: ":memory:" });
+    await new StoredRules(target, fresh, ethers.provider).keepAll(node.replica.ledger, signal);
+    expect(await fresh.rollup.code(target, address)).to.deep.equal(await store.rollup.code(target, address));
+    await fresh.close();
   });
 
   it("is proven false within 30 seconds behind all the work that the clock admits", async () => {

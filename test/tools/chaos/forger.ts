@@ -8,8 +8,8 @@ import { METER, SEGMENT_METER } from "../../../protocol/ledger/meter";
 import { MICROS, MILLIS, charged } from "../../../protocol/ledger/workClock";
 import { crypto, segmentOf } from "../../support/ledger";
 
-/** Attempts to post on the latest batch before the sequencer does. */
-const ATTEMPTS = 6;
+/** Time for attempts: the sequencer may be faster, and other disturbances keep transactions out of blocks. */
+const PATIENCE_MS = 90_000;
 /** Segments of a false batch, each full of calls to rules. */
 const SEGMENTS = 16;
 const CALLS = Math.floor(SEGMENT_METER / METER.SessionSettle);
@@ -72,17 +72,18 @@ export class Forger {
     await delay(MINED_MS);
   }
 
-  /** Posts a false batch on the latest one. Throws if the sequencer was faster in all attempts. */
+  /** Posts a false batch on the latest one. Throws if no attempt succeeds in time. */
   async post(signal: AbortSignal): Promise<void> {
     const { rollup } = this.contracts();
     const target = await rollup.getAddress();
-    if (!(await this.isAdmitted())) throw new Error("the second poster is not admitted yet");
-    if ((await rollup.posterOf(this.actor.address)).bond === 0n) {
-      const data = rollup.interface.encodeFunctionData("payBond");
-      await this.actor.send({ to: target, data, value: await rollup.BOND() }, signal);
-    }
-    for (let attempt = 1; ; attempt++) {
+    const deadline = performance.now() + PATIENCE_MS;
+    for (;;) {
       try {
+        if (!(await this.isAdmitted())) throw new Error("the second poster is not admitted yet");
+        if ((await rollup.posterOf(this.actor.address)).bond === 0n) {
+          const data = rollup.interface.encodeFunctionData("payBond");
+          await this.actor.send({ to: target, data, value: await rollup.BOND() }, signal);
+        }
         const { claim, segments, seconds } = await this.falseBatch();
         const data = rollup.interface.encodeFunctionData("postBatch", [claim, segments]);
         const receipt = await this.actor.send({ to: target, data }, signal);
@@ -97,7 +98,8 @@ export class Forger {
         }
         throw new Error("a reorg undid the false batch");
       } catch (error) {
-        if (attempt === ATTEMPTS || signal.aborted) throw error;
+        if (performance.now() > deadline || signal.aborted) throw error;
+        await delay(POLL_MS, undefined, { signal });
       }
     }
   }
