@@ -78,7 +78,8 @@ async function postCalldata(layer2: Layer2, segments: readonly PostedSegment[], 
 const claimedState = ({ latest }: Layer2) => ({
   ...latest.batch.state,
   root: hexlify(randomBytes(32)),
-  nextLeaf: LEAVES,
+  nextLeaf: LEAVES + 1,
+  gas: 0xff_ff_ff_ffn,
 });
 
 interface World {
