@@ -8,21 +8,20 @@ import {LedgerTransaction, LedgerTx} from "../rollup/libraries/LedgerTransaction
 /// @notice Formats of the ledger, decoded by the executor's libraries, for vectors that are shared with TypeScript.
 contract LedgerFormatsMock {
     using LedgerLeaves for bytes;
-    using LedgerTransaction for bytes;
     using LedgerTransaction for LedgerTx;
 
     /// @notice A transaction without signatures: its kind, its fields (hashes of fields of bytes), and its digest.
     /// @param leafContext Context of its leaves, as in `LedgerLeafContext`.
     /// @param signerAccount The signing account: its leaf, its owner, its nonce.
     function transaction(
-        bytes memory data,
-        uint256[] memory leafContext,
+        bytes calldata data,
+        uint256[] calldata leafContext,
         uint256[3] calldata signerAccount,
         bytes32 separator
     ) external pure returns (bool ok, uint256 kind, uint256[] memory values, bytes32 digest) {
         LedgerTx memory read;
         uint256 end;
-        (ok, read, end) = data.read(0, false);
+        (ok, read, end) = LedgerTransaction.read(data, 0, false);
         ok = ok && end == data.length;
         if (!ok) return (ok, kind, values, digest);
         (kind, values) = (read.kind, new uint256[](read.count));

@@ -1,3 +1,4 @@
+import { createRequire } from "node:module";
 import { join } from "node:path";
 import type { RollupContracts } from "../../deploy/deployedContracts";
 import type { RollupDeps } from "../../relayer/rollup/runRollup";
@@ -6,6 +7,15 @@ import { Refusal } from "../refusal";
 import { loadRecord, openDeployment } from "../openDeployment";
 import { parseUrl } from "../parseValues";
 import type { Session } from "../session";
+import type * as storeModule from "../../relayer/store/store";
+import type * as endpointQuorumModule from "../../relayer/chain/endpointQuorum";
+import type * as nodePeerModule from "../../relayer/rollup/nodePeer";
+import type * as ledgerCryptoModule from "../../relayer/rollup/ledgerCrypto";
+import type * as kzgThreadsModule from "../../relayer/rollup/kzgThreads";
+import type * as systemClockModule from "../../relayer/base/systemClock";
+
+/** Loads a module when the task runs. In a task, `import()` cannot load TypeScript. */
+const load = createRequire(__filename);
 
 /** Parameters that say where a task reads the chain. */
 export interface ChainDataArgs {
@@ -26,16 +36,12 @@ export async function withChainData<Result>(
   use: (deps: Omit<RollupDeps, "emit" | "challenger"> & { readonly store: Store }) => Promise<Result>,
 ): Promise<Result> {
   // Hardhat loads every task at every start: what only these need waits until then.
-  const [{ Store: Stores }, { EndpointQuorum }, { NodePeer }] = await Promise.all([
-    import("../../relayer/store/store"),
-    import("../../relayer/chain/endpointQuorum"),
-    import("../../relayer/rollup/nodePeer"),
-  ]);
-  const [{ createLedgerCrypto }, { KzgThreads }, { systemClock }] = await Promise.all([
-    import("../../relayer/rollup/ledgerCrypto"),
-    import("../../relayer/rollup/kzgThreads"),
-    import("../../relayer/base/systemClock"),
-  ]);
+  const { Store: Stores } = load("../../relayer/store/store") as typeof storeModule;
+  const { EndpointQuorum } = load("../../relayer/chain/endpointQuorum") as typeof endpointQuorumModule;
+  const { NodePeer } = load("../../relayer/rollup/nodePeer") as typeof nodePeerModule;
+  const { createLedgerCrypto } = load("../../relayer/rollup/ledgerCrypto") as typeof ledgerCryptoModule;
+  const { KzgThreads } = load("../../relayer/rollup/kzgThreads") as typeof kzgThreadsModule;
+  const { systemClock } = load("../../relayer/base/systemClock") as typeof systemClockModule;
   const { chainId, live } = session;
   const rollup = (await contracts.rollup.getAddress()).toLowerCase();
   const endpoints = endpointsOf(session, args.endpoints);

@@ -1,3 +1,4 @@
+import { createRequire } from "node:module";
 import { ZeroAddress, formatEther } from "ethers";
 import { task } from "hardhat/config";
 import type { RollupContracts } from "../../deploy/deployedContracts";
@@ -11,6 +12,11 @@ import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../submit";
 import { ENDPOINTS_HELP, NODE_HELP, withChainData, type ChainDataArgs } from "./chainData";
 import type { Reexecuted } from "./reexecution";
+import type * as reexecutionModule from "./reexecution";
+import type * as signerSenderModule from "./signerSender";
+
+/** Loads a module when the task runs. In a task, `import()` cannot load TypeScript. */
+const load = createRequire(__filename);
 
 interface ChallengeArgs extends CommonArgs, ChainDataArgs {
   readonly batch?: string;
@@ -110,7 +116,8 @@ async function reexecute(
   payout: string,
 ): Promise<{ readonly reexecuted: Reexecuted; readonly reward: bigint }> {
   // Hardhat loads every task at every start: what only this one needs waits until then.
-  const [{ Reexecution }, { SignerSender }] = await Promise.all([import("./reexecution"), import("./signerSender")]);
+  const { Reexecution } = load("./reexecution") as typeof reexecutionModule;
+  const { SignerSender } = load("./signerSender") as typeof signerSenderModule;
   return withChainData(session, contracts, args, async (deps) => {
     const sender = prover === undefined ? undefined : new SignerSender(prover, session, contracts, deps.store);
     const plan = { ...range, sender, payout, say: session.say };

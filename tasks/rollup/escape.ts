@@ -1,3 +1,4 @@
+import { createRequire } from "node:module";
 import { task } from "hardhat/config";
 import type { RollupContracts } from "../../deploy/deployedContracts";
 import { timeInWords } from "../explain";
@@ -7,6 +8,11 @@ import { inWords, openSession, type Session } from "../session";
 import { parseAccount } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { ENDPOINTS_HELP, NODE_HELP, withChainData, type ChainDataArgs } from "./chainData";
+import type * as reexecutionModule from "./reexecution";
+import type * as escapePaymentsModule from "./escapePayments";
+
+/** Loads a module when the task runs. In a task, `import()` cannot load TypeScript. */
+const load = createRequire(__filename);
 
 interface EscapeArgs extends CommonArgs, ChainDataArgs {
   readonly account?: string;
@@ -37,10 +43,8 @@ withCommonParams(
     const named = args.account === undefined ? undefined : parseAccount("account", args.account);
     const owner = args.all === true ? undefined : (named ?? (await session.signer()).address);
     await requireEnd(session, contracts);
-    const [{ Reexecution }, { end, payLeaves, refund }] = await Promise.all([
-      import("./reexecution"),
-      import("./escapePayments"),
-    ]);
+    const { Reexecution } = load("./reexecution") as typeof reexecutionModule;
+    const { end, payLeaves, refund } = load("./escapePayments") as typeof escapePaymentsModule;
     return withChainData(session, contracts, args, async (deps) => {
       session.say("Re-executing layer 2 from what layer 1 has of it");
       const { number: latest } = await contracts.rollup.head();

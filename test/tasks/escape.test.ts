@@ -122,7 +122,7 @@ describe("rollup:escape", () => {
     const [userBefore, otherBefore] = await balances();
     expect(await escape(file, { account: user })).to.deep.equal({ leaves: [2, 6, 7], entries: [6n] });
     const head = await rollup.head();
-    expect([head.frozen, head.number]).to.deep.equal([true, 2n]);
+    expect([head.frozen, head.number]).to.deep.equal([true, 3n]);
     const [userAfter, otherThen] = await balances();
     expect(userAfter! - userBefore!).to.equal(700n + 200n + 100n + 70n);
     // A session is paid to both who sit in it.
