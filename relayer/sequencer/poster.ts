@@ -17,10 +17,10 @@ import { blobCall, calldataCall } from "./postingCall";
 import type { Sidecars } from "./sidecars";
 
 /**
- * Gas of `postBlobs`: 61,000 (`npm run bench:rollup`), independent of the batch. Not estimated, because some nodes
+ * Gas of `postBlobs`: 68,000 (`npm run bench:rollup`), independent of the batch. Not estimated, because some nodes
  * reject estimates with blobs.
  */
-const BLOB_POST_GAS = 61_000n;
+const BLOB_POST_GAS = 68_000n;
 const BLOB_POST_GAS_LIMIT = 150_000n;
 /**
  * Batches that may wait behind one in blobs if the route is `cheapest`. BSC takes blobs in every fifth block only
