@@ -25,6 +25,7 @@ export class BookAnswers implements RulesAnswers {
     if (rules === undefined) return undefined;
     switch (call.call) {
       case "start":
+        if (call.items.length > 0) return asState(await rules.startWithItems(call.setup, call.items, meter));
         return asState(await rules.start(call.setup, BigInt(call.players), meter));
       case "play":
         return asState(await rules.play(call.state, BigInt(call.player), call.move, meter));

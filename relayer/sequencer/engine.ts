@@ -6,12 +6,18 @@ import type { Ledger, LedgerState, Undo } from "../../protocol/ledger/ledger";
 import { METER, meterOf } from "../../protocol/ledger/meter";
 import { RESULT, type Result } from "../../protocol/ledger/result";
 import type { Asking, RulesAnswer, RulesCall } from "../../protocol/ledger/rulesCall";
-import { encodeTransaction, type SignedTransaction, type TransactionDigests } from "../../protocol/ledger/transactions";
+import {
+  encodeTransaction,
+  placedAt,
+  type SignedTransaction,
+  type TransactionDigests,
+} from "../../protocol/ledger/transactions";
 import { applyEntry, applyTransaction } from "../../protocol/ledger/transition";
 import type { GasMeter } from "../../sdk/rules/rules";
 import { hexlify } from "ethers";
 import { RelayerError } from "../base/errors";
 import { Draft, type Change } from "./draft";
+import type { Halt } from "../../protocol/ledger/gameClock";
 
 /** Inputs of a batch, fixed when it is opened. */
 export interface BatchHeader {
@@ -19,8 +25,7 @@ export interface BatchHeader {
   /** Layer 2's clock, Unix seconds. */
   readonly time: bigint;
   readonly queueTime: bigint;
-  /** Rules are not called from this time on, in Unix seconds. */
-  readonly movesHalt: bigint;
+  readonly movesHalt: Halt;
   /** Queue entries that it consumes, from the parent's position on. */
   readonly entries: readonly Uint8Array[];
 }
@@ -44,8 +49,8 @@ export interface Place {
 }
 
 export type Execution = {
-  /** Gas that its calls to rules used. */
-  readonly gasUsed: bigint;
+  /** Gas of its calls to rules: all that was granted if it applies, since layer 1 charges that; else what they used. */
+  readonly gas: bigint;
 } & (
   | { readonly result: Exclude<Result, 0> }
   | { readonly result: 0; readonly place: Place; readonly changes: readonly Change[] }
@@ -85,6 +90,7 @@ interface OpenBatch {
   readonly results: Result[][];
   readonly undos: Undo[];
   readonly before: bigint;
+  readonly gasBefore: bigint;
   segment: OpenSegment;
   queue: bigint;
   transactions: number;
@@ -124,6 +130,8 @@ export class Engine {
         readonly transactions: number;
         readonly segments: number;
         readonly bytes: number;
+        /** Gas granted to rules. */
+        readonly gas: bigint;
         /** Entries that it still has to consume. */
         readonly waiting: number;
         readonly segment: { readonly count: number; readonly meter: number; readonly bytes: number };
@@ -137,6 +145,7 @@ export class Engine {
       transactions,
       segments: segments.length,
       bytes: bytes + segment.bytes,
+      gas: this.ledger.gas - this.batch.gasBefore,
       waiting: header.entries.length - Number(queue - before),
       segment: { count: segment.results.length, meter: segment.meter, bytes: segment.bytes },
     };
@@ -159,6 +168,7 @@ export class Engine {
       results: [],
       undos: [],
       before: queue,
+      gasBefore: this.ledger.gas,
       segment: newSegment(),
       queue,
       transactions: 0,
@@ -194,8 +204,8 @@ export class Engine {
     }
   }
 
-  /** Executes a transaction; it is added to the batch only if it applies. */
-  async execute(signed: SignedTransaction): Promise<Execution> {
+  /** Executes a transaction; it is added to the batch only if it applies. More than `mostLeaves` leaves: `TreeFull`. */
+  async execute(signed: SignedTransaction, mostLeaves = Infinity): Promise<Execution> {
     const batch = this.requireOpen();
     const { segment, header, context } = batch;
     const { transaction, signatures } = signed;
@@ -204,13 +214,15 @@ export class Engine {
       view: draft,
       transaction,
       authority: { signatures },
+      at: signed.at,
       clock: header.time,
       queue: batch.queue,
       context,
     };
     const meter: GasMeter = { used: 0n };
     const result = await this.drive(applyTransaction(step), meter);
-    if (result !== RESULT.Applied) return { result, gasUsed: meter.used };
+    if (result !== RESULT.Applied) return { result, gas: meter.used };
+    if (draft.nextLeaf - this.ledger.nextLeaf > mostLeaves) return { result: RESULT.TreeFull, gas: meter.used };
     const changes = draft.apply();
     const place = { batch: header.number, segment: batch.segments.length, position: segment.results.length };
     const bytes = encodeSigned(signed);
@@ -220,7 +232,7 @@ export class Engine {
     segment.results.push(RESULT.Applied);
     batch.transactions += 1;
     this.listener?.changed(changes);
-    return { result, place, changes, gasUsed: meter.used };
+    return { result, place, changes, gas: BigInt(draft.gas) };
   }
 
   /** Ends the segment. */
@@ -310,7 +322,7 @@ function requireEntry(bytes: Uint8Array): NonNullable<ReturnType<typeof decodeEn
 }
 
 /** Encodes a transaction as in a segment. */
-export function encodeSigned({ transaction, signatures }: SignedTransaction): Uint8Array {
+export function encodeSigned({ transaction, signatures, at }: SignedTransaction): Uint8Array {
   const head = encodeTransaction(transaction);
   const bytes = new Uint8Array(head.length + signatures.reduce((sum, { length }) => sum + length, 0));
   bytes.set(head, 0);
@@ -319,5 +331,5 @@ export function encodeSigned({ transaction, signatures }: SignedTransaction): Ui
     bytes.set(signature, offset);
     offset += signature.length;
   }
-  return bytes;
+  return at === undefined ? bytes : placedAt(at, bytes);
 }

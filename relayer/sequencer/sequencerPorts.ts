@@ -1,5 +1,7 @@
 import type { Ledger } from "../../protocol/ledger/ledger";
 import type { SealedBatch } from "./engine";
+import type { Halt } from "../../protocol/ledger/gameClock";
+import type { Work } from "../../protocol/ledger/workClock";
 
 /** Final part of layer 1's queue. */
 export interface QueueView {
@@ -12,8 +14,8 @@ export interface QueueView {
 /** Data of layer 1 that the sequencer needs to open a batch. */
 export interface QueueSource {
   queue(from: bigint, limit: number, signal: AbortSignal): Promise<QueueView>;
-  /** Clock from which on a batch with this `time` calls no rules. */
-  movesHaltAt(time: bigint, signal: AbortSignal): Promise<bigint>;
+  /** The halt of moves that a batch with this `time` is executed with. */
+  movesHaltAt(time: bigint, signal: AbortSignal): Promise<Halt>;
 }
 
 /** The latest batch on layer 1. */
@@ -30,6 +32,15 @@ export interface ChainHead {
 
 /** Latest batch at a final block. */
 export type SettledHead = Pick<ChainHead, "number" | "hash" | "blockNumber" | "frozen">;
+
+/** Layer 1's clocks at a final block. */
+export interface SettledWork {
+  /** Latest batch that they count. */
+  readonly number: bigint;
+  readonly work: Work;
+  /** Unix seconds that layer 1's time has reached. */
+  readonly now: bigint;
+}
 
 /** Result of posting a batch. `refused`: rejected before sending, or reverted. */
 export type PostingOutcome =
@@ -53,6 +64,8 @@ export interface PostingChain {
   head(signal: AbortSignal): Promise<ChainHead>;
   /** Latest batch at the finalized block, according to a quorum. */
   settled(signal: AbortSignal): Promise<SettledHead>;
+  /** The clocks at the finalized block, according to a quorum. */
+  work(signal: AbortSignal): Promise<SettledWork>;
   /** True if the latest batch has this content, whoever posted it. */
   isPosted(sealed: SealedBatch, head: SettledHead, signal: AbortSignal): Promise<boolean>;
   isProvenFalse(hash: Uint8Array, signal: AbortSignal): Promise<boolean>;

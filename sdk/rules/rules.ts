@@ -11,6 +11,8 @@ export interface GasMeter {
  */
 export interface Rules {
   start(setup: Uint8Array, players: bigint, meter?: GasMeter): Promise<Uint8Array | undefined>;
+  /** @param items One id per player; 0 for none. */
+  startWithItems(setup: Uint8Array, items: readonly bigint[], meter?: GasMeter): Promise<Uint8Array | undefined>;
   play(state: Uint8Array, player: bigint, move: Uint8Array, meter?: GasMeter): Promise<Uint8Array | undefined>;
   /** Returns the player who has the turn, or `ANYONE` if more than one player may move. */
   turn(state: Uint8Array): Promise<bigint | undefined>;

@@ -4,6 +4,7 @@ import type { VerifiedBlock } from "../../../relayer/base/ports";
 import type { BatchPlace } from "../../../relayer/rollup/postingReader";
 import { readAhead } from "../../../relayer/rollup/readAhead";
 import type { PostedBatch } from "../../../relayer/rollup/replica";
+import { NO_HALT, type Halt } from "../../../protocol/ledger/gameClock";
 
 const BLOCK = { number: 99n } as VerifiedBlock;
 const QUEUE = 7n;
@@ -14,6 +15,8 @@ class Source {
   readonly read: bigint[] = [];
   readonly entriesAsked: (readonly [bigint, bigint])[] = [];
   readonly haltsAsked: bigint[] = [];
+  /** Entries that each batch claims to consume. */
+  claimed = 2n;
   missing: bigint | undefined;
 
   readonly batches = {
@@ -21,7 +24,9 @@ class Source {
       this.read.push(number);
       await setImmediate();
       if (number === this.missing) throw new Error(`no endpoint has batch ${number}`);
-      return { batch: { number, time: number / 10n, state: { queue: QUEUE + 2n * number } } } as PostedBatch;
+      return {
+        batch: { number, segments: 1, time: number / 10n, state: { queue: QUEUE + this.claimed * number } },
+      } as PostedBatch;
     },
   };
   readonly queue = {
@@ -30,10 +35,11 @@ class Source {
       return [Uint8Array.of(Number(from)), Uint8Array.of(Number(from) + 1)];
     },
   };
+  readonly codes = { keepListed: async (): Promise<void> => undefined };
   readonly view = {
-    movesHalt: async (time: bigint): Promise<bigint> => {
+    movesHalt: async (time: bigint): Promise<Halt> => {
       this.haltsAsked.push(time);
-      return 100n + time;
+      return { ...NO_HALT, before: 100n + time };
     },
   };
 
@@ -50,11 +56,24 @@ describe("batches read ahead of their execution", () => {
     for await (const { posted, inputs } of source.from(20)) found.push([posted.batch.number, inputs]);
     const expected = Array.from({ length: 20 }, (_, i) => {
       const [number, from] = [BigInt(i + 1), 7 + 2 * i];
-      return [number, { entries: [Uint8Array.of(from), Uint8Array.of(from + 1)], movesHalt: 100n + number / 10n }];
+      return [
+        number,
+        {
+          entries: [Uint8Array.of(from), Uint8Array.of(from + 1)],
+          movesHalt: { ...NO_HALT, before: 100n + number / 10n },
+        },
+      ];
     });
     expect(found).to.deep.equal(expected);
     expect(source.haltsAsked).to.deep.equal([0n, 1n, 2n]);
     expect(source.entriesAsked).to.have.length(20);
+  });
+
+  it("come with no more entries than their segments can read, whatever they claim", async () => {
+    const source = new Source();
+    source.claimed = 1_000_000n;
+    await source.from(1).next();
+    expect(source.entriesAsked).to.deep.equal([[QUEUE, QUEUE + 17n]]);
   });
 
   it("are eight while one is executed", async () => {

@@ -4,6 +4,7 @@ import { MemoryJournal } from "../../../relayer/rollup/journal";
 import { MemoryStorage } from "../../../relayer/rollup/replicaStorage";
 import { RollupNode } from "../../../relayer/rollup/rollupNode";
 import { INTERVAL, ScriptedBatches } from "../../support/rollup/scriptedBatches";
+import { NO_HALT } from "../../../protocol/ledger/gameClock";
 
 const COUNT = 20;
 /** Batches whose window is open at a time. */
@@ -22,7 +23,7 @@ describe("a node that follows a rollup from its first batch", () => {
       reader: { finalized: async () => block },
       view: {
         at: async () => ({ block, head: latest.batch, headHash: latest.hash }),
-        movesHalt: async () => 2n ** 64n - 1n,
+        movesHalt: async () => NO_HALT,
       },
       batches: {
         pathTo: async () => ({
@@ -36,6 +37,7 @@ describe("a node that follows a rollup from its first batch", () => {
         entries: async (from: bigint, to: bigint) =>
           batches.made.flatMap(({ inputs }) => inputs.entries).slice(Number(from), Number(to)),
       },
+      codes: { keepListed: async () => undefined },
       replica,
       constants: { challengeSeconds: BigInt(OPEN) * INTERVAL },
       emit: () => kept.push([...replica.batches].length),

@@ -19,6 +19,7 @@ import {
   type RollupFixture,
 } from "../../support/rollup/rollup";
 import { Layer1Rig } from "./layer1Rig";
+import { NO_HALT } from "../../../protocol/ledger/gameClock";
 
 const FUNDS = 1_000n;
 const MINUTE = 60n;
@@ -95,8 +96,8 @@ describe("the layer 1 of a sequencer, over the contract", () => {
     const now = BigInt(await time.latest());
     const from = now + PARAMS.challengeSeconds + 2n * DAY;
     await rollup.setMovesHalt(from, from + DAY);
-    expect(await layer1.movesHaltAt(from - 1n, signal)).to.equal(2n ** 64n - 1n);
-    expect(await layer1.movesHaltAt(from, signal)).to.equal(from);
+    expect(await layer1.movesHaltAt(from - DAY, signal)).to.deep.equal(NO_HALT);
+    expect(await layer1.movesHaltAt(from, signal)).to.deep.equal({ from, to: from + DAY, before: 0n });
   });
 
   it("posts what was sealed, batch upon batch, and finds each again; a node that re-executes them agrees", async () => {
@@ -180,7 +181,12 @@ describe("the layer 1 of a sequencer, over the contract", () => {
     await mine(2);
     const { hash, blockNumber } = await layer1.head(signal);
     expect(await layer1.settled(signal)).to.deep.equal({ number: 1n, hash, blockNumber, frozen: false });
+    expect((await layer1.work(signal)).work.busyUntil).to.be.above(0n);
     rig.reader.behind = 3n;
+    expect(await layer1.work(signal)).to.deep.include({
+      number: 0n,
+      work: { gas: 0n, nextLeaf: 1n, busyUntil: 0n, grownUntil: 0n },
+    });
     expect((await layer1.settled(signal)).number).to.equal(0n);
     expect((await layer1.head(signal)).number).to.equal(1n);
   });

@@ -19,6 +19,7 @@ import {
   until,
   type Running,
 } from "../../support/sequencer";
+import { WorkBudget } from "../../../relayer/sequencer/workBudget";
 
 const SOURCE = "127.0.0.1";
 const transfer = (amount: bigint) => ({ kind: "Transfer", from: balanceOf(0), to: balanceOf(1), amount }) as const;
@@ -85,10 +86,20 @@ describe("sequencer and what layer 1 makes of its batches", () => {
 
   it("polls again at its next turn, not at once, where an endpoint is behind", async () => {
     const chain = funded();
-    const batcher = new Batcher(chain, () => undefined, 0n);
-    batcher.add({ header: { number: 1n, time: chain.time } } as SealedBatch);
-    chain.refusal = "NotOnTheLatest";
-    expect(await batcher.step(new AbortController().signal)).to.equal(false);
+    const batcher = new Batcher(chain, () => undefined, 0n, new WorkBudget(chain.terms, await chain.work()));
+    const header = {
+      number: 1n,
+      time: chain.time,
+      queueTime: chain.time,
+      movesHalt: await chain.movesHaltAt(),
+      entries: [],
+    };
+    const state = { ...chain.latest.batch.state, hash: chain.latest.hash };
+    batcher.add({ header, state, segments: [], results: [], transactions: 0 } satisfies SealedBatch);
+    for (const refusal of ["NotOnTheLatest", "TooMuchWork", "TooManyLeaves"]) {
+      chain.refusal = refusal;
+      expect(await batcher.step(new AbortController().signal)).to.equal(false);
+    }
   });
 
   it("executes its batches anew where layer 1 finds that they know too little, and moves their receipts", async () => {
@@ -224,12 +235,12 @@ describe("sequencer and what layer 1 makes of its batches", () => {
         });
         const terms = { players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() } as const;
         const open = (stake: bigint, balance: number) =>
-          ({ kind: "SessionOpen", balance, game, stake, ...terms }) as const;
+          ({ kind: "SessionOpen", item: 0, balance, game, stake, ...terms }) as const;
         const answer = () => ({ state: Uint8Array.of(1) });
         const first = await begin(directory, chain, { send: false, answer });
         await until(() => first.sequencer.state?.leaf(game) !== undefined);
         await first.sequencer.intake.submit(SOURCE, [signedNow(first, open(1n, balanceOf(0)), 0, 0n)]);
-        const join = { kind: "SessionJoin", session, balance: balanceOf(1) } as const;
+        const join = { kind: "SessionJoin", item: 0, session, balance: balanceOf(1) } as const;
         const [joined] = await first.sequencer.intake.submit(SOURCE, [signedNow(first, join, 1, 0n)]);
         expect(joined).to.have.property("receipt");
         await first.stop();

@@ -9,13 +9,15 @@ import { SequencerApi } from "../../../sdk/rollup/sequencerApi";
 import { ACCOUNTS, type LocalNetwork } from "../../../devnet/network";
 import { Random } from "../../support/random";
 import { deployMock } from "./mocks";
+import type { SessionId } from "../../../sdk/rollup/terms";
+import { MAX_CALL_GAS } from "../../../protocol/gameAnswer";
 
 interface Burner {
   /** Asks from the burner's own network address. */
   readonly api: SequencerApi;
   readonly signer: LedgerSigner;
   account: LedgerAccount;
-  readonly session: number;
+  readonly session: SessionId;
   readonly player: number;
 }
 
@@ -80,7 +82,7 @@ export class Burners {
 
     const furnace = await deployMock(home, "FurnaceGameMock");
     const registry = games.registry.connect(stranger);
-    await (await registry.registerGame(await furnace.getAddress(), 0, 1_000_000, "ipfs://furnace")).wait();
+    await (await registry.registerGame(await furnace.getAddress(), 0, MAX_CALL_GAS, "ipfs://furnace")).wait();
     const gameId = await registry.gameCount();
     await client.listGame(stranger, gameId, ASSET.BNB);
     type Opened = Pick<Burner, "api" | "signer" | "account"> & { readonly balance: number };
@@ -94,26 +96,30 @@ export class Burners {
     const purse = await deposited(api);
     const paid = async (own: SequencerApi): Promise<Opened> => {
       const wallet = Wallet.createRandom();
-      const { leaves } = await purse.account.transferToNew(purse.balance, wallet.address, 1n);
+      const { leaves } = await purse.account.transferToNew(purse.balance, wallet.address, 1n, ASSET.BNB);
       const [index, balance] = [leaves[0] as number, leaves[1] as number];
       const signer = await walletSigner(wallet, domain);
       return { api: own, signer, account: new LedgerAccount(own, index, signer), balance };
     };
     const open = deposits === "each" ? deposited : paid;
-    const { index: game } = await until(async () => (await api.games()).find((each) => each.gameId === gameId));
+    const game = await until(async () => (await api.games()).find((each) => each.gameId === gameId));
 
     const burners: Burner[] = [];
     for (let table = 0; table < TABLES; table++) {
       const first = await open(apiFrom(2 * table + 1));
       const second = await open(apiFrom(2 * table + 2));
-      const { leaves } = await first.account.openSession(first.balance, { game, ...TERMS });
-      const session = leaves[0] as number;
-      await second.account.joinSession(session, second.balance, TERMS.stake);
+      const { session } = await first.account.openSession(first.balance, { game, ...TERMS });
+      await second.account.joinSession(session, second.balance);
       for (const [player, { api: own, signer, account }] of [first, second].entries()) {
         burners.push({ api: own, signer, account, session, player });
       }
     }
     return new Burners(burners, seed);
+  }
+
+  /** Leaf of one of their sessions, which never ends. */
+  get session(): number {
+    return (this.burners[0] as Burner).session.index;
   }
 
   /** Lets all accounts move until `signal` aborts. */

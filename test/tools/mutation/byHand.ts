@@ -54,7 +54,7 @@ const HAND_MADE: Readonly<Record<string, readonly HandMade[]>> = {
     ["joined && session.phase", "session.phase"],
     ["if (sessionId <= previous)", "if (sessionId < previous)"],
     ["previous = sessionId;", ""],
-    ["shareBps[seat] * session.players > BPS", "shareBps[seat] * session.players >= BPS"],
+    ["shareBps[seat] * players > BPS", "shareBps[seat] * players >= BPS"],
     ["hasClaimed[questId][msg.sender] = true;", ""],
     ["++quest.claimed;", ""],
     ["earned < since", "earned == 0"],
@@ -64,7 +64,7 @@ const HAND_MADE: Readonly<Record<string, readonly HandMade[]>> = {
     ["session.endedAt);", "block.timestamp);"],
     ["added = bits & ~before;", "added = bits;"],
     ["ASSETS.mint(msg.sender, terms.item, terms.amount);", "ASSETS.mint(msg.sender, terms.item, 1);"],
-    ["if (offset != 32 || length != session.players) return 0;", ""],
+    ["if (offset != 32 || length != players) return 0;", ""],
   ],
   "staking/COSStaking.sol": [
     ["Math.mulDiv(amount, terms.multiplierBps, BPS)", "Math.mulDiv(amount, _terms[0].multiplierBps, BPS)"],
