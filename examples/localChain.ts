@@ -73,7 +73,7 @@ export async function startLocalChain(): Promise<LocalChain> {
     provider,
     chainId: deployment.chainId,
     gameId,
-    rules: (await registry.getFunction("rulesForNew")(gameId)) as string,
+    rules: (await registry.getFunction("rulesForNew")(gameId))[0] as string,
     callGas: BigInt(SAMPLE_CALL_GAS.TicTacToe),
     channels: await channels.getAddress(),
     engine: deployment.contract("GameEngine").address,

@@ -54,7 +54,7 @@ contract GameEngine is IGameEngine, Payouts {
     ) external payable nonReentrant returns (uint256 sessionId) {
         // Check
         _requireTerms(terms);
-        IGame rules = REGISTRY.rulesForNew(gameId);
+        (IGame rules, ) = REGISTRY.rulesForNew(gameId);
         Game memory game = REGISTRY.gameOf(gameId);
         bytes memory state = _firstState(gameId, GameCall.rulesOf(rules, game.callGas), terms);
 

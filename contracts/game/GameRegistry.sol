@@ -136,10 +136,10 @@ contract GameRegistry is IGameRegistry, AccessManaged {
     }
 
     /// @inheritdoc IGameRegistry
-    function rulesForNew(uint256 gameId) external view returns (IGame) {
+    function rulesForNew(uint256 gameId) external view returns (IGame rules, uint32 callGas) {
         Game storage game = _known(gameId);
         if (game.retired) revert GameIsRetired(gameId);
-        return game.rules;
+        return (game.rules, game.callGas);
     }
 
     /// @inheritdoc IGameRegistry

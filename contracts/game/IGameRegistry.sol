@@ -100,8 +100,8 @@ interface IGameRegistry {
     /// @notice A registered game; reverts for an unknown one.
     function gameOf(uint256 gameId) external view returns (Game memory);
 
-    /// @notice The game's rules, for something new to begin; reverts if the game is unknown or retired.
-    function rulesForNew(uint256 gameId) external view returns (IGame);
+    /// @notice The game's rules and their gas, for something new to begin; reverts if it is unknown or retired.
+    function rulesForNew(uint256 gameId) external view returns (IGame rules, uint32 callGas);
 
     /// @notice True if `account` is the game's developer or one of its operators; false for an unknown game.
     function speaksFor(uint256 gameId, address account) external view returns (bool);

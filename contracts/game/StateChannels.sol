@@ -413,9 +413,8 @@ contract StateChannels is IStateChannels, EIP712, Payouts {
         if (channel.lifeSeconds < leastLife || channel.lifeSeconds > MAX_LIFE_SECONDS) {
             revert LifeOutOfRange(channel.lifeSeconds, leastLife, MAX_LIFE_SECONDS);
         }
-        IGame rules = REGISTRY.rulesForNew(channel.gameId);
+        (IGame rules, uint256 callGas) = REGISTRY.rulesForNew(channel.gameId);
         if (channel.rules != rules) revert NotTheRules(address(channel.rules), address(rules));
-        uint256 callGas = REGISTRY.gameOf(channel.gameId).callGas;
         if (channel.callGas != callGas) revert WrongCallGas(channel.callGas, callGas);
     }
 

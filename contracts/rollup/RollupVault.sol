@@ -131,7 +131,7 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
         // Check
         address token = tokenOf(asset);
         uint256 price = _requirePayment(0);
-        IGame rules = _REGISTRY.rulesForNew(gameId);
+        (IGame rules, ) = _REGISTRY.rulesForNew(gameId);
         Game memory game = _REGISTRY.gameOf(gameId);
         if (game.rakeBps != 0 && !_SPLITTER.isTokenAllowed(token)) revert IRevenueSplitter.TokenNotAllowed(token);
 

@@ -65,7 +65,7 @@ describe("GameRegistry", () => {
       ]);
       expect((await registry.gameOf(1)).developer).to.equal(developer);
       expect(await registry.metadataOf(2)).to.equal("ipfs://two");
-      expect(await registry.rulesForNew(2)).to.equal(copy);
+      expect(await registry.rulesForNew(2)).to.deep.equal([copy, (await registry.gameOf(2)).callGas]);
     });
 
     it("runs a copy of the rules, with the same code at an address of its own", async () => {
