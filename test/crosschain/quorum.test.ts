@@ -591,6 +591,17 @@ describe("Quorum", () => {
       }
     });
 
+    it("counts a kept key in every place of the set", async () => {
+      const { gateway, wallets } = await load(ready);
+      await time.increase(WEEK);
+      for (const [place, { address }] of wallets.entries()) {
+        const signers = [0, 1, 2, 3].map((index) => toBeHex(BigInt(address) + BigInt(index - place), 20));
+        await expect(gateway.restoreEpoch(await nextRotation(2n, [], { signers })))
+          .to.be.revertedWithCustomError(gateway, "TooFewSignersKept")
+          .withArgs(1, 4);
+      }
+    });
+
     it("does not count the keys that an earlier restoration added", async () => {
       const { gateway } = await load(ready);
       await time.increase(WEEK);

@@ -1,4 +1,5 @@
 import { expect } from "chai";
+import { ethers } from "hardhat";
 import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { ZeroAddress } from "ethers";
 import { player } from "../support/ledger";
@@ -44,6 +45,9 @@ describe("Rollup", () => {
     expect(await rollup.isProvenFalse(posted.hash)).to.equal(true);
     expect(await rollup.isProvenFalse(first.hash)).to.equal(false);
     await expect(rollup.connect(prover).withdraw(ZeroAddress, prover)).to.changeEtherBalance(prover, reward);
+    // No bond and no reward is left, so all the rest is fees.
+    await rollup.withdrawEntryFees(BURNED);
+    expect(await ethers.provider.getBalance(rollup)).to.equal(0n);
   });
 
   it("gives the state of a batch once it is final, and refuses to prove a true segment", async () => {

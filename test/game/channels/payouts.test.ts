@@ -205,8 +205,8 @@ describe("StateChannels: payouts", () => {
     const [one, two] = [await withContract(fixture), await withContract(fixture)];
     await party.setBehaviour(TAKES.refuse);
     await one.close([DEPOSIT, DEPOSIT]);
-    await two.close([7n, 2n * DEPOSIT - 7n]);
-    expect(await channels.owed(party, CHANNEL_BNB)).to.equal(DEPOSIT + 7n);
+    await two.close([1n, 2n * DEPOSIT - 1n]);
+    expect(await channels.owed(party, CHANNEL_BNB)).to.equal(DEPOSIT + 1n);
   });
 });
 

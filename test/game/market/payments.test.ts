@@ -263,6 +263,14 @@ describe("Marketplace: payments", () => {
       );
     });
 
+    it("keeps the account's slot, so that the next payment to it costs less [gas]", async () => {
+      const { market, alice } = await loadFixture(deployMarket);
+      const deposit = async () => (await (await market.connect(alice).deposit({ value: 5n })).wait())!.gasUsed;
+      const first = await deposit();
+      await market.connect(alice).withdraw(BNB, alice);
+      expect(first - (await deposit())).to.equal(17_100n);
+    });
+
     it("reverts when nothing is owed, or it was paid", async () => {
       const { market, gold, alice } = await loadFixture(deployMarket);
       for (const token of [BNB, await gold.getAddress()]) {

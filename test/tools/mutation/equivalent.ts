@@ -9,6 +9,12 @@ export interface EquivalentMutant {
 
 export const EQUIVALENT: readonly EquivalentMutant[] = [
   {
+    source: "token/Payouts.sol",
+    before: "if (amount != 0) _setOwed(account, token, _owedTo(account, token) + amount);",
+    after: "if (true) _setOwed(account, token, _owedTo(account, token) + amount);",
+    reason: "adding zero changes no amount: the condition only saves gas",
+  },
+  {
     source: "token/libraries/EmissionSchedule.sol",
     before: "if (timestamp < end) {",
     after: "if (timestamp <= end) {",
