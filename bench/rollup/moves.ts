@@ -42,6 +42,7 @@ export async function makeMoves(sessions: number, senders: number): Promise<Move
         deadline: 2n * time,
         endsBy: 2n * time,
         items: [],
+        moveNonces: [0n, 0n],
         opening: BigInt(session),
         state,
       },

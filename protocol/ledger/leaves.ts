@@ -38,6 +38,8 @@ const SESSION_HEAD = {
   opening: "u256",
 } as const satisfies Fields;
 
+const SEAT = { balance: "u32", nonce: "u64" } as const satisfies Fields;
+
 /** Phases of a session. */
 export const WAITING = 0;
 export const RUNNING = 1;
@@ -46,6 +48,8 @@ export interface SessionLeaf extends Values<typeof SESSION_HEAD> {
   readonly kind: "Session";
   /** Leaf of each player's balance; 0 for a free seat. */
   readonly balances: readonly number[];
+  /** For each seat, the nonce after that of its latest move. */
+  readonly moveNonces: readonly bigint[];
   /** Game state; the setup while the session waits for players. */
   readonly state: Uint8Array;
   /** Id of the item that each player has shown, 0 for none; empty once it runs, and if it is played without items. */
@@ -79,7 +83,7 @@ export function encodeLeaf(leaf: Leaf): Uint8Array {
   writer.clear();
   if (leaf.kind === "Session" || leaf.kind === "FinishedSession") {
     writer.write("u8", leaf.kind === "Session" ? SESSION_TYPE : FINISHED_SESSION_TYPE).writeAll(SESSION_HEAD, leaf);
-    for (const balance of leaf.balances) writer.write("u32", balance);
+    leaf.balances.forEach((balance, seat) => writer.writeAll(SEAT, { balance, nonce: leaf.moveNonces[seat] ?? 0n }));
     writer.write("bytes16", leaf.state);
     for (const id of leaf.items) writer.write("u256", id);
     return writer.bytes();
@@ -112,13 +116,15 @@ function readSession(reader: WireReader, type: number): Leaf | undefined {
   const head = reader.readAll(SESSION_HEAD);
   if (head === undefined) return undefined;
   const balances: number[] = [];
+  const moveNonces: bigint[] = [];
   for (let i = 0; i < head.players; i++) {
-    const balance = reader.read("u32") as number | undefined;
-    if (balance === undefined) return undefined;
-    balances.push(balance);
+    const seat = reader.readAll(SEAT);
+    if (seat === undefined) return undefined;
+    balances.push(seat.balance);
+    moveNonces.push(seat.nonce);
   }
   const state = reader.read("bytes16") as Uint8Array | undefined;
   if (state === undefined) return undefined;
   const items = Array.from({ length: Math.floor(reader.left / 32) }, () => reader.read("u256") as bigint);
-  return { kind: type === SESSION_TYPE ? "Session" : "FinishedSession", ...head, balances, state, items };
+  return { kind: type === SESSION_TYPE ? "Session" : "FinishedSession", ...head, balances, moveNonces, state, items };
 }

@@ -18,8 +18,8 @@ const BASE = 20_000;
 const TWO_SIGNATURES = 1_125_000;
 /** Cost by bytes: a path of 32 siblings, the index and up to 62 encoded bytes. */
 const LEAF = 130_000;
-/** Cost by bytes: a session of 1,138. Any index that a transaction names may be one, if only to be refused. */
-const LONG_LEAF = 255_000;
+/** Cost by bytes: a session of 1,202. Any index that a transaction names may be one, if only to be refused. */
+const LONG_LEAF = 260_000;
 /** Cost of a transfer, and the least for anything signed: so no segment has more than 16 signatures. */
 const SIGNED = BASE + 4 * LEAF;
 /** Cost by bytes: a setup of 255 bytes. */

@@ -63,6 +63,7 @@ export function openSession(step: Step, transaction: TransactionOf<"SessionOpen"
     endsBy: 0n,
     opening: openingOf({ ...account, holder: balance.account }, setup, context.crypto),
     balances: [transaction.balance, ...Array<number>(players - 1).fill(0)],
+    moveNonces: Array<bigint>(players).fill(0n),
     state: setup,
     items: transaction.item === 0 ? [] : [id],
   };
@@ -86,6 +87,16 @@ function shownId(view: LedgerView, index: number, { account }: Balance): bigint 
 /** The game clock some seconds after the batch's time. */
 function fromNow({ movesHalt, time }: Step["context"], seconds: number): bigint {
   return gameTime(movesHalt, time) + BigInt(seconds);
+}
+
+/**
+ * A session's times for the next turn. Its life is extended by the time that a forced transaction has waited in this
+ * one: otherwise a poster could run it out for the loser.
+ */
+function nextTurn({ context, clock }: Step, session: SessionLeaf): Pick<SessionLeaf, "deadline" | "endsBy"> {
+  const [began, queued] = [session.deadline - BigInt(session.moveSeconds), gameTime(context.movesHalt, clock)];
+  const waited = fromNow(context, 0) - (queued > began ? queued : began);
+  return { deadline: fromNow(context, session.moveSeconds), endsBy: session.endsBy + (waited > 0n ? waited : 0n) };
 }
 
 /** Identity of a session: the hash of the opener's account, its owner, its nonce and the setup. */
@@ -191,14 +202,21 @@ export function* playMove(step: Step, transaction: TransactionOf<"SessionMove">)
   if (clock > session.deadline || clock > session.endsBy) return RESULT.WrongTime;
   if (isHalted(context.movesHalt, step.clock)) return RESULT.WrongTime;
   const right = { scope: SCOPE.Games, game: session.game };
-  const after = authorized(step, balance.account, 0, right);
+  // Only a move of the same seat uses up the nonce of a forced one: a sequencer may have kept any other signature for it.
+  const used = "sender" in step.authority ? step.authority.lastNonce : account.nonce;
+  if (used !== undefined && used < (session.moveNonces[player] as bigint)) return RESULT.NotAuthorized;
+  const isPassed = used !== undefined && used < account.nonce;
+  const authority = isPassed ? { ...step.authority, lastNonce: undefined } : step.authority;
+  const after = authorized({ ...step, authority }, balance.account, 0, right);
   if (after === undefined) return RESULT.NotAuthorized;
   const answer = yield { call: "play", ...grantCall(view, game), state: session.state, player, move };
   if (answer === undefined || !("state" in answer)) return RESULT.RulesRefused;
 
   view.put(balance.account, after);
-  const deadline = fromNow(context, session.moveSeconds);
-  view.put(transaction.session, { ...session, deadline, state: answer.state });
+  const moveNonces = session.moveNonces.map((nonce, seat) =>
+    seat === player && used !== undefined ? used + 1n : nonce,
+  );
+  view.put(transaction.session, { ...session, ...nextTurn(step, session), moveNonces, state: answer.state });
   return RESULT.Applied;
 }
 
@@ -232,8 +250,7 @@ export function* timeOut(step: Step, transaction: TransactionOf<"SessionTimeout"
     giveBack(view, transaction.session, session);
     return RESULT.Applied;
   }
-  const deadline = fromNow(context, session.moveSeconds);
-  view.put(transaction.session, { ...session, deadline, state: answer.state });
+  view.put(transaction.session, { ...session, ...nextTurn(step, session), state: answer.state });
   return RESULT.Applied;
 }
 

@@ -31,7 +31,7 @@ const MAX_ENTRIES = 100_000;
 const MAX_LEAF_BYTES = encodeLeaf({
   kind: "Session",
   ...{ game: 0, stake: 0n, players: MAX_PLAYERS, joined: 0, phase: 0, moveSeconds: 0, lifeSeconds: 0 },
-  ...{ deadline: 0n, endsBy: 0n, items: [], opening: 0n },
+  ...{ deadline: 0n, endsBy: 0n, items: [], moveNonces: new Array<bigint>(MAX_PLAYERS).fill(0n), opening: 0n },
   ...{ balances: new Array<number>(MAX_PLAYERS).fill(0) },
   state: new Uint8Array(MAX_STATE_BYTES),
 }).length;

@@ -107,8 +107,8 @@ class Scene {
   }
 
   /** An entry of a player who expects the leaves as they are now. */
-  forced(transaction: Transaction, who: number, queuedAt = this.time): Queued {
-    return { kind: "Forced", queuedAt, sender: player(who).address, body: forcedIn(this.ledger, transaction) };
+  forced(transaction: Transaction, who: number, queuedAt = this.time, nonce?: bigint): Queued {
+    return { kind: "Forced", queuedAt, sender: player(who).address, body: forcedIn(this.ledger, transaction, nonce) };
   }
 
   async reopen(at: number, open = openOf()): Promise<Result | undefined> {
@@ -494,6 +494,33 @@ describe("the clocks of sessions, in Solidity and in TypeScript", () => {
       scene.forced({ kind: "SessionTimeout", session }, BOB),
     ];
     expect(await scene.run([], { entries })).to.deep.equal([Applied, WrongTime]);
+  });
+
+  it("takes a forced move whose nonce anything else has used, but not beside the same seat's move for it", async () => {
+    const scene = await Scene.open();
+    const [first, second] = [await scene.openSession(), await scene.openSession()];
+    const force = (nonce: bigint, ...sessions: readonly number[]) =>
+      scene.run([], { entries: sessions.map((session) => scene.forced(moveOf(session, 0), ALICE, TIME, nonce)) });
+    expect(await scene.do({ kind: "Transfer", from: 2, to: 4, amount: 1n }, owner(ALICE))).to.equal(Applied);
+    expect(await scene.do({ kind: "Transfer", from: 2, to: 4, amount: 1n }, owner(ALICE))).to.equal(Applied);
+    expect(await force(2n, first, second, first)).to.deep.equal([Applied, Applied, NotAuthorized]);
+    expect(scene.leaf(1, "Account").nonce).to.equal(4n);
+    expect(await scene.do(moveOf(first, 0), owner(ALICE))).to.equal(Applied);
+    const kept = scene.signed(moveOf(first, 0), owner(ALICE));
+    expect([await force(4n, first), await force(5n, first), await scene.run([kept])]).to.deep.equal([
+      [NotAuthorized],
+      [Applied],
+      [NotAuthorized],
+    ]);
+  });
+
+  it("takes nothing from a session's life for the time that forced moves wait, and adds none twice", async () => {
+    const scene = await Scene.open();
+    const session = await scene.openSession();
+    const entry = scene.forced(moveOf(session, 0), ALICE, TIME + 10n);
+    scene.time += 80_010n;
+    expect(await scene.run([], { entries: [entry, entry] })).to.deep.equal([Applied, Applied]);
+    expect(scene.leaf(session, "Session").endsBy).to.equal(TIME + BigInt(LIFE_SECONDS) + 80_000n);
   });
 
   it("gives a player the rest of the turn after a halt, to the second, and the session the rest of its life", async () => {

@@ -58,8 +58,8 @@ describe("the ledger's vectors in Solidity", () => {
   it("finds each leaf's fields where they are", async () => {
     const { formats } = await loadFixture(deployFormats);
     for (const { leaf, bytes, hash } of leafVectors()) {
-      const { kind, balances, state, items: _, offer, ...own } = leaf;
-      const fields = [...Object.values(own), ...Object.values(offer ?? {})];
+      const { kind, balances, state, offer, ...own } = leaf;
+      const fields = [...Object.values(own).filter((value) => !Array.isArray(value)), ...Object.values(offer ?? {})];
       let offset = 1;
       const places = SIZES[kind]!.slice(0, fields.length).map((size) => field((offset += size) - size, size));
       const values = await formats.leaf(bytes, places);

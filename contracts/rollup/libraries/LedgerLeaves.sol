@@ -87,7 +87,9 @@ library LedgerLeaves {
     /// @notice Hash of the opening account's leaf, its owner, its nonce and the setup.
     uint256 internal constant OPENING = (48 << 8) | 32;
     uint256 private constant SEATS_OFFSET = 80;
-    uint256 private constant SEAT_BYTES = 4;
+    /// @notice A seat has the index of a balance, and a nonce.
+    uint256 internal constant SEAT_BYTES = 12;
+    uint256 internal constant INDEX_BYTES = 4;
 
     error LeafMissing(uint256 index);
     error LeavesNotAscending(uint256 index);
@@ -146,11 +148,16 @@ library LedgerLeaves {
 
     /// @notice Leaf of the balance that a player plays with; 0 if the seat is empty.
     function seat(bytes memory session, uint256 player) internal pure returns (uint256) {
-        return _get(session, SEATS_OFFSET + SEAT_BYTES * player, SEAT_BYTES);
+        return _get(session, SEATS_OFFSET + SEAT_BYTES * player, INDEX_BYTES);
     }
 
     function setSeat(bytes memory session, uint256 player, uint256 index) internal pure {
-        _set(session, SEATS_OFFSET + SEAT_BYTES * player, SEAT_BYTES, index);
+        _set(session, SEATS_OFFSET + SEAT_BYTES * player, INDEX_BYTES, index);
+    }
+
+    /// @notice Field of a seat with the nonce after that of its latest move.
+    function moveNonceOf(uint256 player) internal pure returns (uint256 field) {
+        return ((SEATS_OFFSET + SEAT_BYTES * player + INDEX_BYTES) << SIZE_BITS) | (SEAT_BYTES - INDEX_BYTES);
     }
 
     /// @notice State of a session's game; its setup while the session waits for players.

@@ -19,8 +19,8 @@ library LedgerMeter {
     uint256 private constant TWO_SIGNATURES = 1_125_000;
     /// @dev Limited by bytes: a path of 32 siblings, the index, and up to 62 encoded bytes.
     uint256 private constant LEAF = 130_000;
-    /// @dev Limited by bytes: a session of 1,138. Any index that a transaction names may be one, if only to be refused.
-    uint256 private constant LONG_LEAF = 255_000;
+    /// @dev Limited by bytes: a session of 1,202. Any index that a transaction names may be one, if only to be refused.
+    uint256 private constant LONG_LEAF = 260_000;
     /// @dev A transfer, and the least for anything signed: so no segment has more than 16 signatures.
     uint256 private constant SIGNED = BASE + 4 * LEAF;
     /// @dev Limited by bytes: 255 more for a setup.

@@ -102,29 +102,25 @@ library LedgerSessions {
         uint256[8] memory v = step.transaction.values;
         (bool isSession, bytes memory session) = step.leaves.ofKind(v[0], LedgerLeaves.SESSION);
         if (!isSession) return LedgerRefusal.WRONG_LEAF;
-        uint256 gameLeaf = session.get(LedgerLeaves.SESSION_GAME);
-        bytes memory game = step.leaves.at(gameLeaf);
+        bytes memory game = step.leaves.at(session.get(LedgerLeaves.SESSION_GAME));
         if (session.get(LedgerLeaves.PHASE) != RUNNING || v[1] >= session.get(LedgerLeaves.PLAYERS)) {
             return LedgerRefusal.WRONG_PHASE;
         }
-        bytes memory balance = step.leaves.at(session.seat(v[1]));
-        bytes memory account = step.leaves.at(balance.get(LedgerLeaves.HOLDER));
+        uint256 holder = step.leaves.at(session.seat(v[1])).get(LedgerLeaves.HOLDER);
         uint256 clock = _gameTime(step, step.clock);
         if (clock > session.get(LedgerLeaves.DEADLINE) || clock > session.get(LedgerLeaves.ENDS_BY)) {
             return LedgerRefusal.WRONG_TIME;
         }
         if (_isHalted(step)) return LedgerRefusal.WRONG_TIME;
-        if (!step.mayAct(balance.get(LedgerLeaves.HOLDER), 0, LedgerAuthority.GAMES, gameLeaf))
-            return LedgerRefusal.NOT_AUTHORIZED;
-        (bool ok, bytes memory next) = GameCall.play(
-            _grantCall(step, game),
-            session.stateOf(),
-            v[1],
-            step.transaction.data
-        );
+        (bool ok, uint256 moveNonce) = _mayMove(step, session, holder);
+        if (!ok) return LedgerRefusal.NOT_AUTHORIZED;
+        bytes memory next;
+        (ok, next) = GameCall.play(_grantCall(step, game), session.stateOf(), v[1], step.transaction.data);
         if (!ok) return LedgerRefusal.RULES_REFUSED;
 
-        step.advance(account);
+        step.advance(step.leaves.at(holder));
+        session.set(LedgerLeaves.moveNonceOf(v[1]), moveNonce);
+        _giveWaitBack(step, session);
         _goOn(step, v[0], session, next);
         return LedgerRefusal.APPLIED;
     }
@@ -185,6 +181,33 @@ library LedgerSessions {
         return LedgerRefusal.APPLIED;
     }
 
+    /// @dev Authorizes a move. Only a move of the same seat uses up the nonce of a forced one: a sequencer may have kept
+    /// any other signature for that nonce.
+    /// @return ok True if it is authorized.
+    /// @return moveNonce The seat's nonce after the move.
+    function _mayMove(
+        Step memory step,
+        bytes memory session,
+        uint256 holder
+    ) private pure returns (bool ok, uint256 moveNonce) {
+        moveNonce = session.get(LedgerLeaves.moveNonceOf(step.transaction.values[1]));
+        uint256 nonce = step.leaves.at(holder).get(LedgerLeaves.NONCE);
+        uint256 used = step.sender == address(0) ? nonce : step.lastNonce;
+        if (used < moveNonce) return (false, 0);
+        if (used != LedgerAuthority.ANY_NONCE) moveNonce = used + 1;
+        if (used < nonce) step.lastNonce = LedgerAuthority.ANY_NONCE;
+        return (step.mayAct(holder, 0, LedgerAuthority.GAMES, session.get(LedgerLeaves.SESSION_GAME)), moveNonce);
+    }
+
+    /// @dev Extends a session's life by the time that a forced transaction has waited in this turn: otherwise a poster
+    /// could run it out for the loser.
+    function _giveWaitBack(Step memory step, bytes memory session) private pure {
+        uint256 since = session.get(LedgerLeaves.DEADLINE) - session.get(LedgerLeaves.MOVE_SECONDS);
+        (uint256 queued, uint256 time) = (_gameTime(step, step.clock), _gameTime(step, step.context.time));
+        if (queued > since) since = queued;
+        if (time > since) session.set(LedgerLeaves.ENDS_BY, session.get(LedgerLeaves.ENDS_BY) + time - since);
+    }
+
     /// @dev True if a new session may take this leaf: it was used before, and holds nothing now.
     function _isFree(Leaves memory leaves, uint256 index) private pure returns (bool) {
         if (index >= leaves.next) return false;
@@ -230,7 +253,7 @@ library LedgerSessions {
             uint128(0),
             opening
         );
-        bytes memory others = new bytes(4 * (v[3] - 1));
+        bytes memory others = new bytes(LedgerLeaves.SEAT_BYTES * v[3] - LedgerLeaves.INDEX_BYTES);
         bytes memory session = abi.encodePacked(head, uint32(v[0]), others).withState(setup);
         if (v[7] != 0) session = abi.encodePacked(session, LedgerLeafContext.idOf(step.leaves, v[7]));
         if (step.transaction.at == 0) step.leaves.append(session);
@@ -289,6 +312,7 @@ library LedgerSessions {
     function _expire(Step memory step, uint256 index, bytes memory session, bytes memory game) private view {
         bytes memory state = session.stateOf();
         (bool ok, bytes memory next) = GameCall.expire(_grantCall(step, game), state);
+        _giveWaitBack(step, session);
         if (!ok || keccak256(next) == keccak256(state)) _giveBack(step.leaves, index, session);
         else _goOn(step, index, session, next);
     }

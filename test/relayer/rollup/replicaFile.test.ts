@@ -95,7 +95,7 @@ describe("the state of a follower in a file", function () {
     const { ledger } = fileOf().clear();
     const expected = new Ledger(batches.crypto);
     const session = { game: 1, stake: 5n, players: 2, joined: 1, phase: 0, moveSeconds: 7, lifeSeconds: 9 };
-    const times = { deadline: 0n, endsBy: 0n, items: [], opening: 0n, balances: [1, 0] };
+    const times = { deadline: 0n, endsBy: 0n, items: [], moveNonces: [0n, 0n], opening: 0n, balances: [1, 0] };
     const leaf = (): Leaf | undefined =>
       random.pick<() => Leaf | undefined>([
         () => undefined,

@@ -19,7 +19,7 @@ function sample(): { readonly ledger: Ledger; readonly batch: Batch; readonly en
     ledger.append({ kind: "Balance", account: number, asset: 0, amount: BigInt(number) });
   }
   const session = { game: 1, stake: 5n, players: 2, joined: 1, phase: 0, moveSeconds: 7_200, lifeSeconds: 720_000 };
-  const times = { deadline: 0n, endsBy: 0n, items: [], opening: 0n };
+  const times = { deadline: 0n, endsBy: 0n, items: [], moveNonces: [0n, 0n], opening: 0n };
   ledger.append({ kind: "Session", ...session, ...times, balances: [1, 0], state: new Uint8Array(900).fill(7) });
   ledger.append({ kind: "Exit", owner: player(1).address, asset: 0, amount: 1n });
   ledger.put(17, undefined);

@@ -32,7 +32,15 @@ describe("what the sequencer shows of its state", () => {
   const playIn = (balance: number): number =>
     append({
       ...{ kind: "Session", game: 1, stake: 0n, players: 2, joined: 2, phase: RUNNING, moveSeconds: 1, lifeSeconds: 1 },
-      ...{ deadline: 1n, endsBy: 1n, items: [], opening: 1n, balances: [balance, balance], state: new Uint8Array() },
+      ...{
+        deadline: 1n,
+        endsBy: 1n,
+        items: [],
+        moveNonces: [0n, 0n],
+        opening: 1n,
+        balances: [balance, balance],
+        state: new Uint8Array(),
+      },
     });
 
   beforeEach(() => {

@@ -19,7 +19,7 @@ function overdue(...gases: readonly number[]): Timeouts {
   }));
   const sessionOf = (game: number): SessionLeaf => ({
     ...{ kind: "Session", game, stake: 0n, players: 2, joined: 2, phase: RUNNING, moveSeconds: 1, lifeSeconds: 1 },
-    ...{ deadline: 10n, endsBy: 99n, opening: 1n, balances: [], state: NOTHING, items: [] },
+    ...{ deadline: 10n, endsBy: 99n, opening: 1n, balances: [], state: NOTHING, items: [], moveNonces: [0n, 0n] },
   });
   timeouts.update(gases.map((gas, i) => ({ index: i + 1, after: sessionOf(gas) })));
   return timeouts;

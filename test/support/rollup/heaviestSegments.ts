@@ -182,6 +182,7 @@ class Maker {
       opening: (1n << 256n) - 1n,
       balances: waiting ? [...balances.slice(0, PLAYERS - 1), 0] : balances,
       state: nonZero(this.random, waiting ? SETUP_BYTES : STATE_BYTES),
+      moveNonces: Array<bigint>(PLAYERS).fill(waiting ? 0n : 0x11_22_33_44_55_66_77_88n),
       items: Array<bigint>(waiting ? PLAYERS - 1 : 0).fill(this.id),
     };
     return { index: this.tree.plant(session), balances };

@@ -211,7 +211,15 @@ describe("the audit of layer 2", () => {
       callGas: 1_000_000,
       fees: 7n,
     } as const;
-    const times = { moveSeconds: 1, lifeSeconds: 1, deadline: 0n, endsBy: 0n, items: [], opening: 0n };
+    const times = {
+      moveSeconds: 1,
+      lifeSeconds: 1,
+      deadline: 0n,
+      endsBy: 0n,
+      items: [],
+      moveNonces: [0n, 0n],
+      opening: 0n,
+    };
     const seats = { stake: 10n, players: 2, joined: 2, balances: [3, 4] };
     const session: Leaf = { kind: "Session", game: 1, phase: RUNNING, state: new Uint8Array(), ...times, ...seats };
     const leaves: readonly (Leaf | undefined)[] = [

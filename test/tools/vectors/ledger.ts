@@ -134,6 +134,7 @@ function leaves(): readonly unknown[] {
       endsBy: 0n,
       opening: (1n << 255n) + 6n,
       balances: [2, 4, 0],
+      moveNonces: [0n, 0n, 0n],
       state: Uint8Array.of(1, 2, 3),
       items: [1n << 200n, 0n],
     },
