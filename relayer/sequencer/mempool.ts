@@ -30,7 +30,7 @@ class Turns<W extends Waiting> {
   readonly lines = new Map<string, Line<W>>();
 
   add(item: W): void {
-    const line = this.lines.get(item.line) ?? { key: item.line, items: [], moveNonces: [0n, 0n], credit: 0, units: 0 };
+    const line = this.lines.get(item.line) ?? { key: item.line, items: [], credit: 0, units: 0 };
     line.items.push(item);
     line.units += item.units;
     this.lines.set(item.line, line);
