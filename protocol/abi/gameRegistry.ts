@@ -41,7 +41,7 @@ export const GAME_REGISTRY = new Interface([
   "function registerGame(address rules, uint16 rakeBps, uint32 callGas, string uri) returns (uint256 gameId)",
   "function retire(uint256 gameId)",
   "function retireUnsafe(uint256 gameId)",
-  "function rulesForNew(uint256 gameId) view returns (address)",
+  "function rulesForNew(uint256 gameId) view returns (address rules, uint32 callGas)",
   "function setAuthority(address newAuthority)",
   "function setMetadata(uint256 gameId, string uri)",
   "function setOperator(uint256 gameId, address operator, bool admitted)",

@@ -45,9 +45,9 @@ describe("Rollup", () => {
     expect(await rollup.isProvenFalse(posted.hash)).to.equal(true);
     expect(await rollup.isProvenFalse(first.hash)).to.equal(false);
     await expect(rollup.connect(prover).withdraw(ZeroAddress, prover)).to.changeEtherBalance(prover, reward);
-    // No bond and no reward is left, so all the rest is fees.
+    // Only the other poster's bond is still owed: all the rest is fees.
     await rollup.withdrawEntryFees(BURNED);
-    expect(await ethers.provider.getBalance(rollup)).to.equal(0n);
+    expect(await ethers.provider.getBalance(rollup)).to.equal(PARAMS.bond);
   });
 
   it("gives the state of a batch once it is final, and refuses to prove a true segment", async () => {

@@ -210,9 +210,9 @@ describe("StateChannels: deposits", () => {
       const [event] = await fixture.channels.queryFilter(
         fixture.channels.filters.ChannelOpened(channelId(channel, fixture.venue)),
       );
-      const { gameId, rules, token, participants, challengeSeconds, lifeSeconds, nonce } = event!.args.channel;
+      const { gameId, rules, callGas, token, participants, challengeSeconds, lifeSeconds, nonce } = event!.args.channel;
       const told = {
-        ...{ gameId, rules, token, challengeSeconds, lifeSeconds, nonce },
+        ...{ gameId, rules, callGas, token, challengeSeconds, lifeSeconds, nonce },
         participants: participants.map(({ account, signer, deposit: amount }) => ({
           account,
           signer,
