@@ -148,7 +148,7 @@ describe("a batch on its way to layer 1", () => {
 
   it("goes the cheaper way, at the chain's prices and up to what is allowed", async () => {
     // One blob: 68,000 gas and 131,072 blob gas against 100,000 gas.
-    const dearest = (39_000n * 1_000n) / 131_072n;
+    const dearest = (32_000n * 1_000n) / 131_072n;
     const wayAt = async (blobGas: bigint | undefined, mostBlobGas = 1_000n): Promise<string> => {
       const bench = new Bench("cheapest", { gas: 1_000n, blobGas, mostBlobGas });
       await bench.post(sealed(segment(10)));
