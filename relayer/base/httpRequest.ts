@@ -1,6 +1,6 @@
 import * as http from "node:http";
 import * as https from "node:https";
-import { pipeline, type Readable } from "node:stream";
+import { Transform, pipeline, type Readable } from "node:stream";
 import { createGunzip } from "node:zlib";
 
 /** An answer exceeds the caller's size limit. */
@@ -23,6 +23,8 @@ const PLAIN = { request: http.request, agent: new http.Agent(CONNECTIONS) };
 const SECURE = { request: https.request, agent: new https.Agent(CONNECTIONS) };
 /** Some providers' firewalls refuse requests without a user agent. */
 const HEADERS = { "accept-encoding": "gzip", "user-agent": "cos-gamenet-relayer" };
+/** Most bytes by which a compressed body may be longer than its content. */
+const MOST_SURPLUS_BYTES = 4 * 1024 * 1024;
 
 /**
  * Sends a GET, or a POST of `json`. Credentials in the URL become basic authentication; redirects are not followed.
@@ -33,9 +35,7 @@ export function httpRequest(url: URL, signal: AbortSignal, json?: string): Promi
   const post = json !== undefined && { method: "POST", headers: { ...HEADERS, "content-type": "application/json" } };
   return new Promise((resolve, reject) => {
     const sent = request(url, { agent, signal, headers: HEADERS, ...post }, (answer) => {
-      const isCompressed = answer.headers["content-encoding"] === "gzip";
-      // The reader of the body gets the pipeline's error.
-      const body = isCompressed ? pipeline(answer, createGunzip(), () => undefined) : answer;
+      const body = answer.headers["content-encoding"] === "gzip" ? decompressed(answer) : answer;
       resolve({ status: answer.statusCode ?? 0, body });
     });
     sent.on("error", reject);
@@ -44,6 +44,20 @@ export function httpRequest(url: URL, signal: AbortSignal, json?: string): Promi
     sent.once("close", closed).once("response", () => sent.off("close", closed));
     sent.end(json);
   });
+}
+
+/** Decompresses a body. Empty blocks without end would reach no reader's limit, so they have their own. */
+function decompressed(body: Readable): Readable {
+  let surplus = 0;
+  const counting = (sign: 1 | -1): Transform =>
+    new Transform({
+      transform(chunk: Buffer, _encoding, done) {
+        surplus += sign * chunk.length;
+        done(surplus > MOST_SURPLUS_BYTES ? new AnswerTooLarge(MOST_SURPLUS_BYTES) : null, chunk);
+      },
+    });
+  // The reader of the body gets the pipeline's error.
+  return pipeline(body, counting(1), createGunzip(), counting(-1), () => undefined);
 }
 
 /** Reads an HTTP body; throws AnswerTooLarge and stops reading beyond `mostBytes`. */

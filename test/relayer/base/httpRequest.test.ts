@@ -33,6 +33,11 @@ describe("a relayer's HTTP request", () => {
     expect(await outcome((_, reply) => reply.writeHead(200, GZIP).end(bomb))).to.be.instanceOf(AnswerTooLarge);
   });
 
+  it("limits a compressed answer without content", async () => {
+    const empty = Buffer.concat(Array<Buffer>(300_000).fill(gzipSync("")));
+    expect(await outcome((_, reply) => reply.writeHead(200, GZIP).end(empty))).to.be.instanceOf(AnswerTooLarge);
+  });
+
   it("follows no redirect", async () => {
     const { status } = await ask(({ url }, reply) =>
       reply.writeHead(url === "/" ? 302 : 200, { location: "/a" }).end(),
