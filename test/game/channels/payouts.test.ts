@@ -199,6 +199,13 @@ describe("StateChannels: payouts", () => {
       .withArgs(CHANNEL_BNB);
   });
 
+  it("of nothing are neither sent nor kept", async () => {
+    const fixture = await loadFixture(deployChannels);
+    const bout = await withContract(fixture);
+    await fixture.party.setBehaviour(TAKES.refuse);
+    await expect(bout.close([0n, 2n * DEPOSIT])).to.not.emit(fixture.channels, "PayoutKept");
+  });
+
   it("add up where several channels keep some", async () => {
     const fixture = await loadFixture(deployChannels);
     const { channels, party } = fixture;
