@@ -1,5 +1,11 @@
+import { setTimeout as delay } from "node:timers/promises";
 import { JsonRpcProvider, type Subscriber, type Subscription } from "ethers";
 import type { LocalNode } from "./nodes";
+
+const CLOSED: readonly unknown[] = ["ECONNRESET", "EPIPE"];
+const READS = /^eth_(?!send)/;
+/** Time in which the other closed connections are noticed, too. */
+const NOTICE_MS = 50;
 
 /** Provider of a local node. */
 export class LocalProvider extends JsonRpcProvider {
@@ -17,7 +23,12 @@ export class LocalProvider extends JsonRpcProvider {
   }
 
   override async send(method: string, params: unknown[] | Record<string, unknown>): Promise<unknown> {
-    const result: unknown = await super.send(method, params);
+    const result: unknown = await super.send(method, params).catch(async (error: NodeJS.ErrnoException) => {
+      // A node closes idle connections, which this process does not notice while it computes.
+      if (!CLOSED.includes(error.code) || !READS.test(method)) throw error;
+      await delay(NOTICE_MS);
+      return super.send(method, params);
+    });
     if (this.minesAtOnce && method === "eth_sendRawTransaction") await super.send("evm_mine", []);
     return result;
   }
