@@ -1,3 +1,7 @@
+import { once } from "node:events";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { json } from "node:stream/consumers";
 import { setTimeout as delay } from "node:timers/promises";
 import { expect } from "chai";
 import { Wallet, type TransactionReceipt } from "ethers";
@@ -44,6 +48,29 @@ describe("provider of the local network", () => {
     provider.minesAtOnce = false;
     expect(await receiptOfNext()).to.equal(null);
     expect(await provider.getBlockNumber()).to.equal(2);
+  });
+
+  it("repeats a read whose connection was closed, and no transaction", async () => {
+    const asked: string[] = [];
+    const server = createServer(async (request, reply) => {
+      const { id, method } = (await json(request)) as { readonly id: number; readonly method: string };
+      if (asked.includes(method)) reply.end(JSON.stringify({ id, result: "0x7" }));
+      else request.socket.destroy();
+      asked.push(method);
+    }).listen(0, "127.0.0.1");
+    await once(server, "listening");
+    const closing = new LocalProvider({
+      url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
+      chainId: 1,
+    });
+    try {
+      expect(await closing.getBlockNumber()).to.equal(7);
+      await closing.send("eth_sendRawTransaction", ["0x"]).catch(() => undefined);
+      expect(asked).to.deep.equal(["eth_blockNumber", "eth_blockNumber", "eth_sendRawTransaction"]);
+    } finally {
+      closing.destroy();
+      server.close().closeAllConnections();
+    }
   });
 
   it("goes on waiting for a transaction after the node has not answered", async () => {
