@@ -17,7 +17,7 @@ import { expectedHolders } from "./holders";
 import { validateParameters, type DeploymentParameters } from "./parameters";
 import { NO_FEES, type LaneParameters } from "./parameters/lanes";
 import { recordableArgs, type ContractRecord, type DeploymentRecord, type Origin, type Recorder } from "./record";
-import { revertData } from "./revertData";
+import { revertData } from "../protocol/revertData";
 import { ADMIN_ROLE, CONTRACT_ROLES, ROLES, type RoleDefinition } from "./roles";
 import { awaitPending, sendAndWait, type Sending } from "./transactions";
 import { SAMPLE_CALL_GAS } from "../protocol/sampleCallGas";

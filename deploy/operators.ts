@@ -2,7 +2,7 @@ import { SigningKey, type BaseWallet, type ContractTransactionReceipt, type Prov
 import type { Rotation } from "../protocol/header";
 import type { ContractTypes } from "./contracts";
 import { DeploymentError } from "./deploymentError";
-import { withGasMargin } from "./gasMargin";
+import { withGasMargin } from "../protocol/gasMargin";
 
 type Registry = ContractTypes["ValidatorRegistry"];
 

@@ -1,6 +1,6 @@
 import { formatEther, type ErrorDescription } from "ethers";
 import { interfaceOf, type ArtifactSource, type ContractName } from "../deploy/contracts";
-import { revertData } from "../deploy/revertData";
+import { revertData } from "../protocol/revertData";
 import { CONTRACT_ERRORS } from "../protocol/contractErrors/all";
 
 const CONTRACTS: readonly ContractName[] = [

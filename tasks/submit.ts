@@ -1,6 +1,6 @@
 import { formatEther, type TransactionReceipt } from "ethers";
 import { priceOf } from "../deploy/gasPrice";
-import { withGasMargin } from "../deploy/gasMargin";
+import { withGasMargin } from "../protocol/gasMargin";
 import { Refusal } from "./refusal";
 import type { TaskSigner } from "./accounts";
 import { inWords, type Session } from "./session";

@@ -1,0 +1,52 @@
+/** Contracts of the home chain that holders' pages call, by their names in a deployment's record. */
+export const HOLDER_CONTRACT_NAMES = [
+  "COSToken",
+  "NodeStaking",
+  "COSStaking",
+  "Delegation",
+  "ValidatorRegistry",
+  "RevenueSplitter",
+  "MerkleAirdrop",
+  "ContributorsVesting",
+  "AdvisorsVesting",
+  "InvestorsVesting",
+  "RollupVault",
+  "GameAssets",
+  "GameEngine",
+  "StateChannels",
+  "Marketplace",
+] as const;
+export type HolderContractName = (typeof HOLDER_CONTRACT_NAMES)[number];
+
+export interface ListedChain {
+  readonly chainId: number;
+  readonly name: string;
+  /** Symbol of the native coin. */
+  readonly coin: string;
+  /** Public endpoint, for wallets that do not know the chain. */
+  readonly walletRpc: string;
+  readonly gateway: string;
+}
+
+/** A token on one chain. */
+export interface TokenContract {
+  readonly chainId: number;
+  readonly address: string;
+  /** The contract that sends it to other chains: a QSC itself, or the token's lockbox. */
+  readonly exchange?: string | undefined;
+}
+
+export interface ListedToken {
+  readonly symbol: string;
+  readonly decimals: number;
+  /** Its number on layer 2. */
+  readonly asset?: number | undefined;
+  readonly contracts: readonly TokenContract[];
+}
+
+/** The part of a network's description for the pages Pledge, Bridge and Wallet. */
+export interface HolderNetwork {
+  readonly chains: readonly ListedChain[];
+  readonly contracts: Readonly<Record<HolderContractName, string>>;
+  readonly tokens: readonly ListedToken[];
+}

@@ -1,0 +1,73 @@
+import { toQuantity, type Interface } from "ethers";
+import type { ListedChain } from "../../../protocol/holderNetwork";
+import { revertData } from "../../../protocol/revertData";
+import { Reverted } from "./holderError";
+import { RpcError, type Rpc } from "./rpc";
+
+export interface Chain extends ListedChain {
+  readonly rpc: Rpc;
+}
+
+/** A transaction before it has a sender. */
+export interface Call {
+  readonly chainId: number;
+  readonly to: string;
+  readonly data: string;
+  readonly value?: bigint;
+  /** ABIs with the errors that it may revert with. */
+  readonly errors?: readonly Interface[];
+}
+
+/** Returns the contracts' clock, in Unix seconds. */
+export async function timeOf({ rpc }: Chain): Promise<bigint> {
+  return BigInt((await rpc<{ readonly timestamp: string }>("eth_getBlockByNumber", "latest", false)).timestamp);
+}
+
+export async function coinBalance({ rpc }: Chain, account: string): Promise<bigint> {
+  return BigInt(await rpc("eth_getBalance", account, "latest"));
+}
+
+/** True for an account without a key. One that delegates its code (EIP-7702) has a key. */
+export async function isContract({ rpc }: Chain, account: string): Promise<boolean> {
+  const code = await rpc("eth_getCode", account, "latest");
+  return code !== "0x" && !code.startsWith("0xef0100");
+}
+
+/** Executes a call without sending it, and returns its result or its gas. Throws Reverted. */
+export async function simulate(
+  { rpc }: Chain,
+  { to, data, value = 0n, errors = [] }: Call,
+  from?: string,
+  method: "eth_call" | "eth_estimateGas" = "eth_call",
+): Promise<string> {
+  try {
+    return await rpc(method, { from, to, data, value: toQuantity(value) }, ...(method === "eth_call" ? ["latest"] : []));
+  } catch (error) {
+    if (!(error instanceof RpcError)) throw error;
+    const selector = revertData(error)?.slice(0, 10);
+    if (selector === undefined && !/revert/i.test(error.message)) throw error;
+    throw new Reverted(selector && errors.map((abi) => abi.getError(selector)?.name).find(Boolean));
+  }
+}
+
+/** A contract on a chain. */
+export class Contract {
+  /** @param passedOn ABIs of the contracts that it calls, whose errors it passes on. */
+  constructor(
+    readonly chain: Chain,
+    readonly address: string,
+    private readonly abi: Interface,
+    private readonly passedOn: readonly Interface[] = [],
+  ) {}
+
+  call(method: string, args: readonly unknown[], value = 0n): Call {
+    const data = this.abi.encodeFunctionData(method, args);
+    return { chainId: this.chain.chainId, to: this.address, data, value, errors: [this.abi, ...this.passedOn] };
+  }
+
+  /** Returns a function's only result, or all of them by name. Throws Reverted. */
+  async read<Result = bigint>(method: string, args: readonly unknown[] = [], from?: string): Promise<Result> {
+    const results = this.abi.decodeFunctionResult(method, await simulate(this.chain, this.call(method, args), from));
+    return (results.length === 1 ? results[0] : results) as Result;
+  }
+}

@@ -1,0 +1,44 @@
+import { ask } from "../play/network";
+import type { Site } from "./site";
+
+/** An event from the index. It says where to look; amounts and states are read from the chain. */
+export interface IndexedEvent {
+  readonly key: string;
+  readonly chainId: number;
+  /** Unix seconds. */
+  readonly time: number;
+  readonly transaction: string;
+  readonly emitter: string;
+  readonly name: string;
+  readonly args: Readonly<Record<string, unknown>>;
+}
+
+/** A list that may lack rows, which the page must then say. */
+export interface Found<Row> {
+  readonly rows: readonly Row[];
+  readonly isComplete: boolean;
+}
+
+interface Page {
+  readonly rows: readonly IndexedEvent[];
+  readonly next?: string | null;
+}
+
+/** Returns the final events that name an account, newest first; incomplete beyond `pages`, or if the index is silent. */
+export async function eventsOf(
+  { server }: Site,
+  account: string,
+  name: string | undefined,
+  pages: number,
+): Promise<Found<IndexedEvent>> {
+  const query = new URLSearchParams({ address: account.toLowerCase(), ...(name !== undefined && { name }) });
+  const rows: IndexedEvent[] = [];
+  for (let count = 0; count < pages; count++) {
+    const page = await ask<Page>(server, `/api/events?${query}`).catch(() => undefined);
+    if (page === undefined) break;
+    rows.push(...page.rows);
+    if (!page.next) return { rows, isComplete: true };
+    query.set("before", page.next);
+  }
+  return { rows, isComplete: false };
+}

@@ -1,0 +1,41 @@
+/** A failure with a sentence for the holder. `code` is the name of a contract's error, or a code in capitals. */
+export class HolderError extends Error {
+  constructor(
+    readonly code: string,
+    sentence: string,
+    options?: ErrorOptions,
+  ) {
+    super(sentence, options);
+  }
+}
+
+/** Sentences for the errors that holders meet; the catalogue's remedies are for a command line. */
+const SENTENCES: Readonly<Record<string, string>> = {
+  WrongFee: "The fee has changed since it was shown. Your tokens have not moved: look at the new fee, and send again.",
+  WrongDepositPayment: "The fee has changed since it was shown. Look at the new fee, and send again.",
+  ERC7943InsufficientUnfrozenBalance: "The token’s issuer has frozen this much of your balance. Ask the issuer.",
+  EnforcedPause: "The token’s issuer has paused it.",
+  InboundLimitExceeded: "That is more than may cross now. Send less, or wait: the limit refills steadily.",
+  LanePaused: "Messages between these chains are paused. Try again when they are resumed.",
+  PokeFirst: "Many positions have just ended. Update the pool first.",
+  PoolClosed: "This validator takes no more COS. Choose another one.",
+};
+
+/** A call that a contract refuses. */
+export class Reverted extends HolderError {
+  /** False if the sentence only names the error. */
+  readonly isExplained: boolean;
+
+  /** @param name Undefined if no known ABI has the error. */
+  constructor(name: string | undefined) {
+    const sentence = SENTENCES[name ?? ""];
+    super(name ?? "REVERTED", sentence ?? `The contract refuses this${name === undefined ? "" : ` (${name})`}.`);
+    this.isExplained = sentence !== undefined;
+  }
+}
+
+/** Returns a contract's refusal, and throws all else: an endpoint's failure must never count as an answer. */
+export function asReverted(error: unknown): Reverted {
+  if (error instanceof Reverted) return error;
+  throw error;
+}

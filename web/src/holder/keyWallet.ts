@@ -1,0 +1,65 @@
+import { Signature, Transaction, TypedDataEncoder, toQuantity, type TypedDataField } from "ethers";
+import { nobleSignatures } from "../../../sdk/keys/nobleSignatures";
+import type { Owner } from "../play/guest";
+import type { Chain } from "./chain";
+import { HolderError } from "./holderError";
+import { RpcError } from "./rpc";
+import type { Site } from "./site";
+import type { TypedData, Wallet } from "./wallet";
+
+/** Highest fee of a transaction, 0.02 coins: no window shows it, so a lying endpoint could turn all coins into fees. */
+const MAX_FEE_WEI = 2n * 10n ** 16n;
+
+type Request = Readonly<Record<"to" | "data" | "value" | "gas", string>>;
+
+/** Returns a wallet over a key that the page can get: a guest's, or the test wallet's. */
+export function keyWallet(site: Site, owner: Owner): Wallet {
+  let chain = site.home;
+  return {
+    async request({ method, params = [] }) {
+      switch (method) {
+        case "eth_accounts":
+        case "eth_requestAccounts":
+          return [owner.address];
+        case "eth_chainId":
+          return toQuantity(chain.chainId);
+        case "wallet_switchEthereumChain":
+          chain = site.chain(Number((params[0] as { readonly chainId: string }).chainId));
+          return null;
+        case "eth_signTypedData_v4": {
+          const { domain, types, message } = JSON.parse(params[1] as string) as TypedData;
+          const { EIP712Domain: _, ...own } = types as Record<string, TypedDataField[]>;
+          return (await sign(owner, TypedDataEncoder.hash(domain, own, message))).serialized;
+        }
+        case "eth_sendTransaction": {
+          const request = params[0] as Request & { readonly chainId: string };
+          return send(site.chain(Number(request.chainId)), owner, request);
+        }
+        default:
+          throw new HolderError("UNSUPPORTED", "This key cannot do that.");
+      }
+    },
+  };
+}
+
+async function sign(owner: Owner, digest: string): Promise<Signature> {
+  return Signature.from(await nobleSignatures.keyOf(await owner.unlock()).sign(digest));
+}
+
+async function send({ rpc, chainId }: Chain, owner: Owner, { to, data, value, gas }: Request): Promise<string> {
+  const [count, gasPrice] = await Promise.all([
+    rpc("eth_getTransactionCount", owner.address, "pending"),
+    rpc("eth_gasPrice"),
+  ]);
+  if (BigInt(gas) * BigInt(gasPrice) > MAX_FEE_WEI) {
+    throw new HolderError("GAS_TOO_DEAR", "Gas is unusually expensive now. Nothing was sent: try again later.");
+  }
+  const transaction = Transaction.from({ type: 0, chainId, nonce: Number(count), gasPrice, gasLimit: gas, to, data, value });
+  transaction.signature = await sign(owner, transaction.unsignedHash);
+  await rpc("eth_sendRawTransaction", transaction.serialized).catch((cause: unknown) => {
+    // Without an answer it may have arrived: its hash will show.
+    if (!(cause instanceof RpcError) || /known/i.test(cause.message)) return;
+    throw new HolderError("NOT_ACCEPTED", `The chain did not accept the transaction: ${cause.message}`, { cause });
+  });
+  return transaction.hash as string;
+}

@@ -1,0 +1,134 @@
+import { ZeroAddress } from "ethers";
+import { COS_TOKEN } from "../../../protocol/abi/cosToken";
+import { ROLLUP } from "../../../protocol/abi/rollup";
+import { ROLLUP_VAULT } from "../../../protocol/abi/rollupVault";
+import type { LeafNamed, LedgerHolder, SequencerApi } from "../../../sdk/rollup/sequencerApi";
+import { LedgerAccount } from "../../../sdk/rollup/ledgerAccount";
+import { walletSigner } from "../../../sdk/rollup/ledgerSigner";
+import { apiOf, venueOf } from "../play/guest";
+import { Contract, isContract } from "./chain";
+import { HolderError } from "./holderError";
+import { itemName } from "./itemName";
+import { gather, type Position } from "./position";
+import type { Site, Token } from "./site";
+import { balanceOf, spend } from "./spend";
+import { amountText, momentText, type Unit } from "./text";
+import { requireFunds, type Holder } from "./transact";
+import { signTyped } from "./wallet";
+
+export type Balance = LeafNamed<"Balance">;
+
+const vaultOf = (site: Site): Contract => site.contract("RollupVault", ROLLUP_VAULT, ROLLUP, COS_TOKEN);
+export const sequencerOf = (site: Site): SequencerApi => apiOf(site.server);
+
+export const accountsOf = (site: Site, owner: string): Promise<readonly LedgerHolder[]> =>
+  sequencerOf(site).accountsOf(owner.toLowerCase());
+
+/** Returns the balances in an asset, largest first: anybody can open further accounts for an address. */
+export const balancesIn = (accounts: readonly LedgerHolder[], asset: number | undefined): readonly Balance[] =>
+  accounts
+    .flatMap(({ balances }) => balances.filter((balance) => balance.asset === asset))
+    .sort((a, b) => Number(b.amount - a.amount));
+
+export const totalOf = (balances: readonly Balance[]): bigint => balances.reduce((sum, { amount }) => sum + amount, 0n);
+
+/** Clients by holder and leaf. They are kept, because each remembers the signatures that got no answer. */
+const clients = new WeakMap<Holder, Map<number, LedgerAccount>>();
+
+/** Returns the client of one of the holder's accounts, which signs by the wallet. */
+export async function ledgerAccount(holder: Holder, index: number): Promise<LedgerAccount> {
+  const { site, address } = holder;
+  const signer = await walletSigner(
+    {
+      getAddress: async () => address,
+      signTypedData: (domain, types, message) => signTyped(holder, site.home, { domain, types, message }),
+    },
+    venueOf(site.network),
+  );
+  const known = clients.get(holder) ?? new Map<number, LedgerAccount>();
+  const client = known.get(index) ?? new LedgerAccount(sequencerOf(site), index, signer);
+  clients.set(holder, known.set(index, client));
+  return client;
+}
+
+/** Throws for an account that could not sign on layer 2. */
+export async function requireKey(site: Site, account: string): Promise<void> {
+  if (!(await isContract(site.home, account))) return;
+  throw new HolderError("NOT_A_RECEIVER", "That account is a contract, which cannot sign on layer 2.");
+}
+
+export const depositFee = (site: Site): Promise<bigint> => new Contract(site.home, site.network.rollup, ROLLUP).read("depositPrice");
+
+/** Deposits to the holder's own account. @param fee The fee that was shown. */
+export async function deposit(holder: Holder, token: Token, amount: bigint, fee: bigint): Promise<void> {
+  const { site, address } = holder;
+  const asset = token.asset as number;
+  const [accounts, held] = await Promise.all([accountsOf(site, address), balanceOf(token, address), requireKey(site, address)]);
+  requireFunds(held, amount, token, site.home.name);
+  const [first] = accounts;
+  // A deposit that names no balance would open a second account.
+  const balance =
+    balancesIn(accounts, asset)[0]?.index ??
+    (first === undefined ? 0 : (await (await ledgerAccount(holder, first.index)).openBalance(asset)).leaves[0]);
+  const value = fee + (token.address === ZeroAddress ? amount : 0n);
+  const call = vaultOf(site).call("deposit", [asset, amount, address, balance], value);
+  await spend(holder, { token, amount, call, label: `Send ${amountText(amount, token)} to Layer 2` });
+}
+
+/** Divides an amount among the holder's balances, largest first. Throws `TOO_LITTLE`. */
+export async function takeFrom({ site, address }: Holder, token: Token, amount: bigint): Promise<readonly Balance[]> {
+  const balances = balancesIn(await accountsOf(site, address), token.asset);
+  requireFunds(totalOf(balances), amount, token, "Layer 2");
+  let left = amount;
+  return balances.flatMap((balance) => {
+    const part = balance.amount < left ? balance.amount : left;
+    left -= part;
+    return part === 0n ? [] : [{ ...balance, amount: part }];
+  });
+}
+
+/** Starts a withdrawal to the holder's address on the home chain. */
+export async function withdraw(holder: Holder, token: Token, amount: bigint): Promise<void> {
+  for (const part of await takeFrom(holder, token, amount)) {
+    await (await ledgerAccount(holder, part.account)).withdraw(part.index, part.amount);
+  }
+}
+
+/** Returns the holder's deposits that layer 2 has not credited, and the exits that layer 1 has not paid. */
+export async function inTransit(holder: Holder): Promise<readonly Position[]> {
+  const { site, address, journal } = holder;
+  const [api, vault] = [sequencerOf(site), vaultOf(site)];
+  const [{ pending }, leaves] = await Promise.all([api.info(), api.exitsOf(address.toLowerCase())]);
+  const deposits = journal.entries().flatMap(({ id, logs = [] }) => {
+    const { args } = logs.map((log) => ROLLUP_VAULT.parseLog(log)).find((event) => event?.name === "Deposited") ?? {};
+    if (args === undefined || (args.entry as bigint) < pending.queue) return [];
+    const title = `${amountText(args.amount as bigint, unitOf(site, Number(args.asset)))} to Layer 2`;
+    return [{ key: id, title, state: "Paid in. Layer 2 credits it with its next batch." }];
+  });
+  const exits = await gather(leaves, async (exit) => {
+    if (exit.kind !== "Exit" && exit.kind !== "ItemExit") return [];
+    if (await vault.read<boolean>("isClaimed", [exit.index])) return [];
+    const amount = exit.kind === "Exit" ? amountText(exit.amount, unitOf(site, exit.asset)) : `${exit.amount} × ${itemName(exit.id)}`;
+    return [{ key: `exit-${exit.index}`, title: `${amount} from Layer 2`, ...(await exitState(holder, exit.index, amount)) }];
+  });
+  return [...deposits, ...exits];
+}
+
+const unitOf = ({ tokens }: Site, asset: number): Unit =>
+  tokens.find((token) => token.asset === asset) ?? { symbol: `units of asset ${asset}`, decimals: 0 };
+
+async function exitState({ site, store }: Holder, leaf: number, amount: string): Promise<Omit<Position, "key" | "title">> {
+  const api = sequencerOf(site);
+  const final = await api.proof(leaf, "final");
+  if (final !== undefined) {
+    const action = { label: `Claim ${amount}`, call: vaultOf(site).call("claimExit", [final.batch, final]) };
+    return { state: "Final. Anybody can send the claim, and it always pays you.", action };
+  }
+  // Proofs are of the newest batch: the first one seen gives the date.
+  const key = `exit:${site.network.id}:${leaf}`;
+  const postedAt = store.getItem(key) ?? (await api.proof(leaf, "posted"))?.batch.postedAt;
+  if (postedAt === undefined) return { state: `It waits for the next batch to ${site.home.name}; then its date stands here.` };
+  store.setItem(key, `${postedAt}`);
+  const [from, until] = [BigInt(postedAt), BigInt(postedAt) + BigInt(site.network.challengeSeconds)];
+  return { state: `Its batch can still be proven false. You can claim it by ${momentText(until)}.`, lock: { from, until } };
+}

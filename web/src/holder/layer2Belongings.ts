@@ -1,0 +1,51 @@
+import { payable } from "../../../sdk/rollup/ledgerAccount";
+import type { LeafNamed } from "../../../sdk/rollup/sequencerApi";
+import type { Belonging } from "./belongings";
+import type { Found } from "./events";
+import { HolderError } from "./holderError";
+import { itemName } from "./itemName";
+import { accountsOf, balancesIn, ledgerAccount, requireKey, sequencerOf, takeFrom, totalOf } from "./layer2";
+import type { Site, Token } from "./site";
+import type { Holder } from "./transact";
+
+const place = "Layer 2";
+
+/** Returns an account's coins, listed tokens and items on layer 2. */
+export async function belongingsOnLayer2(site: Site, account: string): Promise<Found<Belonging>> {
+  const accounts = await accountsOf(site, account);
+  const tokens = site.tokens
+    .filter(({ asset }) => asset !== undefined)
+    .map((token): Belonging => {
+      const { symbol, decimals, asset } = token;
+      const amount = totalOf(balancesIn(accounts, asset));
+      const send: Belonging["send"] = (holder, to, wanted) => pay(holder, token, to, wanted === "all" ? amount : wanted);
+      return { key: `asset-${asset}`, place, symbol, decimals, amount, free: amount, send };
+    });
+  const pages = await Promise.all(accounts.map(({ index }) => sequencerOf(site).itemsOf(index)));
+  const items = pages.flatMap(({ leaves }) => leaves.filter((leaf) => leaf.kind === "Item")).filter(({ amount }) => amount > 0n);
+  return { rows: [...tokens, ...items.map(itemOf)], isComplete: pages.every(({ next }) => next === undefined) };
+}
+
+async function pay(holder: Holder, token: Token, receiver: string, amount: bigint): Promise<void> {
+  await requireKey(holder.site, receiver);
+  let to = balancesIn(await accountsOf(holder.site, receiver), token.asset)[0]?.index;
+  for (const { account, index, asset, amount: part } of await takeFrom(holder, token, amount)) {
+    const client = await ledgerAccount(holder, account);
+    // A transfer carries about ten digits: an amount with more takes a second one.
+    for (let left = part; left > 0n; left -= payable(left)) {
+      if (to === undefined) [, to] = (await client.transferToNew(index, receiver, payable(left), asset)).leaves;
+      else await client.transfer(index, to, payable(left), { receiver, asset });
+    }
+  }
+}
+
+function itemOf(item: LeafNamed<"Item">): Belonging {
+  const { index, id, amount } = item;
+  const send: Belonging["send"] = async (holder, owner, wanted) => {
+    const [[to]] = await Promise.all([accountsOf(holder.site, owner), requireKey(holder.site, owner)]);
+    if (to === undefined) throw new HolderError("NO_ACCOUNT", "The receiver has no account on layer 2. Send a coin first.");
+    const client = await ledgerAccount(holder, item.account);
+    return client.transferItem(item, { index: to.index, owner }, wanted === "all" ? amount : wanted);
+  };
+  return { key: `leaf-${index}`, place, symbol: itemName(id), decimals: 0, amount, free: amount, send };
+}

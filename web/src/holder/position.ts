@@ -1,0 +1,28 @@
+import type { Action } from "./transact";
+
+/** Something of a holder that is locked, on its way, or waits to be taken. */
+export interface Position {
+  readonly key: string;
+  readonly title: string;
+  /** Its state, in sentences. */
+  readonly state: string;
+  /** Unix seconds from which and until which it is locked. */
+  readonly lock?: { readonly from: bigint; readonly until: bigint } | undefined;
+  /** The next thing to do. */
+  readonly action?: Action | undefined;
+  /** An alternative that nothing calls for, such as leaving or renewing. */
+  readonly option?: Action | undefined;
+  /** Path of the page with its details. */
+  readonly link?: string;
+}
+
+/** Returns the numbers from 0 to `count` − 1. */
+export const upTo = (count: bigint): readonly bigint[] => Array.from({ length: Number(count) }, (_, i) => BigInt(i));
+
+/** Reads a list for each of `items` at the same time, and joins them. */
+export async function gather<Item, Row>(
+  items: readonly Item[],
+  read: (item: Item) => Promise<readonly Row[]>,
+): Promise<readonly Row[]> {
+  return (await Promise.all(items.map(read))).flat();
+}
