@@ -28,6 +28,7 @@ import {
   type DelegationParameters,
   type RegistryParameters,
 } from "./parameters/validators";
+import { requireFollowable } from "./followerShare";
 
 /** Seconds between scheduling and executing, by what is decided. */
 export interface Delays {
@@ -256,6 +257,7 @@ export function validateParameters(parameters: DeploymentParameters, deployer: s
   if (games !== undefined) validateGames(games, live);
   if (revenue !== undefined) validateRevenue(revenue);
   if (rollup !== undefined) validateRollup(rollup, accounts);
+  if (rollup !== undefined && !isLocalChain(parameters.chainId)) requireFollowable(rollup.rates);
   const reached = new Set<bigint>();
   for (const { chainId } of parameters.lanes) {
     if (chainId === parameters.chainId) refuse("LANES", `leads from chain ${chainId} to itself`);
@@ -283,7 +285,7 @@ function noSpareOperator(count: number): string {
   return (
     `GENESIS_OPERATORS names ${count} accounts, as many as the smallest set has: while one of them has left, or is jailed ` +
     "or slashed, no further epoch can be published, and 7 days after the last one all lanes stand still. Nobody else can " +
-    "take its place before all cellular places were taken. Name spare accounts: they may register at any time."
+    "take its place before core nodes open (CORE_OPENS_AT). Name spare accounts: they may register at any time."
   );
 }
 

@@ -4,6 +4,7 @@ import type { ErrorCatalogue } from "./words";
 export const LAYER2_ERRORS: ErrorCatalogue = {
   AssetNotListed: ["the token is not listed on layer 2", "deposit one that is"],
   AssetListedAlready: ["the token is listed already", "use its number"],
+  ListingTooEarly: ["layer 2 lists one game a second, and others came first", "send it again"],
   NotAToken: ["there is no token at this address", "check the address"],
   NotADeposit: ["items sent directly would be lost", "deposit them by depositItems"],
   RepaymentTooHigh: ["the repayment exceeds the most that a batch may cost", "repay less"],
@@ -27,7 +28,6 @@ export const LAYER2_ERRORS: ErrorCatalogue = {
   EntryConsumed: ["layer 2 has taken this entry", "leave with its balance"],
   EntryRefunded: ["this entry is refunded already", "nothing to do"],
   NothingToRefund: ["this entry deposited nothing", "nothing to do"],
-  NothingWaits: ["no refused payment waits for this account", "nothing to do"],
   RollupIsFrozen: ["layer 2 is frozen and takes no deposits", "leave by `escape` or `refund`"],
   RollupIsNotFrozen: ["layer 2 is not frozen", "withdraw there, and claim the exit once it is final"],
   NotCanonical: ["this batch does not exist, or was rolled back", "fetch the proof again"],
