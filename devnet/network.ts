@@ -21,6 +21,7 @@ import { LOCAL_LANE_LIMITS } from "../deploy/parameters/lanes";
 import { fileRecorder } from "../deploy/record";
 import { writeKeystore } from "../relayer/app/keystore";
 import { BSC_TESTNET_RULES, BscEndpoint, type EndpointRules } from "./bsc/endpoint";
+import { fundEconomy } from "./economy";
 import { writeEnvironment } from "./environmentFile";
 import { LocalProvider } from "./localProvider";
 import { anvilInstalled, freePort, nodeRpc, startAnvil, startHardhatNode, type LocalNode } from "./nodes";
@@ -99,8 +100,10 @@ export interface LocalNetworkOptions {
   readonly checksVotes?: boolean;
   /** The compiled contracts. Default: the last build. */
   readonly artifacts?: ArtifactSource;
-  /** Ports of the home chain's node and the sequencer, if they were announced before the start. */
-  readonly ports?: { readonly home: number; readonly sequencer: number };
+  /** Ports of the chains' nodes and the sequencer, if they were announced before the start. */
+  readonly ports?: { readonly home: number; readonly away: number; readonly sequencer: number };
+  /** Set to fund pools, airdrop and faucet (`fundEconomy`). Default false. */
+  readonly isFunded?: boolean;
   readonly onProgress: (line: string) => void;
 }
 
@@ -110,7 +113,7 @@ const HOME_RULES: EndpointRules = { ...BSC_TESTNET_RULES, epochLength: 50, turnL
 /** The mnemonic of all development nodes. */
 const MNEMONIC = "test test test test test test test test test test test junk";
 const HOME_CHAIN_ID = 31_337;
-const AWAY_CHAIN_ID = 31_338;
+export const AWAY_CHAIN_ID = 31_338;
 const KEY_PASSWORD = "local";
 /** Endpoint of API-only processes, which never call a chain. */
 const NOWHERE = "http://127.0.0.1:9";
@@ -129,6 +132,7 @@ export const ACCOUNTS = {
   /** Gives coins to players and pays for their claims. */
   sponsor: 7,
   operators: 10,
+  faucet: 19,
 } as const;
 
 interface Node extends Omit<LocalChain, "deployment"> {
@@ -253,8 +257,8 @@ async function startHome({ blockTime, keptStates, ports, onProgress }: LocalNetw
   return connectNode("home", hasAnvil ? "anvil" : "hardhat node", shown, votes);
 }
 
-async function startAway({ blockTime }: LocalNetworkOptions): Promise<Node> {
-  return connectNode("away", "hardhat node", await startHardhatNode({ chainId: AWAY_CHAIN_ID, blockTime }));
+async function startAway({ blockTime, ports }: LocalNetworkOptions): Promise<Node> {
+  return connectNode("away", "hardhat node", await startHardhatNode({ chainId: AWAY_CHAIN_ID, blockTime, ...(ports && { port: ports.away }) }));
 }
 
 function connectNode(name: string, program: string, node: LocalNode, votes?: VotesReference): Node {
@@ -338,7 +342,7 @@ async function relayerPlaces(
 }
 
 async function deployBoth(
-  { directory, layer2 = false, challengeSeconds, onProgress }: LocalNetworkOptions,
+  { directory, layer2 = false, isFunded = false, challengeSeconds, onProgress }: LocalNetworkOptions,
   home: Node,
   away: Node,
   operators: readonly LocalOperator[],
@@ -384,6 +388,7 @@ async function deployBoth(
   });
   await Promise.all([
     openLane(homeOptions, await laneTo(awayDeployment, away.node.chainId))
+      .then(async () => isFunded && fundEconomy(homeDeployment, await address(ACCOUNTS.faucet)))
       .then(() => handOver(homeOptions))
       .then(() => (layer2 ? payBond(homeDeployment, home.account(ACCOUNTS.sequencer)) : undefined)),
     openLane(awayOptions, await laneTo(homeDeployment, home.node.chainId)).then(() => handOver(awayOptions)),

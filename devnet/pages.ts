@@ -3,7 +3,10 @@ import { once } from "node:events";
 import { mkdirSync, renameSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { stringify } from "yaml";
+import { writeAirdropFile } from "../protocol/airdropList";
 import type { NetworkDescription } from "../relayer/web/networkFile";
+import { LOCAL_AIRDROP } from "./economy";
+import { AWAY_CHAIN_ID } from "./network";
 import { freePort } from "./nodes";
 import { startRelayerProcess, type RelayerProcess } from "./relayerProcess";
 
@@ -18,6 +21,7 @@ type StepName = (typeof STEPS)[number];
 /** Ports given to the pages' server before anything listens on them. */
 export interface PagesPorts {
   readonly home: number;
+  readonly away: number;
   readonly sequencer: number;
   readonly sponsor: number;
 }
@@ -37,7 +41,9 @@ export interface Pages {
 
 /** Builds the pages and serves them from a process without keys. @param port 0 for any free one. */
 export async function startPages(directory: string, ports: PagesPorts, port = PORT): Promise<Pages> {
-  mkdirSync(directory, { recursive: true });
+  const airdrops = join(directory, "airdrops");
+  mkdirSync(airdrops, { recursive: true });
+  writeFileSync(join(airdrops, "local.json"), writeAirdropFile(LOCAL_AIRDROP));
   const file = join(directory, "network.json");
   const describe = (network: NetworkDescription): void => {
     // Replaced atomically, because the server reads it at any time.
@@ -54,6 +60,10 @@ export async function startPages(directory: string, ports: PagesPorts, port = PO
     network: file,
     sequencer: `http://127.0.0.1:${ports.sequencer}`,
     endpoint: `http://127.0.0.1:${ports.home}`,
+    otherChains: { [AWAY_CHAIN_ID]: `http://127.0.0.1:${ports.away}` },
+    // All visitors of a local network have one address.
+    callsPerSecond: 1_000,
+    airdrops,
     sponsor: `http://127.0.0.1:${ports.sponsor}`,
   };
   const url = `http://localhost:${chosen}`;

@@ -1,10 +1,14 @@
 import { Wallet, parseEther, type HDNodeWallet } from "ethers";
 import type { ArtifactSource } from "../deploy/contracts";
 import { ASSET, RollupClient } from "../sdk/rollup/rollupClient";
-import { ACCOUNTS, deployLocalNetwork, type DeployedNetwork, type LocalChains, type LocalNetwork } from "./network";
+import { describeHolders } from "./describeHolders";
+import { fillFaucet, giveTestCoins } from "./faucet";
+import { ACCOUNTS, deployLocalNetwork, type DeployedNetwork, type LocalNetwork } from "./network";
 import { freePort } from "./nodes";
 import { startPages, type Pages } from "./pages";
+import { passTime } from "./passTime";
 import { startSponsor } from "./sponsor";
+import { createLocalTokens, type LocalTokens } from "./tokens";
 
 /** Numbers of the sample games in a local deployment's `GameRegistry`. */
 const GAMES = { TicTacToe: 1, RockPaperScissors: 2, LiarsDice: 3 } as const;
@@ -26,22 +30,21 @@ export interface PlaygroundOptions {
   readonly challengeSeconds?: number;
   /** Port of the pages; 0 for any free one. Default 7480, or a free one if that is taken. */
   readonly port?: number;
-  /** Deploys more contracts while transactions are still mined at once. */
-  readonly deployMore?: (chains: LocalChains) => Promise<void>;
 }
 
 /** A local network with pages for players. */
 export interface Playground {
   readonly network: LocalNetwork;
   readonly pages: Pages;
+  readonly tokens: LocalTokens;
   stop(): Promise<void>;
 }
 
 /** Serves the pages, then starts the network behind them; the pages show the progress. */
 export async function startPlayground(options: PlaygroundOptions): Promise<Playground> {
-  const { directory, webDirectory, artifacts, onProgress, deployMore, challengeSeconds } = options;
-  const [home, sequencer, sponsor] = await Promise.all([freePort(), freePort(), freePort()]);
-  const ports = { home, sequencer, sponsor };
+  const { directory, webDirectory, artifacts, onProgress, challengeSeconds } = options;
+  const [home, away, sequencer, sponsor] = await Promise.all([freePort(), freePort(), freePort(), freePort()]);
+  const ports = { home, away, sequencer, sponsor };
   const pages = await startPages(webDirectory, ports, options.port);
   onProgress(`Open ${pages.url} to play: in this browser, and in a private window as somebody else`);
   const stops = [() => pages.stop()];
@@ -54,19 +57,30 @@ export async function startPlayground(options: PlaygroundOptions): Promise<Playg
       operators: OPERATORS,
       blockTime: BLOCK_TIME_SECONDS,
       layer2: true,
+      isFunded: true,
       ...(challengeSeconds !== undefined && { challengeSeconds }),
     });
     stops.push(() => deployed.stop());
     const purse = Wallet.createRandom();
-    await Promise.all([bringGames(deployed, purse), deployMore?.(deployed)]);
+    const [tokens] = await Promise.all([createLocalTokens(deployed), bringGames(deployed, purse)]);
+    await fillFaucet(deployed, tokens);
+    onProgress("tokens: COS and GOLD on both chains; FROST, whose counterpart away is paused, so that an exchange fails there");
     pages.done("the contracts");
     const network = await deployed.start();
     pages.done("relayers and game server");
-    const paying = await startSponsor(network, purse, sponsor);
+    const description = { ...(await describe(network)), holders: describeHolders(network, tokens), secondsAhead: 0 };
+    const paying = await startSponsor(network, purse, sponsor, {
+      giveTestCoins: (address) => giveTestCoins(network, tokens, address),
+      passDays: (days) =>
+        passTime(network, days * 86_400, (seconds) => {
+          description.secondsAhead += seconds;
+          pages.ready(description);
+        }),
+    });
     stops.push(() => paying.stop());
-    pages.ready(await describe(network));
+    pages.ready(description);
     onProgress(`${pages.url}: ready for players`);
-    return { network, pages, stop };
+    return { network, pages, tokens, stop };
   } catch (error) {
     await stop();
     throw error;

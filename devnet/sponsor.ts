@@ -19,6 +19,7 @@ import type { LedgerVenue } from "../sdk/rollup/ledgerDomain";
 import { ASSET, RollupClient } from "../sdk/rollup/rollupClient";
 import { SequencerApi, type LeafNamed } from "../sdk/rollup/sequencerApi";
 import { walletSigner } from "../sdk/rollup/ledgerSigner";
+import { controlRoutes, type Controls } from "./controlRoutes";
 import { ACCOUNTS, type LocalNetwork } from "./network";
 
 /** Coins for each player who asks. */
@@ -70,6 +71,7 @@ export async function startSponsor(
   { home, sequencer }: LocalNetwork,
   purse: BaseWallet,
   port: number,
+  controls: Controls,
 ): Promise<Sponsor> {
   const { rollup: contracts } = home.deployment;
   if (sequencer === undefined || contracts === undefined) throw new Error("the local network has no layer 2");
@@ -87,6 +89,7 @@ export async function startSponsor(
   answerErrors(app, console);
   coinRoutes(app, api, await arrived(api, purse, venue));
   claimRoutes(app, claims);
+  controlRoutes(app, controls);
   await app.listen({ host: "127.0.0.1", port });
 
   const stopped = new AbortController();

@@ -6,13 +6,14 @@ import { presentArtifacts } from "../deploy/packedArtifacts";
 import { useFastKeccak } from "../relayer/base/fastKeccak";
 import { compileContracts } from "./compileContracts";
 import { playOnLayer2, standOf } from "./layer2";
-import type { LocalChains, LocalNetwork } from "./network";
+import type { LocalNetwork } from "./network";
 import { playAsGuests } from "./guests";
+import { holdAsNewcomer } from "./newcomer";
 import { Observer, summarize } from "./observer";
 import type { Pages } from "./pages";
 import { startPlayground } from "./playground";
 import { SupplyObserver } from "./supply";
-import { createLinkedToken, type LinkedToken } from "./tokens";
+import type { LocalTokens } from "./tokens";
 import { exchange, reclaim, type Exchange } from "./traffic";
 import { onScreen, renderView } from "./view";
 
@@ -28,13 +29,6 @@ const VIEW_MS = 500;
 const TRAFFIC_MS = 3_000;
 /** Exit code after Ctrl-C. */
 const INTERRUPTED = 130;
-
-interface Tokens {
-  /** Token exchanged between the chains. */
-  readonly gold: LinkedToken;
-  /** Token with a paused counterpart: exchanges fail there and are reclaimed. */
-  readonly frost: LinkedToken;
-}
 
 async function main(): Promise<void> {
   const once = process.argv.includes("--once");
@@ -65,18 +59,13 @@ async function run(once: boolean, signal: AbortSignal): Promise<void> {
       say(`${reason}: compiling the contracts`);
       await compileContracts();
     });
-  let tokens: Tokens | undefined;
-  const { network, pages, stop } = await startPlayground({
+  const { network, pages, tokens, stop } = await startPlayground({
     directory: resolve(DATA, "local"),
     webDirectory: resolve(DATA, "web"),
     artifacts,
     onProgress: say,
-    deployMore: async (chains) => {
-      tokens = await createTokens(chains);
-    },
   });
   try {
-    if (tokens === undefined) throw new Error("the tokens were not created");
     signal.removeEventListener("abort", quit);
     if (once) await runOnce(network, pages, tokens, signal);
     else await runLive(network, pages, tokens, signal);
@@ -85,16 +74,8 @@ async function run(once: boolean, signal: AbortSignal): Promise<void> {
   }
 }
 
-async function createTokens(chains: LocalChains): Promise<Tokens> {
-  const gold = await createLinkedToken(chains, "GOLD", "Game Gold");
-  const frost = await createLinkedToken(chains, "FROST", "Frozen Gold");
-  await (await frost.away.pause()).wait();
-  say("tokens: GOLD on both chains; FROST, whose counterpart away is paused, so that an exchange fails there");
-  return { gold, frost };
-}
-
 /** Runs one round: an exchange, a failing one, and one back; then checks each figure of the summary. */
-async function runOnce(network: LocalNetwork, pages: Pages, tokens: Tokens, signal: AbortSignal): Promise<void> {
+async function runOnce(network: LocalNetwork, pages: Pages, tokens: LocalTokens, signal: AbortSignal): Promise<void> {
   const { home, away } = network;
   const exchanges: Exchange[] = [];
   const observer = new Observer(network, exchanges);
@@ -126,9 +107,12 @@ async function runOnce(network: LocalNetwork, pages: Pages, tokens: Tokens, sign
   }
 
   const supply = await supplies.poll();
+  const held = await holdAsNewcomer(pages.url, layer2);
+  say("pages: a newcomer has pledged, delegated and bridged, and has taken everything out two years later");
   const l2 = await layer2;
-  const summary = { ...summarize(exchanges, observer.deliveries), l2, web };
+  const summary = { ...summarize(exchanges, observer.deliveries), l2, web: { ...web, ...held } };
   const problems = [
+    ...(held.bridged === 2 && held.withdrawn === 1 ? [] : ["the newcomer's node or COS did not come back"]),
     ...(l2.exits === 1 ? [] : ["the winner of layer 2 was not paid what left it"]),
     ...(l2.certified > 0 ? [] : ["no batch of layer 2 was certified"]),
     ...(summary.executed === ROUND.fromHome + ROUND.fromAway ? [] : ["not every exchange executed"]),
@@ -145,7 +129,7 @@ async function runOnce(network: LocalNetwork, pages: Pages, tokens: Tokens, sign
 }
 
 /** Runs traffic and a live view until Ctrl-C. */
-async function runLive(network: LocalNetwork, pages: Pages, tokens: Tokens, signal: AbortSignal): Promise<void> {
+async function runLive(network: LocalNetwork, pages: Pages, tokens: LocalTokens, signal: AbortSignal): Promise<void> {
   const { home, away } = network;
   const exchanges: Exchange[] = [];
   const observer = new Observer(network, exchanges);

@@ -1,4 +1,4 @@
-import { ZeroAddress, parseEther } from "ethers";
+import { ContractFactory, ZeroAddress, parseEther } from "ethers";
 import { connect, type ArtifactSource, type ContractTypes } from "../deploy/contracts";
 import { ACCOUNTS, type LocalChain, type LocalChains } from "./network";
 
@@ -7,6 +7,22 @@ export interface LinkedToken {
   readonly symbol: string;
   readonly home: ContractTypes["QSC"];
   readonly away: ContractTypes["QSC"];
+}
+
+/** COS, its lockbox, and its counterpart away. */
+export interface LockedToken {
+  readonly home: ContractTypes["COSToken"];
+  readonly lockbox: ContractTypes["Lockbox"];
+  readonly away: ContractTypes["QSC"];
+}
+
+/** The tokens of `npm start`. */
+export interface LocalTokens {
+  /** Token exchanged between the chains. */
+  readonly gold: LinkedToken;
+  /** Token with a paused counterpart: exchanges fail there and are reclaimed. */
+  readonly frost: LinkedToken;
+  readonly cos: LockedToken;
 }
 
 const YEAR_SECONDS = 31_536_000;
@@ -30,6 +46,27 @@ export async function createLinkedToken(network: LocalChains, symbol: string, na
   ]);
   await Promise.all([linkHome.wait(), linkAway.wait()]);
   return { symbol, home: atHome, away: atAway };
+}
+
+export async function createLocalTokens(chains: LocalChains): Promise<LocalTokens> {
+  const gold = await createLinkedToken(chains, "GOLD", "Game Gold");
+  const frost = await createLinkedToken(chains, "FROST", "Frozen Gold");
+  await (await frost.away.pause()).wait();
+  return { gold, frost, cos: await lockCos(chains) };
+}
+
+async function lockCos({ home, away, artifacts }: LocalChains): Promise<LockedToken> {
+  const { token, gateway } = home.deployment;
+  if (token === undefined) throw new Error("the home chain has no COS");
+  // The symbol COS stays free for the reader of docs/bridge.md.
+  const counterpart = await createToken(away, BigInt(home.node.chainId), "WCOS", "Locked COS", artifacts);
+  const issuer = home.account(ACCOUNTS.issuer);
+  const roles = { admin: issuer, adminDelay: ADMIN_DELAY_SECONDS, pauser: issuer, linker: issuer };
+  const links = [{ chainId: away.node.chainId, counterpart, inbound: INBOUND }];
+  const { abi, bytecode } = await artifacts("Lockbox");
+  const created = await new ContractFactory(abi, bytecode, issuer).deploy(token.cos, gateway, roles, links);
+  await Promise.all([created.waitForDeployment(), (await counterpart.link(home.node.chainId, created, INBOUND)).wait()]);
+  return { home: token.cos, lockbox: await connect("Lockbox", await created.getAddress(), issuer, artifacts), away: counterpart };
 }
 
 async function createToken(

@@ -18,6 +18,15 @@ sequencer: https://layer2.example
 # RPC endpoint of layer 1. Pages use a few of its methods, and never get its URL.
 endpoint: https://bsc-dataseed.bnbchain.org
 
+# RPC endpoints of the other chains in the network's description, by chain id, such as { 5611: "https://rpc.one.example" }.
+# otherChains: {}
+
+# Calls to these endpoints per second and visitor; twenty times as many may come at once.
+# callsPerSecond: 20
+
+# Folder with the tree files of airdrop rounds, read at the start. The page Pledge offers their claims.
+# airdrops: rounds
+
 # Service that gives players coins and pays for their claims. Only local networks have one yet.
 # sponsor: http://127.0.0.1:7481
 

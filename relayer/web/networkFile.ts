@@ -1,10 +1,31 @@
 import { statSync, readFileSync } from "node:fs";
 import { z } from "zod";
+import { HOLDER_CONTRACT_NAMES } from "../../protocol/holderNetwork";
 import { RelayerError } from "../base/errors";
 
 const address = z.string().regex(/^0x[0-9a-fA-F]{40}$/, "give an address");
 
 const step = z.strictObject({ name: z.string().min(1), done: z.boolean() });
+
+const chainId = z.int().positive();
+const label = z.string().min(1).max(40);
+
+const token = z.strictObject({
+  symbol: label,
+  decimals: z.int().min(0).max(36),
+  asset: z.int().positive().optional(),
+  contracts: z.array(z.strictObject({ chainId, address, exchange: address.optional() })).readonly(),
+});
+
+/** See `HolderNetwork`. */
+const holders = z.strictObject({
+  chains: z.array(z.strictObject({ chainId, name: label, coin: label, walletRpc: z.url(), gateway: address })).readonly(),
+  contracts: z.record(z.enum(HOLDER_CONTRACT_NAMES), address),
+  tokens: z
+    .array(token)
+    .refine((all) => new Set(all.map(({ symbol }) => symbol)).size === all.length, "give each symbol once")
+    .readonly(),
+});
 
 /** Network description for the pages. */
 const networkSchema = z.discriminatedUnion("state", [
@@ -19,7 +40,7 @@ const networkSchema = z.discriminatedUnion("state", [
     name: z.string().min(1),
     /** Changes with each run of a local network, so that pages drop what they stored before. */
     id: z.string().min(1).max(100),
-    chainId: z.int().positive(),
+    chainId,
     /** Address of the `Rollup` contract. */
     rollup: address,
     /** Seconds until a posted batch is final. */
@@ -32,8 +53,15 @@ const networkSchema = z.discriminatedUnion("state", [
       RockPaperScissors: z.int().positive().optional(),
       LiarsDice: z.int().positive().optional(),
     }),
+    /** Absent on a site that is for playing only. */
+    holders: holders.optional(),
+    /** Seconds by which a local network's clocks were moved. */
+    secondsAhead: z.int().nonnegative().optional(),
   }),
-]);
+]).refine(
+  (network) => network.state !== "ready" || (network.holders?.chains.some((chain) => chain.chainId === network.chainId) ?? true),
+  "holders.chains: list the chain of chainId",
+);
 
 export type NetworkDescription = z.output<typeof networkSchema>;
 

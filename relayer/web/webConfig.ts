@@ -21,6 +21,9 @@ export const webSchema = z.strictObject({
   network: z.string("give the file that describes the network").min(1),
   sequencer: httpUrl,
   endpoint: httpUrl,
+  otherChains: z.record(z.string().regex(/^[1-9]\d*$/), httpUrl, "give endpoints by chain id").default({}),
+  callsPerSecond: z.int("give a whole number").min(3, "give at least 3").default(20),
+  airdrops: z.string().min(1).optional(),
   sponsor: httpUrl.optional(),
   proxies: z.array(z.union([z.ipv4(), z.ipv6()], "give IP addresses")).default([]),
   logLevel: z
@@ -39,6 +42,12 @@ export interface WebConfig {
   readonly sequencer: string;
   /** URL of an RPC endpoint of layer 1. */
   readonly endpoint: string;
+  /** URLs of the other chains' endpoints, by chain id. */
+  readonly otherChains: Readonly<Record<string, string>>;
+  /** Calls to chains per second and network address. */
+  readonly callsPerSecond: number;
+  /** Folder with the tree files of airdrop rounds. */
+  readonly airdrops?: string | undefined;
   /** Service that gives players coins and pays for claims; undefined: none. */
   readonly sponsor: string | undefined;
   /** Reverse proxies whose `X-Forwarded-For` is trusted. */
@@ -53,6 +62,7 @@ export function loadWebConfig(path: string): WebConfig {
   return {
     ...given,
     pages: given.pages === undefined ? BUILT_PAGES : resolve(folder, given.pages),
+    airdrops: given.airdrops && resolve(folder, given.airdrops),
     network: resolve(folder, given.network),
     sponsor: given.sponsor,
   };

@@ -9,19 +9,20 @@ import type { Log } from "../base/log";
 import type { Clock } from "../base/ports";
 import { RateLimit } from "../base/rateLimit";
 import { WITHOUT_SCHEMAS } from "../base/withoutSchemas";
+import { addAirdropRoute } from "./airdropLists";
 import { addChainProxy } from "./chainProxy";
 import type { WebConfig } from "./webConfig";
 import { Lobby, addLobbyRoutes } from "./lobby";
 import { NetworkFile } from "./networkFile";
 
 /** Page addresses; `web/src/main.tsx` renders them. */
-const PAGES: readonly string[] = ["/", "/play/:game", "/table/:session", "/coins"];
+const PAGES: readonly string[] = ["/", "/play/:game", "/table/:session", "/coins", "/pledge", "/bridge", "/wallet"];
 /** Same limit as the sequencer's, as hex. */
 const MAX_BODY_BYTES = 300_000;
 /** Time limit for receiving a request. */
 const REQUEST_MS = 10_000;
-/** Requests per second and network address to layer 1, whose endpoint has its own limits. */
-const CHAIN_RATE = { perSecond: 2, burst: 20 } as const;
+/** Seconds of `callsPerSecond` that a visitor may use at once: a page reads much when it opens. */
+const BURST_SECONDS = 20;
 const YEAR_MS = 31_536_000_000;
 
 const HEADERS = {
@@ -89,7 +90,10 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
   app.get("/health", async () => ({ alive: true }));
   app.get("/network", async (_request, reply) => reply.header("cache-control", "no-store").send(network.current()));
   addLobbyRoutes(app, new Lobby(clock, (leave, address) => submit(sequencer, leave, address, log)));
-  addChainProxy(app, endpoint, { rate: new RateLimit(CHAIN_RATE.perSecond, CHAIN_RATE.burst, clock), log });
+  const chains = { rate: new RateLimit(config.callsPerSecond, BURST_SECONDS * config.callsPerSecond, clock), log };
+  addChainProxy(app, "/rpc", endpoint, chains);
+  for (const [chainId, url] of Object.entries(config.otherChains)) addChainProxy(app, `/rpc/${chainId}`, url, chains);
+  addAirdropRoute(app, config.airdrops);
   await passOn(app, "/rollup", sequencer);
   if (sponsor !== undefined) await passOn(app, "/sponsor", sponsor);
   return app;

@@ -56,7 +56,7 @@ describe("The pages", () => {
 
   it("answer an address that is none with 404, and a way on", async () => {
     const person = await newPerson(browser, origin);
-    const response = await person.page.goto("/pledge");
+    const response = await person.page.goto("/nowhere");
     expect(response?.status()).to.equal(404);
     await person.page.getByRole("link", { name: "Choose a game" }).click();
     await person.page.getByRole("heading", { name: "Your table is free." }).waitFor();

@@ -1,6 +1,7 @@
 import "@fontsource-variable/bricolage-grotesque/wght.css";
 import "./style.css";
-import { render } from "preact";
+import "./forms.css";
+import { render, type ComponentType } from "preact";
 import { GAME_PAGES } from "./games";
 import { Lazy } from "./Lazy";
 import { followNetwork, isSilent, network } from "./networkState";
@@ -10,18 +11,29 @@ import { followLinks, path } from "./router";
 const LINKS = [
   ["/", "Play"],
   ["/coins", "Coins"],
+  ["/pledge", "Pledge"],
+  ["/bridge", "Bridge"],
+  ["/wallet", "Wallet"],
 ] as const;
 
 const gamePage = () => import("./pages/GamePage").then(({ GamePage }) => GamePage);
 const tablePage = () => import("./pages/TablePage").then(({ TablePage }) => TablePage);
-const coinsPage = () => import("./pages/CoinsPage").then(({ CoinsPage }) => CoinsPage);
+
+/** Pages without parameters, by their path. */
+const PAGES: Readonly<Record<string, () => Promise<ComponentType>>> = {
+  "/coins": () => import("./pages/CoinsPage").then(({ CoinsPage }) => CoinsPage),
+  "/pledge": () => import("./pages/holder/PledgePage").then(({ PledgePage }) => PledgePage),
+  "/bridge": () => import("./pages/holder/BridgePage").then(({ BridgePage }) => BridgePage),
+  "/wallet": () => import("./pages/holder/WalletPage").then(({ WalletPage }) => WalletPage),
+};
 
 function Page() {
   const [, first = "", second = ""] = path.value.split("/");
   const game = GAME_PAGES.find(({ slug }) => slug === second);
   if (first === "") return <Home />;
   if (first === "play" && game !== undefined) return <Lazy key={path.value} load={gamePage} props={{ game }} />;
-  if (first === "coins") return <Lazy key={path.value} load={coinsPage} props={{}} />;
+  const load = PAGES[path.value];
+  if (load !== undefined) return <Lazy key={path.value} load={load} props={{}} />;
   if (first === "table" && /^\d{1,10}$/.test(second)) {
     // Tables can only be found once the network answers.
     if (network.value?.state !== "ready") return <p class="muted">Waiting for the network…</p>;
@@ -39,6 +51,7 @@ function Page() {
 
 function App() {
   const [, first = ""] = path.value.split("/");
+  const [current] = LINKS.find(([href]) => href === `/${first}`) ?? LINKS[0];
   return (
     <>
       <a class="skip" href="#main">
@@ -49,14 +62,7 @@ function App() {
           <img src="/icon.svg" alt="" width="28" height="28" /> COS GameNet
         </a>
         <nav aria-label="Main">
-          {LINKS.map(([href, name]) => {
-            const isCurrent = href === "/coins" ? first === "coins" : first !== "coins";
-            return (
-              <a key={href} href={href} aria-current={isCurrent ? "page" : undefined}>
-                {name}
-              </a>
-            );
-          })}
+{LINKS.map(([href, name]) => (<a key={href} href={href} aria-current={href === current ? "page" : undefined}>{name}</a>))}
         </nav>
       </header>
       {isSilent.value && (
@@ -64,7 +70,7 @@ function App() {
           This site’s server does not answer. Your coins and moves are kept, and this page connects again by itself.
         </p>
       )}
-      <main id="main" tabIndex={-1}>
+      <main id="main" class={current === "/" ? undefined : "tall"} tabIndex={-1}>
         <Page />
       </main>
       <footer>

@@ -25,6 +25,7 @@ const SENTENCES: Readonly<Record<string, string>> = {
   FORGED: "You went on playing on another device.",
   KEY_EXPIRED: "You have not played here for a while.",
   NONCE_WENT_BACK: "The game server has forgotten your last moves. Load the page again to go on.",
+  SIGNED_BEFORE: "Your last attempt may have gone through. Look at your balance before you send it again.",
   NO_PAYOUTS: "This site does not pay out yet. Your coins stay where they are.",
   SECRET_MISSING: "What you chose in secret is kept where you chose it. Open this table in that browser.",
   BAD_WORDS: "These are not your twelve words in their order. Compare each one with your sheet.",

@@ -23,8 +23,8 @@ describe("The configuration of the pages' server", () => {
     const text = readFileSync(EXAMPLE, "utf8");
     const all = parse(text.replaceAll(/^# ([a-zA-Z]+: )/gm, "$1")) as Record<string, unknown>;
     expect(Object.keys(all).sort()).to.deep.equal(Object.keys(webSchema.shape).sort());
-    // These two have no default that a file could show.
-    const { sponsor: _sponsor, pages: _pages, ...shown } = all;
+    // These have no default that a file could show.
+    const { sponsor: _sponsor, pages: _pages, airdrops: _airdrops, ...shown } = all;
     expect(webSchema.parse(parse(text))).to.deep.equal(webSchema.parse(shown));
   });
 

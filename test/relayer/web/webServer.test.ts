@@ -4,6 +4,7 @@ import { connect, type AddressInfo } from "node:net";
 import { join } from "node:path";
 import { expect } from "chai";
 import fastify, { type FastifyInstance } from "fastify";
+import { airdropFile, writeAirdropFile } from "../../../protocol/airdropList";
 import { createLog } from "../../../relayer/base/log";
 import { buildWeb } from "../../../relayer/web/webServer";
 import { startCannedEndpoint } from "../../support/cannedEndpoint";
@@ -41,6 +42,7 @@ describe("The server of the pages", () => {
     config = {
       ...{ host: "127.0.0.1", port: 0, pages: folder, network: join(folder, "network.json") },
       ...{ sequencer: url, endpoint: url, sponsor: undefined, proxies: [], logLevel: "info" },
+      ...{ otherChains: { 5611: `${url}/other` }, callsPerSecond: 3 },
     };
     now = 0;
     web = await buildWeb(config, { now: () => now, monotonic: () => now, sleep: async () => undefined }, log);
@@ -52,13 +54,13 @@ describe("The server of the pages", () => {
   });
 
   it("shows a page at each address that links lead to, and at no other", async () => {
-    for (const url of ["/", "/play/tic-tac-toe", "/table/57", "/coins"]) {
+    for (const url of ["/", "/play/tic-tac-toe", "/table/57", "/coins", "/pledge", "/bridge", "/wallet"]) {
       const { statusCode, body, headers } = await web.inject({ url, headers: PAGE });
       expect([statusCode, body], url).to.deep.equal([200, "<h1>COS GameNet</h1>"]);
       expect(headers["content-security-policy"]).to.contain("default-src 'none'").and.contain("'wasm-unsafe-eval'");
     }
-    expect((await web.inject({ url: "/pledge", headers: PAGE })).statusCode).to.equal(404);
-    const missing = await web.inject({ url: "/pledge", headers: { accept: "application/json" } });
+    expect((await web.inject({ url: "/nowhere", headers: PAGE })).statusCode).to.equal(404);
+    const missing = await web.inject({ url: "/nowhere", headers: { accept: "application/json" } });
     expect(missing.json()).to.include({ error: "NOT_FOUND" });
     for (const url of ["/network.json", "/assets/../network.json", "/assets/%2e%2e/network.json"]) {
       expect((await web.inject({ url })).statusCode, url).to.equal(404);
@@ -190,18 +192,39 @@ describe("The server of the pages", () => {
     expect([await keep(33, "1::33"), await keep(33, "2::1")]).to.deep.equal([429, 200]);
   });
 
-  it("asks layer 1 for accounts and prices, and for nothing else", async () => {
+  it("asks layer 1 what pages need, and nothing else", async () => {
     const call = (method: string, params: readonly unknown[] = []) =>
       web.inject({ method: "POST", url: "/rpc", payload: { jsonrpc: "2.0", id: 1, method, params } });
     expect((await call("eth_gasPrice")).json()).to.have.nested.property("body.method", "eth_gasPrice");
-    for (const method of ["eth_getLogs", "eth_call", "eth_sendRawTransaction", "debug_traceBlock"]) {
+    for (const method of ["eth_getLogs", "evm_increaseTime", "eth_sendTransaction", "debug_traceBlock"]) {
       expect((await call(method)).statusCode, method).to.equal(400);
     }
-    const batch = await web.inject({
-      method: "POST",
-      url: "/rpc",
-      payload: [{ jsonrpc: "2.0", id: 1, method: "eth_gasPrice" }],
-    });
-    expect(batch.statusCode).to.equal(400);
+    expect((await call("eth_call", [{}, "latest", {}])).statusCode).to.equal(400);
+  });
+
+  it("checks and counts each call of a batch, over all chains", async () => {
+    const post = (url: string, methods: readonly string[]) =>
+      web.inject({ method: "POST", url, payload: methods.map((method, id) => ({ jsonrpc: "2.0", id, method })) });
+    const calls = (count: number): string[] => Array<string>(count).fill("eth_gasPrice");
+    expect((await post("/rpc", [...calls(1), "evm_mine"])).statusCode).to.equal(400);
+    expect((await post("/rpc", calls(51))).statusCode).to.equal(400);
+    expect((await post("/rpc/56", calls(1))).statusCode).to.equal(404);
+    expect((await post("/rpc/5611", calls(50))).json()).to.include({ url: "/other" });
+    expect((await post("/rpc", calls(11))).statusCode).to.equal(429);
+    expect((await post("/rpc", calls(10))).statusCode).to.equal(200);
+  });
+
+  it("serves an account's entries in airdrops, and refuses to start with a file that was changed", async () => {
+    const [airdrops, account] = [temporaryFolder("airdrops-"), `0x${"ab".repeat(20)}`];
+    const file = airdropFile([{ account, amount: 5n }]);
+    const build = (text: string) => {
+      writeFileSync(join(airdrops, "round.json"), text);
+      return buildWeb({ ...config, airdrops }, { now: () => now, monotonic: () => now, sleep: async () => undefined }, log);
+    };
+    const serving = await build(writeAirdropFile(file));
+    expect((await serving.inject({ url: `/airdrops/0x${"AB".repeat(20)}` })).json()).to.deep.equal([{ ...file.entries[0], root: file.root }]);
+    expect((await serving.inject({ url: `/airdrops/0x${"cd".repeat(20)}` })).json()).to.deep.equal([]);
+    await serving.close();
+    expect(await build(writeAirdropFile({ ...file, total: "6" })).catch((error: Error) => error)).to.have.property("code", "CONFIG_INVALID");
   });
 });

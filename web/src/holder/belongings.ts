@@ -47,7 +47,7 @@ export async function belongingsOn(site: Site, chain: Chain, account: string): P
       if (paysGas && wanted === "all") {
         const [held, { fee }] = await Promise.all([balanceOf(token, account), gasOf(chain, { ...payment, value: 1n }, account)]);
         // Twice the fee, because the price may rise until it is signed.
-        value = held > 2n * fee ? held - 2n * fee : held;
+        if (held > 2n * fee && held - 2n * fee < value) value = held - 2n * fee;
       }
       const call = paysGas ? { ...payment, value } : contract.call("transfer", [to, value]);
       return transact(holder, { label: labelOf(value, token, to), call });

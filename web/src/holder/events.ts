@@ -1,5 +1,7 @@
 import { ask } from "../play/network";
+import { timeOf } from "./chain";
 import type { Site } from "./site";
+import { DAY_SECONDS } from "./text";
 
 /** An event from the index. It says where to look; amounts and states are read from the chain. */
 export interface IndexedEvent {
@@ -41,4 +43,24 @@ export async function eventsOf(
     query.set("before", page.next);
   }
   return { rows, isComplete: false };
+}
+
+interface Message {
+  readonly source: number;
+  readonly target: number;
+  readonly sent: { readonly time: number };
+  readonly delivered?: { readonly time: number };
+}
+
+/** Returns the median time from send to delivery of a lane's latest messages; undefined if none arrived today. */
+export async function crossingSeconds(site: Site, source: number, target: number): Promise<bigint | undefined> {
+  const [{ rows }, now] = await Promise.all([
+    ask<{ readonly rows: readonly Message[] }>(site.server, "/api/messages"),
+    timeOf(site.chain(source)),
+  ]);
+  const times = rows
+    .filter((message) => message.source === source && message.target === target && message.sent.time > now - DAY_SECONDS)
+    .flatMap(({ sent, delivered }) => (delivered === undefined ? [] : [Math.max(1, delivered.time - sent.time)]));
+  const median = times.sort((a, b) => a - b)[times.length >> 1];
+  return median === undefined ? undefined : BigInt(median);
 }

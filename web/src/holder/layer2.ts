@@ -87,11 +87,22 @@ export async function takeFrom({ site, address }: Holder, token: Token, amount: 
   });
 }
 
+/** Sends an amount in parts. If a later one fails, the error says what has gone: it must not be sent again. */
+export async function inParts(parts: readonly Balance[], unit: Unit, send: (part: Balance) => Promise<unknown>): Promise<void> {
+  for (const [count, part] of parts.entries()) {
+    await send(part).catch((cause: unknown) => {
+      if (count === 0) throw cause;
+      const sent = amountText(totalOf(parts.slice(0, count)), unit);
+      throw new HolderError("PARTLY_SENT", `${sent} was sent, and the rest failed. Look at your balance.`, { cause });
+    });
+  }
+}
+
 /** Starts a withdrawal to the holder's address on the home chain. */
 export async function withdraw(holder: Holder, token: Token, amount: bigint): Promise<void> {
-  for (const part of await takeFrom(holder, token, amount)) {
-    await (await ledgerAccount(holder, part.account)).withdraw(part.index, part.amount);
-  }
+  await inParts(await takeFrom(holder, token, amount), token, async (part) =>
+    (await ledgerAccount(holder, part.account)).withdraw(part.index, part.amount),
+  );
 }
 
 /** Returns the holder's deposits that layer 2 has not credited, and the exits that layer 1 has not paid. */

@@ -4,7 +4,7 @@ import type { Belonging } from "./belongings";
 import type { Found } from "./events";
 import { HolderError } from "./holderError";
 import { itemName } from "./itemName";
-import { accountsOf, balancesIn, ledgerAccount, requireKey, sequencerOf, takeFrom, totalOf } from "./layer2";
+import { accountsOf, balancesIn, inParts, ledgerAccount, requireKey, sequencerOf, takeFrom, totalOf, type Balance } from "./layer2";
 import type { Site, Token } from "./site";
 import type { Holder } from "./transact";
 
@@ -29,14 +29,18 @@ export async function belongingsOnLayer2(site: Site, account: string): Promise<F
 async function pay(holder: Holder, token: Token, receiver: string, amount: bigint): Promise<void> {
   await requireKey(holder.site, receiver);
   let to = balancesIn(await accountsOf(holder.site, receiver), token.asset)[0]?.index;
-  for (const { account, index, asset, amount: part } of await takeFrom(holder, token, amount)) {
+  const parts = (await takeFrom(holder, token, amount)).flatMap(payableParts);
+  await inParts(parts, token, async ({ account, index, asset, amount: part }) => {
     const client = await ledgerAccount(holder, account);
-    // A transfer carries about ten digits: an amount with more takes a second one.
-    for (let left = part; left > 0n; left -= payable(left)) {
-      if (to === undefined) [, to] = (await client.transferToNew(index, receiver, payable(left), asset)).leaves;
-      else await client.transfer(index, to, payable(left), { receiver, asset });
-    }
-  }
+    if (to === undefined) [, to] = (await client.transferToNew(index, receiver, part, asset)).leaves;
+    else await client.transfer(index, to, part, { receiver, asset });
+  });
+}
+
+/** A transfer carries about ten digits: an amount with more takes a further one. */
+function payableParts(part: Balance): readonly Balance[] {
+  const amount = payable(part.amount);
+  return amount === 0n ? [] : [{ ...part, amount }, ...payableParts({ ...part, amount: part.amount - amount })];
 }
 
 function itemOf(item: LeafNamed<"Item">): Belonging {

@@ -2,6 +2,8 @@ import { ServerError, ask, type Server } from "../play/network";
 
 /** Most calls per request that the server accepts. */
 const BATCH = 50;
+/** A holder of many positions reads more than the server allows at once: such a request waits, and is repeated. */
+const LIMITED = { waitMs: 3_000, attempts: 40 } as const;
 
 /** Makes a JSON-RPC call. Throws ServerError, or RpcError with the endpoint's error. */
 export type Rpc = <Result = string>(method: string, ...params: readonly unknown[]) => Promise<Result>;
@@ -27,8 +29,15 @@ export function batchingRpc(server: Server, path: string): Rpc {
   const send = async (calls: readonly object[]): Promise<readonly Answer[]> => {
     await new Promise((resolve) => setTimeout(resolve));
     if (open?.calls === calls) open = undefined;
-    const answers = await ask<readonly Answer[]>(server, path, calls);
-    return Array.isArray(answers) ? answers : [];
+    for (let attempt = 1; ; attempt++) {
+      try {
+        const answers = await ask<readonly Answer[]>(server, path, calls);
+        return Array.isArray(answers) ? answers : [];
+      } catch (error) {
+        if ((error as ServerError).code !== "RATE_LIMITED" || attempt === LIMITED.attempts) throw error;
+        await new Promise((resolve) => setTimeout(resolve, LIMITED.waitMs));
+      }
+    }
   };
   return async <Result>(method: string, ...params: readonly unknown[]) => {
     if (open === undefined || open.calls.length === BATCH) {

@@ -6,7 +6,7 @@ import { LedgerAccount } from "../../../sdk/rollup/ledgerAccount";
 import type { LedgerVenue } from "../../../sdk/rollup/ledgerDomain";
 import { SequencerApi, type LeafNamed } from "../../../sdk/rollup/sequencerApi";
 import { keySigner, type LedgerSigner } from "../../../sdk/rollup/ledgerSigner";
-import { ServerError, ask, type ReadyNetwork, type Server } from "./network";
+import { ServerError, ask, chainSeconds, type ReadyNetwork, type Server } from "./network";
 
 /** Asset number of BNB on layer 2. */
 const ASSET = 0;
@@ -58,7 +58,7 @@ export async function enter(server: Server, network: ReadyNetwork, owner: Owner,
   const account = await openedAccount(server, network, api, keySigner(ownerKey, venue));
   const secret = hexlify(crypto.getRandomValues(new Uint8Array(32)));
   const key = nobleSignatures.keyOf(secret);
-  const expiry = BigInt(Math.floor(Date.now() / 1_000) + KEY_DAYS * DAY_SECONDS);
+  const expiry = BigInt(chainSeconds(network) + KEY_DAYS * DAY_SECONDS);
   // Stored before it is granted: a granted key that was lost would be useless.
   await keys.put(nameOf(network), JSON.stringify({ owner: owner.address, secret } satisfies KeptKey));
   await account.grantKey({ key: key.address, expiry, scope: SCOPE.Games, game: 0 });
@@ -80,7 +80,7 @@ export async function returning(
   if (keptFor !== owner) return undefined;
   const api = apiOf(server);
   const signer = keySigner(nobleSignatures.keyOf(secret), venueOf(network));
-  const now = BigInt(Math.floor(Date.now() / 1_000));
+  const now = BigInt(chainSeconds(network));
   for (const account of await LedgerAccount.of(api, signer, owner)) {
     const leaf = await api.leaf(account.index);
     const balance = await account.balance(ASSET);

@@ -1,3 +1,4 @@
+import type { HolderNetwork } from "../../../protocol/holderNetwork";
 import { request, type Fetch } from "../../../sdk/transport/fetch";
 
 /** Contract names of the sample games. */
@@ -18,7 +19,14 @@ export interface ReadyNetwork {
   readonly testCoins: boolean;
   /** Game numbers in `GameRegistry`. */
   readonly games: Readonly<Partial<Record<GameName, number>>>;
+  /** Absent on a site that is for playing only. */
+  readonly holders?: HolderNetwork;
+  /** Seconds by which a local network's clocks were moved. */
+  readonly secondsAhead?: number;
 }
+
+/** Estimates the chains' Unix seconds by this device's clock. */
+export const chainSeconds = ({ secondsAhead = 0 }: ReadyNetwork): number => Math.floor(Date.now() / 1_000) + secondsAhead;
 
 export interface StartingNetwork {
   readonly state: "starting";

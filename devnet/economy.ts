@@ -1,0 +1,33 @@
+import { parseEther } from "ethers";
+import type { Deployment } from "../deploy/deployment";
+import { airdropFile } from "../protocol/airdropList";
+
+const FUNDED_SECONDS = 10 * 365 * 86_400;
+/** 10,000 COS a day for each pool. */
+const POOL_FUNDS = parseEther("36500000");
+const FAUCET_FUNDS = parseEther("100000000");
+/** Fixed, because an estimate in the second of a token's last checkpoint is too low. */
+export const AMPLE_GAS = { gasLimit: 600_000n } as const;
+
+/** The local airdrop, for accounts 8 and 9 of the development mnemonic. */
+export const LOCAL_AIRDROP = airdropFile(
+  ["0x23618e81E3f5cdF7f54C3d65f7FBc0aBf5B21E8f", "0xa0Ee7A142d267C1f36714E4a8F75612F20a79720"].map((account) => ({
+    account,
+    amount: parseEther("500"),
+  })),
+);
+
+/** Funds both pools and the faucet, and opens an airdrop. The deployer does it before the hand-over, without a delay. */
+export async function fundEconomy({ token, nodeStaking, cosStaking }: Deployment, faucet: string): Promise<void> {
+  if (token === undefined || nodeStaking === undefined || cosStaking === undefined) throw new Error("not the home chain");
+  const { cos, ecosystemVault, airdropVault, airdrop } = token;
+  const end = Number(await cos.clock()) + FUNDED_SECONDS;
+  const sent = [
+    await ecosystemVault.fund(cos, nodeStaking, POOL_FUNDS, end, AMPLE_GAS),
+    await ecosystemVault.fund(cos, cosStaking, POOL_FUNDS, end, AMPLE_GAS),
+    await airdropVault.transfer(cos, faucet, FAUCET_FUNDS, AMPLE_GAS),
+    await airdropVault.approve(cos, airdrop, LOCAL_AIRDROP.total, AMPLE_GAS),
+    await airdrop.openRound(LOCAL_AIRDROP.root, LOCAL_AIRDROP.total, 0, end, AMPLE_GAS),
+  ];
+  await Promise.all(sent.map((transaction) => transaction.wait()));
+}

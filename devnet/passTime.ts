@@ -1,0 +1,88 @@
+import { setTimeout as delay } from "node:timers/promises";
+import { toBeHex } from "ethers";
+import { ASSET } from "../sdk/rollup/rollupClient";
+import { AMPLE_GAS } from "./economy";
+import { ACCOUNTS, type LocalChains } from "./network";
+
+const POLL_MS = 250;
+const TIMEOUT_MS = 120_000;
+/** Storage slot of `Liveness.openPeriod`. */
+const OPEN_PERIOD_SLOT = "0x0";
+
+/**
+ * Moves both chains' clocks ahead by more than a week, and makes up for what relayers and sequencer would have done
+ * meanwhile. Resolves when rewards, messages and layer 2 work again.
+ * @param onMoved Is told each move, in seconds.
+ */
+export async function passTime(chains: LocalChains, seconds: number, onMoved: (seconds: number) => void): Promise<void> {
+  const move = async (by: number): Promise<void> => {
+    // Away first: it refuses an epoch that ends more than a week after its own time.
+    for (const { node } of [chains.away, chains.home]) {
+      await node.rpc("evm_increaseTime", [by]);
+      await node.rpc("evm_mine");
+    }
+    onMoved(by);
+  };
+  await move(seconds);
+  await restoreSigners(chains, move);
+  await Promise.all([skipPeriods(chains), postBatch(chains)]);
+}
+
+/** Both signer sets have expired. The relayers publish a new one at home; away only the multisig can restore it. */
+async function restoreSigners({ home, away }: LocalChains, move: (seconds: number) => Promise<void>): Promise<void> {
+  const registry = present(home.deployment.validatorRegistry);
+  const { timestamp } = present(await home.provider.getBlock("latest"));
+  const latest = async () => {
+    const epoch = await registry.latestEpoch();
+    const { validUntil, signers } = await registry.epochRecord(epoch);
+    return { epoch, validUntil, signers: [...signers] };
+  };
+  await until("a new epoch", async () => (await latest()).validUntil > timestamp);
+
+  const { accessManager, gateway, parameters } = away.deployment;
+  const multisig = away.account(ACCOUNTS.multisig);
+  // Tasks use this account, too.
+  multisig.reset();
+  const data = gateway.interface.encodeFunctionData("restoreEpoch", [await latest()]);
+  await (await accessManager.connect(multisig).schedule(gateway, data, 0)).wait();
+  await move(Number(parameters.delays.timelock));
+  await (await accessManager.connect(multisig).execute(gateway, data, AMPLE_GAS)).wait();
+}
+
+/**
+ * Rewards are settled once all periods are closed, one per transaction, and two years have a million local periods.
+ * So this writes the counter; the relayers close the last ones, which pays for the whole time.
+ */
+async function skipPeriods({ home }: LocalChains): Promise<void> {
+  const [liveness, delegation] = [present(home.deployment.liveness), present(home.deployment.delegation)];
+  const period = (await delegation.currentRewardEpoch()) - 2n;
+  await home.node.rpc("hardhat_setStorageAt", [await liveness.getAddress(), OPEN_PERIOD_SLOT, toBeHex(period, 32)]);
+  // The latest block's state no longer matches its root: bury it before it is the final one for long.
+  for (let blocks = 0; blocks < 3; blocks++) await home.node.rpc("evm_mine");
+  await until("the validators' rewards", async () => (await delegation.nextRewardEpoch()) > period);
+}
+
+/** Anybody may freeze a rollup that was silent for days. A deposit makes the sequencer post, at the new time. */
+async function postBatch({ home }: LocalChains): Promise<void> {
+  const { rollup, vault } = present(home.deployment.rollup);
+  const faucet = home.account(ACCOUNTS.faucet);
+  faucet.reset();
+  const value = 1n + (await rollup.depositPrice());
+  await (await vault.connect(faucet).deposit(ASSET.BNB, 1n, faucet, 0, { ...AMPLE_GAS, value })).wait();
+  const { queueLength } = await rollup.head();
+  await until("a batch of layer 2", async () => (await rollup.head()).queue >= queueLength);
+}
+
+/** Polls until `isDone`; throws after two minutes. */
+export async function until(what: string, isDone: () => Promise<boolean>): Promise<void> {
+  const deadline = performance.now() + TIMEOUT_MS;
+  while (!(await isDone())) {
+    if (performance.now() > deadline) throw new Error(`not seen within ${TIMEOUT_MS / 1_000} s: ${what}`);
+    await delay(POLL_MS);
+  }
+}
+
+function present<Part>(part: Part | null | undefined): Part {
+  if (part === undefined || part === null) throw new Error("the home chain is not whole");
+  return part;
+}

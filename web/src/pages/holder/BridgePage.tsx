@@ -1,0 +1,119 @@
+import { useSignal, type Signal } from "@preact/signals";
+import { checkCrossing, cross, crossingsOf, quote, routesOf, type Crossing, type Route } from "../../holder/crossing";
+import { crossingSeconds } from "../../holder/events";
+import { HolderError } from "../../holder/holderError";
+import { parseReceiver } from "../../holder/receiver";
+import { coinOf, type Site, type Token } from "../../holder/site";
+import { balanceOf } from "../../holder/spend";
+import { amountText, durationText, parseAmount } from "../../holder/text";
+import type { Holder } from "../../holder/transact";
+import { Lazy } from "../../Lazy";
+import { go, path } from "../../router";
+import { explain } from "../../wallet/explain";
+import { ActionForm } from "../../wallet/useAction";
+import { SelectField, Terms, TextField, ifValid } from "./fields";
+import { HolderFrame, connected, type HolderProps } from "./HolderFrame";
+import { Positions } from "./Positions";
+import { Age, useReading } from "./useReading";
+
+const CROSSINGS_MS = 3_000;
+
+type Way = Route | { readonly token: Token; readonly isExit: boolean };
+
+const layer2 = () => import("./Layer2Bridge");
+
+export function BridgePage() {
+  return <HolderFrame title="Bridge" lead="Send tokens to another chain, into layer 2, or back." Content={Bridge} />;
+}
+
+/** Returns all ways by their names. */
+function waysOf(site: Site): ReadonlyMap<string, Way> {
+  const ways = new Map<string, Way>();
+  for (const { from, to } of routesOf(site)) ways.set(`${from.symbol}: ${from.chain.name} → ${to.chain.name}`, { from, to });
+  for (const token of site.tokens.filter(({ asset }) => asset !== undefined)) {
+    ways.set(`${token.symbol}: ${site.home.name} → Layer 2`, { token, isExit: false });
+    ways.set(`${token.symbol}: Layer 2 → ${site.home.name}`, { token, isExit: true });
+  }
+  return ways;
+}
+
+function Bridge({ site, holder }: HolderProps) {
+  const ways = waysOf(site);
+  const [chosen, typed] = [useSignal([...ways.keys()][0] as string), useSignal("")];
+  const way = ways.get(chosen.value) as Way;
+  return (
+    <div class="two">
+      <section class="panel" aria-label="Send">
+        <SelectField label="What, and where to" value={chosen} options={[...ways.keys()].sort().map((name) => [name, name])} />
+        {"from" in way ? (
+          <CrossingForm key={chosen.value} site={site} holder={holder} route={way} typed={typed} />
+        ) : (
+          <Lazy key={chosen.value} load={async () => (await layer2()).Layer2Form} props={{ site, holder, typed, ...way }} />
+        )}
+      </section>
+      {holder && (
+        <section>
+          <h2>Your transfers</h2>
+          <Crossings holder={holder} />
+          <Lazy load={async () => (await layer2()).Layer2Transit} props={{ holder }} />
+        </section>
+      )}
+    </div>
+  );
+}
+
+function CrossingForm({ site, holder, route, typed }: HolderProps & { readonly route: Route; readonly typed: Signal<string> }) {
+  const { from, to } = route;
+  const receiver = useSignal("");
+  const reading = useReading(() => Promise.all([quote(route), holder && balanceOf(from, holder.address)]));
+  const [quoted, held] = reading.value ?? [];
+  const seconds = useReading(() => crossingSeconds(site, from.chain.chainId, to.chain.chainId)).value;
+  const crossing = (): Crossing => {
+    const address = parseReceiver(site, receiver.value.trim() || connected(holder).address);
+    if (quoted === undefined) throw new HolderError("NO_QUOTE", "The fee is not known yet. Try again in a moment.");
+    return { ...route, receiver: address, amount: parseAmount(typed.value, from), fee: quoted.fee };
+  };
+  const valid = ifValid(crossing);
+  const verdict = useReading(
+    async () => holder && valid && checkCrossing(holder.address, valid).then(() => "Tried on both chains: it will arrive.", explain),
+    `${valid?.receiver} ${valid?.amount} ${valid?.fee}`,
+  );
+  const action = async (): Promise<void> => {
+    const id = await cross(connected(holder), crossing());
+    if (path.value === "/bridge") go(`/explorer/messages/${id}`);
+  };
+  return (
+    <ActionForm look="primary" label={`Send ${valid ? amountText(valid.amount, from) : from.symbol} to ${to.chain.name}`} action={action}>
+      <TextField isAmount label="Amount" value={typed} placeholder={held === undefined ? "" : `You have ${amountText(held, from)}`} />
+      <TextField label="Receiver" value={receiver} placeholder="Your own address" />
+      <Terms
+        of={{
+          "Fee, beside gas": quoted ? amountText(quoted.fee, coinOf(from.chain)) : "…",
+          "Time today": seconds === undefined ? "not measured yet" : `about ${durationText(seconds)}`,
+          "May cross now": quoted ? amountText(quoted.available, to) : "…",
+        }}
+      />
+      {reading.hasFailed && <Age of={reading} source="One of the chains" />}
+      <p class="verdict" role="status">
+        {verdict.value ?? "If the other chain refuses it, you reclaim the tokens here, without the fee."}
+      </p>
+    </ActionForm>
+  );
+}
+
+function Crossings({ holder }: { readonly holder: Holder }) {
+  const reading = useReading(() => crossingsOf(holder), "", CROSSINGS_MS);
+  const { rows, isComplete } = reading.value ?? {};
+  return (
+    <>
+      <Age of={reading} source="The bridge" />
+      {isComplete && rows?.length === 0 && <p class="muted">You have sent nothing to another chain yet.</p>}
+      <Positions holder={holder} rows={rows ?? []} />
+      {isComplete === false && (
+        <p class="note">
+          Older transfers, and those from other browsers, may be missing: <a href={`/explorer/addresses/${holder.address}`}>see all</a>.
+        </p>
+      )}
+    </>
+  );
+}
