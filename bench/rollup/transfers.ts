@@ -6,6 +6,7 @@ import { Ledger } from "../../protocol/ledger/ledger";
 import { TransactionDigests, encodeTransaction, type Transaction } from "../../protocol/ledger/transactions";
 import type { KnownSigners } from "../../relayer/rollup/knownSigners";
 import { createLedgerCrypto } from "../../relayer/rollup/ledgerCrypto";
+import { NO_HALT } from "../../protocol/ledger/gameClock";
 
 /** The part of the package `secp256k1` that is used here. */
 interface Secp256k1 {
@@ -118,5 +119,5 @@ export function transferSegments(
 }
 
 export function contextOf(crypto: LedgerCrypto, digests: TransactionDigests): BatchContext {
-  return { time: TIME, queueTime: TIME, queueTo: 0n, movesHalt: TIME * 2n, digests, crypto };
+  return { time: TIME, queueTime: TIME, queueTo: 0n, movesHalt: NO_HALT, digests, crypto };
 }

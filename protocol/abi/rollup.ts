@@ -115,7 +115,7 @@ export const ROLLUP = new Interface([
   "function isCertified(bytes32 batchHash) view returns (bool)",
   "function isConsumingScheduledOp() view returns (bytes4)",
   "function isProvenFalse(bytes32 batchHash) view returns (bool)",
-  "function movesHaltAt(uint64 time) view returns (uint64)",
+  "function movesHaltAt(uint64 time) view returns ((uint64 from, uint64 to, uint64 before))",
   "function owed(address account, address token) view returns (uint256)",
   "function payBond() payable",
   "function postBatch((bytes32 parent, uint64 parentBlock, (bytes32 root, uint32 nextLeaf, uint64 queue, uint64 gas) state, uint64 time, uint64 queueTime) claim, bytes segments) returns (bytes32 batchHash)",

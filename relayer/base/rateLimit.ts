@@ -14,13 +14,13 @@ export class RateLimit {
     private readonly clock: Pick<Clock, "monotonic">,
   ) {}
 
-  /** True if `key` may act now; counts the action. */
-  allows(key: string): boolean {
+  /** True if `key` may act now; counts the actions. */
+  allows(key: string, count = 1): boolean {
     const now = this.clock.monotonic();
     const known = this.buckets.get(key) ?? { left: this.burst, at: now };
     const left = Math.min(this.burst, known.left + ((now - known.at) * this.perSecond) / 1_000);
-    this.buckets.set(key, { left: left >= 1 ? left - 1 : left, at: now });
-    return left >= 1;
+    this.buckets.set(key, { left: left >= count ? left - count : left, at: now });
+    return left >= count;
   }
 
   /** Counts more actions for one that was allowed and turned out dear. The key waits until they are paid for. */

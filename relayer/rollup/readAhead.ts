@@ -6,6 +6,7 @@ import type { BatchPlace } from "./postingReader";
 import type { QueueReader } from "./queueReader";
 import type { BatchInputs, PostedBatch } from "./replica";
 import type { RollupView } from "./rollupView";
+import type { Halt } from "../../protocol/ledger/gameClock";
 import type { StoredRules } from "./storedRules";
 import { MAX_IN_SEGMENT } from "../../protocol/ledger/meter";
 
@@ -33,8 +34,8 @@ export async function* readAhead(
 ): AsyncGenerator<ReadyBatch, void, undefined> {
   const { controller, unlink } = linkAbort(signal);
   const until = controller.signal;
-  const halts = new LruCache<bigint, Promise<bigint>>(AHEAD);
-  const haltAt = (time: bigint): Promise<bigint> => {
+  const halts = new LruCache<bigint, Promise<Halt>>(AHEAD);
+  const haltAt = (time: bigint): Promise<Halt> => {
     const halt = halts.get(time) ?? view.movesHalt(time, block, until);
     halts.set(time, halt);
     return halt;

@@ -11,7 +11,7 @@ import {
 import { BigIntEvm } from "./engine/bigIntEvm";
 import type { RulesEvm } from "./engine/rulesEvm";
 import { WasmEvm, type WebAssemblyApi } from "./engine/wasmEvm";
-import { playInput, startInput, stateInput } from "./gameInput";
+import { playInput, startInput, stateInput, startWithItemsInput } from "./gameInput";
 import type { GasMeter, Rules } from "./rules";
 
 const MAX_WORD = (1n << 256n) - 1n;
@@ -33,6 +33,11 @@ export class EvmRules implements Rules {
   async start(setup: Uint8Array, players: bigint, meter?: GasMeter): Promise<Uint8Array | undefined> {
     if (!isInput(setup) || !isPlayerCount(players)) return undefined;
     return readState(this.answer(startInput(setup, players), meter));
+  }
+
+  async startWithItems(setup: Uint8Array, items: readonly bigint[], meter?: GasMeter): Promise<Uint8Array | undefined> {
+    if (!isInput(setup) || !isPlayerCount(BigInt(items.length))) return undefined;
+    return readState(this.answer(startWithItemsInput(setup, items), meter));
   }
 
   async play(state: Uint8Array, player: bigint, move: Uint8Array, meter?: GasMeter): Promise<Uint8Array | undefined> {

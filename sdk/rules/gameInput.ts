@@ -8,6 +8,7 @@ function selector(signature: string): Uint8Array {
 
 const SELECTORS = {
   start: selector("start(bytes,uint256)"),
+  startWithItems: selector("startWithItems(bytes,uint256[])"),
   play: selector("play(bytes,uint256,bytes)"),
   turn: selector("turn(bytes)"),
   expire: selector("expire(bytes)"),
@@ -20,6 +21,14 @@ const SELECTORS = {
  */
 export function startInput(setup: Uint8Array, players: bigint): Uint8Array {
   return encode(SELECTORS.start, [setup, players]);
+}
+
+export function startWithItemsInput(setup: Uint8Array, items: readonly bigint[]): Uint8Array {
+  // An array of words is encoded as its bytes are, except for its length.
+  const input = encode(SELECTORS.startWithItems, [setup, new Uint8Array(WORD * items.length)]);
+  const words = [BigInt(items.length), ...items];
+  words.forEach((word, i) => setWord(input, input.length - WORD * (words.length - i), word));
+  return input;
 }
 
 export function playInput(state: Uint8Array, player: bigint, move: Uint8Array): Uint8Array {

@@ -117,7 +117,6 @@ describe("deployment", () => {
       "GameRevenue",
       "GameEngine",
       "GameAssets",
-      "GameQuests",
       "Marketplace",
       "StateChannels",
       "TicTacToe",
@@ -129,6 +128,7 @@ describe("deployment", () => {
       "Rollup",
       "RollupVault",
       "CertificateSlashing",
+      "GameQuests",
       "QSCFactory",
     ]);
     expect(record.handedOver).to.equal(true);

@@ -27,9 +27,9 @@ import { systemClock } from "../../relayer/base/systemClock";
 import { DOMAIN, crypto, digests, player, sign, type Seen } from "./ledger";
 import { temporaryFolder } from "./temporaryFolder";
 import { WORK_RATES, charged, isWithinClocks, type Work, type WorkTerms } from "../../protocol/ledger/workClock";
+import { NO_HALT, type Halt } from "../../protocol/ledger/gameClock";
 
 export const SCOPE = `${DOMAIN.chainId}:${DOMAIN.verifyingContract}`;
-export const NEVER = 2n ** 64n - 1n;
 const WORK: WorkTerms = { rates: WORK_RATES, challengeSeconds: 604_800n };
 const FIRST = { number: 0n, segments: 0, mode: 0 } as const;
 
@@ -47,6 +47,7 @@ export class MemoryChain implements PostingChain, QueueSource {
   /** Numbers of batches that were announced for posting. */
   readonly prepared: bigint[] = [];
   frozen = false;
+  halt = NO_HALT;
   /** Number of latest batches that are not final. */
   unsettled = 2;
   /** Error with which the next post is rejected. */
@@ -92,8 +93,8 @@ export class MemoryChain implements PostingChain, QueueSource {
     return { entries: this.entries.slice(Number(from), Number(from) + limit), knownUntil: this.time };
   }
 
-  async movesHaltAt(): Promise<bigint> {
-    return NEVER;
+  async movesHaltAt(): Promise<Halt> {
+    return this.halt;
   }
 
   async head(): Promise<ChainHead> {

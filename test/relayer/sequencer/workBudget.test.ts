@@ -112,8 +112,8 @@ describe("The sequencer under layer 1's clocks", () => {
     await run();
     await postAll();
     const table = { stake: 0n, players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() };
-    await send(STAKER, { kind: "SessionOpen", balance: balanceOf(STAKER), game: GAME, ...table });
-    await send(FREE, { kind: "SessionJoin", session: SESSION, balance: balanceOf(FREE) });
+    await send(STAKER, { kind: "SessionOpen", item: 0, balance: balanceOf(STAKER), game: GAME, ...table });
+    await send(FREE, { kind: "SessionJoin", item: 0, session: SESSION, balance: balanceOf(FREE) });
     await postAll();
     chain.clocks = { ...chain.clocks, busyUntil: chain.time * MICROS, grownUntil: chain.time * MILLIS };
     await pass(0n);
