@@ -6,7 +6,9 @@ import type { LocalTokens } from "./tokens";
 
 /** Picks the contracts that holders' pages call from the home chain's record. */
 export function holderContracts({ contracts }: DeploymentRecord): HolderNetwork["contracts"] {
-  return Object.fromEntries(HOLDER_CONTRACT_NAMES.map((name) => [name, contracts[name]?.address])) as HolderNetwork["contracts"];
+  return Object.fromEntries(
+    HOLDER_CONTRACT_NAMES.map((name) => [name, contracts[name]?.address]),
+  ) as HolderNetwork["contracts"];
 }
 
 /** Describes the local chains and tokens for holders' pages. */
@@ -21,8 +23,17 @@ export function describeHolders({ home, away }: LocalChains, { gold, frost, cos 
     chains: [chain(home, "Home", "BNB"), chain(away, "Away", "ETH")],
     contracts: holderContracts(home.deployment.record),
     tokens: [
-      { symbol: "COS", decimals: 18, asset: ASSET.COS, contracts: [on(home, cos.home, cos.lockbox), on(away, cos.away)] },
-      ...[gold, frost].map((token) => ({ symbol: token.symbol, decimals: 18, contracts: [on(home, token.home), on(away, token.away)] })),
+      {
+        symbol: "COS",
+        decimals: 18,
+        asset: ASSET.COS,
+        contracts: [on(home, cos.home, cos.lockbox), on(away, cos.away)],
+      },
+      ...[gold, frost].map((token) => ({
+        symbol: token.symbol,
+        decimals: 18,
+        contracts: [on(home, token.home), on(away, token.away)],
+      })),
     ],
   };
 }

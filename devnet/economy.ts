@@ -19,7 +19,8 @@ export const LOCAL_AIRDROP = airdropFile(
 
 /** Funds both pools and the faucet, and opens an airdrop. The deployer does it before the hand-over, without a delay. */
 export async function fundEconomy({ token, nodeStaking, cosStaking }: Deployment, faucet: string): Promise<void> {
-  if (token === undefined || nodeStaking === undefined || cosStaking === undefined) throw new Error("not the home chain");
+  if (token === undefined || nodeStaking === undefined || cosStaking === undefined)
+    throw new Error("not the home chain");
   const { cos, ecosystemVault, airdropVault, airdrop } = token;
   const end = Number(await cos.clock()) + FUNDED_SECONDS;
   const sent = [

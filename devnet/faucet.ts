@@ -4,7 +4,12 @@ import { ACCOUNTS, type LocalChains } from "./network";
 import type { LocalTokens } from "./tokens";
 
 /** Enough for a node of each kind. */
-const GIFT = { home: parseEther("110"), away: parseEther("10"), cos: parseEther("10000"), token: parseEther("100") } as const;
+const GIFT = {
+  home: parseEther("110"),
+  away: parseEther("10"),
+  cos: parseEther("10000"),
+  token: parseEther("100"),
+} as const;
 /** Gifts that the faucet can make. */
 const GIFTS = 5_000n;
 
@@ -21,7 +26,11 @@ export async function fillFaucet({ home, away }: LocalChains, { gold, frost }: L
 }
 
 /** Sends an account coins on both chains, and all tokens at home. */
-export async function giveTestCoins({ home, away }: LocalChains, { gold, frost, cos }: LocalTokens, to: string): Promise<void> {
+export async function giveTestCoins(
+  { home, away }: LocalChains,
+  { gold, frost, cos }: LocalTokens,
+  to: string,
+): Promise<void> {
   const [atHome, atAway] = [home.account(ACCOUNTS.faucet), away.account(ACCOUNTS.faucet)];
   // A gift that failed has left a gap in the nonces.
   for (const faucet of [atHome, atAway]) faucet.reset();

@@ -258,7 +258,11 @@ async function startHome({ blockTime, keptStates, ports, onProgress }: LocalNetw
 }
 
 async function startAway({ blockTime, ports }: LocalNetworkOptions): Promise<Node> {
-  return connectNode("away", "hardhat node", await startHardhatNode({ chainId: AWAY_CHAIN_ID, blockTime, ...(ports && { port: ports.away }) }));
+  return connectNode(
+    "away",
+    "hardhat node",
+    await startHardhatNode({ chainId: AWAY_CHAIN_ID, blockTime, ...(ports && { port: ports.away }) }),
+  );
 }
 
 function connectNode(name: string, program: string, node: LocalNode, votes?: VotesReference): Node {

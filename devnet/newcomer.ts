@@ -58,7 +58,9 @@ export async function holdAsNewcomer(origin: string, mayPassTime: Promise<unknow
   });
   const [coinsAfter, cosAfter] = await funds();
   if (coinsAfter < coins - GAS_WEI || cosAfter <= cos) {
-    throw new Error(`the newcomer began with ${coins} wei and ${cos} of COS, and ends with ${coinsAfter} and ${cosAfter}`);
+    throw new Error(
+      `the newcomer began with ${coins} wei and ${cos} of COS, and ends with ${coinsAfter} and ${cosAfter}`,
+    );
   }
   return { pledged, bridged, withdrawn: pledged - (await nodeCount()) };
 }
@@ -69,7 +71,11 @@ async function newcomer(server: Server): Promise<Holder> {
   const site = new Site(server, network, network.holders);
   const { address, privateKey } = Wallet.createRandom();
   await askFaucet(site, address);
-  return holderOf(site, { address, wallet: keyWallet(site, { address, unlock: async () => privateKey }) }, memoryTextStore());
+  return holderOf(
+    site,
+    { address, wallet: keyWallet(site, { address, unlock: async () => privateKey }) },
+    memoryTextStore(),
+  );
 }
 
 /** Sends COS from a chain and waits for the result; returns 1 if the amount has arrived. */

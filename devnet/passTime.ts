@@ -14,7 +14,11 @@ const OPEN_PERIOD_SLOT = "0x0";
  * meanwhile. Resolves when rewards, messages and layer 2 work again.
  * @param onMoved Is told each move, in seconds.
  */
-export async function passTime(chains: LocalChains, seconds: number, onMoved: (seconds: number) => void): Promise<void> {
+export async function passTime(
+  chains: LocalChains,
+  seconds: number,
+  onMoved: (seconds: number) => void,
+): Promise<void> {
   const move = async (by: number): Promise<void> => {
     // Away first: it refuses an epoch that ends more than a week after its own time.
     for (const { node } of [chains.away, chains.home]) {

@@ -64,7 +64,9 @@ export async function startPlayground(options: PlaygroundOptions): Promise<Playg
     const purse = Wallet.createRandom();
     const [tokens] = await Promise.all([createLocalTokens(deployed), bringGames(deployed, purse)]);
     await fillFaucet(deployed, tokens);
-    onProgress("tokens: COS and GOLD on both chains; FROST, whose counterpart away is paused, so that an exchange fails there");
+    onProgress(
+      "tokens: COS and GOLD on both chains; FROST, whose counterpart away is paused, so that an exchange fails there",
+    );
     pages.done("the contracts");
     const network = await deployed.start();
     pages.done("relayers and game server");

@@ -65,8 +65,15 @@ async function lockCos({ home, away, artifacts }: LocalChains): Promise<LockedTo
   const links = [{ chainId: away.node.chainId, counterpart, inbound: INBOUND }];
   const { abi, bytecode } = await artifacts("Lockbox");
   const created = await new ContractFactory(abi, bytecode, issuer).deploy(token.cos, gateway, roles, links);
-  await Promise.all([created.waitForDeployment(), (await counterpart.link(home.node.chainId, created, INBOUND)).wait()]);
-  return { home: token.cos, lockbox: await connect("Lockbox", await created.getAddress(), issuer, artifacts), away: counterpart };
+  await Promise.all([
+    created.waitForDeployment(),
+    (await counterpart.link(home.node.chainId, created, INBOUND)).wait(),
+  ]);
+  return {
+    home: token.cos,
+    lockbox: await connect("Lockbox", await created.getAddress(), issuer, artifacts),
+    away: counterpart,
+  };
 }
 
 async function createToken(

@@ -13,13 +13,17 @@ export function addAirdropRoute(app: FastifyInstance, folder: string | undefined
   const listed = new Map<string, (AirdropFileEntry & { readonly root: string })[]>();
   for (const path of folder === undefined ? [] : filesIn(folder)) {
     const file = readAirdropFile(readFileSync(path, "utf8"));
-    if (file === undefined) throw new RelayerError("CONFIG_INVALID", `airdrops: ${path} is not the tree file of a round`);
+    if (file === undefined)
+      throw new RelayerError("CONFIG_INVALID", `airdrops: ${path} is not the tree file of a round`);
     for (const entry of file.entries) {
       const account = entry.account.toLowerCase();
       listed.set(account, [...(listed.get(account) ?? []), { ...entry, root: file.root }]);
     }
   }
-  app.get("/airdrops/:account", async (request) => listed.get(parseRequest(params, request.params).account.toLowerCase()) ?? []);
+  app.get(
+    "/airdrops/:account",
+    async (request) => listed.get(parseRequest(params, request.params).account.toLowerCase()) ?? [],
+  );
 }
 
 function filesIn(folder: string): readonly string[] {

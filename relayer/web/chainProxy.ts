@@ -14,7 +14,19 @@ const ANSWER_BYTES = 524_288;
 const MAX_BATCH = 50;
 
 /** Methods that pages need to read contracts, and to send and follow transactions; none reads a range of blocks. */
-const METHODS = ["eth_chainId", "eth_gasPrice", "eth_getBalance", "eth_getCode", "eth_getTransactionCount", "eth_call", "eth_estimateGas", "eth_getBlockByNumber", "eth_sendRawTransaction", "eth_getTransactionByHash", "eth_getTransactionReceipt"] as const;
+const METHODS = [
+  "eth_chainId",
+  "eth_gasPrice",
+  "eth_getBalance",
+  "eth_getCode",
+  "eth_getTransactionCount",
+  "eth_call",
+  "eth_estimateGas",
+  "eth_getBlockByNumber",
+  "eth_sendRawTransaction",
+  "eth_getTransactionByHash",
+  "eth_getTransactionReceipt",
+] as const;
 
 const call = z.strictObject({
   jsonrpc: z.literal("2.0"),

@@ -19,7 +19,9 @@ const token = z.strictObject({
 
 /** See `HolderNetwork`. */
 const holders = z.strictObject({
-  chains: z.array(z.strictObject({ chainId, name: label, coin: label, walletRpc: z.url(), gateway: address })).readonly(),
+  chains: z
+    .array(z.strictObject({ chainId, name: label, coin: label, walletRpc: z.url(), gateway: address }))
+    .readonly(),
   contracts: z.record(z.enum(HOLDER_CONTRACT_NAMES), address),
   tokens: z
     .array(token)
@@ -28,40 +30,43 @@ const holders = z.strictObject({
 });
 
 /** Network description for the pages. */
-const networkSchema = z.discriminatedUnion("state", [
-  z.strictObject({
-    state: z.literal("starting"),
-    name: z.string().min(1),
-    /** Start-up steps in order. */
-    steps: z.array(step),
-  }),
-  z.strictObject({
-    state: z.literal("ready"),
-    name: z.string().min(1),
-    /** Changes with each run of a local network, so that pages drop what they stored before. */
-    id: z.string().min(1).max(100),
-    chainId,
-    /** Address of the `Rollup` contract. */
-    rollup: address,
-    /** Seconds until a posted batch is final. */
-    challengeSeconds: z.int().positive(),
-    /** True if players can get free coins: on local and test networks. */
-    testCoins: z.boolean(),
-    /** Games with a board, by their id in `GameRegistry`. */
-    games: z.strictObject({
-      TicTacToe: z.int().positive().optional(),
-      RockPaperScissors: z.int().positive().optional(),
-      LiarsDice: z.int().positive().optional(),
+const networkSchema = z
+  .discriminatedUnion("state", [
+    z.strictObject({
+      state: z.literal("starting"),
+      name: z.string().min(1),
+      /** Start-up steps in order. */
+      steps: z.array(step),
     }),
-    /** Absent on a site that is for playing only. */
-    holders: holders.optional(),
-    /** Seconds by which a local network's clocks were moved. */
-    secondsAhead: z.int().nonnegative().optional(),
-  }),
-]).refine(
-  (network) => network.state !== "ready" || (network.holders?.chains.some((chain) => chain.chainId === network.chainId) ?? true),
-  "holders.chains: list the chain of chainId",
-);
+    z.strictObject({
+      state: z.literal("ready"),
+      name: z.string().min(1),
+      /** Changes with each run of a local network, so that pages drop what they stored before. */
+      id: z.string().min(1).max(100),
+      chainId,
+      /** Address of the `Rollup` contract. */
+      rollup: address,
+      /** Seconds until a posted batch is final. */
+      challengeSeconds: z.int().positive(),
+      /** True if players can get free coins: on local and test networks. */
+      testCoins: z.boolean(),
+      /** Games with a board, by their id in `GameRegistry`. */
+      games: z.strictObject({
+        TicTacToe: z.int().positive().optional(),
+        RockPaperScissors: z.int().positive().optional(),
+        LiarsDice: z.int().positive().optional(),
+      }),
+      /** Absent on a site that is for playing only. */
+      holders: holders.optional(),
+      /** Seconds by which a local network's clocks were moved. */
+      secondsAhead: z.int().nonnegative().optional(),
+    }),
+  ])
+  .refine(
+    (network) =>
+      network.state !== "ready" || (network.holders?.chains.some((chain) => chain.chainId === network.chainId) ?? true),
+    "holders.chains: list the chain of chainId",
+  );
 
 export type NetworkDescription = z.output<typeof networkSchema>;
 

@@ -29,7 +29,10 @@ export function keySigner(key: ChannelKey, venue: LedgerVenue): LedgerSigner {
 }
 
 /** Signs with a wallet, which shows its user each field by name (EIP-712). */
-export async function walletSigner(wallet: Pick<Signer, "getAddress" | "signTypedData">, venue: LedgerVenue): Promise<LedgerSigner> {
+export async function walletSigner(
+  wallet: Pick<Signer, "getAddress" | "signTypedData">,
+  venue: LedgerVenue,
+): Promise<LedgerSigner> {
   return {
     address: await wallet.getAddress(),
     async sign({ kind, ...fields }, leafContext, signerAccount) {

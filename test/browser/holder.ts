@@ -3,13 +3,15 @@ import type { Locator, Page } from "playwright-core";
 /** Time for what relayers and sequencer do on a busy machine. */
 export const SLOW = { timeout: 120_000 } as const;
 
-export const button = (within: Page | Locator, name: string | RegExp): Locator => within.getByRole("button", { name, exact: true });
+export const button = (within: Page | Locator, name: string | RegExp): Locator =>
+  within.getByRole("button", { name, exact: true });
 export const region = (page: Page, name: string): Locator => page.getByRole("region", { name, exact: true });
 export const position = (page: Page, title: string | RegExp): Locator =>
   page.locator(".positions li").filter({ has: page.getByRole("heading", { name: title }) });
 
 /** Waits for a text. */
-export const see = (within: Page | Locator, text: string | RegExp): Promise<void> => within.getByText(text).first().waitFor();
+export const see = (within: Page | Locator, text: string | RegExp): Promise<void> =>
+  within.getByText(text).first().waitFor();
 
 /** Clicks a button and waits until its action is done; throws the page's words if it fails. */
 export async function act(target: Locator): Promise<void> {

@@ -39,14 +39,18 @@ export class InstalledWallet {
 
   async install(name: string): Promise<this> {
     await this.context.exposeFunction(this.binding, ({ method, params }: { method: string; params: unknown[] }) =>
-      this.answer(method, params).then((result) => ({ result }), ({ code }: { code: unknown }) => ({ error: { code } })),
+      this.answer(method, params).then(
+        (result) => ({ result }),
+        ({ code }: { code: unknown }) => ({ error: { code } }),
+      ),
     );
     await this.context.addInitScript(script(name, this.binding));
     return this;
   }
 
   async emit(event: "accountsChanged" | "chainChanged"): Promise<void> {
-    for (const page of this.context.pages()) await page.evaluate(`${this.binding}Events.dispatchEvent(new Event("${event}"))`);
+    for (const page of this.context.pages())
+      await page.evaluate(`${this.binding}Events.dispatchEvent(new Event("${event}"))`);
   }
 
   private async answer(method: string, [first, second]: readonly unknown[]): Promise<unknown> {
@@ -54,7 +58,10 @@ export class InstalledWallet {
     if (method === "eth_accounts") return this.isLocked ? [] : [this.key.address.toLowerCase()];
     this.prompts.push(method);
     await this.onPrompt(method);
-    const { chainId, gas, ...request } = (first ?? {}) as Record<"chainId" | "gas" | "from" | "to" | "data" | "value", string>;
+    const { chainId, gas, ...request } = (first ?? {}) as Record<
+      "chainId" | "gas" | "from" | "to" | "data" | "value",
+      string
+    >;
     switch (method) {
       case "eth_requestAccounts":
         this.isLocked = false;
@@ -79,7 +86,9 @@ export class InstalledWallet {
         const { home, away } = this.chains;
         const { provider } = this.chainId === home.node.chainId ? home : away;
         const signer = this.key.connect(provider);
-        const signed = await signer.signTransaction(await signer.populateTransaction({ ...request, chainId, gasLimit: gas }));
+        const signed = await signer.signTransaction(
+          await signer.populateTransaction({ ...request, chainId, gasLimit: gas }),
+        );
         await this.onSigned(() => provider.broadcastTransaction(signed));
         return keccak256(signed);
       }

@@ -1,12 +1,13 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
+import { act, button, delegate, fillBridge, open, position, region, see, useTestWallet } from "./holder";
 import { newPerson, startBrowser, type DEVICES } from "./person";
 import { playground } from "./playground";
 import { follow, mark, sitDown } from "./table";
 
 const FOLDER = join(__dirname, "../../docs/pictures");
 
-/** Entry point of `npm run pictures`: takes the README's pictures of two players. */
+/** Entry point of `npm run pictures`: takes the documents' pictures of players and holders. */
 async function main(): Promise<void> {
   mkdirSync(FOLDER, { recursive: true });
   const [browser, { pages, stop }] = await Promise.all([startBrowser(), playground()]);
@@ -37,6 +38,24 @@ async function main(): Promise<void> {
   await morning.page.getByText(/^Your move/).waitFor();
   await take(evening, "dice-desktop-dark");
   await take(morning, "dice-phone-light");
+
+  await useTestWallet(desktop.page);
+  await open(desktop.page, "Pledge");
+  await act(button(desktop.page, /^Lock 1 BNB/));
+  await delegate(desktop.page, "1000");
+  await desktop.page.setViewportSize({ width: 1280, height: 1500 });
+  await desktop.page.goto("/pledge");
+  await position(desktop.page, "with validator").waitFor();
+  await take(desktop, "pledge-desktop-light");
+  await useTestWallet(phone.page);
+  await phone.page.reload();
+  await see(phone.page, "110 BNB");
+  await region(phone.page, "Home").evaluate((node) => node.scrollIntoView());
+  await take(phone, "wallet-phone-dark");
+  await fillBridge(phone.page, "GOLD: Home → Away", "40");
+  await see(phone.page, "Tried on both chains");
+  await region(phone.page, "Send").evaluate((node) => node.scrollIntoView());
+  await take(phone, "bridge-phone-dark");
 
   await browser.close();
   await stop();

@@ -13,7 +13,9 @@ if (found === undefined) {
   console.warn(`\n${"!".repeat(line.length)}\n${line}\n${"!".repeat(line.length)}\n`);
 } else {
   // In the order of their names: the last ones change the shared network's fees and clocks.
-  const files = readdirSync(__dirname).filter((file) => file.endsWith(".test.ts")).sort();
+  const files = readdirSync(__dirname)
+    .filter((file) => file.endsWith(".test.ts"))
+    .sort();
   const mocha = require.resolve("mocha/bin/mocha.js");
   const args = [
     "--require",

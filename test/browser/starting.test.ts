@@ -29,7 +29,14 @@ describe("A network that is starting", () => {
     browser = await startBrowser();
     describeNetwork({ state: "starting", steps: steps(false) });
     const pages = join(__dirname, "../../web/dist");
-    const nobody = { sequencer: NOWHERE, endpoint: NOWHERE, sponsor: undefined, proxies: [], otherChains: {}, callsPerSecond: 20 };
+    const nobody = {
+      sequencer: NOWHERE,
+      endpoint: NOWHERE,
+      sponsor: undefined,
+      proxies: [],
+      otherChains: {},
+      callsPerSecond: 20,
+    };
     const config = { host: "127.0.0.1", port: 0, pages, network: file, logLevel: "error", ...nobody } as const;
     web = await buildWeb(config, systemClock, createLog({ operator: "test", level: "silent" }, process.stdout));
     await web.listen({ host: "127.0.0.1", port: 0 });

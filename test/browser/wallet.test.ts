@@ -40,7 +40,10 @@ describe("A holder with an installed wallet", () => {
     const { gateway, accessManager, parameters } = home.deployment;
     // Scheduled now, so that its delay passes during the other tests.
     const manager = accessManager.connect(home.account(ACCOUNTS.multisig));
-    const data = gateway.interface.encodeFunctionData("setFees", [away.node.chainId, { base: 10n ** 8n, perGas: 0, perByte: 0 }]);
+    const data = gateway.interface.encodeFunctionData("setFees", [
+      away.node.chainId,
+      { base: 10n ** 8n, perGas: 0, perByte: 0 },
+    ]);
     await mined(manager.schedule(gateway, data, 0));
     const due = (await local.tokens.cos.home.clock()) + parameters.delays.lanes;
     raiseFee = async () => {
@@ -133,7 +136,9 @@ describe("A holder with an installed wallet", () => {
     await tab.close();
     await page.reload();
     await see(page, "sent, and not in a block yet.");
-    await (await signed)();
+    await (
+      await signed
+    )();
     await see(page, /Lock 1 BNB until .*: done\./);
     await position(page, "Cellular node").nth(1).waitFor();
   });
@@ -174,7 +179,8 @@ describe("A holder with an installed wallet", () => {
 
   it("is not asked to sign for a paused counterpart, above the limit, or with a frozen account", async () => {
     const { gold } = local.tokens;
-    const limit = (capacity: string) => mined(gold.away.setInboundLimit(31_337, { capacity: parseEther(capacity), window: 86_400 }));
+    const limit = (capacity: string) =>
+      mined(gold.away.setInboundLimit(31_337, { capacity: parseEther(capacity), window: 86_400 }));
     await Promise.all([limit("5"), mined(gold.home.frozen(wallet.key.address, parseEther("60")))]);
     for (const [token, amount, words] of [
       ["FROST", "1", "It would fail on Away. The token’s issuer has paused it."],
@@ -239,10 +245,16 @@ describe("A holder with an installed wallet", () => {
   });
 
   it("can use each page at 200 % zoom with reduced motion, and a token's name with markup stays text", async () => {
-    await page.route("**/network", async (route) => route.fulfill({ body: (await (await route.fetch()).text()).replace("FROST", MARKUP) }));
+    await page.route("**/network", async (route) =>
+      route.fulfill({ body: (await (await route.fetch()).text()).replace("FROST", MARKUP) }),
+    );
     await page.emulateMedia({ reducedMotion: "reduce" });
     await page.setViewportSize({ width: 640, height: 450 });
-    for (const [path, text] of [["/pledge", "Yours"], ["/bridge", "7 GOLD to Away"], ["/wallet", `100 ${MARKUP}`]] as const) {
+    for (const [path, text] of [
+      ["/pledge", "Yours"],
+      ["/bridge", "7 GOLD to Away"],
+      ["/wallet", `100 ${MARKUP}`],
+    ] as const) {
       await page.goto(path);
       await see(page, text);
       await expectAccessible(page);
@@ -275,13 +287,21 @@ describe("A holder with an installed wallet", () => {
   });
 
   it("loads at most 45 kB of gzipped script for each page, whose layout stays still", async () => {
-    for (const [path, text] of [["/pledge", "Places left"], ["/bridge", /^[\d,.]+ COS$/], ["/wallet", "Connect a wallet."]] as const) {
+    for (const [path, text] of [
+      ["/pledge", "Places left"],
+      ["/bridge", /^[\d,.]+ COS$/],
+      ["/wallet", "Connect a wallet."],
+    ] as const) {
       const visitor = await newPerson(browser, local.pages.url);
       const first = await (await visitor.page.goto(path))?.text();
       await see(visitor.page, text);
-      const loaded = await visitor.page.evaluate<string[]>("performance.getEntriesByType('resource').map(({ name }) => new URL(name).pathname)");
+      const loaded = await visitor.page.evaluate<string[]>(
+        "performance.getEntriesByType('resource').map(({ name }) => new URL(name).pathname)",
+      );
       const scripts = [...new Set(loaded)].filter((file) => file.endsWith(".js") && !first?.includes(file));
-      const kB = scripts.reduce((sum, file) => sum + readFileSync(join(__dirname, "../../web/dist", `${file}.gz`)).length, 0) / 1_024;
+      const kB =
+        scripts.reduce((sum, file) => sum + readFileSync(join(__dirname, "../../web/dist", `${file}.gz`)).length, 0) /
+        1_024;
       const shift = await visitor.page.evaluate<number>(SHIFT);
       console.log(`      ${path}: ${kB.toFixed(1)} kB, layout shift ${shift.toFixed(3)}`);
       expect(kB, path).to.be.within(1, 45);

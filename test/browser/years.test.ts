@@ -1,10 +1,22 @@
 import { expect } from "chai";
-import { parseEther, toQuantity } from "ethers";
+import { formatEther, parseEther, toQuantity } from "ethers";
 import type { Browser, Page } from "playwright-core";
 import type { Playground } from "../../devnet/playground";
 import { DELEGATION } from "../../protocol/abi/delegation";
 import { expectAccessible } from "./audit";
-import { SLOW, act, button, delegate, fillBridge, open, position, region, see, sendAcross, useTestWallet } from "./holder";
+import {
+  SLOW,
+  act,
+  button,
+  delegate,
+  fillBridge,
+  open,
+  position,
+  region,
+  see,
+  sendAcross,
+  useTestWallet,
+} from "./holder";
 import { newPerson, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
 import { follow, mark, sitDown } from "./table";
@@ -26,9 +38,13 @@ describe("A newcomer with nothing but a phone's browser", () => {
   after(() => person.leave().finally(() => browser.close()));
 
   it("gets links to wallets, and no test wallet where a chain is public", async () => {
-    await page.route("**/network", async (route) => route.fulfill({ body: (await (await route.fetch()).text()).replaceAll(":31338", ":56") }));
+    await page.route("**/network", async (route) =>
+      route.fulfill({ body: (await (await route.fetch()).text()).replaceAll(":31338", ":56") }),
+    );
     await page.goto("/wallet");
-    expect(await page.getByRole("link", { name: "MetaMask" }).getAttribute("href")).to.match(/\/dapp\/localhost:\d+\/wallet$/);
+    expect(await page.getByRole("link", { name: "MetaMask" }).getAttribute("href")).to.match(
+      /\/dapp\/localhost:\d+\/wallet$/,
+    );
     expect(await button(page, "Test wallet").count()).to.equal(0);
     await page.unrouteAll({ behavior: "wait" });
   });
@@ -45,7 +61,9 @@ describe("A newcomer with nothing but a phone's browser", () => {
     await delegate(page, "1000");
     await position(page, "1,000 COS with validator").waitFor();
     await expectAccessible(page);
-    expect(await button(page, /^Lock 100 BNB/).count()).to.equal(Number(await local.network.home.deployment.nodeStaking?.coreOpen()));
+    expect(await button(page, /^Lock 100 BNB/).count()).to.equal(
+      Number(await local.network.home.deployment.nodeStaking?.coreOpen()),
+    );
   });
 
   it("lets two years pass, claims both rewards, and withdraws the node", async () => {
@@ -56,7 +74,7 @@ describe("A newcomer with nothing but a phone's browser", () => {
     await act(button(node, "Withdraw 1 BNB"));
     await act(button(position(page, "with validator"), /^Claim/));
     await act(button(page, /^Undelegate/));
-    expect(await local.network.home.provider.getBalance(address)).to.be.within(parseEther("109.99"), parseEther("110"));
+    expect(Number(formatEther(await local.network.home.provider.getBalance(address)))).to.be.within(109.99, 110);
   });
 
   it("lets 15 more days pass, and still brings the token back and plays on layer 2", async () => {
@@ -75,7 +93,10 @@ describe("A newcomer with nothing but a phone's browser", () => {
   it("is told of a slash, and withdraws what is left", async () => {
     const { node, provider, deployment } = local.network.home;
     const [from, to] = [deployment.validatorRegistry?.target, deployment.delegation?.target];
-    const data = DELEGATION.encodeFunctionData("slash", [(await deployment.validatorRegistry?.operators())?.[0], 2_000]);
+    const data = DELEGATION.encodeFunctionData("slash", [
+      (await deployment.validatorRegistry?.operators())?.[0],
+      2_000,
+    ]);
     await node.rpc("hardhat_setBalance", [from, toQuantity(parseEther("1"))]);
     await node.rpc("hardhat_impersonateAccount", [from]);
     await provider.waitForTransaction(await node.rpc<string>("eth_sendTransaction", [{ from, to, data }]));

@@ -16,14 +16,18 @@ const KEY = new Wallet(id("holder"));
 /** Deploys a funded home chain with validators and many places; the holder has BNB and COS. */
 export async function deployForHolder() {
   const parameters = await homeParameters();
-  const registry = parameters.registry && { ...parameters.registry, nodes: { ...parameters.registry.nodes, cellularCap: 200n } };
+  const registry = parameters.registry && {
+    ...parameters.registry,
+    nodes: { ...parameters.registry.nodes, cellularCap: 200n },
+  };
   const options = await optionsFor({ ...parameters, registry });
   await fundEconomy(await deployChain(options), KEY.address);
   const deployment = await handOver(options);
   await startValidators(deployment);
   await setBalance(KEY.address, parseEther("200"));
   const { token, nodeStaking, delegation, validatorRegistry, revenueSplitter, games } = deployment;
-  if (!token || !nodeStaking || !delegation || !validatorRegistry || !revenueSplitter || !games) throw new Error("not the home chain");
+  if (!token || !nodeStaking || !delegation || !validatorRegistry || !revenueSplitter || !games)
+    throw new Error("not the home chain");
   return { ...deployment, token, nodeStaking, delegation, validatorRegistry, revenueSplitter, games };
 }
 
@@ -63,7 +67,13 @@ export function holderScene({ record, gateway }: Awaited<ReturnType<typeof deplo
     if (/sign|send/.test(method)) prompts.push(method);
     return (await script.wallet?.(method, params)) ?? key.request({ method, params });
   };
-  return { script, site, key, prompts, holder: holderOf(site, { address: KEY.address, wallet: { request } }, memoryTextStore()) };
+  return {
+    script,
+    site,
+    key,
+    prompts,
+    holder: holderOf(site, { address: KEY.address, wallet: { request } }, memoryTextStore()),
+  };
 }
 
 function serverOf(script: Script): Fetch {
@@ -77,12 +87,17 @@ function serverOf(script: Script): Fetch {
   };
   const answer = async ({ pathname, searchParams }: URL, body = ""): Promise<unknown> => {
     if (pathname === "/rpc") return Promise.all((JSON.parse(body) as Parameters<typeof call>[0][]).map(call));
-    if (pathname === "/api/events") return script.events && { rows: script.events.filter(({ name }) => name === searchParams.get("name")) };
+    if (pathname === "/api/events")
+      return script.events && { rows: script.events.filter(({ name }) => name === searchParams.get("name")) };
     const { root, entries } = LOCAL_AIRDROP;
     return entries.filter(({ account }) => pathname === `/airdrops/${account}`).map((entry) => ({ ...entry, root }));
   };
   return async (url, { body }) => {
     const value = await answer(new URL(url), body);
-    return { ok: value !== undefined, status: value === undefined ? 502 : 200, text: async () => JSON.stringify(value) };
+    return {
+      ok: value !== undefined,
+      status: value === undefined ? 502 : 200,
+      text: async () => JSON.stringify(value),
+    };
   };
 }

@@ -62,7 +62,11 @@ function App() {
           <img src="/icon.svg" alt="" width="28" height="28" /> COS GameNet
         </a>
         <nav aria-label="Main">
-{LINKS.map(([href, name]) => (<a key={href} href={href} aria-current={href === current ? "page" : undefined}>{name}</a>))}
+          {LINKS.map(([href, name]) => (
+            <a key={href} href={href} aria-current={href === current ? "page" : undefined}>
+              {name}
+            </a>
+          ))}
         </nav>
       </header>
       {isSilent.value && (

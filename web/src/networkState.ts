@@ -10,7 +10,8 @@ const READY_MS = 20_000;
  */
 export const server: Server = {
   origin: location.origin,
-  fetcher: (url, init) => fetch(url, { ...init, keepalive: init.method === "POST" && !url.startsWith(`${location.origin}/rpc`) }),
+  fetcher: (url, init) =>
+    fetch(url, { ...init, keepalive: init.method === "POST" && !url.startsWith(`${location.origin}/rpc`) }),
 };
 
 /** Undefined until the server has answered once. */

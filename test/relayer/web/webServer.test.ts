@@ -42,7 +42,7 @@ describe("The server of the pages", () => {
     config = {
       ...{ host: "127.0.0.1", port: 0, pages: folder, network: join(folder, "network.json") },
       ...{ sequencer: url, endpoint: url, sponsor: undefined, proxies: [], logLevel: "info" },
-      ...{ otherChains: { 5611: `${url}/other` }, callsPerSecond: 3 },
+      ...{ otherChains: { 5611: url }, callsPerSecond: 3 },
     };
     now = 0;
     web = await buildWeb(config, { now: () => now, monotonic: () => now, sleep: async () => undefined }, log);
@@ -209,7 +209,7 @@ describe("The server of the pages", () => {
     expect((await post("/rpc", [...calls(1), "evm_mine"])).statusCode).to.equal(400);
     expect((await post("/rpc", calls(51))).statusCode).to.equal(400);
     expect((await post("/rpc/56", calls(1))).statusCode).to.equal(404);
-    expect((await post("/rpc/5611", calls(50))).json()).to.include({ url: "/other" });
+    expect((await post("/rpc/5611", calls(50))).json()).to.have.property("body").with.length(50);
     expect((await post("/rpc", calls(11))).statusCode).to.equal(429);
     expect((await post("/rpc", calls(10))).statusCode).to.equal(200);
   });
@@ -219,12 +219,21 @@ describe("The server of the pages", () => {
     const file = airdropFile([{ account, amount: 5n }]);
     const build = (text: string) => {
       writeFileSync(join(airdrops, "round.json"), text);
-      return buildWeb({ ...config, airdrops }, { now: () => now, monotonic: () => now, sleep: async () => undefined }, log);
+      return buildWeb(
+        { ...config, airdrops },
+        { now: () => now, monotonic: () => now, sleep: async () => undefined },
+        log,
+      );
     };
     const serving = await build(writeAirdropFile(file));
-    expect((await serving.inject({ url: `/airdrops/0x${"AB".repeat(20)}` })).json()).to.deep.equal([{ ...file.entries[0], root: file.root }]);
+    expect((await serving.inject({ url: `/airdrops/0x${"AB".repeat(20)}` })).json()).to.deep.equal([
+      { ...file.entries[0], root: file.root },
+    ]);
     expect((await serving.inject({ url: `/airdrops/0x${"cd".repeat(20)}` })).json()).to.deep.equal([]);
     await serving.close();
-    expect(await build(writeAirdropFile({ ...file, total: "6" })).catch((error: Error) => error)).to.have.property("code", "CONFIG_INVALID");
+    expect(await build(writeAirdropFile({ ...file, total: "6" })).catch((error: Error) => error)).to.have.property(
+      "code",
+      "CONFIG_INVALID",
+    );
   });
 });

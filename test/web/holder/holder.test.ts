@@ -35,21 +35,31 @@ describe("A holder, by the pages' code", () => {
   const view = () => readPledges(scene.site, holder.address);
   const position = async (key: string) => (await view()).positions.rows.find((each) => each.key.startsWith(key));
   const node = async (kind = 0): Promise<Action> => (await view()).nodes[kind]?.action as Action;
-  const next = async (key: string, which: "action" | "option" = "action") => transact(holder, (await position(key))?.[which] as Action);
-  const codeOf = (attempt: Promise<unknown>) => attempt.then(() => "none", ({ code }: { code: string }) => code);
+  const next = async (key: string, which: "action" | "option" = "action") =>
+    transact(holder, (await position(key))?.[which] as Action);
+  const codeOf = (attempt: Promise<unknown>) =>
+    attempt.then(
+      () => "none",
+      ({ code }: { code: string }) => code,
+    );
   const coins = (account = holder.address) => ethers.provider.getBalance(account);
   const cos = (account = holder.address) => home.token.cos.balanceOf(account);
-  const become = (address: string): void => void (holder = holderOf(scene.site, { address, wallet: walletOf(address) }, holder.store));
+  const become = (address: string): void =>
+    void (holder = holderOf(scene.site, { address, wallet: walletOf(address) }, holder.store));
   const walletOf = (address: string): Holder["wallet"] => ({
     request: async (request) => (request.method === "eth_accounts" ? [address] : network.provider.request(request)),
   });
   const crowd = async (count: number): Promise<void> => {
-    await (await ethers.deployContract("NodeCrowdMock")).pledge(home.nodeStaking, count, { value: parseEther(`${count}`) });
+    await (
+      await ethers.deployContract("NodeCrowdMock")
+    ).pledge(home.nodeStaking, count, { value: parseEther(`${count}`) });
   };
   const credit = async (developer: string): Promise<void> => {
     const shares = { developer, developerBps: 5_000, stakersBps: 5_000, treasuryBps: 0 };
     const value = parseEther("802");
-    await home.revenueSplitter.connect(await signerAs(home.games.revenue)).credit(ZeroHash, ZeroAddress, value, shares, { value });
+    await home.revenueSplitter
+      .connect(await signerAs(home.games.revenue))
+      .credit(ZeroHash, ZeroAddress, value, shares, { value });
   };
   const fail = (wanted: string, error: object) => (method: string) => {
     if (method === wanted) throw error;
@@ -112,7 +122,9 @@ describe("A holder, by the pages' code", () => {
     await spend(holder, delegation(scene.site, validator, THOUSAND));
     await next("bond", "option");
     const { signer } = await home.validatorRegistry.operatorOf(validator);
-    await home.validatorRegistry.connect(await signerAs({ getAddress: () => home.validatorRegistry.slashing() })).slash(signer, 0, ZeroHash);
+    await home.validatorRegistry
+      .connect(await signerAs({ getAddress: () => home.validatorRegistry.slashing() }))
+      .slash(signer, 0, ZeroHash);
     expect((await view()).delegation.validators[0]).to.include({ slashedBps: 2_000n, closed: true });
     expect(await position("unbonding")).to.include({ action: undefined });
     await time.increase(15 * DAY);
@@ -132,7 +144,8 @@ describe("A holder, by the pages' code", () => {
     await next("revenue");
     await next("revenue");
     expect(await position("revenue")).to.equal(undefined);
-    for (const { action } of await owedOn(scene.site, scene.site.home, holder.address)) await transact(holder, action as Action);
+    for (const { action } of await owedOn(scene.site, scene.site.home, holder.address))
+      await transact(holder, action as Action);
     expect((await coins()) - before).to.be.closeTo(parseEther("401.6"), parseEther("0.02"));
   });
 
@@ -194,7 +207,10 @@ describe("A holder, by the pages' code", () => {
       await scene.key.request({ method, params });
       throw new Error("disconnected");
     };
-    expect([await codeOf(transact(holder, action)), await codeOf(transact(holder, action))]).to.deep.equal(["WALLET_FAILED", "STILL_OPEN"]);
+    expect([await codeOf(transact(holder, action)), await codeOf(transact(holder, action))]).to.deep.equal([
+      "WALLET_FAILED",
+      "STILL_OPEN",
+    ]);
     const states = [];
     for (let polls = 0; polls < 5; polls++) {
       states.push((await holder.journal.poll(scene.site.home, holder.journal.entries()[0]?.id ?? ""))?.state);
@@ -212,7 +228,15 @@ describe("A holder, by the pages' code", () => {
     const { assets, registry } = home.games;
     const { user } = await parts();
     await registry.connect(user).registerGame(home.record.contracts.TicTacToe?.address ?? "", 0, 100_000, "");
-    const item = { kind: 1, unique: false, bound: false, cap: 10, royaltyReceiver: ZeroAddress, royaltyBps: 0, uri: "" };
+    const item = {
+      kind: 1,
+      unique: false,
+      bound: false,
+      cap: 10,
+      royaltyReceiver: ZeroAddress,
+      royaltyBps: 0,
+      uri: "",
+    };
     const id = await assets.connect(user).defineItem.staticCall(4, item);
     await assets.connect(user).defineItem(4, item);
     await assets.connect(user).mint(holder.address, id, 3);
@@ -234,7 +258,9 @@ describe("A holder, by the pages' code", () => {
       [ZeroAddress, "NOT_A_RECEIVER"],
       [site.contracts.RollupVault, "NOT_A_RECEIVER"],
     ] as const) {
-      expect(() => parseReceiver(site, text), text).to.throw().with.property("code", code);
+      expect(() => parseReceiver(site, text), text)
+        .to.throw()
+        .with.property("code", code);
     }
   });
 });

@@ -29,7 +29,8 @@ export interface Belonging extends Unit {
   send(holder: Holder, to: string, amount: bigint | "all"): Promise<unknown>;
 }
 
-const labelOf = (amount: bigint, unit: Unit, to: string): string => `Send ${amountText(amount, unit)} to ${shortHex(to)}`;
+const labelOf = (amount: bigint, unit: Unit, to: string): string =>
+  `Send ${amountText(amount, unit)} to ${shortHex(to)}`;
 
 /** Returns an account's coins, listed tokens and items on a chain. */
 export async function belongingsOn(site: Site, chain: Chain, account: string): Promise<Found<Belonging>> {
@@ -45,7 +46,10 @@ export async function belongingsOn(site: Site, chain: Chain, account: string): P
       const payment = { chainId: chain.chainId, to, data: "0x" };
       let value = wanted === "all" ? free : wanted;
       if (paysGas && wanted === "all") {
-        const [held, { fee }] = await Promise.all([balanceOf(token, account), gasOf(chain, { ...payment, value: 1n }, account)]);
+        const [held, { fee }] = await Promise.all([
+          balanceOf(token, account),
+          gasOf(chain, { ...payment, value: 1n }, account),
+        ]);
         // Twice the fee, because the price may rise until it is signed.
         if (held > 2n * fee && held - 2n * fee < value) value = held - 2n * fee;
       }
@@ -54,13 +58,18 @@ export async function belongingsOn(site: Site, chain: Chain, account: string): P
     };
     return { key: `${chain.chainId}-${address}`, place: chain.name, symbol, decimals, amount, free, paysGas, send };
   });
-  const [held, items] = await Promise.all([Promise.all(tokens), chain === site.home ? itemsOf(site, account) : undefined]);
+  const [held, items] = await Promise.all([
+    Promise.all(tokens),
+    chain === site.home ? itemsOf(site, account) : undefined,
+  ]);
   return { rows: [...held, ...(items?.rows ?? [])], isComplete: items?.isComplete ?? true };
 }
 
 async function itemsOf(site: Site, account: string): Promise<Found<Belonging>> {
   const assets = site.contract("GameAssets", GAME_ASSETS);
-  const found = await Promise.all(["TransferSingle", "TransferBatch"].map((name) => eventsOf(site, account, name, PAGES)));
+  const found = await Promise.all(
+    ["TransferSingle", "TransferBatch"].map((name) => eventsOf(site, account, name, PAGES)),
+  );
   const ids = [...new Set(found.flatMap(({ rows }) => rows.flatMap(({ args }) => (args.ids ?? args.id) as string)))];
   const rows = await gather(ids.slice(0, MAX_ITEMS), async (id): Promise<readonly Belonging[]> => {
     const amount = await assets.read("balanceOf", [account, id]);

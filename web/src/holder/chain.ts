@@ -41,7 +41,11 @@ export async function simulate(
   method: "eth_call" | "eth_estimateGas" = "eth_call",
 ): Promise<string> {
   try {
-    return await rpc(method, { from, to, data, value: toQuantity(value) }, ...(method === "eth_call" ? ["latest"] : []));
+    return await rpc(
+      method,
+      { from, to, data, value: toQuantity(value) },
+      ...(method === "eth_call" ? ["latest"] : []),
+    );
   } catch (error) {
     if (!(error instanceof RpcError)) throw error;
     const selector = revertData(error)?.slice(0, 10);

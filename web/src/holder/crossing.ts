@@ -42,11 +42,14 @@ export interface Crossing extends Route {
 
 const gatewayOf = (chain: Chain): Contract => new Contract(chain, chain.gateway, GATEWAY);
 /** A QSC has the same functions for exchanges as a lockbox, except the one with a permit. */
-const exchangeOf = ({ chain, exchange = "" }: Token): Contract => new Contract(chain, exchange, LOCKBOX, [QSC, GATEWAY]);
+const exchangeOf = ({ chain, exchange = "" }: Token): Contract =>
+  new Contract(chain, exchange, LOCKBOX, [QSC, GATEWAY]);
 
 export function routesOf({ tokens }: Site): readonly Route[] {
   const linked = tokens.filter(({ exchange }) => exchange !== undefined);
-  return linked.flatMap((from) => linked.filter((to) => to !== from && to.symbol === from.symbol).map((to) => ({ from, to })));
+  return linked.flatMap((from) =>
+    linked.filter((to) => to !== from && to.symbol === from.symbol).map((to) => ({ from, to })),
+  );
 }
 
 export async function quote({ from, to }: Route): Promise<Quote> {
@@ -86,7 +89,10 @@ export async function checkCrossing(sender: string, crossing: Crossing): Promise
     throw new HolderError("EPOCH_OVER", `${to.chain.name} accepts no messages until its signers are renewed.`);
   }
   if (isContractHere && !isContractThere) {
-    throw new HolderError("NOT_A_RECEIVER", `The receiver is a contract that ${to.chain.name} does not have. Name another one.`);
+    throw new HolderError(
+      "NOT_A_RECEIVER",
+      `The receiver is a contract that ${to.chain.name} does not have. Name another one.`,
+    );
   }
   const counterpart = interoperableAddress(BigInt(from.chain.chainId), exchangeOf(from).address);
   const message = [ZeroHash, counterpart, concat([sender, receiver, toBeHex(amount, 12)])];
@@ -126,28 +132,43 @@ export async function crossingsOf({ site, address, journal }: Holder): Promise<F
   const indexed = await eventsOf(site, address, "Exchanged", PAGES);
   const known = indexed.rows
     .filter(({ args }) => isSameAddress(args.from, address))
-    .map(({ chainId, emitter, args }) => ({ chainId, emitter, id: `${args.sendId}`, amount: BigInt(`${args.amount}`) }));
+    .map(({ chainId, emitter, args }) => ({
+      chainId,
+      emitter,
+      id: `${args.sendId}`,
+      amount: BigInt(`${args.amount}`),
+    }));
   const all = [...new Map([...journal.entries().flatMap(sentBy), ...known].map((sent) => [sent.id, sent])).values()];
-  const rows = await gather([...all.entries()], async ([age, { chainId, emitter, id, amount }]): Promise<readonly Position[]> => {
-    const route = routesOf(site).find(
-      ({ from, to }) =>
-        from.chain.chainId === chainId && isSameAddress(from.exchange, emitter) && to.chain.chainId === Number(dataSlice(id, 8, 16)),
-    );
-    if (route === undefined) return [];
-    const { isFinished, ...progress } = await progressOf(route, id);
-    const title = `${amountText(amount, route.from)} to ${route.to.chain.name}`;
-    return isFinished && age >= SHOWN ? [] : [{ key: id, title, link: `/explorer/messages/${id}`, ...progress }];
-  });
+  const rows = await gather(
+    [...all.entries()],
+    async ([age, { chainId, emitter, id, amount }]): Promise<readonly Position[]> => {
+      const route = routesOf(site).find(
+        ({ from, to }) =>
+          from.chain.chainId === chainId &&
+          isSameAddress(from.exchange, emitter) &&
+          to.chain.chainId === Number(dataSlice(id, 8, 16)),
+      );
+      if (route === undefined) return [];
+      const { isFinished, ...progress } = await progressOf(route, id);
+      const title = `${amountText(amount, route.from)} to ${route.to.chain.name}`;
+      return isFinished && age >= SHOWN ? [] : [{ key: id, title, link: `/explorer/messages/${id}`, ...progress }];
+    },
+  );
   return { rows, isComplete: indexed.isComplete };
 }
 
 /** Reads an exchange's state from the chains. */
-export async function progressOf({ from, to }: Route, id: string): Promise<Pick<Position, "state" | "action"> & { readonly isFinished?: true }> {
+export async function progressOf(
+  { from, to }: Route,
+  id: string,
+): Promise<Pick<Position, "state" | "action"> & { readonly isFinished?: true }> {
   const status = await gatewayOf(from.chain).read("statusOf", [id]);
   if (status === SUCCEEDED) return { state: "Arrived.", isFinished: true };
   if (status === UNKNOWN) return { state: `${from.chain.name} does not show it now.` };
   if (status === PENDING) {
-    const { inSeq, paused } = await gatewayOf(to.chain).read<{ inSeq: bigint; paused: boolean }>("laneState", [from.chain.chainId]);
+    const { inSeq, paused } = await gatewayOf(to.chain).read<{ inSeq: bigint; paused: boolean }>("laneState", [
+      from.chain.chainId,
+    ]);
     if (inSeq >= messageIdSeq(id)) return { state: "Delivered. The result is on its way back." };
     return { state: paused ? "It waits: messages are paused." : "On its way: the validators sign and deliver it." };
   }

@@ -61,14 +61,26 @@ export function delegation(site: Site, validator: string, amount: bigint): Spend
 }
 
 /** Returns an account's bonds, their rewards, and the bonds that it is taking back. */
-export function delegationsOf(site: Site, offer: DelegationOffer, account: string, now: bigint): Promise<readonly Position[]> {
+export function delegationsOf(
+  site: Site,
+  offer: DelegationOffer,
+  account: string,
+  now: bigint,
+): Promise<readonly Position[]> {
   const contract = contractOf(site);
   const cos = (amount: bigint): string => amountText(amount, site.cos);
   return gather(offer.validators, async ({ address, hasSeat, commissionBps, slashedBps }) => {
-    const [shares, bond, reward, unbondings] = await contract.read<readonly [bigint, bigint, bigint, bigint]>("positionOf", [address, account]);
+    const [shares, bond, reward, unbondings] = await contract.read<readonly [bigint, bigint, bigint, bigint]>(
+      "positionOf",
+      [address, account],
+    );
     const slashed = slashedBps === 0n ? "" : `This validator was slashed by ${percentText(slashedBps)} in all. `;
     const leaving = await gather(upTo(unbondings), async (id): Promise<readonly Position[]> => {
-      const [, amount, until] = await contract.read<readonly [bigint, bigint, bigint]>("unbondingOf", [address, account, id]);
+      const [, amount, until] = await contract.read<readonly [bigint, bigint, bigint]>("unbondingOf", [
+        address,
+        account,
+        id,
+      ]);
       if (amount === 0n) return [];
       const action = { label: `Withdraw ${cos(amount)}`, call: contract.call("withdraw", [address, id, account]) };
       const waiting = `It can still be slashed, and is free on ${momentText(until)}.`;
@@ -83,13 +95,16 @@ export function delegationsOf(site: Site, offer: DelegationOffer, account: strin
       ];
     });
     if (shares === 0n && reward === 0n) return leaving;
-    const earning = hasSeat ? `It earns, less ${percentText(commissionBps)} commission.` : "It earns nothing: the validator has no seat.";
+    const earning = hasSeat
+      ? `It earns, less ${percentText(commissionBps)} commission.`
+      : "It earns nothing: the validator has no seat.";
     const label = `Undelegate, and wait ${durationText(offer.unbondingSeconds)}`;
     const bonded: Position = {
       key: `bond-${address}`,
       title: `${shares === 0n ? "Reward" : cos(bond)} with validator ${shortHex(address)}`,
       state: shares === 0n ? "Earned before you left." : slashed + earning,
-      action: reward === 0n ? undefined : { label: `Claim ${cos(reward)}`, call: contract.call("claim", [address, account]) },
+      action:
+        reward === 0n ? undefined : { label: `Claim ${cos(reward)}`, call: contract.call("claim", [address, account]) },
       option: shares === 0n ? undefined : { label, call: contract.call("undelegate", [address, shares]) },
     };
     return [bonded, ...leaving];

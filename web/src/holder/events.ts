@@ -59,7 +59,9 @@ export async function crossingSeconds(site: Site, source: number, target: number
     timeOf(site.chain(source)),
   ]);
   const times = rows
-    .filter((message) => message.source === source && message.target === target && message.sent.time > now - DAY_SECONDS)
+    .filter(
+      (message) => message.source === source && message.target === target && message.sent.time > now - DAY_SECONDS,
+    )
     .flatMap(({ sent, delivered }) => (delivered === undefined ? [] : [Math.max(1, delivered.time - sent.time)]));
   const median = times.sort((a, b) => a - b)[times.length >> 1];
   return median === undefined ? undefined : BigInt(median);

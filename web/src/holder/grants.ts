@@ -33,13 +33,17 @@ export function vestingsOf(site: Site, account: string, now: bigint): Promise<re
 
 /** Returns an account's unclaimed entries in the airdrop lists that the server has. */
 export async function airdropsOf(site: Site, account: string, now: bigint): Promise<readonly Position[]> {
-  const listed = await ask<readonly (AirdropFileEntry & { readonly root: string })[]>(site.server, `/airdrops/${account}`);
+  const listed = await ask<readonly (AirdropFileEntry & { readonly root: string })[]>(
+    site.server,
+    `/airdrops/${account}`,
+  );
   if (listed.length === 0) return [];
   const contract = site.contract("MerkleAirdrop", MERKLE_AIRDROP);
   return gather(upTo(await contract.read("roundCount")), async (round) => {
     const [root, , start, end] = await contract.read<readonly [string, bigint, bigint, bigint]>("roundOf", [round]);
     const entry = listed.find((each) => each.root === root);
-    if (entry === undefined || now >= end || (await contract.read<boolean>("isClaimed", [round, entry.index]))) return [];
+    if (entry === undefined || now >= end || (await contract.read<boolean>("isClaimed", [round, entry.index])))
+      return [];
     const amount = amountText(BigInt(entry.amount), site.cos);
     const call = contract.call("claim", [round, entry.index, entry.amount, entry.proof]);
     return [

@@ -25,15 +25,18 @@ export async function historyOf(holder: Holder): Promise<readonly HistoryRow[]> 
     const label = entries.find((entry) => entry.hash === hash)?.label ?? [...new Set(words)].join(", ");
     return { hash, label, state: "done", place: placeOf(chainId), seconds: BigInt(time) };
   });
-  const own = entries.slice(0, OWN).flatMap(({ hash, label, state, chainId }) =>
-    hash === undefined || byHash.has(hash) ? [] : [{ hash, label, state, place: placeOf(chainId) }],
-  );
+  const own = entries
+    .slice(0, OWN)
+    .flatMap(({ hash, label, state, chainId }) =>
+      hash === undefined || byHash.has(hash) ? [] : [{ hash, label, state, place: placeOf(chainId) }],
+    );
   return [...own, ...indexed];
 }
 
 /** Leaves out the other party: thieves send dust from look-alike addresses, to be copied from a history. */
 function eventText({ site, address }: Holder, { chainId, emitter, name, args }: IndexedEvent): string {
   const token = site.tokens.find((each) => each.chain.chainId === chainId && isSameAddress(emitter, each.address));
-  if (name !== "Transfer" || token === undefined) return name.replace(/\B[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
+  if (name !== "Transfer" || token === undefined)
+    return name.replace(/\B[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
   return `${isSameAddress(args.to, address) ? "Received" : "Sent"} ${amountText(BigInt(`${args.value}`), token)}`;
 }

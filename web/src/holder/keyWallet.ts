@@ -54,7 +54,16 @@ async function send({ rpc, chainId }: Chain, owner: Owner, { to, data, value, ga
   if (BigInt(gas) * BigInt(gasPrice) > MAX_FEE_WEI) {
     throw new HolderError("GAS_TOO_DEAR", "Gas is unusually expensive now. Nothing was sent: try again later.");
   }
-  const transaction = Transaction.from({ type: 0, chainId, nonce: Number(count), gasPrice, gasLimit: gas, to, data, value });
+  const transaction = Transaction.from({
+    type: 0,
+    chainId,
+    nonce: Number(count),
+    gasPrice,
+    gasLimit: gas,
+    to,
+    data,
+    value,
+  });
   transaction.signature = await sign(owner, transaction.unsignedHash);
   await rpc("eth_sendRawTransaction", transaction.serialized).catch((cause: unknown) => {
     // Without an answer it may have arrived: its hash will show.

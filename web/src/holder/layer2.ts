@@ -57,13 +57,18 @@ export async function requireKey(site: Site, account: string): Promise<void> {
   throw new HolderError("NOT_A_RECEIVER", "That account is a contract, which cannot sign on layer 2.");
 }
 
-export const depositFee = (site: Site): Promise<bigint> => new Contract(site.home, site.network.rollup, ROLLUP).read("depositPrice");
+export const depositFee = (site: Site): Promise<bigint> =>
+  new Contract(site.home, site.network.rollup, ROLLUP).read("depositPrice");
 
 /** Deposits to the holder's own account. @param fee The fee that was shown. */
 export async function deposit(holder: Holder, token: Token, amount: bigint, fee: bigint): Promise<void> {
   const { site, address } = holder;
   const asset = token.asset as number;
-  const [accounts, held] = await Promise.all([accountsOf(site, address), balanceOf(token, address), requireKey(site, address)]);
+  const [accounts, held] = await Promise.all([
+    accountsOf(site, address),
+    balanceOf(token, address),
+    requireKey(site, address),
+  ]);
   requireFunds(held, amount, token, site.home.name);
   const [first] = accounts;
   // A deposit that names no balance would open a second account.
@@ -88,7 +93,11 @@ export async function takeFrom({ site, address }: Holder, token: Token, amount: 
 }
 
 /** Sends an amount in parts. If a later one fails, the error says what has gone: it must not be sent again. */
-export async function inParts(parts: readonly Balance[], unit: Unit, send: (part: Balance) => Promise<unknown>): Promise<void> {
+export async function inParts(
+  parts: readonly Balance[],
+  unit: Unit,
+  send: (part: Balance) => Promise<unknown>,
+): Promise<void> {
   for (const [count, part] of parts.entries()) {
     await send(part).catch((cause: unknown) => {
       if (count === 0) throw cause;
@@ -119,8 +128,13 @@ export async function inTransit(holder: Holder): Promise<readonly Position[]> {
   const exits = await gather(leaves, async (exit) => {
     if (exit.kind !== "Exit" && exit.kind !== "ItemExit") return [];
     if (await vault.read<boolean>("isClaimed", [exit.index])) return [];
-    const amount = exit.kind === "Exit" ? amountText(exit.amount, unitOf(site, exit.asset)) : `${exit.amount} × ${itemName(exit.id)}`;
-    return [{ key: `exit-${exit.index}`, title: `${amount} from Layer 2`, ...(await exitState(holder, exit.index, amount)) }];
+    const amount =
+      exit.kind === "Exit"
+        ? amountText(exit.amount, unitOf(site, exit.asset))
+        : `${exit.amount} × ${itemName(exit.id)}`;
+    return [
+      { key: `exit-${exit.index}`, title: `${amount} from Layer 2`, ...(await exitState(holder, exit.index, amount)) },
+    ];
   });
   return [...deposits, ...exits];
 }
@@ -128,7 +142,11 @@ export async function inTransit(holder: Holder): Promise<readonly Position[]> {
 const unitOf = ({ tokens }: Site, asset: number): Unit =>
   tokens.find((token) => token.asset === asset) ?? { symbol: `units of asset ${asset}`, decimals: 0 };
 
-async function exitState({ site, store }: Holder, leaf: number, amount: string): Promise<Omit<Position, "key" | "title">> {
+async function exitState(
+  { site, store }: Holder,
+  leaf: number,
+  amount: string,
+): Promise<Omit<Position, "key" | "title">> {
   const api = sequencerOf(site);
   const final = await api.proof(leaf, "final");
   if (final !== undefined) {
@@ -138,8 +156,12 @@ async function exitState({ site, store }: Holder, leaf: number, amount: string):
   // Proofs are of the newest batch: the first one seen gives the date.
   const key = `exit:${site.network.id}:${leaf}`;
   const postedAt = store.getItem(key) ?? (await api.proof(leaf, "posted"))?.batch.postedAt;
-  if (postedAt === undefined) return { state: `It waits for the next batch to ${site.home.name}; then its date stands here.` };
+  if (postedAt === undefined)
+    return { state: `It waits for the next batch to ${site.home.name}; then its date stands here.` };
   store.setItem(key, `${postedAt}`);
   const [from, until] = [BigInt(postedAt), BigInt(postedAt) + BigInt(site.network.challengeSeconds)];
-  return { state: `Its batch can still be proven false. You can claim it by ${momentText(until)}.`, lock: { from, until } };
+  return {
+    state: `Its batch can still be proven false. You can claim it by ${momentText(until)}.`,
+    lock: { from, until },
+  };
 }

@@ -4,7 +4,17 @@ import type { Belonging } from "./belongings";
 import type { Found } from "./events";
 import { HolderError } from "./holderError";
 import { itemName } from "./itemName";
-import { accountsOf, balancesIn, inParts, ledgerAccount, requireKey, sequencerOf, takeFrom, totalOf, type Balance } from "./layer2";
+import {
+  accountsOf,
+  balancesIn,
+  inParts,
+  ledgerAccount,
+  requireKey,
+  sequencerOf,
+  takeFrom,
+  totalOf,
+  type Balance,
+} from "./layer2";
 import type { Site, Token } from "./site";
 import type { Holder } from "./transact";
 
@@ -18,11 +28,14 @@ export async function belongingsOnLayer2(site: Site, account: string): Promise<F
     .map((token): Belonging => {
       const { symbol, decimals, asset } = token;
       const amount = totalOf(balancesIn(accounts, asset));
-      const send: Belonging["send"] = (holder, to, wanted) => pay(holder, token, to, wanted === "all" ? amount : wanted);
+      const send: Belonging["send"] = (holder, to, wanted) =>
+        pay(holder, token, to, wanted === "all" ? amount : wanted);
       return { key: `asset-${asset}`, place, symbol, decimals, amount, free: amount, send };
     });
   const pages = await Promise.all(accounts.map(({ index }) => sequencerOf(site).itemsOf(index)));
-  const items = pages.flatMap(({ leaves }) => leaves.filter((leaf) => leaf.kind === "Item")).filter(({ amount }) => amount > 0n);
+  const items = pages
+    .flatMap(({ leaves }) => leaves.filter((leaf) => leaf.kind === "Item"))
+    .filter(({ amount }) => amount > 0n);
   return { rows: [...tokens, ...items.map(itemOf)], isComplete: pages.every(({ next }) => next === undefined) };
 }
 
@@ -47,7 +60,8 @@ function itemOf(item: LeafNamed<"Item">): Belonging {
   const { index, id, amount } = item;
   const send: Belonging["send"] = async (holder, owner, wanted) => {
     const [[to]] = await Promise.all([accountsOf(holder.site, owner), requireKey(holder.site, owner)]);
-    if (to === undefined) throw new HolderError("NO_ACCOUNT", "The receiver has no account on layer 2. Send a coin first.");
+    if (to === undefined)
+      throw new HolderError("NO_ACCOUNT", "The receiver has no account on layer 2. Send a coin first.");
     const client = await ledgerAccount(holder, item.account);
     return client.transferItem(item, { index: to.index, owner }, wanted === "all" ? amount : wanted);
   };

@@ -7,12 +7,21 @@ import type { Holder } from "./transact";
  * Sends all that an account has in one place to another account, and returns what stays behind, in words. The coin for
  * gas goes last, and stays while anything else may: nothing could follow without it.
  */
-export async function moveAll(from: Holder, to: string, { rows, isComplete }: Found<Belonging>): Promise<readonly string[]> {
+export async function moveAll(
+  from: Holder,
+  to: string,
+  { rows, isComplete }: Found<Belonging>,
+): Promise<readonly string[]> {
   const left = isComplete ? [] : ["any items that cannot be listed now"];
   const held = rows.filter(({ amount }) => amount > 0n);
   for (const each of [...held.filter(({ paysGas }) => !paysGas), ...held.filter(({ paysGas }) => paysGas)]) {
     const stays = each.free === 0n || (each.paysGas && left.length > 0);
-    const moved = stays ? 0n : await each.send(from, to, "all").then(() => each.free, () => 0n);
+    const moved = stays
+      ? 0n
+      : await each.send(from, to, "all").then(
+          () => each.free,
+          () => 0n,
+        );
     if (moved < each.amount) left.push(`${amountText(each.amount - moved, each)} on ${each.place}`);
   }
   return left;

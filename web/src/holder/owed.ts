@@ -28,7 +28,10 @@ export async function owedOn(site: Site, chain: Chain, account: string): Promise
       const payer = new Contract(chain, address, ROLLUP_VAULT);
       const amount = await payer.read("owed", [account, token.address]);
       const title = `${amountText(amount, token)} on ${chain.name}`;
-      const action = { label: `Withdraw ${amountText(amount, token)}`, call: payer.call("withdraw", [token.address, account]) };
+      const action = {
+        label: `Withdraw ${amountText(amount, token)}`,
+        call: payer.call("withdraw", [token.address, account]),
+      };
       return amount === 0n ? [] : [{ key: `${chain.chainId}-${address}-${token.address}`, title, state, action }];
     }),
   );
@@ -42,6 +45,8 @@ async function owedItems(site: Site, account: string): Promise<readonly Position
     const amount = await vault.read("owedItems", [account, id]);
     const title = `${amount} × ${itemName(id)}`;
     const action = { label: `Withdraw ${title}`, call: vault.call("withdrawOwedItems", [id, account]) };
-    return amount === 0n ? [] : [{ key: `owed-${id}`, title, state: "From layer 2: the transfer did not reach you.", action }];
+    return amount === 0n
+      ? []
+      : [{ key: `owed-${id}`, title, state: "From layer 2: the transfer did not reach you.", action }];
   });
 }

@@ -47,7 +47,8 @@ export async function readPool(site: Site, kind: Pool["kind"], now: bigint): Pro
 export const dailyStream = ({ now, fundedUntil, rate }: Pool): bigint => (now < fundedUntil ? rate * DAY_SECONDS : 0n);
 
 /** Returns the COS that a new position would earn a day while no other one begins or ends. */
-export const dailyReward = (pool: Pool, weight: bigint): bigint => (dailyStream(pool) * weight) / (pool.weight + weight);
+export const dailyReward = (pool: Pool, weight: bigint): bigint =>
+  (dailyStream(pool) * weight) / (pool.weight + weight);
 
 export interface NodeOffer {
   readonly name: string;

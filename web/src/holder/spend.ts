@@ -69,7 +69,9 @@ async function signPermit(holder: Holder, token: Token, spender: string, value: 
       isContract(chain, owner),
     ]);
     const place = [toBeHex(chain.chainId, 32), toBeHex(token.address, 32)];
-    const version = VERSIONS.find((each) => keccak256(concat([id(DOMAIN), id(name), id(each), ...place])) === separator);
+    const version = VERSIONS.find(
+      (each) => keccak256(concat([id(DOMAIN), id(name), id(each), ...place])) === separator,
+    );
     if (version === undefined || hasNoKey) return undefined;
     const deadline = now + PERMIT_SECONDS;
     const signature = await signTyped(holder, chain, {

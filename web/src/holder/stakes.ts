@@ -41,12 +41,18 @@ async function numbersOf(site: Site, { kind, contract }: Pool, account: string):
     last > NEWEST
       ? await eventsOf(site, account, kind === "node" ? "NodePledged" : "Pledged", PAGES)
       : { rows: [], isComplete: true };
-  const candidates = [...upTo(NEWEST).map((back) => last - back), ...older.rows.map(({ args }) => BigInt(`${args.position}`))];
-  const rows = await gather([...new Set(candidates)].filter((number) => number > 0n && number <= last), async (number) => {
-    // The owner is the part of a span that never changes.
-    const { owner } = await site.constant<Pick<Span, "owner">>(contract, "spanOf", [number]);
-    return isSameAddress(owner, account) ? [number] : [];
-  });
+  const candidates = [
+    ...upTo(NEWEST).map((back) => last - back),
+    ...older.rows.map(({ args }) => BigInt(`${args.position}`)),
+  ];
+  const rows = await gather(
+    [...new Set(candidates)].filter((number) => number > 0n && number <= last),
+    async (number) => {
+      // The owner is the part of a span that never changes.
+      const { owner } = await site.constant<Pick<Span, "owner">>(contract, "spanOf", [number]);
+      return isSameAddress(owner, account) ? [number] : [];
+    },
+  );
   return { rows, isComplete: older.isComplete };
 }
 
@@ -131,7 +137,13 @@ function revenueOf(site: Site, pool: Pool, account: string, numbers: readonly bi
       if (due.code === "NothingOwed") return [];
       if (due.code !== "EpochsOpen") return [{ ...names, state: `It cannot be paid now. ${due.message}` }];
       const call = splitter.call("closeEpoch", [index, token.address, WEEKS_AT_ONCE]);
-      return [{ ...names, state: "Your share shows once past weeks are settled.", action: { label: "Settle past weeks", call } }];
+      return [
+        {
+          ...names,
+          state: "Your share shows once past weeks are settled.",
+          action: { label: "Settle past weeks", call },
+        },
+      ];
     });
   });
 }

@@ -37,7 +37,10 @@ export function requireFunds(held: bigint, needed: bigint, unit: Unit, place: st
 
 /** Returns the gas limit of a call, and the most that it costs now. Throws Reverted. */
 export async function gasOf(chain: Chain, call: Call, from: string): Promise<{ gas: bigint; fee: bigint }> {
-  const [estimate, price] = await Promise.all([simulate(chain, call, from, "eth_estimateGas"), chain.rpc("eth_gasPrice")]);
+  const [estimate, price] = await Promise.all([
+    simulate(chain, call, from, "eth_estimateGas"),
+    chain.rpc("eth_gasPrice"),
+  ]);
   const gas = BigInt(estimate) === PAYMENT_GAS ? PAYMENT_GAS : withGasMargin(BigInt(estimate));
   return { gas, fee: gas * BigInt(price) };
 }
@@ -65,11 +68,16 @@ export async function transact(holder: Holder, { label, call }: Action): Promise
   const entry = await outcomeOf(journal, chain, journal.put({ ...asked, state: "sent", hash }));
   if (entry?.state === "done") return entry;
   if (entry?.state !== "failed") {
-    throw new HolderError("REPLACED", "This transaction was replaced or given up. Your wallet shows what became of it.");
+    throw new HolderError(
+      "REPLACED",
+      "This transaction was replaced or given up. Your wallet shows what became of it.",
+    );
   }
   // A receipt has no reason; the same call usually fails for it again.
   const reason = await simulate(chain, call, from).catch((error: unknown) => error);
-  throw reason instanceof Reverted ? reason : new HolderError("FAILED", "The transaction failed. It cost only its gas.");
+  throw reason instanceof Reverted
+    ? reason
+    : new HolderError("FAILED", "The transaction failed. It cost only its gas.");
 }
 
 async function outcomeOf(journal: Journal, chain: Chain, sent: Entry): Promise<Entry | undefined> {

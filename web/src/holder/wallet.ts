@@ -78,7 +78,12 @@ async function switchChain(wallet: Wallet, { chainId: id, name, coin, walletRpc 
   } catch (error) {
     if ((error as HolderError).code !== "CHAIN_NOT_ADDED") throw error;
     const nativeCurrency = { name: coin, symbol: coin, decimals: 18 };
-    await askWallet(wallet, "wallet_addEthereumChain", { chainId, chainName: name, nativeCurrency, rpcUrls: [walletRpc] });
+    await askWallet(wallet, "wallet_addEthereumChain", {
+      chainId,
+      chainName: name,
+      nativeCurrency,
+      rpcUrls: [walletRpc],
+    });
     await askWallet(wallet, "wallet_switchEthereumChain", { chainId });
   }
 }
@@ -90,7 +95,12 @@ export const typedFields = (fields: Readonly<Record<string, string>>) =>
 /** Asks for a signature of data with one type, whose domain has name, version, chain and contract. */
 export async function signTyped(account: WalletAccount, chain: Chain, data: TypedData): Promise<string> {
   await prepareWallet(account, chain);
-  const EIP712Domain = typedFields({ name: "string", version: "string", chainId: "uint256", verifyingContract: "address" });
+  const EIP712Domain = typedFields({
+    name: "string",
+    version: "string",
+    chainId: "uint256",
+    verifyingContract: "address",
+  });
   const whole = {
     domain: { ...data.domain, chainId: chain.chainId },
     types: { EIP712Domain, ...data.types },

@@ -26,7 +26,8 @@ export interface ReadyNetwork {
 }
 
 /** Estimates the chains' Unix seconds by this device's clock. */
-export const chainSeconds = ({ secondsAhead = 0 }: ReadyNetwork): number => Math.floor(Date.now() / 1_000) + secondsAhead;
+export const chainSeconds = ({ secondsAhead = 0 }: ReadyNetwork): number =>
+  Math.floor(Date.now() / 1_000) + secondsAhead;
 
 export interface StartingNetwork {
   readonly state: "starting";

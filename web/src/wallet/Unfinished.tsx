@@ -42,7 +42,11 @@ export function Unfinished({ holder: { journal, site } }: { readonly holder: Hol
       {shown.value.map((entry) => (
         <p key={entry.id} class="note">
           {entry.label}: {ENTRY_STATES[entry.state]} <code>{entry.hash}</code>{" "}
-          {isOpen(entry) && <button class="plain" onClick={() => forget(entry.id)}>Stop waiting</button>}
+          {isOpen(entry) && (
+            <button class="plain" onClick={() => forget(entry.id)}>
+              Stop waiting
+            </button>
+          )}
         </p>
       ))}
     </div>

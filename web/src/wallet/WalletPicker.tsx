@@ -21,7 +21,9 @@ export function WalletPicker({ site }: { readonly site: Site }) {
         <p class="muted row">
           This browser has no wallet. On a phone, open this page in:
           {Object.entries(phoneLinks(location)).map(([name, href]) => (
-            <a key={name} href={href}>{name}</a>
+            <a key={name} href={href}>
+              {name}
+            </a>
           ))}
         </p>
       )}

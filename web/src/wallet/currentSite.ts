@@ -10,6 +10,7 @@ let known: { readonly identity: string; readonly site: Site } | undefined;
 export const currentSite = computed(() => {
   const network = readyNetwork();
   if (network?.holders === undefined) return undefined;
-  if (known?.identity !== identity.value) known = { identity: identity.value, site: new Site(server, network, network.holders) };
+  if (known?.identity !== identity.value)
+    known = { identity: identity.value, site: new Site(server, network, network.holders) };
   return known.site;
 });

@@ -12,5 +12,8 @@ export async function explain(error: unknown): Promise<string> {
   }
   if (error instanceof HolderError) return error.message;
   if (error instanceof RpcError) return `The blockchain’s server refuses: ${error.message.slice(0, 200)}`;
-  return import("../words").then(({ inWords }) => inWords(error), () => SILENT);
+  return import("../words").then(
+    ({ inWords }) => inWords(error),
+    () => SILENT,
+  );
 }

@@ -36,7 +36,11 @@ export function useAction(): ActionState {
 }
 
 export function Failure({ problem }: { readonly problem: string | undefined }) {
-  return problem === undefined ? null : <p class="problem" role="alert">{problem}</p>;
+  return problem === undefined ? null : (
+    <p class="problem" role="alert">
+      {problem}
+    </p>
+  );
 }
 
 interface ActionProps {
@@ -60,7 +64,12 @@ export function ActionForm({ label, action, look, children }: ActionProps) {
     >
       {children}
       {/* The second click of a double click would meet the next action, if the first one was fast. */}
-      <button class={look} aria-disabled={isBusy} aria-busy={isBusy} onClick={(event) => event.detail > 1 && event.preventDefault()}>
+      <button
+        class={look}
+        aria-disabled={isBusy}
+        aria-busy={isBusy}
+        onClick={(event) => event.detail > 1 && event.preventDefault()}
+      >
         {label}
       </button>
       <Failure problem={problem} />

@@ -39,13 +39,19 @@ export function walletChoices(site: Site): readonly WalletChoice[] {
   const keys = () => import("./pageKeys");
   return [
     ...installedWallets(),
-    ...(hasGuest() ? [{ id: "guest", name: "My player’s key", open: async () => (await keys()).guestWallet(site) }] : []),
+    ...(hasGuest()
+      ? [{ id: "guest", name: "My player’s key", open: async () => (await keys()).guestWallet(site) }]
+      : []),
     ...(site.isLocal ? [{ id: "test", name: "Test wallet", open: async () => (await keys()).testWallet(site) }] : []),
   ];
 }
 
 /** Returns links that open a page in the browsers of wallets on a phone, by the wallet's name. */
-export function phoneLinks({ href, host, pathname }: Pick<URL, "href" | "host" | "pathname">): Readonly<Record<string, string>> {
+export function phoneLinks({
+  href,
+  host,
+  pathname,
+}: Pick<URL, "href" | "host" | "pathname">): Readonly<Record<string, string>> {
   return {
     MetaMask: `https://metamask.app.link/dapp/${host}${pathname}`,
     "Trust Wallet": `https://link.trustwallet.com/open_url?coin_id=20000714&url=${encodeURIComponent(href)}`,

@@ -29,7 +29,8 @@ export function BridgePage() {
 /** Returns all ways by their names. */
 function waysOf(site: Site): ReadonlyMap<string, Way> {
   const ways = new Map<string, Way>();
-  for (const { from, to } of routesOf(site)) ways.set(`${from.symbol}: ${from.chain.name} → ${to.chain.name}`, { from, to });
+  for (const { from, to } of routesOf(site))
+    ways.set(`${from.symbol}: ${from.chain.name} → ${to.chain.name}`, { from, to });
   for (const token of site.tokens.filter(({ asset }) => asset !== undefined)) {
     ways.set(`${token.symbol}: ${site.home.name} → Layer 2`, { token, isExit: false });
     ways.set(`${token.symbol}: Layer 2 → ${site.home.name}`, { token, isExit: true });
@@ -44,11 +45,19 @@ function Bridge({ site, holder }: HolderProps) {
   return (
     <div class="two">
       <section class="panel" aria-label="Send">
-        <SelectField label="What, and where to" value={chosen} options={[...ways.keys()].sort().map((name) => [name, name])} />
+        <SelectField
+          label="What, and where to"
+          value={chosen}
+          options={[...ways.keys()].sort().map((name) => [name, name])}
+        />
         {"from" in way ? (
           <CrossingForm key={chosen.value} site={site} holder={holder} route={way} typed={typed} />
         ) : (
-          <Lazy key={chosen.value} load={async () => (await layer2()).Layer2Form} props={{ site, holder, typed, ...way }} />
+          <Lazy
+            key={chosen.value}
+            load={async () => (await layer2()).Layer2Form}
+            props={{ site, holder, typed, ...way }}
+          />
         )}
       </section>
       {holder && (
@@ -62,7 +71,12 @@ function Bridge({ site, holder }: HolderProps) {
   );
 }
 
-function CrossingForm({ site, holder, route, typed }: HolderProps & { readonly route: Route; readonly typed: Signal<string> }) {
+function CrossingForm({
+  site,
+  holder,
+  route,
+  typed,
+}: HolderProps & { readonly route: Route; readonly typed: Signal<string> }) {
   const { from, to } = route;
   const receiver = useSignal("");
   const reading = useReading(() => Promise.all([quote(route), holder && balanceOf(from, holder.address)]));
@@ -75,7 +89,10 @@ function CrossingForm({ site, holder, route, typed }: HolderProps & { readonly r
   };
   const valid = ifValid(crossing);
   const verdict = useReading(
-    async () => holder && valid && checkCrossing(holder.address, valid).then(() => "Tried on both chains: it will arrive.", explain),
+    async () =>
+      holder &&
+      valid &&
+      checkCrossing(holder.address, valid).then(() => "Tried on both chains: it will arrive.", explain),
     `${valid?.receiver} ${valid?.amount} ${valid?.fee}`,
   );
   const action = async (): Promise<void> => {
@@ -83,8 +100,17 @@ function CrossingForm({ site, holder, route, typed }: HolderProps & { readonly r
     if (path.value === "/bridge") go(`/explorer/messages/${id}`);
   };
   return (
-    <ActionForm look="primary" label={`Send ${valid ? amountText(valid.amount, from) : from.symbol} to ${to.chain.name}`} action={action}>
-      <TextField isAmount label="Amount" value={typed} placeholder={held === undefined ? "" : `You have ${amountText(held, from)}`} />
+    <ActionForm
+      look="primary"
+      label={`Send ${valid ? amountText(valid.amount, from) : from.symbol} to ${to.chain.name}`}
+      action={action}
+    >
+      <TextField
+        isAmount
+        label="Amount"
+        value={typed}
+        placeholder={held === undefined ? "" : `You have ${amountText(held, from)}`}
+      />
       <TextField label="Receiver" value={receiver} placeholder="Your own address" />
       <Terms
         of={{
@@ -111,7 +137,8 @@ function Crossings({ holder }: { readonly holder: Holder }) {
       <Positions holder={holder} rows={rows ?? []} />
       {isComplete === false && (
         <p class="note">
-          Older transfers, and those from other browsers, may be missing: <a href={`/explorer/addresses/${holder.address}`}>see all</a>.
+          Older transfers, and those from other browsers, may be missing:{" "}
+          <a href={`/explorer/addresses/${holder.address}`}>see all</a>.
         </p>
       )}
     </>

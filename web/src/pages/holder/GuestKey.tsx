@@ -25,11 +25,18 @@ export function GuestKey({ holder }: HolderProps) {
         <>
           <div class="panel sheet">
             <h3>Recovery sheet for {location.host}</h3>
-            <p><code>{guest.address}</code></p>
+            <p>
+              <code>{guest.address}</code>
+            </p>
             <ol class="word-list">
-              {words.value.split(" ").map((word, index) => <li key={index}>{word}</li>)}
+              {words.value.split(" ").map((word, index) => (
+                <li key={index}>{word}</li>
+              ))}
             </ol>
-            <p>Whoever has these words has your coins. To come back, type them in at {location.origin}/coins, or into a wallet.</p>
+            <p>
+              Whoever has these words has your coins. To come back, type them in at {location.origin}/coins, or into a
+              wallet.
+            </p>
           </div>
           <div class="row">
             <button onClick={() => print()}>Print</button>
@@ -43,8 +50,8 @@ export function GuestKey({ holder }: HolderProps) {
       ) : (
         <ActionForm look="primary" label="Move everything to this wallet" action={() => move(guest, holder)}>
           <p>
-            This sends your player’s coins, tokens and items to <code>{holder.address}</code>. Pledges, stakes at tables and payouts on
-            their way stay with the key, so keep its words. The games on this site go on using the key.
+            This sends your player’s coins, tokens and items to <code>{holder.address}</code>. Pledges, stakes at tables
+            and payouts on their way stay with the key, so keep its words. The games on this site go on using the key.
           </p>
         </ActionForm>
       )}
@@ -56,11 +63,21 @@ async function move(guest: PagePlayer, { site, address: to }: Holder): Promise<s
   const { address } = guest;
   // One prompt for all signatures.
   const secret = await guest.unlock();
-  const from = holderOf(site, { address, wallet: keyWallet(site, { address, unlock: async () => secret }) }, localStorage);
+  const from = holderOf(
+    site,
+    { address, wallet: keyWallet(site, { address, unlock: async () => secret }) },
+    localStorage,
+  );
   const moves = placesOf(site).map(({ name, read }) =>
-    read(address).then((found) => moveAll(from, to, found), () => [`all on ${name}, which does not answer`]),
+    read(address).then(
+      (found) => moveAll(from, to, found),
+      () => [`all on ${name}, which does not answer`],
+    ),
   );
   const left = (await Promise.all(moves)).flat();
   if (left.length === 0) return "Everything has moved";
-  throw new HolderError("LEFT_BEHIND", `Your player’s key still has ${left.join("; ")}. Connect it and send these singly, to see why.`);
+  throw new HolderError(
+    "LEFT_BEHIND",
+    `Your player’s key still has ${left.join("; ")}. Connect it and send these singly, to see why.`,
+  );
 }

@@ -16,7 +16,9 @@ export function History({ holder }: { readonly holder: Holder }) {
               <a href={`/explorer/transactions/${hash}`}>{label}</a>
               {state !== "done" && `: ${ENTRY_STATES[state]}`}
             </span>
-            <span class="muted">{place}, {seconds === undefined ? "from this browser" : momentText(seconds)}</span>
+            <span class="muted">
+              {place}, {seconds === undefined ? "from this browser" : momentText(seconds)}
+            </span>
           </li>
         ))}
       </ul>

@@ -75,7 +75,9 @@ function Account({ holder: { site, address } }: { readonly holder: Holder }) {
       <div class="row">
         <strong>{choice?.name}</strong>
         <code data-account>{address}</code>
-        <button class="plain" onClick={disconnect}>Disconnect</button>
+        <button class="plain" onClick={disconnect}>
+          Disconnect
+        </button>
       </div>
       {site.chains.every((chain) => chain.chainId !== chainId) && (
         <p class="note">Your wallet is on another chain. It will ask you to switch when you sign.</p>
@@ -83,12 +85,16 @@ function Account({ holder: { site, address } }: { readonly holder: Holder }) {
       {site.isLocal && network?.testCoins && (
         <>
           <div class="row">
-            <ActionForm label="Get test coins" action={() => askFaucet(site, address).then(() => "Test coins are here")} />
+            <ActionForm
+              label="Get test coins"
+              action={() => askFaucet(site, address).then(() => "Test coins are here")}
+            />
             <ActionForm label="Let 15 days pass" action={pass(15)} />
             <ActionForm label="Let two years pass" action={pass(730)} />
           </div>
           <p class="muted">
-            On this machine’s chains it is {dayText(BigInt(chainSeconds(network)))}. Time passes for everybody, and ends running games.
+            On this machine’s chains it is {dayText(BigInt(chainSeconds(network)))}. Time passes for everybody, and ends
+            running games.
           </p>
         </>
       )}

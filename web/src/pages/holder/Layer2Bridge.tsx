@@ -24,7 +24,11 @@ interface Layer2FormProps extends HolderProps {
 export function Layer2Form({ site, holder, token, isExit, typed }: Layer2FormProps) {
   const heldBy = async ({ address }: Holder): Promise<bigint> =>
     isExit ? totalOf(balancesIn(await accountsOf(site, address), token.asset)) : balanceOf(token, address);
-  const reading = useReading(() => Promise.all([depositFee(site), timeOf(site.home), holder && heldBy(holder)]), "", POLL_MS);
+  const reading = useReading(
+    () => Promise.all([depositFee(site), timeOf(site.home), holder && heldBy(holder)]),
+    "",
+    POLL_MS,
+  );
   const [fee, now, held] = reading.value ?? [];
   const what = ifValid(() => amountText(parseAmount(typed.value, token), token)) ?? token.symbol;
   const label = `Send ${what} to ${isExit ? site.home.name : "Layer 2"}`;
@@ -38,16 +42,28 @@ export function Layer2Form({ site, holder, token, isExit, typed }: Layer2FormPro
   const wait = BigInt(site.network.challengeSeconds);
   const terms = isExit
     ? { Fee: "only the gas of the claim", "Claim from": now === undefined ? "…" : `about ${momentText(now + wait)}` }
-    : { "Fee, beside gas": fee === undefined ? "…" : amountText(fee, coinOf(site.home)), "The way back takes": durationText(wait) };
+    : {
+        "Fee, beside gas": fee === undefined ? "…" : amountText(fee, coinOf(site.home)),
+        "The way back takes": durationText(wait),
+      };
   return (
     <ActionForm look="primary" label={label} action={action}>
-      <TextField isAmount label="Amount" value={typed} placeholder={held === undefined ? "" : `You have ${amountText(held, token)}`} />
+      <TextField
+        isAmount
+        label="Amount"
+        value={typed}
+        placeholder={held === undefined ? "" : `You have ${amountText(held, token)}`}
+      />
       {isExit && held !== undefined && (
-        <button type="button" class="plain" onClick={() => (typed.value = exactAmount(held, token))}>All of it</button>
+        <button type="button" class="plain" onClick={() => (typed.value = exactAmount(held, token))}>
+          All of it
+        </button>
       )}
       <Terms of={terms} />
       {reading.hasFailed && <Age of={reading} source="Layer 2" />}
-      {!isExit && token.asset !== 0 && <p class="muted">This takes two transactions: you approve the amount, then you send it.</p>}
+      {!isExit && token.asset !== 0 && (
+        <p class="muted">This takes two transactions: you approve the amount, then you send it.</p>
+      )}
     </ActionForm>
   );
 }

@@ -15,7 +15,13 @@ import { Age, useReading } from "./useReading";
 type ViewProps = HolderProps & { readonly view: PledgeView };
 
 export function PledgePage() {
-  return <HolderFrame title="Pledge" lead="Lock BNB or COS for a time. It earns COS, and a share of what the games earn." Content={Pledges} />;
+  return (
+    <HolderFrame
+      title="Pledge"
+      lead="Lock BNB or COS for a time. It earns COS, and a share of what the games earn."
+      Content={Pledges}
+    />
+  );
 }
 
 function Pledges({ site, holder }: HolderProps) {
@@ -37,7 +43,9 @@ function Pledges({ site, holder }: HolderProps) {
       {holder && (
         <section>
           <h2>Yours</h2>
-          {!isComplete && <p class="note">The index does not answer in full, so older positions may be missing here.</p>}
+          {!isComplete && (
+            <p class="note">The index does not answer in full, so older positions may be missing here.</p>
+          )}
           {isComplete && rows.length === 0 && <p class="muted">You have nothing locked, and nothing to claim.</p>}
           <Positions holder={holder} rows={rows} now={view.now} />
         </section>
@@ -47,7 +55,12 @@ function Pledges({ site, holder }: HolderProps) {
           <section key={name} class="panel" aria-label={name}>
             <h2>{name}</h2>
             <p class="price">{amountText(price, coinOf(site.home))}</p>
-            <Rate site={site} pool={view.nodePool} weight={price} more={{ "Places left": `${placesLeft} of ${places}` }} />
+            <Rate
+              site={site}
+              pool={view.nodePool}
+              weight={price}
+              more={{ "Places left": `${placesLeft} of ${places}` }}
+            />
             <p class="muted">You cannot leave early. The reward is paid at the end.</p>
             {obstacle === undefined ? <Send holder={holder} action={action} /> : <p class="note">{obstacle}</p>}
           </section>
@@ -83,7 +96,8 @@ function Rate({ site: { cos }, pool, weight, more }: RateProps) {
   );
 }
 
-const heldText = ({ cos }: Site, { cosHeld }: PledgeView): string => (cosHeld === undefined ? "" : `You have ${amountText(cosHeld, cos)}`);
+const heldText = ({ cos }: Site, { cosHeld }: PledgeView): string =>
+  cosHeld === undefined ? "" : `You have ${amountText(cosHeld, cos)}`;
 
 function CosForm({ site, holder, view }: ViewProps) {
   const { terms, pool, minimum, cooldownSeconds } = view.cos;
@@ -107,9 +121,15 @@ function CosForm({ site, holder, view }: ViewProps) {
       <ActionForm look="primary" label={label} action={action}>
         <TextField isAmount label="COS to lock" value={typed} placeholder={heldText(site, view)} />
         <SelectField label="Term" value={chosen} options={options} />
-        <Rate site={site} pool={pool} weight={weight} more={{ [`Weight of ${amountText(amount, site.cos)}`]: figure(weight, site.cos) }} />
+        <Rate
+          site={site}
+          pool={pool}
+          weight={weight}
+          more={{ [`Weight of ${amountText(amount, site.cos)}`]: figure(weight, site.cos) }}
+        />
         <p class="muted">
-          {term.seconds === 0n ? `After leaving you wait ${durationText(cooldownSeconds)}.` : "You cannot leave early."} The reward is paid at the end.
+          {term.seconds === 0n ? `After leaving you wait ${durationText(cooldownSeconds)}.` : "You cannot leave early."}{" "}
+          The reward is paid at the end.
         </p>
       </ActionForm>
     </section>
@@ -129,7 +149,9 @@ function DelegationForm({ site, holder, view }: ViewProps) {
     typed.value = "";
     return done.label;
   };
-  const options = open.map(({ address, commissionBps }) => [address, `${shortHex(address)}: takes ${percentText(commissionBps)}`] as const);
+  const options = open.map(
+    ({ address, commissionBps }) => [address, `${shortHex(address)}: takes ${percentText(commissionBps)}`] as const,
+  );
   return (
     <section class="panel">
       <h2>Delegate COS</h2>
@@ -148,8 +170,8 @@ function DelegationForm({ site, holder, view }: ViewProps) {
           />
         )}
         <p class="muted">
-          You share the validator’s rewards, and its risk: you lose 20 % if it signs something false, and 0.01 % if it stays away.
-          Leaving takes {durationText(view.delegation.unbondingSeconds)}, in which that risk remains.
+          You share the validator’s rewards, and its risk: you lose 20 % if it signs something false, and 0.01 % if it
+          stays away. Leaving takes {durationText(view.delegation.unbondingSeconds)}, in which that risk remains.
         </p>
       </ActionForm>
     </section>

@@ -13,7 +13,13 @@ interface SendProps {
 
 /** The button of a transaction. */
 export function Send({ holder, action, look = "primary" }: SendProps) {
-  return <ActionForm look={look} label={action.label} action={async () => (await transact(connected(holder), action)).label} />;
+  return (
+    <ActionForm
+      look={look}
+      label={action.label}
+      action={async () => (await transact(connected(holder), action)).label}
+    />
+  );
 }
 
 interface PositionsProps {
@@ -34,7 +40,11 @@ export function Positions({ holder, rows, now = 0n }: PositionsProps) {
           <p>{state}</p>
           {lock && (
             <div class="time-axis">
-              <progress max={Number(lock.until - lock.from)} value={Number(now - lock.from)} aria-label={`Time passed: ${title}`} />
+              <progress
+                max={Number(lock.until - lock.from)}
+                value={Number(now - lock.from)}
+                aria-label={`Time passed: ${title}`}
+              />
               <span>{dayText(lock.from)}</span>
               <span>{dayText(lock.until)}</span>
             </div>
@@ -45,7 +55,9 @@ export function Positions({ holder, rows, now = 0n }: PositionsProps) {
             {lock && now < lock.until && (
               <button
                 class="plain"
-                onClick={() => download(calendarFile(title, lock, `${key}-${lock.from}@${location.host}`, location.href))}
+                onClick={() =>
+                  download(calendarFile(title, lock, `${key}-${lock.from}@${location.host}`, location.href))
+                }
               >
                 Add to calendar
               </button>

@@ -27,21 +27,29 @@ function Wallet({ site, holder }: HolderProps) {
       {holder && (
         <>
           <div class="panels places">
-            {placesOf(site).map((place) => <Holdings key={place.name} holder={holder} place={place} />)}
+            {placesOf(site).map((place) => (
+              <Holdings key={place.name} holder={holder} place={place} />
+            ))}
           </div>
           <section>
             <h2>Receive</h2>
             <p>
               Your address is the same in all these places: <code>{holder.address}</code>
             </p>
-            <ActionForm label="Copy my address" action={() => navigator.clipboard.writeText(holder.address).then(() => "Copied")} />
+            <ActionForm
+              label="Copy my address"
+              action={() => navigator.clipboard.writeText(holder.address).then(() => "Copied")}
+            />
           </section>
           <section>
             <h2>Owed to you</h2>
             <p>
-              Locked coins and their rewards are under <a href="/pledge">Pledge</a>, tokens on their way under <a href="/bridge">Bridge</a>.
+              Locked coins and their rewards are under <a href="/pledge">Pledge</a>, tokens on their way under{" "}
+              <a href="/bridge">Bridge</a>.
             </p>
-            {site.chains.map((chain) => <Owed key={chain.chainId} holder={holder} chain={chain} />)}
+            {site.chains.map((chain) => (
+              <Owed key={chain.chainId} holder={holder} chain={chain} />
+            ))}
           </section>
           <History holder={holder} />
         </>
@@ -60,7 +68,10 @@ function Holdings({ holder, place }: { readonly holder: Holder; readonly place: 
       {reading.value?.rows.map((each) => (
         <details key={each.key} class="belonging">
           <summary>
-            <span><strong>{figure(each.amount, each)}</strong> {each.symbol}</span> <span class="opener">Send</span>
+            <span>
+              <strong>{figure(each.amount, each)}</strong> {each.symbol}
+            </span>{" "}
+            <span class="opener">Send</span>
             {each.free < each.amount && <small>{figure(each.amount - each.free, each)} of it frozen or bound</small>}
           </summary>
           <SendForm holder={holder} belonging={each} />

@@ -5,7 +5,12 @@ interface FieldProps {
   readonly value: Signal<string>;
 }
 
-export function TextField({ label, value, placeholder, isAmount }: FieldProps & { readonly placeholder?: string; readonly isAmount?: true }) {
+export function TextField({
+  label,
+  value,
+  placeholder,
+  isAmount,
+}: FieldProps & { readonly placeholder?: string; readonly isAmount?: true }) {
   return (
     <label>
       {label}
@@ -24,13 +29,19 @@ export function TextField({ label, value, placeholder, isAmount }: FieldProps & 
 /** False where a phone's keypad for numbers has only a comma, which amounts must not contain. */
 const hasDecimalPoint = (0.5).toLocaleString().includes(".");
 
-export function SelectField({ label, value, options }: FieldProps & { readonly options: readonly (readonly [value: string, text: string])[] }) {
+export function SelectField({
+  label,
+  value,
+  options,
+}: FieldProps & { readonly options: readonly (readonly [value: string, text: string])[] }) {
   return (
     <label>
       {label}
       <select value={value.value} onChange={({ currentTarget }) => (value.value = currentTarget.value)}>
         {options.map(([option, text]) => (
-          <option key={option} value={option}>{text}</option>
+          <option key={option} value={option}>
+            {text}
+          </option>
         ))}
       </select>
     </label>

@@ -11,6 +11,9 @@ export interface Place {
 export function placesOf(site: Site): readonly Place[] {
   return [
     ...site.chains.map((chain): Place => ({ name: chain.name, read: (account) => belongingsOn(site, chain, account) })),
-    { name: "Layer 2", read: async (account) => (await import("../../holder/layer2Belongings")).belongingsOnLayer2(site, account) },
+    {
+      name: "Layer 2",
+      read: async (account) => (await import("../../holder/layer2Belongings")).belongingsOnLayer2(site, account),
+    },
   ];
 }

@@ -23,7 +23,10 @@ export function useReading<Value>(read: () => Promise<Value>, subject = "", ever
       while (!isStopped) {
         const isSeen = !document.hidden || own().at === undefined;
         const next: Reading<Value> = isSeen
-          ? await read().then((value) => ({ value, at: Date.now() }), () => ({ ...own(), hasFailed: true }))
+          ? await read().then(
+              (value) => ({ value, at: Date.now() }),
+              () => ({ ...own(), hasFailed: true }),
+            )
           : own();
         if (!isStopped) last.value = { ...next, subject };
         await new Promise((resolve) => setTimeout(resolve, next.hasFailed || !isSeen ? RETRY_MS : everyMs));
@@ -41,7 +44,8 @@ export function Age({ of: { at, hasFailed }, source }: { readonly of: Reading<un
   return (
     <p class="problem" role="alert">
       {source} does not answer.{" "}
-      {at === undefined ? "Nothing is lost." : `These figures are from ${new Date(at).toLocaleTimeString()}.`} This page tries again by itself.
+      {at === undefined ? "Nothing is lost." : `These figures are from ${new Date(at).toLocaleTimeString()}.`} This page
+      tries again by itself.
     </p>
   );
 }
