@@ -61,6 +61,21 @@ async function web(path: string): Promise<number> {
   });
 }
 
+/** Indexes the chains and serves the API, in a process without keys. */
+async function index(path: string): Promise<number> {
+  const { runUntilStopped } = await import("./base/lifecycle");
+  const { useFastKeccak } = await import("./base/fastKeccak");
+  const { startIndex } = await import("./index/startIndex");
+  const { loadIndexConfig } = await import("./index/indexConfig");
+  const config = loadIndexConfig(path);
+  await useFastKeccak();
+  return withLog({ operator: "index", level: config.logLevel }, async (log) => {
+    const { address, parts, closables } = await startIndex(config, log);
+    log.info({ address }, "index started");
+    return runUntilStopped(parts, closables, { log, drainMs: DRAIN_MS, signals: process });
+  });
+}
+
 async function doctor(config: RelayerConfig): Promise<number> {
   const { diagnose, renderFindings } = await import("./app/doctor");
   const warnings: string[] = [];
@@ -205,6 +220,11 @@ export function buildCli(exit: (code: number) => void): Command {
     .description("serve the pages where people play, without any key")
     .option("-c, --config <path>", "configuration file", "web.yaml")
     .action(async ({ config }: { readonly config: string }) => exit(await web(config)));
+  program
+    .command("index")
+    .description("index the chains and layer 2, and serve the explorer's API, without any key")
+    .option("-c, --config <path>", "configuration file", "index.yaml")
+    .action(async ({ config }: { readonly config: string }) => exit(await index(config)));
   program.addCommand(keysCommand(exit));
   return program;
 }

@@ -28,7 +28,7 @@ export interface ChainLog {
 
 /** Filter for logs. Each position of `topics` takes one value, several alternatives, or any (null). */
 export interface LogFilter {
-  readonly address: string;
+  readonly address: string | readonly string[];
   readonly topics: readonly (string | readonly string[] | null)[];
 }
 

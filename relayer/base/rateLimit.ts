@@ -22,4 +22,10 @@ export class RateLimit {
     this.buckets.set(key, { left: left >= 1 ? left - 1 : left, at: now });
     return left >= 1;
   }
+
+  /** Counts more actions for one that was allowed and turned out dear. The key waits until they are paid for. */
+  charge(key: string, actions: number): void {
+    const bucket = this.buckets.get(key);
+    if (bucket !== undefined) bucket.left -= actions;
+  }
 }

@@ -33,7 +33,7 @@ export function parseLogs(answer: unknown, filter: LogFilter, from: bigint, to: 
 
 function matches(log: ChainLog, { address, topics }: LogFilter): boolean {
   return (
-    log.address === address.toLowerCase() &&
+    valuesOf(address).includes(log.address) &&
     topics.every((wanted, index) => {
       const found = log.topics[index];
       return wanted === null || (found !== undefined && valuesOf(wanted).includes(found));

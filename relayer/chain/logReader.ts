@@ -132,7 +132,7 @@ function overloaded(endpoint: Endpoint, cause: RpcError): RelayerError {
 }
 
 function mayHold(logsBloom: string, { address, topics }: LogFilter): boolean {
-  const wanted = [[address], ...topics.flatMap((topic) => (topic === null ? [] : [valuesOf(topic)]))];
+  const wanted = [valuesOf(address), ...topics.flatMap((topic) => (topic === null ? [] : [valuesOf(topic)]))];
   return wanted.every((values) => values.some((value) => bloomAdmits(logsBloom, value)));
 }
 

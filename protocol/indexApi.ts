@@ -1,0 +1,268 @@
+import * as z from "zod";
+
+/* Answers of the index's API. The server describes itself by these schemas; pages import their types only. */
+
+const hex = z.string().regex(/^0x[0-9a-f]*$/);
+const address = z.string().regex(/^0x[0-9a-f]{40}$/);
+const hash = z.string().regex(/^0x[0-9a-f]{64}$/);
+const amount = z.string().regex(/^-?\d+$/).describe("A whole number in decimal digits.");
+const time = z.number().describe("Unix seconds.");
+const count = z.number();
+const chainId = z.number().describe("Chain id; 0 is layer 2.");
+const values = z.record(z.string(), z.unknown());
+
+const place = z.object({ block: count, time, transaction: hash });
+export type Place = z.infer<typeof place>;
+
+export const pageOf = <Row extends z.ZodType>(row: Row) =>
+  z.object({ rows: z.array(row), next: z.string().optional().describe("Pass it as `before` for the next page.") });
+export interface Page<Row> {
+  readonly rows: Row[];
+  readonly next?: string | undefined;
+}
+
+export const eventSchema = place.extend({
+  key: z.string().describe("Orders events by time. Every index of the same chains gives the same key."),
+  chainId,
+  contract: z.string(),
+  emitter: address,
+  name: z.string(),
+  args: values,
+}).describe("A log of a final block, or a transaction of layer 2, whose block is its batch.");
+export type IndexedEvent = z.infer<typeof eventSchema>;
+
+const record = z.object({ first: count, last: count, failures: amount, payout: address });
+export const deliverySchema = place.extend(record.shape);
+export type IndexedDelivery = z.infer<typeof deliverySchema>;
+
+const transfer = z.object({ from: address, to: address, amount });
+export const messageSchema = z.object({
+  id: hash,
+  source: chainId,
+  target: chainId,
+  seq: count,
+  sender: address,
+  recipient: address,
+  gasLimit: count,
+  deadline: time,
+  reclaimable: z.boolean(),
+  status: z.enum(["seen", "sent", "executed", "failed", "retried", "reclaimed"]).describe("`seen` is not final."),
+  fee: amount,
+  transfer: transfer.optional().describe("Tokens that the message moves; `sender` is their contract."),
+  sent: place,
+  finalAt: time.optional().describe("Time at which this index saw the block final, unless it read it later."),
+  delivered: deliverySchema.optional(),
+  acknowledged: deliverySchema.optional(),
+  retried: place.optional(),
+  reclaimed: place.optional(),
+});
+export type IndexedMessage = z.infer<typeof messageSchema>;
+export const wholeMessageSchema = messageSchema.extend({ payload: hex });
+export type WholeMessage = z.infer<typeof wholeMessageSchema>;
+
+const signedHeader = z.object({
+  header: z.object({ source: amount, sourceBlock: amount, epoch: amount, toSeq: amount, acc: hash, ackSeq: amount, resAcc: hash }),
+  members: z.array(address),
+  signatures: z.array(z.object({ signer: address, signature: hex })),
+});
+export type SignedHeader = z.infer<typeof signedHeader>;
+
+export const diagnosisSchema = z.object({
+  waiting: z.object({
+    leg: z.enum(["message", "result"]),
+    reason: z.enum(["NOT_FINAL", "NOT_INDEXED", "LANE_PAUSED", "EPOCH_OVER", "EPOCH_BEHIND", "HEADER_NOT_DUE", "SIGNERS_SILENT", "SIGNATURES_MISSING", "NOT_CARRIED"]),
+    chainId,
+    since: time.optional(),
+  }).optional(),
+  isExpired: z.boolean().describe("True if the deadline has passed on the target before the message executed."),
+  revert: z.string().optional().describe("Reason for which the recipient refuses the message now, by a simulation."),
+  signed: signedHeader.optional(),
+});
+export type Diagnosis = z.infer<typeof diagnosisSchema>;
+
+export const deliveryCallSchema = z.object({ chainId, to: address, data: hex, gas: amount, messages: count, results: count });
+export type DeliveryCall = z.infer<typeof deliveryCallSchema>;
+
+const anchor = z.object({
+  chainId,
+  name: z.string(),
+  gateway: address,
+  block: count.describe("A final block whose state endpoints still have."),
+  hasRegistry: z.boolean(),
+  votes: z.object({ epochLength: count, number: count, hash }).optional().describe("Header that announces validators."),
+});
+export type Anchor = z.infer<typeof anchor>;
+
+export const evidenceSchema = z.object({
+  source: anchor,
+  target: anchor,
+  accBefore: hash,
+  leavesAfter: z.array(hash),
+  signed: signedHeader.optional(),
+  results: z.object({ accBefore: hash, records: z.array(record) }).optional(),
+}).describe("Hints for a proof; a client checks each of them against the chains.");
+export type Evidence = z.infer<typeof evidenceSchema>;
+
+export const rotationSchema = z.object({ epoch: count, validUntil: time, signers: z.array(address), signatures: z.array(hex) });
+export type SignedRotation = z.infer<typeof rotationSchema>;
+
+const epoch = z.object({ epoch: count, validUntil: time, signers: z.array(address), block: count });
+export type IndexedEpoch = z.infer<typeof epoch>;
+
+export const chainSchema = z.object({
+  chainId,
+  name: z.string(),
+  contracts: z.record(z.string(), address),
+  read: z.object({ block: count, time, at: time }).optional().describe("Last final block that was read, and when."),
+  epoch: epoch.optional(),
+});
+export type IndexedChain = z.infer<typeof chainSchema>;
+
+export const laneSchema = z.object({
+  source: chainId,
+  target: chainId,
+  sent: count,
+  delivered: count,
+  acknowledged: count,
+  fee: amount.describe("Price of an empty message with the default gas."),
+  pausedSince: time.optional(),
+  waitingSince: time.optional().describe("Time of the oldest message without a result at home."),
+  lastDelivery: place.optional(),
+  lastMinute: count,
+  hours: z.array(count).describe("Messages in each of the last 24 hours, the present one last."),
+});
+export type IndexedLane = z.infer<typeof laneSchema>;
+
+const execution = z.object({ poster: address, root: hash, inBlobs: z.boolean(), segments: count, transactions: count, falseSegment: count.optional() });
+export type Execution = z.infer<typeof execution>;
+export const batchSchema = z.object({
+  number: count,
+  hash,
+  status: z.enum(["posted", "certified", "final", "false", "dropped"]),
+  posted: place,
+  finalAt: time.optional(),
+  certified: place.extend({ epoch: count }).optional(),
+  execution: execution.optional().describe("Result of this index's own re-execution."),
+});
+export type IndexedBatch = z.infer<typeof batchSchema>;
+export const certifiersSchema = z.object({ members: z.array(address), signers: z.array(address) });
+export type Certifiers = z.infer<typeof certifiersSchema>;
+
+const batchHeader = z.object({
+  number: amount,
+  parent: hash,
+  state: z.object({ root: hash, nextLeaf: count, queue: amount, gas: amount }),
+  time: amount,
+  queueTime: amount,
+  postedAt: amount,
+  blockNumber: amount,
+  poster: address,
+  mode: z.literal([0, 1]),
+  segments: count,
+  data: hash,
+});
+export const replayDataSchema = z.object({
+  batch: batchHeader,
+  parent: batchHeader,
+  segments: z.array(z.object({ body: hex, claimed: hash })),
+  entries: z.array(hex),
+  leaves: z.array(z.object({ index: count, bytes: hex })),
+  siblings: z.array(hash),
+});
+export type ReplayData = z.infer<typeof replayDataSchema>;
+export const replaySchema = replayDataSchema.extend({ anchor, rollup: address });
+export type Replay = z.infer<typeof replaySchema>;
+
+export const leafSchema = z.object({
+  index: count,
+  kind: z.string(),
+  owner: address.optional(),
+  batch: count.describe("Last batch that changed the leaf."),
+  fields: values,
+  claimed: place.optional().describe("Payment of an exit on layer 1."),
+});
+export type IndexedLeaf = z.infer<typeof leafSchema>;
+
+export const positionSchema = z.object({
+  contract: z.enum(["NodeStaking", "COSStaking", "Delegation"]),
+  id: z.string().describe("Number of the position, or the validator."),
+  amount: amount.optional().describe("Pledged COS, or shares of a delegation."),
+  isCore: z.boolean().optional(),
+  end: time.optional(),
+  isClosed: z.boolean(),
+});
+export type IndexedPosition = z.infer<typeof positionSchema>;
+
+export const balanceSchema = z.object({ chainId, token: address, amount });
+export type IndexedBalance = z.infer<typeof balanceSchema>;
+
+const token = z.object({
+  chainId,
+  address,
+  isLockbox: z.boolean(),
+  backing: amount.describe("Issued by this contract, or locked in it."),
+  supply: amount,
+  pausedSince: time.optional(),
+});
+export const supplySchema = z.object({
+  symbol: z.string(),
+  name: z.string(),
+  decimals: count,
+  contracts: z.array(token),
+  backing: amount,
+  onTheWay: amount,
+  early: amount.describe("Arrived from blocks that the index has not read yet."),
+  excess: amount.describe("Supplies + onTheWay − early − backing."),
+  verdict: z.enum(["balanced", "unbalanced", "unknown"]).describe("`unknown`: linked to a contract that is not indexed."),
+});
+export type Supply = z.infer<typeof supplySchema>;
+
+const validator = z.object({
+  operator: address,
+  signer: address,
+  endpoint: z.string(),
+  status: z.string(),
+  deposit: amount,
+  bond: amount,
+  commissionBps: count,
+  sampled: count,
+  missed: count,
+});
+export type IndexedValidator = z.infer<typeof validator>;
+const spread = z.object({
+  subject: z.string(),
+  parties: count,
+  largestBps: count,
+  third: count.describe("Fewest parties that have more than a third."),
+  twoThirds: count.describe("Fewest parties that have two thirds."),
+});
+export type Spread = z.infer<typeof spread>;
+export const validatorsSchema = z.object({ time, validators: z.array(validator), spreads: z.array(spread) });
+export type Validators = z.infer<typeof validatorsSchema>;
+
+export const rolesSchema = z.object({
+  chainId,
+  roles: z.array(z.object({
+    name: z.string(),
+    holders: z.array(z.object({ account: address, delaySeconds: count, since: time })),
+    functions: z.array(z.string()),
+  })),
+  scheduled: z.array(z.object({ caller: address, call: z.string(), data: hex, from: time })),
+});
+export type Roles = z.infer<typeof rolesSchema>;
+
+export const conditionSchema = z.object({
+  level: z.enum(["halted", "late", "low", "notice"]),
+  code: z.string(),
+  what: z.string(),
+  since: time.optional(),
+  meaning: z.string().describe("Consequence for people's money."),
+});
+export type Condition = z.infer<typeof conditionSchema>;
+
+export const matchSchema = z.object({
+  kind: z.enum(["messages", "transactions", "batches", "addresses", "leaves", "sessions", "tables", "items"]),
+  id: z.string(),
+  label: z.string(),
+});
+export type Match = z.infer<typeof matchSchema>;

@@ -1,0 +1,20 @@
+/** Formats rows as CSV (RFC 4180). A nested object gives columns such as `sent.time`; an event's `args` stay JSON. */
+export function csvOf(rows: readonly object[]): string {
+  const flat = rows.map((row) => new Map(Object.entries(row).flatMap(([name, value]) => cellsOf(name, value))));
+  const columns = [...new Set(flat.flatMap((row) => [...row.keys()]))];
+  const lines = [columns, ...flat.map((row) => columns.map((column) => row.get(column) ?? ""))];
+  return lines.map((cells) => `${cells.map(quoted).join()}\r\n`).join("");
+}
+
+function cellsOf(name: string, value: unknown): [string, string][] {
+  if (value === undefined || value === null) return [];
+  if (typeof value !== "object") return [[name, String(value)]];
+  if (name === "args" || Array.isArray(value)) return [[name, JSON.stringify(value)]];
+  return Object.entries(value).flatMap(([part, each]) => cellsOf(`${name}.${part}`, each));
+}
+
+function quoted(cell: string): string {
+  // Spreadsheets run a cell that begins as a formula.
+  const text = /^[=+\-@\t\r]/.test(cell) ? `'${cell}` : cell;
+  return /[",;\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
+}
