@@ -397,7 +397,7 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
         if (received != amount) revert WrongAmountReceived(received, amount);
     }
 
-    /// @dev Marks a leaf as paid. Leaf indices are never reused, so no leaf can be paid twice.
+    /// @dev Marks a leaf as paid. An exit's index is never reused, and other leaves are paid from one state only.
     function _claim(uint32 index) private {
         if (_claimed.get(index)) revert LeafClaimed(index);
         _claimed.set(index);

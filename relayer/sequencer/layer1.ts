@@ -26,6 +26,7 @@ import type {
 } from "./sequencerPorts";
 import type { Poster } from "./poster";
 import type { Sidecars } from "./sidecars";
+import type { Halt } from "../../protocol/ledger/gameClock";
 import type { Work } from "../../protocol/ledger/workClock";
 
 export interface Layer1Deps {
@@ -56,7 +57,7 @@ export class Layer1 implements QueueSource, PostingChain {
     return { entries: await this.deps.queue.entries(from, to, block, signal), knownUntil };
   }
 
-  async movesHaltAt(time: bigint, signal: AbortSignal): Promise<bigint> {
+  async movesHaltAt(time: bigint, signal: AbortSignal): Promise<Halt> {
     const { block } = await this.final(signal);
     return this.deps.view.movesHalt(time, block, signal);
   }

@@ -2,6 +2,7 @@
 pragma solidity 0.8.30;
 
 import {IGame} from "../IGame.sol";
+import {IGameItems} from "../IGameItems.sol";
 
 /// @notice A game's rules with the gas of their calls, in one word: the gas above the 160 bits of the address.
 type Rules is uint256;
@@ -49,6 +50,17 @@ library GameCall {
     ) internal view returns (bool ok, bytes memory state) {
         if (setup.length > MAX_INPUT_BYTES || players == 0 || players > MAX_PLAYERS) return (false, "");
         return _toState(ask(rules, abi.encodeCall(IGame.start, (setup, players)), 64 + MAX_STATE_BYTES));
+    }
+
+    /// @param items A word for each player. The caller keeps setup and players within their limits.
+    function startWithItems(
+        Rules rules,
+        bytes memory setup,
+        bytes memory items
+    ) internal view returns (bool ok, bytes memory state) {
+        uint256[] memory ids = new uint256[](items.length / 32);
+        for (uint256 i = 0; i < ids.length; ++i) ids[i] = _word(items, 32 * i);
+        return _toState(ask(rules, abi.encodeCall(IGameItems.startWithItems, (setup, ids)), 64 + MAX_STATE_BYTES));
     }
 
     function play(

@@ -44,8 +44,8 @@ export async function furnaceScene(
   });
   await layer2.run([bodyOf(layer2, 3)]);
   const terms = { stake: 0n, players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() };
-  const open = { kind: "SessionOpen", balance: 2, game: 5, ...terms } as const;
-  const join = { kind: "SessionJoin", session: SESSION, balance: 4 } as const;
+  const open = { kind: "SessionOpen", item: 0, balance: 2, game: 5, ...terms } as const;
+  const join = { kind: "SessionJoin", item: 0, session: SESSION, balance: 4 } as const;
   await layer2.run([bodyOf(layer2, 0, [player(0).key, open, 0n], [player(1).key, join, 0n])], { answer });
   return layer2;
 }
