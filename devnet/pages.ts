@@ -20,6 +20,7 @@ export interface PagesPorts {
   readonly home: number;
   readonly sequencer: number;
   readonly sponsor: number;
+  readonly index: number;
 }
 
 /** The pages of a local network, which start before the network. */
@@ -55,6 +56,7 @@ export async function startPages(directory: string, ports: PagesPorts, port = PO
     sequencer: `http://127.0.0.1:${ports.sequencer}`,
     endpoint: `http://127.0.0.1:${ports.home}`,
     sponsor: `http://127.0.0.1:${ports.sponsor}`,
+    index: `http://127.0.0.1:${ports.index}`,
   };
   const url = `http://localhost:${chosen}`;
   const place = { name: "web", url: `http://127.0.0.1:${chosen}`, directory };

@@ -2,8 +2,10 @@ import { Wallet, parseEther, type HDNodeWallet } from "ethers";
 import type { ArtifactSource } from "../deploy/contracts";
 import { ASSET, RollupClient } from "../sdk/rollup/rollupClient";
 import { ACCOUNTS, deployLocalNetwork, type DeployedNetwork, type LocalChains, type LocalNetwork } from "./network";
+import { startLocalIndex } from "./localIndex";
 import { freePort } from "./nodes";
 import { startPages, type Pages } from "./pages";
+import type { RelayerProcess } from "./relayerProcess";
 import { startSponsor } from "./sponsor";
 
 /** Numbers of the sample games in a local deployment's `GameRegistry`. */
@@ -34,6 +36,7 @@ export interface PlaygroundOptions {
 export interface Playground {
   readonly network: LocalNetwork;
   readonly pages: Pages;
+  readonly index: RelayerProcess;
   stop(): Promise<void>;
 }
 
@@ -41,7 +44,7 @@ export interface Playground {
 export async function startPlayground(options: PlaygroundOptions): Promise<Playground> {
   const { directory, webDirectory, artifacts, onProgress, deployMore, challengeSeconds } = options;
   const [home, sequencer, sponsor] = await Promise.all([freePort(), freePort(), freePort()]);
-  const ports = { home, sequencer, sponsor };
+  const ports = { home, sequencer, sponsor, index: await freePort() };
   const pages = await startPages(webDirectory, ports, options.port);
   onProgress(`Open ${pages.url} to play: in this browser, and in a private window as somebody else`);
   const stops = [() => pages.stop()];
@@ -61,12 +64,14 @@ export async function startPlayground(options: PlaygroundOptions): Promise<Playg
     await Promise.all([bringGames(deployed, purse), deployMore?.(deployed)]);
     pages.done("the contracts");
     const network = await deployed.start();
+    const index = await startLocalIndex(network, { directory, port: ports.index, lockboxes: [] });
+    stops.push(() => index.stop());
     pages.done("relayers and game server");
     const paying = await startSponsor(network, purse, sponsor);
     stops.push(() => paying.stop());
     pages.ready(await describe(network));
     onProgress(`${pages.url}: ready for players`);
-    return { network, pages, stop };
+    return { network, pages, index, stop };
   } catch (error) {
     await stop();
     throw error;

@@ -36,11 +36,11 @@ const START_TIMEOUT_MS = 180_000;
 const STOP_TIMEOUT_MS = 10_000;
 const REPOSITORY = resolve(__dirname, "..");
 
-/** Runs `relayer run` or `relayer web`; writes its configuration and log into the process's folder. */
+/** Runs a command of the relayer; writes its configuration and log into the process's folder. */
 export async function startRelayerProcess(
   yaml: string,
   operator: ProcessPlace,
-  command: "run" | "web" = "run",
+  command: "run" | "web" | "index" = "run",
 ): Promise<RelayerProcess> {
   const { name, url, directory } = operator;
   const config = join(directory, "relayer.yaml");

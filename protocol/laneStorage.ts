@@ -1,4 +1,4 @@
-import { AbiCoder, getAddress, keccak256, toBeHex } from "ethers";
+import { getAddress, keccak256, toBeHex } from "ethers";
 
 /**
  * Storage slots of a gateway's lanes and quorum: ERC-7201 namespaces, so that a storage proof is independent of the
@@ -7,11 +7,18 @@ import { AbiCoder, getAddress, keccak256, toBeHex } from "ethers";
 export const LANES_SLOT = "0xfc9184e4f6e9572110eb5f8eecfbcb5cb99d52d9a4f33429bd7ceef1ce2fd400";
 export const QUORUM_SLOT = "0x3f24966cf8d851f5d9cd461e4d2255b27b77ff506672c6a2b35c63d9a4efa800";
 
+/** Slot of a mapping's value for an integer key. */
+export const mappingSlot = (mapping: bigint | string, key: bigint): string => keccak256(toBeHex(key, 32) + toBeHex(mapping, 32).slice(2));
+
+/** Positions of a lane's fields that {@link laneSlots} does not have. */
+export const LANE_FIELD = { remoteGateway: 5n, checkpoints: 6n, resultCheckpoints: 11n } as const;
+
+/** Slot of the field at a position in a lane. */
+export const laneSlot = (remoteChainId: bigint, position: bigint): string => toBeHex(BigInt.asUintN(256, BigInt(mappingSlot(LANES_SLOT, remoteChainId)) + position), 32);
+
 /** Slots of one lane, in the order that {@link readLaneState} expects. */
 export function laneSlots(remoteChainId: bigint): readonly string[] {
-  const base = BigInt(keccak256(AbiCoder.defaultAbiCoder().encode(["uint64", "bytes32"], [remoteChainId, LANES_SLOT])));
-  const slot = (offset: bigint): string => toBeHex((base + offset) % (1n << 256n), 32);
-  return [slot(0n), slot(1n), slot(3n), slot(2n), QUORUM_SLOT];
+  return [...[0n, 1n, 3n, 2n].map((position) => laneSlot(remoteChainId, position)), QUORUM_SLOT];
 }
 
 /** Header fields as stored by a gateway. */
@@ -48,8 +55,7 @@ export function readLaneState(values: readonly bigint[]): ProvenLane {
 
 /** Storage slot of an epoch's record: the account whose code holds the set, and its expiry. */
 export function epochSlot(epoch: bigint): string {
-  const mapping = toBeHex(BigInt(QUORUM_SLOT) + 1n, 32);
-  return keccak256(AbiCoder.defaultAbiCoder().encode(["uint64", "bytes32"], [epoch, mapping]));
+  return mappingSlot(BigInt(QUORUM_SLOT) + 1n, epoch);
 }
 
 /** Decodes the value of {@link epochSlot}. */

@@ -4,7 +4,7 @@ import { METER, SEGMENT_METER } from "../../protocol/ledger/meter";
 import { leafContextOf } from "../../protocol/ledger/leafContext";
 import { RUNNING } from "../../protocol/ledger/leaves";
 import { encodeTransaction, type Transaction } from "../../protocol/ledger/transactions";
-import { BookAnswers } from "../../relayer/rollup/rulesAnswers";
+import { BookAnswers } from "../../sdk/rules/rulesAnswers";
 import { EvmRules, createRulesEvm } from "../../sdk/rules/evmRules";
 import { contextOf, makeAccounts, type Load } from "./transfers";
 

@@ -4,7 +4,7 @@ import { MAX_IN_SEGMENT, METER, SEGMENT_METER, meterOf } from "./meter";
 import type { Result } from "./result";
 import type { Asking } from "./rulesCall";
 import { applyEntry, applyTransaction } from "./transition";
-import { readSigned } from "./transactions";
+import { readSigned, type SignedTransaction } from "./transactions";
 import type { LedgerView } from "./ledgerView";
 import { WireReader } from "./wireFormat";
 
@@ -15,6 +15,10 @@ export interface SegmentResult {
   /** Queue position after the segment. */
   readonly queue: bigint;
 }
+
+/** An entry or a transaction, with its result. */
+export type ExecutedStep = { readonly result: Result } & ({ readonly entry: Entry } | { readonly signed: SignedTransaction });
+export type StepObserver = (step: ExecutedStep) => void;
 
 /**
  * Executes a segment. Total: execution stops at the first unknown or truncated transaction, after 16 of them, or at the
@@ -27,6 +31,7 @@ export function* executeSegment(
   queueFrom: bigint,
   entryAt: (number: bigint) => Entry,
   context: BatchContext,
+  observe?: StepObserver,
 ): Asking<SegmentResult> {
   const reader = new WireReader(body);
   const wanted = (reader.read("u8") as number | undefined) ?? 0;
@@ -43,13 +48,17 @@ export function* executeSegment(
     const entry = entryAt(queue);
     if (!admits(meterOf(entry))) return { entries, transactions, queue };
     queue += 1n;
-    entries.push(yield* applyEntry(view, entry, queue, context));
+    const result = yield* applyEntry(view, entry, queue, context);
+entries.push(result);
+observe?.({ entry, result });
   }
   for (;;) {
     const signed = readSigned(reader);
     if (signed === undefined || !admits(METER[signed.transaction.kind])) return { entries, transactions, queue };
     const { transaction, signatures, at } = signed;
     const step = { view, transaction, authority: { signatures }, at, clock: context.time, queue, context };
-    transactions.push(yield* applyTransaction(step));
+    const result = yield* applyTransaction(step);
+transactions.push(result);
+observe?.({ signed, result });
   }
 }

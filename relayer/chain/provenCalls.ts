@@ -6,7 +6,7 @@ import { getBytes, hexlify, toBeHex } from "ethers";
 import { ContractRevert } from "../base/errors";
 import { LruCache } from "../base/lruCache";
 import type { VerifiedBlock } from "../base/ports";
-import type { ProvenAccount } from "./storageProof";
+import type { ProvenAccount } from "../../protocol/accountProof";
 import type { StateProofs } from "./stateProofs";
 
 /** Gas limit of local calls. */

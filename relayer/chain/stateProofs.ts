@@ -1,4 +1,5 @@
 import { keccak256 } from "ethers";
+import { EMPTY_CODE_HASH, type ProvenAccount } from "../../protocol/accountProof";
 import { hexToBytes } from "../../protocol/hex";
 import { RelayerError } from "../base/errors";
 import { LruCache } from "../base/lruCache";
@@ -7,7 +8,7 @@ import { endpointsFailed } from "./agreement";
 import type { Endpoint, EndpointPool } from "./endpointPool";
 import { bytes, toQuantity } from "./quantity";
 import { RpcError } from "./rpc";
-import { EMPTY_CODE_HASH, verifyAccount, type ProvenAccount } from "./storageProof";
+import { verifyAccount } from "./storageProof";
 
 /** Contracts whose code is cached. */
 const KEPT_CODES = 64;

@@ -30,7 +30,7 @@ export async function startIndex(config: IndexConfig, log: Log, clock: Clock = s
   const { host, port, pollMs } = config;
   const identity = id(JSON.stringify(config.chains.map(({ chainId, contracts, lockboxes }) => [chainId, contracts, lockboxes])));
   const chains = config.chains.map((chain) => new ChainSource(chain));
-  const home = chains.find((chain) => chain.config.contracts.ValidatorRegistry !== undefined);
+  const home = chains.find(({ config: { contracts } }) => contracts.ValidatorRegistry ?? contracts.Rollup);
   const store = await IndexStore.open(config.store, identity, (error) => log.warn({ error }, "store connection failed"));
   const closables: Closable[] = [{ name: "store", close: () => store.close() }];
   const loop = (message: string, everyMs: number, step: (signal: AbortSignal) => Promise<boolean | void>): Work => {

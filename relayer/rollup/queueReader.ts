@@ -7,7 +7,7 @@ import { entriesWithin } from "./queuedEntries";
 import { ROLLUP } from "../../protocol/abi/rollup";
 import { type QueuedEntry } from "./rollupCalls";
 import type { RollupView } from "./rollupView";
-import { EMPTY_QUEUE_HASH, nextQueueHash } from "./queueHash";
+import { EMPTY_QUEUE_HASH, nextQueueHash } from "../../protocol/ledger/queueHash";
 
 /** Another node, for entries whose logs no endpoint has any more. */
 export interface EntryPeer {

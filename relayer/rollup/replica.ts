@@ -12,7 +12,7 @@ import { redoBatch, undoBatch, type Journal } from "./journal";
 import type { KnownBatch } from "./knownBatch";
 import { KnownSigners } from "./knownSigners";
 import { encodeChanges } from "./leafChanges";
-import type { RulesAnswers } from "./rulesAnswers";
+import type { RulesAnswers } from "../../sdk/rules/rulesAnswers";
 import { runSegment, type EntryBytes } from "./segmentRun";
 import { SignersAhead } from "./signersAhead";
 import type { SignatureRecovery } from "./signatureBatch";

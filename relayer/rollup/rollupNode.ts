@@ -8,6 +8,9 @@ import type { FalseSegment, Replica } from "./replica";
 import type { RollupAt, RollupConstants, RollupView } from "./rollupView";
 import type { StoredRules } from "./storedRules";
 
+/** Sees each batch while the replica has its parent's state. If it rejects, the batch comes again. */
+export type BeforeBatch = (batch: ReadyBatch, replica: Replica, signal: AbortSignal) => Promise<void>;
+
 /**
  * Follows a rollup: reads its contract at final blocks, re-executes every batch, follows rollbacks and stops at a false
  * batch.
@@ -27,6 +30,7 @@ export class RollupNode {
       readonly replica: Replica;
       readonly constants: Pick<RollupConstants, "challengeSeconds">;
       readonly emit: EmitRollup;
+readonly beforeBatch?: BeforeBatch | undefined;
     },
   ) {}
 
@@ -100,7 +104,8 @@ export class RollupNode {
     }
     for await (const batch of readAhead(places, replica.at.batch.state.queue, this.deps, block, signal)) {
       signal.throwIfAborted();
-      if (!(await this.apply(batch))) return;
+      await this.deps.beforeBatch?.(batch, replica, signal);
+if (!(await this.apply(batch))) return;
       this.settle(block);
       await replica.save();
     }

@@ -6,7 +6,7 @@ import type { BodyReader, ChainReader, StateReader } from "../base/ports";
 import type { Store } from "../store/store";
 import { QueueReader, type EntryPeer } from "./queueReader";
 import { RollupView, type RollupConstants } from "./rollupView";
-import { BookAnswers, type RulesAnswers } from "./rulesAnswers";
+import { BookAnswers, type RulesAnswers } from "../../sdk/rules/rulesAnswers";
 import { StoredRules } from "./storedRules";
 
 /** A rollup's constants, and the digests of transactions that follow from them. */

@@ -26,7 +26,7 @@ import { Certifier } from "./certifier";
 import { CertifierEpochs } from "./certifierEpochs";
 import { Challenger } from "./challenger";
 import type { EmitRollup, RollupPart } from "./rollupEvents";
-import { RollupNode } from "./rollupNode";
+import { RollupNode, type BeforeBatch } from "./rollupNode";
 import type { NodePeer } from "./nodePeer";
 import type { QueueReader } from "./queueReader";
 import type { Journal } from "./journal";
@@ -66,6 +66,7 @@ export interface RollupDeps {
   readonly recovery?: SignatureRecovery;
   readonly clock: Clock;
   readonly emit: EmitRollup;
+readonly beforeBatch?: BeforeBatch;
   readonly peers: () => readonly NodePeer[];
   /** Absent: no snapshots are read from disk or written. */
   readonly snapshots?: SnapshotFiles;
@@ -188,7 +189,7 @@ export class RollupRunner {
   }
 
   private async assemble(signal: AbortSignal): Promise<Running> {
-    const { rollup, reader, store, crypto, blobProver, recovery, clock, emit } = this.deps;
+    const { rollup, reader, store, crypto, blobProver, recovery, clock, emit, beforeBatch } = this.deps;
     const { view, queue, codes, rules } = this.readers;
     const constants = await this.readers.domain(signal);
     const batches = new BatchReader(rollup.rollup, { reader, crypto, prover: blobProver });
@@ -196,7 +197,7 @@ export class RollupRunner {
     const { digests } = constants;
     const replica = new Replica({ ...begun, crypto, digests, rules, recovery }, begun.journal);
     await replica.save(true);
-    const node = new RollupNode({ reader, view, batches, queue, codes, replica, constants, emit });
+    const node = new RollupNode({ reader, view, batches, queue, codes, replica, constants, emit, beforeBatch });
     const epochs = new CertifierEpochs(this.deps.gateway, reader);
     const shared = { node, reader, view, store, clock, emit };
     const { certifier, challenger } = this.deps;

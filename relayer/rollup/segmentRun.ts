@@ -2,7 +2,7 @@ import type { BatchContext } from "../../protocol/ledger/authority";
 import { decodeEntry, type Entry } from "../../protocol/ledger/entries";
 import type { Ledger } from "../../protocol/ledger/ledger";
 import { executeSegment, type SegmentResult } from "../../protocol/ledger/segment";
-import type { RulesAnswers } from "./rulesAnswers";
+import type { RulesAnswers } from "../../sdk/rules/rulesAnswers";
 
 /** Returns the queue entry with this number, as layer 1 has it. */
 export type EntryBytes = (number: bigint) => Uint8Array;

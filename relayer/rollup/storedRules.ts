@@ -9,7 +9,7 @@ import { requirePure, type CodeSource } from "../../sdk/rules/ruleBook";
 import type { Rules } from "../../sdk/rules/rules";
 import { LruCache } from "../base/lruCache";
 import type { Store } from "../store/store";
-import type { RulesSource } from "./rulesAnswers";
+import type { RulesSource } from "../../sdk/rules/rulesAnswers";
 
 /** Codes in memory: at most 50 MB. */
 const CACHED = 2_048;

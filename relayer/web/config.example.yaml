@@ -21,6 +21,9 @@ endpoint: https://bsc-dataseed.bnbchain.org
 # Service that gives players coins and pays for their claims. Only local networks have one yet.
 # sponsor: http://127.0.0.1:7481
 
+# The index behind the explorer (relayer index). Name this process's IP address in its proxies.
+# index: http://127.0.0.1:7490
+
 # IP addresses of the reverse proxies in front of this process.
 # proxies: []
 

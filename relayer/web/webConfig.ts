@@ -22,6 +22,7 @@ export const webSchema = z.strictObject({
   sequencer: httpUrl,
   endpoint: httpUrl,
   sponsor: httpUrl.optional(),
+  index: httpUrl.optional(),
   proxies: z.array(z.union([z.ipv4(), z.ipv6()], "give IP addresses")).default([]),
   logLevel: z
     .enum(["trace", "debug", "info", "warn", "error"], "give trace, debug, info, warn or error")
@@ -41,6 +42,8 @@ export interface WebConfig {
   readonly endpoint: string;
   /** Service that gives players coins and pays for claims; undefined: none. */
   readonly sponsor: string | undefined;
+  /** URL of the index behind the explorer; undefined: none. */
+  readonly index?: string | undefined;
   /** Reverse proxies whose `X-Forwarded-For` is trusted. */
   readonly proxies: readonly string[];
   readonly logLevel: "trace" | "debug" | "info" | "warn" | "error";

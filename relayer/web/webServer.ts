@@ -23,6 +23,7 @@ const REQUEST_MS = 10_000;
 /** Requests per second and network address to layer 1, whose endpoint has its own limits. */
 const CHAIN_RATE = { perSecond: 2, burst: 20 } as const;
 const YEAR_MS = 31_536_000_000;
+const UPSTREAM_CONNECTIONS = 1_024;
 
 const HEADERS = {
   "content-security-policy": [
@@ -92,6 +93,9 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
   addChainProxy(app, endpoint, { rate: new RateLimit(CHAIN_RATE.perSecond, CHAIN_RATE.burst, clock), log });
   await passOn(app, "/rollup", sequencer);
   if (sponsor !== undefined) await passOn(app, "/sponsor", sponsor);
+  if (config.index !== undefined) {
+for (const prefix of ["/api", "/openapi.json"]) await passOn(app, prefix, config.index);
+}
   return app;
 }
 
@@ -109,6 +113,8 @@ async function submit(sequencer: string, transaction: string, address: string, l
 async function passOn(app: FastifyInstance, prefix: string, upstream: string): Promise<void> {
   await app.register(httpProxy, {
     upstream,
+    // Each of the index's streams keeps a connection.
+    undici: { connections: UPSTREAM_CONNECTIONS },
     // Buffer the body: slow senders would occupy all upstream connections.
     proxyPayloads: false,
     prefix,

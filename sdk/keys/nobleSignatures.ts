@@ -16,7 +16,11 @@ export const nobleSignatures: Signatures = {
       },
     };
   },
-  recover(digest: string, signature: string): string | undefined {
+  recover: recoverByNoble,
+};
+
+/** Recovers a lowercase address; undefined for a signature that the contracts refuse. */
+export function recoverByNoble(digest: string, signature: string): string | undefined {
     const split = splitSignature(signature);
     if (split === undefined) return undefined;
     try {
@@ -25,5 +29,4 @@ export const nobleSignatures: Signatures = {
     } catch {
       return undefined;
     }
-  },
-};
+}

@@ -22,7 +22,7 @@ import {
   type Draft,
   type Played,
 } from "../support/rollup/rollup";
-import { nextQueueHash } from "../../relayer/rollup/queueHash";
+import { nextQueueHash } from "../../protocol/ledger/queueHash";
 
 const ALICE = player(0);
 const TRANSFER = { kind: "Transfer", from: 2, to: 4, amount: 7n } as const;

@@ -7,7 +7,7 @@ import { QueueReader } from "../../../relayer/rollup/queueReader";
 import { ROLLUP } from "../../../protocol/abi/rollup";
 import { Store } from "../../../relayer/store/store";
 import { EntryQueue__factory, RollupVault__factory } from "../../../typechain-types";
-import { EMPTY_QUEUE_HASH, nextQueueHash } from "../../../relayer/rollup/queueHash";
+import { EMPTY_QUEUE_HASH, nextQueueHash } from "../../../protocol/ledger/queueHash";
 
 const TARGET = { chainId: 31_337n, rollup: `0x${"11".repeat(20)}` };
 const ENTRY = `0x${"ab".repeat(40)}`;

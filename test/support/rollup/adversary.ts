@@ -22,7 +22,7 @@ import { RollupNode } from "../../../relayer/rollup/rollupNode";
 import { QueueReader } from "../../../relayer/rollup/queueReader";
 import { MemoryJournal } from "../../../relayer/rollup/journal";
 import { Replica } from "../../../relayer/rollup/replica";
-import { BookAnswers } from "../../../relayer/rollup/rulesAnswers";
+import { BookAnswers } from "../../../sdk/rules/rulesAnswers";
 import { RollupView } from "../../../relayer/rollup/rollupView";
 import { firstBatch } from "../../../relayer/rollup/rollupCalls";
 import { Store } from "../../../relayer/store/store";
@@ -61,7 +61,7 @@ export class InProcessReader implements Reads {
     const { address, from, to } = query;
     if (this.forgetsLogs) return { logs: [], to };
     const topics = query.topics.map((topic) => (topic === null || typeof topic === "string" ? topic : [...topic]));
-    const found = await ethers.provider.getLogs({ address, topics, fromBlock: from, toBlock: to });
+    const found = await ethers.provider.getLogs({ address: [address].flat(), topics, fromBlock: from, toBlock: to });
     const logs = found.map((log) => ({
       address: log.address.toLowerCase(),
       topics: log.topics,

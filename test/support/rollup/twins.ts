@@ -4,7 +4,7 @@ import type { BatchContext } from "../../../protocol/ledger/authority";
 import type { Ledger, Undo } from "../../../protocol/ledger/ledger";
 import type { Result } from "../../../protocol/ledger/result";
 import { runSegment } from "../../../relayer/rollup/segmentRun";
-import { BookAnswers } from "../../../relayer/rollup/rulesAnswers";
+import { BookAnswers } from "../../../sdk/rules/rulesAnswers";
 import { SdkError } from "../../../sdk/errors";
 import { EvmRules, createRulesEvm } from "../../../sdk/rules/evmRules";
 import type { RollupVerifier } from "../../../typechain-types";

@@ -13,7 +13,7 @@ import {
   type TransactionKind,
 } from "../../../protocol/ledger/transactions";
 import { LedgerTree } from "../../../protocol/ledger/tree";
-import { BookAnswers } from "../../../relayer/rollup/rulesAnswers";
+import { BookAnswers } from "../../../sdk/rules/rulesAnswers";
 import { runSegment } from "../../../relayer/rollup/segmentRun";
 import { SdkError } from "../../../sdk/errors";
 import { EvmRules, createRulesEvm } from "../../../sdk/rules/evmRules";

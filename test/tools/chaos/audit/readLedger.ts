@@ -8,7 +8,7 @@ import { createLedgerCrypto } from "../../../../relayer/rollup/ledgerCrypto";
 import { MemoryJournal } from "../../../../relayer/rollup/journal";
 import { Replica, type PostedBatch } from "../../../../relayer/rollup/replica";
 import { calldataBatch, decodePosting, firstBatch } from "../../../../relayer/rollup/rollupCalls";
-import { BookAnswers } from "../../../../relayer/rollup/rulesAnswers";
+import { BookAnswers } from "../../../../sdk/rules/rulesAnswers";
 import { ASSET } from "../../../../sdk/rollup/rollupClient";
 import { RuleBook } from "../../../../sdk/rules/ruleBook";
 import { SequencerApi } from "../../../../sdk/rollup/sequencerApi";

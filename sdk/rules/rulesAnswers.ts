@@ -1,7 +1,7 @@
 import { hexlify } from "ethers";
 import type { RulesAnswer, RulesCall } from "../../protocol/ledger/rulesCall";
-import { SdkError } from "../../sdk/errors";
-import type { GasMeter, Rules } from "../../sdk/rules/rules";
+import { SdkError } from "../errors";
+import type { GasMeter, Rules } from "./rules";
 
 /** Answers the ledger's calls to game rules exactly as layer 1 would. */
 export interface RulesAnswers {

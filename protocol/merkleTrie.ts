@@ -1,25 +1,20 @@
 import { decodeRlp, keccak256, type RlpStructuredData } from "ethers";
-import { hexToBytes } from "../../protocol/hex";
-import { RelayerError } from "../base/errors";
+import { hexToBytes } from "./hex";
 
 /** Root of an empty trie. */
 export const EMPTY_TRIE_ROOT = "0x56e81f171bcc55a6ff8345e692c0f86e5b48e01b996cadc001622fb5e363b421";
 
 const EMPTY = "0x";
 
-function invalid(reason: string): RelayerError {
-  return new RelayerError("PROOF_INVALID", `invalid trie proof: ${reason}`, { retriable: true, alert: true });
-}
+/** A proof does not lead to its root. */
+export class InvalidProof extends Error {}
+
+const invalid = (reason: string): InvalidProof => new InvalidProof(`invalid trie proof: ${reason}`);
 
 function decode(node: Uint8Array): RlpStructuredData {
   try {
     return decodeRlp(node);
-  } catch (cause) {
-    throw new RelayerError("PROOF_INVALID", "invalid trie proof: a node is not RLP", {
-      retriable: true,
-      alert: true,
-      cause,
-    });
+  } catch { throw invalid("a node is not RLP");
   }
 }
 
@@ -33,7 +28,7 @@ function decodePath(encoded: RlpStructuredData): { readonly nibbles: string; rea
 
 /**
  * Looks up a key in the Merkle-Patricia trie with this root. `proof` is a set of encoded nodes in any order, found by
- * their hashes. Returns the value, or undefined if the nodes prove its absence; throws PROOF_INVALID if they prove
+ * their hashes. Returns the value, or undefined if the nodes prove its absence; throws InvalidProof if they prove
  * neither.
  */
 export function proveTrieValue(root: string, key: string, proof: readonly string[]): string | undefined {

@@ -1,7 +1,6 @@
 import { expect } from "chai";
 import { encodeRlp, keccak256, toBeHex, type RlpStructuredData } from "ethers";
-import { RelayerError } from "../../../relayer/base/errors";
-import { EMPTY_TRIE_ROOT, proveTrieValue } from "../../../relayer/chain/merkleTrie";
+import { EMPTY_TRIE_ROOT, InvalidProof, proveTrieValue } from "../../protocol/merkleTrie";
 
 /** A plain Merkle-Patricia trie, built at once from its entries: the model for tests of the verifier. */
 class ModelTrie {
@@ -57,7 +56,7 @@ function refused(action: () => unknown): boolean {
     action();
     return false;
   } catch (error) {
-    expect(error).to.be.instanceOf(RelayerError).with.property("code", "PROOF_INVALID");
+    expect(error).to.be.instanceOf(InvalidProof);
     return true;
   }
 }

@@ -1,0 +1,251 @@
+import { readFileSync } from "node:fs";
+import { expect } from "chai";
+import { ZeroHash, concat, dataSlice, decodeRlp, encodeRlp } from "ethers";
+import { commandValidators } from "../../devnet/bsc/roster";
+import { headerHash, type RpcHeader } from "../../protocol/blockHeader";
+import { rotationDigest } from "../../protocol/header";
+import type { Evidence, IndexedBatch, Replay, WholeMessage } from "../../protocol/indexApi";
+import { interoperableAddress } from "../../protocol/message";
+import { HALT_LOOKAHEAD_SECONDS, ROLLUP_SLOT } from "../../protocol/rollupStorage";
+import type { BurstSenderMock } from "../../typechain-types";
+import { Unavailable, type Finding, type Part, type Prover, type Trust, type Verdict } from "../../web/src/proof/proof";
+import { proveMessage } from "../../web/src/proof/proveMessage";
+import { replayBatch } from "../../web/src/proof/replayBatch";
+import { serverProver } from "../../web/src/proof/serverProver";
+import { followSigners } from "../../web/src/proof/signerEpochs";
+import { ATTRIBUTE, PAYLOAD, deploy, signDigest, signRotation, signerWallets } from "../support/crosschain";
+import { FaultyEndpoint } from "../support/faultyEndpoint";
+import { CARRIER, EPOCH_LENGTH, mined, startIndexScene, type IndexScene } from "../support/indexScene";
+import { player } from "../support/ledger";
+import { postPlayedBatches } from "../support/playedBatch";
+import { Layer2, bodyOf } from "../support/rollup/rollup";
+import { runIndex } from "../support/runningIndex";
+
+/** Changes that a lying server makes to its answers, in place. */
+interface Lies {
+  readonly message?: (message: WholeMessage) => unknown;
+  readonly evidence?: (evidence: Evidence) => unknown;
+  readonly replay?: (replay: Replay) => unknown;
+  readonly eth_getBlockByNumber?: (answer: { result: RpcHeader }, chainId: number) => unknown;
+  readonly eth_getProof?: (answer: { result: { storageProof: { proof: string[] }[] } }, chainId: number) => unknown;
+  readonly eth_getCode?: (answer: { result: string }) => unknown;
+}
+
+/** Changes the last digit. */
+const changed = (hex: string): string => hex.slice(0, -1) + (hex.endsWith("0") ? "1" : "0");
+const noTrust = (): Trust => ({ validators: {}, signers: {} });
+const TRUE = { kind: "true" };
+
+describe("Proofs in the browser", () => {
+  let scene: IndexScene;
+  let first: string;
+  let findings: Finding[];
+
+  function proverOf(lies: Lies = {}, trust = noTrust(), origin = scene.index.url): Prover {
+    findings = [];
+    const honest = serverProver({ origin, fetcher: fetch }, { trust, report: (finding) => findings.push(finding) });
+    async function ask<Value>(path: string, body?: object): Promise<Value> {
+      const answer = await honest.ask<Value>(path, body);
+      const name = (body && "method" in body ? body.method : path.split("/").at(-1)) as keyof Lies;
+      if ((answer as { result?: unknown }).result !== null) lies[name]?.(answer as never, Number(path.split("/")[2]));
+      return answer;
+    }
+    return { ...honest, ask, pause: () => scene.home.mine(1) };
+  }
+  async function prove(id: string, lies: Lies = {}, trust = noTrust()): Promise<Verdict> {
+    const message = await scene.message(id);
+    lies.message?.(message);
+    return proveMessage(proverOf(lies, trust), message);
+  }
+  const checked = () => findings.flatMap((finding) => (finding.kind === "checked" ? [finding.text.split(":")[0]] : []));
+  const start = () => findings.find(({ kind }) => kind === "start");
+
+  before(async () => {
+    scene = await startIndexScene();
+    first = await scene.exchange(CARRIER, 7n);
+    await scene.send(scene.home);
+    await scene.carry(await scene.send(scene.home, PAYLOAD.revert), scene.home);
+  });
+  after(() => scene.stop());
+
+  it("prove an executed, a failed and a waiting message, in both directions, and say what stays trusted", async () => {
+    expect(await prove(first)).to.deep.equal(TRUE);
+    expect(checked()).to.deep.equal(["Votes", "Hash chain", "Signer set", "Signatures", "Storage"]);
+    expect(start()).to.include({ chainId: 31_337, isRemembered: false });
+    expect(findings.filter(({ kind }) => kind === "trusted")).to.have.length(2);
+    expect(await prove(await scene.lastId(scene.home))).to.deep.equal(TRUE);
+    const back = await scene.send(scene.away);
+    await scene.settle();
+    expect(await prove(back)).to.deep.equal(TRUE);
+    expect(checked()).to.deep.equal(["Votes", "Hash chain", "Storage"]);
+    const { delivered } = await scene.message(first);
+    expect(await prove(back, { message: (message) => Object.assign(message, { status: "executed", delivered }) })).to.include({ part: "result" });
+    await scene.carry(back, scene.away);
+    expect(await prove(back)).to.deep.equal(TRUE);
+  });
+
+  const withVotes = (bits: string): Lies => ({
+    eth_getBlockByNumber(answer, chainId) {
+      const { extraData, number } = answer.result as { extraData: string; number: string };
+      if (chainId !== 31_337 || Number(number) % EPOCH_LENGTH === 0) return;
+      const [, ...rest] = decodeRlp(dataSlice(extraData, 32, -65));
+      answer.result = { ...answer.result, extraData: concat([dataSlice(extraData, 0, 32), encodeRlp([bits, ...rest]), dataSlice(extraData, -65)]) };
+    },
+  });
+  const withStorage = (wanted: number): Lies => ({
+    eth_getProof: ({ result }, chainId) => chainId === wanted && result.storageProof.map(({ proof }) => proof.push(changed(proof.pop()!))),
+  });
+  const LIES: readonly (readonly [string, Part, Lies])[] = [
+    ["a false signature", "signatures", { evidence: ({ signed }) => (signed!.signatures[0]!.signature = changed(signed!.signatures[0]!.signature)) }],
+    ["a signature counted twice", "signatures", { evidence: ({ signed }) => (signed!.signatures[0] = signed!.signatures[1]!) }],
+    ["too few signatures", "signatures", { evidence: ({ signed }) => signed!.signatures.pop() }],
+    ["another payload", "hash chain", { message: (message) => Object.assign(message, { payload: "0x", transfer: undefined }) }],
+    ["another amount", "hash chain", { message: ({ transfer }) => (transfer!.amount = "8") }],
+    ["another gateway", "hash chain", { evidence: ({ source }) => (source.gateway = CARRIER) }],
+    ["another target", "storage", { evidence: ({ target }) => (target.gateway = CARRIER) }],
+    ["a message left out", "hash chain", { evidence: ({ leavesAfter }) => leavesAfter.shift() }],
+    ["another signer set", "signer set", { evidence: ({ signed }) => (signed!.members[3] = CARRIER) }],
+    ["other code of the signer set", "storage", { eth_getCode: (answer) => (answer.result = changed(answer.result)) }],
+    ["other storage of the source", "storage", withStorage(31_337)],
+    ["other storage of the target", "storage", withStorage(31_338)],
+    ["another status", "result", { message: (message) => (message.status = "failed") }],
+    ["another carrier", "result", { message: ({ delivered }) => (delivered!.payout = changed(CARRIER)) }],
+    ["too few votes", "votes", withVotes("0x03")],
+    ["votes of others", "votes", withVotes("0x07")],
+    ["an invented block with its own hash", "block", {
+      eth_getBlockByNumber(answer, chainId) {
+        // The first epoch header is trusted by its hash; only the votes refute a later block.
+        if (chainId !== 31_337 || start() === undefined) return;
+        const header = { ...answer.result, stateRoot: ZeroHash };
+        answer.result = { ...header, hash: headerHash(header) };
+      },
+    }],
+    ["a changed block of a chain without votes", "block", { eth_getBlockByNumber: (answer, chainId) => chainId === 31_338 && (answer.result = { ...answer.result, stateRoot: ZeroHash }) }],
+  ];
+  for (const [lie, part, lies] of LIES) {
+    it(`find ${lie}`, async () => expect(await prove(first, lies)).to.include({ kind: "lie", part }));
+  }
+
+  it("prove nothing by an endpoint without eth_getProof", async () => {
+    const endpoint = await FaultyEndpoint.before(scene.away.node.url);
+    endpoint.set({ kind: "scripted", script: (method, _, truth) => (method === "eth_getProof" ? Promise.reject(new Error("no such method")) : truth()) });
+    const index = await runIndex([scene.chains[0], { ...scene.chains[1], endpoints: [endpoint.url] }]);
+    await scene.settle(index);
+    const verdict = await proveMessage(proverOf({}, noTrust(), index.url), await scene.message(first));
+    await index.stop();
+    await endpoint.stop();
+    expect(verdict).to.include({ kind: "unavailable" }).and.property("text").to.contain("eth_getProof");
+  });
+
+  it("follow validators from a set that was trusted within five days, and no older one", async () => {
+    const trust = noTrust();
+    await prove(first, {}, trust);
+    const before = structuredClone(trust);
+    await commandValidators(scene.home.node, { first: 10 });
+    await scene.home.mine(3 * EPOCH_LENGTH);
+    await scene.settle();
+    expect(await prove(first, {}, trust)).to.deep.equal(TRUE);
+    const set = before.validators[31_337]!;
+    expect(start()).to.deep.include({ isRemembered: true, set });
+    expect(trust.validators[31_337]?.number).to.be.at.least(set.number + 3 * EPOCH_LENGTH);
+    expect(await prove(first, { evidence: ({ source }) => (source.votes!.hash = ZeroHash) }, before)).to.include({ part: "votes" });
+    expect(await prove(first, { evidence: ({ source }) => delete source.votes }, trust)).to.include({ part: "votes" });
+    expect(await prove(first, {}, { signers: {}, validators: { 31_337: { ...set, time: set.time - 6 * 86_400 } } })).to.deep.equal(TRUE);
+    expect(start()).to.include({ isRemembered: false });
+    expect(await proveMessage({ ...proverOf(), now: set.time + 6 * 86_400 }, await scene.message(first))).to.include({ kind: "unavailable" });
+  });
+
+  it("follow signers by bisection, and only by two thirds of the trusted ones", async () => {
+    const wallets = signerWallets(14);
+    const setOf = (epoch: number) => wallets.slice(epoch - 1, epoch + 5).map(({ address }) => address.toLowerCase());
+    const asked: number[] = [];
+    const serving = (signing: number): Pick<Prover, "ask"> => ({
+      async ask<Value>(path: string) {
+        const epoch = Number(path.split("/").at(-1));
+        asked.push(epoch);
+        const digest = rotationDigest({ epoch: BigInt(epoch), validUntil: 1n, signers: setOf(epoch) }, scene.away.target);
+        return { validUntil: 1, signers: setOf(epoch), signatures: wallets.slice(epoch - 1, epoch - 1 + signing).map((wallet) => signDigest(wallet, digest)) } as Value;
+      },
+    });
+    const from = { epoch: 1, signers: setOf(1) };
+    expect(await followSigners(serving(6), scene.away.target, from, 9)).to.deep.equal({ epoch: 9, signers: setOf(9), jumps: 5 });
+    expect(asked.slice(0, 4)).to.deep.equal([9, 5, 3, 9]);
+    expect(await followSigners(serving(3), scene.away.target, from, 9).catch((error: unknown) => error)).to.be.instanceOf(Unavailable);
+  });
+
+  it("link a new epoch of a chain without votes to the trusted one", async () => {
+    const { home, away } = scene;
+    const trust = noTrust();
+    await prove(first, {}, trust);
+    const rotation = { epoch: 2n, validUntil: BigInt(Math.floor(Date.now() / 1_000) + 86_400), signers: home.wallets.map(({ address }) => address) };
+    for (const { gateway, target, wallets } of [home, away]) {
+      const { signers, signatures } = signRotation(wallets, rotation, target);
+await mined(gateway.rotate(rotation, signers, signatures));
+    }
+    const id = await scene.send(away);
+    await scene.carry(id, away);
+    expect(await prove(id, {}, trust)).to.include({ kind: "unavailable" });
+    const { target } = away;
+    scene.published.rotations.push(...home.wallets.map((wallet) => ({ rotation, target, signer: wallet.address, signature: signDigest(wallet, rotationDigest(rotation, target)) })));
+    expect(await prove(id, {}, trust)).to.deep.equal(TRUE);
+    expect(checked()).to.include("Signer epochs");
+    trust.signers[31_338] = { ...trust.signers[31_338]!, signers: [CARRIER] };
+    expect(await prove(id, {}, trust)).to.include({ part: "signer set" });
+  });
+
+  it("prove an old message by the checkpoints after it", async () => {
+    const { home } = scene;
+    const burst = await deploy<BurstSenderMock>("BurstSenderMock", [], home.admin);
+    await mined(burst.send(home.gateway, interoperableAddress(31_338n, CARRIER), "0x", [ATTRIBUTE.gasLimit(1n)], 260));
+    const last = await scene.lastId(home);
+    do await scene.carry(last, home);
+    while ((await scene.message(last)).status === "sent");
+    expect((await scene.index.get<Evidence>(`/messages/${first}/evidence`)).leavesAfter).to.have.length(255);
+    for (const id of [first, `${first.slice(0, -3)}100`, `${first.slice(0, -3)}101`]) expect(await prove(id)).to.deep.equal(TRUE);
+  });
+
+  describe("of a batch", () => {
+    let hashes: string[];
+    async function replay(hash: string, lies: Lies = {}): Promise<Verdict> {
+      await scene.settle();
+      await scene.index.until<IndexedBatch>(`/batches/${hash}`, ({ execution }) => execution);
+      return replayBatch(proverOf(lies), hash);
+    }
+    before(async () => void (hashes = (await postPlayedBatches(scene.layer2)).map(({ hash }) => hash)));
+
+    it("know the rollup's storage", async () => {
+      const { Rollup } = JSON.parse(readFileSync("snapshots/layout.json", "utf8")) as Record<string, string[]>;
+      for (const [name, slot] of Object.entries(ROLLUP_SLOT)) expect(Rollup?.join("|")).to.contain(`|${slot}:0 ${name}:`);
+      expect(await scene.layer2.fixture.rollup.MAX_CLOCK_LAG()).to.equal(HALT_LOOKAHEAD_SECONDS);
+    });
+
+    it("execute deposits, games and exits again", async () => {
+      for (const hash of hashes) expect(await replay(hash)).to.deep.equal(TRUE);
+      expect(checked()).to.deep.equal(["Votes", "Batch", "Inputs", "Execution"]);
+    });
+
+    const BATCH_LIES: readonly (readonly [string, number, Part, Lies])[] = [
+      ["another transaction", 1, "batch", { replay: ({ segments }) => (segments[0]!.body = changed(segments[0]!.body)) }],
+      ["another state before", 1, "batch", { replay: ({ parent }) => (parent.state.root = ZeroHash) }],
+      ["a time beyond 64 bits", 1, "batch", { replay: ({ batch }) => (batch.time = `${BigInt(batch.time) + 2n ** 64n}`) }],
+      ["another leaf", 1, "inputs", { replay: ({ leaves }) => (leaves[1]!.bytes = changed(leaves[1]!.bytes)) }],
+      ["no leaves", 1, "inputs", { replay: (data) => (data.leaves = []) }],
+      ["another deposit", 0, "inputs", { replay: ({ entries }) => (entries[0] = changed(entries[0]!)) }],
+      ["other rules", 1, "storage", { eth_getCode: (answer) => (answer.result = changed(answer.result)) }],
+    ];
+    for (const [lie, batch, part, lies] of BATCH_LIES) {
+      it(`blame the server for ${lie}`, async () => expect(await replay(hashes[batch]!, lies)).to.include({ kind: "lie", part }));
+    }
+
+    it("refuse a time-out during a halt, and find the segment with a false state", async () => {
+      const { layer2, home } = scene;
+      const { rollup } = layer2.fixture;
+      const from = (await layer2.now()) + (await rollup.HALT_NOTICE()) + 600n;
+      await mined(rollup.setMovesHalt(from, from + 3_600n));
+      await home.node.rpc("evm_mine", [Number(from) + 1]);
+      const body = bodyOf(layer2, 0, [player(1).key, { kind: "SessionTimeout", session: 6 }, 0n]);
+      const draft = await layer2.draft([body, body, body], { movesHalt: { from, to: from + 3_600n, before: 0n } });
+      expect(await replay((await layer2.post(Layer2.lie(draft, 1))).hash)).to.deep.equal({ kind: "false batch", segment: 1 });
+    });
+  });
+});

@@ -1,0 +1,136 @@
+import { TypedDataEncoder, keccak256 } from "ethers";
+import { rollupDomain } from "../../../protocol/certificate";
+import { bytesToHex, hexToBytes, wordToHex } from "../../../protocol/hex";
+import type { Replay } from "../../../protocol/indexApi";
+import { mappingSlot } from "../../../protocol/laneStorage";
+import { same } from "../../../protocol/ledger/authority";
+import { DATA_MODE, batchHash, calldataCommitment, claimedState, type Batch, type PostedSegment } from "../../../protocol/ledger/batch";
+import { BatchReplay } from "../../../protocol/ledger/batchReplay";
+import type { LedgerCrypto } from "../../../protocol/ledger/crypto";
+import { decodeEntry, type Entry } from "../../../protocol/ledger/entries";
+import { NO_HALT, type Halt } from "../../../protocol/ledger/gameClock";
+import { nextQueueHash } from "../../../protocol/ledger/queueHash";
+import { TransactionDigests } from "../../../protocol/ledger/transactions";
+import { HALT_LOOKAHEAD_SECONDS, ROLLUP_SLOT } from "../../../protocol/rollupStorage";
+import { recoverByNoble } from "../../../sdk/keys/nobleSignatures";
+import { createKeccak256 } from "../../../sdk/rules/engine/keccak256";
+import { RuleBook } from "../../../sdk/rules/ruleBook";
+import { BookAnswers } from "../../../sdk/rules/rulesAnswers";
+import { decodeLeaf } from "../../../protocol/ledger/leaves";
+import { Lie, Unavailable, check, verdictOf, type Prover, type Verdict } from "./proof";
+import { withChains, type ProvenChain } from "./provenChain";
+
+/** Reads a proven word of the rollup's storage. */
+type WordAt = (slot: string) => Promise<bigint>;
+
+/** Executes a batch again, from inputs that are proven in layer 1's storage, and compares each state that it claims. */
+export function replayBatch(prover: Prover, hash: string): Promise<Verdict> {
+  return verdictOf(async () => {
+    const { report } = prover;
+    const { hints, chains } = await withChains<Replay>(prover, `/batches/${hash}/replay`, ({ anchor }) => [anchor]);
+    const chain = chains[0] as ProvenChain;
+    const wordAt: WordAt = async (slot) => (await chain.storage(hints.rollup, [slot]))[0] as bigint;
+    const crypto = await createCrypto();
+    const [batch, parent] = [batchOf(hints.batch), batchOf(hints.parent)];
+    const segments = hints.segments.map(({ body, claimed }) => ({ body: hexToBytes(body), claimed: hexToBytes(claimed) }));
+    check(bytesToHex(batchHash(crypto, batch)) === hash && same(batchHash(crypto, parent), batch.parent), "batch", "The server gives another batch.");
+    const [head, stored] = await Promise.all([wordAt(wordToHex(ROLLUP_SLOT._head)), wordAt(mappingSlot(ROLLUP_SLOT._batchHashes, batch.number))]);
+    check(batch.number <= BigInt.asUintN(40, head) && stored === BigInt(hash), "batch", `The storage of ${chain.name} does not have this batch.`);
+    report({ kind: "checked", text: `Batch: the storage of ${chain.name} has it as number ${batch.number}, with the states before and after it.` });
+    checkData(prover, crypto, batch, segments);
+    const witness = { leaves: hints.leaves.map(({ index, bytes }) => ({ index, bytes: hexToBytes(bytes) })), siblings: hints.siblings.map(hexToBytes) };
+    const leaves = new Map(witness.leaves.map(({ index, bytes }) => [index, bytes]));
+    const replay = new BatchReplay(parent.state, (index) => leaves.get(index));
+    const firstFalse = (): number | undefined => {
+      try {
+        return replay.firstFalse(crypto, witness);
+      } catch {
+        throw new Lie("inputs", "The leaves are not those of the state before the batch.");
+      }
+    };
+    firstFalse();
+    const [entries, movesHalt] = await Promise.all([entriesOf(hints, parent, batch, wordAt), haltAt(batch.time, wordAt)]);
+    const rules = await rulesOf(chain, [...entries, ...[...leaves.values()].map(decodeLeaf)]);
+    report({ kind: "checked", text: `Inputs: ${leaves.size} leaves, ${entries.length} queue entries, halts and the code of games are those of ${chain.name}.` });
+    const separator = TypedDataEncoder.hashDomain(rollupDomain({ chainId: BigInt(chain.chainId), rollup: hints.rollup }));
+    const digests = new TransactionDigests(crypto, hexToBytes(separator));
+    const context = { time: batch.time, queueTime: batch.queueTime, queueTo: batch.state.queue, movesHalt, digests, crypto };
+    let count = 0;
+    for (const [at, segment] of segments.entries()) {
+      report({ kind: "progress", text: `Executing segment ${at + 1} of ${segments.length}` });
+      const steps = replay.execute(segment, entries, context, () => count++);
+      for (let step = steps.next(); step.done !== true; ) step = steps.next(await rules.answer(step.value));
+    }
+    const segment = firstFalse();
+    report({ kind: "trusted", text: `Earlier batches were not executed here, and only the server says that ${hints.rollup} is the rollup you mean.` });
+    if (segment !== undefined && batch.mode === DATA_MODE.Blobs) throw new Unavailable(`Segment ${segment + 1} does not lead to its state: either the batch is false, or the server changed its data.`);
+    if (segment !== undefined) return { kind: "false batch", segment };
+    report({ kind: "checked", text: `Execution: ${count} transactions, with their signatures, lead to each state that the batch claims.` });
+    return { kind: "true" };
+  });
+}
+
+async function createCrypto(): Promise<LedgerCrypto> {
+  return {
+    keccak256: await createKeccak256(),
+    recover(digest, signature) {
+      const signer = recoverByNoble(bytesToHex(digest), bytesToHex(signature));
+      return signer === undefined ? undefined : hexToBytes(signer);
+    },
+  };
+}
+
+/** Parses a batch. Its hash takes only 64 bits of a number and 32 bytes of a field, so more are refused. */
+function batchOf({ state, mode, ...json }: Replay["batch"]): Batch {
+  const u64 = (value: string | number): bigint => {
+    check(BigInt.asUintN(64, BigInt(value)) === BigInt(value), "batch", "A number of the batch is out of range.");
+    return BigInt(value);
+  };
+  const bytes = (value: string, length = 32): Uint8Array => {
+    check(value.length === 2 + 2 * length, "batch", "A field of the batch has another length.");
+    return hexToBytes(value);
+  };
+  return {
+    ...{ number: u64(json.number), parent: bytes(json.parent), poster: bytes(json.poster, 20), data: bytes(json.data) },
+    ...{ time: u64(json.time), queueTime: u64(json.queueTime), postedAt: u64(json.postedAt), blockNumber: u64(json.blockNumber) },
+    state: { root: bytes(state.root), nextLeaf: Number(u64(state.nextLeaf)), queue: u64(state.queue), gas: u64(state.gas) },
+    mode: mode === DATA_MODE.Blobs ? mode : DATA_MODE.Calldata,
+    segments: Number(u64(json.segments)),
+  };
+}
+
+function checkData({ report }: Prover, crypto: LedgerCrypto, batch: Batch, segments: readonly PostedSegment[]): void {
+  const isWhole = segments.length === batch.segments && segments.every(({ claimed }) => claimed.length === 32);
+  const isPosted = batch.mode === DATA_MODE.Blobs || same(calldataCommitment(crypto, segments), batch.data);
+  check(isWhole && isPosted && same(segments.at(-1)?.claimed ?? new Uint8Array(), claimedState(crypto, batch)), "batch", "These are not the transactions that were posted.");
+  if (batch.mode === DATA_MODE.Blobs) report({ kind: "trusted", text: "The batch is in blobs, which this page does not open: only the server says that they have these transactions." });
+}
+
+async function entriesOf(hints: Replay, parent: Batch, batch: Batch, wordAt: WordAt): Promise<Entry[]> {
+  const hashAfter = async ({ state: { queue } }: Batch): Promise<string> =>
+    `0x${wordToHex(queue === 0n ? 0n : await wordAt(mappingSlot(ROLLUP_SLOT._entries, queue - 1n))).slice(-54)}`;
+  const entries = hints.entries.map(hexToBytes);
+  const [before, after] = await Promise.all([hashAfter(parent), hashAfter(batch)]);
+  check(entries.reduce(nextQueueHash, before) === after, "inputs", "The deposits and forced transactions are not those of the queue.");
+  return entries.map((entry) => decodeEntry(entry) as Entry);
+}
+
+/** Twin of `Rollup.movesHaltAt`. */
+async function haltAt(time: bigint, wordAt: WordAt): Promise<Halt> {
+  const slot = wordToHex(ROLLUP_SLOT._halts);
+  for (let count = await wordAt(slot); count > 0n; count--) {
+    const word = await wordAt(wordToHex(BigInt(keccak256(slot)) + count - 1n));
+    const part = (shift: bigint): bigint => BigInt.asUintN(64, word >> shift);
+    if (part(0n) <= time + HALT_LOOKAHEAD_SECONDS) return { from: part(0n), to: part(64n), before: part(128n) };
+  }
+  return NO_HALT;
+}
+
+/** Proves the code of all games before the execution, which may take longer than nodes keep a state. */
+async function rulesOf(chain: ProvenChain, inputs: readonly (Entry | ReturnType<typeof decodeLeaf>)[]): Promise<BookAnswers> {
+  const codes = new Map<string, string>();
+  for (const address of new Set(inputs.flatMap((input) => (input && "rules" in input ? [bytesToHex(input.rules)] : [])))) {
+    codes.set(address, await chain.code(address));
+  }
+  return new BookAnswers(new RuleBook({ getCode: async (address) => codes.get(address.toLowerCase()) as string }));
+}

@@ -1,0 +1,82 @@
+import type { RpcHeader } from "../../../protocol/blockHeader";
+import { parseKeysInJavaScript, type BlsKeys, type ParseBlsKeys } from "../../../protocol/bsc/blsKeys";
+import { BSC_RULES, BscFinality } from "../../../protocol/bsc/finality";
+import { FinalityError } from "../../../protocol/bsc/finalityError";
+import { isBsc } from "../../../protocol/chains";
+import type { Anchor } from "../../../protocol/indexApi";
+import { Lie, Unavailable, check, isFresh, type Prover } from "./proof";
+
+/** Longest run of headers without votes. */
+const LONGEST_GAP = 256;
+const EPOCHS_AT_ONCE = 4;
+
+type HeaderAt = (number: number) => Promise<RpcHeader>;
+type VotedAnchor = Anchor & { readonly votes: NonNullable<Anchor["votes"]> };
+
+/**
+ * Returns an anchor's header, proven final by its validators. Starts from the set that this browser trusted within five
+ * days, and otherwise from the one that the server names.
+ */
+export async function votedHeader(prover: Prover, anchor: VotedAnchor, headerAt: HeaderAt): Promise<RpcHeader> {
+  try {
+    return await follow(prover, anchor, headerAt);
+  } catch (error) {
+    if (!(error instanceof FinalityError)) throw error;
+    const text = `On ${anchor.name}, ${error.message}.`;
+    if (error.code === "SET_UNKNOWN" || provesNothing(error)) throw new Unavailable(text);
+    throw new Lie(error.code === "OTHER_BLOCK" ? "block" : "votes", text);
+  }
+}
+
+async function follow({ trust, now, report }: Prover, { chainId, name, block, votes }: VotedAnchor, headerAt: HeaderAt): Promise<RpcHeader> {
+  const rules = isBsc(BigInt(chainId)) ? BSC_RULES : { ...BSC_RULES, epochLength: votes.epochLength };
+  const known = trust.validators[chainId];
+  const isRemembered = known !== undefined && isFresh(known, now);
+  const { number, hash } = isRemembered ? known : votes;
+  const first = await headerAt(number);
+  const finality = new BscFinality(first, hash, cachedKeys(), rules);
+  let set = { number, hash, time: Number(first.timestamp) };
+  if (!isFresh(set, now)) throw new Unavailable(`The validators of ${name} that the server names are more than five days old.`);
+  report({ kind: "start", chainId, name, isRemembered, set });
+  const withCarrier = (at: number) => Promise.all([headerAt(at), headerAt(at + 2)]);
+  while (finality.nextEpoch <= block) {
+    const epochs = Array.from({ length: EPOCHS_AT_ONCE }, (_, ahead) => finality.nextEpoch + ahead * rules.epochLength);
+    for (const [header, carrier] of await Promise.all(epochs.filter((epoch) => epoch <= block).map(withCarrier))) {
+      const followed = await byLaterVotes(header, carrier, headerAt, (...proof) => finality.follow(...proof));
+      if (finality.epoch <= votes.number) set = { number: finality.epoch, hash: followed, time: Number(header.timestamp) };
+    }
+    report({ kind: "progress", text: `Following the validators of ${name}: block ${finality.epoch} of ${block}` });
+  }
+  check(set.number !== votes.number || set.hash === votes.hash, "votes", `The server names other validators of ${name} than those that follow from the ones you trusted.`);
+  const [header, carrier] = await withCarrier(block);
+  await byLaterVotes(header, carrier, headerAt, (...proof) => finality.prove(...proof));
+  trust.validators[chainId] = set;
+  report({ kind: "checked", text: `Votes: two thirds of the validators of ${name} made its block ${block} final.` });
+  return header;
+}
+
+const provesNothing = (error: unknown): boolean => error instanceof FinalityError && ["NO_VOTES", "NOT_ADJACENT"].includes(error.code);
+
+/** Proves a header by the votes two blocks later, or by the next ones that make a block final. */
+async function byLaterVotes(header: RpcHeader, carrier: RpcHeader, headerAt: HeaderAt, prove: BscFinality["prove"]): Promise<string> {
+  const descendants: RpcHeader[] = [];
+  for (let next = Number(header.number) + 1; ; next++) {
+    try {
+      return prove(header, carrier, descendants);
+    } catch (error) {
+      if (!provesNothing(error) || descendants.length === LONGEST_GAP) throw error;
+    }
+    descendants.push(await headerAt(next));
+    carrier = await headerAt(next + 2);
+  }
+}
+
+/** Parses a set once, however many epochs announce it. */
+function cachedKeys(): ParseBlsKeys {
+  const sets = new Map<string, BlsKeys>();
+  return (keys) => {
+    const parsed = sets.get(keys.join()) ?? parseKeysInJavaScript(keys);
+    sets.set(keys.join(), parsed);
+    return parsed;
+  };
+}
