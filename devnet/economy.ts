@@ -3,8 +3,8 @@ import type { Deployment } from "../deploy/deployment";
 import { airdropFile } from "../protocol/airdropList";
 
 const FUNDED_SECONDS = 10 * 365 * 86_400;
-/** 10,000 COS a day for each pool. */
-const POOL_FUNDS = parseEther("36500000");
+/** 0.125 COS a second for each pool. */
+const POOL_FUNDS = parseEther("39420000");
 const FAUCET_FUNDS = parseEther("100000000");
 /** Fixed, because an estimate in the second of a token's last checkpoint is too low. */
 export const AMPLE_GAS = { gasLimit: 600_000n } as const;

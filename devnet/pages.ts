@@ -24,6 +24,7 @@ export interface PagesPorts {
   readonly away: number;
   readonly sequencer: number;
   readonly sponsor: number;
+  readonly index: number;
 }
 
 /** The pages of a local network, which start before the network. */
@@ -65,6 +66,7 @@ export async function startPages(directory: string, ports: PagesPorts, port = PO
     callsPerSecond: 1_000,
     airdrops,
     sponsor: `http://127.0.0.1:${ports.sponsor}`,
+    index: `http://127.0.0.1:${ports.index}`,
   };
   const url = `http://localhost:${chosen}`;
   const place = { name: "web", url: `http://127.0.0.1:${chosen}`, directory };

@@ -2,7 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { toBeHex } from "ethers";
 import { ASSET } from "../sdk/rollup/rollupClient";
 import { AMPLE_GAS } from "./economy";
-import { ACCOUNTS, type LocalChains } from "./network";
+import { ACCOUNTS, type LocalChains, type LocalNetwork } from "./network";
 
 const POLL_MS = 250;
 const TIMEOUT_MS = 120_000;
@@ -15,21 +15,29 @@ const OPEN_PERIOD_SLOT = "0x0";
  * @param onMoved Is told each move, in seconds.
  */
 export async function passTime(
-  chains: LocalChains,
+  network: LocalNetwork,
   seconds: number,
   onMoved: (seconds: number) => void,
 ): Promise<void> {
   const move = async (by: number): Promise<void> => {
     // Away first: it refuses an epoch that ends more than a week after its own time.
-    for (const { node } of [chains.away, chains.home]) {
+    for (const { node } of [network.away, network.home]) {
       await node.rpc("evm_increaseTime", [by]);
       await node.rpc("evm_mine");
     }
     onMoved(by);
   };
-  await move(seconds);
-  await restoreSigners(chains, move);
-  await Promise.all([skipPeriods(chains), postBatch(chains)]);
+  // A challenger freezes a rollup that was silent for days, so it sleeps until there is a batch of the new time.
+  const [challenger] = network.relayers;
+  challenger?.signal("SIGSTOP");
+  try {
+    await move(seconds);
+    await postBatch(network);
+  } finally {
+    challenger?.signal("SIGCONT");
+  }
+  await restoreSigners(network, move);
+  await skipPeriods(network);
 }
 
 /** Both signer sets have expired. The relayers publish a new one at home; away only the multisig can restore it. */
@@ -66,7 +74,7 @@ async function skipPeriods({ home }: LocalChains): Promise<void> {
   await until("the validators' rewards", async () => (await delegation.nextRewardEpoch()) > period);
 }
 
-/** Anybody may freeze a rollup that was silent for days. A deposit makes the sequencer post, at the new time. */
+/** Makes the sequencer post, by a deposit, and waits until the batch is in a final block. */
 async function postBatch({ home }: LocalChains): Promise<void> {
   const { rollup, vault } = present(home.deployment.rollup);
   const faucet = home.account(ACCOUNTS.faucet);
@@ -74,7 +82,7 @@ async function postBatch({ home }: LocalChains): Promise<void> {
   const value = 1n + (await rollup.depositPrice());
   await (await vault.connect(faucet).deposit(ASSET.BNB, 1n, faucet, 0, { ...AMPLE_GAS, value })).wait();
   const { queueLength } = await rollup.head();
-  await until("a batch of layer 2", async () => (await rollup.head()).queue >= queueLength);
+  await until("a batch of layer 2", async () => (await rollup.head({ blockTag: "finalized" })).queue >= queueLength);
 }
 
 /** Polls until `isDone`; throws after two minutes. */

@@ -3,10 +3,12 @@ import type { ArtifactSource } from "../deploy/contracts";
 import { ASSET, RollupClient } from "../sdk/rollup/rollupClient";
 import { describeHolders } from "./describeHolders";
 import { fillFaucet, giveTestCoins } from "./faucet";
+import { startLocalIndex } from "./localIndex";
 import { ACCOUNTS, deployLocalNetwork, type DeployedNetwork, type LocalNetwork } from "./network";
 import { freePort } from "./nodes";
 import { startPages, type Pages } from "./pages";
 import { passTime } from "./passTime";
+import type { RelayerProcess } from "./relayerProcess";
 import { startSponsor } from "./sponsor";
 import { createLocalTokens, type LocalTokens } from "./tokens";
 
@@ -36,6 +38,7 @@ export interface PlaygroundOptions {
 export interface Playground {
   readonly network: LocalNetwork;
   readonly pages: Pages;
+  readonly index: RelayerProcess;
   readonly tokens: LocalTokens;
   stop(): Promise<void>;
 }
@@ -44,7 +47,7 @@ export interface Playground {
 export async function startPlayground(options: PlaygroundOptions): Promise<Playground> {
   const { directory, webDirectory, artifacts, onProgress, challengeSeconds } = options;
   const [home, away, sequencer, sponsor] = await Promise.all([freePort(), freePort(), freePort(), freePort()]);
-  const ports = { home, away, sequencer, sponsor };
+  const ports = { home, away, sequencer, sponsor, index: await freePort() };
   const pages = await startPages(webDirectory, ports, options.port);
   onProgress(`Open ${pages.url} to play: in this browser, and in a private window as somebody else`);
   const stops = [() => pages.stop()];
@@ -69,6 +72,9 @@ export async function startPlayground(options: PlaygroundOptions): Promise<Playg
     );
     pages.done("the contracts");
     const network = await deployed.start();
+    const lockboxes = [await tokens.cos.lockbox.getAddress()];
+    const index = await startLocalIndex(network, { directory, port: ports.index, lockboxes });
+    stops.push(() => index.stop());
     pages.done("relayers and game server");
     const description = { ...(await describe(network)), holders: describeHolders(network, tokens), secondsAhead: 0 };
     const paying = await startSponsor(network, purse, sponsor, {
@@ -82,7 +88,7 @@ export async function startPlayground(options: PlaygroundOptions): Promise<Playg
     stops.push(() => paying.stop());
     pages.ready(description);
     onProgress(`${pages.url}: ready for players`);
-    return { network, pages, tokens, stop };
+    return { network, pages, index, tokens, stop };
   } catch (error) {
     await stop();
     throw error;

@@ -25,6 +25,7 @@ export const webSchema = z.strictObject({
   callsPerSecond: z.int("give a whole number").min(3, "give at least 3").default(20),
   airdrops: z.string().min(1).optional(),
   sponsor: httpUrl.optional(),
+  index: httpUrl.optional(),
   proxies: z.array(z.union([z.ipv4(), z.ipv6()], "give IP addresses")).default([]),
   logLevel: z
     .enum(["trace", "debug", "info", "warn", "error"], "give trace, debug, info, warn or error")
@@ -50,6 +51,8 @@ export interface WebConfig {
   readonly airdrops?: string | undefined;
   /** Service that gives players coins and pays for claims; undefined: none. */
   readonly sponsor: string | undefined;
+  /** URL of the index behind the explorer; undefined: none. */
+  readonly index?: string | undefined;
   /** Reverse proxies whose `X-Forwarded-For` is trusted. */
   readonly proxies: readonly string[];
   readonly logLevel: "trace" | "debug" | "info" | "warn" | "error";

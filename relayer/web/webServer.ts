@@ -24,6 +24,7 @@ const REQUEST_MS = 10_000;
 /** Seconds of `callsPerSecond` that a visitor may use at once: a page reads much when it opens. */
 const BURST_SECONDS = 20;
 const YEAR_MS = 31_536_000_000;
+const UPSTREAM_CONNECTIONS = 1_024;
 
 const HEADERS = {
   "content-security-policy": [
@@ -96,6 +97,9 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
   addAirdropRoute(app, config.airdrops);
   await passOn(app, "/rollup", sequencer);
   if (sponsor !== undefined) await passOn(app, "/sponsor", sponsor);
+  if (config.index !== undefined) {
+for (const prefix of ["/api", "/openapi.json"]) await passOn(app, prefix, config.index);
+}
   return app;
 }
 
@@ -113,6 +117,8 @@ async function submit(sequencer: string, transaction: string, address: string, l
 async function passOn(app: FastifyInstance, prefix: string, upstream: string): Promise<void> {
   await app.register(httpProxy, {
     upstream,
+    // Each of the index's streams keeps a connection.
+    undici: { connections: UPSTREAM_CONNECTIONS },
     // Buffer the body: slow senders would occupy all upstream connections.
     proxyPayloads: false,
     prefix,

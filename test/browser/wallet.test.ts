@@ -1,8 +1,9 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
-import { Wallet, parseEther, type ContractTransactionResponse } from "ethers";
+import { Wallet, ZeroAddress, parseEther, type ContractTransactionResponse } from "ethers";
 import type { Browser, Locator, Page } from "playwright-core";
+import { AMPLE_GAS } from "../../devnet/economy";
 import { ACCOUNTS } from "../../devnet/network";
 import { until } from "../../devnet/passTime";
 import type { Playground } from "../../devnet/playground";
@@ -71,6 +72,24 @@ describe("A holder with an installed wallet", () => {
   const signings = (): string[] => wallet.prompts.filter((method) => method === SIGN || method === SEND);
   const during = (wanted: string, happen: () => unknown): void => {
     wallet.onPrompt = (method) => method === wanted && happen();
+  };
+
+  /** Gives an account two pieces of a new item on each layer, and gas. */
+  const giveItems = async (to: string): Promise<void> => {
+    const { deployment, account } = local.network.home;
+    const { games, rollup, record } = deployment;
+    if (games === undefined || rollup === undefined) throw new Error("not the home chain");
+    const studio = account(ACCOUNTS.bob);
+    const assets = games.assets.connect(studio);
+    await mined(games.registry.connect(studio).registerGame(record.contracts.TicTacToe?.address ?? "", 0, 100_000, ""));
+    const game = await games.registry.gameCount();
+    const item = { kind: 1, unique: false, bound: false, cap: 4, royaltyReceiver: ZeroAddress, royaltyBps: 0, uri: "" };
+    const id = await assets.defineItem.staticCall(game, item);
+    await assets.defineItem(game, item, AMPLE_GAS);
+    for (const holder of [to, studio]) await assets.mint(holder, id, 2, AMPLE_GAS);
+    await assets.setApprovalForAll(rollup.vault, true, AMPLE_GAS);
+    await studio.sendTransaction({ to, value: parseEther("0.1") });
+    await mined(rollup.vault.connect(studio).depositItems(id, 2, to, 0, { ...AMPLE_GAS, value: await rollup.rollup.depositPrice() }));
   };
 
   it("chooses among two wallets, declines, connects, and is back after a reload without a prompt", async () => {
@@ -191,6 +210,10 @@ describe("A holder with an installed wallet", () => {
       await (await fillBridge(page, `${token}: Home → Away`, amount)).click();
       await see(page.getByRole("alert"), words);
     }
+    await page.getByLabel("Receiver").fill(`${local.network.home.deployment.liveness?.target}`);
+    await page.getByLabel("Amount").fill("1");
+    await see(page, "The receiver is a contract that Away does not have.");
+    await page.getByLabel("Receiver").clear();
     await limit("1000000");
     expect(wallet.prompts).to.deep.equal([]);
   });
@@ -222,32 +245,43 @@ describe("A holder with an installed wallet", () => {
     await page.unrouteAll();
   });
 
-  it("prints the sheet of a guest's key, and moves the guest's coins to the wallet", async () => {
+  it("prints the sheet of a guest's key, and moves the guest's coins and items to the wallet", async () => {
     await sitDown(page, "tic-tac-toe");
     await button(page, /^Leave/).click();
     await see(page, "This table is over.");
     await open(page, "Wallet");
     await button(page, "Disconnect").click();
     await button(page, "My player’s key").click();
+    const items = giveItems(await page.locator("[data-account]").innerText());
     const coins = region(page, "Layer 2").locator("details", { hasText: "BNB" });
     await coins.getByText("1 BNB").click();
     await coins.getByLabel("Receiver").fill(wallet.key.address);
     await coins.getByLabel("Amount").fill("0.123456789012345678");
     await act(button(coins, /^Send/));
+    await page.route("**/rollup/transactions", (route) => route.fetch().then(() => route.abort()), { times: 1 });
+    await coins.getByLabel("Amount").fill("0.1");
+    await button(coins, /^Send/).click();
+    await see(coins, "This may have been sent.");
+    await items;
+    for (const place of ["Home", "Layer 2"]) await region(page, place).getByText("2 item 1 of game").waitFor(SLOW);
     await button(page, "Show my recovery sheet").click();
     await page.locator(".sheet").waitFor();
     const { address } = Wallet.fromPhrase((await page.locator(".sheet li").allInnerTexts()).join(" "));
     expect(await page.locator("[data-account]").innerText()).to.equal(address);
     await button(page, "Disconnect").click();
     await button(page, "Second").click();
-    await button(page, "Move everything to this wallet").click();
+    await act(button(page, "Move everything to this wallet"));
     await see(region(page, "Layer 2"), /^1 BNB/);
+    await see(region(page, "Layer 2"), "2 item 1 of game");
+    await see(region(page, "Home"), "2 item 1 of game");
   });
 
   it("can use each page at 200 % zoom with reduced motion, and a token's name with markup stays text", async () => {
     await page.route("**/network", async (route) =>
       route.fulfill({ body: (await (await route.fetch()).text()).replace("FROST", MARKUP) }),
     );
+    // Without the journal, transfers are found by the index.
+    await page.evaluate("Object.keys(localStorage).filter((key) => key.startsWith('transactions')).forEach((key) => localStorage.removeItem(key))");
     await page.emulateMedia({ reducedMotion: "reduce" });
     await page.setViewportSize({ width: 640, height: 450 });
     for (const [path, text] of [
@@ -266,7 +300,8 @@ describe("A holder with an installed wallet", () => {
 
   it("pays no fee that was raised between quote and signature, and sends at the new one", async () => {
     const send = await fillBridge(page, "COS: Home → Away", "30");
-    await see(page, "Tried on both chains: it will arrive.");
+    await see(page, "Tried on both chains: they accept it now.");
+    await see(page, /^about \d+ (second|minute)s?$/);
     during(SEND, raiseFee);
     await send.click();
     await page.getByRole("alert").getByText("The fee has changed since it was shown.").waitFor(SLOW);

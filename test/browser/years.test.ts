@@ -67,6 +67,8 @@ describe("A newcomer with nothing but a phone's browser", () => {
   });
 
   it("lets two years pass, claims both rewards, and withdraws the node", async () => {
+    // Leaves the sequencer a batch of the old time.
+    await page.request.post("/sponsor/coins", { data: { address } });
     await act(button(page, "Let two years pass"));
     const node = position(page, "Cellular node");
     await button(node, /^Lock again until/).waitFor();
@@ -75,6 +77,9 @@ describe("A newcomer with nothing but a phone's browser", () => {
     await act(button(position(page, "with validator"), /^Claim/));
     await act(button(page, /^Undelegate/));
     expect(Number(formatEther(await local.network.home.provider.getBalance(address)))).to.be.within(109.99, 110);
+    await open(page, "Wallet");
+    await see(region(page, "Layer 2"), /^1 BNB/);
+    await see(region(page, "History"), "+1 BNB");
   });
 
   it("lets 15 more days pass, and still brings the token back and plays on layer 2", async () => {

@@ -70,7 +70,7 @@ describe("A holder, by the pages' code", () => {
     await transact(holder, await node());
     await time.increase(365 * DAY);
     expect(await position("node")).to.include({ action: undefined, option: undefined });
-    expect((await position("node"))?.state).to.contain("9,102.2");
+    expect((await position("node"))?.state).to.contain("9,830.4");
     await time.increase(365 * DAY);
     await next("node");
     // The validators' nodes end some seconds earlier, which leaves it the whole stream.

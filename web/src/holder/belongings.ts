@@ -5,6 +5,7 @@ import { Contract, type Chain } from "./chain";
 import { eventsOf, type Found } from "./events";
 import { itemName } from "./itemName";
 import { gather } from "./position";
+import { requireOnBoth } from "./receiver";
 import type { Site } from "./site";
 import { balanceOf } from "./spend";
 import { amountText, shortHex, type Unit } from "./text";
@@ -43,6 +44,7 @@ export async function belongingsOn(site: Site, chain: Chain, account: string): P
     ]);
     const paysGas = address === ZeroAddress;
     const send: Belonging["send"] = async (holder, to, wanted) => {
+      await requireOnBoth(site.home, chain, to);
       const payment = { chainId: chain.chainId, to, data: "0x" };
       let value = wanted === "all" ? free : wanted;
       if (paysGas && wanted === "all") {

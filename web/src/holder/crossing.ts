@@ -3,11 +3,12 @@ import { GATEWAY } from "../../../protocol/abi/gateway";
 import { LOCKBOX } from "../../../protocol/abi/lockbox";
 import { QSC } from "../../../protocol/abi/qsc";
 import { interoperableAddress, messageIdSeq } from "../../../protocol/message";
-import { Contract, isContract, timeOf, type Chain } from "./chain";
+import { Contract, timeOf, type Chain } from "./chain";
 import { eventsOf, type Found } from "./events";
 import { HolderError, Reverted, asReverted } from "./holderError";
 import type { Entry } from "./journal";
 import { gather, type Position } from "./position";
+import { requireOnBoth } from "./receiver";
 import type { Site, Token } from "./site";
 import { checkSpending, spend, type Spending } from "./spend";
 import { amountText, isSameAddress } from "./text";
@@ -76,23 +77,16 @@ export async function checkCrossing(sender: string, crossing: Crossing): Promise
   const { from, to, receiver, amount } = crossing;
   await checkSpending(sender, spendingOf(crossing));
   const target = gatewayOf(to.chain);
-  const [outbox, inbox, validUntil, now, isContractHere, isContractThere] = await Promise.all([
+  const [outbox, inbox, validUntil, now] = await Promise.all([
     gatewayOf(from.chain).read<{ readonly paused: boolean }>("laneState", [to.chain.chainId]),
     target.read<{ readonly paused: boolean }>("laneState", [from.chain.chainId]),
     target.read("currentEpoch").then((epoch) => target.read("epochValidUntil", [epoch])),
     timeOf(to.chain),
-    isContract(from.chain, receiver),
-    isContract(to.chain, receiver),
+    requireOnBoth(from.chain, to.chain, receiver),
   ]);
   if (outbox.paused || inbox.paused) throw new Reverted("LanePaused");
   if (now > validUntil) {
     throw new HolderError("EPOCH_OVER", `${to.chain.name} accepts no messages until its signers are renewed.`);
-  }
-  if (isContractHere && !isContractThere) {
-    throw new HolderError(
-      "NOT_A_RECEIVER",
-      `The receiver is a contract that ${to.chain.name} does not have. Name another one.`,
-    );
   }
   const counterpart = interoperableAddress(BigInt(from.chain.chainId), exchangeOf(from).address);
   const message = [ZeroHash, counterpart, concat([sender, receiver, toBeHex(amount, 12)])];
@@ -148,8 +142,9 @@ export async function crossingsOf({ site, address, journal }: Holder): Promise<F
           isSameAddress(from.exchange, emitter) &&
           to.chain.chainId === Number(dataSlice(id, 8, 16)),
       );
-      if (route === undefined) return [];
+      if (route === undefined || (age >= SHOWN && site.finished.has(id))) return [];
       const { isFinished, ...progress } = await progressOf(route, id);
+if (isFinished) site.finished.add(id);
       const title = `${amountText(amount, route.from)} to ${route.to.chain.name}`;
       return isFinished && age >= SHOWN ? [] : [{ key: id, title, link: `/explorer/messages/${id}`, ...progress }];
     },

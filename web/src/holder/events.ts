@@ -1,29 +1,13 @@
+import type { IndexedEvent, IndexedMessage, Page } from "../../../protocol/indexApi";
 import { ask } from "../play/network";
 import { timeOf } from "./chain";
 import type { Site } from "./site";
 import { DAY_SECONDS } from "./text";
 
-/** An event from the index. It says where to look; amounts and states are read from the chain. */
-export interface IndexedEvent {
-  readonly key: string;
-  readonly chainId: number;
-  /** Unix seconds. */
-  readonly time: number;
-  readonly transaction: string;
-  readonly emitter: string;
-  readonly name: string;
-  readonly args: Readonly<Record<string, unknown>>;
-}
-
 /** A list that may lack rows, which the page must then say. */
 export interface Found<Row> {
   readonly rows: readonly Row[];
   readonly isComplete: boolean;
-}
-
-interface Page {
-  readonly rows: readonly IndexedEvent[];
-  readonly next?: string | null;
 }
 
 /** Returns the final events that name an account, newest first; incomplete beyond `pages`, or if the index is silent. */
@@ -36,7 +20,7 @@ export async function eventsOf(
   const query = new URLSearchParams({ address: account.toLowerCase(), ...(name !== undefined && { name }) });
   const rows: IndexedEvent[] = [];
   for (let count = 0; count < pages; count++) {
-    const page = await ask<Page>(server, `/api/events?${query}`).catch(() => undefined);
+    const page = await ask<Page<IndexedEvent>>(server, `/api/events?${query}`).catch(() => undefined);
     if (page === undefined) break;
     rows.push(...page.rows);
     if (!page.next) return { rows, isComplete: true };
@@ -45,22 +29,15 @@ export async function eventsOf(
   return { rows, isComplete: false };
 }
 
-interface Message {
-  readonly source: number;
-  readonly target: number;
-  readonly sent: { readonly time: number };
-  readonly delivered?: { readonly time: number };
-}
-
 /** Returns the median time from send to delivery of a lane's latest messages; undefined if none arrived today. */
 export async function crossingSeconds(site: Site, source: number, target: number): Promise<bigint | undefined> {
   const [{ rows }, now] = await Promise.all([
-    ask<{ readonly rows: readonly Message[] }>(site.server, "/api/messages"),
+    ask<Page<IndexedMessage>>(site.server, `/api/messages?lane=${source}-${target}`),
     timeOf(site.chain(source)),
   ]);
   const times = rows
     .filter(
-      (message) => message.source === source && message.target === target && message.sent.time > now - DAY_SECONDS,
+      (message) => message.sent.time > now - DAY_SECONDS,
     )
     .flatMap(({ sent, delivered }) => (delivered === undefined ? [] : [Math.max(1, delivered.time - sent.time)]));
   const median = times.sort((a, b) => a - b)[times.length >> 1];

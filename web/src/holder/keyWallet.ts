@@ -66,8 +66,8 @@ async function send({ rpc, chainId }: Chain, owner: Owner, { to, data, value, ga
   });
   transaction.signature = await sign(owner, transaction.unsignedHash);
   await rpc("eth_sendRawTransaction", transaction.serialized).catch((cause: unknown) => {
-    // Without an answer it may have arrived: its hash will show.
-    if (!(cause instanceof RpcError) || /known/i.test(cause.message)) return;
+    // Without a refusal of the pool it may have arrived: its hash will show.
+    if (!(cause instanceof RpcError) || !/funds|nonce|price|gas|fee/i.test(cause.message)) return;
     throw new HolderError("NOT_ACCEPTED", `The chain did not accept the transaction: ${cause.message}`, { cause });
   });
   return transaction.hash as string;

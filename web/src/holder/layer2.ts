@@ -2,6 +2,7 @@ import { ZeroAddress } from "ethers";
 import { COS_TOKEN } from "../../../protocol/abi/cosToken";
 import { ROLLUP } from "../../../protocol/abi/rollup";
 import { ROLLUP_VAULT } from "../../../protocol/abi/rollupVault";
+import { SdkError } from "../../../sdk/errors";
 import type { LeafNamed, LedgerHolder, SequencerApi } from "../../../sdk/rollup/sequencerApi";
 import { LedgerAccount } from "../../../sdk/rollup/ledgerAccount";
 import { walletSigner } from "../../../sdk/rollup/ledgerSigner";
@@ -100,6 +101,10 @@ export async function inParts(
 ): Promise<void> {
   for (const [count, part] of parts.entries()) {
     await send(part).catch((cause: unknown) => {
+      // A signed transaction has a hash, and may have arrived although the answer did not.
+      if (cause instanceof SdkError && cause.code !== "LEDGER_REFUSED" && cause.context.hash !== undefined) {
+        throw new HolderError("MAYBE_SENT", "This may have been sent. Look at your balance before you send it again.", { cause });
+      }
       if (count === 0) throw cause;
       const sent = amountText(totalOf(parts.slice(0, count)), unit);
       throw new HolderError("PARTLY_SENT", `${sent} was sent, and the rest failed. Look at your balance.`, { cause });
@@ -127,7 +132,10 @@ export async function inTransit(holder: Holder): Promise<readonly Position[]> {
   });
   const exits = await gather(leaves, async (exit) => {
     if (exit.kind !== "Exit" && exit.kind !== "ItemExit") return [];
-    if (await vault.read<boolean>("isClaimed", [exit.index])) return [];
+    if (site.finished.has(exit.index) || (await vault.read<boolean>("isClaimed", [exit.index]))) {
+site.finished.add(exit.index);
+return [];
+}
     const amount =
       exit.kind === "Exit"
         ? amountText(exit.amount, unitOf(site, exit.asset))

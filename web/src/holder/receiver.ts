@@ -1,4 +1,5 @@
 import { getAddress, isAddress } from "ethers";
+import { isContract, type Chain } from "./chain";
 import { HolderError } from "./holderError";
 import type { Site } from "./site";
 import { isSameAddress } from "./text";
@@ -19,4 +20,10 @@ export function parseReceiver({ tokens, contracts, chains, network }: Site, text
     throw new HolderError("NOT_A_RECEIVER", "That address is no person’s: what you send there would be lost.");
   }
   return getAddress(typed);
+}
+
+/** Refuses a receiver that is a contract on `origin`, such as a multisig, and nothing on `target`: no key opens it there. */
+export async function requireOnBoth(origin: Chain, target: Chain, receiver: string): Promise<void> {
+  if (origin === target || !(await isContract(origin, receiver)) || (await isContract(target, receiver))) return;
+  throw new HolderError("NOT_A_RECEIVER", `The receiver is a contract that ${target.name} does not have.`);
 }

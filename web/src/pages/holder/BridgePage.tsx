@@ -92,7 +92,7 @@ function CrossingForm({
     async () =>
       holder &&
       valid &&
-      checkCrossing(holder.address, valid).then(() => "Tried on both chains: it will arrive.", explain),
+      checkCrossing(holder.address, valid).then(() => "Tried on both chains: they accept it now.", explain),
     `${valid?.receiver} ${valid?.amount} ${valid?.fee}`,
   );
   const action = async (): Promise<void> => {
@@ -121,7 +121,7 @@ function CrossingForm({
       />
       {reading.hasFailed && <Age of={reading} source="One of the chains" />}
       <p class="verdict" role="status">
-        {verdict.value ?? "If the other chain refuses it, you reclaim the tokens here, without the fee."}
+        {verdict.value ?? "If the other chain refuses it, you reclaim the tokens here. The fee is spent."}
       </p>
     </ActionForm>
   );

@@ -22,7 +22,7 @@ export function History({ holder }: { readonly holder: Holder }) {
           </li>
         ))}
       </ul>
-      <a href={`/explorer/addresses/${holder.address}`}>The whole history, with layer 2</a>
+      <a href={`/explorer/addresses/${holder.address}`}>The whole history</a>
     </section>
   );
 }

@@ -84,7 +84,7 @@ function Account({ holder: { site, address } }: { readonly holder: Holder }) {
       )}
       {site.isLocal && network?.testCoins && (
         <>
-          <div class="row">
+          <div class="row small-buttons">
             <ActionForm
               label="Get test coins"
               action={() => askFaucet(site, address).then(() => "Test coins are here")}

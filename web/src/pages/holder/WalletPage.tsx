@@ -34,7 +34,7 @@ function Wallet({ site, holder }: HolderProps) {
           <section>
             <h2>Receive</h2>
             <p>
-              Your address is the same in all these places: <code>{holder.address}</code>
+              Your address is the same in all these places, unless your wallet is a contract: <code>{holder.address}</code>
             </p>
             <ActionForm
               label="Copy my address"
@@ -110,7 +110,7 @@ function Owed({ holder, chain }: { readonly holder: Holder; readonly chain: Chai
   return (
     <>
       <Age of={reading} source={chain.name} />
-      {reading.value?.length === 0 && <p class="muted">Nothing else waits on {chain.name}.</p>}
+      {reading.value?.length === 0 && <p class="muted">No other coins or tokens wait on {chain.name}.</p>}
       <Positions holder={holder} rows={reading.value ?? []} />
     </>
   );
