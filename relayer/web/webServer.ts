@@ -98,8 +98,8 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
   await passOn(app, "/rollup", sequencer);
   if (sponsor !== undefined) await passOn(app, "/sponsor", sponsor);
   if (config.index !== undefined) {
-for (const prefix of ["/api", "/openapi.json"]) await passOn(app, prefix, config.index);
-}
+    for (const prefix of ["/api", "/openapi.json"]) await passOn(app, prefix, config.index);
+  }
   return app;
 }
 

@@ -89,7 +89,11 @@ describe("A holder with an installed wallet", () => {
     for (const holder of [to, studio]) await assets.mint(holder, id, 2, AMPLE_GAS);
     await assets.setApprovalForAll(rollup.vault, true, AMPLE_GAS);
     await studio.sendTransaction({ to, value: parseEther("0.1") });
-    await mined(rollup.vault.connect(studio).depositItems(id, 2, to, 0, { ...AMPLE_GAS, value: await rollup.rollup.depositPrice() }));
+    await mined(
+      rollup.vault
+        .connect(studio)
+        .depositItems(id, 2, to, 0, { ...AMPLE_GAS, value: await rollup.rollup.depositPrice() }),
+    );
   };
 
   it("chooses among two wallets, declines, connects, and is back after a reload without a prompt", async () => {
@@ -281,7 +285,9 @@ describe("A holder with an installed wallet", () => {
       route.fulfill({ body: (await (await route.fetch()).text()).replace("FROST", MARKUP) }),
     );
     // Without the journal, transfers are found by the index.
-    await page.evaluate("Object.keys(localStorage).filter((key) => key.startsWith('transactions')).forEach((key) => localStorage.removeItem(key))");
+    await page.evaluate(
+      "Object.keys(localStorage).filter((key) => key.startsWith('transactions')).forEach((key) => localStorage.removeItem(key))",
+    );
     await page.emulateMedia({ reducedMotion: "reduce" });
     await page.setViewportSize({ width: 640, height: 450 });
     for (const [path, text] of [

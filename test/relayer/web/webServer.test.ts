@@ -209,7 +209,9 @@ describe("The server of the pages", () => {
     expect((await post("/rpc", [...calls(1), "evm_mine"])).statusCode).to.equal(400);
     expect((await post("/rpc", calls(51))).statusCode).to.equal(400);
     expect((await post("/rpc/56", calls(1))).statusCode).to.equal(404);
-    expect((await post("/rpc/5611", calls(50))).json()).to.have.property("body").with.length(50);
+    expect((await post("/rpc/5611", calls(50))).json())
+      .to.have.property("body")
+      .with.length(50);
     expect((await post("/rpc", calls(11))).statusCode).to.equal(429);
     expect((await post("/rpc", calls(10))).statusCode).to.equal(200);
   });

@@ -144,7 +144,7 @@ export async function crossingsOf({ site, address, journal }: Holder): Promise<F
       );
       if (route === undefined || (age >= SHOWN && site.finished.has(id))) return [];
       const { isFinished, ...progress } = await progressOf(route, id);
-if (isFinished) site.finished.add(id);
+      if (isFinished) site.finished.add(id);
       const title = `${amountText(amount, route.from)} to ${route.to.chain.name}`;
       return isFinished && age >= SHOWN ? [] : [{ key: id, title, link: `/explorer/messages/${id}`, ...progress }];
     },

@@ -36,9 +36,7 @@ export async function crossingSeconds(site: Site, source: number, target: number
     timeOf(site.chain(source)),
   ]);
   const times = rows
-    .filter(
-      (message) => message.sent.time > now - DAY_SECONDS,
-    )
+    .filter((message) => message.sent.time > now - DAY_SECONDS)
     .flatMap(({ sent, delivered }) => (delivered === undefined ? [] : [Math.max(1, delivered.time - sent.time)]));
   const median = times.sort((a, b) => a - b)[times.length >> 1];
   return median === undefined ? undefined : BigInt(median);

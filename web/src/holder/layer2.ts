@@ -103,7 +103,9 @@ export async function inParts(
     await send(part).catch((cause: unknown) => {
       // A signed transaction has a hash, and may have arrived although the answer did not.
       if (cause instanceof SdkError && cause.code !== "LEDGER_REFUSED" && cause.context.hash !== undefined) {
-        throw new HolderError("MAYBE_SENT", "This may have been sent. Look at your balance before you send it again.", { cause });
+        throw new HolderError("MAYBE_SENT", "This may have been sent. Look at your balance before you send it again.", {
+          cause,
+        });
       }
       if (count === 0) throw cause;
       const sent = amountText(totalOf(parts.slice(0, count)), unit);
@@ -133,9 +135,9 @@ export async function inTransit(holder: Holder): Promise<readonly Position[]> {
   const exits = await gather(leaves, async (exit) => {
     if (exit.kind !== "Exit" && exit.kind !== "ItemExit") return [];
     if (site.finished.has(exit.index) || (await vault.read<boolean>("isClaimed", [exit.index]))) {
-site.finished.add(exit.index);
-return [];
-}
+      site.finished.add(exit.index);
+      return [];
+    }
     const amount =
       exit.kind === "Exit"
         ? amountText(exit.amount, unitOf(site, exit.asset))

@@ -89,7 +89,8 @@ function Rate({ site: { cos }, pool, weight, more }: RateProps) {
         <summary>How this is computed</summary>
         <p>
           The pool’s {amountText(dailyStream(pool), cos)} a day × your weight {figure(weight, cos)} ÷ all weights{" "}
-          {figure(pool.weight + weight, cos)} = {reward}. Weights are as of the pool’s last transaction. The rate falls when others pledge, and ends with the funding.
+          {figure(pool.weight + weight, cos)} = {reward}. Weights are as of the pool’s last transaction. The rate falls
+          when others pledge, and ends with the funding.
         </p>
       </details>
     </>

@@ -34,7 +34,8 @@ function Wallet({ site, holder }: HolderProps) {
           <section>
             <h2>Receive</h2>
             <p>
-              Your address is the same in all these places, unless your wallet is a contract: <code>{holder.address}</code>
+              Your address is the same in all these places, unless your wallet is a contract:{" "}
+              <code>{holder.address}</code>
             </p>
             <ActionForm
               label="Copy my address"
