@@ -266,6 +266,7 @@ describe("A holder with an installed wallet", () => {
     await coins.getByLabel("Amount").fill("0.1");
     await button(coins, /^Send/).click();
     await see(coins, "This may have been sent.");
+    expect(await coins.getByLabel("Amount").inputValue()).to.equal("");
     await items;
     for (const place of ["Home", "Layer 2"]) await region(page, place).getByText("2 item 1 of game").waitFor(SLOW);
     await button(page, "Show my recovery sheet").click();

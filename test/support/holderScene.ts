@@ -1,4 +1,4 @@
-import { setBalance } from "@nomicfoundation/hardhat-network-helpers";
+import { setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { Wallet, id, parseEther, type Addressable, type Signer } from "ethers";
 import { ethers, network } from "hardhat";
 import { deployChain, handOver } from "../../deploy/deployment";
@@ -42,6 +42,10 @@ type Interception = (method: string, params: readonly unknown[]) => unknown;
 interface Script {
   chain?: Interception;
   wallet?: Interception;
+  /** Seconds by which the index is behind. */
+  lag?: number;
+  /** The sequencer's answers, by the last part of their paths. */
+  sequencer?: Readonly<Record<string, object>>;
   /** Events of the index; without them it is silent. */
   events?: readonly { readonly name: string; readonly args: object }[];
 }
@@ -87,6 +91,8 @@ function serverOf(script: Script): Fetch {
   };
   const answer = async ({ pathname, searchParams }: URL, body = ""): Promise<unknown> => {
     if (pathname === "/rpc") return Promise.all((JSON.parse(body) as Parameters<typeof call>[0][]).map(call));
+    if (pathname.startsWith("/rollup")) return script.sequencer?.[pathname.split("/").at(-1) ?? ""];
+    if (pathname === "/api/chains") return [{ read: { time: (await time.latest()) - (script.lag ?? 0) } }];
     if (pathname === "/api/events")
       return script.events && { rows: script.events.filter(({ name }) => name === searchParams.get("name")) };
     const { root, entries } = LOCAL_AIRDROP;

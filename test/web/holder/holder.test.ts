@@ -5,6 +5,7 @@ import { ethers, network } from "hardhat";
 import { LOCAL_AIRDROP } from "../../../devnet/economy";
 import { belongingsOn } from "../../../web/src/holder/belongings";
 import { delegation } from "../../../web/src/holder/delegations";
+import { belongingsOnLayer2 } from "../../../web/src/holder/layer2Belongings";
 import { moveAll } from "../../../web/src/holder/moveAll";
 import { owedOn } from "../../../web/src/holder/owed";
 import { readPledges } from "../../../web/src/holder/pledgeView";
@@ -247,6 +248,35 @@ describe("A holder, by the pages' code", () => {
     expect(await move()).to.deep.equal([]);
     expect(await assets.balanceOf(FRIEND, id)).to.equal(3n);
     expect(await coins()).to.be.below(parseEther("0.001"));
+  });
+
+  it("does not believe an endpoint that it has not sent a guest's signed transaction", async () => {
+    const action = await node();
+    scene.script.chain = fail("eth_sendRawTransaction", new Error("nonce too low"));
+    expect(await codeOf(transact(holder, action))).to.equal("WALLET_FAILED");
+    expect(await codeOf(transact(holder, action))).to.equal("STILL_OPEN");
+  });
+
+  it("sees its coins, and that items may be missing, if the index is behind or has left out a stranger's list", async () => {
+    const spam = { name: "TransferBatch", args: { ids: "(9000 characters left out)" } };
+    for (const script of [
+      { events: [], lag: DAY },
+      { events: [spam], lag: 0 },
+    ]) {
+      Object.assign(scene.script, script);
+      const { rows, isComplete } = await belongingsOn(scene.site, scene.site.home, holder.address);
+      expect([rows[0]?.amount, isComplete]).to.deep.equal([parseEther("200"), false]);
+    }
+  });
+
+  it("sees an account of layer 2 that strangers' accounts have pushed out of the sequencer's short list", async () => {
+    const owner = holder.address.toLowerCase();
+    const leaves = [
+      { index: 40, kind: "Account", owner, nonce: "0", key: ZeroAddress, keyExpiry: "0", keyScope: 0, keyGame: 0 },
+      { index: 41, kind: "Balance", account: 40, asset: 0, amount: "7" },
+    ];
+    scene.script.sequencer = { accounts: { accounts: [] }, [owner]: { leaves } };
+    expect((await belongingsOnLayer2(scene.site, owner)).rows.map(({ amount }) => amount)).to.deep.equal([7n]);
   });
 
   it("cannot name a receiver that is mistyped, or that would keep what it gets", () => {

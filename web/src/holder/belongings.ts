@@ -3,6 +3,7 @@ import { GAME_ASSETS } from "../../../protocol/abi/gameAssets";
 import { QSC } from "../../../protocol/abi/qsc";
 import { Contract, type Chain } from "./chain";
 import { eventsOf, type Found } from "./events";
+import { HolderError } from "./holderError";
 import { itemName } from "./itemName";
 import { gather } from "./position";
 import { requireOnBoth } from "./receiver";
@@ -44,7 +45,12 @@ export async function belongingsOn(site: Site, chain: Chain, account: string): P
     ]);
     const paysGas = address === ZeroAddress;
     const send: Belonging["send"] = async (holder, to, wanted) => {
-      await requireOnBoth(site.home, chain, to);
+      for (const origin of site.chains) {
+        // A silent chain must not stop payments on another one.
+        await requireOnBoth(origin, chain, to).catch((error: unknown) => {
+          if (error instanceof HolderError) throw error;
+        });
+      }
       const payment = { chainId: chain.chainId, to, data: "0x" };
       let value = wanted === "all" ? free : wanted;
       if (paysGas && wanted === "all") {
@@ -67,12 +73,16 @@ export async function belongingsOn(site: Site, chain: Chain, account: string): P
   return { rows: [...held, ...(items?.rows ?? [])], isComplete: items?.isComplete ?? true };
 }
 
+const isNumber = (text: string): boolean => /^\d+$/.test(text);
+
 async function itemsOf(site: Site, account: string): Promise<Found<Belonging>> {
   const assets = site.contract("GameAssets", GAME_ASSETS);
   const found = await Promise.all(
     ["TransferSingle", "TransferBatch"].map((name) => eventsOf(site, account, name, PAGES)),
   );
-  const ids = [...new Set(found.flatMap(({ rows }) => rows.flatMap(({ args }) => (args.ids ?? args.id) as string)))];
+  // The index leaves out long lists, which any stranger can cause.
+  const named = found.flatMap(({ rows }) => rows.flatMap(({ args }) => (args.ids ?? args.id) as string));
+  const ids = [...new Set(named.filter(isNumber))];
   const rows = await gather(ids.slice(0, MAX_ITEMS), async (id): Promise<readonly Belonging[]> => {
     const amount = await assets.read("balanceOf", [account, id]);
     if (amount === 0n) return [];
@@ -85,5 +95,8 @@ async function itemsOf(site: Site, account: string): Promise<Found<Belonging>> {
     };
     return [{ ...unit, key: `item-${id}`, place: site.home.name, amount, free, send }];
   });
-  return { rows, isComplete: ids.length <= MAX_ITEMS && found.every(({ isComplete }) => isComplete) };
+  return {
+    rows,
+    isComplete: ids.length <= MAX_ITEMS && named.every(isNumber) && found.every(({ isComplete }) => isComplete),
+  };
 }

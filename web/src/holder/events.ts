@@ -1,8 +1,11 @@
-import type { IndexedEvent, IndexedMessage, Page } from "../../../protocol/indexApi";
+import type { IndexedChain, IndexedEvent, IndexedMessage, Page } from "../../../protocol/indexApi";
 import { ask } from "../play/network";
 import { timeOf } from "./chain";
 import type { Site } from "./site";
 import { DAY_SECONDS } from "./text";
+
+/** Longer than any listed chain takes to make a block final. */
+const MAX_LAG_SECONDS = 1_800n;
 
 /** A list that may lack rows, which the page must then say. */
 export interface Found<Row> {
@@ -10,9 +13,9 @@ export interface Found<Row> {
   readonly isComplete: boolean;
 }
 
-/** Returns the final events that name an account, newest first; incomplete beyond `pages`, or if the index is silent. */
+/** Returns the final events that name an account, newest first; incomplete beyond `pages`, or if the index is silent or behind. */
 export async function eventsOf(
-  { server }: Site,
+  site: Site,
   account: string,
   name: string | undefined,
   pages: number,
@@ -20,13 +23,19 @@ export async function eventsOf(
   const query = new URLSearchParams({ address: account.toLowerCase(), ...(name !== undefined && { name }) });
   const rows: IndexedEvent[] = [];
   for (let count = 0; count < pages; count++) {
-    const page = await ask<Page<IndexedEvent>>(server, `/api/events?${query}`).catch(() => undefined);
+    const page = await ask<Page<IndexedEvent>>(site.server, `/api/events?${query}`).catch(() => undefined);
     if (page === undefined) break;
     rows.push(...page.rows);
-    if (!page.next) return { rows, isComplete: true };
+    if (!page.next) return { rows, isComplete: await isCurrent(site).catch(() => false) };
     query.set("before", page.next);
   }
   return { rows, isComplete: false };
+}
+
+/** False while the index is being rebuilt, or is stuck. */
+async function isCurrent({ server, home }: Site): Promise<boolean> {
+  const [chains, now] = await Promise.all([ask<readonly IndexedChain[]>(server, "/api/chains"), timeOf(home)]);
+  return chains.every(({ read }) => read !== undefined && read.time > now - MAX_LAG_SECONDS);
 }
 
 /** Returns the median time from send to delivery of a lane's latest messages; undefined if none arrived today. */

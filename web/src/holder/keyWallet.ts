@@ -66,9 +66,10 @@ async function send({ rpc, chainId }: Chain, owner: Owner, { to, data, value, ga
   });
   transaction.signature = await sign(owner, transaction.unsignedHash);
   await rpc("eth_sendRawTransaction", transaction.serialized).catch((cause: unknown) => {
-    // Without a refusal of the pool it may have arrived: its hash will show.
-    if (!(cause instanceof RpcError) || !/funds|nonce|price|gas|fee/i.test(cause.message)) return;
-    throw new HolderError("NOT_ACCEPTED", `The chain did not accept the transaction: ${cause.message}`, { cause });
+    // Without an answer its hash will show. A refusal proves nothing either: the endpoint has the signed transaction.
+    if (!(cause instanceof RpcError)) return;
+    const sentence = `The chain’s server refuses it (${cause.message.slice(0, 200)}), but may still have sent it.`;
+    throw new HolderError("WALLET_FAILED", sentence, { cause });
   });
   return transaction.hash as string;
 }

@@ -3,11 +3,12 @@ import { COS_TOKEN } from "../../../protocol/abi/cosToken";
 import { ROLLUP } from "../../../protocol/abi/rollup";
 import { ROLLUP_VAULT } from "../../../protocol/abi/rollupVault";
 import { SdkError } from "../../../sdk/errors";
-import type { LeafNamed, LedgerHolder, SequencerApi } from "../../../sdk/rollup/sequencerApi";
+import type { LeafNamed, LedgerHolder, LedgerLeaf, SequencerApi } from "../../../sdk/rollup/sequencerApi";
 import { LedgerAccount } from "../../../sdk/rollup/ledgerAccount";
 import { walletSigner } from "../../../sdk/rollup/ledgerSigner";
 import { apiOf, venueOf } from "../play/guest";
 import { Contract, isContract } from "./chain";
+import type { Found } from "./events";
 import { HolderError } from "./holderError";
 import { itemName } from "./itemName";
 import { gather, type Position } from "./position";
@@ -20,10 +21,35 @@ import { signTyped } from "./wallet";
 export type Balance = LeafNamed<"Balance">;
 
 const vaultOf = (site: Site): Contract => site.contract("RollupVault", ROLLUP_VAULT, ROLLUP, COS_TOKEN);
-export const sequencerOf = (site: Site): SequencerApi => apiOf(site.server);
+const sequencerOf = (site: Site): SequencerApi => apiOf(site.server);
 
-export const accountsOf = (site: Site, owner: string): Promise<readonly LedgerHolder[]> =>
-  sequencerOf(site).accountsOf(owner.toLowerCase());
+/** Pages of an owner's leaves that are read; strangers can add any number. */
+const PAGES = 4;
+
+/** Returns an owner's oldest leaves, and the accounts among them after those that have signed something. */
+export async function leavesOf(
+  site: Site,
+  owner: string,
+): Promise<Found<LedgerLeaf> & { readonly accounts: readonly LedgerHolder[] }> {
+  const api = sequencerOf(site);
+  const known = await api.accountsOf(owner.toLowerCase());
+  const rows: LedgerLeaf[] = [];
+  let after: number | undefined = 0;
+  for (let count = 0; count < PAGES && after !== undefined; count++) {
+    const page = await api.leavesOf(owner.toLowerCase(), after);
+    rows.push(...page.leaves);
+    after = page.next;
+  }
+  const balances = rows.filter((leaf) => leaf.kind === "Balance");
+  const others = rows
+    .filter((leaf) => leaf.kind === "Account")
+    .filter((leaf) => known.every(({ index }) => index !== leaf.index))
+    .map((leaf) => ({ ...leaf, balances: balances.filter(({ account }) => account === leaf.index) }));
+  return { rows, accounts: [...known, ...others], isComplete: after === undefined };
+}
+
+export const accountsOf = async (site: Site, owner: string): Promise<readonly LedgerHolder[]> =>
+  (await leavesOf(site, owner)).accounts;
 
 /** Returns the balances in an asset, largest first: anybody can open further accounts for an address. */
 export const balancesIn = (accounts: readonly LedgerHolder[], asset: number | undefined): readonly Balance[] =>

@@ -10,7 +10,7 @@ import {
   inParts,
   ledgerAccount,
   requireKey,
-  sequencerOf,
+  leavesOf,
   takeFrom,
   totalOf,
   type Balance,
@@ -22,7 +22,7 @@ const place = "Layer 2";
 
 /** Returns an account's coins, listed tokens and items on layer 2. */
 export async function belongingsOnLayer2(site: Site, account: string): Promise<Found<Belonging>> {
-  const accounts = await accountsOf(site, account);
+  const { rows, accounts, isComplete } = await leavesOf(site, account);
   const tokens = site.tokens
     .filter(({ asset }) => asset !== undefined)
     .map((token): Belonging => {
@@ -32,11 +32,8 @@ export async function belongingsOnLayer2(site: Site, account: string): Promise<F
         pay(holder, token, to, wanted === "all" ? amount : wanted);
       return { key: `asset-${asset}`, place, symbol, decimals, amount, free: amount, send };
     });
-  const pages = await Promise.all(accounts.map(({ index }) => sequencerOf(site).itemsOf(index)));
-  const items = pages
-    .flatMap(({ leaves }) => leaves.filter((leaf) => leaf.kind === "Item"))
-    .filter(({ amount }) => amount > 0n);
-  return { rows: [...tokens, ...items.map(itemOf)], isComplete: pages.every(({ next }) => next === undefined) };
+  const items = rows.filter((leaf) => leaf.kind === "Item").filter(({ amount }) => amount > 0n);
+  return { rows: [...tokens, ...items.map(itemOf)], isComplete };
 }
 
 async function pay(holder: Holder, token: Token, receiver: string, amount: bigint): Promise<void> {

@@ -12,7 +12,7 @@ export async function moveAll(
   to: string,
   { rows, isComplete }: Found<Belonging>,
 ): Promise<readonly string[]> {
-  const left = isComplete ? [] : ["whatever items the index cannot list now"];
+  const left = isComplete ? [] : ["whatever cannot be listed now"];
   const held = rows.filter(({ amount }) => amount > 0n);
   for (const each of [...held.filter(({ paysGas }) => !paysGas), ...held.filter(({ paysGas }) => paysGas)]) {
     const stays = each.free === 0n || (each.paysGas && left.length > 0);

@@ -70,7 +70,7 @@ export async function transact(holder: Holder, { label, call }: Action): Promise
   if (entry?.state !== "failed") {
     throw new HolderError(
       "REPLACED",
-      "This transaction was replaced or given up. Your wallet shows what became of it.",
+      "This transaction was replaced or given up. If you sped it up, it has probably been made: look into your wallet before you send it again.",
     );
   }
   // A receipt has no reason; the same call usually fails for it again.

@@ -1,5 +1,6 @@
-import { signal, useSignal } from "@preact/signals";
+import { signal, useSignal, type Signal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
+import { mayHaveGone } from "../holder/holderError";
 import { explain } from "./explain";
 
 /** Counts what may have changed the chains: all readings on the page are repeated then. */
@@ -47,19 +48,29 @@ interface ActionProps {
   readonly label: string;
   readonly action: () => Promise<string | void>;
   readonly look?: "primary" | "plain" | undefined;
+  /** The typed amount. It is emptied once it may have gone, so that another click does not pay twice. */
+  readonly amount?: Signal<string>;
   /** Fields of the form. */
   readonly children?: ComponentChildren;
 }
 
 /** A form with one button. The button keeps the focus while it is busy, which a disabled one would lose. */
-export function ActionForm({ label, action, look, children }: ActionProps) {
+export function ActionForm({ label, action, look, amount, children }: ActionProps) {
   const { isBusy, problem, run } = useAction();
+  const submit = async (): Promise<string | void> => {
+    const done = await action().catch((error: unknown) => {
+      if (amount && mayHaveGone(error)) amount.value = "";
+      throw error;
+    });
+    if (amount) amount.value = "";
+    return done;
+  };
   return (
     <form
       class="action"
       onSubmit={(event) => {
         event.preventDefault();
-        run(action);
+        run(submit);
       }}
     >
       {children}

@@ -102,6 +102,7 @@ function CrossingForm({
   return (
     <ActionForm
       look="primary"
+      amount={typed}
       label={`Send ${valid ? amountText(valid.amount, from) : from.symbol} to ${to.chain.name}`}
       action={action}
     >

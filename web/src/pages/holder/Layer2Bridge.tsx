@@ -36,7 +36,6 @@ export function Layer2Form({ site, holder, token, isExit, typed }: Layer2FormPro
     const amount = parseAmount(typed.value, token);
     if (fee === undefined) throw new HolderError("NO_QUOTE", "The fee is not known yet. Try again in a moment.");
     await (isExit ? withdraw(connected(holder), token, amount) : deposit(connected(holder), token, amount, fee));
-    typed.value = "";
     return label;
   };
   const wait = BigInt(site.network.challengeSeconds);
@@ -47,7 +46,7 @@ export function Layer2Form({ site, holder, token, isExit, typed }: Layer2FormPro
         "The way back takes": durationText(wait),
       };
   return (
-    <ActionForm look="primary" label={label} action={action}>
+    <ActionForm look="primary" amount={typed} label={label} action={action}>
       <TextField
         isAmount
         label="Amount"

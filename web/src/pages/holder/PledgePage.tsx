@@ -111,15 +111,11 @@ function CosForm({ site, holder, view }: ViewProps) {
     const length = seconds === 0n ? "Until I leave" : durationText(seconds);
     return [`${index}`, `${length}: weight × ${Number(multiplierBps) / Number(BPS)}`] as const;
   });
-  const action = async (): Promise<string> => {
-    const done = await spend(connected(holder), pledge());
-    typed.value = "";
-    return done.label;
-  };
+  const action = async (): Promise<string> => (await spend(connected(holder), pledge())).label;
   return (
     <section class="panel">
       <h2>Pledge COS</h2>
-      <ActionForm look="primary" label={label} action={action}>
+      <ActionForm look="primary" amount={typed} label={label} action={action}>
         <TextField isAmount label="COS to lock" value={typed} placeholder={heldText(site, view)} />
         <SelectField label="Term" value={chosen} options={options} />
         <Rate
@@ -145,18 +141,14 @@ function DelegationForm({ site, holder, view }: ViewProps) {
     if (validator === undefined) throw new HolderError("NO_VALIDATOR", "Choose a validator.");
     return delegation(site, validator.address, parseAmount(typed.value, site.cos));
   };
-  const action = async (): Promise<string> => {
-    const done = await spend(connected(holder), spending());
-    typed.value = "";
-    return done.label;
-  };
+  const action = async (): Promise<string> => (await spend(connected(holder), spending())).label;
   const options = open.map(
     ({ address, commissionBps }) => [address, `${shortHex(address)}: takes ${percentText(commissionBps)}`] as const,
   );
   return (
     <section class="panel">
       <h2>Delegate COS</h2>
-      <ActionForm look="primary" label={ifValid(spending)?.label ?? "Delegate COS"} action={action}>
+      <ActionForm look="primary" amount={typed} label={ifValid(spending)?.label ?? "Delegate COS"} action={action}>
         <TextField isAmount label="COS to delegate" value={typed} placeholder={heldText(site, view)} />
         <SelectField label="Validator" value={chosen} options={[["", "Choose one"], ...options]} />
         {validator && (

@@ -78,7 +78,7 @@ function Holdings({ holder, place }: { readonly holder: Holder; readonly place: 
           <SendForm holder={holder} belonging={each} />
         </details>
       ))}
-      {reading.value?.isComplete === false && <p class="muted">Not all items can be listed now.</p>}
+      {reading.value?.isComplete === false && <p class="muted">You may have more here than can be listed now.</p>}
     </section>
   );
 }
@@ -90,11 +90,10 @@ function SendForm({ holder, belonging }: { readonly holder: Holder; readonly bel
     const [to, amount] = [parseReceiver(holder.site, receiver.value), parseAmount(typed.value, belonging)];
     requireFunds(belonging.amount, amount, belonging, belonging.place);
     await belonging.send(holder, to, amount === belonging.free ? "all" : amount);
-    typed.value = "";
     return `${label} to ${shortHex(to)}`;
   };
   return (
-    <ActionForm look="primary" label={label} action={action}>
+    <ActionForm look="primary" amount={typed} label={label} action={action}>
       <TextField label={`Receiver on ${belonging.place}`} value={receiver} placeholder="0x…" />
       <TextField isAmount label="Amount" value={typed} />
       <p>
