@@ -28,10 +28,4 @@ export class RateLimit {
     const bucket = this.buckets.get(key);
     if (bucket !== undefined) bucket.left -= actions;
   }
-
-  /** Counts more actions for one that was allowed and turned out dear. The key waits until they are paid for. */
-  charge(key: string, actions: number): void {
-    const bucket = this.buckets.get(key);
-    if (bucket !== undefined) bucket.left -= actions;
-  }
 }
