@@ -8,7 +8,17 @@ import { startRelayerProcess } from "../devnet/relayerProcess";
 import type { IndexedChain, WholeMessage } from "../protocol/indexApi";
 import { answerText, httpRequest } from "../relayer/base/httpRequest";
 import { eventKey } from "../relayer/index/facts";
-import { GATEWAY_ADDRESS, PER_BLOCK, SOURCE, TARGET, idOf, senderOf, serveChains, timeOf, transactionOf } from "./index/generatedChains";
+import {
+  GATEWAY_ADDRESS,
+  PER_BLOCK,
+  SOURCE,
+  TARGET,
+  idOf,
+  senderOf,
+  serveChains,
+  timeOf,
+  transactionOf,
+} from "./index/generatedChains";
 
 /**
  * Entry point of `npm run bench:index`: `relayer index` reads a million messages from two generated chains over
@@ -65,8 +75,17 @@ async function main(): Promise<void> {
   const [endpoint, port] = await Promise.all([serveChains(BLOCKS), freePort()]);
   const chains = [SOURCE, TARGET].map((chainId) => {
     const deployment = join(folder, `${chainId}.json`);
-    writeFileSync(deployment, JSON.stringify({ chainId, contracts: { Gateway: { address: GATEWAY_ADDRESS, block: 0 } } }));
-    return { name: `chain-${chainId}`, deployment, endpoints: [`${endpoint.url}/${chainId}`], logRange: 50, requestTimeoutMs: 60_000 };
+    writeFileSync(
+      deployment,
+      JSON.stringify({ chainId, contracts: { Gateway: { address: GATEWAY_ADDRESS, block: 0 } } }),
+    );
+    return {
+      name: `chain-${chainId}`,
+      deployment,
+      endpoints: [`${endpoint.url}/${chainId}`],
+      logRange: 50,
+      requestTimeoutMs: 60_000,
+    };
   });
   const place = { name: "index", url: `http://127.0.0.1:${port}`, directory: folder };
   const began = performance.now();
@@ -88,5 +107,6 @@ async function main(): Promise<void> {
 
 main().catch((error: unknown) => {
   console.error(error);
-  process.exitCode = 1;
+  // The chains may still be served.
+  process.exit(1);
 });

@@ -5,7 +5,10 @@ import * as z from "zod";
 const hex = z.string().regex(/^0x[0-9a-f]*$/);
 const address = z.string().regex(/^0x[0-9a-f]{40}$/);
 const hash = z.string().regex(/^0x[0-9a-f]{64}$/);
-const amount = z.string().regex(/^-?\d+$/).describe("A whole number in decimal digits.");
+const amount = z
+  .string()
+  .regex(/^-?\d+$/)
+  .describe("A whole number in decimal digits.");
 const time = z.number().describe("Unix seconds.");
 const count = z.number();
 const chainId = z.number().describe("Chain id; 0 is layer 2.");
@@ -21,14 +24,16 @@ export interface Page<Row> {
   readonly next?: string | undefined;
 }
 
-export const eventSchema = place.extend({
-  key: z.string().describe("Orders events by time. Every index of the same chains gives the same key."),
-  chainId,
-  contract: z.string(),
-  emitter: address,
-  name: z.string(),
-  args: values,
-}).describe("A log of a final block, or a transaction of layer 2, whose block is its batch.");
+export const eventSchema = place
+  .extend({
+    key: z.string().describe("Orders events by time. Every index of the same chains gives the same key."),
+    chainId,
+    contract: z.string(),
+    emitter: address,
+    name: z.string(),
+    args: values,
+  })
+  .describe("A log of a final block, or a transaction of layer 2, whose block is its batch.");
 export type IndexedEvent = z.infer<typeof eventSchema>;
 
 const record = z.object({ first: count, last: count, failures: amount, payout: address });
@@ -61,26 +66,53 @@ export const wholeMessageSchema = messageSchema.extend({ payload: hex });
 export type WholeMessage = z.infer<typeof wholeMessageSchema>;
 
 const signedHeader = z.object({
-  header: z.object({ source: amount, sourceBlock: amount, epoch: amount, toSeq: amount, acc: hash, ackSeq: amount, resAcc: hash }),
+  header: z.object({
+    source: amount,
+    sourceBlock: amount,
+    epoch: amount,
+    toSeq: amount,
+    acc: hash,
+    ackSeq: amount,
+    resAcc: hash,
+  }),
   members: z.array(address),
   signatures: z.array(z.object({ signer: address, signature: hex })),
 });
 export type SignedHeader = z.infer<typeof signedHeader>;
 
 export const diagnosisSchema = z.object({
-  waiting: z.object({
-    leg: z.enum(["message", "result"]),
-    reason: z.enum(["NOT_FINAL", "NOT_INDEXED", "LANE_PAUSED", "EPOCH_OVER", "EPOCH_BEHIND", "HEADER_NOT_DUE", "SIGNERS_SILENT", "SIGNATURES_MISSING", "NOT_CARRIED"]),
-    chainId,
-    since: time.optional(),
-  }).optional(),
+  waiting: z
+    .object({
+      leg: z.enum(["message", "result"]),
+      reason: z.enum([
+        "NOT_FINAL",
+        "NOT_INDEXED",
+        "LANE_PAUSED",
+        "EPOCH_OVER",
+        "EPOCH_BEHIND",
+        "HEADER_NOT_DUE",
+        "SIGNERS_SILENT",
+        "SIGNATURES_MISSING",
+        "NOT_CARRIED",
+      ]),
+      chainId,
+      since: time.optional(),
+    })
+    .optional(),
   isExpired: z.boolean().describe("True if the deadline has passed on the target before the message executed."),
   revert: z.string().optional().describe("Reason for which the recipient refuses the message now, by a simulation."),
   signed: signedHeader.optional(),
 });
 export type Diagnosis = z.infer<typeof diagnosisSchema>;
 
-export const deliveryCallSchema = z.object({ chainId, to: address, data: hex, gas: amount, messages: count, results: count });
+export const deliveryCallSchema = z.object({
+  chainId,
+  to: address,
+  data: hex,
+  gas: amount,
+  messages: count,
+  results: count,
+});
 export type DeliveryCall = z.infer<typeof deliveryCallSchema>;
 
 const anchor = z.object({
@@ -93,17 +125,24 @@ const anchor = z.object({
 });
 export type Anchor = z.infer<typeof anchor>;
 
-export const evidenceSchema = z.object({
-  source: anchor,
-  target: anchor,
-  accBefore: hash,
-  leavesAfter: z.array(hash),
-  signed: signedHeader.optional(),
-  results: z.object({ accBefore: hash, records: z.array(record) }).optional(),
-}).describe("Hints for a proof; a client checks each of them against the chains.");
+export const evidenceSchema = z
+  .object({
+    source: anchor,
+    target: anchor,
+    accBefore: hash,
+    leavesAfter: z.array(hash),
+    signed: signedHeader.optional(),
+    results: z.object({ accBefore: hash, records: z.array(record) }).optional(),
+  })
+  .describe("Hints for a proof; a client checks each of them against the chains.");
 export type Evidence = z.infer<typeof evidenceSchema>;
 
-export const rotationSchema = z.object({ epoch: count, validUntil: time, signers: z.array(address), signatures: z.array(hex) });
+export const rotationSchema = z.object({
+  epoch: count,
+  validUntil: time,
+  signers: z.array(address),
+  signatures: z.array(hex),
+});
 export type SignedRotation = z.infer<typeof rotationSchema>;
 
 const epoch = z.object({ epoch: count, validUntil: time, signers: z.array(address), block: count });
@@ -133,7 +172,14 @@ export const laneSchema = z.object({
 });
 export type IndexedLane = z.infer<typeof laneSchema>;
 
-const execution = z.object({ poster: address, root: hash, inBlobs: z.boolean(), segments: count, transactions: count, falseSegment: count.optional() });
+const execution = z.object({
+  poster: address,
+  root: hash,
+  inBlobs: z.boolean(),
+  segments: count,
+  transactions: count,
+  falseSegment: count.optional(),
+});
 export type Execution = z.infer<typeof execution>;
 export const batchSchema = z.object({
   number: count,
@@ -213,7 +259,9 @@ export const supplySchema = z.object({
   onTheWay: amount,
   early: amount.describe("Arrived from blocks that the index has not read yet."),
   excess: amount.describe("Supplies + onTheWay − early − backing."),
-  verdict: z.enum(["balanced", "unbalanced", "unknown"]).describe("`unknown`: linked to a contract that is not indexed."),
+  verdict: z
+    .enum(["balanced", "unbalanced", "unknown"])
+    .describe("`unknown`: linked to a contract that is not indexed."),
 });
 export type Supply = z.infer<typeof supplySchema>;
 
@@ -242,11 +290,13 @@ export type Validators = z.infer<typeof validatorsSchema>;
 
 export const rolesSchema = z.object({
   chainId,
-  roles: z.array(z.object({
-    name: z.string(),
-    holders: z.array(z.object({ account: address, delaySeconds: count, since: time })),
-    functions: z.array(z.string()),
-  })),
+  roles: z.array(
+    z.object({
+      name: z.string(),
+      holders: z.array(z.object({ account: address, delaySeconds: count, since: time })),
+      functions: z.array(z.string()),
+    }),
+  ),
   scheduled: z.array(z.object({ caller: address, call: z.string(), data: hex, from: time })),
 });
 export type Roles = z.infer<typeof rolesSchema>;

@@ -8,13 +8,15 @@ export const LANES_SLOT = "0xfc9184e4f6e9572110eb5f8eecfbcb5cb99d52d9a4f33429bd7
 export const QUORUM_SLOT = "0x3f24966cf8d851f5d9cd461e4d2255b27b77ff506672c6a2b35c63d9a4efa800";
 
 /** Slot of a mapping's value for an integer key. */
-export const mappingSlot = (mapping: bigint | string, key: bigint): string => keccak256(toBeHex(key, 32) + toBeHex(mapping, 32).slice(2));
+export const mappingSlot = (mapping: bigint | string, key: bigint): string =>
+  keccak256(toBeHex(key, 32) + toBeHex(mapping, 32).slice(2));
 
 /** Positions of a lane's fields that {@link laneSlots} does not have. */
 export const LANE_FIELD = { remoteGateway: 5n, checkpoints: 6n, resultCheckpoints: 11n } as const;
 
 /** Slot of the field at a position in a lane. */
-export const laneSlot = (remoteChainId: bigint, position: bigint): string => toBeHex(BigInt.asUintN(256, BigInt(mappingSlot(LANES_SLOT, remoteChainId)) + position), 32);
+export const laneSlot = (remoteChainId: bigint, position: bigint): string =>
+  toBeHex(BigInt.asUintN(256, BigInt(mappingSlot(LANES_SLOT, remoteChainId)) + position), 32);
 
 /** Slots of one lane, in the order that {@link readLaneState} expects. */
 export function laneSlots(remoteChainId: bigint): readonly string[] {

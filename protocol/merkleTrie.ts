@@ -14,7 +14,8 @@ const invalid = (reason: string): InvalidProof => new InvalidProof(`invalid trie
 function decode(node: Uint8Array): RlpStructuredData {
   try {
     return decodeRlp(node);
-  } catch { throw invalid("a node is not RLP");
+  } catch {
+    throw invalid("a node is not RLP");
   }
 }
 

@@ -17,7 +17,9 @@ export interface SegmentResult {
 }
 
 /** An entry or a transaction, with its result. */
-export type ExecutedStep = { readonly result: Result } & ({ readonly entry: Entry } | { readonly signed: SignedTransaction });
+export type ExecutedStep = { readonly result: Result } & (
+  { readonly entry: Entry } | { readonly signed: SignedTransaction }
+);
 export type StepObserver = (step: ExecutedStep) => void;
 
 /**
@@ -49,8 +51,8 @@ export function* executeSegment(
     if (!admits(meterOf(entry))) return { entries, transactions, queue };
     queue += 1n;
     const result = yield* applyEntry(view, entry, queue, context);
-entries.push(result);
-observe?.({ entry, result });
+    entries.push(result);
+    observe?.({ entry, result });
   }
   for (;;) {
     const signed = readSigned(reader);
@@ -58,7 +60,7 @@ observe?.({ entry, result });
     const { transaction, signatures, at } = signed;
     const step = { view, transaction, authority: { signatures }, at, clock: context.time, queue, context };
     const result = yield* applyTransaction(step);
-transactions.push(result);
-observe?.({ signed, result });
+    transactions.push(result);
+    observe?.({ signed, result });
   }
 }

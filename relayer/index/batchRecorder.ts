@@ -32,7 +32,12 @@ interface RecorderDeps {
  * Executes the batch that follows a replica's state, and stores its transactions, its leaves and what a browser needs
  * to execute it again. A false batch leaves no transactions and no leaves, so a fraud proof undoes nothing here.
  */
-export async function recordBatch(deps: RecorderDeps, ready: ReadyBatch, { ledger, at }: Replica, signal: AbortSignal): Promise<void> {
+export async function recordBatch(
+  deps: RecorderDeps,
+  ready: ReadyBatch,
+  { ledger, at }: Replica,
+  signal: AbortSignal,
+): Promise<void> {
   const { store, readers, clock, replayDays } = deps;
   const { batch, hash, segments } = ready.posted;
   if ((await store.fact("execution", hash)) !== undefined) return;
@@ -50,7 +55,11 @@ export async function recordBatch(deps: RecorderDeps, ready: ReadyBatch, { ledge
     changes.set("head", ONLY, hash);
   }
   changes.set("execution", hash, {
-    ...{ poster: bytesToHex(batch.poster), root: bytesToHex(batch.state.root), inBlobs: batch.mode === DATA_MODE.Blobs },
+    ...{
+      poster: bytesToHex(batch.poster),
+      root: bytesToHex(batch.state.root),
+      inBlobs: batch.mode === DATA_MODE.Blobs,
+    },
     ...{ segments: batch.segments, transactions: changes.rows.events.length, falseSegment },
   });
   const data = jsonOf({ batch, parent: at.batch, segments, entries: ready.inputs.entries, ...witness });
@@ -64,15 +73,29 @@ export async function recordBatch(deps: RecorderDeps, ready: ReadyBatch, { ledge
       throw new RelayerError("STORE_INCOMPATIBLE", message, { alert: true });
     }
     await changes.write(inner);
-    await inner.query("delete from index_facts where kind = 'replay' and id < ?", [replayId(Math.max(0, time - replayDays * 86_400), "")]);
+    await inner.query("delete from index_facts where kind = 'replay' and id < ?", [
+      replayId(Math.max(0, time - replayDays * 86_400), ""),
+    ]);
   });
 }
 
-async function execute(readers: RollupReaders, replay: BatchReplay, { posted, inputs }: ReadyBatch, signal: AbortSignal): Promise<Changes> {
+async function execute(
+  readers: RollupReaders,
+  replay: BatchReplay,
+  { posted, inputs }: ReadyBatch,
+  signal: AbortSignal,
+): Promise<Changes> {
   const { batch, hash } = posted;
   const { crypto, rules, view } = readers;
   const { digests } = await readers.domain(signal);
-  const context = { time: batch.time, queueTime: batch.queueTime, queueTo: batch.state.queue, movesHalt: inputs.movesHalt, digests, crypto };
+  const context = {
+    time: batch.time,
+    queueTime: batch.queueTime,
+    queueTo: batch.state.queue,
+    movesHalt: inputs.movesHalt,
+    digests,
+    crypto,
+  };
   const entries = inputs.entries.map((bytes) => decodeEntry(bytes) as Entry);
   const changes = new Changes();
   const [block, time] = [Number(batch.number), Number(batch.postedAt)];
@@ -80,14 +103,23 @@ async function execute(readers: RollupReaders, replay: BatchReplay, { posted, in
     const { name, args, subjects } = describeStep(replay, step);
     const position = changes.rows.events.length;
     // A transaction has the hash of its receipt; an entry has none, and is named by its place.
-    const parts = "signed" in step ? [encodeTransaction(step.signed.transaction), ...step.signed.signatures] : [hash, toBeHex(position, 4)];
-    const place = { key: eventKey(time, POSITION, block, position), chainId: LAYER2, block, time, transaction: keccak256(concat(parts)) };
+    const parts =
+      "signed" in step
+        ? [encodeTransaction(step.signed.transaction), ...step.signed.signatures]
+        : [hash, toBeHex(position, 4)];
+    const place = {
+      key: eventKey(time, POSITION, block, position),
+      chainId: LAYER2,
+      block,
+      time,
+      transaction: keccak256(concat(parts)),
+    };
     changes.add({ ...place, contract: "Layer2", emitter: view.address, name, args }, [...subjects, `batch:${hash}`]);
   };
   const turns = new Turns();
   for (const segment of posted.segments) {
     const steps = replay.execute(segment, entries, context, observe);
-    for (let step = steps.next(); step.done !== true; ) step = steps.next(await rules.answer(step.value));
+    for (let step = steps.next(); step.done !== true;) step = steps.next(await rules.answer(step.value));
     await turns.next();
     signal.throwIfAborted();
   }

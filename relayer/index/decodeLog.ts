@@ -20,7 +20,11 @@ export function decodeLog(abi: Interface, { topics, data }: Pick<ChainLog, "topi
   const event = eventsOf(abi).get(topics[0] ?? "");
   if (event === undefined) return undefined;
   const addresses: string[] = [];
-  const plain = readAll(event.inputs.filter(({ indexed }) => !indexed), data.slice(2), addresses);
+  const plain = readAll(
+    event.inputs.filter(({ indexed }) => !indexed),
+    data.slice(2),
+    addresses,
+  );
   const indexed = topics.slice(1);
   const values = event.inputs.map((type) => {
     if (!type.indexed) return plain.shift();

@@ -1,4 +1,12 @@
-import type { Execution, IndexedBalance, IndexedEpoch, IndexedPosition, Place, ReplayData, Validators } from "../../protocol/indexApi";
+import type {
+  Execution,
+  IndexedBalance,
+  IndexedEpoch,
+  IndexedPosition,
+  Place,
+  ReplayData,
+  Validators,
+} from "../../protocol/indexApi";
 
 /** Chain id under which layer 2 is indexed; its blocks are batches. */
 export const LAYER2 = 0;

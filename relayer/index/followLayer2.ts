@@ -21,7 +21,12 @@ const CACHE_BYTES = 256_000_000;
  */
 export async function followLayer2(
   { config: { chainId, contracts }, reader, gateway }: ChainSource,
-  { config, store, clock, log }: { readonly config: IndexConfig; readonly store: IndexStore; readonly clock: Clock; readonly log: Log },
+  {
+    config,
+    store,
+    clock,
+    log,
+  }: { readonly config: IndexConfig; readonly store: IndexStore; readonly clock: Clock; readonly log: Log },
   closables: Closable[],
 ): Promise<Work[]> {
   if (contracts.Rollup === undefined) return [];

@@ -54,18 +54,29 @@ const marks = (values: readonly unknown[]): string => `(${values.map(() => "?").
 
 /** The index's tables in SQLite or PostgreSQL, or one transaction on them. */
 export class IndexStore {
-  private constructor(private readonly engine: StoreEngine, private readonly db: Kysely<Schema> = engine.db) {}
+  private constructor(
+    private readonly engine: StoreEngine,
+    private readonly db: Kysely<Schema> = engine.db,
+  ) {}
 
   /** Opens or creates a store. Throws STORE_INCOMPATIBLE if it was made for another `identity` or version. */
-  static async open(location: StoreLocation, identity: string, onIdleError: (error: Error) => void): Promise<IndexStore> {
+  static async open(
+    location: StoreLocation,
+    identity: string,
+    onIdleError: (error: Error) => void,
+  ): Promise<IndexStore> {
     let store: IndexStore | undefined;
     try {
-      store = new IndexStore("sqlite" in location ? openSqlite(location.sqlite) : openPostgres(location.postgres, onIdleError));
+      store = new IndexStore(
+        "sqlite" in location ? openSqlite(location.sqlite) : openPostgres(location.postgres, onIdleError),
+      );
       await store.write((inner) => inner.prepare(`${VERSION} ${identity}`));
       return store;
     } catch (error) {
       await store?.close();
-      throw error instanceof RelayerError || "postgres" in location ? error : unusableFile(sqliteFiles(location.sqlite), error);
+      throw error instanceof RelayerError || "postgres" in location
+        ? error
+        : unusableFile(sqliteFiles(location.sqlite), error);
     }
   }
 
@@ -92,7 +103,10 @@ export class IndexStore {
 
   async insert<Table extends keyof Rows>(table: Table, rows: readonly Rows[Table][]): Promise<void> {
     for (const some of chunksOf<readonly Parameter[]>(rows, ROWS_AT_ONCE)) {
-      await this.query(`insert into index_${table} values ${some.map(marks).join()} ${REPLACES[table] ?? ""}`, some.flat());
+      await this.query(
+        `insert into index_${table} values ${some.map(marks).join()} ${REPLACES[table] ?? ""}`,
+        some.flat(),
+      );
     }
   }
 
@@ -109,8 +123,16 @@ export class IndexStore {
   }
 
   /** Returns the facts whose ids begin with `prefix`, by the rest of their ids, descending from `before`. */
-  async factsUnder<Kind extends keyof Facts>(kind: Kind, prefix = "", before = "~", limit = 2 ** 31): Promise<Map<string, Facts[Kind]>> {
-    const found = await this.factsWhere(kind, `id >= ? and id < ? order by id desc limit ${limit}`, [prefix, prefix + before]);
+  async factsUnder<Kind extends keyof Facts>(
+    kind: Kind,
+    prefix = "",
+    before = "~",
+    limit = 2 ** 31,
+  ): Promise<Map<string, Facts[Kind]>> {
+    const found = await this.factsWhere(kind, `id >= ? and id < ? order by id desc limit ${limit}`, [
+      prefix,
+      prefix + before,
+    ]);
     return new Map(found.map(([id, value]) => [id.slice(prefix.length), value]));
   }
 
@@ -135,12 +157,14 @@ export class IndexStore {
     const [known] = await this.query<{ body: string }>("select body from index_identity");
     if (known?.body === identity) return;
     if (known !== undefined) {
-      const message = "the store is of other chains, contracts or another version: name an empty one, which is filled from the chains";
+      const message =
+        "the store is of other chains, contracts or another version: name an empty one, which is filled from the chains";
       throw new RelayerError("STORE_INCOMPATIBLE", message);
     }
     // Ranges of ids need the order of bytes, whatever the server's language.
     const inPostgres = TABLES.replaceAll(" text", ' text collate "C"').replace(" without rowid", "");
-    for (const statement of (this.engine.kind === "postgres" ? inPostgres : TABLES).split(";")) await this.query(statement);
+    for (const statement of (this.engine.kind === "postgres" ? inPostgres : TABLES).split(";"))
+      await this.query(statement);
     await this.query("insert into index_identity values (?)", [identity]);
   }
 }

@@ -28,17 +28,26 @@ const CALL_DIGITS = 2_050;
 
 function change({ changes, chainId, text }: Occurrence, part: (role: Role) => Partial<Role>): void {
   const id = text("roleId");
-  changes.update("role", `${chainId}:${id}`, (role = { name: BUILT_IN[id] ?? `role ${id}`, holders: [] }) => ({ ...role, ...part(role) }));
+  changes.update("role", `${chainId}:${id}`, (role = { name: BUILT_IN[id] ?? `role ${id}`, holders: [] }) => ({
+    ...role,
+    ...part(role),
+  }));
 }
 
-const others = ({ holders }: Role, { text }: Occurrence) => holders.filter(({ account }) => account !== text("account"));
+const others = ({ holders }: Role, { text }: Occurrence) =>
+  holders.filter(({ account }) => account !== text("account"));
 
-const unschedule = ({ changes, chainId, text }: Occurrence): void => changes.set("scheduled", `${chainId}:${text("operationId")}`, undefined);
+const unschedule = ({ changes, chainId, text }: Occurrence): void =>
+  changes.set("scheduled", `${chainId}:${text("operationId")}`, undefined);
 
 export const ROLE_HANDLERS: Handlers = {
   RoleLabel: (event) => change(event, () => ({ name: event.text("label") })),
   RoleGranted(event) {
-    const holder = { account: event.text("account"), delaySeconds: event.number("delay"), since: event.number("since") };
+    const holder = {
+      account: event.text("account"),
+      delaySeconds: event.number("delay"),
+      since: event.number("since"),
+    };
     change(event, (role) => ({ holders: [...others(role, event), holder] }));
   },
   RoleRevoked: (event) => change(event, (role) => ({ holders: others(role, event) })),

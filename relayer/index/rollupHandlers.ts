@@ -12,7 +12,8 @@ export const ROLLUP_HANDLERS: Handlers = {
   FraudProven: ({ changes, key, number }) => changes.set("fraud", key, number("number")),
   RollupFrozen: ({ changes, time }) => changes.set("frozen", ONLY, time),
   MovesHaltSet: ({ changes, number }) => changes.set("halt", ONLY, { from: number("from"), to: number("to") }),
-  SequencerSet: ({ changes, text, args }) => changes.set("sequencer", text("sequencer"), args.admitted === true || undefined),
+  SequencerSet: ({ changes, text, args }) =>
+    changes.set("sequencer", text("sequencer"), args.admitted === true || undefined),
   ExitClaimed: claim,
   ItemExitClaimed: claim,
   FeesClaimed: claim,

@@ -28,14 +28,23 @@ export interface StartedIndex {
 /** Opens an index and serves its API; `parts` follow the chains. */
 export async function startIndex(config: IndexConfig, log: Log, clock: Clock = systemClock): Promise<StartedIndex> {
   const { host, port, pollMs } = config;
-  const identity = id(JSON.stringify(config.chains.map(({ chainId, contracts, lockboxes }) => [chainId, contracts, lockboxes])));
+  const identity = id(
+    JSON.stringify(config.chains.map(({ chainId, contracts, lockboxes }) => [chainId, contracts, lockboxes])),
+  );
   const chains = config.chains.map((chain) => new ChainSource(chain));
   const home = chains.find(({ config: { contracts } }) => contracts.ValidatorRegistry ?? contracts.Rollup);
-  const store = await IndexStore.open(config.store, identity, (error) => log.warn({ error }, "store connection failed"));
+  const store = await IndexStore.open(config.store, identity, (error) =>
+    log.warn({ error }, "store connection failed"),
+  );
   const closables: Closable[] = [{ name: "store", close: () => store.close() }];
   const loop = (message: string, everyMs: number, step: (signal: AbortSignal) => Promise<boolean | void>): Work => {
-    const patience = { clock, maxBackoffMs: MAX_BACKOFF_POLLS * pollMs, onError: (error: unknown) => log.warn({ error }, message) };
-    return (signal) => repeat(async () => void ((await step(signal)) || (await clock.sleep(everyMs, signal))), patience, signal);
+    const patience = {
+      clock,
+      maxBackoffMs: MAX_BACKOFF_POLLS * pollMs,
+      onError: (error: unknown) => log.warn({ error }, message),
+    };
+    return (signal) =>
+      repeat(async () => void ((await step(signal)) || (await clock.sleep(everyMs, signal))), patience, signal);
   };
   try {
     const gateways = new Map(chains.map((chain) => [chain.config.chainId, chain.gateway]));
@@ -56,6 +65,10 @@ export async function startIndex(config: IndexConfig, log: Log, clock: Clock = s
   } catch (cause) {
     for (const closable of closables) await closable.close();
     if ((cause as NodeJS.ErrnoException).code !== "EADDRINUSE") throw cause;
-    throw new RelayerError("CONFIG_INVALID", `port: ${host}:${port} is in use: choose another one, or stop what listens there`, { cause });
+    throw new RelayerError(
+      "CONFIG_INVALID",
+      `port: ${host}:${port} is in use: choose another one, or stop what listens there`,
+      { cause },
+    );
   }
 }

@@ -14,7 +14,11 @@ function add(changes: Changes, id: string, total: "backing" | "supply" | "onTheW
   changes.update("token", id, (token) => token && { ...token, [total]: plus(token[total], amount) });
 }
 
-const movementOf = (event: Occurrence): Movement => ({ token: idOf(event), amount: event.text("amount"), time: event.time });
+const movementOf = (event: Occurrence): Movement => ({
+  token: idOf(event),
+  amount: event.text("amount"),
+  time: event.time,
+});
 
 /** Ends an exchange by its arrival or its reclaim. One without a departure of the same amount is kept. */
 function arrive(event: Occurrence, id: string): void {
@@ -37,7 +41,10 @@ export const TOKEN_HANDLERS: Handlers = {
     const { changes, chainId, emitter: token, text } = event;
     const value = BigInt(text("value"));
     event.subjects.push(token);
-    for (const [holder, gain] of [[text("from"), -value], [text("to"), value]] as const) {
+    for (const [holder, gain] of [
+      [text("from"), -value],
+      [text("to"), value],
+    ] as const) {
       if (holder === ZeroAddress) {
         add(changes, idOf(event), "supply", -gain);
         // COS crosses by a lockbox, so all that it mints is issued.

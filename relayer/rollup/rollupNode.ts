@@ -30,7 +30,7 @@ export class RollupNode {
       readonly replica: Replica;
       readonly constants: Pick<RollupConstants, "challengeSeconds">;
       readonly emit: EmitRollup;
-readonly beforeBatch?: BeforeBatch | undefined;
+      readonly beforeBatch?: BeforeBatch | undefined;
     },
   ) {}
 
@@ -105,7 +105,7 @@ readonly beforeBatch?: BeforeBatch | undefined;
     for await (const batch of readAhead(places, replica.at.batch.state.queue, this.deps, block, signal)) {
       signal.throwIfAborted();
       await this.deps.beforeBatch?.(batch, replica, signal);
-if (!(await this.apply(batch))) return;
+      if (!(await this.apply(batch))) return;
       this.settle(block);
       await replica.save();
     }

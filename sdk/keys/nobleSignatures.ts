@@ -21,12 +21,12 @@ export const nobleSignatures: Signatures = {
 
 /** Recovers a lowercase address; undefined for a signature that the contracts refuse. */
 export function recoverByNoble(digest: string, signature: string): string | undefined {
-    const split = splitSignature(signature);
-    if (split === undefined) return undefined;
-    try {
-      const parsed = secp256k1.Signature.fromBytes(split.rs, "compact").addRecoveryBit(split.parity);
-      return addressOfKey(parsed.recoverPublicKey(hexToBytes(digest)).toBytes(false));
-    } catch {
-      return undefined;
-    }
+  const split = splitSignature(signature);
+  if (split === undefined) return undefined;
+  try {
+    const parsed = secp256k1.Signature.fromBytes(split.rs, "compact").addRecoveryBit(split.parity);
+    return addressOfKey(parsed.recoverPublicKey(hexToBytes(digest)).toBytes(false));
+  } catch {
+    return undefined;
+  }
 }

@@ -35,8 +35,15 @@ export async function findBatch(store: IndexStore, id: string): Promise<IndexedB
 }
 
 /** Reads leaves by a condition, each with its payment on layer 1. */
-export async function leavesWhere(store: IndexStore, condition: string, values: readonly (string | number)[]): Promise<IndexedLeaf[]> {
+export async function leavesWhere(
+  store: IndexStore,
+  condition: string,
+  values: readonly (string | number)[],
+): Promise<IndexedLeaf[]> {
   const leaves = await store.bodies<IndexedLeaf>(`select body from index_leaves where ${condition}`, values);
-  const claims = await store.facts("claim", leaves.map(({ index }) => `${index}`));
+  const claims = await store.facts(
+    "claim",
+    leaves.map(({ index }) => `${index}`),
+  );
   return leaves.map((leaf) => ({ ...leaf, claimed: claims.get(`${leaf.index}`) }));
 }

@@ -32,22 +32,38 @@ export function addEventStream(app: FastifyInstance, index: Index, log: Log): vo
   const listeners = new Set<Listener>();
   app.get("/api/stream", { exposeHeadRoute: false }, async (request, reply) => {
     const given = request.headers["last-event-id"]?.toString().split(".");
-    const keys = given ?? (await Promise.all(chains.map(async (chain) => (await newestEvent(store, { chain }))?.key ?? "0")));
+    const keys =
+      given ?? (await Promise.all(chains.map(async (chain) => (await newestEvent(store, { chain }))?.key ?? "0")));
     if (keys.length !== chains.length || !keys.every((key) => /^[0-9a-f]{1,27}$/.test(key))) {
       throw new HttpError(400, "BAD_REQUEST", "Last-Event-ID: give the id of an event of this stream");
     }
     const client = clientAddress(request.ip);
-    if (listeners.size >= MOST_STREAMS.all || [...listeners].filter((each) => each.client === client).length >= MOST_STREAMS.ofAddress) {
+    if (
+      listeners.size >= MOST_STREAMS.all ||
+      [...listeners].filter((each) => each.client === client).length >= MOST_STREAMS.ofAddress
+    ) {
       throw new HttpError(429, "RATE_LIMITED", "too many streams are open: close one, or poll /api/events");
     }
     const response = reply.hijack().raw;
-    response.writeHead(200, { "content-type": "text/event-stream", "cache-control": "no-store", "access-control-allow-origin": "*" });
+    response.writeHead(200, {
+      "content-type": "text/event-stream",
+      "cache-control": "no-store",
+      "access-control-allow-origin": "*",
+    });
     response.write(`id: ${keys.join(".")}\n\n`);
     listeners.add({ client, response, keys, wroteAt: clock.monotonic() });
   });
   const closing = closingSignal(app);
-  const patience = { clock, maxBackoffMs: 10_000, onError: (error: unknown) => log.warn({ error }, "events not streamed") };
-  const sending = repeat(async () => clock.sleep((await send(index, chains, listeners)) ? BEHIND_MS : config.pollMs, closing), patience, closing);
+  const patience = {
+    clock,
+    maxBackoffMs: 10_000,
+    onError: (error: unknown) => log.warn({ error }, "events not streamed"),
+  };
+  const sending = repeat(
+    async () => clock.sleep((await send(index, chains, listeners)) ? BEHIND_MS : config.pollMs, closing),
+    patience,
+    closing,
+  );
   app.addHook("onClose", () => sending);
 }
 

@@ -32,11 +32,17 @@ export async function evidenceOf(index: Index, message: IndexedMessage, signal: 
   const target = await anchorOf(index, chainOf(index, message.target), signal);
   const checkpoint = Math.ceil(seq / CHECKPOINT_INTERVAL) * CHECKPOINT_INTERVAL;
   const signedUpTo = Number(signed?.header.toSeq ?? 0);
-  const { accBefore, leaves } = known(await leavesOf(index.store, lane, seq, Math.max(checkpoint, signedUpTo)), "final block with this message");
+  const { accBefore, leaves } = known(
+    await leavesOf(index.store, lane, seq, Math.max(checkpoint, signedUpTo)),
+    "final block with this message",
+  );
   const results = await resultsOf(index.store, lane, seq, checkpoint + MAX_BATCH - 1);
   return {
     ...{ source, target, accBefore, leavesAfter: leaves.slice(1) },
     signed: seq + leaves.length > signedUpTo ? signed : undefined,
-    results: results && { ...results, records: results.records.map(({ first, last, failures, payout }) => ({ first, last, failures, payout })) },
+    results: results && {
+      ...results,
+      records: results.records.map(({ first, last, failures, payout }) => ({ first, last, failures, payout })),
+    },
   };
 }

@@ -26,22 +26,37 @@ const CHARACTERS_PER_REQUEST = 50_000;
 /** Builds the index's HTTP server; it does not listen yet. */
 export function buildIndexApi(index: Index, log: Log): FastifyInstance {
   const { config, clock } = index;
-  const app = fastify({ bodyLimit: 4_096, requestTimeout: 10_000, forceCloseConnections: true, trustProxy: [...config.proxies], schemaController: WITHOUT_SCHEMAS });
+  const app = fastify({
+    bodyLimit: 4_096,
+    requestTimeout: 10_000,
+    forceCloseConnections: true,
+    trustProxy: [...config.proxies],
+    schemaController: WITHOUT_SCHEMAS,
+  });
   const rate = new RateLimit(config.requestsPerSecond, BURST_SECONDS * config.requestsPerSecond, clock);
   answerErrors(app, log);
-  app.setNotFoundHandler(async (_request, reply) => answerHttpError(reply, notFound("NOT_FOUND", "no such route: see /openapi.json")));
+  app.setNotFoundHandler(async (_request, reply) =>
+    answerHttpError(reply, notFound("NOT_FOUND", "no such route: see /openapi.json")),
+  );
   app.addHook("onRequest", async (request, reply) => {
-    reply.headers({ "access-control-allow-origin": "*", "x-content-type-options": "nosniff", "cache-control": "no-cache" });
+    reply.headers({
+      "access-control-allow-origin": "*",
+      "x-content-type-options": "nosniff",
+      "cache-control": "no-cache",
+    });
     if (request.url === "/health" || rate.allows(clientAddress(request.ip))) return;
     reply.header("retry-after", 1);
     throw new HttpError(429, "RATE_LIMITED", "too many requests from one address: wait");
   });
   app.addHook("onSend", async (request, _reply, body) => {
-    if (typeof body === "string") rate.charge(clientAddress(request.ip), Math.floor(body.length / CHARACTERS_PER_REQUEST));
+    if (typeof body === "string")
+      rate.charge(clientAddress(request.ip), Math.floor(body.length / CHARACTERS_PER_REQUEST));
   });
   const answers = new Answers(index, closingSignal(app), log);
   for (const route of ROUTES) app.get(`/api${route.path}`, (request, reply) => answers.answer(route, request, reply));
-  app.options("/api/*", async (_request, reply) => reply.header("access-control-allow-headers", "*").status(204).send());
+  app.options("/api/*", async (_request, reply) =>
+    reply.header("access-control-allow-headers", "*").status(204).send(),
+  );
   app.post("/api/chains/:chainId/rpc", async (request) => {
     const chain = chainOf(index, parseRequest(z.object({ chainId: PARAMETER.whole }), request.params).chainId);
     const { method, params } = parseRequest(chainReadSchema, request.body);
@@ -60,7 +75,11 @@ class Answers {
   /** Client of each request that waits for others' servers. */
   private readonly waiting: string[] = [];
 
-  constructor(private readonly index: Index, private readonly closing: AbortSignal, private readonly log: Log) {}
+  constructor(
+    private readonly index: Index,
+    private readonly closing: AbortSignal,
+    private readonly log: Log,
+  ) {}
 
   async answer(route: Route, request: FastifyRequest, reply: FastifyReply): Promise<unknown> {
     const given = { ...(request.query as Record<string, unknown>), ...(request.params as Record<string, unknown>) };
@@ -79,7 +98,10 @@ class Answers {
   async remote(request: FastifyRequest, ask: (signal: AbortSignal) => Promise<unknown>): Promise<unknown> {
     const { waiting } = this;
     const client = clientAddress(request.ip);
-    if (waiting.length >= MOST_REMOTE.all || waiting.filter((each) => each === client).length >= MOST_REMOTE.ofAddress) {
+    if (
+      waiting.length >= MOST_REMOTE.all ||
+      waiting.filter((each) => each === client).length >= MOST_REMOTE.ofAddress
+    ) {
       throw new HttpError(503, "BUSY", "too many requests wait for the chains: try again");
     }
     waiting.push(client);
@@ -102,7 +124,12 @@ class Answers {
     return shared;
   }
 
-  private async csv(route: Route, { format: _format, ...given }: Record<string, unknown>, request: FastifyRequest, reply: FastifyReply) {
+  private async csv(
+    route: Route,
+    { format: _format, ...given }: Record<string, unknown>,
+    request: FastifyRequest,
+    reply: FastifyReply,
+  ) {
     const rows: object[] = [];
     let { before } = given;
     for (let pages = 0; pages < CSV_PAGES && (pages === 0 || before !== undefined); pages++) {
@@ -111,7 +138,10 @@ class Answers {
       before = page.next;
     }
     if (before !== undefined) {
-      reply.header("link", `<?${new URLSearchParams({ ...(request.query as object), before: String(before) })}>; rel="next"`);
+      reply.header(
+        "link",
+        `<?${new URLSearchParams({ ...(request.query as object), before: String(before) })}>; rel="next"`,
+      );
     }
     reply.header("content-disposition", `attachment; filename="${route.path.split("/").at(-1)}.csv"`);
     return reply.type("text/csv; charset=utf-8").send(csvOf(rows));

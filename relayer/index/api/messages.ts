@@ -20,15 +20,28 @@ const COLUMNS = `key, body, ${deliveryColumn("message")} as delivered, ${deliver
 /** Adds the progress to stored messages. It is never stored with them, so chains may be read in any order. */
 async function withProgress(store: IndexStore, rows: readonly MessageRow[]): Promise<IndexedMessage[]> {
   const parse = (body: string | null) => (body === null ? undefined : (JSON.parse(body) as IndexedDelivery));
-  const messages = rows.map((row) => ({ ...(JSON.parse(row.body) as IndexedMessage), delivered: parse(row.delivered), acknowledged: parse(row.acknowledged) }));
-  const facts = await store.facts("message", messages.map(({ id }) => id));
+  const messages = rows.map((row) => ({
+    ...(JSON.parse(row.body) as IndexedMessage),
+    delivered: parse(row.delivered),
+    acknowledged: parse(row.acknowledged),
+  }));
+  const facts = await store.facts(
+    "message",
+    messages.map(({ id }) => id),
+  );
   return messages.map((stored) => {
     const message = { ...stored, ...facts.get(stored.id) };
     return { ...message, status: statusOf(message) };
   });
 }
 
-function statusOf({ seq, acknowledged, delivered = acknowledged, retried, reclaimed }: IndexedMessage): IndexedMessage["status"] {
+function statusOf({
+  seq,
+  acknowledged,
+  delivered = acknowledged,
+  retried,
+  reclaimed,
+}: IndexedMessage): IndexedMessage["status"] {
   if (reclaimed !== undefined) return "reclaimed";
   if (retried !== undefined) return "retried";
   if (delivered === undefined) return "sent";
@@ -38,12 +51,21 @@ function statusOf({ seq, acknowledged, delivered = acknowledged, retried, reclai
 /** Lists the messages of an address, of a lane, or all, newest first. */
 export async function messagesOf(
   store: IndexStore,
-  { lane, address, before = "~", limit }: Paging & { readonly lane?: string | undefined; readonly address?: string | undefined },
+  {
+    lane,
+    address,
+    before = "~",
+    limit,
+  }: Paging & { readonly lane?: string | undefined; readonly address?: string | undefined },
 ): Promise<Page<IndexedMessage>> {
   const page = `key < ? order by key desc limit ${limit + 1}`;
   const ofAddress = `key in (select key from index_subjects where subject = ? and name = 'MessageSent' and ${page}) order by key desc`;
-  const [where, ...values] = address !== undefined ? [ofAddress, address] : lane !== undefined ? [`lane = ? and ${page}`, lane] : [page];
-  const found = await store.query<MessageRow>(`select ${COLUMNS} from index_messages m where ${where}`, [...values, before]);
+  const [where, ...values] =
+    address !== undefined ? [ofAddress, address] : lane !== undefined ? [`lane = ? and ${page}`, lane] : [page];
+  const found = await store.query<MessageRow>(`select ${COLUMNS} from index_messages m where ${where}`, [
+    ...values,
+    before,
+  ]);
   const { rows, next } = paged(found, limit, ({ key }) => key);
   return { rows: await withProgress(store, rows), next };
 }
@@ -72,14 +94,19 @@ export async function leavesOf(store: IndexStore, lane: string, from: number, to
 
 /** Deliveries whose last message is one of `from` to `to`, and the accumulator of the results before them. */
 export async function resultsOf(store: IndexStore, lane: string, from: number, to: number) {
-  const text = "select body, acc_before from index_deliveries where lane = ? and leg = 'message' and seq >= ? and seq <= ? order by seq";
+  const text =
+    "select body, acc_before from index_deliveries where lane = ? and leg = 'message' and seq >= ? and seq <= ? order by seq";
   const rows = await store.query<Record<"body" | "acc_before", string>>(text, [lane, from, to]);
-  return rows[0] && { accBefore: rows[0].acc_before, records: rows.map(({ body }) => JSON.parse(body) as IndexedDelivery) };
+  return (
+    rows[0] && { accBefore: rows[0].acc_before, records: rows.map(({ body }) => JSON.parse(body) as IndexedDelivery) }
+  );
 }
 
 export async function lanesOf(store: IndexStore): Promise<IndexedLane[]> {
   const ends = await store.factsUnder("lane");
-  return Promise.all([...ends.values()].reverse().map((end) => laneOf(store, end, ends.get(laneId(end.remote, end.chainId)))));
+  return Promise.all(
+    [...ends.values()].reverse().map((end) => laneOf(store, end, ends.get(laneId(end.remote, end.chainId)))),
+  );
 }
 
 async function laneOf(store: IndexStore, near: LaneEnd, far: LaneEnd | undefined): Promise<IndexedLane> {
@@ -88,7 +115,10 @@ async function laneOf(store: IndexStore, near: LaneEnd, far: LaneEnd | undefined
   const time = (await store.fact("cursor", source))?.time ?? 0;
   const ids = Array.from({ length: HOURS }, (_, at) => `${lane}:${Math.floor(time / 3_600) - HOURS + 1 + at}`);
   const hours = await store.facts("hour", ids);
-  const [recent] = await store.query<{ seq: bigint }>("select seq from index_messages where lane = ? and key >= ? order by key limit 1", [lane, sortable(time - 59, 9)]);
+  const [recent] = await store.query<{ seq: bigint }>(
+    "select seq from index_messages where lane = ? and key >= ? order by key limit 1",
+    [lane, sortable(time - 59, 9)],
+  );
   return {
     ...{ source, target, sent, acknowledged, fee },
     delivered: Math.max(acknowledged, Math.min(sent, far?.received ?? 0)),

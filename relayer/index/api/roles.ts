@@ -21,11 +21,13 @@ export async function rolesOf(store: IndexStore, { chainId, contracts }: IndexCh
   };
   return {
     chainId,
-    roles: [...roles].sort(([a], [b]) => Number(a) - Number(b)).map(([id, { name, holders }]) => ({
-      name,
-      holders: [...holders],
-      functions: [...permissions].flatMap(([key, role]) => (role === id ? [nameOf(...key.split(":"))] : [])).sort(),
-    })),
+    roles: [...roles]
+      .sort(([a], [b]) => Number(a) - Number(b))
+      .map(([id, { name, holders }]) => ({
+        name,
+        holders: [...holders],
+        functions: [...permissions].flatMap(([key, role]) => (role === id ? [nameOf(...key.split(":"))] : [])).sort(),
+      })),
     scheduled: [...scheduled.values()]
       .filter(({ from }) => from + EXPIRY_SECONDS > (cursor?.time ?? 0))
       .map(({ caller, target, data, from }) => ({ caller, call: nameOf(target, data.slice(0, 10)), data, from })),

@@ -32,19 +32,31 @@ interface Definition<Input extends z.ZodRawShape, Output extends z.ZodType> {
   /** Parameters of path and query. */
   readonly input: Input;
   readonly output: Output;
-  readonly answer: (index: Index, input: z.output<z.ZodObject<Input>>, signal: AbortSignal) => Promise<z.output<Output>>;
+  readonly answer: (
+    index: Index,
+    input: z.output<z.ZodObject<Input>>,
+    signal: AbortSignal,
+  ) => Promise<z.output<Output>>;
 }
 
 export type Route = Definition<z.ZodRawShape, z.ZodType>;
 
 /** Defines a GET route whose parameters are checked and whose answer has the type of its schema. */
-export function route<Input extends z.ZodRawShape, Output extends z.ZodType>(definition: Definition<Input, Output>): Route {
+export function route<Input extends z.ZodRawShape, Output extends z.ZodType>(
+  definition: Definition<Input, Output>,
+): Route {
   const schema = z.strictObject(definition.input);
-  return { ...definition, answer: async (index, given, signal) => definition.answer(index, parseRequest(schema, given), signal) };
+  return {
+    ...definition,
+    answer: async (index, given, signal) => definition.answer(index, parseRequest(schema, given), signal),
+  };
 }
 
 const matching = (pattern: RegExp, wanted: string) => z.string().regex(pattern, wanted).toLowerCase();
-const whole = z.string().regex(/^\d{1,15}$/, "give a whole number").transform(Number);
+const whole = z
+  .string()
+  .regex(/^\d{1,15}$/, "give a whole number")
+  .transform(Number);
 
 export const PARAMETER = {
   whole,
@@ -55,7 +67,10 @@ export const PARAMETER = {
 };
 
 export const PAGING = {
-  before: z.string().regex(/^[\w:]{1,100}$/, "give the `next` of a page").optional(),
+  before: z
+    .string()
+    .regex(/^[\w:]{1,100}$/, "give the `next` of a page")
+    .optional(),
   limit: whole.refine((limit) => limit >= 1 && limit <= 100, "give 1 to 100").prefault("25"),
 };
 
@@ -77,4 +92,7 @@ export function known<Value>(value: Value | undefined, what: string): Value {
 }
 
 export const chainOf = ({ chains }: Index, chainId: number): ChainSource =>
-  known(chains.find(({ config }) => config.chainId === chainId), `chain ${chainId}`);
+  known(
+    chains.find(({ config }) => config.chainId === chainId),
+    `chain ${chainId}`,
+  );

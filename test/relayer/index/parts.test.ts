@@ -11,14 +11,19 @@ import { indexSchema } from "../../../relayer/index/indexConfig";
 
 describe("The index's decoder", () => {
   let count = 0;
-  const sampleOf = (types: readonly ParamType[]): Record<string, unknown> => Object.fromEntries(types.map((type) => [type.name, sample(type)]));
+  const sampleOf = (types: readonly ParamType[]): Record<string, unknown> =>
+    Object.fromEntries(types.map((type) => [type.name, sample(type)]));
   function sample(type: ParamType): unknown {
     const word = id(`${count++}`);
     if (type.isTuple()) return sampleOf(type.components);
-    if (type.isArray()) return Array.from({ length: type.arrayLength < 0 ? count % 4 : type.arrayLength }, () => sample(type.arrayChildren));
+    if (type.isArray())
+      return Array.from({ length: type.arrayLength < 0 ? count % 4 : type.arrayLength }, () =>
+        sample(type.arrayChildren),
+      );
     const size = Number(/\d+/.exec(type.type)?.[0] ?? count % 33);
     if (type.type.startsWith("bytes")) return word.slice(0, 2 + 2 * size);
-    if (type.type.includes("int")) return `${BigInt[type.type.startsWith("u") ? "asUintN" : "asIntN"](size, BigInt(word))}`;
+    if (type.type.includes("int"))
+      return `${BigInt[type.type.startsWith("u") ? "asUintN" : "asIntN"](size, BigInt(word))}`;
     return { address: word.slice(0, 42), bool: count % 2 === 0, string: `é${word}` }[type.type];
   }
 
@@ -27,7 +32,10 @@ describe("The index's decoder", () => {
     for (const abi of [rare, ...Object.values(CONTRACTS).map((contract) => contract.abi)]) {
       abi.forEachEvent((event) => {
         const args = sampleOf(event.inputs);
-        expect(decodeLog(abi, abi.encodeEventLog(event, Object.values(args)))).to.deep.include({ name: event.name, args });
+        expect(decodeLog(abi, abi.encodeEventLog(event, Object.values(args)))).to.deep.include({
+          name: event.name,
+          args,
+        });
       });
     }
   });
@@ -48,7 +56,9 @@ describe("The index's files", () => {
   it("have an example of the configuration with each key and its default", () => {
     const text = readFileSync("relayer/index/config.example.yaml", "utf8");
     for (const key of Object.keys(indexSchema.shape)) expect(text).to.match(new RegExp(`^(# )?${key}:`, "m"));
-    expect(parseSettings(indexSchema, text.replace(/^# (\w+:)/gm, "$1"))).to.deep.equal(parseSettings(indexSchema, text));
+    expect(parseSettings(indexSchema, text.replace(/^# (\w+:)/gm, "$1"))).to.deep.equal(
+      parseSettings(indexSchema, text),
+    );
   });
 });
 
@@ -56,22 +66,51 @@ describe("The conditions of operations", () => {
   const now = 1_800_000_000;
   const long = now - 3_600;
   const chain = { chainId: 1, name: "one", contracts: {}, read: { block: 1, time: now, at: now } };
-  const lane: IndexedLane = { source: 1, target: 2, sent: 5, delivered: 4, acknowledged: 4, fee: "0", waitingSince: now - 5, lastMinute: 0, hours: [] };
+  const lane: IndexedLane = {
+    source: 1,
+    target: 2,
+    sent: 5,
+    delivered: 4,
+    acknowledged: 4,
+    fee: "0",
+    waitingSince: now - 5,
+    lastMinute: 0,
+    hours: [],
+  };
   const rollup = { time: now, challengeSeconds: 604_800, latest: 3, queuedSince: now - 5, poorSequencers: [] };
-  const batch: IndexedBatch = { number: 3, hash: ZeroHash, status: "posted", posted: { block: 1, time: long, transaction: ZeroHash } };
-  const well: Overview = { now, chains: [chain], lanes: [lane], supplies: [], roles: [], facts: { rollup, halt: { from: long, to: now } } };
+  const batch: IndexedBatch = {
+    number: 3,
+    hash: ZeroHash,
+    status: "posted",
+    posted: { block: 1, time: long, transaction: ZeroHash },
+  };
+  const well: Overview = {
+    now,
+    chains: [chain],
+    lanes: [lane],
+    supplies: [],
+    roles: [],
+    facts: { rollup, halt: { from: long, to: now } },
+  };
   const cases: Record<string, Partial<Overview>> = {
     INDEX_BEHIND: { chains: [{ ...chain, read: { ...chain.read, at: long } }] },
     CHAIN_BEHIND: { chains: [{ ...chain, read: { ...chain.read, time: long } }] },
     EPOCH_ENDING: { chains: [{ ...chain, epoch: { epoch: 1, block: 1, signers: [], validUntil: long + 86_400 } }] },
-    LANE_PAUSED: { lanes: [{ ...lane, pausedSince: long }, { ...lane, source: 2, target: 1, pausedSince: long }] },
+    LANE_PAUSED: {
+      lanes: [
+        { ...lane, pausedSince: long },
+        { ...lane, source: 2, target: 1, pausedSince: long },
+      ],
+    },
     "LANE_LATE,LANE_FILLING": { lanes: [{ ...lane, waitingSince: long, sent: 2_000 }] },
     LAYER2_FROZEN: { facts: { rollup: { ...rollup, queuedSince: long }, frozen: long } },
     MOVES_HALTED: { facts: { rollup, halt: { from: long, to: now + 1 } } },
     "QUEUE_LATE,SEQUENCER_POOR": { facts: { rollup: { ...rollup, queuedSince: long, poorSequencers: ["0x"] } } },
     BATCHES_BEHIND: { nextBatch: batch },
     CERTIFICATE_LATE: { latestBatch: batch },
-    "SIGNERS_FEW,REWARDS_ENDING": { facts: { validators: { time: now, validators: [], spreads: [] }, rewards: { a: long + 14 * 86_400, b: 2 * now } } },
+    "SIGNERS_FEW,REWARDS_ENDING": {
+      facts: { validators: { time: now, validators: [], spreads: [] }, rewards: { a: long + 14 * 86_400, b: 2 * now } },
+    },
   };
 
   it("are none while all is well", () => expect(conditionsOf(well)).to.deep.equal([]));

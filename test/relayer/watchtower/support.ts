@@ -115,7 +115,7 @@ export class FakeChannels implements Pick<ChainReader, "chainId" | "finalized" |
     const logs = this.logged
       .filter(({ block }) => block >= query.from && block <= to)
       .map(({ block, id: channel }, logIndex) => ({
-        address: query.address,
+        address: String(query.address),
         topics: [STATE_CHANNELS.getEvent("Challenged")?.topicHash ?? "", channel],
         data: "0x",
         blockNumber: block,

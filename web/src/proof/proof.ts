@@ -1,9 +1,13 @@
 /** Parts of a proof; a lie is named by the part that finds it. */
-export type Part = "block" | "votes" | "storage" | "hash chain" | "signer set" | "signatures" | "result" | "batch" | "inputs";
+export type Part =
+  "block" | "votes" | "storage" | "hash chain" | "signer set" | "signatures" | "result" | "batch" | "inputs";
 
 /** Something that the server said is false. */
 export class Lie extends Error {
-  constructor(readonly part: Part, message: string) {
+  constructor(
+    readonly part: Part,
+    message: string,
+  ) {
     super(message);
   }
 }
@@ -45,7 +49,13 @@ export type Finding =
   /** `checked` was proven; `trusted` was not; `progress` is replaced by the next line. */
   | { readonly kind: "checked" | "trusted" | "progress"; readonly text: string }
   /** The validators that the proof started from. */
-  | { readonly kind: "start"; readonly chainId: number; readonly name: string; readonly isRemembered: boolean; readonly set: TrustedValidators };
+  | {
+      readonly kind: "start";
+      readonly chainId: number;
+      readonly name: string;
+      readonly isRemembered: boolean;
+      readonly set: TrustedValidators;
+    };
 
 /** Everything that a proof uses. No answer is believed. */
 export interface Prover {
@@ -72,6 +82,9 @@ export async function verdictOf(prove: () => Promise<Verdict>): Promise<Verdict>
     return await prove();
   } catch (error) {
     if (error instanceof Lie) return { kind: "lie", part: error.part, text: error.message };
-    return { kind: "unavailable", text: error instanceof Unavailable ? error.message : `An answer cannot be read (${String(error).slice(0, 200)}).` };
+    return {
+      kind: "unavailable",
+      text: error instanceof Unavailable ? error.message : `An answer cannot be read (${String(error).slice(0, 200)}).`,
+    };
   }
 }

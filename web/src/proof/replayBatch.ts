@@ -4,7 +4,14 @@ import { bytesToHex, hexToBytes, wordToHex } from "../../../protocol/hex";
 import type { Replay } from "../../../protocol/indexApi";
 import { mappingSlot } from "../../../protocol/laneStorage";
 import { same } from "../../../protocol/ledger/authority";
-import { DATA_MODE, batchHash, calldataCommitment, claimedState, type Batch, type PostedSegment } from "../../../protocol/ledger/batch";
+import {
+  DATA_MODE,
+  batchHash,
+  calldataCommitment,
+  claimedState,
+  type Batch,
+  type PostedSegment,
+} from "../../../protocol/ledger/batch";
 import { BatchReplay } from "../../../protocol/ledger/batchReplay";
 import type { LedgerCrypto } from "../../../protocol/ledger/crypto";
 import { decodeEntry, type Entry } from "../../../protocol/ledger/entries";
@@ -32,13 +39,33 @@ export function replayBatch(prover: Prover, hash: string): Promise<Verdict> {
     const wordAt: WordAt = async (slot) => (await chain.storage(hints.rollup, [slot]))[0] as bigint;
     const crypto = await createCrypto();
     const [batch, parent] = [batchOf(hints.batch), batchOf(hints.parent)];
-    const segments = hints.segments.map(({ body, claimed }) => ({ body: hexToBytes(body), claimed: hexToBytes(claimed) }));
-    check(bytesToHex(batchHash(crypto, batch)) === hash && same(batchHash(crypto, parent), batch.parent), "batch", "The server gives another batch.");
-    const [head, stored] = await Promise.all([wordAt(wordToHex(ROLLUP_SLOT._head)), wordAt(mappingSlot(ROLLUP_SLOT._batchHashes, batch.number))]);
-    check(batch.number <= BigInt.asUintN(40, head) && stored === BigInt(hash), "batch", `The storage of ${chain.name} does not have this batch.`);
-    report({ kind: "checked", text: `Batch: the storage of ${chain.name} has it as number ${batch.number}, with the states before and after it.` });
+    const segments = hints.segments.map(({ body, claimed }) => ({
+      body: hexToBytes(body),
+      claimed: hexToBytes(claimed),
+    }));
+    check(
+      bytesToHex(batchHash(crypto, batch)) === hash && same(batchHash(crypto, parent), batch.parent),
+      "batch",
+      "The server gives another batch.",
+    );
+    const [head, stored] = await Promise.all([
+      wordAt(wordToHex(ROLLUP_SLOT._head)),
+      wordAt(mappingSlot(ROLLUP_SLOT._batchHashes, batch.number)),
+    ]);
+    check(
+      batch.number <= BigInt.asUintN(40, head) && stored === BigInt(hash),
+      "batch",
+      `The storage of ${chain.name} does not have this batch.`,
+    );
+    report({
+      kind: "checked",
+      text: `Batch: the storage of ${chain.name} has it as number ${batch.number}, with the states before and after it.`,
+    });
     checkData(prover, crypto, batch, segments);
-    const witness = { leaves: hints.leaves.map(({ index, bytes }) => ({ index, bytes: hexToBytes(bytes) })), siblings: hints.siblings.map(hexToBytes) };
+    const witness = {
+      leaves: hints.leaves.map(({ index, bytes }) => ({ index, bytes: hexToBytes(bytes) })),
+      siblings: hints.siblings.map(hexToBytes),
+    };
     const leaves = new Map(witness.leaves.map(({ index, bytes }) => [index, bytes]));
     const replay = new BatchReplay(parent.state, (index) => leaves.get(index));
     const firstFalse = (): number | undefined => {
@@ -49,23 +76,47 @@ export function replayBatch(prover: Prover, hash: string): Promise<Verdict> {
       }
     };
     firstFalse();
-    const [entries, movesHalt] = await Promise.all([entriesOf(hints, parent, batch, wordAt), haltAt(batch.time, wordAt)]);
+    const [entries, movesHalt] = await Promise.all([
+      entriesOf(hints, parent, batch, wordAt),
+      haltAt(batch.time, wordAt),
+    ]);
     const rules = await rulesOf(chain, [...entries, ...[...leaves.values()].map(decodeLeaf)]);
-    report({ kind: "checked", text: `Inputs: ${leaves.size} leaves, ${entries.length} queue entries, halts and the code of games are those of ${chain.name}.` });
-    const separator = TypedDataEncoder.hashDomain(rollupDomain({ chainId: BigInt(chain.chainId), rollup: hints.rollup }));
+    report({
+      kind: "checked",
+      text: `Inputs: ${leaves.size} leaves, ${entries.length} queue entries, halts and the code of games are those of ${chain.name}.`,
+    });
+    const separator = TypedDataEncoder.hashDomain(
+      rollupDomain({ chainId: BigInt(chain.chainId), rollup: hints.rollup }),
+    );
     const digests = new TransactionDigests(crypto, hexToBytes(separator));
-    const context = { time: batch.time, queueTime: batch.queueTime, queueTo: batch.state.queue, movesHalt, digests, crypto };
+    const context = {
+      time: batch.time,
+      queueTime: batch.queueTime,
+      queueTo: batch.state.queue,
+      movesHalt,
+      digests,
+      crypto,
+    };
     let count = 0;
     for (const [at, segment] of segments.entries()) {
       report({ kind: "progress", text: `Executing segment ${at + 1} of ${segments.length}` });
       const steps = replay.execute(segment, entries, context, () => count++);
-      for (let step = steps.next(); step.done !== true; ) step = steps.next(await rules.answer(step.value));
+      for (let step = steps.next(); step.done !== true;) step = steps.next(await rules.answer(step.value));
     }
     const segment = firstFalse();
-    report({ kind: "trusted", text: `Earlier batches were not executed here, and only the server says that ${hints.rollup} is the rollup you mean.` });
-    if (segment !== undefined && batch.mode === DATA_MODE.Blobs) throw new Unavailable(`Segment ${segment + 1} does not lead to its state: either the batch is false, or the server changed its data.`);
+    report({
+      kind: "trusted",
+      text: `Earlier batches were not executed here, and only the server says that ${hints.rollup} is the rollup you mean.`,
+    });
+    if (segment !== undefined && batch.mode === DATA_MODE.Blobs)
+      throw new Unavailable(
+        `Segment ${segment + 1} does not lead to its state: either the batch is false, or the server changed its data.`,
+      );
     if (segment !== undefined) return { kind: "false batch", segment };
-    report({ kind: "checked", text: `Execution: ${count} transactions, with their signatures, lead to each state that the batch claims.` });
+    report({
+      kind: "checked",
+      text: `Execution: ${count} transactions, with their signatures, lead to each state that the batch claims.`,
+    });
     return { kind: "true" };
   });
 }
@@ -92,8 +143,18 @@ function batchOf({ state, mode, ...json }: Replay["batch"]): Batch {
   };
   return {
     ...{ number: u64(json.number), parent: bytes(json.parent), poster: bytes(json.poster, 20), data: bytes(json.data) },
-    ...{ time: u64(json.time), queueTime: u64(json.queueTime), postedAt: u64(json.postedAt), blockNumber: u64(json.blockNumber) },
-    state: { root: bytes(state.root), nextLeaf: Number(u64(state.nextLeaf)), queue: u64(state.queue), gas: u64(state.gas) },
+    ...{
+      time: u64(json.time),
+      queueTime: u64(json.queueTime),
+      postedAt: u64(json.postedAt),
+      blockNumber: u64(json.blockNumber),
+    },
+    state: {
+      root: bytes(state.root),
+      nextLeaf: Number(u64(state.nextLeaf)),
+      queue: u64(state.queue),
+      gas: u64(state.gas),
+    },
     mode: mode === DATA_MODE.Blobs ? mode : DATA_MODE.Calldata,
     segments: Number(u64(json.segments)),
   };
@@ -102,8 +163,16 @@ function batchOf({ state, mode, ...json }: Replay["batch"]): Batch {
 function checkData({ report }: Prover, crypto: LedgerCrypto, batch: Batch, segments: readonly PostedSegment[]): void {
   const isWhole = segments.length === batch.segments && segments.every(({ claimed }) => claimed.length === 32);
   const isPosted = batch.mode === DATA_MODE.Blobs || same(calldataCommitment(crypto, segments), batch.data);
-  check(isWhole && isPosted && same(segments.at(-1)?.claimed ?? new Uint8Array(), claimedState(crypto, batch)), "batch", "These are not the transactions that were posted.");
-  if (batch.mode === DATA_MODE.Blobs) report({ kind: "trusted", text: "The batch is in blobs, which this page does not open: only the server says that they have these transactions." });
+  check(
+    isWhole && isPosted && same(segments.at(-1)?.claimed ?? new Uint8Array(), claimedState(crypto, batch)),
+    "batch",
+    "These are not the transactions that were posted.",
+  );
+  if (batch.mode === DATA_MODE.Blobs)
+    report({
+      kind: "trusted",
+      text: "The batch is in blobs, which this page does not open: only the server says that they have these transactions.",
+    });
 }
 
 async function entriesOf(hints: Replay, parent: Batch, batch: Batch, wordAt: WordAt): Promise<Entry[]> {
@@ -111,7 +180,11 @@ async function entriesOf(hints: Replay, parent: Batch, batch: Batch, wordAt: Wor
     `0x${wordToHex(queue === 0n ? 0n : await wordAt(mappingSlot(ROLLUP_SLOT._entries, queue - 1n))).slice(-54)}`;
   const entries = hints.entries.map(hexToBytes);
   const [before, after] = await Promise.all([hashAfter(parent), hashAfter(batch)]);
-  check(entries.reduce(nextQueueHash, before) === after, "inputs", "The deposits and forced transactions are not those of the queue.");
+  check(
+    entries.reduce(nextQueueHash, before) === after,
+    "inputs",
+    "The deposits and forced transactions are not those of the queue.",
+  );
   return entries.map((entry) => decodeEntry(entry) as Entry);
 }
 
@@ -127,9 +200,14 @@ async function haltAt(time: bigint, wordAt: WordAt): Promise<Halt> {
 }
 
 /** Proves the code of all games before the execution, which may take longer than nodes keep a state. */
-async function rulesOf(chain: ProvenChain, inputs: readonly (Entry | ReturnType<typeof decodeLeaf>)[]): Promise<BookAnswers> {
+async function rulesOf(
+  chain: ProvenChain,
+  inputs: readonly (Entry | ReturnType<typeof decodeLeaf>)[],
+): Promise<BookAnswers> {
   const codes = new Map<string, string>();
-  for (const address of new Set(inputs.flatMap((input) => (input && "rules" in input ? [bytesToHex(input.rules)] : [])))) {
+  for (const address of new Set(
+    inputs.flatMap((input) => (input && "rules" in input ? [bytesToHex(input.rules)] : [])),
+  )) {
     codes.set(address, await chain.code(address));
   }
   return new BookAnswers(new RuleBook({ getCode: async (address) => codes.get(address.toLowerCase()) as string }));

@@ -28,7 +28,11 @@ export async function votedHeader(prover: Prover, anchor: VotedAnchor, headerAt:
   }
 }
 
-async function follow({ trust, now, report }: Prover, { chainId, name, block, votes }: VotedAnchor, headerAt: HeaderAt): Promise<RpcHeader> {
+async function follow(
+  { trust, now, report }: Prover,
+  { chainId, name, block, votes }: VotedAnchor,
+  headerAt: HeaderAt,
+): Promise<RpcHeader> {
   const rules = isBsc(BigInt(chainId)) ? BSC_RULES : { ...BSC_RULES, epochLength: votes.epochLength };
   const known = trust.validators[chainId];
   const isRemembered = known !== undefined && isFresh(known, now);
@@ -36,18 +40,24 @@ async function follow({ trust, now, report }: Prover, { chainId, name, block, vo
   const first = await headerAt(number);
   const finality = new BscFinality(first, hash, cachedKeys(), rules);
   let set = { number, hash, time: Number(first.timestamp) };
-  if (!isFresh(set, now)) throw new Unavailable(`The validators of ${name} that the server names are more than five days old.`);
+  if (!isFresh(set, now))
+    throw new Unavailable(`The validators of ${name} that the server names are more than five days old.`);
   report({ kind: "start", chainId, name, isRemembered, set });
   const withCarrier = (at: number) => Promise.all([headerAt(at), headerAt(at + 2)]);
   while (finality.nextEpoch <= block) {
     const epochs = Array.from({ length: EPOCHS_AT_ONCE }, (_, ahead) => finality.nextEpoch + ahead * rules.epochLength);
     for (const [header, carrier] of await Promise.all(epochs.filter((epoch) => epoch <= block).map(withCarrier))) {
       const followed = await byLaterVotes(header, carrier, headerAt, (...proof) => finality.follow(...proof));
-      if (finality.epoch <= votes.number) set = { number: finality.epoch, hash: followed, time: Number(header.timestamp) };
+      if (finality.epoch <= votes.number)
+        set = { number: finality.epoch, hash: followed, time: Number(header.timestamp) };
     }
     report({ kind: "progress", text: `Following the validators of ${name}: block ${finality.epoch} of ${block}` });
   }
-  check(set.number !== votes.number || set.hash === votes.hash, "votes", `The server names other validators of ${name} than those that follow from the ones you trusted.`);
+  check(
+    set.number !== votes.number || set.hash === votes.hash,
+    "votes",
+    `The server names other validators of ${name} than those that follow from the ones you trusted.`,
+  );
   const [header, carrier] = await withCarrier(block);
   await byLaterVotes(header, carrier, headerAt, (...proof) => finality.prove(...proof));
   trust.validators[chainId] = set;
@@ -55,10 +65,16 @@ async function follow({ trust, now, report }: Prover, { chainId, name, block, vo
   return header;
 }
 
-const provesNothing = (error: unknown): boolean => error instanceof FinalityError && ["NO_VOTES", "NOT_ADJACENT"].includes(error.code);
+const provesNothing = (error: unknown): boolean =>
+  error instanceof FinalityError && ["NO_VOTES", "NOT_ADJACENT"].includes(error.code);
 
 /** Proves a header by the votes two blocks later, or by the next ones that make a block final. */
-async function byLaterVotes(header: RpcHeader, carrier: RpcHeader, headerAt: HeaderAt, prove: BscFinality["prove"]): Promise<string> {
+async function byLaterVotes(
+  header: RpcHeader,
+  carrier: RpcHeader,
+  headerAt: HeaderAt,
+  prove: BscFinality["prove"],
+): Promise<string> {
   const descendants: RpcHeader[] = [];
   for (let next = Number(header.number) + 1; ; next++) {
     try {
