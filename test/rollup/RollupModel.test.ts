@@ -24,7 +24,7 @@ import {
   type RollupFixture,
   type StateStruct,
 } from "../support/rollup/rollup";
-import { EMPTY_QUEUE_HASH, nextQueueHash } from "../../relayer/rollup/queueHash";
+import { EMPTY_QUEUE_HASH, nextQueueHash } from "../../protocol/ledger/queueHash";
 
 const OPERATIONS = 1_200;
 const SEEDS = [1, 2, 3, 4];
