@@ -12,7 +12,10 @@ if (found === undefined) {
   const line = "NO BROWSER: the tests of the pages DID NOT RUN. Install Chromium or Chrome, or name one in CHROMIUM.";
   console.warn(`\n${"!".repeat(line.length)}\n${line}\n${"!".repeat(line.length)}\n`);
 } else {
-  const files = readdirSync(__dirname).filter((file) => file.endsWith(".test.ts"));
+  // In the order of their names: the last ones change the shared network's fees and clocks.
+  const files = readdirSync(__dirname)
+    .filter((file) => file.endsWith(".test.ts"))
+    .sort();
   const mocha = require.resolve("mocha/bin/mocha.js");
   const args = [
     "--require",

@@ -1,0 +1,45 @@
+import type { IndexedEvent, IndexedMessage, Page } from "../../../protocol/indexApi";
+import { ask } from "../play/network";
+import { timeOf } from "./chain";
+import type { Site } from "./site";
+import { DAY_SECONDS } from "./text";
+
+/** A list that may lack rows, which the page must then say. */
+export interface Found<Row> {
+  readonly rows: readonly Row[];
+  readonly isComplete: boolean;
+}
+
+/** Returns the final events that name an account, newest first; incomplete beyond `pages`, or if the index is silent. */
+export async function eventsOf(
+  { server }: Site,
+  account: string,
+  name: string | undefined,
+  pages: number,
+): Promise<Found<IndexedEvent>> {
+  const query = new URLSearchParams({ address: account.toLowerCase(), ...(name !== undefined && { name }) });
+  const rows: IndexedEvent[] = [];
+  for (let count = 0; count < pages; count++) {
+    const page = await ask<Page<IndexedEvent>>(server, `/api/events?${query}`).catch(() => undefined);
+    if (page === undefined) break;
+    rows.push(...page.rows);
+    if (!page.next) return { rows, isComplete: true };
+    query.set("before", page.next);
+  }
+  return { rows, isComplete: false };
+}
+
+/** Returns the median time from send to delivery of a lane's latest messages; undefined if none arrived today. */
+export async function crossingSeconds(site: Site, source: number, target: number): Promise<bigint | undefined> {
+  const [{ rows }, now] = await Promise.all([
+    ask<Page<IndexedMessage>>(site.server, `/api/messages?lane=${source}-${target}`),
+    timeOf(site.chain(source)),
+  ]);
+  const times = rows
+    .filter(
+      (message) => message.sent.time > now - DAY_SECONDS,
+    )
+    .flatMap(({ sent, delivered }) => (delivered === undefined ? [] : [Math.max(1, delivered.time - sent.time)]));
+  const median = times.sort((a, b) => a - b)[times.length >> 1];
+  return median === undefined ? undefined : BigInt(median);
+}
