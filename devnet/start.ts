@@ -7,6 +7,7 @@ import { useFastKeccak } from "../relayer/base/fastKeccak";
 import { compileContracts } from "./compileContracts";
 import { playOnLayer2, standOf } from "./layer2";
 import type { LocalNetwork } from "./network";
+import { findAndProve } from "./explore";
 import { playAsGuests } from "./guests";
 import { holdAsNewcomer } from "./newcomer";
 import { Observer, summarize } from "./observer";
@@ -107,10 +108,12 @@ async function runOnce(network: LocalNetwork, pages: Pages, tokens: LocalTokens,
   }
 
   const supply = await supplies.poll();
+  const explored = await findAndProve(pages.url, exchanges.map(({ sendId }) => sendId), signal);
+  say(`explorer: ${explored.messages} messages found through the API, and the first one proven`);
   const held = await holdAsNewcomer(pages.url, layer2);
   say("pages: a newcomer has pledged, delegated and bridged, and has taken everything out two years later");
   const l2 = await layer2;
-  const summary = { ...summarize(exchanges, observer.deliveries), l2, web: { ...web, ...held } };
+  const summary = { ...summarize(exchanges, observer.deliveries), l2, web: { ...web, ...explored, ...held } };
   const problems = [
     ...(held.bridged === 2 && held.withdrawn === 1 ? [] : ["the newcomer's node or COS did not come back"]),
     ...(l2.exits === 1 ? [] : ["the winner of layer 2 was not paid what left it"]),

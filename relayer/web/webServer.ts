@@ -17,6 +17,10 @@ import { NetworkFile } from "./networkFile";
 
 /** Page addresses; `web/src/main.tsx` renders them. */
 const PAGES: readonly string[] = ["/", "/play/:game", "/table/:session", "/coins", "/pledge", "/bridge", "/wallet"];
+const EXPLORER_PAGES = [
+  ...["", "/batches", "/tokens", "/validators", "/roles", "/operations", "/search"],
+  ...["messages", "batches", "transactions", "addresses", "leaves", "items", "tables", "sessions"].map((kind) => `/${kind}/:id`),
+].map((page) => `/explorer${page}`);
 /** Same limit as the sequencer's, as hex. */
 const MAX_BODY_BYTES = 300_000;
 /** Time limit for receiving a request. */
@@ -85,7 +89,7 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
   });
   const show = (reply: FastifyReply, file: string): FastifyReply =>
     reply.sendFile(file, pages, { immutable: false, maxAge: 0 });
-  for (const page of PAGES) app.get(page, async (_request, reply) => show(reply, "index.html"));
+  for (const page of [...PAGES, ...EXPLORER_PAGES]) app.get(page, async (_request, reply) => show(reply, "index.html"));
   app.get("/icon.svg", async (_request, reply) => show(reply, "icon.svg"));
 
   app.get("/health", async () => ({ alive: true }));

@@ -3,6 +3,7 @@ import "./style.css";
 import "./forms.css";
 import { render, type ComponentType } from "preact";
 import { GAME_PAGES } from "./games";
+import { Halts } from "./Halts";
 import { Lazy } from "./Lazy";
 import { followNetwork, isSilent, network } from "./networkState";
 import { Home } from "./pages/Home";
@@ -14,9 +15,11 @@ const LINKS = [
   ["/pledge", "Pledge"],
   ["/bridge", "Bridge"],
   ["/wallet", "Wallet"],
+["/explorer", "Explorer"],
 ] as const;
 
 const gamePage = () => import("./pages/GamePage").then(({ GamePage }) => GamePage);
+const explorerPage = () => import("./explorer/ExplorerPage").then(({ ExplorerPage }) => ExplorerPage);
 const tablePage = () => import("./pages/TablePage").then(({ TablePage }) => TablePage);
 
 /** Pages without parameters, by their path. */
@@ -32,6 +35,7 @@ function Page() {
   const game = GAME_PAGES.find(({ slug }) => slug === second);
   if (first === "") return <Home />;
   if (first === "play" && game !== undefined) return <Lazy key={path.value} load={gamePage} props={{ game }} />;
+  if (first === "explorer") return <Lazy key={first} load={explorerPage} props={{}} />;
   const load = PAGES[path.value];
   if (load !== undefined) return <Lazy key={path.value} load={load} props={{}} />;
   if (first === "table" && /^\d{1,10}(-\w+)?$/.test(second)) {
@@ -74,6 +78,7 @@ function App() {
           This site’s server does not answer. Your coins and moves are kept, and this page connects again by itself.
         </p>
       )}
+{network.value?.state === "ready" && <Halts />}
       <main id="main" class={current === "/" ? undefined : "tall"} tabIndex={-1}>
         <Page />
       </main>

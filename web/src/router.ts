@@ -2,9 +2,12 @@ import { signal } from "@preact/signals";
 
 /** The current path. */
 export const path = signal(location.pathname);
+/** The current query, with its question mark. */
+export const query = signal(location.search);
 
 function follow(): void {
   path.value = location.pathname;
+  query.value = location.search;
   scrollTo(0, 0);
   document.querySelector("main")?.focus({ preventScroll: true });
 }

@@ -11,6 +11,8 @@ const SENTENCES: Readonly<Record<string, string>> = {
   BUSY: "The game server is starting or busy. Try again in a moment.",
   RATE_LIMITED: "That was a lot at once. Wait a few seconds and try again.",
   STILL_SEATED: "You still sit at a table. Finish it first: what you chose in secret is kept in this browser alone.",
+  NOT_DELIVERABLE: "It cannot be delivered now: somebody was faster, or it waits for something else.",
+  NOT_A_FEE: "Give an amount such as 0.0001, with at most twelve decimals.",
   NO_GAME: "This game is not on this network yet.",
   NO_COINS: "There are no coins to play with. On this network somebody has to send you some first.",
   ENOUGH_COINS: "You have enough test coins. More come when you have run out.",

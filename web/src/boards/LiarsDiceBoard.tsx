@@ -37,6 +37,7 @@ export function LiarsDiceBoard({ game, seat, canChoose, choose, secrets }: Board
   const own = seat ?? 0;
   const dice = useSignal<readonly number[] | undefined>(undefined);
   useEffect(() => {
+    if (seat === undefined) return undefined;
     let isShown = true;
     void ownDice(game, own, secrets).then((found) => {
       if (isShown) dice.value = found ?? (game.phase === "commit" || game.phase === "mix" ? undefined : dice.value);
@@ -46,13 +47,13 @@ export function LiarsDiceBoard({ game, seat, canChoose, choose, secrets }: Board
   const { bid } = game;
   return (
     <div class="liars-dice">
-      <Cups counts={game.dice} own={own} dice={dice.value} />
+      <Cups counts={game.dice} own={seat} dice={dice.value} />
       <p class="bid" aria-live="polite">
         {bid === undefined ? (
           "No bid yet"
         ) : (
           <>
-            {bid.bidder === own ? "You bid" : "They bid"} <strong>{bid.quantity} ×</strong> <Die face={bid.face} />
+            {seat === undefined ? `Player ${bid.bidder + 1} bids` : bid.bidder === own ? "You bid" : "They bid"} <strong>{bid.quantity} ×</strong> <Die face={bid.face} />
             <span class="visually-hidden">{spoken(bid)}</span>
           </>
         )}
@@ -65,7 +66,7 @@ export function LiarsDiceBoard({ game, seat, canChoose, choose, secrets }: Board
 interface CupsProps {
   /** Number of dice of each player. */
   readonly counts: readonly number[];
-  readonly own: number;
+  readonly own: number | undefined;
   /** The own dice; undefined before they are rolled. */
   readonly dice: readonly number[] | undefined;
 }
@@ -75,7 +76,7 @@ function Cups({ counts, own, dice }: CupsProps) {
     <ul class="cups">
       {counts.map((count, player) => (
         <li key={player} class={player === own ? "own" : ""}>
-          <span>{player === own ? "You" : counts.length === 2 ? "Them" : `Player ${player + 1}`}</span>
+          <span>{player === own ? "You" : counts.length === 2 && own !== undefined ? "Them" : `Player ${player + 1}`}</span>
           <span class="dice">
             {Array.from({ length: count }, (_, index) => (
               <Die key={index} face={player === own ? dice?.[index] : undefined} />

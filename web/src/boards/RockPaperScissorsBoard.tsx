@@ -46,11 +46,11 @@ export function RockPaperScissorsBoard({
     <div class="hands">
       <dl class="score">
         <div>
-          <dt>You</dt>
+          <dt>{seat === undefined ? "Player 1" : "You"}</dt>
           <dd>{wins(own)}</dd>
         </div>
         <div>
-          <dt>Them</dt>
+          <dt>{seat === undefined ? "Player 2" : "Them"}</dt>
           <dd>{wins(other)}</dd>
         </div>
       </dl>

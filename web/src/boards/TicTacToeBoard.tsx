@@ -18,7 +18,8 @@ export function TicTacToeBoard({ game, seat, canChoose, choose, pending }: Board
     <div class="tic-tac-toe" role="group" aria-label="Board">
       {cells.map((mark, cell) => {
         const place = `Row ${Math.floor(cell / 3) + 1}, column ${(cell % 3) + 1}`;
-        const holder = mark === undefined ? "free" : mark === seat ? "yours" : "theirs";
+        const side = mark === seat ? "yours" : "theirs";
+const holder = mark === undefined ? "free" : seat === undefined ? NAMES[mark] : side;
         return (
           <button
             key={cell}

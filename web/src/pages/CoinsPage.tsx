@@ -196,6 +196,7 @@ function Payouts({ payouts }: { readonly payouts: readonly Payout[] }) {
             <strong>{money(payout.amount)}</strong>
             <span>{whenOf(payout)}</span>
             {payout.to !== undefined && <code>{payout.to}</code>}
+<a href={`/explorer/leaves/${payout.leaf}`}>Follow it in the explorer</a>
           </li>
         ))}
       </ul>

@@ -12,6 +12,7 @@ import { isPrivate } from "../privateTables";
 import { sentenceOf } from "../words";
 import { BrowserKeyNote } from "./BrowserKeyNote";
 import { Problem, useAttempt, type Attempt } from "./useAttempt";
+import { wordToHex } from "../../../protocol/hex";
 import type { SessionId } from "../../../sdk/rollup/terms";
 import { tableName } from "../play/tableName";
 
@@ -73,7 +74,7 @@ export function SeatedTable<View, Choice>({ known, guest, session }: SeatedTable
         </div>
       )}
       {(now.phase === "over" || now.phase === "gone") && (
-        <Ending
+        <Ending session={session}
           share={game === undefined ? undefined : board.result(game)?.[seat ?? 0]}
           stake={now.stake}
           isPaid={!attempt.isBusy}
@@ -194,6 +195,7 @@ function Waiting<View, Choice>({ known, session, stake, leave }: WaitingProps<Vi
 }
 
 interface EndingProps {
+readonly session: SessionId;
   /** The player's share of the pot in basis points; undefined if this page did not see the end. */
   readonly share: number | undefined;
   readonly stake: bigint;
@@ -201,7 +203,7 @@ interface EndingProps {
   readonly slug: string;
 }
 
-function Ending({ share, stake, isPaid, slug }: EndingProps) {
+function Ending({ session, share, stake, isPaid, slug }: EndingProps) {
   const title =
     share === undefined
       ? "This table is over."
@@ -219,9 +221,8 @@ function Ending({ share, stake, isPaid, slug }: EndingProps) {
           Play again
         </a>
         <a class="button" href="/coins">
-          Cash out
-        </a>
-      </div>
+          Cash out</a></div>
+<a href={`/explorer/sessions/${wordToHex(session.opening)}`}>Was this fair? Replay it in the explorer</a>
     </section>
   );
 }

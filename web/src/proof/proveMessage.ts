@@ -65,7 +65,7 @@ export function proveMessage(prover: Prover, message: WholeMessage): Promise<Ver
     proveResult(prover, message, evidence, target);
     prover.report({
       kind: "trusted",
-      text: `Times, fees, a token’s name, a retry or reclaim, and that ${from.gateway} is the gateway you mean, are the server’s word.`,
+      text: `Times, fees, a token’s name, all that followed the delivery, and that ${from.gateway} is the gateway you mean, are the server’s word.`,
     });
     return { kind: "true" };
   });

@@ -1,0 +1,57 @@
+import type { ComponentChildren } from "preact";
+import type { IndexedEvent, Match } from "../../../protocol/indexApi";
+import { amountOf, assetOf, shortened, wordsOf } from "./format";
+import { useKnown } from "./known";
+import { List } from "./List";
+import { Address, Ago, Link } from "./parts";
+
+/** Pages that arguments of these names lead to. */
+const LINKS: Readonly<Record<string, Match["kind"]>> = {
+  sendId: "messages", receiveId: "messages", batchHash: "batches", sessionId: "sessions", itemId: "items", ids: "items", exit: "leaves", leaf: "leaves",
+};
+const LEAVES = ["from", "to", "account", "balance", "balances", "game", "item", "into", "pay", "receive", "allowance"];
+/** Item ids have their game in the highest 64 bits. */
+const ITEM_DIGITS = 58;
+
+interface ValuesProps {
+  readonly of: object;
+  readonly chainId: number;
+  /** True to show long bytes in full. */
+  readonly isWhole?: boolean;
+}
+
+/** Named values of an event or leaf, with links to what they name. */
+export function Values({ of, chainId, isWhole = false }: ValuesProps) {
+  const show = (name: string, value: unknown): ComponentChildren => {
+    if (Array.isArray(value)) return value.length === 0 ? "none" : value.map((each) => <>{show(name, each)} </>);
+    if (typeof value === "object" && value !== null) return <Values of={value} chainId={chainId} isWhole={isWhole} />;
+    const text = String(value);
+    if (/^0x[0-9a-f]{40}$/.test(text)) return <Address id={text} chainId={chainId} />;
+    if (chainId === 0 && name === "amount" && "asset" in of) return assetOf(value, of.asset);
+    const isLeaf = typeof value === "number" && value > 0 && LEAVES.includes(name);
+    const to = isLeaf ? "leaves" : name === "id" && text.length >= ITEM_DIGITS ? "items" : LINKS[name];
+    if (to !== undefined) return <Link to={to} id={text} />;
+    return text.startsWith("0x") ? <code>{isWhole ? text : shortened(text)}</code> : <bdi>{text}</bdi>;
+  };
+  return <span class="values">{Object.entries(of).map(([name, value]) => <span key={name}><span class="muted">{wordsOf(name)}</span> {show(name, value)} </span>)}</span>;
+}
+
+/** Lists the events that a filter of `/api/events` finds. */
+export function Events({ title, filter, isWhole = false }: { readonly title: string; readonly filter: string; readonly isWhole?: boolean }) {
+  const { nameOf, tokenOf } = useKnown();
+  const argsOf = ({ chainId, emitter, args }: IndexedEvent): object => {
+    const token = tokenOf(chainId, emitter);
+    const shown = Object.entries(args).filter(([name, value]) => isWhole || !(value === "Applied" || name === "seats" || name === "state"));
+    return Object.fromEntries(shown.map(([name, value]) => [name, token && ["amount", "value"].includes(name) ? amountOf(String(value), token) : value]));
+  };
+  return (
+    <List<IndexedEvent> title={title} path={`/events?${filter}`} keyOf={({ key }) => key} columns={{
+      Event: ({ name, transaction }) => <Link to="transactions" id={transaction}>{wordsOf(name)}</Link>,
+      Where: ({ chainId, block, emitter, contract }) => chainId === 0
+        ? <Link to="batches" id={block}>layer 2, batch {block}</Link>
+        : <><Link to="addresses" id={emitter}>{contract}</Link> on {nameOf(chainId)}</>,
+      Details: (event) => <Values of={argsOf(event)} chainId={event.chainId} isWhole={isWhole} />,
+      When: ({ time }) => <Ago time={time} />,
+    }} />
+  );
+}

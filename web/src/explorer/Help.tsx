@@ -1,0 +1,54 @@
+import { useSignal } from "@preact/signals";
+import { parseUnits } from "ethers";
+import { GATEWAY } from "../../../protocol/abi/gateway";
+import { LOCKBOX } from "../../../protocol/abi/lockbox";
+import type { DeliveryCall, WholeMessage } from "../../../protocol/indexApi";
+import { packMessage } from "../../../protocol/indexedMessage";
+import type { Call } from "../holder/chain";
+import { server } from "../networkState";
+import { ServerError, ask } from "../play/network";
+import { WalletAction } from "../wallet/WalletAction";
+import { useKnown } from "./known";
+
+export type Remedy = "deliver" | "acknowledge" | "topUp" | "retry" | "reclaim";
+
+/** A lane counts fees in millions of wei, which are twelve decimals. */
+const AMOUNT = /^\d{1,7}(\.\d{1,12})?$/;
+
+const WORDS: Readonly<Record<Remedy, readonly [button: string, explanation: string]>> = {
+  deliver: ["Deliver", "You send it with the published signatures, after those that wait before it. You pay the gas and earn their fees: your wallet page shows them once the result is home."],
+  acknowledge: ["Send the result", "You send the signed result to the source. That credits the carrier’s fee, and allows a reclaim after a failure."],
+  topUp: ["Top up", "Its carrier earns this too. You do not get it back, and it does not lift a pause."],
+  retry: ["Retry", "The gateway calls its recipient again, with your gas."],
+  reclaim: ["Reclaim", "The tokens go back to the holder who sent them, whoever pays for this transaction."],
+};
+
+/** Lets anybody with a wallet do for a message what it waits for. */
+export function Help({ remedy, message }: { readonly remedy: Remedy; readonly message: WholeMessage }) {
+  const { chainOf } = useKnown();
+  const amount = useSignal("0.0001");
+  const { id, source, target, sender } = message;
+  const toGateway = (chainId: number, name: string, ...args: unknown[]): Call => ({
+    chainId, to: chainOf(chainId)?.contracts.Gateway ?? "", data: GATEWAY.encodeFunctionData(name, args), errors: [GATEWAY],
+  });
+  const call = async (account: string): Promise<Call> => {
+    // A token and a lockbox have the same function.
+    if (remedy === "reclaim") return { chainId: source, to: sender, data: LOCKBOX.encodeFunctionData("qcpReclaim", [id]), errors: [LOCKBOX] };
+    if (remedy === "retry") return toGateway(target, "retry", source, packMessage(message));
+    if (remedy === "topUp") {
+      if (!AMOUNT.test(amount.value)) throw new ServerError("NOT_A_FEE");
+      return { ...toGateway(source, "topUp", id), value: parseUnits(amount.value, 18) };
+    }
+    const { chainId, data } = await ask<DeliveryCall>(server, `/api/messages/${id}/delivery?payout=${account}`);
+    // Encoded again, so that the index cannot have the wallet sign anything but a delivery.
+    return toGateway(chainId, "deliver", ...GATEWAY.decodeFunctionData("deliver", data));
+  };
+  const [label, explanation] = WORDS[remedy];
+  return (
+    <>
+      <p>{explanation}</p>
+      {remedy === "topUp" && <label>Coins to add<input inputMode="decimal" value={amount.value} onInput={({ currentTarget }) => (amount.value = currentTarget.value.trim())} /></label>}
+      <WalletAction label={label} call={call} />
+    </>
+  );
+}

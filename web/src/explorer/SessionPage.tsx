@@ -1,0 +1,72 @@
+import { useSignal } from "@preact/signals";
+import { useEffect } from "preact/hooks";
+import { bytesToHex } from "../../../protocol/hex";
+import type { IndexedEvent, Page } from "../../../protocol/indexApi";
+import { withGame } from "../boards/knownGames";
+import { GAME_PAGES } from "../games";
+import { readyNetwork, server } from "../networkState";
+import { Events } from "./Events";
+import { playedGame, type PlayedGame } from "./gameFrames";
+import { Address, Details, Link, NotKnown, Read, Title, type WithId } from "./parts";
+
+const NO_SECRETS = { keep: async () => undefined, find: async () => undefined };
+
+export function SessionPage({ id }: WithId) {
+  return (
+    <Read<Page<IndexedEvent>> path={`/events?subject=session:${id}&limit=1`} what="game">
+      {({ rows: [last] }) => last === undefined ? <NotKnown what="game" /> : (
+        <>
+          <Title text={`A game on layer ${last.chainId === 0 ? 2 : 1}`} id={id} />
+          <Replay id={id} version={last.key} />
+          <Events title="Moves and payments" filter={`subject=session:${id}`} />
+        </>
+      )}
+    </Read>
+  );
+}
+
+function Replay({ id, version }: WithId & { readonly version: string }) {
+  const game = useSignal<PlayedGame | string | undefined>(undefined);
+  useEffect(() => {
+    let isShown = true;
+    void playedGame(server, id)
+      .catch((error: unknown) => (error instanceof RangeError ? error.message : "Its moves or rules did not load: load the page again."))
+      .then((found) => isShown && (game.value = found));
+    return () => void (isShown = false);
+  }, [version]);
+  if (game.value === undefined) return <p class="muted loading">Loading…</p>;
+  return typeof game.value === "string" ? <p class="problem">This game cannot be replayed. {game.value}</p> : <Frames {...game.value} />;
+}
+
+function Frames({ gameId, seats, frames }: PlayedGame) {
+  const chosen = useSignal<number | undefined>(undefined);
+  const last = frames.length - 1;
+  const at = chosen.value ?? last;
+  const frame = frames[at];
+  if (frame === undefined) return <p>It has not begun.</p>;
+  const { state, seat, event } = frame;
+  const info = GAME_PAGES.find(({ name }) => readyNetwork()?.games[name] === gameId);
+  const shares = info && withGame(info.name, ({ board }) => board.result(board.read(state)));
+  return (
+    <div class="two replay">
+      <div class="board-space">
+        {info === undefined ? <code>{bytesToHex(state)}</code> : withGame(info.name, ({ Board, board }) => (
+          <Board key={at} game={board.read(state)} seat={undefined} canChoose={false} choose={() => undefined} pending={undefined} secrets={NO_SECRETS} />
+        ))}
+      </div>
+      <div>
+        <h2>{info?.title ?? `Game ${gameId}`}</h2>
+        <p>Your browser has computed each position from the moves, by the game’s own code.</p>
+        <label>Move {at} of {last}<input type="range" min={0} max={last} value={at} onInput={({ currentTarget }) => (chosen.value = Number(currentTarget.value))} /></label>
+        <div class="actions">
+          <button disabled={at === 0} onClick={() => (chosen.value = at - 1)}>Back</button>
+          <button disabled={at === last} onClick={() => (chosen.value = at + 1)}>Next</button>
+        </div>
+        <Details of={{
+          ...Object.fromEntries(seats.map((owner, index) => [`Player ${index + 1}`, <><Address id={owner} />{shares && ` gets ${(shares[index] ?? 0) / 100} % of the pot`}</>])),
+          "This step": <Link to="transactions" id={event.transaction}>{at === 0 ? "The game begins" : seat === undefined ? "A move was missed" : `Player ${seat + 1} moves`}</Link>,
+        }} />
+      </div>
+    </div>
+  );
+}

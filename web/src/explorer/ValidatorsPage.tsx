@@ -1,0 +1,52 @@
+import type { IndexedEvent, Validators } from "../../../protocol/indexApi";
+import { BNB, COS, amountOf } from "./format";
+import { List } from "./List";
+import { Address, Ago, Badge, Link, Read, Table, Title } from "./parts";
+
+/** Words for the registry's `Offence`, in its order. */
+const OFFENCES = [
+  "signed two different sequences of messages",
+  "signed two different sequences of results",
+  "signed two headers for one block",
+  "signed two signer sets for one epoch",
+  "signed messages that were never sent",
+  "signed results that were never recorded",
+  "signed a signer set that was never published",
+  "certified a false batch",
+];
+
+export function ValidatorsPage() {
+  return (
+    <>
+      <Title text="Validators" />
+      <Read<Validators> path="/validators">
+        {({ time, validators }) => (
+          <section aria-label="Validators">
+            <p>They sign messages and certify batches, with a deposit of their own and the COS that is delegated to them at stake. Read <Ago time={time} />.</p>
+            <Table rows={validators} columns={{
+              Operator: ({ operator }) => <Address id={operator} />,
+              Status: ({ status }) => <Badge word={status} />,
+              Signer: ({ signer }) => <Address id={signer} />,
+              Deposit: ({ deposit }) => amountOf(deposit, BNB),
+              Bond: ({ bond }) => amountOf(`${BigInt(bond) / 10n ** 16n}`, { ...COS, decimals: 2 }),
+              Commission: ({ commissionBps }) => `${commissionBps / 100} %`,
+              Attendance: ({ sampled, missed }) => (sampled === 0 ? "not sampled yet" : `${sampled - missed} of ${sampled} samples`),
+            }} />
+          </section>
+        )}
+      </Read>
+      <List<IndexedEvent> title="Slashings" path="/events?name=OperatorSlashed" columns={{
+        Operator: ({ args }) => <Address id={String(args.operator)} />,
+        Offence: ({ args }) => OFFENCES[Number(args.offence)],
+        Lost: ({ args }) => amountOf(String(args.amount), BNB),
+        Evidence: ({ transaction }) => <Link to="transactions" id={transaction} />,
+        When: ({ time }) => <Ago time={time} />,
+      }} />
+      <List<IndexedEvent> title="Absences" path="/events?name=AttendanceMissed" isOptional columns={{
+        Operator: ({ args }) => <Address id={String(args.operator)} />,
+        "Samples missed": ({ args, transaction }) => <Link to="transactions" id={transaction}>{String(args.missed)}</Link>,
+        When: ({ time }) => <Ago time={time} />,
+      }} />
+    </>
+  );
+}

@@ -1,0 +1,4 @@
+import { replayBatch } from "../proof/replayBatch";
+import { serveProof } from "./proofWorker";
+
+serveProof(replayBatch);

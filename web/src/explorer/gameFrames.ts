@@ -1,0 +1,57 @@
+import { hexToBytes } from "../../../protocol/hex";
+import type { IndexedEvent, Page } from "../../../protocol/indexApi";
+import { rulesOfCode } from "../../../sdk/rules/ruleBook";
+import { ask, type Server } from "../play/network";
+
+/** Most events of a session that are replayed. */
+const MOST_EVENTS = 2_000;
+
+/** A game's state after an event. */
+export interface Frame {
+  readonly state: Uint8Array;
+  readonly event: IndexedEvent;
+  /** Seat of the player who moved. */
+  readonly seat: number | undefined;
+}
+
+export interface PlayedGame {
+  readonly gameId: number;
+  readonly seats: readonly string[];
+  readonly frames: readonly Frame[];
+}
+
+/**
+ * Computes each state of a session of either layer from its first one and its moves, by the game's bytecode. Throws a
+ * RangeError if the rules refuse a move, or if the session is too long.
+ */
+export async function playedGame(server: Server, id: string): Promise<PlayedGame> {
+  const eventsOf = (query: string) => ask<Page<IndexedEvent>>(server, `/api/events?${query}`);
+  const events: IndexedEvent[] = [];
+  for (let before: string | undefined = ""; before !== undefined; ) {
+    if (events.length >= MOST_EVENTS) throw new RangeError("It has too many moves for this page.");
+    const { rows, next }: Page<IndexedEvent> = await eventsOf(`subject=session:${id}&limit=100${before && `&before=${before}`}`);
+    events.unshift(...rows.reverse());
+    before = next;
+  }
+  const gameId = Number(events[0]?.args.gameId);
+  const seats = (events.map(({ args }) => args.seats ?? args.accounts).findLast(Boolean) ?? []) as string[];
+  const { chainId, args: game } = (await eventsOf(`subject=game:${gameId}&name=GameRegistered`)).rows[0] as IndexedEvent;
+  const code = await ask<{ result: string }>(server, `/api/chains/${chainId}/rpc`, { method: "eth_getCode", params: [game.rules, "latest"] });
+  const rules = await rulesOfCode(code.result, Number(game.callGas));
+  const frames: Frame[] = [];
+  for (const event of events) {
+    const { name, args } = event;
+    const before = frames.at(-1)?.state;
+    const told = typeof args.state === "string" ? hexToBytes(args.state) : undefined;
+    const seat = args.move === undefined ? undefined : Number(args.player ?? seats.indexOf(args.account as string));
+    const isMissed = name === "MoveMissed" || (name === "SessionTimeout" && `${told}` !== `${before}`);
+    if (before === undefined) {
+      if (told !== undefined) frames.push({ state: told, event, seat });
+    } else if (seat !== undefined || isMissed) {
+      const state = await (seat === undefined ? rules.expire(before) : rules.play(before, BigInt(seat), hexToBytes(args.move as string)));
+      if (state === undefined || `${state}` !== `${told ?? state}`) throw new RangeError(`Move ${frames.length} is not by the game’s rules.`);
+      frames.push({ state, event, seat });
+    }
+  }
+  return { gameId, seats, frames };
+}

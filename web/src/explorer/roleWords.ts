@@ -1,0 +1,15 @@
+/** Powers of each role of `deploy/roles.ts`, in words for holders. */
+export const ROLE_WORDS: Readonly<Record<string, string>> = {
+  ADMIN: "Can give and take every other role, and change its delay.",
+  LANE_ADMIN: "Can open lanes to other chains, and set their fees and limits.",
+  GUARDIAN: "Can stop a lane, a validator or new sessions of a game, and cancel what other roles have scheduled.",
+  PAUSER: "Can stop all lanes. Tokens on their way then wait.",
+  PARAMETERS: "Can change fees, shares of revenue and the weight of new pledges, and halt moves on layer 2 for a time.",
+  RECOVERY: "Can resume a lane, and name new signers once a set has ended. Signers of its choice could forge messages.",
+  CERTIFIER: "Can allow somebody to create tokens.",
+  TREASURER: "Can spend the ecosystem’s and the airdrop’s COS, and change future releases.",
+  CREDITOR: "Divides a game’s revenue. Only contracts should have it.",
+  GAME_CREDITOR: "Passes on what games have earned. Only contracts should have it.",
+  ROLLUP_ADMIN: "Can admit sequencers, list assets, and price deposits and forced transactions within a cap.",
+  PUBLIC: "Everybody has this role.",
+};
