@@ -24,7 +24,7 @@ export function packMessage({
   reclaimable,
   payload,
 }: WholeMessage): string {
-  const hex = (value: number, bytes: number): string => value.toString(16).padStart(2 * bytes, "0");
+  const hex = (value: number, bytes: number): string => BigInt(value).toString(16).padStart(2 * bytes, "0");
   const head = [hex(seq, 8), sender.slice(2), recipient.slice(2), hex(gasLimit, 4), hex(deadline, 5)];
   if (head.map(({ length }) => length).join() !== "16,40,40,8,10")
     throw new RangeError("a field of a message does not fit");

@@ -54,7 +54,7 @@ function logsOf(chainId: number, block: number): object[] {
     data,
     address: GATEWAY_ADDRESS,
     blockNumber: `0x${hex(block)}`,
-    blockHash: ZeroHash,
+    blockHash: `0x${hex(block, 64)}`,
     logIndex: `0x${hex(at)}`,
     transactionHash: transactionOf(first + at),
   }));

@@ -1,3 +1,4 @@
+import { setTimeout as delay } from "node:timers/promises";
 import { artifacts } from "hardhat";
 import { ZeroHash, keccak256, type BaseContract, type Wallet } from "ethers";
 import fastify from "fastify";
@@ -23,9 +24,18 @@ const INBOUND = { capacity: ISSUED, window: 86_400 };
 
 export const addressOf = ({ target }: BaseContract): string => String(target).toLowerCase();
 
+/** Returns from a transaction once it is mined: no later block would end a wait that has missed its own. */
+class MiningProvider extends LocalProvider {
+  override async send(method: string, params: unknown[] | Record<string, unknown>): Promise<unknown> {
+    const result = await super.send(method, params);
+    while (method === "eth_sendTransaction" && (await super.send("eth_getTransactionReceipt", [result])) === null) await delay(5);
+    return result;
+  }
+}
+
 async function startChain(chainId: number) {
   const node = await startAnvil({ chainId, slotsInAnEpoch: 1 });
-  const provider = new LocalProvider(node);
+  const provider = new MiningProvider(node);
   const accounts = await Promise.all([0, 1, 2, 3, 4].map((index) => provider.getSigner(index)));
   const admin = accounts[0]!;
   const fixture = await deployGatewayFrom(admin);

@@ -25,6 +25,7 @@ import { runIndex } from "../support/runningIndex";
 interface Lies {
   readonly message?: (message: WholeMessage) => unknown;
   readonly evidence?: (evidence: Evidence) => unknown;
+  readonly batch?: (batch: IndexedBatch) => unknown;
   readonly replay?: (replay: Replay) => unknown;
   readonly eth_getBlockByNumber?: (answer: { result: RpcHeader }, chainId: number) => unknown;
   readonly eth_getProof?: (answer: { result: { storageProof: { proof: string[] }[] } }, chainId: number) => unknown;
@@ -119,7 +120,8 @@ describe("Proofs in the browser", () => {
       { message: (message) => Object.assign(message, { payload: "0x", transfer: undefined }) },
     ],
     ["another amount", "hash chain", { message: ({ transfer }) => (transfer!.amount = "8") }],
-    ["another gateway", "hash chain", { evidence: ({ source }) => (source.gateway = CARRIER) }],
+    ["a digit moved from receiver to amount", "hash chain", { message: ({ transfer }) => Object.assign(transfer!, { to: CARRIER.slice(0, -1), amount: `${(10n << 96n) + 7n}` }) }],
+["another gateway", "hash chain", { evidence: ({ source }) => (source.gateway = CARRIER) }],
     ["another target", "storage", { evidence: ({ target }) => (target.gateway = CARRIER) }],
     ["a message left out", "hash chain", { evidence: ({ leavesAfter }) => leavesAfter.shift() }],
     ["another signer set", "signer set", { evidence: ({ signed }) => (signed!.members[3] = CARRIER) }],
@@ -249,7 +251,7 @@ describe("Proofs in the browser", () => {
     expect(await prove(id, {}, trust)).to.deep.equal(TRUE);
     expect(checked()).to.include("Signer epochs");
     trust.signers[31_338] = { ...trust.signers[31_338]!, signers: [CARRIER] };
-    expect(await prove(id, {}, trust)).to.include({ part: "signer set" });
+    expect(await prove(id, { evidence: ({ source }) => (source.hasRegistry = true) }, trust)).to.include({ part: "signer set" });
   });
 
   it("prove an old message by the checkpoints after it", async () => {
@@ -268,8 +270,9 @@ describe("Proofs in the browser", () => {
     let hashes: string[];
     async function replay(hash: string, lies: Lies = {}): Promise<Verdict> {
       await scene.settle();
-      await scene.index.until<IndexedBatch>(`/batches/${hash}`, ({ execution }) => execution);
-      return replayBatch(proverOf(lies), hash);
+      const batch = await scene.index.until<IndexedBatch>(`/batches/${hash}`, ({ execution }) => execution);
+      lies.batch?.(batch);
+return replayBatch(proverOf(lies), batch);
     }
     before(async () => void (hashes = (await postPlayedBatches(scene.layer2)).map(({ hash }) => hash)));
 
@@ -300,7 +303,8 @@ describe("Proofs in the browser", () => {
         { replay: ({ batch }) => (batch.time = `${BigInt(batch.time) + 2n ** 64n}`) },
       ],
       ["another leaf", 1, "inputs", { replay: ({ leaves }) => (leaves[1]!.bytes = changed(leaves[1]!.bytes)) }],
-      ["no leaves", 1, "inputs", { replay: (data) => (data.leaves = []) }],
+      ["a transaction more on the page", 1, "batch", { batch: ({ execution }) => execution!.transactions++ }],
+["no leaves", 1, "inputs", { replay: (data) => (data.leaves = []) }],
       ["another deposit", 0, "inputs", { replay: ({ entries }) => (entries[0] = changed(entries[0]!)) }],
       ["other rules", 1, "storage", { eth_getCode: (answer) => (answer.result = changed(answer.result)) }],
     ];

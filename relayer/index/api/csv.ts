@@ -9,7 +9,8 @@ export function csvOf(rows: readonly object[]): string {
 function cellsOf(name: string, value: unknown): [string, string][] {
   if (value === undefined || value === null) return [];
   if (typeof value !== "object") return [[name, String(value)]];
-  if (name === "args" || Array.isArray(value)) return [[name, JSON.stringify(value)]];
+  // Some spreadsheets split at semicolons, even between quotes.
+  if (name === "args" || Array.isArray(value)) return [[name, JSON.stringify(value).replaceAll(";", "\\u003b")]];
   return Object.entries(value).flatMap(([part, each]) => cellsOf(`${name}.${part}`, each));
 }
 

@@ -17,6 +17,12 @@ const BEHIND_MS = 50;
 /** Proxies close a connection that is silent for long. */
 const HEARTBEAT_MS = 5_000;
 
+/** The limits of clients. A stream pays for its bytes, and waits while its client is in debt. */
+interface Allowance {
+  allows(client: string): boolean;
+  charge(client: string, text: string): void;
+}
+
 interface Listener {
   readonly client: string;
   readonly response: ServerResponse;
@@ -26,7 +32,7 @@ interface Listener {
 }
 
 /** Adds `GET /api/stream`. Events come from the store, so a listener may go on at any process, after any time. */
-export function addEventStream(app: FastifyInstance, index: Index, log: Log): void {
+export function addEventStream(app: FastifyInstance, index: Index, allowance: Allowance, log: Log): void {
   const { store, config, clock } = index;
   const chains = [...config.chains.map(({ chainId }) => chainId), LAYER2];
   const listeners = new Set<Listener>();
@@ -60,7 +66,7 @@ export function addEventStream(app: FastifyInstance, index: Index, log: Log): vo
     onError: (error: unknown) => log.warn({ error }, "events not streamed"),
   };
   const sending = repeat(
-    async () => clock.sleep((await send(index, chains, listeners)) ? BEHIND_MS : config.pollMs, closing),
+    async () => clock.sleep((await send(index, chains, listeners, allowance)) ? BEHIND_MS : config.pollMs, closing),
     patience,
     closing,
   );
@@ -68,7 +74,7 @@ export function addEventStream(app: FastifyInstance, index: Index, log: Log): vo
 }
 
 /** Sends each listener its next events; true if one has more to get. A listener that does not read gets nothing more. */
-async function send({ store, clock }: Index, chains: readonly number[], listeners: Set<Listener>): Promise<boolean> {
+async function send({ store, clock }: Index, chains: readonly number[], listeners: Set<Listener>, allowance: Allowance): Promise<boolean> {
   const text = `select key, body from index_events where chain = ? and key > ? order by key limit ${EVENTS_AT_ONCE}`;
   // Listeners that are up to date share one query.
   const last = new Map<number, { readonly after: string; readonly rows: readonly Record<"key" | "body", string>[] }>();
@@ -77,9 +83,10 @@ async function send({ store, clock }: Index, chains: readonly number[], listener
   for (const listener of listeners) {
     const { response, keys } = listener;
     if (response.destroyed) listeners.delete(listener);
-    if (response.destroyed || response.writableNeedDrain) continue;
+    if (response.destroyed || response.writableNeedDrain || !allowance.allows(listener.client)) continue;
     const write = (lines: string): void => {
       response.write(lines);
+      allowance.charge(listener.client, lines);
       listener.wroteAt = clock.monotonic();
     };
     for (const [at, chain] of chains.entries()) {

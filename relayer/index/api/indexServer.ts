@@ -34,6 +34,7 @@ export function buildIndexApi(index: Index, log: Log): FastifyInstance {
     schemaController: WITHOUT_SCHEMAS,
   });
   const rate = new RateLimit(config.requestsPerSecond, BURST_SECONDS * config.requestsPerSecond, clock);
+  const charge = (client: string, text: string): void => rate.charge(client, text.length / CHARACTERS_PER_REQUEST);
   answerErrors(app, log);
   app.setNotFoundHandler(async (_request, reply) =>
     answerHttpError(reply, notFound("NOT_FOUND", "no such route: see /openapi.json")),
@@ -50,7 +51,7 @@ export function buildIndexApi(index: Index, log: Log): FastifyInstance {
   });
   app.addHook("onSend", async (request, _reply, body) => {
     if (typeof body === "string")
-      rate.charge(clientAddress(request.ip), Math.floor(body.length / CHARACTERS_PER_REQUEST));
+      charge(clientAddress(request.ip), body);
   });
   const answers = new Answers(index, closingSignal(app), log);
   for (const route of ROUTES) app.get(`/api${route.path}`, (request, reply) => answers.answer(route, request, reply));
@@ -62,7 +63,7 @@ export function buildIndexApi(index: Index, log: Log): FastifyInstance {
     const { method, params } = parseRequest(chainReadSchema, request.body);
     return { result: await answers.remote(request, (signal) => chain.ask(method, params, signal)) };
   });
-  addEventStream(app, index, log);
+  addEventStream(app, index, { allows: (client) => rate.allows(client, 0), charge }, log);
   let description: object | undefined;
   app.get("/openapi.json", async () => (description ??= openApiOf(ROUTES)));
   app.get("/health", async () => ({ alive: true }));
@@ -111,7 +112,7 @@ class Answers {
       if (!isRetriable(error) && !this.closing.aborted) throw error;
       // The error names the operator's endpoints.
       this.log.debug({ error }, "request to a chain failed");
-      throw new HttpError(502, "CHAIN_SILENT", "no endpoint of the chain answers this request: try again");
+      throw new HttpError(503, "CHAIN_SILENT", "no endpoint of the chain answers this request: try again");
     } finally {
       waiting.splice(waiting.indexOf(client), 1);
     }

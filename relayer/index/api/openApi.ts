@@ -9,7 +9,7 @@ const json = (schema: z.ZodType): object => ({ "application/json": { schema: sch
 const responses = (content: object): object => ({
   200: { description: "The answer.", content },
   default: {
-    description: "400: a wrong parameter. 404: unknown. 409: not possible now. 429, 502, 503: try again later.",
+    description: "400: a wrong parameter. 404: unknown. 409: not possible now. 429, 503: try again later.",
     content: json(z.object({ error: z.string(), message: z.string() })),
   },
 });

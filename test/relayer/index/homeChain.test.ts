@@ -100,7 +100,7 @@ describe("The index of a whole home chain", () => {
       headers: { "content-type": "application/json" },
       body,
     });
-    expect(answer.status).to.equal(502);
+    expect(answer.status).to.equal(503);
     expect(await answer.text()).not.to.contain("secret-key");
     expect((await index.get<api.Validators>("/validators")).validators).to.have.length(4);
     isDead = false;

@@ -50,6 +50,7 @@ describe("The index's decoder", () => {
 
 describe("The index's files", () => {
   it("quote cells of CSV, and disarm formulas", () => {
+expect(csvOf([{ args: { uri: "x;=1+1;" } }])).not.to.contain(";");
     expect(csvOf([{ a: "=1+1", b: { c: 'x,"y"' } }, { d: 1 }])).to.equal(`a,b.c,d\r\n'=1+1,"x,""y""",\r\n,,1\r\n`);
   });
 

@@ -24,7 +24,7 @@ describe("The configuration of the pages' server", () => {
     const all = parse(text.replaceAll(/^# ([a-zA-Z]+: )/gm, "$1")) as Record<string, unknown>;
     expect(Object.keys(all).sort()).to.deep.equal(Object.keys(webSchema.shape).sort());
     // These have no default that a file could show.
-    const { sponsor: _sponsor, pages: _pages, airdrops: _airdrops, ...shown } = all;
+    const { sponsor: _sponsor, index: _index, pages: _pages, airdrops: _airdrops, ...shown } = all;
     expect(webSchema.parse(parse(text))).to.deep.equal(webSchema.parse(shown));
   });
 

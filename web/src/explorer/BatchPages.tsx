@@ -3,7 +3,7 @@ import { momentOf } from "../Halts";
 import { useApi } from "../useApi";
 import { Events } from "./Events";
 import { List } from "./List";
-import { Address, Ago, At, Badge, Details, Link, Read, Section, Staleness, Title, type WithId } from "./parts";
+import { Address, Ago, At, Badge, Details, Link, NotKnown, Read, Section, Staleness, Title, type WithId } from "./parts";
 import { Proof } from "./Proof";
 import { Signers, Timeline } from "./Timeline";
 
@@ -36,7 +36,7 @@ export function BatchesPage() {
   );
 }
 
-export const BatchPage = ({ id }: WithId) => <Read<IndexedBatch> path={`/batches/${id}`} what="batch">{(batch) => <Batch key={batch.hash} {...batch} />}</Read>;
+export const BatchPage = ({ id }: WithId) => <Read<IndexedBatch> path={`/batches/${id}`} what="batch">{(batch) => [batch.hash, `${batch.number}`].includes(id) ? <Batch key={batch.hash} {...batch} /> : <NotKnown what="batch" />}</Read>;
 
 function Batch({ number, hash, status, posted, certified, finalAt, execution }: IndexedBatch) {
   return (
@@ -59,7 +59,7 @@ function Batch({ number, hash, status, posted, certified, finalAt, execution }: 
           }} />}
         </div>
         {execution && status !== "dropped" && (
-          <Proof label="Re-execute this batch" worker={worker} subject={hash} proven="This browser got the same state as layer 1 has.">
+          <Proof label="Re-execute this batch" worker={worker} subject={{ hash, number, execution }} proven="This browser got the same state as layer 1 has.">
             Your browser checks every signature, runs every move by the game’s own code, and compares the states with layer 1.
           </Proof>
         )}

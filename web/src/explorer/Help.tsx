@@ -2,13 +2,14 @@ import { useSignal } from "@preact/signals";
 import { parseUnits } from "ethers";
 import { GATEWAY } from "../../../protocol/abi/gateway";
 import { LOCKBOX } from "../../../protocol/abi/lockbox";
+import { decodeDelivery, encodeDelivery } from "../../../protocol/delivery";
 import type { DeliveryCall, WholeMessage } from "../../../protocol/indexApi";
 import { packMessage } from "../../../protocol/indexedMessage";
 import type { Call } from "../holder/chain";
 import { server } from "../networkState";
 import { ServerError, ask } from "../play/network";
+import { currentSite } from "../wallet/currentSite";
 import { WalletAction } from "../wallet/WalletAction";
-import { useKnown } from "./known";
 
 export type Remedy = "deliver" | "acknowledge" | "topUp" | "retry" | "reclaim";
 
@@ -25,11 +26,10 @@ const WORDS: Readonly<Record<Remedy, readonly [button: string, explanation: stri
 
 /** Lets anybody with a wallet do for a message what it waits for. */
 export function Help({ remedy, message }: { readonly remedy: Remedy; readonly message: WholeMessage }) {
-  const { chainOf } = useKnown();
   const amount = useSignal("0.0001");
   const { id, source, target, sender } = message;
   const toGateway = (chainId: number, name: string, ...args: unknown[]): Call => ({
-    chainId, to: chainOf(chainId)?.contracts.Gateway ?? "", data: GATEWAY.encodeFunctionData(name, args), errors: [GATEWAY],
+    chainId, to: currentSite.value?.chain(chainId).gateway ?? "", data: GATEWAY.encodeFunctionData(name, args), errors: [GATEWAY],
   });
   const call = async (account: string): Promise<Call> => {
     // A token and a lockbox have the same function.
@@ -40,8 +40,9 @@ export function Help({ remedy, message }: { readonly remedy: Remedy; readonly me
       return { ...toGateway(source, "topUp", id), value: parseUnits(amount.value, 18) };
     }
     const { chainId, data } = await ask<DeliveryCall>(server, `/api/messages/${id}/delivery?payout=${account}`);
-    // Encoded again, so that the index cannot have the wallet sign anything but a delivery.
-    return toGateway(chainId, "deliver", ...GATEWAY.decodeFunctionData("deliver", data));
+    // Encoded again, so that the index cannot have the wallet sign anything but a delivery that pays its sender.
+const delivery = decodeDelivery(GATEWAY.decodeFunctionData("deliver", data)[0] as string);
+    return toGateway(chainId, "deliver", encodeDelivery({ ...delivery, payout: account }));
   };
   const [label, explanation] = WORDS[remedy];
   return (

@@ -7,7 +7,7 @@ import { COIN, amountOf } from "./format";
 import type { Remedy } from "./Help";
 import { useKnown } from "./known";
 import { STATUS_WORDS } from "./MessagesPage";
-import { Address, At, Badge, Details, Read, Section, Staleness, Title, type WithId } from "./parts";
+import { Address, At, Badge, Details, NotKnown, Read, Section, Staleness, Title, type WithId } from "./parts";
 import { Proof } from "./Proof";
 import { Signers, Timeline } from "./Timeline";
 
@@ -41,7 +41,7 @@ interface MessageProps {
   readonly diagnosis: Diagnosis | undefined;
 }
 
-export const MessagePage = ({ id }: WithId) => <Read<WholeMessage> path={`/messages/${id}`} what="message">{(message) => <Message message={message} />}</Read>;
+export const MessagePage = ({ id }: WithId) => <Read<WholeMessage> path={`/messages/${id}`} what="message">{(message) => message.id === id ? <Message message={message} /> : <NotKnown what="message" />}</Read>;
 
 function Message({ message }: Pick<MessageProps, "message">) {
   const { nameOf, tokenOf } = useKnown();

@@ -65,7 +65,7 @@ export function proveMessage(prover: Prover, message: WholeMessage): Promise<Ver
     proveResult(prover, message, evidence, target);
     prover.report({
       kind: "trusted",
-      text: `Times, fees, a token’s name, all that followed the delivery, and that ${from.gateway} is the gateway you mean, are the server’s word.`,
+      text: `Times, fees, names, which members are marked as signers, all that followed the delivery, and that ${from.gateway} on chain ${from.chainId} is the gateway you mean, are the server’s word.`,
     });
     return { kind: "true" };
   });
@@ -115,7 +115,8 @@ function proveSent(
   );
   const moved =
     transfer && transfer.from + transfer.to.slice(2) + BigInt(transfer.amount).toString(16).padStart(24, "0");
-  check((moved ?? payload) === payload, "hash chain", "The message moves other tokens than are shown.");
+  const isWhole = transfer?.from.length === 42 && transfer.to.length === 42;
+check(transfer === undefined || (isWhole && moved === payload), "hash chain", "The message moves other tokens than are shown.");
   report({
     kind: "checked",
     text: `Hash chain: this message, byte for byte, leads to the hash that the gateway of ${source.name} stores for its first ${last}.`,
@@ -151,7 +152,7 @@ async function proveSigned(prover: Prover, signed: SignedHeader, source: End, ta
     text: `Signer set: epoch ${header.epoch} has these ${members.length} signers in the storage of ${there.length > 0 ? "both chains" : source.name}.`,
   });
   for (const end of [source, target])
-    if (end.votes === undefined && !end.hasRegistry) await followEpochs(prover, end, Number(header.epoch), members);
+    if (end.chainId in prover.trust.signers || (end.votes === undefined && !end.hasRegistry)) await followEpochs(prover, end, Number(header.epoch), members);
   const signatures = signed.signatures.map(({ signature }) => signature);
   const digest = headerDigest(header, { chainId: BigInt(target.chainId), gateway: target.gateway });
   const [count, needed] = [countSigners(members, digest, signatures), quorumOf(members.length)];
@@ -173,7 +174,7 @@ async function followEpochs(
   const { trust, now, report } = prover;
   const known = trust.signers[chainId];
   if (known !== undefined && isFresh(known, now)) {
-    if (known.epoch > epoch) return;
+    if (known.epoch > epoch) return report({ kind: "trusted", text: `These signers are older than those of ${name} that this browser trusted, and were not linked to them.` });
     const followed = await followSigners(prover, { chainId: BigInt(chainId), gateway }, known, epoch);
     check(
       followed.signers.join() === signers.join(),
@@ -190,15 +191,15 @@ async function followEpochs(
 
 function proveResult(
   { report }: Prover,
-  { seq, status, delivered }: WholeMessage,
+  { seq, status, delivered, acknowledged, reclaimable }: WholeMessage,
   { results }: Evidence,
-  { name, block, lane, checkpoint }: End,
+  { name, block, time, lane, checkpoint }: End,
 ): void {
   const isDelivered = lane.ackSeq >= seq;
   if (delivered === undefined) {
-    if (isDelivered || status !== "sent")
+    if (isDelivered || status !== "sent" || acknowledged !== undefined)
       throw new Unavailable("The message has moved on since this page showed it. Try again.");
-    return report({ kind: "checked", text: `Storage: ${name} has not received it up to its block ${block}.` });
+    return report({ kind: "checked", text: `Storage: ${name} has not received it up to its block ${block}, of ${new Date(1_000 * time).toUTCString()}.` });
   }
   check(isDelivered && results !== undefined, "result", `The storage of ${name} does not have this delivery.`);
   const accs = accumulate(
@@ -206,7 +207,7 @@ function proveResult(
     [delivered, ...results.records.slice(1)].map((record) => resultLeaf(recordOf(record))),
   );
   const isStored = accs.includes(checkpoint ?? lane.resAcc) && delivered.first <= seq && seq <= delivered.last;
-  const shown = hasFailed(delivered, seq) ? ["failed", "retried", "reclaimed"] : ["executed"];
+  const shown = hasFailed(delivered, seq) ? ["failed", reclaimable ? "reclaimed" : "retried"] : ["executed"];
   check(isStored && shown.includes(status), "result", `The storage of ${name} has another result.`);
   report({
     kind: "checked",

@@ -1,7 +1,7 @@
 import { keccak256 } from "ethers";
 import { proveAccount, type ProvenAccount } from "../../../protocol/accountProof";
 import { hashesTo, type RpcHeader } from "../../../protocol/blockHeader";
-import { isBsc } from "../../../protocol/chains";
+import { isBsc, isLocalChain } from "../../../protocol/chains";
 import type { Anchor } from "../../../protocol/indexApi";
 import { InvalidProof } from "../../../protocol/merkleTrie";
 import { Lie, Unavailable, check, type Prover } from "./proof";
@@ -45,8 +45,8 @@ export async function proveChain(prover: Prover, anchor: Anchor): Promise<Proven
   };
   const hasVotes = isBsc(BigInt(chainId)) || chainId in prover.trust.validators;
   check(votes !== undefined || !hasVotes, "votes", `The server hides the votes of ${name}.`);
-  const header =
-    votes === undefined ? await headerAt(block) : await votedHeader(prover, { ...anchor, votes }, headerAt);
+    check(votes === undefined || hasVotes || isLocalChain(BigInt(chainId)), "votes", `The server invents votes for chain ${chainId}.`);
+  const header = votes === undefined ? await headerAt(block) : await votedHeader(prover, { ...anchor, votes }, headerAt);
   if (votes === undefined) {
     check(hashesTo(header, String(header.hash)), "block", `Block ${block} of ${name} does not have its own hash.`);
     prover.report({

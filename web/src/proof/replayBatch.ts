@@ -1,7 +1,7 @@
 import { TypedDataEncoder, keccak256 } from "ethers";
 import { rollupDomain } from "../../../protocol/certificate";
 import { bytesToHex, hexToBytes, wordToHex } from "../../../protocol/hex";
-import type { Replay } from "../../../protocol/indexApi";
+import type { IndexedBatch, Replay } from "../../../protocol/indexApi";
 import { mappingSlot } from "../../../protocol/laneStorage";
 import { same } from "../../../protocol/ledger/authority";
 import {
@@ -16,6 +16,7 @@ import { BatchReplay } from "../../../protocol/ledger/batchReplay";
 import type { LedgerCrypto } from "../../../protocol/ledger/crypto";
 import { decodeEntry, type Entry } from "../../../protocol/ledger/entries";
 import { NO_HALT, type Halt } from "../../../protocol/ledger/gameClock";
+import type { Witness } from "../../../protocol/ledger/ledger";
 import { nextQueueHash } from "../../../protocol/ledger/queueHash";
 import { TransactionDigests } from "../../../protocol/ledger/transactions";
 import { HALT_LOOKAHEAD_SECONDS, ROLLUP_SLOT } from "../../../protocol/rollupStorage";
@@ -27,11 +28,14 @@ import { decodeLeaf } from "../../../protocol/ledger/leaves";
 import { Lie, Unavailable, check, verdictOf, type Prover, type Verdict } from "./proof";
 import { withChains, type ProvenChain } from "./provenChain";
 
+/** The parts of a batch's page that are checked. */
+export type ShownBatch = Pick<IndexedBatch, "hash" | "number" | "execution">;
+
 /** Reads a proven word of the rollup's storage. */
 type WordAt = (slot: string) => Promise<bigint>;
 
 /** Executes a batch again, from inputs that are proven in layer 1's storage, and compares each state that it claims. */
-export function replayBatch(prover: Prover, hash: string): Promise<Verdict> {
+export function replayBatch(prover: Prover, { hash, ...shown }: ShownBatch): Promise<Verdict> {
   return verdictOf(async () => {
     const { report } = prover;
     const { hints, chains } = await withChains<Replay>(prover, `/batches/${hash}/replay`, ({ anchor }) => [anchor]);
@@ -43,24 +47,7 @@ export function replayBatch(prover: Prover, hash: string): Promise<Verdict> {
       body: hexToBytes(body),
       claimed: hexToBytes(claimed),
     }));
-    check(
-      bytesToHex(batchHash(crypto, batch)) === hash && same(batchHash(crypto, parent), batch.parent),
-      "batch",
-      "The server gives another batch.",
-    );
-    const [head, stored] = await Promise.all([
-      wordAt(wordToHex(ROLLUP_SLOT._head)),
-      wordAt(mappingSlot(ROLLUP_SLOT._batchHashes, batch.number)),
-    ]);
-    check(
-      batch.number <= BigInt.asUintN(40, head) && stored === BigInt(hash),
-      "batch",
-      `The storage of ${chain.name} does not have this batch.`,
-    );
-    report({
-      kind: "checked",
-      text: `Batch: the storage of ${chain.name} has it as number ${batch.number}, with the states before and after it.`,
-    });
+    await proveStored(prover, { chain, crypto, wordAt }, { hash, batch, parent });
     checkData(prover, crypto, batch, segments);
     const witness = {
       leaves: hints.leaves.map(({ index, bytes }) => ({ index, bytes: hexToBytes(bytes) })),
@@ -68,14 +55,7 @@ export function replayBatch(prover: Prover, hash: string): Promise<Verdict> {
     };
     const leaves = new Map(witness.leaves.map(({ index, bytes }) => [index, bytes]));
     const replay = new BatchReplay(parent.state, (index) => leaves.get(index));
-    const firstFalse = (): number | undefined => {
-      try {
-        return replay.firstFalse(crypto, witness);
-      } catch {
-        throw new Lie("inputs", "The leaves are not those of the state before the batch.");
-      }
-    };
-    firstFalse();
+    firstFalse(replay, crypto, witness);
     const [entries, movesHalt] = await Promise.all([
       entriesOf(hints, parent, batch, wordAt),
       haltAt(batch.time, wordAt),
@@ -103,22 +83,50 @@ export function replayBatch(prover: Prover, hash: string): Promise<Verdict> {
       const steps = replay.execute(segment, entries, context, () => count++);
       for (let step = steps.next(); step.done !== true;) step = steps.next(await rules.answer(step.value));
     }
-    const segment = firstFalse();
+    const segment = firstFalse(replay, crypto, witness);
     report({
       kind: "trusted",
-      text: `Earlier batches were not executed here, and only the server says that ${hints.rollup} is the rollup you mean.`,
+      text: `Earlier batches were not executed here. Status, certifiers, the list of transactions on this page, and that ${hints.rollup} on chain ${chain.chainId} is the rollup you mean, are the server’s word.`,
     });
     if (segment !== undefined && batch.mode === DATA_MODE.Blobs)
       throw new Unavailable(
         `Segment ${segment + 1} does not lead to its state: either the batch is false, or the server changed its data.`,
       );
     if (segment !== undefined) return { kind: "false batch", segment };
+const { root, poster, transactions } = shown.execution ?? {};
+const found = [batch.number, bytesToHex(batch.state.root), bytesToHex(batch.poster), count];
+check([shown.number, root, poster, transactions].join() === found.join(), "batch", "The batch is true, and this page describes it wrongly.");
     report({
       kind: "checked",
       text: `Execution: ${count} transactions, with their signatures, lead to each state that the batch claims.`,
     });
     return { kind: "true" };
   });
+}
+
+async function proveStored({ report }: Prover, { chain, crypto, wordAt }: { readonly chain: ProvenChain; readonly crypto: LedgerCrypto; readonly wordAt: WordAt }, { hash, batch, parent }: { readonly hash: string; readonly batch: Batch; readonly parent: Batch }): Promise<void> {
+    check(
+      bytesToHex(batchHash(crypto, batch)) === hash && same(batchHash(crypto, parent), batch.parent),
+      "batch",
+      "The server gives another batch.",
+    );
+    const [head, stored] = await Promise.all([
+      wordAt(wordToHex(ROLLUP_SLOT._head)),
+      wordAt(mappingSlot(ROLLUP_SLOT._batchHashes, batch.number)),
+    ]);
+    check(
+      batch.number <= BigInt.asUintN(40, head) && stored === BigInt(hash),
+      "batch",
+      `The storage of ${chain.name} does not have this batch.`,
+    );
+    report({
+      kind: "checked",
+      text: `Batch: the storage of ${chain.name} has it as number ${batch.number}, with the states before and after it.`,
+    });
+}
+
+function firstFalse(replay: BatchReplay, crypto: LedgerCrypto, witness: Witness): number | undefined {
+try { return replay.firstFalse(crypto, witness); } catch { throw new Lie("inputs", "The leaves are not those of the state before the batch."); }
 }
 
 async function createCrypto(): Promise<LedgerCrypto> {

@@ -60,7 +60,8 @@ async function follow(
   );
   const [header, carrier] = await withCarrier(block);
   await byLaterVotes(header, carrier, headerAt, (...proof) => finality.prove(...proof));
-  trust.validators[chainId] = set;
+  // A time in the future would never grow old.
+trust.validators[chainId] = { ...set, time: Math.min(set.time, now, known?.hash === set.hash ? known.time : now) };
   report({ kind: "checked", text: `Votes: two thirds of the validators of ${name} made its block ${block} final.` });
   return header;
 }
