@@ -13,7 +13,10 @@ interface LocalIndexOptions {
 }
 
 /** Starts the index of a local network. */
-export function startLocalIndex({ home, away, relayers }: LocalNetwork, { directory, port, lockboxes }: LocalIndexOptions): Promise<RelayerProcess> {
+export function startLocalIndex(
+  { home, away, relayers }: LocalNetwork,
+  { directory, port, lockboxes }: LocalIndexOptions,
+): Promise<RelayerProcess> {
   const folder = join(directory, "index");
   mkdirSync(folder, { recursive: true });
   const chains = [home, away].map(({ name, node, votes }) => ({
@@ -25,5 +28,9 @@ export function startLocalIndex({ home, away, relayers }: LocalNetwork, { direct
   }));
   // All visitors of a local network have one address.
   const config = { port, chains, requestsPerSecond: 1_000, peers: { static: relayers.map(({ url }) => url) } };
-  return startRelayerProcess(stringify(config), { name: "index", url: `http://127.0.0.1:${port}`, directory: folder }, "index");
+  return startRelayerProcess(
+    stringify(config),
+    { name: "index", url: `http://127.0.0.1:${port}`, directory: folder },
+    "index",
+  );
 }

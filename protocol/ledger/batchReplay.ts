@@ -30,7 +30,10 @@ export class BatchReplay implements LedgerView {
   private readonly ends: SegmentEnd[] = [];
 
   /** @param read Returns a leaf's bytes in the parent's state; undefined or none for an empty leaf. */
-  constructor(private readonly parent: StateHeader, private readonly read: (index: number) => Uint8Array | undefined) {
+  constructor(
+    private readonly parent: StateHeader,
+    private readonly read: (index: number) => Uint8Array | undefined,
+  ) {
     ({ nextLeaf: this.nextLeaf, queue: this.queue, gas: this.gas } = parent);
   }
 
@@ -74,7 +77,12 @@ export class BatchReplay implements LedgerView {
   }
 
   /** Executes the next segment. `entries` are those of the whole batch. */
-  *execute({ body, claimed }: PostedSegment, entries: readonly Entry[], context: BatchContext, observe: StepObserver): Asking<void> {
+  *execute(
+    { body, claimed }: PostedSegment,
+    entries: readonly Entry[],
+    context: BatchContext,
+    observe: StepObserver,
+  ): Asking<void> {
     const entryAt = (number: bigint): Entry => entries[Number(number - this.parent.queue)] as Entry;
     this.queue = (yield* executeSegment(this, body, this.queue, entryAt, context, observe)).queue;
     const changed = [...this.ofSegment].map((index) => {
@@ -96,7 +104,9 @@ export class BatchReplay implements LedgerView {
     if (!isComplete || !same(tree.write(leaves), this.parent.root)) {
       throw new RangeError("the leaves are not those of the state before the batch");
     }
-    const found = this.ends.findIndex((end) => !same(stateHash(crypto, { ...end, root: tree.write(end.changed) }), end.claimed));
+    const found = this.ends.findIndex(
+      (end) => !same(stateHash(crypto, { ...end, root: tree.write(end.changed) }), end.claimed),
+    );
     return found < 0 ? undefined : found;
   }
 }
@@ -106,7 +116,11 @@ class PartialTree {
   private readonly levels = Array.from({ length: TREE_DEPTH }, () => new Map<number, Uint8Array>());
   private used = 0;
 
-  constructor(private readonly crypto: LedgerCrypto, private root: Uint8Array, private readonly siblings: Witness["siblings"]) {}
+  constructor(
+    private readonly crypto: LedgerCrypto,
+    private root: Uint8Array,
+    private readonly siblings: Witness["siblings"],
+  ) {}
 
   /** Writes leaves and returns the root. */
   write(leaves: Witness["leaves"]): Uint8Array {

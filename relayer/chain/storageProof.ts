@@ -4,10 +4,17 @@ import { RelayerError } from "../base/errors";
 import { bytes, fields, list } from "./quantity";
 
 /** Verifies an endpoint's answer to `eth_getProof` by {@link proveAccount}. Throws PROOF_INVALID if it is invalid. */
-export function verifyAccount(stateRoot: string, account: string, slots: readonly string[], answer: unknown): ProvenAccount {
+export function verifyAccount(
+  stateRoot: string,
+  account: string,
+  slots: readonly string[],
+  answer: unknown,
+): ProvenAccount {
   const { accountProof, storageProof } = fields(answer, "eth_getProof");
   // Nodes may leave out the storage of an account that does not exist.
-  const storage = list(storageProof ?? [], "storageProof").flatMap((entry) => nodesOf(fields(entry, "storage proof").proof ?? []));
+  const storage = list(storageProof ?? [], "storageProof").flatMap((entry) =>
+    nodesOf(fields(entry, "storage proof").proof ?? []),
+  );
   try {
     return proveAccount(stateRoot, account, slots, { account: nodesOf(accountProof), storage });
   } catch (error) {

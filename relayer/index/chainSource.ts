@@ -10,7 +10,8 @@ import type { IndexChainConfig } from "./indexConfig";
 /** Largest answer of a single endpoint. */
 const ANSWER_BYTES = 2 * 1024 * 1024;
 
-export const logsUpTo = (logs: readonly ChainLog[], to: bigint): ChainLog[] => logs.filter(({ blockNumber }) => blockNumber <= to);
+export const logsUpTo = (logs: readonly ChainLog[], to: bigint): ChainLog[] =>
+  logs.filter(({ blockNumber }) => blockNumber <= to);
 
 /** One chain as the index reads it. All that is stored comes from a quorum of its endpoints. */
 export class ChainSource {
@@ -59,7 +60,10 @@ export class ChainSource {
       return await Promise.any(asked);
     } catch (error) {
       const message = `fewer than ${quorum} operators agree on the logs of ${name} from block ${from} on`;
-      throw new RelayerError("LOGS_INCOMPLETE", message, { retriable: true, context: { said: (error as AggregateError).errors.map(String) } });
+      throw new RelayerError("LOGS_INCOMPLETE", message, {
+        retriable: true,
+        context: { said: (error as AggregateError).errors.map(String) },
+      });
     } finally {
       unlink();
       controller.abort(new Error("the others agreed"));

@@ -12,7 +12,11 @@ type Update<Value> = (before: Value | undefined) => Value | undefined;
 /** Collects rows and updates of facts, and writes them in few statements. */
 export class Changes {
   readonly rows: { readonly [Table in Exclude<keyof Rows, "facts">]: Rows[Table][] } = {
-    events: [], subjects: [], messages: [], deliveries: [], leaves: [],
+    events: [],
+    subjects: [],
+    messages: [],
+    deliveries: [],
+    leaves: [],
   };
   private readonly updates = new Map<keyof Facts, [string, Update<unknown>][]>();
 
@@ -43,11 +47,18 @@ export class Changes {
       const values = new Map<string, unknown>(stored);
       for (const [id, update] of updates) values.set(id, update(values.get(id)));
       const changed = [...values].filter(([id, value]) => value !== stored.get(id));
-      await store.deleteFacts(kind, changed.flatMap(([id, value]) => (value === undefined ? [id] : [])));
+      await store.deleteFacts(
+        kind,
+        changed.flatMap(([id, value]) => (value === undefined ? [id] : [])),
+      );
       const kept = changed.filter(([, value]) => value !== undefined);
-      await store.insert("facts", kept.map(([id, value]) => [kind, id, JSON.stringify(value)]));
+      await store.insert(
+        "facts",
+        kept.map(([id, value]) => [kind, id, JSON.stringify(value)]),
+      );
     }
-    for (const table of Object.keys(this.rows) as (keyof Changes["rows"])[]) await store.insert(table, this.rows[table]);
+    for (const table of Object.keys(this.rows) as (keyof Changes["rows"])[])
+      await store.insert(table, this.rows[table]);
   }
 }
 

@@ -75,6 +75,8 @@ const NAMING: Readonly<Record<string, Readonly<Record<string, string>>>> = {
 
 /** Lists the addresses and things that an event names. */
 export function subjectsOf(contract: string, { args, addresses }: DecodedLog): string[] {
-  const things = Object.entries(NAMING[contract] ?? {}).flatMap(([name, kind]) => [args[name] ?? []].flat().map((id) => `${kind}:${id}`));
+  const things = Object.entries(NAMING[contract] ?? {}).flatMap(([name, kind]) =>
+    [args[name] ?? []].flat().map((id) => `${kind}:${id}`),
+  );
   return [...addresses, ...things];
 }

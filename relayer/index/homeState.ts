@@ -31,12 +31,17 @@ export async function readHomeState(chain: ChainSource, store: IndexStore, signa
   const reading = { chain, store, block, signal };
   const changes = new Changes();
   const validators = await validatorsOf(reading);
-  changes.set("validators", ONLY, { time: Number(block.timestamp), validators, spreads: await spreadsOf(store, validators) });
+  changes.set("validators", ONLY, {
+    time: Number(block.timestamp),
+    validators,
+    spreads: await spreadsOf(store, validators),
+  });
   changes.set("rollup", ONLY, await rollupOf(reading));
   const rewards: Record<string, number> = {};
   for (const name of ["NodeStaking", "COSStaking", "Delegation"]) {
     const contract = chain.config.contracts[name];
-    if (contract !== undefined) rewards[name] = Number(await chain.views(DELEGATION, contract.address, block, signal)("emissionEnd"));
+    if (contract !== undefined)
+      rewards[name] = Number(await chain.views(DELEGATION, contract.address, block, signal)("emissionEnd"));
   }
   changes.set("rewards", ONLY, rewards);
   await store.write((inner) => changes.write(inner));
@@ -100,11 +105,21 @@ async function rollupOf({ chain, store, block, signal }: Reading): Promise<Rollu
 async function spreadsOf(store: IndexStore, validators: readonly IndexedValidator[]): Promise<Spread[]> {
   const active = validators.filter(({ status }) => status === "active");
   const hosts = active.map(({ endpoint }) => (URL.canParse(endpoint) ? new URL(endpoint).hostname : ""));
-  const nodes = async (kind: string): Promise<bigint[]> => [...(await store.factsUnder("nodes", `${kind}:`)).values()].map(BigInt);
+  const nodes = async (kind: string): Promise<bigint[]> =>
+    [...(await store.factsUnder("nodes", `${kind}:`)).values()].map(BigInt);
   return [
-    spreadOf("Seats of signers, by operator", active.map(() => 1n)),
-    spreadOf("Seats of signers, by host", [...new Set(hosts)].map((host) => BigInt(hosts.filter((each) => each === host).length))),
-    spreadOf("Delegated COS, by signer", active.map(({ bond }) => BigInt(bond))),
+    spreadOf(
+      "Seats of signers, by operator",
+      active.map(() => 1n),
+    ),
+    spreadOf(
+      "Seats of signers, by host",
+      [...new Set(hosts)].map((host) => BigInt(hosts.filter((each) => each === host).length)),
+    ),
+    spreadOf(
+      "Delegated COS, by signer",
+      active.map(({ bond }) => BigInt(bond)),
+    ),
     spreadOf("Core nodes, by owner", await nodes("core")),
     spreadOf("Cellular nodes, by owner", await nodes("cellular")),
   ];

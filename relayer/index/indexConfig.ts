@@ -35,7 +35,10 @@ export const indexSchema = z.strictObject({
 });
 
 const deployed = z.object({ address: lowercase, block: z.int().nonnegative() });
-const recordSchema = z.object({ chainId: z.int().positive(), contracts: z.object({ Gateway: deployed }).catchall(deployed) });
+const recordSchema = z.object({
+  chainId: z.int().positive(),
+  contracts: z.object({ Gateway: deployed }).catchall(deployed),
+});
 
 function chainOf(given: z.output<typeof chainSchema>, position: number, folder: string) {
   const text = readSettings(resolve(folder, given.deployment), "the record from deploy/deployments");

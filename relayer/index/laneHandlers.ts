@@ -14,12 +14,16 @@ import type { Handlers, Occurrence } from "./handler";
 const FEE_UNIT = 1_000_000n;
 /** Age up to which a block that is read has just become final. */
 const LIVE_SECONDS = 60;
-const [GAS_LIMIT, DEADLINE, RECLAIMABLE] = ["gasLimit", "deadline", "reclaimable"].map((name) => ATTRIBUTES.getFunction(name)?.selector);
+const [GAS_LIMIT, DEADLINE, RECLAIMABLE] = ["gasLimit", "deadline", "reclaimable"].map(
+  (name) => ATTRIBUTES.getFunction(name)?.selector,
+);
 
 /** Builds a message from the arguments of its `MessageSent`. */
 export function messageOf(args: Readonly<Record<string, unknown>>, sent: Place): WholeMessage {
   const id = args.sendId as string;
-  const given = new Map<string | undefined, number>((args.attributes as string[]).map((each) => [each.slice(0, 10), Number(`0x${each.slice(10)}`)]));
+  const given = new Map<string | undefined, number>(
+    (args.attributes as string[]).map((each) => [each.slice(0, 10), Number(`0x${each.slice(10)}`)]),
+  );
   return {
     id,
     ...partsOfId(id),
@@ -58,9 +62,23 @@ export const LANE_HANDLERS: Handlers = {
       const message = `the lane of chain ${chainId} leads to the gateway ${targetGateway}: name that deployment of chain ${remote}`;
       throw new RelayerError("CONFIG_INVALID", message, { alert: true });
     }
-    const ends = { sourceChainId: BigInt(chainId), sourceGateway: emitter, targetChainId: BigInt(text("chainId")), targetGateway };
+    const ends = {
+      sourceChainId: BigInt(chainId),
+      sourceGateway: emitter,
+      targetChainId: BigInt(text("chainId")),
+      targetGateway,
+    };
     const seeds = { acc: messageSeed(ends), resAcc: resultSeed(opposite(ends)) };
-    changes.set("lane", laneId(chainId, remote), { chainId, remote, ...seeds, sent: 0, acknowledged: 0, received: 0, cadence: 1, fee: "0" });
+    changes.set("lane", laneId(chainId, remote), {
+      chainId,
+      remote,
+      ...seeds,
+      sent: 0,
+      acknowledged: 0,
+      received: 0,
+      cadence: 1,
+      fee: "0",
+    });
   },
   LimitsSet: (event) => changeLane(event, event.number("chainId"), () => ({ cadence: event.number("cadence") })),
   FeesSet(event) {
@@ -68,10 +86,17 @@ export const LANE_HANDLERS: Handlers = {
     changeLane(event, event.number("chainId"), () => ({ fee: `${units * FEE_UNIT}` }));
   },
   LanePauseSet(event) {
-    changeLane(event, event.number("chainId"), ({ pausedSince = event.time }) => ({ pausedSince: event.args.paused === true ? pausedSince : undefined }));
+    changeLane(event, event.number("chainId"), ({ pausedSince = event.time }) => ({
+      pausedSince: event.args.paused === true ? pausedSince : undefined,
+    }));
   },
   EpochRotated({ changes, chainId, block, args, number }) {
-    const epoch = { epoch: number("epoch"), validUntil: number("validUntil"), signers: args.signers as string[], block };
+    const epoch = {
+      epoch: number("epoch"),
+      validUntil: number("validUntil"),
+      signers: args.signers as string[],
+      block,
+    };
     for (const id of [epoch.epoch, "current"]) changes.set("epoch", `${chainId}:${id}`, epoch);
   },
   MessageSent(event) {
@@ -86,7 +111,15 @@ export const LANE_HANDLERS: Handlers = {
       if (seq !== sent + 1) throw missing(event, `message ${sent + 1}`);
       const transfer = event.transfers.get(id);
       const finalAt = now >= time && now - time <= LIVE_SECONDS ? now : undefined;
-      changes.rows.messages.push([key, laneId(source, target), seq, leaf, acc, JSON.stringify({ ...message, transfer, finalAt }), payload]);
+      changes.rows.messages.push([
+        key,
+        laneId(source, target),
+        seq,
+        leaf,
+        acc,
+        JSON.stringify({ ...message, transfer, finalAt }),
+        payload,
+      ]);
       for (const address of new Set([sender, recipient, ...(transfer ? [transfer.from, transfer.to] : [])])) {
         changes.rows.subjects.push([address, event.name, key]);
       }
@@ -103,15 +136,31 @@ export const LANE_HANDLERS: Handlers = {
     const [source, delivery] = [event.number("sourceChainId"), deliveryOf(event)];
     changeLane(event, source, ({ received, resAcc }) => {
       if (delivery.first !== received + 1) throw missing(event, `the delivery of message ${received + 1}`);
-      event.changes.rows.deliveries.push([laneId(source, event.chainId), "message", delivery.last, resAcc, JSON.stringify(delivery)]);
-      return { received: delivery.last, resAcc: extend(resAcc, resultLeaf(recordOf(delivery))), lastDelivery: event.place };
+      event.changes.rows.deliveries.push([
+        laneId(source, event.chainId),
+        "message",
+        delivery.last,
+        resAcc,
+        JSON.stringify(delivery),
+      ]);
+      return {
+        received: delivery.last,
+        resAcc: extend(resAcc, resultLeaf(recordOf(delivery))),
+        lastDelivery: event.place,
+      };
     });
   },
   ResultRecorded(event) {
     const [target, delivery] = [event.number("targetChainId"), deliveryOf(event)];
     changeLane(event, target, ({ acknowledged }) => {
       if (delivery.first !== acknowledged + 1) throw missing(event, `the result of message ${acknowledged + 1}`);
-      event.changes.rows.deliveries.push([laneId(event.chainId, target), "result", delivery.last, "", JSON.stringify(delivery)]);
+      event.changes.rows.deliveries.push([
+        laneId(event.chainId, target),
+        "result",
+        delivery.last,
+        "",
+        JSON.stringify(delivery),
+      ]);
       return { acknowledged: delivery.last };
     });
   },

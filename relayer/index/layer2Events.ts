@@ -14,7 +14,8 @@ export function ownerOf(replay: BatchReplay, leaf: Leaf | undefined): string | u
   return "account" in leaf ? ownerOf(replay, replay.peek(leaf.account)) : undefined;
 }
 
-export const fieldsOf = (value: object): Record<string, unknown> => jsonOf({ ...value, kind: undefined }) as Record<string, unknown>;
+export const fieldsOf = (value: object): Record<string, unknown> =>
+  jsonOf({ ...value, kind: undefined }) as Record<string, unknown>;
 
 /** Describes the step that a replay has just executed: its fields, its result, and what it did to balances and sessions. */
 export function describeStep(replay: BatchReplay, step: ExecutedStep) {

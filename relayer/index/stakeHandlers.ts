@@ -8,7 +8,10 @@ function countNode(changes: Changes, owner: string, { isCore }: IndexedPosition,
   changes.update("nodes", `${isCore ? "core" : "cellular"}:${owner}`, (count = 0) => count + by || undefined);
 }
 
-function open({ changes, text, number }: Occurrence, part: Pick<IndexedPosition, "contract" | "amount" | "isCore">): void {
+function open(
+  { changes, text, number }: Occurrence,
+  part: Pick<IndexedPosition, "contract" | "amount" | "isCore">,
+): void {
   const [owner, id] = [text("owner"), text("position")];
   const position = { ...part, id, end: number("end"), isClosed: false };
   changes.set("owner", `${part.contract}:${id}`, owner);

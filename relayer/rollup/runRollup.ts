@@ -66,7 +66,7 @@ export interface RollupDeps {
   readonly recovery?: SignatureRecovery;
   readonly clock: Clock;
   readonly emit: EmitRollup;
-readonly beforeBatch?: BeforeBatch;
+  readonly beforeBatch?: BeforeBatch;
   readonly peers: () => readonly NodePeer[];
   /** Absent: no snapshots are read from disk or written. */
   readonly snapshots?: SnapshotFiles;

@@ -28,7 +28,10 @@ export async function runIndex(chains: readonly ChainSettings[], settings: objec
     writeFileSync(join(folder, `${chain.name}.json`), JSON.stringify(record));
     return { ...chain, deployment: `${chain.name}.json` };
   });
-  writeFileSync(join(folder, "index.yaml"), stringify({ port: 0, pollMs: POLL_MS, requestsPerSecond: 10_000, chains: given, ...settings }));
+  writeFileSync(
+    join(folder, "index.yaml"),
+    stringify({ port: 0, pollMs: POLL_MS, requestsPerSecond: 10_000, chains: given, ...settings }),
+  );
   const warnings: string[] = [];
   const log = createLog({ operator: "index", level: "warn" }, { write: (line) => void warnings.push(line) });
   const { address: url, parts, closables } = await startIndex(loadIndexConfig(join(folder, "index.yaml")), log);
@@ -57,7 +60,8 @@ export async function runIndex(chains: readonly ChainSettings[], settings: objec
   return {
     ...{ url, warnings, request, get, until },
     /** Waits until each chain is read up to its block. */
-    reached: (...blocks: number[]) => until<IndexedChain[]>("/chains", (all) => all.every(({ read }, at) => (read?.block ?? -1) >= (blocks[at] ?? -1))),
+    reached: (...blocks: number[]) =>
+      until<IndexedChain[]>("/chains", (all) => all.every(({ read }, at) => (read?.block ?? -1) >= (blocks[at] ?? -1))),
     async stop(): Promise<void> {
       if (end.signal.aborted) return;
       end.abort();

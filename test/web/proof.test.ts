@@ -25,6 +25,7 @@ import { runIndex } from "../support/runningIndex";
 interface Lies {
   readonly message?: (message: WholeMessage) => unknown;
   readonly evidence?: (evidence: Evidence) => unknown;
+  readonly batch?: (batch: IndexedBatch) => unknown;
   readonly replay?: (replay: Replay) => unknown;
   readonly eth_getBlockByNumber?: (answer: { result: RpcHeader }, chainId: number) => unknown;
   readonly eth_getProof?: (answer: { result: { storageProof: { proof: string[] }[] } }, chainId: number) => unknown;
@@ -79,7 +80,9 @@ describe("Proofs in the browser", () => {
     expect(await prove(back)).to.deep.equal(TRUE);
     expect(checked()).to.deep.equal(["Votes", "Hash chain", "Storage"]);
     const { delivered } = await scene.message(first);
-    expect(await prove(back, { message: (message) => Object.assign(message, { status: "executed", delivered }) })).to.include({ part: "result" });
+    expect(
+      await prove(back, { message: (message) => Object.assign(message, { status: "executed", delivered }) }),
+    ).to.include({ part: "result" });
     await scene.carry(back, scene.away);
     expect(await prove(back)).to.deep.equal(TRUE);
   });
@@ -89,18 +92,42 @@ describe("Proofs in the browser", () => {
       const { extraData, number } = answer.result as { extraData: string; number: string };
       if (chainId !== 31_337 || Number(number) % EPOCH_LENGTH === 0) return;
       const [, ...rest] = decodeRlp(dataSlice(extraData, 32, -65));
-      answer.result = { ...answer.result, extraData: concat([dataSlice(extraData, 0, 32), encodeRlp([bits, ...rest]), dataSlice(extraData, -65)]) };
+      answer.result = {
+        ...answer.result,
+        extraData: concat([dataSlice(extraData, 0, 32), encodeRlp([bits, ...rest]), dataSlice(extraData, -65)]),
+      };
     },
   });
   const withStorage = (wanted: number): Lies => ({
-    eth_getProof: ({ result }, chainId) => chainId === wanted && result.storageProof.map(({ proof }) => proof.push(changed(proof.pop()!))),
+    eth_getProof: ({ result }, chainId) =>
+      chainId === wanted && result.storageProof.map(({ proof }) => proof.push(changed(proof.pop()!))),
   });
   const LIES: readonly (readonly [string, Part, Lies])[] = [
-    ["a false signature", "signatures", { evidence: ({ signed }) => (signed!.signatures[0]!.signature = changed(signed!.signatures[0]!.signature)) }],
-    ["a signature counted twice", "signatures", { evidence: ({ signed }) => (signed!.signatures[0] = signed!.signatures[1]!) }],
+    [
+      "a false signature",
+      "signatures",
+      { evidence: ({ signed }) => (signed!.signatures[0]!.signature = changed(signed!.signatures[0]!.signature)) },
+    ],
+    [
+      "a signature counted twice",
+      "signatures",
+      { evidence: ({ signed }) => (signed!.signatures[0] = signed!.signatures[1]!) },
+    ],
     ["too few signatures", "signatures", { evidence: ({ signed }) => signed!.signatures.pop() }],
-    ["another payload", "hash chain", { message: (message) => Object.assign(message, { payload: "0x", transfer: undefined }) }],
+    [
+      "another payload",
+      "hash chain",
+      { message: (message) => Object.assign(message, { payload: "0x", transfer: undefined }) },
+    ],
     ["another amount", "hash chain", { message: ({ transfer }) => (transfer!.amount = "8") }],
+    [
+      "a digit moved from receiver to amount",
+      "hash chain",
+      {
+        message: ({ transfer }) =>
+          Object.assign(transfer!, { to: CARRIER.slice(0, -1), amount: `${(10n << 96n) + 7n}` }),
+      },
+    ],
     ["another gateway", "hash chain", { evidence: ({ source }) => (source.gateway = CARRIER) }],
     ["another target", "storage", { evidence: ({ target }) => (target.gateway = CARRIER) }],
     ["a message left out", "hash chain", { evidence: ({ leavesAfter }) => leavesAfter.shift() }],
@@ -112,15 +139,26 @@ describe("Proofs in the browser", () => {
     ["another carrier", "result", { message: ({ delivered }) => (delivered!.payout = changed(CARRIER)) }],
     ["too few votes", "votes", withVotes("0x03")],
     ["votes of others", "votes", withVotes("0x07")],
-    ["an invented block with its own hash", "block", {
-      eth_getBlockByNumber(answer, chainId) {
-        // The first epoch header is trusted by its hash; only the votes refute a later block.
-        if (chainId !== 31_337 || start() === undefined) return;
-        const header = { ...answer.result, stateRoot: ZeroHash };
-        answer.result = { ...header, hash: headerHash(header) };
+    [
+      "an invented block with its own hash",
+      "block",
+      {
+        eth_getBlockByNumber(answer, chainId) {
+          // The first epoch header is trusted by its hash; only the votes refute a later block.
+          if (chainId !== 31_337 || start() === undefined) return;
+          const header = { ...answer.result, stateRoot: ZeroHash };
+          answer.result = { ...header, hash: headerHash(header) };
+        },
       },
-    }],
-    ["a changed block of a chain without votes", "block", { eth_getBlockByNumber: (answer, chainId) => chainId === 31_338 && (answer.result = { ...answer.result, stateRoot: ZeroHash }) }],
+    ],
+    [
+      "a changed block of a chain without votes",
+      "block",
+      {
+        eth_getBlockByNumber: (answer, chainId) =>
+          chainId === 31_338 && (answer.result = { ...answer.result, stateRoot: ZeroHash }),
+      },
+    ],
   ];
   for (const [lie, part, lies] of LIES) {
     it(`find ${lie}`, async () => expect(await prove(first, lies)).to.include({ kind: "lie", part }));
@@ -128,7 +166,7 @@ describe("Proofs in the browser", () => {
 
   it("prove nothing by an endpoint without eth_getProof", async () => {
     const endpoint = await FaultyEndpoint.before(scene.away.node.url);
-    endpoint.set({ kind: "scripted", script: (method, _, truth) => (method === "eth_getProof" ? Promise.reject(new Error("no such method")) : truth()) });
+    endpoint.set({ kind: "noProofs" });
     const index = await runIndex([scene.chains[0], { ...scene.chains[1], endpoints: [endpoint.url] }]);
     await scene.settle(index);
     const verdict = await proveMessage(proverOf({}, noTrust(), index.url), await scene.message(first));
@@ -148,11 +186,17 @@ describe("Proofs in the browser", () => {
     const set = before.validators[31_337]!;
     expect(start()).to.deep.include({ isRemembered: true, set });
     expect(trust.validators[31_337]?.number).to.be.at.least(set.number + 3 * EPOCH_LENGTH);
-    expect(await prove(first, { evidence: ({ source }) => (source.votes!.hash = ZeroHash) }, before)).to.include({ part: "votes" });
+    expect(await prove(first, { evidence: ({ source }) => (source.votes!.hash = ZeroHash) }, before)).to.include({
+      part: "votes",
+    });
     expect(await prove(first, { evidence: ({ source }) => delete source.votes }, trust)).to.include({ part: "votes" });
-    expect(await prove(first, {}, { signers: {}, validators: { 31_337: { ...set, time: set.time - 6 * 86_400 } } })).to.deep.equal(TRUE);
+    expect(
+      await prove(first, {}, { signers: {}, validators: { 31_337: { ...set, time: set.time - 6 * 86_400 } } }),
+    ).to.deep.equal(TRUE);
     expect(start()).to.include({ isRemembered: false });
-    expect(await proveMessage({ ...proverOf(), now: set.time + 6 * 86_400 }, await scene.message(first))).to.include({ kind: "unavailable" });
+    expect(await proveMessage({ ...proverOf(), now: set.time + 6 * 86_400 }, await scene.message(first))).to.include({
+      kind: "unavailable",
+    });
   });
 
   it("follow signers by bisection, and only by two thirds of the trusted ones", async () => {
@@ -163,34 +207,60 @@ describe("Proofs in the browser", () => {
       async ask<Value>(path: string) {
         const epoch = Number(path.split("/").at(-1));
         asked.push(epoch);
-        const digest = rotationDigest({ epoch: BigInt(epoch), validUntil: 1n, signers: setOf(epoch) }, scene.away.target);
-        return { validUntil: 1, signers: setOf(epoch), signatures: wallets.slice(epoch - 1, epoch - 1 + signing).map((wallet) => signDigest(wallet, digest)) } as Value;
+        const digest = rotationDigest(
+          { epoch: BigInt(epoch), validUntil: 1n, signers: setOf(epoch) },
+          scene.away.target,
+        );
+        return {
+          validUntil: 1,
+          signers: setOf(epoch),
+          signatures: wallets.slice(epoch - 1, epoch - 1 + signing).map((wallet) => signDigest(wallet, digest)),
+        } as Value;
       },
     });
     const from = { epoch: 1, signers: setOf(1) };
-    expect(await followSigners(serving(6), scene.away.target, from, 9)).to.deep.equal({ epoch: 9, signers: setOf(9), jumps: 5 });
+    expect(await followSigners(serving(6), scene.away.target, from, 9)).to.deep.equal({
+      epoch: 9,
+      signers: setOf(9),
+      jumps: 5,
+    });
     expect(asked.slice(0, 4)).to.deep.equal([9, 5, 3, 9]);
-    expect(await followSigners(serving(3), scene.away.target, from, 9).catch((error: unknown) => error)).to.be.instanceOf(Unavailable);
+    expect(
+      await followSigners(serving(3), scene.away.target, from, 9).catch((error: unknown) => error),
+    ).to.be.instanceOf(Unavailable);
   });
 
   it("link a new epoch of a chain without votes to the trusted one", async () => {
     const { home, away } = scene;
     const trust = noTrust();
     await prove(first, {}, trust);
-    const rotation = { epoch: 2n, validUntil: BigInt(Math.floor(Date.now() / 1_000) + 86_400), signers: home.wallets.map(({ address }) => address) };
+    const rotation = {
+      epoch: 2n,
+      validUntil: BigInt(Math.floor(Date.now() / 1_000) + 86_400),
+      signers: home.wallets.map(({ address }) => address),
+    };
     for (const { gateway, target, wallets } of [home, away]) {
       const { signers, signatures } = signRotation(wallets, rotation, target);
-await mined(gateway.rotate(rotation, signers, signatures));
+      await mined(gateway.rotate(rotation, signers, signatures));
     }
     const id = await scene.send(away);
     await scene.carry(id, away);
     expect(await prove(id, {}, trust)).to.include({ kind: "unavailable" });
     const { target } = away;
-    scene.published.rotations.push(...home.wallets.map((wallet) => ({ rotation, target, signer: wallet.address, signature: signDigest(wallet, rotationDigest(rotation, target)) })));
+    scene.published.rotations.push(
+      ...home.wallets.map((wallet) => ({
+        rotation,
+        target,
+        signer: wallet.address,
+        signature: signDigest(wallet, rotationDigest(rotation, target)),
+      })),
+    );
     expect(await prove(id, {}, trust)).to.deep.equal(TRUE);
     expect(checked()).to.include("Signer epochs");
     trust.signers[31_338] = { ...trust.signers[31_338]!, signers: [CARRIER] };
-    expect(await prove(id, {}, trust)).to.include({ part: "signer set" });
+    expect(await prove(id, { evidence: ({ source }) => (source.hasRegistry = true) }, trust)).to.include({
+      part: "signer set",
+    });
   });
 
   it("prove an old message by the checkpoints after it", async () => {
@@ -201,21 +271,24 @@ await mined(gateway.rotate(rotation, signers, signatures));
     do await scene.carry(last, home);
     while ((await scene.message(last)).status === "sent");
     expect((await scene.index.get<Evidence>(`/messages/${first}/evidence`)).leavesAfter).to.have.length(255);
-    for (const id of [first, `${first.slice(0, -3)}100`, `${first.slice(0, -3)}101`]) expect(await prove(id)).to.deep.equal(TRUE);
+    for (const id of [first, `${first.slice(0, -3)}100`, `${first.slice(0, -3)}101`])
+      expect(await prove(id)).to.deep.equal(TRUE);
   });
 
   describe("of a batch", () => {
     let hashes: string[];
     async function replay(hash: string, lies: Lies = {}): Promise<Verdict> {
       await scene.settle();
-      await scene.index.until<IndexedBatch>(`/batches/${hash}`, ({ execution }) => execution);
-      return replayBatch(proverOf(lies), hash);
+      const batch = await scene.index.until<IndexedBatch>(`/batches/${hash}`, ({ execution }) => execution);
+      lies.batch?.(batch);
+      return replayBatch(proverOf(lies), batch);
     }
     before(async () => void (hashes = (await postPlayedBatches(scene.layer2)).map(({ hash }) => hash)));
 
     it("know the rollup's storage", async () => {
       const { Rollup } = JSON.parse(readFileSync("snapshots/layout.json", "utf8")) as Record<string, string[]>;
-      for (const [name, slot] of Object.entries(ROLLUP_SLOT)) expect(Rollup?.join("|")).to.contain(`|${slot}:0 ${name}:`);
+      for (const [name, slot] of Object.entries(ROLLUP_SLOT))
+        expect(Rollup?.join("|")).to.contain(`|${slot}:0 ${name}:`);
       expect(await scene.layer2.fixture.rollup.MAX_CLOCK_LAG()).to.equal(HALT_LOOKAHEAD_SECONDS);
     });
 
@@ -225,27 +298,42 @@ await mined(gateway.rotate(rotation, signers, signatures));
     });
 
     const BATCH_LIES: readonly (readonly [string, number, Part, Lies])[] = [
-      ["another transaction", 1, "batch", { replay: ({ segments }) => (segments[0]!.body = changed(segments[0]!.body)) }],
+      [
+        "another transaction",
+        1,
+        "batch",
+        { replay: ({ segments }) => (segments[0]!.body = changed(segments[0]!.body)) },
+      ],
       ["another state before", 1, "batch", { replay: ({ parent }) => (parent.state.root = ZeroHash) }],
-      ["a time beyond 64 bits", 1, "batch", { replay: ({ batch }) => (batch.time = `${BigInt(batch.time) + 2n ** 64n}`) }],
+      [
+        "a time beyond 64 bits",
+        1,
+        "batch",
+        { replay: ({ batch }) => (batch.time = `${BigInt(batch.time) + 2n ** 64n}`) },
+      ],
       ["another leaf", 1, "inputs", { replay: ({ leaves }) => (leaves[1]!.bytes = changed(leaves[1]!.bytes)) }],
+      ["a transaction more on the page", 1, "batch", { batch: ({ execution }) => execution!.transactions++ }],
       ["no leaves", 1, "inputs", { replay: (data) => (data.leaves = []) }],
       ["another deposit", 0, "inputs", { replay: ({ entries }) => (entries[0] = changed(entries[0]!)) }],
       ["other rules", 1, "storage", { eth_getCode: (answer) => (answer.result = changed(answer.result)) }],
     ];
     for (const [lie, batch, part, lies] of BATCH_LIES) {
-      it(`blame the server for ${lie}`, async () => expect(await replay(hashes[batch]!, lies)).to.include({ kind: "lie", part }));
+      it(`blame the server for ${lie}`, async () =>
+        expect(await replay(hashes[batch]!, lies)).to.include({ kind: "lie", part }));
     }
 
     it("refuse a time-out during a halt, and find the segment with a false state", async () => {
       const { layer2, home } = scene;
       const { rollup } = layer2.fixture;
-      const from = (await layer2.now()) + (await rollup.HALT_NOTICE()) + 600n;
+      const from = (await layer2.now()) + (await rollup.CHALLENGE_SECONDS()) + (await rollup.HALT_NOTICE()) + 600n;
       await mined(rollup.setMovesHalt(from, from + 3_600n));
       await home.node.rpc("evm_mine", [Number(from) + 1]);
       const body = bodyOf(layer2, 0, [player(1).key, { kind: "SessionTimeout", session: 6 }, 0n]);
       const draft = await layer2.draft([body, body, body], { movesHalt: { from, to: from + 3_600n, before: 0n } });
-      expect(await replay((await layer2.post(Layer2.lie(draft, 1))).hash)).to.deep.equal({ kind: "false batch", segment: 1 });
+      expect(await replay((await layer2.post(Layer2.lie(draft, 1))).hash)).to.deep.equal({
+        kind: "false batch",
+        segment: 1,
+      });
     });
   });
 });

@@ -14,22 +14,43 @@ const LEVELS = ["halted", "late", "low", "notice"];
 const CONDITIONS = {
   INDEX_BEHIND: ["late", "These pages show the last that was read. The chain and your money may be further on."],
   CHAIN_BEHIND: ["late", "The chain has stopped, or this index is catching up. Messages leave only from final blocks."],
-  EPOCH_OVER: ["halted", "Nothing arrives there until the multisig restores a signer set. Tokens on their way are kept."],
+  EPOCH_OVER: [
+    "halted",
+    "Nothing arrives there until the multisig restores a signer set. Tokens on their way are kept.",
+  ],
   EPOCH_ENDING: ["low", "If no new set comes in time, tokens on their way there wait. None are lost."],
-  LANE_PAUSED: ["halted", "Tokens on their way wait until it is resumed. Everything else that you hold is yours to use."],
+  LANE_PAUSED: [
+    "halted",
+    "Tokens on their way wait until it is resumed. Everything else that you hold is yours to use.",
+  ],
   LANE_LATE: ["late", "Tokens on their way are kept. A message’s page says why it waits, and lets you deliver it."],
   LANE_FILLING: ["low", "A full lane refuses new messages before it takes anything from you."],
-  SUPPLY_UNBALANCED: ["halted", "More of it exists than was issued or locked. Do not accept it until this is explained."],
+  SUPPLY_UNBALANCED: [
+    "halted",
+    "More of it exists than was issued or locked. Do not accept it until this is explained.",
+  ],
   TOKEN_PAUSED: ["notice", "It cannot be moved there. What is sent there fails, and can be reclaimed."],
   LAYER2_FROZEN: ["halted", "It takes no more batches. You can claim on layer 1 what you had in its last final state."],
-  BATCH_FALSE: ["halted", "Anybody can prove it false until it is final. Pay nothing into layer 2 until it is dropped."],
-  MOVES_HALTED: ["halted", "Games and their clocks stand still, so nobody loses by time. Payments and withdrawals go on."],
-  QUEUE_LATE: ["late", "Deposits wait in the vault. If no batch takes them, layer 2 can be frozen and they are refunded."],
+  BATCH_FALSE: [
+    "halted",
+    "Anybody can prove it false until it is final. Pay nothing into layer 2 until it is dropped.",
+  ],
+  MOVES_HALTED: [
+    "halted",
+    "Games and their clocks stand still, so nobody loses by time. Payments and withdrawals go on.",
+  ],
+  QUEUE_LATE: [
+    "late",
+    "Deposits wait in the vault. If no batch takes them, layer 2 can be frozen and they are refunded.",
+  ],
   BATCHES_BEHIND: ["late", "Balances of layer 2 on these pages are older than the chain’s."],
   CERTIFICATE_LATE: ["late", "Validators have not vouched for it. Withdrawals do not depend on that."],
   SEQUENCER_POOR: ["low", "If it cannot post, withdrawals start later. You can force yours on layer 1."],
   SIGNERS_FEW: ["low", "The signer set cannot be renewed with so few. When it ends, tokens on their way wait."],
-  REWARDS_ENDING: ["low", "No more rewards accrue after that unless they are funded again. What you pledged and earned stays yours."],
+  REWARDS_ENDING: [
+    "low",
+    "No more rewards accrue after that unless they are funded again. What you pledged and earned stays yours.",
+  ],
   CALL_SCHEDULED: ["notice", "The delay is your time to leave if you disagree."],
 } as const;
 
@@ -41,7 +62,9 @@ export interface Overview {
   readonly lanes: readonly IndexedLane[];
   readonly supplies: readonly Supply[];
   readonly roles: readonly Roles[];
-  readonly facts: { readonly [Kind in "rollup" | "frozen" | "halt" | "validators" | "rewards"]?: Facts[Kind] | undefined };
+  readonly facts: {
+    readonly [Kind in "rollup" | "frozen" | "halt" | "validators" | "rewards"]?: Facts[Kind] | undefined;
+  };
   /** The first batch that this index has not found true. */
   readonly nextBatch?: IndexedBatch | undefined;
   readonly latestBatch?: IndexedBatch | undefined;
@@ -61,12 +84,15 @@ export function conditionsOf(overview: Overview): Condition[] {
 
 function* ofChains({ now, chains, roles, supplies }: Overview): Found {
   for (const { chainId, name, read, epoch } of chains) {
-    if (read === undefined || now - read.at > LATE.index) yield ["INDEX_BEHIND", `This index cannot read ${name}`, read?.at];
-    else if (now - read.time > LATE.chain) yield ["CHAIN_BEHIND", `No newer final block of ${name} is known`, read.time];
+    if (read === undefined || now - read.at > LATE.index)
+      yield ["INDEX_BEHIND", `This index cannot read ${name}`, read?.at];
+    else if (now - read.time > LATE.chain)
+      yield ["CHAIN_BEHIND", `No newer final block of ${name} is known`, read.time];
     if (read !== undefined && epoch !== undefined) {
       const { validUntil } = epoch;
       if (validUntil < read.time) yield ["EPOCH_OVER", `The signer set of ${name} has ended`, validUntil];
-      else if (validUntil - DAY < read.time) yield ["EPOCH_ENDING", `The signer set of ${name} ends ${dateOf(validUntil)}`, validUntil - DAY];
+      else if (validUntil - DAY < read.time)
+        yield ["EPOCH_ENDING", `The signer set of ${name} ends ${dateOf(validUntil)}`, validUntil - DAY];
     }
     for (const { call, from } of roles.find((each) => each.chainId === chainId)?.scheduled ?? []) {
       yield ["CALL_SCHEDULED", `${call} on ${name} is scheduled for ${dateOf(from)}`];
@@ -76,7 +102,8 @@ function* ofChains({ now, chains, roles, supplies }: Overview): Found {
       if (since !== undefined) yield ["TOKEN_PAUSED", `Its issuer has paused ${symbol} on ${name}`, since];
     }
   }
-  for (const { symbol, verdict } of supplies) if (verdict === "unbalanced") yield ["SUPPLY_UNBALANCED", `The supply of ${symbol} does not balance`];
+  for (const { symbol, verdict } of supplies)
+    if (verdict === "unbalanced") yield ["SUPPLY_UNBALANCED", `The supply of ${symbol} does not balance`];
 }
 
 function* ofLanes({ chains, lanes }: Overview): Found {
@@ -90,7 +117,8 @@ function* ofLanes({ chains, lanes }: Overview): Found {
     } else if (waitingSince !== undefined && (chainOf(source)?.read?.time ?? 0) - waitingSince > LATE.message) {
       yield ["LANE_LATE", `Messages from ${from} to ${to} wait`, waitingSince];
     }
-    if (sent - acknowledged >= NEARLY_FULL) yield ["LANE_FILLING", `The lane from ${from} to ${to} is nearly full`, waitingSince];
+    if (sent - acknowledged >= NEARLY_FULL)
+      yield ["LANE_FILLING", `The lane from ${from} to ${to} is nearly full`, waitingSince];
   }
 }
 
@@ -98,13 +126,16 @@ function* ofLayer2({ facts: { rollup, frozen, halt }, nextBatch, latestBatch }: 
   if (rollup === undefined) return;
   const { time, queuedSince, poorSequencers } = rollup;
   const isLate = ({ posted }: IndexedBatch): boolean => time - posted.time > LATE.batch;
-  if (nextBatch?.status === "false") yield ["BATCH_FALSE", `Batch ${nextBatch.number} of layer 2 claims a false state`, nextBatch.posted.time];
+  if (nextBatch?.status === "false")
+    yield ["BATCH_FALSE", `Batch ${nextBatch.number} of layer 2 claims a false state`, nextBatch.posted.time];
   else if (nextBatch && nextBatch.status !== "dropped" && isLate(nextBatch)) {
     yield ["BATCHES_BEHIND", `This index has not executed batch ${nextBatch.number}`, nextBatch.posted.time];
   }
   if (frozen !== undefined) return yield ["LAYER2_FROZEN", "Layer 2 is frozen", frozen];
-  if (halt !== undefined && halt.from <= time && time < halt.to) yield ["MOVES_HALTED", "Moves on layer 2 are halted", halt.from];
-  if (queuedSince !== undefined && time - queuedSince > LATE.queue) yield ["QUEUE_LATE", "Deposits and forced transactions wait for a batch", queuedSince];
+  if (halt !== undefined && halt.from <= time && time < halt.to)
+    yield ["MOVES_HALTED", "Moves on layer 2 are halted", halt.from];
+  if (queuedSince !== undefined && time - queuedSince > LATE.queue)
+    yield ["QUEUE_LATE", "Deposits and forced transactions wait for a batch", queuedSince];
   if (latestBatch?.status === "posted" && latestBatch.number > 0 && isLate(latestBatch)) {
     yield ["CERTIFICATE_LATE", `Batch ${latestBatch.number} is not certified`, latestBatch.posted.time];
   }

@@ -22,7 +22,8 @@ const REASON_CHARACTERS = 200;
 
 type Waiting = Omit<NonNullable<Diagnosis["waiting"]>, "leg"> & { readonly signed?: SignedHeader };
 
-const proofOf = ({ members, signatures }: SignedHeader) => quorumProof(members, new Map(signatures.map(({ signer, signature }) => [signer, signature])));
+const proofOf = ({ members, signatures }: SignedHeader) =>
+  quorumProof(members, new Map(signatures.map(({ signer, signature }) => [signer, signature])));
 
 /** Finds the first obstacle on a leg. */
 async function obstacleOf(index: Index, leg: Leg, signal: AbortSignal): Promise<Waiting> {
@@ -37,7 +38,8 @@ async function obstacleOf(index: Index, leg: Leg, signal: AbortSignal): Promise<
   ]);
   if (!near || !far || !here || !there) return { reason: "NOT_INDEXED", chainId: to };
   if (far.pausedSince !== undefined) return { reason: "LANE_PAUSED", chainId: to, since: far.pausedSince };
-  if (accepted === undefined || accepted.validUntil < there.time) return { reason: "EPOCH_OVER", chainId: to, since: accepted?.validUntil };
+  if (accepted === undefined || accepted.validUntil < there.time)
+    return { reason: "EPOCH_OVER", chainId: to, since: accepted?.validUntil };
   // A header names the epoch of its source, so the first one that the target accepts may be later than the message.
   const shared = await store.fact("epoch", `${from}:${accepted.epoch}`);
   const block = Math.max(leg.block, shared?.block ?? 0);
@@ -47,7 +49,9 @@ async function obstacleOf(index: Index, leg: Leg, signal: AbortSignal): Promise<
   if (signed === undefined) return { reason: "SIGNATURES_MISSING", chainId: from };
   const epoch = Number(signed.header.epoch);
   if (epoch !== accepted.epoch) return { reason: "EPOCH_BEHIND", chainId: epoch > accepted.epoch ? to : from, signed };
-  return proofOf(signed) ? { reason: "NOT_CARRIED", chainId: to, signed } : { reason: "SIGNATURES_MISSING", chainId: from, signed };
+  return proofOf(signed)
+    ? { reason: "NOT_CARRIED", chainId: to, signed }
+    : { reason: "SIGNATURES_MISSING", chainId: from, signed };
 }
 
 /** Says why a message or its result waits, who signed for it, and whether its recipient would take it. */
@@ -57,25 +61,37 @@ export async function diagnose(index: Index, message: WholeMessage, signal: Abor
   const leg = openLeg(message);
   const cursor = await index.store.fact("cursor", target);
   const isOpen = status === "sent" || status === "failed";
-  const [obstacle, revert] = await Promise.all([leg && obstacleOf(index, leg, signal), cursor && isOpen ? simulate(index, message, signal) : undefined]);
+  const [obstacle, revert] = await Promise.all([
+    leg && obstacleOf(index, leg, signal),
+    cursor && isOpen ? simulate(index, message, signal) : undefined,
+  ]);
   const lastAttempt = (reclaimable ? delivered?.time : undefined) ?? cursor?.time ?? 0;
   return {
-    waiting: leg && obstacle && { leg: leg.leg, reason: obstacle.reason, chainId: obstacle.chainId, since: obstacle.since },
+    waiting: leg &&
+      obstacle && { leg: leg.leg, reason: obstacle.reason, chainId: obstacle.chainId, since: obstacle.since },
     isExpired: isOpen && deadline !== 0 && lastAttempt > deadline,
     revert,
-    signed: (leg?.leg === "message" ? obstacle?.signed : undefined) ?? (cursor && (await signaturesOf(index, message, signal))),
+    signed:
+      (leg?.leg === "message" ? obstacle?.signed : undefined) ??
+      (cursor && (await signaturesOf(index, message, signal))),
   };
 }
 
 /** Calls the recipient as its gateway would; undefined if it accepts, or if no endpoint answers. */
-async function simulate(index: Index, { id, source, target, sender, recipient, payload, gasLimit }: WholeMessage, signal: AbortSignal) {
+async function simulate(
+  index: Index,
+  { id, source, target, sender, recipient, payload, gasLimit }: WholeMessage,
+  signal: AbortSignal,
+) {
   const chain = chainOf(index, target);
   const data = QSC.encodeFunctionData("receiveMessage", [id, interoperableAddress(BigInt(source), sender), payload]);
   // A call pays for its transaction and its data too, at most 40 gas a byte.
   const gas = toQuantity(BigInt(gasLimit + 21_000 + 20 * data.length));
   try {
     const answer = await chain.ask("eth_call", [{ from: chain.gateway, to: recipient, data, gas }, "latest"], signal);
-    return String(answer).startsWith(data.slice(0, 10).padEnd(66, "0")) ? undefined : "it is not a contract that takes messages";
+    return String(answer).startsWith(data.slice(0, 10).padEnd(66, "0"))
+      ? undefined
+      : "it is not a contract that takes messages";
   } catch (error) {
     if (error instanceof ContractRevert) return reasonOf(error.data);
     return /out ?of ?gas/i.test(String(error)) ? "it needs more gas than the message gives it" : undefined;
@@ -86,18 +102,27 @@ function reasonOf(data: string): string {
   try {
     const error = QSC.parseError(data) ?? LOCKBOX.parseError(data);
     if (error === null) return `it reverts with ${data.slice(0, 10)}`;
-    return CONTRACT_ERRORS[error.name]?.[0] ?? `it reverts with ${error.name}(${error.args.join(", ").slice(0, REASON_CHARACTERS)})`;
+    return (
+      CONTRACT_ERRORS[error.name]?.[0] ??
+      `it reverts with ${error.name}(${error.args.join(", ").slice(0, REASON_CHARACTERS)})`
+    );
   } catch {
     return "it reverts without a reason";
   }
 }
 
 /** Builds the transaction that carries a message or its result, after all that wait before it. */
-export async function deliveryCall(index: Index, message: IndexedMessage, payout: string, signal: AbortSignal): Promise<DeliveryCall> {
+export async function deliveryCall(
+  index: Index,
+  message: IndexedMessage,
+  payout: string,
+  signal: AbortSignal,
+): Promise<DeliveryCall> {
   const leg = message.status === "seen" ? undefined : openLeg(message);
   const { reason = "nothing waits", signed } = (leg && (await obstacleOf(index, leg, signal))) ?? {};
   const proof = signed && proofOf(signed);
-  const refusal = (why: string): HttpError => new HttpError(409, "NOT_DELIVERABLE", `nothing can be delivered now: ${why}`);
+  const refusal = (why: string): HttpError =>
+    new HttpError(409, "NOT_DELIVERABLE", `nothing can be delivered now: ${why}`);
   if (reason !== "NOT_CARRIED" || !leg || !signed || !proof) throw refusal(reason);
   const header = headerOf(signed.header);
   const waiting = await backlogOf(index, leg, Number(leg.leg === "message" ? header.toSeq : header.ackSeq));
@@ -108,7 +133,11 @@ export async function deliveryCall(index: Index, message: IndexedMessage, payout
   return { chainId: leg.to, to: chainOf(index, leg.to).gateway, data, ...batch, gas: `${batch.gas}` };
 }
 
-async function backlogOf({ store }: Index, { leg, from, to }: Leg, last: number): Promise<Omit<Backlog, "proven"> | undefined> {
+async function backlogOf(
+  { store }: Index,
+  { leg, from, to }: Leg,
+  last: number,
+): Promise<Omit<Backlog, "proven"> | undefined> {
   const { received = 0, acknowledged = 0 } = (await store.fact("lane", laneId(to, from))) ?? {};
   if (leg === "result") {
     const { records = [] } = (await resultsOf(store, laneId(to, from), acknowledged + 1, last)) ?? {};
@@ -120,5 +149,9 @@ async function backlogOf({ store }: Index, { leg, from, to }: Leg, last: number)
   const text = `select body, payload from index_messages where lane = ? and seq > ? and seq <= ? order by seq limit ${MOST_MESSAGES}`;
   const rows = await store.query<Record<"body" | "payload", string>>(text, [laneId(from, to), received, last]);
   const messages = rows.map(({ body, payload }) => ({ ...(JSON.parse(body) as IndexedMessage), payload }));
-  return { ...found, results: [], messages: messages.map((each) => ({ packed: packMessage(each), block: BigInt(each.sent.block) })) };
+  return {
+    ...found,
+    results: [],
+    messages: messages.map((each) => ({ packed: packMessage(each), block: BigInt(each.sent.block) })),
+  };
 }

@@ -25,7 +25,10 @@ export async function suppliesOf(store: IndexStore): Promise<Supply[]> {
   const [tokens, cursors, lanes, arrivals] = [factsOf("token"), factsOf("cursor"), factsOf("lane"), factsOf("arrival")];
   const unread = [...arrivals].filter(([id, { time }]) => {
     const { source, target, seq } = partsOfId(id);
-    return seq > (lanes.get(laneId(source, target))?.sent ?? 0) && (cursors.get(`${source}`)?.time ?? 0) < time + SKEW_SECONDS;
+    return (
+      seq > (lanes.get(laneId(source, target))?.sent ?? 0) &&
+      (cursors.get(`${source}`)?.time ?? 0) < time + SKEW_SECONDS
+    );
   });
   return familiesOf(tokens).map((ids): Supply => {
     const family = ids.map((id) => tokens.get(id) as Token);
@@ -33,10 +36,27 @@ export async function suppliesOf(store: IndexStore): Promise<Supply[]> {
     const total = (part: "backing" | "supply" | "onTheWay"): bigint => sum(family.map((token) => token[part]));
     const early = sum(unread.flatMap(([, { token, amount }]) => (ids.includes(token) ? [amount] : [])));
     const excess = total("supply") + total("onTheWay") - early - total("backing");
-    const isWhole = family.every(({ links }) => links.every((link) => tokens.has(link))) && (excess === 0n || arrivals.size < MOST_ARRIVALS);
+    const isWhole =
+      family.every(({ links }) => links.every((link) => tokens.has(link))) &&
+      (excess === 0n || arrivals.size < MOST_ARRIVALS);
     return {
-      ...{ symbol, name, decimals, backing: `${total("backing")}`, onTheWay: `${total("onTheWay")}`, early: `${early}`, excess: `${excess}` },
-      contracts: family.map(({ chainId, address, contract, backing, supply, pausedSince }) => ({ chainId, address, isLockbox: contract === "Lockbox", backing, supply, pausedSince })),
+      ...{
+        symbol,
+        name,
+        decimals,
+        backing: `${total("backing")}`,
+        onTheWay: `${total("onTheWay")}`,
+        early: `${early}`,
+        excess: `${excess}`,
+      },
+      contracts: family.map(({ chainId, address, contract, backing, supply, pausedSince }) => ({
+        chainId,
+        address,
+        isLockbox: contract === "Lockbox",
+        backing,
+        supply,
+        pausedSince,
+      })),
       verdict: !isWhole ? "unknown" : excess === 0n ? "balanced" : "unbalanced",
     };
   });

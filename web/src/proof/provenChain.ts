@@ -1,7 +1,7 @@
 import { keccak256 } from "ethers";
 import { proveAccount, type ProvenAccount } from "../../../protocol/accountProof";
 import { hashesTo, type RpcHeader } from "../../../protocol/blockHeader";
-import { isBsc } from "../../../protocol/chains";
+import { isBsc, isLocalChain } from "../../../protocol/chains";
 import type { Anchor } from "../../../protocol/indexApi";
 import { InvalidProof } from "../../../protocol/merkleTrie";
 import { Lie, Unavailable, check, type Prover } from "./proof";
@@ -33,7 +33,11 @@ export async function proveChain(prover: Prover, anchor: Anchor): Promise<Proven
   const headerAt = async (number: number): Promise<RpcHeader> => {
     for (let pauses = 0; pauses < PAUSES; pauses++) {
       const header = await rpc<RpcHeader | null>("eth_getBlockByNumber", quantity(number), false);
-      check(header === null || Number(header.number) === number, "block", `The server gives another block of ${name} for ${number}.`);
+      check(
+        header === null || Number(header.number) === number,
+        "block",
+        `The server gives another block of ${name} for ${number}.`,
+      );
       if (header !== null) return header;
       await prover.pause();
     }
@@ -41,17 +45,31 @@ export async function proveChain(prover: Prover, anchor: Anchor): Promise<Proven
   };
   const hasVotes = isBsc(BigInt(chainId)) || chainId in prover.trust.validators;
   check(votes !== undefined || !hasVotes, "votes", `The server hides the votes of ${name}.`);
-  const header = votes === undefined ? await headerAt(block) : await votedHeader(prover, { ...anchor, votes }, headerAt);
+  check(
+    votes === undefined || hasVotes || isLocalChain(BigInt(chainId)),
+    "votes",
+    `The server invents votes for chain ${chainId}.`,
+  );
+  const header =
+    votes === undefined ? await headerAt(block) : await votedHeader(prover, { ...anchor, votes }, headerAt);
   if (votes === undefined) {
     check(hashesTo(header, String(header.hash)), "block", `Block ${block} of ${name} does not have its own hash.`);
-    prover.report({ kind: "trusted", text: `The chain ${name} has no votes that a browser can check: only the server says that its block ${block} is ${String(header.hash)}.` });
+    prover.report({
+      kind: "trusted",
+      text: `The chain ${name} has no votes that a browser can check: only the server says that its block ${block} is ${String(header.hash)}.`,
+    });
   }
   const account = async (address: string, slots: readonly string[]): Promise<ProvenAccount> => {
     const { accountProof, storageProof } = await rpc<ProofAnswer>("eth_getProof", address, slots, quantity(block));
     try {
-      return proveAccount(String(header.stateRoot), address, slots, { account: accountProof, storage: storageProof.flatMap(({ proof }) => proof) });
+      return proveAccount(String(header.stateRoot), address, slots, {
+        account: accountProof,
+        storage: storageProof.flatMap(({ proof }) => proof),
+      });
     } catch (error) {
-      throw error instanceof InvalidProof ? new Lie("storage", `The storage of ${address} is not that of block ${block} of ${name}.`) : error;
+      throw error instanceof InvalidProof
+        ? new Lie("storage", `The storage of ${address} is not that of block ${block} of ${name}.`)
+        : error;
     }
   };
   return {
@@ -59,7 +77,10 @@ export async function proveChain(prover: Prover, anchor: Anchor): Promise<Proven
     time: Number(header.timestamp),
     storage: async (address, slots) => (await account(address, slots)).values,
     async code(address) {
-      const [{ codeHash }, code] = await Promise.all([account(address, []), rpc<string>("eth_getCode", address, "latest")]);
+      const [{ codeHash }, code] = await Promise.all([
+        account(address, []),
+        rpc<string>("eth_getCode", address, "latest"),
+      ]);
       check(keccak256(code) === codeHash, "storage", `The code of ${address} is not that of ${name}.`);
       return code;
     },
@@ -76,7 +97,13 @@ export async function withChains<Hints>(prover: Prover, path: string, anchorsOf:
   const isFar = ({ chainId, votes }: Anchor): boolean =>
     votes !== undefined && votes.number - (prover.trust.validators[chainId]?.number ?? Infinity) > votes.epochLength;
   if (!anchorsOf(hints).some(isFar)) return { hints, chains: await prove(hints, prover) };
-  await prove(hints, { ...prover, report: (finding) => ["start", "progress"].includes(finding.kind) && prover.report(finding) });
+  await prove(hints, {
+    ...prover,
+    report: (finding) => ["start", "progress"].includes(finding.kind) && prover.report(finding),
+  });
   hints = await prover.ask<Hints>(path);
-  return { hints, chains: await prove(hints, { ...prover, report: (finding) => finding.kind !== "start" && prover.report(finding) }) };
+  return {
+    hints,
+    chains: await prove(hints, { ...prover, report: (finding) => finding.kind !== "start" && prover.report(finding) }),
+  };
 }

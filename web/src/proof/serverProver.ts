@@ -15,7 +15,8 @@ export function serverProver(server: Server, parts: Pick<Prover, "trust" | "repo
         return await ask<Value>(server, `/api${path}`, body);
       } catch (error) {
         const code = error instanceof ServerError ? error.code : "";
-        if (attempt === ATTEMPTS || !["RATE_LIMITED", "BUSY"].includes(code)) throw new Unavailable(sentenceOf(code, body));
+        if (attempt === ATTEMPTS || !["RATE_LIMITED", "BUSY"].includes(code))
+          throw new Unavailable(sentenceOf(code, body));
         await pause();
       }
     }

@@ -16,10 +16,17 @@ export function countSigners(members: readonly string[], digest: string, signatu
  * Follows a gateway's signers from a trusted set to a later epoch, by bisection: a set counts if two thirds of the
  * trusted one signed it; otherwise the one in the middle is tried first.
  */
-export async function followSigners({ ask }: Pick<Prover, "ask">, target: Target, from: SignerSet, goal: number): Promise<SignerSet & { readonly jumps: number }> {
+export async function followSigners(
+  { ask }: Pick<Prover, "ask">,
+  target: Target,
+  from: SignerSet,
+  goal: number,
+): Promise<SignerSet & { readonly jumps: number }> {
   let trusted = { ...from, jumps: 0 };
-  for (let epoch = goal; trusted.epoch < goal; ) {
-    const { validUntil, signers, signatures } = await ask<SignedRotation>(`/chains/${target.chainId}/rotations/${epoch}`);
+  for (let epoch = goal; trusted.epoch < goal;) {
+    const { validUntil, signers, signatures } = await ask<SignedRotation>(
+      `/chains/${target.chainId}/rotations/${epoch}`,
+    );
     const digest = rotationDigest({ epoch: BigInt(epoch), validUntil: BigInt(validUntil), signers }, target);
     if (countSigners(trusted.signers, digest, signatures) >= quorumOf(trusted.signers.length)) {
       trusted = { epoch, signers, jumps: trusted.jumps + 1 };
@@ -27,7 +34,9 @@ export async function followSigners({ ask }: Pick<Prover, "ask">, target: Target
     } else if (epoch > trusted.epoch + 1) {
       epoch = Math.floor((trusted.epoch + epoch) / 2);
     } else {
-      throw new Unavailable(`The server shows too few signatures of the signers of epoch ${trusted.epoch} for those of epoch ${epoch}.`);
+      throw new Unavailable(
+        `The server shows too few signatures of the signers of epoch ${trusted.epoch} for those of epoch ${epoch}.`,
+      );
     }
   }
   return trusted;
