@@ -67,7 +67,13 @@ describe("A holder with an installed wallet", () => {
     wallet.prompts.length = 0;
   });
 
-  after(() => person.leave().finally(() => browser.close()));
+  after(async () => {
+    try {
+      await person.leave();
+    } finally {
+      await browser.close();
+    }
+  });
 
   const signings = (): string[] => wallet.prompts.filter((method) => method === SIGN || method === SEND);
   const during = (wanted: string, happen: () => unknown): void => {

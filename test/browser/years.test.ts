@@ -35,7 +35,13 @@ describe("A newcomer with nothing but a phone's browser", () => {
     page = person.page;
   });
 
-  after(() => person.leave().finally(() => browser.close()));
+  after(async () => {
+    try {
+      await person.leave();
+    } finally {
+      await browser.close();
+    }
+  });
 
   it("gets links to wallets, and no test wallet where a chain is public", async () => {
     await page.route("**/network", async (route) =>
