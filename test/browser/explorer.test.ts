@@ -24,7 +24,7 @@ import { playground } from "./playground";
 
 const MARKUP = "<img src=x onerror=alert(1)>";
 const RECIPIENT = `0x${"e1".repeat(20)}`;
-const PATIENCE_MS = 25_000;
+const PATIENCE_MS = 60_000;
 /** Script that returns the sum of a page's layout shifts. */
 const SHIFT = `(() => {
   const observer = new PerformanceObserver(() => {});

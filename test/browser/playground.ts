@@ -7,6 +7,9 @@ import { temporaryFolder } from "../support/temporaryFolder";
 /** Enough for the batches of a few players; a payout takes this long. */
 const CHALLENGE_SECONDS = 20;
 
+// Each process of the network, and the browser, ends with this one.
+process.setMaxListeners(20);
+
 let started: Promise<Playground> | undefined;
 
 /** Returns the network shared by all browser tests, started as by `npm start`. */

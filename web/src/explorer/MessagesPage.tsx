@@ -80,7 +80,7 @@ function Lane({ lane, chosen }: { readonly lane: IndexedLane; readonly chosen: s
           Waiting: lane.sent - lane.delivered,
           Fee: amountOf(lane.fee, COIN),
           "Last delivery": lastDelivery ? <Ago time={lastDelivery.time} /> : "none",
-          Epoch: epoch && `${epoch.epoch}, ${epoch.signers.length} signers`,
+          Epoch: epoch && `${epoch.epoch} (${epoch.signers.length} signers)`,
         }}
       />
     </div>
