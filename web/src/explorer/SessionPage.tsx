@@ -3,7 +3,7 @@ import { useEffect } from "preact/hooks";
 import { bytesToHex } from "../../../protocol/hex";
 import type { IndexedEvent, Page } from "../../../protocol/indexApi";
 import { withGame } from "../boards/knownGames";
-import { GAME_PAGES } from "../games";
+import { GAME_PAGES, type GamePageInfo } from "../games";
 import { readyNetwork, server } from "../networkState";
 import { Events } from "./Events";
 import { playedGame, type PlayedGame } from "./gameFrames";
@@ -59,23 +59,7 @@ function Frames({ gameId, seats, frames }: PlayedGame) {
   const shares = info && withGame(info.name, ({ board }) => board.result(board.read(state)));
   return (
     <div class="two replay">
-      <div class="board-space">
-        {info === undefined ? (
-          <code>{bytesToHex(state)}</code>
-        ) : (
-          withGame(info.name, ({ Board, board }) => (
-            <Board
-              key={at}
-              game={board.read(state)}
-              seat={undefined}
-              canChoose={false}
-              choose={() => undefined}
-              pending={undefined}
-              secrets={NO_SECRETS}
-            />
-          ))
-        )}
-      </div>
+      <Position info={info} state={state} at={at} />
       <div>
         <h2>{info?.title ?? `Game ${gameId}`}</h2>
         <p>Your browser has computed each position from the moves, by the game’s own code.</p>
@@ -116,6 +100,36 @@ function Frames({ gameId, seats, frames }: PlayedGame) {
           }}
         />
       </div>
+    </div>
+  );
+}
+
+function Position({
+  info,
+  state,
+  at,
+}: {
+  readonly info: GamePageInfo | undefined;
+  readonly state: Uint8Array;
+  readonly at: number;
+}) {
+  return (
+    <div class="board-space">
+      {info === undefined ? (
+        <code>{bytesToHex(state)}</code>
+      ) : (
+        withGame(info.name, ({ Board, board }) => (
+          <Board
+            key={at}
+            game={board.read(state)}
+            seat={undefined}
+            canChoose={false}
+            choose={() => undefined}
+            pending={undefined}
+            secrets={NO_SECRETS}
+          />
+        ))
+      )}
     </div>
   );
 }

@@ -96,25 +96,7 @@ export function AddressPage({ id }: WithId) {
             ),
         }}
       />
-      <List<IndexedPosition>
-        title="Positions"
-        path={`/addresses/${id}/positions`}
-        isOptional
-        columns={{
-          Position: ({ contract, id, isCore, amount = "0" }) =>
-            ({
-              NodeStaking: `${isCore ? "Core" : "Cellular"} node ${id}`,
-              COSStaking: `Pledge ${id} of ${amountOf(amount, COS)}`,
-              Delegation: (
-                <>
-                  Delegation to <Address id={id} />
-                </>
-              ),
-            })[contract],
-          State: ({ isClosed }) => <Badge word={isClosed ? "closed" : "open"} />,
-          "Term ends": ({ end }) => (end ? momentOf(end) : "no term"),
-        }}
-      />
+      <Positions id={id} />
       <Messages filter={`?address=${id}`} isOptional />
       <Events title="History" filter={`address=${id}`} />
     </>
@@ -236,3 +218,27 @@ export const TablePage = ({ id }: WithId) => (
     <Events title="Games at this table" filter={`subject=table:${id}`} />
   </>
 );
+
+function Positions({ id }: WithId) {
+  return (
+    <List<IndexedPosition>
+      title="Positions"
+      path={`/addresses/${id}/positions`}
+      isOptional
+      columns={{
+        Position: ({ contract, id, isCore, amount = "0" }) =>
+          ({
+            NodeStaking: `${isCore ? "Core" : "Cellular"} node ${id}`,
+            COSStaking: `Pledge ${id} of ${amountOf(amount, COS)}`,
+            Delegation: (
+              <>
+                Delegation to <Address id={id} />
+              </>
+            ),
+          })[contract],
+        State: ({ isClosed }) => <Badge word={isClosed ? "closed" : "open"} />,
+        "Term ends": ({ end }) => (end ? momentOf(end) : "no term"),
+      }}
+    />
+  );
+}

@@ -93,13 +93,7 @@ export function replayBatch(prover: Prover, { hash, ...shown }: ShownBatch): Pro
         `Segment ${segment + 1} does not lead to its state: either the batch is false, or the server changed its data.`,
       );
     if (segment !== undefined) return { kind: "false batch", segment };
-    const { root, poster, transactions } = shown.execution ?? {};
-    const found = [batch.number, bytesToHex(batch.state.root), bytesToHex(batch.poster), count];
-    check(
-      [shown.number, root, poster, transactions].join() === found.join(),
-      "batch",
-      "The batch is true, and this page describes it wrongly.",
-    );
+    checkShown(shown, batch, count);
     report({
       kind: "checked",
       text: `Execution: ${count} transactions, with their signatures, lead to each state that the batch claims.`,
@@ -231,4 +225,14 @@ async function rulesOf(
     codes.set(address, await chain.code(address));
   }
   return new BookAnswers(new RuleBook({ getCode: async (address) => codes.get(address.toLowerCase()) as string }));
+}
+
+function checkShown(shown: Omit<ShownBatch, "hash">, batch: Batch, count: number): void {
+  const { root, poster, transactions } = shown.execution ?? {};
+  const found = [batch.number, bytesToHex(batch.state.root), bytesToHex(batch.poster), count];
+  check(
+    [shown.number, root, poster, transactions].join() === found.join(),
+    "batch",
+    "The batch is true, and this page describes it wrongly.",
+  );
 }
