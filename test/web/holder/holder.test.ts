@@ -179,7 +179,7 @@ describe("A holder, by the pages' code", () => {
     scene.script.chain = (_, [call]) => {
       if ((call as { readonly from?: string }).from !== undefined) throw new Error("limit exceeded");
     };
-    await expect(view()).to.be.rejectedWith(RpcError);
+    expect(await view().catch((error: unknown) => error)).to.be.instanceOf(RpcError);
   });
 
   it("sends nothing from a wallet that is locked, has another account, or stays on another chain", async () => {
