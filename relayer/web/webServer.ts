@@ -9,20 +9,28 @@ import type { Log } from "../base/log";
 import type { Clock } from "../base/ports";
 import { RateLimit } from "../base/rateLimit";
 import { WITHOUT_SCHEMAS } from "../base/withoutSchemas";
+import { addAirdropRoute } from "./airdropLists";
 import { addChainProxy } from "./chainProxy";
 import type { WebConfig } from "./webConfig";
 import { Lobby, addLobbyRoutes } from "./lobby";
 import { NetworkFile } from "./networkFile";
 
 /** Page addresses; `web/src/main.tsx` renders them. */
-const PAGES: readonly string[] = ["/", "/play/:game", "/table/:session", "/coins"];
+const PAGES: readonly string[] = ["/", "/play/:game", "/table/:session", "/coins", "/pledge", "/bridge", "/wallet"];
+const EXPLORER_PAGES = [
+  ...["", "/batches", "/tokens", "/validators", "/roles", "/operations", "/search"],
+  ...["messages", "batches", "transactions", "addresses", "leaves", "items", "tables", "sessions"].map(
+    (kind) => `/${kind}/:id`,
+  ),
+].map((page) => `/explorer${page}`);
 /** Same limit as the sequencer's, as hex. */
 const MAX_BODY_BYTES = 300_000;
 /** Time limit for receiving a request. */
 const REQUEST_MS = 10_000;
-/** Requests per second and network address to layer 1, whose endpoint has its own limits. */
-const CHAIN_RATE = { perSecond: 2, burst: 20 } as const;
+/** Seconds of `callsPerSecond` that a visitor may use at once: a page reads much when it opens. */
+const BURST_SECONDS = 20;
 const YEAR_MS = 31_536_000_000;
+const UPSTREAM_CONNECTIONS = 1_024;
 
 const HEADERS = {
   "content-security-policy": [
@@ -83,15 +91,21 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
   });
   const show = (reply: FastifyReply, file: string): FastifyReply =>
     reply.sendFile(file, pages, { immutable: false, maxAge: 0 });
-  for (const page of PAGES) app.get(page, async (_request, reply) => show(reply, "index.html"));
+  for (const page of [...PAGES, ...EXPLORER_PAGES]) app.get(page, async (_request, reply) => show(reply, "index.html"));
   app.get("/icon.svg", async (_request, reply) => show(reply, "icon.svg"));
 
   app.get("/health", async () => ({ alive: true }));
   app.get("/network", async (_request, reply) => reply.header("cache-control", "no-store").send(network.current()));
   addLobbyRoutes(app, new Lobby(clock, (leave, address) => submit(sequencer, leave, address, log)));
-  addChainProxy(app, endpoint, { rate: new RateLimit(CHAIN_RATE.perSecond, CHAIN_RATE.burst, clock), log });
+  const chains = { rate: new RateLimit(config.callsPerSecond, BURST_SECONDS * config.callsPerSecond, clock), log };
+  addChainProxy(app, "/rpc", endpoint, chains);
+  for (const [chainId, url] of Object.entries(config.otherChains)) addChainProxy(app, `/rpc/${chainId}`, url, chains);
+  addAirdropRoute(app, config.airdrops);
   await passOn(app, "/rollup", sequencer);
   if (sponsor !== undefined) await passOn(app, "/sponsor", sponsor);
+  if (config.index !== undefined) {
+    for (const prefix of ["/api", "/openapi.json"]) await passOn(app, prefix, config.index);
+  }
   return app;
 }
 
@@ -109,6 +123,8 @@ async function submit(sequencer: string, transaction: string, address: string, l
 async function passOn(app: FastifyInstance, prefix: string, upstream: string): Promise<void> {
   await app.register(httpProxy, {
     upstream,
+    // Each of the index's streams keeps a connection.
+    undici: { connections: UPSTREAM_CONNECTIONS },
     // Buffer the body: slow senders would occupy all upstream connections.
     proxyPayloads: false,
     prefix,

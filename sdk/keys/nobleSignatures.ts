@@ -16,14 +16,17 @@ export const nobleSignatures: Signatures = {
       },
     };
   },
-  recover(digest: string, signature: string): string | undefined {
-    const split = splitSignature(signature);
-    if (split === undefined) return undefined;
-    try {
-      const parsed = secp256k1.Signature.fromBytes(split.rs, "compact").addRecoveryBit(split.parity);
-      return addressOfKey(parsed.recoverPublicKey(hexToBytes(digest)).toBytes(false));
-    } catch {
-      return undefined;
-    }
-  },
+  recover: recoverByNoble,
 };
+
+/** Recovers a lowercase address; undefined for a signature that the contracts refuse. */
+export function recoverByNoble(digest: string, signature: string): string | undefined {
+  const split = splitSignature(signature);
+  if (split === undefined) return undefined;
+  try {
+    const parsed = secp256k1.Signature.fromBytes(split.rs, "compact").addRecoveryBit(split.parity);
+    return addressOfKey(parsed.recoverPublicKey(hexToBytes(digest)).toBytes(false));
+  } catch {
+    return undefined;
+  }
+}

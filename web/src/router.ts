@@ -2,9 +2,12 @@ import { signal } from "@preact/signals";
 
 /** The current path. */
 export const path = signal(location.pathname);
+/** The current query, with its question mark. */
+export const query = signal(location.search);
 
 function follow(): void {
   path.value = location.pathname;
+  query.value = location.search;
   scrollTo(0, 0);
   document.querySelector("main")?.focus({ preventScroll: true });
 }
@@ -22,7 +25,8 @@ export function followLinks(): void {
     const link = event.target instanceof Element ? event.target.closest("a") : null;
     const isPlain = event.button === 0 && !event.metaKey && !event.ctrlKey && !event.shiftKey && !event.altKey;
     if (link === null || link.origin !== location.origin || link.target !== "" || !isPlain) return;
+    if (link.hasAttribute("download")) return;
     event.preventDefault();
-    go(link.pathname);
+    go(link.pathname + link.search);
   });
 }
