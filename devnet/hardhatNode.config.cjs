@@ -2,6 +2,8 @@
 /* eslint-disable @typescript-eslint/no-require-imports */
 const { pbkdf2Sync } = require("node:crypto");
 const { HDKey } = require("@scure/bip32");
+const { TASK_NODE_SERVER_CREATED } = require("hardhat/builtin-tasks/task-names");
+const { subtask } = require("hardhat/config");
 
 const COINS = 10n ** 22n;
 const ACCOUNTS = 20;
@@ -15,6 +17,11 @@ function usualAccounts() {
     balance: `${COINS}`,
   }));
 }
+
+// Clients close idle connections. If the node did so too, it would now and then close one that a request is just using.
+subtask(TASK_NODE_SERVER_CREATED, async ({ server }) => {
+  server._httpServer.keepAliveTimeout = 0;
+});
 
 /** A bare `hardhat node`: no plugins and no sources, so that it starts fast; the chain comes from the environment. */
 module.exports = {

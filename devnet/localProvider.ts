@@ -24,7 +24,7 @@ export class LocalProvider extends JsonRpcProvider {
 
   override async send(method: string, params: unknown[] | Record<string, unknown>): Promise<unknown> {
     const result: unknown = await super.send(method, params).catch(async (error: NodeJS.ErrnoException) => {
-      // A node closes idle connections, which this process does not notice while it computes.
+      // A node may close idle connections, which this process does not notice while it computes.
       if (!CLOSED.includes(error.code) || !READS.test(method)) throw error;
       await delay(NOTICE_MS);
       return super.send(method, params);

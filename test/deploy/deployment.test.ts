@@ -559,8 +559,8 @@ describe("deployment", () => {
   });
 
   it("refuses an endpoint of another chain", async () => {
-    const error = await rejection(deploy(await optionsFor(await homeParameters({ chainId: 97n }))));
-    expect(error.message).to.contain("chain 31337, not 97");
+    const error = await rejection(deploy(await optionsFor(await homeParameters({ chainId: 31_338n }))));
+    expect(error.message).to.contain("chain 31337, not 31338");
   });
 
   it("refuses to hand over before the contracts exist", async () => {

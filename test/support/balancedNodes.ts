@@ -43,7 +43,7 @@ export async function startBalancedNodes(node: LocalNode, blocks: number): Promi
     const isAhead = method === "eth_getTransactionReceipt" && Number(found?.blockNumber) > head;
     return isAhead ? null : found;
   };
-  const server = createServer((request, response) => {
+  const server = createServer({ keepAliveTimeout: 0 }, (request, response) => {
     void (async () => {
       const chunks: Buffer[] = [];
       for await (const chunk of request) chunks.push(chunk as Buffer);

@@ -59,7 +59,7 @@ export async function startExplorerStub({ apiKey, chainId, answer }: ExplorerBeh
     }
   };
 
-  const server = createServer((request, response) => {
+  const server = createServer({ keepAliveTimeout: 0 }, (request, response) => {
     void bodyOf(request).then((body) => {
       const { searchParams } = new URL(request.url ?? "", "http://127.0.0.1");
       const call = { ...Object.fromEntries(searchParams), ...Object.fromEntries(new URLSearchParams(body)) };

@@ -19,7 +19,7 @@ export interface InProcessEndpoint {
 
 /** @param change What it answers instead of what the chain says and does; what it throws is answered as an error. */
 export async function startInProcessEndpoint(change: Change = (_, result) => result): Promise<InProcessEndpoint> {
-  const server = createServer((request, response) => void answer(request, response, change));
+  const server = createServer({ keepAliveTimeout: 0 }, (request, response) => void answer(request, response, change));
   server.listen(0, "127.0.0.1");
   await once(server, "listening");
   return {

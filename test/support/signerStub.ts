@@ -57,7 +57,7 @@ export async function startSignerStub(
     const raw = await wallet.signTransaction({ ...numbers, type, gasLimit: gas ?? "0x0", ...change });
     return { result: dialect === "clef" ? { raw, tx: {} } : raw };
   };
-  const server = createServer((request, response) => {
+  const server = createServer({ keepAliveTimeout: 0 }, (request, response) => {
     void bodyOf(request)
       .then(async (body) => {
         const asked = JSON.parse(body) as Asked;

@@ -1,3 +1,4 @@
+import { setMaxListeners } from "node:events";
 import { mkdirSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
@@ -122,6 +123,8 @@ async function run(options: ChaosOptions, signal: AbortSignal): Promise<boolean>
     const admitting = forger.admit(disturbing);
     const quiet = new AbortController();
     const busy = AbortSignal.any([traffic, quiet.signal]);
+    // Every player waits on it.
+    setMaxListeners(0, busy);
     const talking = Promise.all([messenger.run(busy), gamers.run(busy), burners.run(busy)]);
     const telling = tell({ network, messenger, journal, disturber, forger }, traffic);
     await disturber.run(schedule, minutes * MINUTE_MS, signal);

@@ -163,7 +163,13 @@ async function compare(api: SequencerApi, leaves: readonly (Leaf | undefined)[])
   for (const [index, leaf] of leaves.entries()) {
     const told = await api.leaf(index);
     if (told?.kind !== leaf?.kind) different.push(index);
-    else if (leaf !== undefined && leaf.kind !== "Session") {
+    else if (told?.kind === "FinishedSession" && leaf?.kind === "FinishedSession") {
+      // The API tells only these fields.
+      const [found, own] = [told, leaf].map(({ opening, game, balances, state }) =>
+        [opening, game, ...balances, hexlify(state)].join(),
+      );
+      if (found !== own) different.push(index);
+    } else if (leaf !== undefined && leaf.kind !== "Session") {
       const found = told as unknown as Readonly<Record<string, unknown>>;
       const same = Object.entries(leaf).every(([name, value]) =>
         value instanceof Uint8Array ? found[name] === hexlify(value) : found[name] === value,
