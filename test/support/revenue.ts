@@ -105,6 +105,8 @@ export async function deploySplitterOverPools(): Promise<PoolsFixture> {
       genesisOperators: [],
     },
   ]);
+  // The deployer binds and slashes nodes.
+  await nodes.setRegistry((await ethers.getSigners())[0]!);
   const pledges = await deploy<COSStaking>("COSStaking", [
     authority,
     await cos.getAddress(),

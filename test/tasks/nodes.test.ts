@@ -68,7 +68,7 @@ describe("the tasks of nodes", () => {
     const pledge = (args: Readonly<Record<string, string>>): Promise<unknown> =>
       run(file, "node:pledge", { from: "9", ...args });
     expect(await refusal(pledge({ kind: "big" }))).to.equal("--kind big: not one of cellular, core");
-    expect(await refusal(pledge({ kind: "core" }))).to.contain("once every cellular place has been taken");
+    expect(await refusal(pledge({ kind: "core" }))).to.contain("they open once that many cellular nodes were pledged");
     const rewardsUntil = `${BigInt(await time.latest()) + 1_001n * DAY}`;
     expect(await refusal(pledge({ kind: "cellular", rewardsUntil }))).to.contain("the rewards are funded until then");
   });
