@@ -19,7 +19,7 @@ export const LIVE_GAMES: GameParameters = {
   developerBps: 7_000n,
   stakersBps: 2_000n,
   treasuryBps: 1_000n,
-  // What the usual markets take. PARAMETERS can change it.
+  // The usual fee of markets. PARAMETERS can change it.
   marketFeeBps: 250n,
   // Whoever wants one there registers it.
   samples: [],
