@@ -11,6 +11,7 @@ const RELAYER_LAYERS = {
   watchtower: ["base", "chain", "store", "role"],
   rollup: ["base", "chain", "store", "role"],
   sequencer: ["base", "chain", "store", "role", "rollup"],
+  layer2: ["base", "chain", "store", "role", "rollup", "sequencer"],
   index: ["base", "chain", "store", "cassini", "rollup", "sequencer"],
   web: ["base"],
 };

@@ -9,7 +9,7 @@ export interface ProcessPlace {
   readonly name: string;
   readonly url: string;
   readonly directory: string;
-  /** Module loaded before the program; it finds the process's folder in PROCESS_DIRECTORY. */
+  /** Module loaded before the program, in each thread; it finds the process's folder in PROCESS_DIRECTORY. */
   readonly preload?: string | undefined;
 }
 
@@ -82,11 +82,11 @@ async function run(
   died: () => void,
 ): Promise<Running> {
   const logPath = join(directory, "relayer.log");
-  const imported = ["tsx", ...(preload === undefined ? [] : [preload])].flatMap((module) => ["--import", module]);
-  const child = spawn(process.execPath, [...imported, "relayer/cli.ts", ...args], {
+  // Threads load what this variable names, too. Setting it also hides that the parent runs inside Hardhat.
+  const NODE_OPTIONS = preload === undefined ? "" : `--require tsx/cjs --require ${JSON.stringify(preload)}`;
+  const child = spawn(process.execPath, ["--import", "tsx", "relayer/cli.ts", ...args], {
     cwd: REPOSITORY,
-    // Hides from the child that its parent runs inside Hardhat.
-    env: { ...process.env, NODE_OPTIONS: "", PROCESS_DIRECTORY: directory },
+    env: { ...process.env, NODE_OPTIONS, PROCESS_DIRECTORY: directory },
     stdio: ["ignore", "pipe", "pipe"],
   });
   const log = createWriteStream(logPath, { flags: "a" });

@@ -1,29 +1,19 @@
 import { mkdtempSync, rmSync } from "node:fs";
-import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import fastify from "fastify";
-import { HDNodeWallet, JsonRpcProvider, Mnemonic, TypedDataEncoder, getBytes } from "ethers";
+import { setTimeout as delay } from "node:timers/promises";
+import { JsonRpcProvider, TypedDataEncoder, getBytes } from "ethers";
+import { stringify } from "yaml";
 import { TransactionDigests, encodeTransaction } from "../../protocol/ledger/transactions";
-import { EndpointQuorum } from "../../relayer/chain/endpointQuorum";
-import { NonceSender } from "../../relayer/chain/sender";
-import { useFastKeccak } from "../../relayer/base/fastKeccak";
-import { Ledger } from "../../protocol/ledger/ledger";
-import { KzgThreads } from "../../relayer/rollup/kzgThreads";
-import { SignatureWorkers } from "../../relayer/rollup/signatureWorkers";
 import { createLedgerCrypto } from "../../relayer/rollup/ledgerCrypto";
-import { firstBatch } from "../../relayer/rollup/rollupCalls";
-import { RollupReaders } from "../../relayer/rollup/rollupReaders";
-import { assembleSequencer } from "../../relayer/sequencer/runSequencer";
-import type { SequencerEvent } from "../../relayer/sequencer/sequencerEvents";
-import { Store } from "../../relayer/store/store";
-import { systemClock } from "../../relayer/base/systemClock";
 import { startBscNode } from "../../devnet/bscNode";
+import { freePort } from "../../devnet/nodes";
+import { startRelayerProcess, type RelayerProcess } from "../../devnet/relayerProcess";
+import { accountOf } from "../../test/support/localAccounts";
 import { player } from "../../test/support/ledger";
-import { Layer2, PARAMS, deployRollupFrom } from "../../test/support/rollup/rollup";
+import { Layer2, PARAMS, deployRollupFrom, type RollupFixture } from "../../test/support/rollup/rollup";
 import { nativeSigner } from "./transfers";
 
-const PHRASE = "test test test test test test test test test test test junk";
 const PLAYERS = 32;
 /** Enough for several of the blocks that take blobs. */
 const EACH = 2_560;
@@ -32,128 +22,86 @@ const BLOCK_SECONDS = 0.45;
 /** Concurrent connections, each with its own players. */
 const CLIENTS = 8;
 const IN_REQUEST = 128;
-const GWEI = 10n ** 9n;
-const CHAIN_ID = 31_337n;
+const CHAIN_ID = 31_337;
+const POLL_MS = 50;
+/** Longest wait for a batch. */
+const PATIENCE_MS = 120_000;
+
+type Mode = "calldata" | "blobs";
 
 /**
  * Measures transfers per second from the first HTTP request to the last batch mined: submitted, executed, logged,
- * acknowledged and posted, with clients and sequencer in one process. The chain has BSC's pace and rules: blobs come
- * into every fifth block only.
+ * acknowledged and posted by a relayer's process, which also re-executes its batches. Clients and chain run on the same
+ * machine. The chain has BSC's pace and rules: blobs come into every fifth block only.
  */
 export async function endToEnd(): Promise<Record<string, number>> {
-  // As in a relayer's process.
-  await useFastKeccak();
   return { endToEndTps: await transfersPerSecond("calldata"), endToEndBlobTps: await transfersPerSecond("blobs") };
 }
 
-async function transfersPerSecond(mode: "calldata" | "blobs"): Promise<number> {
-  const chain = await startBscNode({ blockTime: BLOCK_SECONDS, chainId: Number(CHAIN_ID) });
-  const { endpoint } = chain;
-  const folder = mkdtempSync(join(tmpdir(), "end-to-end-"));
-  const provider = new JsonRpcProvider(endpoint.url, Number(CHAIN_ID), {
-    staticNetwork: true,
-    pollingInterval: 50,
-    batchMaxCount: 1,
-    cacheTimeout: -1,
-  });
-  const store = await Store.open({ sqlite: join(folder, "store.sqlite") });
-  const end = new AbortController();
+async function transfersPerSecond(mode: Mode): Promise<number> {
+  const chain = await startBscNode({ blockTime: BLOCK_SECONDS, chainId: CHAIN_ID });
+  const directory = mkdtempSync(join(tmpdir(), "end-to-end-"));
+  const options = { staticNetwork: true, pollingInterval: POLL_MS, batchMaxCount: 1, cacheTimeout: -1 };
+  const provider = new JsonRpcProvider(chain.endpoint.url, CHAIN_ID, options);
+  let sequencer: RelayerProcess | undefined;
   try {
-    const seed = HDNodeWallet.fromMnemonic(Mnemonic.fromPhrase(PHRASE), "m/44'/60'/0'/0");
-    const wallets = Array.from({ length: 5 }, (_, i) => seed.deriveChild(i).connect(provider));
+    const wallets = Array.from({ length: 5 }, (_, i) => accountOf(i).connect(provider));
     const fixture = await deployRollupFrom(wallets, PARAMS);
     const layer2 = new Layer2(fixture);
     for (let i = 0; i < PLAYERS; i++) await layer2.deposit(i, 10n ** 12n);
-
     const requests = await signedRequests(getBytes(TypedDataEncoder.hashDomain(fixture.domain)));
-    const access = { chainId: CHAIN_ID, endpoints: [endpoint.url] };
-    const reader = new EndpointQuorum({ ...access, quorum: 1, finality: "latest" });
-    const signer = wallets[1] as HDNodeWallet;
-    const fees = { maxGasPrice: 100n * GWEI, maxBlobGasPrice: 100n * GWEI };
-    const sender = new NonceSender({
-      ...access,
-      signer,
-      store: store.transactions,
-      clock: systemClock,
-      fees,
-      pollMs: 20,
-    });
-    const recovery = SignatureWorkers.start(2);
-    const failures: SequencerEvent[] = [];
-    const sequencer = await assembleSequencer(
-      {
-        chainId: CHAIN_ID,
-        rollup: (await fixture.rollup.getAddress()).toLowerCase(),
-        pollMs: 20,
-        config: { ...CONFIG, directory: join(folder, "log"), mode },
-        ...{ reader, sender, store, blobProver: new KzgThreads(1), recovery },
-        clock: systemClock,
-        emit: (event) => void (event.kind === "failed" && failures.push(event)),
-        runner: await emptyRunner(layer2, { reader, store }),
-      },
-      end.signal,
-    );
-    const app = fastify();
-    sequencer.serve(app);
-    await app.listen({ host: "127.0.0.1", port: 0 });
-    const working = sequencer.work(end.signal);
-    working.catch((error: unknown) => failures.push({ kind: "failed", part: "work", error, retryInMs: 0 }));
-    try {
-      const url = `http://127.0.0.1:${(app.server.address() as AddressInfo).port}/rollup/transactions`;
-      const inTime = async (holds: () => boolean): Promise<void> => {
-        while (!holds()) {
-          if (failures.length > 0) throw new Error("the sequencer failed", { cause: failures[0] });
-          await systemClock.sleep(5, end.signal);
-        }
-      };
-      await inTime(() => sequencer.sequencer.state?.leaf(2 * PLAYERS) !== undefined);
-      await inTime(() => sequencer.sequencer.progress.posted > 0n);
-      await inTime(() => sequencer.sequencer.unposted === 0 && sequencer.sequencer.state?.engine.open === undefined);
-      const began = performance.now();
-      const last = Math.max(...(await Promise.all(requests.map((own) => submitAll(url, own)))));
-      await inTime(() => sequencer.sequencer.progress.posted >= BigInt(last));
-      const seconds = (performance.now() - began) / 1_000;
-      return Math.round((PLAYERS * EACH) / seconds);
-    } finally {
-      end.abort();
-      await working.catch(() => undefined);
-      await app.close();
-      await recovery.close();
-    }
+    const port = await freePort();
+    const url = `http://127.0.0.1:${port}`;
+    const yaml = await configOf(fixture, chain.endpoint.url, port, mode);
+    sequencer = await startRelayerProcess(yaml, { name: "sequencer", url, directory });
+    await untilStatus(url, ({ pending, posted }) => pending.nextLeaf > 2 * PLAYERS && +pending.batch === +posted + 1);
+    await untilStatus(url, ({ pending, posted }) => pending.time === undefined && +pending.batch === +posted + 1);
+
+    const began = performance.now();
+    const last = Math.max(...(await Promise.all(requests.map((own) => submitAll(`${url}/rollup/transactions`, own)))));
+    await untilStatus(url, ({ posted }) => Number(posted) >= last);
+    return Math.round((PLAYERS * EACH) / ((performance.now() - began) / 1_000));
   } finally {
-    end.abort();
+    await sequencer?.stop();
     provider.destroy();
-    await store.close();
     await chain.stop();
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(directory, { recursive: true, force: true });
   }
 }
 
-const CONFIG = {
-  staking: undefined,
-  batch: { transactions: 8_192, bytes: undefined, blobs: 6, entries: 512, ageMs: 300 },
-  mempool: { transactions: 20_000, bytes: 8_388_608 },
-  quotas: { free: 100_000, perStakedCos: 0, most: 100_000, burstSeconds: 10, sponsored: new Map<bigint, number>() },
-  perAddress: 1_000_000,
-  threads: 2,
-  kzgThreads: 1,
-  receipts: 100_000,
-  mostUnposted: 1_000,
-  checkpointBytes: 256_000_000,
-  takeOver: false,
-} as const;
-
-/** Returns a runner for an empty chain, which has nothing to re-execute. */
-async function emptyRunner(layer2: Layer2, sources: { readonly reader: EndpointQuorum; readonly store: Store }) {
-  const crypto = await createLedgerCrypto();
-  const { beginning, rollup } = layer2.fixture;
-  const readers = new RollupReaders({
-    ...{ ...sources, crypto, peers: () => [], startBlock: beginning.blockNumber },
-    rollup: { chainId: CHAIN_ID, rollup: (await rollup.getAddress()).toLowerCase() },
+/** A sequencer's configuration, without quotas that would limit these clients. */
+async function configOf(fixture: RollupFixture, endpoint: string, port: number, mode: Mode): Promise<string> {
+  const [gateway, address] = await Promise.all([fixture.gateway.getAddress(), fixture.rollup.getAddress()]);
+  const prices = { maxGasPriceGwei: 100, maxBlobGasPriceGwei: 100 };
+  const chain = { chainId: CHAIN_ID, endpoints: [endpoint], finality: "latest", gateway, pollMs: POLL_MS, ...prices };
+  const sequencer = {
+    ...{ directory: "log", mode, perAddress: 1_000_000 },
+    batch: { transactions: 8_192, blobs: 6, ageMs: 300 },
+    quotas: { free: 100_000, most: 100_000, burstSeconds: 10 },
+  };
+  return stringify({
+    ...{ operator: "sequencer", roles: { sequencer: true }, send: true },
+    chains: [{ name: "here", ...chain }],
+    rollup: { chain: "here", address, startBlock: Number(fixture.beginning.blockNumber), sequencer },
+    sender: { privateKey: accountOf(1).privateKey },
+    store: { sqlite: "relayer.sqlite" },
+    api: { host: "127.0.0.1", port },
   });
-  const ledger = new Ledger(crypto);
-  const at = { hash: "", batch: firstBatch({ number: beginning.blockNumber, timestamp: beginning.time }) };
-  return { node: { isCurrent: true, replica: { at, ledger, batches: [] } }, batches: undefined, readers } as never;
+}
+
+/** The part of `GET /rollup` that is used here. */
+interface Status {
+  readonly pending: { readonly batch: string; readonly nextLeaf: number; readonly time?: string };
+  readonly posted: string;
+}
+
+async function untilStatus(url: string, holds: (status: Status) => boolean): Promise<void> {
+  for (const end = performance.now() + PATIENCE_MS; performance.now() < end; await delay(POLL_MS)) {
+    const answer = await fetch(`${url}/rollup`);
+    const status = (await answer.json()) as Status;
+    if (answer.ok && holds(status)) return;
+  }
+  throw new Error("the sequencer does not post its batches");
 }
 
 /** Returns the request bodies per client: transfers of its players in the order of their nonces. */

@@ -10,7 +10,7 @@ import { SignersAhead } from "../../relayer/rollup/signersAhead";
 import { SignatureWorkers } from "../../relayer/rollup/signatureWorkers";
 import { MOVES_IN_SEGMENT, makeMoves } from "./moves";
 import { peerErc20 } from "./peer";
-import { IN_SEGMENT, contextOf, makeLoad, openAccounts, type Load } from "./transfers";
+import { IN_SEGMENT, contextOf, makeAccounts, makeLoad, openAccounts, type Load } from "./transfers";
 
 /**
  * Measures transfers per second of the ledger's engine: it recovers signatures, executes transactions, and computes a
@@ -31,7 +31,14 @@ const AHEAD = 4;
 /** Sessions that make all moves of a run. */
 const SESSIONS = Math.ceil((WINDOWS * WINDOW) / 9);
 
-const MEASURES = { engineTps, engineTpsWorkers, movesPerSecond, rebuildTps, memoryBytesPerAccount } as const;
+const MEASURES = {
+  recoveriesPerSecond,
+  engineTps,
+  engineTpsWorkers,
+  movesPerSecond,
+  rebuildTps,
+  memoryBytesPerAccount,
+} as const;
 type Measure = keyof typeof MEASURES;
 
 /** Executes a segment of transfers and commits it; all have to be valid. */
@@ -64,6 +71,20 @@ async function rates(bodies: readonly Uint8Array[], work: Work, inSegment = IN_S
   });
   const transactions = inWindow * inSegment;
   return ends.slice(1, -1).map((end, i) => Math.round(transactions / (Number(end - (ends[i] as bigint)) / 1e9)));
+}
+
+/** Measures libsecp256k1 and nothing else: no thread executes more signed transactions than this. */
+export async function recoveriesPerSecond(): Promise<readonly number[]> {
+  const { crypto, secrets, sign } = await makeAccounts(0, 1);
+  const digests = Array.from({ length: IN_SEGMENT }, (_, i) => crypto.keccak256(Uint8Array.of(i)));
+  const signatures = digests.map((digest) => sign(secrets[0] as Uint8Array, digest));
+  const segments = Array.from({ length: (WINDOWS * WINDOW) / IN_SEGMENT }, () => new Uint8Array());
+  return rates(segments, async (all, executed) => {
+    for (let count = 0; count < all.length; count++) {
+      for (const [i, digest] of digests.entries()) crypto.recover(digest, signatures[i] as Uint8Array);
+      executed();
+    }
+  });
 }
 
 /** Measures execution with a single thread. */

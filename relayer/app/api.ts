@@ -1,9 +1,8 @@
-import fastify, { type FastifyInstance } from "fastify";
-import { answerErrors, answerHttpError, notFound } from "../base/httpError";
+import type { FastifyInstance } from "fastify";
+import { createHttpApi } from "../base/httpApi";
 import type { Log } from "../base/log";
 import type { Metrics } from "../base/metrics";
 import type { ReadinessReport } from "../base/readiness";
-import { WITHOUT_SCHEMAS } from "../base/withoutSchemas";
 
 export interface ApiDeps {
   readonly metrics: Metrics;
@@ -17,19 +16,7 @@ export interface ApiDeps {
 
 /** Builds the HTTP API: the routes of the roles, plus health and metrics for the operator. Does not listen yet. */
 export function buildApi({ metrics, readiness, log, proxies = [], routes = [] }: ApiDeps): FastifyInstance {
-  const api = fastify({
-    logger: false,
-    bodyLimit: 1_024,
-    forceCloseConnections: true,
-    trustProxy: [...proxies],
-    schemaController: WITHOUT_SCHEMAS,
-  });
-
-  api.setNotFoundHandler((request, reply) =>
-    answerHttpError(reply, notFound("NOT_FOUND", `nothing is served at ${request.method} ${request.url}`)),
-  );
-  answerErrors(api, log);
-
+  const api = createHttpApi(proxies, log);
   for (const add of routes) add(api);
 
   api.get("/health", async () => ({ alive: true }));

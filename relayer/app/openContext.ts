@@ -9,6 +9,7 @@ import { PeerList } from "../role/peerList";
 import { systemClock } from "../base/systemClock";
 import { requireUsable } from "../base/unusableFile";
 import { EndpointQuorum } from "../chain/endpointQuorum";
+import { endpointObserver } from "../chain/observeEndpoints";
 import type { Context, Reader } from "../role/role";
 import { Store } from "../store/store";
 import { lockStore } from "../store/storeLock";
@@ -90,13 +91,6 @@ function readerOf(chain: ChainConfig, store: Store, log: Log, metrics: Metrics):
     },
     logRange: chain.logRange,
     timeoutMs: chain.requestTimeoutMs,
-    observe: (event) => {
-      const fields = { chain: chain.name, ...event };
-      if (event.kind === "endpoint_recovered") return log.info(fields, "endpoint recovered");
-      metrics.endpointErrors.inc({ chain: `${chain.chainId}`, code: event.kind });
-      if (event.kind === "endpoint_disagreed") return log.error(fields, "endpoint disagrees with the others");
-      if (event.kind === "endpoint_paused" && event.pauses === 1) return log.warn(fields, "endpoint does not answer");
-      return log.debug(fields, "endpoint request failed");
-    },
+    observe: endpointObserver(chain, { log, metrics }),
   });
 }

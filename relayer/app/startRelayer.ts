@@ -47,25 +47,20 @@ export async function startRelayer(config: RelayerConfig, log: Log, prompt: KeyO
   }
 }
 
-/** Starts the roles, each after those that it builds on. */
+/** Starts the roles. */
 async function startRoles(context: Context, closables: Closable[]): Promise<readonly Role[]> {
   const roles: Role[] = [];
-  const add = <Started extends Role>(role: Started): Started => {
+  const add = (role: Role): void => {
     roles.push(role);
     const { name, close } = role;
     if (close !== undefined) closables.unshift({ name, close });
-    return role;
   };
   add(startCassini(context));
   add(startWatchtower(context));
   const { rollup } = context.config;
   if (rollup === undefined) return roles;
-  // Loaded for layer 2 only: they are a quarter of the program.
-  const { startRollup } = await import("../rollup/startRollup");
-  const { startSequencer } = await import("../sequencer/startSequencer");
-  const follower = add(await startRollup(context, rollup));
-  const sequencer = await startSequencer(context, rollup, follower);
-  if (sequencer !== undefined) add(sequencer);
+  const { startLayer2 } = await import("../layer2/startLayer2");
+  add(await startLayer2(context, rollup));
   return roles;
 }
 

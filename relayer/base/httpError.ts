@@ -1,6 +1,5 @@
 import type { FastifyInstance, FastifyReply } from "fastify";
 import type { z } from "zod";
-import type { Log } from "./log";
 
 /** An error answer of the HTTP API. */
 export class HttpError extends Error {
@@ -31,11 +30,16 @@ export function answerHttpError(reply: FastifyReply, { status, code, message }: 
   return reply.status(status).send({ error: code, message });
 }
 
+/** The part of a log that takes failed requests. */
+export interface ErrorLog {
+  error(fields: { readonly error: unknown }, message: string): void;
+}
+
 /**
  * Answers errors of routes: an HttpError as it is, a malformed request with 400, anything else with 500 and a log
  * entry.
  */
-export function answerErrors(app: FastifyInstance, log: Pick<Log, "error">): void {
+export function answerErrors(app: FastifyInstance, log: ErrorLog): void {
   app.setErrorHandler((error, _request, reply) => {
     if (error instanceof HttpError) return answerHttpError(reply, error);
     const status = (error as { readonly statusCode?: number }).statusCode;

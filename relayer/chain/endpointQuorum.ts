@@ -26,8 +26,7 @@ import type {
 } from "../base/ports";
 import { AgreedBlocks, type Finality } from "./agreedBlocks";
 import { Agreement, endpointsFailed } from "./agreement";
-import { blobsOf } from "./transactionBlobs";
-import { emittingBody, wholeBody } from "./blockBody";
+import { BlockData } from "./blockData";
 import type { VerifiedHeader } from "./verifyHeader";
 import { EndpointPool, countOperators, type Endpoint, type EndpointPoolOptions } from "./endpointPool";
 import { notFinalYet, type FinalBlocks } from "./finalBlocks";
@@ -35,7 +34,7 @@ import { LogReader, type LogQuery } from "./logReader";
 import { median } from "./median";
 import { ProvenCalls } from "./provenCalls";
 import { bytes, quantity, toQuantity } from "./quantity";
-import { RpcError, type Ask } from "./rpc";
+import { RpcError } from "./rpc";
 import { StateProofs } from "./stateProofs";
 import { VotedBlocks, type VotesOptions } from "./votedBlocks";
 
@@ -71,6 +70,7 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
   private readonly proofs: StateProofs;
   private readonly calls: ProvenCalls | undefined;
   private readonly logReader: LogReader;
+  private readonly data: BlockData;
   /** Number of the newest known final block. */
   private reached = -1n;
   /** Calls to single endpoints so far. */
@@ -85,6 +85,7 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
       throw new RelayerError("CONFIG_INVALID", `a quorum of ${quorum} of ${operators} operators of endpoints`);
     }
     this.agreement = new Agreement(chainId, this.pool, quorum);
+    this.data = new BlockData(chainId, this.pool);
     this.finality = finality;
     this.agreed = new AgreedBlocks(this.agreement, finality, cachedBlocks);
     this.final = votes === undefined ? this.agreed : new VotedBlocks(this.agreement, votes, cachedBlocks);
@@ -206,65 +207,21 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
     }
   }
 
-  async fromBody<Value>(
+  fromBody<Value>(
     number: bigint,
     accept: (body: BlockBody) => Value | undefined,
     signal: AbortSignal,
     emitted?: LogFilter,
   ): Promise<Value> {
-    if (emitted !== undefined) {
-      const read = (ask: Ask): Promise<BlockBody> => emittingBody(ask, number, emitted);
-      // Fails if no endpoint has these logs: then the whole block is read.
-      const found = await this.fromEndpoints(number, read, accept, signal).catch(() => undefined);
-      if (found !== undefined) return found;
-    }
-    return this.fromEndpoints(number, (ask) => wholeBody(ask, number), accept, signal);
+    return this.data.fromBody(number, accept, signal, emitted);
   }
 
-  private async fromEndpoints<Value>(
-    number: bigint,
-    read: (ask: Ask) => Promise<BlockBody>,
-    accept: (body: BlockBody) => Value | undefined,
-    signal: AbortSignal,
-  ): Promise<Value> {
-    try {
-      return await this.pool.first(async (endpoint, abort) => {
-        const body = await read((method, params) => endpoint.ask(method, params, abort));
-        const found = body.number === number ? accept(body) : undefined;
-        if (found !== undefined) return found;
-        throw new RelayerError("DATA_UNAVAILABLE", `block ${number} does not contain the expected data`, {
-          retriable: true,
-          context: { number },
-        });
-      }, signal);
-    } catch (error) {
-      throw endpointsFailed(error, this.chainId, "ENDPOINT_UNAVAILABLE", `no body of block ${number}`, [
-        "DATA_UNAVAILABLE",
-      ]);
-    }
-  }
-
-  async fromBlobs<Value>(
+  fromBlobs<Value>(
     transaction: string,
     accept: (blobs: readonly ServedBlob[]) => Promise<Value | undefined>,
     signal: AbortSignal,
   ): Promise<Value> {
-    try {
-      return await this.pool.first(
-        async (endpoint, abort) => {
-          const blobs = await blobsOf((method, params) => endpoint.ask(method, params, abort), transaction);
-          const found = blobs && (await accept(blobs));
-          if (found !== undefined) return found;
-          const reason = blobs === undefined ? "are not there any more" : "do not match their hashes";
-          throw new RelayerError("DATA_UNAVAILABLE", `the blobs of ${transaction} ${reason}`, { retriable: true });
-        },
-        signal,
-        0,
-        true,
-      );
-    } catch (error) {
-      throw endpointsFailed(error, this.chainId, "DATA_UNAVAILABLE", `no blobs of ${transaction}`);
-    }
+    return this.data.fromBlobs(transaction, accept, signal);
   }
 
   /** Answer of a quorum of endpoints about the state at the end of `block`. */

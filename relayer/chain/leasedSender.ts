@@ -41,6 +41,8 @@ export interface LeasedSenderOptions {
 
 /** The time during which this process holds the lease. */
 interface Term {
+  /** Counts the terms of this process. */
+  readonly number: number;
   readonly sender: TransactionSender;
   readonly signal: AbortSignal;
   /** True once the transactions that the previous holder left open are finished. */
@@ -56,11 +58,18 @@ export class LeasedSender implements TransactionSender, GasMarket {
   private term: Term | undefined;
   private until: AbortSignal | undefined;
   private said = "";
+  private terms = 0;
 
   constructor(private readonly options: LeasedSenderOptions) {}
 
   get address(): string {
     return this.options.account.sender;
+  }
+
+  /** The present term, once it has finished what the previous holder left open; undefined if there is none. */
+  get sending(): Pick<Term, "number" | "signal"> | undefined {
+    const { term } = this;
+    return term?.isReady === true && !term.signal.aborted ? term : undefined;
   }
 
   prices(signal: AbortSignal): Promise<GasPrices> {
@@ -123,7 +132,8 @@ export class LeasedSender implements TransactionSender, GasMarket {
     const end = AbortSignal.any([signal, lost.signal]);
     // Every pending send adds a listener.
     setMaxListeners(0, end);
-    const term: Term = { sender: makeSender(leases.transactions(lease)), signal: end, isReady: false };
+    const sender = makeSender(leases.transactions(lease));
+    const term: Term = { number: ++this.terms, sender, signal: end, isReady: false };
     this.term = term;
     observe({ kind: "sending", term: lease.term });
     const recovering = this.finishEarlier(term);

@@ -3,12 +3,20 @@ import type { RelayerConfig } from "../base/config";
 /** Endpoints of other operators, from the configuration and the registry. */
 export class PeerList {
   private registered: readonly string[] = [];
+  private listener: ((endpoints: readonly string[]) => void) | undefined;
 
   constructor(private readonly config: Pick<RelayerConfig, "api" | "peers">) {}
 
   /** Replaces the registered endpoints. */
   announce(endpoints: readonly string[]): void {
     this.registered = endpoints;
+    this.listener?.(endpoints);
+  }
+
+  /** Calls `listener` with the registered endpoints, now and at each change. It replaces an earlier listener. */
+  watch(listener: (endpoints: readonly string[]) => void): void {
+    this.listener = listener;
+    listener(this.registered);
   }
 
   /** Returns a function that lists the present peers. It makes one for each endpoint, and for those of `more`. */

@@ -2,7 +2,7 @@ import { getAddress } from "ethers";
 import { certificateDigest, type RollupTarget } from "../../protocol/certificate";
 import { recoverSigner } from "../../protocol/header";
 import type { SignedCertificate } from "../base/ports";
-import type { Store } from "../store/store";
+import type { RollupStore } from "./rollupStore";
 import type { Certifier } from "./certifier";
 import type { CertifierEpochs } from "./certifierEpochs";
 import type { EmitRollup } from "./rollupEvents";
@@ -26,7 +26,7 @@ export class CertificateCollector {
       readonly node: Pick<RollupNode, "at" | "replica">;
       readonly certifier: Pick<Certifier, "pending">;
       readonly epochs: Pick<CertifierEpochs, "of">;
-      readonly store: Pick<Store, "rollup">;
+      readonly store: Pick<RollupStore, "rollup">;
       readonly emit: EmitRollup;
     },
   ) {}

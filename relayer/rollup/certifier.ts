@@ -1,10 +1,10 @@
 import { concat, keccak256 } from "ethers";
-import type { RollupTarget } from "../../protocol/certificate";
+import type { Certificate, RollupTarget } from "../../protocol/certificate";
 import { quorumProof } from "../../protocol/quorum";
 import { whileSending } from "../chain/whileSending";
 import { RelayerError } from "../base/errors";
-import type { CertificateSigner, ChainReader, Clock, TransactionSender } from "../base/ports";
-import type { Store } from "../store/store";
+import type { ChainReader, Clock, TransactionSender } from "../base/ports";
+import type { RollupStore } from "./rollupStore";
 import type { CertifierEpochs, CertifierSet } from "./certifierEpochs";
 import type { EmitRollup } from "./rollupEvents";
 import type { RollupNode } from "./rollupNode";
@@ -21,6 +21,13 @@ const STAGGER_MS = 5_000;
 const MOST_PENDING = NODE_PAGE;
 /** Newest batches that are checked for a certificate per step. */
 const CHECKED_AT_ONCE = 4;
+
+/** The operator's key behind the store's guard against equivocation. */
+export interface CertifierKey {
+  readonly address: string;
+  /** Signs and stores a certificate; rejects with SIGNING_CONFLICT if another batch of its number was signed. */
+  sign(certificate: Certificate): Promise<unknown>;
+}
 
 /**
  * Signs re-executed batches and sends a quorum's signatures to the contract. A certificate covers all earlier batches,
@@ -40,11 +47,11 @@ export class Certifier {
       readonly epochs: Pick<CertifierEpochs, "current">;
       readonly view: Pick<RollupView, "isCertified">;
       /** Absent if this process does not sign. */
-      readonly signer?: CertificateSigner;
+      readonly signer?: CertifierKey;
       /** Absent if this process does not send. */
       readonly sender?: TransactionSender;
       readonly reader: Pick<ChainReader, "estimateGas">;
-      readonly store: Pick<Store, "rollup" | "transactions">;
+      readonly store: RollupStore;
       readonly clock: Pick<Clock, "monotonic">;
       readonly emit: EmitRollup;
       readonly staggerMs?: number;
@@ -87,7 +94,7 @@ export class Certifier {
     { epoch, signers }: CertifierSet,
     signal: AbortSignal,
   ): Promise<void> {
-    const { signer, store, emit } = this.deps;
+    const { signer, emit } = this.deps;
     if (signer === undefined || !signers.includes(signer.address)) return;
     for (const { batch, hash } of pending) {
       signal.throwIfAborted();
@@ -95,7 +102,7 @@ export class Certifier {
       if (this.signed.has(key)) continue;
       const certificate = { batchHash: hash, number: batch.number, epoch };
       try {
-        await store.rollup.sign(this.rollup, certificate, signer);
+        await signer.sign(certificate);
         emit({ kind: "certificate_signed", ...certificate });
       } catch (error) {
         if (!(error instanceof RelayerError) || error.code !== "SIGNING_CONFLICT") throw error;

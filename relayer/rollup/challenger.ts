@@ -3,7 +3,7 @@ import type { RollupTarget } from "../../protocol/certificate";
 import type { LedgerCrypto } from "../../protocol/ledger/crypto";
 import { orAborted } from "../base/abort";
 import type { ChainReader, TransactionSender } from "../base/ports";
-import type { Store } from "../store/store";
+import type { RollupStore } from "./rollupStore";
 import type { BlobProver } from "./blobProver";
 import type { EmitRollup } from "./rollupEvents";
 import { commitmentOf, fraudProofCall } from "./fraudProof";
@@ -32,7 +32,7 @@ export class Challenger {
       readonly reader: Pick<ChainReader, "estimateGas">;
       readonly view: Pick<RollupView, "reward" | "entry">;
       readonly sender: TransactionSender;
-      readonly store: Pick<Store, "rollup" | "transactions">;
+      readonly store: RollupStore;
       readonly crypto: LedgerCrypto;
       readonly blobProver: Pick<BlobProver, "open">;
       readonly constants: Pick<RollupConstants, "challengeSeconds" | "openSeconds">;

@@ -19,13 +19,13 @@ export interface NodeRoutesDeps {
   /** Absent if no snapshots are written. */
   readonly snapshots?: Pick<SnapshotFiles, "newest">;
   /** Undefined if this process does not follow the rollup, or has not polled it yet. */
-  readonly progress?: () => RollupProgress | undefined;
+  readonly progress?: () => Promise<RollupProgress | undefined>;
 }
 
 /** Public routes of a rollup node: progress, certificates, queue entries and a snapshot. Peers verify all of it. */
 export function nodeRoutes(app: FastifyInstance, { rollup, store, snapshots, progress }: NodeRoutesDeps): void {
   app.get("/rollup/progress", async () => {
-    const found = progress?.();
+    const found = await progress?.();
     if (found === undefined) throw notFound("NOT_FOLLOWED", "the rollup is not re-executed here, or not yet");
     return toJson(found);
   });

@@ -2,7 +2,7 @@ import { getBytes } from "ethers";
 import type { RollupTarget } from "../../protocol/certificate";
 import { RelayerError, isRetriable } from "../base/errors";
 import type { BlockBody, BodyReader, ChainReader, VerifiedBlock } from "../base/ports";
-import type { Store } from "../store/store";
+import type { RollupStore } from "./rollupStore";
 import { entriesWithin } from "./queuedEntries";
 import { ROLLUP } from "../../protocol/abi/rollup";
 import { type QueuedEntry } from "./rollupCalls";
@@ -47,7 +47,7 @@ export class QueueReader {
     private readonly deps: {
       readonly reader: Pick<ChainReader, "logs" | "timestampOf"> & BodyReader;
       readonly view: Pick<RollupView, "entry">;
-      readonly store: Pick<Store, "rollup">;
+      readonly store: Pick<RollupStore, "rollup">;
       readonly peers: () => readonly EntryPeer[];
       /** Any block before the first entry that is still needed. */
       readonly startBlock: bigint;

@@ -3,7 +3,7 @@ import type { RollupTarget } from "../../protocol/certificate";
 import type { LedgerCrypto } from "../../protocol/ledger/crypto";
 import { TransactionDigests } from "../../protocol/ledger/transactions";
 import type { BodyReader, ChainReader, StateReader } from "../base/ports";
-import type { Store } from "../store/store";
+import type { RollupStore } from "./rollupStore";
 import { QueueReader, type EntryPeer } from "./queueReader";
 import { RollupView, type RollupConstants } from "./rollupView";
 import { BookAnswers, type RulesAnswers } from "../../sdk/rules/rulesAnswers";
@@ -30,7 +30,7 @@ export class RollupReaders {
     /** Block of the rollup's deployment. */
     readonly startBlock: bigint;
     readonly reader: ChainReader & StateReader & BodyReader;
-    readonly store: Pick<Store, "rollup">;
+    readonly store: Pick<RollupStore, "rollup">;
     readonly crypto: LedgerCrypto;
     readonly peers: () => readonly EntryPeer[];
   }) {

@@ -11,18 +11,17 @@ import { RelayerError, type RelayerErrorCode } from "../base/errors";
 import type {
   BlobReader,
   BodyReader,
-  CertificateSigner,
   ChainReader,
   Clock,
   StateReader,
   TransactionSender,
   VerifiedBlock,
 } from "../base/ports";
-import type { Store } from "../store/store";
+import type { RollupStore } from "./rollupStore";
 import { BatchReader } from "./batchReader";
 import type { BlobProver } from "./blobProver";
 import { CertificateCollector } from "./certificateCollector";
-import { Certifier } from "./certifier";
+import { Certifier, type CertifierKey } from "./certifier";
 import { CertifierEpochs } from "./certifierEpochs";
 import { Challenger } from "./challenger";
 import type { EmitRollup, RollupPart } from "./rollupEvents";
@@ -59,7 +58,7 @@ export interface RollupDeps {
   readonly startBlock: bigint;
   readonly pollMs: number;
   readonly reader: ChainReader & StateReader & BodyReader & BlobReader;
-  readonly store: Store;
+  readonly store: RollupStore;
   readonly crypto: LedgerCrypto;
   readonly blobProver: BlobProver;
   /** Recovers signers in threads; absent: in this one. */
@@ -75,7 +74,7 @@ export interface RollupDeps {
   /** Keeps the state over a restart; default: in memory, with the final state where `snapshots` or `provesFinal` need it. */
   readonly storage?: ReplicaStorage;
   readonly provesFinal?: boolean;
-  readonly certifier?: { readonly signer: CertificateSigner; readonly sender?: TransactionSender };
+  readonly certifier?: { readonly signer: CertifierKey; readonly sender?: TransactionSender };
   readonly challenger?: { readonly sender: TransactionSender; readonly payout: string; readonly freezes: boolean };
 }
 

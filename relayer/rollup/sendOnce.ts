@@ -4,7 +4,7 @@ import { gasLimitFor } from "../chain/gasLimit";
 import type { TransactionRow } from "../chain/transactionStore";
 import { ContractRevert } from "../base/errors";
 import type { ChainReader, TransactionOutcome, TransactionSender } from "../base/ports";
-import type { Store } from "../store/store";
+import type { RollupStore } from "./rollupStore";
 import { ROLLUP } from "../../protocol/abi/rollup";
 
 /**
@@ -17,7 +17,7 @@ export interface SendDeps {
   readonly rollup: RollupTarget;
   readonly reader: Pick<ChainReader, "estimateGas">;
   readonly sender: TransactionSender;
-  readonly store: Pick<Store, "transactions">;
+  readonly store: Pick<RollupStore, "transactions">;
 }
 
 /**

@@ -2,6 +2,7 @@ import { createReadStream } from "node:fs";
 import { mkdir, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import type { RollupTarget } from "../../protocol/certificate";
+import type { RollupConfig } from "../base/config";
 import type { EmitRollup } from "./rollupEvents";
 import type { RollupNode } from "./rollupNode";
 import type { QueueReader } from "./queueReader";
@@ -55,6 +56,11 @@ export class SnapshotFiles {
     }
     this.written = final.batch.time;
   }
+}
+
+/** Returns the snapshots that a configuration names; undefined if it has none. */
+export function snapshotFilesOf({ snapshots, snapshotHours }: RollupConfig): SnapshotFiles | undefined {
+  return snapshots === undefined ? undefined : new SnapshotFiles(snapshots, BigInt(snapshotHours) * 3_600n);
 }
 
 async function* bytesOf(path: string): AsyncGenerator<Uint8Array> {

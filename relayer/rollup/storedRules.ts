@@ -8,7 +8,7 @@ import { EvmRules, createRulesEvm } from "../../sdk/rules/evmRules";
 import { requirePure, type CodeSource } from "../../sdk/rules/ruleBook";
 import type { Rules } from "../../sdk/rules/rules";
 import { LruCache } from "../base/lruCache";
-import type { Store } from "../store/store";
+import type { RollupStore } from "./rollupStore";
 import type { RulesSource } from "../../sdk/rules/rulesAnswers";
 import { Turns } from "../base/turns";
 import type { Ledger } from "../../protocol/ledger/ledger";
@@ -29,7 +29,7 @@ export class StoredRules implements RulesSource {
 
   constructor(
     private readonly rollup: RollupTarget,
-    private readonly store: Pick<Store, "rollup">,
+    private readonly store: Pick<RollupStore, "rollup">,
     private readonly chain: CodeSource,
   ) {}
 

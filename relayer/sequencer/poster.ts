@@ -8,7 +8,7 @@ import { whileSending } from "../chain/whileSending";
 import type { DataRoute } from "../base/config";
 import { ContractRevert, RelayerError } from "../base/errors";
 import type { ChainReader, GasMarket, GasPrices, SidecarBlob, TransactionSender } from "../base/ports";
-import type { Store } from "../store/store";
+import type { RollupStore } from "../rollup/rollupStore";
 import { ROLLUP } from "../../protocol/abi/rollup";
 import type { SealedBatch } from "./engine";
 import { fitsIn } from "./batchLimits";
@@ -37,7 +37,7 @@ export interface PosterDeps {
   readonly route: DataRoute;
   readonly reader: Pick<ChainReader, "estimateGas">;
   readonly sender: TransactionSender & GasMarket;
-  readonly store: Pick<Store, "transactions">;
+  readonly store: Pick<RollupStore, "transactions">;
   readonly sidecars: Sidecars;
 }
 

@@ -2,7 +2,7 @@ import type { FastifyInstance } from "fastify";
 import { insist, repeat } from "../base/loop";
 import type { BodyReader, ChainReader, Clock, GasMarket, StateReader, TransactionSender } from "../base/ports";
 import type { SequencerConfig } from "../base/config";
-import type { Store } from "../store/store";
+import type { RollupStore } from "../rollup/rollupStore";
 import { RelayerError } from "../base/errors";
 import { addRollupRoutes } from "./api/rollupRoutes";
 import { SubmissionRate } from "./api/submissionRate";
@@ -32,7 +32,7 @@ export interface SequencerRunDeps {
   readonly sender: TransactionSender & GasMarket;
   readonly blobProver: BlobProver;
   readonly recovery: SignatureRecovery;
-  readonly store: Store;
+  readonly store: Pick<RollupStore, "transactions">;
   /** Node that re-executes the same rollup in this process. */
   readonly runner: Pick<RollupRunner, "node" | "batches" | "readers">;
   readonly clock: Clock;

@@ -6,7 +6,7 @@ import type { Store } from "./store";
  * for example because another operator was faster, needs another attempt.
  */
 export async function submitAttempt(
-  store: Pick<Store, "transactions">,
+  store: { readonly transactions: Pick<Store["transactions"], "find"> },
   sender: TransactionSender,
   request: Parameters<TransactionSender["submit"]>[0] & { readonly chainId: bigint },
   signal: AbortSignal,

@@ -1,14 +1,18 @@
 import { expect } from "chai";
 import { id } from "ethers";
+import { once } from "node:events";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { MessageChannel } from "node:worker_threads";
 import { LeasedSender, type LeaseEvent } from "../../../relayer/chain/leasedSender";
 import type { SenderLease, SenderLeases } from "../../../relayer/chain/senderLease";
 import type { TransactionStore } from "../../../relayer/chain/transactionStore";
 import { whileSending } from "../../../relayer/chain/whileSending";
 import { RelayerError } from "../../../relayer/base/errors";
 import type { TransactionCall, TransactionSender } from "../../../relayer/base/ports";
+import { ThreadLink } from "../../../relayer/base/threadLink";
+import { RemoteSender, senderCalls, type SenderCalls } from "../../../relayer/layer2/remoteSender";
 import { Store } from "../../../relayer/store/store";
 import { realClock, until } from "../../support/operators";
 import { testSigner } from "../../support/storeSamples";
@@ -188,6 +192,40 @@ describe("LeasedSender", () => {
     expect(first.sent).to.deep.equal([]);
     await first.sender.submit(CALL, first.signal);
     expect(first.sent).to.deep.equal(["a"]);
+  });
+
+  it("ends the steps of another thread with their term, and sends nothing of them in a later one", async () => {
+    const first = start("first");
+    await first.sends();
+    const { port1, port2 } = new MessageChannel();
+    const calls = senderCalls(first.sender);
+    // The other thread is busy: it learns of the term's end only when it is told.
+    let tell = (): void => undefined;
+    const told = new Promise<void>((resolve) => (tell = resolve));
+    const termEnded: SenderCalls["termEnded"] = (term, signal) => calls.termEnded(term, signal).then(() => told);
+    const main = new ThreadLink(port1, { ...calls, termEnded });
+    const remote = new RemoteSender(ACCOUNT.sender, new ThreadLink<SenderCalls>(port2, {}));
+    try {
+      const term = (await remote.recover(first.signal)) as AbortSignal;
+      const overruling = start("second", "deliverer", true);
+      await overruling.sends();
+      await until(
+        () => first.kinds().includes("replaced"),
+        () => "it keeps the lease",
+      );
+      await overruling.stop();
+      await first.sends();
+      expect(await codeOf(remote.submit(CALL, term))).to.equal("SENDING_ELSEWHERE");
+      tell();
+      await once(term, "abort");
+      expect(first.sent).to.deep.equal([]);
+      await whileSending(remote, (signal) => remote.submit(CALL, signal), first.signal);
+      expect(first.sent).to.deep.equal(["a"]);
+    } finally {
+      tell();
+      await main.end("done");
+      port1.close();
+    }
   });
 
   it("looks for what it left open once its store was away", async () => {

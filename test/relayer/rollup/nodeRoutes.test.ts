@@ -51,7 +51,7 @@ describe("what a rollup's node tells others", () => {
         (server) =>
           nodeRoutes(server, {
             ...{ rollup: ROLLUP, store, snapshots: new SnapshotFiles(directory, 3_600n) },
-            progress: () => progress,
+            progress: async () => progress,
           }),
       ],
     });

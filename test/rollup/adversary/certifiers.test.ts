@@ -5,7 +5,7 @@ import { quorumOf } from "../../../protocol/quorum";
 import { RelayerError } from "../../../relayer/base/errors";
 import { KeySigner } from "../../../relayer/app/keystore";
 import { CertificateCollector, type CertificatePeer } from "../../../relayer/rollup/certificateCollector";
-import { Certifier } from "../../../relayer/rollup/certifier";
+import { Certifier, type CertifierKey } from "../../../relayer/rollup/certifier";
 import { CertifierEpochs } from "../../../relayer/rollup/certifierEpochs";
 import type { RollupEvent } from "../../../relayer/rollup/rollupEvents";
 import { RollupView } from "../../../relayer/rollup/rollupView";
@@ -38,8 +38,9 @@ describe("certifiers of a rollup", () => {
 
     const signers = wallets.slice(0, quorumOf(wallets.length)).map(({ privateKey }) => new KeySigner(privateKey));
     const stores = await Promise.all(signers.map(() => Store.open({ sqlite: ":memory:" })));
-    for (const [i, signer] of signers.entries()) {
+    for (const [i, key] of signers.entries()) {
       const store = stores[i] as Store;
+      const signer: CertifierKey = { address: key.address, sign: (made) => store.rollup.sign(target, made, key) };
       await new Certifier(target, { node, epochs, view, signer, reader, store, clock, emit }).step(rig.signal);
     }
     const sending = new Certifier(target, {

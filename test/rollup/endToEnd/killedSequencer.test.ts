@@ -1,9 +1,12 @@
 import { expect } from "chai";
 import { hexlify } from "ethers";
+import { existsSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { until } from "../../support/operators";
 import { generator } from "../../support/random";
 import { Layer1Process, NEVER_MS, PATIENCE_MS, leafOf, type Observer, type SequencerProcess } from "./support";
+import { FAULT } from "./threadFaults";
 import { player } from "../../support/ledger";
 
 const FUNDS = 1_000_000_000n;
@@ -125,6 +128,50 @@ describe("a sequencer process that is killed, or started twice", function () {
     const posters = await layer1.posters();
     expect(new Set(posters)).to.deep.equal(new Set([keys.sequencer.address]));
     expect(BigInt(posters.length)).to.equal(await head());
+    expect(sequencer.said()).not.to.include("FOREIGN_BATCH");
+  });
+
+  it("answers operators and peers while its layer 2 thread is blocked, and loses nothing when that crashes", async () => {
+    const nodes = await layer1.observer();
+    const payments = new Payments();
+    const preload = require.resolve("./threadFaults");
+    const sequencer = await layer1.sequencer({ name: "threads", key: layer1.keys.sequencer, ageMs: AGE_MS, preload });
+    const fileOf = (name: string): string => join(sequencer.directory, name);
+    const get = (path: string): Promise<Response> => fetch(`${sequencer.url}${path}`);
+    const payWhile = async (happens: () => Promise<void>): Promise<void> => {
+      await layer1.taking(sequencer);
+      const [ending, before] = [new AbortController(), payments.total];
+      const sending = payments.send(sequencer, SENDERS, ending.signal);
+      await Promise.race([until(() => payments.total > before + 10n, sequencer.said, PATIENCE_MS), sending]);
+      await happens().finally(() => ending.abort());
+      await sending;
+    };
+
+    await payWhile(async () => {
+      writeFileSync(fileOf(FAULT.block), "");
+      await until(() => existsSync(fileOf(FAULT.blocked)), sequencer.said, PATIENCE_MS);
+      for (const path of ["/health", "/metrics", "/rollup/certificates?after=0", "/rollup/entries?from=0&limit=1"]) {
+        expect((await get(path)).status, path).to.equal(200);
+      }
+      await until(async () => (await (await get("/ready")).text()).includes("layer 2:"), sequencer.said, PATIENCE_MS);
+      writeFileSync(fileOf(FAULT.crash), "");
+      rmSync(fileOf(FAULT.block));
+    });
+    const crashes = (): number =>
+      sequencer
+        .said()
+        .split("\n")
+        .filter((line) => line.includes("by a test")).length;
+    await until(() => crashes() === 1, sequencer.said, PATIENCE_MS);
+    await payWhile(async () => {
+      writeFileSync(fileOf(FAULT.crash), "");
+      await until(() => crashes() === 2, sequencer.said, PATIENCE_MS);
+    });
+    await payWhile(async () => undefined);
+
+    await payments.arePosted(nodes, SENDERS);
+    expect(sequencer.isRunning()).to.equal(true);
+    expect(await (await get("/metrics")).text()).to.match(/relayer_refusals_total\{part="layer 2 thread".*\} 2\n/);
     expect(sequencer.said()).not.to.include("FOREIGN_BATCH");
   });
 

@@ -43,6 +43,8 @@ export interface SequencerChoice {
   readonly mode?: DataRoute;
   /** Endpoint of layer 1, if not the node itself. */
   readonly endpoint?: string;
+  /** Module that each of its threads loads first. */
+  readonly preload?: string;
 }
 
 export interface SequencerProcess extends RelayerProcess {
@@ -134,7 +136,7 @@ export class Layer1Process {
       api: { host: "127.0.0.1", port },
     });
     const log = join(directory, "relayer.log");
-    const process = await startRelayerProcess(yaml, { name, url, directory });
+    const process = await startRelayerProcess(yaml, { name, url, directory, preload: choice.preload });
     const api = new SequencerApi(url, fetch);
     const venue = { chainId: BigInt(CHAIN_ID), rollup: await this.fixture.rollup.getAddress() };
     const sequencer: SequencerProcess = {

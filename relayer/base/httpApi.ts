@@ -1,0 +1,23 @@
+import fastify, { type FastifyInstance } from "fastify";
+import { answerErrors, answerHttpError, notFound, type ErrorLog } from "./httpError";
+import { WITHOUT_SCHEMAS } from "./withoutSchemas";
+
+/**
+ * Creates a relayer's HTTP server, without routes.
+ * @param proxies Trusted reverse proxies.
+ * @param log Gets the errors that are answered with 500.
+ */
+export function createHttpApi(proxies: readonly string[], log: ErrorLog): FastifyInstance {
+  const api = fastify({
+    logger: false,
+    bodyLimit: 1_024,
+    forceCloseConnections: true,
+    trustProxy: [...proxies],
+    schemaController: WITHOUT_SCHEMAS,
+  });
+  api.setNotFoundHandler((request, reply) =>
+    answerHttpError(reply, notFound("NOT_FOUND", `nothing is served at ${request.method} ${request.url}`)),
+  );
+  answerErrors(api, log);
+  return api;
+}

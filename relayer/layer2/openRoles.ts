@@ -1,0 +1,67 @@
+import { createRequire } from "node:module";
+import { systemClock as clock } from "../base/systemClock";
+import type { PeerList } from "../role/peerList";
+import { KzgThreads } from "../rollup/kzgThreads";
+import { createLedgerCrypto } from "../rollup/ledgerCrypto";
+import { NodePeer } from "../rollup/nodePeer";
+import { ReplicaFile } from "../rollup/replicaFile";
+import { RollupRunner } from "../rollup/runRollup";
+import { SignatureWorkers } from "../rollup/signatureWorkers";
+import { snapshotFilesOf } from "../rollup/snapshotFiles";
+import type { ServedSequencer } from "./serveSequencer";
+import type { Layer2Settings } from "./threadCalls";
+import type { ThreadPorts } from "./threadPorts";
+
+/** Layer 2's roles, with their state open. */
+export interface OpenRoles {
+  readonly runner: RollupRunner;
+  readonly sequencer: ServedSequencer | undefined;
+  /** Works until `stop` aborts, then closes everything. An error that needs the operator ends all roles. */
+  run(stop: AbortController): Promise<void>;
+}
+
+/** Opens the follower's state, and assembles certifier, challenger and sequencer as the settings enable them. */
+export async function openRoles(settings: Layer2Settings, ports: ThreadPorts, peers: PeerList): Promise<OpenRoles> {
+  const { roles, rollup: config, chain } = settings;
+  const { chainId, address, directory, startBlock, pollMs, payout, freeze: freezes } = config;
+  const { reader, store, signer, sender } = ports;
+  const rollup = { chainId, rollup: address };
+  const crypto = await createLedgerCrypto();
+  const snapshots = snapshotFilesOf(config);
+  const storage = new ReplicaFile({
+    ...{ directory, rollup, clock, crypto, cacheBytes: config.cacheMegabytes * 1_000_000 },
+    // Exits are proven by a sequencer, and snapshots are of final states.
+    provesFinal: roles.sequencer || snapshots !== undefined,
+  });
+  const blobProver = new KzgThreads(config.sequencer?.kzgThreads ?? 1);
+  const recovery = SignatureWorkers.start(config.sequencer?.threads ?? 1);
+  const runner = new RollupRunner({
+    ...{ rollup, gateway: chain.gateway, startBlock, pollMs, clock, crypto },
+    ...{ reader, store, storage, blobProver, recovery, emit: ports.emitRollup },
+    peers: peers.madeBy((endpoint) => new NodePeer(endpoint), config.peers),
+    ...(snapshots && { snapshots }),
+    ...(roles.certifier && signer && { certifier: { signer, ...(sender && { sender }) } }),
+    ...(roles.challenger && sender && { challenger: { sender, payout: payout ?? sender.address, freezes } }),
+  });
+  let sequencer: ServedSequencer | undefined;
+  if (config.sequencer !== undefined && sender !== undefined) {
+    // Loaded for a sequencer only, with its HTTP server.
+    const { serveSequencer } = createRequire(__filename)("./serveSequencer") as typeof import("./serveSequencer");
+    const own = { ...rollup, pollMs: chain.pollMs, config: config.sequencer, emit: ports.emitSequencer };
+    const shared = { reader, store, sender, clock, runner, blobProver, recovery };
+    sequencer = await serveSequencer({ ...own, ...shared }, ports.log);
+  }
+  const run = async (stop: AbortController): Promise<void> => {
+    const parts = [runner.run(stop.signal), ...(sequencer ? [sequencer.work(stop.signal)] : [])];
+    try {
+      await Promise.all(parts);
+    } finally {
+      stop.abort();
+      await Promise.allSettled(parts);
+      await sequencer?.close();
+      await Promise.all([blobProver.close(), recovery.close()]);
+      await storage.close();
+    }
+  };
+  return { runner, sequencer, run };
+}

@@ -1,0 +1,59 @@
+import type { Certificate } from "../../protocol/certificate";
+import type { ChainConfig, RelayerConfig, RollupConfig } from "../base/config";
+import type { PackedError } from "../base/packedError";
+import type { ChainReader, StateReader } from "../base/ports";
+import type { EndpointEvent } from "../chain/endpointPool";
+import type { RollupProgress } from "../rollup/nodeMessages";
+import type { RollupEvent } from "../rollup/rollupEvents";
+import type { RollupStore } from "../rollup/rollupStore";
+import type { SequencerEvent } from "../sequencer/sequencerEvents";
+import type { SenderCalls } from "./remoteSender";
+
+/** Functions of the chain's reader that the main thread answers: it knows which blocks are final. */
+export const READS = [
+  "finalized",
+  "block",
+  "timestampOf",
+  "laneState",
+  "logs",
+  "call",
+  "estimateGas",
+  "callAt",
+  "codeAt",
+] as const;
+
+/** Settings of layer 2's thread. They contain no key. */
+export interface Layer2Settings extends Pick<RelayerConfig, "roles" | "api" | "peers"> {
+  readonly rollup: RollupConfig;
+  readonly chain: ChainConfig;
+  /** Address of the attestation key; undefined if the process signs nothing. */
+  readonly signer: string | undefined;
+  /** Address of the sending account; undefined if sending is off. */
+  readonly sender: string | undefined;
+}
+
+/** Functions that the main thread offers to layer 2's. */
+export type MainCalls = Pick<ChainReader & StateReader, (typeof READS)[number]> &
+  RollupStore["rollup"] &
+  RollupStore["transactions"] &
+  SenderCalls & {
+    readonly signCertificate: (certificate: Certificate) => Promise<unknown>;
+    readonly rollupEvent: (event: RollupEvent, error?: PackedError) => void;
+    readonly sequencerEvent: (event: SequencerEvent, error?: PackedError) => void;
+    readonly endpointEvent: (event: EndpointEvent) => void;
+    readonly logError: (error: PackedError, message: string) => void;
+  };
+
+/** Functions that layer 2's thread offers to the main one. */
+export type ThreadCalls = {
+  /** Opens the state and assembles the roles. Returns the loopback port of the sequencer's API, if there is one. */
+  readonly open: (signal: AbortSignal) => Promise<number | undefined>;
+  /** Works until `stop`, and closes the state; rejects on an error that needs the operator. */
+  readonly run: () => Promise<void>;
+  readonly stop: () => void;
+  /** Rejects with the reason if the sequencer takes no transactions. */
+  readonly check: (signal: AbortSignal) => Promise<void>;
+  readonly progress: (signal: AbortSignal) => RollupProgress | undefined;
+  /** Replaces the peers that the registry names. */
+  readonly announce: (endpoints: readonly string[]) => void;
+};
