@@ -663,6 +663,27 @@ tests:
             exp_annotations:
               summary: The sequencer rejects transactions as busy
               runbook: docs/OPERATING.md#sequencerbusy
+  - name: Layer2ThreadEnded fires
+    interval: 1m
+    input_series:
+      - series: relayer_refusals_total{job="relayer",instance="relayer:7400",part="layer 2 thread",code="THREAD_ENDED"}
+        values: _x10 1x90
+    alert_rule_test:
+      - eval_time: 12m
+        alertname: Layer2ThreadEnded
+        exp_alerts:
+          - exp_labels:
+              severity: warning
+              job: relayer
+              instance: relayer:7400
+              part: layer 2 thread
+              code: THREAD_ENDED
+            exp_annotations:
+              summary: The thread that executes layer 2 ended, and was replaced
+              runbook: docs/OPERATING.md#layer2threadended
+      - eval_time: 1h
+        alertname: Layer2ThreadEnded
+        exp_alerts: []
   - name: SequencerFails fires
     interval: 1m
     input_series:

@@ -288,6 +288,15 @@ groups:
         annotations:
           summary: "Layer 2 is no longer re-executed"
           runbook: docs/OPERATING.md#rollupnotfollowed
+      - alert: Layer2ThreadEnded
+        expr: >-
+          increase(relayer_refusals_total{part="layer 2 thread"}[30m]) > 0
+          or (relayer_refusals_total{part="layer 2 thread"} > 0 unless relayer_refusals_total{part="layer 2 thread"} offset 30m)
+        labels:
+          severity: warning
+        annotations:
+          summary: "The thread that executes layer 2 ended, and was replaced"
+          runbook: docs/OPERATING.md#layer2threadended
       - alert: QueueWaits
         expr: >-
           min_over_time(relayer_rollup_queue_waiting[30m]) > 0

@@ -2,7 +2,6 @@ import { join } from "node:path";
 import { Worker } from "node:worker_threads";
 import { within } from "../base/abort";
 import { repeat } from "../base/loop";
-import { observeFailure } from "../base/observeFailure";
 import { ThreadEnded, ThreadLink } from "../base/threadLink";
 import type { Context } from "../role/role";
 import type { RollupProgress } from "../rollup/nodeMessages";
@@ -65,8 +64,11 @@ export class Layer2Thread {
 
   /** Works until `signal` aborts; rejects on an error that needs the operator. */
   run(signal: AbortSignal): Promise<void> {
-    const { clock } = this.context;
-    const onError = (error: unknown): void => observeFailure(this.context, "layer 2 thread", { kind: "failed", error });
+    const { clock, log, metrics } = this.context;
+    const onError = (error: unknown, retryInMs: number): void => {
+      metrics.refusals.inc({ part: "layer 2 thread", code: "THREAD_ENDED" });
+      log.error({ error, retryInMs }, "layer 2 thread ended, replacing it");
+    };
     const isFatal = (error: unknown): boolean => !(error instanceof ThreadEnded);
     return repeat((until) => this.runOnce(until), { clock, ...BACKOFF, onError, isFatal }, signal);
   }

@@ -6,7 +6,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { until } from "../../support/operators";
 import { generator } from "../../support/random";
 import { Layer1Process, NEVER_MS, PATIENCE_MS, leafOf, type Observer, type SequencerProcess } from "./support";
-import { FAULT } from "./threadFaults";
+import { FAULT } from "../../support/threadFaults";
 import { player } from "../../support/ledger";
 
 const FUNDS = 1_000_000_000n;
@@ -134,7 +134,7 @@ describe("a sequencer process that is killed, or started twice", function () {
   it("answers operators and peers while its layer 2 thread is blocked, and loses nothing when that crashes", async () => {
     const nodes = await layer1.observer();
     const payments = new Payments();
-    const preload = require.resolve("./threadFaults");
+    const preload = require.resolve("../../support/threadFaults");
     const sequencer = await layer1.sequencer({ name: "threads", key: layer1.keys.sequencer, ageMs: AGE_MS, preload });
     const fileOf = (name: string): string => join(sequencer.directory, name);
     const get = (path: string): Promise<Response> => fetch(`${sequencer.url}${path}`);

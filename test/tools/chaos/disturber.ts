@@ -1,3 +1,5 @@
+import { existsSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { toQuantity, parseUnits } from "ethers";
 import { Random } from "../../support/random";
@@ -6,6 +8,7 @@ import type { LocalChain, LocalNetwork } from "../../../devnet/network";
 import { betweenBlocks } from "../../../devnet/nodes";
 import type { RelayerProcess } from "../../../devnet/relayerProcess";
 import type { Fault } from "../../support/faultyEndpoint";
+import { FAULT } from "../../support/threadFaults";
 import { stepClock } from "./clocks";
 import type { Endpoints } from "./endpoints";
 import type { Forger } from "./forger";
@@ -109,6 +112,8 @@ export class Disturber {
       case "kill":
       case "halt":
         return this.bringDown(disturbance, wait, count, signal);
+      case "threadCrash":
+        return this.crashThread(disturbance.victim, wait, count, signal);
       case "clockStep":
         return this.alone(`clock of ${disturbance.victim}`, async () => {
           const victim = this.supervisor.processes.find(({ name }) => name === disturbance.victim);
@@ -183,6 +188,24 @@ export class Disturber {
       if (!signal.aborted) await this.supervisor.start(process);
     });
     if (!alone) throw new Error(`${disturbance.victim} is being killed or started`);
+  }
+
+  private async crashThread(
+    victim: string,
+    wait: (ms: number) => Promise<void>,
+    count: () => void,
+    signal: AbortSignal,
+  ): Promise<void> {
+    const alone = await this.supervisor.alone(victim, async (process) => {
+      if (!(await isReady(process))) throw new Error(`${victim} is not ready yet`);
+      const order = join(process.directory, FAULT.crash);
+      count();
+      writeFileSync(order, "");
+      while (existsSync(order) && process.isRunning() && !signal.aborted) await wait(POLL_MS);
+      // Otherwise the next start would fail by it.
+      rmSync(order, { force: true });
+    });
+    if (!alone) throw new Error(`${victim} is being killed or started`);
   }
 
   /** Disturbs a process's endpoints, one disturbance at a time: two liars of three would be a quorum. */

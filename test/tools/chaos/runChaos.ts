@@ -79,7 +79,7 @@ async function run(options: ChaosOptions, signal: AbortSignal): Promise<boolean>
     pollMs: POLL_MS,
     layer2: true,
     endpointsOf: (name, chain) => endpoints.make(name, chain),
-    preload: resolve(__dirname, "steppedClock.ts"),
+    preload: resolve(__dirname, "preload.ts"),
     onProgress: say,
   }).catch(async (error: unknown) => {
     await endpoints.stop();

@@ -40,7 +40,7 @@ describe("the schedule of a chaos run", () => {
 
   it("has every kind of disturbance in ten minutes, against everybody", () => {
     const kinds = new Set(schedule.map(({ disturbance }) => disturbance.kind));
-    const ofProcesses = ["kill", "halt", "clockStep"];
+    const ofProcesses = ["kill", "halt", "threadCrash", "clockStep"];
     const ofChains = ["reorg", "noBlocks", "nodeHalts", "feeSpike", "dearPools", "falseBatch", "fullLanes"];
     const ofEndpoints = ["lie", "slow", "wrongNonce", "lowPrice", "refuse", "lateReceipts", "conspiracy"];
     expect([...kinds]).to.have.members([...ofProcesses, ...ofChains, ...ofEndpoints]);

@@ -13,6 +13,8 @@ export type PlannedFault = Fault | { readonly kind: "invention" };
 export type Disturbance =
   /** Kills a process and restarts it; `early`: even before it is ready after the last restart. */
   | { readonly kind: "kill"; readonly victim: string; readonly downMs: number; readonly early: boolean }
+  /** Crashes layer 2's thread of a process. */
+  | { readonly kind: "threadCrash"; readonly victim: string }
   /** Pauses a process (SIGSTOP) and resumes it. */
   | { readonly kind: "halt"; readonly victim: string; readonly forMs: number }
   /**
@@ -133,7 +135,12 @@ interface Track {
 const between = (random: Random, least: number, most: number): number => least + random.below(most - least + 1);
 
 function tracksOf(cast: Cast): readonly Track[] {
-  return [...processTracks(cast), ...chainTracks(), ...endpointTracks(cast)];
+  return [...processTracks(cast), ...chainTracks(), ...endpointTracks(cast), threadTrack(cast)];
+}
+
+function threadTrack({ relayers, sequencer }: Cast): Track {
+  const victim = (random: Random): string => (random.below(2) === 0 ? sequencer : random.pick(relayers));
+  return { everyMs: [20_000, 40_000], draw: (random) => ({ kind: "threadCrash", victim: victim(random) }) };
 }
 
 function processTracks({ relayers, sequencer }: Cast): readonly Track[] {
@@ -300,6 +307,7 @@ export function nameOf(disturbance: Disturbance): string {
   switch (disturbance.kind) {
     case "kill":
     case "halt":
+    case "threadCrash":
       return `${disturbance.kind} ${disturbance.victim}`;
     case "clockStep":
       return `clock ${Math.round(disturbance.byMs / 1_000)} s ${disturbance.victim}`;

@@ -30,6 +30,7 @@ export const MESSAGES = {
   disagrees: "endpoint disagrees with the others",
   needsOperator: "transaction needs the operator",
   falseBatch: "false batch found",
+  threadEnded: "layer 2 thread ended, replacing it",
   stopped: "stopped by an error",
 } as const;
 
@@ -46,6 +47,7 @@ const EXPLAINED: readonly Explanation[] = [
     by: ["lie", "conspiracy"],
   },
   { error: new RegExp(`^${MESSAGES.failed} (LOGS_INCOMPLETE|PROOF_UNAVAILABLE)$`), by: ["refuse"] },
+  { error: new RegExp(`^${MESSAGES.threadEnded}$`), by: ["threadCrash"] },
   // A base fee or a pool above what the configuration allows to offer.
   { error: new RegExp(`^${MESSAGES.needsOperator} underpriced$`), by: ["feeSpike", "dearPools"] },
 ];

@@ -6,7 +6,7 @@ import { workerData } from "node:worker_threads";
 
 /** Names of the files: the first two are orders, and the thread writes the third. */
 export const FAULT = { block: "block-thread", crash: "crash-thread", blocked: "thread-is-blocked" } as const;
-const POLL_MS = 20;
+const POLL_MS = 50;
 
 function obey(directory: string): void {
   const has = (name: string): boolean => existsSync(join(directory, name));
