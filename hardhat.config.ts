@@ -100,7 +100,7 @@ const solc = (settings: CodeSettings): SolcUserConfig => ({
 
 /** Loaded by each process of a parallel test run. Hardhat comes first: its ts-node would replace an earlier tsx. */
 const workerModules = process.argv.includes("--parallel")
-  ? ["hardhat/register", `${__dirname}/test/support/beforeTests.ts`]
+  ? ["hardhat/register", ...["beforeTests", "freshClock"].map((name) => `${__dirname}/test/support/${name}.ts`)]
   : [];
 
 // Workers get the options of this process. Tests make much short-lived garbage.

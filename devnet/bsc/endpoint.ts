@@ -126,8 +126,16 @@ export class BscEndpoint {
         : await this.answer(asked as Call, body);
       response.setHeader("content-type", "application/json");
       response.end(answer);
-    } catch {
-      response.destroy();
+    } catch (error) {
+      // As a provider's proxy does if its node fails; the text tells a developer why.
+      response
+        .writeHead(
+          502,
+          String(error)
+            .replace(/[^ -~]/g, " ")
+            .slice(0, 200),
+        )
+        .end();
     }
   }
 

@@ -1,4 +1,4 @@
-import type { IncomingMessage } from "node:http";
+import type { IncomingMessage, Server } from "node:http";
 import { isIPv6 } from "node:net";
 
 const IPV4_IN_IPV6 = /^::ffff:(\d+\.\d+\.\d+\.\d+)$/i;
@@ -16,6 +16,14 @@ export function clientAddress(address: string): string {
   const given = head.length + tail.length + (address.includes(".") ? 1 : 0);
   const groups = [...head, ...Array<string>(Math.max(0, 8 - given)).fill("0"), ...tail].slice(0, 4);
   return `${groups.map((group) => parseInt(group, 16).toString(16)).join(":")}::/64`;
+}
+
+/**
+ * Makes a server keep each header of a request; their size stays limited. Node drops those after the thousandth, so a
+ * client could push out the `X-Forwarded-For` that a proxy appends, and leave its own.
+ */
+export function keepAllHeaders(server: Server): void {
+  server.maxHeadersCount = 0;
 }
 
 /**

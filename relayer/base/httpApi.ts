@@ -1,4 +1,5 @@
 import fastify, { type FastifyInstance } from "fastify";
+import { keepAllHeaders } from "./clientAddress";
 import { answerErrors, answerHttpError, notFound, type ErrorLog } from "./httpError";
 import { WITHOUT_SCHEMAS } from "./withoutSchemas";
 
@@ -15,6 +16,7 @@ export function createHttpApi(proxies: readonly string[], log: ErrorLog): Fastif
     trustProxy: [...proxies],
     schemaController: WITHOUT_SCHEMAS,
   });
+  keepAllHeaders(api.server);
   api.setNotFoundHandler((request, reply) =>
     answerHttpError(reply, notFound("NOT_FOUND", `nothing is served at ${request.method} ${request.url}`)),
   );

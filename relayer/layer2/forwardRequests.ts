@@ -1,96 +1,85 @@
-import { Agent, request as httpRequest, type IncomingMessage, type OutgoingHttpHeaders } from "node:http";
-import { connect } from "node:net";
-import type { Duplex } from "node:stream";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
-import { addressBehind } from "../base/clientAddress";
-import { HttpError, answerHttpError } from "../base/httpError";
+import { clientAddress } from "../base/clientAddress";
+import { HttpError } from "../base/httpError";
+import { MAX_REQUEST_BYTES } from "../sequencer/api/requestMessages";
+import { allowPages } from "../sequencer/api/allowPages";
 
-export const LOOPBACK = "127.0.0.1";
-/** Most connections to the thread for requests; more requests wait for one. */
-const MAX_CONNECTIONS = 4_096;
-/** Headers that belong to one connection. */
-const NOT_FORWARDED = ["connection", "keep-alive", "upgrade", "expect"];
+/** A request costs one unit, and one more for each of these in its body. */
+const UNIT_BYTES = 4_096;
+/** Most units that wait for the thread's answer, in total (128 MB) and per network address. */
+const MAX_WAITING = 32_768;
+const MAX_OF_ADDRESS = 1_024;
 
-type Port = () => number | undefined;
+/** A client's request, read to its end. No header but the type of its content is passed on. */
+export interface ForwardedRequest {
+  readonly method: "GET" | "HEAD" | "POST" | "OPTIONS";
+  readonly url: string;
+  /** The client's address, as the trusted proxies name it. */
+  readonly ip: string;
+  readonly contentType: string | undefined;
+  readonly body: Uint8Array | undefined;
+}
+
+export interface ForwardedAnswer {
+  readonly status: number;
+  readonly contentType: string | undefined;
+  readonly body: string;
+}
 
 /**
- * Forwards the sequencer's routes and its WebSocket to layer 2's thread, with the client's address. Bodies and frames
- * are piped, never parsed or gathered, so a slow client slows only its own connection.
- * @param port Port of the thread's API; undefined while the thread is being replaced.
- * @param proxies Trusted reverse proxies in front of `api`.
+ * Adds routes that pass all requests for the sequencer to layer 2's thread, as messages.
+ * @param ask Rejects if the thread has ended.
  */
-export function forwardRequests(api: FastifyInstance, port: Port, proxies: readonly string[]): void {
-  const agent = new Agent({ keepAlive: true, maxSockets: MAX_CONNECTIONS });
-  // Answered in a hook, which comes before the body is read.
-  const onRequest = async (request: FastifyRequest, reply: FastifyReply): Promise<void> =>
-    forward(request, reply, port(), agent);
-  for (const url of ["/rollup", "/rollup/*"]) api.all(url, { onRequest }, () => undefined);
-
-  const upgraded = new Set<Duplex>();
-  api.server.on("upgrade", (request: IncomingMessage, socket: Duplex, head: Buffer) => {
-    upgraded.add(socket);
-    socket.on("error", () => socket.destroy()).once("close", () => upgraded.delete(socket));
-    forwardUpgrade(request, socket, head, port(), addressBehind(proxies, request));
-  });
-  api.addHook("preClose", async () => {
-    for (const socket of upgraded) socket.destroy();
-    agent.destroy();
-  });
-}
-
-async function forward(
-  { raw, ip }: FastifyRequest,
-  reply: FastifyReply,
-  port: number | undefined,
-  agent: Agent,
-): Promise<void> {
-  const answer = port === undefined ? undefined : await ask(raw, reply, { port, agent, ip });
-  if (answer === undefined) {
-    const message = "the sequencer is restarting: send the same request again in a few seconds";
-    await answerHttpError(reply.header("access-control-allow-origin", "*"), new HttpError(503, "BUSY", message));
-    return;
-  }
-  reply.hijack();
-  // If the thread has refused a body that it did not read, the client must not send the rest of it.
-  const closes = answer.headers.connection === "close" && { connection: "close" };
-  reply.raw.writeHead(answer.statusCode as number, { ...withoutConnection(answer), ...closes });
-  answer.on("error", () => reply.raw.destroy()).pipe(reply.raw);
-}
-
-/** Resolves to the beginning of the thread's answer; undefined if there is none. */
-function ask(
-  request: IncomingMessage,
-  reply: FastifyReply,
-  { port, agent, ip }: { readonly port: number; readonly agent: Agent; readonly ip: string },
-): Promise<IncomingMessage | undefined> {
-  return new Promise((resolve) => {
-    const headers = { ...withoutConnection(request), "x-forwarded-for": ip };
-    const onward = httpRequest({ host: LOOPBACK, port, agent, method: request.method, path: request.url, headers });
-    onward.once("response", resolve).on("error", () => resolve(undefined));
-    reply.raw.once("close", () => {
-      if (!reply.raw.writableFinished || !request.complete) onward.destroy();
-    });
-    request.pipe(onward);
-  });
-}
-
-function withoutConnection({ headers }: IncomingMessage): OutgoingHttpHeaders {
-  return Object.fromEntries(Object.entries(headers).filter(([name]) => !NOT_FORWARDED.includes(name)));
-}
-
-function forwardUpgrade(
-  { method, url, headers }: IncomingMessage,
-  socket: Duplex,
-  head: Buffer,
-  port: number | undefined,
-  client: string,
+export function forwardRequests(
+  api: FastifyInstance,
+  ask: (request: ForwardedRequest) => Promise<ForwardedAnswer>,
 ): void {
-  if (port === undefined) return void socket.destroy();
-  const onward = connect({ host: LOOPBACK, port, noDelay: true });
-  const lines = Object.entries({ ...headers, "x-forwarded-for": client }).map(([name, value]) => `${name}: ${value}`);
-  onward.write([`${method} ${url} HTTP/1.1`, ...lines, "", ""].join("\r\n"), "latin1");
-  onward.write(head);
-  onward.on("error", () => onward.destroy()).once("close", () => socket.destroy());
-  socket.once("close", () => onward.destroy());
-  socket.pipe(onward).pipe(socket);
+  const waiting = new WaitingRequests();
+  const handler = async (request: FastifyRequest, reply: FastifyReply): Promise<FastifyReply> => {
+    const { url, ip, headers } = request;
+    // A copy: a message would carry all of the pool that a small Buffer is a part of.
+    const body = request.body === undefined ? undefined : new Uint8Array(request.body as Buffer);
+    const method = request.method as ForwardedRequest["method"];
+    const done = waiting.add(clientAddress(ip), 1 + Math.floor((body?.length ?? 0) / UNIT_BYTES));
+    const answer = await ask({ method, url, ip, contentType: headers["content-type"], body })
+      .catch(restarting)
+      .finally(done);
+    if (answer.contentType !== undefined) reply.type(answer.contentType);
+    return reply.status(answer.status).send(answer.body);
+  };
+  allowPages(api);
+  void api.register(async (own) => {
+    own.removeAllContentTypeParsers();
+    own.addContentTypeParser("*", { parseAs: "buffer" }, (_request, body, done) => done(null, body));
+    for (const url of ["/rollup", "/rollup/*"]) {
+      own.route({ method: ["GET", "HEAD", "POST", "OPTIONS"], url, bodyLimit: MAX_REQUEST_BYTES, handler });
+    }
+  });
+}
+
+function restarting(): never {
+  throw new HttpError(503, "BUSY", "the sequencer is restarting: send the same request again in a few seconds");
+}
+
+/** Bounds the requests that a busy thread has not answered yet. A client that leaves frees nothing before that. */
+class WaitingRequests {
+  private readonly byClient = new Map<string, number>();
+  private total = 0;
+
+  /** Counts a request until the returned function is called; throws an HttpError if too many wait. */
+  add(client: string, units: number): () => void {
+    if ((this.byClient.get(client) ?? 0) + units > MAX_OF_ADDRESS) {
+      throw new HttpError(429, "TOO_MANY_REQUESTS", "too many requests of this address wait: await their answers");
+    }
+    if (this.total + units > MAX_WAITING) throw new HttpError(503, "BUSY", "too many requests wait: try again soon");
+    this.count(client, units);
+    return () => this.count(client, -units);
+  }
+
+  private count(client: string, units: number): void {
+    const own = (this.byClient.get(client) ?? 0) + units;
+    this.total += units;
+    if (own === 0) this.byClient.delete(client);
+    else this.byClient.set(client, own);
+  }
 }

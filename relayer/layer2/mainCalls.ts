@@ -10,7 +10,10 @@ import { senderCalls } from "./remoteSender";
 import { READS, type MainCalls } from "./threadCalls";
 
 /** Offers the process's store, reader, keys, log and metrics to layer 2's thread. */
-export function mainCalls(context: Context, { chainId, address }: RollupConfig): MainCalls {
+export function mainCalls(
+  context: Context,
+  { chainId, address }: RollupConfig,
+): Omit<MainCalls, "checkpoint" | "sendToSockets"> {
   const { config, log, metrics, clock, store, signer, readers, senders } = context;
   return {
     ...bound(readers.get(chainId) as Reader, READS),

@@ -16,12 +16,19 @@ import type { ThreadPorts } from "./threadPorts";
 export interface OpenRoles {
   readonly runner: RollupRunner;
   readonly sequencer: ServedSequencer | undefined;
-  /** Works until `stop` aborts, then closes everything. An error that needs the operator ends all roles. */
-  run(stop: AbortController): Promise<void>;
+  /** Works until `signal` aborts or `close` is called; rejects on an error that needs the operator. */
+  run(signal: AbortSignal): Promise<void>;
+  /** Ends all roles, and closes their threads and files. */
+  close(): Promise<void>;
 }
 
 /** Opens the follower's state, and assembles certifier, challenger and sequencer as the settings enable them. */
-export async function openRoles(settings: Layer2Settings, ports: ThreadPorts, peers: PeerList): Promise<OpenRoles> {
+export async function openRoles(
+  settings: Layer2Settings,
+  ports: ThreadPorts,
+  peers: PeerList,
+  signal: AbortSignal,
+): Promise<OpenRoles> {
   const { roles, rollup: config, chain } = settings;
   const { chainId, address, directory, startBlock, pollMs, payout, freeze: freezes } = config;
   const { reader, store, signer, sender } = ports;
@@ -29,7 +36,14 @@ export async function openRoles(settings: Layer2Settings, ports: ThreadPorts, pe
   const crypto = await createLedgerCrypto();
   const snapshots = snapshotFilesOf(config);
   const storage = new ReplicaFile({
-    ...{ directory, rollup, clock, crypto, cacheBytes: config.cacheMegabytes * 1_000_000 },
+    ...{
+      directory,
+      rollup,
+      clock,
+      crypto,
+      checkpoints: ports.checkpoints,
+      cacheBytes: config.cacheMegabytes * 1_000_000,
+    },
     // Exits are proven by a sequencer, and snapshots are of final states.
     provesFinal: roles.sequencer || snapshots !== undefined,
   });
@@ -49,19 +63,22 @@ export async function openRoles(settings: Layer2Settings, ports: ThreadPorts, pe
     const { serveSequencer } = createRequire(__filename)("./serveSequencer") as typeof import("./serveSequencer");
     const own = { ...rollup, pollMs: chain.pollMs, config: config.sequencer, emit: ports.emitSequencer };
     const shared = { reader, store, sender, clock, runner, blobProver, recovery };
-    sequencer = await serveSequencer({ ...own, ...shared }, ports.log);
+    sequencer = await serveSequencer({ ...own, ...shared }, ports, signal);
   }
-  const run = async (stop: AbortController): Promise<void> => {
-    const parts = [runner.run(stop.signal), ...(sequencer ? [sequencer.work(stop.signal)] : [])];
-    try {
+  const closing = new AbortController();
+  let parts: readonly Promise<void>[] = [];
+  return {
+    ...{ runner, sequencer },
+    run: async (stop) => {
+      const until = AbortSignal.any([stop, closing.signal]);
+      parts = [runner.run(until), ...(sequencer ? [sequencer.work(until)] : [])];
       await Promise.all(parts);
-    } finally {
-      stop.abort();
+    },
+    close: async () => {
+      closing.abort();
       await Promise.allSettled(parts);
-      await sequencer?.close();
       await Promise.all([blobProver.close(), recovery.close()]);
       await storage.close();
-    }
+    },
   };
-  return { runner, sequencer, run };
 }

@@ -1,26 +1,39 @@
-import type { AddressInfo } from "node:net";
+import type { FastifyInstance } from "fastify";
 import { createHttpApi } from "../base/httpApi";
-import type { ErrorLog } from "../base/httpError";
+import type { SocketHandler } from "../sequencer/api/socketServer";
 import { assembleSequencer, type RunningSequencer, type SequencerRunDeps } from "../sequencer/runSequencer";
-import { LOOPBACK } from "./forwardRequests";
+import type { ForwardedAnswer, ForwardedRequest } from "./forwardRequests";
+import type { ThreadPorts } from "./threadPorts";
 
-/** Time that a starting sequencer waits for an unreachable chain. */
-const START_MS = 600_000;
-
-/** A sequencer whose API listens for the requests that the main thread forwards. */
+/** A sequencer that answers the requests and socket messages which the main thread forwards. */
 export interface ServedSequencer extends Pick<RunningSequencer, "sequencer" | "work"> {
-  readonly port: number;
-  close(): Promise<void>;
+  readonly sockets: SocketHandler;
+  answer(request: ForwardedRequest): Promise<ForwardedAnswer>;
 }
 
-/** Assembles a sequencer, and serves its API on a free port of the loopback interface. */
-export async function serveSequencer(deps: SequencerRunDeps, log: ErrorLog): Promise<ServedSequencer> {
-  const proxies = [LOOPBACK];
-  const { sequencer, serve, work } = await assembleSequencer({ ...deps, proxies }, AbortSignal.timeout(START_MS));
-  const api = createHttpApi(proxies, log);
-  // The main thread closes idle connections: a request that it sends while this end closes one would be lost.
-  api.server.keepAliveTimeout = 0;
-  serve(api);
-  await api.listen({ host: LOOPBACK, port: 0 });
-  return { sequencer, work, port: (api.server.address() as AddressInfo).port, close: () => api.close() };
+/** Assembles a sequencer with its routes, which listen on no port. Waits for the chain until `signal` aborts. */
+export async function serveSequencer(
+  deps: SequencerRunDeps,
+  { log, sendToSockets }: Pick<ThreadPorts, "log" | "sendToSockets">,
+  signal: AbortSignal,
+): Promise<ServedSequencer> {
+  const { sequencer, routes, sockets, work } = await assembleSequencer(deps, signal);
+  const api = createHttpApi([], log);
+  routes(api);
+  await api.ready();
+  return { sequencer, work, sockets: sockets(sendToSockets), answer: (request) => answerRequest(api, request) };
+}
+
+/** Answers a forwarded request by the routes of `api`. */
+export async function answerRequest(
+  api: FastifyInstance,
+  { method, url, ip, contentType, body }: ForwardedRequest,
+): Promise<ForwardedAnswer> {
+  const answer = await api.inject({
+    ...{ method, url, remoteAddress: ip, validate: false },
+    ...(contentType !== undefined && { headers: { "content-type": contentType } }),
+    ...(body !== undefined && { payload: Buffer.from(body.buffer, body.byteOffset, body.length) }),
+  });
+  const type = answer.headers["content-type"];
+  return { status: answer.statusCode, contentType: type === undefined ? undefined : String(type), body: answer.body };
 }

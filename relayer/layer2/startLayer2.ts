@@ -1,10 +1,22 @@
+import type { FastifyInstance } from "fastify";
+import { within } from "../base/abort";
 import { chainOf, followsRollup, type RollupConfig } from "../base/config";
 import type { Context, Role } from "../role/role";
+import { Checkpoints } from "../rollup/checkpoints";
 import { nodeRoutes } from "../rollup/nodeRoutes";
 import { snapshotFilesOf } from "../rollup/snapshotFiles";
+import { SocketServer } from "../sequencer/api/socketServer";
 import { forwardRequests } from "./forwardRequests";
 import { Layer2Thread } from "./layer2Thread";
 import { mainCalls } from "./mainCalls";
+import type { MainCalls } from "./threadCalls";
+
+const NAME = "layer 2";
+/** Time that a starting sequencer waits for an unreachable chain. */
+const START_MS = 600_000;
+/** Longest wait of a status route for the thread, which works in turns of milliseconds. */
+const ANSWER_MS = 3_000;
+const NEVER = new AbortController().signal;
 
 /**
  * Starts the roles certifier, challenger and sequencer in their thread. The routes for peers are served by this thread,
@@ -15,22 +27,41 @@ export async function startLayer2(context: Context, rollup: RollupConfig): Promi
   const { chainId, address } = rollup;
   const snapshots = snapshotFilesOf(rollup);
   const served = { rollup: { chainId, rollup: address }, store, ...(snapshots && { snapshots }) };
-  if (!followsRollup(config)) return { name: "layer 2", routes: (api) => nodeRoutes(api, served), run: async () => {} };
+  if (!followsRollup(config)) return { name: NAME, routes: (api) => nodeRoutes(api, served), run: async () => {} };
 
   const { roles, api, peers } = config;
   const accounts = { signer: context.signer?.address, sender: context.senders.get(chainId)?.address };
   const settings = { roles, api, peers, rollup, chain: chainOf(config, chainId), ...accounts };
-  const thread = new Layer2Thread(settings, mainCalls(context, rollup), context);
-  await thread.open();
-  const hasSequencer = thread.port !== undefined;
-  return {
-    name: "layer 2",
-    routes: (app) => {
-      nodeRoutes(app, { ...served, progress: () => thread.progress() });
-      if (hasSequencer) forwardRequests(app, () => thread.port, api.proxies);
-    },
-    check: () => thread.check(),
-    run: (signal) => thread.run(signal),
-    close: () => thread.close(),
+  // Started by this thread: it would end with layer 2's, perhaps inside SQLite, which aborts the process.
+  const checkpoints = new Checkpoints();
+  let sockets: SocketServer | undefined;
+  const calls: MainCalls = {
+    ...mainCalls(context, rollup),
+    checkpoint: (path) => checkpoints.checkpoint(path),
+    sendToSockets: (clients, text) => sockets?.send(clients, text),
   };
+  const thread = new Layer2Thread(settings, calls, context, () => sockets?.disconnect());
+  await within(START_MS, NEVER, (signal) => thread.open(signal));
+  const progress = () => within(ANSWER_MS, NEVER, (signal) => thread.ask("progress", signal)).catch(() => undefined);
+  return {
+    name: NAME,
+    routes: (app) => {
+      nodeRoutes(app, { ...served, progress });
+      if (rollup.sequencer !== undefined && accounts.sender !== undefined) sockets = forward(app, thread, api.proxies);
+    },
+    check: () => within(ANSWER_MS, NEVER, (signal) => thread.ask("check", signal)),
+    run: (signal) => thread.run(signal),
+    close: () => thread.close().finally(() => checkpoints.close()),
+  };
+}
+
+/** Passes the requests and socket messages of players to the sequencer. */
+function forward(app: FastifyInstance, thread: Layer2Thread, proxies: readonly string[]): SocketServer {
+  forwardRequests(app, (request) => thread.ask("request", request));
+  const sockets = new SocketServer(app.server, proxies, {
+    received: (client, source, text) => thread.ask("socketMessage", client, source, text),
+    closed: (client) => thread.link?.tell("socketClosed", client),
+  });
+  app.addHook("preClose", async () => sockets.close());
+  return sockets;
 }

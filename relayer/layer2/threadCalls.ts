@@ -3,10 +3,14 @@ import type { ChainConfig, RelayerConfig, RollupConfig } from "../base/config";
 import type { PackedError } from "../base/packedError";
 import type { ChainReader, StateReader } from "../base/ports";
 import type { EndpointEvent } from "../chain/endpointPool";
+import type { Checkpoints } from "../rollup/checkpoints";
 import type { RollupProgress } from "../rollup/nodeMessages";
 import type { RollupEvent } from "../rollup/rollupEvents";
 import type { RollupStore } from "../rollup/rollupStore";
+import type { SendText } from "../sequencer/api/rollupSocket";
+import type { SocketHandler } from "../sequencer/api/socketServer";
 import type { SequencerEvent } from "../sequencer/sequencerEvents";
+import type { ForwardedAnswer, ForwardedRequest } from "./forwardRequests";
 import type { SenderCalls } from "./remoteSender";
 
 /** Functions of the chain's reader that the main thread answers: it knows which blocks are final. */
@@ -41,19 +45,28 @@ export type MainCalls = Pick<ChainReader & StateReader, (typeof READS)[number]> 
     readonly rollupEvent: (event: RollupEvent, error?: PackedError) => void;
     readonly sequencerEvent: (event: SequencerEvent, error?: PackedError) => void;
     readonly endpointEvent: (event: EndpointEvent) => void;
+    readonly checkpoint: Checkpoints["checkpoint"];
+    readonly sendToSockets: SendText;
     readonly logError: (error: PackedError, message: string) => void;
   };
 
 /** Functions that layer 2's thread offers to the main one. */
 export type ThreadCalls = {
-  /** Opens the state and assembles the roles. Returns the loopback port of the sequencer's API, if there is one. */
-  readonly open: (signal: AbortSignal) => Promise<number | undefined>;
-  /** Works until `stop`, and closes the state; rejects on an error that needs the operator. */
-  readonly run: () => Promise<void>;
-  readonly stop: () => void;
+  /** Opens the state and assembles the roles. */
+  readonly open: (signal: AbortSignal) => Promise<void>;
+  /** Works until `signal` aborts; rejects on an error that needs the operator. */
+  readonly run: (signal: AbortSignal) => Promise<void>;
+  /** Ends the roles, and saves and closes their state. */
+  readonly close: (signal: AbortSignal) => Promise<void>;
+  /** Ends the thread. */
+  readonly exit: () => void;
   /** Rejects with the reason if the sequencer takes no transactions. */
   readonly check: (signal: AbortSignal) => Promise<void>;
   readonly progress: (signal: AbortSignal) => RollupProgress | undefined;
   /** Replaces the peers that the registry names. */
   readonly announce: (endpoints: readonly string[]) => void;
+  /** This and the next two are for a sequencer only. */
+  readonly request: (request: ForwardedRequest) => Promise<ForwardedAnswer>;
+  readonly socketMessage: SocketHandler["received"];
+  readonly socketClosed: SocketHandler["closed"];
 };

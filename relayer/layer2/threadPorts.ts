@@ -5,9 +5,11 @@ import type { ThreadLink } from "../base/threadLink";
 import { BlockData } from "../chain/blockData";
 import { EndpointPool } from "../chain/endpointPool";
 import type { CertifierKey } from "../rollup/certifier";
+import type { OwnCheckpoints } from "../rollup/replicaDatabase";
 import type { EmitRollup } from "../rollup/rollupEvents";
 import { ROLLUP_RECORDS, type RollupStore } from "../rollup/rollupStore";
 import type { RollupDeps } from "../rollup/runRollup";
+import type { SendText } from "../sequencer/api/rollupSocket";
 import type { EmitSequencer } from "../sequencer/sequencerEvents";
 import { RemoteSender } from "./remoteSender";
 import { READS, type Layer2Settings, type MainCalls } from "./threadCalls";
@@ -23,6 +25,8 @@ export interface ThreadPorts {
   readonly emitRollup: EmitRollup;
   readonly emitSequencer: EmitSequencer;
   readonly log: ErrorLog;
+  readonly checkpoints: OwnCheckpoints;
+  readonly sendToSockets: SendText;
 }
 
 /** Makes ports that call the main thread. Only transactions and blobs, which may be large, are read in this one. */
@@ -42,6 +46,8 @@ export function threadPorts(link: Link, { chain, signer, sender }: Layer2Setting
     sender: sender === undefined ? undefined : new RemoteSender(sender, link),
     emitRollup: (event) => link.tell("rollupEvent", ...apart(event)),
     emitSequencer: (event) => link.tell("sequencerEvent", ...apart(event)),
+    checkpoints: { ...remote(link, ["checkpoint"]), close: async () => {} },
+    sendToSockets: (clients, text) => link.tell("sendToSockets", clients, text),
     log: { error: ({ error }, message) => link.tell("logError", packError(error), message) },
   };
 }

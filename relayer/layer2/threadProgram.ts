@@ -3,6 +3,7 @@ import { useFastKeccak } from "../base/fastKeccak";
 import { ThreadLink } from "../base/threadLink";
 import { PeerList } from "../role/peerList";
 import { openRoles, type OpenRoles } from "./openRoles";
+import type { ServedSequencer } from "./serveSequencer";
 import type { Layer2Settings, MainCalls, ThreadCalls } from "./threadCalls";
 import { threadPorts } from "./threadPorts";
 
@@ -10,19 +11,22 @@ import { threadPorts } from "./threadPorts";
 
 const settings = workerData as Layer2Settings;
 const peers = new PeerList(settings);
-const stop = new AbortController();
 let roles: OpenRoles | undefined;
+const sequencer = (): ServedSequencer => roles?.sequencer as ServedSequencer;
 
 const calls: ThreadCalls = {
-  open: async () => {
+  open: async (signal) => {
     await useFastKeccak();
-    roles = await openRoles(settings, threadPorts(link, settings), peers);
-    return roles.sequencer?.port;
+    roles = await openRoles(settings, threadPorts(link, settings), peers, signal);
   },
-  run: async () => roles?.run(stop),
-  stop: () => stop.abort(),
+  run: async (signal) => roles?.run(signal),
+  close: async () => roles?.close(),
+  exit: () => process.exit(0),
   check: async () => roles?.sequencer?.sequencer.requireTaking(),
   progress: () => roles?.runner.progress,
   announce: (endpoints) => peers.announce(endpoints),
+  request: (request) => sequencer().answer(request),
+  socketMessage: (client, source, text) => sequencer().sockets.received(client, source, text),
+  socketClosed: (client) => sequencer().sockets.closed(client),
 };
 const link = new ThreadLink<MainCalls>(parentPort as MessagePort, calls);

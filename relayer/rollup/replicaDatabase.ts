@@ -7,9 +7,8 @@ import { RelayerError } from "../base/errors";
 import { FileLock } from "../base/fileLock";
 import { unusableFile } from "../base/unusableFile";
 import { batchCodec, batchJson } from "./batchJson";
-import type { CheckpointJobs } from "./checkpointThread";
+import type { Checkpoints } from "./checkpoints";
 import { damagedState } from "./damagedState";
-import { JobThread } from "./jobThread";
 import type { PageRows } from "./pageCache";
 import type { KnownBatch } from "./knownBatch";
 
@@ -42,6 +41,9 @@ const STATEMENTS = {
   deleteBatch: "delete from batches where number = ?",
 } as const;
 
+/** Checkpoints of one database, which closes them. */
+export type OwnCheckpoints = Pick<Checkpoints, "checkpoint" | "close">;
+
 interface PageRow {
   readonly checksum: number;
   readonly bytes: Buffer;
@@ -62,7 +64,6 @@ interface StateRow {
  */
 export class ReplicaDatabase implements PageRows {
   private readonly statements: Statements;
-  private readonly checkpoints = new JobThread<CheckpointJobs>("checkpointThread.ts");
   private failure: Error | undefined;
   private isClosed = false;
 
@@ -70,13 +71,14 @@ export class ReplicaDatabase implements PageRows {
     private readonly path: string,
     private readonly lock: FileLock,
     private readonly database: LibsqlDatabase.Database,
+    private readonly checkpoints: OwnCheckpoints,
   ) {
     const prepared = Object.entries(STATEMENTS).map(([name, sql]) => [name, database.prepare(sql)]);
     this.statements = Object.fromEntries(prepared) as Statements;
   }
 
   /** Opens or creates the file of a rollup. Throws if another process has it, or if it is damaged or another rollup's. */
-  static open(directory: string, rollup: RollupTarget): ReplicaDatabase {
+  static open(directory: string, rollup: RollupTarget, checkpoints: OwnCheckpoints): ReplicaDatabase {
     const lock = FileLock.take(join(directory, "lock.sqlite"), (cause) => {
       const message = "another process uses rollup.directory: stop it, or give each process its own";
       return new RelayerError("STORE_LOCKED", message, { context: { directory }, cause });
@@ -95,7 +97,7 @@ export class ReplicaDatabase implements PageRows {
       database.exec("begin immediate");
       requireState(database, path, rollup);
       database.exec("commit; begin immediate");
-      return new ReplicaDatabase(path, lock, database);
+      return new ReplicaDatabase(path, lock, database, checkpoints);
     } catch (error) {
       if (database !== undefined) close(database);
       lock.release();
@@ -180,7 +182,7 @@ export class ReplicaDatabase implements PageRows {
   async commit(): Promise<void> {
     this.run(() => this.database.exec("commit"));
     try {
-      await this.checkpoints.ask("checkpoint", this.path);
+      await this.checkpoints.checkpoint(this.path);
     } finally {
       this.run(() => this.database.exec("begin immediate"));
     }

@@ -3,11 +3,12 @@ import type { LedgerCrypto } from "../../protocol/ledger/crypto";
 import { Ledger, PAGE_SETS } from "../../protocol/ledger/ledger";
 import { LruCache } from "../base/lruCache";
 import type { Clock } from "../base/ports";
+import { Checkpoints } from "./checkpoints";
 import { damagedState } from "./damagedState";
 import { undoBatch, type Journal } from "./journal";
 import { PageCache } from "./pageCache";
 import type { KnownBatch } from "./knownBatch";
-import { ReplicaDatabase } from "./replicaDatabase";
+import { ReplicaDatabase, type OwnCheckpoints } from "./replicaDatabase";
 import type { Ledgers, ReplicaStorage } from "./replicaStorage";
 
 /** Least time between two saves. After a crash, what followed the last one is executed again. */
@@ -28,6 +29,8 @@ export interface ReplicaFileOptions {
   readonly cacheBytes: number;
   readonly crypto: LedgerCrypto;
   readonly clock: Pick<Clock, "monotonic">;
+  /** Default: a thread that this one starts. */
+  readonly checkpoints?: OwnCheckpoints;
 }
 
 /** Keeps a replica's state in a SQLite file, with a bounded part of it in memory. A crash leaves the last save. */
@@ -37,7 +40,7 @@ export class ReplicaFile implements ReplicaStorage {
 
   /** Opens or creates the file. Throws if another process has it, or if it is damaged or another rollup's. */
   constructor(private readonly options: ReplicaFileOptions) {
-    this.database = ReplicaDatabase.open(options.directory, options.rollup);
+    this.database = ReplicaDatabase.open(options.directory, options.rollup, options.checkpoints ?? new Checkpoints());
     this.cache = new PageCache(this.database, options.cacheBytes);
   }
 

@@ -33,7 +33,7 @@ import { Replica } from "./replica";
 import { MemoryStorage, type Ledgers, type ReplicaStorage } from "./replicaStorage";
 import { RollupReaders } from "./rollupReaders";
 import type { RollupConstants, RollupView } from "./rollupView";
-import type { RollupProgress } from "./nodeMessages";
+import { NODE_PAGE, type RollupProgress } from "./nodeMessages";
 import type { SignatureRecovery } from "./signatureBatch";
 import { readSnapshot, type Snapshot, type SnapshotHeader } from "./snapshot";
 import type { SnapshotFiles } from "./snapshotFiles";
@@ -320,7 +320,11 @@ export class RollupRunner {
     const { store, rollup } = this.deps;
     const known = await store.rollup.queueBlock(rollup);
     const read = queueBlock < block.number ? queueBlock : block.number;
-    await store.rollup.keepEntries(rollup, queued, known === undefined || known < read ? read : undefined);
+    const entries = [...queued];
+    for (let from = 0; from < entries.length; from += NODE_PAGE) {
+      await store.rollup.keepEntries(rollup, new Map(entries.slice(from, from + NODE_PAGE)), undefined);
+    }
+    await store.rollup.keepEntries(rollup, new Map(), known === undefined || known < read ? read : undefined);
   }
 }
 

@@ -6,7 +6,8 @@ import type { RollupStore } from "../rollup/rollupStore";
 import { RelayerError } from "../base/errors";
 import { addRollupRoutes } from "./api/rollupRoutes";
 import { SubmissionRate } from "./api/submissionRate";
-import { serveSocket } from "./api/rollupSocket";
+import { RollupSocket, type SendText } from "./api/rollupSocket";
+import type { SocketHandler } from "./api/socketServer";
 import type { BlobProver } from "../rollup/blobProver";
 import { KnownSigners } from "../rollup/knownSigners";
 import { ReplicaArchive } from "./replicaArchive";
@@ -37,14 +38,14 @@ export interface SequencerRunDeps {
   readonly runner: Pick<RollupRunner, "node" | "batches" | "readers">;
   readonly clock: Clock;
   readonly emit: EmitSequencer;
-  /** Trusted reverse proxies in front of the API. */
-  readonly proxies?: readonly string[];
 }
 
 export interface RunningSequencer {
   readonly sequencer: Sequencer;
   /** Adds its routes to an API that does not listen yet. */
-  serve(app: FastifyInstance): void;
+  routes(app: FastifyInstance): void;
+  /** Returns the handler for a `SocketServer`, whose `send` it is given. */
+  sockets(send: SendText): SocketHandler;
   /** Runs until `signal` aborts; rejects on an error that needs the operator. */
   work(signal: AbortSignal): Promise<void>;
 }
@@ -76,14 +77,11 @@ export async function assembleSequencer(deps: SequencerRunDeps, signal: AbortSig
     send: true,
   });
   const archive = new ReplicaArchive(runner, crypto, view, clock);
+  const rate = new SubmissionRate(config.perAddress, 4 * config.perAddress, clock);
   return {
     sequencer,
-    serve: (app) => {
-      const rate = new SubmissionRate(config.perAddress, 4 * config.perAddress, clock);
-      addRollupRoutes(app, { chainId, rollup, mode: config.mode, sequencer, archive }, rate);
-      const stopSocket = serveSocket(app.server, { sequencer, rate, proxies: deps.proxies });
-      app.addHook("preClose", async () => stopSocket());
-    },
+    routes: (app) => addRollupRoutes(app, { chainId, rollup, mode: config.mode, sequencer, archive }, rate),
+    sockets: (send) => new RollupSocket({ sequencer, rate, send }),
     work: async (until) => {
       const end = new AbortController();
       const both = AbortSignal.any([until, end.signal]);

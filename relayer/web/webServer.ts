@@ -3,6 +3,7 @@ import { join } from "node:path";
 import httpProxy from "@fastify/http-proxy";
 import fastifyStatic from "@fastify/static";
 import fastify, { type FastifyInstance, type FastifyReply } from "fastify";
+import { keepAllHeaders } from "../base/clientAddress";
 import { HttpError, answerErrors, answerHttpError, notFound } from "../base/httpError";
 import { RelayerError } from "../base/errors";
 import type { Log } from "../base/log";
@@ -66,6 +67,7 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
     trustProxy: [...proxies],
     schemaController: WITHOUT_SCHEMAS,
   });
+  keepAllHeaders(app.server);
 
   app.setNotFoundHandler(async (request, reply) => {
     if (request.method === "GET" && request.headers.accept?.includes("text/html") === true) {

@@ -82,7 +82,7 @@ export async function startLayer2({ rollup: contracts, gateway, record }: Deploy
   const log = createLog({ operator: "layer 2", level: "silent" }, process.stdout);
   const readiness = () => Promise.resolve({ ready: true, reasons: [] });
   const nodeApi = (server: FastifyInstance): void => nodeRoutes(server, { rollup: target, store });
-  const api = buildApi({ metrics: new Metrics(), readiness, log, routes: [nodeApi, sequencer.serve] });
+  const api = buildApi({ metrics: new Metrics(), readiness, log, routes: [nodeApi, sequencer.routes] });
   await api.listen({ host: "127.0.0.1", port: 0 });
   const working = Promise.all([runner.run(end.signal), sequencer.work(end.signal)]);
   working.catch(() => undefined);

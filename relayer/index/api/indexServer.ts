@@ -1,7 +1,7 @@
 import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest } from "fastify";
 import { z } from "zod";
 import type { Page } from "../../../protocol/indexApi";
-import { clientAddress } from "../../base/clientAddress";
+import { clientAddress, keepAllHeaders } from "../../base/clientAddress";
 import { closingSignal } from "../../base/closingSignal";
 import { isRetriable } from "../../base/errors";
 import { HttpError, answerErrors, answerHttpError, notFound, parseRequest } from "../../base/httpError";
@@ -33,6 +33,7 @@ export function buildIndexApi(index: Index, log: Log): FastifyInstance {
     trustProxy: [...config.proxies],
     schemaController: WITHOUT_SCHEMAS,
   });
+  keepAllHeaders(app.server);
   const rate = new RateLimit(config.requestsPerSecond, BURST_SECONDS * config.requestsPerSecond, clock);
   const charge = (client: string, text: string): void => rate.charge(client, text.length / CHARACTERS_PER_REQUEST);
   answerErrors(app, log);

@@ -5,6 +5,8 @@ import { z } from "zod";
 export const MAX_SUBMITTED = 256;
 /** Largest body of a submission. */
 export const MAX_BODY_BYTES = 131_072;
+/** Longest request or socket message: a submission in hex. */
+export const MAX_REQUEST_BYTES = 2 * MAX_BODY_BYTES + 4_096;
 /** Most leaves per answer. */
 export const PAGE = 256;
 

@@ -1,6 +1,7 @@
 import type { FastifyInstance } from "fastify";
 import type { DataRoute } from "../../base/config";
 import type { Sequencer } from "../sequencer";
+import { allowPages } from "./allowPages";
 import { batchRoutes, type ChainArchive } from "./batchRoutes";
 import { jsonOf } from "./leafJson";
 import { stateOf, stateRoutes } from "./stateRoutes";
@@ -23,10 +24,7 @@ export function addRollupRoutes(api: FastifyInstance, deps: RollupApiDeps, rate:
   api.addContentTypeParser("application/octet-stream", { parseAs: "buffer" }, (_request, body, done) =>
     done(null, body),
   );
-  api.addHook("onRequest", async (request, reply) => {
-    if (!request.url.startsWith("/rollup")) return;
-    reply.headers({ "access-control-allow-origin": "*", "access-control-allow-headers": "content-type" });
-  });
+  allowPages(api);
 
   api.get("/rollup", async () => {
     const { engine } = stateOf(sequencer);

@@ -1,7 +1,4 @@
-import type { Server } from "node:http";
-import { WebSocket, WebSocketServer } from "ws";
 import { hexlify } from "ethers";
-import { addressBehind, clientAddress } from "../../base/clientAddress";
 import { HttpError } from "../../base/httpError";
 import type { Change } from "../draft";
 import { addressKey } from "../ownerIndex";
@@ -10,55 +7,25 @@ import type { Sequencer, SequencerNews } from "../sequencer";
 import type { JsonValue } from "./leafJson";
 import type { SubmissionRate } from "./submissionRate";
 import { ownersOf, receiptJson, resultJson, sessionJson, type PendingState } from "./apiJson";
-import { MAX_BODY_BYTES, clientMessage, type Topics } from "./requestMessages";
+import { clientMessage, type Topics } from "./requestMessages";
+import type { SocketHandler } from "./socketServer";
 
-export const SOCKET_PATH = "/rollup/ws";
-/** Most connections, in total and per network address (`clientAddress`). */
-const MAX_CONNECTIONS = 2_000;
-const MAX_OF_ADDRESS = 64;
 /** Most topics per connection. */
 const MAX_TOPICS = 4_000;
-/** Unsent bytes after which a slow client is disconnected; it can subscribe again and request what it missed. */
-const MAX_BUFFERED = 4 * 1_048_576;
-const PING_MS = 30_000;
-const TOO_MANY = 1_013;
 
 interface Client {
-  readonly socket: WebSocket;
+  readonly id: number;
   readonly source: string;
   readonly topics: Set<string>;
-  alive: boolean;
 }
 
-type SocketDeps = {
+/** Sends a text to clients of a `SocketServer`. */
+export type SendText = (clients: readonly number[], text: string) => void;
+
+export interface SocketDeps {
   readonly sequencer: Pick<Sequencer, "intake" | "state" | "progress" | "onNews">;
   readonly rate: SubmissionRate;
-  /** Trusted reverse proxies. */
-  readonly proxies?: readonly string[] | undefined;
-};
-
-/** Serves layer 2 over WebSocket: submissions and subscriptions. Returns a function that ends it. */
-export function serveSocket(server: Server, deps: SocketDeps): () => void {
-  const sockets = new WebSocketServer({ noServer: true, maxPayload: 2 * MAX_BODY_BYTES + 4_096 });
-  const clients = new Clients(deps);
-  const stop = deps.sequencer.onNews((news) => clients.tell(news));
-  const pulse = setInterval(() => clients.ping(), PING_MS);
-  pulse.unref();
-
-  server.on("upgrade", (request, socket, head) => {
-    // Not parsed as a URL: an invalid one would throw outside of any handler.
-    const [path] = (request.url ?? "/").split("?", 1);
-    if (path !== SOCKET_PATH) return socket.destroy();
-    const source = clientAddress(addressBehind(deps.proxies ?? [], request));
-    sockets.handleUpgrade(request, socket, head, (opened) => clients.add(opened, source));
-  });
-
-  return () => {
-    stop();
-    clearInterval(pulse);
-    clients.close();
-    sockets.close();
-  };
+  readonly send: SendText;
 }
 
 /** Clients by the topics that they subscribed to, so that news cost nothing for others. */
@@ -91,9 +58,9 @@ const topicOf = {
 /** Number of topics that count for the limit. */
 const topicsOf = ({ topics }: Client): number => topics.size - Number(topics.has(BATCHES));
 
-/** Connected clients with their subscriptions. */
-class Clients {
-  private readonly clients = new Set<Client>();
+/** Serves layer 2 to the clients of a `SocketServer`: submissions and subscriptions. */
+export class RollupSocket implements SocketHandler {
+  private readonly clients = new Map<number, Client>();
   private readonly subscribers = new Subscribers();
   private readonly statusOf: (batch: bigint) => BatchStatus;
   /** Progress that subscribers know. */
@@ -103,37 +70,25 @@ class Clients {
     const { progress } = deps.sequencer;
     this.statusOf = progress.statusOf.bind(progress);
     this.shown = { ...progress };
+    deps.sequencer.onNews((news) => this.tell(news));
   }
 
-  add(socket: WebSocket, source: string): void {
-    // Needed for rejected connections too: an invalid frame emits an error, and an unhandled one ends the process.
-    socket.on("error", () => socket.terminate());
-    const ofAddress = [...this.clients].filter((client) => client.source === source).length;
-    if (this.clients.size >= MAX_CONNECTIONS || ofAddress >= MAX_OF_ADDRESS) return socket.close(TOO_MANY, "too many");
-    const client: Client = { socket, source, topics: new Set(), alive: true };
-    this.clients.add(client);
-    socket.on("pong", () => (client.alive = true));
-    socket.on("close", () => {
-      this.clients.delete(client);
-      for (const topic of client.topics) this.subscribers.delete(topic, client);
-    });
-    socket.on("message", (data, isBinary) => {
-      if (isBinary) return socket.close(1_003, "texts only");
-      void this.answer(client, String(data));
-    });
+  async received(id: number, source: string, text: string): Promise<void> {
+    const client = this.clients.get(id) ?? { id, source, topics: new Set() };
+    this.clients.set(id, client);
+    // Not awaited: a client's next submission need not wait for this one's receipts.
+    void this.answer(client, text).then((answer) => this.deps.send([id], JSON.stringify(answer)));
   }
 
-  /** Disconnects clients that did not answer the last ping, and pings the others. */
-  ping(): void {
-    for (const client of this.clients) {
-      if (!client.alive) client.socket.terminate();
-      client.alive = false;
-      client.socket.ping();
-    }
+  closed(id: number): void {
+    const client = this.clients.get(id);
+    if (client === undefined) return;
+    this.clients.delete(id);
+    for (const topic of client.topics) this.subscribers.delete(topic, client);
   }
 
   /** Sends news to those who subscribed to them. */
-  tell({ receipts, changes }: SequencerNews): void {
+  private tell({ receipts, changes }: SequencerNews): void {
     const { state, progress } = this.deps.sequencer;
     for (const receipt of receipts) {
       this.send(topicOf.transaction(receipt.hash), () => ({
@@ -168,15 +123,11 @@ class Clients {
   private send(topic: string, event: () => JsonValue): void {
     const subscribed = this.subscribers.of(topic);
     if (subscribed === undefined) return;
-    const text = JSON.stringify(event());
-    for (const client of subscribed) sendText(client, text);
+    const clients = [...subscribed].map(({ id }) => id);
+    this.deps.send(clients, JSON.stringify(event()));
   }
 
-  close(): void {
-    for (const { socket } of this.clients) socket.terminate();
-  }
-
-  private async answer(client: Client, text: string): Promise<void> {
+  private async answer(client: Client, text: string): Promise<JsonValue> {
     let id: string | number | null = null;
     try {
       const given = JSON.parse(text) as { readonly id?: unknown };
@@ -186,18 +137,18 @@ class Clients {
         const { sequencer, rate } = this.deps;
         rate.require(client.source, message.submit.length);
         const results = await sequencer.intake.submit(client.source, message.submit);
-        return send(client, { id, results: results.map((result) => resultJson(result, this.statusOf)) });
+        return { id, results: results.map((result) => resultJson(result, this.statusOf)) };
       }
       if ("unsubscribe" in message) this.change(client, message.unsubscribe, "delete");
       else this.subscribe(client, message.subscribe);
-      return send(client, { id, subscribed: topicsOf(client) });
+      return { id, subscribed: topicsOf(client) };
     } catch (error) {
-      if (error instanceof HttpError) return send(client, { id, error: error.code, message: error.message });
-      send(client, {
+      if (error instanceof HttpError) return { id, error: error.code, message: error.message };
+      return {
         id,
         error: "BAD_REQUEST",
         message: "give a JSON message as documented in relayer/sequencer/DESIGN.md",
-      });
+      };
     }
   }
 
@@ -214,16 +165,6 @@ class Clients {
     for (const owner of topics.owners) this.subscribers[way](topicOf.owner(owner), client);
     if (topics.batches) this.subscribers[way](BATCHES, client);
   }
-}
-
-function send(client: Client, message: JsonValue): void {
-  sendText(client, JSON.stringify(message));
-}
-
-function sendText({ socket }: Client, text: string): void {
-  if (socket.readyState !== WebSocket.OPEN) return;
-  if (socket.bufferedAmount > MAX_BUFFERED) return socket.terminate();
-  socket.send(text);
 }
 
 const STATUSES = [

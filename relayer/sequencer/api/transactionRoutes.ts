@@ -5,7 +5,7 @@ import { clientAddress } from "../../base/clientAddress";
 import { HttpError, notFound, parseRequest } from "../../base/httpError";
 import type { Sequencer } from "../sequencer";
 import { receiptJson, resultJson } from "./apiJson";
-import { MAX_BODY_BYTES, MAX_SUBMITTED, hashParams, submission } from "./requestMessages";
+import { MAX_BODY_BYTES, MAX_REQUEST_BYTES, MAX_SUBMITTED, hashParams, submission } from "./requestMessages";
 import type { SubmissionRate } from "./submissionRate";
 
 /** Adds the routes that take transactions and answer with their receipts. */
@@ -18,7 +18,7 @@ export function transactionRoutes(
 
   api.options("/rollup/transactions", async (_request, reply) => reply.status(204).send());
 
-  api.post("/rollup/transactions", { bodyLimit: 2 * MAX_BODY_BYTES + 4_096 }, async (request) => {
+  api.post("/rollup/transactions", { bodyLimit: MAX_REQUEST_BYTES }, async (request) => {
     const { body } = request;
     const client = clientAddress(request.ip);
     const transactions =

@@ -45,8 +45,9 @@ describe("four relayer processes over anvil and hardhat node", () => {
 
   after(async () => {
     await network?.stop();
-    expect(existsSync(network.environment)).to.equal(false);
+    const isLeft = network !== undefined && existsSync(network.environment);
     rmSync(directory, { recursive: true, force: true });
+    expect(isLeft).to.equal(false);
   });
 
   const other = (chain: LocalChain): LocalChain => (chain === network.home ? network.away : network.home);

@@ -1,86 +1,111 @@
 import { expect } from "chai";
-import { once } from "node:events";
-import type { AddressInfo } from "node:net";
+import { connect, type AddressInfo } from "node:net";
+import { text } from "node:stream/consumers";
 import type { FastifyInstance } from "fastify";
-import { WebSocket, WebSocketServer } from "ws";
-import { addressBehind } from "../../../relayer/base/clientAddress";
 import { createHttpApi } from "../../../relayer/base/httpApi";
-import { LOOPBACK, forwardRequests } from "../../../relayer/layer2/forwardRequests";
+import { forwardRequests, type ForwardedRequest } from "../../../relayer/layer2/forwardRequests";
+import { answerRequest } from "../../../relayer/layer2/serveSequencer";
+import { MAX_REQUEST_BYTES } from "../../../relayer/sequencer/api/requestMessages";
+import { until } from "../../support/operators";
 
-const BODY_LIMIT = 300_000;
+const LOOPBACK = "127.0.0.1";
 const CLIENT = "203.0.113.9";
 const log = { error: () => undefined };
 
 describe("Requests for layer 2's thread", () => {
-  let thread: FastifyInstance;
   let front: FastifyInstance;
-  let port: number | undefined;
+  let port: number;
+  let asked: ForwardedRequest[];
+  /** The thread answers nothing before this resolves, and has ended if it rejects. */
+  let thread: () => Promise<void>;
 
-  const listen = async (api: FastifyInstance): Promise<number> => {
-    await api.listen({ host: LOOPBACK, port: 0 });
-    return (api.server.address() as AddressInfo).port;
-  };
-
-  /** Starts both servers. @returns Host and port of the one that clients reach. */
-  async function start(proxies: readonly string[]): Promise<string> {
-    thread = createHttpApi([LOOPBACK], log);
-    thread.get("/rollup", async ({ ip, query }) => ({ ip, query }));
-    thread.post("/rollup/echo", { bodyLimit: BODY_LIMIT }, async ({ body }) => body);
-    thread.get("/rollup/crash", async ({ socket }) => void socket.destroy());
-    new WebSocketServer({ server: thread.server }).on("connection", (socket, request) => {
-      socket.on("message", (text) => {
-        if (String(text) === "end") socket.close(1_013, "too many");
-        else socket.send(`${addressBehind([LOOPBACK], request)} ${String(text)}`);
-      });
-    });
-    port = await listen(thread);
+  async function start(proxies: readonly string[]): Promise<void> {
+    const routes = createHttpApi([], log);
+    routes.get("/rollup", async ({ ip, query }) => ({ ip, query }));
+    routes.post("/rollup/echo", { bodyLimit: MAX_REQUEST_BYTES }, async ({ body }) => body);
+    [asked, thread] = [[], async () => undefined];
     front = createHttpApi(proxies, log);
     front.get("/rollup/entries", async () => "own");
-    forwardRequests(front, () => port, proxies);
-    return `${LOOPBACK}:${await listen(front)}`;
+    forwardRequests(front, async (request) => {
+      asked.push(request);
+      await thread();
+      return answerRequest(routes, structuredClone(request));
+    });
+    await front.listen({ host: LOOPBACK, port: 0 });
+    ({ port } = front.server.address() as AddressInfo);
   }
 
-  afterEach(async () => {
-    await front.close();
-    await thread.close();
-  });
+  const get = (path: string, client = CLIENT): Promise<Response> =>
+    fetch(`http://${LOOPBACK}:${port}${path}`, { headers: { "x-forwarded-for": `198.51.100.1, ${client}` } });
+  const post = (body: string): Promise<Response> =>
+    fetch(`http://${LOOPBACK}:${port}/rollup/echo`, { method: "POST", body });
+
+  afterEach(() => front.close());
 
   for (const [proxies, seen] of [
     [[], LOOPBACK],
     [[LOOPBACK], CLIENT],
   ] as const) {
-    it(`name their client as ${seen} behind ${proxies.length} trusted proxies, by HTTP and WebSocket`, async () => {
-      const host = await start(proxies);
-      const headers = { "x-forwarded-for": `198.51.100.1, ${CLIENT}` };
-      const answer = await fetch(`http://${host}/rollup?a=1`, { headers });
-      expect(await answer.json()).to.deep.equal({ ip: seen, query: { a: "1" } });
-      const socket = new WebSocket(`ws://${host}/rollup/ws`, { headers });
-      await once(socket, "open");
-      socket.send("hello");
-      expect(String((await once(socket, "message"))[0])).to.equal(`${seen} hello`);
-      socket.send("end");
-      expect((await once(socket, "close"))[0]).to.equal(1_013);
+    it(`name their client as ${seen} behind ${proxies.length} trusted proxies`, async () => {
+      await start(proxies);
+      expect(await (await get("/rollup?a=1")).json()).to.deep.equal({ ip: seen, query: { a: "1" } });
     });
   }
 
-  it("have the thread's limits and errors, and leave the routes of peers to the main thread", async () => {
-    const host = await start([]);
-    const post = (body: string): Promise<Response> => fetch(`http://${host}/rollup/echo`, { method: "POST", body });
-    expect(await (await post("a".repeat(BODY_LIMIT))).text()).to.have.length(BODY_LIMIT);
-    expect((await post("a".repeat(BODY_LIMIT + 1))).status).to.equal(413);
-    expect((await fetch(`http://${host}/rollup/unknown`)).status).to.equal(404);
-    expect(await (await fetch(`http://${host}/rollup/entries`)).text()).to.equal("own");
+  it("have a limit and the thread's errors, and leave the routes of peers to the main thread", async () => {
+    await start([]);
+    expect(await (await post("a".repeat(MAX_REQUEST_BYTES))).text()).to.have.length(MAX_REQUEST_BYTES);
+    expect((await post("a".repeat(MAX_REQUEST_BYTES + 1))).status).to.equal(413);
+    expect(await (await get("/rollup/unknown")).json()).to.include({ error: "NOT_FOUND" });
+    expect(await (await get("/rollup/entries")).text()).to.equal("own");
   });
 
-  it("are answered with BUSY, also to browsers, if the thread ends or is being replaced", async () => {
-    const host = await start([]);
-    const crashed = await fetch(`http://${host}/rollup/crash`);
-    port = undefined;
-    for (const answer of [crashed, await fetch(`http://${host}/rollup/echo`, { method: "POST", body: "a" })]) {
-      expect([answer.status, answer.headers.get("access-control-allow-origin")]).to.deep.equal([503, "*"]);
-      expect(await answer.json()).to.include({ error: "BUSY" });
-    }
-    const [error] = (await once(new WebSocket(`ws://${host}/rollup/ws`), "error")) as [NodeJS.ErrnoException];
-    expect(error.code).to.equal("ECONNRESET");
+  it("carry no second request, whatever their headers are", async () => {
+    await start([]);
+    const inner = `GET /rollup?inner HTTP/1.1\r\nHost: a\r\nX-Forwarded-For: ${CLIENT}\r\n\r\n`;
+    const headers = `Host: a\r\nConnection: close\r\nTrailer: x\r\n${"a:b\r\n".repeat(1_100)}`;
+    const socket = connect(port, LOOPBACK);
+    socket.write(`GET /rollup HTTP/1.1\r\n${headers}Content-Length: ${inner.length}\r\n\r\n${inner}`);
+    expect(await text(socket)).to.match(/^HTTP\/1.1 200/);
+    expect(asked.map(({ url, ip }) => [url, ip])).to.deep.equal([["/rollup", LOOPBACK]]);
+  });
+
+  it("name the client that a proxy appends behind a thousand other headers", async () => {
+    await start([LOOPBACK]);
+    const chosen = `X-Forwarded-For: 198.51.100.1\r\n${"a:b\r\n".repeat(1_100)}`;
+    const socket = connect(port, LOOPBACK);
+    socket.write(`GET /rollup HTTP/1.1\r\nHost: a\r\nConnection: close\r\n${chosen}X-Forwarded-For: ${CLIENT}\r\n\r\n`);
+    expect(await text(socket)).to.contain(`"ip":"${CLIENT}"`);
+  });
+
+  it("are bounded for each address while the thread is busy, also those of a client that left", async () => {
+    await start([LOOPBACK]);
+    let release = (): void => undefined;
+    const busy = new Promise<void>((resolve) => (release = resolve));
+    thread = () => busy;
+    const socket = connect(port, LOOPBACK).resume();
+    socket.write(`GET /rollup HTTP/1.1\r\nHost: a\r\nX-Forwarded-For: ${CLIENT}\r\n\r\n`.repeat(1_100));
+    await until(
+      () => asked.length >= 1_024,
+      () => `${asked.length} requests`,
+    );
+    socket.destroy();
+    expect((await get("/rollup")).status).to.equal(429);
+    expect(asked).to.have.length(1_024);
+    const other = get("/rollup", "203.0.113.10");
+    release();
+    expect((await other).status).to.equal(200);
+    await until(
+      async () => (await get("/rollup")).ok,
+      () => "the address stays locked out",
+    );
+  });
+
+  it("are answered with BUSY, also to browsers, if the thread ends", async () => {
+    await start([]);
+    thread = () => Promise.reject(new Error("the thread has ended"));
+    const answer = await post("a");
+    expect([answer.status, answer.headers.get("access-control-allow-origin")]).to.deep.equal([503, "*"]);
+    expect(await answer.json()).to.include({ error: "BUSY" });
   });
 });

@@ -1,25 +1,31 @@
 import { expect } from "chai";
-import { once } from "node:events";
+import { on, once } from "node:events";
 import { createServer, type Server } from "node:http";
-import { connect, type AddressInfo } from "node:net";
+import { connect, type AddressInfo, type Socket } from "node:net";
 import { hexlify, randomBytes, toBeHex } from "ethers";
 import { WebSocket } from "ws";
 import { SubmissionRate } from "../../../relayer/sequencer/api/submissionRate";
-import { SOCKET_PATH, serveSocket } from "../../../relayer/sequencer/api/rollupSocket";
+import { RollupSocket, type SocketDeps } from "../../../relayer/sequencer/api/rollupSocket";
+import { SOCKET_PATH, SocketServer } from "../../../relayer/sequencer/api/socketServer";
 import { Progress, type Receipt } from "../../../relayer/sequencer/receipts";
 import type { SequencerNews } from "../../../relayer/sequencer/sequencer";
 import { systemClock } from "../../../relayer/base/systemClock";
 
-type Served = Parameters<typeof serveSocket>[1]["sequencer"];
+type Served = SocketDeps["sequencer"];
 
 describe("socket of layer 2", () => {
   let server: Server;
-  let stop: () => void;
+  let sockets: SocketServer;
+  let handler: RollupSocket;
   let port: number;
   let progress: Progress;
   let tell: (news: SequencerNews) => void;
 
+  /** The handler takes no message before this resolves. */
+  let taken: Promise<void>;
+
   beforeEach(async () => {
+    taken = Promise.resolve();
     server = createServer();
     progress = new Progress();
     /** A sequencer that accepts nothing, and reports what a test sets. */
@@ -33,14 +39,18 @@ describe("socket of layer 2", () => {
       },
     };
     const rate = new SubmissionRate(10, 10, systemClock);
-    stop = serveSocket(server, { sequencer, rate, proxies: ["127.0.0.1"] });
+    handler = new RollupSocket({ sequencer, rate, send: (clients, text) => sockets.send(clients, text) });
+    sockets = new SocketServer(server, ["127.0.0.1"], {
+      received: (...given) => taken.then(() => handler.received(...given)),
+      closed: (client) => handler.closed(client),
+    });
     server.listen(0, "127.0.0.1");
     await once(server, "listening");
     ({ port } = server.address() as AddressInfo);
   });
 
   afterEach(async () => {
-    stop();
+    sockets.close();
     server.close();
     await once(server, "close");
   });
@@ -64,6 +74,34 @@ describe("socket of layer 2", () => {
     const [answer] = (await once(socket, "message")) as [Buffer];
     return JSON.parse(String(answer));
   }
+
+  it("reads no more from a client while its handler is busy, and loses none of its messages", async () => {
+    let take = (): void => undefined;
+    taken = new Promise((resolve) => (take = resolve));
+    const accepted = once(server, "connection") as Promise<[Socket]>;
+    const socket = await open(SOCKET_PATH);
+    const [served] = await accepted;
+    const ids = Array.from({ length: 40 }, (_, id) => id);
+    const answers = on(socket, "message");
+    for (const id of ids) socket.send(JSON.stringify({ id, subscribe: {} }).padEnd(200_000));
+    await once(served, "pause");
+    expect(served.bytesRead).to.be.below(400_000);
+    take();
+    for (const id of ids) {
+      const [answer] = (await answers.next()).value as [Buffer];
+      expect(JSON.parse(String(answer))).to.deep.equal({ id, subscribed: 0 });
+    }
+  });
+
+  it("tells its clients to connect again if its handler is lost", async () => {
+    const [idle, sending] = await Promise.all([open(SOCKET_PATH), open(SOCKET_PATH)]);
+    taken = Promise.reject(new Error("the thread has ended"));
+    taken.catch(() => undefined);
+    sending.send("{}");
+    expect((await once(sending, "close"))[0]).to.equal(1_012);
+    sockets.disconnect();
+    expect((await once(idle, "close"))[0]).to.equal(1_012);
+  });
 
   it("closes a connection to another path, and to what is none, and goes on", async () => {
     for (const target of ["//", "//[", "/rollup", "*"]) await upgradeAt(target);

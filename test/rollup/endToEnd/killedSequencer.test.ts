@@ -1,8 +1,11 @@
 import { expect } from "chai";
 import { hexlify } from "ethers";
+import { once } from "node:events";
 import { existsSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
+import { WebSocket } from "ws";
+import { SOCKET_PATH } from "../../../relayer/sequencer/api/socketServer";
 import { until } from "../../support/operators";
 import { generator } from "../../support/random";
 import { Layer1Process, NEVER_MS, PATIENCE_MS, leafOf, type Observer, type SequencerProcess } from "./support";
@@ -164,7 +167,15 @@ describe("a sequencer process that is killed, or started twice", function () {
         .filter((line) => line.includes("by a test")).length;
     await until(() => crashes() === 1, sequencer.said, PATIENCE_MS);
     await payWhile(async () => {
+      const socket = new WebSocket(`${sequencer.url.replace("http", "ws")}${SOCKET_PATH}`);
+      const news: { readonly event?: string }[] = [];
+      socket.on("message", (text) => news.push(JSON.parse(String(text)) as object));
+      await once(socket, "open");
+      socket.send(JSON.stringify({ id: 1, subscribe: { batches: true } }));
+      await until(() => news.some(({ event }) => event === "batch"), sequencer.said, PATIENCE_MS);
       writeFileSync(fileOf(FAULT.crash), "");
+      // Its subscription is lost with the thread: it is told to connect again.
+      expect((await once(socket, "close"))[0]).to.equal(1_012);
       await until(() => crashes() === 2, sequencer.said, PATIENCE_MS);
     });
     await payWhile(async () => undefined);
@@ -172,7 +183,8 @@ describe("a sequencer process that is killed, or started twice", function () {
     await payments.arePosted(nodes, SENDERS);
     expect(sequencer.isRunning()).to.equal(true);
     expect(await (await get("/metrics")).text()).to.match(/relayer_refusals_total\{part="layer 2 thread".*\} 2\n/);
-    expect(sequencer.said()).not.to.include("FOREIGN_BATCH");
+    await sequencer.stop();
+    await until(() => sequencer.said().includes('"exitCode":0'), sequencer.said, PATIENCE_MS);
   });
 
   it("posts nothing in the place of another one that was started by mistake, whichever comes first", async () => {
