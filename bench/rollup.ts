@@ -1,4 +1,5 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { availableParallelism, cpus } from "node:os";
 import { join } from "node:path";
 import { attackedTransfers } from "./rollup/attacked";
 import { contractGas } from "./rollup/contract";
@@ -19,6 +20,9 @@ const SUBJECTS: Readonly<Record<string, () => Promise<Record<string, unknown>>>>
   attacked: attackedTransfers,
 };
 
+/** Recorded for each subject, since they may be measured on different machines. */
+const MACHINE = `${availableParallelism()} cores of ${cpus()[0]?.model}`;
+
 async function main(): Promise<void> {
   const folder = join(__dirname, "results");
   const file = join(folder, "rollup.json");
@@ -34,6 +38,8 @@ async function main(): Promise<void> {
       results[key] = value;
       console.log(`${key}: ${JSON.stringify(value)}`);
     }
+    // Gas is the same on every machine.
+    if (name !== "contract") results.machines = { ...(results.machines as object), [name]: MACHINE };
   }
   const shares = sharesOf(results);
   if (shares !== undefined) {
