@@ -210,7 +210,10 @@ const batchHeader = z.object({
 export const replayDataSchema = z.object({
   batch: batchHeader,
   parent: batchHeader,
-  segments: z.array(z.object({ body: hex, claimed: hash })),
+  segments: z.array(z.object({ body: hex, claimed: hash })).describe("Empty for a batch in blobs."),
+  blobs: z
+    .array(z.object({ blob: hex.describe("Without the zero bytes at its end."), commitment: hex, proof: hex }))
+    .describe("Blobs as they were posted, with their KZG proofs (EIP-4844); empty for a batch in calldata."),
   entries: z.array(hex),
   leaves: z.array(z.object({ index: count, bytes: hex })),
   siblings: z.array(hash),
@@ -287,6 +290,23 @@ const spread = z.object({
 export type Spread = z.infer<typeof spread>;
 export const validatorsSchema = z.object({ time, validators: z.array(validator), spreads: z.array(spread) });
 export type Validators = z.infer<typeof validatorsSchema>;
+
+export const slashingSchema = place.extend({
+  key: z.string().describe("Key of the registry's event."),
+  operator: address,
+  signer: address,
+  offence: count.describe("Number of the registry's `Offence`."),
+  evidence: hash.describe("Hash of the digests of the signed statements."),
+  deposit: amount.describe("Wei that the operator lost."),
+  bond: amount.describe("COS that the operator and its delegators lost."),
+});
+export type IndexedSlashing = z.infer<typeof slashingSchema>;
+export const statementsSchema = z
+  .array(z.object({ content: values, signature: hex }))
+  .describe(
+    "One false statement, or two that contradict each other; `content` also names the contract that it is for.",
+  );
+export type Statements = z.infer<typeof statementsSchema>;
 
 export const rolesSchema = z.object({
   chainId,

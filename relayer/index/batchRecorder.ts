@@ -9,6 +9,7 @@ import { encodeTransaction } from "../../protocol/ledger/transactions";
 import { RelayerError } from "../base/errors";
 import type { Clock } from "../base/ports";
 import { Turns } from "../base/turns";
+import type { BlobProver } from "../rollup/blobProver";
 import type { ReadyBatch } from "../rollup/readAhead";
 import type { Replica } from "../rollup/replica";
 import type { RollupReaders } from "../rollup/rollupReaders";
@@ -24,6 +25,7 @@ const POSITION = 255;
 interface RecorderDeps {
   readonly store: IndexStore;
   readonly readers: RollupReaders;
+  readonly blobProver: Pick<BlobProver, "prove">;
   readonly clock: Pick<Clock, "now">;
   readonly replayDays: number;
 }
@@ -39,7 +41,7 @@ export async function recordBatch(
   signal: AbortSignal,
 ): Promise<void> {
   const { store, readers, clock, replayDays } = deps;
-  const { batch, hash, segments } = ready.posted;
+  const { batch, hash } = ready.posted;
   if ((await store.fact("execution", hash)) !== undefined) return;
   const replay = new BatchReplay(at.batch.state, (index) => ledger.bytes(index));
   const executed = await execute(readers, replay, ready, signal);
@@ -62,7 +64,8 @@ export async function recordBatch(
     },
     ...{ segments: batch.segments, transactions: changes.rows.events.length, falseSegment },
   });
-  const data = jsonOf({ batch, parent: at.batch, segments, entries: ready.inputs.entries, ...witness });
+  const posted = await postedData(deps, ready);
+  const data = jsonOf({ batch, parent: at.batch, ...posted, entries: ready.inputs.entries, ...witness });
   changes.set("replay", replayId(time, hash), data as ReplayData);
   await store.write(async (inner) => {
     if ((await inner.fact("execution", hash)) !== undefined) return;
@@ -77,6 +80,20 @@ export async function recordBatch(
       replayId(Math.max(0, time - replayDays * 86_400), ""),
     ]);
   });
+}
+
+/** Returns a batch's segments, or its blobs. Blobs are kept whole: their commitments also cover bytes of no segment. */
+async function postedData({ blobProver }: RecorderDeps, { posted: { segments, blobs } }: ReadyBatch) {
+  if (blobs === undefined) return { segments, blobs: [] };
+  const sidecars = await Promise.all(blobs.map((blob) => blobProver.prove(blob)));
+  return {
+    segments: [],
+    blobs: sidecars.map(({ blob, commitment, proof }) => ({
+      blob: blob.subarray(0, blob.findLastIndex(Boolean) + 1),
+      commitment,
+      proof,
+    })),
+  };
 }
 
 async function execute(

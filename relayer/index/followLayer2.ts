@@ -45,7 +45,7 @@ export async function followLayer2(
     // A snapshot would skip transactions.
     peers: () => [],
     emit: (event) => event.kind === "failed" && log.warn({ part: event.part, error: event.error }, "layer 2 not read"),
-    beforeBatch: (...batch) => recordBatch({ store, clock, replayDays, readers: runner.readers }, ...batch),
+    beforeBatch: (...batch) => recordBatch({ store, blobProver, clock, replayDays, readers: runner.readers }, ...batch),
   });
   return [(signal) => runner.run(signal)];
 }

@@ -9,7 +9,7 @@ import type { StoreEngine } from "../store/storeEngine";
 import type { Facts } from "./facts";
 
 /** Version of tables and facts. An index is rebuilt, never migrated. */
-const VERSION = 1;
+const VERSION = 2;
 /** Arbitrary constant of this program; PostgreSQL only. */
 const ADVISORY_LOCK = 7_117_004;
 const ROWS_AT_ONCE = 500;

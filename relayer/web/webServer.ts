@@ -19,7 +19,7 @@ import { NetworkFile } from "./networkFile";
 const PAGES: readonly string[] = ["/", "/play/:game", "/table/:session", "/coins", "/pledge", "/bridge", "/wallet"];
 const EXPLORER_PAGES = [
   ...["", "/batches", "/tokens", "/validators", "/roles", "/operations", "/search"],
-  ...["messages", "batches", "transactions", "addresses", "leaves", "items", "tables", "sessions"].map(
+  ...["messages", "batches", "transactions", "addresses", "leaves", "items", "tables", "sessions", "slashings"].map(
     (kind) => `/${kind}/:id`,
   ),
 ].map((page) => `/explorer${page}`);

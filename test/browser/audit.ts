@@ -1,4 +1,5 @@
 import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { expect } from "chai";
 import type { Page } from "playwright-core";
 
@@ -12,4 +13,10 @@ export async function expectAccessible(page: Page): Promise<void> {
   // Injected by the debugger, because the page's policy forbids foreign scripts.
   await page.evaluate(AXE);
   expect(await page.evaluate(VIOLATIONS), page.url()).to.deep.equal([]);
+}
+
+/** Keeps a picture, if `PICTURES` names a folder. */
+export async function picture(page: Page, name: string): Promise<void> {
+  if (process.env.PICTURES !== undefined)
+    await page.screenshot({ path: join(process.env.PICTURES, `explorer-${name}.png`) });
 }

@@ -13,11 +13,11 @@ import { createLinkedToken } from "../../devnet/tokens";
 import { exchange } from "../../devnet/traffic";
 import { GATEWAY } from "../../protocol/abi/gateway";
 import { QSC } from "../../protocol/abi/qsc";
-import type { IndexedEvent, Page as Rows } from "../../protocol/indexApi";
+import type { IndexedChain, IndexedEvent, Page as Rows, Replay } from "../../protocol/indexApi";
 import { interoperableAddress } from "../../protocol/message";
 import { keystoreAddress } from "../../relayer/app/keystore";
 import { ROLE_WORDS } from "../../web/src/explorer/roleWords";
-import { expectAccessible } from "./audit";
+import { expectAccessible, picture } from "./audit";
 import { button, region, see, useTestWallet } from "./holder";
 import { newPerson, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
@@ -32,13 +32,12 @@ const SHIFT = `(() => {
   return observer.takeRecords().reduce((sum, { value }) => sum + value, 0);
 })()`;
 
-const mined = async <Receipt>(sent: Promise<{ wait(): Promise<Receipt> }>) => (await (await sent).wait())!;
+/** Script that returns the milliseconds until a page's largest paint. */
+const LARGEST_PAINT = `new Promise((resolve) =>
+  new PerformanceObserver((list) => resolve(list.getEntries().at(-1).startTime)).observe({ type: "largest-contentful-paint", buffered: true }))`;
+const SLOW_NETWORK = { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 90_000 };
 
-/** Keeps a picture, if `PICTURES` names a folder. */
-async function picture(page: Page, name: string): Promise<void> {
-  if (process.env.PICTURES !== undefined)
-    await page.screenshot({ path: join(process.env.PICTURES, `explorer-${name}.png`) });
-}
+const mined = async <Receipt>(sent: Promise<{ wait(): Promise<Receipt> }>) => (await (await sent).wait())!;
 
 describe("The explorer", () => {
   let browser: Browser;
@@ -139,6 +138,40 @@ describe("The explorer", () => {
   afterEach(() => person.leave());
   after(() => browser.close());
 
+  it("opens on a slow phone with 25 kB of script, 150 kB in all, and 20 requests", async () => {
+    const phone = await newPerson(browser, site.pages.url, "phone");
+    const session = await phone.context.newCDPSession(phone.page);
+    await session.send("Emulation.setCPUThrottlingRate", { rate: 4 });
+    await session.send("Network.emulateNetworkConditions", SLOW_NETWORK);
+    // By address: a poll that repeats counts once.
+    const loaded = new Map<string, Promise<number>>();
+    phone.page.on("requestfinished", (request) =>
+      loaded.set(
+        request.url(),
+        request.sizes().then(({ responseBodySize }) => responseBodySize / 1_024),
+      ),
+    );
+    await phone.page.goto("/explorer");
+    await see(phone.page, "home → away #1");
+    await phone.page.evaluate("document.fonts.ready");
+    const weight = async (pattern: RegExp): Promise<number> =>
+      (await Promise.all([...loaded].flatMap(([url, kB]) => (pattern.test(url) ? [kB] : [])))).reduce(
+        (sum, kB) => sum + kB,
+      );
+    const [script, all, ms] = [
+      await weight(/\.js$/),
+      await weight(/./),
+      await phone.page.evaluate<number>(LARGEST_PAINT),
+    ];
+    console.log(
+      `      ${all.toFixed(1)} kB in ${loaded.size} requests, of it script ${script.toFixed(1)}; largest paint after ${ms.toFixed(0)} ms`,
+    );
+    expect(script).to.be.within(1, 25);
+    expect(all).to.be.at.most(150);
+    expect(loaded.size).to.be.at.most(20);
+    await phone.leave();
+  });
+
   it("proves a message within its weight, remembers the validators, and finds a lie", async () => {
     await page.goto(`/explorer/messages/${arrived}`);
     await see(page, "its carrier earned");
@@ -155,6 +188,18 @@ describe("The explorer", () => {
     await see(page, "that this browser trusted before");
     await page.unrouteAll({ behavior: "ignoreErrors" });
     expect(kB).to.be.at.most(50);
+  });
+
+  it("shows no other message or batch than its link names", async () => {
+    for (const [kind, other] of [
+      ["messages", arrived],
+      ["batches", settled.block],
+    ]) {
+      const json: unknown = await (await page.request.get(`/api/${kind}/${other}`)).json();
+      await page.route(`**/api/${kind}/${ZeroHash}`, (route) => route.fulfill({ json }));
+      await page.goto(`/explorer/${kind}/${ZeroHash}`);
+      expect(await page.getByRole("heading", { level: 1 }).innerText()).to.match(/^No such/);
+    }
   });
 
   it("replays games of both layers on a board, and executes a batch again", async () => {
@@ -175,6 +220,12 @@ describe("The explorer", () => {
     const { text, kB } = await prove("Re-execute this batch");
     expect(text).to.match(/^This browser got the same state/);
     expect(kB).to.be.at.most(160);
+    await page.route("**/api/batches/*/replay", async (route) => {
+      const json = (await (await route.fetch()).json()) as Replay;
+      await route.fulfill({ json: { ...json, leaves: json.leaves.slice(1) } });
+    });
+    await page.reload();
+    expect((await prove("Re-execute this batch")).text).to.match(/^Do not believe/);
   });
 
   for (const device of ["desktop", "phone"] as const) {
@@ -214,6 +265,20 @@ describe("The explorer", () => {
       expect(ROLE_WORDS).to.include.keys(ROLES.map(({ name }) => name));
     });
   }
+
+  it("fits each tab at 200 % zoom with reduced motion, and reaches its proof by keyboard", async () => {
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    await page.setViewportSize({ width: 640, height: 450 });
+    for (const path of ["", "/batches", "/tokens", "/validators", "/roles", "/operations", `/messages/${arrived}`]) {
+      await page.goto(`/explorer${path}`);
+      await page.getByRole("heading", { level: 1 }).waitFor();
+      expect(await page.evaluate(() => document.documentElement.scrollWidth), path).to.be.at.most(640);
+    }
+    const isFocused = () => button(page, "Prove it").evaluate((node) => node === document.activeElement);
+    for (let presses = 0; presses < 40 && !(await isFocused()); presses++) await page.keyboard.press("Tab");
+    await page.keyboard.press("Enter");
+    await see(page.getByRole("status"), /^Proven/);
+  });
 
   it("finds each kind of thing by keyboard, and says if it knows none", async () => {
     const [player] = settled.args.seats as [string];
@@ -316,6 +381,19 @@ describe("The explorer", () => {
       );
     const account = await useTestWallet(page);
     const alice = home.account(ACCOUNTS.alice);
+    // A lying index names another gateway, and builds a delivery that pays another account.
+    const chains = (await (await page.request.get("/api/chains")).json()) as IndexedChain[];
+    await page.route("**/api/chains", (route) =>
+      route.fulfill({ json: chains.map((chain) => ({ ...chain, contracts: { Gateway: RECIPIENT } })) }),
+    );
+    await page.route("**/delivery?payout=*", (route) =>
+      route.continue({
+        url: route
+          .request()
+          .url()
+          .replace(/payout=.*/, `payout=${RECIPIENT}`),
+      }),
+    );
     const held = await site.tokens.frost.home.balanceOf(alice);
     await mined(gateway.connect(away.account(ACCOUNTS.guardian)).pauseLane(home.node.chainId));
     try {

@@ -2,7 +2,8 @@ import { expect } from "chai";
 import { Wallet, getAddress, parseEther } from "ethers";
 import type { Browser, Page } from "playwright-core";
 import type { Playground } from "../../devnet/playground";
-import { expectAccessible } from "./audit";
+import { expectAccessible, picture } from "./audit";
+import { SLOW, see } from "./holder";
 import { newPerson, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
 import { follow, mark, playDice, showHand, sitDown } from "./table";
@@ -17,6 +18,8 @@ describe("Two people without a wallet", () => {
   let local: Playground;
   let ada: Person;
   let bob: Person;
+  /** Links to the replays of the games that have ended. */
+  const replays: string[] = [];
 
   before(async () => {
     [browser, local] = await Promise.all([startBrowser(), playground()]);
@@ -28,6 +31,7 @@ describe("Two people without a wallet", () => {
 
   const expectEnds = async (texts: readonly RegExp[]): Promise<void> => {
     for (const [i, { page }] of [ada, bob].entries()) await page.getByText(texts[i] as RegExp).waitFor();
+    replays.push((await bob.page.getByRole("link", { name: /^Was this fair/ }).getAttribute("href")) ?? "");
   };
 
   it("play tic-tac-toe to its end", async () => {
@@ -75,6 +79,31 @@ describe("Two people without a wallet", () => {
     await expectAccessible(bob.page);
     await playDice([ada.page, bob.page]);
     await expectEnds([/^(You|They) won/, /^(You|They) won/]);
+  });
+
+  it("see all hands and dice of their games again, move by move", async () => {
+    const page = await bob.context.newPage();
+    const replay = async (link: string | undefined, move: number): Promise<string> => {
+      await page.goto(link ?? "");
+      await page.getByText("gets 100 % of the pot").waitFor(SLOW);
+      await page.getByRole("slider").fill(`${move}`);
+      await see(page, `Move ${move} of`);
+      await expectAccessible(page);
+      return page.locator(".step").innerText();
+    };
+    expect(await replay(replays[1], 4)).to.match(/Player 2 wins the round\.$/);
+    expect(await page.locator(".shown-hands li").allInnerTexts()).to.deep.equal(["Rock", "Paper"]);
+    await see(page, "Rock against paper: player 2 wins it");
+    await picture(page, "hands-phone");
+    const [, dice] = /^Player \d shows (.*)\.$/.exec(await replay(replays[2], 7)) ?? [];
+    await page
+      .locator(".cups")
+      .getByText(dice ?? "no dice")
+      .first()
+      .waitFor({ state: "attached" });
+    expect(await page.locator(".cups .die:not(.hidden-die)").count()).to.equal(10);
+    await picture(page, "dice-phone");
+    await page.close();
   });
 
   it("are paid out on the chain: to any address, and to their own", async () => {

@@ -1,9 +1,13 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { expect } from "chai";
-import { formatEther, parseEther, toQuantity } from "ethers";
+import { Wallet, ZeroHash, formatEther, id, parseEther } from "ethers";
 import type { Browser, Page } from "playwright-core";
+import { AMPLE_GAS } from "../../devnet/economy";
+import { ACCOUNTS } from "../../devnet/network";
 import type { Playground } from "../../devnet/playground";
-import { DELEGATION } from "../../protocol/abi/delegation";
-import { expectAccessible } from "./audit";
+import { headerDigest } from "../../protocol/header";
+import { expectAccessible, picture } from "./audit";
 import {
   SLOW,
   act,
@@ -102,18 +106,43 @@ describe("A newcomer with nothing but a phone's browser", () => {
   });
 
   it("is told of a slash, and withdraws what is left", async () => {
-    const { node, provider, deployment } = local.network.home;
-    const [from, to] = [deployment.validatorRegistry?.target, deployment.delegation?.target];
-    const data = DELEGATION.encodeFunctionData("slash", [
-      (await deployment.validatorRegistry?.operators())?.[0],
-      2_000,
-    ]);
-    await node.rpc("hardhat_setBalance", [from, toQuantity(parseEther("1"))]);
-    await node.rpc("hardhat_impersonateAccount", [from]);
-    await provider.waitForTransaction(await node.rpc<string>("eth_sendTransaction", [{ from, to, data }]));
+    const { home, away, relayers } = local.network;
+    const registry = home.deployment.validatorRegistry!;
+    const { signer } = await registry.operatorOf((await registry.operators())[0]!);
+    const keys = relayers.map(({ directory }) => {
+      const read = (file: string): string => readFileSync(join(directory, file), "utf8");
+      return Wallet.fromEncryptedJsonSync(read("signer.json"), read("password"));
+    });
+    const { signingKey } = keys.find((key) => key.address === signer)!;
+    const target = { chainId: BigInt(away.node.chainId), gateway: await away.deployment.gateway.getAddress() };
+    const signed = (acc: string) => {
+      const header = { source: 31_337n, sourceBlock: 1n, epoch: 1n, toSeq: 7n, acc, ackSeq: 0n, resAcc: ZeroHash };
+      return { header, signature: signingKey.sign(headerDigest(header, target)).compactSerialized };
+    };
+    const slashing = home.deployment.slashing!.connect(home.account(ACCOUNTS.bob));
+    await (await slashing.proveMessages(target, signed(id("one")), signed(id("other")), AMPLE_GAS)).wait();
     await open(page, "Pledge");
     await see(position(page, "800 COS leaving"), "This validator was slashed by 20 %");
     await act(button(page, "Withdraw 800 COS"));
     await position(page, "leaving").waitFor({ state: "detached" });
+  });
+
+  it("finds the slash in the explorer, with both headers that the validator signed", async () => {
+    await page.goto("/explorer/validators");
+    await region(page, "Slashings")
+      .getByText(/^100 BNB and [\d,.]+ COS$/)
+      .waitFor(SLOW);
+    await region(page, "Validators").getByText("slashed", { exact: true }).waitFor(SLOW);
+    await expectAccessible(page);
+    await region(page, "Slashings").scrollIntoViewIfNeeded();
+    await picture(page, "slashings-phone");
+    await page.getByRole("link", { name: "What it signed" }).click();
+    await page.reload();
+    await page.getByRole("heading", { name: "A validator signed two different sequences of messages" }).waitFor();
+    await see(page, id("other"));
+    const differing = page.locator(".details > div").filter({ hasText: "differs" });
+    expect(await differing.locator("code").allInnerTexts()).to.deep.equal([id("one"), id("other")]);
+    await expectAccessible(page);
+    await picture(page, "slashing-phone");
   });
 });

@@ -1,15 +1,26 @@
 import { readFileSync } from "node:fs";
 import { expect } from "chai";
-import { ZeroHash, concat, dataSlice, decodeRlp, encodeRlp } from "ethers";
+import { HDNodeWallet, ZeroHash, concat, dataSlice, decodeRlp, encodeRlp, getBytes, hexlify } from "ethers";
 import { commandValidators } from "../../devnet/bsc/roster";
 import { headerHash, type RpcHeader } from "../../protocol/blockHeader";
 import { rotationDigest } from "../../protocol/header";
-import type { Evidence, IndexedBatch, Replay, WholeMessage } from "../../protocol/indexApi";
+import type { Evidence, IndexedBatch, IndexedEvent, Page, Replay, WholeMessage } from "../../protocol/indexApi";
+import { BLOB_BYTES, SLOTS_PER_BLOB, encodeBlobs } from "../../protocol/ledger/blobs";
 import { interoperableAddress } from "../../protocol/message";
 import { HALT_LOOKAHEAD_SECONDS, ROLLUP_SLOT } from "../../protocol/rollupStorage";
+import { createKzg, type BlobKzg } from "../../relayer/rollup/kzg";
 import type { BurstSenderMock } from "../../typechain-types";
-import { Unavailable, type Finding, type Part, type Prover, type Trust, type Verdict } from "../../web/src/proof/proof";
+import {
+  Lie,
+  Unavailable,
+  type Finding,
+  type Part,
+  type Prover,
+  type Trust,
+  type Verdict,
+} from "../../web/src/proof/proof";
 import { proveMessage } from "../../web/src/proof/proveMessage";
+import { proveChain } from "../../web/src/proof/provenChain";
 import { replayBatch } from "../../web/src/proof/replayBatch";
 import { serverProver } from "../../web/src/proof/serverProver";
 import { followSigners } from "../../web/src/proof/signerEpochs";
@@ -18,7 +29,7 @@ import { FaultyEndpoint } from "../support/faultyEndpoint";
 import { CARRIER, EPOCH_LENGTH, mined, startIndexScene, type IndexScene } from "../support/indexScene";
 import { player } from "../support/ledger";
 import { postPlayedBatches } from "../support/playedBatch";
-import { Layer2, bodyOf } from "../support/rollup/rollup";
+import { Layer2, bodyOf, commit } from "../support/rollup/rollup";
 import { runIndex } from "../support/runningIndex";
 
 /** Changes that a lying server makes to its answers, in place. */
@@ -36,6 +47,7 @@ interface Lies {
 const changed = (hex: string): string => hex.slice(0, -1) + (hex.endsWith("0") ? "1" : "0");
 const noTrust = (): Trust => ({ validators: {}, signers: {} });
 const TRUE = { kind: "true" };
+const PHRASE = "test test test test test test test test test test test junk";
 
 describe("Proofs in the browser", () => {
   let scene: IndexScene;
@@ -83,8 +95,53 @@ describe("Proofs in the browser", () => {
     expect(
       await prove(back, { message: (message) => Object.assign(message, { status: "executed", delivered }) }),
     ).to.include({ part: "result" });
+    expect(await prove(back, { message: (message) => Object.assign(message, { acknowledged: delivered }) })).to.include(
+      { kind: "unavailable" },
+    );
     await scene.carry(back, scene.away);
     expect(await prove(back)).to.deep.equal(TRUE);
+  });
+
+  it("find a failed message that is shown as reclaimed, although it can only be retried", async () => {
+    const failed = await scene.lastId(scene.home);
+    expect(await prove(failed, { message: (message) => (message.status = "reclaimed") })).to.include({
+      part: "result",
+    });
+  });
+
+  it("refuse a block from before a delivery once it is old: after ten minutes with votes, an hour without", async () => {
+    const id = await scene.send(scene.away);
+    await scene.settle();
+    const waiting = await scene.message(id);
+    const old = await scene.index.get<Evidence>(`/messages/${id}/evidence`);
+    await scene.carry(id, scene.away);
+    const stale = proverOf({ evidence: (evidence) => Object.assign(evidence, old) });
+    const [source, target] = [await proveChain(stale, old.source), await proveChain(stale, old.target)];
+    expect(await proveMessage({ ...stale, now: target.time + 600 }, waiting)).to.deep.equal(TRUE);
+    expect(await proveMessage({ ...stale, now: target.time + 601 }, waiting)).to.include({ kind: "unavailable" });
+    const withoutVotes = (age: number) =>
+      proveChain({ ...stale, now: source.time + age }, old.source).catch((error: unknown) => error);
+    expect(await withoutVotes(3_600)).to.include({ block: old.source.block });
+    expect(await withoutVotes(3_601)).to.be.instanceOf(Unavailable);
+  });
+
+  it("find votes that are invented for a public chain that has none", async () => {
+    const { source } = await scene.index.get<Evidence>(`/messages/${first}/evidence`);
+    const honest = proverOf();
+    const ask: Prover["ask"] = (path, body) => honest.ask(path.replace("/204/", "/31337/"), body);
+    expect(await proveChain({ ...honest, ask }, { ...source, chainId: 204 }).catch((error: unknown) => error))
+      .to.be.instanceOf(Lie)
+      .and.include({ part: "votes" });
+  });
+
+  it("trust validators from the first proof on, however late the time in their header is", async () => {
+    const { source } = await scene.index.get<Evidence>(`/messages/${first}/evidence`);
+    const trust = noTrust();
+    const early = Math.floor(Date.now() / 1_000) - 86_400;
+    for (const now of [early, early + 3_600]) {
+      await proveChain({ ...proverOf({}, trust), now }, source);
+      expect(trust.validators[31_337]?.time).to.equal(early);
+    }
   });
 
   const withVotes = (bits: string): Lies => ({
@@ -118,6 +175,11 @@ describe("Proofs in the browser", () => {
       "another payload",
       "hash chain",
       { message: (message) => Object.assign(message, { payload: "0x", transfer: undefined }) },
+    ],
+    [
+      "a gas limit whose hex digits are shown as decimal ones",
+      "hash chain",
+      { message: (message) => Object.assign(message, { gasLimit: message.gasLimit.toString(16) }) },
     ],
     ["another amount", "hash chain", { message: ({ transfer }) => (transfer!.amount = "8") }],
     [
@@ -257,6 +319,12 @@ describe("Proofs in the browser", () => {
     );
     expect(await prove(id, {}, trust)).to.deep.equal(TRUE);
     expect(checked()).to.include("Signer epochs");
+    const unlinked = () => findings.filter((each) => each.kind === "trusted" && each.text.includes("not linked"));
+    expect(unlinked()).to.have.length(0);
+    expect(
+      await prove(first, {}, { ...trust, signers: { 31_338: { ...trust.signers[31_338]!, epoch: 2 } } }),
+    ).to.deep.equal(TRUE);
+    expect(unlinked()).to.have.length(1);
     trust.signers[31_338] = { ...trust.signers[31_338]!, signers: [CARRIER] };
     expect(await prove(id, { evidence: ({ source }) => (source.hasRegistry = true) }, trust)).to.include({
       part: "signer set",
@@ -313,6 +381,12 @@ describe("Proofs in the browser", () => {
       ],
       ["another leaf", 1, "inputs", { replay: ({ leaves }) => (leaves[1]!.bytes = changed(leaves[1]!.bytes)) }],
       ["a transaction more on the page", 1, "batch", { batch: ({ execution }) => execution!.transactions++ }],
+      ["another number on the page", 1, "batch", { batch: (batch) => batch.number++ }],
+      ["another state on the page", 1, "batch", { batch: ({ execution }) => (execution!.root = ZeroHash) }],
+      ["another poster on the page", 1, "batch", { batch: ({ execution }) => (execution!.poster = CARRIER) }],
+      ["a segment more on the page", 1, "batch", { batch: ({ execution }) => execution!.segments++ }],
+      ["calldata that is shown as blobs", 1, "batch", { batch: ({ execution }) => (execution!.inBlobs = true) }],
+      ["a true batch that is shown as false", 1, "batch", { batch: ({ execution }) => (execution!.falseSegment = 0) }],
       ["no leaves", 1, "inputs", { replay: (data) => (data.leaves = []) }],
       ["another deposit", 0, "inputs", { replay: ({ entries }) => (entries[0] = changed(entries[0]!)) }],
       ["other rules", 1, "storage", { eth_getCode: (answer) => (answer.result = changed(answer.result)) }],
@@ -322,17 +396,82 @@ describe("Proofs in the browser", () => {
         expect(await replay(hashes[batch]!, lies)).to.include({ kind: "lie", part }));
     }
 
-    it("refuse a time-out during a halt, and find the segment with a false state", async () => {
-      const { layer2, home } = scene;
-      const { rollup } = layer2.fixture;
-      const from = (await layer2.now()) + (await rollup.CHALLENGE_SECONDS()) + (await rollup.HALT_NOTICE()) + 600n;
-      await mined(rollup.setMovesHalt(from, from + 3_600n));
-      await home.node.rpc("evm_mine", [Number(from) + 1]);
-      const body = bodyOf(layer2, 0, [player(1).key, { kind: "SessionTimeout", session: 6 }, 0n]);
-      const draft = await layer2.draft([body, body, body], { movesHalt: { from, to: from + 3_600n, before: 0n } });
-      expect(await replay((await layer2.post(Layer2.lie(draft, 1))).hash)).to.deep.equal({
-        kind: "false batch",
-        segment: 1,
+    const pay = (amount: bigint, nonce: bigint) =>
+      bodyOf(scene.layer2, 0, [player(1).key, { kind: "Transfer", from: 2, to: 4, amount }, nonce]);
+
+    it("find the segment with a false state, and refuse the batch once layer 1 has dropped it", async () => {
+      const { layer2 } = scene;
+      const { rollup, prover, other } = layer2.fixture;
+      const lie = await layer2.post(Layer2.lie(await layer2.draft([pay(1n, 2n), pay(1n, 3n)]), 1));
+      expect(await replay(lie.hash)).to.deep.equal({ kind: "false batch", segment: 1 });
+      await commit(layer2.fixture, lie, 1);
+      await mined(rollup.proveFraud(layer2.proofOf(lie, 1, await prover.getAddress())));
+      layer2.forgetFrom(lie);
+      await mined(rollup.setSequencer(other, true));
+      expect(await replay(lie.hash)).to.include({ kind: "lie", part: "batch" });
+    });
+
+    describe("in blobs", () => {
+      let kzg: BlobKzg;
+      let poster: HDNodeWallet;
+      let hash: string;
+
+      before(async () => {
+        const { layer2, home } = scene;
+        kzg = createKzg();
+        poster = HDNodeWallet.fromPhrase(PHRASE, "", "m/44'/60'/0'/0/2").connect(home.provider);
+        const idle = Array.from({ length: SLOTS_PER_BLOB - 1 }, () => Uint8Array.of(0));
+        const draft = await layer2.draft([pay(2n, 2n), ...idle, pay(3n, 3n)]);
+        const blobs = encodeBlobs(draft.segments);
+        // A poster may fill bytes that belong to no segment: the highest of an element, and those after a body.
+        for (const at of [0, BLOB_BYTES - 1]) blobs[0]![at] = 7;
+        ({ hash } = await layer2.postBlobs(draft, poster, kzg, blobs));
+      });
+
+      it("execute what the index lists, from two blobs with bytes that belong to no segment", async () => {
+        expect(await replay(hash)).to.deep.equal(TRUE);
+        expect(checked()).to.deep.equal(["Votes", "Batch", "Inputs", "Blobs", "Execution"]);
+        const { index } = scene;
+        const { execution } = await index.get<IndexedBatch>(`/batches/${hash}`);
+        expect(execution).to.include({ inBlobs: true, segments: SLOTS_PER_BLOB + 1, transactions: 2 });
+        const { rows } = await index.get<Page<IndexedEvent>>(`/events?subject=batch:${hash}&name=Transfer`);
+        expect(rows.map(({ args }) => `${args.amount} ${args.result}`)).to.deep.equal(["3 Applied", "2 Applied"]);
+        expect(await index.get("/leaves/4")).to.nested.include({ "fields.amount": "65" });
+        expect((await index.get<Replay>(`/batches/${hash}/replay`)).blobs[1]?.blob).to.have.length.below(1_000);
+      });
+
+      function forge({ blobs }: Replay): void {
+        const blob = getBytes(changed(blobs[1]!.blob).padEnd(2 + 2 * BLOB_BYTES, "0"));
+        const commitment = kzg.blobToKzgCommitment(blob);
+        const proof = kzg.computeBlobKzgProof(blob, commitment);
+        blobs[1] = { blob: hexlify(blob), commitment: hexlify(commitment), proof: hexlify(proof) };
+      }
+      const BLOB_LIES: readonly (readonly [string, Part, Lies["replay"] & object])[] = [
+        ["a forged blob", "blob", ({ blobs }) => (blobs[1]!.blob = changed(blobs[1]!.blob))],
+        ["a forged blob with its own commitment and proof", "batch", forge],
+        ["another blob's proof", "blob", ({ blobs }) => (blobs[0]!.proof = blobs[1]!.proof)],
+        ["a blob left out", "batch", ({ blobs }) => blobs.pop()],
+        ["blobs in another order", "batch", ({ blobs }) => blobs.reverse()],
+      ];
+      for (const [lie, part, change] of BLOB_LIES) {
+        it(`blame the server for ${lie}`, async () =>
+          expect(await replay(hash, { replay: change })).to.include({ kind: "lie", part }));
+      }
+
+      it("refuse a time-out during a halt, and find the segment with a false state", async () => {
+        const { layer2, home } = scene;
+        const { rollup } = layer2.fixture;
+        const from = (await layer2.now()) + (await rollup.CHALLENGE_SECONDS()) + (await rollup.HALT_NOTICE()) + 600n;
+        await mined(rollup.setMovesHalt(from, from + 3_600n));
+        await home.node.rpc("evm_mine", [Number(from) + 1]);
+        const body = bodyOf(layer2, 0, [player(1).key, { kind: "SessionTimeout", session: 6 }, 0n]);
+        const draft = await layer2.draft([body, body, body], { movesHalt: { from, to: from + 3_600n, before: 0n } });
+        const lie = await layer2.postBlobs(Layer2.lie(draft, 1), poster, kzg);
+        expect(await replay(lie.hash)).to.deep.equal({ kind: "false batch", segment: 1 });
+        expect(await scene.index.get(`/batches/${lie.hash}`)).to.nested.include({
+          status: "false",
+          "execution.falseSegment": 1,
+        });
       });
     });
   });

@@ -63,6 +63,7 @@ export const PARAMETER = {
   hash: matching(/^0x[0-9a-fA-F]{64}$/, "give 0x and 64 hex digits"),
   address: matching(/^0x[0-9a-fA-F]{40}$/, "give an address"),
   lane: matching(/^\d{1,20}-\d{1,20}$/, "give the chain ids of source and target, such as 56-204"),
+  key: matching(/^[0-9a-fA-F]{1,27}$/, "give the key of an event"),
   batch: matching(/^(\d{1,15}|0x[0-9a-fA-F]{64})$/, "give a batch's number or hash"),
 };
 

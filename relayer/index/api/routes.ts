@@ -12,13 +12,15 @@ import { rolesOf } from "./roles";
 import { PAGING, PARAMETER, known, paged, route, type Index, type Paging, type Route } from "./route";
 import { search } from "./search";
 import { certifiersOf, rotationOf } from "./signatures";
+import { findSlashing, slashingOf, statementsOf } from "./slashings";
 import { suppliesOf } from "./supplies";
 
-const { whole, hash, address, lane, batch } = PARAMETER;
+const { whole, hash, address, lane, batch, key } = PARAMETER;
 const BY_NUMBER = { ...PAGING, before: whole.prefault("999999999999999") };
 
 const messageOf = async (index: Index, id: string) => known(await findMessage(index, id), `message ${id}`);
 const batchOf = async ({ store }: Index, id: string) => known(await findBatch(store, id), `batch ${id}`);
+const slashingAt = async ({ store }: Index, at: string) => known(await findSlashing(store, at), `slashing ${at}`);
 const allRoles = ({ store, config }: Index) => Promise.all(config.chains.map((chain) => rolesOf(store, chain)));
 
 /** Refuses filters that no index of the database serves together. */
@@ -296,6 +298,33 @@ export const ROUTES: readonly Route[] = [
     input: {},
     output: api.validatorsSchema,
     answer: async ({ store }) => known(await store.fact("validators", ONLY), "validators yet"),
+  }),
+  route({
+    path: "/slashings",
+    summary: "Proven offences of validators with their cost, newest first",
+    cost: "stored",
+    input: PAGING,
+    output: api.pageOf(api.slashingSchema),
+    async answer({ store }, paging) {
+      const { rows, next } = await eventsOf(store, { name: "OperatorSlashed" }, paging);
+      return { rows: await Promise.all(rows.map((event) => slashingOf(store, event))), next };
+    },
+  }),
+  route({
+    path: "/slashings/:key",
+    summary: "A proven offence",
+    cost: "stored",
+    input: { key },
+    output: api.slashingSchema,
+    answer: (index, query) => slashingAt(index, query.key),
+  }),
+  route({
+    path: "/slashings/:key/statements",
+    summary: "The signed statements that proved an offence",
+    cost: "remote",
+    input: { key },
+    output: api.statementsSchema,
+    answer: async (index, query, signal) => statementsOf(index, await slashingAt(index, query.key), signal),
   }),
   route({
     path: "/roles",

@@ -68,7 +68,7 @@ async function askPeers<Answer>(
 }
 
 /** Keeps one signature of each member. */
-function ofMembers(
+export function ofMembers(
   { crypto }: Index,
   members: readonly string[],
   digest: string,
@@ -127,7 +127,8 @@ export async function publishedHeader(
     .sort((a, b) => b.signatures.length - a.signatures.length)[0];
 }
 
-async function inputOf(chain: ChainSource, transaction: string, signal: AbortSignal): Promise<string> {
+/** Reads the input of a transaction, by the word of one endpoint. */
+export async function inputOf(chain: ChainSource, transaction: string, signal: AbortSignal): Promise<string> {
   return bytes(
     fields(await chain.ask("eth_getTransactionByHash", [transaction], signal), "transaction").input,
     "input",

@@ -395,8 +395,8 @@ export class Layer2 {
     draft: Draft,
     poster: Signer,
     kzg: BlobKzg,
+    blobs = encodeBlobs(draft.segments),
   ): Promise<PostedBatch & { readonly blobs: readonly Uint8Array[]; readonly sidecars: readonly BlobLike[] }> {
-    const blobs = encodeBlobs(draft.segments);
     const sidecars = blobs.map((data) => {
       const commitment = kzg.blobToKzgCommitment(data);
       return { data, commitment, proof: kzg.computeBlobKzgProof(data, commitment) };

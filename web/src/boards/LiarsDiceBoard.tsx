@@ -35,12 +35,16 @@ const spoken = ({ quantity, face }: LiarsDiceBid): string => `${quantity} × ${f
 
 export function LiarsDiceBoard({ game, seat, canChoose, choose, secrets }: BoardProps<LiarsDiceView, LiarsDiceChoice>) {
   const own = seat ?? 0;
-  const dice = useSignal<readonly number[] | undefined>(undefined);
+  const dice = useSignal<CupsProps["dice"]>([]);
   useEffect(() => {
-    if (seat === undefined) return undefined;
     let isShown = true;
-    void ownDice(game, own, secrets).then((found) => {
-      if (isShown) dice.value = found ?? (game.phase === "commit" || game.phase === "mix" ? undefined : dice.value);
+    // A replay has the secrets that all players revealed later.
+    const known = game.dice.map((_, player) =>
+      (seat ?? player) === player ? ownDice(game, player, secrets) : undefined,
+    );
+    void Promise.all(known).then((found) => {
+      const isRolling = game.phase === "commit" || game.phase === "mix";
+      if (isShown) dice.value = found.map((each, player) => each ?? (isRolling ? undefined : dice.value[player]));
     });
     return () => void (isShown = false);
   }, [game]);
@@ -68,8 +72,8 @@ interface CupsProps {
   /** Number of dice of each player. */
   readonly counts: readonly number[];
   readonly own: number | undefined;
-  /** The own dice; undefined before they are rolled. */
-  readonly dice: readonly number[] | undefined;
+  /** The dice of each player; undefined for hidden ones, and before they are rolled. */
+  readonly dice: readonly (readonly number[] | undefined)[];
 }
 
 function Cups({ counts, own, dice }: CupsProps) {
@@ -82,11 +86,9 @@ function Cups({ counts, own, dice }: CupsProps) {
           </span>
           <span class="dice">
             {Array.from({ length: count }, (_, index) => (
-              <Die key={index} face={player === own ? dice?.[index] : undefined} />
+              <Die key={index} face={dice[player]?.[index]} />
             ))}
-            <span class="visually-hidden">
-              {player === own && dice !== undefined ? dice.join(", ") : `${count} hidden dice`}
-            </span>
+            <span class="visually-hidden">{dice[player]?.join(", ") ?? `${count} hidden dice`}</span>
           </span>
         </li>
       ))}

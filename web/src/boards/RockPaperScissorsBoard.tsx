@@ -23,6 +23,7 @@ function Hand({ hand }: { readonly hand: RockPaperScissorsChoice }) {
 
 export function RockPaperScissorsBoard({
   game,
+  earlier = game,
   seat,
   canChoose,
   choose,
@@ -30,11 +31,11 @@ export function RockPaperScissorsBoard({
   const own = seat ?? 0;
   const other = 1 - own;
   const chosen = useRef<RockPaperScissorsChoice | undefined>(undefined);
-  const before = useRef(game);
+  const before = useRef(earlier);
   const last = useRef<ReturnType<typeof endedRound>>(undefined);
   if (before.current !== game) {
     if (game.played !== before.current.played) {
-      const choices = before.current.choices.map((choice, index) => (index === own ? chosen.current : choice));
+      const choices = before.current.choices.map((choice, index) => (index === seat ? chosen.current : choice));
       last.current = endedRound({ ...before.current, choices }, game);
       chosen.current = undefined;
     }
@@ -54,10 +55,11 @@ export function RockPaperScissorsBoard({
           <dd>{wins(other)}</dd>
         </div>
       </dl>
+      {seat === undefined && <ShownHands game={game} ended={round?.choices} />}
       <p class="last-round" aria-live="polite">
         {round?.choices === undefined
           ? `Round ${Math.min(game.played + 1, game.rounds)} of ${game.rounds}`
-          : `${name(round.choices[own])} against ${round.choices[other] ?? ""}: ${outcome(round.winner, own)}`}
+          : `${name(round.choices[own])} against ${round.choices[other] ?? ""}: ${outcome(round.winner, seat)}`}
       </p>
       <div class="hand-buttons" role="group" aria-label="Choose">
         {HANDS.map((hand) => (
@@ -80,9 +82,31 @@ export function RockPaperScissorsBoard({
   );
 }
 
+interface ShownHandsProps {
+  readonly game: RockPaperScissorsView;
+  /** The hands of the round that has just ended. */
+  readonly ended: readonly RockPaperScissorsChoice[] | undefined;
+}
+
+/** Both hands as a spectator sees them. */
+function ShownHands({ game: { commitments, choices }, ended }: ShownHandsProps) {
+  const hands = ended !== undefined && commitments.every((each) => each === undefined) ? ended : choices;
+  return (
+    <ul class="shown-hands">
+      {hands.map((hand, player) => (
+        <li key={player}>
+          {hand && <Hand hand={hand} />}
+          {name(hand) || (commitments[player] === undefined ? "Not chosen" : "Hidden")}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
 const name = (hand: string | undefined): string => (hand ? `${hand.charAt(0).toUpperCase()}${hand.slice(1)}` : "");
 
-function outcome(winner: number | undefined, own: number): string {
+function outcome(winner: number | undefined, seat: number | undefined): string {
   if (winner === undefined) return "a draw";
-  return winner === own ? "yours" : "theirs";
+  if (seat === undefined) return `player ${winner + 1} wins it`;
+  return winner === seat ? "yours" : "theirs";
 }

@@ -109,6 +109,9 @@ function Batch({ number, hash, status, posted, certified, finalAt, execution }: 
             />
           )}
         </div>
+        {execution === undefined && number > 0 && status !== "dropped" && (
+          <p>This index has not executed it yet, so it can neither list its transactions nor offer to re-execute it.</p>
+        )}
         {execution && status !== "dropped" && (
           <Proof
             label="Re-execute this batch"

@@ -14,6 +14,7 @@ import { MessagesPage } from "./MessagesPage";
 import { OperationsPage } from "./OperationsPage";
 import { Ago, Staleness, Title, type WithId } from "./parts";
 import { RolesPage } from "./RolesPage";
+import { SlashingPage } from "./SlashingPage";
 import { AddressPage, ItemPage, LeafPage, SearchPage, TablePage, TransactionPage } from "./ThingPages";
 import { TokensPage } from "./TokensPage";
 import { ValidatorsPage } from "./ValidatorsPage";
@@ -48,6 +49,7 @@ const PAGES: Readonly<Record<string, ComponentType<WithId>>> = {
   "/addresses/:id": AddressPage,
   "/leaves/:id": LeafPage,
   "/items/:id": ItemPage,
+  "/slashings/:id": SlashingPage,
   "/tables/:id": TablePage,
   "/sessions/:id": ({ id }) => <Lazy load={sessionPage} props={{ id }} />,
 };

@@ -7,9 +7,19 @@ import { GAME_PAGES, type GamePageInfo } from "../games";
 import { readyNetwork, server } from "../networkState";
 import { Events } from "./Events";
 import { playedGame, type PlayedGame } from "./gameFrames";
+import { storyOf, type Story } from "./gameStory";
 import { Address, Details, Link, NotKnown, Read, Title, type WithId } from "./parts";
 
-const NO_SECRETS = { keep: async () => undefined, find: async () => undefined };
+interface ToldGame extends PlayedGame, Story {
+  /** Undefined if this site has no board for the game. */
+  readonly info: GamePageInfo | undefined;
+}
+
+async function toldGame(id: string): Promise<ToldGame> {
+  const game = await playedGame(server, id);
+  const info = GAME_PAGES.find(({ name }) => readyNetwork()?.games[name] === game.gameId);
+  return { ...game, ...(await storyOf(info?.name, game.frames)), info };
+}
 
 export function SessionPage({ id }: WithId) {
   return (
@@ -30,10 +40,10 @@ export function SessionPage({ id }: WithId) {
 }
 
 function Replay({ id, version }: WithId & { readonly version: string }) {
-  const game = useSignal<PlayedGame | string | undefined>(undefined);
+  const game = useSignal<ToldGame | string | undefined>(undefined);
   useEffect(() => {
     let isShown = true;
-    void playedGame(server, id)
+    void toldGame(id)
       .catch((error: unknown) =>
         error instanceof RangeError ? error.message : "Its moves or rules did not load: load the page again.",
       )
@@ -48,21 +58,24 @@ function Replay({ id, version }: WithId & { readonly version: string }) {
   );
 }
 
-function Frames({ gameId, seats, frames }: PlayedGame) {
+function Frames(game: ToldGame) {
+  const { gameId, seats, frames, steps, info } = game;
   const chosen = useSignal<number | undefined>(undefined);
   const last = frames.length - 1;
   const at = chosen.value ?? last;
   const frame = frames[at];
   if (frame === undefined) return <p>It has not begun.</p>;
-  const { state, seat, event } = frame;
-  const info = GAME_PAGES.find(({ name }) => readyNetwork()?.games[name] === gameId);
+  const { state, event } = frame;
   const shares = info && withGame(info.name, ({ board }) => board.result(board.read(state)));
   return (
     <div class="two replay">
-      <Position info={info} state={state} at={at} />
+      <Position {...game} state={state} at={at} />
       <div>
         <h2>{info?.title ?? `Game ${gameId}`}</h2>
-        <p>Your browser has computed each position from the moves, by the game’s own code.</p>
+        <p>
+          Your browser has computed each position from the moves, by the game’s own code. Moves and code are the
+          server’s word.
+        </p>
         <label>
           Move {at} of {last}
           <input
@@ -81,6 +94,9 @@ function Frames({ gameId, seats, frames }: PlayedGame) {
             Next
           </button>
         </div>
+        <p class="step" aria-live="polite">
+          {steps[at]}
+        </p>
         <Details
           of={{
             ...Object.fromEntries(
@@ -92,11 +108,7 @@ function Frames({ gameId, seats, frames }: PlayedGame) {
                 </>,
               ]),
             ),
-            "This step": (
-              <Link to="transactions" id={event.transaction}>
-                {at === 0 ? "The game begins" : seat === undefined ? "A move was missed" : `Player ${seat + 1} moves`}
-              </Link>
-            ),
+            Transaction: <Link to="transactions" id={event.transaction} />,
           }}
         />
       </div>
@@ -106,13 +118,11 @@ function Frames({ gameId, seats, frames }: PlayedGame) {
 
 function Position({
   info,
+  frames,
+  secrets,
   state,
   at,
-}: {
-  readonly info: GamePageInfo | undefined;
-  readonly state: Uint8Array;
-  readonly at: number;
-}) {
+}: ToldGame & { readonly state: Uint8Array; readonly at: number }) {
   return (
     <div class="board-space">
       {info === undefined ? (
@@ -122,11 +132,12 @@ function Position({
           <Board
             key={at}
             game={board.read(state)}
+            earlier={board.read(frames[at - 1]?.state ?? state)}
             seat={undefined}
             canChoose={false}
             choose={() => undefined}
             pending={undefined}
-            secrets={NO_SECRETS}
+            secrets={secrets}
           />
         ))
       )}

@@ -2,18 +2,7 @@ import type { IndexedEvent, Validators } from "../../../protocol/indexApi";
 import { BNB, COS, amountOf } from "./format";
 import { List } from "./List";
 import { Address, Ago, Badge, Link, Read, Table, Title } from "./parts";
-
-/** Words for the registry's `Offence`, in its order. */
-const OFFENCES = [
-  "signed two different sequences of messages",
-  "signed two different sequences of results",
-  "signed two headers for one block",
-  "signed two signer sets for one epoch",
-  "signed messages that were never sent",
-  "signed results that were never recorded",
-  "signed a signer set that was never published",
-  "certified a false batch",
-];
+import { Slashings } from "./SlashingPage";
 
 export function ValidatorsPage() {
   return (
@@ -42,17 +31,7 @@ export function ValidatorsPage() {
           </section>
         )}
       </Read>
-      <List<IndexedEvent>
-        title="Slashings"
-        path="/events?name=OperatorSlashed"
-        columns={{
-          Operator: ({ args }) => <Address id={String(args.operator)} />,
-          Offence: ({ args }) => OFFENCES[Number(args.offence)],
-          Lost: ({ args }) => amountOf(String(args.amount), BNB),
-          Evidence: ({ transaction }) => <Link to="transactions" id={transaction} />,
-          When: ({ time }) => <Ago time={time} />,
-        }}
-      />
+      <Slashings />
       <List<IndexedEvent>
         title="Absences"
         path="/events?name=AttendanceMissed"

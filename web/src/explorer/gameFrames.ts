@@ -12,6 +12,8 @@ export interface Frame {
   readonly event: IndexedEvent;
   /** Seat of the player who moved. */
   readonly seat: number | undefined;
+  /** The move; empty without one. */
+  readonly move: Uint8Array;
 }
 
 export interface PlayedGame {
@@ -51,15 +53,14 @@ export async function playedGame(server: Server, id: string): Promise<PlayedGame
     const told = typeof args.state === "string" ? hexToBytes(args.state) : undefined;
     const seat = args.move === undefined ? undefined : Number(args.player ?? seats.indexOf(args.account as string));
     const isMissed = name === "MoveMissed" || (name === "SessionTimeout" && `${told}` !== `${before}`);
+    const move = hexToBytes(seat === undefined ? "0x" : (args.move as string));
     if (before === undefined) {
-      if (told !== undefined) frames.push({ state: told, event, seat });
+      if (told !== undefined) frames.push({ state: told, event, seat, move });
     } else if (seat !== undefined || isMissed) {
-      const state = await (seat === undefined
-        ? rules.expire(before)
-        : rules.play(before, BigInt(seat), hexToBytes(args.move as string)));
+      const state = await (seat === undefined ? rules.expire(before) : rules.play(before, BigInt(seat), move));
       if (state === undefined || `${state}` !== `${told ?? state}`)
         throw new RangeError(`Move ${frames.length} is not by the game’s rules.`);
-      frames.push({ state, event, seat });
+      frames.push({ state, event, seat, move });
     }
   }
   return { gameId, seats, frames };

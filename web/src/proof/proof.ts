@@ -1,6 +1,6 @@
 /** Parts of a proof; a lie is named by the part that finds it. */
 export type Part =
-  "block" | "votes" | "storage" | "hash chain" | "signer set" | "signatures" | "result" | "batch" | "inputs";
+  "block" | "votes" | "storage" | "hash chain" | "signer set" | "signatures" | "result" | "batch" | "blob" | "inputs";
 
 /** Something that the server said is false. */
 export class Lie extends Error {

@@ -10,6 +10,12 @@ import { votedHeader } from "./votedHeader";
 /** Pauses for which a block that is not there yet is awaited. */
 const PAUSES = 40;
 
+/**
+ * Age in seconds from which a block is refused: since then a message may have arrived, or a batch been dropped. Votes make
+ * a block final in seconds; other chains take up to half an hour.
+ */
+const OLD_SECONDS = { withVotes: 600, without: 3_600 } as const;
+
 interface ProofAnswer {
   readonly accountProof: readonly string[];
   readonly storageProof: readonly { readonly proof: readonly string[] }[];
@@ -59,6 +65,7 @@ export async function proveChain(prover: Prover, anchor: Anchor): Promise<Proven
       text: `The chain ${name} has no votes that a browser can check: only the server says that its block ${block} is ${String(header.hash)}.`,
     });
   }
+  refuseOld(prover, anchor, Number(header.timestamp));
   const account = async (address: string, slots: readonly string[]): Promise<ProvenAccount> => {
     const { accountProof, storageProof } = await rpc<ProofAnswer>("eth_getProof", address, slots, quantity(block));
     try {
@@ -85,6 +92,13 @@ export async function proveChain(prover: Prover, anchor: Anchor): Promise<Proven
       return code;
     },
   };
+}
+
+function refuseOld({ now }: Prover, { name, block, votes }: Anchor, time: number): void {
+  if (now - time <= (votes === undefined ? OLD_SECONDS.without : OLD_SECONDS.withVotes)) return;
+  throw new Unavailable(
+    `The server offers block ${block} of ${name}, which is ${Math.floor((now - time) / 60)} minutes old by this device’s clock. So old a block does not prove what is true now.`,
+  );
 }
 
 /**

@@ -4,14 +4,7 @@ import { bytesToHex, hexToBytes, wordToHex } from "../../../protocol/hex";
 import type { IndexedBatch, Replay } from "../../../protocol/indexApi";
 import { mappingSlot } from "../../../protocol/laneStorage";
 import { same } from "../../../protocol/ledger/authority";
-import {
-  DATA_MODE,
-  batchHash,
-  calldataCommitment,
-  claimedState,
-  type Batch,
-  type PostedSegment,
-} from "../../../protocol/ledger/batch";
+import { DATA_MODE, batchHash, type Batch } from "../../../protocol/ledger/batch";
 import { BatchReplay } from "../../../protocol/ledger/batchReplay";
 import type { LedgerCrypto } from "../../../protocol/ledger/crypto";
 import { decodeEntry, type Entry } from "../../../protocol/ledger/entries";
@@ -25,7 +18,8 @@ import { createKeccak256 } from "../../../sdk/rules/engine/keccak256";
 import { RuleBook } from "../../../sdk/rules/ruleBook";
 import { BookAnswers } from "../../../sdk/rules/rulesAnswers";
 import { decodeLeaf } from "../../../protocol/ledger/leaves";
-import { Lie, Unavailable, check, verdictOf, type Prover, type Verdict } from "./proof";
+import { postedSegments } from "./postedSegments";
+import { Lie, check, verdictOf, type Prover, type Verdict } from "./proof";
 import { withChains, type ProvenChain } from "./provenChain";
 
 /** The parts of a batch's page that are checked. */
@@ -43,12 +37,7 @@ export function replayBatch(prover: Prover, { hash, ...shown }: ShownBatch): Pro
     const wordAt: WordAt = async (slot) => (await chain.storage(hints.rollup, [slot]))[0] as bigint;
     const crypto = await createCrypto();
     const [batch, parent] = [batchOf(hints.batch), batchOf(hints.parent)];
-    const segments = hints.segments.map(({ body, claimed }) => ({
-      body: hexToBytes(body),
-      claimed: hexToBytes(claimed),
-    }));
     await proveStored(prover, { chain, crypto, wordAt }, { hash, batch, parent });
-    checkData(prover, crypto, batch, segments);
     const witness = {
       leaves: hints.leaves.map(({ index, bytes }) => ({ index, bytes: hexToBytes(bytes) })),
       siblings: hints.siblings.map(hexToBytes),
@@ -65,6 +54,8 @@ export function replayBatch(prover: Prover, { hash, ...shown }: ShownBatch): Pro
       kind: "checked",
       text: `Inputs: ${leaves.size} leaves, ${entries.length} queue entries, halts and the code of games are those of ${chain.name}.`,
     });
+    // After the last read of the chain: blobs take long on a phone, and nodes keep few states.
+    const segments = postedSegments(prover, crypto, batch, hints);
     const separator = TypedDataEncoder.hashDomain(
       rollupDomain({ chainId: BigInt(chain.chainId), rollup: hints.rollup }),
     );
@@ -88,10 +79,6 @@ export function replayBatch(prover: Prover, { hash, ...shown }: ShownBatch): Pro
       kind: "trusted",
       text: `Earlier batches were not executed here. Status, certifiers, the list of transactions on this page, and that ${hints.rollup} on chain ${chain.chainId} is the rollup you mean, are the server’s word.`,
     });
-    if (segment !== undefined && batch.mode === DATA_MODE.Blobs)
-      throw new Unavailable(
-        `Segment ${segment + 1} does not lead to its state: either the batch is false, or the server changed its data.`,
-      );
     if (segment !== undefined) return { kind: "false batch", segment };
     checkShown(shown, batch, count);
     report({
@@ -174,21 +161,6 @@ function batchOf({ state, mode, ...json }: Replay["batch"]): Batch {
   };
 }
 
-function checkData({ report }: Prover, crypto: LedgerCrypto, batch: Batch, segments: readonly PostedSegment[]): void {
-  const isWhole = segments.length === batch.segments && segments.every(({ claimed }) => claimed.length === 32);
-  const isPosted = batch.mode === DATA_MODE.Blobs || same(calldataCommitment(crypto, segments), batch.data);
-  check(
-    isWhole && isPosted && same(segments.at(-1)?.claimed ?? new Uint8Array(), claimedState(crypto, batch)),
-    "batch",
-    "These are not the transactions that were posted.",
-  );
-  if (batch.mode === DATA_MODE.Blobs)
-    report({
-      kind: "trusted",
-      text: "The batch is in blobs, which this page does not open: only the server says that they have these transactions.",
-    });
-}
-
 async function entriesOf(hints: Replay, parent: Batch, batch: Batch, wordAt: WordAt): Promise<Entry[]> {
   const hashAfter = async ({ state: { queue } }: Batch): Promise<string> =>
     `0x${wordToHex(queue === 0n ? 0n : await wordAt(mappingSlot(ROLLUP_SLOT._entries, queue - 1n))).slice(-54)}`;
@@ -228,10 +200,12 @@ async function rulesOf(
 }
 
 function checkShown(shown: Omit<ShownBatch, "hash">, batch: Batch, count: number): void {
-  const { root, poster, transactions } = shown.execution ?? {};
-  const found = [batch.number, bytesToHex(batch.state.root), bytesToHex(batch.poster), count];
+  const { root, poster, transactions, segments, inBlobs, falseSegment } = shown.execution ?? {};
+  const found = [batch.number, bytesToHex(batch.state.root), bytesToHex(batch.poster), count, batch.segments];
   check(
-    [shown.number, root, poster, transactions].join() === found.join(),
+    [shown.number, root, poster, transactions, segments].join() === found.join() &&
+      inBlobs === (batch.mode === DATA_MODE.Blobs) &&
+      falseSegment === undefined,
     "batch",
     "The batch is true, and this page describes it wrongly.",
   );
