@@ -262,6 +262,7 @@ export const supplySchema = z.object({
   onTheWay: amount,
   early: amount.describe("Arrived from blocks that the index has not read yet."),
   excess: amount.describe("Supplies + onTheWay − early − backing."),
+  unbalancedSince: time.optional().describe("Time of the first arrival without a departure."),
   verdict: z
     .enum(["balanced", "unbalanced", "unknown"])
     .describe("`unknown`: linked to a contract that is not indexed."),

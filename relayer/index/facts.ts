@@ -120,11 +120,19 @@ export interface Facts {
   halt: { readonly from: number; readonly to: number };
   rollup: RollupState;
   validators: Validators;
+  /** Time at which this index first read a shortage that still lasts: of `signers`, or of a sequencer's coins, by its address. */
+  shortSince: Readonly<Record<string, number>>;
   /** End of each contract's funded rewards. */
   rewards: Readonly<Record<string, number>>;
 }
 
 export const ONLY = "only";
+
+/** Fewest active validators with which a signer set can be renewed. */
+export const LEAST_SIGNERS = 4;
+
+export const countActive = (validators: Validators["validators"]): number =>
+  validators.filter(({ status }) => status === "active").length;
 
 export const laneId = (source: number, target: number): string => `${source}-${target}`;
 

@@ -10,7 +10,7 @@ import { quantity } from "../chain/quantity";
 import type { QueuedEntry, RollupHead } from "../rollup/rollupCalls";
 import type { ChainSource } from "./chainSource";
 import { Changes } from "./changes";
-import { ONLY, type RollupState } from "./facts";
+import { LEAST_SIGNERS, ONLY, countActive, type RollupState } from "./facts";
 import type { IndexStore } from "./indexStore";
 
 /** Gas that a sequencer should be able to pay for: about a hundred full batches. */
@@ -36,7 +36,12 @@ export async function readHomeState(chain: ChainSource, store: IndexStore, signa
     validators,
     spreads: await spreadsOf(store, validators),
   });
-  changes.set("rollup", ONLY, await rollupOf(reading));
+  const rollup = await rollupOf(reading);
+  changes.set("rollup", ONLY, rollup);
+  const short = [...(rollup?.poorSequencers ?? []), ...(countActive(validators) < LEAST_SIGNERS ? ["signers"] : [])];
+  changes.update("shortSince", ONLY, (known = {}) =>
+    Object.fromEntries(short.map((name) => [name, known[name] ?? Number(block.timestamp)])),
+  );
   const rewards: Record<string, number> = {};
   for (const name of ["NodeStaking", "COSStaking", "Delegation"]) {
     const contract = chain.config.contracts[name];

@@ -1,5 +1,5 @@
 import type { Condition, IndexedBatch, IndexedChain, IndexedLane, Roles, Supply } from "../../../protocol/indexApi";
-import type { Facts } from "../facts";
+import { LEAST_SIGNERS, countActive, type Facts } from "../facts";
 
 const MINUTE = 60;
 const DAY = 86_400;
@@ -7,7 +7,6 @@ const DAY = 86_400;
 const LATE = { index: 30, chain: 30 * MINUTE, message: 5 * MINUTE, queue: 15 * MINUTE, batch: 10 * MINUTE } as const;
 /** Three quarters of the messages that a lane may have in flight. */
 const NEARLY_FULL = 1_536;
-const LEAST_SIGNERS = 4;
 const LEVELS = ["halted", "late", "low", "notice"];
 
 /** Level of each condition, and its consequence for people's money. */
@@ -63,7 +62,7 @@ export interface Overview {
   readonly supplies: readonly Supply[];
   readonly roles: readonly Roles[];
   readonly facts: {
-    readonly [Kind in "rollup" | "frozen" | "halt" | "validators" | "rewards"]?: Facts[Kind] | undefined;
+    readonly [Kind in "rollup" | "frozen" | "halt" | "validators" | "rewards" | "shortSince"]?: Facts[Kind] | undefined;
   };
   /** The first batch that this index has not found true. */
   readonly nextBatch?: IndexedBatch | undefined;
@@ -102,8 +101,9 @@ function* ofChains({ now, chains, roles, supplies }: Overview): Found {
       if (since !== undefined) yield ["TOKEN_PAUSED", `Its issuer has paused ${symbol} on ${name}`, since];
     }
   }
-  for (const { symbol, verdict } of supplies)
-    if (verdict === "unbalanced") yield ["SUPPLY_UNBALANCED", `The supply of ${symbol} does not balance`];
+  for (const { symbol, verdict, unbalancedSince } of supplies)
+    if (verdict === "unbalanced")
+      yield ["SUPPLY_UNBALANCED", `The supply of ${symbol} does not balance`, unbalancedSince];
 }
 
 function* ofLanes({ chains, lanes }: Overview): Found {
@@ -122,7 +122,7 @@ function* ofLanes({ chains, lanes }: Overview): Found {
   }
 }
 
-function* ofLayer2({ facts: { rollup, frozen, halt }, nextBatch, latestBatch }: Overview): Found {
+function* ofLayer2({ facts: { rollup, frozen, halt, shortSince }, nextBatch, latestBatch }: Overview): Found {
   if (rollup === undefined) return;
   const { time, queuedSince, poorSequencers } = rollup;
   const isLate = ({ posted }: IndexedBatch): boolean => time - posted.time > LATE.batch;
@@ -139,13 +139,14 @@ function* ofLayer2({ facts: { rollup, frozen, halt }, nextBatch, latestBatch }: 
   if (latestBatch?.status === "posted" && latestBatch.number > 0 && isLate(latestBatch)) {
     yield ["CERTIFICATE_LATE", `Batch ${latestBatch.number} is not certified`, latestBatch.posted.time];
   }
-  for (const sequencer of poorSequencers) yield ["SEQUENCER_POOR", `The sequencer ${sequencer} has few coins for gas`];
+  for (const sequencer of poorSequencers)
+    yield ["SEQUENCER_POOR", `The sequencer ${sequencer} has few coins for gas`, shortSince?.[sequencer]];
 }
 
-function* ofStakes({ facts: { validators, rewards = {} } }: Overview): Found {
+function* ofStakes({ facts: { validators, rewards = {}, shortSince } }: Overview): Found {
   if (validators === undefined) return;
-  const active = validators.validators.filter(({ status }) => status === "active").length;
-  if (active < LEAST_SIGNERS) yield ["SIGNERS_FEW", `Only ${active} validators are active`];
+  const active = countActive(validators.validators);
+  if (active < LEAST_SIGNERS) yield ["SIGNERS_FEW", `Only ${active} validators are active`, shortSince?.signers];
   for (const [contract, end] of Object.entries(rewards)) {
     if (end === 0 || end - 14 * DAY > validators.time) continue;
     yield ["REWARDS_ENDING", `Rewards of ${contract} are funded until ${dateOf(end)}`, end - 14 * DAY];

@@ -71,6 +71,7 @@ async function operationsOf(index: Index): Promise<api.Condition[]> {
       halt: await store.fact("halt", ONLY),
       validators: await store.fact("validators", ONLY),
       rewards: await store.fact("rewards", ONLY),
+      shortSince: await store.fact("shortSince", ONLY),
     },
     nextBatch: await findBatch(store, `${executed + 1}`),
     latestBatch: await findBatch(store, `${rollup?.latest}`),

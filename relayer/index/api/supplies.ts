@@ -30,6 +30,8 @@ export async function suppliesOf(store: IndexStore): Promise<Supply[]> {
       (cursors.get(`${source}`)?.time ?? 0) < time + SKEW_SECONDS
     );
   });
+  const unreadIds = new Set(unread.map(([id]) => id));
+  const unmatched = [...arrivals].flatMap(([id, arrival]) => (unreadIds.has(id) ? [] : [arrival]));
   return familiesOf(tokens).map((ids): Supply => {
     const family = ids.map((id) => tokens.get(id) as Token);
     const { symbol, name, decimals } = family.find(({ contract }) => contract !== "Lockbox") ?? (family[0] as Token);
@@ -39,6 +41,7 @@ export async function suppliesOf(store: IndexStore): Promise<Supply[]> {
     const isWhole =
       family.every(({ links }) => links.every((link) => tokens.has(link))) &&
       (excess === 0n || arrivals.size < MOST_ARRIVALS);
+    const forgedAt = unmatched.flatMap(({ token, time }) => (ids.includes(token) ? [time] : []));
     return {
       ...{
         symbol,
@@ -57,6 +60,7 @@ export async function suppliesOf(store: IndexStore): Promise<Supply[]> {
         supply,
         pausedSince,
       })),
+      unbalancedSince: isWhole && excess !== 0n && forgedAt.length > 0 ? Math.min(...forgedAt) : undefined,
       verdict: !isWhole ? "unknown" : excess === 0n ? "balanced" : "unbalanced",
     };
   });

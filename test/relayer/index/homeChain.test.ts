@@ -232,6 +232,15 @@ describe("The index of a whole home chain", () => {
       expect(validators[0]).to.include({ operator, status: "slashed", deposit: "0" });
     });
 
+    it("keeps the time since which there are too few validators", async () => {
+      const { time: since } = await newest();
+      await time.increase(100);
+      await index.until<api.Validators>("/validators", (read) => read.time > since);
+      expect((await index.get<api.Condition[]>("/operations")).find(({ code }) => code === "SIGNERS_FEW")).to.include({
+        since,
+      });
+    });
+
     it("shows no statements that an endpoint invents", async () => {
       const slashing = await newest();
       const encode = (...call: Parameters<typeof messagesEvidence>) =>

@@ -418,10 +418,14 @@ describe("The index", () => {
       payload: concat([BOB, BOB, toBeHex(13, 12)]),
     };
     while (forger.messages.length <= inSeq) forger.send(message);
-    await mined(away.gateway.deliver(encodeDelivery(forger.delivery(away.wallets)), { gasLimit: 2_000_000 }));
+    const { blockNumber } = await mined(
+      away.gateway.deliver(encodeDelivery(forger.delivery(away.wallets)), { gasLimit: 2_000_000 }),
+    );
     await scene.settle();
     await supply({ excess: "13", verdict: "unbalanced" });
-    await condition("SUPPLY_UNBALANCED");
+    expect((await condition("SUPPLY_UNBALANCED")).find(({ code }) => code === "SUPPLY_UNBALANCED")).to.include({
+      since: (await away.provider.getBlock(blockNumber))?.timestamp,
+    });
   });
 
   it("names a target whose signer set is behind, or over", async () => {

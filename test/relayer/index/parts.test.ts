@@ -106,11 +106,17 @@ describe("The conditions of operations", () => {
     "LANE_LATE,LANE_FILLING": { lanes: [{ ...lane, waitingSince: long, sent: 2_000 }] },
     LAYER2_FROZEN: { facts: { rollup: { ...rollup, queuedSince: long }, frozen: long } },
     MOVES_HALTED: { facts: { rollup, halt: { from: long, to: now + 1 } } },
-    "QUEUE_LATE,SEQUENCER_POOR": { facts: { rollup: { ...rollup, queuedSince: long, poorSequencers: ["0x"] } } },
+    "QUEUE_LATE,SEQUENCER_POOR": {
+      facts: { rollup: { ...rollup, queuedSince: long, poorSequencers: ["0x"] }, shortSince: { "0x": long } },
+    },
     BATCHES_BEHIND: { nextBatch: batch },
     CERTIFICATE_LATE: { latestBatch: batch },
     "SIGNERS_FEW,REWARDS_ENDING": {
-      facts: { validators: { time: now, validators: [], spreads: [] }, rewards: { a: long + 14 * 86_400, b: 2 * now } },
+      facts: {
+        validators: { time: now, validators: [], spreads: [] },
+        rewards: { a: long + 14 * 86_400, b: 2 * now },
+        shortSince: { signers: long },
+      },
     },
   };
 
@@ -120,7 +126,7 @@ describe("The conditions of operations", () => {
     it(`name ${codes}, and since when`, () => {
       const found = conditionsOf({ ...well, ...change });
       expect(found.map(({ code }) => code).join()).to.equal(codes);
-      expect(found.map(({ since }) => since)).to.include(long);
+      expect(found.map(({ since }) => since)).to.deep.equal(found.map(() => long));
     });
   }
 });
