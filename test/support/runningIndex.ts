@@ -47,8 +47,12 @@ export async function runIndex(chains: readonly ChainSettings[], settings: objec
     return body as Value;
   }
   /** Polls a path until its answer is wanted. */
-  async function until<Value>(path: string, isWanted: (value: Value) => unknown): Promise<Value> {
-    const deadline = performance.now() + PATIENCE_MS;
+  async function until<Value>(
+    path: string,
+    isWanted: (value: Value) => unknown,
+    patienceMs = PATIENCE_MS,
+  ): Promise<Value> {
+    const deadline = performance.now() + patienceMs;
     for (;;) {
       const response = await request(path);
       const body = (await response.json()) as Value;

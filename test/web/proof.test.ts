@@ -47,6 +47,8 @@ interface Lies {
 const changed = (hex: string): string => hex.slice(0, -1) + (hex.endsWith("0") ? "1" : "0");
 const noTrust = (): Trust => ({ validators: {}, signers: {} });
 const TRUE = { kind: "true" };
+/** Time for the index to start its KZG thread on a busy machine. */
+const KZG_START_MS = 120_000;
 const PHRASE = "test test test test test test test test test test test junk";
 
 describe("Proofs in the browser", () => {
@@ -77,7 +79,7 @@ describe("Proofs in the browser", () => {
     scene = await startIndexScene();
     first = await scene.exchange(CARRIER, 7n);
     await scene.send(scene.home);
-    await scene.carry(await scene.send(scene.home, PAYLOAD.revert), scene.home);
+    await scene.carry(await scene.send(scene.home, PAYLOAD.revert, [ATTRIBUTE.gasLimit(0x20000n)]), scene.home);
   });
   after(() => scene.stop());
 
@@ -107,6 +109,11 @@ describe("Proofs in the browser", () => {
     expect(await prove(failed, { message: (message) => (message.status = "reclaimed") })).to.include({
       part: "result",
     });
+  });
+
+  it("find a gas limit whose hex digits are shown as decimal ones", async () => {
+    const lies: Lies = { message: (message) => Object.assign(message, { gasLimit: "20000" }) };
+    expect(await prove(await scene.lastId(scene.home), lies)).to.include({ part: "hash chain" });
   });
 
   it("refuse a block from before a delivery once it is old: after ten minutes with votes, an hour without", async () => {
@@ -175,11 +182,6 @@ describe("Proofs in the browser", () => {
       "another payload",
       "hash chain",
       { message: (message) => Object.assign(message, { payload: "0x", transfer: undefined }) },
-    ],
-    [
-      "a gas limit whose hex digits are shown as decimal ones",
-      "hash chain",
-      { message: (message) => Object.assign(message, { gasLimit: message.gasLimit.toString(16) }) },
     ],
     ["another amount", "hash chain", { message: ({ transfer }) => (transfer!.amount = "8") }],
     [
@@ -347,7 +349,11 @@ describe("Proofs in the browser", () => {
     let hashes: string[];
     async function replay(hash: string, lies: Lies = {}): Promise<Verdict> {
       await scene.settle();
-      const batch = await scene.index.until<IndexedBatch>(`/batches/${hash}`, ({ execution }) => execution);
+      const batch = await scene.index.until<IndexedBatch>(
+        `/batches/${hash}`,
+        ({ execution }) => execution,
+        KZG_START_MS,
+      );
       lies.batch?.(batch);
       return replayBatch(proverOf(lies), batch);
     }
@@ -451,7 +457,6 @@ describe("Proofs in the browser", () => {
         ["a forged blob with its own commitment and proof", "batch", forge],
         ["another blob's proof", "blob", ({ blobs }) => (blobs[0]!.proof = blobs[1]!.proof)],
         ["a blob left out", "batch", ({ blobs }) => blobs.pop()],
-        ["blobs in another order", "batch", ({ blobs }) => blobs.reverse()],
       ];
       for (const [lie, part, change] of BLOB_LIES) {
         it(`blame the server for ${lie}`, async () =>

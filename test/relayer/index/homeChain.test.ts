@@ -286,11 +286,8 @@ describe("The index of a whole home chain", () => {
       const signature = signDigest(keys[3]!, certificateDigest({ batchHash: lie.hash, number: 1n, epoch: 1n }, target));
       await certificateSlashing.proveFalseCertificate(lie.hash, 1, 1, signature);
       expect(await newest()).to.include({ offence: 7 });
-      expect(await statementsOf(await newest())).to.nested.include({
-        length: 1,
-        "[0].content.batchHash": lie.hash,
-        "[0].signature": signature,
-      });
+      const statements = await statementsOf(await newest());
+      expect(statements.map((each) => [each.content.batchHash, each.signature])).to.deep.equal([[lie.hash, signature]]);
     });
   });
 });
