@@ -13,11 +13,8 @@ import { MessagePage } from "./MessagePage";
 import { MessagesPage } from "./MessagesPage";
 import { OperationsPage } from "./OperationsPage";
 import { Ago, Staleness, Title, type WithId } from "./parts";
-import { RolesPage } from "./RolesPage";
-import { SlashingPage } from "./SlashingPage";
 import { AddressPage, ItemPage, LeafPage, SearchPage, TablePage, TransactionPage } from "./ThingPages";
 import { TokensPage } from "./TokensPage";
-import { ValidatorsPage } from "./ValidatorsPage";
 
 const TOKENS_MS = 5_000;
 /** Age from which the last block that was read is pointed out. */
@@ -32,6 +29,9 @@ const TABS = {
   "/operations": "Operations",
 };
 
+const rolesPage = () => import("./RolesPage").then(({ RolesPage }) => RolesPage);
+const slashingPage = () => import("./SlashingPage").then(({ SlashingPage }) => SlashingPage);
+const validatorsPage = () => import("./ValidatorsPage").then(({ ValidatorsPage }) => ValidatorsPage);
 const sessionPage = () => import("./SessionPage").then(({ SessionPage }) => SessionPage);
 
 /** Pages by their path below `/explorer`; `relayer/web` serves the same ones. */
@@ -39,8 +39,8 @@ const PAGES: Readonly<Record<string, ComponentType<WithId>>> = {
   "/": MessagesPage,
   "/batches": BatchesPage,
   "/tokens": TokensPage,
-  "/validators": ValidatorsPage,
-  "/roles": RolesPage,
+  "/validators": () => <Lazy load={validatorsPage} props={{}} />,
+  "/roles": () => <Lazy load={rolesPage} props={{}} />,
   "/operations": OperationsPage,
   "/search": SearchPage,
   "/messages/:id": MessagePage,
@@ -49,7 +49,7 @@ const PAGES: Readonly<Record<string, ComponentType<WithId>>> = {
   "/addresses/:id": AddressPage,
   "/leaves/:id": LeafPage,
   "/items/:id": ItemPage,
-  "/slashings/:id": SlashingPage,
+  "/slashings/:id": ({ id }) => <Lazy load={slashingPage} props={{ id }} />,
   "/tables/:id": TablePage,
   "/sessions/:id": ({ id }) => <Lazy load={sessionPage} props={{ id }} />,
 };

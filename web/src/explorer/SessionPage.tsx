@@ -72,10 +72,6 @@ function Frames(game: ToldGame) {
       <Position {...game} state={state} at={at} />
       <div>
         <h2>{info?.title ?? `Game ${gameId}`}</h2>
-        <p>
-          Your browser has computed each position from the moves, by the game’s own code. Moves and code are the
-          server’s word.
-        </p>
         <label>
           Move {at} of {last}
           <input
@@ -96,6 +92,10 @@ function Frames(game: ToldGame) {
         </div>
         <p class="step" aria-live="polite">
           {steps[at]}
+        </p>
+        <p>
+          Your browser has computed each position from the moves, by the game’s own code. Moves and code are the
+          server’s word.
         </p>
         <Details
           of={{
