@@ -30,7 +30,7 @@ describe("The index's stream", () => {
       crypto,
       seen: () => [],
     };
-    const app = buildIndexApi(index, createLog({ operator: "index", level: "warn" }));
+    const app = buildIndexApi(index, createLog({ operator: "index", level: "warn" }, process.stderr));
     const url = await app.listen({ host: "127.0.0.1", port: 0 });
     const get = (path: string, client: string) =>
       fetch(`${url}/api${path}`, { headers: { "x-forwarded-for": client, "last-event-id": "0" } });
