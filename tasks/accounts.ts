@@ -4,7 +4,7 @@ import { EnvironmentReader, type Environment } from "../deploy/environment";
 import { RelayerError } from "../relayer/base/errors";
 import { loadPrivateKey, terminalPrompt } from "../relayer/app/keystore";
 import { EndpointSigner } from "./endpointSigner";
-import { Refusal } from "./refusal";
+import { TaskError } from "./taskError";
 
 /** An account that tasks send with. */
 export type TaskSigner = Signer & { readonly address: string };
@@ -33,12 +33,12 @@ export async function accountsOf(
   const named = SOURCES.filter((key) => read.optional(key) !== undefined);
   const [first, second] = named;
   if (first === undefined) {
-    throw new Refusal(
+    throw new TaskError(
       `the network ${hre.network.name} has no account: set KEYSTORE to an encrypted keystore, or SIGNER_RPC to the endpoint ` +
         "of a wallet",
     );
   }
-  if (second !== undefined) throw new Refusal(`${first} and ${second} both name an account: set one of them`);
+  if (second !== undefined) throw new TaskError(`${first} and ${second} both name an account: set one of them`);
   if (first === "SIGNER_RPC") return EndpointSigner.all(read.required(first, "an endpoint"), chainId, provider);
   if (first === "DEPLOYER_KEY") return hre.ethers.getSigners();
   const passwordFile = read.optional("KEYSTORE_PASSWORD_FILE");
@@ -50,6 +50,6 @@ export async function accountsOf(
     return [new Wallet(await loadPrivateKey(source, { prompt: terminalPrompt(), warn }), provider)];
   } catch (error) {
     if (!(error instanceof RelayerError)) throw error;
-    throw new Refusal(`${first}: ${error.message}`, error);
+    throw new TaskError(`${first}: ${error.message}`, error);
   }
 }

@@ -2,7 +2,7 @@ import { ZeroAddress } from "ethers";
 import { connect } from "../deploy/contracts";
 import { contractError, inWords } from "./explain";
 import { signPermit, type Permit } from "./permit";
-import { Refusal } from "./refusal";
+import { TaskError } from "./taskError";
 import type { Session } from "./session";
 import { rehearse, submit, type Call } from "./submit";
 
@@ -53,7 +53,7 @@ async function lacksAllowance(
   const erc20 = await connect("QSC", token, session.provider, session.artifacts);
   const { address } = await session.signer();
   const balance = await erc20.balanceOf(address);
-  if (balance < amount) throw new Refusal(`${address} has ${show(balance)}, not ${show(amount)}`);
+  if (balance < amount) throw new TaskError(`${address} has ${show(balance)}, not ${show(amount)}`);
   if ((await erc20.allowance(address, payee)) >= amount) return false;
   if (call !== undefined) await requireApprovalAlone(session, call);
   return true;
@@ -72,6 +72,6 @@ export async function requireApprovalAlone(session: Session, call: Call): Promis
     await rehearse(session, address, call);
   } catch (error) {
     const reason = await contractError(error, session.artifacts);
-    if (reason !== undefined && !APPROVAL.test(reason.name)) throw new Refusal(inWords(reason), error);
+    if (reason !== undefined && !APPROVAL.test(reason.name)) throw new TaskError(inWords(reason), error);
   }
 }

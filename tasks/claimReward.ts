@@ -1,7 +1,7 @@
 import { formatEther } from "ethers";
 import type { ContractTypes } from "../deploy/contracts";
 import { timeInWords } from "./explain";
-import { Refusal } from "./refusal";
+import { TaskError } from "./taskError";
 import { parseAccount, parseWhole } from "./parseValues";
 import type { Session } from "./session";
 import { submit } from "./submit";
@@ -18,10 +18,10 @@ export interface PositionArgs {
 export async function ownPosition(session: Session, pool: StakePool, position: string): Promise<bigint> {
   const number = parseWhole("position", position);
   const last = await pool.lastPosition();
-  if (number === 0n || number > last) throw new Refusal(`--position ${position}: there are 1 to ${last}`);
+  if (number === 0n || number > last) throw new TaskError(`--position ${position}: there are 1 to ${last}`);
   const { owner } = await pool.spanOf(number);
   const { address } = await session.signer();
-  if (owner !== address) throw new Refusal(`position ${position} is ${owner}'s, not ${address}'s: see --from`);
+  if (owner !== address) throw new TaskError(`position ${position} is ${owner}'s, not ${address}'s: see --from`);
   return number;
 }
 
@@ -40,7 +40,7 @@ export async function claimReward(
   const position = await ownPosition(session, pool, args.position);
   const receiver = await receiverOf(session, args);
   const end = await pool.endOf(position);
-  if ((await session.time()) < end) throw new Refusal(`the reward can be claimed from ${timeInWords(end)} on`);
+  if ((await session.time()) < end) throw new TaskError(`the reward can be claimed from ${timeInWords(end)} on`);
   const before = await cos.balanceOf(receiver);
   const data = pool.interface.encodeFunctionData("claim", [position, receiver]);
   const what = `Claim the reward of position ${position} for ${receiver}`;

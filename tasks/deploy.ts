@@ -10,7 +10,7 @@ import { fileRecorder, memoryRecorder, type DeploymentRecord } from "../deploy/r
 import { holdingRecord } from "../deploy/recordLock";
 import { readRoleTable } from "../deploy/roleTable";
 import { networkParameters } from "./networkParameters";
-import { Refusal } from "./refusal";
+import { TaskError } from "./taskError";
 import { inWords, openBuildSession } from "./session";
 import { withSessionParams, type BuildArgs } from "./taskParams";
 
@@ -68,7 +68,7 @@ withSessionParams(
     const different = left.rows.filter(({ verdict }) => verdict !== "same");
     if (different.length > 0) {
       const list = different.map(({ verdict, role, ability, holder }) => `${verdict}: ${role}, ${ability}, ${holder}`);
-      throw new Refusal(`the roles are not those of deploy/roles.ts and the parameters:\n${list.join("\n")}`);
+      throw new TaskError(`the roles are not those of deploy/roles.ts and the parameters:\n${list.join("\n")}`);
     }
     if (!left.complete) say("this endpoint serves no logs: let `roles` and `verify:state` ask one that does");
     say(`${used} gas used, ${formatEther(paid)} coins paid; the deployer ${record.deployer} holds no role`);

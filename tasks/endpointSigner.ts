@@ -11,7 +11,7 @@ import {
   type TypedDataField,
 } from "ethers";
 import { setTimeout as delay } from "node:timers/promises";
-import { Refusal } from "./refusal";
+import { TaskError } from "./taskError";
 import { Unanswered } from "./unanswered";
 import { WalletEndpoint } from "./walletEndpoint";
 
@@ -77,7 +77,7 @@ export class EndpointSigner extends AbstractSigner {
   }
 
   override signTransaction(): Promise<string> {
-    return Promise.reject(new Refusal("a wallet behind SIGNER_RPC signs only what it sends"));
+    return Promise.reject(new TaskError("a wallet behind SIGNER_RPC signs only what it sends"));
   }
 
   override signMessage(message: string | Uint8Array): Promise<string> {
@@ -94,7 +94,7 @@ export class EndpointSigner extends AbstractSigner {
   }
 
   private connected(): Provider {
-    if (this.provider === null) throw new Refusal("a wallet behind SIGNER_RPC needs the network's endpoint, too");
+    if (this.provider === null) throw new TaskError("a wallet behind SIGNER_RPC needs the network's endpoint, too");
     return this.provider;
   }
 }

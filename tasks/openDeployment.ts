@@ -1,19 +1,19 @@
 import { connectContracts, type DeployedContracts, type TokenContracts } from "../deploy/deployedContracts";
 import { connect, type ContractTypes } from "../deploy/contracts";
 import { fileRecorder, type DeploymentRecord } from "../deploy/record";
-import { Refusal } from "./refusal";
+import { TaskError } from "./taskError";
 import { type Session, inWords } from "./session";
 import { parseAccount } from "./parseValues";
 
 export async function loadRecord(session: Session): Promise<DeploymentRecord> {
   const record = await fileRecorder(session.recordFile).load();
   if (record === undefined) {
-    throw new Refusal(
+    throw new TaskError(
       `nothing is recorded in ${session.recordFile}: run \`npx hardhat deploy --network ${session.network}\` first`,
     );
   }
   if (BigInt(record.chainId) !== session.chainId) {
-    throw new Refusal(`${session.recordFile} is of chain ${record.chainId}, this is chain ${session.chainId}`);
+    throw new TaskError(`${session.recordFile} is of chain ${record.chainId}, this is chain ${session.chainId}`);
   }
   return record;
 }
@@ -23,7 +23,7 @@ export async function loadDeployed(session: Session): Promise<DeploymentRecord> 
   const record = await loadRecord(session);
   const gateway = record.contracts.Gateway?.address;
   if (gateway === undefined || (await session.provider.getCode(gateway)) !== "0x") return record;
-  throw new Refusal(
+  throw new TaskError(
     `${session.recordFile} names contracts that this chain does not have: check the endpoint, or remove the file, where it is ` +
       "of a chain that has ended, and deploy again",
   );
@@ -38,7 +38,7 @@ export async function openDeployment(session: Session): Promise<DeployedContract
 /** COS and what gives it out, on the home chain. */
 export async function openCOS(session: Session): Promise<TokenContracts> {
   const { token } = await openDeployment(session);
-  if (token === undefined) throw new Refusal(`COS is on the home chain, not on ${session.network}`);
+  if (token === undefined) throw new TaskError(`COS is on the home chain, not on ${session.network}`);
   return token;
 }
 
@@ -48,7 +48,7 @@ export async function openPledges(
 ): Promise<{ readonly pool: ContractTypes["COSStaking"]; readonly cos: ContractTypes["COSToken"] }> {
   const { cosStaking, token } = await openDeployment(session);
   if (cosStaking === undefined || token === undefined) {
-    throw new Refusal(`COS is pledged on the home chain, not on ${session.network}`);
+    throw new TaskError(`COS is pledged on the home chain, not on ${session.network}`);
   }
   return { pool: cosStaking, cos: token.cos };
 }
@@ -59,7 +59,7 @@ export async function openNodes(
 ): Promise<{ readonly pool: ContractTypes["NodeStaking"]; readonly cos: ContractTypes["COSToken"] }> {
   const { nodeStaking, token } = await openDeployment(session);
   if (nodeStaking === undefined || token === undefined) {
-    throw new Refusal(`nodes are on the home chain, not on ${session.network}`);
+    throw new TaskError(`nodes are on the home chain, not on ${session.network}`);
   }
   return { pool: nodeStaking, cos: token.cos };
 }
@@ -72,10 +72,10 @@ export async function openToken(session: Session, token: string): Promise<Contra
   } else {
     const { qscFactory } = await openDeployment(session);
     address = await qscFactory.tokenOf(token);
-    if (BigInt(address) === 0n) throw new Refusal(`--token ${token}: ${noTokenWords(token)}`);
+    if (BigInt(address) === 0n) throw new TaskError(`--token ${token}: ${noTokenWords(token)}`);
   }
   if ((await session.provider.getCode(address)) === "0x") {
-    throw new Refusal(`--token ${address}: there is no contract at this address`);
+    throw new TaskError(`--token ${address}: there is no contract at this address`);
   }
   return connect("QSC", address, session.provider, session.artifacts);
 }

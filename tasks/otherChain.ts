@@ -1,7 +1,7 @@
 import { JsonRpcProvider, Network } from "ethers";
 import { isLocalChain } from "../deploy/parameters";
 import { fileRecorder, type DeploymentRecord } from "../deploy/record";
-import { Refusal } from "./refusal";
+import { TaskError } from "./taskError";
 import { recordFileOf, type Session } from "./session";
 
 /** Chain id of a node on this machine that was given no other. */
@@ -40,13 +40,13 @@ export async function onOtherChain<Result>(
   const configured = hre.config.networks[named];
   const url = configured !== undefined && "url" in configured ? configured.url : named;
   if (url === undefined || !/^https?:\/\//.test(url)) {
-    throw new Refusal(`--${key} ${named}: neither a network of hardhat.config.ts nor an http URL`);
+    throw new TaskError(`--${key} ${named}: neither a network of hardhat.config.ts nor an http URL`);
   }
   const options = { staticNetwork: true, batchMaxCount: 1, cacheTimeout: -1 } as const;
   const provider = new JsonRpcProvider(url, Network.from(chainId), options);
   try {
     const served = BigInt((await provider.send("eth_chainId", [])) as string);
-    if (served !== chainId) throw new Refusal(`--${key} ${named}: serves chain ${served}, not ${chainId}`);
+    if (served !== chainId) throw new TaskError(`--${key} ${named}: serves chain ${served}, not ${chainId}`);
     return await action(provider);
   } finally {
     provider.destroy();

@@ -4,7 +4,7 @@ import { buildCompilations } from "../deploy/compilation";
 import { EnvironmentReader } from "../deploy/environment";
 import { Explorer } from "../deploy/explorer";
 import { publishSources, type PublishedSource, type SourceSubject } from "../deploy/publishSources";
-import { Refusal } from "./refusal";
+import { TaskError } from "./taskError";
 import { inWords, type Session } from "./session";
 import { withCommonParams, type BuildArgs } from "./taskParams";
 
@@ -32,7 +32,7 @@ export async function publish(
   subjects: () => Promise<readonly SourceSubject[]>,
 ): Promise<readonly PublishedSource[]> {
   const { hre, chainId, provider, say } = session;
-  if (!session.live) throw new Refusal(`no block explorer knows the local chain ${chainId}`);
+  if (!session.live) throw new TaskError(`no block explorer knows the local chain ${chainId}`);
   const read = new EnvironmentReader(process.env);
   const published = await inWords(session, async () => {
     const apiKey = read.required("ETHERSCAN_API_KEY", "a key of etherscan.io, which serves all its chains");
@@ -58,7 +58,7 @@ export async function publish(
   const failed = published.filter(({ outcome }) => outcome === "failed");
   if (failed.length > 0) {
     const list = failed.map(({ name, reason }) => `${name}: ${reason}`);
-    throw new Refusal(`${failed.length} of ${published.length} contracts are not verified:\n${list.join("\n")}`);
+    throw new TaskError(`${failed.length} of ${published.length} contracts are not verified:\n${list.join("\n")}`);
   }
   say(`${published.length} contracts are verified`);
   await session.said();

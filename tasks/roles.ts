@@ -1,7 +1,7 @@
 import { task } from "hardhat/config";
 import { readRoleTable, type RoleRow, type RoleTable } from "../deploy/roleTable";
 import { networkParameters } from "./networkParameters";
-import { Refusal } from "./refusal";
+import { TaskError } from "./taskError";
 import { acceptWithoutLogs, inWords, openSession } from "./session";
 import { loadDeployed } from "./openDeployment";
 import { withCommonParams, withLogParam, type LogArgs } from "./taskParams";
@@ -37,7 +37,9 @@ withLogParam(
     const different = rows.filter(({ verdict }) => verdict !== "same");
     if (different.length > 0) {
       const list = different.map((row) => line(MARKS[row.verdict], row).trimEnd());
-      throw new Refusal(`${different.length} of ${rows.length} lines differ from deploy/roles.ts:\n${list.join("\n")}`);
+      throw new TaskError(
+        `${different.length} of ${rows.length} lines differ from deploy/roles.ts:\n${list.join("\n")}`,
+      );
     }
     if (!complete) acceptWithoutLogs(session, args, "accounts that deploy/roles.ts does not name");
     say(`${rows.length} lines, as in deploy/roles.ts`);

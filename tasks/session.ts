@@ -9,7 +9,7 @@ import { isLocalChain } from "../deploy/parameters";
 import { recordPath } from "../deploy/record";
 import { accountsOf, namesAccount, type TaskSigner } from "./accounts";
 import { taskArtifacts } from "./artifacts";
-import { Refusal } from "./refusal";
+import { TaskError } from "./taskError";
 import { explain } from "./explain";
 import { Unanswered, lostEndpoint } from "./unanswered";
 import type { BuildArgs, LogArgs } from "./taskParams";
@@ -19,7 +19,7 @@ import { parseAccount } from "./parseValues";
 export function acceptWithoutLogs({ network, say }: Session, { withoutLogs }: LogArgs, unseen: string): void {
   const reason = `the endpoint of ${network} does not serve the logs since the deployment: ${unseen} are not seen`;
   if (withoutLogs !== true) {
-    throw new Refusal(`incomplete: ${reason}. Name an endpoint that serves them, or accept that by --without-logs`);
+    throw new TaskError(`incomplete: ${reason}. Name an endpoint that serves them, or accept that by --without-logs`);
   }
   say(reason);
 }
@@ -80,7 +80,7 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
     from,
     async nonce(account) {
       const next = await account.getNonce("pending");
-      if (expected !== undefined && next !== expected) throw new Refusal(otherNonce(account.address, expected, next));
+      if (expected !== undefined && next !== expected) throw new TaskError(otherNonce(account.address, expected, next));
       expected = undefined;
       return next;
     },
@@ -97,11 +97,11 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
     async confirm(what) {
       say(what);
       if (!live || args.yes === true) return;
-      if (!process.stdin.isTTY) throw new Refusal(`this is the live network ${hre.network.name}: add --yes to go on`);
+      if (!process.stdin.isTTY) throw new TaskError(`this is the live network ${hre.network.name}: add --yes to go on`);
       const terminal = createInterface({ input: process.stdin, output: process.stdout });
       const answer = await terminal.question(`Send this to ${hre.network.name} (chain ${chainId})? [y/N] `);
       terminal.close();
-      if (!/^y(es)?$/i.test(answer.trim())) throw new Refusal("nothing was sent");
+      if (!/^y(es)?$/i.test(answer.trim())) throw new TaskError("nothing was sent");
     },
   };
 }
@@ -128,7 +128,7 @@ function chosenGasPrice(environment: Environment): bigint | undefined {
   const value = read.optional("GAS_PRICE");
   if (value === undefined) return undefined;
   if (!/^\d+(\.\d{1,9})?$/.test(value)) {
-    throw new Refusal(`GAS_PRICE: "${value}" is not a number of gwei, such as 0.1`);
+    throw new TaskError(`GAS_PRICE: "${value}" is not a number of gwei, such as 0.1`);
   }
   return parseUnits(value, "gwei");
 }
@@ -150,16 +150,17 @@ function chooseSigner(
   from: string | undefined,
 ): TaskSigner {
   const first = signers[0];
-  if (first === undefined) throw new Refusal(`the network ${hre.network.name} has no account`);
+  if (first === undefined) throw new TaskError(`the network ${hre.network.name} has no account`);
   if (from === undefined) return first;
   if (/^\d+$/.test(from)) {
     const found = signers[Number(from)];
-    if (found === undefined) throw new Refusal(`--from ${from}: the network has ${signers.length} accounts, from 0 on`);
+    if (found === undefined)
+      throw new TaskError(`--from ${from}: the network has ${signers.length} accounts, from 0 on`);
     return found;
   }
   const wanted = parseAccount("from", from);
   const found = signers.find((signer) => signer.address === wanted);
-  if (found === undefined) throw new Refusal(`--from ${wanted}: the network has no key of this account`);
+  if (found === undefined) throw new TaskError(`--from ${wanted}: the network has no key of this account`);
   return found;
 }
 
@@ -174,7 +175,7 @@ async function reaching<Result>(hre: HardhatRuntimeEnvironment, action: () => Pr
       hre.network.name === "localhost"
         ? "start `npx hardhat node`; or run `npm start`, and `. .data/local/environment.sh` in this terminal"
         : "check it, or name another one (.env.example)";
-    throw new Refusal(`the endpoint of ${hre.network.name} does not answer (${lost}): ${remedy}`, error);
+    throw new TaskError(`the endpoint of ${hre.network.name} does not answer (${lost}): ${remedy}`, error);
   }
 }
 
@@ -183,23 +184,23 @@ export async function inWords<Result>(session: Session, action: () => Promise<Re
   try {
     return await action();
   } catch (error) {
-    if (error instanceof Refusal) throw error;
-    if (error instanceof DeploymentError) throw new Refusal(error.message, error);
+    if (error instanceof TaskError) throw error;
+    if (error instanceof DeploymentError) throw new TaskError(error.message, error);
     if (error instanceof Unanswered) {
-      throw new Refusal(
+      throw new TaskError(
         `a transaction may be sent all the same (${error.message}): look at the account, then run this again`,
         error,
       );
     }
     const lost = lostEndpoint(error);
     if (lost !== undefined) {
-      throw new Refusal(
+      throw new TaskError(
         `the endpoint of ${session.network} went away (${lost}): run this again once it answers`,
         error,
       );
     }
     const words = await explain(error, session.artifacts);
     if (words === undefined) throw error;
-    throw new Refusal(words, error);
+    throw new TaskError(words, error);
   }
 }

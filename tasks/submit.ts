@@ -1,7 +1,7 @@
 import { formatEther, type TransactionReceipt } from "ethers";
 import { priceOf } from "../deploy/gasPrice";
 import { withGasMargin } from "../protocol/gasMargin";
-import { Refusal } from "./refusal";
+import { TaskError } from "./taskError";
 import type { TaskSigner } from "./accounts";
 import { inWords, type Session } from "./session";
 import { Unanswered, lostEndpoint } from "./unanswered";
@@ -29,7 +29,7 @@ export async function submit(session: Session, what: string, call: Call): Promis
       const sent = await signer.sendTransaction({ ...call, ...fees, gasLimit, nonce });
       return sent.wait();
     });
-    if (receipt === null) throw new Refusal("the transaction was not mined");
+    if (receipt === null) throw new TaskError("the transaction was not mined");
     session.say(`  mined in block ${receipt.blockNumber}, ${receipt.gasUsed} gas: ${receipt.hash}`);
     return receipt;
   });
@@ -49,7 +49,7 @@ export async function submitAll(
   for (const { what, call } of calls) {
     const { address } = await session.signer();
     await rehearse(session, address, call).catch((error: unknown) => {
-      throw error instanceof Refusal ? new Refusal(`nothing was sent. ${what}: ${error.message}`, error) : error;
+      throw error instanceof TaskError ? new TaskError(`nothing was sent. ${what}: ${error.message}`, error) : error;
     });
   }
   const receipts: TransactionReceipt[] = [];
@@ -64,7 +64,7 @@ async function onceOnly<Result>(what: string, nonce: number, send: () => Promise
   } catch (error) {
     const reason = error instanceof Unanswered ? error.message : lostEndpoint(error);
     if (reason === undefined) throw error;
-    throw new Refusal(
+    throw new TaskError(
       `this may be sent all the same (${reason}): ${what}. Run this again with --nonce ${nonce}: of two with one nonce only ` +
         "one is ever mined",
       error,

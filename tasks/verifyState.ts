@@ -4,7 +4,7 @@ import type { Finding } from "../deploy/finding";
 import { checkedOut } from "../deploy/origin";
 import { verifyState } from "../deploy/verifyState";
 import { networkParameters } from "./networkParameters";
-import { Refusal } from "./refusal";
+import { TaskError } from "./taskError";
 import { acceptWithoutLogs, inWords, openBuildSession } from "./session";
 import { loadDeployed } from "./openDeployment";
 import { withCommonParams, withLogParam, type LogArgs } from "./taskParams";
@@ -36,7 +36,7 @@ withLogParam(
       const list = different.map((each) => `${each.subject}: ${difference(each)}`);
       const isNamed = different.some(({ transaction }) => transaction !== undefined);
       const advice = isNamed ? "\nWhere that was decided, enter its transaction: role:enter --transaction 0x…" : "";
-      throw new Refusal(`${different.length} of ${findings.length} values differ:\n${list.join("\n")}${advice}`);
+      throw new TaskError(`${different.length} of ${findings.length} values differ:\n${list.join("\n")}${advice}`);
     }
     const unseen = findings.filter(({ verdict }) => verdict === "unknown").map(({ subject }) => subject);
     if (unseen.length > 0) acceptWithoutLogs(session, args, unseen.join(", "));

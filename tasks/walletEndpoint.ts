@@ -1,5 +1,5 @@
 import { FetchRequest, JsonRpcProvider, Network, Transaction, getAddress, type TransactionLike } from "ethers";
-import { Refusal } from "./refusal";
+import { TaskError } from "./taskError";
 import { Unanswered, lostEndpoint } from "./unanswered";
 
 /** A transaction as JSON-RPC names its fields, all of them quantities or data. */
@@ -54,22 +54,22 @@ export class WalletEndpoint {
     const rpc = new JsonRpcProvider(connection, Network.from(chainId), options);
     const { answer: stands } = await ask(url, rpc, ["eth_chainId"], () => []);
     if (stands !== undefined && BigInt(stands as string) !== chainId) {
-      throw new Refusal(
+      throw new TaskError(
         `SIGNER_RPC: the wallet at ${url} is on chain ${BigInt(stands as string)}: switch it to ${chainId}`,
       );
     }
     const { answer: accounts } = await ask(url, rpc, LISTS, () => []);
     if (accounts === undefined)
-      throw new Refusal(`SIGNER_RPC: what answers at ${url} lists no accounts: it is no wallet`);
+      throw new TaskError(`SIGNER_RPC: what answers at ${url} lists no accounts: it is no wallet`);
     const shown = accounts as readonly string[];
     if (shown.length === 0)
-      throw new Refusal(`SIGNER_RPC: the wallet at ${url} shows no account: unlock it, and allow one`);
+      throw new TaskError(`SIGNER_RPC: the wallet at ${url} shows no account: unlock it, and allow one`);
     return new WalletEndpoint(url, rpc, shown.map(getAddress));
   }
 
   async sign(transaction: WalletTransaction): Promise<Signed> {
     const { method, answer } = await ask(this.url, this.rpc, SIGNS, () => [transaction]);
-    if (method === undefined) throw new Refusal(`SIGNER_RPC: the wallet at ${this.url} signs no transactions`);
+    if (method === undefined) throw new TaskError(`SIGNER_RPC: the wallet at ${this.url} signs no transactions`);
     if (method === SENDS) return { hash: answer as string };
     const raw = typeof answer === "string" ? answer : (answer as { readonly raw: string }).raw;
     this.requireSame(Transaction.from(raw), transaction);
@@ -82,7 +82,7 @@ export class WalletEndpoint {
       method.startsWith("eth_") ? [account, JSON.stringify(payload)] : [account, payload],
     );
     if (answer === undefined) {
-      throw new Refusal(
+      throw new TaskError(
         `SIGNER_RPC: the wallet at ${this.url} signs no typed data: where Clef is behind it, name Clef itself`,
       );
     }
@@ -91,7 +91,7 @@ export class WalletEndpoint {
 
   async signMessage(account: string, data: string): Promise<string> {
     const { answer } = await ask(this.url, this.rpc, ["personal_sign"], () => [data, account]);
-    if (answer === undefined) throw new Refusal(`SIGNER_RPC: the wallet at ${this.url} signs no messages`);
+    if (answer === undefined) throw new TaskError(`SIGNER_RPC: the wallet at ${this.url} signs no messages`);
     return answer as string;
   }
 
@@ -105,7 +105,7 @@ export class WalletEndpoint {
       BigInt(signed.nonce ?? 0) === BigInt(asked.nonce ?? 0) &&
       BigInt(signed.chainId ?? 0) === BigInt(asked.chainId ?? 0);
     if (!same)
-      throw new Refusal(`SIGNER_RPC: the wallet at ${this.url} signed another transaction than it was asked for`);
+      throw new TaskError(`SIGNER_RPC: the wallet at ${this.url} signed another transaction than it was asked for`);
   }
 }
 
@@ -135,7 +135,7 @@ function refusalOf(url: string, method: string, error: unknown): Error {
     return new Unanswered(`the wallet at ${url}: ${lost ?? answer?.message}`, { cause: error });
   }
   if (answer === undefined) {
-    return new Refusal(
+    return new TaskError(
       `SIGNER_RPC: the wallet at ${url} does not answer (${lost}): start it, and allow this request`,
       error,
     );
@@ -144,7 +144,7 @@ function refusalOf(url: string, method: string, error: unknown): Error {
   const advice = late
     ? "nobody approved in the wallet's time, and who does so now has nothing sent: run this again"
     : ADVICE.find(({ said }) => said.test(words))?.advice;
-  return new Refusal(`the wallet refuses: ${words}${advice === undefined ? "" : `: ${advice}`}`, error);
+  return new TaskError(`the wallet refuses: ${words}${advice === undefined ? "" : `: ${advice}`}`, error);
 }
 
 /** The error that the wallet answered with; undefined where it answered nothing. */

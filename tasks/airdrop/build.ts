@@ -2,7 +2,7 @@ import { writeFile } from "node:fs/promises";
 import { formatEther } from "ethers";
 import { task } from "hardhat/config";
 import { airdropFile, parseAirdropList, writeAirdropFile, type AirdropFile } from "../../protocol/airdropList";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { readText } from "./treeFile";
 
 interface BuildArgs {
@@ -22,13 +22,13 @@ task("airdrop:build", "Builds a round's tree from a list; the same list gives th
     if ("bad" in list) {
       const shown = list.bad.slice(0, MOST_LINES).map(({ line, reason }) => `  line ${line}: ${reason}`);
       const more = list.bad.length > MOST_LINES ? [`  and ${list.bad.length - MOST_LINES} more`] : [];
-      throw new Refusal([`--csv ${args.csv}: nothing was built`, ...shown, ...more].join("\n"));
+      throw new TaskError([`--csv ${args.csv}: nothing was built`, ...shown, ...more].join("\n"));
     }
     const file = airdropFile(list.entries);
     try {
       await writeFile(args.out, writeAirdropFile(file));
     } catch (cause) {
-      throw new Refusal(`--out ${args.out}: cannot be written`, cause);
+      throw new TaskError(`--out ${args.out}: cannot be written`, cause);
     }
     if (args.quiet !== true) {
       console.log(`${file.entries.length} accounts, ${formatEther(file.total)} COS in all`);

@@ -1,7 +1,7 @@
 import { formatEther, isHexString } from "ethers";
 import { task } from "hardhat/config";
 import { timeInWords } from "../explain";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { openCOS } from "../openDeployment";
 import { openSession } from "../session";
 import { parseAccount, parseWhole } from "../parseValues";
@@ -39,17 +39,18 @@ withCommonParams(task("airdrop:claim", "Claims what a round holds for an account
     const { cos, airdrop } = await openCOS(session);
 
     const count = await airdrop.roundCount();
-    if (round >= count) throw new Refusal(`--round ${round}: ${count} rounds were opened, from 0 on`);
+    if (round >= count) throw new TaskError(`--round ${round}: ${count} rounds were opened, from 0 on`);
     const open = await airdrop.roundOf(round);
-    if (open.root !== root) throw new Refusal(`--tree ${args.tree}: has root ${root}, round ${round} has ${open.root}`);
+    if (open.root !== root)
+      throw new TaskError(`--tree ${args.tree}: has root ${root}, round ${round} has ${open.root}`);
     const entry = entries.find((each) => each.account === account);
-    if (entry === undefined) throw new Refusal(`${account} is not on the list of round ${round}`);
+    if (entry === undefined) throw new TaskError(`${account} is not on the list of round ${round}`);
     const { index, proof } = entry;
     const amount = BigInt(entry.amount);
-    if (await airdrop.isClaimed(round, index)) throw new Refusal(`${account} was paid in round ${round} already`);
+    if (await airdrop.isClaimed(round, index)) throw new TaskError(`${account} was paid in round ${round} already`);
     const now = await session.time();
-    if (now < open.start) throw new Refusal(`round ${round} opens at ${timeInWords(open.start)}`);
-    if (now >= open.end) throw new Refusal(`round ${round} ended at ${timeInWords(open.end)}`);
+    if (now < open.start) throw new TaskError(`round ${round} opens at ${timeInWords(open.start)}`);
+    if (now >= open.end) throw new TaskError(`round ${round} ended at ${timeInWords(open.end)}`);
 
     const to = await airdrop.getAddress();
     let data: string;
@@ -59,11 +60,11 @@ withCommonParams(task("airdrop:claim", "Claims what a round holds for an account
       if (args.signature === undefined) {
         const domain = { name: "MerkleAirdrop", version: "1", chainId: session.chainId, verifyingContract: to };
         const payload = hre.ethers.TypedDataEncoder.getPayload(domain, CLAIM, { round, index, account, amount });
-        throw new Refusal(
+        throw new TaskError(
           `${account} has to agree: let it sign this (EIP-712) for --signature\n${JSON.stringify(payload)}`,
         );
       }
-      if (!isHexString(args.signature)) throw new Refusal(`--signature ${args.signature}: not hexadecimal`);
+      if (!isHexString(args.signature)) throw new TaskError(`--signature ${args.signature}: not hexadecimal`);
       data = airdrop.interface.encodeFunctionData("claimFor", [
         round,
         index,

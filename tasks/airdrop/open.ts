@@ -1,7 +1,7 @@
 import { formatEther } from "ethers";
 import { task } from "hardhat/config";
 import { timeInWords } from "../explain";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import {
   actForRole,
   doneBefore,
@@ -34,8 +34,8 @@ withRoleParams(task("airdrop:open", "Opens an airdrop round, funded with what it
   .setAction(async (args: OpenArgs, hre): Promise<OpenResult> => {
     const session = await openSession(hre, args);
     const [start, end] = [parseTime("start", args.start), parseTime("end", args.end)];
-    if (start >= end) throw new Refusal(`--end ${args.end}: not after the start`);
-    if (end <= (await session.time())) throw new Refusal(`--end ${args.end}: is over`);
+    if (start >= end) throw new TaskError(`--end ${args.end}: not after the start`);
+    if (end <= (await session.time())) throw new TaskError(`--end ${args.end}: is over`);
     const { root, total, entries } = await loadTree(args.tree);
     const { cos, airdrop, airdropVault } = await openCOS(session);
     const context = { session, args, record: await loadDeployed(session) };
@@ -51,7 +51,7 @@ withRoleParams(task("airdrop:open", "Opens an airdrop round, funded with what it
 
     const held = await cos.balanceOf(airdropVault);
     if (held < BigInt(total)) {
-      throw new Refusal(`the list sums to ${formatEther(total)} COS, the airdrop's vault holds ${formatEther(held)}`);
+      throw new TaskError(`the list sums to ${formatEther(total)} COS, the airdrop's vault holds ${formatEther(held)}`);
     }
     if (args.cancel !== true) await requireExecutable(context, what, call);
     let approval: RoleOutcome | undefined;

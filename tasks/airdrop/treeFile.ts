@@ -1,12 +1,12 @@
 import { readFile } from "node:fs/promises";
 import { readAirdropFile, type AirdropFile } from "../../protocol/airdropList";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 
 export async function readText(key: string, path: string): Promise<string> {
   try {
     return await readFile(path, "utf8");
   } catch (cause) {
-    throw new Refusal(`--${key} ${path}: cannot be read`, cause);
+    throw new TaskError(`--${key} ${path}: cannot be read`, cause);
   }
 }
 
@@ -14,7 +14,7 @@ export async function readText(key: string, path: string): Promise<string> {
 export async function loadTree(path: string): Promise<AirdropFile> {
   const file = readAirdropFile(await readText("tree", path));
   if (file === undefined) {
-    throw new Refusal(`--tree ${path}: not a file of airdrop:build, or changed since: build it again from the list`);
+    throw new TaskError(`--tree ${path}: not a file of airdrop:build, or changed since: build it again from the list`);
   }
   return file;
 }

@@ -3,7 +3,7 @@ import { task } from "hardhat/config";
 import { KIND, type KindName } from "../../protocol/assetId";
 import { parseBps } from "../game/openGames";
 import { openMarket } from "../market/market";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { openSession } from "../session";
 import { parseAccount, parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
@@ -34,7 +34,7 @@ withCommonParams(task("asset:define", "Defines an item of a game, for who speaks
   .addOptionalParam("royaltyTo", "Who gets it; default: the account that sends")
   .addOptionalParam("uri", "Where its metadata are", "")
   .setAction(async (args: DefineArgs, hre): Promise<DefinedItem> => {
-    if (!(args.kind in KIND)) throw new Refusal(`--kind ${args.kind}: character, item or equipment`);
+    if (!(args.kind in KIND)) throw new TaskError(`--kind ${args.kind}: character, item or equipment`);
     const kind = args.kind as KindName;
     const session = await openSession(hre, args);
     const gameId = parseWhole("game", args.game);
@@ -61,7 +61,7 @@ withCommonParams(task("asset:define", "Defines an item of a game, for who speaks
       .filter((log) => log.address === contract)
       .map((log) => assets.interface.parseLog(log))
       .find((parsed) => parsed?.name === "ItemDefined");
-    if (event == null) throw new Refusal(`the transaction ${receipt.hash} defined no item`);
+    if (event == null) throw new TaskError(`the transaction ${receipt.hash} defined no item`);
     const itemId = event.args.itemId as bigint;
     session.say(`  item ${itemId}`);
     return { itemId };

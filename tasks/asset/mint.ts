@@ -1,6 +1,6 @@
 import { task } from "hardhat/config";
 import { readAssetId } from "../../protocol/assetId";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { openSession } from "../session";
 import { parseAccount, parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
@@ -31,7 +31,7 @@ withCommonParams(task("asset:mint", "Mints pieces of an item, for who speaks for
     const { address } = await session.signer();
     const to = args.to === undefined ? address : parseAccount("to", args.to);
     const parts = readAssetId(itemId);
-    if (parts === undefined || parts.serial !== 0n) throw new Refusal(`--item ${args.item}: not the id of an item`);
+    if (parts === undefined || parts.serial !== 0n) throw new TaskError(`--item ${args.item}: not the id of an item`);
     const { assets } = await openMarket(session);
 
     const data = assets.interface.encodeFunctionData("mint", [to, itemId, amount]);

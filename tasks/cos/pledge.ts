@@ -4,7 +4,7 @@ import { COS } from "../../deploy/parameters/token";
 import { permitPayment } from "../allowance";
 import { timeInWords } from "../explain";
 import { parseAmount } from "../qsc/amount";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { openPledges } from "../openDeployment";
 import { openSession } from "../session";
 import { parseTime } from "../parseValues";
@@ -40,7 +40,7 @@ withCommonParams(task("cos:pledge", "Locks COS for a term, in which it earns COS
     const amount = parseAmount("amount", args.amount, DECIMALS);
     const term = await parseTerm(pool, args.term);
     const minimum = await pool.MINIMUM();
-    if (amount < minimum) throw new Refusal(`--amount ${args.amount}: at least ${formatEther(minimum)} COS`);
+    if (amount < minimum) throw new TaskError(`--amount ${args.amount}: at least ${formatEther(minimum)} COS`);
     const rewardsUntil = args.rewardsUntil === undefined ? 0n : parseTime("rewards-until", args.rewardsUntil);
     const [length, multiplier] = await pool.termOf(term);
 

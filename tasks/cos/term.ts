@@ -1,5 +1,5 @@
 import type { ContractTypes } from "../../deploy/contracts";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 
 const DAY = 86_400n;
 const HOUR = 3_600n;
@@ -8,7 +8,7 @@ const HOUR = 3_600n;
 export async function parseTerm(pool: ContractTypes["COSStaking"], value: string): Promise<number> {
   const lengths = await termsOf(pool);
   const index = lengths.findIndex((length) => termInWords(length) === value || `${length / DAY}` === daysOf(value));
-  if (index < 0) throw new Refusal(`--term ${value}: not one of ${lengths.map(termInWords).join(", ")}`);
+  if (index < 0) throw new TaskError(`--term ${value}: not one of ${lengths.map(termInWords).join(", ")}`);
   return index;
 }
 

@@ -3,7 +3,7 @@ import { task } from "hardhat/config";
 import type { ContractTypes } from "../../deploy/contracts";
 import { ownPosition, receiverOf, type PositionArgs } from "../claimReward";
 import { timeInWords } from "../explain";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { openPledges } from "../openDeployment";
 import { openSession, type Session } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
@@ -27,11 +27,11 @@ withCommonParams(
     const { pool } = await openPledges(session);
     const position = await ownPosition(session, pool, args.position);
     const amount = await pool.principalOf(position);
-    if (amount === 0n) throw new Refusal(`position ${position} was withdrawn already`);
+    if (amount === 0n) throw new TaskError(`position ${position} was withdrawn already`);
     const withdrawableAt = await pool.withdrawableAt(position);
     if (withdrawableAt === OPEN) return leave(session, pool, position, amount);
     if ((await session.time()) < withdrawableAt) {
-      throw new Refusal(`${formatEther(amount)} COS can be withdrawn from ${timeInWords(withdrawableAt)} on`);
+      throw new TaskError(`${formatEther(amount)} COS can be withdrawn from ${timeInWords(withdrawableAt)} on`);
     }
     const receiver = await receiverOf(session, args);
     const data = pool.interface.encodeFunctionData("withdraw", [position, receiver]);

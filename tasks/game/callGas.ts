@@ -1,13 +1,13 @@
 import { MAX_PLAYERS, MAX_CALL_GAS, MIN_CALL_GAS, isCallGas } from "../../protocol/gameAnswer";
 import { parseWhole } from "../parseValues";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { ANYONE, type GasMeter, type Rules } from "../../sdk/rules/rules";
 
 /** Reads `--call-gas`; refuses a value that the registry refuses. */
 export function parseCallGas(text: string): number {
   const callGas = Number(parseWhole("call-gas", text));
   if (!isCallGas(callGas)) {
-    throw new Refusal(`--call-gas ${text}: give ${MIN_CALL_GAS} to ${MAX_CALL_GAS}`);
+    throw new TaskError(`--call-gas ${text}: give ${MIN_CALL_GAS} to ${MAX_CALL_GAS}`);
   }
   return callGas;
 }

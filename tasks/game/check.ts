@@ -3,7 +3,7 @@ import { task } from "hardhat/config";
 import type { HardhatRuntimeEnvironment } from "hardhat/types";
 import { describeCallGas, missingFunctions } from "../../protocol/rulesCheck";
 import { parseAccount } from "../parseValues";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { requireAdmitted } from "./purity";
 import { parseCallGas, trialGas } from "./callGas";
 import { MAX_CALL_GAS, MIN_CALL_GAS } from "../../protocol/gameAnswer";
@@ -21,13 +21,13 @@ async function codeOf(hre: HardhatRuntimeEnvironment, args: CheckArgs): Promise<
     return getBytes(await hre.ethers.provider.getCode(parseAccount("rules", args.rules)));
   if (args.noCompile !== true) await hre.run("compile", { quiet: true });
   if (!(await hre.artifacts.artifactExists(args.rules))) {
-    throw new Refusal(`--rules ${args.rules}: neither an address nor a contract of this build`);
+    throw new TaskError(`--rules ${args.rules}: neither an address nor a contract of this build`);
   }
   const { abi, deployedBytecode } = await hre.artifacts.readArtifact(args.rules);
   const missing = missingFunctions(abi as InterfaceAbi);
-  if (missing.length > 0) throw new Refusal(`${args.rules} is no game: it has no ${missing.join(", ")}`);
+  if (missing.length > 0) throw new TaskError(`${args.rules} is no game: it has no ${missing.join(", ")}`);
   if (!isHexString(deployedBytecode)) {
-    throw new Refusal(`${args.rules} links a library: make the library's functions internal`);
+    throw new TaskError(`${args.rules} links a library: make the library's functions internal`);
   }
   return getBytes(deployedBytecode);
 }
@@ -43,7 +43,7 @@ task("game:check", "Says whether the registry admits a game's rules, and if not,
     const needed = await trialGas(await rulesOfCode(hexlify(code)));
     const suggested = Math.min(MAX_CALL_GAS, Math.max(MIN_CALL_GAS, 2 * needed));
     const callGas = args.callGas === undefined ? suggested : parseCallGas(args.callGas);
-    if (callGas < needed) throw new Refusal(`--call-gas ${callGas}: a call in a trial game needs ${needed}`);
+    if (callGas < needed) throw new TaskError(`--call-gas ${callGas}: a call in a trial game needs ${needed}`);
     if (args.quiet !== true) {
       console.log(`${args.rules} is admitted: ${code.length} bytes of pure code`);
       console.log(needed === 0 ? "no trial game starts" : `calls in trial games use up to ${needed} gas`);

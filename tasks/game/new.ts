@@ -2,7 +2,7 @@ import { access, mkdir, readFile, readdir, writeFile } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { task } from "hardhat/config";
 import { rulesFor, testFor } from "../../studio/gameTemplate";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 
 interface NewArgs {
   readonly name: string;
@@ -26,18 +26,18 @@ task("game:new", "Writes a small game with its test, to be changed into another"
   .addFlag("quiet", "Print nothing but errors")
   .setAction(async (args: NewArgs, hre): Promise<NewGame> => {
     if (!/^[A-Z][A-Za-z0-9]{1,63}$/.test(args.name)) {
-      throw new Refusal(`--name ${args.name}: a contract's name is letters and digits, a capital first`);
+      throw new TaskError(`--name ${args.name}: a contract's name is letters and digits, a capital first`);
     }
     const game = { contract: `contracts/games/${args.name}.sol`, test: `test/games/${args.name}.test.ts` };
     const root = hre.config.paths.root;
     for (const path of Object.values(game)) {
-      if (await exists(join(root, path))) throw new Refusal(`${path} exists: nothing was written`);
+      if (await exists(join(root, path))) throw new TaskError(`${path} exists: nothing was written`);
     }
     // The sources, too: without a build only they tell.
     const sources = await readdir(hre.config.paths.sources, { recursive: true });
     const isTaken = sources.some((source) => basename(source) === `${args.name}.sol`);
     if (isTaken || (await hre.artifacts.artifactExists(args.name))) {
-      throw new Refusal(`--name ${args.name}: there is a contract of that name`);
+      throw new TaskError(`--name ${args.name}: there is a contract of that name`);
     }
     const write = async (path: string, text: string): Promise<void> => {
       await mkdir(dirname(join(root, path)), { recursive: true });

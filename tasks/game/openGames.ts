@@ -2,7 +2,7 @@ import { Interface, ZeroAddress, formatUnits, isHexString, parseUnits } from "et
 import type { Artifact, HardhatRuntimeEnvironment } from "hardhat/types";
 import type { GameContracts } from "../../deploy/deployedContracts";
 import { parseAmount } from "../qsc/amount";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { openRevenueToken } from "../revenue/splitter";
 import { openDeployment, openToken } from "../openDeployment";
 import { parseWhole } from "../parseValues";
@@ -11,20 +11,20 @@ import type { Session } from "../session";
 /** Opens the games' contracts; refuses on a chain that has none. */
 export async function openGames(session: Session): Promise<GameContracts> {
   const { games } = await openDeployment(session);
-  if (games === undefined) throw new Refusal(`games are on the home chain, not on ${session.network}`);
+  if (games === undefined) throw new TaskError(`games are on the home chain, not on ${session.network}`);
   return games;
 }
 
 /** A game's rules in this build. */
 export async function compiledRules(hre: HardhatRuntimeEnvironment, name: string): Promise<Artifact> {
   const artifact = await hre.artifacts.readArtifact(name).catch((cause: unknown) => {
-    throw new Refusal(`--contract ${name}: there is no compiled contract of this name`, cause);
+    throw new TaskError(`--contract ${name}: there is no compiled contract of this name`, cause);
   });
   if (!isHexString(artifact.bytecode)) {
-    throw new Refusal(`--contract ${name}: links a library: make the library's functions internal`);
+    throw new TaskError(`--contract ${name}: links a library: make the library's functions internal`);
   }
   if (new Interface(artifact.abi).deploy.inputs.length > 0) {
-    throw new Refusal(`--contract ${name}: its constructor takes arguments: deploy it, and name it by --rules`);
+    throw new TaskError(`--contract ${name}: its constructor takes arguments: deploy it, and name it by --rules`);
   }
   return artifact;
 }
@@ -46,14 +46,14 @@ export async function openStakeToken(session: Session, name: string): Promise<St
 
 export function parseNumber(key: string, value: string): bigint {
   const number = parseWhole(key, value);
-  if (number === 0n) throw new Refusal(`--${key} 0: counting starts at 1`);
+  if (number === 0n) throw new TaskError(`--${key} 0: counting starts at 1`);
   return number;
 }
 
 /** "2.5" percent as basis points, up to `max` of them. */
 export function parseBps(key: string, value: string, max: bigint): bigint {
-  if (!/^\d{1,3}(\.\d{1,2})?$/.test(value)) throw new Refusal(`--${key} ${value}: not a percentage such as 2.5`);
+  if (!/^\d{1,3}(\.\d{1,2})?$/.test(value)) throw new TaskError(`--${key} ${value}: not a percentage such as 2.5`);
   const bps = parseUnits(value, 2);
-  if (bps > max) throw new Refusal(`--${key} ${value}: at most ${formatUnits(max, 2)}`);
+  if (bps > max) throw new TaskError(`--${key} ${value}: at most ${formatUnits(max, 2)}`);
   return bps;
 }

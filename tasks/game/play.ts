@@ -5,7 +5,7 @@ import { connect } from "../../deploy/contracts";
 import type { GameContracts } from "../../deploy/deployedContracts";
 import { allowPayment, type Payment } from "../allowance";
 import { timeInWords } from "../explain";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { inWords, openSession, type Session } from "../session";
 import { parseAccount } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
@@ -63,7 +63,7 @@ withCommonParams(task("game:play", "Plays a session: opens or joins it, shows it
     const session = await openSession(hre, args);
     const games = await openGames(session);
     if ((args.game === undefined) === (args.session === undefined)) {
-      throw new Refusal("name --game to open a session of it, or --session to join one or go on with it");
+      throw new TaskError("name --game to open a session of it, or --session to join one or go on with it");
     }
     const sessionId =
       args.game === undefined
@@ -98,10 +98,10 @@ async function open(session: Session, games: GameContracts, gameId: bigint, args
   const moveSeconds = parseNumber("moveTime", args.moveTime);
   const lifeSeconds = args.life === undefined ? moveSeconds * 1_000n : parseNumber("life", args.life);
   const most = await engine.MAX_LIFE_SECONDS();
-  if (lifeSeconds > most) throw new Refusal(`--life ${lifeSeconds}: at most ${most} seconds; name a shorter one`);
+  if (lifeSeconds > most) throw new TaskError(`--life ${lifeSeconds}: at most ${most} seconds; name a shorter one`);
   const players = parseNumber("players", args.players);
-  if (players > 16n) throw new Refusal(`--players ${players}: at most 16`);
-  if (!/^0x([0-9a-fA-F]{2})*$/.test(args.setup)) throw new Refusal(`--setup ${args.setup}: not bytes in hex`);
+  if (players > 16n) throw new TaskError(`--players ${players}: at most 16`);
+  if (!/^0x([0-9a-fA-F]{2})*$/.test(args.setup)) throw new TaskError(`--setup ${args.setup}: not bytes in hex`);
   const invited = (args.invite ?? "")
     .split(",")
     .filter((entry) => entry.trim() !== "")
@@ -118,7 +118,7 @@ async function open(session: Session, games: GameContracts, gameId: bigint, args
     .filter(({ address }) => address === to)
     .map((log) => engine.interface.parseLog(log))
     .find((parsed) => parsed?.name === "SessionCreated");
-  if (created == null) throw new Refusal(`the transaction ${receipt.hash} opened no session`);
+  if (created == null) throw new TaskError(`the transaction ${receipt.hash} opened no session`);
   const sessionId = created.args.sessionId as bigint;
   session.say(
     `  session ${sessionId}: others join with accounts of their own: npx hardhat game:play --network ${session.network} --session ${sessionId} --from 1`,
@@ -149,7 +149,7 @@ class Player implements Seat<Table> {
 
   static async sit(session: Session, games: GameContracts, sessionId: bigint): Promise<Player> {
     const { token, rules } = await games.engine.sessionOf(sessionId);
-    if (rules === ZeroAddress) throw new Refusal(`--session ${sessionId}: there is no such session`);
+    if (rules === ZeroAddress) throw new TaskError(`--session ${sessionId}: there is no such session`);
     const stakeToken = await openStakeToken(session, token);
     return new Player(session, games, sessionId, stakeToken, rules, await boardOf(session, rules));
   }
@@ -223,7 +223,7 @@ class Player implements Seat<Table> {
     const { engine } = this.games;
     const position = await this.position(await this.table());
     const move = await this.board.move(text.trim(), position).catch((cause: Error) => {
-      throw new Refusal(`${where}${cause.message}`, cause);
+      throw new TaskError(`${where}${cause.message}`, cause);
     });
     const data = engine.interface.encodeFunctionData("playGame", [this.sessionId, move]);
     // The rules may use a million units of gas for either call: what they leave is not paid for.

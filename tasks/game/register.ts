@@ -1,7 +1,7 @@
 import { ZeroHash, getBytes } from "ethers";
 import { task } from "hardhat/config";
 import { create2Address, create2Call } from "../../deploy/create2";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { openSession, type Session } from "../session";
 import { parseAccount } from "../parseValues";
 import { withCommonParams, type BuildArgs } from "../taskParams";
@@ -33,7 +33,7 @@ withCommonParams(task("game:register", "Registers a game; who sends becomes its 
   .addFlag("noCompile", "Use the build as it is")
   .setAction(async (args: RegisterArgs, hre): Promise<RegisteredGame> => {
     if ((args.rules === undefined) === (args.contract === undefined)) {
-      throw new Refusal("name --rules or --contract: what decides the game?");
+      throw new TaskError("name --rules or --contract: what decides the game?");
     }
     if (args.contract !== undefined && args.noCompile !== true) await hre.run("compile", { quiet: true });
     const session = await openSession(hre, args);
@@ -49,7 +49,7 @@ withCommonParams(task("game:register", "Registers a game; who sends becomes its 
       .filter(({ address }) => address === to)
       .map((log) => registry.interface.parseLog(log))
       .find((parsed) => parsed?.name === "GameRegistered");
-    if (event == null) throw new Refusal(`the transaction ${receipt.hash} registered no game`);
+    if (event == null) throw new TaskError(`the transaction ${receipt.hash} registered no game`);
     const [gameId, copy] = [event.args.gameId as bigint, event.args.rules as string];
     session.say(`  game ${gameId}, decided by ${copy}`);
     return { gameId, rules: copy };

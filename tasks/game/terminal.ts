@@ -1,6 +1,6 @@
 import { createInterface } from "node:readline/promises";
 import { setTimeout as delay } from "node:timers/promises";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import type { Session } from "../session";
 
 /** A session as the account that looks at it sees it, wherever it is played. */
@@ -50,7 +50,7 @@ export async function playInTerminal<View extends SeatView>(player: Seat<View>, 
   // Another may have been faster, or the text be no move: the game goes on.
   const attempt = (step: Promise<void>): Promise<void> =>
     step.catch((error: unknown) => {
-      if (!(error instanceof Refusal)) throw error;
+      if (!(error instanceof TaskError)) throw error;
       session.say(`  ${error.message}`);
     });
   try {
@@ -73,7 +73,7 @@ export async function playInTerminal<View extends SeatView>(player: Seat<View>, 
         if (answer === "q") return table;
         if (isYes(answer)) await attempt(player.expire());
       } else if (table.phase === "playing" && mine && table.seat !== undefined) {
-        const text = await ask(`Your move, ${await player.hint(table)}; Enter looks again, q quits> `);
+        const text = await ask(`Your move, ${await player.hint(table)}; Enter refreshes, q quits> `);
         if (text === "q") return table;
         if (text !== "") await attempt(player.move(text));
       } else {

@@ -1,7 +1,7 @@
 import type { LedgerAccount } from "../../sdk/rollup/ledgerAccount";
 import type { LeafNamed, LeafPage } from "../../sdk/rollup/sequencerApi";
 import { parseWhole } from "../parseValues";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { onLayer2 } from "./onLayer2";
 
 type Item = LeafNamed<"Item">;
@@ -28,5 +28,5 @@ export async function heldItem(account: LedgerAccount, text: string, pieces: big
   );
   if (item !== undefined) return item;
   const lack = pieces === 0n ? "does not offer it" : `has no leaf with ${pieces} of it`;
-  throw new Refusal(`--item ${text}: account ${account.index} ${lack} on layer 2`);
+  throw new TaskError(`--item ${text}: account ${account.index} ${lack} on layer 2`);
 }

@@ -5,7 +5,7 @@ import { LedgerAccount } from "../../sdk/rollup/ledgerAccount";
 import { SequencerApi, type LeafNamed, type LedgerHolder } from "../../sdk/rollup/sequencerApi";
 import { walletSigner } from "../../sdk/rollup/ledgerSigner";
 import { openStakeToken, type StakeToken } from "../game/openGames";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { openDeployment } from "../openDeployment";
 import { parseWhole } from "../parseValues";
 import type { CommonArgs } from "../taskParams";
@@ -64,7 +64,7 @@ export function withSpending(definition: ConfigurableTaskDefinition): Configurab
 
 export async function openRollup(session: Session): Promise<RollupContracts> {
   const { rollup } = await openDeployment(session);
-  if (rollup === undefined) throw new Refusal(`layer 2 is on the home chain, not on ${session.network}`);
+  if (rollup === undefined) throw new TaskError(`layer 2 is on the home chain, not on ${session.network}`);
   return rollup;
 }
 
@@ -72,12 +72,12 @@ export async function openRollup(session: Session): Promise<RollupContracts> {
 export async function openLayer2(session: Session, args: SequencerArgs): Promise<Layer2> {
   const contracts = await openRollup(session);
   const endpoint = sequencerUrl(args);
-  if (endpoint === undefined) throw new Refusal("name the sequencer's URL: --sequencer, or SEQUENCER_URL");
+  if (endpoint === undefined) throw new TaskError("name the sequencer's URL: --sequencer, or SEQUENCER_URL");
   const sequencer = new SequencerApi(endpoint, fetch);
   const { chainId, rollup } = await onLayer2(() => sequencer.info());
   const own = (await contracts.rollup.getAddress()).toLowerCase();
   if (chainId !== session.chainId || rollup !== own) {
-    throw new Refusal(
+    throw new TaskError(
       `${endpoint} is of the rollup ${rollup} on chain ${chainId}, not of ${own} on ${session.chainId}`,
     );
   }
@@ -90,7 +90,7 @@ export function sequencerUrl({ sequencer }: SequencerArgs): string | undefined {
     sequencer === undefined ? ["SEQUENCER_URL", process.env.SEQUENCER_URL] : ["--sequencer", sequencer];
   if (url === undefined || url === "") return undefined;
   if (URL.canParse(url) && /^https?:/i.test(url)) return url.replace(/\/$/, "");
-  throw new Refusal(`${key} ${url}: not a URL such as https://layer2.example`);
+  throw new TaskError(`${key} ${url}: not a URL such as https://layer2.example`);
 }
 
 /** `BNB`, `COS`, the symbol of a QSC, or an address: refuses what is not listed on layer 2. */
@@ -100,7 +100,7 @@ export async function openAsset(session: Session, { vault }: RollupContracts, na
   for (let number = 0; number < count; number++) {
     if ((await vault.tokenOf(number)) === token.address) return { ...token, number, name };
   }
-  throw new Refusal(`--asset ${name}: not listed on layer 2`);
+  throw new TaskError(`--asset ${name}: not listed on layer 2`);
 }
 
 /** Reads an asset by its number on layer 2, to parse and show its amounts. */
@@ -132,17 +132,17 @@ export async function openAccount(
   const accounts = await openAccounts(session, layer2, chosen !== undefined);
   const [first] = accounts;
   if (first === undefined) {
-    throw new Refusal(`${address} has no account on layer 2: it gets one with its first l2:deposit`);
+    throw new TaskError(`${address} has no account on layer 2: it gets one with its first l2:deposit`);
   }
   if (chosen !== undefined) {
     const wanted = Number(parseWhole("account", chosen));
     const account = accounts.find(({ index }) => index === wanted);
-    if (account === undefined) throw new Refusal(`--account ${chosen}: not of ${address}`);
+    if (account === undefined) throw new TaskError(`--account ${chosen}: not of ${address}`);
     return account;
   }
   const balances = await onLayer2(() => Promise.all(accounts.map((account) => account.balance(asset))));
   const having = accounts.filter((_, i) => balances[i] !== undefined);
-  if (having.length > 1) throw new Refusal(`name one by --account: ${having.map(({ index }) => index).join(", ")}`);
+  if (having.length > 1) throw new TaskError(`name one by --account: ${having.map(({ index }) => index).join(", ")}`);
   return having[0] ?? first;
 }
 
@@ -150,10 +150,10 @@ export async function openAccount(
 export async function openBalance(account: LedgerAccount, asset: Asset, amount: bigint): Promise<LeafNamed<"Balance">> {
   const balance = await onLayer2(() => account.balance(asset.number));
   if (balance === undefined) {
-    throw new Refusal(`account ${account.index} has no balance of ${asset.name} on layer 2: l2:deposit makes one`);
+    throw new TaskError(`account ${account.index} has no balance of ${asset.name} on layer 2: l2:deposit makes one`);
   }
   if (balance.amount < amount) {
-    throw new Refusal(
+    throw new TaskError(
       `account ${account.index} has ${asset.show(balance.amount)} on layer 2, not ${asset.show(amount)}`,
     );
   }
@@ -182,14 +182,14 @@ export function vaultEvent(
 ): LogDescription {
   const own = logs.filter(({ address }) => address === target);
   const found = own.map((log) => contract.parseLog(log)).find((parsed) => parsed?.name === name);
-  if (found == null) throw new Refusal(`the transaction ${hash} did nothing on layer 2: look at it`);
+  if (found == null) throw new TaskError(`the transaction ${hash} did nothing on layer 2: look at it`);
   return found;
 }
 
 /** An amount above zero. */
 export function parsePayment(asset: Asset, text: string): bigint {
   const amount = asset.parse("amount", text);
-  if (amount === 0n) throw new Refusal(`--amount ${text}: more than nothing`);
+  if (amount === 0n) throw new TaskError(`--amount ${text}: more than nothing`);
   return amount;
 }
 
@@ -199,6 +199,6 @@ export function balancesIn(accounts: readonly LedgerHolder[], asset: number): re
 
 export function parseLeaf(key: string, value: string): number {
   const leaf = parseWhole(key, value);
-  if (leaf === 0n || leaf >= 1n << 32n) throw new Refusal(`--${key} ${value}: not the number of a leaf`);
+  if (leaf === 0n || leaf >= 1n << 32n) throw new TaskError(`--${key} ${value}: not the number of a leaf`);
   return Number(leaf);
 }

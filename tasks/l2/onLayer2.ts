@@ -1,5 +1,5 @@
 import { SdkError } from "../../sdk/errors";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 
 /** Details of an SDK error, where they are known. */
 interface Told {
@@ -15,7 +15,7 @@ export async function onLayer2<Result>(action: () => Promise<Result>): Promise<R
     return await action();
   } catch (error) {
     if (!(error instanceof SdkError)) throw error;
-    throw new Refusal(inWords(error), error);
+    throw new TaskError(inWords(error), error);
   }
 }
 

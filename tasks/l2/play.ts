@@ -10,7 +10,7 @@ import { boardOf } from "../game/boards";
 import { parseNumber } from "../game/openGames";
 import { playInTerminal, type Seat, type SeatView } from "../game/terminal";
 import { timeInWords } from "../explain";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { openSession, type Session } from "../session";
 import { withCommonParams } from "../taskParams";
 import {
@@ -67,7 +67,7 @@ withSpending(withCommonParams(task("l2:play", "Plays a session on layer 2, where
     const session = await openSession(hre, args);
     const layer2 = await openLayer2(session, args);
     if ((args.game === undefined) === (args.session === undefined)) {
-      throw new Refusal("name --game to open a session of it, or --session to join one or go on with it");
+      throw new TaskError("name --game to open a session of it, or --session to join one or go on with it");
     }
     const given = args.session === undefined ? undefined : parseLeaf("session", args.session);
     const asset =
@@ -89,7 +89,7 @@ withSpending(withCommonParams(task("l2:play", "Plays a session on layer 2, where
 /** The asset that is staked in a session; refuses where there is no such session. */
 async function assetPlayed(session: Session, { contracts, sequencer }: Layer2, index: number): Promise<Asset> {
   const found = await onLayer2(() => sequencer.session(index));
-  if (found === undefined) throw new Refusal(`--session ${index}: there is none, or it is over`);
+  if (found === undefined) throw new TaskError(`--session ${index}: there is none, or it is over`);
   return assetOf(session, contracts, found.game.asset);
 }
 
@@ -104,14 +104,14 @@ async function open(
   const games = await onLayer2(() => layer2.sequencer.games());
   const game = games.find((leaf) => leaf.gameId === gameId && leaf.asset === asset.number);
   if (game === undefined) {
-    throw new Refusal(`--game ${gameId} is not on layer 2 in ${args.asset}: l2:list-game brings it there`);
+    throw new TaskError(`--game ${gameId} is not on layer 2 in ${args.asset}: l2:list-game brings it there`);
   }
   const stake = parseStake(asset, args.stake);
   const { index: balance } = await openBalance(account, asset, stake);
   const { moveSeconds, lifeSeconds } = parseTimes(args);
   const players = Number(parseNumber("players", args.players));
-  if (players < 2 || players > MAX_PLAYERS) throw new Refusal(`--players ${players}: 2 to ${MAX_PLAYERS} play`);
-  if (!/^0x([0-9a-fA-F]{2}){0,255}$/.test(args.setup)) throw new Refusal(`--setup ${args.setup}: not bytes in hex`);
+  if (players < 2 || players > MAX_PLAYERS) throw new TaskError(`--players ${players}: 2 to ${MAX_PLAYERS} play`);
+  if (!/^0x([0-9a-fA-F]{2}){0,255}$/.test(args.setup)) throw new TaskError(`--setup ${args.setup}: not bytes in hex`);
   const item = await shownItem(account, args);
   await session.confirm(`Open a session of ${gameInWords(game)} on layer 2, with a stake of ${asset.show(stake)} each`);
   const terms = { game, stake, players, moveSeconds, lifeSeconds, setup: getBytes(args.setup), item };
@@ -131,13 +131,13 @@ async function shownItem(account: LedgerAccount, { item }: PlayArgs): Promise<It
 function parseTimes(args: PlayArgs): { readonly moveSeconds: number; readonly lifeSeconds: number } {
   const moveSeconds = Number(parseNumber("moveTime", args.moveTime));
   if (moveSeconds < MIN_MOVE_SECONDS) {
-    throw new Refusal(`--move-time ${moveSeconds}: layer 2 asks for ${MIN_MOVE_SECONDS} s at least`);
+    throw new TaskError(`--move-time ${moveSeconds}: layer 2 asks for ${MIN_MOVE_SECONDS} s at least`);
   }
   const least = MIN_MOVES_IN_LIFE * moveSeconds;
   const lifeSeconds = args.life === undefined ? least : Number(parseNumber("life", args.life));
   if (lifeSeconds < least || lifeSeconds > MAX_LIFE_SECONDS) {
     const given = args.life === undefined ? `--move-time ${moveSeconds}` : `--life ${lifeSeconds}`;
-    throw new Refusal(`${given}: a session lives for ${MIN_MOVES_IN_LIFE} moves' time to ${MAX_LIFE_SECONDS} s`);
+    throw new TaskError(`${given}: a session lives for ${MIN_MOVES_IN_LIFE} moves' time to ${MAX_LIFE_SECONDS} s`);
   }
   return { moveSeconds, lifeSeconds };
 }
@@ -145,7 +145,7 @@ function parseTimes(args: PlayArgs): { readonly moveSeconds: number; readonly li
 function parseStake(asset: Asset, text: string): bigint {
   const stake = asset.parse("stake", text);
   if (payable(stake) === stake) return stake;
-  throw new Refusal(`--stake ${text}: too many digits for a stake; ${asset.show(payable(stake))} goes`);
+  throw new TaskError(`--stake ${text}: too many digits for a stake; ${asset.show(payable(stake))} goes`);
 }
 
 /** One account at one session of layer 2. */
@@ -167,7 +167,7 @@ class LedgerPlayer implements Seat<LedgerTable> {
 
   static async sit(session: Session, layer2: Layer2, account: LedgerAccount, index: number): Promise<LedgerPlayer> {
     const found = await onLayer2(() => layer2.sequencer.session(index));
-    if (found === undefined) throw new Refusal(`--session ${index}: there is none, or it is over`);
+    if (found === undefined) throw new TaskError(`--session ${index}: there is none, or it is over`);
     const { rules, asset } = found.game;
     const shown = await assetOf(session, layer2.contracts, asset);
     return new LedgerPlayer(session, layer2, account, index, found, shown, await boardOf(session, rules));
@@ -216,7 +216,7 @@ class LedgerPlayer implements Seat<LedgerTable> {
     if (phase !== "waiting" || seat !== undefined) return;
     const amount = parseStake(this.asset, stake);
     if (amount !== this.last.stake) {
-      throw new Refusal(`--stake ${stake}: this session is for ${this.asset.show(this.last.stake)} each: name that`);
+      throw new TaskError(`--stake ${stake}: this session is for ${this.asset.show(this.last.stake)} each: name that`);
     }
     const { index: balance } = await openBalance(this.account, this.asset, amount);
     await this.session.confirm(
@@ -232,7 +232,7 @@ class LedgerPlayer implements Seat<LedgerTable> {
   async expire(): Promise<void> {
     const { deadline } = await this.table();
     if (deadline >= (await this.session.time())) {
-      throw new Refusal(`--expire: the deadline is ${timeInWords(deadline)}, until then nothing is decided`);
+      throw new TaskError(`--expire: the deadline is ${timeInWords(deadline)}, until then nothing is decided`);
     }
     await onLayer2(() => this.account.timeOut(this.last));
   }
@@ -247,13 +247,13 @@ class LedgerPlayer implements Seat<LedgerTable> {
    */
   async move(text: string, where = ""): Promise<void> {
     const table = await this.table();
-    if (table.phase === "waiting") throw new Refusal(`${where}the session waits for players still`);
+    if (table.phase === "waiting") throw new TaskError(`${where}the session waits for players still`);
     if (table.turn !== "anyone" && table.turn !== table.seat) {
-      throw new Refusal(`${where}it is player ${table.turn ?? "?"}'s turn`);
+      throw new TaskError(`${where}it is player ${table.turn ?? "?"}'s turn`);
     }
     const position = await this.position(table);
     const move = await this.board.move(text.trim(), position).catch((cause: Error) => {
-      throw new Refusal(`${where}${cause.message}`, cause);
+      throw new TaskError(`${where}${cause.message}`, cause);
     });
     await onLayer2(async () => this.account.play(this.last, await this.seat(), getBytes(move)));
     this.session.say(`  moved ${text.trim()}`);
@@ -268,7 +268,7 @@ class LedgerPlayer implements Seat<LedgerTable> {
 
   private async seat(): Promise<number> {
     const { seat } = await this.table();
-    if (seat === undefined) throw new Refusal(`account ${this.account.index} has no seat in session ${this.index}`);
+    if (seat === undefined) throw new TaskError(`account ${this.account.index} has no seat in session ${this.index}`);
     return seat;
   }
 

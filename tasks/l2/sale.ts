@@ -3,7 +3,7 @@ import type { ConfigurableTaskDefinition, HardhatRuntimeEnvironment } from "hard
 import type { Receipt } from "../../sdk/rollup/sequencerApi";
 import { timeInWords } from "../explain";
 import { parseWhole } from "../parseValues";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { openSession } from "../session";
 import { withCommonParams } from "../taskParams";
 import { findItem, heldItem } from "./heldItem";
@@ -63,7 +63,7 @@ saleTask("l2:buy", "Buys an item on layer 2 that is offered for at most a price"
       },
     );
     if (item?.offer === undefined)
-      throw new Refusal(`--item ${id}: nobody offers ${amount} of it for ${asset.show(price)} or less`);
+      throw new TaskError(`--item ${id}: nobody offers ${amount} of it for ${asset.show(price)} or less`);
     const { index, offer } = item;
     const pay = await openBalance(account, asset, offer.price);
     await session.confirm(`Buy ${amount} of item ${id} for ${asset.show(offer.price)} on layer 2`);

@@ -1,7 +1,7 @@
 import { task } from "hardhat/config";
 import { payable } from "../../sdk/rollup/ledgerAccount";
 import type { Receipt, SequencerApi } from "../../sdk/rollup/sequencerApi";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { openSession } from "../session";
 import { parseAccount } from "../parseValues";
 import { withCommonParams } from "../taskParams";
@@ -21,7 +21,9 @@ withSpending(withCommonParams(task("l2:transfer", "Pays somebody on layer 2; it 
     const layer2 = await openLayer2(session, args);
     const { account, asset, amount, from } = await openSpending(session, layer2, args, args.amount);
     if (payable(amount) !== amount) {
-      throw new Refusal(`--amount ${args.amount}: too many digits for a transfer; ${asset.show(payable(amount))} goes`);
+      throw new TaskError(
+        `--amount ${args.amount}: too many digits for a transfer; ${asset.show(payable(amount))} goes`,
+      );
     }
 
     const { receiver, balance } = await onLayer2(() => receiverOf(layer2.sequencer, args.to, asset.number));
@@ -50,6 +52,6 @@ async function receiverOf(
   const balance = parseLeaf("to", to);
   const leaf = await sequencer.leaf(balance);
   const account = leaf?.kind === "Balance" && leaf.asset === asset ? await sequencer.account(leaf.account) : undefined;
-  if (account === undefined) throw new Refusal(`--to ${to}: there is no such balance in this asset`);
+  if (account === undefined) throw new TaskError(`--to ${to}: there is no such balance in this asset`);
   return { receiver: account.owner, balance };
 }

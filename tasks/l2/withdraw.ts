@@ -1,7 +1,7 @@
 import { getAddress } from "ethers";
 import { task } from "hardhat/config";
 import type { SequencerApi } from "../../sdk/rollup/sequencerApi";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { openSession, type Session } from "../session";
 import { withCommonParams } from "../taskParams";
 import { submitAll, type PlannedCall } from "../submit";
@@ -29,7 +29,7 @@ withSpending(
     const session = await openSession(hre, args);
     const layer2 = await openLayer2(session, args);
     if ((args.amount === undefined) === (args.claim === undefined)) {
-      throw new Refusal("name --amount to leave layer 2, or --claim to be paid what has left it");
+      throw new TaskError("name --amount to leave layer 2, or --claim to be paid what has left it");
     }
     return args.claim === undefined ? leave(session, layer2, args) : claim(session, layer2, args.claim);
   });
@@ -39,7 +39,7 @@ async function leave(session: Session, layer2: Layer2, args: WithdrawArgs): Prom
   await session.confirm(`Take ${asset.show(amount)} off layer 2`);
   const receipt = await onLayer2(() => account.withdraw(from, amount));
   const [exit] = receipt.leaves;
-  if (exit === undefined) throw new Refusal(`the sequencer names no exit of ${receipt.hash}: see its receipt`);
+  if (exit === undefined) throw new TaskError(`the sequencer names no exit of ${receipt.hash}: see its receipt`);
   const window = await layer2.contracts.rollup.CHALLENGE_SECONDS();
   session.say(
     `  exit ${exit}, in batch ${receipt.batch}: final ${window} s after that batch is posted. Then it is paid by`,
@@ -54,12 +54,12 @@ async function claim(session: Session, layer2: Layer2, which: string): Promise<W
   const paid: number[] = [];
   const calls: PlannedCall[] = [];
   for (const exit of exits) {
-    if (await contracts.vault.isClaimed(exit)) throw new Refusal(`exit ${exit} is paid: nothing to do`);
+    if (await contracts.vault.isClaimed(exit)) throw new TaskError(`exit ${exit} is paid: nothing to do`);
     const what = await inWordsOf(session, layer2, sequencer, exit);
     const evidence = await onLayer2(() => sequencer.proof(exit, "final"));
     if (evidence === undefined) {
       const message = `${what}: its batch is not final yet`;
-      if (which !== "all") throw new Refusal(`${message}, try again once its window is over`);
+      if (which !== "all") throw new TaskError(`${message}, try again once its window is over`);
       session.say(`  ${message}`);
       continue;
     }
@@ -90,6 +90,6 @@ async function inWordsOf(
 ): Promise<string> {
   const leaf = await onLayer2(() => sequencer.leaf(exit));
   if (leaf?.kind === "ItemExit") return `exit ${exit}, ${leaf.amount} of item ${leaf.id} to ${getAddress(leaf.owner)}`;
-  if (leaf?.kind !== "Exit") throw new Refusal(`--claim ${exit}: leaf ${exit} of layer 2 is no exit`);
+  if (leaf?.kind !== "Exit") throw new TaskError(`--claim ${exit}: leaf ${exit} of layer 2 is no exit`);
   return `exit ${exit}, ${(await assetOf(session, contracts, leaf.asset)).show(leaf.amount)} to ${getAddress(leaf.owner)}`;
 }

@@ -1,5 +1,5 @@
 import { task } from "hardhat/config";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../submit";
@@ -18,7 +18,7 @@ withCommonParams(task("market:cancel", "Voids an order of yours, or all of them,
     const here = await openMarket(session);
     const { address } = await session.signer();
     if ((args.order === undefined) !== (args.all === true)) {
-      throw new Refusal("name either --order, the file of one, or --all");
+      throw new TaskError("name either --order, the file of one, or --all");
     }
     if (args.order === undefined) {
       const data = here.market.interface.encodeFunctionData("raiseCounter");
@@ -26,9 +26,9 @@ withCommonParams(task("market:cancel", "Voids an order of yours, or all of them,
       return;
     }
     const { order } = await loadOrder(args.order, here);
-    if (order.maker !== address) throw new Refusal(`--order ${args.order}: ${order.maker} made it, not ${address}`);
+    if (order.maker !== address) throw new TaskError(`--order ${args.order}: ${order.maker} made it, not ${address}`);
     const left = await leftOf(here, order);
-    if (left === 0n) throw new Refusal(`--order ${args.order}: nothing of it is left to void`);
+    if (left === 0n) throw new TaskError(`--order ${args.order}: nothing of it is left to void`);
     const data = here.market.interface.encodeFunctionData("cancel", [[order]]);
     const currency = await openCurrency(session, order.token);
     await submit(session, `Void what is left of an order: ${orderInWords(order, left, currency)}`, {

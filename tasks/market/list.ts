@@ -12,7 +12,7 @@ import {
 } from "../../protocol/marketOrder";
 import { allowPayment } from "../allowance";
 import { timeInWords } from "../explain";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { inWords, openSession, type Session } from "../session";
 import { parseAccount, parseTime, parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
@@ -62,10 +62,10 @@ withCommonParams(task("market:list", "Signs an order that sells an asset, or wit
       salt: BigInt(hexlify(randomBytes(SALT_BYTES))),
       counter: await here.market.counterOf(signer.address),
     };
-    if (order.amount === 0n) throw new Refusal("--amount 0: name at least one piece");
-    if (order.unitPrice === 0n) throw new Refusal("--price 0: nothing is sold for nothing; transfer it instead");
-    if (order.expiry <= now) throw new Refusal(`--expiry ${args.expiry ?? ""}: is over`);
-    if (order.taker === order.maker) throw new Refusal("--taker: is the account that lists");
+    if (order.amount === 0n) throw new TaskError("--amount 0: name at least one piece");
+    if (order.unitPrice === 0n) throw new TaskError("--price 0: nothing is sold for nothing; transfer it instead");
+    if (order.expiry <= now) throw new TaskError(`--expiry ${args.expiry ?? ""}: is over`);
+    if (order.taker === order.maker) throw new TaskError("--taker: is the account that lists");
     await inWords(session, () => here.assets.itemOf(order.id));
     await requireFillable(session, order, args.token);
 
@@ -74,7 +74,7 @@ withCommonParams(task("market:list", "Signs an order that sells an asset, or wit
     if (order.side === SIDE.ask) {
       const movable = await here.assets.transferableOf(order.maker, order.id);
       if (movable < order.amount) {
-        throw new Refusal(`--amount ${order.amount}: ${order.maker} can move ${movable} of ${order.id} now`);
+        throw new TaskError(`--amount ${order.amount}: ${order.maker} can move ${movable} of ${order.id} now`);
       }
       const [, royalty] = await here.assets.royaltyInfo(order.id, total);
       const fee = (total * order.maxFeeBps) / 10_000n;
@@ -100,12 +100,12 @@ withCommonParams(task("market:list", "Signs an order that sells an asset, or wit
 async function requireFillable(session: Session, { id, side, token }: MarketOrder, name: string): Promise<void> {
   const { splitter } = await openRevenue(session);
   if (token !== ZeroAddress && !(await splitter.isTokenAllowed(token))) {
-    throw new Refusal(
+    throw new TaskError(
       `--token ${name}: the market is paid in BNB, COS and the tokens that the revenue splitter allows`,
     );
   }
   if (side === SIDE.bid && readAssetId(id)?.bound === true) {
-    throw new Refusal(`--id ${id}: it never changes hands, so nobody can sell it`);
+    throw new TaskError(`--id ${id}: it never changes hands, so nobody can sell it`);
   }
 }
 

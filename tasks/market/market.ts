@@ -4,7 +4,7 @@ import { SIDE, readOrderFile, type MarketOrder, type MarketVenue, type SignedOrd
 import { readText } from "../airdrop/treeFile";
 import { requireApprovalAlone, type Payment } from "../allowance";
 import { parseAmount } from "../qsc/amount";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { openRevenueToken, type RevenueToken } from "../revenue/splitter";
 import { openDeployment } from "../openDeployment";
 import type { Session } from "../session";
@@ -21,7 +21,7 @@ export interface Market {
 
 export async function openMarket(session: Session): Promise<Market> {
   const { games } = await openDeployment(session);
-  if (games === undefined) throw new Refusal(`assets are traded on the home chain, not on ${session.network}`);
+  if (games === undefined) throw new TaskError(`assets are traded on the home chain, not on ${session.network}`);
   const { assets, marketplace } = games;
   return { market: marketplace, assets, venue: { chainId: session.chainId, market: await marketplace.getAddress() } };
 }
@@ -44,10 +44,10 @@ export async function openCurrency(session: Session, name: string): Promise<Curr
 /** An order's file, if it is of this chain's market. */
 export async function loadOrder(path: string, { venue }: Market): Promise<SignedOrder> {
   const signed = readOrderFile(await readText("order", path));
-  if (signed === undefined) throw new Refusal(`--order ${path}: not a file of market:list`);
+  if (signed === undefined) throw new TaskError(`--order ${path}: not a file of market:list`);
   const { chainId, market } = signed.venue;
   if (chainId !== venue.chainId || market !== venue.market) {
-    throw new Refusal(`--order ${path}: is of the market ${market} on chain ${chainId}, not of this one`);
+    throw new TaskError(`--order ${path}: is of the market ${market} on chain ${chainId}, not of this one`);
   }
   return signed;
 }

@@ -1,6 +1,6 @@
 import type { TransactionReceipt } from "ethers";
 import type { ContractTypes } from "../../deploy/contracts";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 
 /** A node that a transaction opened. */
 export interface NodeResult {
@@ -13,5 +13,5 @@ export function openedNode(pool: ContractTypes["NodeStaking"], receipt: Transact
     const event = pool.interface.parseLog(log);
     if (event?.name === "NodePledged") return { position: event.args.position, end: event.args.end } as NodeResult;
   }
-  throw new Refusal(`the transaction ${receipt.hash} opened no node`);
+  throw new TaskError(`the transaction ${receipt.hash} opened no node`);
 }

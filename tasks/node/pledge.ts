@@ -1,7 +1,7 @@
 import { formatEther } from "ethers";
 import { task } from "hardhat/config";
 import { timeInWords } from "../explain";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { openNodes } from "../openDeployment";
 import { openSession } from "../session";
 import { parseTime } from "../parseValues";
@@ -27,7 +27,7 @@ withCommonParams(task("node:pledge", "Locks BNB in a node for two years, in whic
     const session = await openSession(hre, args);
     const { pool } = await openNodes(session);
     const kind = KINDS.findIndex((each) => each === args.kind);
-    if (kind < 0) throw new Refusal(`--kind ${args.kind}: not one of ${KINDS.join(", ")}`);
+    if (kind < 0) throw new TaskError(`--kind ${args.kind}: not one of ${KINDS.join(", ")}`);
     const rewardsUntil = args.rewardsUntil === undefined ? 0n : parseTime("rewards-until", args.rewardsUntil);
     const value = await pool.priceOf(kind);
     const data = pool.interface.encodeFunctionData("pledge", [kind, rewardsUntil]);

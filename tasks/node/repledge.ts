@@ -2,7 +2,7 @@ import { formatEther } from "ethers";
 import { task } from "hardhat/config";
 import { ownPosition } from "../claimReward";
 import { timeInWords } from "../explain";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { openNodes } from "../openDeployment";
 import { openSession } from "../session";
 import { parseTime } from "../parseValues";
@@ -24,7 +24,7 @@ withCommonParams(task("node:repledge", "Renews a node that has ended, in its pla
     const position = await ownPosition(session, pool, args.position);
     const end = await pool.endOf(position);
     if ((await session.time()) < end)
-      throw new Refusal(`position ${position} can be renewed from ${timeInWords(end)} on`);
+      throw new TaskError(`position ${position} can be renewed from ${timeInWords(end)} on`);
     const rewardsUntil = args.rewardsUntil === undefined ? 0n : parseTime("rewards-until", args.rewardsUntil);
     const amount = await pool.principalOf(position);
     const data = pool.interface.encodeFunctionData("repledge", [position, rewardsUntil]);

@@ -2,7 +2,7 @@ import { MaxUint256, formatEther } from "ethers";
 import { task } from "hardhat/config";
 import { ownPosition, receiverOf, type PositionArgs } from "../claimReward";
 import { timeInWords } from "../explain";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { openNodes } from "../openDeployment";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
@@ -19,11 +19,11 @@ withCommonParams(task("node:withdraw", "Pays the BNB of a node that has ended"))
     const { pool } = await openNodes(session);
     const position = await ownPosition(session, pool, args.position);
     const amount = await pool.principalOf(position);
-    if (amount === 0n) throw new Refusal(`position ${position} holds nothing any more`);
+    if (amount === 0n) throw new TaskError(`position ${position} holds nothing any more`);
     const free = await pool.withdrawableAt(position);
-    if (free === BOUND) throw new Refusal(`position ${position} stands behind a validator: it has to leave first`);
+    if (free === BOUND) throw new TaskError(`position ${position} stands behind a validator: it has to leave first`);
     if ((await session.time()) < free) {
-      throw new Refusal(`${formatEther(amount)} BNB can be withdrawn from ${timeInWords(free)} on`);
+      throw new TaskError(`${formatEther(amount)} BNB can be withdrawn from ${timeInWords(free)} on`);
     }
     const receiver = await receiverOf(session, args);
     const data = pool.interface.encodeFunctionData("withdraw", [position, receiver]);

@@ -1,7 +1,7 @@
 import { task } from "hardhat/config";
 import { openDeployment } from "../openDeployment";
 import { parseAccount } from "../parseValues";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { openRevenueToken } from "../revenue/splitter";
 import { inWords, openSession, type Session } from "../session";
 import { rehearse, submit } from "../submit";
@@ -50,5 +50,5 @@ async function withdrawAll(session: Session, payouts: readonly Payout[], to: str
     if (failure instanceof Error) failures.push(`${shown} from ${source}: ${failure.message}`);
     else await submit(session, `Pay ${shown} from ${source} to ${to}`, call);
   }
-  if (failures.length > 0) throw new Refusal(`still owed: ${failures.join("; ")}`);
+  if (failures.length > 0) throw new TaskError(`still owed: ${failures.join("; ")}`);
 }

@@ -1,6 +1,6 @@
 import { task } from "hardhat/config";
 import { LANE_LIMITS } from "../../deploy/parameters/lanes";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { actForRole, withRoleParams, type RoleArgs, type RoleOutcome } from "../role/act";
 import { openDeployment } from "../openDeployment";
 import { openSession } from "../session";
@@ -30,13 +30,15 @@ withRoleParams(task("qcp:add-lane", "Opens a lane to the gateway of another chai
       maxBytes: parseWhole("max-bytes", args.maxBytes),
     };
     const { gateway, record } = await openDeployment(session);
-    if (chainId === session.chainId) throw new Refusal(`--chain ${chainId}: this is that chain`);
+    if (chainId === session.chainId) throw new TaskError(`--chain ${chainId}: this is that chain`);
     if ((await gateway.laneChainIds()).includes(chainId)) {
       const { remoteGateway } = await gateway.laneState(chainId);
       const isRecorded = record.lanes.some((lane) => lane.chainId === chainId.toString());
       // One that the record lacks was opened elsewhere, by the multisig: its transaction is entered.
       if (isRecorded || remoteGateway !== remote) {
-        throw new Refusal(`the lane to chain ${chainId} is open, to ${remoteGateway}; a lane is opened once, for good`);
+        throw new TaskError(
+          `the lane to chain ${chainId} is open, to ${remoteGateway}; a lane is opened once, for good`,
+        );
       }
     }
     const data = gateway.interface.encodeFunctionData("addLane", [chainId, remote, limits]);

@@ -1,6 +1,6 @@
 import { formatEther } from "ethers";
 import { task } from "hardhat/config";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { actForRole, withRoleParams, type RoleArgs, type RoleOutcome } from "../role/act";
 import { openDeployment } from "../openDeployment";
 import { openSession } from "../session";
@@ -42,7 +42,7 @@ withRoleParams(task("qcp:fees", "Shows what messages cost, or with all of its pa
       return actForRole({ session, args, record }, what, { to: await gateway.getAddress(), data });
     }
     if ([chain, base, perGas, perByte].some((value) => value !== undefined)) {
-      throw new Refusal("to change a lane's fees name all of --chain, --base, --per-gas and --per-byte");
+      throw new TaskError("to change a lane's fees name all of --chain, --base, --per-gas and --per-byte");
     }
     const all: LanePrices[] = [];
     for (const chainId of await gateway.laneChainIds()) {

@@ -1,6 +1,6 @@
 import { dataSlice, isHexString } from "ethers";
 import { task } from "hardhat/config";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../submit";
@@ -17,7 +17,7 @@ withCommonParams(task("qcp:reclaim", "Gives a token's exchange that finally fail
   .addParam("id", "Id of the exchange's message")
   .setAction(async (args: ReclaimArgs, hre): Promise<{ readonly holder: string; readonly amount: bigint }> => {
     const session = await openSession(hre, args);
-    if (!isHexString(args.id, 32)) throw new Refusal(`--id ${args.id}: a message id has 32 bytes`);
+    if (!isHexString(args.id, 32)) throw new TaskError(`--id ${args.id}: a message id has 32 bytes`);
     // An id begins with the chains that the message goes from and to.
     const { token, exchange } = await openExchange(session, args.token, BigInt(dataSlice(args.id, 8, 16)));
     const unit = await unitOf(token);

@@ -10,7 +10,7 @@ import {
   type Message,
 } from "../../protocol/message";
 import { onOtherChain } from "../otherChain";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { openDeployment } from "../openDeployment";
 import { openSession, type Session } from "../session";
 import { parseChainId } from "../parseValues";
@@ -40,7 +40,7 @@ withCommonParams(task("qcp:retry", "Executes a message that failed here, once it
     const { gateway } = await openDeployment(session);
     const { chainId, packed } = await messageOf(session, args, async (source) => {
       if (!(await gateway.laneChainIds()).includes(source)) {
-        throw new Refusal(`no lane leads from chain ${source} to here`);
+        throw new TaskError(`no lane leads from chain ${source} to here`);
       }
       return (await gateway.laneState(source)).remoteGateway;
     });
@@ -58,29 +58,29 @@ async function messageOf(
   gatewayOf: (chainId: bigint) => Promise<string>,
 ): Promise<{ readonly chainId: bigint; readonly packed: string }> {
   if (args.message !== undefined) {
-    if (args.chain === undefined) throw new Refusal("--chain is missing: name the chain that sent the message");
+    if (args.chain === undefined) throw new TaskError("--chain is missing: name the chain that sent the message");
     const chainId = parseChainId("chain", args.chain);
     await gatewayOf(chainId);
     try {
       decodeMessage(args.message);
     } catch (cause) {
-      throw new Refusal(`--message: ${cause instanceof Error ? cause.message : String(cause)}`, cause);
+      throw new TaskError(`--message: ${cause instanceof Error ? cause.message : String(cause)}`, cause);
     }
     return { chainId, packed: args.message };
   }
   if (args.id === undefined || args.source === undefined) {
-    throw new Refusal("name the message: --id and --source, or --message and --chain");
+    throw new TaskError("name the message: --id and --source, or --message and --chain");
   }
-  if (!isHexString(args.id, 32)) throw new Refusal(`--id ${args.id}: a message id has 32 bytes`);
+  if (!isHexString(args.id, 32)) throw new TaskError(`--id ${args.id}: a message id has 32 bytes`);
   const [chainId, target] = [BigInt(dataSlice(args.id, 0, 8)), BigInt(dataSlice(args.id, 8, 16))];
   if (target !== session.chainId) {
-    throw new Refusal(`--id ${args.id}: is executed on chain ${target}; this is chain ${session.chainId}`);
+    throw new TaskError(`--id ${args.id}: is executed on chain ${target}; this is chain ${session.chainId}`);
   }
   const { id } = args;
   const sourceGateway = await gatewayOf(chainId);
   const seq = messageIdSeq(args.id);
   if (messageId({ sourceChainId: chainId, targetChainId: target, sourceGateway, seq }) !== args.id) {
-    throw new Refusal(`--id ${args.id}: is not of the gateway ${sourceGateway}, where this lane leads`);
+    throw new TaskError(`--id ${args.id}: is not of the gateway ${sourceGateway}, where this lane leads`);
   }
   const source = { key: "source", named: args.source, chainId };
   return onOtherChain(session, source, async (provider) => {
@@ -103,13 +103,13 @@ async function sentMessage(
     log.address === address && log.topics[0] === topic && log.topics[1] === id;
   const unpack = (log: { topics: readonly string[]; data: string }): string => {
     const args = gateway.parseLog(log)?.args;
-    if (args === undefined) throw new Refusal(`the log of message ${id} cannot be read`);
+    if (args === undefined) throw new TaskError(`the log of message ${id} cannot be read`);
     return encodeMessage(rebuild(id, args["sender"], args["recipient"], args["payload"], [...args["attributes"]]));
   };
   if (transaction !== undefined) {
     const receipt = await provider.getTransactionReceipt(transaction);
     const found = receipt?.logs.find(isIt);
-    if (found === undefined) throw new Refusal(`--transaction ${transaction}: did not send message ${id}`);
+    if (found === undefined) throw new TaskError(`--transaction ${transaction}: did not send message ${id}`);
     return unpack(found);
   }
   let to = await provider.getBlockNumber();
@@ -119,7 +119,7 @@ async function sentMessage(
     if (found !== undefined) return unpack(found);
     to = from - 1;
   }
-  throw new Refusal(`the source chain shows no message ${id}: name the transaction that sent it with --transaction`);
+  throw new TaskError(`the source chain shows no message ${id}: name the transaction that sent it with --transaction`);
 }
 
 function rebuild(

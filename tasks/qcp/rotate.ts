@@ -5,7 +5,7 @@ import { quorumOf, quorumProof } from "../../protocol/quorum";
 import { parseRotations } from "../../relayer/cassini/peerMessages";
 import type { RotationAttestation } from "../../relayer/base/ports";
 import { timeInWords } from "../explain";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { openDeployment } from "../openDeployment";
 import { openSession, type Session } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
@@ -45,7 +45,7 @@ async function publish(
 ): Promise<RotationDone> {
   const from = await registry.publishableFrom();
   const now = await session.time();
-  if (now < from) throw new Refusal(`the next epoch can be published from ${timeInWords(from)} on, not yet`);
+  if (now < from) throw new TaskError(`the next epoch can be published from ${timeInWords(from)} on, not yet`);
   const signers = await registry.activeSigners();
   const call = { to: await registry.getAddress(), data: registry.interface.encodeFunctionData("publishEpoch") };
   const receipt = await submit(session, `Publish an epoch of ${signers.length} signers`, call);
@@ -56,11 +56,13 @@ async function publish(
 
 async function rotate(session: Session, { gateway }: DeployedContracts, list?: string): Promise<RotationDone> {
   if (list === undefined) {
-    throw new Refusal("--endpoints is missing: name the attestors' URLs, as the registry on the home chain lists them");
+    throw new TaskError(
+      "--endpoints is missing: name the attestors' URLs, as the registry on the home chain lists them",
+    );
   }
   const endpoints = list.split(",").map((endpoint) => endpoint.trim().replace(/\/$/, ""));
   for (const endpoint of endpoints) {
-    if (!/^https?:\/\//.test(endpoint)) throw new Refusal(`--endpoints: "${endpoint}" is not an http URL`);
+    if (!/^https?:\/\//.test(endpoint)) throw new TaskError(`--endpoints: "${endpoint}" is not an http URL`);
   }
   const target = { chainId: session.chainId, gateway: await gateway.getAddress() };
   const current = await gateway.currentEpoch();
@@ -101,7 +103,7 @@ async function rotate(session: Session, { gateway }: DeployedContracts, list?: s
     return { epoch: rotation.epoch, signers: rotation.signers, transaction: receipt.hash };
   }
   const best = Math.max(0, ...candidates.map(({ signatures }) => signatures.size));
-  throw new Refusal(
+  throw new TaskError(
     `no rotation after epoch ${current} has a quorum: ${best} of ${quorumOf(set.length)} signatures from ` +
       `${endpoints.length} endpoints${silent.length === 0 ? "" : `; no answer from ${silent.join(", ")}`}`,
   );

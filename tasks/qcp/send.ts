@@ -6,7 +6,7 @@ import {
   messageIdSeq,
   parseInteroperableAddress,
 } from "../../protocol/message";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { inWords, openSession } from "../session";
 import { openDeployment } from "../openDeployment";
 import { parseAccount, parseChainId, parseWhole } from "../parseValues";
@@ -44,7 +44,7 @@ withCommonParams(task("qcp:send", "Sends a message to a contract on another chai
     const session = await openSession(hre, args);
     const { chainId, account } = recipientOf(args);
     if (!isHexString(args.payload) || args.payload.length % 2 !== 0) {
-      throw new Refusal(`--payload ${args.payload}: give whole bytes in hex, 0x-prefixed`);
+      throw new TaskError(`--payload ${args.payload}: give whole bytes in hex, 0x-prefixed`);
     }
     const attributes: string[] = [];
     const gasLimit = args.gasLimit === undefined ? DEFAULT_GAS_LIMIT : parseWhole("gas-limit", args.gasLimit);
@@ -68,7 +68,7 @@ withCommonParams(task("qcp:send", "Sends a message to a contract on another chai
     const what = `Send ${bytes} bytes to ${account} on chain ${chainId}, for a fee of ${formatEther(value)}`;
     const receipt = await submit(session, what, { to: await gateway.getAddress(), data, value });
     const sent = receipt.logs.map((log) => gateway.interface.parseLog(log)).find((log) => log?.name === "MessageSent");
-    if (sent == null) throw new Refusal(`the transaction ${receipt.hash} sent no message`);
+    if (sent == null) throw new TaskError(`the transaction ${receipt.hash} sent no message`);
     const id = sent.args["sendId"] as string;
     session.say(`  message ${id}, sequence ${messageIdSeq(id)}`);
     session.say(`  follow it: npx hardhat qcp:status --network ${session.network} --id ${id}`);
@@ -78,17 +78,17 @@ withCommonParams(task("qcp:send", "Sends a message to a contract on another chai
 function recipientOf(args: SendArgs): { readonly chainId: bigint; readonly account: string } {
   if (args.recipient === undefined) {
     if (args.chain === undefined || args.to === undefined) {
-      throw new Refusal("name the recipient: --recipient, or --chain and --to");
+      throw new TaskError("name the recipient: --recipient, or --chain and --to");
     }
     return { chainId: parseChainId("chain", args.chain), account: parseAccount("to", args.to) };
   }
   if (args.chain !== undefined || args.to !== undefined) {
-    throw new Refusal("name the recipient once: --recipient, or --chain and --to");
+    throw new TaskError("name the recipient once: --recipient, or --chain and --to");
   }
   try {
     return parseInteroperableAddress(args.recipient);
   } catch (cause) {
-    throw new Refusal(`--recipient ${args.recipient}: not an ERC-7930 address of an EVM account`, cause);
+    throw new TaskError(`--recipient ${args.recipient}: not an ERC-7930 address of an EVM account`, cause);
   }
 }
 

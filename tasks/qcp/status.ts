@@ -2,7 +2,7 @@ import { dataSlice, isHexString } from "ethers";
 import { task } from "hardhat/config";
 import { messageId, messageIdSeq } from "../../protocol/message";
 import { fromWhenOn, timeInWords } from "../explain";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { openDeployment } from "../openDeployment";
 import { openSession, type Session } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
@@ -47,7 +47,7 @@ withCommonParams(task("qcp:status", "Shows what became of a message, or all lane
   });
 
 async function message(session: Session, { gateway }: DeployedContracts, id: string): Promise<MessageStatus> {
-  if (!isHexString(id, 32)) throw new Refusal(`--id ${id}: a message id has 32 bytes`);
+  if (!isHexString(id, 32)) throw new TaskError(`--id ${id}: a message id has 32 bytes`);
   const [source, target, seq] = [BigInt(dataSlice(id, 0, 8)), BigInt(dataSlice(id, 8, 16)), messageIdSeq(id)];
   if (source === session.chainId) {
     const status = SOURCE_STATUS[Number(await gateway.statusOf(id))] ?? "unknown";
@@ -55,13 +55,14 @@ async function message(session: Session, { gateway }: DeployedContracts, id: str
     return { id, side: "source", status };
   }
   if (target !== session.chainId) {
-    throw new Refusal(`--id ${id}: goes from chain ${source} to chain ${target}; this is chain ${session.chainId}`);
+    throw new TaskError(`--id ${id}: goes from chain ${source} to chain ${target}; this is chain ${session.chainId}`);
   }
-  if (!(await gateway.laneChainIds()).includes(source)) throw new Refusal(`no lane leads from chain ${source} to here`);
+  if (!(await gateway.laneChainIds()).includes(source))
+    throw new TaskError(`no lane leads from chain ${source} to here`);
   const lane = await gateway.laneState(source);
   const sourceGateway = lane.remoteGateway;
   if (messageId({ sourceChainId: source, targetChainId: target, sourceGateway, seq }) !== id) {
-    throw new Refusal(`--id ${id}: is not of the gateway ${sourceGateway}, where this lane leads`);
+    throw new TaskError(`--id ${id}: is not of the gateway ${sourceGateway}, where this lane leads`);
   }
   const retriable = BigInt(await gateway.retriable(source, seq)) !== 0n;
   const status =

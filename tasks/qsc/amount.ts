@@ -1,14 +1,14 @@
 import { formatUnits, parseUnits } from "ethers";
 import type { ContractTypes } from "../../deploy/contracts";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 
 /** "12.5" of a token with its decimals. */
 export function parseAmount(key: string, value: string, decimals: bigint | number): bigint {
-  if (!/^\d+(\.\d+)?$/.test(value)) throw new Refusal(`--${key} ${value}: not an amount such as 12.5`);
+  if (!/^\d+(\.\d+)?$/.test(value)) throw new TaskError(`--${key} ${value}: not an amount such as 12.5`);
   try {
     return parseUnits(value, decimals);
   } catch (cause) {
-    throw new Refusal(`--${key} ${value}: the token has ${decimals} decimals`, cause);
+    throw new TaskError(`--${key} ${value}: the token has ${decimals} decimals`, cause);
   }
 }
 

@@ -3,7 +3,7 @@ import { connect, type ContractTypes } from "../../deploy/contracts";
 import { interoperableAddress, parseInteroperableAddress } from "../../protocol/message";
 import { timeInWords } from "../explain";
 import { networkOf, onOtherChain } from "../otherChain";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import type { Session } from "../session";
 import type { Unit } from "./amount";
 
@@ -29,7 +29,7 @@ export async function requireArrival(
   if (named === undefined) {
     const { from } = await token.inboundLimit(chainId);
     if (from === 0n) return;
-    throw new Refusal(
+    throw new TaskError(
       `the token was linked to chain ${chainId} lately: this chain releases it from ${timeInWords(from)} on, and the other one ` +
         "may wait as long. What comes before fails for good. Name that chain by --target to see, or send all the same by --unchecked",
     );
@@ -41,13 +41,13 @@ export async function requireArrival(
     const takes = `chain ${chainId} releases ${unit.show(available)} now, not ${unit.show(amount)}`;
     if (amount <= inbound.capacity) {
       const seconds = ((amount - available) * inbound.window) / inbound.capacity + 1n;
-      throw new Refusal(`--amount: ${takes}: it will from ${timeInWords((await session.time()) + seconds)} on`);
+      throw new TaskError(`--amount: ${takes}: it will from ${timeInWords((await session.time()) + seconds)} on`);
     }
     if (from !== 0n && amount <= next.capacity) {
-      throw new Refusal(`--amount: ${takes}: it will from ${timeInWords(from)} on`);
+      throw new TaskError(`--amount: ${takes}: it will from ${timeInWords(from)} on`);
     }
     const most = inbound.capacity > next.capacity ? inbound.capacity : next.capacity;
-    throw new Refusal(
+    throw new TaskError(
       most === 0n
         ? `the token ${counterpart} on chain ${chainId} is not linked to this one: link it there first (qsc:link)`
         : `--amount: ${takes}, and never more than ${unit.show(most)} at once: send it in parts`,

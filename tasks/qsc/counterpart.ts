@@ -3,7 +3,7 @@ import { buildCompilations, isCodeOf } from "../../deploy/compilation";
 import { connect } from "../../deploy/contracts";
 import { networkOf, onOtherChain, recordOfOther } from "../otherChain";
 import { parseAccount } from "../parseValues";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import type { Session } from "../session";
 
 /** A token of this chain, whose counterpart on another one is meant. */
@@ -30,7 +30,7 @@ export async function findCounterpart(session: Session, query: CounterpartQuery)
   if (lockbox !== undefined) return lockbox.address;
   const [address, network] = [record?.contracts.QSCFactory?.address, networkOf(session, chainId)];
   if (address === undefined || network === undefined) {
-    throw new Refusal(
+    throw new TaskError(
       `--counterpart is missing: no deployment on chain ${chainId} is recorded here that would name it`,
     );
   }
@@ -38,7 +38,7 @@ export async function findCounterpart(session: Session, query: CounterpartQuery)
     const factory = await connect("QSCFactory", address, provider, session.artifacts);
     const found = await factory.tokenOf(symbol);
     if (BigInt(found) === 0n) {
-      throw new Refusal(
+      throw new TaskError(
         `chain ${chainId} has no token ${symbol}: create it there: ` +
           `npx hardhat qsc:create --network ${network} --home ${session.chainId} --symbol ${symbol} --name …`,
       );
@@ -46,7 +46,7 @@ export async function findCounterpart(session: Session, query: CounterpartQuery)
     // Any issuer can take a free symbol, and a counterpart can empty this end.
     const [issuer, sender] = [await factory.issuerOf(found), await session.signerAtHand()];
     if (issuer === sender?.address) return found;
-    throw new Refusal(
+    throw new TaskError(
       `--counterpart is missing: ${issuer} has created ${symbol} on chain ${chainId}, ${found}: name it if you trust its issuer`,
     );
   });
@@ -67,12 +67,12 @@ export async function requireCounterpart(session: Session, terms: CounterpartTer
   const { chainId, counterpart, decimals, gateway, target } = terms;
   const named = target ?? networkOf(session, chainId);
   if (named === undefined) {
-    throw new Refusal(
+    throw new TaskError(
       `the counterpart cannot be checked: name chain ${chainId} by --target, or create the lockbox all the same by --unchecked`,
     );
   }
   const refuse = (reason: string): never => {
-    throw new Refusal(`--counterpart ${counterpart}: ${reason}`);
+    throw new TaskError(`--counterpart ${counterpart}: ${reason}`);
   };
   const qsc = await buildCompilations(session.hre.config.paths.artifacts)("QSC");
   await onOtherChain(session, { key: "target", named, chainId }, async (provider: Provider) => {

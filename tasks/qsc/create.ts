@@ -1,7 +1,7 @@
 import { task } from "hardhat/config";
 import { ZeroAddress } from "ethers";
 import { timeInWords } from "../explain";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { openDeployment } from "../openDeployment";
 import { openSession } from "../session";
 import { parseAccount, parseChainId, parseWhole } from "../parseValues";
@@ -45,24 +45,24 @@ withCommonParams(task("qsc:create", "Creates a token, or the counterpart of one 
     const { qscFactory } = await openDeployment(session);
     const sender = (await session.signer()).address;
     if (Buffer.byteLength(args.name) > MAX_NAME_BYTES) {
-      throw new Refusal(
+      throw new TaskError(
         `--name ${args.name}: has ${Buffer.byteLength(args.name)} bytes, at most ${MAX_NAME_BYTES} fit`,
       );
     }
     if (!/^[A-Z0-9]{1,11}$/.test(args.symbol)) {
-      throw new Refusal(`--symbol ${args.symbol}: use 1 to 11 of A-Z and 0-9`);
+      throw new TaskError(`--symbol ${args.symbol}: use 1 to 11 of A-Z and 0-9`);
     }
     const decimals = parseWhole("decimals", args.decimals);
-    if (decimals > MAX_DECIMALS) throw new Refusal(`--decimals ${decimals}: at most ${MAX_DECIMALS}`);
+    if (decimals > MAX_DECIMALS) throw new TaskError(`--decimals ${decimals}: at most ${MAX_DECIMALS}`);
     const homeChainId = args.home === undefined ? session.chainId : parseChainId("home", args.home);
     const atHome = homeChainId === session.chainId;
     if (!atHome && (args.cap !== undefined || args.holders !== undefined || args.banker !== undefined)) {
-      throw new Refusal(`--cap, --holders and --banker belong to the token's home, chain ${homeChainId}`);
+      throw new TaskError(`--cap, --holders and --banker belong to the token's home, chain ${homeChainId}`);
     }
     const { validUntil } = await qscFactory.certificateOf(sender);
     const now = await session.time();
     if (validUntil <= now) {
-      throw new Refusal(
+      throw new TaskError(
         `${sender} has no certificate${validUntil === 0n ? "" : ` since ${timeInWords(validUntil)}`}: the multisig can ` +
           `certify it: npx hardhat qsc:certify --network ${session.network} --issuer ${sender}`,
       );
@@ -104,7 +104,7 @@ function parseHolders(
   return list.split(",").map((entry) => {
     const [account, amount, rest] = entry.trim().split(":");
     if (account === undefined || amount === undefined || rest !== undefined) {
-      throw new Refusal(`--holders "${entry}": not of the form address:amount`);
+      throw new TaskError(`--holders "${entry}": not of the form address:amount`);
     }
     return { account: parseAccount("holders", account), amount: parseAmount("holders", amount, decimals) };
   });

@@ -4,7 +4,7 @@ import { task } from "hardhat/config";
 import { connect } from "../../deploy/contracts";
 import { interoperableAddress, messageIdSeq } from "../../protocol/message";
 import { permitPayment } from "../allowance";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { inWords, openSession, type Session } from "../session";
 import { openDeployment } from "../openDeployment";
 import { parseAccount, parseChainId, parseWhole } from "../parseValues";
@@ -61,7 +61,7 @@ withCommonParams(task("qsc:exchange", "Moves tokens to another chain: burned or 
     const sender = (await session.signer()).address;
     const spendable = await spendableOf(exchanged, sender);
     if (amount > spendable) {
-      throw new Refusal(`--amount: ${sender} can spend ${unit.show(spendable)}, not ${unit.show(amount)}`);
+      throw new TaskError(`--amount: ${sender} can spend ${unit.show(spendable)}, not ${unit.show(amount)}`);
     }
     if (args.unchecked !== true)
       await requireArrival(session, exchange, { chainId, amount, unit, target: args.target });
@@ -86,7 +86,7 @@ withCommonParams(task("qsc:exchange", "Moves tokens to another chain: burned or 
       .filter(({ address }) => address === call.to)
       .map((log) => exchange.interface.parseLog(log))
       .find((log) => log?.name === "Exchanged");
-    if (sent == null) throw new Refusal(`the transaction ${receipt.hash} moved nothing`);
+    if (sent == null) throw new TaskError(`the transaction ${receipt.hash} moved nothing`);
     const id = sent.args["sendId"] as string;
     session.say(`  message ${id}, sequence ${messageIdSeq(id)}`);
     session.say(`  follow it: npx hardhat qcp:status --network ${session.network} --id ${id}`);
@@ -114,10 +114,10 @@ async function requireArrived(session: Session, token: string, id: string, secon
     if (status === SUCCEEDED) return session.say("  arrived");
     if (status !== PENDING) {
       const reclaim = `npx hardhat qcp:reclaim --network ${session.network} --token ${token} --id ${id}`;
-      throw new Refusal(`the other chain did not release them: take them back: ${reclaim}`);
+      throw new TaskError(`the other chain did not release them: take them back: ${reclaim}`);
     }
     if (performance.now() >= end) {
-      throw new Refusal(`they have not arrived within ${seconds} s, and still may: do not send them again`);
+      throw new TaskError(`they have not arrived within ${seconds} s, and still may: do not send them again`);
     }
     await delay(POLL_MS);
   }

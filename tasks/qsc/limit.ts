@@ -1,6 +1,6 @@
 import { task } from "hardhat/config";
 import { timeInWords } from "../explain";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { withSafeParam, type SafeArgs } from "../role/print";
 import { openSession } from "../session";
 import { parseChainId } from "../parseValues";
@@ -43,7 +43,7 @@ withSafeParam(task("qsc:limit", "Shows what another chain may release of a token
       await actForTokenRole({ session, args }, exchange, ["LINKER_ROLE", "PAUSER_ROLE"], what, data);
     }
     const { inbound, available, next, from } = await exchange.inboundLimit(chainId);
-    if (inbound.window === 0n && from === 0n) throw new Refusal(`the token has no counterpart on chain ${chainId}`);
+    if (inbound.window === 0n && from === 0n) throw new TaskError(`the token has no counterpart on chain ${chainId}`);
     session.say(`chain ${chainId} may release ${inboundInWords(unit, inbound)}`);
     session.say(`  ${unit.show(available)} of it are left now`);
     if (from !== 0n) {

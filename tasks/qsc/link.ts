@@ -1,6 +1,6 @@
 import { task } from "hardhat/config";
 import { timeInWords } from "../explain";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { withSafeParam, type SafeArgs } from "../role/print";
 import { openSession } from "../session";
 import { openToken } from "../openDeployment";
@@ -28,7 +28,7 @@ withInboundParams(
   .setAction(async (args: LinkArgs, hre): Promise<{ readonly transaction: string | undefined }> => {
     const session = await openSession(hre, args);
     const chainId = parseChainId("chain", args.chain);
-    if (chainId === session.chainId) throw new Refusal(`--chain ${chainId}: this is that chain`);
+    if (chainId === session.chainId) throw new TaskError(`--chain ${chainId}: this is that chain`);
     const token = await openToken(session, args.token);
     const [address, symbol, unit] = [await token.getAddress(), await token.symbol(), await unitOf(token)];
     const counterpart = await findCounterpart(session, { named: args.counterpart, chainId, symbol, token: address });

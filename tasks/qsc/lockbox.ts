@@ -10,7 +10,7 @@ import { holdingRecord } from "../../deploy/recordLock";
 import { loadRecord, openDeployment, openToken } from "../openDeployment";
 import { networkOf } from "../otherChain";
 import { parseAccount, parseChainId, parseWhole } from "../parseValues";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { inWords, openBuildSession, type Session } from "../session";
 import { submit } from "../submit";
 import { withCommonParams, type BuildArgs } from "../taskParams";
@@ -90,15 +90,15 @@ async function openExisting(
   named: string,
 ): Promise<ContractTypes["QSC"]> {
   if (named === "COS" && cos === undefined)
-    throw new Refusal("--token COS: COS is on the home chain: name its network");
+    throw new TaskError("--token COS: COS is on the home chain: name its network");
   const address = named === "COS" ? await cos?.cos.getAddress() : parseAccount("token", named);
   const token = await openToken(session, address ?? "");
   if (BigInt(await qscFactory.issuerOf(token)) !== 0n) {
-    throw new Refusal(`--token ${named}: is a QSC, which needs no lockbox: link it to its counterpart (qsc:link)`);
+    throw new TaskError(`--token ${named}: is a QSC, which needs no lockbox: link it to its counterpart (qsc:link)`);
   }
   await unitOf(token).catch((error: unknown) => {
     if (lostEndpoint(error) !== undefined) throw error;
-    throw new Refusal(
+    throw new TaskError(
       `--token ${named}: has no decimals and symbol: it is no ERC-20 token that a lockbox could hold`,
       error,
     );
@@ -109,14 +109,16 @@ async function openExisting(
 /** Gateway at the other end of the lane to a chain. */
 async function laneEnd({ gateway }: DeployedContracts, chainId: bigint): Promise<string> {
   if ((await gateway.laneChainIds()).includes(chainId)) return (await gateway.laneState(chainId)).remoteGateway;
-  throw new Refusal(`--chain ${chainId}: no lane leads there: qcp:add-lane opens one`);
+  throw new TaskError(`--chain ${chainId}: no lane leads there: qcp:add-lane opens one`);
 }
 
 function rolesOf({ holders }: DeploymentRecord, args: LockboxArgs): LockboxTerms["roles"] {
   const role = (key: string, value: string | undefined, fallback: string | undefined): string => {
     if (value !== undefined) return parseAccount(key, value);
     if (fallback !== undefined) return fallback;
-    throw new Refusal(`--${key} is missing: the deployment has not been handed over to a multisig and a guardian yet`);
+    throw new TaskError(
+      `--${key} is missing: the deployment has not been handed over to a multisig and a guardian yet`,
+    );
   };
   const admin = role("admin", args.admin, holders?.multisig);
   return {
@@ -173,6 +175,6 @@ function requireFirst(
       lockbox.args[3].some(({ chainId }) => chains.includes(chainId)),
   );
   if (other !== undefined) {
-    throw new Refusal(`the lockbox ${other.address} of ${other.symbol} leads to chain ${chains.join()} already`);
+    throw new TaskError(`the lockbox ${other.address} of ${other.symbol} leads to chain ${chains.join()} already`);
   }
 }

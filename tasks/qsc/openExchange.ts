@@ -2,7 +2,7 @@ import type { ContractTypes } from "../../deploy/contracts";
 import { fileRecorder, type LockboxRecord } from "../../deploy/record";
 import { openToken } from "../openDeployment";
 import { parseAccount } from "../parseValues";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import type { Session } from "../session";
 import { lostEndpoint } from "../unanswered";
 
@@ -26,17 +26,17 @@ export async function openExchange(session: Session, named: string, chainId?: bi
   const [lockbox, another] = leading;
   if (another !== undefined) {
     const list = leading.map(({ address }) => address).join(", ");
-    throw new Refusal(`--token ${named}: has several lockboxes: name one of them instead: ${list}`);
+    throw new TaskError(`--token ${named}: has several lockboxes: name one of them instead: ${list}`);
   }
   if (lockbox !== undefined) {
     return { token: await openToken(session, lockbox.args[0]), exchange: await openToken(session, lockbox.address) };
   }
   if (lockboxes.length > 0) {
-    throw new Refusal(`--token ${named}: has no lockbox to chain ${chainId}: qsc:lockbox creates another one`);
+    throw new TaskError(`--token ${named}: has no lockbox to chain ${chainId}: qsc:lockbox creates another one`);
   }
   const token = await openToken(session, named);
   if (!(await isExchange(token))) {
-    throw new Refusal(`--token ${named}: is no QSC, and no lockbox of it is recorded: qsc:lockbox creates one`);
+    throw new TaskError(`--token ${named}: is no QSC, and no lockbox of it is recorded: qsc:lockbox creates one`);
   }
   return { token, exchange: token };
 }

@@ -1,6 +1,6 @@
 import { ZeroAddress, formatUnits } from "ethers";
 import { connect, type ContractTypes } from "../../deploy/contracts";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { openDeployment, openToken } from "../openDeployment";
 import { parseWhole } from "../parseValues";
 import type { Session } from "../session";
@@ -23,7 +23,7 @@ export interface RevenueToken {
 
 export async function openRevenue(session: Session): Promise<Revenue> {
   const { revenueSplitter } = await openDeployment(session);
-  if (revenueSplitter === undefined) throw new Refusal("revenue is divided on the home chain: name its network");
+  if (revenueSplitter === undefined) throw new TaskError("revenue is divided on the home chain: name its network");
   return { splitter: revenueSplitter, address: await revenueSplitter.getAddress() };
 }
 
@@ -38,18 +38,18 @@ export async function openRevenueToken(session: Session, name: string): Promise<
 }
 
 export function parsePool(name: string): PoolName {
-  if (name !== "node" && name !== "cos") throw new Refusal(`--pool ${name}: name "node" or "cos"`);
+  if (name !== "node" && name !== "cos") throw new TaskError(`--pool ${name}: name "node" or "cos"`);
   return name;
 }
 
 export function parsePosition(value: string): bigint {
   const position = parseWhole("position", value);
-  if (position === 0n) throw new Refusal("--position 0: positions are numbered from 1");
+  if (position === 0n) throw new TaskError("--position 0: positions are numbered from 1");
   return position;
 }
 
 async function openCOS(session: Session): Promise<ContractTypes["QSC"]> {
   const { token } = await openDeployment(session);
-  if (token === undefined) throw new Refusal("--token COS: COS is on the home chain");
+  if (token === undefined) throw new TaskError("--token COS: COS is on the home chain");
   return connect("QSC", await token.cos.getAddress(), session.provider, session.artifacts);
 }

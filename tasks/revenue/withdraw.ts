@@ -1,5 +1,5 @@
 import { task } from "hardhat/config";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { openSession, type Session } from "../session";
 import { parseAccount } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
@@ -38,12 +38,12 @@ withCommonParams(task("revenue:withdraw", "Fetches revenue: a position's, or the
     const revenue = await openRevenue(session);
     const token = await openRevenueToken(session, args.token);
     if ((args.pool === undefined) !== (args.position === undefined)) {
-      throw new Refusal("--pool and --position go together: which position of which pool?");
+      throw new TaskError("--pool and --position go together: which position of which pool?");
     }
     if (args.treasury === true) return payTreasury(session, revenue, token, args);
     const to = args.to === undefined ? (await session.signer()).address : parseAccount("to", args.to);
     if (args.pool === undefined || args.position === undefined) {
-      throw new Refusal("name --pool and --position, or --treasury; a developer is paid by `payouts --withdraw`");
+      throw new TaskError("name --pool and --position, or --treasury; a developer is paid by `payouts --withdraw`");
     }
     return claim(session, revenue, token, { to, pool: args.pool, position: args.position });
   });
@@ -55,7 +55,7 @@ async function payTreasury(
   args: WithdrawArgs,
 ): Promise<Payment> {
   if (args.to !== undefined || args.pool !== undefined) {
-    throw new Refusal("--treasury stands alone: the treasury receives what is the treasury's");
+    throw new TaskError("--treasury stands alone: the treasury receives what is the treasury's");
   }
   const [to, amount] = [await splitter.treasury(), await splitter.treasuryDue(token.address)];
   const data = splitter.interface.encodeFunctionData("payTreasury", [token.address]);

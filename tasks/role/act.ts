@@ -7,7 +7,7 @@ import { holdingRecord } from "../../deploy/recordLock";
 import { ADMIN_ROLE, roleName } from "../../deploy/roles";
 import { timeInWords } from "../explain";
 import { requireFuture } from "../future";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import type { TaskSigner } from "../accounts";
 import { inWords, type Session } from "../session";
 import { rehearse, submit, type Call } from "../submit";
@@ -166,7 +166,7 @@ async function cancel(context: RoleContext, wanted: Wanted): Promise<RoleOutcome
   const { session, args, record } = context;
   const { manager, what, call, signer } = wanted;
   const by = await scheduledBy(manager, call, args.by === undefined ? knownAccounts(session, record) : [args.by]);
-  if (by === undefined) throw new Refusal(`${what}: nothing is scheduled; role:pending lists what is`);
+  if (by === undefined) throw new TaskError(`${what}: nothing is scheduled; role:pending lists what is`);
   const role = await manager.getTargetFunctionRole(call.to, dataSlice(call.data, 0, 4));
   const guardian = await manager.getRoleGuardian(role);
   const data = manager.interface.encodeFunctionData("cancel", [by, call.to, call.data]);

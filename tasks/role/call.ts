@@ -1,5 +1,5 @@
 import { task } from "hardhat/config";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { loadDeployed } from "../openDeployment";
 import { openSession } from "../session";
 import { actForRole, withRoleParams, type RoleArgs, type RoleOutcome } from "./act";
@@ -28,7 +28,7 @@ withRoleParams(
     const own = all.filter(({ contract }) => args.contract === undefined || contract === args.contract);
     if (own.length === 0) {
       const contracts = [...new Set(all.map(({ contract }) => contract))].join(", ");
-      throw new Refusal(`--contract ${args.contract}: no account has a role for it; there are ${contracts}`);
+      throw new TaskError(`--contract ${args.contract}: no account has a role for it; there are ${contracts}`);
     }
     if (args.function === undefined) {
       for (const [index, { contract, fragment, role }] of own.entries()) {
@@ -40,10 +40,10 @@ withRoleParams(
     const [wanted, other] = own.filter(({ fragment }) => fragment.name === args.function);
     if (wanted === undefined) {
       const names = own.map(({ contract, fragment }) => `${contract}.${fragment.name}`).join(", ");
-      throw new Refusal(`--function ${args.function}: no role of an account has it; there are ${names}`);
+      throw new TaskError(`--function ${args.function}: no role of an account has it; there are ${names}`);
     }
     if (other !== undefined) {
-      throw new Refusal(
+      throw new TaskError(
         `--function ${args.function}: name --contract ${wanted.contract}, ${other.contract} or another one`,
       );
     }

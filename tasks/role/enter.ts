@@ -1,6 +1,6 @@
 import { task } from "hardhat/config";
 import type { DecisionRecord } from "../../deploy/record";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { inWords, openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { enterTransaction } from "./enterDecision";
@@ -15,10 +15,10 @@ withCommonParams(task("role:enter", "Enters into the record what a transaction o
     const session = await openSession(hre, args);
     const { transaction } = args;
     if (!/^0x[0-9a-fA-F]{64}$/.test(transaction))
-      throw new Refusal(`--transaction ${transaction}: not a hash of 32 bytes`);
+      throw new TaskError(`--transaction ${transaction}: not a hash of 32 bytes`);
     const decision = await inWords(session, () => enterTransaction(session, transaction));
     if (decision === undefined)
-      throw new Refusal(`--transaction ${transaction}: decided nothing that verify:state reads`);
+      throw new TaskError(`--transaction ${transaction}: decided nothing that verify:state reads`);
     session.say(`entered in ${session.recordFile}:`);
     for (const { contract, event, args: values } of decision.events) {
       session.say(`  ${contract}: ${event} ${JSON.stringify(values)}`);

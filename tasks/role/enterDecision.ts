@@ -3,7 +3,7 @@ import { DecisionReader } from "../../deploy/decisions";
 import { eventsSince } from "../../deploy/eventLogs";
 import { fileRecorder, type DecisionRecord, type DeploymentRecord, type LaneRecord } from "../../deploy/record";
 import { holdingRecord } from "../../deploy/recordLock";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { loadRecord } from "../openDeployment";
 import type { Session } from "../session";
 import type { Manager } from "./holder";
@@ -33,7 +33,7 @@ function openedLanes({ lanes }: DeploymentRecord, { events }: DecisionRecord): r
 /** The same of a transaction by its hash. */
 export async function enterTransaction(session: Session, hash: string): Promise<DecisionRecord | undefined> {
   const receipt = await session.provider.getTransactionReceipt(hash);
-  if (receipt === null) throw new Refusal(`the endpoint does not know the transaction ${hash}`);
+  if (receipt === null) throw new TaskError(`the endpoint does not know the transaction ${hash}`);
   return holdingRecord(session.recordFile, () => enterDecision(session, receipt));
 }
 
@@ -52,7 +52,7 @@ export async function findExecution(
     manager.queryFilter(executed, from, to),
   );
   if (events !== undefined) return events.at(-1)?.transactionHash;
-  throw new Refusal(
+  throw new TaskError(
     `this call was scheduled before. Whether it was executed only logs tell, and the endpoint of ${network} serves none: where it ` +
       "was, enter its transaction (role:enter --transaction 0x…); otherwise add --again",
   );

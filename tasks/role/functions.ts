@@ -3,7 +3,7 @@ import { interfaceOf, type ArtifactSource, type ContractName } from "../../deplo
 import type { DeploymentRecord } from "../../deploy/record";
 import { ADMIN_ROLE, CONTRACT_ROLES, MANAGER_FUNCTIONS, ROLES, type RoleDefinition } from "../../deploy/roles";
 import type { Call } from "../submit";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 
 /** A function that needs a role which accounts may hold. */
 export interface RestrictedFunction {
@@ -57,7 +57,7 @@ export function callOf({ address, fragment }: RestrictedFunction, args: string):
     return { to: address, data: new Interface([fragment]).encodeFunctionData(fragment, values) };
   } catch (cause) {
     const reason = (cause as { readonly shortMessage?: string }).shortMessage ?? "not a list with commas";
-    throw new Refusal(`--args ${args}: ${reason}; it takes ${signatureOf(fragment)}`, cause);
+    throw new TaskError(`--args ${args}: ${reason}; it takes ${signatureOf(fragment)}`, cause);
   }
 }
 

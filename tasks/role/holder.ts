@@ -4,7 +4,7 @@ import { decidedMembers } from "../../deploy/decisions";
 import { grantsOf } from "../../deploy/grants";
 import type { DeploymentRecord } from "../../deploy/record";
 import { ADMIN_ROLE, roleName } from "../../deploy/roles";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import type { Session } from "../session";
 import type { Call } from "../submit";
 
@@ -57,5 +57,5 @@ export async function holderOf(
   const found = await among((granted ?? []).filter(([id]) => id === role).map(([, account]) => account));
   if (found !== undefined) return found;
   const where = granted === undefined ? "; the endpoint serves no logs: name the holder by --from 0x…" : "";
-  throw new Refusal(`nobody that is known holds the role ${roleName(role)}${where}`);
+  throw new TaskError(`nobody that is known holds the role ${roleName(role)}${where}`);
 }

@@ -1,6 +1,6 @@
 import { task } from "hardhat/config";
 import { eventsSince } from "../../deploy/eventLogs";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { inWords, openSession } from "../session";
 import { openDeployment } from "../openDeployment";
 import { withCommonParams, type CommonArgs } from "../taskParams";
@@ -27,7 +27,7 @@ withCommonParams(
     ),
   );
   if (events === undefined) {
-    throw new Refusal(
+    throw new TaskError(
       `the endpoint of ${session.network} does not serve the logs since the deployment, which alone tell what is scheduled: ` +
         "name another one (.env.example)",
     );

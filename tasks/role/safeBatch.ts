@@ -1,6 +1,6 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { Contract, id as hashOf, type Provider } from "ethers";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import type { Call } from "../submit";
 
 interface Transaction {
@@ -36,21 +36,21 @@ export async function addToBatch(
 ): Promise<SafeBatch> {
   const present = await load(path);
   if (present !== undefined && (present.chainId !== `${chainId}` || present.meta.createdFromSafeAddress !== safe)) {
-    throw new Refusal(
+    throw new TaskError(
       `--safe ${path}: is for ${present.meta.createdFromSafeAddress} on chain ${present.chainId}, this call for ${safe} on ` +
         `chain ${chainId}: name another file`,
     );
   }
   const safeNonce = await nonceOf(provider, safe);
   if (present !== undefined && present.meta.safeNonce !== safeNonce) {
-    throw new Refusal(
+    throw new TaskError(
       `--safe ${path}: the Safe has made a transaction since this file was written, which may have executed its calls: name ` +
         "another file, or they could run twice",
     );
   }
   const before = present?.transactions ?? [];
   if (before.some((each) => each.to === to && each.data === data)) {
-    throw new Refusal(`--safe ${path}: has this call already; remove the file to begin anew`);
+    throw new TaskError(`--safe ${path}: has this call already; remove the file to begin anew`);
   }
   const unsigned: SafeBatch = {
     version: "1.0",
@@ -76,7 +76,7 @@ async function nonceOf(provider: Provider, safe: string): Promise<string> {
   try {
     return `${(await contract.getFunction("nonce")()) as bigint}`;
   } catch (error) {
-    throw new Refusal(`--safe: ${safe}, which makes this call, is no Safe: run this without --safe`, error);
+    throw new TaskError(`--safe: ${safe}, which makes this call, is no Safe: run this without --safe`, error);
   }
 }
 
@@ -86,7 +86,7 @@ async function load(path: string): Promise<SafeBatch | undefined> {
     text = await readFile(path, "utf8");
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === "ENOENT") return undefined;
-    throw new Refusal(`--safe ${path}: cannot be read`, error);
+    throw new TaskError(`--safe ${path}: cannot be read`, error);
   }
   try {
     const batch = JSON.parse(text) as SafeBatch;
@@ -94,7 +94,7 @@ async function load(path: string): Promise<SafeBatch | undefined> {
   } catch {
     // Said below.
   }
-  throw new Refusal(`--safe ${path}: is no file of the Transaction Builder: name another one`);
+  throw new TaskError(`--safe ${path}: is no file of the Transaction Builder: name another one`);
 }
 
 /** The builder's own checksum: of everything in the file but itself and the name, which the builder lets people change. */

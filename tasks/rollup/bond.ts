@@ -1,7 +1,7 @@
 import { formatEther } from "ethers";
 import { task } from "hardhat/config";
 import { openRollup } from "../l2/layer2";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../submit";
@@ -14,8 +14,8 @@ withCommonParams(
   const { address } = await session.signer();
   const required = await rollup.BOND();
   const { bond, leavingAt } = await rollup.posterOf(address);
-  if (leavingAt !== 0n) throw new Refusal(`${address} has announced to leave: post from another account`);
-  if (bond === required) throw new Refusal(`${address} has paid its bond of ${formatEther(bond)} BNB already`);
+  if (leavingAt !== 0n) throw new TaskError(`${address} has announced to leave: post from another account`);
+  if (bond === required) throw new TaskError(`${address} has paid its bond of ${formatEther(bond)} BNB already`);
   const value = required - bond;
   const data = rollup.interface.encodeFunctionData("payBond");
   const what = `Pay ${formatEther(value)} BNB, the bond of ${address}, which a false batch loses`;

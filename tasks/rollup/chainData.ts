@@ -3,7 +3,7 @@ import { join } from "node:path";
 import type { RollupContracts } from "../../deploy/deployedContracts";
 import type { RollupDeps } from "../../relayer/rollup/runRollup";
 import type { Store } from "../../relayer/store/store";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { loadRecord, openDeployment } from "../openDeployment";
 import { parseUrl } from "../parseValues";
 import type { Session } from "../session";
@@ -83,5 +83,5 @@ function endpointsOf({ hre, network }: Session, given: string | undefined): read
   }
   const { config } = hre.network;
   if ("url" in config && config.url !== undefined) return [config.url];
-  throw new Refusal(`the network ${network} has no endpoint to read it from: name some by --endpoints`);
+  throw new TaskError(`the network ${network} has no endpoint to read it from: name some by --endpoints`);
 }

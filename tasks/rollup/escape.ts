@@ -3,7 +3,7 @@ import { task } from "hardhat/config";
 import type { RollupContracts } from "../../deploy/deployedContracts";
 import { timeInWords } from "../explain";
 import { openRollup } from "../l2/layer2";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { inWords, openSession, type Session } from "../session";
 import { parseAccount } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
@@ -39,7 +39,7 @@ withCommonParams(
   .setAction(async (args: EscapeArgs, hre): Promise<Escaped> => {
     const session = await openSession(hre, args);
     const contracts = await openRollup(session);
-    if (args.all === true && args.account !== undefined) throw new Refusal("name --account or --all, not both");
+    if (args.all === true && args.account !== undefined) throw new TaskError("name --account or --all, not both");
     const named = args.account === undefined ? undefined : parseAccount("account", args.account);
     const owner = args.all === true ? undefined : (named ?? (await session.signer()).address);
     await requireEnd(session, contracts);
@@ -51,7 +51,7 @@ withCommonParams(
       const plan = { upTo: undefined, latest, isFinal: () => false, sender: undefined, payout: "", say: session.say };
       const reexecution = new Reexecution({ ...deps, provesFinal: true }, plan);
       const { found } = await inWords(session, () => reexecution.run());
-      if (found !== undefined) throw new Refusal("prove that batch false first: rollup:challenge");
+      if (found !== undefined) throw new TaskError("prove that batch false first: rollup:challenge");
       const { replica } = reexecution;
       if (replica === undefined) throw new TypeError("nothing was re-executed");
       const sends = args.dryRun !== true;
@@ -77,7 +77,7 @@ async function requireEnd(session: Session, { rollup }: RollupContracts): Promis
   }
   const from = since + (await rollup.OPEN_SECONDS()) + (await rollup.CHALLENGE_SECONDS());
   if ((await session.time()) >= from) return;
-  throw new Refusal(
+  throw new TaskError(
     `layer 2 goes on: leave it by l2:withdraw. Where nobody serves it, it can be ended ${timeInWords(from)}`,
   );
 }

@@ -5,7 +5,7 @@ import { decodeLeaf, type Leaf, type LeafOf } from "../../protocol/ledger/leaves
 import type { ProvenLeaf, Replica } from "../../relayer/rollup/replica";
 import { abiBatch, firstBatch } from "../../relayer/rollup/rollupCalls";
 import { assetOf } from "../l2/layer2";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import type { Session } from "../session";
 import { submit } from "../submit";
 
@@ -39,7 +39,7 @@ export async function end(session: Session, { rollup }: RollupContracts, replica
   }
   const { number } = await rollup.head();
   if (number !== last.batch.number || (await rollup.batchHashOf(number)) !== last.hash) {
-    throw new Refusal(`layer 2 has ended at batch ${number}, which is not final on layer 1 yet: try again later`);
+    throw new TaskError(`layer 2 has ended at batch ${number}, which is not final on layer 1 yet: try again later`);
   }
 }
 
@@ -122,9 +122,9 @@ async function paymentOf(scene: Scene, index: number): Promise<Payment | undefin
 const isOf = ({ owner }: Scene, address: Uint8Array): boolean =>
   owner === undefined || getAddress(hexlify(address)) === owner;
 
-type Held = LeafOf<"Balance"> | LeafOf<"Item"> | LeafOf<"Allowance"> | LeafOf<"Exit"> | LeafOf<"ItemExit">;
+type PayableLeaf = LeafOf<"Balance"> | LeafOf<"Item"> | LeafOf<"Allowance"> | LeafOf<"Exit"> | LeafOf<"ItemExit">;
 
-async function pays({ session, contracts }: Scene, held: Held, to: Uint8Array): Promise<string> {
+async function pays({ session, contracts }: Scene, held: PayableLeaf, to: Uint8Array): Promise<string> {
   const { amount } = held;
   const what =
     "asset" in held ? (await assetOf(session, contracts, held.asset)).show(amount) : `${amount} × item ${held.id}`;

@@ -3,7 +3,7 @@ import { task } from "hardhat/config";
 import type { LeafEvidence } from "../../sdk/rollup/sequencerApi";
 import { openLayer2, parseLeaf, withSequencer, type SequencerArgs } from "../l2/layer2";
 import { onLayer2 } from "../l2/onLayer2";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { openSession } from "../session";
 import { withCommonParams } from "../taskParams";
 
@@ -28,13 +28,13 @@ withSequencer(
     const session = await openSession(hre, args);
     const { contracts, sequencer } = await openLayer2(session, args);
     const { at } = args;
-    if (at !== "final" && at !== "posted") throw new Refusal(`--at ${at}: "final" or "posted"`);
+    if (at !== "final" && at !== "posted") throw new TaskError(`--at ${at}: "final" or "posted"`);
     const leaf = parseLeaf("leaf", args.leaf);
     const evidence = await onLayer2(() => sequencer.proof(leaf, at));
-    if (evidence === undefined) throw new Refusal(`leaf ${leaf} is in no ${at} batch yet`);
+    if (evidence === undefined) throw new TaskError(`leaf ${leaf} is in no ${at} batch yet`);
     const { batch, hash, siblings } = evidence;
     const canonical = await contracts.rollup.batchHashOf(batch.number);
-    if (canonical !== hash) throw new Refusal(`layer 1 has another batch ${batch.number}: ${canonical}, not ${hash}`);
+    if (canonical !== hash) throw new TaskError(`layer 1 has another batch ${batch.number}: ${canonical}, not ${hash}`);
     session.say(`Leaf ${leaf} of batch ${batch.number}, whose state has the root ${batch.state.root}`);
     if (await contracts.vault.isClaimed(leaf)) {
       session.say("  it is paid");

@@ -4,7 +4,7 @@ import type { FalseSegment, Replica } from "../../relayer/rollup/replica";
 import { RollupRunner, type RollupDeps } from "../../relayer/rollup/runRollup";
 import { RelayerError } from "../../relayer/base/errors";
 import { timeInWords } from "../explain";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import type { SignerSender } from "./signerSender";
 
 /** Result of a re-execution: the last true batch, the first false segment, and whether that was proven. */
@@ -93,7 +93,7 @@ export class Reexecution {
         else if (!this.isProven && this.runner.node?.fraud === undefined) this.finish("overtaken");
         return;
       case "proof_refused":
-        return this.fail(new Refusal(`layer 1 refuses the proof of batch ${event.number}: ${event.reason}`));
+        return this.fail(new TaskError(`layer 1 refuses the proof of batch ${event.number}: ${event.reason}`));
       case "snapshot_refused":
         return plan.say(`  ${event.source} gave no state to begin with (${event.reason})`);
       case "failed":
@@ -124,7 +124,7 @@ export class Reexecution {
     const poster = getAddress(hexlify(batch.poster));
     say(`  posted ${timeInWords(batch.postedAt)} in block ${batch.blockNumber} by ${poster}`);
     if (isFinal(batch.postedAt)) {
-      return this.fail(new Refusal(`batch ${batch.number} is false, and final: no proof is taken any more`));
+      return this.fail(new TaskError(`batch ${batch.number} is false, and final: no proof is taken any more`));
     }
     if (sender === undefined) this.finish("checked");
   }
@@ -137,7 +137,7 @@ export class Reexecution {
     const advice = code === "DATA_UNAVAILABLE" ? ": a node that has it, or a later state, is named by --node" : "";
     // What never answered is the wrong endpoint, rather than one with a bad moment.
     const patience = this.runner.node === undefined ? 0 : PATIENCE;
-    if (!error.retriable || this.failures > patience) return this.fail(new Refusal(`${words}${advice}`, error));
+    if (!error.retriable || this.failures > patience) return this.fail(new TaskError(`${words}${advice}`, error));
     if (isRetried) this.plan.say(`  ${words}; trying again`);
   }
 

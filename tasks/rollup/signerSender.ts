@@ -4,7 +4,7 @@ import type { RollupContracts } from "../../deploy/deployedContracts";
 import type { TransactionOutcome, TransactionSender } from "../../relayer/base/ports";
 import { ROLLUP } from "../../protocol/abi/rollup";
 import type { Store } from "../../relayer/store/store";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import type { Session } from "../session";
 import { submit } from "../submit";
 
@@ -88,6 +88,6 @@ function wordsOf(data: string): string {
     case "withdraw":
       return `Withdraw the reward to ${call.args[1]}`;
     default:
-      throw new Refusal(`a challenger does not call ${call?.name ?? hexlify(data).slice(0, 10)}`);
+      throw new TaskError(`a challenger does not call ${call?.name ?? hexlify(data).slice(0, 10)}`);
   }
 }

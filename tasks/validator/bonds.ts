@@ -1,6 +1,6 @@
 import { formatEther } from "ethers";
 import type { ContractTypes } from "../../deploy/contracts";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { openDeployment } from "../openDeployment";
 import { parseAccount } from "../parseValues";
 import type { Session } from "../session";
@@ -15,7 +15,7 @@ export interface Bonds {
 export async function openBonds(session: Session): Promise<Bonds> {
   const { delegation, token } = await openDeployment(session);
   if (delegation === undefined || token === undefined) {
-    throw new Refusal("this chain has no validators: bonds are on the home chain");
+    throw new TaskError("this chain has no validators: bonds are on the home chain");
   }
   return { delegation, cos: token.cos, address: await delegation.getAddress() };
 }

@@ -1,5 +1,5 @@
 import { task } from "hardhat/config";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { openSession } from "../session";
 import { parseAccount, parseUrl } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
@@ -18,7 +18,7 @@ withCommonParams(task("validator:change", "Changes the endpoint or the payout ac
     const session = await openSession(hre, args);
     const { registry, address } = await openRegistry(session);
     if (args.endpoint === undefined && args.payout === undefined) {
-      throw new Refusal("name what changes: --endpoint, --payout, or both");
+      throw new TaskError("name what changes: --endpoint, --payout, or both");
     }
     const endpoint = args.endpoint === undefined ? undefined : parseUrl("endpoint", args.endpoint);
     const payout = args.payout === undefined ? undefined : parseAccount("payout", args.payout);

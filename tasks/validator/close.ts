@@ -1,6 +1,6 @@
 import { task } from "hardhat/config";
 import { timeInWords } from "../explain";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { openSession } from "../session";
 import { parseAccount } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
@@ -19,10 +19,10 @@ withCommonParams(task("validator:close", "Closes an inactive validator for good:
     const validator = parseAccount("validator", args.validator);
     const { status: present } = await registry.operatorOf(validator);
     if (present !== STATUS.inactive)
-      throw new Refusal(`${validator} is ${STATUS_WORDS[Number(present)]}, not inactive`);
+      throw new TaskError(`${validator} is ${STATUS_WORDS[Number(present)]}, not inactive`);
     const closableAt = await registry.closableAt(validator);
     if ((await session.time()) < closableAt) {
-      throw new Refusal(`${validator} can be closed from ${timeInWords(closableAt)} on`);
+      throw new TaskError(`${validator} can be closed from ${timeInWords(closableAt)} on`);
     }
     const data = registry.interface.encodeFunctionData("close", [validator]);
     await submit(session, `Close ${validator}: its delegators leave as they like, nobody joins`, { to: address, data });

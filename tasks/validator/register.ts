@@ -1,5 +1,5 @@
 import { task } from "hardhat/config";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { openSession } from "../session";
 import { parseAccount, parseUrl, parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
@@ -32,7 +32,7 @@ withKeyParams(
     const { address: operator } = await session.signer();
     const { status: present } = await registry.operatorOf(operator);
     if (present !== STATUS.none) {
-      throw new Refusal(`${operator} is ${STATUS_WORDS[Number(present)]}: an account registers once`);
+      throw new TaskError(`${operator} is ${STATUS_WORDS[Number(present)]}: an account registers once`);
     }
     const registration = {
       position: parseWhole("position", args.position),

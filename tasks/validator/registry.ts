@@ -3,7 +3,7 @@ import type { ConfigurableTaskDefinition } from "hardhat/types";
 import type { ContractTypes } from "../../deploy/contracts";
 import { consentOf } from "../../deploy/operators";
 import { loadPrivateKey, terminalPrompt } from "../../relayer/app/keystore";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { openDeployment } from "../openDeployment";
 import { parseAccount } from "../parseValues";
 import type { Session } from "../session";
@@ -40,7 +40,7 @@ export async function openRegistry(session: Session): Promise<Validators> {
     nodeStaking === undefined ||
     liveness === undefined
   ) {
-    throw new Refusal("this chain has no validators: they are on the home chain");
+    throw new TaskError("this chain has no validators: they are on the home chain");
   }
   const address = await validatorRegistry.getAddress();
   return { registry: validatorRegistry, delegation, nodes: nodeStaking, liveness, address };
@@ -75,16 +75,16 @@ export async function keyWithConsent(
     try {
       key = await loadPrivateKey(source, { prompt: terminalPrompt(), warn });
     } catch (error) {
-      throw new Refusal(`--keystore ${args.keystore}: ${(error as Error).message}`, error);
+      throw new TaskError(`--keystore ${args.keystore}: ${(error as Error).message}`, error);
     }
     const wallet = new Wallet(key);
     return { signer: wallet.address, consent: await consentOf(registry, operator, wallet) };
   }
-  if (args.signer === undefined) throw new Refusal("name the signing key: --keystore, or --signer and --consent");
+  if (args.signer === undefined) throw new TaskError("name the signing key: --keystore, or --signer and --consent");
   const signer = parseAccount("signer", args.signer);
   if (args.consent === undefined) {
     const digest = await registry.signerClaimDigest(operator, signer);
-    throw new Refusal(`--consent is missing: the key ${signer} signs the digest ${digest}, in 64 bytes (EIP-2098)`);
+    throw new TaskError(`--consent is missing: the key ${signer} signs the digest ${digest}, in 64 bytes (EIP-2098)`);
   }
   return { signer, consent: args.consent };
 }

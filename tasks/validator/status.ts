@@ -1,7 +1,7 @@
 import { formatEther } from "ethers";
 import { task } from "hardhat/config";
 import { fromWhenOn, timeInWords } from "../explain";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { openSession, type Session } from "../session";
 import { parseAccount } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
@@ -44,7 +44,7 @@ withCommonParams(task("validator:status", "Shows the validators with what stands
 async function show(session: Session, validators: Validators, account: string): Promise<ValidatorStatus> {
   const { registry, delegation, nodes, liveness } = validators;
   const operator = await registry.operatorOf(account);
-  if (operator.status === STATUS.none) throw new Refusal(`${account} never registered`);
+  if (operator.status === STATUS.none) throw new TaskError(`${account} never registered`);
   const position = await nodes.boundPosition(account);
   const [pool, own] = [await delegation.poolOf(account), await delegation.positionOf(account, account)];
   const found: ValidatorStatus = {

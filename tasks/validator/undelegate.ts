@@ -1,7 +1,7 @@
 import { task } from "hardhat/config";
 import { timeInWords } from "../explain";
 import { parseAmount } from "../qsc/amount";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../submit";
@@ -24,7 +24,7 @@ withCommonParams(task("validator:undelegate", "Takes COS out of a bond: to be wi
     const validator = parseValidator(args.validator);
     const { address: delegator } = await session.signer();
     const position = await delegation.positionOf(validator, delegator);
-    if (position.shares === 0n) throw new Refusal(`${delegator} has no bond at ${validator}`);
+    if (position.shares === 0n) throw new TaskError(`${delegator} has no bond at ${validator}`);
     const { index } = await delegation.poolOf(validator);
     const shares = args.amount === undefined ? position.shares : sharesOf(args.amount, position, index);
     const worth = (shares * index) / SCALE;
@@ -42,6 +42,6 @@ withCommonParams(task("validator:undelegate", "Takes COS out of a bond: to be wi
 /** Shares that are worth `amount`: rounded up, for at least what was asked for, but all of them for the whole bond. */
 function sharesOf(amount: string, held: { readonly shares: bigint; readonly bond: bigint }, index: bigint): bigint {
   const wanted = parseAmount("amount", amount, 18n);
-  if (wanted > held.bond) throw new Refusal(`--amount ${amount}: the bond is ${showCOS(held.bond)}`);
+  if (wanted > held.bond) throw new TaskError(`--amount ${amount}: the bond is ${showCOS(held.bond)}`);
   return wanted === held.bond ? held.shares : (wanted * SCALE + index - 1n) / index;
 }

@@ -1,6 +1,6 @@
 import { task } from "hardhat/config";
 import { timeInWords } from "../explain";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { openSession } from "../session";
 import { parseAccount } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
@@ -25,7 +25,7 @@ withCommonParams(
     const candidate = parseAccount("candidate", args.candidate);
     const { address: caller } = await session.signer();
     const { status: present } = await registry.operatorOf(candidate);
-    if (present !== STATUS.candidate) throw new Refusal(`${candidate} is ${STATUS_WORDS[Number(present)]}`);
+    if (present !== STATUS.candidate) throw new TaskError(`${candidate} is ${STATUS_WORDS[Number(present)]}`);
 
     const proposal = await registry.proposalOf(candidate);
     const { interface: calls } = registry;
@@ -39,7 +39,7 @@ withCommonParams(
         const what = `Say yes to ${candidate}, until ${timeInWords(proposal.expiresAt)}`;
         await send(what, calls.encodeFunctionData("vote", [candidate]));
       } else if (!(await enough())) {
-        throw new Refusal(
+        throw new TaskError(
           member ? `${caller} has said yes to ${candidate} already` : `${caller} is no member: members vote`,
         );
       }

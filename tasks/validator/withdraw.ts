@@ -1,6 +1,6 @@
 import { task } from "hardhat/config";
 import { timeInWords } from "../explain";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { openSession, type Session } from "../session";
 import { parseAccount, parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
@@ -55,7 +55,7 @@ async function readyIds(
     else if (next === undefined) next = readyAt;
   }
   if (ready.length > 0) return ready;
-  throw new Refusal(
+  throw new TaskError(
     next === undefined
       ? `${delegator} has taken nothing out at ${validator}: validator:undelegate does`
       : `nothing is ready at ${validator} before ${timeInWords(next)}`,

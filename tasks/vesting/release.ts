@@ -2,7 +2,7 @@ import { formatEther } from "ethers";
 import { task } from "hardhat/config";
 import { VESTING_GROUPS } from "../../deploy/parameters/token";
 import { timeInWords } from "../explain";
-import { Refusal } from "../refusal";
+import { TaskError } from "../taskError";
 import { openCOS } from "../openDeployment";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
@@ -17,17 +17,19 @@ withCommonParams(task("vesting:release", "Pays a group's beneficiary what has ve
   .setAction(async (args: ReleaseArgs, hre): Promise<{ readonly beneficiary: string; readonly amount: bigint }> => {
     const session = await openSession(hre, args);
     const group = VESTING_GROUPS.find((each) => each === args.group);
-    if (group === undefined) throw new Refusal(`--group ${args.group}: not one of ${VESTING_GROUPS.join(", ")}`);
+    if (group === undefined) throw new TaskError(`--group ${args.group}: not one of ${VESTING_GROUPS.join(", ")}`);
     const { cos, vesting } = await openCOS(session);
     const wallet = vesting[group];
     const [token, beneficiary] = [await cos.getAddress(), await wallet.owner()];
     const cliff = await wallet.cliff();
-    if ((await session.time()) < cliff) throw new Refusal(`nothing is released before ${timeInWords(cliff)}`);
+    if ((await session.time()) < cliff) throw new TaskError(`nothing is released before ${timeInWords(cliff)}`);
     const before = await cos.balanceOf(beneficiary);
     const held = await cos.balanceOf(wallet);
     const due = await wallet["releasable(address)"](token);
     if (due === 0n) {
-      throw new Refusal(held === 0n ? "everything was released already" : "nothing has vested since the last release");
+      throw new TaskError(
+        held === 0n ? "everything was released already" : "nothing has vested since the last release",
+      );
     }
     const data = wallet.interface.encodeFunctionData("release(address)", [token]);
     const what = `Release ${formatEther(due)} COS, and what the next seconds add, to ${beneficiary}`;

@@ -9,7 +9,7 @@ import { deploy, type Deployment } from "../../deploy/deployment";
 import { fileRecorder } from "../../deploy/record";
 import type { AirdropFile } from "../../protocol/airdropList";
 import type { OpenResult } from "../../tasks/airdrop/open";
-import { Refusal } from "../../tasks/refusal";
+import { TaskError } from "../../tasks/taskError";
 import { homeParameters, optionsFor, parts } from "../support/deployment";
 import { temporaryFolder } from "../support/temporaryFolder";
 
@@ -71,7 +71,7 @@ async function refusal(promise: Promise<unknown>): Promise<string> {
     () => undefined,
     (reason: unknown) => reason as Error,
   );
-  expect(error, error?.stack).to.be.instanceOf(Refusal);
+  expect(error, error?.stack).to.be.instanceOf(TaskError);
   return error?.message ?? "";
 }
 

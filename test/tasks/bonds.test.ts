@@ -6,7 +6,7 @@ import { ZeroAddress, parseEther } from "ethers";
 import { deploy } from "../../deploy/deployment";
 import { fileRecorder } from "../../deploy/record";
 import type { COSToken, Delegation } from "../../typechain-types";
-import { Refusal } from "../../tasks/refusal";
+import { TaskError } from "../../tasks/taskError";
 import { businessParameters, homeParameters, optionsFor } from "../support/deployment";
 import { temporaryFolder } from "../support/temporaryFolder";
 
@@ -92,7 +92,7 @@ async function refusal(promise: Promise<unknown>): Promise<string> {
     () => undefined,
     (reason: unknown) => reason as Error,
   );
-  expect(error, error?.stack).to.be.instanceOf(Refusal);
+  expect(error, error?.stack).to.be.instanceOf(TaskError);
   return error?.message ?? "";
 }
 

@@ -7,7 +7,7 @@ import { deploy, type Deployment } from "../../deploy/deployment";
 import { fileRecorder } from "../../deploy/record";
 import type { Finding } from "../../deploy/finding";
 import { verifyState } from "../../deploy/verifyState";
-import { Refusal } from "../../tasks/refusal";
+import { TaskError } from "../../tasks/taskError";
 import { homeParameters, optionsFor, startValidators, testArtifacts } from "../support/deployment";
 import { temporaryFolder } from "../support/temporaryFolder";
 
@@ -61,7 +61,7 @@ export async function refusal(promise: Promise<unknown>): Promise<string> {
     () => undefined,
     (reason: unknown) => reason as Error,
   );
-  expect(error, error?.stack).to.be.instanceOf(Refusal);
+  expect(error, error?.stack).to.be.instanceOf(TaskError);
   return error?.message ?? "";
 }
 

@@ -8,7 +8,7 @@ import { deploy, type Deployment } from "../../deploy/deployment";
 import { CORE_NODE, consentOf } from "../../deploy/operators";
 import { fileRecorder } from "../../deploy/record";
 import { writeKeystore } from "../../relayer/app/keystore";
-import { Refusal } from "../../tasks/refusal";
+import { TaskError } from "../../tasks/taskError";
 import type { ValidatorStatus } from "../../tasks/validator/status";
 import { businessParameters, homeParameters, optionsFor, parts, startValidators } from "../support/deployment";
 import { temporaryFolder } from "../support/temporaryFolder";
@@ -77,7 +77,7 @@ async function refusal(promise: Promise<unknown>): Promise<string> {
     () => undefined,
     (reason: unknown) => reason as Error,
   );
-  expect(error, error?.stack).to.be.instanceOf(Refusal);
+  expect(error, error?.stack).to.be.instanceOf(TaskError);
   return error?.message ?? "";
 }
 

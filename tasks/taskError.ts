@@ -2,7 +2,7 @@ import { inspect } from "node:util";
 import { HardhatPluginError } from "hardhat/plugins";
 
 /** Ends a task: Hardhat prints the message alone and exits with 1. */
-export class Refusal extends HardhatPluginError {
+export class TaskError extends HardhatPluginError {
   override readonly cause: unknown;
 
   constructor(message: string, cause?: unknown) {
@@ -10,7 +10,7 @@ export class Refusal extends HardhatPluginError {
     // Not as Hardhat's parent error, whose stack it would print.
     this.cause = cause;
     // Hardhat's class makes every instance its own.
-    Object.setPrototypeOf(this, Refusal.prototype);
+    Object.setPrototypeOf(this, TaskError.prototype);
   }
 
   /** Hardhat has said the message, and on machines without a display, as on those of hosted CI, shows the error besides. */
