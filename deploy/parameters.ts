@@ -76,7 +76,7 @@ export interface DeploymentParameters {
   readonly lanes: readonly LaneParameters[];
   /** Blocks that a transaction must be deep before the next one is sent. */
   readonly confirmations: number;
-  /** Milliseconds between two looks for a receipt. */
+  /** Milliseconds between two polls for a receipt. */
   readonly pollMs: number;
 }
 

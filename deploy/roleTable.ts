@@ -38,7 +38,7 @@ const NOBODY = "nobody";
 const ADMINISTRATION = "AccessManager: roles, delays, members";
 
 /** The abilities of each role, and its holders with their delays in words. */
-interface Side {
+interface RoleView {
   readonly abilities: Map<bigint, Set<string>>;
   readonly holders: Map<bigint, Map<string, string>>;
 }
@@ -49,7 +49,7 @@ export async function readRoleTable(options: RoleTableOptions): Promise<RoleTabl
   const artifacts = options.artifacts ?? buildArtifacts();
   const contracts = await connectContracts(record, provider, artifacts);
   const granted = await grantsOf(contracts.accessManager, record, provider);
-  const expected = expectedSide(parameters, record);
+  const expected = expectedView(parameters, record);
   decide(expected, record, await DecisionReader.over(record, artifacts));
   const ids = [...new Set([...ROLES.map(({ id }) => id), ...(granted ?? []).map(([role]) => role)])];
   const abilities = await foundAbilities(contracts, ids, artifacts);
@@ -60,7 +60,7 @@ export async function readRoleTable(options: RoleTableOptions): Promise<RoleTabl
   for (const [role, account] of granted ?? []) suspect(role, account);
   for (const [role, holders] of expected.holders) for (const account of holders.keys()) suspect(role, account);
   for (const role of ids) suspect(role, record.deployer);
-  const found: Side = { abilities, holders: await foundHolders(contracts, candidates) };
+  const found: RoleView = { abilities, holders: await foundHolders(contracts, candidates) };
   if (abilities.has(PUBLIC_ROLE)) found.holders.set(PUBLIC_ROLE, new Map([["anyone", seconds(0n)]]));
 
   const names = accountNames(parameters, record);
@@ -69,23 +69,23 @@ export async function readRoleTable(options: RoleTableOptions): Promise<RoleTabl
 }
 
 /** Functions and holders that `roles.ts` gives to roles, for the contracts that this chain has. */
-function expectedSide(parameters: DeploymentParameters, record: DeploymentRecord): Side {
-  const side: Side = { abilities: new Map(), holders: new Map() };
-  add(side.abilities, ADMIN_ROLE, ADMINISTRATION);
+function expectedView(parameters: DeploymentParameters, record: DeploymentRecord): RoleView {
+  const view: RoleView = { abilities: new Map(), holders: new Map() };
+  add(view.abilities, ADMIN_ROLE, ADMINISTRATION);
   for (const role of ROLES) {
     for (const [name, functions] of Object.entries(role.functions) as [ContractName, readonly string[]][]) {
       if (record.contracts[name] === undefined) continue;
-      for (const wanted of functions) add(side.abilities, role.id, `${name}.${wanted}`);
+      for (const wanted of functions) add(view.abilities, role.id, `${name}.${wanted}`);
     }
-    if (role.cancelledBy !== undefined) add(side.abilities, role.cancelledBy, cancelling(role.id));
+    if (role.cancelledBy !== undefined) add(view.abilities, role.cancelledBy, cancelling(role.id));
     const holders = expectedHolders(role, parameters, record.contracts);
-    side.holders.set(role.id, new Map(holders.map(({ account, delay }) => [account, seconds(delay)])));
+    view.holders.set(role.id, new Map(holders.map(({ account, delay }) => [account, seconds(delay)])));
   }
-  return side;
+  return view;
 }
 
 /** Changes what `roles.ts` gives by what the record's decisions made of it. */
-function decide({ abilities, holders }: Side, record: DeploymentRecord, decisions: DecisionReader): void {
+function decide({ abilities, holders }: RoleView, record: DeploymentRecord, decisions: DecisionReader): void {
   const move = (ability: string, role: bigint): void => {
     for (const own of abilities.values()) own.delete(ability);
     // What no role was given to is the admin's.
@@ -155,7 +155,12 @@ async function foundHolders(
   return found;
 }
 
-function rowsOf(role: bigint, expected: Side, found: Side, names: ReadonlyMap<string, string>): readonly RoleRow[] {
+function rowsOf(
+  role: bigint,
+  expected: RoleView,
+  found: RoleView,
+  names: ReadonlyMap<string, string>,
+): readonly RoleRow[] {
   const wanted = expected.abilities.get(role) ?? new Set<string>();
   const present = found.abilities.get(role) ?? new Set<string>();
   const meant = expected.holders.get(role) ?? new Map<string, string>();

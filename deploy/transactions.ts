@@ -7,7 +7,7 @@ export interface Sending {
   readonly provider: Provider;
   /** Blocks that a transaction must be deep to count. */
   readonly confirmations: number;
-  /** Milliseconds between two looks. */
+  /** Milliseconds between two polls. */
   readonly pollMs: number;
   /** Gas price to offer; the signer decides where absent. */
   readonly fees?: () => Promise<Fees>;

@@ -54,8 +54,8 @@ const KEPT_VOTES = 64;
 const PROVES_NOTHING: ReadonlySet<string> = new Set(["NO_VOTES", "NOT_ADJACENT"]);
 
 /**
- * Final blocks of BSC, proven by the votes of two thirds of its validators. Endpoints can withhold blocks but not forge
- * any: one honest endpoint is enough.
+ * The light client of BSC: final blocks, proven by the votes of two thirds of its validators. Endpoints can withhold
+ * blocks but not forge any: one honest endpoint is enough.
  */
 export class VotedBlocks implements FinalBlocks {
   private readonly blocks: LruCache<bigint, VerifiedHeader>;

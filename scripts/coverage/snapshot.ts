@@ -1,10 +1,10 @@
 import type { ExplainedGap } from "./gaps";
 import { byModule, percent, total, type Figures, type Share } from "./figures";
 
-/** Content of `snapshots/coverage.json`. `rooms` has the figures by module. */
+/** Content of `snapshots/coverage.json`. */
 export interface CoverageSnapshot {
   readonly total: Figures;
-  readonly rooms: Readonly<Record<string, Figures>>;
+  readonly modules: Readonly<Record<string, Figures>>;
   readonly contracts: Readonly<Record<string, Figures>>;
   /** Uncovered code, each with its reason. */
   readonly gaps: readonly ExplainedGap[];
@@ -14,7 +14,7 @@ export function snapshotOf(
   contracts: Readonly<Record<string, Figures>>,
   gaps: readonly ExplainedGap[],
 ): CoverageSnapshot {
-  return { total: total(Object.values(contracts)), rooms: byModule(contracts), contracts, gaps };
+  return { total: total(Object.values(contracts)), modules: byModule(contracts), contracts, gaps };
 }
 
 const said = (share: Share): string => `${share.covered} of ${share.all} (${percent(share).toFixed(2)} %)`;
@@ -22,8 +22,8 @@ const row = (cells: readonly string[]): string => `| ${cells.join(" | ")} |`;
 const code = (text: string): string => `\`${text.replaceAll("|", "\\|")}\``;
 
 /** Returns the tables of `docs/COVERAGE.md`. */
-export function tables({ total: all, rooms, gaps }: CoverageSnapshot): string {
-  const named = [...Object.entries(rooms).map(([module, figures]) => [`\`${module}\``, figures] as const)];
+export function tables({ total: all, modules, gaps }: CoverageSnapshot): string {
+  const named = [...Object.entries(modules).map(([module, figures]) => [`\`${module}\``, figures] as const)];
   const figures = [...named, ["all", all] as const].map(([name, { lines, branches }]) =>
     row([name, said(lines), said(branches)]),
   );

@@ -19,7 +19,7 @@ describe("coverage as it is documented", () => {
   it("is what was measured last, of every module, above what is asked", async () => {
     const measured = await snapshot();
     expect(rowsOf(await read("docs/COVERAGE.md"))).to.deep.equal(rowsOf(tables(measured)));
-    expect(Object.keys(measured.rooms)).to.have.members(modulesOf("."));
+    expect(Object.keys(measured.modules)).to.have.members(modulesOf("."));
     expect(percent(measured.total.lines)).to.be.at.least(LEAST.lines);
     expect(percent(measured.total.branches)).to.be.at.least(LEAST.branches);
   });

@@ -255,7 +255,7 @@ describe("Lockbox", function () {
       await expect(receive()).to.changeTokenBalance(token, alice, 1n);
     });
 
-    it("reverts for others than the pauser", async function () {
+    it("reverts for any caller but the pauser", async function () {
       const { lockbox, admin } = await loadFixture(deployCOSBridge);
       for (const call of ["pause", "unpause"] as const) {
         await expect(lockbox.connect(admin)[call]())

@@ -145,7 +145,7 @@ class Run {
   }
 
   /** The operator; sometimes an account without rights on the game. */
-  private speaker(): { readonly as: HardhatEthersSigner; readonly refused: string | undefined } {
+  private caller(): { readonly as: HardhatEthersSigner; readonly refused: string | undefined } {
     const { operator, developer, rival } = this.fixture;
     if (this.chance(15)) return { as: rival, refused: "NotSpeaker" };
     return { as: this.one([operator, developer]), refused: undefined };
@@ -172,7 +172,7 @@ class Run {
   }
 
   private async mint(): Promise<void> {
-    const { as, refused } = this.speaker();
+    const { as, refused } = this.caller();
     const to = this.one(this.players).address;
     if (this.chance(2)) {
       const item = this.one(this.items);
@@ -286,7 +286,7 @@ class Run {
   }
 
   private async consume(): Promise<void> {
-    const { as, refused } = this.speaker();
+    const { as, refused } = this.caller();
     const holder = this.one(this.players).address;
     const moves = this.moves(holder);
     const missing = this.consents.has(holder) ? undefined : "ConsentMissing";
@@ -296,7 +296,7 @@ class Run {
   }
 
   private async equip(): Promise<void> {
-    const { as, refused } = this.speaker();
+    const { as, refused } = this.caller();
     const holder = this.one(this.players).address;
     const own = this.idsOf(holder);
     const pick = (kind: "character" | "equipment"): bigint => {

@@ -354,7 +354,7 @@ describe("runCassini over two model chains", () => {
     expect(alice.events.find(({ kind }) => kind === "recovered")).to.deep.include({ answered: 2 });
   });
 
-  it("keeps both signatures of a signer that stands for two contents, and says so", async () => {
+  it("keeps both signatures of an equivocation, and reports it", async () => {
     const [alice] = operators as [Operator];
     here.send();
     here.settle();

@@ -262,7 +262,7 @@ describe("NonceSender", () => {
     expect(kinds()).not.to.include("displaced");
   });
 
-  it("sends again what a reorganization has undone, though the first endpoint swallows it", async () => {
+  it("sends again what a reorg has dropped, though the first endpoint swallows it", async () => {
     const snapshot = await node.rpc("evm_snapshot");
     const one = sender({ endpoints: all() });
     await one.submit(request("a"), signal);

@@ -256,7 +256,7 @@ describe("the audit of signatures", () => {
     const two = [row("one", "A", "block 1", "x"), row("two", "A", "block 1", "y")];
     expect(signatures({ rows: two })).to.include("A signed two contents of block 1 (two)");
     const differ = [row("one", "A", "block 1", "x"), row("two", "B", "block 1", "y")];
-    expect(signatures({ rows: differ })).to.deep.equal(["signers stand for two contents of block 1"]);
+    expect(signatures({ rows: differ })).to.deep.equal(["signers disagree about block 1"]);
     const certified = [row("one", "A", "batch 1", "lie")];
     expect(signatures({ rows: certified, falseBatches: ["lie"] })).to.deep.equal(["A certified the false batch lie"]);
   });

@@ -40,7 +40,7 @@ export function auditSignatures({ rows, headers, accumulators, falseBatches }: S
     if (own !== undefined && own !== content) problems.add(`${signer} signed two contents of ${subject} (${operator})`);
     bySigner.set(key, content);
     const common = bySubject.get(subject);
-    if (common !== undefined && common !== content) problems.add(`signers stand for two contents of ${subject}`);
+    if (common !== undefined && common !== content) problems.add(`signers disagree about ${subject}`);
     bySubject.set(subject, content);
     if (falseBatches.includes(content)) problems.add(`${signer} certified the false batch ${content}`);
   }
