@@ -32,7 +32,7 @@ export const ADMIN_ROLE = 0n;
 export const LANE_ADMIN_ROLE = 1n;
 export const GUARDIAN_ROLE = 2n;
 
-/** The table of roles: the deployment applies it, `verify:state` checks it, the README prints it. */
+/** The table of roles: the deployment applies it, `verify:state` checks it, DESIGN.md prints it. */
 export const ROLES: readonly RoleDefinition[] = [
   {
     id: ADMIN_ROLE,

@@ -4,7 +4,7 @@ import type { ErrorCatalogue } from "./words";
 export const ROLE_ERRORS: ErrorCatalogue = {
   AccessManagedUnauthorized: [
     "the account has no role for this function",
-    "see the table of roles in deploy/README.md",
+    "see the table of roles in deploy/DESIGN.md",
   ],
   AccessControlUnauthorizedAccount: ["the account has not the token's role", "the token's admin can grant the role"],
   AccessControlEnforcedDefaultAdminDelay: ["the delay is not over", "wait until it has passed"],

@@ -8,7 +8,7 @@ import { commandsUnder } from "./markdown";
 const REPOSITORY = resolve(__dirname, "../..");
 const MOST_COMMANDS = 10;
 
-describe("the README's commands for the deployer", () => {
+describe("The commands of docs/deployer.md", () => {
   /** Has everything of this checkout but what was made in it. */
   let folder: string;
   beforeEach(async () => {
@@ -20,7 +20,7 @@ describe("the README's commands for the deployer", () => {
   afterEach(() => rm(folder, { recursive: true }));
 
   it("lead from a clone to a deployment that is verified and under a Safe, which has decided something", async () => {
-    const commands = await commandsUnder("README.md", "For the deployer");
+    const commands = await commandsUnder("docs/deployer.md", "Rehearse");
     expect(commands).to.have.length.at.most(MOST_COMMANDS);
     // By the first one this test has its modules.
     const [install, rehearsal, ...others] = commands;

@@ -82,7 +82,9 @@ describe("The tables of docs/INVARIANTS.md", () => {
 
   it("gather every list of invariants that a module has", async () => {
     const gathered = modulesOf(await readFile(DOCUMENT, "utf8")).map(({ document, anchor }) => `${document}#${anchor}`);
-    for (const document of (await documents()).filter((path) => /\/(README|DESIGN)\.md$/.test(path))) {
+    // The invariants of the pages and of the monitoring name their tests themselves.
+    const isGathered = (path: string): boolean => /\/(README|DESIGN)\.md$/.test(path) && !/^(web|ops)\//.test(path);
+    for (const document of (await documents()).filter(isGathered)) {
       const headings = (await readFile(document, "utf8")).matchAll(/^#{2,} (Invariants.*)$/gm);
       for (const [, heading = ""] of headings) expect(gathered).to.include(`${document}#${anchorOf(heading)}`);
     }

@@ -1,17 +1,40 @@
 import { readFile, readdir } from "node:fs/promises";
 import { posix } from "node:path";
 
-const DOCUMENTED = ["bench", "contracts", "deploy", "docs", "relayer", "sdk", "studio", "tasks"];
+/** Folders with sources or documents. */
+const FOLDERS = [
+  "bench",
+  "compiler",
+  "contracts",
+  "deploy",
+  "devnet",
+  "docs",
+  "examples",
+  "ops",
+  "protocol",
+  "relayer",
+  "scripts",
+  "sdk",
+  "studio",
+  "tasks",
+  "test",
+  "web",
+];
 
-/** Returns the paths of all documents. */
-export async function documents(): Promise<readonly string[]> {
+/** Returns the paths of the files in the root and in those folders, except installed and built ones. */
+export async function projectFiles(): Promise<readonly string[]> {
   const nested = await Promise.all(
-    DOCUMENTED.map(async (folder) => {
+    FOLDERS.map(async (folder) => {
       const entries = await readdir(folder, { recursive: true });
       return entries.map((entry) => posix.join(folder, entry));
     }),
   );
-  return [...(await readdir(".")), ...nested.flat()].filter((path) => path.endsWith(".md"));
+  return [...(await readdir(".")), ...nested.flat()].filter((path) => !/(^|\/)(node_modules|dist)\//.test(path));
+}
+
+/** Returns the paths of all documents. */
+export async function documents(): Promise<readonly string[]> {
+  return (await projectFiles()).filter((path) => path.endsWith(".md"));
 }
 
 /** Returns a heading's anchor as on GitHub: lower case, without punctuation, hyphens for spaces. */

@@ -18,7 +18,7 @@ function rowsOf(text: string): readonly (readonly string[])[] {
   return rows.slice(rows.findIndex(([first]) => first === "role") + 1);
 }
 
-interface ReadmeRow {
+interface DocumentRow {
   readonly name: string;
   readonly functions: readonly string[];
   readonly holders: readonly string[];
@@ -26,10 +26,10 @@ interface ReadmeRow {
 }
 
 /**
- * Parses the table of deploy/README.md. Functions are `Contract.function`; those without a contract belong to the
+ * Parses the table of deploy/DESIGN.md. Functions are `Contract.function`; those without a contract belong to the
  * previous one.
  */
-function readmeRows(text: string): readonly ReadmeRow[] {
+function documentRows(text: string): readonly DocumentRow[] {
   const lines = text
     .slice(text.indexOf("\n## Roles\n"))
     .split("\n")
@@ -57,7 +57,7 @@ function readmeRows(text: string): readonly ReadmeRow[] {
 const inWords = (contract: string): string => (/^(Ecosystem|Airdrop)Vault$/.test(contract) ? "Vault" : contract);
 const LIVE_DELAYS = { none: "none", admin: "2 days (60 s)", lanes: "1 day (60 s)", timelock: "2 days (60 s)" } as const;
 
-describe("The table of roles in deploy/README.md", () => {
+describe("The table of roles in deploy/DESIGN.md", () => {
   it("has every function of every role, its holders and delays, and nothing else", async () => {
     const expected = ROLES.map(({ name, functions, holders }) => {
       const all = Object.entries(functions).flatMap(([contract, own]) =>
@@ -70,7 +70,7 @@ describe("The table of roles in deploy/README.md", () => {
         delays: [...new Set(holders.map(({ delay }) => LIVE_DELAYS[delay]))],
       };
     });
-    const rows = readmeRows(await readFile("deploy/README.md", "utf8"));
+    const rows = documentRows(await readFile("deploy/DESIGN.md", "utf8"));
     const found = rows.map(({ name, functions, holders, delay }) => {
       return { name, functions: [...functions].sort(), holders: [...holders].sort(), delays: [delay] };
     });
