@@ -1,23 +1,7 @@
-import { readFile, readdir } from "node:fs/promises";
-import { posix } from "node:path";
+import { readFile } from "node:fs/promises";
 import { expect } from "chai";
+import { projectFiles } from "./markdown";
 
-const FOLDERS = [
-  "bench",
-  "compiler",
-  "contracts",
-  "deploy",
-  "devnet",
-  "examples",
-  "protocol",
-  "relayer",
-  "scripts",
-  "sdk",
-  "studio",
-  "tasks",
-  "test",
-  "web",
-];
 /** A doc comment begins with what the thing is or does, never with one of these. */
 const RIDDLE = /^(Of|What|Whatever|Who|Whoever|Whose|Whom|Whether|Where|How|Why|When|Which|Nobody|Anybody|Somebody)\b/;
 /** Comments that still do. The number may only fall: whoever removes one lowers it. */
@@ -33,19 +17,15 @@ function docComments(source: string): readonly string[] {
 describe("Doc comments", () => {
   it("begin with what the thing is or does", async () => {
     const found: string[] = [];
-    for (const folder of FOLDERS) {
-      const entries = await readdir(folder, { recursive: true });
-      const sources = entries.filter(
-        (entry) => /\.(ts|tsx|sol)$/.test(entry) && !/(^|\/)(node_modules|dist)\//.test(entry),
+    let all = 0;
+    for (const path of (await projectFiles()).filter((each) => /\.(ts|tsx|sol)$/.test(each))) {
+      const comments = docComments(await readFile(path, "utf8"));
+      all += comments.length;
+      found.push(
+        ...comments.filter((text) => RIDDLE.test(text)).map((text) => `${path}: ${text.split("\n")[0] ?? ""}`),
       );
-      for (const source of sources) {
-        const path = posix.join(folder, source);
-        const comments = docComments(await readFile(path, "utf8"));
-        found.push(
-          ...comments.filter((text) => RIDDLE.test(text)).map((text) => `${path}: ${text.split("\n")[0] ?? ""}`),
-        );
-      }
     }
+    console.log(`      ${found.length} of ${all} doc comments begin with a riddle`);
     expect(found.length, `lower LEFT, or reword what is new:\n${found.join("\n")}`).to.equal(LEFT);
   });
 });

@@ -1,0 +1,35 @@
+import { existsSync, readFileSync, readdirSync } from "node:fs";
+import { expect } from "chai";
+import { documents } from "./markdown";
+
+const SCREEN_LINES = 50;
+/** Limit of the repository's own README, which has pictures and figures too. */
+const FRONT_PAGE_WORDS = 1_000;
+
+const foldersIn = (parent: string, except: readonly string[]): readonly string[] =>
+  readdirSync(parent, { withFileTypes: true })
+    .filter((entry) => entry.isDirectory() && !except.includes(entry.name))
+    .map(({ name }) => `${parent}/${name}`);
+
+describe("The modules", () => {
+  it("have a README and a DESIGN each", () => {
+    const modules = [
+      ...["deploy", "devnet", "ops", "protocol", "relayer", "sdk", "studio", "tasks", "web"],
+      ...foldersIn("contracts", ["access", "mocks"]),
+      // The relayer's own documents describe these three.
+      ...foldersIn("relayer", ["app", "base", "role"]),
+    ];
+    const wanted = modules.flatMap((module) => [`${module}/README.md`, `${module}/DESIGN.md`]);
+    expect(wanted.filter((path) => !existsSync(path))).to.deep.equal([]);
+  });
+
+  it("have READMEs of one screen", async () => {
+    const readmes = (await documents()).filter((path) => path.endsWith("/README.md"));
+    expect(readmes.filter((path) => readFileSync(path, "utf8").split("\n").length > SCREEN_LINES)).to.deep.equal([]);
+  });
+
+  it("are introduced by a short README of the repository", () => {
+    const words = readFileSync("README.md", "utf8").split(/\s+/);
+    expect(words.filter((word) => /\w/.test(word))).to.have.length.at.most(FRONT_PAGE_WORDS);
+  });
+});
