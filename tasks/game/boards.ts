@@ -13,7 +13,7 @@ const BOARDS = {
 
 /** Board for games without one of their own: states and moves are in hex. */
 const hexBoard: Board = {
-  hint: () => "a move in hex, such as 0x04",
+  hint: () => "a move in hex, such as 0x01",
   draw: ({ state }) => Promise.resolve([`  state ${state}`]),
   async move(text) {
     const hex = text.startsWith("0x") ? text : `0x${text}`;
