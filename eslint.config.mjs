@@ -32,7 +32,7 @@ const relayerLayers = Object.entries(RELAYER_LAYERS).map(([layer, below]) => ({
   },
 }));
 
-const production = ["compiler", "deploy", "devnet", "protocol", "relayer", "scripts", "sdk", "tasks", "web"];
+const production = ["compiler", "deploy", "devnet", "protocol", "relayer", "scripts", "sdk", "studio", "tasks", "web"];
 
 export default tseslint.config(
   {
