@@ -11,18 +11,17 @@ import { RelayerError, type RelayerErrorCode } from "../base/errors";
 import type {
   BlobReader,
   BodyReader,
-  CertificateSigner,
   ChainReader,
   Clock,
   StateReader,
   TransactionSender,
   VerifiedBlock,
 } from "../base/ports";
-import type { Store } from "../store/store";
+import type { RollupStore } from "./rollupStore";
 import { BatchReader } from "./batchReader";
 import type { BlobProver } from "./blobProver";
 import { CertificateCollector } from "./certificateCollector";
-import { Certifier } from "./certifier";
+import { Certifier, type CertifierKey } from "./certifier";
 import { CertifierEpochs } from "./certifierEpochs";
 import { Challenger } from "./challenger";
 import type { EmitRollup, RollupPart } from "./rollupEvents";
@@ -34,7 +33,7 @@ import { Replica } from "./replica";
 import { MemoryStorage, type Ledgers, type ReplicaStorage } from "./replicaStorage";
 import { RollupReaders } from "./rollupReaders";
 import type { RollupConstants, RollupView } from "./rollupView";
-import type { RollupProgress } from "./nodeMessages";
+import { NODE_PAGE, type RollupProgress } from "./nodeMessages";
 import type { SignatureRecovery } from "./signatureBatch";
 import { readSnapshot, type Snapshot, type SnapshotHeader } from "./snapshot";
 import type { SnapshotFiles } from "./snapshotFiles";
@@ -59,7 +58,7 @@ export interface RollupDeps {
   readonly startBlock: bigint;
   readonly pollMs: number;
   readonly reader: ChainReader & StateReader & BodyReader & BlobReader;
-  readonly store: Store;
+  readonly store: RollupStore;
   readonly crypto: LedgerCrypto;
   readonly blobProver: BlobProver;
   /** Recovers signers in threads; absent: in this one. */
@@ -75,7 +74,7 @@ export interface RollupDeps {
   /** Keeps the state over a restart; default: in memory, with the final state where `snapshots` or `provesFinal` need it. */
   readonly storage?: ReplicaStorage;
   readonly provesFinal?: boolean;
-  readonly certifier?: { readonly signer: CertificateSigner; readonly sender?: TransactionSender };
+  readonly certifier?: { readonly signer: CertifierKey; readonly sender?: TransactionSender };
   readonly challenger?: { readonly sender: TransactionSender; readonly payout: string; readonly freezes: boolean };
 }
 
@@ -321,7 +320,11 @@ export class RollupRunner {
     const { store, rollup } = this.deps;
     const known = await store.rollup.queueBlock(rollup);
     const read = queueBlock < block.number ? queueBlock : block.number;
-    await store.rollup.keepEntries(rollup, queued, known === undefined || known < read ? read : undefined);
+    const entries = [...queued];
+    for (let from = 0; from < entries.length; from += NODE_PAGE) {
+      await store.rollup.keepEntries(rollup, new Map(entries.slice(from, from + NODE_PAGE)), undefined);
+    }
+    await store.rollup.keepEntries(rollup, new Map(), known === undefined || known < read ? read : undefined);
   }
 }
 
