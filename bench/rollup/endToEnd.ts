@@ -5,6 +5,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { JsonRpcProvider, TypedDataEncoder, getBytes } from "ethers";
 import { stringify } from "yaml";
 import { TransactionDigests, encodeTransaction } from "../../protocol/ledger/transactions";
+import { useFastKeccak } from "../../relayer/base/fastKeccak";
 import { createLedgerCrypto } from "../../relayer/rollup/ledgerCrypto";
 import { startBscNode } from "../../devnet/bscNode";
 import { freePort } from "../../devnet/nodes";
@@ -23,7 +24,7 @@ const BLOCK_SECONDS = 0.45;
 const CLIENTS = 8;
 const IN_REQUEST = 128;
 const CHAIN_ID = 31_337;
-const POLL_MS = 50;
+const POLL_MS = 100;
 /** Longest wait for a batch. */
 const PATIENCE_MS = 120_000;
 
@@ -35,6 +36,8 @@ type Mode = "calldata" | "blobs";
  * machine. The chain has BSC's pace and rules: blobs come into every fifth block only.
  */
 export async function endToEnd(): Promise<Record<string, number>> {
+  // The endpoint that behaves like BSC's runs here, and hashes each batch.
+  await useFastKeccak();
   return { endToEndTps: await transfersPerSecond("calldata"), endToEndBlobTps: await transfersPerSecond("blobs") };
 }
 

@@ -63,7 +63,7 @@ contract GameAssets is IGameAssets, ERC1155Burnable, EIP712, Nonces, Multicall {
     /// @inheritdoc IGameAssets
     function defineItem(uint256 gameId, ItemParams calldata params) external returns (uint256 itemId) {
         // Check
-        _requireSpeaker(gameId, msg.sender);
+        _requireAuthorized(gameId, msg.sender);
         _requireRunning(gameId);
         if (params.kind == Kind.Character && !params.unique) revert CharacterNotUnique();
         if (params.cap == 0) revert ZeroCap();
@@ -81,7 +81,7 @@ contract GameAssets is IGameAssets, ERC1155Burnable, EIP712, Nonces, Multicall {
     /// @inheritdoc IGameAssets
     function setURI(uint256 itemId, string calldata newURI) external {
         // Check
-        _requireSpeaker(itemId.gameOf(), msg.sender);
+        _requireAuthorized(itemId.gameOf(), msg.sender);
         Item storage item = _requireItem(itemId);
 
         // Effect
@@ -93,7 +93,7 @@ contract GameAssets is IGameAssets, ERC1155Burnable, EIP712, Nonces, Multicall {
     /// @inheritdoc IGameAssets
     function setRoyalty(uint256 itemId, address receiver, uint16 bps) external {
         // Check
-        _requireSpeaker(itemId.gameOf(), msg.sender);
+        _requireAuthorized(itemId.gameOf(), msg.sender);
         Item storage item = _requireItem(itemId);
         _requireRoyalty(receiver, bps, item.royaltyBps);
 
@@ -105,7 +105,7 @@ contract GameAssets is IGameAssets, ERC1155Burnable, EIP712, Nonces, Multicall {
     /// @inheritdoc IGameAssets
     function setAttributes(uint256 id, Attribute[] calldata attributes) external {
         // Check
-        _requireSpeaker(id.gameOf(), msg.sender);
+        _requireAuthorized(id.gameOf(), msg.sender);
         _requireAsset(id);
 
         // Effect
@@ -121,7 +121,7 @@ contract GameAssets is IGameAssets, ERC1155Burnable, EIP712, Nonces, Multicall {
 
     /// @inheritdoc IGameAssets
     function mint(address to, uint256 itemId, uint256 amount) external returns (uint256 firstId) {
-        _requireSpeaker(itemId.gameOf(), msg.sender);
+        _requireAuthorized(itemId.gameOf(), msg.sender);
         _requireRunning(itemId.gameOf());
         return _mintItem(to, itemId, amount);
     }
@@ -134,7 +134,7 @@ contract GameAssets is IGameAssets, ERC1155Burnable, EIP712, Nonces, Multicall {
         uint256[] calldata amounts
     ) external returns (uint256[] memory firstIds) {
         // Check
-        _requireSpeaker(gameId, msg.sender);
+        _requireAuthorized(gameId, msg.sender);
         _requireRunning(gameId);
         if (itemIds.length != amounts.length) revert ERC1155InvalidArrayLength(itemIds.length, amounts.length);
 
@@ -165,7 +165,7 @@ contract GameAssets is IGameAssets, ERC1155Burnable, EIP712, Nonces, Multicall {
         uint256 gameId = voucher.itemId.gameOf();
         if (block.timestamp >= voucher.expiry) revert VoucherExpired(block.timestamp, voucher.expiry);
         if (_usedNonces[gameId].get(voucher.nonce)) revert VoucherUsed(gameId, voucher.nonce);
-        _requireSpeaker(gameId, signer);
+        _requireAuthorized(gameId, signer);
         _requireRunning(gameId);
         if (!AccountSignature.isBy(signer, voucherDigest(voucher), signature)) revert VoucherNotSigned(signer);
 
@@ -180,7 +180,7 @@ contract GameAssets is IGameAssets, ERC1155Burnable, EIP712, Nonces, Multicall {
     /// @inheritdoc IGameAssets
     function voidVouchers(uint256 gameId, uint256[] calldata nonces) external {
         // Check
-        _requireSpeaker(gameId, msg.sender);
+        _requireAuthorized(gameId, msg.sender);
 
         // Effect
         for (uint256 i = 0; i < nonces.length; ++i) {
@@ -220,7 +220,7 @@ contract GameAssets is IGameAssets, ERC1155Burnable, EIP712, Nonces, Multicall {
     function equip(address holder, uint256 character, uint8 slot, uint256 piece) external {
         // Check
         uint256 gameId = character.gameOf();
-        _requireSpeaker(gameId, msg.sender);
+        _requireAuthorized(gameId, msg.sender);
         if (!consents[holder][gameId]) revert ConsentMissing(holder, gameId);
         _requireOfGame(piece, gameId);
         if (!character.isKind(Kind.Character)) revert NotACharacter(character);
@@ -243,7 +243,7 @@ contract GameAssets is IGameAssets, ERC1155Burnable, EIP712, Nonces, Multicall {
     function unequip(uint256 character, uint8 slot) external {
         // Check
         Outfit memory outfit = _outfits[character];
-        if (msg.sender != outfit.holder) _requireSpeaker(character.gameOf(), msg.sender);
+        if (msg.sender != outfit.holder) _requireAuthorized(character.gameOf(), msg.sender);
         uint256 piece = equippedIn[character][slot];
         if (piece == 0) revert SlotEmpty(character, slot);
 
@@ -258,7 +258,7 @@ contract GameAssets is IGameAssets, ERC1155Burnable, EIP712, Nonces, Multicall {
     /// @inheritdoc IGameAssets
     function consume(uint256 gameId, address holder, uint256[] calldata ids, uint256[] calldata amounts) external {
         // Check
-        _requireSpeaker(gameId, msg.sender);
+        _requireAuthorized(gameId, msg.sender);
         if (!consents[holder][gameId]) revert ConsentMissing(holder, gameId);
         for (uint256 i = 0; i < ids.length; ++i) _requireOfGame(ids[i], gameId);
 
@@ -422,8 +422,8 @@ contract GameAssets is IGameAssets, ERC1155Burnable, EIP712, Nonces, Multicall {
         else emit MetadataUpdate(id);
     }
 
-    function _requireSpeaker(uint256 gameId, address account) private view {
-        if (!REGISTRY.speaksFor(gameId, account)) revert NotSpeaker(gameId, account);
+    function _requireAuthorized(uint256 gameId, address account) private view {
+        if (!REGISTRY.speaksFor(gameId, account)) revert NotAuthorizedForGame(gameId, account);
     }
 
     /// @dev The registry reverts if the game is retired.

@@ -58,8 +58,8 @@ contract GameQuests is IGameQuests {
     mapping(uint256 questId => Quest) private _quests;
     mapping(uint256 opening => mapping(address account => Layer2Result)) private _layer2Results;
 
-    modifier onlySpeaker(uint256 gameId) {
-        if (!REGISTRY.speaksFor(gameId, msg.sender)) revert IGameAssets.NotSpeaker(gameId, msg.sender);
+    modifier onlyAuthorized(uint256 gameId) {
+        if (!REGISTRY.speaksFor(gameId, msg.sender)) revert IGameAssets.NotAuthorizedForGame(gameId, msg.sender);
         _;
     }
 
@@ -105,13 +105,13 @@ contract GameQuests is IGameQuests {
     }
 
     /// @inheritdoc IGameQuests
-    function grantAchievements(uint256 gameId, address account, uint256 bits) external onlySpeaker(gameId) {
+    function grantAchievements(uint256 gameId, address account, uint256 bits) external onlyAuthorized(gameId) {
         _earn(gameId, account, bits, block.timestamp);
         emit AchievementsGranted(gameId, account, bits, msg.sender);
     }
 
     /// @inheritdoc IGameQuests
-    function defineQuest(QuestTerms calldata terms) external onlySpeaker(terms.gameId) returns (uint256 questId) {
+    function defineQuest(QuestTerms calldata terms) external onlyAuthorized(terms.gameId) returns (uint256 questId) {
         REGISTRY.rulesForNew(terms.gameId);
         if (terms.until < block.timestamp) revert QuestEndPassed(terms.until, block.timestamp);
         if (terms.played == 0 && terms.won == 0 && terms.achievements == 0) revert QuestEmpty();

@@ -90,7 +90,7 @@ interface IGameAssets is IERC1155MetadataURI, IERC2981 {
 
     error NotAContract(address account);
     /// @dev The caller or the voucher's signer is neither the game's developer nor one of its operators.
-    error NotSpeaker(uint256 gameId, address account);
+    error NotAuthorizedForGame(uint256 gameId, address account);
     error UnknownAsset(uint256 id);
     error AssetOfOtherGame(uint256 id, uint256 gameId);
 

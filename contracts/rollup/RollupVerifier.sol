@@ -29,7 +29,7 @@ contract RollupVerifier {
 
     /// @notice State after `body` was executed from `state`. Source: COS paper (rollup).
     /// @return stateAfter The new state.
-    /// @return results Result code of each entry and transaction (`LedgerRefusal`), in order.
+    /// @return results Result code of each entry and transaction (`LedgerResult`), in order.
     function execute(
         LedgerState calldata state,
         BatchContext calldata context,

@@ -135,9 +135,9 @@ interface INodeStaking is IStakePool, IRegistryBound {
     /// @notice The operator's bound node; 0 if there is none.
     function boundPosition(address operator) external view returns (uint256);
 
-    /// @notice The operator's latest bond: the node, kept after an unbinding or a slash, and the time from which the
+    /// @notice The operator's latest deposit: the node, kept after an unbinding or a slash, and the time from which the
     /// node is free; the largest uint64 while it is bound.
-    function bondOf(address operator) external view returns (uint256 position, uint64 bondedUntil);
+    function depositOf(address operator) external view returns (uint256 position, uint64 bondedUntil);
 
     /// @notice True if `account` had a core place reserved at the start, used or not.
     function isGenesisOperator(address account) external view returns (bool);

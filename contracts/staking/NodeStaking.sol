@@ -249,7 +249,7 @@ contract NodeStaking is INodeStaking, StakePool, RegistryBound {
     }
 
     /// @inheritdoc INodeStaking
-    function bondOf(address operator) external view returns (uint256 position, uint64 bondedUntil) {
+    function depositOf(address operator) external view returns (uint256 position, uint64 bondedUntil) {
         Bond storage bond = _bonds[operator];
         return (bond.position, bond.until);
     }

@@ -18,7 +18,7 @@ interface ICoreNodes {
 
     /// @notice The position that is or was last bound for `operator`, also after a renewal or `unbind`; 0 if there was
     /// none. Also the Unix seconds from which it is free; the largest uint64 while it is bound.
-    function bondOf(address operator) external view returns (uint256 position, uint64 bondedUntil);
+    function depositOf(address operator) external view returns (uint256 position, uint64 bondedUntil);
 
     /// @notice Wei held for `position`; 0 once it is paid out or slashed.
     function principalOf(uint256 position) external view returns (uint256);

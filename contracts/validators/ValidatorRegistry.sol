@@ -236,7 +236,7 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
         address account = _keys[signer].operator;
         OperatorStatus status = _operators[account].status;
         bool stands = status > OperatorStatus.Candidate && status < OperatorStatus.Slashed;
-        (uint256 position, ) = NODES.bondOf(account);
+        (uint256 position, ) = NODES.depositOf(account);
         uint256 amount = stands ? NODES.principalOf(position) : 0;
         if (amount == 0) revert NotSlashable(account, status);
 

@@ -175,9 +175,10 @@ export class BscEndpoint {
         return waiting && pendingTransaction(waiting);
       }
       case "eth_getBlobSidecarByTxHash": {
-        // Null as BSC answers for an unknown transaction. The node keeps neither commitments nor proofs.
+        // Null as BSC answers for an unknown transaction.
         const [blobs] = await this.node.askAll([["anvil_getBlobsByTransactionHash", params.slice(0, 1)]]);
-        return blobs ? { txHash: params[0], blobSidecar: { blobs, commitments: [], proofs: [] } } : null;
+        const proofs = pool.proofs.get(params[0] as string) ?? { commitments: [], proofs: [] };
+        return blobs ? { txHash: params[0], blobSidecar: { blobs, ...proofs } } : null;
       }
       case "eth_getTransactionCount":
         if (params[1] !== "pending" || pool.blobs.isEmpty) break;

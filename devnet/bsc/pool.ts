@@ -1,6 +1,6 @@
 import { RLP, type NestedUint8Array } from "@ethereumjs/rlp";
 import { Transaction, keccak256, toQuantity, type TransactionLike } from "ethers";
-import { hexToBytes } from "../../protocol/hex";
+import { bytesToHex, hexToBytes } from "../../protocol/hex";
 import { nodeSignatures } from "../../sdk/keys/nativeSignatures";
 import { BlobQueue } from "./blobQueue";
 import { LruCache } from "../../relayer/base/lruCache";
@@ -25,6 +25,11 @@ interface Pooled {
   readonly maxFeePerBlobGas?: string;
 }
 
+interface BlobProofs {
+  readonly commitments: readonly string[];
+  readonly proofs: readonly string[];
+}
+
 interface Fees {
   readonly cap: bigint;
   readonly tip: bigint;
@@ -34,6 +39,8 @@ interface Fees {
 const MAX_BYTES = 131_072;
 /** Parsed transactions that are kept. */
 const KEPT = 64;
+/** Transactions whose proofs are kept. */
+const KEPT_PROOFS = 10_000;
 const BLOB_GAS = 131_072n;
 /** Percent by which a replacement must raise each of its fees, without and with blobs. */
 const RAISE = 10n;
@@ -45,6 +52,8 @@ const BLOB_RAISE = 100n;
  */
 export class Pool {
   readonly blobs: BlobQueue;
+  /** Commitments and proofs of blobs by the hash of their transaction: the node keeps neither. */
+  readonly proofs = new LruCache<string, BlobProofs>(KEPT_PROOFS);
 
   constructor(
     private readonly node: NodeClient,
@@ -65,6 +74,7 @@ export class Pool {
     this.checkFields(transaction, raw);
     if (from === undefined) return undefined;
     await this.checkAccount(transaction, hash, from);
+    if (signed.proofs !== undefined) this.proofs.set(hash, signed.proofs);
     if (transaction.type !== 3 || this.rules.blobInterval === 1) return undefined;
     this.blobs.add({ transaction, from, raw });
     return hash;
@@ -143,6 +153,7 @@ interface Signed {
   readonly transaction: Transaction;
   readonly hash: string;
   readonly from: string | undefined;
+  readonly proofs: BlobProofs | undefined;
 }
 
 /** By their text: senders repeat a transaction until it is mined, at each endpoint, and parsing takes milliseconds. */
@@ -170,5 +181,7 @@ function decode(raw: Uint8Array): Signed {
   const unsigned = [...fields.slice(0, -3), ...(type.length === 0 ? [chainId, 0, 0] : [])];
   const digest = keccak256(Buffer.concat([type, RLP.encode(unsigned)]));
   const from = signature === null ? undefined : signatures.recover(digest, signature.compactSerialized);
-  return { transaction, hash: keccak256(bytes), from };
+  const [commitments = [], proofs = []] =
+    fields === list ? [] : list.slice(-2).map((points) => (points as Uint8Array[]).map(bytesToHex));
+  return { transaction, hash: keccak256(bytes), from, proofs: fields === list ? undefined : { commitments, proofs } };
 }

@@ -4,8 +4,8 @@ import { Interface } from "ethers";
 export const GAME_QUESTS = new Interface([
   "constructor(address registry, address engine, address assets, address rollup)",
   "error AchievementMissing(uint256 bit, uint256 earnedAt, uint256 since)",
+  "error NotAuthorizedForGame(uint256 gameId, address account)",
   "error NotEnoughGas(uint256 left, uint256 required)",
-  "error NotSpeaker(uint256 gameId, address account)",
   "error OtherLeafNamed(uint32 index, uint256 named)",
   "error QuestClaimedAlready(uint256 questId, address account)",
   "error QuestDefinerGone(uint256 questId, address definer)",

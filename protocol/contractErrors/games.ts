@@ -7,7 +7,10 @@ export const GAME_ERRORS: ErrorCatalogue = {
     "the game is retired and takes no new sessions",
     "play another game; running sessions can be finished",
   ],
-  NotSpeaker: ["the account does not speak for the game", "the game's developer can admit the account as an operator"],
+  NotAuthorizedForGame: [
+    "the account does not speak for the game",
+    "the game's developer can admit the account as an operator",
+  ],
   NotEnoughGas: [
     "a call of the rules needs more gas than is left",
     "send with a higher gas limit: each call needs the game's callGas and 30,000 more",

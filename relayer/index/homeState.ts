@@ -65,7 +65,7 @@ async function validatorsOf({ chain, store, block, signal }: Reading): Promise<I
       registry<OperatorView>("operatorOf", operator).then(withReadableEndpoint),
       delegation<Record<"bond" | "commissionBps", bigint>>("poolOf", operator),
       liveness<Record<"sampled" | "missed", bigint>>("attendanceOf", operator),
-      nodes("bondOf", operator).then((position) => (position === 0n ? 0n : nodes("principalOf", position))),
+      nodes("depositOf", operator).then((position) => (position === 0n ? 0n : nodes("principalOf", position))),
     ]);
     found.push({
       ...{ operator, signer: signer.toLowerCase(), endpoint, deposit: `${deposit}`, bond: `${bond}` },

@@ -1,11 +1,13 @@
 import { createRequire } from "node:module";
 import { systemClock as clock } from "../base/systemClock";
 import type { PeerList } from "../role/peerList";
+import { KnownSigners } from "../rollup/knownSigners";
 import { KzgThreads } from "../rollup/kzgThreads";
 import { createLedgerCrypto } from "../rollup/ledgerCrypto";
 import { NodePeer } from "../rollup/nodePeer";
 import { ReplicaFile } from "../rollup/replicaFile";
 import { RollupRunner } from "../rollup/runRollup";
+import { sharedRecovery } from "../rollup/sharedRecovery";
 import { SignatureWorkers } from "../rollup/signatureWorkers";
 import { snapshotFilesOf } from "../rollup/snapshotFiles";
 import type { ServedSequencer } from "./serveSequencer";
@@ -48,10 +50,11 @@ export async function openRoles(
     provesFinal: roles.sequencer || snapshots !== undefined,
   });
   const blobProver = new KzgThreads(config.sequencer?.kzgThreads ?? 1);
-  const recovery = SignatureWorkers.start(config.sequencer?.threads ?? 1);
+  const workers = SignatureWorkers.start(config.sequencer?.threads ?? 1);
+  const { ofSequencer, ofFollower } = sharedRecovery(workers, new KnownSigners(crypto));
   const runner = new RollupRunner({
     ...{ rollup, gateway: chain.gateway, startBlock, pollMs, clock, crypto },
-    ...{ reader, store, storage, blobProver, recovery, emit: ports.emitRollup },
+    ...{ reader, store, storage, blobProver, recovery: ofFollower, emit: ports.emitRollup },
     peers: peers.madeBy((endpoint) => new NodePeer(endpoint), config.peers),
     ...(snapshots && { snapshots }),
     ...(roles.certifier && signer && { certifier: { signer, ...(sender && { sender }) } }),
@@ -62,7 +65,7 @@ export async function openRoles(
     // Loaded for a sequencer only, with its HTTP server.
     const { serveSequencer } = createRequire(__filename)("./serveSequencer") as typeof import("./serveSequencer");
     const own = { ...rollup, pollMs: chain.pollMs, config: config.sequencer, emit: ports.emitSequencer };
-    const shared = { reader, store, sender, clock, runner, blobProver, recovery };
+    const shared = { reader, store, sender, clock, runner, blobProver, recovery: ofSequencer };
     sequencer = await serveSequencer({ ...own, ...shared }, ports, signal);
   }
   const closing = new AbortController();
@@ -77,7 +80,7 @@ export async function openRoles(
     close: async () => {
       closing.abort();
       await Promise.allSettled(parts);
-      await Promise.all([blobProver.close(), recovery.close()]);
+      await Promise.all([blobProver.close(), workers.close()]);
       await storage.close();
     },
   };

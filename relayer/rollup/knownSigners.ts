@@ -46,14 +46,20 @@ export class KnownSigners implements LedgerCrypto {
     }
   }
 
-  readonly recover = (digest: Uint8Array, signature: Uint8Array): Uint8Array | undefined => {
+  /** Removes and returns what is cached for exactly this digest and signature. */
+  take(digest: Uint8Array, signature: Uint8Array): Pick<Known, "address"> | undefined {
     const key = keyOf(digest);
     const known = this.known.get(key);
     if (known === undefined || !same(known.item.digest, digest) || !same(known.item.signature, signature)) {
-      return this.crypto.recover(digest, signature);
+      return undefined;
     }
     this.known.delete(key);
-    return known.address;
+    return known;
+  }
+
+  readonly recover = (digest: Uint8Array, signature: Uint8Array): Uint8Array | undefined => {
+    const known = this.take(digest, signature);
+    return known === undefined ? this.crypto.recover(digest, signature) : known.address;
   };
 }
 

@@ -52,8 +52,8 @@ export class SignersAhead {
   private signerAccount(holder: number): SignerAccount | undefined {
     const leaf = this.ledger.committedLeaf(holder);
     if (leaf?.kind !== "Account") return undefined;
-    const foretold = this.nonces.get(holder) ?? 0n;
-    const nonce = foretold > leaf.nonce ? foretold : leaf.nonce;
+    const predicted = this.nonces.get(holder) ?? 0n;
+    const nonce = predicted > leaf.nonce ? predicted : leaf.nonce;
     this.nonces.set(holder, nonce + 1n);
     return { holder, owner: leaf.owner, nonce };
   }

@@ -24,7 +24,9 @@ export interface DefinedItem {
   readonly itemId: bigint;
 }
 
-withCommonParams(task("asset:define", "Defines an item of a game, for who speaks for it; then asset:mint makes pieces"))
+withCommonParams(
+  task("asset:define", "Defines an item, as its game's developer or operator; then asset:mint makes pieces"),
+)
   .addParam("game", "Number of the game")
   .addParam("kind", "character, item or equipment")
   .addParam("cap", "Most pieces that are ever minted, for good")

@@ -20,7 +20,7 @@ export interface Minted {
   readonly lastId: bigint;
 }
 
-withCommonParams(task("asset:mint", "Mints pieces of an item, for who speaks for its game"))
+withCommonParams(task("asset:mint", "Mints pieces of an item, as its game's developer or operator"))
   .addParam("item", "Id of the item")
   .addOptionalParam("amount", "How many pieces", "1")
   .addOptionalParam("to", "Who receives them; default: the account that sends")

@@ -12,21 +12,18 @@ interface Replaced {
 /** Matches the declaration of a type with one of these names. */
 const typeNamed = (names: string): RegExp => new RegExp(`\\b(class|interface|type) (${names})\\b(?= [={<ei]|<)`);
 
-/** The error `NotSpeaker` of the game contracts, and the files that name it. */
-const NOT_SPEAKER =
-  /^((contracts|test)\/game\/|protocol\/(abi|contractErrors)\/game|docs\/reference\/game|test\/tasks\/market|test\/tools\/mutation\/byHand)/;
-
 const REPLACED: readonly Replaced[] = [
   { word: /wrong edits?\b/i, say: "mutant, or mutation testing" },
   { word: /undone blocks?\b/i, say: "reorg" },
-  { word: /\b(two|next|each|every) looks?\b/i, say: "poll", left: /^test\/support\/operators\.ts$/ },
+  { word: /\b(two|next|each|every) looks?\b/i, say: "poll" },
   { word: /\b(rooms|each room)\b|\bROOM=/, say: "module" },
   { word: /stands? for two contents/i, say: "equivocation" },
-  { word: /foretold|others than/i, say: "expected, other than", left: /^(test\/)?relayer\/(rollup|sequencer)\// },
-  { word: /speaker|signatory/i, say: "signer", left: NOT_SPEAKER },
+  { word: /foretold|others than/i, say: "expected, other than" },
+  { word: /speaker|signatory/i, say: "signer", left: /^CHANGELOG\.md$/ },
   { word: /\bisPassing\b/, say: "retriable" },
   { word: /\/rollup\/standing/, say: "/rollup/progress", left: /^CHANGELOG\.md$/ },
   { word: typeNamed("Refusal"), say: "HttpError, TaskError or Result" },
+  { word: /LedgerRefusal/, say: "LedgerResult" },
   { word: typeNamed("Meaning"), say: "LeafContext" },
   { word: typeNamed("Author"), say: "Signer" },
   { word: typeNamed("Door|Life|Desks|Post|Meeting|OwnSteps"), say: "the field's term, such as Intake or Handshake" },

@@ -85,7 +85,7 @@ describe("GameQuests", () => {
       const fixture = await loaded();
       const { quests, assets, registry, developer, alice } = fixture;
       await expect(quests.connect(alice).defineQuest(await quest(fixture, { played: 1 })))
-        .to.be.revertedWithCustomError(assets, "NotSpeaker")
+        .to.be.revertedWithCustomError(assets, "NotAuthorizedForGame")
         .withArgs(1, alice);
       await registry.connect(developer).retire(1);
       await expect(quests.connect(developer).defineQuest(await quest(fixture, { played: 1 })))
@@ -272,7 +272,7 @@ describe("GameQuests", () => {
       const sessionId = await settle(fixture);
       await registry.connect(developer).setOperator(1, quests, false);
       await expect(quests.connect(alice).claimQuest(1, [sessionId]))
-        .to.be.revertedWithCustomError(assets, "NotSpeaker")
+        .to.be.revertedWithCustomError(assets, "NotAuthorizedForGame")
         .withArgs(1, quests);
       expect(await quests.hasClaimed(1, alice)).to.equal(false);
     });
@@ -414,7 +414,7 @@ describe("GameQuests", () => {
     it("reverts for whoever does not speak for the game", async () => {
       const { quests, assets, alice } = await loaded();
       await expect(quests.connect(alice).grantAchievements(1, alice, 1))
-        .to.be.revertedWithCustomError(assets, "NotSpeaker")
+        .to.be.revertedWithCustomError(assets, "NotAuthorizedForGame")
         .withArgs(1, alice);
     });
 

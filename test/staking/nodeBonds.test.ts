@@ -80,7 +80,7 @@ describe("NodeStaking, deposits of operators", () => {
       await expect(byRegistry.bind(operator, position))
         .to.emit(pool, "NodeBound")
         .withArgs(await operator.getAddress(), position);
-      expect(await pool.bondOf(operator)).to.deep.equal([position, FOREVER]);
+      expect(await pool.depositOf(operator)).to.deep.equal([position, FOREVER]);
     });
 
     it("reverts unbinding where nothing is bound", async () => {
@@ -183,7 +183,7 @@ describe("NodeStaking, deposits of operators", () => {
       expect(await pool.unswept()).to.equal(PRICE[1]);
       expect(await pool.places(KIND.core)).to.equal(0);
       expect(await pool.boundPosition(operator)).to.equal(0);
-      expect(await pool.bondOf(operator)).to.deep.equal([position, since + 1_010n]);
+      expect(await pool.depositOf(operator)).to.deep.equal([position, since + 1_010n]);
       expect((await pool.spanOf(position)).to).to.equal(since + 1_010n);
       // The remaining node earns alone from then on.
       await at(since + 2_010n);

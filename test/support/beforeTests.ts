@@ -10,11 +10,11 @@ import { useQuickEthers } from "./quickEthers";
 /** Databases sync each commit, which takes no time in memory. */
 const MEMORY = "/dev/shm";
 /** More than all temporary files of the tests need at a time. */
-const ROOM_BYTES = 4_000_000_000;
+const FREE_BYTES = 4_000_000_000;
 
 if (process.env.TMPDIR === undefined && existsSync(MEMORY)) {
   const { bavail, bsize } = statfsSync(MEMORY);
-  if (bavail * bsize > ROOM_BYTES) process.env.TMPDIR = MEMORY;
+  if (bavail * bsize > FREE_BYTES) process.env.TMPDIR = MEMORY;
 }
 
 useQuickAssertions();

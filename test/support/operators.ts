@@ -147,7 +147,7 @@ export class Operator {
 
 export type Chains = ReadonlyMap<bigint, CassiniChain>;
 
-/** Pauses between two looks at a condition. */
+/** Pauses between two polls of a condition. */
 const [SHORT_PAUSE_MS, LONG_PAUSE_MS] = [10, 250];
 
 /**

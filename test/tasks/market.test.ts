@@ -96,7 +96,7 @@ describe("tasks of assets and the market", () => {
 
     expect(await refusal(run(file, "asset:define", { ...args, kind: "sword" }))).to.contain("--kind sword");
     expect(await refusal(run(file, "asset:define", { ...args, royalty: "10.01" }))).to.contain("at most 10");
-    expect(await refusal(run(file, "asset:define", { ...args, from: BUYER }))).to.contain("Not speaker");
+    expect(await refusal(run(file, "asset:define", { ...args, from: BUYER }))).to.contain("Not authorized for game");
   });
 
   it("mint pieces, and say their ids", async () => {
@@ -114,7 +114,9 @@ describe("tasks of assets and the market", () => {
     for (const item of ["5", String(hero + 1n)]) {
       expect(await refusal(run(file, "asset:mint", { from: SELLER, item }))).to.contain(`--item ${item}`);
     }
-    expect(await refusal(run(file, "asset:mint", { from: BUYER, item: String(potion) }))).to.contain("Not speaker");
+    expect(await refusal(run(file, "asset:mint", { from: BUYER, item: String(potion) }))).to.contain(
+      "Not authorized for game",
+    );
     const none = { from: SELLER, item: String(potion), amount: "0" };
     expect(await refusal(run(file, "asset:mint", none))).to.contain("Mints nothing");
   });

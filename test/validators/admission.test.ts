@@ -210,7 +210,7 @@ describe("Admission", () => {
     await expect(registry.connect(candidate.account).revoke())
       .to.emit(registry, "StatusSet")
       .withArgs(candidate.address, STATUS.closed, ABSENCE.none);
-    expect(await nodes.bondOf(candidate.address)).to.deep.equal([candidate.position, (await now()) + BOND]);
+    expect(await nodes.depositOf(candidate.address)).to.deep.equal([candidate.position, (await now()) + BOND]);
     expect((await delegation.poolOf(candidate.address)).closed).to.equal(true);
     await expect(registry.connect(members[0]!.account).vote(candidate.address)).to.be.revertedWithCustomError(
       registry,

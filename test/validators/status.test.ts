@@ -157,7 +157,7 @@ describe("ValidatorRegistry, status", () => {
       await expect(registry.connect(stranger).close(address))
         .to.emit(registry, "StatusSet")
         .withArgs(address, STATUS.closed, ABSENCE.revoked);
-      expect(await nodes.bondOf(address)).to.deep.equal([members[0]!.position, since + RETURN + BOND]);
+      expect(await nodes.depositOf(address)).to.deep.equal([members[0]!.position, since + RETURN + BOND]);
       expect((await delegation.poolOf(address)).closed).to.equal(true);
       await expect(registry.close(address))
         .to.be.revertedWithCustomError(registry, "WrongOperatorStatus")

@@ -6,7 +6,7 @@ import {LedgerItems} from "./LedgerItems.sol";
 import {Leaves} from "./LedgerLeaves.sol";
 import {LedgerMeter} from "./LedgerMeter.sol";
 import {LedgerQueue} from "./LedgerQueue.sol";
-import {LedgerRefusal} from "./LedgerRefusal.sol";
+import {LedgerResult} from "./LedgerResult.sol";
 import {LedgerSessions} from "./LedgerSessions.sol";
 import {LedgerTransaction} from "./LedgerTransaction.sol";
 import {LedgerTransfers} from "./LedgerTransfers.sol";
@@ -67,7 +67,7 @@ library LedgerExecutor {
             }
             if (count == LedgerMeter.MAX_IN_SEGMENT || meter > LedgerMeter.SEGMENT_METER) return (true, count, meter);
             ++step.queue;
-            if (!valid) results[count] = LedgerRefusal.MALFORMED;
+            if (!valid) results[count] = LedgerResult.MALFORMED;
             else if (entry.kindOf() == LedgerQueue.FORCED) results[count] = _apply(step);
             else results[count] = LedgerQueue.consume(step.leaves, entry);
         }

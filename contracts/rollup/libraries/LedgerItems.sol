@@ -3,7 +3,7 @@ pragma solidity 0.8.30;
 
 import {LedgerAuthority, Step} from "./LedgerAuthority.sol";
 import {LedgerLeaves, Leaves} from "./LedgerLeaves.sol";
-import {LedgerRefusal} from "./LedgerRefusal.sol";
+import {LedgerResult} from "./LedgerResult.sol";
 import {LedgerTransaction} from "./LedgerTransaction.sol";
 
 /// @title Items on the ledger
@@ -17,34 +17,34 @@ library LedgerItems {
         uint256[8] memory v = step.transaction.values;
         (bool isAllowance, bytes memory allowance) = step.leaves.ofKind(v[0], LedgerLeaves.ALLOWANCE);
         (bool isTo, ) = step.leaves.ofKind(v[1], LedgerLeaves.ACCOUNT);
-        if (!isAllowance || !isTo) return LedgerRefusal.WRONG_LEAF;
+        if (!isAllowance || !isTo) return LedgerResult.WRONG_LEAF;
         bytes memory account = step.leaves.at(allowance.get(LedgerLeaves.HOLDER));
         (uint256 amount, uint256 available) = (v[2], allowance.get(LedgerLeaves.ITEM_AMOUNT));
-        if (amount == 0 || amount > available) return LedgerRefusal.WRONG_AMOUNT;
-        if (!step.leaves.hasRoom(1)) return LedgerRefusal.TREE_FULL;
+        if (amount == 0 || amount > available) return LedgerResult.WRONG_AMOUNT;
+        if (!step.leaves.hasRoom(1)) return LedgerResult.TREE_FULL;
         if (!step.mayAct(allowance.get(LedgerLeaves.HOLDER), 0, LedgerAuthority.ITEMS, 0))
-            return LedgerRefusal.NOT_AUTHORIZED;
+            return LedgerResult.NOT_AUTHORIZED;
 
         step.advance(account);
         allowance.set(LedgerLeaves.ITEM_AMOUNT, available - amount);
         step.leaves.append(LedgerLeaves.item(LedgerLeaves.ITEM, v[1], allowance.get(LedgerLeaves.ITEM_ID), amount));
-        return LedgerRefusal.APPLIED;
+        return LedgerResult.APPLIED;
     }
 
     function transfer(Step memory step) internal pure returns (uint256) {
         uint256[8] memory v = step.transaction.values;
         (bool isItem, bytes memory item) = step.leaves.ofKind(v[0], LedgerLeaves.ITEM);
         (bool isTo, ) = step.leaves.ofKind(v[1], LedgerLeaves.ACCOUNT);
-        if (!isItem || !isTo) return LedgerRefusal.WRONG_LEAF;
+        if (!isItem || !isTo) return LedgerResult.WRONG_LEAF;
         bytes memory account = step.leaves.at(item.get(LedgerLeaves.HOLDER));
         uint256 refusal = _refuseMove(step.leaves, item, v[0], v[1], v[2], v[3]);
-        if (refusal != LedgerRefusal.APPLIED) return refusal;
+        if (refusal != LedgerResult.APPLIED) return refusal;
         if (!step.mayAct(item.get(LedgerLeaves.HOLDER), 0, LedgerAuthority.ITEMS, 0))
-            return LedgerRefusal.NOT_AUTHORIZED;
+            return LedgerResult.NOT_AUTHORIZED;
 
         step.advance(account);
         _move(step.leaves, item, v[0], v[1], v[2], v[3]);
-        return LedgerRefusal.APPLIED;
+        return LedgerResult.APPLIED;
     }
 
     function burn(Step memory step) internal pure returns (uint256) {
@@ -60,17 +60,17 @@ library LedgerItems {
         uint256[8] memory v = step.transaction.values;
         (bool isItem, bytes memory item) = step.leaves.ofKind(v[0], LedgerLeaves.ITEM);
         (bool isReceive, bytes memory receiving) = step.leaves.ofKind(v[2], LedgerLeaves.BALANCE);
-        if (!isItem || !isReceive) return LedgerRefusal.WRONG_LEAF;
+        if (!isItem || !isReceive) return LedgerResult.WRONG_LEAF;
         uint256 seller = item.get(LedgerLeaves.HOLDER);
-        if (receiving.get(LedgerLeaves.HOLDER) != seller) return LedgerRefusal.WRONG_LEAF;
-        if (v[1] > item.get(LedgerLeaves.ITEM_AMOUNT) || (v[1] != 0 && v[3] == 0)) return LedgerRefusal.WRONG_AMOUNT;
-        if (!step.mayAct(seller, 0, LedgerAuthority.ITEMS, 0)) return LedgerRefusal.NOT_AUTHORIZED;
+        if (receiving.get(LedgerLeaves.HOLDER) != seller) return LedgerResult.WRONG_LEAF;
+        if (v[1] > item.get(LedgerLeaves.ITEM_AMOUNT) || (v[1] != 0 && v[3] == 0)) return LedgerResult.WRONG_AMOUNT;
+        if (!step.mayAct(seller, 0, LedgerAuthority.ITEMS, 0)) return LedgerResult.NOT_AUTHORIZED;
 
         step.advance(step.leaves.at(seller));
         item = _withoutOffer(item);
         if (v[1] != 0) item = abi.encodePacked(item, uint64(v[1]), uint32(v[2]), uint128(v[3]), uint64(v[4]));
         step.leaves.put(v[0], item);
-        return LedgerRefusal.APPLIED;
+        return LedgerResult.APPLIED;
     }
 
     /// @dev Exchanges an item for a price, atomically. For `ItemSwap` the seller signs first, then the buyer; for
@@ -80,14 +80,14 @@ library LedgerItems {
         (bool isItem, bytes memory item) = step.leaves.ofKind(v[0], LedgerLeaves.ITEM);
         (bool isPay, bytes memory pay) = step.leaves.ofKind(v[3], LedgerLeaves.BALANCE);
         (bool isReceive, bytes memory receiving) = step.leaves.ofKind(v[4], LedgerLeaves.BALANCE);
-        if (!isItem || !isPay || !isReceive) return LedgerRefusal.WRONG_LEAF;
+        if (!isItem || !isPay || !isReceive) return LedgerResult.WRONG_LEAF;
         uint256 buyer = pay.get(LedgerLeaves.HOLDER);
-        if (item.get(LedgerLeaves.HOLDER) == buyer) return LedgerRefusal.WRONG_LEAF;
-        if (receiving.get(LedgerLeaves.HOLDER) != item.get(LedgerLeaves.HOLDER)) return LedgerRefusal.WRONG_LEAF;
-        if (receiving.get(LedgerLeaves.ASSET) != pay.get(LedgerLeaves.ASSET)) return LedgerRefusal.WRONG_LEAF;
+        if (item.get(LedgerLeaves.HOLDER) == buyer) return LedgerResult.WRONG_LEAF;
+        if (receiving.get(LedgerLeaves.HOLDER) != item.get(LedgerLeaves.HOLDER)) return LedgerResult.WRONG_LEAF;
+        if (receiving.get(LedgerLeaves.ASSET) != pay.get(LedgerLeaves.ASSET)) return LedgerResult.WRONG_LEAF;
         uint256 refusal = _refuseMove(step.leaves, item, v[0], buyer, v[1], v[2]);
-        if (refusal == LedgerRefusal.APPLIED) refusal = _exchange(step, item, pay, receiving);
-        if (refusal == LedgerRefusal.APPLIED) _move(step.leaves, item, v[0], buyer, v[1], v[2]);
+        if (refusal == LedgerResult.APPLIED) refusal = _exchange(step, item, pay, receiving);
+        if (refusal == LedgerResult.APPLIED) _move(step.leaves, item, v[0], buyer, v[1], v[2]);
         return refusal;
     }
 
@@ -100,25 +100,25 @@ library LedgerItems {
     ) private pure returns (uint256) {
         uint256 price = step.transaction.values[5];
         uint256 available = pay.get(LedgerLeaves.AMOUNT);
-        if (price == 0 || price > available) return LedgerRefusal.WRONG_AMOUNT;
+        if (price == 0 || price > available) return LedgerResult.WRONG_AMOUNT;
         uint256 sum = receiving.get(LedgerLeaves.AMOUNT) + price;
-        if (sum > type(uint128).max) return LedgerRefusal.OVERFLOW;
+        if (sum > type(uint128).max) return LedgerResult.OVERFLOW;
         bool isSwap = step.transaction.kind == LedgerTransaction.ITEM_SWAP;
         if (isSwap) {
             if (!step.mayAct(item.get(LedgerLeaves.HOLDER), 0, LedgerAuthority.ITEMS, 0))
-                return LedgerRefusal.NOT_AUTHORIZED;
+                return LedgerResult.NOT_AUTHORIZED;
         } else {
-            if (!_isOffered(item, step.transaction.values)) return LedgerRefusal.WRONG_TERMS;
-            if (step.clock > item.get(LedgerLeaves.OFFER_UNTIL)) return LedgerRefusal.WRONG_TIME;
+            if (!_isOffered(item, step.transaction.values)) return LedgerResult.WRONG_TERMS;
+            if (step.clock > item.get(LedgerLeaves.OFFER_UNTIL)) return LedgerResult.WRONG_TIME;
         }
         if (!step.mayAct(pay.get(LedgerLeaves.HOLDER), isSwap ? 1 : 0, LedgerAuthority.TRANSFERS, 0))
-            return LedgerRefusal.NOT_AUTHORIZED;
+            return LedgerResult.NOT_AUTHORIZED;
 
         if (isSwap) step.advance(step.leaves.at(item.get(LedgerLeaves.HOLDER)));
         step.advance(step.leaves.at(pay.get(LedgerLeaves.HOLDER)));
         pay.set(LedgerLeaves.AMOUNT, available - price);
         receiving.set(LedgerLeaves.AMOUNT, sum);
-        return LedgerRefusal.APPLIED;
+        return LedgerResult.APPLIED;
     }
 
     /// @dev True if the item is offered on the terms in the fields of an `ItemBuy`.
@@ -135,20 +135,20 @@ library LedgerItems {
     function _remove(Step memory step, uint256 scope, bool exits) private pure returns (uint256) {
         uint256[8] memory v = step.transaction.values;
         (bool isItem, bytes memory item) = step.leaves.ofKind(v[0], LedgerLeaves.ITEM);
-        if (!isItem) return LedgerRefusal.WRONG_LEAF;
+        if (!isItem) return LedgerResult.WRONG_LEAF;
         bytes memory account = step.leaves.at(item.get(LedgerLeaves.HOLDER));
-        if (v[1] == 0 || v[1] > item.get(LedgerLeaves.ITEM_AMOUNT)) return LedgerRefusal.WRONG_AMOUNT;
-        if (exits && !step.leaves.hasRoom(1)) return LedgerRefusal.TREE_FULL;
-        if (!step.mayAct(item.get(LedgerLeaves.HOLDER), 0, scope, 0)) return LedgerRefusal.NOT_AUTHORIZED;
+        if (v[1] == 0 || v[1] > item.get(LedgerLeaves.ITEM_AMOUNT)) return LedgerResult.WRONG_AMOUNT;
+        if (exits && !step.leaves.hasRoom(1)) return LedgerResult.TREE_FULL;
+        if (!step.mayAct(item.get(LedgerLeaves.HOLDER), 0, scope, 0)) return LedgerResult.NOT_AUTHORIZED;
 
         step.advance(account);
         _take(step.leaves, item, v[0], v[1]);
-        if (!exits) return LedgerRefusal.APPLIED;
+        if (!exits) return LedgerResult.APPLIED;
         uint160 owner = uint160(account.get(LedgerLeaves.OWNER));
         step.leaves.append(
             abi.encodePacked(uint8(LedgerLeaves.ITEM_EXIT), owner, item.get(LedgerLeaves.ITEM_ID), uint64(v[1]))
         );
-        return LedgerRefusal.APPLIED;
+        return LedgerResult.APPLIED;
     }
 
     /// @param into The receiver's item leaf that gets the amount, or 0.
@@ -163,16 +163,16 @@ library LedgerItems {
         uint256 held = 0;
         if (into != 0) {
             (bool isItem, bytes memory target) = leaves.ofKind(into, LedgerLeaves.ITEM);
-            if (!isItem || into == from) return LedgerRefusal.WRONG_LEAF;
-            if (target.get(LedgerLeaves.ITEM_ID) != item.get(LedgerLeaves.ITEM_ID)) return LedgerRefusal.WRONG_LEAF;
-            if (target.get(LedgerLeaves.HOLDER) != receiver) return LedgerRefusal.WRONG_LEAF;
+            if (!isItem || into == from) return LedgerResult.WRONG_LEAF;
+            if (target.get(LedgerLeaves.ITEM_ID) != item.get(LedgerLeaves.ITEM_ID)) return LedgerResult.WRONG_LEAF;
+            if (target.get(LedgerLeaves.HOLDER) != receiver) return LedgerResult.WRONG_LEAF;
             held = target.get(LedgerLeaves.ITEM_AMOUNT);
         }
         uint256 available = item.get(LedgerLeaves.ITEM_AMOUNT);
-        if (amount == 0 || amount > available) return LedgerRefusal.WRONG_AMOUNT;
-        if (held + amount > type(uint64).max) return LedgerRefusal.OVERFLOW;
-        if (into == 0 && amount < available && !leaves.hasRoom(1)) return LedgerRefusal.TREE_FULL;
-        return LedgerRefusal.APPLIED;
+        if (amount == 0 || amount > available) return LedgerResult.WRONG_AMOUNT;
+        if (held + amount > type(uint64).max) return LedgerResult.OVERFLOW;
+        if (into == 0 && amount < available && !leaves.hasRoom(1)) return LedgerResult.TREE_FULL;
+        return LedgerResult.APPLIED;
     }
 
     /// @dev Moves a whole leaf by changing its holder; a part is added to the leaf `into`, or gets a new leaf.

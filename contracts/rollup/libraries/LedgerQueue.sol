@@ -3,7 +3,7 @@ pragma solidity 0.8.30;
 
 import {LedgerAuthority} from "./LedgerAuthority.sol";
 import {LedgerLeaves, Leaves} from "./LedgerLeaves.sol";
-import {LedgerRefusal} from "./LedgerRefusal.sol";
+import {LedgerResult} from "./LedgerResult.sol";
 import {LedgerTransaction, LedgerTx} from "./LedgerTransaction.sol";
 import {LedgerTransfers} from "./LedgerTransfers.sol";
 
@@ -76,35 +76,35 @@ library LedgerQueue {
         if (isBalance && balance.get(LedgerLeaves.ASSET) == asset) {
             if (_owns(leaves, balance.get(LedgerLeaves.HOLDER), entry.get(WHO))) {
                 uint256 sum = balance.get(LedgerLeaves.AMOUNT) + amount;
-                if (sum > type(uint128).max) return LedgerRefusal.OVERFLOW;
+                if (sum > type(uint128).max) return LedgerResult.OVERFLOW;
                 balance.set(LedgerLeaves.AMOUNT, sum);
-                return LedgerRefusal.APPLIED;
+                return LedgerResult.APPLIED;
             }
         }
-        if (!leaves.hasRoom(2)) return LedgerRefusal.TREE_FULL;
+        if (!leaves.hasRoom(2)) return LedgerResult.TREE_FULL;
         LedgerTransfers.openAccount(leaves, address(uint160(entry.get(WHO))), asset, amount);
-        return LedgerRefusal.APPLIED;
+        return LedgerResult.APPLIED;
     }
 
     /// @dev Adds a new leaf to the named account if it is the receiver's; otherwise to a new account.
     function _depositItem(Leaves memory leaves, bytes memory entry, uint256 kind) private pure returns (uint256) {
-        if (!leaves.hasRoom(2)) return LedgerRefusal.TREE_FULL;
+        if (!leaves.hasRoom(2)) return LedgerResult.TREE_FULL;
         (uint256 account, uint256 owner) = (entry.get(TARGET), entry.get(WHO));
         if (!_owns(leaves, account, owner)) account = leaves.append(LedgerLeaves.account(address(uint160(owner))));
         leaves.append(LedgerLeaves.item(kind, account, entry.get(DEPOSIT_ID), entry.get(DEPOSIT_ITEMS)));
-        return LedgerRefusal.APPLIED;
+        return LedgerResult.APPLIED;
     }
 
     /// @dev The entry has the fields of the new leaf in the same order, except for the game's fees.
     function _list(Leaves memory leaves, bytes memory entry) private pure returns (uint256) {
-        if (!leaves.hasRoom(1)) return LedgerRefusal.TREE_FULL;
+        if (!leaves.hasRoom(1)) return LedgerResult.TREE_FULL;
         bytes memory leaf = new bytes(55);
         leaf[0] = bytes1(uint8(LedgerLeaves.GAME));
         assembly ("memory-safe") {
             mcopy(add(leaf, 33), add(entry, 41), 38)
         }
         leaves.append(leaf);
-        return LedgerRefusal.APPLIED;
+        return LedgerResult.APPLIED;
     }
 
     function _owns(Leaves memory leaves, uint256 index, uint256 owner) private pure returns (bool) {

@@ -6,7 +6,7 @@ import {GameCall, Rules} from "../../game/libraries/GameCall.sol";
 import {LedgerAuthority, Step} from "./LedgerAuthority.sol";
 import {LedgerLeafContext} from "./LedgerLeafContext.sol";
 import {LedgerLeaves, Leaves} from "./LedgerLeaves.sol";
-import {LedgerRefusal} from "./LedgerRefusal.sol";
+import {LedgerResult} from "./LedgerResult.sol";
 import {MovesHalts} from "./MovesHalts.sol";
 
 /// @title Sessions of games on the ledger
@@ -28,20 +28,20 @@ library LedgerSessions {
         uint256[8] memory v = step.transaction.values;
         (bool isBalance, bytes memory balance) = step.leaves.ofKind(v[0], LedgerLeaves.BALANCE);
         (bool isGame, bytes memory game) = step.leaves.ofKind(v[1], LedgerLeaves.GAME);
-        if (!isBalance || !isGame) return LedgerRefusal.WRONG_LEAF;
+        if (!isBalance || !isGame) return LedgerResult.WRONG_LEAF;
         bytes memory account = step.leaves.at(balance.get(LedgerLeaves.HOLDER));
-        if (game.get(LedgerLeaves.GAME_ASSET) != balance.get(LedgerLeaves.ASSET)) return LedgerRefusal.WRONG_LEAF;
-        if (!_mayShow(step, v[7], balance)) return LedgerRefusal.WRONG_LEAF;
-        if (v[3] < 2 || v[3] > MAX_PLAYERS) return LedgerRefusal.WRONG_TERMS;
+        if (game.get(LedgerLeaves.GAME_ASSET) != balance.get(LedgerLeaves.ASSET)) return LedgerResult.WRONG_LEAF;
+        if (!_mayShow(step, v[7], balance)) return LedgerResult.WRONG_LEAF;
+        if (v[3] < 2 || v[3] > MAX_PLAYERS) return LedgerResult.WRONG_TERMS;
         if (v[4] < MIN_MOVE_SECONDS || v[5] < MIN_MOVES_IN_LIFE * v[4] || v[5] > MAX_LIFE_SECONDS)
-            return LedgerRefusal.WRONG_TERMS;
+            return LedgerResult.WRONG_TERMS;
         uint256 available = balance.get(LedgerLeaves.AMOUNT);
-        if (v[2] > available) return LedgerRefusal.WRONG_AMOUNT;
+        if (v[2] > available) return LedgerResult.WRONG_AMOUNT;
         uint256 at = step.transaction.at;
-        if (at == 0 && !step.leaves.hasRoom(1)) return LedgerRefusal.TREE_FULL;
-        if (at != 0 && !_isFree(step.leaves, at)) return LedgerRefusal.WRONG_LEAF;
+        if (at == 0 && !step.leaves.hasRoom(1)) return LedgerResult.TREE_FULL;
+        if (at != 0 && !_isFree(step.leaves, at)) return LedgerResult.WRONG_LEAF;
         if (!step.mayAct(balance.get(LedgerLeaves.HOLDER), 0, LedgerAuthority.GAMES, v[1]))
-            return LedgerRefusal.NOT_AUTHORIZED;
+            return LedgerResult.NOT_AUTHORIZED;
 
         bytes32 opening = _openingOf(balance.get(LedgerLeaves.HOLDER), account, step.transaction.data);
         // Also a forced transaction uses a nonce here, so that no two sessions have the same opening.
@@ -49,43 +49,43 @@ library LedgerSessions {
         step.advance(account);
         balance.set(LedgerLeaves.AMOUNT, available - v[2]);
         _create(step, opening);
-        return LedgerRefusal.APPLIED;
+        return LedgerResult.APPLIED;
     }
 
     function join(Step memory step) internal view returns (uint256) {
         uint256[8] memory v = step.transaction.values;
         (bool isSession, bytes memory session) = step.leaves.ofKind(v[0], LedgerLeaves.SESSION);
         (bool isBalance, bytes memory balance) = step.leaves.ofKind(v[1], LedgerLeaves.BALANCE);
-        if (!isSession || !isBalance) return LedgerRefusal.WRONG_LEAF;
+        if (!isSession || !isBalance) return LedgerResult.WRONG_LEAF;
         bytes memory game = step.leaves.at(session.get(LedgerLeaves.SESSION_GAME));
         uint256 refusal = _seat(step, session, balance, game);
-        if (refusal != LedgerRefusal.APPLIED) return refusal;
+        if (refusal != LedgerResult.APPLIED) return refusal;
         if (session.itemsOf().length != 0) {
             session = abi.encodePacked(session, LedgerLeafContext.idOf(step.leaves, v[2]));
             step.leaves.put(v[0], session);
         }
         if (session.get(LedgerLeaves.JOINED) == session.get(LedgerLeaves.PLAYERS)) _start(step, v[0], session, game);
-        return LedgerRefusal.APPLIED;
+        return LedgerResult.APPLIED;
     }
 
     /// @dev Removes a player before the session is full; later players move up.
     function leave(Step memory step) internal pure returns (uint256) {
         uint256[8] memory v = step.transaction.values;
         (bool isSession, bytes memory session) = step.leaves.ofKind(v[0], LedgerLeaves.SESSION);
-        if (!isSession) return LedgerRefusal.WRONG_LEAF;
+        if (!isSession) return LedgerResult.WRONG_LEAF;
         uint256 joined = session.get(LedgerLeaves.JOINED);
-        if (session.get(LedgerLeaves.PHASE) != WAITING || v[1] >= joined) return LedgerRefusal.WRONG_PHASE;
+        if (session.get(LedgerLeaves.PHASE) != WAITING || v[1] >= joined) return LedgerResult.WRONG_PHASE;
         bytes memory balance = step.leaves.at(session.seat(v[1]));
         bytes memory account = step.leaves.at(balance.get(LedgerLeaves.HOLDER));
         uint256 game = session.get(LedgerLeaves.SESSION_GAME);
         if (!step.mayAct(balance.get(LedgerLeaves.HOLDER), 0, LedgerAuthority.GAMES, game))
-            return LedgerRefusal.NOT_AUTHORIZED;
+            return LedgerResult.NOT_AUTHORIZED;
 
         step.advance(account);
         _credit(balance, session.get(LedgerLeaves.STAKE));
         if (joined == 1) {
             step.leaves.clear(v[0]);
-            return LedgerRefusal.APPLIED;
+            return LedgerResult.APPLIED;
         }
         for (uint256 i = v[1]; i + 1 < joined; ++i) session.setSeat(i, session.seat(i + 1));
         session.setSeat(joined - 1, 0);
@@ -95,34 +95,34 @@ library LedgerSessions {
             uint256 end = session.length - later;
             step.leaves.put(v[0], abi.encodePacked(session.slice(0, end - 32), session.slice(end, later)));
         }
-        return LedgerRefusal.APPLIED;
+        return LedgerResult.APPLIED;
     }
 
     function play(Step memory step) internal view returns (uint256) {
         uint256[8] memory v = step.transaction.values;
         (bool isSession, bytes memory session) = step.leaves.ofKind(v[0], LedgerLeaves.SESSION);
-        if (!isSession) return LedgerRefusal.WRONG_LEAF;
+        if (!isSession) return LedgerResult.WRONG_LEAF;
         bytes memory game = step.leaves.at(session.get(LedgerLeaves.SESSION_GAME));
         if (session.get(LedgerLeaves.PHASE) != RUNNING || v[1] >= session.get(LedgerLeaves.PLAYERS)) {
-            return LedgerRefusal.WRONG_PHASE;
+            return LedgerResult.WRONG_PHASE;
         }
         uint256 holder = step.leaves.at(session.seat(v[1])).get(LedgerLeaves.HOLDER);
         uint256 clock = _gameTime(step, step.clock);
         if (clock > session.get(LedgerLeaves.DEADLINE) || clock > session.get(LedgerLeaves.ENDS_BY)) {
-            return LedgerRefusal.WRONG_TIME;
+            return LedgerResult.WRONG_TIME;
         }
-        if (_isHalted(step)) return LedgerRefusal.WRONG_TIME;
+        if (_isHalted(step)) return LedgerResult.WRONG_TIME;
         (bool ok, uint256 moveNonce) = _mayMove(step, session, holder);
-        if (!ok) return LedgerRefusal.NOT_AUTHORIZED;
+        if (!ok) return LedgerResult.NOT_AUTHORIZED;
         bytes memory next;
         (ok, next) = GameCall.play(_grantCall(step, game), session.stateOf(), v[1], step.transaction.data);
-        if (!ok) return LedgerRefusal.RULES_REFUSED;
+        if (!ok) return LedgerResult.RULES_REFUSED;
 
         step.advance(step.leaves.at(holder));
         session.set(LedgerLeaves.moveNonceOf(v[1]), moveNonce);
         _giveWaitBack(step, session);
         _goOn(step, v[0], session, next);
-        return LedgerRefusal.APPLIED;
+        return LedgerResult.APPLIED;
     }
 
     /// @dev Ends or continues a session after a deadline. If the game is over, pays its outcome, however late.
@@ -130,44 +130,44 @@ library LedgerSessions {
     function timeOut(Step memory step) internal view returns (uint256) {
         uint256 index = step.transaction.values[0];
         (bool isSession, bytes memory session) = step.leaves.ofKind(index, LedgerLeaves.SESSION);
-        if (!isSession) return LedgerRefusal.WRONG_LEAF;
+        if (!isSession) return LedgerResult.WRONG_LEAF;
         bytes memory game = step.leaves.at(session.get(LedgerLeaves.SESSION_GAME));
-        if (session.get(LedgerLeaves.PHASE) != RUNNING) return LedgerRefusal.WRONG_PHASE;
+        if (session.get(LedgerLeaves.PHASE) != RUNNING) return LedgerResult.WRONG_PHASE;
         // All moves that were forced in time come first: they are before a forced time-out in the queue.
         bool isForced = step.sender != address(0);
-        if (!isForced && step.queue != step.context.queueTo) return LedgerRefusal.WRONG_TIME;
+        if (!isForced && step.queue != step.context.queueTo) return LedgerResult.WRONG_TIME;
         uint256 clock = _gameTime(step, isForced ? step.clock : step.context.queueTime);
         bool ended = session.get(LedgerLeaves.DEADLINE) >= session.get(LedgerLeaves.ENDS_BY);
-        if (clock <= session.get(ended ? LedgerLeaves.ENDS_BY : LedgerLeaves.DEADLINE)) return LedgerRefusal.WRONG_TIME;
-        if (_isHalted(step)) return LedgerRefusal.WRONG_TIME;
+        if (clock <= session.get(ended ? LedgerLeaves.ENDS_BY : LedgerLeaves.DEADLINE)) return LedgerResult.WRONG_TIME;
+        if (_isHalted(step)) return LedgerResult.WRONG_TIME;
         (bool ok, bool over, uint256[] memory shares) = _outcome(step, session, game);
         if (ok && over) _payOutcome(step, index, session, game, shares);
         else if (!ok || ended) _giveBack(step.leaves, index, session);
         else _expire(step, index, session, game);
-        return LedgerRefusal.APPLIED;
+        return LedgerResult.APPLIED;
     }
 
     /// @dev Pays the outcome of a game that is over; if it is malformed, all stakes are returned.
     function settle(Step memory step) internal view returns (uint256) {
         uint256 index = step.transaction.values[0];
         (bool isSession, bytes memory session) = step.leaves.ofKind(index, LedgerLeaves.SESSION);
-        if (!isSession) return LedgerRefusal.WRONG_LEAF;
+        if (!isSession) return LedgerResult.WRONG_LEAF;
         bytes memory game = step.leaves.at(session.get(LedgerLeaves.SESSION_GAME));
-        if (session.get(LedgerLeaves.PHASE) != RUNNING) return LedgerRefusal.WRONG_PHASE;
-        if (_isHalted(step)) return LedgerRefusal.WRONG_TIME;
+        if (session.get(LedgerLeaves.PHASE) != RUNNING) return LedgerResult.WRONG_PHASE;
+        if (_isHalted(step)) return LedgerResult.WRONG_TIME;
         (bool ok, bool over, uint256[] memory shares) = _outcome(step, session, game);
-        if (ok && !over) return LedgerRefusal.RULES_REFUSED;
+        if (ok && !over) return LedgerResult.RULES_REFUSED;
         if (ok) _payOutcome(step, index, session, game, shares);
         else _giveBack(step.leaves, index, session);
-        return LedgerRefusal.APPLIED;
+        return LedgerResult.APPLIED;
     }
 
     function collectFees(Step memory step) internal pure returns (uint256) {
         (bool isGame, bytes memory game) = step.leaves.ofKind(step.transaction.values[0], LedgerLeaves.GAME);
-        if (!isGame) return LedgerRefusal.WRONG_LEAF;
+        if (!isGame) return LedgerResult.WRONG_LEAF;
         uint256 fees = game.get(LedgerLeaves.FEES);
-        if (fees == 0) return LedgerRefusal.WRONG_AMOUNT;
-        if (!step.leaves.hasRoom(1)) return LedgerRefusal.TREE_FULL;
+        if (fees == 0) return LedgerResult.WRONG_AMOUNT;
+        if (!step.leaves.hasRoom(1)) return LedgerResult.TREE_FULL;
 
         game.set(LedgerLeaves.FEES, 0);
         step.leaves.append(
@@ -178,7 +178,7 @@ library LedgerSessions {
                 uint128(fees)
             )
         );
-        return LedgerRefusal.APPLIED;
+        return LedgerResult.APPLIED;
     }
 
     /// @dev Authorizes a move. Only a move of the same seat uses up the nonce of a forced one: a sequencer may have kept
@@ -268,15 +268,15 @@ library LedgerSessions {
         bytes memory game
     ) private pure returns (uint256) {
         bytes memory account = step.leaves.at(balance.get(LedgerLeaves.HOLDER));
-        if (game.get(LedgerLeaves.GAME_ASSET) != balance.get(LedgerLeaves.ASSET)) return LedgerRefusal.WRONG_LEAF;
-        if (session.get(LedgerLeaves.PHASE) != WAITING) return LedgerRefusal.WRONG_PHASE;
-        if (!_mayShow(step, step.transaction.values[2], balance)) return LedgerRefusal.WRONG_LEAF;
-        if (step.transaction.values[2] != 0 && session.itemsOf().length == 0) return LedgerRefusal.WRONG_TERMS;
+        if (game.get(LedgerLeaves.GAME_ASSET) != balance.get(LedgerLeaves.ASSET)) return LedgerResult.WRONG_LEAF;
+        if (session.get(LedgerLeaves.PHASE) != WAITING) return LedgerResult.WRONG_PHASE;
+        if (!_mayShow(step, step.transaction.values[2], balance)) return LedgerResult.WRONG_LEAF;
+        if (step.transaction.values[2] != 0 && session.itemsOf().length == 0) return LedgerResult.WRONG_TERMS;
         (uint256 stake, uint256 available) = (session.get(LedgerLeaves.STAKE), balance.get(LedgerLeaves.AMOUNT));
-        if (stake > available) return LedgerRefusal.WRONG_AMOUNT;
+        if (stake > available) return LedgerResult.WRONG_AMOUNT;
         uint256 joined = session.get(LedgerLeaves.JOINED);
         bool full = joined + 1 == session.get(LedgerLeaves.PLAYERS);
-        if (full && _isHalted(step)) return LedgerRefusal.WRONG_TIME;
+        if (full && _isHalted(step)) return LedgerResult.WRONG_TIME;
         if (
             !step.mayAct(
                 balance.get(LedgerLeaves.HOLDER),
@@ -285,14 +285,14 @@ library LedgerSessions {
                 session.get(LedgerLeaves.SESSION_GAME)
             )
         ) {
-            return LedgerRefusal.NOT_AUTHORIZED;
+            return LedgerResult.NOT_AUTHORIZED;
         }
 
         step.advance(account);
         balance.set(LedgerLeaves.AMOUNT, available - stake);
         session.set(LedgerLeaves.JOINED, joined + 1);
         session.setSeat(joined, step.transaction.values[1]);
-        return LedgerRefusal.APPLIED;
+        return LedgerResult.APPLIED;
     }
 
     function _start(Step memory step, uint256 index, bytes memory session, bytes memory game) private view {

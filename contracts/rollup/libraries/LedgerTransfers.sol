@@ -3,7 +3,7 @@ pragma solidity 0.8.30;
 
 import {LedgerAuthority, Step} from "./LedgerAuthority.sol";
 import {LedgerLeaves, Leaves} from "./LedgerLeaves.sol";
-import {LedgerRefusal} from "./LedgerRefusal.sol";
+import {LedgerResult} from "./LedgerResult.sol";
 
 /// @title Balances and session keys on the ledger
 /// @notice Twin of `protocol/ledger/transfers.ts` and `sessionKeys.ts`.
@@ -16,61 +16,61 @@ library LedgerTransfers {
         uint256[8] memory v = step.transaction.values;
         (bool isFrom, bytes memory from) = step.leaves.ofKind(v[0], LedgerLeaves.BALANCE);
         (bool isTo, bytes memory to) = step.leaves.ofKind(v[1], LedgerLeaves.BALANCE);
-        if (!isFrom || !isTo || v[0] == v[1]) return LedgerRefusal.WRONG_LEAF;
-        if (from.get(LedgerLeaves.ASSET) != to.get(LedgerLeaves.ASSET)) return LedgerRefusal.WRONG_LEAF;
+        if (!isFrom || !isTo || v[0] == v[1]) return LedgerResult.WRONG_LEAF;
+        if (from.get(LedgerLeaves.ASSET) != to.get(LedgerLeaves.ASSET)) return LedgerResult.WRONG_LEAF;
         bytes memory account = step.leaves.at(from.get(LedgerLeaves.HOLDER));
         (uint256 amount, uint256 available) = (v[2], from.get(LedgerLeaves.AMOUNT));
-        if (amount == 0 || amount > available) return LedgerRefusal.WRONG_AMOUNT;
+        if (amount == 0 || amount > available) return LedgerResult.WRONG_AMOUNT;
         uint256 sum = to.get(LedgerLeaves.AMOUNT) + amount;
-        if (sum > type(uint128).max) return LedgerRefusal.OVERFLOW;
+        if (sum > type(uint128).max) return LedgerResult.OVERFLOW;
         if (!step.mayAct(from.get(LedgerLeaves.HOLDER), 0, LedgerAuthority.TRANSFERS, 0))
-            return LedgerRefusal.NOT_AUTHORIZED;
+            return LedgerResult.NOT_AUTHORIZED;
 
         step.advance(account);
         from.set(LedgerLeaves.AMOUNT, available - amount);
         to.set(LedgerLeaves.AMOUNT, sum);
-        return LedgerRefusal.APPLIED;
+        return LedgerResult.APPLIED;
     }
 
     function transferToNew(Step memory step) internal pure returns (uint256) {
         uint256[8] memory v = step.transaction.values;
         (bool isFrom, bytes memory from) = step.leaves.ofKind(v[0], LedgerLeaves.BALANCE);
-        if (!isFrom) return LedgerRefusal.WRONG_LEAF;
+        if (!isFrom) return LedgerResult.WRONG_LEAF;
         bytes memory account = step.leaves.at(from.get(LedgerLeaves.HOLDER));
         (uint256 amount, uint256 available) = (v[2], from.get(LedgerLeaves.AMOUNT));
-        if (amount == 0 || amount > available) return LedgerRefusal.WRONG_AMOUNT;
-        if (!step.leaves.hasRoom(2)) return LedgerRefusal.TREE_FULL;
+        if (amount == 0 || amount > available) return LedgerResult.WRONG_AMOUNT;
+        if (!step.leaves.hasRoom(2)) return LedgerResult.TREE_FULL;
         if (!step.mayAct(from.get(LedgerLeaves.HOLDER), 0, LedgerAuthority.TRANSFERS, 0))
-            return LedgerRefusal.NOT_AUTHORIZED;
+            return LedgerResult.NOT_AUTHORIZED;
 
         step.advance(account);
         from.set(LedgerLeaves.AMOUNT, available - amount);
         openAccount(step.leaves, address(uint160(v[1])), from.get(LedgerLeaves.ASSET), amount);
-        return LedgerRefusal.APPLIED;
+        return LedgerResult.APPLIED;
     }
 
     function openBalance(Step memory step) internal pure returns (uint256) {
         uint256[8] memory v = step.transaction.values;
         (bool isAccount, bytes memory account) = step.leaves.ofKind(v[0], LedgerLeaves.ACCOUNT);
-        if (!isAccount) return LedgerRefusal.WRONG_LEAF;
-        if (!step.leaves.hasRoom(1)) return LedgerRefusal.TREE_FULL;
-        if (!step.mayAct(v[0], 0, LedgerAuthority.ALL_SCOPES, 0)) return LedgerRefusal.NOT_AUTHORIZED;
+        if (!isAccount) return LedgerResult.WRONG_LEAF;
+        if (!step.leaves.hasRoom(1)) return LedgerResult.TREE_FULL;
+        if (!step.mayAct(v[0], 0, LedgerAuthority.ALL_SCOPES, 0)) return LedgerResult.NOT_AUTHORIZED;
 
         step.advance(account);
         step.leaves.append(LedgerLeaves.balance(v[0], v[1], 0));
-        return LedgerRefusal.APPLIED;
+        return LedgerResult.APPLIED;
     }
 
     function withdraw(Step memory step) internal pure returns (uint256) {
         uint256[8] memory v = step.transaction.values;
         (bool isFrom, bytes memory from) = step.leaves.ofKind(v[0], LedgerLeaves.BALANCE);
-        if (!isFrom) return LedgerRefusal.WRONG_LEAF;
+        if (!isFrom) return LedgerResult.WRONG_LEAF;
         bytes memory account = step.leaves.at(from.get(LedgerLeaves.HOLDER));
         (uint256 amount, uint256 available) = (v[1], from.get(LedgerLeaves.AMOUNT));
-        if (amount == 0 || amount > available) return LedgerRefusal.WRONG_AMOUNT;
-        if (!step.leaves.hasRoom(1)) return LedgerRefusal.TREE_FULL;
+        if (amount == 0 || amount > available) return LedgerResult.WRONG_AMOUNT;
+        if (!step.leaves.hasRoom(1)) return LedgerResult.TREE_FULL;
         if (!step.mayAct(from.get(LedgerLeaves.HOLDER), 0, LedgerAuthority.OWNER_ONLY, 0))
-            return LedgerRefusal.NOT_AUTHORIZED;
+            return LedgerResult.NOT_AUTHORIZED;
 
         step.advance(account);
         from.set(LedgerLeaves.AMOUNT, available - amount);
@@ -82,34 +82,34 @@ library LedgerTransfers {
                 uint128(amount)
             )
         );
-        return LedgerRefusal.APPLIED;
+        return LedgerResult.APPLIED;
     }
 
     function grantKey(Step memory step) internal pure returns (uint256) {
         uint256[8] memory v = step.transaction.values;
         (bool isAccount, bytes memory account) = step.leaves.ofKind(v[0], LedgerLeaves.ACCOUNT);
-        if (!isAccount) return LedgerRefusal.WRONG_LEAF;
+        if (!isAccount) return LedgerResult.WRONG_LEAF;
         if (v[2] <= step.clock || v[3] == 0 || v[3] > LedgerAuthority.ALL_SCOPES || v[1] == 0) {
-            return LedgerRefusal.WRONG_TERMS;
+            return LedgerResult.WRONG_TERMS;
         }
-        if (!step.mayAct(v[0], 0, LedgerAuthority.OWNER_ONLY, 0)) return LedgerRefusal.NOT_AUTHORIZED;
+        if (!step.mayAct(v[0], 0, LedgerAuthority.OWNER_ONLY, 0)) return LedgerResult.NOT_AUTHORIZED;
 
         step.advance(account);
         _setKey(account, v[1], v[2], v[3], v[4]);
-        return LedgerRefusal.APPLIED;
+        return LedgerResult.APPLIED;
     }
 
     function revokeKey(Step memory step) internal pure returns (uint256) {
         (bool isAccount, bytes memory account) = step.leaves.ofKind(step.transaction.values[0], LedgerLeaves.ACCOUNT);
-        if (!isAccount) return LedgerRefusal.WRONG_LEAF;
-        if (account.get(LedgerLeaves.KEY_EXPIRY) == 0) return LedgerRefusal.WRONG_TERMS;
+        if (!isAccount) return LedgerResult.WRONG_LEAF;
+        if (account.get(LedgerLeaves.KEY_EXPIRY) == 0) return LedgerResult.WRONG_TERMS;
         uint256 who = uint160(step.signerOf(0, step.transaction.values[0]));
         bool known = who == account.get(LedgerLeaves.OWNER) || who == account.get(LedgerLeaves.KEY);
-        if (who == 0 || !known) return LedgerRefusal.NOT_AUTHORIZED;
+        if (who == 0 || !known) return LedgerResult.NOT_AUTHORIZED;
 
         step.advance(account);
         _setKey(account, 0, 0, 0, 0);
-        return LedgerRefusal.APPLIED;
+        return LedgerResult.APPLIED;
     }
 
     /// @notice Appends a new account of `owner` with a balance; the tree must have space for two leaves.

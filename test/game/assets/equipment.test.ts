@@ -143,7 +143,7 @@ describe("GameAssets: what holders and games may do", () => {
     it("reverts when the caller does not speak for the game", async () => {
       const { assets, alice, alicesHero, sword } = await loadFixture(withHoldings);
       await expect(assets.connect(alice).equip(alice, alicesHero, SLOT, sword))
-        .to.be.revertedWithCustomError(assets, "NotSpeaker")
+        .to.be.revertedWithCustomError(assets, "NotAuthorizedForGame")
         .withArgs(GAME, alice.address);
     });
 
@@ -237,7 +237,7 @@ describe("GameAssets: what holders and games may do", () => {
     it("reverts when the caller neither speaks for the game nor holds the character", async () => {
       const { assets, bob, alicesHero } = await loadFixture(dressed);
       await expect(assets.connect(bob).unequip(alicesHero, SLOT))
-        .to.be.revertedWithCustomError(assets, "NotSpeaker")
+        .to.be.revertedWithCustomError(assets, "NotAuthorizedForGame")
         .withArgs(GAME, bob.address);
     });
 
@@ -275,7 +275,7 @@ describe("GameAssets: what holders and games may do", () => {
       await assets.connect(bob).setConsent(GAME, true);
       await assets.connect(operator).equip(bob, alicesHero, SLOT, sword);
       await expect(assets.connect(alice).unequip(alicesHero, SLOT))
-        .to.be.revertedWithCustomError(assets, "NotSpeaker")
+        .to.be.revertedWithCustomError(assets, "NotAuthorizedForGame")
         .withArgs(GAME, alice.address);
       expect(await assets.wornOf(bob, sword)).to.equal(1n);
       expect(await assets.wornOf(alice, sword)).to.equal(0n);
@@ -387,7 +387,7 @@ describe("GameAssets: what holders and games may do", () => {
     it("reverts when the caller does not speak for the game", async () => {
       const { assets, rival, alice, potion } = await loadFixture(withHoldings);
       await expect(assets.connect(rival).consume(GAME, alice, [potion], [1n]))
-        .to.be.revertedWithCustomError(assets, "NotSpeaker")
+        .to.be.revertedWithCustomError(assets, "NotAuthorizedForGame")
         .withArgs(GAME, rival.address);
     });
 

@@ -47,10 +47,10 @@ describe("GameAssets: items", () => {
     it("reverts when the caller does not speak for the game", async () => {
       const { assets, rival, operator } = await loadFixture(deployAssets);
       await expect(assets.connect(rival).defineItem(GAME, params()))
-        .to.be.revertedWithCustomError(assets, "NotSpeaker")
+        .to.be.revertedWithCustomError(assets, "NotAuthorizedForGame")
         .withArgs(GAME, rival.address);
       await expect(assets.connect(operator).defineItem(OTHER_GAME, params()))
-        .to.be.revertedWithCustomError(assets, "NotSpeaker")
+        .to.be.revertedWithCustomError(assets, "NotAuthorizedForGame")
         .withArgs(OTHER_GAME, operator.address);
     });
 
@@ -58,7 +58,7 @@ describe("GameAssets: items", () => {
       const { assets, operator } = await loadFixture(deployAssets);
       for (const unknown of [0n, 3n, GAME + 2n ** 64n]) {
         await expect(assets.connect(operator).defineItem(unknown, params()))
-          .to.be.revertedWithCustomError(assets, "NotSpeaker")
+          .to.be.revertedWithCustomError(assets, "NotAuthorizedForGame")
           .withArgs(unknown, operator.address);
       }
     });
@@ -159,7 +159,7 @@ describe("GameAssets: items", () => {
     it("reverts when the caller does not speak for the game", async () => {
       const { assets, alice, potion } = await loadFixture(withItems);
       await expect(assets.connect(alice).setURI(potion, "ipfs://mine"))
-        .to.be.revertedWithCustomError(assets, "NotSpeaker")
+        .to.be.revertedWithCustomError(assets, "NotAuthorizedForGame")
         .withArgs(GAME, alice.address);
     });
 
@@ -213,7 +213,7 @@ describe("GameAssets: items", () => {
     it("reverts when the caller does not speak for the game", async () => {
       const { assets, artist, sword } = await loadFixture(withItems);
       await expect(assets.connect(artist).setRoyalty(sword, artist, 0n))
-        .to.be.revertedWithCustomError(assets, "NotSpeaker")
+        .to.be.revertedWithCustomError(assets, "NotAuthorizedForGame")
         .withArgs(GAME, artist.address);
     });
 
@@ -267,7 +267,7 @@ describe("GameAssets: items", () => {
     it("reverts when the caller does not speak for the game", async () => {
       const { assets, rival, potion } = await loadFixture(withItems);
       await expect(assets.connect(rival).setAttributes(potion, [{ key: POWER, value: word(1n) }]))
-        .to.be.revertedWithCustomError(assets, "NotSpeaker")
+        .to.be.revertedWithCustomError(assets, "NotAuthorizedForGame")
         .withArgs(GAME, rival.address);
     });
 
@@ -372,7 +372,10 @@ describe("GameAssets: items", () => {
         coder.encodeFunctionData("defineItem", [GAME, params()]),
         coder.encodeFunctionData("mint", [alice.address, id, 3n]),
       ];
-      await expect(assets.connect(rival).multicall(calls)).to.be.revertedWithCustomError(assets, "NotSpeaker");
+      await expect(assets.connect(rival).multicall(calls)).to.be.revertedWithCustomError(
+        assets,
+        "NotAuthorizedForGame",
+      );
       await assets.connect(operator).multicall(calls);
       expect(await assets.balanceOf(alice, id)).to.equal(3n);
     });

@@ -49,7 +49,7 @@ describe("GameAssets: mint", () => {
     it("reverts when the caller does not speak for the item's game", async () => {
       const { assets, rival, potion } = await loadFixture(withItems);
       await expect(assets.connect(rival).mint(rival, potion, 1n))
-        .to.be.revertedWithCustomError(assets, "NotSpeaker")
+        .to.be.revertedWithCustomError(assets, "NotAuthorizedForGame")
         .withArgs(GAME, rival.address);
     });
 
@@ -57,7 +57,7 @@ describe("GameAssets: mint", () => {
       const { assets, registry, developer, operator, alice, potion } = await loadFixture(withItems);
       await registry.connect(developer).setOperator(GAME, operator, false);
       await expect(assets.connect(operator).mint(alice, potion, 1n))
-        .to.be.revertedWithCustomError(assets, "NotSpeaker")
+        .to.be.revertedWithCustomError(assets, "NotAuthorizedForGame")
         .withArgs(GAME, operator.address);
     });
 
@@ -170,7 +170,7 @@ describe("GameAssets: mint", () => {
     it("reverts when the caller does not speak for the game", async () => {
       const { assets, rival, potion } = await loadFixture(withItems);
       await expect(assets.connect(rival).mintBatch(GAME, rival, [potion], [1n]))
-        .to.be.revertedWithCustomError(assets, "NotSpeaker")
+        .to.be.revertedWithCustomError(assets, "NotAuthorizedForGame")
         .withArgs(GAME, rival.address);
     });
 
@@ -261,14 +261,14 @@ describe("GameAssets: mint", () => {
       const { assets, registry, bob, developer, operator, voucher, signature } = await loadFixture(withVoucher);
       await registry.connect(developer).setOperator(GAME, operator, false);
       await expect(assets.connect(bob).redeem(voucher, operator, signature))
-        .to.be.revertedWithCustomError(assets, "NotSpeaker")
+        .to.be.revertedWithCustomError(assets, "NotAuthorizedForGame")
         .withArgs(GAME, operator.address);
     });
 
     it("reverts when the signer speaks for another game only", async () => {
       const { assets, bob, rival, voucher } = await loadFixture(withVoucher);
       await expect(assets.connect(bob).redeem(voucher, rival, await sign(assets, rival, voucher)))
-        .to.be.revertedWithCustomError(assets, "NotSpeaker")
+        .to.be.revertedWithCustomError(assets, "NotAuthorizedForGame")
         .withArgs(GAME, rival.address);
     });
 
@@ -380,7 +380,7 @@ describe("GameAssets: mint", () => {
     it("reverts when the caller does not speak for the game", async () => {
       const { assets, alice } = await loadFixture(withVoucher);
       await expect(assets.connect(alice).voidVouchers(GAME, [5n]))
-        .to.be.revertedWithCustomError(assets, "NotSpeaker")
+        .to.be.revertedWithCustomError(assets, "NotAuthorizedForGame")
         .withArgs(GAME, alice.address);
     });
 

@@ -147,7 +147,7 @@ class Run {
   /** The operator; sometimes an account without rights on the game. */
   private caller(): { readonly as: HardhatEthersSigner; readonly refused: string | undefined } {
     const { operator, developer, rival } = this.fixture;
-    if (this.chance(15)) return { as: rival, refused: "NotSpeaker" };
+    if (this.chance(15)) return { as: rival, refused: "NotAuthorizedForGame" };
     return { as: this.one([operator, developer]), refused: undefined };
   }
 
@@ -329,7 +329,7 @@ class Run {
     const by = this.chance(2) ? this.one(this.players) : this.fixture.operator;
     const allowed = by === this.fixture.operator || this.wearers.get(character) === by.address;
     const piece = this.slots.get(`${character} ${slot}`);
-    const expected = allowed ? (piece === undefined ? "SlotEmpty" : undefined) : "NotSpeaker";
+    const expected = allowed ? (piece === undefined ? "SlotEmpty" : undefined) : "NotAuthorizedForGame";
     await this.operate("unequip", by, "unequip", [character, slot], expected, () => {
       this.slots.delete(`${character} ${slot}`);
       const holder = this.wearers.get(character)!;
@@ -413,7 +413,7 @@ describe("GameAssets model", () => {
     // The walk must have reached every outcome.
     for (const outcome of [
       ...["mint", "mintBatch"].flatMap((name) =>
-        ["done", "NotSpeaker", "MintsNothing", "ItemCapExceeded"].map((result) => `${name}: ${result}`),
+        ["done", "NotAuthorizedForGame", "MintsNothing", "ItemCapExceeded"].map((result) => `${name}: ${result}`),
       ),
       ...["done", "VoucherUsed", "ItemCapExceeded"].map((result) => `redeem: ${result}`),
       ...["transfer", "burn"].flatMap((name) =>
@@ -422,11 +422,13 @@ describe("GameAssets model", () => {
         ),
       ),
       "transfer: AssetBound",
-      ...["done", "NotSpeaker", "ConsentMissing", "AssetWorn", "CharacterDressed"].map((each) => `consume: ${each}`),
+      ...["done", "NotAuthorizedForGame", "ConsentMissing", "AssetWorn", "CharacterDressed"].map(
+        (each) => `consume: ${each}`,
+      ),
       ...["done", "ConsentMissing", "NotACharacter", "NotEquipment", "NothingToEquip", "SlotTaken"].map(
         (result) => `equip: ${result}`,
       ),
-      ...["done", "SlotEmpty", "NotSpeaker"].map((result) => `unequip: ${result}`),
+      ...["done", "SlotEmpty", "NotAuthorizedForGame"].map((result) => `unequip: ${result}`),
     ]) {
       expect(run.seen.get(outcome) ?? 0, outcome).to.be.above(0);
     }

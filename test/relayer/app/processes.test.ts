@@ -133,7 +133,7 @@ describe("four relayer processes over anvil and hardhat node", () => {
     await commandValidators(node, { silent: 0 });
   }
 
-  it("lose, double and change nothing while one is killed and unfinalized blocks are undone", async () => {
+  it("lose, double and change nothing while one is killed and a reorg replaces unfinalized blocks", async () => {
     const [victim, ...others] = network.relayers;
     if (victim === undefined) throw new Error("no relayer");
     // Bob learns of these only through deliveries.

@@ -3,7 +3,8 @@ import { SigningKey, getBytes, hexlify, id, keccak256, toBeHex } from "ethers";
 import type { LedgerCrypto } from "../../../protocol/ledger/crypto";
 import { KnownSigners } from "../../../relayer/rollup/knownSigners";
 import { createLedgerCrypto } from "../../../relayer/rollup/ledgerCrypto";
-import type { SignatureItem } from "../../../relayer/rollup/signatureBatch";
+import { sharedRecovery } from "../../../relayer/rollup/sharedRecovery";
+import type { SignatureItem, SignatureRecovery } from "../../../relayer/rollup/signatureBatch";
 import { SignatureWorkers } from "../../../relayer/rollup/signatureWorkers";
 import { crypto as slow, player } from "../../support/ledger";
 
@@ -56,6 +57,24 @@ describe("signatures of the ledger", () => {
       expect(recover(items[0]!.digest, items[0]!.signature.subarray(1))).to.equal(undefined);
     });
   }
+
+  it("recovers for a follower only what its sequencer has not, and reuses no answer for another signature", async () => {
+    const crypto = await createLedgerCrypto();
+    const asked: SignatureItem[] = [];
+    const recover: SignatureRecovery["recover"] = async (items) => {
+      asked.push(...items);
+      return items.map(({ digest, signature }) => crypto.recover(digest, signature));
+    };
+    const { ofSequencer, ofFollower } = sharedRecovery({ recover }, new KnownSigners(crypto));
+    const own = [itemOf(0), itemOf(1), broken()[0] as SignatureItem].map((item, i) =>
+      i < 2 ? item : { ...item, digest: itemOf(2).digest },
+    );
+    await ofSequencer.recover(own);
+    const [foreign, otherKey] = [itemOf(3), itemOf(1, player(4).key)];
+    const found = await ofFollower.recover([foreign, own[0]!, otherKey, own[2]!]);
+    expect(readable(found)).to.deep.equal([...[3, 0, 4].map((number) => hexlify(player(number).address)), undefined]);
+    expect(asked).to.deep.equal([...own, foreign, otherKey]);
+  });
 
   it("hashes what ethers hashes", async () => {
     const { keccak256: fast } = await createLedgerCrypto();

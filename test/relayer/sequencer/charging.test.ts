@@ -46,7 +46,7 @@ function countCodes(results: readonly SubmissionResult[]): Record<string, number
   return counts;
 }
 
-describe("charging at the sequencer's door", () => {
+describe("charging at the sequencer's intake", () => {
   let chain: MemoryChain;
   let directory: string;
   let running: Running;

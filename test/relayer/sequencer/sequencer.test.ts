@@ -133,7 +133,7 @@ describe("sequencer", () => {
     expect(good).to.have.property("receipt");
   });
 
-  it("recovers few signatures itself for a source whose nonces are others than was foretold, and all for another one", async () => {
+  it("limits signature recovery for a source that sends unexpected nonces, and for no other", async () => {
     await funded({ clock: stoppedClock() });
     const { intake } = running.sequencer;
     const transfer = { kind: "Transfer", from: balanceOf(0), to: balanceOf(1), amount: 1n } as const;

@@ -239,7 +239,7 @@ const HAND_MADE: Readonly<Record<string, readonly HandMade[]>> = {
   "game/GameAssets.sol": [
     ["if (params.kind == Kind.Character && !params.unique)", "if (params.kind == Kind.Equipment && !params.unique)"],
     ["_requireRoyalty(receiver, bps, item.royaltyBps);", "_requireRoyalty(receiver, bps, MAX_ROYALTY_BPS);"],
-    ["_requireSpeaker(gameId, signer);", "_requireSpeaker(gameId, msg.sender);"],
+    ["_requireAuthorized(gameId, signer);", "_requireAuthorized(gameId, msg.sender);"],
     ["return _mintItem(voucher.to, voucher.itemId", "return _mintItem(msg.sender, voucher.itemId"],
     ["_usedNonces[gameId].set(voucher.nonce);", "_usedNonces[0].set(voucher.nonce);"],
     ["_useNonce(msg.sender);", ""],
@@ -248,7 +248,7 @@ const HAND_MADE: Readonly<Record<string, readonly HandMade[]>> = {
     ["if (balanceOf(holder, character) == 0)", "if (balanceOf(holder, piece) == 0)"],
     ["--wornOf[outfit.holder][piece];", "--wornOf[msg.sender][piece];"],
     ["_outfits[character].pieces = outfit.pieces - 1;", "delete _outfits[character];"],
-    ["if (msg.sender != outfit.holder) _requireSpeaker", "_requireSpeaker"],
+    ["if (msg.sender != outfit.holder) _requireAuthorized", "_requireAuthorized"],
     ["(balanceOf(from, id), wornOf[from][id])", "(balanceOf(from, id), wornOf[to][id])"],
     ["_items[id.itemOf()].burned += uint128(values[i]);", "_items[id].burned += uint128(values[i]);"],
     ["else if (id.isBound()) revert", "else if (id.isBound() && values[i] != 0) revert"],

@@ -4,7 +4,7 @@ pragma solidity 0.8.30;
 /// @title Result codes of transactions and entries
 /// @notice Same codes as in `protocol/ledger/result.ts`, which explains each. All but `APPLIED` mean that nothing
 /// changed.
-library LedgerRefusal {
+library LedgerResult {
     uint256 internal constant APPLIED = 0;
     uint256 internal constant WRONG_LEAF = 1;
     uint256 internal constant WRONG_AMOUNT = 2;
