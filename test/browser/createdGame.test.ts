@@ -6,6 +6,7 @@ import { createInterface } from "node:readline";
 import type { Browser, Page } from "playwright-core";
 import { keyOfWords, wordsOfEntropy } from "../../sdk/keys/recoveryWords";
 import { createGame, openStudio, run } from "../support/studio";
+import { picture } from "./audit";
 import { startBrowser } from "./person";
 
 /** A second page of the game, which makes a key from recovery words. */
@@ -43,6 +44,7 @@ describe("A created game, with the packed SDK", () => {
     for (let left = 21; left > 0; left -= 3) {
       const player = left % 2 === 1 ? "Alice" : "Bob";
       await page.getByText(`${player}, it is your turn.`).waitFor();
+      if (left === 12) await picture(page, "created-game");
       await page.getByRole("button", { name: "Take 3" }).click();
     }
     await page.getByText("Alice has won 2.0 coins.").waitFor();
