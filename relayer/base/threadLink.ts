@@ -15,7 +15,7 @@ type Message =
 /** The other end of a link has ended; a call that it did not answer may or may not have had its effect. */
 export class ThreadEnded extends Error {
   constructor(cause: unknown) {
-    super("the thread has ended", { cause });
+    super(`the thread has ended: ${cause instanceof Error ? cause.message : String(cause)}`, { cause });
     this.name = "ThreadEnded";
   }
 }

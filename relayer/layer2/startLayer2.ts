@@ -1,8 +1,11 @@
 import type { FastifyInstance } from "fastify";
-import { within } from "../base/abort";
+import { TimedOut, within } from "../base/abort";
 import { chainOf, followsRollup, type RollupConfig } from "../base/config";
+import { RelayerError } from "../base/errors";
+import { HttpError } from "../base/httpError";
 import type { Context, Role } from "../role/role";
 import { Checkpoints } from "../rollup/checkpoints";
+import type { RollupProgress } from "../rollup/nodeMessages";
 import { nodeRoutes } from "../rollup/nodeRoutes";
 import { snapshotFilesOf } from "../rollup/snapshotFiles";
 import { SocketServer } from "../sequencer/api/socketServer";
@@ -41,8 +44,12 @@ export async function startLayer2(context: Context, rollup: RollupConfig): Promi
     sendToSockets: (clients, text) => sockets?.send(clients, text),
   };
   const thread = new Layer2Thread(settings, calls, context, () => sockets?.disconnect());
-  await within(START_MS, NEVER, (signal) => thread.open(signal));
-  const progress = () => within(ANSWER_MS, NEVER, (signal) => thread.ask("progress", signal)).catch(() => undefined);
+  await within(START_MS, NEVER, (signal) => thread.open(signal)).catch((error: unknown) => {
+    if (!(error instanceof TimedOut)) throw error;
+    const message = `chain ${settings.chain.name} has not answered for ten minutes: relayer doctor checks its endpoints`;
+    throw new RelayerError("ENDPOINT_UNAVAILABLE", message, { cause: error });
+  });
+  const progress = progressOf(thread);
   return {
     name: NAME,
     routes: (app) => {
@@ -52,6 +59,19 @@ export async function startLayer2(context: Context, rollup: RollupConfig): Promi
     check: () => within(ANSWER_MS, NEVER, (signal) => thread.ask("check", signal)),
     run: (signal) => thread.run(signal),
     close: () => thread.close().finally(() => checkpoints.close()),
+  };
+}
+
+/** Asks the thread for its progress; callers share one question until it is answered. */
+function progressOf(thread: Layer2Thread): () => Promise<RollupProgress | undefined> {
+  let asked: Promise<RollupProgress | undefined> | undefined;
+  return () => {
+    const answer = (asked ??= within(ANSWER_MS, NEVER, (signal) => thread.ask("progress", signal)).finally(
+      () => (asked = undefined),
+    ));
+    return answer.catch(() => {
+      throw new HttpError(503, "BUSY", "layer 2's thread does not answer: ask again in a few seconds");
+    });
   };
 }
 

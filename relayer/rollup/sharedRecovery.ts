@@ -13,7 +13,9 @@ export function sharedRecovery(
     ofSequencer: {
       recover: async (items) => {
         const addresses = await recovery.recover(items);
-        memory.learn(items, addresses);
+        // Copies: a signature is a view of its request, all of which would stay in memory for it.
+        const copies = items.map(({ digest, signature }) => ({ digest, signature: new Uint8Array(signature) }));
+        memory.learn(copies, addresses);
         return addresses;
       },
     },

@@ -6,6 +6,7 @@ import { WebSocketTransport, keepConnected, type SocketLike } from "./webSocketT
 
 /** Limit of a frame in bytes: a longer one ends the connection before it is kept in memory. */
 const MAX_FRAME_BYTES = 2 * MAX_MESSAGE_CHARACTERS;
+const MAX_UNSENT_BYTES = 8 * MAX_FRAME_BYTES;
 const UNKNOWN_PATH = 404;
 
 /** A listening server that identifies peers by the path that they connect to. */
@@ -32,6 +33,7 @@ export async function servePeers(
   });
   server.on("connection", (socket, request) => {
     socket.on("error", () => undefined);
+    limitUnsent(socket);
     // A peer may vanish without closing its connection, or hear this side and not be heard: then it has to connect again.
     const unwatch = watch(socketLike(socket), () => socket.terminate());
     socket.on("close", unwatch);
@@ -52,7 +54,15 @@ export async function servePeers(
 /** Connects from Node to a peer's server, and reconnects when the connection ends. */
 export function connectPeer(url: string, signal: AbortSignal): WebSocketTransport {
   const options = { perMessageDeflate: false, maxPayload: MAX_FRAME_BYTES };
-  return keepConnected(() => socketLike(new WebSocket(url, options)), signal);
+  return keepConnected(() => socketLike(limitUnsent(new WebSocket(url, options))), signal);
+}
+
+/** Ends the connection of a peer that asks and does not read: the answers would fill this process's memory. */
+function limitUnsent(socket: WebSocket): WebSocket {
+  const check = (): void => {
+    if (socket.bufferedAmount > MAX_UNSENT_BYTES) socket.terminate();
+  };
+  return socket.on("ping", check).on("message", check);
 }
 
 /** Casts a socket of `ws`, which differs from the browser's only in the types of its events. */

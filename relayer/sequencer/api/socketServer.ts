@@ -9,13 +9,15 @@ const MAX_CONNECTIONS = 2_000;
 const MAX_OF_ADDRESS = 64;
 /** Unsent bytes after which a slow client is disconnected; it can subscribe again and request what it missed. */
 const MAX_BUFFERED = 4 * 1_048_576;
+/** Unsent bytes from which pings get no answer: a client that does not read would make their answers pile up. */
+const MAX_BUFFERED_FOR_PONG = 4_096;
 const PING_MS = 30_000;
 const TOO_MANY = 1_013;
 const RESTARTING = 1_012;
 
 /** Takes what the clients of a `SocketServer` do. A client is a number that is never used again. */
 export interface SocketHandler {
-  /** Nothing more is read from this client until the promise resolves; if it rejects, the client is disconnected. */
+  /** A client's next message waits until the promise resolves; if it rejects, the client is disconnected. */
   received(client: number, source: string, text: string): Promise<void>;
   closed(client: number): void;
 }
@@ -24,13 +26,15 @@ interface Connection {
   readonly socket: WebSocket;
   readonly source: string;
   alive: boolean;
-  /** Messages that the handler has not taken yet. */
-  untaken: number;
+  /** Messages that the handler has not taken yet: at most those of one read from the network. */
+  readonly untaken: string[];
+  /** Resolves when it has taken them. */
+  taken: Promise<void>;
 }
 
 /** Keeps the WebSocket connections of layer 2's clients within limits. It does not look into their messages. */
 export class SocketServer {
-  private readonly upgrades = new WebSocketServer({ noServer: true, maxPayload: MAX_REQUEST_BYTES });
+  private readonly upgrades = new WebSocketServer({ noServer: true, maxPayload: MAX_REQUEST_BYTES, autoPong: false });
   private readonly connections = new Map<number, Connection>();
   private readonly pulse = setInterval(() => this.ping(), PING_MS).unref();
   private count = 0;
@@ -78,24 +82,35 @@ export class SocketServer {
     if (this.connections.size >= MAX_CONNECTIONS || ofAddress >= MAX_OF_ADDRESS)
       return socket.close(TOO_MANY, "too many");
     const client = this.count++;
-    const connection: Connection = { socket, source, alive: true, untaken: 0 };
+    const connection: Connection = { socket, source, alive: true, untaken: [], taken: Promise.resolve() };
     this.connections.set(client, connection);
     socket.on("pong", () => (connection.alive = true));
-    socket.on("close", () => {
+    socket.on("ping", (data) => {
+      if (socket.bufferedAmount < MAX_BUFFERED_FOR_PONG) socket.pong(data);
+    });
+    socket.on("close", async () => {
+      await connection.taken;
       this.connections.delete(client);
       this.handler.closed(client);
     });
     socket.on("message", (data, isBinary) => {
-      if (isBinary) socket.close(1_003, "texts only");
-      else if (socket.readyState === WebSocket.OPEN) void this.pass(client, connection, String(data));
+      if (isBinary) return socket.close(1_003, "texts only");
+      if (socket.readyState !== WebSocket.OPEN) return;
+      if (connection.untaken.push(String(data)) === 1) connection.taken = this.pass(client, connection);
     });
   }
 
-  private async pass(client: number, connection: Connection, text: string): Promise<void> {
-    const { socket, source } = connection;
-    if (connection.untaken++ === 0) socket.pause();
-    await this.handler.received(client, source, text).catch(() => socket.close(RESTARTING, "restarting"));
-    if (--connection.untaken === 0) socket.resume();
+  /** Passes a client's messages one at a time, and reads no others meanwhile. */
+  private async pass(client: number, { socket, source, untaken }: Connection): Promise<void> {
+    socket.pause();
+    try {
+      for (const text of untaken) await this.handler.received(client, source, text);
+    } catch {
+      socket.close(RESTARTING, "restarting");
+    } finally {
+      untaken.length = 0;
+      socket.resume();
+    }
   }
 
   /** Disconnects clients that did not answer the last ping, and pings the others. */

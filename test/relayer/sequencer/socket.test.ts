@@ -23,9 +23,10 @@ describe("socket of layer 2", () => {
 
   /** The handler takes no message before this resolves. */
   let taken: Promise<void>;
+  let passed: number;
 
   beforeEach(async () => {
-    taken = Promise.resolve();
+    [taken, passed] = [Promise.resolve(), 0];
     server = createServer();
     progress = new Progress();
     /** A sequencer that accepts nothing, and reports what a test sets. */
@@ -41,7 +42,10 @@ describe("socket of layer 2", () => {
     const rate = new SubmissionRate(10, 10, systemClock);
     handler = new RollupSocket({ sequencer, rate, send: (clients, text) => sockets.send(clients, text) });
     sockets = new SocketServer(server, ["127.0.0.1"], {
-      received: (...given) => taken.then(() => handler.received(...given)),
+      received: (...given) => {
+        passed += 1;
+        return taken.then(() => handler.received(...given));
+      },
       closed: (client) => handler.closed(client),
     });
     server.listen(0, "127.0.0.1");
@@ -91,6 +95,27 @@ describe("socket of layer 2", () => {
       const [answer] = (await answers.next()).value as [Buffer];
       expect(JSON.parse(String(answer))).to.deep.equal({ id, subscribed: 0 });
     }
+  });
+
+  it("passes one message of a client at a time, and answers no ping of one that does not read", async () => {
+    let take = (): void => undefined;
+    taken = new Promise((resolve) => (take = resolve));
+    const accepted = once(server, "connection") as Promise<[Socket]>;
+    const socket = await open(SOCKET_PATH);
+    const [served] = await accepted;
+    socket.ping();
+    await once(socket, "pong");
+    // As if the network took nothing more.
+    served.cork();
+    for (let count = 0; count < 2_000; count++) socket.ping("a".repeat(125));
+    for (let count = 0; count < 100; count++) socket.send("");
+    await once(served, "pause");
+    await new Promise(setImmediate);
+    expect(served.writableLength).to.be.below(5_000);
+    expect(passed).to.equal(1);
+    served.uncork();
+    take();
+    for await (const _ of on(socket, "message")) if (passed === 100) break;
   });
 
   it("tells its clients to connect again if its handler is lost", async () => {

@@ -157,6 +157,7 @@ describe("a sequencer process that is killed, or started twice", function () {
         expect((await get(path)).status, path).to.equal(200);
       }
       await until(async () => (await (await get("/ready")).text()).includes("layer 2:"), sequencer.said, PATIENCE_MS);
+      expect((await get("/rollup/progress")).status).to.equal(503);
       writeFileSync(fileOf(FAULT.crash), "");
       rmSync(fileOf(FAULT.block));
     });

@@ -143,6 +143,18 @@ describe("WebSocketTransport", () => {
     expect(there.texts).to.deep.equal(["connection 1", "connection 2"]);
   });
 
+  it("disconnects a peer that sends pings and reads no answer", async () => {
+    const socket = await raw("/alice");
+    socket.pause();
+    const ping = Buffer.alloc(125);
+    // Far more than the buffers of the operating system hold.
+    for (let round = 0; round < 400 && socket.readyState === WebSocket.OPEN; round++) {
+      for (let count = 0; count < 1_000; count++) socket.ping(ping);
+      await new Promise(setImmediate);
+    }
+    expect(socket.readyState).not.to.equal(WebSocket.OPEN);
+  });
+
   it("replaces a connection that carries nothing any more, though nobody has closed it", async () => {
     const deaths: (() => void)[] = [];
     const client = keepConnected(
