@@ -19,6 +19,9 @@ const EVERY_MS = 25;
 const ALICE_WINS = { alice: [0, 1, 2], bob: [0, 3, 4] } as const;
 const BOB_WALKS_AWAY = { alice: [4, 0], bob: [8] } as const;
 
+/** Ends both players if one fails: the other would wait for a move for ever. */
+const ended = new AbortController();
+
 async function main(): Promise<boolean> {
   const chain = await startLocalChain();
   try {
@@ -69,12 +72,18 @@ class Player {
   async play(sessionId: bigint, cells: readonly number[]): Promise<void> {
     const left = [...cells];
     const stopped = new AbortController();
+    const signal = AbortSignal.any([stopped.signal, ended.signal]);
     const moving: Promise<void>[] = [];
     const errors: unknown[] = [];
     const onChange = (session: SessionView): void => {
-      moving.push(this.move(session, left, stopped).catch((error: unknown) => void errors.push(error)));
+      moving.push(
+        this.move(session, left, stopped).catch((error: unknown) => {
+          errors.push(error);
+          ended.abort();
+        }),
+      );
     };
-    await this.sessions.follow(sessionId, { everyMs: EVERY_MS, signal: stopped.signal, onChange });
+    await this.sessions.follow(sessionId, { everyMs: EVERY_MS, signal, onChange });
     await Promise.all(moving);
     if (errors.length > 0) throw errors[0];
   }

@@ -29,6 +29,9 @@ export type SessionPhase = "none" | "open" | "playing" | "settled" | "voided";
 
 const PHASES: readonly SessionPhase[] = ["none", "open", "playing", "settled", "voided"];
 
+/** Reads of a session that keeps changing, after which a view fails. */
+const READ_ATTEMPTS = 10;
+
 /** A session's state in the `GameEngine`. */
 export interface SessionView {
   readonly sessionId: bigint;
@@ -117,12 +120,9 @@ export class SessionClient {
     await this.engine.write(player, "withdraw", [token, to]);
   }
 
+  /** Reads a session; its parts are never from before and after a move. */
   async view(sessionId: bigint): Promise<SessionView> {
-    const [[session], [accounts], [state]] = (await Promise.all([
-      this.engine.read("sessionOf", [sessionId]),
-      this.engine.read("accountsOf", [sessionId]),
-      this.engine.read("stateOf", [sessionId]),
-    ])) as unknown as [[RawSession], [readonly string[]], [string]];
+    const { session, accounts, state } = await this.readParts(sessionId);
     const phase = PHASES[Number(session.phase)];
     if (phase === undefined) throw new SdkError("CHAIN_FAILED", { context: { phase: session.phase } });
     const { gameId, rules, callGas, token, stake, deadline, end } = session;
@@ -141,6 +141,19 @@ export class SessionClient {
       end,
       state,
     };
+  }
+
+  /** Reads again if the session changed meanwhile. Naming a block would fail at endpoints with several nodes. */
+  private async readParts(sessionId: bigint): Promise<SessionParts> {
+    const read = async (method: string): Promise<unknown> => (await this.engine.read(method, [sessionId]))[0];
+    let session = await read("sessionOf");
+    for (let attempt = 0; attempt < READ_ATTEMPTS; attempt++) {
+      const [accounts, state] = await Promise.all([read("accountsOf"), read("stateOf")]);
+      const before = session;
+      session = await read("sessionOf");
+      if (String(session) === String(before)) return { session, accounts, state } as SessionParts;
+    }
+    throw new SdkError("CHAIN_FAILED", { context: { method: "sessionOf", sessionId } });
   }
 
   /** Payouts by seat; undefined before the end, or if the session was voided. */
@@ -178,6 +191,12 @@ export class SessionClient {
       await pause(everyMs, signal);
     }
   }
+}
+
+interface SessionParts {
+  readonly session: RawSession;
+  readonly accounts: readonly string[];
+  readonly state: string;
 }
 
 interface RawSession {

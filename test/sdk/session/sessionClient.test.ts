@@ -1,7 +1,8 @@
 import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
-import { ZeroAddress, type AddressLike, type BrowserProvider, type JsonRpcSigner } from "ethers";
+import { BrowserProvider, ZeroAddress, type AddressLike, type JsonRpcSigner } from "ethers";
 import { ethers } from "hardhat";
+import { GAME_ENGINE } from "../../../protocol/abi/gameEngine";
 import { RuleBook } from "../../../sdk/rules/ruleBook";
 import { SessionClient, type SessionTerms, type SessionView } from "../../../sdk/session/sessionClient";
 import { deployGames } from "../../support/gamesFixture";
@@ -61,6 +62,29 @@ async function running({ sessions, gameId, players }: Scene): Promise<bigint> {
 }
 
 describe("SessionClient", () => {
+  it("shows a session as it was at one time, though a move arrives between its reads", async () => {
+    const it = await scene();
+    const sessionId = await running(it);
+    let hasMoved = false;
+    const slow = new BrowserProvider(
+      {
+        request: async ({ method, params }) => {
+          const [call] = (params ?? []) as { readonly data?: string }[];
+          if (!hasMoved && call?.data?.startsWith(GAME_ENGINE.getFunction("stateOf")!.selector) === true) {
+            hasMoved = true;
+            await time.increase(10);
+            await it.sessions.play(it.players[0], sessionId, "0x04");
+          }
+          return ethers.provider.send(method, params as unknown[]);
+        },
+      },
+      undefined,
+      { cacheTimeout: -1 },
+    );
+    const seen = await new SessionClient(it.engine, slow, new RuleBook(slow)).view(sessionId);
+    expect(seen).to.deep.equal(await it.sessions.view(sessionId));
+  });
+
   it("plays a session to its end and withdraws what was won", async () => {
     const it = await scene();
     const { sessions, players, provider } = it;
