@@ -282,6 +282,13 @@ describe("the audit of processes", () => {
 
   const processes = (change: Partial<ProcessFacts>): readonly string[] => auditProcesses({ ...QUIET, ...change });
 
+  it("explains a thread that ended only in a process whose thread was crashed", () => {
+    const line = (name: string): string => `${name}: layer 2 thread ended, replacing it ThreadEnded`;
+    const errors = new Map(["sequencer", "operator-1"].map((name) => [line(name), 1]));
+    const suffered = new Map([["sequencer", new Set(["threadCrash"] as const)]]);
+    expect(processes({ errors, suffered })).to.deep.equal([`unexplained, 1 times: ${line("operator-1")}`]);
+  });
+
   it("passes where nobody ended by himself but a sequencer in whose place a lie stood", () => {
     expect(auditProcesses(QUIET)).to.deep.equal([]);
     const deaths = [{ name: "sequencer", code: "FOREIGN_BATCH" }];

@@ -47,7 +47,7 @@ const EXPLAINED: readonly Explanation[] = [
     by: ["lie", "conspiracy"],
   },
   { error: new RegExp(`^${MESSAGES.failed} (LOGS_INCOMPLETE|PROOF_UNAVAILABLE)$`), by: ["refuse"] },
-  { error: new RegExp(`^${MESSAGES.threadEnded}$`), by: ["threadCrash"] },
+  { error: new RegExp(`^${MESSAGES.threadEnded} ThreadEnded$`), by: ["threadCrash"] },
   // A base fee or a pool above what the configuration allows to offer.
   { error: new RegExp(`^${MESSAGES.needsOperator} underpriced$`), by: ["feeSpike", "dearPools"] },
 ];
