@@ -1,11 +1,15 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { JsonRpcProvider, type Subscriber, type Subscription } from "ethers";
+import { JsonRpcProvider, Transaction, type Subscriber, type Subscription } from "ethers";
 import type { LocalNode } from "./nodes";
 
 const CLOSED: readonly unknown[] = ["ECONNRESET", "EPIPE"];
-const READS = /^eth_(?!send)/;
+const SEND = "eth_sendRawTransaction";
+/** Calls that may be repeated. A signed transaction is executed once; one that the node signs would be twice. */
+const REPEATABLE = /^(eth_(?!sendTransaction)|evm_mine$)/;
 /** Time in which the other closed connections are noticed, too. */
 const NOTICE_MS = 50;
+
+type CallParameters = unknown[] | Record<string, unknown>;
 
 /** Provider of a local node. */
 export class LocalProvider extends JsonRpcProvider {
@@ -22,15 +26,23 @@ export class LocalProvider extends JsonRpcProvider {
     });
   }
 
-  override async send(method: string, params: unknown[] | Record<string, unknown>): Promise<unknown> {
-    const result: unknown = await super.send(method, params).catch(async (error: NodeJS.ErrnoException) => {
-      // A node may close idle connections, which this process does not notice while it computes.
-      if (!CLOSED.includes(error.code) || !READS.test(method)) throw error;
-      await delay(NOTICE_MS);
-      return super.send(method, params);
-    });
-    if (this.minesAtOnce && method === "eth_sendRawTransaction") await super.send("evm_mine", []);
+  override async send(method: string, params: CallParameters): Promise<unknown> {
+    const result = await this.sendAgainIfClosed(method, params);
+    if (this.minesAtOnce && method === SEND) await this.sendAgainIfClosed("evm_mine", []);
     return result;
+  }
+
+  /** A connection may be closed while this process computes and does not notice it. */
+  private async sendAgainIfClosed(method: string, params: CallParameters): Promise<unknown> {
+    try {
+      return await super.send(method, params);
+    } catch (error) {
+      if (!CLOSED.includes((error as NodeJS.ErrnoException).code) || !REPEATABLE.test(method)) throw error;
+    }
+    await delay(NOTICE_MS);
+    const hash = method === SEND ? Transaction.from((params as string[])[0]).hash : null;
+    if (hash !== null && (await super.send("eth_getTransactionByHash", [hash])) !== null) return hash;
+    return super.send(method, params);
   }
 
   override _getSubscriber(subscription: Subscription): Subscriber {

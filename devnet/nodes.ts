@@ -111,6 +111,10 @@ async function start(
 
   const url = `http://127.0.0.1:${port}`;
   await untilReady(url, child, () => errors);
+  // Otherwise its callers see only closed connections.
+  child.once("exit", (code) => {
+    if (code !== null && code !== 0) process.stderr.write(`the node at ${url} ended with code ${code}: ${errors}\n`);
+  });
   return {
     url,
     port,

@@ -50,7 +50,38 @@ describe("provider of the local network", () => {
     expect(await provider.getBlockNumber()).to.equal(2);
   });
 
-  it("repeats a read whose connection was closed, and no transaction", async () => {
+  for (const hasArrived of [true, false]) {
+    it(`sends a signed transaction once if its connection closes ${hasArrived ? "after" : "before"} it arrives`, async () => {
+      let isCut = false;
+      const server = createServer(async (request, reply) => {
+        const call = (await json(request)) as {
+          readonly id: number;
+          readonly method: string;
+          readonly params: unknown[];
+        };
+        const cuts = !isCut && call.method === "eth_sendRawTransaction";
+        const result = cuts && !hasArrived ? undefined : await node.rpc(call.method, call.params);
+        isCut ||= cuts;
+        if (cuts) request.socket.destroy();
+        else reply.end(JSON.stringify({ id: call.id, result }));
+      }).listen(0, "127.0.0.1");
+      await once(server, "listening");
+      const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+      const cut = new LocalProvider({ url, chainId: node.chainId });
+      try {
+        await node.rpc("evm_mine");
+        const wallet = new Wallet(KEY, cut);
+        const { hash, nonce } = await wallet.sendTransaction({ to: wallet.address });
+        expect((await cut.getTransactionReceipt(hash))?.status).to.equal(1);
+        expect(await wallet.getNonce()).to.equal(nonce + 1);
+      } finally {
+        cut.destroy();
+        server.close();
+      }
+    });
+  }
+
+  it("repeats a read whose connection was closed, and no transaction that the node signs", async () => {
     const asked: string[] = [];
     const server = createServer(async (request, reply) => {
       const { id, method } = (await json(request)) as { readonly id: number; readonly method: string };
@@ -65,8 +96,8 @@ describe("provider of the local network", () => {
     });
     try {
       expect(await closing.getBlockNumber()).to.equal(7);
-      await closing.send("eth_sendRawTransaction", ["0x"]).catch(() => undefined);
-      expect(asked).to.deep.equal(["eth_blockNumber", "eth_blockNumber", "eth_sendRawTransaction"]);
+      await closing.send("eth_sendTransaction", ["0x"]).catch(() => undefined);
+      expect(asked).to.deep.equal(["eth_blockNumber", "eth_blockNumber", "eth_sendTransaction"]);
     } finally {
       closing.destroy();
       server.close().closeAllConnections();
