@@ -112,8 +112,10 @@ async function start(
   const url = `http://127.0.0.1:${port}`;
   await untilReady(url, child, () => errors);
   // Otherwise its callers see only closed connections.
-  child.once("exit", (code) => {
-    if (code !== null && code !== 0) process.stderr.write(`the node at ${url} ended with code ${code}: ${errors}\n`);
+  child.once("close", (code, signal) => {
+    if (!child.killed && signal !== "SIGINT") {
+      process.stderr.write(`the node at ${url} ended with ${signal ?? `code ${code}`}: ${errors}\n`);
+    }
   });
   return {
     url,
@@ -159,12 +161,15 @@ export async function betweenBlocks<Result>(
   }
 }
 
-/** Starts `hardhat node`, in about two seconds. Its `finalized` equals `latest`. */
+/**
+ * Starts `hardhat node`, in about two seconds. Its `finalized` equals `latest`. Its log stays on, unread: without it the
+ * node aborts at an `evm_mine` of an empty block, if the last one was empty too and a timed block had a transaction.
+ */
 export async function startHardhatNode(options: NodeOptions): Promise<LocalNode> {
   const port = options.port ?? (await freePort());
   const cli = join(dirname(require.resolve("hardhat/package.json")), "internal/cli/cli.js");
   const config = join(REPOSITORY, "devnet/hardhatNode.config.cjs");
-  const node = await start(
+  return start(
     process.execPath,
     [cli, "--config", config, "node", "--hostname", "127.0.0.1", "--port", `${port}`],
     port,
@@ -179,6 +184,4 @@ export async function startHardhatNode(options: NodeOptions): Promise<LocalNode>
       HARDHAT_CONFIG: config,
     },
   );
-  await node.rpc("hardhat_setLoggingEnabled", [false]);
-  return node;
 }

@@ -104,6 +104,21 @@ describe("provider of the local network", () => {
     }
   });
 
+  it("has a node that survives empty blocks on request, before and after a timed one with a transaction", async () => {
+    const timed = await startHardhatNode({ chainId: 31_337, blockTime: 0.5 });
+    try {
+      const [from] = await timed.rpc<string[]>("eth_accounts");
+      for (let round = 0; round < 3; round++) {
+        await timed.rpc("evm_mine");
+        const hash = await timed.rpc("eth_sendTransaction", [{ from, to: from }]);
+        while ((await timed.rpc("eth_getTransactionReceipt", [hash])) === null) await delay(10);
+      }
+      expect(await timed.rpc("eth_getTransactionCount", [from, "latest"])).to.equal("0x3");
+    } finally {
+      await timed.stop();
+    }
+  });
+
   it("goes on waiting for a transaction after the node has not answered", async () => {
     const interrupted = new InterruptedProvider(node);
     const wallet = new Wallet(KEY, interrupted);
