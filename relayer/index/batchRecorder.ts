@@ -103,7 +103,7 @@ async function execute(
   signal: AbortSignal,
 ): Promise<Changes> {
   const { batch, hash } = posted;
-  const { crypto, rules, view } = readers;
+  const { crypto, view } = readers;
   const { digests } = await readers.domain(signal);
   const context = {
     time: batch.time,
@@ -136,7 +136,8 @@ async function execute(
   const turns = new Turns();
   for (const segment of posted.segments) {
     const steps = replay.execute(segment, entries, context, observe);
-    for (let step = steps.next(); step.done !== true;) step = steps.next(await rules.answer(step.value));
+    for (let step = steps.next(); step.done !== true;)
+      step = steps.next(await readers.rules.ofFollower.answer(step.value));
     await turns.next();
     signal.throwIfAborted();
   }

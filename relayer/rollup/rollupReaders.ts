@@ -6,7 +6,8 @@ import type { BodyReader, ChainReader, StateReader } from "../base/ports";
 import type { RollupStore } from "./rollupStore";
 import { QueueReader, type EntryPeer } from "./queueReader";
 import { RollupView, type RollupConstants } from "./rollupView";
-import { BookAnswers, type RulesAnswers } from "../../sdk/rules/rulesAnswers";
+import { BookAnswers } from "../../sdk/rules/rulesAnswers";
+import { sharedAnswers, type SharedAnswers } from "./sharedAnswers";
 import { StoredRules } from "./storedRules";
 
 /** A rollup's constants, and the digests of transactions that follow from them. */
@@ -20,7 +21,7 @@ export class RollupReaders {
   readonly view: RollupView;
   readonly queue: QueueReader;
   readonly codes: StoredRules;
-  readonly rules: RulesAnswers;
+  readonly rules: SharedAnswers;
   private readonly reader: ChainReader & StateReader;
   private known: RollupDomain | undefined;
   private ending = new AbortController().signal;
@@ -40,7 +41,7 @@ export class RollupReaders {
     this.view = new RollupView(rollup.rollup, reader);
     this.queue = new QueueReader(rollup, { reader, view: this.view, store, peers, startBlock });
     this.codes = new StoredRules(rollup, store, { getCode: (address) => this.codeAt(address) });
-    this.rules = new BookAnswers(this.codes);
+    this.rules = sharedAnswers(new BookAnswers(this.codes));
   }
 
   /** Reads the rollup's constants; a second call returns the same object. */

@@ -189,7 +189,8 @@ export class RollupRunner {
 
   private async assemble(signal: AbortSignal): Promise<Running> {
     const { rollup, reader, store, crypto, blobProver, recovery, clock, emit, beforeBatch } = this.deps;
-    const { view, queue, codes, rules } = this.readers;
+    const { view, queue, codes } = this.readers;
+    const rules = this.readers.rules.ofFollower;
     const constants = await this.readers.domain(signal);
     const batches = new BatchReader(rollup.rollup, { reader, crypto, prover: blobProver });
     const begun = await this.begin(view, constants, batches, signal);

@@ -60,7 +60,8 @@ const AGE_BEHIND_MS = 15_000;
 /** Assembles a sequencer. Reads the contract's constants first, and retries until `signal` aborts. */
 export async function assembleSequencer(deps: SequencerRunDeps, signal: AbortSignal): Promise<RunningSequencer> {
   const { chainId, rollup, config, reader, sender, blobProver, store, clock, emit, runner } = deps;
-  const { crypto, view, queue, rules } = runner.readers;
+  const { crypto, view, queue } = runner.readers;
+  const rules = runner.readers.rules.ofSequencer;
   const domain = await domainOf(deps, signal);
   const { digests } = domain;
   const sidecars = new Sidecars(blobProver, clock, emit);
