@@ -34,6 +34,7 @@ async function main(): Promise<void> {
     const subject = SUBJECTS[name];
     if (subject === undefined)
       throw new RangeError(`SUBJECTS names ${name}: there are ${Object.keys(SUBJECTS).join(", ")}`);
+    console.log(`measuring ${name} (${chosen.indexOf(name) + 1} of ${chosen.length})`);
     for (const [key, value] of Object.entries(await subject())) {
       results[key] = value;
       console.log(`${key}: ${JSON.stringify(value)}`);

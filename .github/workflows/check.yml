@@ -31,7 +31,7 @@ jobs:
       - run: npm ci
       - run: npm run check
         env:
-          # Random tests run all their operations, not a third of them.
+          # Random tests run all their operations, not a fifth of them.
           DEEP: 1
 
   coverage:

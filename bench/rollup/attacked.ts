@@ -19,6 +19,8 @@ const WARM_UP_MS = 5_000;
 const STAKE = parseEther("100000");
 const FUNDS = parseEther("1");
 
+const progress = (line: string): void => console.log(`  ${line}`);
+
 /**
  * Measures how long a staker's transfer takes while twelve free accounts, each with a deposit and a network address of
  * its own, make moves that burn a million gas. All processes of the network run on the same machine.
@@ -27,13 +29,16 @@ export async function attackedTransfers(): Promise<Record<string, unknown>> {
   const directory = mkdtempSync(join(tmpdir(), "attacked-"));
   const ended = new AbortController();
   const options = { directory, operators: OPERATORS, blockTime: 1, pollMs: 1_000, layer2: true };
-  const network = await startLocalNetwork({ ...options, onProgress: () => undefined });
+  const network = await startLocalNetwork({ ...options, onProgress: progress });
   try {
     const pay = await staker(network);
+    progress(`${TRANSFERS} transfers without an attack`);
     const calm = await latencies(pay);
+    progress("the attackers deposit, and open their sessions");
     const burners = await Burners.start(network, "each", 1, ended.signal);
     const burning = burners.run(ended.signal);
     await delay(WARM_UP_MS);
+    progress(`${TRANSFERS} transfers under attack`);
     const attacked = await latencies(pay);
     ended.abort();
     await burning;

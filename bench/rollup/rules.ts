@@ -1,3 +1,4 @@
+import { createHash } from "node:crypto";
 import { getBytes } from "ethers";
 import { artifacts } from "hardhat";
 import { MAX_CALL_GAS } from "../../protocol/gameAnswer";
@@ -8,7 +9,8 @@ import { EvmRules, createRulesEvm } from "../../sdk/rules/evmRules";
 import { assemble } from "../../test/support/rulesEvm/assemble";
 
 const MAX_CODE_BYTES = 24_576;
-const CALLS = 15;
+const GAS_PER_HASHED_WORD = 6;
+const CALLS = 40;
 /** Moves of a window; the best window counts. */
 const MOVES = 1_000;
 const WINDOWS = 50;
@@ -68,34 +70,45 @@ function loopOf(words: string, body: string): Uint8Array {
   return Uint8Array.from([...start, ...Array.from({ length: times }, () => [...repeated]).flat(), ...end]);
 }
 
-/** Returns the time of the fastest call: other load on the machine can only slow it down. */
-function fastestMs(work: () => void): number {
-  const times = Array.from({ length: CALLS }, () => {
-    const began = performance.now();
-    work();
-    return performance.now() - began;
-  });
-  return Math.min(...times);
+function timeMs(work: () => void): number {
+  const began = performance.now();
+  work();
+  return performance.now() - began;
 }
 
-/** Finds the instruction with the lowest rate of gas: it bounds how long a call of a hostile game can take. */
-function worstLoop(evm: RulesEvm): { readonly rulesWorst: string; readonly rulesWorstGasPerSecond: number } {
-  const measured = new Set([...ENDINGS, ...Object.keys(LOOPS).map((name) => name.split(" ")[0])]);
+/**
+ * Returns the time of the fastest call of each work: other load on the machine can only slow it down. The works take
+ * turns, so that a busy second does not hit all calls of one.
+ */
+function fastestMs(works: readonly (() => void)[]): readonly number[] {
+  const rounds = Array.from({ length: CALLS }, () => works.map(timeMs));
+  return works.map((_, i) => Math.min(...rounds.map((times) => times[i] as number)));
+}
+
+/**
+ * Finds the instruction with the lowest rate of gas: it bounds how long a call of a hostile game can take. Beside it,
+ * the rate of KECCAK256 if it were OpenSSL's native SHA3-256, which has the same permutation: the machine's ceiling.
+ */
+function worstLoop(evm: RulesEvm): Record<string, unknown> {
+  const names = Object.keys(LOOPS);
+  const measured = new Set([...ENDINGS, ...names.map((name) => name.split(" ")[0])]);
   const missing = ADMITTED.filter((name) => !measured.has(name));
   if (missing.length > 0) throw new Error(`there is no loop for ${missing.join(", ")}`);
-  const gas = MAX_CALL_GAS;
-  const rates = Object.entries(LOOPS).map(([name, [words, body]]) => {
-    const code = loopOf(words, body);
-    const ms = fastestMs(() => evm.run(code, new Uint8Array(0), gas));
-    return { rulesWorst: name, rulesWorstGasPerSecond: Math.round((gas / ms) * 1_000) };
-  });
-  return rates.reduce((worst, rate) => (rate.rulesWorstGasPerSecond < worst.rulesWorstGasPerSecond ? rate : worst));
+  const hashed = new Uint8Array(32 * Math.floor(MAX_CALL_GAS / GAS_PER_HASHED_WORD));
+  const codes = Object.values(LOOPS).map(([words, body]) => loopOf(words, body));
+  const [nativeHashGasPerSecond, ...rates] = fastestMs([
+    () => createHash("sha3-256").update(hashed).digest(),
+    ...codes.map((code) => () => evm.run(code, new Uint8Array(0), MAX_CALL_GAS)),
+  ]).map((ms) => Math.round((MAX_CALL_GAS / ms) * 1_000));
+  const worst = Math.min(...rates);
+  return { rulesWorst: names[rates.indexOf(worst)], rulesWorstGasPerSecond: worst, nativeHashGasPerSecond };
 }
 
 /** Measures the first call to the longest code, without gas: a poster with many games makes every call a first one. */
 function loadMs(evm: RulesEvm): number {
   const code = loopOf("", "JUMPDEST");
-  return Number(fastestMs(() => evm.run(code.slice(), new Uint8Array(0), 0)).toPrecision(2));
+  const [ms] = fastestMs([() => evm.run(code.slice(), new Uint8Array(0), 0)]) as [number];
+  return Number(ms.toPrecision(2));
 }
 
 /** Measures a legal move of TicTacToe, with its encoding. */

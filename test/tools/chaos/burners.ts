@@ -86,14 +86,17 @@ export class Burners {
     const gameId = await registry.gameCount();
     await client.listGame(stranger, gameId, ASSET.BNB);
     type Opened = Pick<Burner, "api" | "signer" | "account"> & { readonly balance: number };
-    const deposited = async (own: SequencerApi): Promise<Opened> => {
+    /** Deposits for a new owner. @returns Waits until layer 2 has the deposit. */
+    const deposit = async (own: SequencerApi): Promise<() => Promise<Opened>> => {
       const wallet = Wallet.createRandom();
       await client.deposit(stranger, ASSET.BNB, FUNDS, wallet.address);
       const signer = await walletSigner(wallet, domain);
-      const account = await until(async () => (await LedgerAccount.of(own, signer))[0]);
-      return { api: own, signer, account, balance: (await until(() => account.balance(ASSET.BNB))).index };
+      return async () => {
+        const account = await until(async () => (await LedgerAccount.of(own, signer))[0]);
+        return { api: own, signer, account, balance: (await until(() => account.balance(ASSET.BNB))).index };
+      };
     };
-    const purse = await deposited(api);
+    const purse = await (await deposit(api))();
     const paid = async (own: SequencerApi): Promise<Opened> => {
       const wallet = Wallet.createRandom();
       const { leaves } = await purse.account.transferToNew(purse.balance, wallet.address, 1n, ASSET.BNB);
@@ -101,13 +104,17 @@ export class Burners {
       const signer = await walletSigner(wallet, domain);
       return { api: own, signer, account: new LedgerAccount(own, index, signer), balance };
     };
-    const open = deposits === "each" ? deposited : paid;
+    const openings: (() => Promise<Opened>)[] = [];
+    for (let number = 1; number <= 2 * TABLES; number++) {
+      openings.push(deposits === "each" ? await deposit(apiFrom(number)) : () => paid(apiFrom(number)));
+    }
+    const open = (): Promise<Opened> => (openings.shift() as () => Promise<Opened>)();
     const game = await until(async () => (await api.games()).find((each) => each.gameId === gameId));
 
     const burners: Burner[] = [];
     for (let table = 0; table < TABLES; table++) {
-      const first = await open(apiFrom(2 * table + 1));
-      const second = await open(apiFrom(2 * table + 2));
+      const first = await open();
+      const second = await open();
       const { session } = await first.account.openSession(first.balance, { game, ...TERMS });
       await second.account.joinSession(session, second.balance);
       for (const [player, { api: own, signer, account }] of [first, second].entries()) {
