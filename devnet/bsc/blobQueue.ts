@@ -1,5 +1,6 @@
 import { concat, toQuantity, type Transaction } from "ethers";
-import { EMPTY_BLOB, versionedHash } from "../../relayer/chain/sidecar";
+import { EMPTY_BLOB } from "../../relayer/chain/sidecar";
+import { versionedHash } from "../../protocol/ledger/versionedHash";
 import type { NodeClient } from "./nodeClient";
 
 interface Waiting {

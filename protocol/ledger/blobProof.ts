@@ -8,14 +8,9 @@ export const SECRET_IN_G2 =
   "0xb5bfd7dd8cdeb128843bc287230af38926187075cbfbefa81009a2ce615ac53d2914e5870cb452d2afaaab24f3499f72" +
   "185cbfee53492714734429b7b38608e23926c911cceceac9a36851477ba4c60b087041de621000edc98edada20c1def2";
 const CHALLENGE_DOMAIN = "FSBLOBVERIFY_V1_";
-const VERSION = 1;
 
 const { G1, G2 } = bls12_381;
 const { Fr, Fp12 } = bls12_381.fields;
-
-/** The versioned hash of a commitment (EIP-4844). */
-export const versionedHashOf = (commitment: Uint8Array): Uint8Array =>
-  Uint8Array.of(VERSION, ...hexToBytes(sha256(commitment)).subarray(1));
 
 /** The point at which a blob's proof opens it. It depends on the blob, so that a forger cannot fit a blob to it. */
 export function challengeOf(blob: Uint8Array, commitment: Uint8Array): bigint {

@@ -3,7 +3,8 @@ import { keccak256, type SigningKey } from "ethers";
 import { hexToBytes } from "../../protocol/hex";
 import type { SidecarBlob } from "../base/ports";
 import type { Fees } from "./gasPrice";
-import { EMPTY_BLOB, versionedHash, withSidecar } from "./sidecar";
+import { EMPTY_BLOB, withSidecar } from "./sidecar";
+import { versionedHash } from "../../protocol/ledger/versionedHash";
 import type { TransactionAttempt, TransactionRow } from "./transactionStore";
 
 /** Gas of a transaction that only uses up its nonce. */

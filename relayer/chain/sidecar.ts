@@ -1,9 +1,7 @@
 import { RLP } from "@ethereumjs/rlp";
-import { sha256 } from "ethers";
 import type { SidecarBlob } from "../base/ports";
 
-/** Version byte of versioned hashes and type byte of blob transactions (EIP-4844). */
-const HASH_VERSION = "01";
+/** Type byte of blob transactions (EIP-4844). */
 const TYPE = "03";
 /** Blob gas per blob. */
 export const GAS_PER_BLOB = 131_072n;
@@ -14,11 +12,6 @@ const INFINITY = Uint8Array.from({ length: 48 }, (_, at) => (at === 0 ? 0xc0 : 0
 
 /** An all-zero blob, the minimum for a blob transaction. */
 export const EMPTY_BLOB: SidecarBlob = { blob: new Uint8Array(BLOB_BYTES), commitment: INFINITY, proof: INFINITY };
-
-/** Versioned hash of a blob's commitment, which the transaction contains. */
-export function versionedHash(commitment: Uint8Array): string {
-  return `0x${HASH_VERSION}${sha256(commitment).slice(4)}`;
-}
 
 /**
  * Network form of a signed blob transaction: transaction, blobs, commitments and proofs (EIP-4844, sidecar version 0).

@@ -2,7 +2,7 @@ import { hexlify } from "ethers";
 import { batchHash, claimedState } from "../../protocol/ledger/batch";
 import { decodeBlobs } from "../../protocol/ledger/blobs";
 import type { LedgerCrypto } from "../../protocol/ledger/crypto";
-import { versionedHash } from "../chain/sidecar";
+import { versionedHash } from "../../protocol/ledger/versionedHash";
 import { LruCache } from "../base/lruCache";
 import type { BlobReader, BodyReader, ChainReader, ServedBlob } from "../base/ports";
 import type { BlobProver } from "./blobProver";

@@ -4,7 +4,7 @@ import { DATA_MODE, calldataCommitment, claimedState } from "../../protocol/ledg
 import { blobsCommitment } from "../../protocol/ledger/blobs";
 import type { LedgerCrypto } from "../../protocol/ledger/crypto";
 import { contractAnswer } from "../chain/contractAnswer";
-import { versionedHash } from "../chain/sidecar";
+import { versionedHash } from "../../protocol/ledger/versionedHash";
 import { RelayerError, retriableError } from "../base/errors";
 import type { BodyReader, ChainReader, Clock, StateReader, VerifiedBlock } from "../base/ports";
 import type { QueueReader } from "../rollup/queueReader";

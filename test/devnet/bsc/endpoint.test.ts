@@ -1,6 +1,7 @@
 import { expect } from "chai";
 import { Wallet, ZeroHash, hexlify, id, parseEther, parseUnits, toQuantity, type TransactionLike } from "ethers";
-import { EMPTY_BLOB, versionedHash, withSidecar } from "../../../relayer/chain/sidecar";
+import { EMPTY_BLOB, withSidecar } from "../../../relayer/chain/sidecar";
+import { versionedHash } from "../../../protocol/ledger/versionedHash";
 import { BSC_TESTNET_RULES, BscEndpoint } from "../../../devnet/bsc/endpoint";
 import { startAnvil, type LocalNode } from "../../../devnet/nodes";
 import { until } from "../../support/operators";

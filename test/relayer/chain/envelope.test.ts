@@ -2,7 +2,8 @@ import { expect } from "chai";
 import { Wallet, hexlify, id } from "ethers";
 import fc from "fast-check";
 import { signAttempt } from "../../../relayer/chain/envelope";
-import { EMPTY_BLOB, versionedHash } from "../../../relayer/chain/sidecar";
+import { EMPTY_BLOB } from "../../../relayer/chain/sidecar";
+import { versionedHash } from "../../../protocol/ledger/versionedHash";
 
 const wallet = new Wallet(id("sender"));
 const upTo = (bits: bigint) => fc.bigInt({ min: 0n, max: 2n ** bits });

@@ -4,7 +4,7 @@ import { setImmediate } from "node:timers/promises";
 import { batchHash } from "../../../protocol/ledger/batch";
 import { encodeBlobs } from "../../../protocol/ledger/blobs";
 import type { BlockBody, ChainLog, LogPage, ServedBlob, SidecarBlob } from "../../../relayer/base/ports";
-import { versionedHash } from "../../../relayer/chain/sidecar";
+import { versionedHash } from "../../../protocol/ledger/versionedHash";
 import { BatchReader } from "../../../relayer/rollup/batchReader";
 import type { BatchPlace } from "../../../relayer/rollup/postingReader";
 import type { KnownBatch } from "../../../relayer/rollup/knownBatch";

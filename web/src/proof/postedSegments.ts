@@ -8,7 +8,8 @@ import {
   type Batch,
   type PostedSegment,
 } from "../../../protocol/ledger/batch";
-import { isBlobOf, versionedHashOf } from "../../../protocol/ledger/blobProof";
+import { isBlobOf } from "../../../protocol/ledger/blobProof";
+import { versionedHash } from "../../../protocol/ledger/versionedHash";
 import { BLOB_BYTES, blobsCommitment, decodeBlobs } from "../../../protocol/ledger/blobs";
 import type { LedgerCrypto } from "../../../protocol/ledger/crypto";
 import { check, type Prover } from "./proof";
@@ -23,7 +24,7 @@ export function postedSegments(
   hints: Pick<Replay, "segments" | "blobs">,
 ): readonly PostedSegment[] {
   if (batch.mode === DATA_MODE.Calldata) return inCalldata(crypto, batch, hints.segments);
-  const hashes = hints.blobs.map(({ commitment }) => versionedHashOf(hexToBytes(commitment)));
+  const hashes = hints.blobs.map(({ commitment }) => hexToBytes(versionedHash(hexToBytes(commitment))));
   check(same(blobsCommitment(crypto, hashes), batch.data), "batch", NOT_POSTED);
   const blobs = hints.blobs.map(({ blob, commitment, proof }, at) => {
     report({ kind: "progress", text: `Checking blob ${at + 1} of ${hashes.length}` });
