@@ -52,16 +52,11 @@ if (!coverage) {
   );
 }
 
-/** Tests that last longest, the first one mostly while a chain makes blocks. At the end, all workers would wait for one. */
-const FIRST = ["docs/deployer", "validators/ValidatorRegistryModel"].map((name) => `${__dirname}/test/${name}.test.ts`);
-
-// Hardhat would load every file below test/ as a test. The tests of the pages run after all others, in a browser:
-// npm run test:browser.
+// Hardhat would load every file below test/ as a test. The tests of the pages need a browser: npm run test:browser.
 subtask(TASK_TEST_GET_TEST_FILES, async (args: { testFiles: readonly string[] }, _hre, runSuper): Promise<string[]> => {
   const files = (await runSuper(args)) as string[];
   if (args.testFiles.length > 0) return files;
-  const others = files.filter((file) => file.endsWith(".test.ts") && !file.startsWith(`${__dirname}/test/browser/`));
-  return [...FIRST, ...others.filter((file) => !FIRST.includes(file))];
+  return files.filter((file) => file.endsWith(".test.ts") && !file.startsWith(`${__dirname}/test/browser/`));
 });
 
 /** A variable that is set to nothing, as in a copy of .env.example, counts as absent. */
@@ -100,7 +95,7 @@ const solc = (settings: CodeSettings): SolcUserConfig => ({
 
 /** Loaded by each process of a parallel test run. Hardhat comes first: its ts-node would replace an earlier tsx. */
 const workerModules = process.argv.includes("--parallel")
-  ? ["hardhat/register", ...["beforeTests", "freshClock"].map((name) => `${__dirname}/test/support/${name}.ts`)]
+  ? ["hardhat/register", ...["beforeTests", "workerChain"].map((name) => `${__dirname}/test/support/${name}.ts`)]
   : [];
 
 // Workers get the options of this process. Tests make much short-lived garbage.

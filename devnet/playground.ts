@@ -30,6 +30,8 @@ export interface PlaygroundOptions {
   readonly onProgress: (line: string) => void;
   /** Time until a batch is final, and its payouts with it. Default one minute. */
   readonly challengeSeconds?: number;
+  /** Time between two looks of a relayer at a chain. Default one block. */
+  readonly pollMs?: number;
   /** Port of the pages; 0 for any free one. Default 7480, or a free one if that is taken. */
   readonly port?: number;
 }
@@ -45,7 +47,7 @@ export interface Playground {
 
 /** Serves the pages, then starts the network behind them; the pages show the progress. */
 export async function startPlayground(options: PlaygroundOptions): Promise<Playground> {
-  const { directory, webDirectory, artifacts, onProgress, challengeSeconds } = options;
+  const { directory, webDirectory, artifacts, onProgress, challengeSeconds, pollMs } = options;
   const [home, away, sequencer, sponsor] = await Promise.all([freePort(), freePort(), freePort(), freePort()]);
   const ports = { home, away, sequencer, sponsor, index: await freePort() };
   const pages = await startPages(webDirectory, ports, options.port);
@@ -62,6 +64,7 @@ export async function startPlayground(options: PlaygroundOptions): Promise<Playg
       layer2: true,
       isFunded: true,
       ...(challengeSeconds !== undefined && { challengeSeconds }),
+      ...(pollMs !== undefined && { pollMs }),
     });
     stops.push(() => deployed.stop());
     const purse = Wallet.createRandom();

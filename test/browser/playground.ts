@@ -6,6 +6,8 @@ import { temporaryFolder } from "../support/temporaryFolder";
 
 /** Enough for the batches of a few players; a payout takes this long. */
 const CHALLENGE_SECONDS = 20;
+/** Every second block: five relayers that look at each one keep a core busy. */
+const POLL_MS = 900;
 
 // Each process of the network, and the browser, ends with this one.
 process.setMaxListeners(20);
@@ -25,6 +27,7 @@ function start(): Promise<Playground> {
     artifacts: () => presentArtifacts(buildArtifacts(), compileContracts),
     onProgress: (line) => console.log(`    ${line}`),
     challengeSeconds: CHALLENGE_SECONDS,
+    pollMs: POLL_MS,
     port: 0,
   });
 }

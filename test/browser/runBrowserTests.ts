@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { findChromium } from "./chromium";
 
 /**
- * Entry point of `npm run test:browser`: tests the pages in a real browser. Runs alone, because it measures response
- * times.
+ * Entry point of `npm run test:browser`: tests the pages in a real browser. The response times that it prints are those
+ * of this machine only if nothing else runs.
  */
 const found = findChromium();
 if (found === undefined) {

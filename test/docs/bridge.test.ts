@@ -14,6 +14,7 @@ describe("the commands of docs/bridge.md for one's own machine", () => {
       directory: temporaryFolder("bridge-"),
       operators: 4,
       blockTime: 0.45,
+      pollMs: 1_500,
       onProgress: () => undefined,
     });
   });

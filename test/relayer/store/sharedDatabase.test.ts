@@ -57,6 +57,7 @@ describe("two relayers of one operator and a process that only answers, over one
       directory,
       operators: 4,
       blockTime: 0.2,
+      pollMs: 600,
       // Signatures are compared with the state of their block, however old.
       keptStates: 1_000_000,
       postgres: database,

@@ -1,7 +1,11 @@
 import { clearSnapshots, reset, time } from "@nomicfoundation/hardhat-network-helpers";
+import hre from "hardhat";
 import type { RootHookObject } from "mocha";
 
 // Loaded by each process of a parallel Hardhat run. Its files share one chain, in an order that changes from run to run.
+
+// `hre.ethers` is a proxy that formats a stack trace at each access.
+Object.assign(hre, { ethers: { ...hre.ethers } });
 
 /** Tests of locks let years pass. They add up, and deployments refuse a start after the year 2106. */
 const MOST_AHEAD_SECONDS = 20 * 365 * 86_400;
