@@ -1,5 +1,5 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { toBeHex } from "ethers";
+import { dataSlice, toBeHex, zeroPadValue } from "ethers";
 import { ASSET } from "../sdk/rollup/rollupClient";
 import { AMPLE_GAS } from "./economy";
 import { ACCOUNTS, type LocalChains, type LocalNetwork } from "./network";
@@ -8,6 +8,10 @@ const POLL_MS = 250;
 const TIMEOUT_MS = 120_000;
 /** Storage slot of `Liveness.openPeriod`. */
 const OPEN_PERIOD_SLOT = "0x0";
+/** Storage slot whose first four bytes are `Liveness._unpaidSamples`. */
+const UNPAID_SAMPLES_SLOT = "0x1";
+/** Periods that the relayers close after a move of the clock. */
+const CLOSED_PERIODS = 2n;
 
 /**
  * Moves both chains' clocks ahead by more than a week, and makes up for what relayers and sequencer would have done
@@ -37,7 +41,7 @@ export async function passTime(
     challenger?.signal("SIGCONT");
   }
   await restoreSigners(network, move);
-  await skipPeriods(network);
+  await skipPeriods(network, move);
 }
 
 /** Both signer sets have expired. The relayers publish a new one at home; away only the multisig can restore it. */
@@ -63,12 +67,17 @@ async function restoreSigners({ home, away }: LocalChains, move: (seconds: numbe
 
 /**
  * Rewards are settled once all periods are closed, one per transaction, and two years have a million local periods.
- * So this writes the counter; the relayers close the last ones, which pays for the whole time.
+ * So this writes the counter; the relayers close the last ones, which pays for the whole time. No sample counts for it:
+ * a validator that had no time to add its signature before a move would be absent for the whole time.
  */
-async function skipPeriods({ home }: LocalChains): Promise<void> {
+async function skipPeriods({ home }: LocalChains, move: (seconds: number) => Promise<void>): Promise<void> {
   const [liveness, delegation] = [present(home.deployment.liveness), present(home.deployment.delegation)];
-  const period = (await delegation.currentRewardEpoch()) - 2n;
-  await home.node.rpc("hardhat_setStorageAt", [await liveness.getAddress(), OPEN_PERIOD_SLOT, toBeHex(period, 32)]);
+  const address = await liveness.getAddress();
+  await move(Number((CLOSED_PERIODS + 1n) * (await liveness.PERIOD())));
+  const period = (await delegation.currentRewardEpoch()) - CLOSED_PERIODS;
+  const others = dataSlice(await home.provider.getStorage(address, UNPAID_SAMPLES_SLOT), 4);
+  await home.node.rpc("hardhat_setStorageAt", [address, UNPAID_SAMPLES_SLOT, zeroPadValue(others, 32)]);
+  await home.node.rpc("hardhat_setStorageAt", [address, OPEN_PERIOD_SLOT, toBeHex(period, 32)]);
   // The latest block's state no longer matches its root: bury it before it is the final one for long.
   for (let blocks = 0; blocks < 3; blocks++) await home.node.rpc("evm_mine");
   await until("the validators' rewards", async () => (await delegation.nextRewardEpoch()) > period);

@@ -30,7 +30,7 @@ export interface PlaygroundOptions {
   readonly onProgress: (line: string) => void;
   /** Time until a batch is final, and its payouts with it. Default one minute. */
   readonly challengeSeconds?: number;
-  /** Time between two looks of a relayer at a chain. Default one block. */
+  /** Time between two polls of a chain by a relayer. Default one block. */
   readonly pollMs?: number;
   /** Port of the pages; 0 for any free one. Default 7480, or a free one if that is taken. */
   readonly port?: number;

@@ -6,7 +6,7 @@ import { temporaryFolder } from "../support/temporaryFolder";
 
 /** Enough for the batches of a few players; a payout takes this long. */
 const CHALLENGE_SECONDS = 20;
-/** Every second block: five relayers that look at each one keep a core busy. */
+/** Every second block: five relayers that poll for each one keep a core busy. */
 const POLL_MS = 900;
 
 // Each process of the network, and the browser, ends with this one.

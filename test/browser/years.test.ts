@@ -5,8 +5,10 @@ import { Wallet, ZeroHash, formatEther, id, parseEther } from "ethers";
 import type { Browser, Page } from "playwright-core";
 import { AMPLE_GAS } from "../../devnet/economy";
 import { ACCOUNTS } from "../../devnet/network";
+import { until } from "../../devnet/passTime";
 import type { Playground } from "../../devnet/playground";
 import { headerDigest } from "../../protocol/header";
+import { interoperableAddress } from "../../protocol/message";
 import { expectAccessible, picture } from "./audit";
 import {
   SLOW,
@@ -24,6 +26,8 @@ import {
 import { newPerson, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
 import { follow, mark, sitDown } from "./table";
+
+const A_DAY_OF_PERIODS = 1_440n;
 
 /** It moves the shared network's clocks, so it runs last. */
 describe("A newcomer with nothing but a phone's browser", () => {
@@ -77,16 +81,30 @@ describe("A newcomer with nothing but a phone's browser", () => {
   });
 
   it("lets two years pass, claims both rewards, and withdraws the node", async () => {
+    // A validator misses the last sample, and has no time to add its signature. Moving the clock resumes its relayer.
+    const { home, away, relayers } = local.network;
+    const liveness = home.deployment.liveness!;
+    const periodBefore = await liveness.openPeriod();
+    relayers[0]!.signal("SIGSTOP");
+    const paused = await home.provider.getBlockNumber();
+    const alice = home.account(ACCOUNTS.alice);
+    alice.reset();
+    const recipient = interoperableAddress(BigInt(away.node.chainId), await alice.getAddress());
+    await local.tokens.gold.home.connect(alice).qcpExchange(recipient, 1n, AMPLE_GAS);
+    await until("a sample", async () => (await liveness.lastSampledBlock()) > paused);
     // Leaves the sequencer a batch of the old time.
     await page.request.post("/sponsor/coins", { data: { address } });
     await act(button(page, "Let two years pass"));
+    const closed = await liveness.queryFilter(liveness.filters.PeriodClosed(), paused);
+    const paying = closed.find(({ args }) => args.period > periodBefore + A_DAY_OF_PERIODS && args.signed.length > 0);
+    expect(paying?.args.signed).to.have.lengthOf(relayers.length);
     const node = position(page, "Cellular node");
     await button(node, /^Lock again until/).waitFor();
     await act(button(node, /^Claim/));
     await act(button(node, "Withdraw 1 BNB"));
     await act(button(position(page, "with validator"), /^Claim/));
     await act(button(page, /^Undelegate/));
-    expect(Number(formatEther(await local.network.home.provider.getBalance(address)))).to.be.within(109.99, 110);
+    expect(Number(formatEther(await home.provider.getBalance(address)))).to.be.within(109.99, 110);
     await open(page, "Wallet");
     await see(region(page, "Layer 2"), /^1 BNB/);
     await see(region(page, "History"), "+1 BNB");

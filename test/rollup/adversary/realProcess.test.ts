@@ -101,8 +101,11 @@ describe("a challenger process over anvil", function () {
   /** Waits until the process has proven the batch false and taken its reward. */
   async function caught(posted: PostedBatch, rewards: bigint): Promise<void> {
     const { rollup, sequencer } = fixture;
-    await until(() => rollup.isProvenFalse(posted.hash), said, PATIENCE_MS);
-    const [log] = await rollup.queryFilter(rollup.filters.FraudProven(posted.batch.number, posted.hash));
+    // Waits for the log: anvil shows the state of a block that it is mining before it has its logs.
+    const logs = () => rollup.queryFilter(rollup.filters.FraudProven(posted.batch.number, posted.hash));
+    await until(async () => (await logs()).length > 0, said, PATIENCE_MS);
+    const [log] = await logs();
+    expect(await rollup.isProvenFalse(posted.hash)).to.equal(true);
     expect(log?.args.slice(2)).to.deep.equal([await sequencer.getAddress(), prover.address, PARAMS.bond / 2n]);
     expect((await rollup.head()).number).to.equal(posted.batch.number - 1n);
     const isPaid = async (): Promise<boolean> => (await provider.getBalance(PAYOUT)) === (rewards * PARAMS.bond) / 2n;
