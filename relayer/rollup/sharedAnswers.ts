@@ -5,7 +5,7 @@ import { LruCache } from "../base/lruCache";
 
 /** Least `callGas` of a game whose answers are kept: a lighter call takes hardly longer than looking it up. */
 const HEAVY_GAS = 100_000;
-/** Answers in memory: about 20 MB at most. */
+/** Most answers in memory, whatever players submit. */
 const KEPT = 2_048;
 
 /** Rules as a process's sequencer and its follower call them. */

@@ -7,6 +7,7 @@ import { expect } from "chai";
 import { Wallet, type TransactionReceipt } from "ethers";
 import { LocalProvider } from "../../devnet/localProvider";
 import { startHardhatNode, type LocalNode } from "../../devnet/nodes";
+import { until } from "../support/operators";
 
 /** Longer than the test, so that the timer mines no block. */
 const BLOCK_SECONDS = 3_600;
@@ -111,7 +112,10 @@ describe("provider of the local network", () => {
       for (let round = 0; round < 3; round++) {
         await timed.rpc("evm_mine");
         const hash = await timed.rpc("eth_sendTransaction", [{ from, to: from }]);
-        while ((await timed.rpc("eth_getTransactionReceipt", [hash])) === null) await delay(10);
+        await until(
+          async () => (await timed.rpc("eth_getTransactionReceipt", [hash])) !== null,
+          () => "no timed block took the transaction",
+        );
       }
       expect(await timed.rpc("eth_getTransactionCount", [from, "latest"])).to.equal("0x3");
     } finally {

@@ -3,6 +3,7 @@ import { expect } from "chai";
 import { getBytes, hexlify, toBeHex } from "ethers";
 import { SECRET_IN_G2, challengeOf, isBlobOf } from "../../../protocol/ledger/blobProof";
 import { BLOB_BYTES, ELEMENTS_PER_BLOB, pointOf } from "../../../protocol/ledger/blobs";
+import { versionedHash } from "../../../protocol/ledger/versionedHash";
 import { createCompiledKzg, createJavaScriptKzg, type BlobKzg } from "../../../relayer/rollup/kzg";
 import { Random } from "../../support/random";
 
@@ -96,6 +97,10 @@ describe("The check of a blob that browsers make", () => {
 
   it("has the point of the trusted setup, and the versioned hash", () => {
     expect(SECRET_IN_G2).to.equal(trustedSetup.g2_monomial[1]);
+    // The commitment of an all-zero blob is the point at infinity.
+    expect(versionedHash(getBytes(`0xc0${"00".repeat(47)}`))).to.equal(
+      "0x010657f37554c781402a22917dee2f75def7ab966d7b770905398eba3c444014",
+    );
   });
 
   it("accepts EIP-4844's test vector, and blobs whose proof is the point at infinity", () => {
