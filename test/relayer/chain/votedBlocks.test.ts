@@ -242,6 +242,48 @@ describe("Final blocks by the votes of BSC's validators", () => {
     expect(await refusal(chain.callAt(CONTRACT, word(9), block, signal))).to.equal("PROOF_INVALID");
   });
 
+  describe("a call that is repeated in a later block", () => {
+    const OTHER = "0x00000000000000000000000000000000000007e4";
+    /** Returns the word that these instructions leave on the stack. */
+    const returning = (instructions: string): string => `0x${instructions}5f5260205ff3`;
+    const CHANGES: Readonly<Record<string, readonly [code: string, method?: string, params?: readonly string[]]>> = {
+      "a slot": [returning("600754"), "anvil_setStorageAt", [CONTRACT, word(7), word(5)]],
+      "its balance": [returning("47"), "anvil_setBalance", [CONTRACT, "0x5"]],
+      "its code": [returning("6001"), "anvil_setCode", [CONTRACT, returning("6005")]],
+      "another account's balance": [returning("6107e431"), "anvil_setBalance", [OTHER, "0x5"]],
+      "another account's code": [returning("6107e43b"), "anvil_setCode", [OTHER, "0x5f5f"]],
+      "the block's number": [returning("43")],
+      "the block's time": [returning("42"), "evm_increaseTime", ["0x10"]],
+    };
+
+    for (const [changed, [code, method, params]] of Object.entries(CHANGES)) {
+      it(`sees that ${changed} has changed`, async () => {
+        await node.rpc("anvil_setCode", [CONTRACT, code]);
+        await mine(10);
+        const chain = await reader();
+        const first = await chain.finalized(signal);
+        const before = await chain.callAt(CONTRACT, "0x", first, signal);
+        if (method !== undefined) await node.rpc(method, params);
+        await mine(10);
+        const later = await reaches(first.number + 10n, chain);
+        const after = await node.rpc<string>("eth_call", [{ to: CONTRACT, data: "0x" }, toQuantity(later.number)]);
+        expect(after).not.to.equal(before);
+        expect(await chain.callAt(CONTRACT, "0x", later, signal)).to.equal(after);
+        expect(await chain.callAt(CONTRACT, "0x", first, signal)).to.equal(before);
+      });
+    }
+
+    it("has no answer without a true proof", async () => {
+      await node.rpc("anvil_setCode", [CONTRACT, returning("600754")]);
+      await mine(10);
+      const chain = await reader();
+      const block = await chain.finalized(signal);
+      await chain.callAt(CONTRACT, "0x", block, signal);
+      setAll({ kind: "wrongProof" });
+      expect(await refusal(chain.callAt(CONTRACT, "0x", block, signal))).to.equal("PROOF_INVALID");
+    });
+  });
+
   it("answers from the newest state where nodes have forgotten the old one, whatever a lying endpoint proves of that", async () => {
     await mine(10);
     const chain = await reader();
