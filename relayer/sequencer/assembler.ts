@@ -1,17 +1,7 @@
-import type { Clock } from "../base/ports";
-import { decodeEntry } from "../../protocol/ledger/entries";
 import type { SignedTransaction } from "../../protocol/ledger/transactions";
 import type { BatchHeader, Engine, Execution, SealedBatch } from "./engine";
 import type { LogRecord } from "./logRecord";
 import { entryFits, fitOf, type BatchLimits } from "./batchLimits";
-import type { QueueSource, QueueView } from "./sequencerPorts";
-import type { Halt } from "../../protocol/ledger/gameClock";
-
-/** Safety margin for this machine's clock, which may be ahead of layer 1's. */
-const CLOCK_MARGIN_SECONDS = 60n;
-
-/** Layer 1's time in Unix seconds, as far as this machine's clock can tell: batches are dated by it. */
-export const certainSeconds = (nowMs: number): bigint => BigInt(Math.floor(nowMs / 1_000)) - CLOCK_MARGIN_SECONDS;
 
 /** A signed transaction with its bytes in a segment, and its hash: that of the bytes without the prefix for `at`. */
 export interface Prepared {
@@ -84,38 +74,4 @@ export class Assembler {
       await engine.consume(1);
     }
   }
-}
-
-/** Opens the next batch with the pending queue entries. */
-export async function openBatch(
-  assembler: Assembler,
-  parentTime: bigint,
-  { queue, clock, most }: { readonly queue: QueueSource; readonly clock: Clock; readonly most: number },
-  signal: AbortSignal,
-): Promise<void> {
-  const { engine } = assembler;
-  const view = await queue.queue(engine.ledger.queue, most + 1, signal);
-  const halt = (at: bigint): Promise<Halt> => queue.movesHaltAt(at, signal);
-  await assembler.begin(await headerFor({ number: engine.sealed, time: parentTime }, view, most, halt, clock.now()));
-}
-
-/**
- * Header of the next batch. Its time is layer 1's, or this machine's if layer 1's is far behind, and never decreases.
- * @param queue Entries from the parent's position on; one more than `most` if there are that many.
- */
-export function headerFor(
-  parent: { readonly number: bigint; readonly time: bigint },
-  queue: QueueView,
-  most: number,
-  movesHaltAt: (time: bigint) => Promise<Halt>,
-  nowMs: number,
-): Promise<BatchHeader> {
-  const local = certainSeconds(nowMs);
-  const time = [parent.time, queue.knownUntil, local].reduce((a, b) => (a > b ? a : b));
-  const entries = queue.entries.slice(0, most);
-  const left = queue.entries[most];
-  const bounds = [time, queue.knownUntil - 1n];
-  if (left !== undefined) bounds.push((decodeEntry(left)?.queuedAt ?? 0n) - 1n);
-  const queueTime = bounds.reduce((a, b) => (a < b ? a : b));
-  return movesHaltAt(time).then((movesHalt) => ({ number: parent.number + 1n, time, queueTime, movesHalt, entries }));
 }

@@ -122,6 +122,11 @@ export class Engine {
     return this.number;
   }
 
+  /** Number of queue entries that are consumed once the open batch is sealed. */
+  get consumed(): bigint {
+    return this.batch?.context.queueTo ?? this.ledger.queue;
+  }
+
   /** The open batch, if any. */
   get open():
     | {

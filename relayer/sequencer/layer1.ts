@@ -12,7 +12,7 @@ import { ROLLUP } from "../../protocol/abi/rollup";
 import { logsOfPostings, postingOf, postingsIn } from "../rollup/postings";
 import type { RollupHead } from "../rollup/rollupCalls";
 import type { RollupAt, RollupView } from "../rollup/rollupView";
-import { certainSeconds } from "./assembler";
+import { certainSeconds } from "./nextHeader";
 import type { SealedBatch } from "./engine";
 import { fitsIn } from "./batchLimits";
 import type {

@@ -5,7 +5,8 @@ import type { TransactionDigests } from "../../protocol/ledger/transactions";
 import type { Clock } from "../base/ports";
 import type { KnownSigners } from "../rollup/knownSigners";
 import type { AccountOrigins } from "./accountOrigins";
-import { Assembler, openBatch, type Prepared } from "./assembler";
+import { Assembler, type Prepared } from "./assembler";
+import { NextHeader, parentOf } from "./nextHeader";
 import { Batcher, foreign, notFinal } from "./batcher";
 import type { Change } from "./draft";
 import { Engine, type EngineDeps, type RulesPort, type SealedBatch } from "./engine";
@@ -34,6 +35,7 @@ export interface RecoveredState {
   readonly index: OwnerIndex;
   readonly freeLeaves: FreeLeaves;
   readonly timeouts: Timeouts;
+  readonly nextHeader: NextHeader;
   /** Changes of the pending state that are not published yet. */
   readonly news: Change[];
   /** Clock of the latest sealed batch. */
@@ -169,6 +171,7 @@ export class Recovery {
       engine,
       assembler: new Assembler(engine, options.limits, (record) => appended.append(encodeRecord(record))),
       batcher,
+      nextHeader: new NextHeader(deps.queue, deps.clock),
       ...this.follow(engine),
       time: batches.findLast(({ header }) => header.number === engine.sealed)?.header.time ?? time,
       openedAt: deps.clock.monotonic(),
@@ -209,16 +212,15 @@ export class Recovery {
     signal: AbortSignal,
   ): Promise<{ readonly again: number; readonly dropped: number }> {
     const { engine } = assembler;
-    const opening = () => ({
-      queue: this.deps.queue,
-      clock: this.deps.clock,
-      most: budget.entries(engine, this.options.limits.entries),
-    });
+    const next = new NextHeader(this.deps.queue, this.deps.clock);
     let time = parentTime;
     let dropped = 0;
     for (const prepared of again) {
       for (;;) {
-        if (engine.open === undefined) await openBatch(assembler, time, opening(), signal);
+        if (engine.open === undefined) {
+          const most = budget.entries(engine, this.options.limits.entries);
+          await assembler.begin(await next.read(parentOf(engine, time), most, signal));
+        }
         const nonce = nonceOf(engine, prepared);
         const execution = await assembler.add(placeAgain(engine, prepared));
         if (execution === undefined) {

@@ -2,12 +2,12 @@ import { mkdir } from "node:fs/promises";
 import { setImmediate } from "node:timers/promises";
 import type { Leaf } from "../../protocol/ledger/leaves";
 import { RESULT } from "../../protocol/ledger/result";
-import { linkAbort, orAborted } from "../base/abort";
+import { orAborted } from "../base/abort";
+import { Bell } from "../base/bell";
 import { isRetriable } from "../base/errors";
 import { repeat } from "../base/loop";
 import { RateLimit } from "../base/rateLimit";
 import { AccountOrigins } from "./accountOrigins";
-import { openBatch } from "./assembler";
 import { RebaseNeeded } from "./batcher";
 import { diagnose } from "./diagnosis";
 import { lockDirectory } from "./directoryLock";
@@ -15,6 +15,7 @@ import { Intake, type Candidate, type SubmissionResult } from "./intake";
 import type { Change } from "./draft";
 import type { Engine, SealedBatch } from "./engine";
 import { Mempool, type MempoolLimits } from "./mempool";
+import { parentOf, type Parent } from "./nextHeader";
 import type { OwnerIndex } from "./ownerIndex";
 import { leafOf, nonceOf, receiptOf } from "./pendingState";
 import type { SignatureRecovery } from "../rollup/signatureBatch";
@@ -92,8 +93,11 @@ export class Sequencer {
   private readonly recovery: Recovery;
   private readonly listeners = new Set<(news: SequencerNews) => void>();
   private readonly searches: RateLimit;
+  /** Rings when the execution may have something to do. */
+  private readonly bell = new Bell();
+  /** Rings when the next header has another parent. */
+  private readonly opened = new Bell();
   private recovered: RecoveredState | undefined;
-  private wake: () => void = () => undefined;
   private chunks = 0;
   /** The halt of moves as it was last read. */
   private halt = NO_HALT;
@@ -117,7 +121,7 @@ export class Sequencer {
       pending: () => this.pending(),
       receiptOf: (hash) => this.receipts.get(hash),
       closed: () => this.isFull(),
-      onWaiting: () => this.wake(),
+      onWaiting: () => this.bell.ring(),
     });
   }
 
@@ -189,10 +193,13 @@ export class Sequencer {
     const end = new AbortController();
     const until = AbortSignal.any([signal, end.signal]);
     const posting = this.deps.send ? [this.post(recovered, until)] : [];
-    const parts = [this.execute(recovered, until), this.timeOut(recovered, until), ...posting];
+    const parts = [
+      this.execute(recovered, until),
+      this.readAhead(recovered, until),
+      this.timeOut(recovered, until),
+      ...posting,
+    ];
     for (const part of parts) part.catch(() => undefined).finally(() => end.abort());
-    const wake = (): void => this.wake();
-    until.addEventListener("abort", wake, { once: true });
     try {
       await Promise.all(parts);
     } finally {
@@ -210,12 +217,22 @@ export class Sequencer {
       const more = await batcher.step(until);
       if (batcher.posted !== this.progress.posted) {
         this.progress.posted = batcher.posted;
-        this.wake();
+        this.bell.ring();
         this.publish({ receipts: [], changes: [] });
       }
       if (!more) await this.deps.clock.sleep(this.options.pollMs, until);
     };
     return this.repeat("batcher", step, (error) => !isRetriable(error), signal);
+  }
+
+  /** Keeps the next batch's header current, so that no transaction waits for layer 1's endpoints. */
+  private async readAhead(recovered: RecoveredState, signal: AbortSignal): Promise<void> {
+    const opened = this.opened.listen();
+    while (!signal.aborted) {
+      const header = await this.attempt("queue", () => recovered.nextHeader.read(...this.nextBatch(recovered), signal));
+      if (header !== undefined && header.entries.length > 0) this.bell.ring();
+      await opened.heard(this.options.pollMs, signal);
+    }
   }
 
   private timeOut({ timeouts, engine }: RecoveredState, signal: AbortSignal): Promise<void> {
@@ -249,9 +266,10 @@ export class Sequencer {
 
   private async execute(recovered: RecoveredState, signal: AbortSignal): Promise<void> {
     const { engine, log } = recovered;
+    const bell = this.bell.listen();
     while (!signal.aborted) {
       if (engine.open === undefined && !(await this.attempt("queue", () => this.openIfNeeded(recovered, signal)))) {
-        await this.pause(this.options.pollMs, signal);
+        await bell.heard(this.options.pollMs, signal);
         continue;
       }
       if (this.sealIsDue(recovered)) {
@@ -259,7 +277,7 @@ export class Sequencer {
         continue;
       }
       if (this.mempool.length === 0 || this.chunks >= MOST_CHUNKS) {
-        await this.pause(Math.max(1, this.nextSealMs(recovered)), signal);
+        await bell.heard(Math.max(1, this.nextSealMs(recovered)), signal);
         continue;
       }
       await this.executeChunk(recovered, signal);
@@ -337,7 +355,7 @@ export class Sequencer {
       )
       .finally(() => {
         this.chunks -= 1;
-        this.wake();
+        this.bell.ring();
       });
   }
 
@@ -356,7 +374,6 @@ export class Sequencer {
       if (execution === undefined) {
         await this.seal(recovered);
         await this.begin(recovered, signal);
-        recovered.openedAt = this.deps.clock.monotonic();
         continue;
       }
       candidate.charge(execution.gas);
@@ -390,7 +407,7 @@ export class Sequencer {
   /** Opens a batch if there is something for it; true if one is open. */
   private async openIfNeeded(recovered: RecoveredState, signal: AbortSignal): Promise<boolean> {
     const { engine } = recovered;
-    const { clock, queue } = this.deps;
+    const { clock } = this.deps;
     // Entries wait too: the clock of a batch that is opened now would be too old when layer 1 has time for it.
     if (recovered.batcher.budget.allowance(engine, true) === undefined) {
       this.refuseWaiting();
@@ -399,19 +416,27 @@ export class Sequencer {
     const now = BigInt(Math.floor(clock.now() / 1_000));
     const isSilent = now >= recovered.time + BigInt(this.options.heartbeatSeconds);
     const isWanted = this.mempool.length > 0 || (isSilent && recovered.batcher.unposted === 0);
-    if (!isWanted && (await queue.queue(engine.ledger.queue, 1, signal)).entries.length === 0) return false;
+    const entries = recovered.nextHeader.known(...this.nextBatch(recovered))?.entries ?? [];
+    if (!isWanted && entries.length === 0) return false;
     await this.begin(recovered, signal);
-    recovered.openedAt = clock.monotonic();
     if (!isWanted || this.mempool.length > 0) return true;
     await this.seal(recovered);
     return false;
   }
 
-  private async begin({ assembler, engine, batcher, time }: RecoveredState, signal: AbortSignal): Promise<void> {
-    const { queue, clock } = this.deps;
-    const most = batcher.budget.entries(engine, this.options.limits.entries);
-    await openBatch(assembler, time, { queue, clock, most }, signal);
-    this.halt = assembler.engine.open?.header.movesHalt ?? this.halt;
+  private async begin(recovered: RecoveredState, signal: AbortSignal): Promise<void> {
+    const { assembler, nextHeader } = recovered;
+    const next = this.nextBatch(recovered);
+    const header = nextHeader.known(...next) ?? (await nextHeader.read(...next, signal));
+    await assembler.begin(header);
+    this.halt = header.movesHalt;
+    recovered.openedAt = this.deps.clock.monotonic();
+    this.opened.ring();
+  }
+
+  /** Returns the parent of the next batch, and the most entries that it may consume. */
+  private nextBatch({ engine, batcher, time }: RecoveredState): readonly [parent: Parent, most: number] {
+    return [parentOf(engine, time), batcher.budget.entries(engine, this.options.limits.entries)];
   }
 
   private sealIsDue(recovered: RecoveredState): boolean {
@@ -433,7 +458,10 @@ export class Sequencer {
     if (batch !== undefined && batch.transactions === 0 && batch.header.entries.length === 0) {
       const now = BigInt(Math.floor(this.deps.clock.now() / 1_000));
       // An empty batch is reopened later with a newer clock.
-      if (now < recovered.time + BigInt(this.options.heartbeatSeconds)) return engine.abandon();
+      if (now < recovered.time + BigInt(this.options.heartbeatSeconds)) {
+        engine.abandon();
+        return this.opened.ring();
+      }
     }
     const sealed = assembler.seal();
     const { header, segments, transactions } = sealed;
@@ -484,16 +512,5 @@ export class Sequencer {
 
   private publish(news: SequencerNews): void {
     for (const listener of this.listeners) listener(news);
-  }
-
-  /** Waits until it is woken, or for `milliseconds`. */
-  private async pause(milliseconds: number, signal: AbortSignal): Promise<void> {
-    if (signal.aborted) return;
-    if (this.mempool.length > 0 && this.chunks < MOST_CHUNKS && this.recovered?.engine.open !== undefined) return;
-    const { controller: stop, unlink } = linkAbort(signal);
-    this.wake = () => stop.abort();
-    await this.deps.clock.sleep(milliseconds, stop.signal).catch(() => undefined);
-    this.wake = () => undefined;
-    unlink();
   }
 }

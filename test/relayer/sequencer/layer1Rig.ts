@@ -7,7 +7,7 @@ import type { BlockBody } from "../../../relayer/base/ports";
 import { KzgThreads } from "../../../relayer/rollup/kzgThreads";
 import { QueueReader } from "../../../relayer/rollup/queueReader";
 import { RollupView } from "../../../relayer/rollup/rollupView";
-import { headerFor } from "../../../relayer/sequencer/assembler";
+import { headerFor } from "../../../relayer/sequencer/nextHeader";
 import { Engine, type BatchHeader, type SealedBatch } from "../../../relayer/sequencer/engine";
 import { Layer1, type Layer1Deps } from "../../../relayer/sequencer/layer1";
 import { leafOf } from "../../../relayer/sequencer/pendingState";

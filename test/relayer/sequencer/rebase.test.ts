@@ -119,12 +119,13 @@ describe("sequencer and what layer 1 makes of its batches", () => {
     const running = await begin(newDirectory(), chain, { limits: { ...OPTIONS.limits, transactions: 2 } });
     const { sequencer, events } = running;
     await until(() => sequencer.progress.posted >= 1n);
+    await until(() => sequencer.state?.engine.open === undefined && sequencer.unposted === 0);
     const queue = chain.queue.bind(chain);
     chain.queue = async (from, limit, signal) => {
-      // The third of five transactions needs another batch: layer 1 rejects the first one while that is opened.
-      if (sequencer.unposted > 0 && signal !== undefined) {
-        chain.queue = queue;
+      // The third of five transactions needs another batch: layer 1 rejects the first one while its header is read.
+      if ((sequencer.state?.engine.open !== undefined || sequencer.unposted > 0) && signal !== undefined) {
         await once(signal, "abort");
+        chain.queue = queue;
         signal.throwIfAborted();
       }
       return queue(from, limit);

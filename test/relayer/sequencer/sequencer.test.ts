@@ -1,5 +1,6 @@
 import { expect } from "chai";
 import type { LeafOf } from "../../../protocol/ledger/leaves";
+import { orAborted } from "../../../relayer/base/abort";
 import type { Clock } from "../../../relayer/base/ports";
 import { systemClock } from "../../../relayer/base/systemClock";
 import {
@@ -54,6 +55,39 @@ describe("sequencer", () => {
     expect(chain.latest.batch.state.queue).to.equal(3n);
     // Each was announced ahead of its turn, once.
     expect(chain.prepared).to.deep.equal(chain.batches.slice(1).map(({ batch }) => batch.number));
+  });
+
+  describe("while layer 1's endpoints do not answer", () => {
+    const transfer = { kind: "Transfer", from: balanceOf(0), to: balanceOf(1), amount: 1n } as const;
+    const submit = (nonce: bigint): Promise<unknown> =>
+      running.sequencer.intake.submit(SOURCE, [signed(transfer, 0, nonce)]);
+
+    /** Lets the sequencer read the queue once more, and holds its later requests. Resolves at the first of these. */
+    function holdQueue(): Promise<void> {
+      const read = chain.queue.bind(chain);
+      let reads = 0;
+      return new Promise((resolve) => {
+        chain.queue = async (from, limit, signal) => {
+          if (reads++ === 0 || signal === undefined) return read(from, limit);
+          resolve();
+          return orAborted(new Promise<never>(() => undefined), signal);
+        };
+      });
+    }
+
+    it("opens a batch with the header that it has read ahead", async () => {
+      await funded({ limits: { ...OPTIONS.limits, ageMs: 0 }, clock: stoppedClock() });
+      await until(() => running.sequencer.state?.engine.open === undefined);
+      await holdQueue();
+      expect(await submit(0n)).to.have.nested.property("[0].receipt.place.batch", 2n);
+    });
+
+    it("goes on from a full batch to the next one", async () => {
+      await funded({ limits: { ...OPTIONS.limits, transactions: 1 }, clock: stoppedClock() });
+      expect(await submit(0n)).to.have.nested.property("[0].receipt.place.batch", 1n);
+      await holdQueue();
+      expect(await submit(1n)).to.have.nested.property("[0].receipt.place.batch", 2n);
+    });
   });
 
   it("fills one batch while two wait for layer 1, and posts it when it is its turn", async () => {
