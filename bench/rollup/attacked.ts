@@ -2,18 +2,14 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { parseEther, toQuantity, Wallet } from "ethers";
+import { parseEther, toQuantity, type Wallet } from "ethers";
 import { COS_TOKEN } from "../../protocol/abi/cosToken";
-import { LedgerAccount } from "../../sdk/rollup/ledgerAccount";
-import { walletSigner } from "../../sdk/rollup/ledgerSigner";
 import { ASSET, RollupClient } from "../../sdk/rollup/rollupClient";
-import { SequencerApi } from "../../sdk/rollup/sequencerApi";
 import { ACCOUNTS, startLocalNetwork, type LocalNetwork } from "../../devnet/network";
 import { Burners } from "../../test/tools/chaos/burners";
+import { TRANSFERS, transferTimes, type Payer } from "./payer";
 
 const OPERATORS = 4;
-const TRANSFERS = 400;
-const PAUSE_MS = 50;
 /** Time until the attackers have used what a quota allows at once. */
 const WARM_UP_MS = 5_000;
 const STAKE = parseEther("100000");
@@ -23,7 +19,8 @@ const progress = (line: string): void => console.log(`  ${line}`);
 
 /**
  * Measures how long a staker's transfer takes while twelve free accounts, each with a deposit and a network address of
- * its own, make moves that burn a million gas. All processes of the network run on the same machine.
+ * its own, make moves that burn a million gas. Sequencer, chains, attackers and payer share this machine. The
+ * four certifiers are stopped: no receipt waits for them, and each would burn the same gas again on the same cores.
  */
 export async function attackedTransfers(): Promise<Record<string, unknown>> {
   const directory = mkdtempSync(join(tmpdir(), "attacked-"));
@@ -31,15 +28,16 @@ export async function attackedTransfers(): Promise<Record<string, unknown>> {
   const options = { directory, operators: OPERATORS, blockTime: 1, pollMs: 1_000, layer2: true };
   const network = await startLocalNetwork({ ...options, onProgress: progress });
   try {
-    const pay = await staker(network);
+    await Promise.all(network.relayers.map((relayer) => relayer.stop()));
+    const payer = await staker(network);
     progress(`${TRANSFERS} transfers without an attack`);
-    const calm = await latencies(pay);
+    const calm = await transferTimes(payer);
     progress("the attackers deposit, and open their sessions");
     const burners = await Burners.start(network, "each", 1, ended.signal);
     const burning = burners.run(ended.signal);
     await delay(WARM_UP_MS);
     progress(`${TRANSFERS} transfers under attack`);
-    const attacked = await latencies(pay);
+    const attacked = await transferTimes(payer);
     ended.abort();
     await burning;
     const moves = Object.fromEntries(burners.moves);
@@ -51,8 +49,8 @@ export async function attackedTransfers(): Promise<Record<string, unknown>> {
   }
 }
 
-/** Gives an account a stake and a balance on layer 2. @returns Makes a transfer to somebody else. */
-async function staker({ home, sequencer }: LocalNetwork): Promise<() => Promise<unknown>> {
+/** Gives an account a stake and a balance on layer 2. */
+async function staker({ home, sequencer }: LocalNetwork): Promise<Payer> {
   const { rollup: contracts, token, cosStaking } = home.deployment;
   if (contracts === undefined || token === undefined || cosStaking === undefined || sequencer === undefined) {
     throw new Error("the local network has no layer 2");
@@ -74,29 +72,7 @@ async function staker({ home, sequencer }: LocalNetwork): Promise<() => Promise<
   const domain = { chainId: BigInt(home.node.chainId), rollup: await contracts.rollup.getAddress() };
   const client = new RollupClient({ ...domain, vault: await contracts.vault.getAddress() }, home.provider);
   await client.deposit(payer, ASSET.BNB, FUNDS, owner.address);
-  const api = new SequencerApi(sequencer.url, fetch);
-  const signer = await walletSigner(owner, domain);
-  for (;;) {
-    const [account] = await LedgerAccount.of(api, signer);
-    const balance = await account?.balance(ASSET.BNB);
-    if (account !== undefined && balance !== undefined) {
-      const receiver = Wallet.createRandom().address;
-      const { leaves } = await account.transferToNew(balance.index, receiver, 1n, balance.asset);
-      return () => account.transfer(balance.index, leaves[1] as number, 1n, { receiver, asset: balance.asset });
-    }
-    await delay(PAUSE_MS);
-  }
-}
-
-async function latencies(pay: () => Promise<unknown>): Promise<readonly number[]> {
-  const times: number[] = [];
-  for (let i = 0; i < TRANSFERS; i++) {
-    const began = performance.now();
-    await pay();
-    times.push(performance.now() - began);
-    await delay(PAUSE_MS);
-  }
-  return times;
+  return { sequencer: sequencer.url, chainId: home.node.chainId, rollup: domain.rollup, privateKey: owner.privateKey };
 }
 
 function p95(times: readonly number[]): number {
