@@ -158,6 +158,7 @@ export class ProvenCalls {
     const known = this.answers.get(key);
     const state = new ProvenState(this.proofs, block, signal, known?.read ?? this.slots.get(name) ?? new Map());
     if (known !== undefined && (await state.valuesOf(known.read)) === known.values) return known.answer;
+    this.answers.delete(key);
 
     let seesBlock = false;
     const evm = await createEVM({ common: this.common, stateManager: state });

@@ -43,6 +43,8 @@ export interface Layer1Deps {
 /** The rollup's contract, as a sequencer reads it and posts to it. Data for execution is read at final blocks only. */
 export class Layer1 implements QueueSource, PostingChain {
   private seen: RollupAt | undefined;
+  /** The entries that were read last: each poll asks for them until a batch takes them, and final ones do not change. */
+  private read: { readonly from: bigint; readonly to: bigint; readonly entries: QueueView["entries"] } | undefined;
   private clocks: { readonly at: string; readonly work: Work } | undefined;
 
   constructor(private readonly deps: Layer1Deps) {}
@@ -53,8 +55,11 @@ export class Layer1 implements QueueSource, PostingChain {
     const most = from + BigInt(limit);
     const to = head.queueLength < most ? head.queueLength : most;
     if (to <= from) return { entries: [], knownUntil };
-    await this.deps.queue.sync(block, signal);
-    return { entries: await this.deps.queue.entries(from, to, block, signal), knownUntil };
+    if (this.read?.from !== from || this.read.to !== to) {
+      await this.deps.queue.sync(block, signal);
+      this.read = { from, to, entries: await this.deps.queue.entries(from, to, block, signal) };
+    }
+    return { entries: this.read.entries, knownUntil };
   }
 
   async movesHaltAt(time: bigint, signal: AbortSignal): Promise<Halt> {

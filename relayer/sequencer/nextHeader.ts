@@ -6,7 +6,7 @@ import type { QueueSource, QueueView } from "./sequencerPorts";
 
 /** Safety margin for this machine's clock, which may be ahead of layer 1's. */
 const CLOCK_MARGIN_SECONDS = 60n;
-/** Age up to which a header that was read ahead is used. Its batch is like one that was opened that much earlier. */
+/** Time after its reading for which a header is used. Its batch is like one that was opened that much earlier. */
 export const FRESH_MS = 3_000;
 
 /** Layer 1's time in Unix seconds, as far as this machine's clock can tell: batches are dated by it. */

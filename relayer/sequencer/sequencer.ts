@@ -230,23 +230,22 @@ export class Sequencer {
     const opened = this.opened.listen();
     while (!signal.aborted) {
       const header = await this.attempt("queue", () => recovered.nextHeader.read(...this.nextBatch(recovered), signal));
+      this.halt = header?.movesHalt ?? this.halt;
       if (header !== undefined && header.entries.length > 0) this.bell.ring();
       await opened.heard(this.options.pollMs, signal);
     }
   }
 
-  private timeOut({ timeouts, engine }: RecoveredState, signal: AbortSignal): Promise<void> {
-    const { queue, clock } = this.deps;
+  private timeOut(recovered: RecoveredState, signal: AbortSignal): Promise<void> {
+    const { timeouts, engine, nextHeader } = recovered;
     const step = async (until: AbortSignal): Promise<void> => {
-      if (!timeouts.isIdle) {
-        const { knownUntil } = await queue.queue(engine.ledger.queue, 0, until);
-        this.halt = await queue.movesHaltAt(knownUntil, until);
-        if (!isHalted(this.halt, knownUntil)) {
-          const now = gameTime(this.halt, knownUntil - 1n);
-          await timeouts.round(now, (transaction) => orAborted(this.intake.submitOwn(transaction), until));
-        }
+      // By a later clock than its batch's, a time-out would be refused, and keep that batch open.
+      const header = engine.open?.header ?? nextHeader.known(...this.nextBatch(recovered));
+      if (header !== undefined && !isHalted(header.movesHalt, header.time)) {
+        const now = gameTime(header.movesHalt, header.queueTime);
+        await timeouts.round(now, (transaction) => orAborted(this.intake.submitOwn(transaction), until));
       }
-      await clock.sleep(ROUND_MS, until);
+      await this.deps.clock.sleep(ROUND_MS, until);
     };
     return this.repeat("timeouts", step, (error) => !isRetriable(error), signal);
   }

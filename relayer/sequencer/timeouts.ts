@@ -28,10 +28,6 @@ export class Timeouts {
   /** @param leaf Reads the pending state. */
   constructor(private readonly leaf: (index: number) => Leaf | undefined) {}
 
-  get isIdle(): boolean {
-    return this.running.size === 0;
-  }
-
   update(changes: readonly Pick<Change, "index" | "after">[]): void {
     for (const { index, after } of changes) {
       if (after?.kind !== "Session" || after.phase !== RUNNING) {

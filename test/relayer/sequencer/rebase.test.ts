@@ -120,10 +120,12 @@ describe("sequencer and what layer 1 makes of its batches", () => {
     const { sequencer, events } = running;
     await until(() => sequencer.progress.posted >= 1n);
     await until(() => sequencer.state?.engine.open === undefined && sequencer.unposted === 0);
+    const { engine } = sequencer.state!;
+    const { sealed } = engine;
     const queue = chain.queue.bind(chain);
     chain.queue = async (from, limit, signal) => {
       // The third of five transactions needs another batch: layer 1 rejects the first one while its header is read.
-      if ((sequencer.state?.engine.open !== undefined || sequencer.unposted > 0) && signal !== undefined) {
+      if ((engine.open !== undefined || engine.sealed > sealed) && signal !== undefined) {
         await once(signal, "abort");
         chain.queue = queue;
         signal.throwIfAborted();
