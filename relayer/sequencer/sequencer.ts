@@ -426,9 +426,7 @@ export class Sequencer {
   private async begin(recovered: RecoveredState, signal: AbortSignal): Promise<void> {
     const { assembler, nextHeader } = recovered;
     const next = this.nextBatch(recovered);
-    const header = nextHeader.known(...next) ?? (await nextHeader.read(...next, signal));
-    await assembler.begin(header);
-    this.halt = header.movesHalt;
+    await assembler.begin(nextHeader.known(...next) ?? (await nextHeader.read(...next, signal)));
     recovered.openedAt = this.deps.clock.monotonic();
     this.opened.ring();
   }
