@@ -10,11 +10,22 @@ Object.assign(hre, { ethers: { ...hre.ethers } });
 /** Tests of locks let years pass. They add up, and deployments refuse a start after the year 2106. */
 const MOST_AHEAD_SECONDS = 20 * 365 * 86_400;
 
+const WEEK_SECONDS = 7 * 86_400;
+/** A Friday, 01:10 UTC. Contracts count hours, days and weeks from 1970 on, which began on a Thursday. */
+const START_IN_WEEK_SECONDS = 86_400 + 4_200;
+
 export const mochaHooks: RootHookObject = {
-  /** Gives a file a new chain if earlier ones have moved the clock too far. */
+  /**
+   * Gives a file a new chain if earlier ones have moved the clock too far, and starts it at the same time of the week
+   * in each run: otherwise a day or a week would now and then end between two steps of a test.
+   */
   async beforeAll() {
-    if ((await time.latest()) < Date.now() / 1_000 + MOST_AHEAD_SECONDS) return;
-    await reset();
-    await clearSnapshots();
+    if ((await time.latest()) >= Date.now() / 1_000 + MOST_AHEAD_SECONDS) {
+      await reset();
+      await clearSnapshots();
+    }
+    await time.increaseTo(
+      (Math.floor((await time.latest()) / WEEK_SECONDS) + 1) * WEEK_SECONDS + START_IN_WEEK_SECONDS,
+    );
   },
 };

@@ -71,9 +71,8 @@ describe("attendance that nobody shows by hand", () => {
       const operator = accountOf(OPERATOR + index).connect(provider);
       await registerOperator(deployment, { operator, attester: walletOf(name), endpoint: `http://${name}.example` });
     }
-    const { timestamp } = (await provider.getBlock("latest")) ?? { timestamp: 0 };
-    // After the grace time of the previous period, and far from the end of the new one.
-    await at((BigInt(timestamp) / PERIOD + 1n) * PERIOD + PERIOD / 6n);
+    // After the grace time of the open period, and far from the end of the next one.
+    await at(((await contracts().liveness.openPeriod()) + 1n) * PERIOD + PERIOD / 6n);
     await publishEpoch(contracts().registry, accountOf(0).connect(provider));
     lane = {
       sourceChainId: 31_337n,
