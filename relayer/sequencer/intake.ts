@@ -134,7 +134,7 @@ export class Intake {
     const before = this.lines.get(source) ?? Promise.resolve();
     const working = Promise.all([
       this.deps.recovery.recover(items),
-      Promise.all(distinct(owners).map((owner) => this.deps.stakes.stakeOf(owner).catch(() => 0n))),
+      Promise.all(distinct(owners).map((owner) => this.deps.stakes.stakeOf(owner))),
       before.catch(() => undefined),
     ]);
     this.lines.set(source, working);

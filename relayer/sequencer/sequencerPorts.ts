@@ -90,7 +90,7 @@ export interface StateSource {
   latest(signal: AbortSignal): Promise<ChainState>;
 }
 
-/** Source of stakes, in wei of COS. */
+/** Source of stakes, in wei of COS. It never rejects. */
 export interface StakeSource {
   stakeOf(owner: Uint8Array): Promise<bigint>;
 }

@@ -91,6 +91,16 @@ describe("the layer 1 of a sequencer, over the contract", () => {
     expect(knownUntil).to.equal((await rig.reader.finalized()).timestamp);
   });
 
+  it("does not read the same entries again at the next poll", async () => {
+    const { layer1, signal, rig } = await begin();
+    const { entries } = await layer1.queue(0n, 9, signal);
+    await mine();
+    await layer1.settled(signal);
+    const calls = rig.reader.finalCalls;
+    expect((await layer1.queue(0n, 9, signal)).entries).to.deep.equal(entries);
+    expect(rig.reader.finalCalls).to.equal(calls);
+  });
+
   it("reads of which halt of moves a clock is", async () => {
     const { layer1, signal, rollup } = await begin();
     const now = BigInt(await time.latest());

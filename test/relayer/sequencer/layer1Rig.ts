@@ -29,6 +29,13 @@ class TrailingReader extends InProcessReader {
   lie: (data: string) => string | undefined = () => undefined;
   /** False if blocks miss expected data. */
   holds = true;
+  /** Calls at final blocks so far, each of which costs a real reader a proof. */
+  finalCalls = 0;
+
+  override callAt(...args: Parameters<InProcessReader["callAt"]>): Promise<string> {
+    this.finalCalls += 1;
+    return super.callAt(...args);
+  }
 
   override async finalized() {
     return this.block(BigInt(await ethers.provider.getBlockNumber()) - this.behind);
