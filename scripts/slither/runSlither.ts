@@ -2,10 +2,11 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
+import { writeBuildInfo } from "./buildInfo";
 import { compare, isOurs, notAnalysed, slitherOutputSchema, subjectOf, triageSchema } from "./triage";
 
 /**
- * Runs Slither on Hardhat's build with `slither.config.json`. Exits with 1 if the findings differ from those explained
+ * Runs Slither on the production contracts with `slither.config.json`. Exits with 1 if the findings differ from those explained
  * in `slither.triage.json`, and with 3 if Slither could not run.
  */
 const REPOSITORY = resolve(__dirname, "../..");
@@ -35,8 +36,10 @@ function main(): number {
   const folder = mkdtempSync(join(tmpdir(), "slither-"));
   try {
     const file = join(folder, "findings.json");
-    // Hardhat has already compiled. The triage is our own, because Slither's identifies findings by line numbers.
-    const slither = spawnSync("slither", [".", "--no-fail-pedantic", "--json", file], {
+    writeBuildInfo(REPOSITORY, folder);
+    // The triage is our own, because Slither's identifies findings by line numbers.
+    const args = [".", "--hardhat-artifacts-directory", folder, "--no-fail-pedantic", "--json", file];
+    const slither = spawnSync("slither", args, {
       cwd: REPOSITORY,
       encoding: "utf8",
       maxBuffer: 256 * 1024 * 1024,

@@ -76,7 +76,7 @@ export function notAnalysed(messages: string): readonly Finding[] {
 }
 
 /** Sources that are not the project's to deploy: dependencies, mocks, and games that developers write in their clone. */
-const FOREIGN = /(^|\/)node_modules\/|^contracts\/(mocks|games)\//;
+export const FOREIGN = /(^|\/)node_modules\/|^contracts\/(mocks|games)\//;
 
 /**
  * Tells whether a finding is about a production contract. Slither's own `filter_paths` would also drop a finding about one that
