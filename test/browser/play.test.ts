@@ -113,7 +113,7 @@ describe("Two people without a wallet", () => {
     expect(amounts.reduce((sum, amount) => sum + amount, 0n)).to.equal(parseEther("2"));
     const own = await bob.page.locator("form code").innerText();
     for (const { page } of [ada, bob]) {
-      await page.getByText(/^Will be paid (today )?at \d/).waitFor();
+      await page.getByText(/^Will be paid \S+ at \d/).waitFor();
       await expectAccessible(page);
     }
     // Bob leaves during the game.
