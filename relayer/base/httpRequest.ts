@@ -22,9 +22,16 @@ const CONNECTIONS = { keepAlive: true, timeout: 4_000 };
 const PLAIN = { request: http.request, agent: new http.Agent(CONNECTIONS) };
 const SECURE = { request: https.request, agent: new https.Agent(CONNECTIONS) };
 /** Some providers' firewalls refuse requests without a user agent. */
-const HEADERS = { "accept-encoding": "gzip", "user-agent": "cos-gamenet-relayer" };
+const HEADERS = { "user-agent": "cos-gamenet-relayer" };
+/** Hosts on this machine. Compression would only cost both ends time: BSC's node compresses each answer if asked. */
+const LOOPBACK = /^(localhost|127(\.\d+){3}|\[::1\])$/;
 /** Most bytes by which a compressed body may be longer than its content. */
 const MOST_SURPLUS_BYTES = 4 * 1024 * 1024;
+/**
+ * Bytes that are decompressed at a time. Each piece waits for a turn of the event loop: in Node's pieces of 16 kB, a
+ * busy thread would not read six blobs within a request's time limit.
+ */
+const PIECE_BYTES = 256 * 1024;
 
 /**
  * Sends a GET, or a POST of `json`. Credentials in the URL become basic authentication; redirects are not followed.
@@ -32,9 +39,10 @@ const MOST_SURPLUS_BYTES = 4 * 1024 * 1024;
  */
 export function httpRequest(url: URL, signal: AbortSignal, json?: string): Promise<HttpAnswer> {
   const { request, agent } = url.protocol === "https:" ? SECURE : PLAIN;
-  const post = json !== undefined && { method: "POST", headers: { ...HEADERS, "content-type": "application/json" } };
+  const headers = LOOPBACK.test(url.hostname) ? HEADERS : { ...HEADERS, "accept-encoding": "gzip" };
+  const post = json !== undefined && { method: "POST", headers: { ...headers, "content-type": "application/json" } };
   return new Promise((resolve, reject) => {
-    const sent = request(url, { agent, signal, headers: HEADERS, ...post }, (answer) => {
+    const sent = request(url, { agent, signal, headers, ...post }, (answer) => {
       const body = answer.headers["content-encoding"] === "gzip" ? decompressed(answer) : answer;
       resolve({ status: answer.statusCode ?? 0, body });
     });
@@ -56,8 +64,27 @@ function decompressed(body: Readable): Readable {
         done(surplus > MOST_SURPLUS_BYTES ? new AnswerTooLarge(MOST_SURPLUS_BYTES) : null, chunk);
       },
     });
+  const gunzip = createGunzip({ chunkSize: PIECE_BYTES });
   // The reader of the body gets the pipeline's error.
-  return pipeline(body, counting(1), createGunzip(), counting(-1), () => undefined);
+  return pipeline(body, inPieces(), counting(1), gunzip, counting(-1), () => undefined);
+}
+
+/** Joins chunks to pieces of at least `PIECE_BYTES`, and a last one. */
+function inPieces(): Transform {
+  const held: Buffer[] = [];
+  let size = 0;
+  const piece = (): Buffer => {
+    size = 0;
+    return Buffer.concat(held.splice(0));
+  };
+  return new Transform({
+    transform(chunk: Buffer, _encoding, done) {
+      held.push(chunk);
+      size += chunk.length;
+      done(null, size < PIECE_BYTES ? undefined : piece());
+    },
+    flush: (done) => done(null, piece()),
+  });
 }
 
 /** Reads an HTTP body; throws AnswerTooLarge and stops reading beyond `mostBytes`. */

@@ -1,3 +1,4 @@
+import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { createServer, type RequestListener, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
@@ -13,11 +14,11 @@ describe("a relayer's HTTP request", () => {
   let end: AbortController;
   afterEach(() => server.close().closeAllConnections());
 
-  async function ask(listener: RequestListener) {
+  async function ask(listener: RequestListener, host = "127.0.0.1") {
     end = new AbortController();
     server = createServer(listener).listen(0, "127.0.0.1");
     await once(server, "listening");
-    return httpRequest(new URL(`http://127.0.0.1:${(server.address() as AddressInfo).port}`), end.signal);
+    return httpRequest(new URL(`http://${host}:${(server.address() as AddressInfo).port}`), end.signal);
   }
   const outcome = (listener: RequestListener): Promise<unknown> =>
     ask(listener)
@@ -26,6 +27,31 @@ describe("a relayer's HTTP request", () => {
 
   it("reads a compressed answer", async () => {
     expect(await outcome((_, reply) => reply.writeHead(200, GZIP).end(gzipSync("größer")))).to.equal("größer");
+  });
+
+  it("asks for compression, but not a host that is known to be this machine", async () => {
+    const echo: RequestListener = ({ headers }, reply) => reply.end(headers["accept-encoding"]);
+    expect(await outcome(echo)).to.equal("");
+    server.close().closeAllConnections();
+    // Another name of the same server.
+    expect(await answerText(await ask(echo, "0.0.0.0"), MOST_BYTES)).to.equal("gzip");
+  });
+
+  it("decompresses six blobs in few steps, however small the chunks in which they are sent", async () => {
+    const text = randomBytes(6 * 131_072).toString("hex");
+    const compressed = gzipSync(text);
+    const { body } = await ask((_, reply) => {
+      reply.writeHead(200, GZIP);
+      for (let at = 0; at < compressed.length; at += 4_096) reply.write(compressed.subarray(at, at + 4_096));
+      reply.end();
+    });
+    const pieces: Buffer[] = [];
+    await once(
+      body.on("data", (piece: Buffer) => pieces.push(piece)),
+      "end",
+    );
+    expect(Buffer.concat(pieces).equals(Buffer.from(text))).to.equal(true);
+    expect(pieces.length).to.be.at.most(12);
   });
 
   it("limits an answer by its decompressed size", async () => {
