@@ -227,6 +227,7 @@ export class Intake {
       ...{ signed, bytes, hash, ...place, units, bytesHeld: bytes.length },
       isOverdrawn: () => quotas.isOverdrawn(payment),
       charge: (gas) => {
+        if (gas === 0n) return;
         quotas.charge(payment, unitsOfGas(gas));
         mempool.charge(candidate, unitsOfGas(gas));
       },

@@ -1,6 +1,13 @@
 import { getBytes, hexlify } from "ethers";
 import { same } from "../../protocol/ledger/authority";
-import { DATA_MODE, calldataCommitment, claimedState } from "../../protocol/ledger/batch";
+import {
+  DATA_MODE,
+  batchHash,
+  calldataCommitment,
+  claimedState,
+  type Batch,
+  type DataMode,
+} from "../../protocol/ledger/batch";
 import { blobsCommitment } from "../../protocol/ledger/blobs";
 import type { LedgerCrypto } from "../../protocol/ledger/crypto";
 import { contractAnswer } from "../chain/contractAnswer";
@@ -46,6 +53,8 @@ export class Layer1 implements QueueSource, PostingChain {
   /** The entries that were read last: each poll asks for them until a batch takes them, and final ones do not change. */
   private read: { readonly from: bigint; readonly to: bigint; readonly entries: QueueView["entries"] } | undefined;
   private clocks: { readonly at: string; readonly work: Work } | undefined;
+  /** Parent and data route of the batches that this process has posted. */
+  private readonly sent = new WeakMap<SealedBatch, Pick<Batch, "parent" | "mode">>();
 
   constructor(private readonly deps: Layer1Deps) {}
 
@@ -89,8 +98,8 @@ export class Layer1 implements QueueSource, PostingChain {
 
   async settled(signal: AbortSignal): Promise<SettledHead> {
     const { head, headHash } = await this.final(signal);
-    const { number, blockNumber, frozen } = head;
-    return { number, hash: getBytes(headHash), blockNumber, frozen };
+    const { number, postedAt, blockNumber, frozen } = head;
+    return { number, hash: getBytes(headHash), postedAt, blockNumber, frozen };
   }
 
   async work(signal: AbortSignal): Promise<SettledWork> {
@@ -101,7 +110,8 @@ export class Layer1 implements QueueSource, PostingChain {
   }
 
   async isPosted(sealed: SealedBatch, head: SettledHead, signal: AbortSignal): Promise<boolean> {
-    const { crypto, reader, rollup, sidecars } = this.deps;
+    if (await this.isPostedAsSent(sealed, head)) return true;
+    const { crypto, reader, rollup } = this.deps;
     const found = reader.fromBody(
       head.blockNumber,
       // Undefined if the block is another one: try the next endpoint.
@@ -121,11 +131,8 @@ export class Layer1 implements QueueSource, PostingChain {
     if (batch.number !== header.number || batch.time !== header.time || batch.queueTime !== header.queueTime)
       return false;
     if (batch.segments !== segments.length || !same(claimedState(crypto, batch), state.hash)) return false;
-    if (batch.mode === DATA_MODE.Calldata) return same(batch.data, calldataCommitment(crypto, segments));
-    if (!fitsIn("blobs", segments)) return false;
-    const blobs = await sidecars.of(sealed);
-    const hashes = blobs.map(({ commitment }) => getBytes(versionedHash(commitment)));
-    return same(batch.data, blobsCommitment(crypto, hashes));
+    if (batch.mode === DATA_MODE.Blobs && !fitsIn("blobs", segments)) return false;
+    return same(batch.data, await this.dataOf(sealed, batch.mode));
   }
 
   async isProvenFalse(hash: Uint8Array, signal: AbortSignal): Promise<boolean> {
@@ -139,8 +146,32 @@ export class Layer1 implements QueueSource, PostingChain {
     this.deps.poster.prepare(sealed);
   }
 
-  post(sealed: SealedBatch, parent: ChainHead, signal: AbortSignal): Promise<PostingOutcome> {
-    return this.deps.poster.post(sealed, parent, signal);
+  async post(sealed: SealedBatch, parent: ChainHead, signal: AbortSignal): Promise<PostingOutcome> {
+    const outcome = await this.deps.poster.post(sealed, parent, signal);
+    if (outcome.kind === "posted") {
+      this.sent.set(sealed, { parent: parent.hash, mode: outcome.blobs > 0 ? DATA_MODE.Blobs : DATA_MODE.Calldata });
+    }
+    return outcome;
+  }
+
+  /** Recognises a batch that this process has posted by its hash, so that the next one waits for no transaction's data. */
+  private async isPostedAsSent(sealed: SealedBatch, { hash, postedAt, blockNumber }: SettledHead): Promise<boolean> {
+    const sent = this.sent.get(sealed);
+    if (sent === undefined) return false;
+    const { crypto, poster } = this.deps;
+    const { header, state, segments } = sealed;
+    const { number, time, queueTime } = header;
+    const place = { number, postedAt, blockNumber, poster: getBytes(poster.address) };
+    const content = { state, time, queueTime, segments: segments.length, data: await this.dataOf(sealed, sent.mode) };
+    return same(hash, batchHash(crypto, { ...sent, ...place, ...content }));
+  }
+
+  /** Returns the commitment to a batch's segments. */
+  private async dataOf(sealed: SealedBatch, mode: DataMode): Promise<Uint8Array> {
+    const { crypto, sidecars } = this.deps;
+    if (mode === DATA_MODE.Calldata) return calldataCommitment(crypto, sealed.segments);
+    const hashes = (await sidecars.of(sealed)).map(({ commitment }) => getBytes(versionedHash(commitment)));
+    return blobsCommitment(crypto, hashes);
   }
 
   private nowAfter({ timestamp }: VerifiedBlock): bigint {

@@ -53,6 +53,11 @@ export class Poster {
     this.way = deps.route === "cheapest" ? undefined : deps.route;
   }
 
+  /** Account that posts. */
+  get address(): string {
+    return this.deps.sender.address;
+  }
+
   /** Proves the blobs ahead of time, while earlier batches are being posted: it may take seconds. */
   prepare(sealed: SealedBatch): void {
     this.newest = sealed.header.number;

@@ -31,7 +31,7 @@ export interface ChainHead {
 }
 
 /** Latest batch at a final block. */
-export type SettledHead = Pick<ChainHead, "number" | "hash" | "blockNumber" | "frozen">;
+export type SettledHead = Pick<ChainHead, "number" | "hash" | "postedAt" | "blockNumber" | "frozen">;
 
 /** Layer 1's clocks at a final block. */
 export interface SettledWork {

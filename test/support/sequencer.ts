@@ -106,7 +106,8 @@ export class MemoryChain implements PostingChain, QueueSource {
   async settled(): Promise<SettledHead> {
     const { batch, hash } =
       this.batches.at(-1 - this.unsettled) ?? (this.batches[0] as { batch: Batch; hash: Uint8Array });
-    return { number: batch.number, hash, blockNumber: batch.blockNumber, frozen: this.frozen && this.unsettled === 0 };
+    const { number, postedAt, blockNumber } = batch;
+    return { number, hash, postedAt, blockNumber, frozen: this.frozen && this.unsettled === 0 };
   }
 
   async work(): Promise<SettledWork> {

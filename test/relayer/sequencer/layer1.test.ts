@@ -1,4 +1,4 @@
-import { loadFixture, mine, time } from "@nomicfoundation/hardhat-network-helpers";
+import { loadFixture, mine, takeSnapshot, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { ZeroHash, hexlify } from "ethers";
 import type { RelayerError } from "../../../relayer/base/errors";
@@ -166,10 +166,26 @@ describe("the layer 1 of a sequencer, over the contract", () => {
     expect(await layer1.isPosted(sealed, await layer1.head(signal), signal)).to.equal(false);
   });
 
-  it("waits where the block of its batch is undone while it is read, and alerts where that is final", async () => {
-    const { rig, layer1, signal } = await begin();
+  it("knows what it has posted without reading its block, and takes no other batch in that place for it", async () => {
+    const { rig, layer1, signal, fixture } = await begin();
     const sealed = await sealFirst(rig);
+    const before = await takeSnapshot();
     await rig.post(sealed);
+    rig.reader.holds = false;
+    expect(await layer1.isPosted(sealed, await layer1.head(signal), signal)).to.equal(true);
+
+    await before.restore();
+    rig.reader.holds = true;
+    const other = await Layer1Rig.start(fixture);
+    await other.post(await other.seal(sealed.header, [{ ...PAY, amount: 8n }, 0n]));
+    const head = await layer1.head(signal);
+    expect([head.number, await layer1.isPosted(sealed, head, signal)]).to.deep.equal([1n, false]);
+  });
+
+  it("waits where the block of its batch is undone while it is read, and alerts where that is final", async () => {
+    const { rig, layer1, signal, fixture } = await begin();
+    const sealed = await sealFirst(rig);
+    await (await Layer1Rig.start(fixture)).post(sealed);
     const head = await layer1.head(signal);
     rig.reader.holds = false;
     const failure = (): Promise<unknown> => layer1.isPosted(sealed, head, signal).catch((error: unknown) => error);
@@ -189,8 +205,8 @@ describe("the layer 1 of a sequencer, over the contract", () => {
     const { rig, layer1, signal } = await begin();
     await rig.post(await sealFirst(rig));
     await mine(2);
-    const { hash, blockNumber } = await layer1.head(signal);
-    expect(await layer1.settled(signal)).to.deep.equal({ number: 1n, hash, blockNumber, frozen: false });
+    const { hash, postedAt, blockNumber } = await layer1.head(signal);
+    expect(await layer1.settled(signal)).to.deep.equal({ number: 1n, hash, postedAt, blockNumber, frozen: false });
     expect((await layer1.work(signal)).work.busyUntil).to.be.above(0n);
     rig.reader.behind = 3n;
     expect(await layer1.work(signal)).to.deep.include({
