@@ -94,7 +94,8 @@ export class LivenessKeeper {
     /** Operators take turns at each transaction, starting when they see that it is due. */
     const isTurn = (what: LivenessCall, subject: bigint, places = 0): boolean => {
       const { clock, operator, staggerMs } = this.deps;
-      const key = `${what}:${subject}`;
+      // A sample that no slot has got stays due: a short slot may end before anybody's turn.
+      const key = what === "openSample" ? what : `${what}:${subject}`;
       const since = before.get(key) ?? clock.monotonic();
       this.due.set(key, since);
       const turn = turnOf(LIVENESS_TURN, { inSeq: this.target.chainId, ackSeq: subject }, set, operator);

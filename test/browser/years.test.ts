@@ -90,8 +90,15 @@ describe("A newcomer with nothing but a phone's browser", () => {
     const alice = home.account(ACCOUNTS.alice);
     alice.reset();
     const recipient = interoperableAddress(BigInt(away.node.chainId), await alice.getAddress());
-    await local.tokens.gold.home.connect(alice).qcpExchange(recipient, 1n, AMPLE_GAS);
-    await until("a sample", async () => (await liveness.lastSampledBlock()) > paused);
+    let sentIn: bigint | undefined;
+    await until("a sample", async () => {
+      if ((await liveness.lastSampledBlock()) > paused) return true;
+      // Only a header of the current epoch is sampled, and one ends every five minutes.
+      const epoch = await home.deployment.gateway.currentEpoch();
+      if (epoch !== sentIn) await local.tokens.gold.home.connect(alice).qcpExchange(recipient, 1n, AMPLE_GAS);
+      sentIn = epoch;
+      return false;
+    });
     // Leaves the sequencer a batch of the old time.
     await page.request.post("/sponsor/coins", { data: { address } });
     await act(button(page, "Let two years pass"));

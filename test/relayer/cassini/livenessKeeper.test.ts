@@ -164,6 +164,18 @@ describe("the relayer's part in liveness", () => {
       expect(home.sent.map(({ args }) => args[2])).to.deep.equal([bitsOf(["alice", "bob", "carol"])]);
     });
 
+    it("is done even where each slot ends before a turn comes", async () => {
+      opens();
+      await know("alice", headerOf(990n), ["alice", "bob", "carol"]);
+      const keeper = await keeperOf("alice");
+      for (let slots = 0; slots <= 2 * NAMES.length && names().length === 0; slots++) {
+        await keeper.step(AbortSignal.timeout(240_000));
+        clock.time += STAGGER / 2;
+        home.slot += 1n;
+      }
+      expect(names()).to.deep.equal(["openSample"]);
+    });
+
     it("is tried again after a restart only where the chain does not show it", async () => {
       await know("alice", headerOf(990n), NAMES);
       await turns(await keepers(["alice"]));
