@@ -90,12 +90,15 @@ describe("A newcomer with nothing but a phone's browser", () => {
     const alice = home.account(ACCOUNTS.alice);
     alice.reset();
     const recipient = interoperableAddress(BigInt(away.node.chainId), await alice.getAddress());
+    const gold = local.tokens.gold.home.connect(alice);
+    // Earlier tests raise the lane's fee.
+    const paid = { ...AMPLE_GAS, value: await gold.qcpFee(away.node.chainId) };
     let sentIn: bigint | undefined;
     await until("a sample", async () => {
       if ((await liveness.lastSampledBlock()) > paused) return true;
       // Only a header of the current epoch is sampled, and one ends every five minutes.
       const epoch = await home.deployment.gateway.currentEpoch();
-      if (epoch !== sentIn) await local.tokens.gold.home.connect(alice).qcpExchange(recipient, 1n, AMPLE_GAS);
+      if (epoch !== sentIn) await (await gold.qcpExchange(recipient, 1n, paid)).wait();
       sentIn = epoch;
       return false;
     });
