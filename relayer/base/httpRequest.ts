@@ -32,6 +32,8 @@ const MOST_SURPLUS_BYTES = 4 * 1024 * 1024;
  * busy thread would not read six blobs within a request's time limit.
  */
 const PIECE_BYTES = 256 * 1024;
+/** Most chunks in a piece: an endpoint may send each byte by itself. */
+const PIECE_CHUNKS = 1_024;
 
 /**
  * Sends a GET, or a POST of `json`. Credentials in the URL become basic authentication; redirects are not followed.
@@ -69,7 +71,7 @@ function decompressed(body: Readable): Readable {
   return pipeline(body, inPieces(), counting(1), gunzip, counting(-1), () => undefined);
 }
 
-/** Joins chunks to pieces of at least `PIECE_BYTES`, and a last one. */
+/** Joins chunks to pieces of `PIECE_BYTES` or `PIECE_CHUNKS`, and a last one. */
 function inPieces(): Transform {
   const held: Buffer[] = [];
   let size = 0;
@@ -81,7 +83,7 @@ function inPieces(): Transform {
     transform(chunk: Buffer, _encoding, done) {
       held.push(chunk);
       size += chunk.length;
-      done(null, size < PIECE_BYTES ? undefined : piece());
+      done(null, size < PIECE_BYTES && held.length < PIECE_CHUNKS ? undefined : piece());
     },
     flush: (done) => done(null, piece()),
   });

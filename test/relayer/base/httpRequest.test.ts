@@ -54,6 +54,17 @@ describe("a relayer's HTTP request", () => {
     expect(pieces.length).to.be.at.most(12);
   });
 
+  it("does not pile up an answer that comes byte by byte and never ends", async () => {
+    const text = randomBytes(2_000);
+    const { body } = await ask((_, reply) => {
+      reply.writeHead(200, GZIP);
+      for (const byte of gzipSync(text)) reply.write(Uint8Array.of(byte));
+    });
+    const [piece] = (await once(body, "data")) as [Buffer];
+    body.destroy();
+    expect(piece).to.deep.equal(text.subarray(0, piece.length));
+  });
+
   it("limits an answer by its decompressed size", async () => {
     const bomb = gzipSync(Buffer.alloc(100 * MOST_BYTES));
     expect(await outcome((_, reply) => reply.writeHead(200, GZIP).end(bomb))).to.be.instanceOf(AnswerTooLarge);
