@@ -1,6 +1,5 @@
-import type { Context, RootHookObject } from "mocha";
+import type { RootHookObject } from "mocha";
 import { existsSync, statfsSync } from "node:fs";
-import { inspect } from "node:util";
 import { useFastKeccak } from "../../relayer/base/fastKeccak";
 import { useQuickAssertions } from "./quickAssertions";
 import { useQuickEthers } from "./quickEthers";
@@ -17,17 +16,14 @@ if (process.env.TMPDIR === undefined && existsSync(MEMORY)) {
   if (bavail * bsize > FREE_BYTES) process.env.TMPDIR = MEMORY;
 }
 
+// A worker reports as JSON. One `bigint` anywhere in a failure would lose all results of its file, and the file's name.
+const send = process.send?.bind(process);
+if (send !== undefined) {
+  const asText = (_key: string, value: unknown): unknown => (typeof value === "bigint" ? `${value}n` : value);
+  process.send = (message: unknown): boolean => send(JSON.parse(JSON.stringify(message, asText)));
+}
+
 useQuickAssertions();
 useQuickEthers();
 
-export const mochaHooks: RootHookObject = {
-  beforeAll: useFastKeccak,
-  /** Turns a failed test's values into text: a parallel run loses every result of a file with a `bigint` among them. */
-  afterEach(this: Context) {
-    const failure = this.currentTest?.err as { actual?: unknown; expected?: unknown } | undefined;
-    if (failure === undefined) return;
-    for (const key of ["actual", "expected"] as const) {
-      if (key in failure) failure[key] = inspect(failure[key], { depth: 8, sorted: true });
-    }
-  },
-};
+export const mochaHooks: RootHookObject = { beforeAll: useFastKeccak };

@@ -1,0 +1,39 @@
+import { expect } from "chai";
+import { spawnSync } from "node:child_process";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+
+const FAILING = `
+  const failure = () => Object.assign(new Error("no luck"), { actual: 1n, expected: 2n, receipt: { gasUsed: 3n } });
+  describe("a file", () => {
+    it("passes", () => {});
+    it("fails", () => Promise.reject(failure()));
+    describe("a part", () => {
+      before("prepares", () => Promise.reject(failure()));
+      it("is not reached", () => {});
+    });
+  });
+`;
+
+describe("a parallel test run", () => {
+  it("names the tests and hooks whose errors hold a bigint, and keeps the other results of their file", () => {
+    const folder = mkdtempSync(join(tmpdir(), "failing-"));
+    try {
+      writeFileSync(join(folder, "failing.cjs"), FAILING);
+      const { stdout } = spawnSync(
+        process.execPath,
+        [
+          ...[require.resolve("mocha/bin/mocha.js"), "--parallel", "--jobs", "2", "--no-color"],
+          ...["--require", require.resolve("tsx/cjs"), "--require", join(__dirname, "beforeTests.ts")],
+          join(folder, "failing.cjs"),
+        ],
+        { encoding: "utf8" },
+      );
+      expect(stdout).to.include("1 passing").and.include("2 failing");
+      expect(stdout).to.include("1) fails").and.include('2) "before all" hook: prepares');
+    } finally {
+      rmSync(folder, { recursive: true });
+    }
+  });
+});
