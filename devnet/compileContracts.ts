@@ -1,6 +1,7 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { resolve } from "node:path";
+import { endWithParent } from "./endWithParent";
 
 const REPOSITORY = resolve(__dirname, "..");
 
@@ -10,9 +11,7 @@ export async function compileContracts(): Promise<void> {
     cwd: REPOSITORY,
     stdio: ["ignore", "inherit", "inherit"],
   });
-  const killWithParent = (): void => void child.kill("SIGKILL");
-  process.once("exit", killWithParent);
+  endWithParent(child);
   const [code] = (await once(child, "exit")) as [number | null];
-  process.removeListener("exit", killWithParent);
   if (code !== 0) throw new Error("the contracts do not compile");
 }

@@ -4,6 +4,7 @@ import { existsSync } from "node:fs";
 import { createServer, type AddressInfo } from "node:net";
 import { dirname, join, resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
+import { endWithParent } from "./endWithParent";
 
 /** A node process, which the caller must stop. Its accounts are those of the usual test mnemonic. */
 export interface LocalNode {
@@ -106,8 +107,7 @@ async function start(
   let errors = "";
   child.stderr?.on("data", (data: Buffer) => (errors = (errors + data.toString()).slice(-4_000)));
   child.on("error", (error) => (errors += error.message));
-  const killWithParent = (): void => void child.kill("SIGKILL");
-  process.once("exit", killWithParent);
+  endWithParent(child);
 
   const url = `http://127.0.0.1:${port}`;
   await untilReady(url, child, () => errors);
@@ -124,7 +124,6 @@ async function start(
     pid: child.pid as number,
     rpc: (method, params) => nodeRpc(url, method, params),
     async stop() {
-      process.removeListener("exit", killWithParent);
       if (child.exitCode !== null || child.signalCode !== null) return;
       const exited = once(child, "exit");
       child.kill("SIGKILL");

@@ -3,6 +3,7 @@ import { once } from "node:events";
 import { createWriteStream, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
+import { endWithParent } from "./endWithParent";
 
 /** A process's folder and URL. */
 export interface ProcessPlace {
@@ -92,8 +93,7 @@ async function run(
   const log = createWriteStream(logPath, { flags: "a" });
   child.stdout.pipe(log, { end: false });
   child.stderr.pipe(log, { end: false });
-  const killWithParent = (): void => void child.kill("SIGKILL");
-  process.once("exit", killWithParent);
+  endWithParent(child);
   const ended = (): boolean => child.exitCode !== null || child.signalCode !== null;
 
   const deadline = performance.now() + START_TIMEOUT_MS;
@@ -111,7 +111,6 @@ async function run(
     await delay(100);
   }
   const onDeath = (): void => {
-    process.removeListener("exit", killWithParent);
     log.end();
     died();
   };
@@ -120,7 +119,6 @@ async function run(
   return {
     signal: (wanted) => void child.kill(wanted),
     async end(signal) {
-      process.removeListener("exit", killWithParent);
       child.removeListener("exit", onDeath);
       if (!ended()) {
         const exited = once(child, "exit");

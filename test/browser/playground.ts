@@ -1,3 +1,6 @@
+import type { Context } from "mocha";
+import { readFileSync, readdirSync } from "node:fs";
+import { join } from "node:path";
 import { buildArtifacts } from "../../deploy/contracts";
 import { presentArtifacts } from "../../deploy/packedArtifacts";
 import { compileContracts } from "../../devnet/compileContracts";
@@ -9,9 +12,10 @@ const CHALLENGE_SECONDS = 20;
 /** Every second block: five relayers that poll for each one keep a core busy. */
 const POLL_MS = 900;
 
-// Each process of the network, and the browser, ends with this one.
-process.setMaxListeners(20);
+/** Warnings and errors of each process that are printed after a failed test. */
+const LAST_WARNINGS = 8;
 
+const directory = temporaryFolder("browser-");
 let started: Promise<Playground> | undefined;
 
 /** Returns the network shared by all browser tests, started as by `npm start`. */
@@ -22,7 +26,7 @@ export function playground(): Promise<Playground> {
 
 function start(): Promise<Playground> {
   return startPlayground({
-    directory: temporaryFolder("browser-"),
+    directory,
     webDirectory: temporaryFolder("web-"),
     artifacts: () => presentArtifacts(buildArtifacts(), compileContracts),
     onProgress: (line) => console.log(`    ${line}`),
@@ -32,7 +36,20 @@ function start(): Promise<Playground> {
   });
 }
 
+/** Prints the latest warnings and errors of each process of the network, whose logs are deleted after the run. */
+function printWarnings(): void {
+  for (const log of readdirSync(directory, { recursive: true, encoding: "utf8" })) {
+    if (!log.endsWith(".log")) continue;
+    const lines = readFileSync(join(directory, log), "utf8").split("\n");
+    const warnings = lines.filter((line) => line !== "" && !/"level":"(debug|info)"/.test(line));
+    for (const line of warnings.slice(-LAST_WARNINGS)) console.log(`      ${log}: ${line}`);
+  }
+}
+
 export const mochaHooks = {
+  afterEach(this: Context): void {
+    if (this.currentTest?.state === "failed") printWarnings();
+  },
   async afterAll(): Promise<void> {
     await (await started)?.stop();
   },
