@@ -149,11 +149,11 @@ export class Dispute {
     );
     while (!signal.aborted) {
       try {
-        const step = await inTime(this.act(), stepMs);
+        const step = await inTime(this.act(), stepMs, signal);
         options.onStep?.(step);
         if (step.kind === "closed") return;
       } catch (error) {
-        options.onError?.(error);
+        if (!signal.aborted) options.onError?.(error);
       }
       await pause(everyMs, signal);
     }

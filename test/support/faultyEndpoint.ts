@@ -1,4 +1,4 @@
-import { once } from "node:events";
+import { once, setMaxListeners } from "node:events";
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import { setTimeout as delay } from "node:timers/promises";
@@ -112,7 +112,10 @@ export class FaultyEndpoint {
     private readonly node: NodeClient,
     private readonly server: Server,
     readonly url: string,
-  ) {}
+  ) {
+    // Each slow answer waits on it.
+    setMaxListeners(0, this.stopped.signal);
+  }
 
   static async before(target: string): Promise<FaultyEndpoint> {
     const server = createServer();

@@ -78,6 +78,8 @@ async function deployed(): Promise<{ channels: string; rules: string; accounts: 
 class Scene {
   /** Cells that Alice plays on chain, in turn. */
   readonly cells: string[] = [];
+  /** Her moves on chain. A test waits for them: one that is left would fail during a later test. */
+  readonly moves: Promise<void>[] = [];
   /** States in which she has moved. */
   private readonly played = new Set<string>();
   /** States that all have signed, oldest first. */
@@ -190,7 +192,7 @@ class Scene {
     const cell = this.cells.shift();
     if (cell === undefined) return;
     this.played.add(step.state.gameState);
-    void dispute.play(step.state, cell);
+    this.moves.push(dispute.play(step.state, cell));
   }
 
   async deposit(): Promise<void> {
@@ -229,6 +231,7 @@ describe("ChannelClient with its guard", () => {
     // A message that never ends is not waited for.
     void scene.alice.leaveChannel();
     void scene.mallory.leaveChannel();
+    await Promise.all(scene.moves);
   });
 
   for (const [title, hostile] of Object.entries(HOSTILE)) {
@@ -244,7 +247,7 @@ describe("ChannelClient with its guard", () => {
   }
 
   it("signs nothing before all have paid, nor where a peer has challenged right after the last deposit", async () => {
-    scene = await Scene.open();
+    scene = await Scene.open({ call: fails });
     const { alice, contract, accounts } = scene;
     await contract.deposit(accounts[0], 0);
     const given = new AbortController();
@@ -252,8 +255,11 @@ describe("ChannelClient with its guard", () => {
     await scene.until(({ phase }) => phase === "funding");
     given.abort();
     expect(await early).to.equal("PEER_SILENT");
+    // Between these two the channel is open, and a guard that saw it by all endpoints would rightly let her sign.
+    scene.isHostile = true;
     await contract.deposit(accounts[1], 1);
     await contract.challenge(accounts[1], { state: scene.mallory.state, signatures: [] });
+    scene.isHostile = false;
     expect(await contract.opened(1, new AbortController().signal)).to.equal(false);
     expect(await failureOf(alice.begin(TERMS))).to.equal("STOPPED");
     expect(await scene.payouts()).to.deep.equal([DEPOSIT, DEPOSIT]);
