@@ -26,6 +26,8 @@ import { shouldLeaseAccounts } from "./leaseStore";
 import { shouldKeepARollup } from "./rollupStore";
 import { LANE, headerAt, messagesUpTo, resultAt, testSigner } from "../../support/storeSamples";
 
+/** A time limit that a test waits for, and that an ordinary statement keeps on a busy machine. */
+const SHORT_MS = 2_000;
 const REVERSE = {
   sourceChainId: LANE.targetChainId,
   sourceGateway: LANE.targetGateway,
@@ -879,11 +881,8 @@ describe("Store", () => {
 
     it("lets go of what a process that forgot its transaction has locked", async () => {
       const { postgres } = await freshLocation();
-      const limits = { idleTransactionMs: 100 };
-      const [paused, other] = [1, 2].map(() => openPostgres(postgres, () => undefined, limits)) as [
-        StoreEngine,
-        StoreEngine,
-      ];
+      const paused = openPostgres(postgres, () => undefined, { idleTransactionMs: SHORT_MS });
+      const other = openPostgres(postgres, () => undefined);
       try {
         await migrate(other);
         const insert = sql`insert into accounts (chain_id, sender) values (1, 'a')`;
@@ -897,7 +896,7 @@ describe("Store", () => {
           await resumed;
           await sql`select 1`.execute(tx);
         });
-        await hasLocked;
+        await Promise.race([hasLocked, forgotten]);
         await insert.execute(other.db);
         resume();
         expect(await forgotten.catch(() => "rolled back")).to.equal("rolled back");
@@ -911,7 +910,7 @@ describe("Store", () => {
       const engine = openPostgres(location.postgres, () => undefined);
       try {
         const [first] = MIGRATIONS as readonly [Migration];
-        const statements = [...first.statements, "select pg_sleep(1)"];
+        const statements = [...first.statements, `select pg_sleep(${(2 * SHORT_MS) / 1_000})`];
         const slow = migrate(engine, [{ ...first, statements }]);
         await until(
           async () =>
@@ -919,7 +918,7 @@ describe("Store", () => {
             0,
           () => "nothing migrates",
         );
-        const store = await Store.open(location, undefined, { answerMs: 200 });
+        const store = await Store.open(location, undefined, { answerMs: SHORT_MS });
         await store.check();
         await store.close();
         await slow;
@@ -929,7 +928,7 @@ describe("Store", () => {
     });
 
     it("gives up a server that does not answer, and the connection to it", async () => {
-      const engine = openPostgres((await freshLocation()).postgres, () => undefined, { answerMs: 200 });
+      const engine = openPostgres((await freshLocation()).postgres, () => undefined, { answerMs: SHORT_MS });
       try {
         const asked = Array.from({ length: 20 }, () =>
           sql`select pg_sleep(60)`.execute(engine.db).catch(() => "given up"),
