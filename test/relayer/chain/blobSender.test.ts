@@ -16,7 +16,8 @@ import { MemoryTransactionStore } from "../../support/memoryTransactionStore";
 const CHAIN_ID = 31_502;
 const TARGET = "0x000000000000000000000000000000000000c0de";
 const GWEI = 10n ** 9n;
-const GIVE_UP_MS = 20_000;
+/** anvil loads its trusted setup for the first blob, which took 15 seconds on a busy machine. */
+const GIVE_UP_MS = 60_000;
 
 interface NodeTransaction {
   readonly hash: string;
