@@ -1,25 +1,15 @@
 import { SdkError } from "../errors";
 import { pause } from "./pause";
 
-/**
- * Returns the result of `work`, or rejects with CHAIN_FAILED after a time or when the signal aborts: an endpoint may
- * never answer.
- */
-export async function inTime<Result>(
-  work: Promise<Result>,
-  milliseconds: number,
-  signal: AbortSignal,
-): Promise<Result> {
+/** Returns the result of `work`, or rejects with CHAIN_FAILED after a time: an endpoint may never answer. */
+export async function inTime<Result>(work: Promise<Result>, milliseconds: number): Promise<Result> {
   const done = new AbortController();
-  const end = (): void => done.abort();
-  signal.addEventListener("abort", end);
   const silence = pause(milliseconds, done.signal).then(() => {
     throw new SdkError("CHAIN_FAILED", { context: { message: `no answer within ${milliseconds} ms` } });
   });
   try {
     return await Promise.race([work, silence]);
   } finally {
-    signal.removeEventListener("abort", end);
-    end();
+    done.abort();
   }
 }

@@ -149,11 +149,11 @@ export class Dispute {
     );
     while (!signal.aborted) {
       try {
-        const step = await inTime(this.act(), stepMs, signal);
+        const step = await inTime(this.act(), stepMs);
         options.onStep?.(step);
         if (step.kind === "closed") return;
       } catch (error) {
-        if (!signal.aborted) options.onError?.(error);
+        options.onError?.(error);
       }
       await pause(everyMs, signal);
     }

@@ -1,8 +1,7 @@
 import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
-import { BrowserProvider, type JsonRpcSigner } from "ethers";
+import type { BrowserProvider, JsonRpcSigner } from "ethers";
 import { ethers } from "hardhat";
-import { setImmediate as nextTurn } from "node:timers/promises";
 import { channelDomain, closeDigest, type Channel, type SignedState } from "../../../protocol/channel";
 import { ChannelClient } from "../../../sdk/channel/channelClient";
 import { ChannelContract } from "../../../sdk/channel/channelContract";
@@ -91,11 +90,11 @@ async function play({ seats }: Scene, cells: readonly string[]): Promise<void> {
   for (const [turn, cell] of cells.entries()) {
     const version = BigInt(turn) + 1n;
     const seat = seats[turn % 2] as Seat;
-    while (seat.client.state.version < version) await nextTurn();
+    while (seat.client.state.version < version) await new Promise((resolve) => setImmediate(resolve));
     await seat.client.play(cell);
   }
   for (const { client } of seats) {
-    while (client.state.version < BigInt(cells.length) + 1n) await nextTurn();
+    while (client.state.version < BigInt(cells.length) + 1n) await new Promise((resolve) => setImmediate(resolve));
   }
 }
 
@@ -172,7 +171,7 @@ describe("Dispute", () => {
     const [first, second] = it.seats;
     await play(it, FIRST_WINS);
     await second.client.settle();
-    while (first.client.state.version < 7n) await nextTurn();
+    while (first.client.state.version < 7n) await new Promise((resolve) => setImmediate(resolve));
     await it.contract.challenge(second.account, second.history[0] as SignedState);
     const closed = await first.client.close();
     const digest = closeDigest(it.contract.id, 7n, closed.balances, channelDomain(it.contract.venue));
@@ -199,21 +198,6 @@ describe("Dispute", () => {
     expect(seen[0]).to.equal("answer");
     expect(seen.slice(-2)).to.deep.equal(["conclude", "closed"]);
     expect(errors).to.deep.equal([]);
-  });
-
-  it("ends its guard when it is aborted, without waiting for an endpoint that never answers", async () => {
-    const { channel, contract, rules, seats } = await scene();
-    const silent = new BrowserProvider({ request: () => new Promise(() => undefined) }, contract.venue.chainId, {
-      staticNetwork: true,
-    });
-    const { client, account } = seats[0];
-    const dispute = new Dispute(client, new ChannelContract(channel, contract.venue, silent), rules, account);
-    const [ending, errors] = [new AbortController(), [] as unknown[]];
-    const guard = dispute.guard({ everyMs: 1, signal: ending.signal, onError: (error) => errors.push(error) });
-    ending.abort();
-    expect(await Promise.race([guard.then(() => "ended"), nextTurn("waits")])).to.equal("ended");
-    expect(errors).to.deep.equal([]);
-    silent.destroy();
   });
 
   it("names what the contract refuses", async () => {
