@@ -1,5 +1,6 @@
 import type { RootHookObject } from "mocha";
 import { existsSync, statfsSync } from "node:fs";
+import { inspect } from "node:util";
 import { useFastKeccak } from "../../relayer/base/fastKeccak";
 import { useQuickAssertions } from "./quickAssertions";
 import { useQuickEthers } from "./quickEthers";
@@ -17,9 +18,11 @@ if (process.env.TMPDIR === undefined && existsSync(MEMORY)) {
 }
 
 // A worker reports as JSON. One `bigint` anywhere in a failure would lose all results of its file, and the file's name.
+// Maps and sets would arrive empty.
 const send = process.send?.bind(process);
 if (send !== undefined) {
-  const asText = (_key: string, value: unknown): unknown => (typeof value === "bigint" ? `${value}n` : value);
+  const asText = (_key: string, value: unknown): unknown =>
+    typeof value === "bigint" || value instanceof Map || value instanceof Set ? inspect(value) : value;
   process.send = (message: unknown): boolean => send(JSON.parse(JSON.stringify(message, asText)));
 }
 
