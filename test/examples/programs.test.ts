@@ -2,6 +2,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { join, resolve } from "node:path";
 import { expect } from "chai";
+import { endWithParent } from "../../devnet/endWithParent";
 
 const REPOSITORY = resolve(__dirname, "../..");
 
@@ -16,10 +17,8 @@ async function run(program: string): Promise<{ readonly code: number | null; rea
   });
   let said = "";
   for (const stream of [child.stdout, child.stderr]) stream.on("data", (data: Buffer) => (said += data.toString()));
-  const killWithParent = (): void => void child.kill("SIGKILL");
-  process.once("exit", killWithParent);
+  endWithParent(child);
   const [code] = (await once(child, "close")) as [number | null];
-  process.removeListener("exit", killWithParent);
   return { code, said };
 }
 
