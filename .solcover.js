@@ -12,6 +12,6 @@ module.exports = {
     invert: true,
     timeout: 600_000,
     // eslint-disable-next-line @typescript-eslint/no-require-imports -- this file is not TypeScript
-    ...(folder && { reporter: require("./scripts/coverage/reporter").FileReporter }),
+    ...(folder && { reporter: require("./tools/coverage/reporter").FileReporter }),
   },
 };

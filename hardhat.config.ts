@@ -10,10 +10,10 @@ import type { NetworksUserConfig, SolcUserConfig } from "hardhat/types";
 import { version as solcVersion } from "solc/package.json";
 // After the packages: it would look at each of their files, which takes a second.
 import "tsx/cjs";
-import "./compiler/jobs";
-import "./compiler/progress";
-import { DEFAULT_SETTINGS, SOLC_VERSION, exceptionalSources, settingsOf, type CodeSettings } from "./compiler/settings";
-import "./compiler/threads";
+import "./tools/compiler/jobs";
+import "./tools/compiler/progress";
+import { DEFAULT_SETTINGS, SOLC_VERSION, exceptionalSources, settingsOf, type CodeSettings } from "./tools/compiler/settings";
+import "./tools/compiler/threads";
 import { isLocalChain } from "./deploy/parameters";
 import "./tasks";
 

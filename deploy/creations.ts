@@ -1,7 +1,7 @@
 import { ZeroAddress, keccak256 } from "ethers";
 import type { ArtifactSource, ContractName } from "./contracts";
 import type { GameParameters } from "./parameters/games";
-import type { RollupParameters } from "./parameters/rollup";
+import type { RollupParameters } from "./parameters/layer2";
 import type { DeploymentParameters } from "./parameters";
 import type { PledgeParameters, RevenueParameters } from "./parameters/staking";
 import { COS_SHARES, COS_SUPPLY, type TokenParameters } from "./parameters/token";

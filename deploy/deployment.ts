@@ -1,5 +1,5 @@
 import { concat, keccak256, type Provider, type Signer, type TransactionReceipt } from "ethers";
-import { BalancedSigner } from "./balancedEndpoint";
+import { BalancedSigner } from "./transactions/balancedEndpoint";
 import {
   buildArtifacts,
   connect,
@@ -8,20 +8,20 @@ import {
   type ContractName,
   type ContractTypes,
 } from "./contracts";
-import { create2Address, create2Call, ensureCreate2Proxy, saltOf } from "./create2";
+import { create2Address, create2Call, ensureCreate2Proxy, saltOf } from "./transactions/create2";
 import { creationsOf, type Creation } from "./creations";
 import { DeploymentError } from "./deploymentError";
-import { connectContracts, type DeployedContracts } from "./deployedContracts";
-import type { Fees } from "./gasPrice";
-import { expectedHolders } from "./holders";
+import { connectContracts, type DeployedContracts } from "./record/deployedContracts";
+import type { Fees } from "./transactions/gasPrice";
+import { expectedHolders } from "./roles/holders";
 import { validateParameters, type DeploymentParameters } from "./parameters";
 import { NO_FEES, type LaneParameters } from "./parameters/lanes";
-import { recordableArgs, type ContractRecord, type DeploymentRecord, type Origin, type Recorder } from "./record";
+import { recordableArgs, type ContractRecord, type DeploymentRecord, type Origin, type Recorder } from "./record/record";
 import { revertData } from "../protocol/revertData";
-import { ADMIN_ROLE, CONTRACT_ROLES, ROLES, type RoleDefinition } from "./roles";
-import { awaitPending, sendAndWait, type Sending } from "./transactions";
+import { ADMIN_ROLE, CONTRACT_ROLES, ROLES, type RoleDefinition } from "./roles/roles";
+import { awaitPending, sendAndWait, type Sending } from "./transactions/transactions";
 import { readWiring } from "./wiring";
-import { SAMPLE_CALL_GAS } from "../protocol/sampleCallGas";
+import { SAMPLE_CALL_GAS } from "../protocol/game/sampleCallGas";
 
 /** Progress of a run, reported as it happens. An observer that throws stops the run there; the next run goes on. */
 export interface DeploymentEvent {
@@ -451,7 +451,7 @@ class Run {
     const contract = interfaceOf(abi);
     return functions.map((wanted) => {
       const found = contract.getFunction(wanted);
-      if (found === null) throw new DeploymentError(`${name} has no function ${wanted}: correct deploy/roles.ts`);
+      if (found === null) throw new DeploymentError(`${name} has no function ${wanted}: correct deploy/roles/roles.ts`);
       return found.selector;
     });
   }

@@ -18,12 +18,12 @@ import { RockPaperScissors__factory } from "../typechain-types/factories/contrac
 import { QSCFactory__factory } from "../typechain-types/factories/contracts/qsc/QSCFactory__factory";
 import { QSC__factory } from "../typechain-types/factories/contracts/qsc/QSC__factory";
 import { Lockbox__factory } from "../typechain-types/factories/contracts/qsc/Lockbox__factory";
-import { BlobSegments__factory } from "../typechain-types/factories/contracts/rollup/BlobSegments__factory";
-import { CalldataSegments__factory } from "../typechain-types/factories/contracts/rollup/CalldataSegments__factory";
-import { CertificateSlashing__factory } from "../typechain-types/factories/contracts/rollup/CertificateSlashing__factory";
-import { Rollup__factory } from "../typechain-types/factories/contracts/rollup/Rollup__factory";
-import { RollupVault__factory } from "../typechain-types/factories/contracts/rollup/RollupVault__factory";
-import { RollupVerifier__factory } from "../typechain-types/factories/contracts/rollup/RollupVerifier__factory";
+import { BlobSegments__factory } from "../typechain-types/factories/contracts/layer2/BlobSegments__factory";
+import { CalldataSegments__factory } from "../typechain-types/factories/contracts/layer2/CalldataSegments__factory";
+import { CertificateSlashing__factory } from "../typechain-types/factories/contracts/layer2/CertificateSlashing__factory";
+import { Rollup__factory } from "../typechain-types/factories/contracts/layer2/Rollup__factory";
+import { RollupVault__factory } from "../typechain-types/factories/contracts/layer2/RollupVault__factory";
+import { RollupVerifier__factory } from "../typechain-types/factories/contracts/layer2/RollupVerifier__factory";
 import { COSStaking__factory } from "../typechain-types/factories/contracts/staking/COSStaking__factory";
 import { NodeStaking__factory } from "../typechain-types/factories/contracts/staking/NodeStaking__factory";
 import { RevenueSplitter__factory } from "../typechain-types/factories/contracts/staking/RevenueSplitter__factory";
@@ -32,7 +32,7 @@ import { Liveness__factory } from "../typechain-types/factories/contracts/valida
 import { Slashing__factory } from "../typechain-types/factories/contracts/validators/Slashing__factory";
 import { ValidatorRegistry__factory } from "../typechain-types/factories/contracts/validators/ValidatorRegistry__factory";
 import { DeploymentError } from "./deploymentError";
-import { fileRecorder, recordPath, type DeploymentRecord } from "./record";
+import { fileRecorder, recordPath, type DeploymentRecord } from "./record/record";
 
 /** Interfaces of a deployment's contracts; `deployments` reads their addresses. Nothing here needs Hardhat. */
 export const abis = {

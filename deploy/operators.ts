@@ -1,5 +1,5 @@
 import { SigningKey, type BaseWallet, type ContractTransactionReceipt, type Provider, type Signer } from "ethers";
-import type { Rotation } from "../protocol/header";
+import type { Rotation } from "../protocol/crosschain/header";
 import type { ContractTypes } from "./contracts";
 import { DeploymentError } from "./deploymentError";
 import { withGasMargin } from "../protocol/gasMargin";

@@ -1,12 +1,12 @@
 import { id } from "ethers";
-import type { Rotation } from "../protocol/header";
-import { sortSigners } from "../protocol/quorum";
+import type { Rotation } from "../protocol/crosschain/header";
+import { sortSigners } from "../protocol/crosschain/quorum";
 import { DeploymentError } from "./deploymentError";
-import { EnvironmentReader, type Environment } from "./environment";
+import { EnvironmentReader, type Environment } from "./parameters/environment";
 import { AccountRules, readAccount } from "./parameters/accounts";
 import { LOCAL_GAMES, readGames, validateGames, type GameParameters } from "./parameters/games";
 import { LANE_FEES, LANE_LIMITS, LOCAL_LANE_LIMITS, NO_FEES, readLanes, type LaneParameters } from "./parameters/lanes";
-import { localRollup, readRollup, validateRollup, type RollupParameters } from "./parameters/rollup";
+import { localRollup, readRollup, validateRollup, type RollupParameters } from "./parameters/layer2";
 import {
   LIVE_PLEDGES,
   LOCAL_PLEDGES,
@@ -28,7 +28,7 @@ import {
   type DelegationParameters,
   type RegistryParameters,
 } from "./parameters/validators";
-import { requireFollowable } from "./followerShare";
+import { requireFollowable } from "./parameters/followerShare";
 
 /** Seconds between scheduling and executing, by what is decided. */
 export interface Delays {

@@ -8,14 +8,14 @@ import {
   type ContractArtifact,
   type ContractName,
 } from "./contracts";
-import { CREATE2_PROXY, create2Address, saltOf } from "./create2";
-import { creationGasOf } from "./creationGas";
+import { CREATE2_PROXY, create2Address, saltOf } from "./transactions/create2";
+import { creationGasOf } from "./transactions/creationGas";
 import { creationsOf } from "./creations";
 import { DeploymentError } from "./deploymentError";
-import { feesOf, priceOf, type Fees } from "./gasPrice";
+import { feesOf, priceOf, type Fees } from "./transactions/gasPrice";
 import { validateParameters, type DeploymentParameters } from "./parameters";
 import { DAY } from "./parameters/time";
-import { ADMIN_ROLE } from "./roles";
+import { ADMIN_ROLE } from "./roles/roles";
 
 export interface PreflightOptions {
   readonly deployer: string;

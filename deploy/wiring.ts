@@ -1,7 +1,7 @@
 import { Contract, ZeroAddress, type Provider } from "ethers";
 import { interfaceOf, type ArtifactSource, type ContractName } from "./contracts";
 import { finding, type Finding } from "./finding";
-import type { DeploymentRecord } from "./record";
+import type { DeploymentRecord } from "./record/record";
 
 /** A function that tells a contract, once, which later contracts it obeys. */
 interface Wire {

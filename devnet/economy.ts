@@ -1,6 +1,6 @@
 import { parseEther } from "ethers";
 import type { Deployment } from "../deploy/deployment";
-import { airdropFile } from "../protocol/airdropList";
+import { airdropFile } from "../protocol/token/airdropList";
 
 const FUNDED_SECONDS = 10 * 365 * 86_400;
 /** 0.125 COS a second for each pool. */

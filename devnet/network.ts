@@ -18,13 +18,13 @@ import { deployChain, handOver, openLane, type Deployment, type DeploymentOption
 import { genesisOf, publishEpoch, registerOperator } from "../deploy/operators";
 import { localParameters, type DeploymentParameters } from "../deploy/parameters";
 import { LOCAL_LANE_LIMITS } from "../deploy/parameters/lanes";
-import { fileRecorder } from "../deploy/record";
-import { writeKeystore } from "../relayer/app/keystore";
+import { fileRecorder } from "../deploy/record/record";
+import { writeKeystore } from "../runtime/config/keystore";
 import { BSC_TESTNET_RULES, BscEndpoint, type EndpointRules } from "./bsc/endpoint";
 import { fundEconomy } from "./economy";
 import { writeEnvironment } from "./environmentFile";
-import { LocalProvider } from "./localProvider";
-import { anvilInstalled, freePort, nodeRpc, startAnvil, startHardhatNode, type LocalNode } from "./nodes";
+import { LocalProvider } from "./nodes/localProvider";
+import { anvilInstalled, freePort, nodeRpc, startAnvil, startHardhatNode, type LocalNode } from "./nodes/nodes";
 import { startRelayerProcess, type ProcessPlace, type RelayerProcess } from "./relayerProcess";
 import { sequencerFile } from "./sequencerFile";
 

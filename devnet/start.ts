@@ -2,21 +2,21 @@ import { once } from "node:events";
 import { resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { buildArtifacts, type ArtifactSource } from "../deploy/contracts";
-import { presentArtifacts } from "../deploy/packedArtifacts";
-import { useFastKeccak } from "../relayer/base/fastKeccak";
+import { presentArtifacts } from "../deploy/build/packedArtifacts";
+import { useFastKeccak } from "../runtime/fastKeccak";
 import { compileContracts } from "./compileContracts";
-import { playOnLayer2, standOf } from "./layer2";
+import { playOnLayer2, standOf } from "./traffic/layer2";
 import type { LocalNetwork } from "./network";
-import { findAndProve } from "./explore";
-import { playAsGuests } from "./guests";
-import { holdAsNewcomer } from "./newcomer";
-import { Observer, summarize } from "./observer";
-import type { Pages } from "./pages";
-import { startPlayground } from "./playground";
-import { SupplyObserver } from "./supply";
+import { findAndProve } from "./traffic/explore";
+import { playAsGuests } from "./traffic/guests";
+import { holdAsNewcomer } from "./traffic/newcomer";
+import { Observer, summarize } from "./traffic/observer";
+import type { Pages } from "./site/pages";
+import { startPlayground } from "./site/playground";
+import { SupplyObserver } from "./traffic/supply";
 import type { LocalTokens } from "./tokens";
-import { exchange, reclaim, type Exchange } from "./traffic";
-import { onScreen, renderView } from "./view";
+import { exchange, reclaim, type Exchange } from "./traffic/traffic";
+import { onScreen, renderView } from "./traffic/view";
 
 /**
  * Entry point of `npm start`: two chains with all contracts, four relayers, traffic both ways. `--once` runs one round,

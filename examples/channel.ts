@@ -5,10 +5,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { Wallet, formatEther } from "ethers";
-import type { Channel } from "../protocol/channel";
-import { ChannelContract } from "../sdk/channel/channelContract";
-import { toWire } from "../sdk/channel/channelMessages";
-import { freePort } from "../devnet/nodes";
+import type { Channel } from "../protocol/game/channel";
+import { ChannelContract } from "../sdk/channel/disputes/channelContract";
+import { toWire } from "../sdk/channel/messages/channelMessages";
+import { freePort } from "../devnet/nodes/nodes";
 import { BNB, secretOf, startLocalChain, type LocalChain } from "./localChain";
 
 /**

@@ -3,14 +3,14 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { Wallet, formatEther } from "ethers";
-import { SCOPE } from "../protocol/ledger/transactions";
+import { SCOPE } from "../protocol/layer2/transactions/transactions";
 import { ACCOUNTS, startLocalNetwork, type LocalNetwork } from "../devnet/network";
 import { SdkError } from "../sdk/errors";
 import { nobleSignatures } from "../sdk/keys/nobleSignatures";
-import { LedgerAccount } from "../sdk/rollup/ledgerAccount";
-import { ASSET, RollupClient } from "../sdk/rollup/rollupClient";
-import { SequencerApi } from "../sdk/rollup/sequencerApi";
-import { keySigner, walletSigner } from "../sdk/rollup/ledgerSigner";
+import { LedgerAccount } from "../sdk/layer2/ledgerAccount";
+import { ASSET, RollupClient } from "../sdk/layer2/rollupClient";
+import { SequencerApi } from "../sdk/layer2/sequencerApi";
+import { keySigner, walletSigner } from "../sdk/layer2/ledgerSigner";
 
 /**
  * A studio deposits for two players who have no BNB on layer 1. Each grants a session key once; that key can only play,

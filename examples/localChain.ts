@@ -11,10 +11,10 @@ import {
   type Signer,
 } from "ethers";
 import { GAME_REGISTRY } from "../protocol/abi/gameRegistry";
-import { anvilInstalled, nodeRpc, startAnvil, startHardhatNode } from "../devnet/nodes";
+import { anvilInstalled, nodeRpc, startAnvil, startHardhatNode } from "../devnet/nodes/nodes";
 import { DeploymentRecord } from "../sdk/deploymentRecord";
 import { deployLocally, type SessionContracts } from "../sdk/localGame";
-import { SAMPLE_CALL_GAS } from "../protocol/sampleCallGas";
+import { SAMPLE_CALL_GAS } from "../protocol/game/sampleCallGas";
 
 /** The usual test mnemonic, whose accounts have coins on local nodes only. */
 const MNEMONIC = Mnemonic.fromPhrase("test test test test test test test test test test test junk");

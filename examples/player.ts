@@ -1,9 +1,9 @@
 import { Wallet, formatEther, getBytes, toBeHex, type Provider, type Signer } from "ethers";
 import { z } from "zod";
-import type { Channel, ChannelVenue, SignedState } from "../protocol/channel";
+import type { Channel, ChannelVenue, SignedState } from "../protocol/game/channel";
 import { ChannelClient } from "../sdk/channel/channelClient";
-import { ChannelContract } from "../sdk/channel/channelContract";
-import type { DisputeStep } from "../sdk/channel/dispute";
+import { ChannelContract } from "../sdk/channel/disputes/channelContract";
+import type { DisputeStep } from "../sdk/channel/disputes/dispute";
 import { nodeSignatures } from "../sdk/keys/nativeSignatures";
 import { RuleBook } from "../sdk/rules/ruleBook";
 import type { Rules } from "../sdk/rules/rules";

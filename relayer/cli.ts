@@ -2,11 +2,11 @@ import { Command, InvalidArgumentError } from "commander";
 import { hexlify, isHexString, randomBytes } from "ethers";
 import { readFileSync } from "node:fs";
 import { loadConfig } from "./app/loadConfig";
-import type { RelayerConfig } from "./base/config";
-import { RelayerError } from "./base/errors";
-import type { Log } from "./base/log";
-import type { LogOutput } from "./base/logOutput";
-import { addressOf, keystoreAddress, terminalPrompt, writeKeystore, type KeyOptions } from "./app/keystore";
+import type { RelayerConfig } from "./config/config";
+import { RelayerError } from "../runtime/errors";
+import type { Log } from "../runtime/log/log";
+import type { LogOutput } from "../runtime/log/logOutput";
+import { addressOf, keystoreAddress, terminalPrompt, writeKeystore, type KeyOptions } from "../runtime/config/keystore";
 
 /** Longest time for a shutdown. */
 const DRAIN_MS = 15_000;
@@ -23,8 +23,8 @@ async function withLog(
   options: { readonly operator: string; readonly level: string },
   work: (log: Log, output: LogOutput) => Promise<number>,
 ): Promise<number> {
-  const { createLog } = await import("./base/log");
-  const { standardOutput } = await import("./base/logOutput");
+  const { createLog } = await import("../runtime/log/log");
+  const { standardOutput } = await import("../runtime/log/logOutput");
   const output = standardOutput();
   const log = createLog(options, output);
   output.onRead((dropped) => log.warn({ dropped }, "log lines dropped: nothing reads the log"));
@@ -36,9 +36,9 @@ async function withLog(
 }
 
 async function run(config: RelayerConfig): Promise<number> {
-  const { runUntilStopped } = await import("./base/lifecycle");
+  const { runUntilStopped } = await import("../runtime/lifecycle");
   const { startRelayer } = await import("./app/startRelayer");
-  const { useFastKeccak } = await import("./base/fastKeccak");
+  const { useFastKeccak } = await import("../runtime/fastKeccak");
   await useFastKeccak();
   return withLog({ operator: config.operator, level: config.logLevel }, async (log, output) => {
     const relayer = await startRelayer(config, log, terminalPrompt());
@@ -50,9 +50,9 @@ async function run(config: RelayerConfig): Promise<number> {
 
 /** Serves the web pages, in a process without keys. */
 async function web(path: string): Promise<number> {
-  const { runUntilStopped } = await import("./base/lifecycle");
-  const { startWeb } = await import("./web/startWeb");
-  const { loadWebConfig } = await import("./web/webConfig");
+  const { runUntilStopped } = await import("../runtime/lifecycle");
+  const { startWeb } = await import("../services/site/startWeb");
+  const { loadWebConfig } = await import("../services/site/webConfig");
   const config = loadWebConfig(path);
   return withLog({ operator: "web", level: config.logLevel }, async (log) => {
     const { address, work, closables } = await startWeb(config, log);
@@ -63,10 +63,10 @@ async function web(path: string): Promise<number> {
 
 /** Indexes the chains and serves the API, in a process without keys. */
 async function index(path: string): Promise<number> {
-  const { runUntilStopped } = await import("./base/lifecycle");
-  const { useFastKeccak } = await import("./base/fastKeccak");
-  const { startIndex } = await import("./index/startIndex");
-  const { loadIndexConfig } = await import("./index/indexConfig");
+  const { runUntilStopped } = await import("../runtime/lifecycle");
+  const { useFastKeccak } = await import("../runtime/fastKeccak");
+  const { startIndex } = await import("../services/index/startIndex");
+  const { loadIndexConfig } = await import("../services/index/indexConfig");
   const config = loadIndexConfig(path);
   await useFastKeccak();
   return withLog({ operator: "index", level: config.logLevel }, async (log) => {
@@ -77,7 +77,7 @@ async function index(path: string): Promise<number> {
 }
 
 async function doctor(config: RelayerConfig): Promise<number> {
-  const { diagnose, renderFindings } = await import("./app/doctor");
+  const { diagnose, renderFindings } = await import("./app/doctor/doctor");
   const warnings: string[] = [];
   const keys: KeyOptions = {
     prompt: terminalPrompt(),
@@ -92,7 +92,7 @@ async function doctor(config: RelayerConfig): Promise<number> {
 }
 
 async function status(config: RelayerConfig): Promise<number> {
-  const { describeStatus } = await import("./app/relayerStatus");
+  const { describeStatus } = await import("./app/status/relayerStatus");
   const { Store } = await import("./store/store");
   const store = await Store.openReadOnly(config.store);
   try {
@@ -110,7 +110,7 @@ async function status(config: RelayerConfig): Promise<number> {
 }
 
 async function inspect(config: RelayerConfig, words: readonly string[]): Promise<number> {
-  const { describeMessage, findMessage } = await import("./app/relayerStatus");
+  const { describeMessage, findMessage } = await import("./app/status/relayerStatus");
   const { Store } = await import("./store/store");
   const found = findMessage(config, words);
   if (found === undefined) {

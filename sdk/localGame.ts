@@ -6,7 +6,7 @@ import { REVENUE_SPLITTER } from "../protocol/abi/revenueSplitter";
 import { ContractClient } from "./chain/contractClient";
 import type { DeployedContract } from "./deploymentRecord";
 import { SdkError } from "./errors";
-import { MAX_CALL_GAS } from "../protocol/gameAnswer";
+import { MAX_CALL_GAS } from "../protocol/game/gameAnswer";
 
 const ACCESS_MANAGER = new Interface(["constructor(address initialAdmin)"]);
 /** Parts of the revenue, in basis points: developer, stakers, treasury. */

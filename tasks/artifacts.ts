@@ -1,7 +1,7 @@
 import { HARDHAT_NETWORK_NAME } from "hardhat/plugins";
 import type { Artifacts } from "hardhat/types";
 import { compiledName, type ArtifactSource, type ContractArtifact } from "../deploy/contracts";
-import { presentArtifacts } from "../deploy/packedArtifacts";
+import { presentArtifacts } from "../deploy/build/packedArtifacts";
 
 /** The part of Hardhat that finds compiled contracts. */
 export interface BuildEnvironment {

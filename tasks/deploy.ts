@@ -1,14 +1,14 @@
 import { task } from "hardhat/config";
 import { formatEther, formatUnits } from "ethers";
-import { buildCompilations } from "../deploy/compilation";
+import { buildCompilations } from "../deploy/build/compilation";
 import { deploy, deployerOf, type Deployment, type DeploymentEvent } from "../deploy/deployment";
-import { feesOf, noMoreThan } from "../deploy/gasPrice";
-import { buildOrigin } from "../deploy/origin";
+import { feesOf, noMoreThan } from "../deploy/transactions/gasPrice";
+import { buildOrigin } from "../deploy/record/origin";
 import { cautionsOf } from "../deploy/parameters";
 import { preflight } from "../deploy/preflight";
-import { fileRecorder, memoryRecorder, type DeploymentRecord } from "../deploy/record";
-import { holdingRecord } from "../deploy/recordLock";
-import { readRoleTable } from "../deploy/roleTable";
+import { fileRecorder, memoryRecorder, type DeploymentRecord } from "../deploy/record/record";
+import { holdingRecord } from "../deploy/record/recordLock";
+import { readRoleTable } from "../deploy/roles/roleTable";
 import { networkParameters } from "./networkParameters";
 import { TaskError } from "./taskError";
 import { inWords, openBuildSession } from "./session";
@@ -68,7 +68,7 @@ withSessionParams(
     const different = left.rows.filter(({ verdict }) => verdict !== "same");
     if (different.length > 0) {
       const list = different.map(({ verdict, role, ability, holder }) => `${verdict}: ${role}, ${ability}, ${holder}`);
-      throw new TaskError(`the roles are not those of deploy/roles.ts and the parameters:\n${list.join("\n")}`);
+      throw new TaskError(`the roles are not those of deploy/roles/roles.ts and the parameters:\n${list.join("\n")}`);
     }
     if (!left.complete) say("this endpoint serves no logs: let `roles` and `verify:state` ask one that does");
     say(`${used} gas used, ${formatEther(paid)} coins paid; the deployer ${record.deployer} holds no role`);

@@ -1,4 +1,4 @@
-import { networkSettings } from "../deploy/networkFile";
+import { networkSettings } from "../deploy/parameters/networkFile";
 import { parametersOf, type DeploymentParameters } from "../deploy/parameters";
 import { inWords, type Session } from "./session";
 

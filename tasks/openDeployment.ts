@@ -1,6 +1,6 @@
-import { connectContracts, type DeployedContracts, type TokenContracts } from "../deploy/deployedContracts";
+import { connectContracts, type DeployedContracts, type TokenContracts } from "../deploy/record/deployedContracts";
 import { connect, type ContractTypes } from "../deploy/contracts";
-import { fileRecorder, type DeploymentRecord } from "../deploy/record";
+import { fileRecorder, type DeploymentRecord } from "../deploy/record/record";
 import { TaskError } from "./taskError";
 import { type Session, inWords } from "./session";
 import { parseAccount } from "./parseValues";

@@ -1,6 +1,6 @@
 import { JsonRpcProvider, Network } from "ethers";
 import { isLocalChain } from "../deploy/parameters";
-import { fileRecorder, type DeploymentRecord } from "../deploy/record";
+import { fileRecorder, type DeploymentRecord } from "../deploy/record/record";
 import { TaskError } from "./taskError";
 import { recordFileOf, type Session } from "./session";
 

@@ -1,5 +1,5 @@
 import { task } from "hardhat/config";
-import { readRoleTable, type RoleRow, type RoleTable } from "../deploy/roleTable";
+import { readRoleTable, type RoleRow, type RoleTable } from "../deploy/roles/roleTable";
 import { networkParameters } from "./networkParameters";
 import { TaskError } from "./taskError";
 import { acceptWithoutLogs, inWords, openSession } from "./session";
@@ -13,7 +13,7 @@ withLogParam(
   withCommonParams(
     task(
       "roles",
-      "Shows who may call what after which delay, read from the chain; fails where deploy/roles.ts differs",
+      "Shows who may call what after which delay, read from the chain; fails where deploy/roles/roles.ts differs",
     ),
   ),
 )
@@ -38,11 +38,11 @@ withLogParam(
     if (different.length > 0) {
       const list = different.map((row) => line(MARKS[row.verdict], row).trimEnd());
       throw new TaskError(
-        `${different.length} of ${rows.length} lines differ from deploy/roles.ts:\n${list.join("\n")}`,
+        `${different.length} of ${rows.length} lines differ from deploy/roles/roles.ts:\n${list.join("\n")}`,
       );
     }
-    if (!complete) acceptWithoutLogs(session, args, "accounts that deploy/roles.ts does not name");
-    say(`${rows.length} lines, as in deploy/roles.ts`);
+    if (!complete) acceptWithoutLogs(session, args, "accounts that deploy/roles/roles.ts does not name");
+    say(`${rows.length} lines, as in deploy/roles/roles.ts`);
     await session.said();
     return table;
   });

@@ -38,7 +38,7 @@ async function main(): Promise<boolean> {
   console.log(
     `Testing the pages, and meanwhile ${stages.contracts.length} files of the contracts, which report after them`,
   );
-  const pages = run(["--require", require.resolve("tsx/cjs"), join(__dirname, "browser/runBrowserTests.ts")]);
+  const pages = run(["--require", require.resolve("tsx/cjs"), join(__dirname, "e2e/browser/runBrowserTests.ts")]);
   const contracts = await run(hardhatTest(stages.contracts), pages);
   console.log(`Testing the ${stages.others.length} other files`);
   const passed = { pages: await pages, contracts, others: await run(hardhatTest(stages.others)) };

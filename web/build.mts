@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { brotliCompressSync, gzipSync } from "node:zlib";
 import { build, type Plugin } from "vite";
 import { buildArtifacts, type ArtifactSource } from "../deploy/contracts";
-import { lastPacked, presentArtifacts } from "../deploy/packedArtifacts";
+import { lastPacked, presentArtifacts } from "../deploy/build/packedArtifacts";
 
 const DIST = join(import.meta.dirname, "dist");
 /** Build folder of this process: others may serve or build the same pages meanwhile. */

@@ -30,7 +30,7 @@ interface IInbox {
     /// that fails or has expired is recorded and does not stop the next ones. A message fails if its recipient reverts,
     /// runs out of the message's gas, or returns anything but the ERC-7786 selector. A recipient that wants to refuse a
     /// message must revert: otherwise its effects stay although the source sees a failure.
-    /// @param delivery Packed bytes, defined in `libraries/DeliveryCodec.sol` and `protocol/delivery.ts`.
+    /// @param delivery Packed bytes, defined in `libraries/DeliveryCodec.sol` and `protocol/crosschain/delivery.ts`.
     function deliver(bytes calldata delivery) external;
 
     /// @notice Executes a message that failed and is not reclaimable, with all gas that the caller gives. Anyone may

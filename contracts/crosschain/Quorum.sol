@@ -16,7 +16,7 @@ abstract contract Quorum is IQuorum {
         uint64 validUntil;
     }
 
-    /// @dev `protocol/laneStorage.ts` proves the first slot: its lowest 64 bits are the current epoch.
+    /// @dev `protocol/crosschain/laneStorage.ts` proves the first slot: its lowest 64 bits are the current epoch.
     /// @custom:storage-location erc7201:gamenet.storage.Quorum
     struct QuorumStorage {
         uint64 current;

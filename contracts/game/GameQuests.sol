@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.30;
 
-import {IRollup} from "../rollup/IRollup.sol";
-import {LeafProof} from "../rollup/IRollupVault.sol";
-import {LedgerLeaves} from "../rollup/libraries/LedgerLeaves.sol";
-import {LedgerProof} from "../rollup/libraries/LedgerProof.sol";
+import {IRollup} from "../layer2/IRollup.sol";
+import {LeafProof} from "../layer2/IRollupVault.sol";
+import {LedgerLeaves} from "../layer2/libraries/LedgerLeaves.sol";
+import {LedgerProof} from "../layer2/libraries/LedgerProof.sol";
 import {IGame} from "./IGame.sol";
 import {IGameAchievements} from "./IGameAchievements.sol";
 import {IGameAssets} from "./IGameAssets.sol";

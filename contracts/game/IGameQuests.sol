@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.30;
 
-import {IRollup} from "../rollup/IRollup.sol";
-import {LeafProof} from "../rollup/IRollupVault.sol";
-import {Batch} from "../rollup/types/Batch.sol";
+import {IRollup} from "../layer2/IRollup.sol";
+import {LeafProof} from "../layer2/IRollupVault.sol";
+import {Batch} from "../layer2/types/Batch.sol";
 import {IGameAssets} from "./IGameAssets.sol";
 import {IGameEngine} from "./IGameEngine.sol";
 import {IGameRegistry} from "./IGameRegistry.sol";

@@ -79,7 +79,7 @@ struct ChannelStatus {
 /// @title State channels: participants play any registered game off chain and settle here
 /// @notice EIP-712, domain `StateChannels`, version `1`. `State(bytes32 channelId,uint64 version,uint256
 /// stake,uint256[] balances,bytes gameState)` and `Close(bytes32 channelId,uint64 version,uint256[] balances)`, twin of
-/// `protocol/channel.ts`. Every `signatures` parameter holds one signature per participant, in their order, 64 bytes
+/// `protocol/game/channel.ts`. Every `signatures` parameter holds one signature per participant, in their order, 64 bytes
 /// each (EIP-2098).
 interface IStateChannels is IPayouts {
     event ChannelOpened(bytes32 indexed channelId, uint256 indexed gameId, Channel channel);

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.30;
 
-import {LedgerLeaves} from "../rollup/libraries/LedgerLeaves.sol";
-import {LedgerQueue} from "../rollup/libraries/LedgerQueue.sol";
-import {LedgerTransaction, LedgerTx} from "../rollup/libraries/LedgerTransaction.sol";
+import {LedgerLeaves} from "../layer2/libraries/LedgerLeaves.sol";
+import {LedgerQueue} from "../layer2/libraries/LedgerQueue.sol";
+import {LedgerTransaction, LedgerTx} from "../layer2/libraries/LedgerTransaction.sol";
 
 /// @notice Formats of the ledger, decoded by the executor's libraries, for vectors that are shared with TypeScript.
 contract LedgerFormatsMock {

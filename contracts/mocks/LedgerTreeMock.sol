@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.30;
 
-import {LedgerTree} from "../rollup/libraries/LedgerTree.sol";
+import {LedgerTree} from "../layer2/libraries/LedgerTree.sol";
 
 /// @notice `LedgerTree` as an external function, and its plain twin for comparisons of results and gas.
 contract LedgerTreeMock {

@@ -1,6 +1,6 @@
 import { HDNodeWallet, Mnemonic, ZeroAddress } from "ethers";
 import { DeploymentError } from "../deploymentError";
-import type { EnvironmentReader } from "../environment";
+import type { EnvironmentReader } from "./environment";
 
 const DEV_MNEMONIC = "test test test test test test test test test test test junk";
 const DEV_ACCOUNTS = 20;

@@ -1,6 +1,6 @@
-import type { SAMPLE_CALL_GAS } from "../../protocol/sampleCallGas";
+import type { SAMPLE_CALL_GAS } from "../../protocol/game/sampleCallGas";
 import { DeploymentError } from "../deploymentError";
-import { parseInteger, type EnvironmentReader } from "../environment";
+import { parseInteger, type EnvironmentReader } from "./environment";
 
 /** The games, on the home chain. */
 export interface GameParameters {

@@ -1,5 +1,5 @@
 import { DeploymentError } from "../deploymentError";
-import { parseAddress, parseInteger, type EnvironmentReader } from "../environment";
+import { parseAddress, parseInteger, type EnvironmentReader } from "./environment";
 
 export interface LaneLimits {
   /** A header may exist for every so many blocks. */

@@ -1,6 +1,6 @@
 import { parseEther } from "ethers";
 import { DeploymentError } from "../deploymentError";
-import type { EnvironmentReader } from "../environment";
+import type { EnvironmentReader } from "./environment";
 import { readAccount } from "./accounts";
 import { DAY, HOUR, MINUTE } from "./time";
 

@@ -1,7 +1,7 @@
 import { parseEther } from "ethers";
 import type { ContractName } from "../contracts";
 import { DeploymentError } from "../deploymentError";
-import { parseInteger, type EnvironmentReader } from "../environment";
+import { parseInteger, type EnvironmentReader } from "./environment";
 import type { AccountRules } from "./accounts";
 import { DAY, isStart } from "./time";
 

@@ -1,5 +1,5 @@
 import { DeploymentError } from "../deploymentError";
-import type { EnvironmentReader } from "../environment";
+import type { EnvironmentReader } from "./environment";
 import { readAccount, type AccountRules } from "./accounts";
 import { DAY, HOUR, MINUTE } from "./time";
 

@@ -1,6 +1,6 @@
 import { concat, toQuantity, type Transaction } from "ethers";
-import { EMPTY_BLOB } from "../../relayer/chain/sidecar";
-import { versionedHash } from "../../protocol/ledger/versionedHash";
+import { EMPTY_BLOB } from "../../runtime/sender/sidecar";
+import { versionedHash } from "../../protocol/layer2/batches/versionedHash";
 import type { NodeClient } from "./nodeClient";
 
 interface Waiting {

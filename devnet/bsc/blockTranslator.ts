@@ -1,5 +1,5 @@
 import { toQuantity } from "ethers";
-import type { RpcHeader } from "../../protocol/blockHeader";
+import type { RpcHeader } from "../../protocol/proofs/blockHeader";
 import { finalBehind, type VotedBlock } from "./votedBlock";
 import type { VotedChain } from "./votedChain";
 

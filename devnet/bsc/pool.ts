@@ -3,7 +3,7 @@ import { Transaction, keccak256, toQuantity, type TransactionLike } from "ethers
 import { bytesToHex, hexToBytes } from "../../protocol/hex";
 import { nodeSignatures } from "../../sdk/keys/nativeSignatures";
 import { BlobQueue } from "./blobQueue";
-import { LruCache } from "../../relayer/base/lruCache";
+import { LruCache } from "../../runtime/lruCache";
 import type { NodeClient } from "./nodeClient";
 import { RpcFailure } from "./rpcFailure";
 

@@ -1,5 +1,5 @@
 import { concat, dataSlice, toBeHex, toUtf8Bytes } from "ethers";
-import type { LocalNode } from "../nodes";
+import type { LocalNode } from "../nodes/nodes";
 
 /**
  * The test validators of a local chain. They are encoded in a block's `miner`, so that all endpoints read the same from

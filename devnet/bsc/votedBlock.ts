@@ -1,8 +1,8 @@
 import { concat, encodeRlp, getBytes, hexlify, keccak256, toBeArray, toBeHex, toUtf8Bytes } from "ethers";
-import { headerHash, type RpcHeader } from "../../protocol/blockHeader";
+import { headerHash, type RpcHeader } from "../../protocol/proofs/blockHeader";
 import type { Checkpoint } from "../../protocol/bsc/extraData";
 import { firstTarget } from "../../protocol/bsc/finality";
-import { aggregateSignature, testValidators, type TestValidator } from "../testValidators";
+import { aggregateSignature, testValidators, type TestValidator } from "./testValidators";
 import { rosterOf } from "./roster";
 
 export interface EpochRules {

@@ -1,4 +1,4 @@
-import type { RpcHeader } from "../../protocol/blockHeader";
+import type { RpcHeader } from "../../protocol/proofs/blockHeader";
 import type { NodeClient, Question } from "./nodeClient";
 import { voteOn, type EpochRules, type VotedBlock } from "./votedBlock";
 

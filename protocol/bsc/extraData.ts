@@ -1,5 +1,5 @@
 import { decodeRlp, encodeRlp, getBytes, hexlify, keccak256 } from "ethers";
-import type { RpcHeader } from "../blockHeader";
+import type { RpcHeader } from "../proofs/blockHeader";
 import { FinalityError } from "./finalityError";
 
 export interface Checkpoint {

@@ -1,5 +1,5 @@
 import { getBytes } from "ethers";
-import { hashesTo, type RpcHeader } from "../blockHeader";
+import { hashesTo, type RpcHeader } from "../proofs/blockHeader";
 import type { BlsKeys, ParseBlsKeys } from "./blsKeys";
 import { parseExtraData, type Announcement, type Checkpoint, type Votes } from "./extraData";
 import { FinalityError } from "./finalityError";

@@ -1,13 +1,13 @@
 import { randomUUID } from "node:crypto";
 import type { Wallet } from "ethers";
-import type { ChainConfig, RelayerConfig } from "../base/config";
-import type { Log } from "../base/log";
-import type { Metrics } from "../base/metrics";
-import { systemClock } from "../base/systemClock";
-import { LeasedSender } from "../chain/leasedSender";
-import { NonceSender } from "../chain/sender";
-import type { LeaseClaimant } from "../chain/senderLease";
-import type { TransactionStore } from "../chain/transactionStore";
+import type { ChainConfig, RelayerConfig } from "../config/config";
+import type { Log } from "../../runtime/log/log";
+import type { Metrics } from "../../runtime/metrics/metrics";
+import { systemClock } from "../../runtime/systemClock";
+import { LeasedSender } from "../../runtime/sender/leasedSender";
+import { NonceSender } from "../../runtime/sender/sender";
+import type { LeaseClaimant } from "../../runtime/sender/senderLease";
+import type { TransactionStore } from "../../runtime/sender/transactionStore";
 import type { Store } from "../store/store";
 
 interface SenderDeps {

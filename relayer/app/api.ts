@@ -1,8 +1,8 @@
 import type { FastifyInstance } from "fastify";
-import { createHttpApi } from "../base/httpApi";
-import type { Log } from "../base/log";
-import type { Metrics } from "../base/metrics";
-import type { ReadinessReport } from "../base/readiness";
+import { createHttpApi } from "../../runtime/http/httpApi";
+import type { Log } from "../../runtime/log/log";
+import type { Metrics } from "../../runtime/metrics/metrics";
+import type { ReadinessReport } from "../../runtime/metrics/readiness";
 
 export interface ApiDeps {
   readonly metrics: Metrics;

@@ -1,11 +1,11 @@
 import type { Interface } from "ethers";
-import { contractAnswer } from "../chain/contractAnswer";
+import { contractAnswer } from "../../runtime/chain/contractAnswer";
 import { GATEWAY } from "../../protocol/abi/gateway";
 import { VALIDATOR_REGISTRY } from "../../protocol/abi/validatorRegistry";
-import { OPERATOR_STATUS, type OperatorView } from "../chain/contracts/operatorStatus";
-import { fields, quantity } from "../chain/quantity";
-import { RpcClient } from "../chain/rpc";
-import type { ChainConfig } from "../base/config";
+import { OPERATOR_STATUS, type OperatorView } from "../cassini/operatorStatus";
+import { fields, quantity } from "../../runtime/chain/endpoints/quantity";
+import { RpcClient } from "../../runtime/chain/endpoints/rpc";
+import type { ChainConfig } from "../config/config";
 
 /** State of a lane as reported by its gateway. */
 export interface LaneView {

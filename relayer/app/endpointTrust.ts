@@ -1,5 +1,5 @@
 import { isBsc, isLocalChain } from "../../protocol/chains";
-import type { ChainConfig } from "../base/config";
+import type { ChainConfig } from "../config/config";
 
 /**
  * Describes the endpoint operators that are trusted for a chain's state; undefined if it is proven (BSC) or the chain

@@ -1,7 +1,7 @@
 import { dirname, resolve } from "node:path";
 import type { z } from "zod";
 import { isBsc, isLocalChain, leastGasPrice } from "../../protocol/chains";
-import type { LaneEnds } from "../../protocol/hashChain";
+import type { LaneEnds } from "../../protocol/crosschain/hashChain";
 import type {
   ChainConfig,
   KeySource,
@@ -9,14 +9,14 @@ import type {
   RollupConfig,
   SequencerConfig,
   StoreLocation,
-} from "../base/config";
-import { refuseConflicts, type ConfigRule } from "../base/configConflicts";
-import { documentSchema, refuseIn, sequencerSchema, type ConfigDocument } from "../base/configSchema";
-import { endpointOf, majorityOf } from "../base/endpointRules";
-import { parseSettings, readSettings, refuse } from "../base/settings";
+} from "../config/config";
+import { refuseConflicts, type ConfigRule } from "../config/configConflicts";
+import { documentSchema, refuseIn, sequencerSchema, type ConfigDocument } from "../config/configSchema";
+import { endpointOf, majorityOf } from "../../runtime/config/endpointRules";
+import { parseSettings, readSettings, refuse } from "../../runtime/config/settings";
 import { refuseCassini } from "../cassini/cassiniConfig";
-import { refuseRollup } from "../rollup/rollupConfig";
-import { refuseSequencer } from "../sequencer/sequencerConfig";
+import { refuseRollup } from "../layer2/layer2Config";
+import { refuseSequencer } from "../layer2/sequencer/sequencerConfig";
 import { refuseWatchtower } from "../watchtower/watchtowerConfig";
 
 /** Environment variables that override the file. */

@@ -1,11 +1,11 @@
-import { failureCode } from "../base/errors";
-import type { ChainConfig, RelayerConfig } from "../base/config";
-import type { LaneEnds } from "../../protocol/hashChain";
+import { failureCode } from "../../runtime/errors";
+import type { ChainConfig, RelayerConfig } from "../config/config";
+import type { LaneEnds } from "../../protocol/crosschain/hashChain";
 import { ChainAccess } from "./chainAccess";
 import { LaneLatency } from "./laneLatency";
-import { laneLabel, type Metrics } from "../base/metrics";
-import type { ChainReader, Clock } from "../base/ports";
-import { Readiness, type ReadinessCheck } from "../base/readiness";
+import { laneLabel, type Metrics } from "../../runtime/metrics/metrics";
+import type { ChainReader, Clock } from "../../runtime/ports";
+import { Readiness, type ReadinessCheck } from "../../runtime/metrics/readiness";
 import type { Context, Role } from "../role/role";
 import type { Store } from "../store/store";
 

@@ -1,20 +1,20 @@
 import { Wallet } from "ethers";
 import { isBsc } from "../../protocol/chains";
-import { followsRollup, type ChainConfig, type RelayerConfig } from "../base/config";
-import { RelayerError } from "../base/errors";
-import type { Closable } from "../base/lifecycle";
-import type { Log } from "../base/log";
-import { Metrics } from "../base/metrics";
+import { followsRollup, type ChainConfig, type RelayerConfig } from "../config/config";
+import { RelayerError } from "../../runtime/errors";
+import type { Closable } from "../../runtime/lifecycle";
+import type { Log } from "../../runtime/log/log";
+import { Metrics } from "../../runtime/metrics/metrics";
 import { PeerList } from "../role/peerList";
-import { systemClock } from "../base/systemClock";
-import { requireUsable } from "../base/unusableFile";
-import { EndpointQuorum } from "../chain/endpointQuorum";
-import { endpointObserver } from "../chain/observeEndpoints";
+import { systemClock } from "../../runtime/systemClock";
+import { requireUsable } from "../../runtime/files/unusableFile";
+import { EndpointQuorum } from "../../runtime/chain/endpointQuorum";
+import { endpointObserver } from "../../runtime/chain/endpoints/observeEndpoints";
 import type { Context, Reader } from "../role/role";
 import { Store } from "../store/store";
 import { lockStore } from "../store/storeLock";
 import { sendersOf } from "./accountSenders";
-import { KeySigner, loadPrivateKey, type KeyOptions } from "./keystore";
+import { KeySigner, loadPrivateKey, type KeyOptions } from "../../runtime/config/keystore";
 
 /**
  * Opens everything that the roles share: keys, store, readers and senders of the chains.

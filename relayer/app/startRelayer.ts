@@ -1,14 +1,14 @@
 import type { FastifyInstance } from "fastify";
-import type { RelayerConfig } from "../base/config";
-import { RelayerError } from "../base/errors";
-import type { Closable, Work } from "../base/lifecycle";
-import type { Log } from "../base/log";
-import type { Metrics } from "../base/metrics";
+import type { RelayerConfig } from "../config/config";
+import { RelayerError } from "../../runtime/errors";
+import type { Closable, Work } from "../../runtime/lifecycle";
+import type { Log } from "../../runtime/log/log";
+import type { Metrics } from "../../runtime/metrics/metrics";
 import { startCassini } from "../cassini/startCassini";
 import type { Context, Role } from "../role/role";
 import { startWatchtower } from "../watchtower/startWatchtower";
 import { buildApi } from "./api";
-import type { KeyOptions } from "./keystore";
+import type { KeyOptions } from "../../runtime/config/keystore";
 import { startMonitor } from "./monitor";
 import { openContext } from "./openContext";
 

@@ -1,4 +1,4 @@
-import { requires, type ConfigRule } from "../base/configConflicts";
+import { requires, type ConfigRule } from "../config/configConflicts";
 
 const requiresSigner = requires("attestor", { signer: "give its signing key" });
 

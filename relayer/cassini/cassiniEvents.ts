@@ -1,6 +1,6 @@
-import type { LaneEnds } from "../../protocol/hashChain";
-import type { Header, Rotation, Target } from "../../protocol/header";
-import type { Disagreement } from "./headers";
+import type { LaneEnds } from "../../protocol/crosschain/hashChain";
+import type { Header, Rotation, Target } from "../../protocol/crosschain/header";
+import type { Disagreement } from "./watcher/headers";
 
 /** Loops that are retried after a failure. */
 export type Part =

@@ -1,5 +1,5 @@
-import type { LaneEnds } from "../../protocol/hashChain";
-import { repeat } from "../base/loop";
+import type { LaneEnds } from "../../protocol/crosschain/hashChain";
+import { repeat } from "../../runtime/async/loop";
 import type {
   AttestationPeer,
   AttestationSigner,
@@ -7,12 +7,12 @@ import type {
   Clock,
   EpochReader,
   TransactionSender,
-} from "../base/ports";
+} from "../../runtime/ports";
 import type { Store } from "../store/store";
-import type { Authority } from "./authorityEpochs";
+import type { Authority } from "./epochs/authorityEpochs";
 import type { Emit, Part } from "./cassiniEvents";
-import type { DeliveryLimits } from "./deliveryPlan";
-import { SharedLogs } from "./sharedLogs";
+import type { DeliveryLimits } from "./deliverer/deliveryPlan";
+import { SharedLogs } from "./watcher/sharedLogs";
 import { SignerSets } from "./signerSets";
 
 /** One chain as used by the lanes. All lanes to it share its sender, the only place that assigns nonces. */

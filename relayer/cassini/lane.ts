@@ -1,8 +1,8 @@
-import type { LaneEnds } from "../../protocol/hashChain";
-import type { Target } from "../../protocol/header";
-import type { ProvenLane } from "../../protocol/laneStorage";
-import { gatewayTag } from "../../protocol/message";
-import { RelayerError } from "../base/errors";
+import type { LaneEnds } from "../../protocol/crosschain/hashChain";
+import type { Target } from "../../protocol/crosschain/header";
+import type { ProvenLane } from "../../protocol/crosschain/laneStorage";
+import { gatewayTag } from "../../protocol/crosschain/message";
+import { RelayerError } from "../../runtime/errors";
 
 const NO_LANE = "0x0000000000000000";
 

@@ -1,13 +1,13 @@
-import type { LaneEnds } from "../../protocol/hashChain";
-import { Bell } from "../base/bell";
-import type { AttestationPeer, AttestationSigner, TransactionSender } from "../base/ports";
-import { whileSending } from "../chain/whileSending";
-import { Attestor } from "./attestor";
+import type { LaneEnds } from "../../protocol/crosschain/hashChain";
+import { Bell } from "../../runtime/async/bell";
+import type { AttestationPeer, AttestationSigner, TransactionSender } from "../../runtime/ports";
+import { whileSending } from "../../runtime/sender/whileSending";
+import { Attestor } from "./attestor/attestor";
 import type { CassiniChain, CassiniRun } from "./cassiniRun";
-import { Collector } from "./collector";
-import { Deliverer } from "./deliverer";
-import { DEFAULT_LIMITS } from "./deliveryPlan";
-import { Watcher } from "./watcher";
+import { Collector } from "./attestor/collector";
+import { Deliverer } from "./deliverer/deliverer";
+import { DEFAULT_LIMITS } from "./deliverer/deliveryPlan";
+import { Watcher } from "./watcher/watcher";
 
 /** Loops of one lane: they watch, sign, collect signatures and deliver. */
 export class LaneLoops {

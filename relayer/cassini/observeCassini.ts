@@ -1,8 +1,8 @@
-import type { Log } from "../base/log";
-import { laneLabel, type Metrics } from "../base/metrics";
-import { observeFailure, type LogLines } from "../base/observeFailure";
-import type { Clock } from "../base/ports";
-import { failureCode } from "../base/errors";
+import type { Log } from "../../runtime/log/log";
+import { laneLabel, type Metrics } from "../../runtime/metrics/metrics";
+import { observeFailure, type LogLines } from "../../runtime/log/observeFailure";
+import type { Clock } from "../../runtime/ports";
+import { failureCode } from "../../runtime/errors";
 import type { CassiniEvent, Emit, Part } from "./cassiniEvents";
 
 type Progress = Exclude<CassiniEvent, { readonly kind: "failed" }>;

@@ -1,5 +1,5 @@
-import type { Target } from "../../protocol/header";
-import type { ChainReader, Clock } from "../base/ports";
+import type { Target } from "../../protocol/crosschain/header";
+import type { ChainReader, Clock } from "../../runtime/ports";
 import { GATEWAY } from "../../protocol/abi/gateway";
 
 /** Time for which a set is cached. */

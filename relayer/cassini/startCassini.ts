@@ -1,6 +1,6 @@
 import type { Context, Reader, Role } from "../role/role";
-import { attestationRoutes } from "./attestationRoutes";
-import { HttpPeer } from "./httpPeer";
+import { attestationRoutes } from "./attestor/attestationRoutes";
+import { HttpPeer } from "./attestor/httpPeer";
 import { observer } from "./observeCassini";
 import type { CassiniChain, CassiniDeps } from "./cassiniRun";
 import { runCassini } from "./runCassini";

@@ -1,18 +1,18 @@
 import type { FastifyInstance } from "fastify";
-import { TimedOut, within } from "../base/abort";
-import { chainOf, followsRollup, type RollupConfig } from "../base/config";
-import { RelayerError } from "../base/errors";
-import { HttpError } from "../base/httpError";
+import { TimedOut, within } from "../../runtime/async/abort";
+import { chainOf, followsRollup, type RollupConfig } from "../config/config";
+import { RelayerError } from "../../runtime/errors";
+import { HttpError } from "../../runtime/http/httpError";
 import type { Context, Role } from "../role/role";
-import { Checkpoints } from "../rollup/checkpoints";
-import type { RollupProgress } from "../rollup/nodeMessages";
-import { nodeRoutes } from "../rollup/nodeRoutes";
-import { snapshotFilesOf } from "../rollup/snapshotFiles";
-import { SocketServer } from "../sequencer/api/socketServer";
-import { forwardRequests } from "./forwardRequests";
-import { Layer2Thread } from "./layer2Thread";
-import { mainCalls } from "./mainCalls";
-import type { MainCalls } from "./threadCalls";
+import { Checkpoints } from "./follower/replica/checkpoints";
+import type { RollupProgress } from "./follower/peers/nodeMessages";
+import { nodeRoutes } from "./follower/peers/nodeRoutes";
+import { snapshotFilesOf } from "./follower/snapshots/snapshotFiles";
+import { SocketServer } from "./sequencer/api/socketServer";
+import { forwardRequests } from "./thread/forwardRequests";
+import { Layer2Thread } from "./thread/layer2Thread";
+import { mainCalls } from "./thread/mainCalls";
+import type { MainCalls } from "./thread/threadCalls";
 
 const NAME = "layer 2";
 /** Time that a starting sequencer waits for an unreachable chain. */

@@ -1,4 +1,4 @@
-import type { RelayerConfig } from "../base/config";
+import type { RelayerConfig } from "../config/config";
 
 /** Endpoints of other operators, from the configuration and the registry. */
 export class PeerList {

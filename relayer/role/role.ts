@@ -1,7 +1,7 @@
 import type { FastifyInstance } from "fastify";
-import type { RelayerConfig } from "../base/config";
-import type { Log } from "../base/log";
-import type { Metrics } from "../base/metrics";
+import type { RelayerConfig } from "../config/config";
+import type { Log } from "../../runtime/log/log";
+import type { Metrics } from "../../runtime/metrics/metrics";
 import type { PeerList } from "./peerList";
 import type {
   AttestationSigner,
@@ -12,8 +12,8 @@ import type {
   Clock,
   EpochReader,
   StateReader,
-} from "../base/ports";
-import type { LeasedSender } from "../chain/leasedSender";
+} from "../../runtime/ports";
+import type { LeasedSender } from "../../runtime/sender/leasedSender";
 import type { Store } from "../store/store";
 
 /** Reads one chain at blocks that are final. */

@@ -1,7 +1,7 @@
 import type { Selectable, Transaction } from "kysely";
-import type { SenderLease } from "../chain/senderLease";
-import type { TransactionAccount } from "../chain/transactionStore";
-import { RelayerError } from "../base/errors";
+import type { SenderLease } from "../../runtime/sender/senderLease";
+import type { TransactionAccount } from "../../runtime/sender/transactionStore";
+import { RelayerError } from "../../runtime/errors";
 import type { Schema } from "./schema";
 
 export const senderOf = (account: TransactionAccount): string => account.sender.toLowerCase();

@@ -1,12 +1,12 @@
 import { existsSync } from "node:fs";
 import { dirname } from "node:path";
 import { sql } from "kysely";
-import type { StoreLocation } from "../base/config";
-import { requireUsable } from "../base/unusableFile";
+import type { StoreLocation } from "../config/config";
+import { requireUsable } from "../../runtime/files/unusableFile";
 import { requireVersion, storeVersion } from "./migrate";
 import { MIGRATIONS } from "./migrations";
-import { openPostgres } from "./postgres";
-import { readSqlite, sqliteFiles } from "./sqlite";
+import { openPostgres } from "../../runtime/sql/postgres";
+import { readSqlite, sqliteFiles } from "../../runtime/sql/sqlite";
 
 class RolledBack extends Error {}
 

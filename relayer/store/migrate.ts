@@ -1,6 +1,6 @@
 import { sql, type Kysely } from "kysely";
-import { RelayerError } from "../base/errors";
-import type { StoreEngine } from "./storeEngine";
+import { RelayerError } from "../../runtime/errors";
+import type { StoreEngine } from "../../runtime/sql/storeEngine";
 import { MIGRATIONS, applyMigration, type Migration } from "./migrations";
 import type { Schema } from "./schema";
 

@@ -1,23 +1,23 @@
 import { existsSync } from "node:fs";
 import { sql, type Kysely } from "kysely";
-import { RelayerError } from "../base/errors";
-import { unusableFile } from "../base/unusableFile";
-import { AttestationRepository } from "./attestationRepository";
-import { BlockRepository } from "./blockRepository";
-import { ChannelRepository } from "./channelRepository";
-import { DeliveryRepository } from "./deliveryRepository";
-import type { StoreEngine } from "./storeEngine";
-import { FollowedEpochRepository } from "./followedEpochRepository";
-import { LaneRepository } from "./laneRepository";
-import { LeaseRepository } from "./leaseRepository";
+import { RelayerError } from "../../runtime/errors";
+import { unusableFile } from "../../runtime/files/unusableFile";
+import { AttestationRepository } from "./repositories/attestationRepository";
+import { BlockRepository } from "./repositories/blockRepository";
+import { ChannelRepository } from "./repositories/channelRepository";
+import { DeliveryRepository } from "./repositories/deliveryRepository";
+import type { StoreEngine } from "../../runtime/sql/storeEngine";
+import { FollowedEpochRepository } from "./repositories/followedEpochRepository";
+import { LaneRepository } from "./repositories/laneRepository";
+import { LeaseRepository } from "./repositories/leaseRepository";
 import { migrate, requireVersion, storeVersion } from "./migrate";
-import { openPostgres } from "./postgres";
-import { RollupRepository } from "./rollupRepository";
-import type { StoreLocation } from "../base/config";
+import { openPostgres } from "../../runtime/sql/postgres";
+import { Layer2Repository } from "./repositories/layer2Repository";
+import type { StoreLocation } from "../config/config";
 import type { Schema } from "./schema";
-import { openSqlite, readSqlite, sqliteFiles } from "./sqlite";
-import { TransactionRepository } from "./transactionRepository";
-import { UnprovenLogRepository } from "./unprovenLogRepository";
+import { openSqlite, readSqlite, sqliteFiles } from "../../runtime/sql/sqlite";
+import { TransactionRepository } from "./repositories/transactionRepository";
+import { UnprovenLogRepository } from "./repositories/unprovenLogRepository";
 
 /** All repositories of the store; each method is one transaction or part of one. */
 export class Repositories {
@@ -29,7 +29,7 @@ export class Repositories {
   readonly transactions: TransactionRepository;
   readonly leases: LeaseRepository;
   readonly channels: ChannelRepository;
-  readonly rollup: RollupRepository;
+  readonly rollup: Layer2Repository;
   readonly followedEpochs: FollowedEpochRepository;
 
   /** @param attested Called after a signature was stored. */
@@ -42,7 +42,7 @@ export class Repositories {
     this.transactions = new TransactionRepository(db);
     this.leases = new LeaseRepository(db, kind);
     this.channels = new ChannelRepository(db);
-    this.rollup = new RollupRepository(db, attested);
+    this.rollup = new Layer2Repository(db, attested);
     this.followedEpochs = new FollowedEpochRepository(db);
   }
 }

@@ -1,4 +1,4 @@
-import type { TransactionOutcome, TransactionSender } from "../base/ports";
+import type { TransactionOutcome, TransactionSender } from "../../runtime/ports";
 import type { Store } from "./store";
 
 /**

@@ -1,11 +1,11 @@
 import { submitAttempt } from "../store/submitAttempt";
-import { ContractRevert } from "../base/errors";
-import type { ChainReader, Clock, StateReader, TransactionSender, VerifiedBlock } from "../base/ports";
-import type { WatchedChannel } from "../store/channelRepository";
+import { ContractRevert } from "../../runtime/errors";
+import type { ChainReader, Clock, StateReader, TransactionSender, VerifiedBlock } from "../../runtime/ports";
+import type { WatchedChannel } from "../store/repositories/channelRepository";
 import type { Store } from "../store/store";
-import { gasLimitFor } from "../chain/gasLimit";
+import { gasLimitFor } from "../../runtime/sender/fees/gasLimit";
 import { STATE_CHANNELS } from "../../protocol/abi/stateChannels";
-import { answerRefusal, isPhase, type ChannelView } from "../chain/contracts/channelView";
+import { answerRefusal, isPhase, type ChannelView } from "./channelView";
 import type { EmitWatchtower } from "./watchtowerEvents";
 import { MAX_ANSWERS, viewChannel, type WatchedChain } from "./submissions";
 

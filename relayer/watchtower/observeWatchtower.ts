@@ -1,8 +1,8 @@
-import type { Log } from "../base/log";
-import type { Metrics } from "../base/metrics";
-import type { Clock } from "../base/ports";
-import { observeFailure } from "../base/observeFailure";
-import { unreachable } from "../base/unreachable";
+import type { Log } from "../../runtime/log/log";
+import type { Metrics } from "../../runtime/metrics/metrics";
+import type { Clock } from "../../runtime/ports";
+import { observeFailure } from "../../runtime/log/observeFailure";
+import { unreachable } from "../../runtime/unreachable";
 import type { EmitWatchtower, WatchtowerEvent } from "./watchtowerEvents";
 
 const PART = "watchtower";

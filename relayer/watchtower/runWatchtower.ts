@@ -1,6 +1,6 @@
-import { repeat } from "../base/loop";
-import { whileSending } from "../chain/whileSending";
-import type { ChainReader, Clock, StateReader, TransactionSender } from "../base/ports";
+import { repeat } from "../../runtime/async/loop";
+import { whileSending } from "../../runtime/sender/whileSending";
+import type { ChainReader, Clock, StateReader, TransactionSender } from "../../runtime/ports";
 import type { Store } from "../store/store";
 import type { EmitWatchtower } from "./watchtowerEvents";
 import { ChannelGuard } from "./guard";

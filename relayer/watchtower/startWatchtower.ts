@@ -1,4 +1,4 @@
-import type { ChainConfig } from "../base/config";
+import type { ChainConfig } from "../config/config";
 import type { Context, Reader, Role } from "../role/role";
 import { watchtowerObserver } from "./observeWatchtower";
 import { runWatchtower, type GuardedChain } from "./runWatchtower";

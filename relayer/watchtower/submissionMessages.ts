@@ -1,6 +1,6 @@
 import { isAddress } from "ethers";
 import { z } from "zod";
-import { MAX_PARTICIPANTS } from "../../protocol/channelFault";
+import { MAX_PARTICIPANTS } from "../../protocol/game/channelFault";
 import { isHexBytes } from "../../protocol/hex";
 
 /** Messages of the watchtower's endpoint: JSON with integers as decimal strings. */

@@ -1,7 +1,7 @@
 import type { FastifyInstance } from "fastify";
-import { clientAddress } from "../base/clientAddress";
-import { closingSignal } from "../base/closingSignal";
-import { toJson } from "../base/json";
+import { clientAddress } from "../../runtime/http/clientAddress";
+import { closingSignal } from "../../runtime/http/closingSignal";
+import { toJson } from "../../runtime/json";
 import { SUBMISSION_BYTES } from "./submissionMessages";
 import type { Submissions } from "./submissions";
 

@@ -5,15 +5,15 @@ import {
   stateDigest,
   type Channel,
   type ChannelState,
-} from "../../protocol/channel";
-import { channelFault, signaturesFault, stateFault } from "../../protocol/channelFault";
-import { HttpError, notFound, parseRequest } from "../base/httpError";
-import type { ChainReader, Clock } from "../base/ports";
+} from "../../protocol/game/channel";
+import { channelFault, signaturesFault, stateFault } from "../../protocol/game/channelFault";
+import { HttpError, notFound, parseRequest } from "../../runtime/http/httpError";
+import type { ChainReader, Clock } from "../../runtime/ports";
 import type { Store } from "../store/store";
 import { STATE_CHANNELS } from "../../protocol/abi/stateChannels";
-import { isPhase, phaseName, type ChannelView } from "../chain/contracts/channelView";
+import { isPhase, phaseName, type ChannelView } from "./channelView";
 import type { EmitWatchtower } from "./watchtowerEvents";
-import { RateLimit } from "../base/rateLimit";
+import { RateLimit } from "../../runtime/http/rateLimit";
 import { keptQuery, submissionCodec, type Submission } from "./submissionMessages";
 
 /** Submissions per address: per second, and at once. */

@@ -1,4 +1,4 @@
-import { requires, type ConfigRule } from "../base/configConflicts";
+import { requires, type ConfigRule } from "../config/configConflicts";
 
 // Players rely on an accepted state being answered for: a watchtower that cannot send must not accept any.
 const requiresSender = requires("watchtower", {

@@ -1,22 +1,22 @@
-import { channelId, type ChannelState, type SignedClose, type SignedState } from "../../protocol/channel";
+import { channelId, type ChannelState, type SignedClose, type SignedState } from "../../protocol/game/channel";
 import { SdkError } from "../errors";
 import type { ChannelOptions } from "./channelOptions";
 import type { ChannelPhase } from "./channelStatus";
-import { Closings } from "./closings";
-import type { DisputedClient } from "./dispute";
-import { EarlyMessages } from "./earlyMessages";
-import { guardChannel } from "./guard";
-import { Inbox } from "./inbox";
-import { Invitations } from "./invitations";
-import { Handshake } from "./handshake";
-import { LocalSteps } from "./localSteps";
-import { Messenger } from "./messenger";
-import { Proposals } from "./proposals";
+import { Closings } from "./steps/closings";
+import type { DisputedClient } from "./disputes/dispute";
+import { EarlyMessages } from "./messages/earlyMessages";
+import { guardChannel } from "./disputes/guard";
+import { Inbox } from "./messages/inbox";
+import { Invitations } from "./steps/invitations";
+import { Handshake } from "./messages/handshake";
+import { LocalSteps } from "./steps/localSteps";
+import { Messenger } from "./messages/messenger";
+import { Proposals } from "./steps/proposals";
 import { decodeRecord, firstRecord, type ChannelRecord } from "./record";
-import { Requests } from "./requests";
+import { Requests } from "./steps/requests";
 import { Participant } from "./participant";
-import { Signing } from "./signing";
-import type { RoundTerms } from "./step";
+import { Signing } from "./steps/signing";
+import type { RoundTerms } from "./steps/step";
 
 const REPEAT_MS = 5_000;
 

@@ -1,6 +1,6 @@
-import type { ChannelState } from "../../protocol/channel";
+import type { ChannelState } from "../../protocol/game/channel";
 import type { SdkErrorCode } from "../errors";
-import type { RoundTerms, Step } from "./step";
+import type { RoundTerms, Step } from "./steps/step";
 
 /** Events of a channel, for a program to show or log. */
 export type ChannelEvent =

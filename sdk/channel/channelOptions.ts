@@ -1,11 +1,11 @@
-import type { Channel, ChannelVenue } from "../../protocol/channel";
+import type { Channel, ChannelVenue } from "../../protocol/game/channel";
 import type { ChannelKey, Signatures } from "../keys/channelKey";
 import type { Rules } from "../rules/rules";
 import type { StateStore } from "../store/stateStore";
 import type { PeerLink } from "../transport/peerLink";
 import type { ChannelEvent } from "./channelEvent";
-import type { GuardOptions } from "./guard";
-import type { RoundTerms } from "./step";
+import type { GuardOptions } from "./disputes/guard";
+import type { RoundTerms } from "./steps/step";
 
 /** Options of {@link ChannelClient.open}. */
 export interface ChannelOptions {

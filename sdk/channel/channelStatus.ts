@@ -1,4 +1,4 @@
-import type { CHANNEL_PHASE } from "../../protocol/channel";
+import type { CHANNEL_PHASE } from "../../protocol/game/channel";
 
 export type ChannelPhase = keyof typeof CHANNEL_PHASE;
 

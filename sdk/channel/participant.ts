@@ -1,12 +1,12 @@
-import type { ChannelState } from "../../protocol/channel";
+import type { ChannelState } from "../../protocol/game/channel";
 import { SdkError, type SdkErrorCode } from "../errors";
 import { Turns } from "../turns";
-import { ChannelChecks } from "./channelChecks";
+import { ChannelChecks } from "./messages/channelChecks";
 import type { ChannelEvent } from "./channelEvent";
 import type { ChannelOptions } from "./channelOptions";
 import { Condition } from "./condition";
-import { Consent } from "./consent";
-import { PhaseReadings } from "./phaseReadings";
+import { Consent } from "./steps/consent";
+import { PhaseReadings } from "./disputes/phaseReadings";
 import { encodeRecord, type ChannelRecord } from "./record";
 
 /** The participant that proposes when no single player has the turn: it sets the order, and has no other power. */

@@ -1,9 +1,9 @@
 import * as z from "zod";
-import { initialState, type Channel, type ChannelVenue, type SignedState } from "../../protocol/channel";
+import { initialState, type Channel, type ChannelVenue, type SignedState } from "../../protocol/game/channel";
 import { SdkError } from "../errors";
 import { toText } from "../transport/messageText";
-import type { Proposal, RoundTerms, Step } from "./step";
-import { closingSchema, proposalSchema, requestSchema, signedStateSchema, termsSchema } from "./channelMessages";
+import type { Proposal, RoundTerms, Step } from "./steps/step";
+import { closingSchema, proposalSchema, requestSchema, signedStateSchema, termsSchema } from "./messages/channelMessages";
 
 /** Final balances, and the signatures collected so far, by participant. */
 export interface Closing {

@@ -1,15 +1,15 @@
 // State channels: moves between players, disputes on chain.
-export { CHANNEL_BNB, CHANNEL_PHASE, channelId } from "../../protocol/channel";
-export type { Channel, ChannelVenue } from "../../protocol/channel";
+export { CHANNEL_BNB, CHANNEL_PHASE, channelId } from "../../protocol/game/channel";
+export type { Channel, ChannelVenue } from "../../protocol/game/channel";
 export { ChannelClient } from "../channel/channelClient";
-export { ChannelContract } from "../channel/channelContract";
+export { ChannelContract } from "../channel/disputes/channelContract";
 export type { ChannelEvent } from "../channel/channelEvent";
 export type { ChannelOptions } from "../channel/channelOptions";
 export type { ChannelStatus } from "../channel/channelStatus";
-export { Dispute } from "../channel/dispute";
-export type { DisputeStep, DisputeView } from "../channel/dispute";
-export type { GuardEndpoint, GuardOptions } from "../channel/guard";
-export { Watchtower, WatchtowerFeed } from "../channel/watchtower";
+export { Dispute } from "../channel/disputes/dispute";
+export type { DisputeStep, DisputeView } from "../channel/disputes/dispute";
+export type { GuardEndpoint, GuardOptions } from "../channel/disputes/guard";
+export { Watchtower, WatchtowerFeed } from "../channel/disputes/watchtower";
 export { IndexedDbStore } from "../store/indexedDbStore";
 export { MemoryStore } from "../store/memoryStore";
 export type { StateStore } from "../store/stateStore";

@@ -1,6 +1,6 @@
 // A game's rules off chain: its bytecode, run as the contracts run it.
-export { inspectCode, isAdmitted } from "../../protocol/purity";
-export type { Purity } from "../../protocol/purity";
+export { inspectCode, isAdmitted } from "../../protocol/game/purity";
+export type { Purity } from "../../protocol/game/purity";
 export { RuleBook, rulesOfCode } from "../rules/ruleBook";
 export type { CodeSource } from "../rules/ruleBook";
 export { ANYONE } from "../rules/rules";

@@ -7,7 +7,7 @@ import {
   readState,
   readTurn,
   type Outcome,
-} from "../../protocol/gameAnswer";
+} from "../../protocol/game/gameAnswer";
 import { BigIntEvm } from "./engine/bigIntEvm";
 import type { RulesEvm } from "./engine/rulesEvm";
 import { WasmEvm, type WebAssemblyApi } from "./engine/wasmEvm";

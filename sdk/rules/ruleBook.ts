@@ -1,5 +1,5 @@
 import { getAddress, getBytes } from "ethers";
-import { inspectCode } from "../../protocol/purity";
+import { inspectCode } from "../../protocol/game/purity";
 import { SdkError } from "../errors";
 import type { RulesEvm } from "./engine/rulesEvm";
 import { EvmRules, createRulesEvm } from "./evmRules";

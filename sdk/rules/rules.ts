@@ -1,4 +1,4 @@
-import type { Outcome } from "../../protocol/gameAnswer";
+import type { Outcome } from "../../protocol/game/gameAnswer";
 
 /** Sum of the gas that calls use, failed ones included. */
 export interface GasMeter {

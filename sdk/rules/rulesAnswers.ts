@@ -1,5 +1,5 @@
 import { hexlify } from "ethers";
-import type { RulesAnswer, RulesCall } from "../../protocol/ledger/rulesCall";
+import type { RulesAnswer, RulesCall } from "../../protocol/layer2/transition/rulesCall";
 import { SdkError } from "../errors";
 import type { GasMeter, Rules } from "./rules";
 

@@ -1,5 +1,5 @@
 import { ZeroAddress, getAddress, getBytes, type Provider, type Signer, type TransactionReceipt } from "ethers";
-import { TOKEN_TRANSFER_ERRORS } from "../../protocol/tokenErrors";
+import { TOKEN_TRANSFER_ERRORS } from "../../protocol/token/tokenErrors";
 import { GAME_REGISTRY } from "../../protocol/abi/gameRegistry";
 import { ContractClient } from "../chain/contractClient";
 import { GAME_ENGINE } from "../../protocol/abi/gameEngine";

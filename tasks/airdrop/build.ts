@@ -1,7 +1,7 @@
 import { writeFile } from "node:fs/promises";
 import { formatEther } from "ethers";
 import { task } from "hardhat/config";
-import { airdropFile, parseAirdropList, writeAirdropFile, type AirdropFile } from "../../protocol/airdropList";
+import { airdropFile, parseAirdropList, writeAirdropFile, type AirdropFile } from "../../protocol/token/airdropList";
 import { TaskError } from "../taskError";
 import { readText } from "./treeFile";
 

@@ -6,7 +6,7 @@ import { openCOS } from "../openDeployment";
 import { openSession } from "../session";
 import { parseAccount, parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { submit } from "../submit";
+import { submit } from "../transactions/submit";
 import { loadTree } from "./treeFile";
 
 interface ClaimArgs extends CommonArgs {

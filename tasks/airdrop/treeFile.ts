@@ -1,5 +1,5 @@
 import { readFile } from "node:fs/promises";
-import { readAirdropFile, type AirdropFile } from "../../protocol/airdropList";
+import { readAirdropFile, type AirdropFile } from "../../protocol/token/airdropList";
 import { TaskError } from "../taskError";
 
 export async function readText(key: string, path: string): Promise<string> {

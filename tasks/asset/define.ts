@@ -1,13 +1,13 @@
 import { ZeroAddress } from "ethers";
 import { task } from "hardhat/config";
-import { KIND, type KindName } from "../../protocol/assetId";
+import { KIND, type KindName } from "../../protocol/game/assetId";
 import { parseBps } from "../game/openGames";
 import { openMarket } from "../market/market";
 import { TaskError } from "../taskError";
 import { openSession } from "../session";
 import { parseAccount, parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { submit } from "../submit";
+import { submit } from "../transactions/submit";
 
 interface DefineArgs extends CommonArgs {
   readonly game: string;

@@ -1,10 +1,10 @@
 import { task } from "hardhat/config";
-import { readAssetId } from "../../protocol/assetId";
+import { readAssetId } from "../../protocol/game/assetId";
 import { TaskError } from "../taskError";
 import { openSession } from "../session";
 import { parseAccount, parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { submit } from "../submit";
+import { submit } from "../transactions/submit";
 import { openMarket } from "../market/market";
 
 interface MintArgs extends CommonArgs {

@@ -1,7 +1,7 @@
 import { formatEther, formatUnits } from "ethers";
 import { task } from "hardhat/config";
 import { COS } from "../../deploy/parameters/token";
-import { permitPayment } from "../allowance";
+import { permitPayment } from "../transactions/allowance";
 import { timeInWords } from "../explain";
 import { parseAmount } from "../qsc/amount";
 import { TaskError } from "../taskError";
@@ -9,7 +9,7 @@ import { openPledges } from "../openDeployment";
 import { openSession } from "../session";
 import { parseTime } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { submit } from "../submit";
+import { submit } from "../transactions/submit";
 import { showCOS } from "../validator/bonds";
 import { parseTerm, termInWords } from "./term";
 

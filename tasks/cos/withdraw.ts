@@ -1,13 +1,13 @@
 import { MaxUint256, formatEther } from "ethers";
 import { task } from "hardhat/config";
 import type { ContractTypes } from "../../deploy/contracts";
-import { ownPosition, receiverOf, type PositionArgs } from "../claimReward";
+import { ownPosition, receiverOf, type PositionArgs } from "../transactions/claimReward";
 import { timeInWords } from "../explain";
 import { TaskError } from "../taskError";
 import { openPledges } from "../openDeployment";
 import { openSession, type Session } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { submit } from "../submit";
+import { submit } from "../transactions/submit";
 
 /** Outcome for a pledge: its COS was paid, or its cooldown runs. */
 export type WithdrawResult =

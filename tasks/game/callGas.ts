@@ -1,4 +1,4 @@
-import { MAX_PLAYERS, MAX_CALL_GAS, MIN_CALL_GAS, isCallGas } from "../../protocol/gameAnswer";
+import { MAX_PLAYERS, MAX_CALL_GAS, MIN_CALL_GAS, isCallGas } from "../../protocol/game/gameAnswer";
 import { parseWhole } from "../parseValues";
 import { TaskError } from "../taskError";
 import { ANYONE, type GasMeter, type Rules } from "../../sdk/rules/rules";

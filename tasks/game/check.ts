@@ -1,12 +1,12 @@
 import { getBytes, hexlify, isHexString, type InterfaceAbi } from "ethers";
 import { task } from "hardhat/config";
 import type { HardhatRuntimeEnvironment } from "hardhat/types";
-import { describeCallGas, missingFunctions } from "../../protocol/rulesCheck";
+import { describeCallGas, missingFunctions } from "../../protocol/game/rulesCheck";
 import { parseAccount } from "../parseValues";
 import { TaskError } from "../taskError";
 import { requireAdmitted } from "./purity";
 import { parseCallGas, trialGas } from "./callGas";
-import { MAX_CALL_GAS, MIN_CALL_GAS } from "../../protocol/gameAnswer";
+import { MAX_CALL_GAS, MIN_CALL_GAS } from "../../protocol/game/gameAnswer";
 import { rulesOfCode } from "../../sdk/rules/ruleBook";
 
 interface CheckArgs {

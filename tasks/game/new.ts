@@ -1,7 +1,7 @@
 import { access, mkdir, readFile, readdir, writeFile } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { task } from "hardhat/config";
-import { rulesFor, testFor } from "../../studio/gameTemplate";
+import { rulesFor, testFor } from "../../sdk/command/gameTemplate";
 import { TaskError } from "../taskError";
 
 interface NewArgs {
@@ -43,7 +43,7 @@ task("game:new", "Writes a small game with its test, to be changed into another"
       await mkdir(dirname(join(root, path)), { recursive: true });
       await writeFile(join(root, path), text, { flag: "wx" });
     };
-    const template = (path: string): Promise<string> => readFile(join(root, "studio/template", path), "utf8");
+    const template = (path: string): Promise<string> => readFile(join(root, "sdk/template", path), "utf8");
     await write(game.contract, rulesFor(await template("contracts/MyGame.sol"), args.name));
     await write(game.test, testFor(await template("test/MyGame.test.ts"), args.name));
     if (args.quiet !== true) {

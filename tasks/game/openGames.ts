@@ -1,6 +1,6 @@
 import { Interface, ZeroAddress, formatUnits, isHexString, parseUnits } from "ethers";
 import type { Artifact, HardhatRuntimeEnvironment } from "hardhat/types";
-import type { GameContracts } from "../../deploy/deployedContracts";
+import type { GameContracts } from "../../deploy/record/deployedContracts";
 import { parseAmount } from "../qsc/amount";
 import { TaskError } from "../taskError";
 import { openRevenueToken } from "../revenue/splitter";

@@ -1,4 +1,4 @@
-import { whyRefused } from "../../protocol/rulesCheck";
+import { whyRefused } from "../../protocol/game/rulesCheck";
 import { TaskError } from "../taskError";
 
 /** Refuses rules that the registry refuses, and says why. */

@@ -1,11 +1,11 @@
 import { ZeroHash, getBytes } from "ethers";
 import { task } from "hardhat/config";
-import { create2Address, create2Call } from "../../deploy/create2";
+import { create2Address, create2Call } from "../../deploy/transactions/create2";
 import { TaskError } from "../taskError";
 import { openSession, type Session } from "../session";
 import { parseAccount } from "../parseValues";
 import { withCommonParams, type BuildArgs } from "../taskParams";
-import { submit } from "../submit";
+import { submit } from "../transactions/submit";
 import { compiledRules, openGames, parseBps } from "./openGames";
 import { requireAdmitted } from "./purity";
 import { parseCallGas } from "./callGas";

@@ -1,12 +1,12 @@
 import { ZeroAddress } from "ethers";
 import { task } from "hardhat/config";
-import { SIDE } from "../../protocol/marketOrder";
-import { allowPayment } from "../allowance";
+import { SIDE } from "../../protocol/game/marketOrder";
+import { allowPayment } from "../transactions/allowance";
 import { TaskError } from "../taskError";
 import { openSession } from "../session";
 import { parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { submit } from "../submit";
+import { submit } from "../transactions/submit";
 import { approveAssets, leftOf, loadOrder, marketPayment, openCurrency, openMarket, orderInWords } from "./market";
 
 interface BuyArgs extends CommonArgs {

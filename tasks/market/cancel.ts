@@ -2,7 +2,7 @@ import { task } from "hardhat/config";
 import { TaskError } from "../taskError";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { submit } from "../submit";
+import { submit } from "../transactions/submit";
 import { leftOf, loadOrder, openCurrency, openMarket, orderInWords } from "./market";
 
 interface CancelArgs extends CommonArgs {

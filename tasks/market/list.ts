@@ -1,7 +1,7 @@
 import { writeFile } from "node:fs/promises";
 import { ZeroAddress, hexlify, randomBytes } from "ethers";
 import { task } from "hardhat/config";
-import { readAssetId } from "../../protocol/assetId";
+import { readAssetId } from "../../protocol/game/assetId";
 import {
   ORDER_TYPES,
   SIDE,
@@ -9,15 +9,15 @@ import {
   writeOrderFile,
   type MarketOrder,
   type SignedOrder,
-} from "../../protocol/marketOrder";
-import { allowPayment } from "../allowance";
+} from "../../protocol/game/marketOrder";
+import { allowPayment } from "../transactions/allowance";
 import { timeInWords } from "../explain";
 import { TaskError } from "../taskError";
 import { inWords, openSession, type Session } from "../session";
 import { parseAccount, parseTime, parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { openRevenue } from "../revenue/splitter";
-import { submit } from "../submit";
+import { submit } from "../transactions/submit";
 import { approveAssets, marketPayment, openCurrency, openMarket, orderInWords, type Market } from "./market";
 
 interface ListArgs extends CommonArgs {

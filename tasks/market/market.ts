@@ -1,14 +1,14 @@
 import { ZeroAddress } from "ethers";
 import { connect, type ContractTypes } from "../../deploy/contracts";
-import { SIDE, readOrderFile, type MarketOrder, type MarketVenue, type SignedOrder } from "../../protocol/marketOrder";
+import { SIDE, readOrderFile, type MarketOrder, type MarketVenue, type SignedOrder } from "../../protocol/game/marketOrder";
 import { readText } from "../airdrop/treeFile";
-import { requireApprovalAlone, type Payment } from "../allowance";
+import { requireApprovalAlone, type Payment } from "../transactions/allowance";
 import { parseAmount } from "../qsc/amount";
 import { TaskError } from "../taskError";
 import { openRevenueToken, type RevenueToken } from "../revenue/splitter";
 import { openDeployment } from "../openDeployment";
 import type { Session } from "../session";
-import { submit, type Call } from "../submit";
+import { submit, type Call } from "../transactions/submit";
 
 const BNB_DECIMALS = 18;
 

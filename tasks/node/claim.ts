@@ -1,5 +1,5 @@
 import { task } from "hardhat/config";
-import { claimReward, type PositionArgs } from "../claimReward";
+import { claimReward, type PositionArgs } from "../transactions/claimReward";
 import { openNodes } from "../openDeployment";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";

@@ -6,7 +6,7 @@ import { openNodes } from "../openDeployment";
 import { openSession } from "../session";
 import { parseTime } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { submit } from "../submit";
+import { submit } from "../transactions/submit";
 import { openedNode, type NodeResult } from "./openedNode";
 
 interface PledgeArgs extends CommonArgs {

@@ -1,13 +1,13 @@
 import { formatEther } from "ethers";
 import { task } from "hardhat/config";
-import { ownPosition } from "../claimReward";
+import { ownPosition } from "../transactions/claimReward";
 import { timeInWords } from "../explain";
 import { TaskError } from "../taskError";
 import { openNodes } from "../openDeployment";
 import { openSession } from "../session";
 import { parseTime } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { submit } from "../submit";
+import { submit } from "../transactions/submit";
 import { openedNode, type NodeResult } from "./openedNode";
 
 interface RepledgeArgs extends CommonArgs {

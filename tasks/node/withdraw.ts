@@ -1,12 +1,12 @@
 import { MaxUint256, formatEther } from "ethers";
 import { task } from "hardhat/config";
-import { ownPosition, receiverOf, type PositionArgs } from "../claimReward";
+import { ownPosition, receiverOf, type PositionArgs } from "../transactions/claimReward";
 import { timeInWords } from "../explain";
 import { TaskError } from "../taskError";
 import { openNodes } from "../openDeployment";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { submit } from "../submit";
+import { submit } from "../transactions/submit";
 
 /** `withdrawableAt` of a node that stands behind a validator. */
 const BOUND = MaxUint256 >> 192n;

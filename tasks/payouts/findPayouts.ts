@@ -1,9 +1,9 @@
 import { ZeroAddress } from "ethers";
-import type { DeployedContracts } from "../../deploy/deployedContracts";
+import type { DeployedContracts } from "../../deploy/record/deployedContracts";
 import { eventsSince } from "../../deploy/eventLogs";
 import { openRevenueToken } from "../revenue/splitter";
 import type { Session } from "../session";
-import type { Call } from "../submit";
+import type { Call } from "../transactions/submit";
 
 /** An amount that a contract owes to an account, and the call that withdraws it. */
 export interface Payout {

@@ -4,7 +4,7 @@ import { parseAccount } from "../parseValues";
 import { TaskError } from "../taskError";
 import { openRevenueToken } from "../revenue/splitter";
 import { inWords, openSession, type Session } from "../session";
-import { rehearse, submit } from "../submit";
+import { rehearse, submit } from "../transactions/submit";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { findHoldings, findPayouts, type Payout } from "./findPayouts";
 

@@ -3,7 +3,7 @@ import { task } from "hardhat/config";
 import { TaskError } from "../taskError";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { submit } from "../submit";
+import { submit } from "../transactions/submit";
 import { unitOf } from "../qsc/amount";
 import { openExchange } from "../qsc/openExchange";
 

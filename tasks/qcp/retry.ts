@@ -8,14 +8,14 @@ import {
   messageIdSeq,
   parseInteroperableAddress,
   type Message,
-} from "../../protocol/message";
+} from "../../protocol/crosschain/message";
 import { onOtherChain } from "../otherChain";
 import { TaskError } from "../taskError";
 import { openDeployment } from "../openDeployment";
 import { openSession, type Session } from "../session";
 import { parseChainId } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { submit } from "../submit";
+import { submit } from "../transactions/submit";
 
 interface RetryArgs extends CommonArgs {
   readonly id?: string;

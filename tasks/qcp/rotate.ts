@@ -1,15 +1,15 @@
 import { task } from "hardhat/config";
-import type { DeployedContracts } from "../../deploy/deployedContracts";
-import { recoverSigner, rotationDigest, type Rotation } from "../../protocol/header";
-import { quorumOf, quorumProof } from "../../protocol/quorum";
-import { parseRotations } from "../../relayer/cassini/peerMessages";
-import type { RotationAttestation } from "../../relayer/base/ports";
+import type { DeployedContracts } from "../../deploy/record/deployedContracts";
+import { recoverSigner, rotationDigest, type Rotation } from "../../protocol/crosschain/header";
+import { quorumOf, quorumProof } from "../../protocol/crosschain/quorum";
+import { parseRotations } from "../../relayer/cassini/attestor/peerMessages";
+import type { RotationAttestation } from "../../runtime/ports";
 import { timeInWords } from "../explain";
 import { TaskError } from "../taskError";
 import { openDeployment } from "../openDeployment";
 import { openSession, type Session } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { submit } from "../submit";
+import { submit } from "../transactions/submit";
 
 interface RotateArgs extends CommonArgs {
   readonly endpoints?: string;

@@ -5,13 +5,13 @@ import {
   interoperableAddress,
   messageIdSeq,
   parseInteroperableAddress,
-} from "../../protocol/message";
+} from "../../protocol/crosschain/message";
 import { TaskError } from "../taskError";
 import { inWords, openSession } from "../session";
 import { openDeployment } from "../openDeployment";
 import { parseAccount, parseChainId, parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { submit } from "../submit";
+import { submit } from "../transactions/submit";
 
 interface SendArgs extends CommonArgs {
   readonly recipient?: string;

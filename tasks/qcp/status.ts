@@ -1,12 +1,12 @@
 import { dataSlice, isHexString } from "ethers";
 import { task } from "hardhat/config";
-import { messageId, messageIdSeq } from "../../protocol/message";
+import { messageId, messageIdSeq } from "../../protocol/crosschain/message";
 import { fromWhenOn, timeInWords } from "../explain";
 import { TaskError } from "../taskError";
 import { openDeployment } from "../openDeployment";
 import { openSession, type Session } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import type { DeployedContracts } from "../../deploy/deployedContracts";
+import type { DeployedContracts } from "../../deploy/record/deployedContracts";
 
 interface StatusArgs extends CommonArgs {
   readonly id?: string;

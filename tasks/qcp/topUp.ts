@@ -5,7 +5,7 @@ import { TaskError } from "../taskError";
 import { openDeployment } from "../openDeployment";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { submit } from "../submit";
+import { submit } from "../transactions/submit";
 
 interface TopUpArgs extends CommonArgs {
   readonly id: string;

@@ -1,6 +1,6 @@
 import type { Provider } from "ethers";
 import { connect, type ContractTypes } from "../../deploy/contracts";
-import { interoperableAddress, parseInteroperableAddress } from "../../protocol/message";
+import { interoperableAddress, parseInteroperableAddress } from "../../protocol/crosschain/message";
 import { timeInWords } from "../explain";
 import { networkOf, onOtherChain } from "../otherChain";
 import { TaskError } from "../taskError";

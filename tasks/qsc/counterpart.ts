@@ -1,5 +1,5 @@
 import type { Provider } from "ethers";
-import { buildCompilations, isCodeOf } from "../../deploy/compilation";
+import { buildCompilations, isCodeOf } from "../../deploy/build/compilation";
 import { connect } from "../../deploy/contracts";
 import { networkOf, onOtherChain, recordOfOther } from "../otherChain";
 import { parseAccount } from "../parseValues";

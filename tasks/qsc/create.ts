@@ -6,7 +6,7 @@ import { openDeployment } from "../openDeployment";
 import { openSession } from "../session";
 import { parseAccount, parseChainId, parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { submit } from "../submit";
+import { submit } from "../transactions/submit";
 import { parseAmount } from "./amount";
 
 interface CreateArgs extends CommonArgs {

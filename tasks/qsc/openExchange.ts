@@ -1,10 +1,10 @@
 import type { ContractTypes } from "../../deploy/contracts";
-import { fileRecorder, type LockboxRecord } from "../../deploy/record";
+import { fileRecorder, type LockboxRecord } from "../../deploy/record/record";
 import { openToken } from "../openDeployment";
 import { parseAccount } from "../parseValues";
 import { TaskError } from "../taskError";
 import type { Session } from "../session";
-import { lostEndpoint } from "../unanswered";
+import { lostEndpoint } from "../signers/unanswered";
 
 /** A token, and the contract that exchanges it with other chains: a QSC is its own, any other token has a lockbox. */
 export interface ExchangedToken {

@@ -2,7 +2,7 @@ import type { TransactionReceipt } from "ethers";
 import type { ContractTypes } from "../../deploy/contracts";
 import { printStep, type SafeArgs } from "../role/print";
 import type { Session } from "../session";
-import { submit, type Call } from "../submit";
+import { submit, type Call } from "../transactions/submit";
 
 type TokenRole = "BANKER_ROLE" | "DEFAULT_ADMIN_ROLE" | "FREEZER_ROLE" | "LINKER_ROLE" | "PAUSER_ROLE";
 

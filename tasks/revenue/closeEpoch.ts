@@ -3,7 +3,7 @@ import { timeInWords } from "../explain";
 import { openSession } from "../session";
 import { parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { submitAll, type PlannedCall } from "../submit";
+import { submitAll, type PlannedCall } from "../transactions/submit";
 import { POOLS, openRevenue, openRevenueToken, parsePool, type PoolName } from "./splitter";
 
 interface CloseEpochArgs extends CommonArgs {

@@ -3,7 +3,7 @@ import { TaskError } from "../taskError";
 import { openSession, type Session } from "../session";
 import { parseAccount } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { submit } from "../submit";
+import { submit } from "../transactions/submit";
 import {
   POOLS,
   openRevenue,

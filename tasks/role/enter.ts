@@ -1,5 +1,5 @@
 import { task } from "hardhat/config";
-import type { DecisionRecord } from "../../deploy/record";
+import type { DecisionRecord } from "../../deploy/record/record";
 import { TaskError } from "../taskError";
 import { inWords, openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";

@@ -1,8 +1,8 @@
 import type { TransactionReceipt } from "ethers";
-import { DecisionReader } from "../../deploy/decisions";
+import { DecisionReader } from "../../deploy/roles/decisions";
 import { eventsSince } from "../../deploy/eventLogs";
-import { fileRecorder, type DecisionRecord, type DeploymentRecord, type LaneRecord } from "../../deploy/record";
-import { holdingRecord } from "../../deploy/recordLock";
+import { fileRecorder, type DecisionRecord, type DeploymentRecord, type LaneRecord } from "../../deploy/record/record";
+import { holdingRecord } from "../../deploy/record/recordLock";
 import { TaskError } from "../taskError";
 import { loadRecord } from "../openDeployment";
 import type { Session } from "../session";

@@ -1,8 +1,8 @@
 import { Interface, type FunctionFragment, type ParamType, type Result } from "ethers";
 import { interfaceOf, type ArtifactSource, type ContractName } from "../../deploy/contracts";
-import type { DeploymentRecord } from "../../deploy/record";
-import { ADMIN_ROLE, CONTRACT_ROLES, MANAGER_FUNCTIONS, ROLES, type RoleDefinition } from "../../deploy/roles";
-import type { Call } from "../submit";
+import type { DeploymentRecord } from "../../deploy/record/record";
+import { ADMIN_ROLE, CONTRACT_ROLES, MANAGER_FUNCTIONS, ROLES, type RoleDefinition } from "../../deploy/roles/roles";
+import type { Call } from "../transactions/submit";
 import { TaskError } from "../taskError";
 
 /** A function that needs a role which accounts may hold. */
@@ -13,7 +13,7 @@ export interface RestrictedFunction {
   readonly role: RoleDefinition;
 }
 
-/** Those of the contracts that a chain has, in the order of `deploy/roles.ts`. */
+/** Those of the contracts that a chain has, in the order of `deploy/roles/roles.ts`. */
 export async function restrictedFunctions(
   record: DeploymentRecord,
   artifacts: ArtifactSource,

@@ -1,12 +1,12 @@
 import { AbiCoder, dataSlice } from "ethers";
 import type { ContractTypes } from "../../deploy/contracts";
-import { decidedMembers } from "../../deploy/decisions";
-import { grantsOf } from "../../deploy/grants";
-import type { DeploymentRecord } from "../../deploy/record";
-import { ADMIN_ROLE, roleName } from "../../deploy/roles";
+import { decidedMembers } from "../../deploy/roles/decisions";
+import { grantsOf } from "../../deploy/roles/grants";
+import type { DeploymentRecord } from "../../deploy/record/record";
+import { ADMIN_ROLE, roleName } from "../../deploy/roles/roles";
 import { TaskError } from "../taskError";
 import type { Session } from "../session";
-import type { Call } from "../submit";
+import type { Call } from "../transactions/submit";
 
 export type Manager = ContractTypes["AccessManager"];
 

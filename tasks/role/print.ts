@@ -1,7 +1,7 @@
 import type { ConfigurableTaskDefinition } from "hardhat/types";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import type { Session } from "../session";
-import type { Call } from "../submit";
+import type { Call } from "../transactions/submit";
 import { addToBatch } from "./safeBatch";
 
 /** Parameters of a task whose call a Safe may have to make. */

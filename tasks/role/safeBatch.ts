@@ -1,7 +1,7 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { Contract, id as hashOf, type Provider } from "ethers";
 import { TaskError } from "../taskError";
-import type { Call } from "../submit";
+import type { Call } from "../transactions/submit";
 
 interface Transaction {
   readonly to: string;

@@ -3,7 +3,7 @@ import { TaskError } from "../taskError";
 import { openSession } from "../session";
 import { parseAccount, parseUrl } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { submitAll, type PlannedCall } from "../submit";
+import { submitAll, type PlannedCall } from "../transactions/submit";
 import { openRegistry } from "./registry";
 
 interface ChangeArgs extends CommonArgs {

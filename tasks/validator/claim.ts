@@ -2,7 +2,7 @@ import { task } from "hardhat/config";
 import { openSession } from "../session";
 import { parseAccount } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { submit } from "../submit";
+import { submit } from "../transactions/submit";
 import { openBonds, parseValidator, showCOS } from "./bonds";
 
 interface ClaimArgs extends CommonArgs {

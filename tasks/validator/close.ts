@@ -4,7 +4,7 @@ import { TaskError } from "../taskError";
 import { openSession } from "../session";
 import { parseAccount } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { submit } from "../submit";
+import { submit } from "../transactions/submit";
 import { openRegistry, STATUS, STATUS_WORDS } from "./registry";
 
 interface CloseArgs extends CommonArgs {

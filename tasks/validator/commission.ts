@@ -1,7 +1,7 @@
 import { task } from "hardhat/config";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { submit } from "../submit";
+import { submit } from "../transactions/submit";
 import { openBonds } from "./bonds";
 import { parsePercent } from "./percent";
 

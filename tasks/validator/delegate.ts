@@ -1,9 +1,9 @@
 import { task } from "hardhat/config";
-import { permitPayment } from "../allowance";
+import { permitPayment } from "../transactions/allowance";
 import { parseAmount } from "../qsc/amount";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { submit } from "../submit";
+import { submit } from "../transactions/submit";
 import { openBonds, parseValidator, showCOS } from "./bonds";
 
 interface DelegateArgs extends CommonArgs {

@@ -3,7 +3,7 @@ import { TaskError } from "../taskError";
 import { openSession } from "../session";
 import { parseAccount, parseUrl, parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { submit } from "../submit";
+import { submit } from "../transactions/submit";
 import { timeInWords } from "../explain";
 import { keyWithConsent, openRegistry, STATUS, STATUS_WORDS, withKeyParams, type KeyArgs } from "./registry";
 import { parsePercent } from "./percent";

@@ -2,7 +2,7 @@ import { Wallet } from "ethers";
 import type { ConfigurableTaskDefinition } from "hardhat/types";
 import type { ContractTypes } from "../../deploy/contracts";
 import { consentOf } from "../../deploy/operators";
-import { loadPrivateKey, terminalPrompt } from "../../relayer/app/keystore";
+import { loadPrivateKey, terminalPrompt } from "../../runtime/config/keystore";
 import { TaskError } from "../taskError";
 import { openDeployment } from "../openDeployment";
 import { parseAccount } from "../parseValues";

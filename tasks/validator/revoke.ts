@@ -2,7 +2,7 @@ import { task } from "hardhat/config";
 import { timeInWords } from "../explain";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { submit } from "../submit";
+import { submit } from "../transactions/submit";
 import { openRegistry, STATUS_WORDS } from "./registry";
 
 withCommonParams(

@@ -4,7 +4,7 @@ import { parseAmount } from "../qsc/amount";
 import { TaskError } from "../taskError";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { submit } from "../submit";
+import { submit } from "../transactions/submit";
 import { openBonds, parseValidator, showCOS } from "./bonds";
 
 interface UndelegateArgs extends CommonArgs {

@@ -4,7 +4,7 @@ import { TaskError } from "../taskError";
 import { openSession, type Session } from "../session";
 import { parseAccount, parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { submitAll, type PlannedCall } from "../submit";
+import { submitAll, type PlannedCall } from "../transactions/submit";
 import { openBonds, parseValidator, showCOS, type Bonds } from "./bonds";
 
 interface WithdrawArgs extends CommonArgs {

@@ -6,7 +6,7 @@ import { TaskError } from "../taskError";
 import { openCOS } from "../openDeployment";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { submit } from "../submit";
+import { submit } from "../transactions/submit";
 
 interface ReleaseArgs extends CommonArgs {
   readonly group: string;

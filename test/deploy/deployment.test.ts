@@ -11,14 +11,14 @@ import {
   type FunctionFragment,
   type Provider,
 } from "ethers";
-import { CREATE2_PROXY, ensureCreate2Proxy } from "../../deploy/create2";
+import { CREATE2_PROXY, ensureCreate2Proxy } from "../../deploy/transactions/create2";
 import type { ContractName } from "../../deploy/contracts";
 import { deploy, deployChain, handOver, openLane, type DeploymentEvent } from "../../deploy/deployment";
 import { DeploymentError } from "../../deploy/deploymentError";
-import { memoryRecorder, type DeploymentRecord } from "../../deploy/record";
-import { ADMIN_ROLE, ROLES } from "../../deploy/roles";
+import { memoryRecorder, type DeploymentRecord } from "../../deploy/record/record";
+import { ADMIN_ROLE, ROLES } from "../../deploy/roles/roles";
 import { readWiring } from "../../deploy/wiring";
-import { readRoleTable } from "../../deploy/roleTable";
+import { readRoleTable } from "../../deploy/roles/roleTable";
 import {
   REMOTE_CHAIN,
   REMOTE_GATEWAY,
@@ -31,7 +31,7 @@ import {
   optionsFor,
   parts,
   testArtifacts,
-} from "../support/deployment";
+} from "../support/scenes/deployment";
 
 /** A record without what differs between two runs that end alike. */
 function essence(record: DeploymentRecord): unknown {

@@ -2,8 +2,8 @@ import { expect } from "chai";
 import { Wallet, ZeroAddress, id } from "ethers";
 import { cautionsOf, liveParameters, validateParameters, type DeploymentParameters } from "../../deploy/parameters";
 import { refusalOf } from "../support/refusal";
-import { LIVE_RATES } from "../../deploy/parameters/rollup";
-import { requireFollowable } from "../../deploy/followerShare";
+import { LIVE_RATES } from "../../deploy/parameters/layer2";
+import { requireFollowable } from "../../deploy/parameters/followerShare";
 
 const account = (name: string): string => new Wallet(id(name)).address;
 const DEV = "0xf39Fd6e51aad88F6F4ce6aB8827279cffFb92266";

@@ -3,12 +3,12 @@ import { ethers } from "hardhat";
 import { setBalance, setCode, time } from "@nomicfoundation/hardhat-network-helpers";
 import { Wallet, id, type Signer } from "ethers";
 import type { ArtifactSource } from "../../deploy/contracts";
-import { CREATE2_PROXY } from "../../deploy/create2";
+import { CREATE2_PROXY } from "../../deploy/transactions/create2";
 import { deploy, deployChain } from "../../deploy/deployment";
 import { DeploymentError } from "../../deploy/deploymentError";
 import type { DeploymentParameters } from "../../deploy/parameters";
 import { preflight, type Preflight } from "../../deploy/preflight";
-import { businessParameters, homeParameters, optionsFor, parts, testArtifacts } from "../support/deployment";
+import { businessParameters, homeParameters, optionsFor, parts, testArtifacts } from "../support/scenes/deployment";
 
 async function check(
   parameters: DeploymentParameters,

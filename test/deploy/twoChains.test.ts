@@ -2,17 +2,17 @@ import { expect } from "chai";
 import { JsonRpcProvider, Network } from "ethers";
 import { artifacts } from "hardhat";
 import { resolve } from "node:path";
-import { buildCompilations } from "../../deploy/compilation";
+import { buildCompilations } from "../../deploy/build/compilation";
 import { buildArtifacts } from "../../deploy/contracts";
-import { CREATE2_PROXY } from "../../deploy/create2";
+import { CREATE2_PROXY } from "../../deploy/transactions/create2";
 import { deployChain, handOver, openLane, type DeploymentOptions } from "../../deploy/deployment";
 import { genesisOf, publishEpoch, registerOperator } from "../../deploy/operators";
 import { localParameters } from "../../deploy/parameters";
 import { LOCAL_LANE_LIMITS } from "../../deploy/parameters/lanes";
-import { memoryRecorder } from "../../deploy/record";
-import { verifyState } from "../../deploy/verifyState";
-import { startAnvil, startHardhatNode, type LocalNode } from "../../devnet/nodes";
-import { attesters } from "../support/deployment";
+import { memoryRecorder } from "../../deploy/record/record";
+import { verifyState } from "../../deploy/verify/verifyState";
+import { startAnvil, startHardhatNode, type LocalNode } from "../../devnet/nodes/nodes";
+import { attesters } from "../support/scenes/deployment";
 
 describe("deployment of two chains without a Hardhat network", () => {
   const nodes: LocalNode[] = [];

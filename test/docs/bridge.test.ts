@@ -2,7 +2,7 @@ import { resolve } from "node:path";
 import { expect } from "chai";
 import { startLocalNetwork, type LocalNetwork } from "../../devnet/network";
 import { temporaryFolder } from "../support/temporaryFolder";
-import { Terminal } from "../support/terminal";
+import { Terminal } from "../support/processes/terminal";
 import { commandsUnder } from "./markdown";
 
 const DOCUMENT = "docs/bridge.md";

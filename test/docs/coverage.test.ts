@@ -1,13 +1,13 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect } from "chai";
-import { LEAST, percent } from "../../scripts/coverage/figures";
-import { modulesOf } from "../../scripts/coverage/plan";
-import { tables, type CoverageSnapshot } from "../../scripts/coverage/snapshot";
-import { UNREACHED } from "../../scripts/coverage/unreached";
+import { LEAST, percent } from "../../tools/coverage/figures";
+import { modulesOf } from "../../tools/coverage/plan";
+import { tables, type CoverageSnapshot } from "../../tools/coverage/snapshot";
+import { UNREACHED } from "../../tools/coverage/unreached";
 
 const read = (path: string): Promise<string> => readFile(path, "utf8");
-const snapshot = async () => JSON.parse(await read("snapshots/coverage.json")) as CoverageSnapshot;
+const snapshot = async () => JSON.parse(await read("tools/snapshots/coverage.json")) as CoverageSnapshot;
 /** Returns the rows of tables without alignment. */
 const rowsOf = (text: string): readonly string[] =>
   text

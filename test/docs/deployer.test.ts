@@ -2,7 +2,7 @@ import { mkdtemp, readdir, rm, symlink } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { expect } from "chai";
-import { Terminal } from "../support/terminal";
+import { Terminal } from "../support/processes/terminal";
 import { commandsUnder } from "./markdown";
 
 const REPOSITORY = resolve(__dirname, "../..");

@@ -96,9 +96,9 @@ describe("The tables of docs/INVARIANTS.md", () => {
   });
 });
 
-describe("The tables of contracts/rollup/L2BEAT.md", () => {
+describe("The tables of contracts/layer2/L2BEAT.md", () => {
   it("name in each row tests that are there", async () => {
-    const rows = (await readFile("contracts/rollup/L2BEAT.md", "utf8")).match(/^\| [A-Z].*/gm) ?? [];
+    const rows = (await readFile("contracts/layer2/L2BEAT.md", "utf8")).match(/^\| [A-Z].*/gm) ?? [];
     expect(rows).to.have.length(14);
     await expectTests(rows.flatMap((line) => rowOf(line).tests));
   });

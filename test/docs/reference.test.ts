@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, readdirSync, symlinkSync, writeFileSync } from
 import { join, resolve } from "node:path";
 import { expect } from "chai";
 import { id } from "ethers";
-import { referenceOf } from "../../scripts/reference/pages";
+import { referenceOf } from "../../tools/reference/pages";
 import { temporaryFolder } from "../support/temporaryFolder";
 
 const REPOSITORY = resolve(__dirname, "../..");

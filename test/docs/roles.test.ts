@@ -1,6 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { expect } from "chai";
-import { HOLDER_CONTRACTS, ROLES } from "../../deploy/roles";
+import { HOLDER_CONTRACTS, ROLES } from "../../deploy/roles/roles";
 
 const DOCUMENT = "docs/ROLES.md";
 

@@ -1,4 +1,4 @@
-import { Metrics } from "../../relayer/base/metrics";
+import { Metrics } from "../../runtime/metrics/metrics";
 
 /** Metrics that Prometheus itself creates. */
 const BUILT_IN: ReadonlySet<string> = new Set(["up", "ALERTS"]);

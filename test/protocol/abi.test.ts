@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect } from "chai";
 import { Interface } from "ethers";
 import { artifacts } from "hardhat";
-import { abiModule } from "../../scripts/snapshot/abiModules";
+import { abiModule } from "../../tools/snapshots/abiModules";
 
 const FOLDER = join(__dirname, "../../protocol/abi");
 

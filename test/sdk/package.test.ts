@@ -1,8 +1,8 @@
 import { copyFileSync, mkdirSync, readFileSync, readdirSync, statSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { expect } from "chai";
-import { lastPacked } from "../../deploy/packedArtifacts";
-import { createGame, openStudio, run, type Studio } from "../support/studio";
+import { lastPacked } from "../../deploy/build/packedArtifacts";
+import { createGame, openStudio, run, type Studio } from "../support/processes/studio";
 
 const ROOT = resolve(__dirname, "../..");
 const MOST_BYTES = 150_000;

@@ -1,7 +1,7 @@
 import type { RootHookObject } from "mocha";
 import { existsSync, statfsSync } from "node:fs";
 import { inspect } from "node:util";
-import { useFastKeccak } from "../../relayer/base/fastKeccak";
+import { useFastKeccak } from "../../runtime/fastKeccak";
 import { useQuickAssertions } from "./quickAssertions";
 import { useQuickEthers } from "./quickEthers";
 

@@ -4,13 +4,13 @@ import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import hre, { ethers } from "hardhat";
 import { parseEther } from "ethers";
-import type { TokenContracts } from "../../deploy/deployedContracts";
+import type { TokenContracts } from "../../deploy/record/deployedContracts";
 import { deploy, type Deployment } from "../../deploy/deployment";
-import { fileRecorder } from "../../deploy/record";
-import type { AirdropFile } from "../../protocol/airdropList";
+import { fileRecorder } from "../../deploy/record/record";
+import type { AirdropFile } from "../../protocol/token/airdropList";
 import type { OpenResult } from "../../tasks/airdrop/open";
 import { TaskError } from "../../tasks/taskError";
-import { homeParameters, optionsFor, parts } from "../support/deployment";
+import { homeParameters, optionsFor, parts } from "../support/scenes/deployment";
 import { temporaryFolder } from "../support/temporaryFolder";
 
 interface Files {

@@ -4,10 +4,10 @@ import { expect } from "chai";
 import hre, { ethers } from "hardhat";
 import { ZeroAddress, parseEther } from "ethers";
 import { deploy } from "../../deploy/deployment";
-import { fileRecorder } from "../../deploy/record";
+import { fileRecorder } from "../../deploy/record/record";
 import type { COSToken, Delegation } from "../../typechain-types";
 import { TaskError } from "../../tasks/taskError";
-import { businessParameters, homeParameters, optionsFor } from "../support/deployment";
+import { businessParameters, homeParameters, optionsFor } from "../support/scenes/deployment";
 import { temporaryFolder } from "../support/temporaryFolder";
 
 const DAY = 86_400;

@@ -2,9 +2,9 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect } from "chai";
 import { Wallet, id, toQuantity, parseEther } from "ethers";
-import type { DeploymentRecord } from "../../deploy/record";
-import { startAnvil, type LocalNode } from "../../devnet/nodes";
-import { hardhat } from "../support/commandLine";
+import type { DeploymentRecord } from "../../deploy/record/record";
+import { startAnvil, type LocalNode } from "../../devnet/nodes/nodes";
+import { hardhat } from "../support/processes/commandLine";
 import { temporaryFolder } from "../support/temporaryFolder";
 import { recordFile } from "./support";
 

@@ -2,12 +2,12 @@ import { readFile, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { expect } from "chai";
 import { JsonRpcProvider, Network, Wallet, id, parseEther, parseUnits, toQuantity } from "ethers";
-import type { DeploymentRecord } from "../../deploy/record";
-import { writeKeystore } from "../../relayer/app/keystore";
+import type { DeploymentRecord } from "../../deploy/record/record";
+import { writeKeystore } from "../../runtime/config/keystore";
 import { BSC_TESTNET_RULES, BscEndpoint } from "../../devnet/bsc/endpoint";
-import { startBscNode, type BscNode } from "../../devnet/bscNode";
-import { hardhat } from "../support/commandLine";
-import { startExplorerStub, type ExplorerStub } from "../support/explorerStub";
+import { startBscNode, type BscNode } from "../../devnet/bsc/bscNode";
+import { hardhat } from "../support/processes/commandLine";
+import { startExplorerStub, type ExplorerStub } from "../support/endpoints/explorerStub";
 import { recordFile } from "./support";
 
 const CHAIN_ID = 97;

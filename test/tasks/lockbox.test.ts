@@ -3,11 +3,11 @@ import { ethers } from "hardhat";
 import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { concat, parseEther, toBeHex } from "ethers";
 import type { Deployment } from "../../deploy/deployment";
-import { fileRecorder, type LockboxRecord } from "../../deploy/record";
-import { encodeDelivery } from "../../protocol/delivery";
-import { RemoteChain } from "../support/crosschain";
-import { startCounterpartChain, type CounterpartChain } from "../support/counterparts";
-import { REMOTE_CHAIN, REMOTE_GATEWAY, attesters, parts } from "../support/deployment";
+import { fileRecorder, type LockboxRecord } from "../../deploy/record/record";
+import { encodeDelivery } from "../../protocol/crosschain/delivery";
+import { RemoteChain } from "../support/contracts/crosschain";
+import { startCounterpartChain, type CounterpartChain } from "../support/scenes/counterparts";
+import { REMOTE_CHAIN, REMOTE_GATEWAY, attesters, parts } from "../support/scenes/deployment";
 import { afresh, differences, refusal, run, running, type TasksFixture } from "./support";
 
 const HOME = 31_337n;

@@ -3,9 +3,9 @@ import { expect } from "chai";
 import { ethers } from "hardhat";
 import { MaxUint256, Wallet, parseEther } from "ethers";
 import { deploy, type Deployment } from "../../deploy/deployment";
-import { fileRecorder } from "../../deploy/record";
+import { fileRecorder } from "../../deploy/record/record";
 import type { NodeResult } from "../../tasks/node/openedNode";
-import { businessParameters, homeParameters, optionsFor, startValidators } from "../support/deployment";
+import { businessParameters, homeParameters, optionsFor, startValidators } from "../support/scenes/deployment";
 import { recordFile, refusal, run } from "./support";
 
 const DAY = 86_400n;

@@ -3,7 +3,7 @@ import { expect } from "chai";
 import { ethers } from "hardhat";
 import { MaxUint256, Wallet, ZeroAddress } from "ethers";
 import type { Payout } from "../../tasks/payouts/findPayouts";
-import { parts } from "../support/deployment";
+import { parts } from "../support/scenes/deployment";
 import { refusal, run, running } from "./support";
 
 /** The first account is owed BNB by the engine and the market, and by the engine and the splitter a token that only logs name. */

@@ -3,10 +3,10 @@ import { expect } from "chai";
 import { ethers } from "hardhat";
 import { MaxUint256, parseEther } from "ethers";
 import { deploy, type Deployment } from "../../deploy/deployment";
-import { fileRecorder } from "../../deploy/record";
+import { fileRecorder } from "../../deploy/record/record";
 import type { PledgeResult } from "../../tasks/cos/pledge";
 import type { WithdrawResult } from "../../tasks/cos/withdraw";
-import { businessParameters, homeParameters, optionsFor } from "../support/deployment";
+import { businessParameters, homeParameters, optionsFor } from "../support/scenes/deployment";
 import { recordFile, refusal, run } from "./support";
 
 const DAY = 86_400n;

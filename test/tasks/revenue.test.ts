@@ -3,11 +3,11 @@ import { ethers } from "hardhat";
 import { loadFixture, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { ZeroAddress, ZeroHash, parseEther } from "ethers";
 import { deploy } from "../../deploy/deployment";
-import { fileRecorder } from "../../deploy/record";
-import { ROLES } from "../../deploy/roles";
+import { fileRecorder } from "../../deploy/record/record";
+import { ROLES } from "../../deploy/roles/roles";
 import type { OpenEpochs } from "../../tasks/revenue/closeEpoch";
 import type { Payment } from "../../tasks/revenue/withdraw";
-import { businessParameters, optionsFor, parts } from "../support/deployment";
+import { businessParameters, optionsFor, parts } from "../support/scenes/deployment";
 import { recordFile, refusal, run, running, type TasksFixture } from "./support";
 
 const EPOCH = 604_800n;

@@ -2,13 +2,13 @@ import { join } from "node:path";
 import { loadFixture } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import hre from "hardhat";
-import { buildCompilations } from "../../deploy/compilation";
+import { buildCompilations } from "../../deploy/build/compilation";
 import { deploy, type Deployment } from "../../deploy/deployment";
-import { fileRecorder } from "../../deploy/record";
+import { fileRecorder } from "../../deploy/record/record";
 import type { Finding } from "../../deploy/finding";
-import { verifyState } from "../../deploy/verifyState";
+import { verifyState } from "../../deploy/verify/verifyState";
 import { TaskError } from "../../tasks/taskError";
-import { homeParameters, optionsFor, startValidators, testArtifacts } from "../support/deployment";
+import { homeParameters, optionsFor, startValidators, testArtifacts } from "../support/scenes/deployment";
 import { temporaryFolder } from "../support/temporaryFolder";
 
 export interface TasksFixture {

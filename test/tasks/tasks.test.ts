@@ -11,17 +11,17 @@ import { Interface, JsonRpcProvider, Network, SigningKey, parseEther } from "eth
 import { deploy, deployChain, openLane, type Deployment } from "../../deploy/deployment";
 import { localParameters } from "../../deploy/parameters";
 import { LOCAL_LANE_LIMITS } from "../../deploy/parameters/lanes";
-import { fileRecorder, memoryRecorder } from "../../deploy/record";
-import { holdingRecord } from "../../deploy/recordLock";
-import { GUARDIAN_ROLE } from "../../deploy/roles";
-import { encodeDelivery } from "../../protocol/delivery";
-import { rotationDigest, type Rotation } from "../../protocol/header";
-import { encodeMessage, interoperableAddress } from "../../protocol/message";
-import { sortSigners } from "../../protocol/quorum";
-import { toJson } from "../../relayer/base/json";
+import { fileRecorder, memoryRecorder } from "../../deploy/record/record";
+import { holdingRecord } from "../../deploy/record/recordLock";
+import { GUARDIAN_ROLE } from "../../deploy/roles/roles";
+import { encodeDelivery } from "../../protocol/crosschain/delivery";
+import { rotationDigest, type Rotation } from "../../protocol/crosschain/header";
+import { encodeMessage, interoperableAddress } from "../../protocol/crosschain/message";
+import { sortSigners } from "../../protocol/crosschain/quorum";
+import { toJson } from "../../runtime/json";
 import type { RoleOutcome } from "../../tasks/role/act";
 import type { SafeBatch } from "../../tasks/role/safeBatch";
-import { ATTRIBUTE, PAYLOAD, RemoteChain } from "../support/crosschain";
+import { ATTRIBUTE, PAYLOAD, RemoteChain } from "../support/contracts/crosschain";
 import {
   REMOTE_CHAIN,
   REMOTE_GATEWAY,
@@ -32,9 +32,9 @@ import {
   parts,
   startValidators,
   testArtifacts,
-} from "../support/deployment";
-import { startCannedEndpoint } from "../support/cannedEndpoint";
-import { startAnvil } from "../../devnet/nodes";
+} from "../support/scenes/deployment";
+import { startCannedEndpoint } from "../support/endpoints/cannedEndpoint";
+import { startAnvil } from "../../devnet/nodes/nodes";
 import { afresh, recordFile, refusal, run, running, type TasksFixture } from "./support";
 
 async function business(): Promise<TasksFixture> {

@@ -6,11 +6,11 @@ import hre, { ethers } from "hardhat";
 import { Wallet, ZeroAddress, id, parseEther } from "ethers";
 import { deploy, type Deployment } from "../../deploy/deployment";
 import { CORE_NODE, consentOf } from "../../deploy/operators";
-import { fileRecorder } from "../../deploy/record";
-import { writeKeystore } from "../../relayer/app/keystore";
+import { fileRecorder } from "../../deploy/record/record";
+import { writeKeystore } from "../../runtime/config/keystore";
 import { TaskError } from "../../tasks/taskError";
 import type { ValidatorStatus } from "../../tasks/validator/status";
-import { businessParameters, homeParameters, optionsFor, parts, startValidators } from "../support/deployment";
+import { businessParameters, homeParameters, optionsFor, parts, startValidators } from "../support/scenes/deployment";
 import { temporaryFolder } from "../support/temporaryFolder";
 
 /** The first of the four operators, by index of its account; the candidate is nobody yet. */

@@ -2,13 +2,13 @@ import { readFileSync } from "node:fs";
 import { expect } from "chai";
 import { HDNodeWallet, ZeroHash, concat, dataSlice, decodeRlp, encodeRlp, getBytes, hexlify } from "ethers";
 import { commandValidators } from "../../devnet/bsc/roster";
-import { headerHash, type RpcHeader } from "../../protocol/blockHeader";
-import { rotationDigest } from "../../protocol/header";
-import type { Evidence, IndexedBatch, IndexedEvent, Page, Replay, WholeMessage } from "../../protocol/indexApi";
-import { BLOB_BYTES, SLOTS_PER_BLOB, encodeBlobs } from "../../protocol/ledger/blobs";
-import { interoperableAddress } from "../../protocol/message";
-import { HALT_LOOKAHEAD_SECONDS, ROLLUP_SLOT } from "../../protocol/rollupStorage";
-import { createKzg, type BlobKzg } from "../../relayer/rollup/kzg";
+import { headerHash, type RpcHeader } from "../../protocol/proofs/blockHeader";
+import { rotationDigest } from "../../protocol/crosschain/header";
+import type { Evidence, IndexedBatch, IndexedEvent, Page, Replay, WholeMessage } from "../../protocol/api/indexApi";
+import { BLOB_BYTES, SLOTS_PER_BLOB, encodeBlobs } from "../../protocol/layer2/batches/blobs";
+import { interoperableAddress } from "../../protocol/crosschain/message";
+import { HALT_LOOKAHEAD_SECONDS, ROLLUP_SLOT } from "../../protocol/layer2/rollupStorage";
+import { createKzg, type BlobKzg } from "../../relayer/layer2/kzg/kzg";
 import type { BurstSenderMock } from "../../typechain-types";
 import {
   Lie,
@@ -24,13 +24,13 @@ import { proveChain } from "../../web/src/proof/provenChain";
 import { replayBatch } from "../../web/src/proof/replayBatch";
 import { serverProver } from "../../web/src/proof/serverProver";
 import { followSigners } from "../../web/src/proof/signerEpochs";
-import { ATTRIBUTE, PAYLOAD, deploy, signDigest, signRotation, signerWallets } from "../support/crosschain";
-import { FaultyEndpoint } from "../support/faultyEndpoint";
-import { CARRIER, EPOCH_LENGTH, mined, startIndexScene, type IndexScene } from "../support/indexScene";
-import { player } from "../support/ledger";
-import { postPlayedBatches } from "../support/playedBatch";
-import { Layer2, bodyOf, commit } from "../support/rollup/rollup";
-import { runIndex } from "../support/runningIndex";
+import { ATTRIBUTE, PAYLOAD, deploy, signDigest, signRotation, signerWallets } from "../support/contracts/crosschain";
+import { FaultyEndpoint } from "../support/endpoints/faultyEndpoint";
+import { CARRIER, EPOCH_LENGTH, mined, startIndexScene, type IndexScene } from "../support/scenes/indexScene";
+import { player } from "../support/layer2/ledger";
+import { postPlayedBatches } from "../support/layer2/playedBatch";
+import { Layer2, bodyOf, commit } from "../support/layer2/rollup";
+import { runIndex } from "../support/scenes/runningIndex";
 
 /** Changes that a lying server makes to its answers, in place. */
 interface Lies {
@@ -360,7 +360,7 @@ describe("Proofs in the browser", () => {
     before(async () => void (hashes = (await postPlayedBatches(scene.layer2)).map(({ hash }) => hash)));
 
     it("know the rollup's storage", async () => {
-      const { Rollup } = JSON.parse(readFileSync("snapshots/layout.json", "utf8")) as Record<string, string[]>;
+      const { Rollup } = JSON.parse(readFileSync("tools/snapshots/layout.json", "utf8")) as Record<string, string[]>;
       for (const [name, slot] of Object.entries(ROLLUP_SLOT))
         expect(Rollup?.join("|")).to.contain(`|${slot}:0 ${name}:`);
       expect(await scene.layer2.fixture.rollup.MAX_CLOCK_LAG()).to.equal(HALT_LOOKAHEAD_SECONDS);

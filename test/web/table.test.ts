@@ -1,17 +1,17 @@
 import { expect } from "chai";
 import { hexlify } from "ethers";
-import type { RulesAnswer, RulesCall } from "../../protocol/ledger/rulesCall";
+import type { RulesAnswer, RulesCall } from "../../protocol/layer2/transition/rulesCall";
 import { ticTacToe, type TicTacToeView } from "../../sdk/games/ticTacToe";
-import { SequencerApi } from "../../sdk/rollup/sequencerApi";
-import { LedgerAccount } from "../../sdk/rollup/ledgerAccount";
-import { walletSigner } from "../../sdk/rollup/ledgerSigner";
+import { SequencerApi } from "../../sdk/layer2/sequencerApi";
+import { LedgerAccount } from "../../sdk/layer2/ledgerAccount";
+import { walletSigner } from "../../sdk/layer2/ledgerSigner";
 import type { Fetch } from "../../sdk/transport/fetch";
 import type { Guest } from "../../web/src/play/guest";
 import { Table, type TableView } from "../../web/src/play/table";
-import { accountOf, balanceOf } from "../support/sequencer";
-import { VENUE, walletOf, withScene, type Scene } from "../support/layer2Scene";
-import { memorySecrets } from "../support/boardGames";
-import type { SessionId } from "../../sdk/rollup/terms";
+import { accountOf, balanceOf } from "../support/layer2/sequencer";
+import { VENUE, walletOf, withScene, type Scene } from "../support/scenes/layer2Scene";
+import { memorySecrets } from "../support/games/boardGames";
+import type { SessionId } from "../../sdk/layer2/terms";
 
 const FUNDS = 1_000n;
 const STAKE = 100n;

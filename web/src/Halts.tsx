@@ -1,4 +1,4 @@
-import type { Condition } from "../../protocol/indexApi";
+import type { Condition } from "../../protocol/api/indexApi";
 import { useApi } from "./useApi";
 
 const POLL_MS = 10_000;

@@ -1,4 +1,4 @@
-import type { SessionId } from "../../sdk/rollup/terms";
+import type { SessionId } from "../../sdk/layer2/terms";
 import { tableName } from "./play/tableName";
 
 const name = (session: SessionId): string => `private:${tableName(session)}`;

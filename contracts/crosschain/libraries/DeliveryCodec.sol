@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.30;
 
-/// @title Packed deliveries; twin of `protocol/delivery.ts`
+/// @title Packed deliveries; twin of `protocol/crosschain/delivery.ts`
 /// @notice Big-endian and without padding, because zero bytes of ABI padding cost gas too:
 ///
 /// | offset | bytes | field |

@@ -3,7 +3,7 @@ pragma solidity 0.8.30;
 
 import {Hashes} from "@openzeppelin/contracts/utils/cryptography/Hashes.sol";
 
-/// @title Hash chains over a lane's messages and results; twin of `protocol/hashChain.ts`
+/// @title Hash chains over a lane's messages and results; twin of `protocol/crosschain/hashChain.ts`
 library HashChain {
     bytes32 internal constant MESSAGES = keccak256("QCP.messages");
     bytes32 internal constant RESULTS = keccak256("QCP.results");

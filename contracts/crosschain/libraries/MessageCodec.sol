@@ -3,7 +3,7 @@ pragma solidity 0.8.30;
 
 import {Envelope} from "../types/QCP.sol";
 
-/// @title Packed messages; twin of `protocol/message.ts`
+/// @title Packed messages; twin of `protocol/crosschain/message.ts`
 /// @notice Bytes: `uint64 seq ‖ address sender ‖ address recipient ‖ uint32 gasLimit ‖ uint40 deadline ‖ uint8 flags ‖
 /// payload`
 library MessageCodec {

@@ -4,7 +4,7 @@ pragma solidity 0.8.30;
 import {MessageHashUtils} from "@openzeppelin/contracts/utils/cryptography/MessageHashUtils.sol";
 import {Header, Rotation} from "../types/QCP.sol";
 
-/// @title EIP-712 hashes of headers and rotations, which relayers sign; twin of `protocol/header.ts`
+/// @title EIP-712 hashes of headers and rotations, which relayers sign; twin of `protocol/crosschain/header.ts`
 /// @notice The domain is the target gateway's, wherever the hash is computed: the registry verifies signatures that
 /// were made for the gateways of other chains.
 library QCPHash {

@@ -2,7 +2,7 @@
 pragma solidity 0.8.30;
 
 /// @notice State of one remote chain, both directions. A send touches the first two slots, a delivery the next two.
-/// `protocol/laneStorage.ts` proves slots 0 to 3 against a block's state root.
+/// `protocol/crosschain/laneStorage.ts` proves slots 0 to 3 against a block's state root.
 struct Lane {
     // slot 0
     bytes32 outAcc;

@@ -3,7 +3,7 @@ pragma solidity 0.8.30;
 
 import {Channel, ChannelState} from "../IStateChannels.sol";
 
-/// @title Channel ids, and EIP-712 struct hashes of the data that participants sign; twin of `protocol/channel.ts`
+/// @title Channel ids, and EIP-712 struct hashes of the data that participants sign; twin of `protocol/game/channel.ts`
 library ChannelHash {
     bytes32 private constant STATE_TYPEHASH = keccak256(
         "State(bytes32 channelId,uint64 version,uint256 stake,uint256[] balances,bytes gameState)"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.30;
 
-/// @title Balances after a round; twin of `roundResult` in `protocol/channel.ts`
+/// @title Balances after a round; twin of `roundResult` in `protocol/game/channel.ts`
 library RoundPayout {
     uint256 private constant BPS = 10_000;
 

@@ -1,8 +1,8 @@
 import { getAddress } from "ethers";
 import { isBsc, isLocalChain } from "../../../protocol/chains";
-import type { LaneEnds } from "../../../protocol/hashChain";
-import { chainOf, type ChainConfig, type RelayerConfig, type StoreLocation } from "../../base/config";
-import { isoTime } from "../../base/isoTime";
+import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
+import { chainOf, type ChainConfig, type RelayerConfig, type StoreLocation } from "../../config/config";
+import { isoTime } from "../../../runtime/isoTime";
 import { ChainAccess, RENEWED_BEFORE_SECONDS } from "../chainAccess";
 import { fail, find, type Finding } from "./finding";
 import { trustedBlockFinding } from "./trustedBlockFinding";

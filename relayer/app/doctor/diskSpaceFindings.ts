@@ -1,7 +1,7 @@
 import { statfs } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { existingFolder } from "../../base/unusableFile";
-import { followsRollup, type RelayerConfig } from "../../base/config";
+import { existingFolder } from "../../../runtime/files/unusableFile";
+import { followsRollup, type RelayerConfig } from "../../config/config";
 import { fail, find, type Finding } from "./finding";
 
 const GIGABYTE = 1_000_000_000;

@@ -1,9 +1,9 @@
-import { laneSlots } from "../../../protocol/laneStorage";
+import { laneSlots } from "../../../protocol/crosschain/laneStorage";
 import { isLocalChain } from "../../../protocol/chains";
-import type { ChainConfig, RelayerConfig } from "../../base/config";
-import { LANE_TOPICS } from "../../cassini/gatewayLogs";
-import { toQuantity } from "../../chain/quantity";
-import { RpcClient } from "../../chain/rpc";
+import type { ChainConfig, RelayerConfig } from "../../config/config";
+import { LANE_TOPICS } from "../../cassini/watcher/gatewayLogs";
+import { toQuantity } from "../../../runtime/chain/endpoints/quantity";
+import { RpcClient } from "../../../runtime/chain/endpoints/rpc";
 import { fail, find, type Finding } from "./finding";
 
 /** Largest accepted difference between this clock and a block's timestamp, in seconds. */

@@ -1,4 +1,4 @@
-import { withoutCredentials } from "../../base/log";
+import { withoutCredentials } from "../../../runtime/log/log";
 
 /** Result of one check; failed checks have a `remedy`. */
 export interface Finding {

@@ -1,7 +1,7 @@
 import { computeAddress, formatEther, formatUnits } from "ethers";
-import type { KeySource, RelayerConfig } from "../../base/config";
+import type { KeySource, RelayerConfig } from "../../config/config";
 import { ChainAccess } from "../chainAccess";
-import { addressOf, loadPrivateKey, type KeyOptions } from "../keystore";
+import { addressOf, loadPrivateKey, type KeyOptions } from "../../../runtime/config/keystore";
 import { RESERVE_GAS } from "../monitor";
 import { fail, find, type Finding } from "./finding";
 

@@ -1,8 +1,8 @@
-import { quorumOf } from "../../../protocol/quorum";
-import { within } from "../../base/abort";
+import { quorumOf } from "../../../protocol/crosschain/quorum";
+import { within } from "../../../runtime/async/abort";
 import type { ChainAccess } from "../chainAccess";
-import type { RelayerConfig } from "../../base/config";
-import { withoutCredentials } from "../../base/log";
+import type { RelayerConfig } from "../../config/config";
+import { withoutCredentials } from "../../../runtime/log/log";
 import { fail, find, type Finding } from "./finding";
 
 const TIMEOUT_MS = 5_000;

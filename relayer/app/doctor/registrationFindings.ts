@@ -1,6 +1,6 @@
 import type { ChainAccess } from "../chainAccess";
 import { VALIDATOR_REGISTRY } from "../../../protocol/abi/validatorRegistry";
-import { OPERATOR_STATUS, type OperatorView } from "../../chain/contracts/operatorStatus";
+import { OPERATOR_STATUS, type OperatorView } from "../../cassini/operatorStatus";
 import { fail, find, type Finding } from "./finding";
 
 /** Problems by operator status, with their remedies. */

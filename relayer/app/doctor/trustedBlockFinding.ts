@@ -1,9 +1,9 @@
 import { BSC_RULES } from "../../../protocol/bsc/finality";
-import type { ChainConfig, StoreLocation } from "../../base/config";
-import { RelayerError } from "../../base/errors";
-import { systemClock } from "../../base/systemClock";
-import { EndpointQuorum } from "../../chain/endpointQuorum";
-import type { EpochMemory } from "../../chain/votedBlocks";
+import type { ChainConfig, StoreLocation } from "../../config/config";
+import { RelayerError } from "../../../runtime/errors";
+import { systemClock } from "../../../runtime/systemClock";
+import { EndpointQuorum } from "../../../runtime/chain/endpointQuorum";
+import type { EpochMemory } from "../../../runtime/chain/finality/votedBlocks";
 import { Store } from "../../store/store";
 import { ChainAccess } from "../chainAccess";
 import { fail, find, type Finding } from "./finding";

@@ -1,6 +1,6 @@
 import { hexlify, keccak256 } from "ethers";
-import { opcodeName } from "../../../protocol/opcodes";
-import { inspectCode } from "../../../protocol/purity";
+import { opcodeName } from "../../../protocol/game/opcodes";
+import { inspectCode } from "../../../protocol/game/purity";
 import type { CallResult, RulesEvm } from "./rulesEvm";
 
 /**

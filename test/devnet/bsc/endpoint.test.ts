@@ -1,10 +1,10 @@
 import { expect } from "chai";
 import { Wallet, ZeroHash, hexlify, id, parseEther, parseUnits, toQuantity, type TransactionLike } from "ethers";
-import { EMPTY_BLOB, withSidecar } from "../../../relayer/chain/sidecar";
-import { versionedHash } from "../../../protocol/ledger/versionedHash";
+import { EMPTY_BLOB, withSidecar } from "../../../runtime/sender/sidecar";
+import { versionedHash } from "../../../protocol/layer2/batches/versionedHash";
 import { BSC_TESTNET_RULES, BscEndpoint } from "../../../devnet/bsc/endpoint";
-import { startAnvil, type LocalNode } from "../../../devnet/nodes";
-import { until } from "../../support/operators";
+import { startAnvil, type LocalNode } from "../../../devnet/nodes/nodes";
+import { until } from "../../support/scenes/operators";
 
 const { leastPrice, maxGas } = BSC_TESTNET_RULES;
 const PATIENCE_MS = 60_000;

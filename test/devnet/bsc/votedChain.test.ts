@@ -1,13 +1,13 @@
 import { expect } from "chai";
 import { ContractFactory, JsonRpcProvider, Wallet, toQuantity, type TransactionReceipt } from "ethers";
-import { hashesTo, type RpcHeader } from "../../../protocol/blockHeader";
+import { hashesTo, type RpcHeader } from "../../../protocol/proofs/blockHeader";
 import { BscFinality } from "../../../protocol/bsc/finality";
 import { FinalityError } from "../../../protocol/bsc/finalityError";
-import { parseBlsKeys } from "../../../relayer/chain/compiledBlsKeys";
-import { verifyAccount } from "../../../relayer/chain/storageProof";
+import { parseBlsKeys } from "../../../runtime/chain/finality/compiledBlsKeys";
+import { verifyAccount } from "../../../runtime/chain/state/storageProof";
 import { BSC_TESTNET_RULES, BscEndpoint } from "../../../devnet/bsc/endpoint";
 import { commandValidators } from "../../../devnet/bsc/roster";
-import { nodeRpc, startAnvil, startHardhatNode, type LocalNode } from "../../../devnet/nodes";
+import { nodeRpc, startAnvil, startHardhatNode, type LocalNode } from "../../../devnet/nodes/nodes";
 
 const RULES = { ...BSC_TESTNET_RULES, epochLength: 20, turnLength: 2, keptStates: 1_000 };
 /** Stores the block's number in slot 0, and emits a log. */

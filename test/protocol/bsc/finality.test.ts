@@ -12,13 +12,13 @@ import {
   toBeArray,
   toBeHex,
 } from "ethers";
-import { headerHash, type RpcHeader } from "../../../protocol/blockHeader";
+import { headerHash, type RpcHeader } from "../../../protocol/proofs/blockHeader";
 import { parseKeysInJavaScript } from "../../../protocol/bsc/blsKeys";
 import { parseExtraData } from "../../../protocol/bsc/extraData";
 import { BscFinality } from "../../../protocol/bsc/finality";
 import { FinalityError } from "../../../protocol/bsc/finalityError";
-import { compiledKeys } from "../../../relayer/chain/compiledBlsKeys";
-import { aggregateSignature, testValidators, type TestValidator } from "../../../devnet/testValidators";
+import { compiledKeys } from "../../../runtime/chain/finality/compiledBlsKeys";
+import { aggregateSignature, testValidators, type TestValidator } from "../../../devnet/bsc/testValidators";
 import recorded from "../../vectors/bsc-headers.json";
 
 const headers: readonly RpcHeader[] = recorded.headers;

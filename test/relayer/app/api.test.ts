@@ -5,14 +5,14 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { buildApi } from "../../../relayer/app/api";
-import { attestationRoutes } from "../../../relayer/cassini/attestationRoutes";
-import { WAIT_LIMIT_MS, parseAttestations, parseRotations } from "../../../relayer/cassini/peerMessages";
-import { createLog } from "../../../relayer/base/log";
-import { Metrics } from "../../../relayer/base/metrics";
-import { Readiness } from "../../../relayer/base/readiness";
+import { attestationRoutes } from "../../../relayer/cassini/attestor/attestationRoutes";
+import { WAIT_LIMIT_MS, parseAttestations, parseRotations } from "../../../relayer/cassini/attestor/peerMessages";
+import { createLog } from "../../../runtime/log/log";
+import { Metrics } from "../../../runtime/metrics/metrics";
+import { Readiness } from "../../../runtime/metrics/readiness";
 import { Store } from "../../../relayer/store/store";
-import { systemClock } from "../../../relayer/base/systemClock";
-import { LANE, headerAt, messagesUpTo, testSigner } from "../../support/storeSamples";
+import { systemClock } from "../../../runtime/systemClock";
+import { LANE, headerAt, messagesUpTo, testSigner } from "../../support/store/storeSamples";
 
 const QUERY = "source=31337&target=31338";
 

@@ -3,8 +3,8 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse, stringify } from "yaml";
 import { loadConfig, parseConfig } from "../../../relayer/app/loadConfig";
-import type { RelayerConfig } from "../../../relayer/base/config";
-import { RelayerError } from "../../../relayer/base/errors";
+import type { RelayerConfig } from "../../../relayer/config/config";
+import { RelayerError } from "../../../runtime/errors";
 
 type Document = Record<string, unknown> & { chains: Record<string, unknown>[] };
 

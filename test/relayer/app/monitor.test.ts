@@ -2,11 +2,11 @@ import { expect } from "chai";
 import { stringify } from "yaml";
 import type { ChainAccess } from "../../../relayer/app/chainAccess";
 import { parseConfig } from "../../../relayer/app/loadConfig";
-import { RelayerError } from "../../../relayer/base/errors";
-import { Metrics } from "../../../relayer/base/metrics";
+import { RelayerError } from "../../../runtime/errors";
+import { Metrics } from "../../../runtime/metrics/metrics";
 import { RESERVE_GAS, monitor, readinessChecks } from "../../../relayer/app/monitor";
-import type { ChainReader } from "../../../relayer/base/ports";
-import { Readiness } from "../../../relayer/base/readiness";
+import type { ChainReader } from "../../../runtime/ports";
+import { Readiness } from "../../../runtime/metrics/readiness";
 import { Store } from "../../../relayer/store/store";
 
 const SENDER = `0x${"5e".repeat(20)}`;

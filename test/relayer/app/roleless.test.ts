@@ -2,10 +2,10 @@ import { expect } from "chai";
 import { stringify } from "yaml";
 import { startRelayer, type Relayer } from "../../../relayer/app/startRelayer";
 import { parseConfig } from "../../../relayer/app/loadConfig";
-import { createLog } from "../../../relayer/base/log";
-import { startCannedEndpoint } from "../../support/cannedEndpoint";
+import { createLog } from "../../../runtime/log/log";
+import { startCannedEndpoint } from "../../support/endpoints/cannedEndpoint";
 import { temporaryFolder } from "../../support/temporaryFolder";
-import { until } from "../../support/operators";
+import { until } from "../../support/scenes/operators";
 
 describe("a relayer process without roles", () => {
   const start = (endpoint: string, folder: string, port = 0): Promise<Relayer> => {

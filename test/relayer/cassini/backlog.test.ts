@@ -1,16 +1,16 @@
 import { expect } from "chai";
 import { dataLength } from "ethers";
-import { decodeDelivery, encodeDelivery, type Delivery } from "../../../protocol/delivery";
-import { extend, messageSeed, type LaneEnds } from "../../../protocol/hashChain";
-import { encodeMessage, messageLeaf } from "../../../protocol/message";
-import { quorumProof } from "../../../protocol/quorum";
-import { RelayerError } from "../../../relayer/base/errors";
-import type { TransactionSender } from "../../../relayer/base/ports";
+import { decodeDelivery, encodeDelivery, type Delivery } from "../../../protocol/crosschain/delivery";
+import { extend, messageSeed, type LaneEnds } from "../../../protocol/crosschain/hashChain";
+import { encodeMessage, messageLeaf } from "../../../protocol/crosschain/message";
+import { quorumProof } from "../../../protocol/crosschain/quorum";
+import { RelayerError } from "../../../runtime/errors";
+import type { TransactionSender } from "../../../runtime/ports";
 import { opposite, targetOf } from "../../../relayer/cassini/lane";
 import type { CassiniChain } from "../../../relayer/cassini/cassiniRun";
 import { GATEWAY } from "../../../protocol/abi/gateway";
 import { FakeChain } from "./support/fakeChain";
-import { Operator, attestationSigner, epochOf, until, walletOf } from "../../support/operators";
+import { Operator, attestationSigner, epochOf, until, walletOf } from "../../support/scenes/operators";
 
 const THERE: LaneEnds = {
   sourceChainId: 31337n,

@@ -9,9 +9,9 @@ import { createInterface } from "node:readline";
 import type { Readable } from "node:stream";
 import { opposite } from "../../../relayer/cassini/lane";
 import { Store } from "../../../relayer/store/store";
-import { startAnvil } from "../../../devnet/nodes";
+import { startAnvil } from "../../../devnet/nodes/nodes";
 import type { CrashReport } from "./support/crashChild";
-import { epochOf } from "../../support/operators";
+import { epochOf } from "../../support/scenes/operators";
 import { RealChain, laneBetween } from "./support/realChains";
 
 const REPOSITORY = join(__dirname, "../../..");

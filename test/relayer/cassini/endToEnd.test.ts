@@ -1,12 +1,12 @@
 import { expect } from "chai";
 import { opposite } from "../../../relayer/cassini/lane";
 import type { CassiniChain } from "../../../relayer/cassini/cassiniRun";
-import { EndpointQuorum } from "../../../relayer/chain/endpointQuorum";
-import { NonceSender } from "../../../relayer/chain/sender";
-import { RelayerError } from "../../../relayer/base/errors";
-import { FaultyEndpoint, type Fault } from "../../support/faultyEndpoint";
-import { startAnvil, startHardhatNode } from "../../../devnet/nodes";
-import { Operator, StorePeer, epochOf, realClock, until } from "../../support/operators";
+import { EndpointQuorum } from "../../../runtime/chain/endpointQuorum";
+import { NonceSender } from "../../../runtime/sender/sender";
+import { RelayerError } from "../../../runtime/errors";
+import { FaultyEndpoint, type Fault } from "../../support/endpoints/faultyEndpoint";
+import { startAnvil, startHardhatNode } from "../../../devnet/nodes/nodes";
+import { Operator, StorePeer, epochOf, realClock, until } from "../../support/scenes/operators";
 import { accountOf } from "../../support/localAccounts";
 import { RealChain, laneBetween } from "./support/realChains";
 

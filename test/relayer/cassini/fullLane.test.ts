@@ -1,8 +1,8 @@
 import { expect } from "chai";
 import { dataLength } from "ethers";
-import { headerDigest } from "../../../protocol/header";
-import { encodeMessage, messageLeaf } from "../../../protocol/message";
-import { DEFAULT_LIMITS, batchesOf, deliveryOf, type Backlog } from "../../../relayer/cassini/deliveryPlan";
+import { headerDigest } from "../../../protocol/crosschain/header";
+import { encodeMessage, messageLeaf } from "../../../protocol/crosschain/message";
+import { DEFAULT_LIMITS, batchesOf, deliveryOf, type Backlog } from "../../../relayer/cassini/deliverer/deliveryPlan";
 import type { ReceiverMock } from "../../../typechain-types";
 import {
   LIMITS,
@@ -15,7 +15,7 @@ import {
   sendBurst,
   sendIdOf,
   type GatewayFixture,
-} from "../../support/crosschain";
+} from "../../support/contracts/crosschain";
 
 const PAYOUT = "0x000000000000000000000000000000000000dEaD";
 const IN_FLIGHT = 2_048;

@@ -1,15 +1,15 @@
 import { expect } from "chai";
 import { setTimeout as delay } from "node:timers/promises";
-import type { LaneEnds } from "../../../protocol/hashChain";
-import { headerDigest, type Header } from "../../../protocol/header";
+import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
+import { headerDigest, type Header } from "../../../protocol/crosschain/header";
 import { GATEWAY } from "../../../protocol/abi/gateway";
 import { opposite, targetOf } from "../../../relayer/cassini/lane";
 import type { CassiniChain, CassiniOptions } from "../../../relayer/cassini/cassiniRun";
-import { orAborted } from "../../../relayer/base/abort";
-import { RelayerError } from "../../../relayer/base/errors";
-import type { AttestationPeer } from "../../../relayer/base/ports";
+import { orAborted } from "../../../runtime/async/abort";
+import { RelayerError } from "../../../runtime/errors";
+import type { AttestationPeer } from "../../../runtime/ports";
 import { FAILING, FakeChain, RECIPIENT } from "./support/fakeChain";
-import { Operator, StorePeer, attestationSigner, epochOf, until, walletOf } from "../../support/operators";
+import { Operator, StorePeer, attestationSigner, epochOf, until, walletOf } from "../../support/scenes/operators";
 
 const THERE: LaneEnds = {
   sourceChainId: 31337n,

@@ -1,11 +1,11 @@
 import { expect } from "chai";
 import Database from "libsql";
 import { copyFile } from "node:fs/promises";
-import type { LaneEnds } from "../../../protocol/hashChain";
+import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
 import { opposite } from "../../../relayer/cassini/lane";
 import type { CassiniChain } from "../../../relayer/cassini/cassiniRun";
 import { FakeChain } from "./support/fakeChain";
-import { Operator, StorePeer, epochOf, until, walletOf } from "../../support/operators";
+import { Operator, StorePeer, epochOf, until, walletOf } from "../../support/scenes/operators";
 
 const LANE: LaneEnds = {
   sourceChainId: 31337n,

@@ -3,17 +3,17 @@ import { id } from "ethers";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { LaneEnds } from "../../../protocol/hashChain";
-import { Deliverer } from "../../../relayer/cassini/deliverer";
+import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
+import { Deliverer } from "../../../relayer/cassini/deliverer/deliverer";
 import { opposite } from "../../../relayer/cassini/lane";
-import { DEFAULT_LIMITS } from "../../../relayer/cassini/deliveryPlan";
+import { DEFAULT_LIMITS } from "../../../relayer/cassini/deliverer/deliveryPlan";
 import { SignerSets } from "../../../relayer/cassini/signerSets";
-import { SharedLogs } from "../../../relayer/cassini/sharedLogs";
-import { Watcher } from "../../../relayer/cassini/watcher";
-import type { TransactionSender } from "../../../relayer/base/ports";
+import { SharedLogs } from "../../../relayer/cassini/watcher/sharedLogs";
+import { Watcher } from "../../../relayer/cassini/watcher/watcher";
+import type { TransactionSender } from "../../../runtime/ports";
 import { Store } from "../../../relayer/store/store";
 import { FakeChain } from "./support/fakeChain";
-import { attestationSigner, epochOf, realClock, walletOf } from "../../support/operators";
+import { attestationSigner, epochOf, realClock, walletOf } from "../../support/scenes/operators";
 
 const THERE: LaneEnds = {
   sourceChainId: 31337n,

@@ -1,11 +1,11 @@
 import { expect } from "chai";
 import { id } from "ethers";
 import { setTimeout as delay } from "node:timers/promises";
-import type { SenderLease } from "../../../relayer/chain/senderLease";
-import type { TransactionAttempt } from "../../../relayer/chain/transactionStore";
-import { RelayerError } from "../../../relayer/base/errors";
+import type { SenderLease } from "../../../runtime/sender/senderLease";
+import type { TransactionAttempt } from "../../../runtime/sender/transactionStore";
+import { RelayerError } from "../../../runtime/errors";
 import type { Store } from "../../../relayer/store/store";
-import { testSigner } from "../../support/storeSamples";
+import { testSigner } from "../../support/store/storeSamples";
 
 const ACCOUNT = { chainId: 31338n, sender: testSigner("sender").address };
 const LONG = { milliseconds: 60_000, overrule: false };

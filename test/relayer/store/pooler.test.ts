@@ -1,11 +1,11 @@
 import { expect } from "chai";
 import { sql } from "kysely";
-import { openPostgres } from "../../../relayer/store/postgres";
+import { openPostgres } from "../../../runtime/sql/postgres";
 import { Store } from "../../../relayer/store/store";
-import { startPooler, type Pooler } from "../../support/pooler";
-import { startPostgres, type LocalPostgres } from "../../support/postgres";
-import { until } from "../../support/operators";
-import { LANE } from "../../support/storeSamples";
+import { startPooler, type Pooler } from "../../support/store/pooler";
+import { startPostgres, type LocalPostgres } from "../../support/store/postgres";
+import { until } from "../../support/scenes/operators";
+import { LANE } from "../../support/store/storeSamples";
 
 describe("a store over PostgreSQL behind a pooler", () => {
   let server: LocalPostgres;

@@ -2,11 +2,11 @@ import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { Interface } from "ethers";
 import { join } from "node:path";
-import type { LaneEnds } from "../../../protocol/hashChain";
-import type { Header, Rotation, Target } from "../../../protocol/header";
-import { sortSigners } from "../../../protocol/quorum";
-import { RelayerError } from "../../../relayer/base/errors";
-import type { AttestationSigner } from "../../../relayer/base/ports";
+import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
+import type { Header, Rotation, Target } from "../../../protocol/crosschain/header";
+import { sortSigners } from "../../../protocol/crosschain/quorum";
+import { RelayerError } from "../../../runtime/errors";
+import type { AttestationSigner } from "../../../runtime/ports";
 import { Store } from "../../../relayer/store/store";
 import { operationCount } from "../../support/operationCount";
 import { Random } from "../../support/random";
@@ -20,7 +20,7 @@ import {
   signedHeader,
   signedRotation,
   type RegistryFixture,
-} from "../../support/validators";
+} from "../../support/contracts/validators";
 
 const PAIRS = operationCount(200);
 const SOURCES = [56n, 9_700n];

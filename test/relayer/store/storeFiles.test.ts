@@ -3,15 +3,15 @@ import { execFile } from "node:child_process";
 import { chmodSync, mkdirSync, readdirSync, statSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { promisify } from "node:util";
-import { RelayerError } from "../../../relayer/base/errors";
+import { RelayerError } from "../../../runtime/errors";
 import { inspectStore } from "../../../relayer/store/inspectStore";
 import { migrate } from "../../../relayer/store/migrate";
 import { MIGRATIONS } from "../../../relayer/store/migrations";
-import { openSqlite } from "../../../relayer/store/sqlite";
+import { openSqlite } from "../../../runtime/sql/sqlite";
 import { Store } from "../../../relayer/store/store";
 import { lockStore } from "../../../relayer/store/storeLock";
 import { temporaryFolder } from "../../support/temporaryFolder";
-import { LANE } from "../../support/storeSamples";
+import { LANE } from "../../support/store/storeSamples";
 
 /** A user without files; root may write everything. */
 const NOBODY = 65_534;

@@ -1,4 +1,4 @@
-import { failureCode } from "../../../relayer/base/errors";
+import { failureCode } from "../../../runtime/errors";
 import { Store } from "../../../relayer/store/store";
 import { lockStore } from "../../../relayer/store/storeLock";
 

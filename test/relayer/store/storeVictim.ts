@@ -1,7 +1,7 @@
 import { id } from "ethers";
-import type { StoreLocation } from "../../../relayer/base/config";
+import type { StoreLocation } from "../../../relayer/config/config";
 import { Store } from "../../../relayer/store/store";
-import { headerAt, LANE, messagesUpTo } from "../../support/storeSamples";
+import { headerAt, LANE, messagesUpTo } from "../../support/store/storeSamples";
 
 /** Stops in the middle of a transaction until it is killed. Argument: the store's location as JSON. */
 async function main(): Promise<void> {

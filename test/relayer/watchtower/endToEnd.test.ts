@@ -13,14 +13,14 @@ import {
   type Channel,
   type ChannelState,
   type ChannelVenue,
-} from "../../../protocol/channel";
-import { toJson } from "../../../relayer/base/json";
-import { freePort, startAnvil, type LocalNode } from "../../../devnet/nodes";
+} from "../../../protocol/game/channel";
+import { toJson } from "../../../runtime/json";
+import { freePort, startAnvil, type LocalNode } from "../../../devnet/nodes/nodes";
 import { startRelayerProcess, type RelayerProcess } from "../../../devnet/relayerProcess";
 import type { AccessManager, GameRegistry, StateChannels, TicTacToe } from "../../../typechain-types";
-import { given, struct } from "../../support/stateChannels";
+import { given, struct } from "../../support/contracts/stateChannels";
 import { accountOf } from "../../support/localAccounts";
-import { until } from "../../support/operators";
+import { until } from "../../support/scenes/operators";
 
 const DEPOSIT = 1_000n;
 const CHALLENGE_SECONDS = 600n;

@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { channelId, type Channel } from "../../../protocol/channel";
+import { channelId, type Channel } from "../../../protocol/game/channel";
 import { Store } from "../../../relayer/store/store";
 import type { WatchtowerEvent } from "../../../relayer/watchtower/watchtowerEvents";
 import { ChannelGuard } from "../../../relayer/watchtower/guard";

@@ -8,16 +8,16 @@ import {
   stateDigest,
   type Channel,
   type ChannelState,
-} from "../../../protocol/channel";
-import { toJson } from "../../../relayer/base/json";
-import { ContractRevert, RelayerError } from "../../../relayer/base/errors";
+} from "../../../protocol/game/channel";
+import { toJson } from "../../../runtime/json";
+import { ContractRevert, RelayerError } from "../../../runtime/errors";
 import type {
   ChainReader,
   LogPage,
   StateReader,
   TransactionOutcome,
   TransactionSender,
-} from "../../../relayer/base/ports";
+} from "../../../runtime/ports";
 import { STATE_CHANNELS } from "../../../protocol/abi/stateChannels";
 import type { WatchtowerEvent } from "../../../relayer/watchtower/watchtowerEvents";
 

@@ -5,15 +5,15 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "chai";
 import { buildSync } from "esbuild";
-import { channelId } from "../../../protocol/channel";
+import { channelId } from "../../../protocol/game/channel";
 import { ChannelClient } from "../../../sdk/channel/channelClient";
 import { decodeRecord } from "../../../sdk/channel/record";
 import { FileStore } from "../../../sdk/store/fileStore";
 import { PeerLink } from "../../../sdk/transport/peerLink";
 import { ProcessTransport } from "../../../sdk/transport/processTransport";
 import type { Transport } from "../../../sdk/transport/transport";
-import { heapOf, take } from "../../support/countdown";
-import { VENUE, channelOf, optionsOf } from "../../support/channelPlayers";
+import { heapOf, take } from "../../support/games/countdown";
+import { VENUE, channelOf, optionsOf } from "../../support/games/channelPlayers";
 
 const CHILD = join(__dirname, "mortalPlayer.ts");
 const channel = channelOf(2);

@@ -3,8 +3,8 @@ import { SdkError } from "../../../sdk/errors";
 import { memoryTransports } from "../../../sdk/transport/memoryTransport";
 import { PeerLink } from "../../../sdk/transport/peerLink";
 import type { Transport } from "../../../sdk/transport/transport";
-import { heapOf, take } from "../../support/countdown";
-import { DEPOSIT, channelOf, join, type Party } from "../../support/channelPlayers";
+import { heapOf, take } from "../../support/games/countdown";
+import { DEPOSIT, channelOf, join, type Party } from "../../support/games/channelPlayers";
 
 /** Lost messages are repeated quickly here. */
 const REPEAT_MS = 2;

@@ -5,8 +5,8 @@ import type { StateStore } from "../../../sdk/store/stateStore";
 import { PeerLink } from "../../../sdk/transport/peerLink";
 import { ProcessTransport } from "../../../sdk/transport/processTransport";
 import type { Transport } from "../../../sdk/transport/transport";
-import { CountdownRules, take } from "../../support/countdown";
-import { channelOf, keyOf, signatures, VENUE } from "../../support/channelPlayers";
+import { CountdownRules, take } from "../../support/games/countdown";
+import { channelOf, keyOf, signatures, VENUE } from "../../support/games/channelPlayers";
 
 /**
  * Plays participant 1 in a process that kills itself at the point `CRASH_AT`. There is a point before, during and after

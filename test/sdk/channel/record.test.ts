@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { decodeRecord, encodeRecord, firstRecord, type ChannelRecord } from "../../../sdk/channel/record";
 import { SdkError } from "../../../sdk/errors";
-import { DEPOSIT, VENUE, channelOf } from "../../support/channelPlayers";
+import { DEPOSIT, VENUE, channelOf } from "../../support/games/channelPlayers";
 
 const FIRST = firstRecord(channelOf(2), VENUE);
 const SIGNATURE = `0x${"ab".repeat(64)}`;

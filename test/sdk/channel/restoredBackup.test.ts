@@ -6,15 +6,15 @@ import {
   initialState,
   stateDigest,
   type ChannelState,
-} from "../../../protocol/channel";
+} from "../../../protocol/game/channel";
 import type { ChannelClient } from "../../../sdk/channel/channelClient";
-import { messageDigest, toWire, type UnsignedMessage } from "../../../sdk/channel/channelMessages";
+import { messageDigest, toWire, type UnsignedMessage } from "../../../sdk/channel/messages/channelMessages";
 import { MemoryStore } from "../../../sdk/store/memoryStore";
 import type { StateStore } from "../../../sdk/store/stateStore";
 import { memoryTransports } from "../../../sdk/transport/memoryTransport";
 import { PeerLink } from "../../../sdk/transport/peerLink";
 import type { Transport } from "../../../sdk/transport/transport";
-import { heapOf, take } from "../../support/countdown";
+import { heapOf, take } from "../../support/games/countdown";
 import {
   DEPOSIT,
   VENUE,
@@ -24,7 +24,7 @@ import {
   stranger,
   type Party,
   type Stranger,
-} from "../../support/channelPlayers";
+} from "../../support/games/channelPlayers";
 
 const DOMAIN = channelDomain(VENUE);
 const STAKE = 10n;

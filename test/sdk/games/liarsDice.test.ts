@@ -3,7 +3,7 @@ import { ZeroHash, getBytes, hexlify } from "ethers";
 import type { Secrets } from "../../../sdk/games/gameBoard";
 import { FACES, liarsDice, ownDice, ownSecret, type LiarsDiceView } from "../../../sdk/games/liarsDice";
 import type { Rules } from "../../../sdk/rules/rules";
-import { expectCode, memorySecrets, rulesOf } from "../../support/boardGames";
+import { expectCode, memorySecrets, rulesOf } from "../../support/games/boardGames";
 
 interface Table {
   readonly state: Uint8Array;

@@ -10,7 +10,7 @@ import {
   type RockPaperScissorsView,
 } from "../../../sdk/games/rockPaperScissors";
 import type { Rules } from "../../../sdk/rules/rules";
-import { expectCode, memorySecrets, rulesOf } from "../../support/boardGames";
+import { expectCode, memorySecrets, rulesOf } from "../../support/games/boardGames";
 
 const NOTHING = "00".repeat(32);
 const [ONE, TWO] = ["11".repeat(32), "22".repeat(32)] as const;

@@ -4,7 +4,7 @@ import { liarsDice, ownDice, type LiarsDiceView } from "../../../sdk/games/liars
 import { rockPaperScissors } from "../../../sdk/games/rockPaperScissors";
 import { simpleLiarsDice, simpleRockPaperScissors, simpleTicTacToe } from "../../../sdk/games/simplePlayers";
 import type { TicTacToeView } from "../../../sdk/games/ticTacToe";
-import { expectCode, memorySecrets } from "../../support/boardGames";
+import { expectCode, memorySecrets } from "../../support/games/boardGames";
 
 const RANDOMS = [0, 0.2, 0.4, 0.6, 0.8, 0.999_999];
 const secrets = memorySecrets();

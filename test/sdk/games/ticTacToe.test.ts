@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { getBytes } from "ethers";
 import { ticTacToe, type TicTacToeView } from "../../../sdk/games/ticTacToe";
-import { memorySecrets } from "../../support/boardGames";
+import { memorySecrets } from "../../support/games/boardGames";
 
 const read = (state: string): TicTacToeView => ticTacToe.read(getBytes(state));
 /** Player 0 in the middle and a corner, player 1 beside it. */

@@ -7,7 +7,7 @@ import { simpleLiarsDice, simpleRockPaperScissors, simpleTicTacToe } from "../..
 import { ticTacToe } from "../../../sdk/games/ticTacToe";
 import { ANYONE, type Rules } from "../../../sdk/rules/rules";
 import { Random } from "../../support/random";
-import { memorySecrets, rulesOf } from "../../support/boardGames";
+import { memorySecrets, rulesOf } from "../../support/games/boardGames";
 
 /** Plays a sample game with simple players on all seats. */
 class SampleGame<View, Choice> {

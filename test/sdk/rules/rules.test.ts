@@ -7,8 +7,8 @@ import { EvmRules, createRulesEvm } from "../../../sdk/rules/evmRules";
 import { RuleBook } from "../../../sdk/rules/ruleBook";
 import type { Rules } from "../../../sdk/rules/rules";
 import type { GameCallMock } from "../../../typechain-types";
-import { OUTCOMES, STATES, TURNS } from "../../support/gameAnswers";
-import { HOSTILE_CODES, SAMPLES, answeringCode, dice } from "../../support/gameRules";
+import { OUTCOMES, STATES, TURNS } from "../../support/games/gameAnswers";
+import { HOSTILE_CODES, SAMPLES, answeringCode, dice } from "../../support/games/gameRules";
 
 const CODE_AT = "0x00000000000000000000000000000000000c0de1";
 const STEPS = 120;

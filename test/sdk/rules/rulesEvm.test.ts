@@ -1,11 +1,11 @@
 import { createContext, runInContext } from "node:vm";
 import { expect } from "chai";
 import { concat, getBytes, hexlify, toBeHex, zeroPadValue } from "ethers";
-import { isAdmitted } from "../../../protocol/purity";
+import { isAdmitted } from "../../../protocol/game/purity";
 import { BigIntEvm } from "../../../sdk/rules/engine/bigIntEvm";
 import { WasmEvm, type WebAssemblyApi } from "../../../sdk/rules/engine/wasmEvm";
 import { createRulesEvm } from "../../../sdk/rules/evmRules";
-import { HOSTILE_CODES } from "../../support/gameRules";
+import { HOSTILE_CODES } from "../../support/games/gameRules";
 import { operationCount } from "../../support/operationCount";
 import { Random } from "../../support/random";
 import { assemble } from "../../support/rulesEvm/assemble";

@@ -5,7 +5,7 @@ import { ethers } from "hardhat";
 import { GAME_ENGINE } from "../../../protocol/abi/gameEngine";
 import { RuleBook } from "../../../sdk/rules/ruleBook";
 import { SessionClient, type SessionTerms, type SessionView } from "../../../sdk/session/sessionClient";
-import { deployGames } from "../../support/gamesFixture";
+import { deployGames } from "../../support/contracts/gamesFixture";
 import { browserProvider, failureOf } from "../chainSupport";
 
 const STAKE = 1_000n;

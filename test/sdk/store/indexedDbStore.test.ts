@@ -2,8 +2,8 @@ import { expect } from "chai";
 import { IDBFactory } from "fake-indexeddb";
 import { SdkError } from "../../../sdk/errors";
 import { IndexedDbStore, type IndexedDb, type WebLocks } from "../../../sdk/store/indexedDbStore";
-import { take } from "../../support/countdown";
-import { channelOf, join, mesh } from "../../support/channelPlayers";
+import { take } from "../../support/games/countdown";
+import { channelOf, join, mesh } from "../../support/games/channelPlayers";
 
 const NAME = "cos-channels";
 /** Error of a browser whose storage is full. */

@@ -1,9 +1,9 @@
 import { expect } from "chai";
-import { Watchtower } from "../../../sdk/channel/watchtower";
+import { Watchtower } from "../../../sdk/channel/disputes/watchtower";
 import { SdkError } from "../../../sdk/errors";
-import { SequencerApi } from "../../../sdk/rollup/sequencerApi";
+import { SequencerApi } from "../../../sdk/layer2/sequencerApi";
 import type { Fetch } from "../../../sdk/transport/fetch";
-import { VENUE, channelOf } from "../../support/channelPlayers";
+import { VENUE, channelOf } from "../../support/games/channelPlayers";
 
 const CHANNEL = channelOf(2);
 const HASH = `0x${"11".repeat(32)}`;

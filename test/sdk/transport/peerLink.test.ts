@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { parseMessage } from "../../../sdk/channel/channelMessages";
+import { parseMessage } from "../../../sdk/channel/messages/channelMessages";
 import { memoryTransports } from "../../../sdk/transport/memoryTransport";
 import { MAX_MESSAGE_CHARACTERS } from "../../../sdk/transport/messageText";
 import { PeerLink, type ChannelEnd } from "../../../sdk/transport/peerLink";

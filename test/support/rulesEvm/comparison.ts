@@ -1,11 +1,11 @@
 import { getBytes, hexlify } from "ethers";
 import { artifacts, network } from "hardhat";
-import { inspectCode } from "../../../protocol/purity";
+import { inspectCode } from "../../../protocol/game/purity";
 import { BigIntEvm } from "../../../sdk/rules/engine/bigIntEvm";
 import type { CallResult } from "../../../sdk/rules/engine/rulesEvm";
 import { WasmEvm } from "../../../sdk/rules/engine/wasmEvm";
 import { playInput, startInput, stateInput } from "../../../sdk/rules/gameInput";
-import { SAMPLES, type SampleGame } from "../gameRules";
+import { SAMPLES, type SampleGame } from "../games/gameRules";
 import type { Random } from "../random";
 import { ChainEvm } from "./chainEvm";
 import { randomProgram } from "./randomProgram";

@@ -1,5 +1,5 @@
-import { opcodeName } from "../../../protocol/opcodes";
-import { isAdmitted } from "../../../protocol/purity";
+import { opcodeName } from "../../../protocol/game/opcodes";
+import { isAdmitted } from "../../../protocol/game/purity";
 import type { Random } from "../random";
 import { assemble } from "./assemble";
 

@@ -1,15 +1,15 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { expect } from "chai";
 import { hexlify, keccak256 } from "ethers";
-import type { Message } from "../../../protocol/message";
-import { encodeTransaction, type Transaction } from "../../../protocol/ledger/transactions";
-import { RUNNING, type Leaf } from "../../../protocol/ledger/leaves";
-import { auditLane, type LaneFacts } from "./audit/lane";
-import { auditLedger, type LedgerFacts } from "./audit/ledger";
-import { MESSAGES, auditProcesses, type ProcessFacts } from "./audit/processes";
-import { bnbIn, hashesOf } from "./audit/readLedger";
-import { auditSignatures, type SigningFacts } from "./audit/signatures";
-import { auditToken, type TokenFacts } from "./audit/token";
+import type { Message } from "../../../protocol/crosschain/message";
+import { encodeTransaction, type Transaction } from "../../../protocol/layer2/transactions/transactions";
+import { RUNNING, type Leaf } from "../../../protocol/layer2/ledger/leaves";
+import { auditLane, type LaneFacts } from "../../../tools/chaos/audit/lane";
+import { auditLedger, type LedgerFacts } from "../../../tools/chaos/audit/ledger";
+import { MESSAGES, auditProcesses, type ProcessFacts } from "../../../tools/chaos/audit/processes";
+import { bnbIn, hashesOf } from "../../../tools/chaos/audit/readLedger";
+import { auditSignatures, type SigningFacts } from "../../../tools/chaos/audit/signatures";
+import { auditToken, type TokenFacts } from "../../../tools/chaos/audit/token";
 
 const SENDER = "0x1000000000000000000000000000000000000001";
 const RECEIVER = "0x2000000000000000000000000000000000000002";

@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { resolve } from "node:path";
 import { createInterface } from "node:readline";
 import { expect } from "chai";
-import { stepClock } from "./clocks";
+import { stepClock } from "../../../tools/chaos/clocks";
 import { temporaryFolder } from "../../support/temporaryFolder";
 
 /** Prints repeatedly by how many hours the wall clock is ahead of the monotonic clock. */
@@ -15,7 +15,7 @@ const PROGRAM = `setInterval(() => {
 describe("A process with a stepped clock", () => {
   it("sees its wall clock jump while it runs, and its monotonic one go on", async () => {
     const folder = temporaryFolder("clock-");
-    const preload = resolve(__dirname, "./steppedClock.ts");
+    const preload = resolve(__dirname, "../../../tools/chaos/steppedClock.ts");
     const args = ["--require", "tsx/cjs", "--require", preload, "--eval", PROGRAM];
     const child = spawn(process.execPath, args, { env: { ...process.env, PROCESS_DIRECTORY: folder } });
     const ended = once(child, "exit");

@@ -1,16 +1,16 @@
 import { expect } from "chai";
 import { JsonRpcProvider, NonceManager, Wallet } from "ethers";
-import type { LaneEnds } from "../../../protocol/hashChain";
-import { messageIdSeq } from "../../../protocol/message";
-import { RelayerError } from "../../../relayer/base/errors";
-import { LANE_TOPICS } from "../../../relayer/cassini/gatewayLogs";
-import { systemClock } from "../../../relayer/base/systemClock";
-import { EndpointQuorum } from "../../../relayer/chain/endpointQuorum";
-import { Invention } from "./invention";
+import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
+import { messageIdSeq } from "../../../protocol/crosschain/message";
+import { RelayerError } from "../../../runtime/errors";
+import { LANE_TOPICS } from "../../../relayer/cassini/watcher/gatewayLogs";
+import { systemClock } from "../../../runtime/systemClock";
+import { EndpointQuorum } from "../../../runtime/chain/endpointQuorum";
+import { Invention } from "../../../tools/chaos/invention";
 import { BSC_TESTNET_RULES, BscEndpoint } from "../../../devnet/bsc/endpoint";
-import { nodeRpc, startAnvil, type LocalNode } from "../../../devnet/nodes";
-import { REMOTE_CHAIN, REMOTE_GATEWAY, deployGatewayFrom, onRemote } from "../../support/crosschain";
-import { FaultyEndpoint } from "../../support/faultyEndpoint";
+import { nodeRpc, startAnvil, type LocalNode } from "../../../devnet/nodes/nodes";
+import { REMOTE_CHAIN, REMOTE_GATEWAY, deployGatewayFrom, onRemote } from "../../support/contracts/crosschain";
+import { FaultyEndpoint } from "../../support/endpoints/faultyEndpoint";
 
 const CHAIN_ID = 31_507;
 const KEY = "0xac0974bec39a17e36ba4a6b4d238ff944bacb478cbed5efcae784d7bf4f2ff80";

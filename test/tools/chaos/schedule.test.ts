@@ -1,6 +1,6 @@
 import { expect } from "chai";
-import { readOptions } from "./options";
-import { ENDPOINTS, MOST_UNDONE, nameOf, scheduleOf, type Disturbance, type Planned } from "./schedule";
+import { readOptions } from "../../../tools/chaos/options";
+import { ENDPOINTS, MOST_UNDONE, nameOf, scheduleOf, type Disturbance, type Planned } from "../../../tools/chaos/schedule";
 
 type EndpointKind = Extract<Disturbance, { readonly faults: unknown }>["kind"];
 

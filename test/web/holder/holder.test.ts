@@ -14,8 +14,8 @@ import { parseReceiver } from "../../../web/src/holder/receiver";
 import { RpcError } from "../../../web/src/holder/rpc";
 import { spend } from "../../../web/src/holder/spend";
 import { holderOf, transact, type Action, type Holder } from "../../../web/src/holder/transact";
-import { parts } from "../../support/deployment";
-import { deployForHolder, holderScene, signerAs } from "../../support/holderScene";
+import { parts } from "../../support/scenes/deployment";
+import { deployForHolder, holderScene, signerAs } from "../../support/scenes/holderScene";
 
 const DAY = 86_400;
 const THOUSAND = parseEther("1000");

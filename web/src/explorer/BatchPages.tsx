@@ -1,4 +1,4 @@
-import type { Certifiers, IndexedBatch } from "../../../protocol/indexApi";
+import type { Certifiers, IndexedBatch } from "../../../protocol/api/indexApi";
 import { momentOf } from "../Halts";
 import { useApi } from "../useApi";
 import { Events } from "./Events";

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from "preact";
-import type { IndexedEvent, Match } from "../../../protocol/indexApi";
+import type { IndexedEvent, Match } from "../../../protocol/api/indexApi";
 import { amountOf, assetOf, shortened, wordsOf } from "./format";
 import { useKnown } from "./known";
 import { List } from "./List";

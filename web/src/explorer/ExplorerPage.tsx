@@ -1,7 +1,7 @@
 import "./explorer.css";
 import type { ComponentType } from "preact";
 import { useEffect, useRef } from "preact/hooks";
-import type { IndexedChain, Supply } from "../../../protocol/indexApi";
+import type { IndexedChain, Supply } from "../../../protocol/api/indexApi";
 import { Lazy } from "../Lazy";
 import { network } from "../networkState";
 import { go, path, query } from "../router";
@@ -34,7 +34,7 @@ const slashingPage = () => import("./SlashingPage").then(({ SlashingPage }) => S
 const validatorsPage = () => import("./ValidatorsPage").then(({ ValidatorsPage }) => ValidatorsPage);
 const sessionPage = () => import("./SessionPage").then(({ SessionPage }) => SessionPage);
 
-/** Pages by their path below `/explorer`; `relayer/web` serves the same ones. */
+/** Pages by their path below `/explorer`; `services/site` serves the same ones. */
 const PAGES: Readonly<Record<string, ComponentType<WithId>>> = {
   "/": MessagesPage,
   "/batches": BatchesPage,

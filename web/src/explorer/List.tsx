@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import { useRef } from "preact/hooks";
-import type { Page } from "../../../protocol/indexApi";
+import type { Page } from "../../../protocol/api/indexApi";
 import { query } from "../router";
 import { Read, Section, Table, type Columns } from "./parts";
 

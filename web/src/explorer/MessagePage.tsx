@@ -1,5 +1,5 @@
 import { useSignal } from "@preact/signals";
-import type { Diagnosis, WholeMessage } from "../../../protocol/indexApi";
+import type { Diagnosis, WholeMessage } from "../../../protocol/api/indexApi";
 import { momentOf } from "../Halts";
 import { Lazy } from "../Lazy";
 import { useApi } from "../useApi";

@@ -1,4 +1,4 @@
-import type { IndexedLane, IndexedMessage } from "../../../protocol/indexApi";
+import type { IndexedLane, IndexedMessage } from "../../../protocol/api/indexApi";
 import { query } from "../router";
 import { useApi } from "../useApi";
 import { COIN, amountOf } from "./format";

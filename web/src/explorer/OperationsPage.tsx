@@ -1,4 +1,4 @@
-import type { Condition, Validators } from "../../../protocol/indexApi";
+import type { Condition, Validators } from "../../../protocol/api/indexApi";
 import { momentOf } from "../Halts";
 import { useKnown } from "./known";
 import { Ago, Badge, Read, Section, Table, Title } from "./parts";

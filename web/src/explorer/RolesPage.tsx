@@ -1,4 +1,4 @@
-import type { Roles } from "../../../protocol/indexApi";
+import type { Roles } from "../../../protocol/api/indexApi";
 import { momentOf } from "../Halts";
 import { durationOf } from "./format";
 import { useKnown } from "./known";

@@ -1,7 +1,7 @@
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { bytesToHex } from "../../../protocol/hex";
-import type { IndexedEvent, Page } from "../../../protocol/indexApi";
+import type { IndexedEvent, Page } from "../../../protocol/api/indexApi";
 import { withGame } from "../boards/knownGames";
 import { GAME_PAGES, type GamePageInfo } from "../games";
 import { readyNetwork, server } from "../networkState";

@@ -1,4 +1,4 @@
-import type { IndexedSlashing, Statements } from "../../../protocol/indexApi";
+import type { IndexedSlashing, Statements } from "../../../protocol/api/indexApi";
 import { useApi } from "../useApi";
 import { BNB, COS, amountOf } from "./format";
 import { List } from "./List";

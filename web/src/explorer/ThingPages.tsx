@@ -1,5 +1,5 @@
 import { useEffect } from "preact/hooks";
-import { itemOf, readAssetId } from "../../../protocol/assetId";
+import { itemOf, readAssetId } from "../../../protocol/game/assetId";
 import type {
   IndexedBalance,
   IndexedBatch,
@@ -8,7 +8,7 @@ import type {
   IndexedPosition,
   Match,
   Page,
-} from "../../../protocol/indexApi";
+} from "../../../protocol/api/indexApi";
 import { momentOf } from "../Halts";
 import { go, query } from "../router";
 import { BATCH_MEANINGS } from "./BatchPages";

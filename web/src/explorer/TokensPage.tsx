@@ -1,5 +1,5 @@
 import type { ComponentChildren } from "preact";
-import type { Supply } from "../../../protocol/indexApi";
+import type { Supply } from "../../../protocol/api/indexApi";
 import { amountOf } from "./format";
 import { useKnown } from "./known";
 import { Badge, Link, Title } from "./parts";

@@ -1,4 +1,4 @@
-import type { IndexedEvent, Validators } from "../../../protocol/indexApi";
+import type { IndexedEvent, Validators } from "../../../protocol/api/indexApi";
 import { BNB, COS, amountOf } from "./format";
 import { List } from "./List";
 import { Address, Ago, Badge, Link, Read, Table, Title } from "./parts";

@@ -1,5 +1,5 @@
 import { hexToBytes } from "../../../protocol/hex";
-import type { IndexedEvent, Page } from "../../../protocol/indexApi";
+import type { IndexedEvent, Page } from "../../../protocol/api/indexApi";
 import { rulesOfCode } from "../../../sdk/rules/ruleBook";
 import { ask, type Server } from "../play/network";
 

@@ -1,6 +1,6 @@
 import { createContext } from "preact";
 import { useContext } from "preact/hooks";
-import type { IndexedChain, Supply } from "../../../protocol/indexApi";
+import type { IndexedChain, Supply } from "../../../protocol/api/indexApi";
 
 /** Chains and tokens, by which all pages name things. */
 export const Known = createContext<{ readonly chains: readonly IndexedChain[]; readonly tokens: readonly Supply[] }>({

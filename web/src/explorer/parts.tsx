@@ -1,6 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
-import type { Match, Place } from "../../../protocol/indexApi";
+import type { Match, Place } from "../../../protocol/api/indexApi";
 import { momentOf } from "../Halts";
 import { useApi, type Reading } from "../useApi";
 import { durationOf, shortened } from "./format";

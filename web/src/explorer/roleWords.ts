@@ -1,4 +1,4 @@
-/** Powers of each role of `deploy/roles.ts`, in words for holders. */
+/** Powers of each role of `deploy/roles/roles.ts`, in words for holders. */
 export const ROLE_WORDS: Readonly<Record<string, string>> = {
   ADMIN: "Can give and take every other role, and change its delay.",
   LANE_ADMIN: "Can open lanes to other chains, and set their fees and limits.",

@@ -1,5 +1,5 @@
 import { toQuantity, type Interface } from "ethers";
-import type { ListedChain } from "../../../protocol/holderNetwork";
+import type { ListedChain } from "../../../protocol/api/holderNetwork";
 import { revertData } from "../../../protocol/revertData";
 import { Reverted } from "./holderError";
 import { RpcError, type Rpc } from "./rpc";

@@ -2,7 +2,7 @@ import { ZeroHash, concat, dataSlice, toBeHex } from "ethers";
 import { GATEWAY } from "../../../protocol/abi/gateway";
 import { LOCKBOX } from "../../../protocol/abi/lockbox";
 import { QSC } from "../../../protocol/abi/qsc";
-import { interoperableAddress, messageIdSeq } from "../../../protocol/message";
+import { interoperableAddress, messageIdSeq } from "../../../protocol/crosschain/message";
 import { Contract, timeOf, type Chain } from "./chain";
 import { eventsOf, type Found } from "./events";
 import { HolderError, Reverted, asReverted } from "./holderError";

@@ -1,4 +1,4 @@
-import type { IndexedChain, IndexedEvent, IndexedMessage, Page } from "../../../protocol/indexApi";
+import type { IndexedChain, IndexedEvent, IndexedMessage, Page } from "../../../protocol/api/indexApi";
 import { ask } from "../play/network";
 import { timeOf } from "./chain";
 import type { Site } from "./site";

@@ -1,6 +1,6 @@
 import { MERKLE_AIRDROP } from "../../../protocol/abi/merkleAirdrop";
 import { VESTING } from "../../../protocol/abi/vesting";
-import type { AirdropFileEntry } from "../../../protocol/airdropList";
+import type { AirdropFileEntry } from "../../../protocol/token/airdropList";
 import { ask } from "../play/network";
 import { gather, upTo, type Position } from "./position";
 import type { Site } from "./site";

@@ -1,4 +1,4 @@
-import type { IndexedEvent } from "../../../protocol/indexApi";
+import type { IndexedEvent } from "../../../protocol/api/indexApi";
 import { eventsOf } from "./events";
 import type { Entry } from "./journal";
 import { amountText, isSameAddress } from "./text";

@@ -1,4 +1,4 @@
-import { readAssetId } from "../../../protocol/assetId";
+import { readAssetId } from "../../../protocol/game/assetId";
 
 /** Names an item by its id alone: its metadata is on hosts that pages must not ask. */
 export function itemName(id: bigint): string {

@@ -1,5 +1,5 @@
-import { payable } from "../../../sdk/rollup/ledgerAccount";
-import type { LeafNamed } from "../../../sdk/rollup/sequencerApi";
+import { payable } from "../../../sdk/layer2/ledgerAccount";
+import type { LeafNamed } from "../../../sdk/layer2/sequencerApi";
 import type { Belonging } from "./belongings";
 import type { Found } from "./events";
 import { HolderError } from "./holderError";

@@ -1,6 +1,6 @@
 import { ZeroAddress, type Interface } from "ethers";
 import { isLocalChain } from "../../../protocol/chains";
-import type { HolderContractName, HolderNetwork, ListedToken } from "../../../protocol/holderNetwork";
+import type { HolderContractName, HolderNetwork, ListedToken } from "../../../protocol/api/holderNetwork";
 import type { ReadyNetwork, Server } from "../play/network";
 import { Contract, type Chain } from "./chain";
 import { HolderError } from "./holderError";

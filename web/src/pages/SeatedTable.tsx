@@ -13,7 +13,7 @@ import { sentenceOf } from "../words";
 import { BrowserKeyNote } from "./BrowserKeyNote";
 import { Problem, useAttempt, type Attempt } from "./useAttempt";
 import { wordToHex } from "../../../protocol/hex";
-import type { SessionId } from "../../../sdk/rollup/terms";
+import type { SessionId } from "../../../sdk/layer2/terms";
 import { tableName } from "../play/tableName";
 
 interface SeatedTableProps<View, Choice> {

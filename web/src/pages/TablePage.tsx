@@ -14,7 +14,7 @@ import { Stakes } from "./GamePage";
 import { KeyChoices } from "./KeyChoices";
 import { SeatedTable } from "./SeatedTable";
 import { Problem, useAttempt, type Attempt } from "./useAttempt";
-import type { SessionId, ShownSession } from "../../../sdk/rollup/terms";
+import type { SessionId, ShownSession } from "../../../sdk/layer2/terms";
 import { tableName } from "../play/tableName";
 
 /** Clicks are ignored for this time after the page appears: they were meant for the previous page. */

@@ -1,11 +1,11 @@
 import { hexlify } from "ethers";
-import { SCOPE } from "../../../protocol/ledger/transactions";
+import { SCOPE } from "../../../protocol/layer2/transactions/transactions";
 import { SdkError } from "../../../sdk/errors";
 import { nobleSignatures } from "../../../sdk/keys/nobleSignatures";
-import { LedgerAccount } from "../../../sdk/rollup/ledgerAccount";
-import type { LedgerVenue } from "../../../sdk/rollup/ledgerDomain";
-import { SequencerApi, type LeafNamed } from "../../../sdk/rollup/sequencerApi";
-import { keySigner, type LedgerSigner } from "../../../sdk/rollup/ledgerSigner";
+import { LedgerAccount } from "../../../sdk/layer2/ledgerAccount";
+import type { LedgerVenue } from "../../../sdk/layer2/ledgerDomain";
+import { SequencerApi, type LeafNamed } from "../../../sdk/layer2/sequencerApi";
+import { keySigner, type LedgerSigner } from "../../../sdk/layer2/ledgerSigner";
 import { ServerError, ask, chainSeconds, type ReadyNetwork, type Server } from "./network";
 
 /** Asset number of BNB on layer 2. */

@@ -1,9 +1,9 @@
 import { hexlify } from "ethers";
 import { SdkError } from "../../../sdk/errors";
-import type { LedgerSession } from "../../../sdk/rollup/sequencerApi";
+import type { LedgerSession } from "../../../sdk/layer2/sequencerApi";
 import type { Guest } from "./guest";
 import { ServerError, ask, type GameName, type ReadyNetwork, type Server } from "./network";
-import type { SessionId, ShownSession } from "../../../sdk/rollup/terms";
+import type { SessionId, ShownSession } from "../../../sdk/layer2/terms";
 
 /** Each player's stake, in wei. */
 export const STAKE = 10n ** 17n;

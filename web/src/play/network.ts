@@ -1,4 +1,4 @@
-import type { HolderNetwork } from "../../../protocol/holderNetwork";
+import type { HolderNetwork } from "../../../protocol/api/holderNetwork";
 import { request, type Fetch } from "../../../sdk/transport/fetch";
 
 /** Contract names of the sample games. */

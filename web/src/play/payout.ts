@@ -1,8 +1,8 @@
 import { Signature, Transaction, getAddress, isAddress } from "ethers";
 import { nobleSignatures } from "../../../sdk/keys/nobleSignatures";
-import { LedgerAccount } from "../../../sdk/rollup/ledgerAccount";
-import type { LeafNamed } from "../../../sdk/rollup/sequencerApi";
-import { keySigner } from "../../../sdk/rollup/ledgerSigner";
+import { LedgerAccount } from "../../../sdk/layer2/ledgerAccount";
+import type { LeafNamed } from "../../../sdk/layer2/sequencerApi";
+import { keySigner } from "../../../sdk/layer2/ledgerSigner";
 import { apiOf, coinsOf, venueOf, type Guest, type KeyStore, type Owner } from "./guest";
 import { ServerError, ask, type ReadyNetwork, type Server } from "./network";
 

@@ -2,7 +2,7 @@ import { getBytes } from "ethers";
 import { SdkError } from "../../../sdk/errors";
 import type { GameBoard, Secrets } from "../../../sdk/games/gameBoard";
 import type { Guest } from "./guest";
-import type { SessionId } from "../../../sdk/rollup/terms";
+import type { SessionId } from "../../../sdk/layer2/terms";
 
 const POLL_MS = 500;
 const MOST_PAUSE_MS = 8_000;

@@ -1,17 +1,17 @@
 import { hexToBytes } from "../../../protocol/hex";
-import type { Replay } from "../../../protocol/indexApi";
-import { same } from "../../../protocol/ledger/authority";
+import type { Replay } from "../../../protocol/api/indexApi";
+import { same } from "../../../protocol/layer2/transition/authority";
 import {
   DATA_MODE,
   calldataCommitment,
   claimedState,
   type Batch,
   type PostedSegment,
-} from "../../../protocol/ledger/batch";
-import { isBlobOf } from "../../../protocol/ledger/blobProof";
-import { versionedHash } from "../../../protocol/ledger/versionedHash";
-import { BLOB_BYTES, blobsCommitment, decodeBlobs } from "../../../protocol/ledger/blobs";
-import type { LedgerCrypto } from "../../../protocol/ledger/crypto";
+} from "../../../protocol/layer2/batches/batch";
+import { isBlobOf } from "../../../protocol/layer2/batches/blobProof";
+import { versionedHash } from "../../../protocol/layer2/batches/versionedHash";
+import { BLOB_BYTES, blobsCommitment, decodeBlobs } from "../../../protocol/layer2/batches/blobs";
+import type { LedgerCrypto } from "../../../protocol/layer2/crypto";
 import { check, type Prover } from "./proof";
 
 const NOT_POSTED = "These are not the transactions that were posted.";

@@ -1,8 +1,8 @@
 import { keccak256 } from "ethers";
-import { extend, resultLeaf } from "../../../protocol/hashChain";
-import { headerDigest } from "../../../protocol/header";
+import { extend, resultLeaf } from "../../../protocol/crosschain/hashChain";
+import { headerDigest } from "../../../protocol/crosschain/header";
 import { wordToHex } from "../../../protocol/hex";
-import type { Evidence, SignedHeader, WholeMessage } from "../../../protocol/indexApi";
+import type { Evidence, SignedHeader, WholeMessage } from "../../../protocol/api/indexApi";
 import {
   CHECKPOINT_INTERVAL,
   hasFailed,
@@ -10,7 +10,7 @@ import {
   packMessage,
   partsOfId,
   recordOf,
-} from "../../../protocol/indexedMessage";
+} from "../../../protocol/api/indexedMessage";
 import {
   LANE_FIELD,
   epochSlot,
@@ -20,8 +20,8 @@ import {
   readEpoch,
   readLaneState,
   readSignerSet,
-} from "../../../protocol/laneStorage";
-import { quorumOf } from "../../../protocol/quorum";
+} from "../../../protocol/crosschain/laneStorage";
+import { quorumOf } from "../../../protocol/crosschain/quorum";
 import { Unavailable, check, isFresh, verdictOf, type Prover, type Verdict } from "./proof";
 import { withChains, type ProvenChain } from "./provenChain";
 import { countSigners, followSigners } from "./signerEpochs";

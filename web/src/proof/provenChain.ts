@@ -1,9 +1,9 @@
 import { keccak256 } from "ethers";
-import { proveAccount, type ProvenAccount } from "../../../protocol/accountProof";
-import { hashesTo, type RpcHeader } from "../../../protocol/blockHeader";
+import { proveAccount, type ProvenAccount } from "../../../protocol/proofs/accountProof";
+import { hashesTo, type RpcHeader } from "../../../protocol/proofs/blockHeader";
 import { isBsc, isLocalChain } from "../../../protocol/chains";
-import type { Anchor } from "../../../protocol/indexApi";
-import { InvalidProof } from "../../../protocol/merkleTrie";
+import type { Anchor } from "../../../protocol/api/indexApi";
+import { InvalidProof } from "../../../protocol/proofs/merkleTrie";
 import { Lie, Unavailable, check, type Prover } from "./proof";
 import { votedHeader } from "./votedHeader";
 

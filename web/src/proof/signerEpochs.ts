@@ -1,6 +1,6 @@
-import { rotationDigest, type Target } from "../../../protocol/header";
-import type { SignedRotation } from "../../../protocol/indexApi";
-import { quorumOf } from "../../../protocol/quorum";
+import { rotationDigest, type Target } from "../../../protocol/crosschain/header";
+import type { SignedRotation } from "../../../protocol/api/indexApi";
+import { quorumOf } from "../../../protocol/crosschain/quorum";
 import { recoverByNoble } from "../../../sdk/keys/nobleSignatures";
 import { Unavailable, type Prover, type TrustedSigners } from "./proof";
 

@@ -1,9 +1,9 @@
-import type { RpcHeader } from "../../../protocol/blockHeader";
+import type { RpcHeader } from "../../../protocol/proofs/blockHeader";
 import { parseKeysInJavaScript, type BlsKeys, type ParseBlsKeys } from "../../../protocol/bsc/blsKeys";
 import { BSC_RULES, BscFinality } from "../../../protocol/bsc/finality";
 import { FinalityError } from "../../../protocol/bsc/finalityError";
 import { isBsc } from "../../../protocol/chains";
-import type { Anchor } from "../../../protocol/indexApi";
+import type { Anchor } from "../../../protocol/api/indexApi";
 import { Lie, Unavailable, check, isFresh, type Prover } from "./proof";
 
 /** Longest run of headers without votes. */

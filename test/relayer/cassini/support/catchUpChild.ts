@@ -1,6 +1,6 @@
-import { useFastKeccak } from "../../../../relayer/base/fastKeccak";
+import { useFastKeccak } from "../../../../runtime/fastKeccak";
 import { Store } from "../../../../relayer/store/store";
-import { catchUp } from "../../../support/catchUp";
+import { catchUp } from "../../../support/endpoints/catchUp";
 
 /** Reads a lane whose logs are far larger than this process's memory. Argument: the path of a new store. */
 async function main(): Promise<void> {

@@ -1,19 +1,19 @@
 import { createInterface } from "node:readline";
-import type { LaneEnds } from "../../../../protocol/hashChain";
-import { Attestor } from "../../../../relayer/cassini/attestor";
-import { Collector } from "../../../../relayer/cassini/collector";
-import { Deliverer } from "../../../../relayer/cassini/deliverer";
+import type { LaneEnds } from "../../../../protocol/crosschain/hashChain";
+import { Attestor } from "../../../../relayer/cassini/attestor/attestor";
+import { Collector } from "../../../../relayer/cassini/attestor/collector";
+import { Deliverer } from "../../../../relayer/cassini/deliverer/deliverer";
 import { GATEWAY } from "../../../../protocol/abi/gateway";
 import { opposite, targetOf } from "../../../../relayer/cassini/lane";
-import { DEFAULT_LIMITS } from "../../../../relayer/cassini/deliveryPlan";
+import { DEFAULT_LIMITS } from "../../../../relayer/cassini/deliverer/deliveryPlan";
 import { SignerSets } from "../../../../relayer/cassini/signerSets";
-import { SharedLogs } from "../../../../relayer/cassini/sharedLogs";
-import { Watcher } from "../../../../relayer/cassini/watcher";
-import { EndpointQuorum } from "../../../../relayer/chain/endpointQuorum";
-import { NonceSender } from "../../../../relayer/chain/sender";
-import type { AttestationPeer, Clock, TransactionSender } from "../../../../relayer/base/ports";
+import { SharedLogs } from "../../../../relayer/cassini/watcher/sharedLogs";
+import { Watcher } from "../../../../relayer/cassini/watcher/watcher";
+import { EndpointQuorum } from "../../../../runtime/chain/endpointQuorum";
+import { NonceSender } from "../../../../runtime/sender/sender";
+import type { AttestationPeer, Clock, TransactionSender } from "../../../../runtime/ports";
 import { Store, type Repositories } from "../../../../relayer/store/store";
-import { attestationSigner, realClock } from "../../../support/operators";
+import { attestationSigner, realClock } from "../../../support/scenes/operators";
 import { accountOf } from "../../../support/localAccounts";
 
 /** The first line of the input: the process finishes the work of the previous one, and reports that. */

@@ -1,8 +1,8 @@
 import { id, toBeHex } from "ethers";
-import { decodeDelivery, type Delivery } from "../../../../protocol/delivery";
-import { extend, extendAll, messageSeed, resultLeaf, resultSeed, type LaneEnds } from "../../../../protocol/hashChain";
-import { headerDigest, recoverSigner, rotationDigest, type Header, type Rotation } from "../../../../protocol/header";
-import type { LaneState, ProvenLane } from "../../../../protocol/laneStorage";
+import { decodeDelivery, type Delivery } from "../../../../protocol/crosschain/delivery";
+import { extend, extendAll, messageSeed, resultLeaf, resultSeed, type LaneEnds } from "../../../../protocol/crosschain/hashChain";
+import { headerDigest, recoverSigner, rotationDigest, type Header, type Rotation } from "../../../../protocol/crosschain/header";
+import type { LaneState, ProvenLane } from "../../../../protocol/crosschain/laneStorage";
 import {
   decodeMessage,
   gatewayTag,
@@ -10,12 +10,12 @@ import {
   messageId,
   messageLeaf,
   type Message,
-} from "../../../../protocol/message";
-import { quorumOf } from "../../../../protocol/quorum";
-import { ATTRIBUTES } from "../../../../protocol/messageAttributes";
+} from "../../../../protocol/crosschain/message";
+import { quorumOf } from "../../../../protocol/crosschain/quorum";
+import { ATTRIBUTES } from "../../../../protocol/crosschain/messageAttributes";
 import { GATEWAY } from "../../../../protocol/abi/gateway";
 import { opposite } from "../../../../relayer/cassini/lane";
-import { ContractRevert } from "../../../../relayer/base/errors";
+import { ContractRevert } from "../../../../runtime/errors";
 import type {
   ChainLog,
   ChainReader,
@@ -24,7 +24,7 @@ import type {
   TransactionOutcome,
   TransactionSender,
   VerifiedBlock,
-} from "../../../../relayer/base/ports";
+} from "../../../../runtime/ports";
 
 /** Payload of a message that its recipient rejects. */
 export const FAILING = "0xdead";

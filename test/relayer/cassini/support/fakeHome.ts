@@ -1,10 +1,10 @@
 import { ZeroAddress, ZeroHash } from "ethers";
-import type { Rotation } from "../../../../protocol/header";
+import type { Rotation } from "../../../../protocol/crosschain/header";
 import { GATEWAY } from "../../../../protocol/abi/gateway";
 import { LIVENESS } from "../../../../protocol/abi/liveness";
 import { VALIDATOR_REGISTRY } from "../../../../protocol/abi/validatorRegistry";
-import { ContractRevert } from "../../../../relayer/base/errors";
-import type { ChainReader, Clock, EpochReader, TransactionSender, VerifiedBlock } from "../../../../relayer/base/ports";
+import { ContractRevert } from "../../../../runtime/errors";
+import type { ChainReader, Clock, EpochReader, TransactionSender, VerifiedBlock } from "../../../../runtime/ports";
 
 const not = (): Promise<never> => Promise.reject(new Error("nobody asks for it"));
 

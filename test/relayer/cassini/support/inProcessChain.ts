@@ -1,7 +1,7 @@
 import { ZeroHash, isCallException, type Wallet } from "ethers";
 import { ethers } from "hardhat";
-import { ContractRevert } from "../../../../relayer/base/errors";
-import type { ChainReader, TransactionSender, VerifiedBlock } from "../../../../relayer/base/ports";
+import { ContractRevert } from "../../../../runtime/errors";
+import type { ChainReader, TransactionSender, VerifiedBlock } from "../../../../runtime/ports";
 
 const not = (): Promise<never> => Promise.reject(new Error("nobody asks for it"));
 

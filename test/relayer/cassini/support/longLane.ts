@@ -1,10 +1,10 @@
 import { keccak256, toBeHex } from "ethers";
-import { extend, messageSeed, resultSeed, type LaneEnds } from "../../../../protocol/hashChain";
-import type { ProvenLane } from "../../../../protocol/laneStorage";
-import { interoperableAddress, encodeMessage, gatewayTag, messageId, type Message } from "../../../../protocol/message";
-import type { ChainLog, VerifiedBlock } from "../../../../relayer/base/ports";
+import { extend, messageSeed, resultSeed, type LaneEnds } from "../../../../protocol/crosschain/hashChain";
+import type { ProvenLane } from "../../../../protocol/crosschain/laneStorage";
+import { interoperableAddress, encodeMessage, gatewayTag, messageId, type Message } from "../../../../protocol/crosschain/message";
+import type { ChainLog, VerifiedBlock } from "../../../../runtime/ports";
 import { opposite } from "../../../../relayer/cassini/lane";
-import { ATTRIBUTES } from "../../../../protocol/messageAttributes";
+import { ATTRIBUTES } from "../../../../protocol/crosschain/messageAttributes";
 import { GATEWAY } from "../../../../protocol/abi/gateway";
 
 const ACCOUNT = "0x00000000000000000000000000000000000A11cE";

@@ -1,10 +1,10 @@
 import { artifacts } from "hardhat";
 import { Contract, ContractFactory, JsonRpcProvider, NonceManager, type BaseContract, type Signer } from "ethers";
-import type { LaneEnds } from "../../../../protocol/hashChain";
-import type { Rotation } from "../../../../protocol/header";
-import { interoperableAddress, messageId } from "../../../../protocol/message";
-import { ATTRIBUTES } from "../../../../protocol/messageAttributes";
-import type { LocalNode } from "../../../../devnet/nodes";
+import type { LaneEnds } from "../../../../protocol/crosschain/hashChain";
+import type { Rotation } from "../../../../protocol/crosschain/header";
+import { interoperableAddress, messageId } from "../../../../protocol/crosschain/message";
+import { ATTRIBUTES } from "../../../../protocol/crosschain/messageAttributes";
+import type { LocalNode } from "../../../../devnet/nodes/nodes";
 import { accountOf } from "../../../support/localAccounts";
 
 const LIMITS = { cadence: 1n, maxGas: 5_000_000n, maxBytes: 48_000n };

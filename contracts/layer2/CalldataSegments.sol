@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: MIT
+pragma solidity 0.8.30;
+
+import {IBatchData} from "./IBatchData.sol";
+
+/// @notice Opening of one segment of a batch in calldata.
+/// @param segmentHashes Hashes of all the batch's segments.
+/// @param bodyHashBefore keccak256 of the previous segment's body; ignored for the first segment.
+/// @param body The segment's bytes.
+/// @param claimed Hash of the claimed state after the segment; ignored for the last segment.
+struct CalldataOpening {
+    bytes32[] segmentHashes;
+    bytes32 bodyHashBefore;
+    bytes body;
+    bytes32 claimed;
+}
+
+/// @title Segments in calldata
+/// @notice The commitment is keccak256 of all segment hashes. See `IBatchData`. Twin: `protocol/layer2/batches/batch.ts`.
+contract CalldataSegments is IBatchData {
+    /// @notice Longest body in bytes, so that a proof with the whole body fits into one transaction.
+    uint256 public constant MAX_BODY = 6_000;
+    /// @notice Maximum number of segments, because a proof contains all their hashes.
+    uint256 public constant MAX_SEGMENTS = 256;
+    uint256 private constant LENGTH_BYTES = 2;
+    uint256 private constant HASH_BYTES = 32;
+
+    error SegmentsMalformed(uint256 offset);
+    error SegmentTooLong(uint256 segment, uint256 length, uint256 most);
+    error TooManySegments(uint256 most);
+
+    /// @notice Commits to segments. Each has a `u16` length and a body, followed, except for the last, by 32 bytes: the
+    /// hash of the state after it.
+    /// @param last Hash of the state after the last segment.
+    /// @return count Number of segments, at least one.
+    /// @return commitment Commitment for `open`.
+    function commit(bytes calldata segments, bytes32 last) external pure returns (uint32 count, bytes32 commitment) {
+        bytes32[] memory hashes = new bytes32[](MAX_SEGMENTS);
+        for (uint256 offset = 0; ; ++count) {
+            if (count == MAX_SEGMENTS) revert TooManySegments(MAX_SEGMENTS);
+            uint256 start = offset + LENGTH_BYTES;
+            if (start > segments.length) revert SegmentsMalformed(offset);
+            uint256 length = uint16(bytes2(segments[offset:start]));
+            if (length > MAX_BODY) revert SegmentTooLong(count, length, MAX_BODY);
+            offset = start + length;
+            if (offset > segments.length) revert SegmentsMalformed(start);
+            bytes32 bodyHash = _bodyHash(segments[start:offset]);
+            if (offset == segments.length) {
+                hashes[count++] = _segmentHash(last, bodyHash);
+                return (count, _commitment(hashes, count));
+            }
+            if (offset + HASH_BYTES > segments.length) revert SegmentsMalformed(offset);
+            hashes[count] = _segmentHash(bytes32(segments[offset:offset + HASH_BYTES]), bodyHash);
+            offset += HASH_BYTES;
+        }
+    }
+
+    /// @inheritdoc IBatchData
+    function open(
+        bytes32 commitment,
+        uint32 count,
+        uint256 segment,
+        bytes32 before,
+        bytes32 last,
+        bytes calldata opening
+    ) external pure returns (bytes memory body, bytes32 claimed) {
+        CalldataOpening memory shown = abi.decode(opening, (CalldataOpening));
+        bytes32[] memory hashes = shown.segmentHashes;
+        // The commitment fixes the number of segments: a list of another length has another hash.
+        bytes32 given = _commitment(hashes, hashes.length);
+        if (given != commitment) revert WrongSegments(given, commitment);
+        if (segment != 0) _requireSegment(segment - 1, hashes, before, shown.bodyHashBefore);
+        claimed = segment + 1 == count ? last : shown.claimed;
+        _requireSegment(segment, hashes, claimed, keccak256(shown.body));
+        return (shown.body, claimed);
+    }
+
+    function _requireSegment(
+        uint256 segment,
+        bytes32[] memory hashes,
+        bytes32 stateHash,
+        bytes32 bodyHash
+    ) private pure {
+        bytes32 given = _segmentHash(stateHash, bodyHash);
+        if (given != hashes[segment]) revert WrongSegment(segment, given, hashes[segment]);
+    }
+
+    /// @dev Hashes each body at the start of free memory, which stays free: 80 KB of segments must not use 80 KB of
+    /// memory.
+    function _bodyHash(bytes calldata body) private pure returns (bytes32 bodyHash) {
+        assembly ("memory-safe") {
+            let free := mload(0x40)
+            calldatacopy(free, body.offset, body.length)
+            bodyHash := keccak256(free, body.length)
+        }
+    }
+
+    function _segmentHash(bytes32 stateHash, bytes32 bodyHash) private pure returns (bytes32 segmentHash) {
+        assembly ("memory-safe") {
+            mstore(0, stateHash)
+            mstore(32, bodyHash)
+            segmentHash := keccak256(0, 64)
+        }
+    }
+
+    function _commitment(bytes32[] memory hashes, uint256 count) private pure returns (bytes32 commitment) {
+        assembly ("memory-safe") {
+            commitment := keccak256(add(hashes, 32), mul(count, 32))
+        }
+    }
+}

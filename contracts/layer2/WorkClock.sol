@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: MIT
+pragma solidity 0.8.30;
+
+import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
+import {IRollup, Work, WorkRates} from "./IRollup.sol";
+import {LedgerState} from "./types/Ledger.sol";
+
+/// @title Bounds by layer 1's time on the work and the leaves that batches cause followers
+/// @notice Without them a poster could hide a false batch behind more true ones than a challenger can execute in a
+/// window. Twin of `protocol/layer2/batches/workClock.ts`.
+abstract contract WorkClock is IRollup {
+    /// @dev Idle time that can be spent later as work, unless half the challenge window is less.
+    uint256 private constant MAX_SAVED_WORK = 1 hours;
+    /// @dev Idle time that can be spent later on leaves.
+    uint256 private constant MAX_SAVED_GROWTH = 7 days;
+    /// @dev No entry creates more, so deposits and forced exits never wait for the growth clock.
+    uint256 private constant FREE_LEAVES_PER_ENTRY = 2;
+    uint256 private constant MICROS = 1e6;
+    uint256 private constant MILLIS = 1e3;
+
+    uint256 private immutable _SAVED_MICROS;
+    uint32 private immutable _BATCH_MICROS;
+    uint32 private immutable _BLOB_MICROS;
+    uint32 private immutable _SEGMENT_MICROS;
+    uint32 private immutable _GAS_PER_MICRO;
+    uint32 private immutable _LEAF_MILLIS;
+
+    Work private _work;
+
+    constructor(WorkRates memory rates, uint256 challengeSeconds) {
+        if (rates.batchMicros == 0 || rates.blobMicros == 0 || rates.segmentMicros == 0) revert ZeroRate();
+        if (rates.gasPerMicro == 0 || rates.leafMillis == 0) revert ZeroRate();
+        _SAVED_MICROS = Math.min(MAX_SAVED_WORK * MICROS, (challengeSeconds * MICROS) / 2);
+        _BATCH_MICROS = rates.batchMicros;
+        _BLOB_MICROS = rates.blobMicros;
+        _SEGMENT_MICROS = rates.segmentMicros;
+        _GAS_PER_MICRO = rates.gasPerMicro;
+        _LEAF_MILLIS = rates.leafMillis;
+    }
+
+    /// @inheritdoc IRollup
+    function work() external view returns (Work memory) {
+        return _work;
+    }
+
+    /// @inheritdoc IRollup
+    function workRates() external view returns (WorkRates memory) {
+        return WorkRates(_BATCH_MICROS, _BLOB_MICROS, _SEGMENT_MICROS, _GAS_PER_MICRO, _LEAF_MILLIS);
+    }
+
+    /// @dev Charges a batch that claims `state` and consumes `entries`; reverts if a clock would pass layer 1's.
+    function _charge(LedgerState calldata state, uint256 entries, uint256 segments, uint256 blobs) internal {
+        Work memory before = _work;
+        (uint64 gas, uint32 nextLeaf) = (state.gas, state.nextLeaf);
+        if (gas < before.gas) revert CounterFalls(gas, before.gas);
+        if (nextLeaf < before.nextLeaf) revert CounterFalls(nextLeaf, before.nextLeaf);
+        // No operand has more than 64 bits, and Unix time is far above the saved times.
+        unchecked {
+            uint256 most = block.timestamp * MICROS;
+            uint256 busyUntil = Math.max(before.busyUntil, most - _SAVED_MICROS) + _BATCH_MICROS;
+            busyUntil += blobs * _BLOB_MICROS + segments * _SEGMENT_MICROS + (gas - before.gas) / _GAS_PER_MICRO;
+            if (busyUntil > most) revert TooMuchWork(busyUntil, most);
+
+            most = block.timestamp * MILLIS;
+            uint256 grownUntil = Math.max(before.grownUntil, most - MAX_SAVED_GROWTH * MILLIS);
+            grownUntil +=
+                Math.saturatingSub(nextLeaf - before.nextLeaf, FREE_LEAVES_PER_ENTRY * entries) * _LEAF_MILLIS;
+            if (grownUntil > most) revert TooManyLeaves(grownUntil, most);
+
+            _work = Work(gas, nextLeaf, uint64(busyUntil), uint64(grownUntil));
+        }
+    }
+
+    /// @dev Counts from `state` on. The work clock stays, because followers have done that work. The growth clock is
+    /// reset: otherwise one false claim would use up the leaves of a week.
+    function _countFrom(LedgerState memory state) internal {
+        (_work.gas, _work.nextLeaf, _work.grownUntil) = (state.gas, state.nextLeaf, 0);
+    }
+}

@@ -1,0 +1,233 @@
+// SPDX-License-Identifier: MIT
+pragma solidity 0.8.30;
+
+/// @notice Leaves of a witness, which an execution reads and changes.
+/// @param indices Strictly ascending.
+/// @param leaves Bytes of each leaf; empty for an empty leaf.
+/// @param next First index that was never used.
+/// @param gas Gas granted to calls of rules so far.
+struct Leaves {
+    uint256[] indices;
+    bytes[] leaves;
+    uint256 next;
+    uint256 gas;
+}
+
+/// @title Leaves of the ledger in memory
+/// @notice A leaf has a type byte, then its fields at fixed offsets (contracts/layer2/DESIGN.md). Reading a leaf that
+/// the witness does not contain reverts: it never counts as empty.
+library LedgerLeaves {
+    uint256 internal constant ACCOUNT = 1;
+    uint256 internal constant BALANCE = 2;
+    uint256 internal constant ITEM = 3;
+    uint256 internal constant ALLOWANCE = 4;
+    uint256 internal constant GAME = 5;
+    uint256 internal constant SESSION = 6;
+    uint256 internal constant EXIT = 7;
+    uint256 internal constant ITEM_EXIT = 8;
+    uint256 internal constant FEE_EXIT = 9;
+    /// @notice A session that was paid by its outcome. It has the fields of a session, and holds nothing.
+    uint256 internal constant FINISHED_SESSION = 10;
+
+    /// @notice Maximum number of leaves, so that the first unused index fits into 32 bits too.
+    uint256 internal constant CAPACITY = (1 << 32) - 1;
+
+    /// @dev A field is encoded as its offset, shifted by `SIZE_BITS`, and its length in bytes.
+    uint256 private constant SIZE_BITS = 8;
+    uint256 private constant SIZE_MASK = 255;
+
+    uint256 internal constant KIND = (0 << 8) | 1;
+
+    uint256 internal constant OWNER = (1 << 8) | 20;
+    uint256 internal constant NONCE = (21 << 8) | 8;
+    uint256 internal constant KEY = (29 << 8) | 20;
+    uint256 internal constant KEY_EXPIRY = (49 << 8) | 8;
+    uint256 internal constant KEY_SCOPE = (57 << 8) | 1;
+    uint256 internal constant KEY_GAME = (58 << 8) | 4;
+
+    /// @notice Fields of balances, items and allowances.
+    uint256 internal constant HOLDER = (1 << 8) | 4;
+    uint256 internal constant ASSET = (5 << 8) | 4;
+    uint256 internal constant AMOUNT = (9 << 8) | 16;
+    /// @notice Fields of items and allowances.
+    uint256 internal constant ITEM_ID = (5 << 8) | 32;
+    uint256 internal constant ITEM_AMOUNT = (37 << 8) | 8;
+    /// @notice Length of an item that is not offered; the fields of an offer follow.
+    uint256 internal constant ITEM_BYTES = 45;
+    uint256 internal constant OFFER_AMOUNT = (45 << 8) | 8;
+    uint256 internal constant OFFER_RECEIVE = (53 << 8) | 4;
+    uint256 internal constant OFFER_PRICE = (57 << 8) | 16;
+    uint256 internal constant OFFER_UNTIL = (73 << 8) | 8;
+
+    uint256 internal constant GAME_ID = (1 << 8) | 8;
+    uint256 internal constant RULES = (9 << 8) | 20;
+    uint256 internal constant GAME_ASSET = (29 << 8) | 4;
+    uint256 internal constant RAKE_BPS = (33 << 8) | 2;
+    uint256 internal constant CALL_GAS = (35 << 8) | 4;
+    uint256 internal constant FEES = (39 << 8) | 16;
+
+    /// @notice Fields of exits, which have their owner at the same offset as accounts.
+    uint256 internal constant EXIT_ASSET = (21 << 8) | 4;
+    uint256 internal constant EXIT_AMOUNT = (25 << 8) | 16;
+    uint256 internal constant EXIT_ITEM = (21 << 8) | 32;
+    uint256 internal constant EXIT_ITEM_AMOUNT = (53 << 8) | 8;
+    /// @notice Fields of fee exits, which have the game's number at the same offset as games.
+    uint256 internal constant FEE_EXIT_ASSET = (9 << 8) | 4;
+    uint256 internal constant FEE_EXIT_AMOUNT = (13 << 8) | 16;
+
+    uint256 internal constant SESSION_GAME = (1 << 8) | 4;
+    uint256 internal constant STAKE = (5 << 8) | 16;
+    uint256 internal constant PLAYERS = (21 << 8) | 1;
+    uint256 internal constant JOINED = (22 << 8) | 1;
+    uint256 internal constant PHASE = (23 << 8) | 1;
+    uint256 internal constant MOVE_SECONDS = (24 << 8) | 4;
+    uint256 internal constant LIFE_SECONDS = (28 << 8) | 4;
+    uint256 internal constant DEADLINE = (32 << 8) | 8;
+    uint256 internal constant ENDS_BY = (40 << 8) | 8;
+    /// @notice Hash of the opening account's leaf, its owner, its nonce and the setup.
+    uint256 internal constant OPENING = (48 << 8) | 32;
+    uint256 private constant SEATS_OFFSET = 80;
+    /// @notice A seat has the index of a balance, and a nonce.
+    uint256 internal constant SEAT_BYTES = 12;
+    uint256 internal constant INDEX_BYTES = 4;
+
+    error LeafMissing(uint256 index);
+    error LeavesNotAscending(uint256 index);
+    error LeavesUnpaired(uint256 indices, uint256 leaves);
+
+    /// @notice Reverts unless the indices are valid and strictly ascending: a leaf given twice could have two values.
+    /// Also reverts unless each index has a leaf: otherwise the tree would read the memory after the list.
+    function requireAscending(Leaves memory self) internal pure {
+        if (self.indices.length != self.leaves.length) revert LeavesUnpaired(self.indices.length, self.leaves.length);
+        uint256 least = 0;
+        for (uint256 i = 0; i < self.indices.length; ++i) {
+            uint256 index = self.indices[i];
+            if (index < least || index > type(uint32).max) revert LeavesNotAscending(index);
+            least = index + 1;
+        }
+    }
+
+    /// @notice Bytes of a leaf; none if it is empty.
+    function at(Leaves memory self, uint256 index) internal pure returns (bytes memory) {
+        return self.leaves[_slot(self, index)];
+    }
+
+    /// @notice True if the leaf is of this kind, with its bytes.
+    function ofKind(Leaves memory self, uint256 index, uint256 kind) internal pure returns (bool, bytes memory leaf) {
+        leaf = at(self, index);
+        return (leaf.length != 0 && uint8(leaf[0]) == kind, leaf);
+    }
+
+    function put(Leaves memory self, uint256 index, bytes memory leaf) internal pure {
+        self.leaves[_slot(self, index)] = leaf;
+    }
+
+    function clear(Leaves memory self, uint256 index) internal pure {
+        self.leaves[_slot(self, index)] = "";
+    }
+
+    /// @notice Writes a leaf to the first unused index, and returns that index.
+    function append(Leaves memory self, bytes memory leaf) internal pure returns (uint256 index) {
+        index = self.next++;
+        put(self, index, leaf);
+    }
+
+    function hasRoom(Leaves memory self, uint256 leaves) internal pure returns (bool) {
+        return self.next + leaves <= CAPACITY;
+    }
+
+    /// @notice Value of a field; the leaf must have it.
+    function get(bytes memory leaf, uint256 field) internal pure returns (uint256) {
+        return _get(leaf, field >> SIZE_BITS, field & SIZE_MASK);
+    }
+
+    /// @notice Changes a field of a leaf in place. The value must fit.
+    function set(bytes memory leaf, uint256 field, uint256 value) internal pure {
+        _set(leaf, field >> SIZE_BITS, field & SIZE_MASK, value);
+    }
+
+    /// @notice Leaf of the balance that a player plays with; 0 if the seat is empty.
+    function seat(bytes memory session, uint256 player) internal pure returns (uint256) {
+        return _get(session, SEATS_OFFSET + SEAT_BYTES * player, INDEX_BYTES);
+    }
+
+    function setSeat(bytes memory session, uint256 player, uint256 index) internal pure {
+        _set(session, SEATS_OFFSET + SEAT_BYTES * player, INDEX_BYTES, index);
+    }
+
+    /// @notice Field of a seat with the nonce after that of its latest move.
+    function moveNonceOf(uint256 player) internal pure returns (uint256 field) {
+        return ((SEATS_OFFSET + SEAT_BYTES * player + INDEX_BYTES) << SIZE_BITS) | (SEAT_BYTES - INDEX_BYTES);
+    }
+
+    /// @notice State of a session's game; its setup while the session waits for players.
+    function stateOf(bytes memory session) internal pure returns (bytes memory state) {
+        uint256 offset = SEATS_OFFSET + SEAT_BYTES * get(session, PLAYERS);
+        return slice(session, offset + 2, _get(session, offset, 2));
+    }
+
+    /// @notice Ids of the items that the players of a waiting session have shown, a word each; none if it is played
+    /// without items.
+    function itemsOf(bytes memory session) internal pure returns (bytes memory) {
+        uint256 offset = SEATS_OFFSET + SEAT_BYTES * get(session, PLAYERS);
+        offset += 2 + _get(session, offset, 2);
+        return slice(session, offset, session.length - offset);
+    }
+
+    /// @notice Copy of a part of `data`, which must be long enough.
+    function slice(bytes memory data, uint256 offset, uint256 size) internal pure returns (bytes memory part) {
+        part = new bytes(size);
+        assembly ("memory-safe") {
+            mcopy(add(part, 32), add(add(data, 32), offset), size)
+        }
+    }
+
+    /// @notice Copy of the session with another game state, and without items.
+    function withState(bytes memory session, bytes memory state) internal pure returns (bytes memory) {
+        uint256 head = SEATS_OFFSET + SEAT_BYTES * get(session, PLAYERS);
+        return abi.encodePacked(slice(session, 0, head), uint16(state.length), state);
+    }
+
+    function account(address owner) internal pure returns (bytes memory) {
+        return abi.encodePacked(uint8(ACCOUNT), owner, new bytes(41));
+    }
+
+    function balance(uint256 holder, uint256 asset, uint256 amount) internal pure returns (bytes memory) {
+        return abi.encodePacked(uint8(BALANCE), uint32(holder), uint32(asset), uint128(amount));
+    }
+
+    /// @param kind `ITEM` or `ALLOWANCE`.
+    function item(uint256 kind, uint256 holder, uint256 id, uint256 amount) internal pure returns (bytes memory) {
+        return abi.encodePacked(uint8(kind), uint32(holder), id, uint64(amount));
+    }
+
+    function _slot(Leaves memory self, uint256 index) private pure returns (uint256) {
+        uint256[] memory indices = self.indices;
+        uint256 low = 0;
+        uint256 high = indices.length;
+        while (low < high) {
+            uint256 middle = (low + high) >> 1;
+            uint256 found = indices[middle];
+            if (found == index) return middle;
+            if (found < index) low = middle + 1;
+            else high = middle;
+        }
+        revert LeafMissing(index);
+    }
+
+    function _get(bytes memory leaf, uint256 offset, uint256 size) private pure returns (uint256 value) {
+        assembly ("memory-safe") {
+            value := shr(sub(256, mul(8, size)), mload(add(add(leaf, 32), offset)))
+        }
+    }
+
+    function _set(bytes memory leaf, uint256 offset, uint256 size, uint256 value) private pure {
+        assembly ("memory-safe") {
+            let word := add(add(leaf, 32), offset)
+            let shift := sub(256, mul(8, size))
+            let rest := shr(mul(8, size), not(0))
+            // A write near the end must not change the memory after the leaf, so it preserves those bytes.
+            mstore(word, or(and(mload(word), rest), shl(shift, value)))
+        }
+    }
+}

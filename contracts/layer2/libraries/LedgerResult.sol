@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: MIT
+pragma solidity 0.8.30;
+
+/// @title Result codes of transactions and entries
+/// @notice Same codes as in `protocol/layer2/transition/result.ts`, which explains each. All but `APPLIED` mean that nothing
+/// changed.
+library LedgerResult {
+    uint256 internal constant APPLIED = 0;
+    uint256 internal constant WRONG_LEAF = 1;
+    uint256 internal constant WRONG_AMOUNT = 2;
+    uint256 internal constant OVERFLOW = 3;
+    uint256 internal constant NOT_AUTHORIZED = 4;
+    uint256 internal constant TREE_FULL = 5;
+    uint256 internal constant WRONG_TERMS = 6;
+    uint256 internal constant WRONG_PHASE = 7;
+    uint256 internal constant WRONG_TIME = 8;
+    uint256 internal constant RULES_REFUSED = 9;
+    uint256 internal constant MALFORMED = 10;
+}

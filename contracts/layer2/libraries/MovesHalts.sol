@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: MIT
+pragma solidity 0.8.30;
+
+/// @notice A halt of moves: transactions with a clock in [from, to) do not call rules, and the game clock stands still.
+/// @param before Seconds of all earlier halts together.
+struct Halt {
+    uint64 from;
+    uint64 to;
+    uint64 before;
+}
+
+/// @title Halts of moves, ascending
+/// @notice Halts are never changed or deleted, because the result of a past batch must not change. Twin of
+/// `protocol/layer2/transition/gameClock.ts`.
+library MovesHalts {
+    uint256 internal constant MAX_SECONDS = 30 days;
+    /// @notice Minimum time between two halts, so that games go on.
+    uint256 internal constant PAUSE_SECONDS = 1 days;
+
+    error MovesHaltOutOfRange(uint64 from, uint64 to, uint256 least);
+
+    /// @param earliest Earliest start, apart from the limit by the previous halt.
+    function announce(Halt[] storage self, uint64 from, uint64 to, uint256 earliest) internal {
+        Halt memory last = latest(self, type(uint64).max);
+        uint256 least = last.to + PAUSE_SECONDS;
+        if (earliest > least) least = earliest;
+        if (from < least || to <= from || to - from > MAX_SECONDS) revert MovesHaltOutOfRange(from, to, least);
+        self.push(Halt(from, to, last.before + (last.to - last.from)));
+    }
+
+    /// @notice The latest halt that has begun at `time`; all zero if there is none.
+    /// @dev Binary search: a fraud proof calls this, and must fit into a transaction with any number of halts.
+    function latest(Halt[] storage self, uint256 time) internal view returns (Halt memory halt) {
+        uint256 first = 0;
+        uint256 end = self.length;
+        while (first < end) {
+            uint256 middle = (first + end) / 2;
+            if (self[middle].from > time) end = middle;
+            else first = middle + 1;
+        }
+        if (first != 0) halt = self[first - 1];
+    }
+
+    function includes(Halt memory halt, uint256 time) internal pure returns (bool) {
+        return halt.from <= time && time < halt.to;
+    }
+
+    /// @notice The game clock at `time`: Unix seconds without those of halts. Deadlines of sessions are on this clock.
+    function gameTime(Halt memory halt, uint256 time) internal pure returns (uint256) {
+        uint256 halted = halt.before;
+        if (time > halt.from) halted += (time < halt.to ? time : halt.to) - halt.from;
+        return time - halted;
+    }
+}

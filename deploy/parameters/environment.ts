@@ -1,0 +1,85 @@
+import { ZeroAddress, getAddress, isAddress } from "ethers";
+import { DeploymentError } from "../deploymentError";
+
+export type Environment = Readonly<Record<string, string | undefined>>;
+
+/** Reads settings and names the key of each that is missing or invalid. An empty value counts as absent. */
+export class EnvironmentReader {
+  /** Remedy for each missing value, by its key. */
+  private readonly missing = new Map<string, string>();
+
+  constructor(private readonly environment: Environment) {}
+
+  optional(key: string): string | undefined {
+    const value = this.environment[key]?.trim();
+    return value === undefined || value === "" ? undefined : value;
+  }
+
+  required(key: string, purpose: string): string {
+    const value = this.optional(key);
+    if (value === undefined) throw new DeploymentError(missingWords(purpose), { key });
+    return value;
+  }
+
+  /** An account. Where it is missing, `requireAll` refuses that; until then it is the zero address. */
+  address(key: string, purpose: string): string {
+    const value = this.expected(key, purpose);
+    return value === undefined ? ZeroAddress : parseAddress(key, value);
+  }
+
+  /** Accounts, separated by commas. Where they are missing, `requireAll` refuses that; until then there are none. */
+  addresses(key: string, purpose: string): readonly string[] {
+    const list = this.expected(key, `${purpose}, separated by commas`);
+    return list?.split(",").map((entry) => parseAddress(key, entry.trim())) ?? [];
+  }
+
+  /**
+   * @param unset What it is where it is absent: a value, or else what it has to be set to. `requireAll` refuses one that is
+   * missing; until then it is 0.
+   */
+  integer(key: string, unset: bigint | string): bigint {
+    const value = typeof unset === "string" ? this.expected(key, unset) : this.optional(key);
+    if (value !== undefined) return parseInteger(key, value);
+    return typeof unset === "string" ? 0n : unset;
+  }
+
+  /** Refuses all missing values at once, so that nobody has to find them one run after the other. */
+  requireAll(): void {
+    const [first, ...others] = this.missing;
+    if (first === undefined) return;
+    const [key, words] = first;
+    throw new DeploymentError([words, ...others.map((each) => each.join(": "))].join("\n"), { key });
+  }
+
+  private expected(key: string, purpose: string): string | undefined {
+    const value = this.optional(key);
+    if (value === undefined) this.missing.set(key, missingWords(purpose));
+    return value;
+  }
+
+  flag(key: string, fallback: boolean): boolean {
+    const value = this.optional(key);
+    if (value === undefined) return fallback;
+    if (value !== "true" && value !== "false") {
+      throw new DeploymentError(`is "${value}": set it to true or false`, { key });
+    }
+    return value === "true";
+  }
+}
+
+function missingWords(purpose: string): string {
+  return `is missing: set it to ${purpose}`;
+}
+
+export function parseAddress(key: string, value: string): string {
+  if (!isAddress(value))
+    throw new DeploymentError(`"${value}" is not an address: check its 40 digits and their case`, { key });
+  const address = getAddress(value);
+  if (address === ZeroAddress) throw new DeploymentError("is the zero address: name a real account", { key });
+  return address;
+}
+
+export function parseInteger(key: string, value: string): bigint {
+  if (!/^\d+$/.test(value)) throw new DeploymentError(`"${value}" is not a whole number`, { key });
+  return BigInt(value);
+}

@@ -1,0 +1,101 @@
+import { existsSync, readFileSync } from "node:fs";
+import { resolve } from "node:path";
+import { parse } from "yaml";
+import { DeploymentError } from "../deploymentError";
+import type { Environment } from "./environment";
+
+/** Settings that a network's file may contain. Keys, endpoints and passwords have no place in it. */
+export const NETWORK_KEYS: readonly string[] = [
+  "MULTISIG",
+  "PLAIN_MULTISIG",
+  "GUARDIAN",
+  "MIN_SIGNERS",
+  "HOME_CHAIN",
+  "GENESIS_OPERATORS",
+  "TREASURY",
+  "CELLULAR_CAP",
+  "CORE_CAP",
+  "CORE_OPENS_AT",
+  "ADMISSION_BPS",
+  "COMMUNITY",
+  "CONTRIBUTORS",
+  "ADVISORS",
+  "INVESTORS",
+  "COS_START",
+  "CONTRIBUTORS_VESTING",
+  "ADVISORS_VESTING",
+  "INVESTORS_VESTING",
+  "RELEASE_BUDGET",
+  "RELEASE_START",
+  "NODE_SHARE_BPS",
+  "GAME_SHARES",
+  "MARKET_FEE_BPS",
+  "REVENUE_TOKENS",
+  "SEQUENCER",
+  "SEQUENCER_BOND",
+  "CHALLENGE_DAYS",
+  "ENTRY_PRICE",
+  "POSTING_REPAYMENT",
+  "POSTING_RECEIVER",
+  "GENESIS_EPOCH",
+  "GENESIS_VALID_UNTIL",
+  "GENESIS_SIGNERS",
+  "LANES",
+  "LANE_FEES",
+  "DEPLOYMENT_SALT",
+];
+
+/** A value that the environment sets otherwise than the network's file. */
+export interface Override {
+  readonly key: string;
+  readonly value: string;
+  /** Empty where the file leaves it to a default. */
+  readonly inFile: string;
+}
+
+export interface NetworkSettings {
+  readonly settings: Environment;
+  /** The file that they come from; undefined where the network has none. */
+  readonly file: string | undefined;
+  readonly overridden: readonly Override[];
+}
+
+/** The values of a network: those of its file, and over them those of the environment. */
+export function networkSettings(
+  network: string,
+  environment: Environment,
+  folder = resolve(__dirname, "../networks"),
+): NetworkSettings {
+  const file = resolve(folder, `${network}.yaml`);
+  if (!existsSync(file)) return { settings: environment, file: undefined, overridden: [] };
+  const values = readValues(file);
+  const set = Object.entries(environment).flatMap(([key, value = ""]) =>
+    value.trim() === "" ? [] : [{ key, value: value.trim(), inFile: values[key] ?? "" }],
+  );
+  const overridden = set.filter(({ key, value, inFile }) => NETWORK_KEYS.includes(key) && value !== inFile);
+  const settings = { ...values, ...Object.fromEntries(set.map(({ key, value }) => [key, value])) };
+  return { settings, file, overridden };
+}
+
+function readValues(file: string): Readonly<Record<string, string>> {
+  const refuse = (message: string, cause?: unknown): never => {
+    throw new DeploymentError(`${file}: ${message}`, { cause });
+  };
+  let content: unknown;
+  try {
+    // As text: 0x… must stay an address, and 1e3 no number.
+    content = parse(readFileSync(file, "utf8"), { schema: "failsafe" });
+  } catch (cause) {
+    return refuse(`is not YAML: ${(cause as Error).message.trim()}`, cause);
+  }
+  if (typeof content !== "object" || content === null || Array.isArray(content))
+    return refuse("is not a list of KEY: value");
+  const values: Record<string, string> = {};
+  for (const [key, value] of Object.entries(content)) {
+    if (!NETWORK_KEYS.includes(key)) refuse(`${key} is nothing that a network's file sets: check its spelling`);
+    if (typeof value === "string") values[key] = value.trim();
+    else if (Array.isArray(value) && value.every((entry) => typeof entry === "string")) values[key] = value.join(",");
+    else refuse(`${key} is neither a value nor a list of values`);
+  }
+  return values;
+}

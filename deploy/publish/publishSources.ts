@@ -1,0 +1,121 @@
+import { setTimeout as delay } from "node:timers/promises";
+import type { Provider } from "ethers";
+import { isCodeOf, type Compilation, type CompilationSource } from "../build/compilation";
+import { interfaceOf, type ContractName, type QualifiedName } from "../contracts";
+import { DeploymentError } from "../deploymentError";
+import type { Explorer, Submission, Verdict } from "./explorer";
+import { lockboxName } from "../record/lockboxes";
+import type { ContractRecord, DeploymentRecord } from "../record/record";
+
+/** A contract whose source is to be published. */
+export interface SourceSubject {
+  /** Name in reports; it tells apart contracts that share a source, such as tokens. */
+  readonly name: string;
+  readonly contract: ContractName | QualifiedName;
+  readonly address: string;
+  /** Constructor arguments; absent where they could not be found. */
+  readonly args?: readonly unknown[];
+  /** Commit that it was built from, where that is recorded. */
+  readonly commit?: string;
+  /** Transaction of a creation whose arguments could not be found. */
+  readonly createdBy?: string;
+}
+
+/** The contracts that a deployment created, and the lockboxes. */
+export function subjectsOf({ contracts, lockboxes = [] }: DeploymentRecord): readonly SourceSubject[] {
+  const subject = (name: string, contract: ContractName, { address, args, commit }: ContractRecord): SourceSubject => {
+    return { name, contract, address, args, ...(commit === undefined ? {} : { commit }) };
+  };
+  return [
+    ...(Object.entries(contracts) as [ContractName, ContractRecord][]).map(([name, each]) => subject(name, name, each)),
+    ...lockboxes.map((lockbox) => subject(lockboxName(lockbox), "Lockbox", lockbox)),
+  ];
+}
+
+export interface PublishOptions {
+  readonly provider: Provider;
+  readonly subjects: readonly SourceSubject[];
+  readonly compilations: CompilationSource;
+  readonly explorer: Pick<Explorer, "isVerified" | "submit" | "verdict">;
+  /** Most polls for the explorer's verdicts, `pollMs` milliseconds apart. */
+  readonly rounds: number;
+  readonly pollMs: number;
+  /** Told as it happens. */
+  readonly observe?: (name: string, what: string) => void;
+}
+
+export interface PublishedSource {
+  readonly name: string;
+  readonly address: string;
+  readonly outcome: "verified" | "already verified" | "failed";
+  /** Reason of a failure. */
+  readonly reason?: string;
+}
+
+type Concluded = Exclude<Verdict, "pending">;
+
+const STILL_PENDING: Concluded = { outcome: "failed", reason: "still pending: run this again later" };
+
+/** Gives an explorer the source of every contract that it does not have, and waits for its verdicts. */
+export async function publishSources(options: PublishOptions): Promise<readonly PublishedSource[]> {
+  const { subjects, explorer, rounds, pollMs, observe } = options;
+  const verdicts = new Map<string, Concluded>();
+  const receipts = new Map<string, string>();
+  const conclude = (name: string, verdict: Concluded): void => {
+    verdicts.set(name, verdict);
+    observe?.(name, verdict.outcome === "failed" ? `failed: ${verdict.reason}` : verdict.outcome);
+  };
+  for (const subject of subjects) {
+    const { name, address } = subject;
+    try {
+      if (await explorer.isVerified(address)) {
+        conclude(name, { outcome: "already verified" });
+        continue;
+      }
+      const sent = await explorer.submit(await submissionOf(options, subject));
+      if (sent === undefined) {
+        conclude(name, { outcome: "already verified" });
+      } else {
+        receipts.set(name, sent.receipt);
+        observe?.(name, "sent");
+      }
+    } catch (error) {
+      // A key that is refused once is refused always.
+      if (!(error instanceof DeploymentError) || error.key !== undefined) throw error;
+      conclude(name, { outcome: "failed", reason: error.message });
+    }
+  }
+  for (let round = 0; round < rounds && receipts.size > 0; round++) {
+    await delay(pollMs);
+    for (const [name, receipt] of receipts) {
+      const verdict = await explorer.verdict(receipt);
+      if (verdict === "pending") continue;
+      receipts.delete(name);
+      conclude(name, verdict);
+    }
+  }
+  return subjects.map(({ name, address }): PublishedSource => {
+    const verdict = verdicts.get(name);
+    if (verdict === undefined) return { name, address, ...STILL_PENDING };
+    return { name, address, ...verdict };
+  });
+}
+
+/** Refuses where the present build is not what is on the chain: the explorer would only say that it cannot verify. */
+async function submissionOf(
+  { provider, compilations }: PublishOptions,
+  { contract, address, args, commit, createdBy }: SourceSubject,
+): Promise<Submission> {
+  if (args === undefined) {
+    throw new DeploymentError(
+      `the transaction ${createdBy} does not hold the arguments of ${address}: verify it by hand`,
+    );
+  }
+  const compilation: Compilation = await compilations(contract);
+  if (!isCodeOf(await provider.getCode(address), compilation)) {
+    const from = commit === undefined ? "the commit that was deployed" : `commit ${commit}`;
+    throw new DeploymentError(`the code at ${address} is not that of this build: check out ${from} and run this there`);
+  }
+  const { abi, qualifiedName, compiler, input } = compilation;
+  return { address, qualifiedName, compiler, input, constructorArgs: interfaceOf(abi).encodeDeploy([...args]) };
+}

@@ -1,0 +1,133 @@
+import type { Provider, Signer } from "ethers";
+import { buildArtifacts, connect, type ArtifactSource, type ContractName, type ContractTypes } from "../contracts";
+import { DeploymentError } from "../deploymentError";
+import type { VestingGroup } from "../parameters/token";
+import type { DeploymentRecord } from "./record";
+
+/** The contracts of a deployed chain. */
+export interface DeployedContracts {
+  readonly record: DeploymentRecord;
+  readonly accessManager: ContractTypes["AccessManager"];
+  readonly gateway: ContractTypes["Gateway"];
+  readonly qscFactory: ContractTypes["QSCFactory"];
+  /** On the home chain. */
+  readonly validatorRegistry: ContractTypes["ValidatorRegistry"] | undefined;
+  /** On the home chain. */
+  readonly slashing: ContractTypes["Slashing"] | undefined;
+  /** On the home chain. */
+  readonly liveness: ContractTypes["Liveness"] | undefined;
+  /** On the home chain. */
+  readonly nodeStaking: ContractTypes["NodeStaking"] | undefined;
+  readonly token: TokenContracts | undefined;
+  /** On the home chain. */
+  readonly cosStaking: ContractTypes["COSStaking"] | undefined;
+  /** On the home chain. */
+  readonly delegation: ContractTypes["Delegation"] | undefined;
+  /** On the home chain. */
+  readonly revenueSplitter: ContractTypes["RevenueSplitter"] | undefined;
+  /** On the home chain. */
+  readonly games: GameContracts | undefined;
+  /** On the home chain. */
+  readonly rollup: RollupContracts | undefined;
+}
+
+/** Layer 2. */
+export interface RollupContracts {
+  readonly rollup: ContractTypes["Rollup"];
+  readonly vault: ContractTypes["RollupVault"];
+  readonly verifier: ContractTypes["RollupVerifier"];
+  readonly calldataSegments: ContractTypes["CalldataSegments"];
+  readonly blobSegments: ContractTypes["BlobSegments"];
+  readonly certificateSlashing: ContractTypes["CertificateSlashing"];
+}
+
+/** Games, and what they earn. */
+export interface GameContracts {
+  readonly registry: ContractTypes["GameRegistry"];
+  readonly revenue: ContractTypes["GameRevenue"];
+  readonly engine: ContractTypes["GameEngine"];
+  readonly assets: ContractTypes["GameAssets"];
+  readonly quests: ContractTypes["GameQuests"];
+  readonly marketplace: ContractTypes["Marketplace"];
+  readonly channels: ContractTypes["StateChannels"];
+}
+
+/** COS and who holds it. */
+export interface TokenContracts {
+  readonly cos: ContractTypes["COSToken"];
+  readonly ecosystemVault: ContractTypes["EcosystemVault"];
+  readonly airdropVault: ContractTypes["AirdropVault"];
+  readonly vesting: Readonly<Record<VestingGroup, ContractTypes["ContributorsVesting"]>>;
+  readonly airdrop: ContractTypes["MerkleAirdrop"];
+  readonly releaseSchedule: ContractTypes["ReleaseSchedule"];
+}
+
+/** Connects to what a record names. */
+export async function connectContracts(
+  record: DeploymentRecord,
+  runner: Signer | Provider,
+  artifacts: ArtifactSource = buildArtifacts(),
+): Promise<DeployedContracts> {
+  const address = (name: ContractName): string => {
+    const found = record.contracts[name]?.address;
+    if (found === undefined) {
+      throw new DeploymentError(`${name} is not deployed on ${record.network}: run \`npx hardhat deploy\``);
+    }
+    return found;
+  };
+  const contract = <Name extends ContractName>(name: Name): Promise<ContractTypes[Name]> =>
+    connect(name, address(name), runner, artifacts);
+  const ifDeployed = async <Name extends ContractName>(name: Name): Promise<ContractTypes[Name] | undefined> =>
+    record.contracts[name] === undefined ? undefined : contract(name);
+  return {
+    record,
+    accessManager: await contract("AccessManager"),
+    gateway: await contract("Gateway"),
+    qscFactory: await contract("QSCFactory"),
+    validatorRegistry: await ifDeployed("ValidatorRegistry"),
+    slashing: await ifDeployed("Slashing"),
+    liveness: await ifDeployed("Liveness"),
+    nodeStaking: await ifDeployed("NodeStaking"),
+    delegation: await ifDeployed("Delegation"),
+    revenueSplitter: await ifDeployed("RevenueSplitter"),
+    cosStaking: await ifDeployed("COSStaking"),
+    games:
+      record.contracts.GameRegistry === undefined
+        ? undefined
+        : {
+            registry: await contract("GameRegistry"),
+            revenue: await contract("GameRevenue"),
+            engine: await contract("GameEngine"),
+            assets: await contract("GameAssets"),
+            quests: await contract("GameQuests"),
+            marketplace: await contract("Marketplace"),
+            channels: await contract("StateChannels"),
+          },
+    rollup:
+      record.contracts.Rollup === undefined
+        ? undefined
+        : {
+            rollup: await contract("Rollup"),
+            vault: await contract("RollupVault"),
+            verifier: await contract("RollupVerifier"),
+            calldataSegments: await contract("CalldataSegments"),
+            blobSegments: await contract("BlobSegments"),
+            certificateSlashing: await contract("CertificateSlashing"),
+          },
+    token:
+      record.contracts.COSToken === undefined
+        ? undefined
+        : {
+            cos: await contract("COSToken"),
+            ecosystemVault: await contract("EcosystemVault"),
+            airdropVault: await contract("AirdropVault"),
+            vesting: {
+              contributors: await contract("ContributorsVesting"),
+              advisors: await contract("AdvisorsVesting"),
+              investors: await contract("InvestorsVesting"),
+            },
+            airdrop: await contract("MerkleAirdrop"),
+            releaseSchedule: await contract("ReleaseSchedule"),
+          },
+  };
+}

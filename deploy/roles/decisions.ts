@@ -1,0 +1,225 @@
+import { Interface, type Provider, type Result, type TransactionReceipt } from "ethers";
+import { interfaceOf, type ArtifactSource, type ContractName } from "../contracts";
+import { eventsSince } from "../eventLogs";
+import type { Finding } from "../finding";
+import { NO_FEES, feesInWords, limitsInWords } from "../parameters/lanes";
+import {
+  recordableArgs,
+  type ContractRecord,
+  type DecidedEvent,
+  type DecisionRecord,
+  type DeploymentRecord,
+} from "../record/record";
+import { roleName } from "./roles";
+
+/** Subjects of `verify:state`, each with the value that is expected. */
+type Expected = Readonly<Record<string, unknown>>;
+type Args = Readonly<Record<string, unknown>>;
+
+/** The contracts of a deployment, by their addresses. */
+type Contracts = ReadonlyMap<string, { readonly name: ContractName; readonly abi: Interface }>;
+type Decides = (args: Args, contracts: Contracts) => Expected;
+
+export const RELEASE_APPROVAL = "ReleaseSchedule released or approved";
+
+/** Values that `verify:state` expects after an event, by contract and event. */
+const DECIDES: Readonly<Partial<Record<ContractName, Readonly<Record<string, Decides>>>>> = {
+  Gateway: {
+    LaneAdded: ({ chainId, gateway }) => ({
+      [`lane ${chainId}`]: gateway,
+      [`lane ${chainId} paused`]: false,
+      [`lane ${chainId} fees`]: feesInWords(NO_FEES),
+    }),
+    LimitsSet: ({ chainId, cadence, maxGas, maxBytes }) => ({
+      [`lane ${chainId} limits`]: limitsInWords({ cadence, maxGas, maxBytes }),
+    }),
+    FeesSet: ({ chainId, base, perGas, perByte }) => ({
+      [`lane ${chainId} fees`]: feesInWords({ base, perGas, perByte }),
+    }),
+    LanePauseSet: ({ chainId, paused }) => ({ [`lane ${chainId} paused`]: paused }),
+  },
+  NodeStaking: { NodeTreasurySet: ({ treasury }) => ({ "NodeStaking treasury": treasury }) },
+  Delegation: {
+    TreasurySet: ({ treasury }) => ({ "Delegation treasury": treasury }),
+    CommunitySet: ({ community }) => ({ "Delegation community": community }),
+  },
+  RevenueSplitter: {
+    TreasurySet: ({ treasury }) => ({ "RevenueSplitter treasury": treasury }),
+    NodeShareSet: ({ bps }) => ({ "RevenueSplitter node share": bps }),
+    TokenAllowed: ({ token, allowed }) => ({ [`RevenueSplitter takes ${token}`]: allowed }),
+  },
+  GameRegistry: {
+    SharesSet: ({ developerBps, stakersBps, treasuryBps }) => ({
+      "GameRegistry shares": [developerBps, stakersBps, treasuryBps],
+    }),
+  },
+  Marketplace: { FeeSet: ({ bps }) => ({ "Marketplace fee": bps }) },
+  Rollup: {
+    SequencerSet: ({ sequencer, admitted }) => ({ [`sequencer ${sequencer}`]: admitted }),
+    EntryPriceSet: ({ weiPerGas }) => ({ "Rollup entry price": weiPerGas }),
+  },
+  RollupVault: {
+    PostingRepaymentSet: ({ receiver, weiPerBatch }) => ({
+      "RollupVault repays": receiver,
+      "RollupVault repays for a batch": weiPerBatch,
+    }),
+  },
+  EcosystemVault: {
+    VaultApproved: ({ spender, amount }, contracts) =>
+      contracts.get(String(spender))?.name === "ReleaseSchedule" ? { [RELEASE_APPROVAL]: amount } : {},
+  },
+  ReleaseSchedule: { RecipientSet: ({ recipient }) => ({ "ReleaseSchedule recipient": recipient }) },
+  AccessManager: {
+    RoleGranted: ({ roleId, account, delay }) => ({ [`${role(roleId)} of ${account}`]: `member, delay ${delay} s` }),
+    RoleRevoked: ({ roleId, account }) => ({ [`${role(roleId)} of ${account}`]: "no member" }),
+    RoleGuardianChanged: ({ roleId, guardian }) => ({ [`${role(roleId)} cancelled by`]: role(guardian) }),
+    RoleAdminChanged: ({ roleId, admin }) => ({ [`${role(roleId)} admin`]: role(admin) }),
+    TargetClosed: ({ target, closed }, contracts) => ({ [`${contracts.get(String(target))?.name} closed`]: closed }),
+    TargetFunctionRoleUpdated: (args, contracts) => ({ [`${abilityOf(args, contracts)} role`]: role(args.roleId) }),
+    // Decides no value: it tells which scheduled call this was.
+    OperationExecuted: () => ({}),
+  },
+};
+
+/** `Gateway.addLane` */
+function abilityOf({ target, selector }: Args, contracts: Contracts): string {
+  const contract = contracts.get(String(target));
+  return `${contract?.name}.${contract?.abi.getFunction(String(selector))?.name}`;
+}
+
+function role(id: unknown): string {
+  return roleName(BigInt(String(id)));
+}
+
+/** An event of a deployment's contracts, and where it happened. */
+interface Happened extends DecidedEvent {
+  readonly transaction: string;
+}
+
+interface ContractLog {
+  readonly address: string;
+  readonly topics: readonly string[];
+  readonly data: string;
+}
+
+/** Reads decisions from the logs of a deployment's contracts. */
+export class DecisionReader {
+  private constructor(
+    private readonly record: DeploymentRecord,
+    private readonly contracts: Contracts,
+  ) {}
+
+  static async over(record: DeploymentRecord, artifacts: ArtifactSource): Promise<DecisionReader> {
+    const contracts = Object.entries(record.contracts) as [ContractName, ContractRecord][];
+    const entries = contracts.map(
+      async ([name, { address }]) => [address, { name, abi: interfaceOf((await artifacts(name)).abi) }] as const,
+    );
+    return new DecisionReader(record, new Map(await Promise.all(entries)));
+  }
+
+  /** The decision in a transaction's receipt; undefined where it decided nothing. */
+  decisionOf({ hash, blockNumber, logs }: TransactionReceipt): DecisionRecord | undefined {
+    const events = logs.flatMap((log) => this.read(log) ?? []);
+    return events.length === 0 ? undefined : { transaction: hash, block: blockNumber, events };
+  }
+
+  /** Decided values that `verify:state` expects, by subject. */
+  expected(): ReadonlyMap<string, string> {
+    const events = (this.record.decisions ?? []).flatMap((decision) => decision.events);
+    return new Map(events.flatMap((event) => this.expectedOf(event)));
+  }
+
+  /** Functions that decisions gave to a role: `Gateway.addLane`, and the role. */
+  functionRoles(): readonly (readonly [string, bigint])[] {
+    return managerEvents(this.record, "TargetFunctionRoleUpdated").map(
+      (args) => [abilityOf(args, this.contracts), BigInt(String(args.roleId))] as const,
+    );
+  }
+
+  /** Names the transaction that last decided about each value which differs, where the endpoint serves the logs. */
+  async attribute(findings: readonly Finding[], provider: Provider): Promise<readonly Finding[]> {
+    if (findings.every(({ verdict }) => verdict !== "different")) return findings;
+    const setBy = new Map<string, string>();
+    for (const event of (await this.happened(provider)) ?? []) {
+      for (const [subject] of this.expectedOf(event)) setBy.set(subject, event.transaction);
+    }
+    return findings.map((each) => {
+      const transaction = each.verdict === "different" ? setBy.get(each.subject) : undefined;
+      return transaction === undefined ? each : { ...each, transaction };
+    });
+  }
+
+  private async happened(provider: Provider): Promise<readonly Happened[] | undefined> {
+    const deciding = [...this.contracts].filter(([, { name }]) => DECIDES[name] !== undefined);
+    const address = deciding.map(([each]) => each);
+    const topics = [
+      deciding.flatMap(([, { name, abi }]) =>
+        Object.keys(DECIDES[name] ?? {}).map((event) => abi.getEvent(event)?.topicHash ?? ""),
+      ),
+    ];
+    const logs = await eventsSince(provider, this.record.contracts.AccessManager?.block ?? 0, (fromBlock, toBlock) =>
+      provider.getLogs({ address, topics, fromBlock, toBlock }),
+    );
+    return logs?.flatMap((log) => {
+      const event = this.read(log);
+      return event === undefined ? [] : [{ ...event, transaction: log.transactionHash }];
+    });
+  }
+
+  private read({ address, topics, data }: ContractLog): DecidedEvent | undefined {
+    const contract = this.contracts.get(address);
+    const parsed = contract?.abi.parseLog({ topics, data });
+    if (contract === undefined || parsed == null || DECIDES[contract.name]?.[parsed.name] === undefined)
+      return undefined;
+    return { contract: contract.name, event: parsed.name, args: namedArgs(parsed.args) };
+  }
+
+  private expectedOf({ contract, event, args }: DecidedEvent): readonly (readonly [string, string])[] {
+    const expected = DECIDES[contract]?.[event]?.(args, this.contracts) ?? {};
+    return Object.entries(expected).map(([subject, value]) => [subject, String(value)] as const);
+  }
+}
+
+function namedArgs(args: Result): Args {
+  const [named] = recordableArgs([args.toObject()]);
+  return named as Args;
+}
+
+/** Accounts that decisions gave a role, with the delay, or took it from (delay undefined), in their order. */
+export function decidedMembers(
+  record: DeploymentRecord,
+): readonly { readonly role: bigint; readonly account: string; readonly delay: bigint | undefined }[] {
+  return managerEvents(record, "RoleGranted", "RoleRevoked").map(({ roleId, account, delay }) => ({
+    role: BigInt(String(roleId)),
+    account: String(account),
+    delay: delay === undefined ? undefined : BigInt(String(delay)),
+  }));
+}
+
+/** Roles whose guardian or admin was decided about, with the role that is it since. */
+export function decidedRulers(
+  record: DeploymentRecord,
+  kind: "guardian" | "admin",
+): readonly (readonly [bigint, bigint])[] {
+  const events = managerEvents(record, kind === "guardian" ? "RoleGuardianChanged" : "RoleAdminChanged");
+  return events.map((args) => [BigInt(String(args.roleId)), BigInt(String(args[kind]))] as const);
+}
+
+/** The arguments of AccessManager's events of some names, among the decisions. */
+function managerEvents({ decisions = [] }: DeploymentRecord, ...names: readonly string[]): readonly Args[] {
+  return decisions
+    .flatMap(({ events }) => events)
+    .filter(({ contract, event }) => contract === "AccessManager" && names.includes(event))
+    .map(({ args }) => args);
+}
+
+/** The recorded transaction that executed a scheduled call; a call is numbered anew each time. */
+export function enteredExecution(
+  { decisions = [] }: DeploymentRecord,
+  operation: string,
+  nonce: bigint,
+): string | undefined {
+  const isExecution = ({ args }: DecidedEvent): boolean =>
+    args.operationId === operation && args.nonce === nonce.toString();
+  return decisions.find(({ events }) => events.some(isExecution))?.transaction;
+}

@@ -1,0 +1,154 @@
+import {
+  AbstractSigner,
+  JsonRpcApiProvider,
+  Network,
+  toQuantity,
+  type JsonRpcError,
+  type JsonRpcResult,
+  type Provider,
+  type Signer,
+  type TransactionRequest,
+  type TransactionResponse,
+  type TypedDataDomain,
+  type TypedDataField,
+} from "ethers";
+import { setTimeout as delay } from "node:timers/promises";
+import { DeploymentError } from "../deploymentError";
+import { innermost } from "./transactions";
+
+/** Longest that the slowest node behind an endpoint may need to see a block that another one has. */
+const BEHIND_MS = 60_000;
+
+/** Questions about a state, with the place of the block among their parameters. */
+const BLOCK_AT: Readonly<Record<string, number>> = {
+  eth_call: 1,
+  eth_estimateGas: 1,
+  eth_getBalance: 1,
+  eth_getCode: 1,
+  eth_getTransactionCount: 1,
+  eth_getStorageAt: 2,
+};
+
+/** The contract's or the account's own failure; everything else may be a node's that does not have the block yet. */
+const FINAL = /revert|out of gas|opcode|funds|allowance/i;
+
+/** Sends one JSON-RPC request, as every provider over JSON-RPC does. */
+interface Requests {
+  send(method: string, params: readonly unknown[]): Promise<unknown>;
+}
+
+/**
+ * An endpoint behind which several nodes answer, some of them blocks behind the others. `latest` is the newest block that
+ * any of them has shown, so that nothing is read from before one's own last transaction.
+ */
+class BalancedProvider extends JsonRpcApiProvider {
+  private head = 0;
+  private lookedAt = Number.NEGATIVE_INFINITY;
+  private chain: Promise<Network> | undefined;
+
+  constructor(
+    private readonly endpoint: Requests,
+    private readonly pollMs: number,
+  ) {
+    super(undefined, { cacheTimeout: -1 });
+  }
+
+  override _detectNetwork(): Promise<Network> {
+    return (this.chain ??= this.endpoint.send("eth_chainId", []).then((id) => Network.from(BigInt(id as string))));
+  }
+
+  override async send(method: string, given: readonly unknown[] | Record<string, unknown>): Promise<unknown> {
+    const params = given as readonly unknown[];
+    if (method === "eth_blockNumber") return toQuantity(await this.newest());
+    const at = BLOCK_AT[method];
+    const tag = at === undefined ? undefined : (params[at] ?? "latest");
+    if (at === undefined || tag !== "latest") {
+      const answer = await this.endpoint.send(method, params);
+      if (method === "eth_getTransactionReceipt") this.saw((answer as { blockNumber?: string } | null)?.blockNumber);
+      return answer;
+    }
+    const deadline = performance.now() + BEHIND_MS;
+    if (performance.now() - this.lookedAt >= this.pollMs) await this.newest();
+    for (;;) {
+      try {
+        return await this.endpoint.send(method, [...params.slice(0, at), toQuantity(this.head)]);
+      } catch (error) {
+        if (FINAL.test(innermost(error)) || performance.now() > deadline) throw error;
+        await delay(this.pollMs);
+        // Nodes forget old states, too.
+        await this.newest();
+      }
+    }
+  }
+
+  override _send(): Promise<(JsonRpcResult | JsonRpcError)[]> {
+    return Promise.reject(new Error("each request is sent by itself"));
+  }
+
+  private async newest(): Promise<number> {
+    this.saw(await this.endpoint.send("eth_blockNumber", []));
+    this.lookedAt = performance.now();
+    return this.head;
+  }
+
+  private saw(block: unknown): void {
+    if (typeof block === "string") this.head = Math.max(this.head, Number(block));
+  }
+}
+
+/** An account that sends through such an endpoint: no node's count takes it back behind its own last transaction. */
+export class BalancedSigner extends AbstractSigner<BalancedProvider> {
+  private nextNonce = 0;
+
+  private constructor(
+    private readonly signer: Signer,
+    provider: BalancedProvider,
+  ) {
+    super(provider);
+  }
+
+  /** The same account, whose `provider` reads in this way; one that does so already is returned as it is. */
+  static over(signer: Signer, { pollMs }: { readonly pollMs: number }): BalancedSigner {
+    if (signer instanceof BalancedSigner) return signer;
+    const { provider } = signer;
+    if (provider === null || !hasRequests(provider)) {
+      throw new DeploymentError("the deployer's signer is not connected to a chain by JSON-RPC");
+    }
+    return new BalancedSigner(signer, new BalancedProvider(provider, pollMs));
+  }
+
+  override getAddress(): Promise<string> {
+    return this.signer.getAddress();
+  }
+
+  override async sendTransaction(request: TransactionRequest): Promise<TransactionResponse> {
+    const from = await this.getAddress();
+    const nonce = Math.max(this.nextNonce, await this.provider.getTransactionCount(from, "pending"));
+    const gasLimit = request.gasLimit ?? (await this.provider.estimateGas({ ...request, from }));
+    const sent = await this.signer.sendTransaction({ ...request, nonce, gasLimit });
+    this.nextNonce = nonce + 1;
+    return sent;
+  }
+
+  override connect(provider: Provider | null): Signer {
+    return this.signer.connect(provider);
+  }
+
+  override signTransaction(transaction: TransactionRequest): Promise<string> {
+    return this.signer.signTransaction(transaction);
+  }
+
+  override signMessage(message: string | Uint8Array): Promise<string> {
+    return this.signer.signMessage(message);
+  }
+
+  override signTypedData(
+    domain: TypedDataDomain,
+    types: Record<string, TypedDataField[]>,
+    value: Record<string, unknown>,
+  ): Promise<string> {
+    return this.signer.signTypedData(domain, types, value);
+  }
+}
+
+const hasRequests = (provider: Provider): provider is Provider & Requests => "send" in provider;

@@ -1,0 +1,129 @@
+import { ZeroAddress, concat, keccak256, type Provider } from "ethers";
+import { isCodeOf, type CompilationSource } from "../build/compilation";
+import { interfaceOf, type ArtifactSource, type ContractName } from "../contracts";
+import { create2Address, saltOf } from "../transactions/create2";
+import { creationsOf } from "../creations";
+import { finding, type Finding } from "../finding";
+import { LOCKBOX_SALT, lockboxName } from "../record/lockboxes";
+import type { DeploymentParameters } from "../parameters";
+import { recordableArgs, type ContractRecord, type DeploymentRecord } from "../record/record";
+
+export interface VerifyCodeOptions {
+  readonly provider: Provider;
+  readonly record: DeploymentRecord;
+  readonly parameters: DeploymentParameters;
+  readonly artifacts: ArtifactSource;
+  readonly compilations: CompilationSource;
+  /** Commit of this checkout, where it is one. */
+  readonly commit?: string;
+}
+
+/**
+ * Compares with this build, contract by contract: the code of the chain, whatever its immutables are, and the address, which
+ * depends on the creation code and the recorded arguments, and so vouches for the immutables and all that a constructor set.
+ * Those arguments are compared with the ones that the parameters lead to.
+ */
+export async function verifyCode(options: VerifyCodeOptions): Promise<readonly Finding[]> {
+  const findings = createdOf(options).map(async (created) => {
+    const { subject, contract } = created;
+    const code = await options.provider.getCode(contract.address);
+    return [
+      await compareCode(options, created, code),
+      await compareAddress(options, created),
+      finding(`${subject} code as recorded`, contract.codeHash, code === "0x" ? "none" : keccak256(code)),
+    ];
+  });
+  return [...(await Promise.all(findings)).flat(), ...(await compareArguments(options))];
+}
+
+/** A recorded contract, and what its code and address come from. */
+interface Created {
+  /** Name in reports. */
+  readonly subject: string;
+  readonly name: ContractName;
+  readonly contract: ContractRecord;
+  readonly salt: string;
+}
+
+function createdOf({ record, parameters }: VerifyCodeOptions): readonly Created[] {
+  const contracts = (Object.entries(record.contracts) as [ContractName, ContractRecord][]).map(([name, contract]) => {
+    return { subject: name, name, contract, salt: saltOf(parameters.salt, record.deployer, name) };
+  });
+  const lockboxes = (record.lockboxes ?? []).map((lockbox) => {
+    return { subject: lockboxName(lockbox), name: "Lockbox", contract: lockbox, salt: LOCKBOX_SALT } as const;
+  });
+  return [...contracts, ...lockboxes];
+}
+
+const SAME_CODE = "that of this build";
+
+async function compareCode(
+  { compilations, commit }: VerifyCodeOptions,
+  created: Created,
+  code: string,
+): Promise<Finding> {
+  const { name, contract } = created;
+  const subject = `${created.subject} code`;
+  if (code === "0x") return finding(subject, SAME_CODE, "none");
+  const elsewhere =
+    contract.commit === undefined || contract.commit === commit
+      ? ""
+      : ` (built from another commit: ${contract.commit}; this is ${commit ?? "no checkout"})`;
+  if (!isCodeOf(code, await compilations(name))) return finding(subject, SAME_CODE, `other code${elsewhere}`);
+  return { subject, expected: SAME_CODE, found: `${SAME_CODE}${elsewhere}`, verdict: "same" };
+}
+
+async function compareAddress(
+  { artifacts }: VerifyCodeOptions,
+  { subject, name, contract, salt }: Created,
+): Promise<Finding> {
+  const { abi, bytecode } = await artifacts(name);
+  const initCode = concat([bytecode, interfaceOf(abi).encodeDeploy([...contract.args])]);
+  return finding(`${subject} address`, create2Address(salt, initCode), contract.address);
+}
+
+const SAME_ARGUMENTS = "those of the parameters";
+
+async function compareArguments({ record, parameters, artifacts }: VerifyCodeOptions): Promise<readonly Finding[]> {
+  const { contracts } = record;
+  const creations = creationsOf(parameters, record.deployer, artifacts);
+  const addresses = Object.fromEntries(creations.map(({ name }) => [name, contracts[name]?.address ?? ZeroAddress]));
+  const findings = creations.map(async ({ name, args }): Promise<Finding> => {
+    const subject = `${name} arguments`;
+    const recorded = contracts[name]?.args;
+    if (recorded === undefined) return finding(subject, SAME_ARGUMENTS, "no such contract");
+    const wanted = await args(addresses);
+    const contract = interfaceOf((await artifacts(name)).abi);
+    if (contract.encodeDeploy(wanted) === contract.encodeDeploy(recorded)) {
+      return finding(subject, SAME_ARGUMENTS, SAME_ARGUMENTS);
+    }
+    if (isDecided(record, name, recordableArgs(wanted), recorded)) {
+      return finding(subject, SAME_ARGUMENTS, SAME_ARGUMENTS);
+    }
+    return finding(subject, JSON.stringify(recordableArgs(wanted)), JSON.stringify(recorded));
+  });
+  const others = Object.entries(contracts).filter(([name]) => !(name in addresses));
+  return [...(await Promise.all(findings)), ...others.map(([name, { address }]) => finding(name, "none", address))];
+}
+
+/** True if arguments differ only by values that were decided since: the network's file may have those by now. */
+function isDecided(
+  { decisions = [] }: DeploymentRecord,
+  name: ContractName,
+  wanted: readonly unknown[],
+  recorded: readonly unknown[],
+): boolean {
+  const events = decisions.flatMap((decision) => decision.events).filter(({ contract }) => contract === name);
+  const decided = new Set(events.flatMap(({ args }) => Object.values(args).map(String)));
+  const [present, created] = [leavesOf(wanted), leavesOf(recorded)];
+  return [...new Set([...present.keys(), ...created.keys()])].every((place) => {
+    const [now, before] = [present.get(place), created.get(place)];
+    return now === before || decided.has(now ?? before ?? "");
+  });
+}
+
+/** Every value inside of arguments, by its place. */
+function leavesOf(value: unknown, place = ""): ReadonlyMap<string, string> {
+  if (typeof value !== "object" || value === null) return new Map([[place, String(value)]]);
+  return new Map(Object.entries(value).flatMap(([key, inner]) => [...leavesOf(inner, `${place}.${key}`)]));
+}

@@ -1,0 +1,75 @@
+import type { Provider } from "ethers";
+import type { ContractTypes } from "../contracts";
+import type { Deployment } from "../deployment";
+import { eventsSince } from "../eventLogs";
+import { finding, withoutLogs, type Finding } from "../finding";
+import type { WorkRates } from "../../protocol/layer2/batches/workClock";
+
+/** Layer 2: what its contracts were made with, and what they were told. */
+export async function verifyLayer2(
+  { rollup: contracts, accessManager, parameters, record }: Deployment,
+  provider: Provider,
+): Promise<readonly Finding[]> {
+  if (contracts === undefined || parameters.rollup === undefined) return [];
+  const { rollup, vault, certificateSlashing } = contracts;
+  const { bond, challengeSeconds, openSeconds, entryPrice, sequencer, repaid, weiPerBatch } = parameters.rollup;
+  const { Gateway, RollupVerifier, CalldataSegments, BlobSegments, Rollup, RollupVault } = record.contracts;
+  const { COSToken, GameAssets, GameRevenue, ValidatorRegistry } = record.contracts;
+  const manager = await accessManager.getAddress();
+  const [receiver, perBatch] = await vault.postingRepayment();
+  const rates = await rollup.workRates();
+  return [
+    finding("Rollup authority", manager, await rollup.authority()),
+    finding("Rollup GATEWAY", Gateway?.address, await rollup.GATEWAY()),
+    finding("Rollup VERIFIER", RollupVerifier?.address, await rollup.VERIFIER()),
+    finding("Rollup CALLDATA_SEGMENTS", CalldataSegments?.address, await rollup.CALLDATA_SEGMENTS()),
+    finding("Rollup BLOB_SEGMENTS", BlobSegments?.address, await rollup.BLOB_SEGMENTS()),
+    finding("Rollup BOND", bond, await rollup.BOND()),
+    finding("Rollup CHALLENGE_SECONDS", challengeSeconds, await rollup.CHALLENGE_SECONDS()),
+    finding("Rollup OPEN_SECONDS", openSeconds, await rollup.OPEN_SECONDS()),
+    ...Object.entries(parameters.rollup.rates).map(([name, rate]: [string, bigint]) =>
+      finding(`Rollup ${name}`, rate, rates[name as keyof WorkRates]),
+    ),
+    finding("Rollup vault", RollupVault?.address, await rollup.vault()),
+    finding("Rollup entry price", entryPrice, await rollup.entryPrice()),
+    finding("Rollup frozen", false, (await rollup.head()).frozen),
+    ...(sequencer === undefined
+      ? []
+      : [finding(`sequencer ${sequencer}`, true, (await rollup.posterOf(sequencer)).sequencer)]),
+    ...(await verifyOtherSequencers(rollup, sequencer, Rollup?.block ?? 0, provider)),
+    finding("RollupVault authority", manager, await vault.authority()),
+    finding("RollupVault ROLLUP", Rollup?.address, await vault.ROLLUP()),
+    finding("RollupVault ASSETS", GameAssets?.address, await vault.ASSETS()),
+    finding("RollupVault REVENUE", GameRevenue?.address, await vault.REVENUE()),
+    finding("RollupVault asset 1", COSToken?.address, await vault.tokenOf(1)),
+    finding("RollupVault repays", repaid, receiver),
+    finding("RollupVault repays for a batch", weiPerBatch, perBatch),
+    finding("CertificateSlashing ROLLUP", Rollup?.address, await certificateSlashing.ROLLUP()),
+    finding("CertificateSlashing REGISTRY", ValidatorRegistry?.address, await certificateSlashing.REGISTRY()),
+  ];
+}
+
+/** The rollup keeps no list of who may post at any time: its logs tell whom to ask for. */
+async function verifyOtherSequencers(
+  rollup: ContractTypes["Rollup"],
+  expected: string | undefined,
+  firstBlock: number,
+  provider: Provider,
+): Promise<readonly Finding[]> {
+  const subject = "other sequencers";
+  const [named, vaultSet] = [rollup.interface.getEvent("SequencerSet"), rollup.interface.getEvent("VaultSet")];
+  const address = await rollup.getAddress();
+  const topics = [[named.topicHash, vaultSet.topicHash]];
+  const logs = await eventsSince(provider, firstBlock, (fromBlock, toBlock) =>
+    provider.getLogs({ address, topics, fromBlock, toBlock }),
+  );
+  // Every deployment has named the vault: without that log others may be missing, too.
+  if (logs?.some((log) => log.topics[0] === vaultSet.topicHash) !== true) return [withoutLogs(subject)];
+  const accounts = new Set(logs.map((log) => rollup.interface.parseLog(log)?.args.sequencer as string | undefined));
+  const others: Finding[] = [];
+  for (const account of accounts) {
+    if (account === undefined || account === expected) continue;
+    if ((await rollup.posterOf(account)).sequencer) others.push(finding(`sequencer ${account}`, false, true));
+  }
+  return others.length > 0 ? others : [finding(subject, "none", "none")];
+}

@@ -1,0 +1,48 @@
+import { formatUnits, type Provider } from "ethers";
+import { connect, type ArtifactSource } from "../contracts";
+import { finding, shown, type Finding } from "../finding";
+import { lockboxName } from "../record/lockboxes";
+import type { DeploymentRecord, LockboxRecord } from "../record/record";
+
+/** Compares every recorded lockbox with its record, and shows what its roles may change. */
+export async function verifyLockboxes(
+  record: DeploymentRecord,
+  provider: Provider,
+  artifacts: ArtifactSource,
+): Promise<readonly Finding[]> {
+  const findings = (record.lockboxes ?? []).map((lockbox) => verifyLockbox(record, lockbox, provider, artifacts));
+  return (await Promise.all(findings)).flat();
+}
+
+async function verifyLockbox(
+  { contracts }: DeploymentRecord,
+  lockbox: LockboxRecord,
+  provider: Provider,
+  artifacts: ArtifactSource,
+): Promise<readonly Finding[]> {
+  // The comparison of the code says that it is missing.
+  if ((await provider.getCode(lockbox.address)) === "0x") return [];
+  const name = lockboxName(lockbox);
+  const [address, , , links] = lockbox.args;
+  const [contract, token] = [
+    await connect("Lockbox", lockbox.address, provider, artifacts),
+    await connect("QSC", address, provider, artifacts),
+  ];
+  // Both values are read at one block: an exchange between two reads would look like a loss.
+  const at = { blockTag: await provider.getBlockNumber() };
+  const [locked, balance] = [await contract.locked(at), await token.balanceOf(lockbox.address, at)];
+  const decimals = await token.decimals();
+  const amount = (units: bigint): string => `${formatUnits(units, decimals)} ${lockbox.symbol}`;
+  const limits = links.map(async ({ chainId }): Promise<Finding> => {
+    const { inbound } = await contract.inboundLimit(chainId, at);
+    return shown(`${name} limit of chain ${chainId}`, `${amount(inbound.capacity)} per ${inbound.window} s`);
+  });
+  return [
+    finding(`${name} TOKEN`, address, await contract.TOKEN()),
+    finding(`${name} GATEWAY`, contracts.Gateway?.address, await contract.GATEWAY()),
+    finding(`${name} paused`, false, await contract.paused(at)),
+    finding(`${name} has what it locked`, amount(locked), amount(balance < locked ? balance : locked)),
+    shown(`${name} admin`, await contract.defaultAdmin(at)),
+    ...(await Promise.all(limits)),
+  ];
+}

@@ -1,0 +1,84 @@
+import { mkdirSync, rmSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { parseArgs } from "node:util";
+import { JsonRpcProvider, Wallet, getAddress, isAddress, parseEther, toQuantity } from "ethers";
+import { networkSettings } from "../../deploy/parameters/networkFile";
+import { startBscNode } from "../bsc/bscNode";
+import { writeEnvironment } from "../environmentFile";
+import { createSafe } from "./safe";
+
+const USAGE = "usage: npm run rehearsal -- [--port 8597] [--chain-id 97] [account …]";
+const TESTNET = 97;
+/** BSC's block time: 0.45 s. */
+const BLOCK_SECONDS = 0.45;
+const COINS = parseEther("1000");
+const OPERATORS = 5;
+
+/** A chain to rehearse a live deployment on: the id, gas rules and block time of BSC's testnet, a Safe, and funded accounts. */
+async function main(): Promise<void> {
+  const { values, positionals: accounts } = parseArgs({
+    options: { port: { type: "string" }, "chain-id": { type: "string", default: `${TESTNET}` } },
+    allowPositionals: true,
+  });
+  const [port, chainId] = [Number(values.port ?? 0), Number(values["chain-id"])];
+  const wrong = accounts.find((account) => !isAddress(account));
+  if (wrong !== undefined) throw new Error(`${wrong} is not an address; ${USAGE}`);
+  if (!Number.isInteger(port) || !Number.isInteger(chainId)) throw new Error(USAGE);
+
+  const started = startBscNode({ blockTime: BLOCK_SECONDS, port, chainId });
+  const { endpoint, node, stop } = await started.catch((error: NodeJS.ErrnoException) => {
+    throw error.code === "EADDRINUSE" ? new Error(`port ${port} is in use: name another one by --port`) : error;
+  });
+  for (const signal of ["SIGINT", "SIGTERM"] as const) process.once(signal, () => void stop());
+  const [deployer, guardian] = [Wallet.createRandom(), Wallet.createRandom()];
+  await node.rpc("anvil_autoImpersonateAccount", [true]);
+  for (const account of [deployer.address, guardian.address, ...accounts]) {
+    await node.rpc("anvil_setBalance", [getAddress(account), toQuantity(COINS)]);
+  }
+  const provider = new JsonRpcProvider(node.url, chainId, { staticNetwork: true });
+  const safe = await createSafe(await provider.getSigner(0));
+  provider.destroy();
+
+  const isTestnet = chainId === TESTNET;
+  const [network, prefix] = isTestnet ? ["bscTestnet", "BSC_TESTNET"] : ["custom", "CUSTOM"];
+  const directory = resolve(".data", isTestnet ? "rehearsal" : `rehearsal-${chainId}`);
+  rmSync(directory, { recursive: true, force: true });
+  mkdirSync(directory, { recursive: true });
+  const environment = writeEnvironment(directory, {
+    [`${prefix}_RPC`]: endpoint.url,
+    [`${prefix}_DEPLOYMENT`]: join(directory, `${network}.json`),
+    ...(!isTestnet && { CUSTOM_CHAIN_ID: `${chainId}` }),
+    REHEARSAL_NODE: node.url,
+    DEPLOYER_KEY: deployer.privateKey,
+    GUARDIAN_KEY: guardian.privateKey,
+    ...missingSettings(network, guardian.address),
+    MULTISIG: safe,
+  });
+  // Its ports are other programs' once the chain has ended.
+  for (const signal of ["SIGINT", "SIGTERM"] as const) process.once(signal, () => rmSync(environment, { force: true }));
+  console.log(`chain ${chainId}, as the public has it: ${endpoint.url}`);
+  console.log(`the node behind it, which sends as anybody (eth_sendTransaction) and moves its clock: ${node.url}`);
+  console.log(`a Safe: ${safe}; ${accounts.length + 2} accounts hold 1000 coins each`);
+  console.log(`in another terminal: . ${environment}`);
+  console.log("Ctrl-C ends it");
+}
+
+/** Values of a network that its file leaves empty, and a deployment needs. */
+function missingSettings(network: string, guardian: string): Readonly<Record<string, string>> {
+  const { settings } = networkSettings(network, {});
+  const account = (): string => Wallet.createRandom().address;
+  const values = {
+    GUARDIAN: guardian,
+    GENESIS_OPERATORS: Array.from({ length: OPERATORS }, account).join(","),
+    CONTRIBUTORS: account(),
+    ADVISORS: account(),
+    INVESTORS: account(),
+    COS_START: `${Math.floor(Date.now() / 1_000)}`,
+  };
+  return Object.fromEntries(Object.entries(values).filter(([key]) => (settings[key] ?? "") === ""));
+}
+
+main().catch((error: unknown) => {
+  console.error((error as Error).message);
+  process.exitCode = 1;
+});

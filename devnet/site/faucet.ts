@@ -1,0 +1,45 @@
+import { parseEther, toQuantity } from "ethers";
+import { AMPLE_GAS } from "../economy";
+import { ACCOUNTS, type LocalChains } from "../network";
+import type { LocalTokens } from "../tokens";
+
+/** Enough for a node of each kind. */
+const GIFT = {
+  home: parseEther("110"),
+  away: parseEther("10"),
+  cos: parseEther("10000"),
+  token: parseEther("100"),
+} as const;
+/** Gifts that the faucet can make. */
+const GIFTS = 5_000n;
+
+/** Gives the faucet its coins, GOLD and FROST. Call it before relayers run: it changes balances without a block. */
+export async function fillFaucet({ home, away }: LocalChains, { gold, frost }: LocalTokens): Promise<void> {
+  const faucet = await home.account(ACCOUNTS.faucet).getAddress();
+  for (const { node } of [home, away]) {
+    await node.rpc("hardhat_setBalance", [faucet, toQuantity(GIFTS * GIFT.home)]);
+    await node.rpc("evm_mine");
+  }
+  for (const token of [gold.home, frost.home]) {
+    await (await token.connect(home.account(ACCOUNTS.alice)).transfer(faucet, GIFTS * GIFT.token, AMPLE_GAS)).wait();
+  }
+}
+
+/** Sends an account coins on both chains, and all tokens at home. */
+export async function giveTestCoins(
+  { home, away }: LocalChains,
+  { gold, frost, cos }: LocalTokens,
+  to: string,
+): Promise<void> {
+  const [atHome, atAway] = [home.account(ACCOUNTS.faucet), away.account(ACCOUNTS.faucet)];
+  // A gift that failed has left a gap in the nonces.
+  for (const faucet of [atHome, atAway]) faucet.reset();
+  const sent = [
+    await atHome.sendTransaction({ to, value: GIFT.home }),
+    await atAway.sendTransaction({ to, value: GIFT.away }),
+    await cos.home.connect(atHome).transfer(to, GIFT.cos, AMPLE_GAS),
+    await gold.home.connect(atHome).transfer(to, GIFT.token, AMPLE_GAS),
+    await frost.home.connect(atHome).transfer(to, GIFT.token, AMPLE_GAS),
+  ];
+  await Promise.all(sent.map((transaction) => transaction.wait()));
+}

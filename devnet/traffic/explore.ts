@@ -1,0 +1,32 @@
+import { setTimeout as delay } from "node:timers/promises";
+import type { IndexedMessage, Page, WholeMessage } from "../../protocol/api/indexApi";
+import { within } from "../../runtime/async/abort";
+import { ask, type Server } from "../../web/src/play/network";
+import { proveMessage } from "../../web/src/proof/proveMessage";
+import { serverProver } from "../../web/src/proof/serverProver";
+
+const TIMEOUT_MS = 60_000;
+const POLL_MS = 250;
+
+/** Finds messages with their results through the pages' API, and proves the first by the pages' own code. Throws if it cannot. */
+export async function findAndProve(
+  origin: string,
+  ids: readonly string[],
+  signal: AbortSignal,
+): Promise<{ readonly messages: number; readonly proven: true }> {
+  const server: Server = { origin, fetcher: fetch };
+  const messages = await within(TIMEOUT_MS, signal, async (limited) => {
+    for (;;) {
+      const { rows } = await ask<Page<IndexedMessage>>(server, "/api/messages?limit=100");
+      const { length } = rows.filter(
+        ({ id, delivered, acknowledged }) => ids.includes(id) && delivered && acknowledged,
+      );
+      if (length === ids.length) return length;
+      await delay(POLL_MS, undefined, { signal: limited });
+    }
+  });
+  const prover = serverProver(server, { trust: { validators: {}, signers: {} }, report: () => undefined });
+  const verdict = await proveMessage(prover, await ask<WholeMessage>(server, `/api/messages/${ids[0]}`));
+  if (verdict.kind !== "true") throw new Error(`message ${ids[0]} is not proven: ${JSON.stringify(verdict)}`);
+  return { messages, proven: true };
+}

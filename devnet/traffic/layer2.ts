@@ -1,0 +1,184 @@
+import { setTimeout as delay } from "node:timers/promises";
+import { Wallet, formatEther, getBytes, parseEther, type HDNodeWallet } from "ethers";
+import { encodeTransaction, type Transaction } from "../../protocol/layer2/transactions/transactions";
+import { ASSET, RollupClient } from "../../sdk/layer2/rollupClient";
+import { leafContextFor } from "../../sdk/layer2/leafContextFor";
+import { within } from "../../runtime/async/abort";
+import { LedgerAccount } from "../../sdk/layer2/ledgerAccount";
+import { SequencerApi, type LeafNamed, type Receipt } from "../../sdk/layer2/sequencerApi";
+import { walletSigner, type LedgerSigner } from "../../sdk/layer2/ledgerSigner";
+import { ACCOUNTS, type LocalNetwork } from "../network";
+
+/** Summary of layer 2 for `npm start -- --once`. */
+export interface Layer2Summary {
+  /** Number of players' transactions in batches on layer 1. */
+  readonly transactions: number;
+  readonly batches: number;
+  readonly certified: number;
+  /** Number of exits paid on layer 1. */
+  readonly exits: number;
+  /** Gas on layer 1 per transaction on layer 2. */
+  readonly gasPerTx: number;
+}
+
+/** Number of the first sample game. */
+const TIC_TAC_TOE = 1n;
+const DEPOSIT = parseEther("1");
+const STAKE = parseEther("0.25");
+const EXIT = parseEther("0.4");
+const TERMS = { players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() };
+/** Moves of a game that the first player wins with the upper row. */
+const MOVES: readonly (readonly [player: 0 | 1, cell: number])[] = [
+  [0, 0],
+  [1, 3],
+  [0, 1],
+  [1, 4],
+  [0, 2],
+];
+/** Payments by the winner after the game; they hardly change the price of the batch on layer 1. */
+const PAYMENTS = 200;
+const PAYMENT = parseEther("0.0001");
+const POLL_MS = 250;
+const TIMEOUT_MS = 240_000;
+
+interface Player {
+  readonly wallet: HDNodeWallet;
+  readonly account: LedgerAccount;
+  readonly balance: number;
+  readonly signer: LedgerSigner;
+}
+
+/**
+ * Plays a game between two players without BNB on layer 1: alice deposits for them, they play and settle on layer 2,
+ * and the winner withdraws a part once the batch is final.
+ */
+export function playOnLayer2(
+  network: LocalNetwork,
+  say: (line: string) => void,
+  signal: AbortSignal,
+): Promise<Layer2Summary> {
+  return within(TIMEOUT_MS, signal, (limited) => play(network, say, limited));
+}
+
+async function play(network: LocalNetwork, say: (line: string) => void, deadline: AbortSignal): Promise<Layer2Summary> {
+  const { home, sequencer } = network;
+  const { rollup: contracts } = home.deployment;
+  if (sequencer === undefined || contracts === undefined) throw new Error("the local network has no layer 2");
+  const venue = { chainId: BigInt(home.node.chainId), rollup: await contracts.rollup.getAddress() };
+  const client = new RollupClient({ ...venue, vault: await contracts.vault.getAddress() }, home.provider);
+  const api = new SequencerApi(sequencer.url, fetch);
+  const alice = home.account(ACCOUNTS.alice);
+
+  const wallets = [Wallet.createRandom(), Wallet.createRandom()];
+  for (const { address } of wallets) await client.deposit(alice, ASSET.BNB, DEPOSIT, address);
+  const players = await Promise.all(
+    wallets.map(async (wallet): Promise<Player> => {
+      const signer = await walletSigner(wallet, venue);
+      for (;;) {
+        const [account] = await LedgerAccount.of(api, signer);
+        const balance = await account?.balance(ASSET.BNB);
+        if (account !== undefined && balance !== undefined) return { wallet, account, balance: balance.index, signer };
+        await delay(POLL_MS, undefined, { signal: deadline });
+      }
+    }),
+  );
+  const [first, second] = players as [Player, Player];
+  say("layer 2: two players without BNB have been paid in for");
+
+  const receipts: Receipt[] = [];
+  const keep = async <Kept extends Receipt>(sent: Promise<Kept>): Promise<Kept> => {
+    const receipt = await sent;
+    receipts.push(receipt);
+    return receipt;
+  };
+  const game = await gameOf(api, deadline);
+  const { session } = await keep(first.account.openSession(first.balance, { game, stake: STAKE, ...TERMS }));
+  await keep(second.account.joinSession(session, second.balance));
+  for (const [player, cell] of MOVES) {
+    await keep((players[player] as Player).account.play(session, player, Uint8Array.of(cell)));
+  }
+  await keep(first.account.settle(session));
+  receipts.push(...(await payAtOnce(api, first, second.balance)));
+  const exit = await keep(first.account.withdraw(first.balance, EXIT));
+  const leaf = exit.leaves[0] as number;
+  say(`layer 2: ${receipts.length} transactions without gas: a game, then payments; ${formatEther(EXIT)} BNB leave`);
+
+  await first.account.reached(exit.hash, "certified", POLL_MS, deadline);
+  say("layer 2: posted, and certified by two thirds of the validators");
+  await first.account.reached(exit.hash, "final", POLL_MS, deadline);
+  const evidence = await proofOf(api, leaf, deadline);
+  await client.claimExit(alice, evidence);
+  const paid = await home.provider.getBalance(first.wallet.address);
+  say(`layer 2: final; the winner has ${formatEther(paid)} BNB on layer 1`);
+  return summarize(network, receipts, paid === EXIT ? 1 : 0);
+}
+
+/** Submits many payments in one request, each with its own signature. */
+async function payAtOnce(
+  api: SequencerApi,
+  { account, balance, signer, wallet }: Player,
+  to: number,
+): Promise<readonly Receipt[]> {
+  const nonce = await api.nonce(account.index);
+  const [holder, owner] = [account.index, getBytes(wallet.address)];
+  const transaction: Transaction = { kind: "Transfer", from: balance, to, amount: PAYMENT };
+  const body = encodeTransaction(transaction);
+  const leafContext = await leafContextFor(api, transaction);
+  const signed = await Promise.all(
+    Array.from({ length: PAYMENTS }, async (_, i) =>
+      Uint8Array.from([
+        ...body,
+        ...(await signer.sign(transaction, leafContext, { holder, owner, nonce: nonce + BigInt(i) })),
+      ]),
+    ),
+  );
+  return (await api.submit(signed)).map((result) => {
+    if ("status" in result) return result;
+    throw new Error(`the sequencer refuses a payment: ${result.error}: ${result.message}`);
+  });
+}
+
+/** Describes the progress of layer 2 in a line. */
+export async function standOf({ sequencer }: LocalNetwork): Promise<string> {
+  if (sequencer === undefined) return "no sequencer";
+  const { pending, posted, certified, final } = await new SequencerApi(sequencer.url, fetch).info();
+  return `batch ${pending.batch} is being filled; on layer 1 up to ${posted}, certified up to ${certified}, final up to ${final}`;
+}
+
+async function gameOf(api: SequencerApi, signal: AbortSignal): Promise<LeafNamed<"Game">> {
+  for (;;) {
+    const game = (await api.games()).find(({ gameId, asset }) => gameId === TIC_TAC_TOE && asset === ASSET.BNB);
+    if (game !== undefined) return game;
+    await delay(POLL_MS, undefined, { signal });
+  }
+}
+
+/** Polls for a leaf's proof: the sequencer may report a batch as final shortly before it can prove its leaves. */
+async function proofOf(api: SequencerApi, leaf: number, signal: AbortSignal) {
+  for (;;) {
+    const evidence = await api.proof(leaf, "final");
+    if (evidence !== undefined) return evidence;
+    await delay(POLL_MS, undefined, { signal });
+  }
+}
+
+/** Computes the summary from the chain. */
+async function summarize({ home }: LocalNetwork, receipts: readonly Receipt[], exits: number): Promise<Layer2Summary> {
+  const { rollup: contracts, record } = home.deployment;
+  if (contracts === undefined) throw new Error("no rollup");
+  const { rollup } = contracts;
+  const from = record.contracts.Rollup?.block ?? 0;
+  const posted = (await rollup.queryFilter(rollup.filters.BatchPosted(), from)).filter(({ args }) => args.number > 0n);
+  const certified = await rollup.queryFilter(rollup.filters.BatchCertified(), from);
+  let gas = 0n;
+  for (const { transactionHash } of posted) {
+    gas += (await home.provider.getTransactionReceipt(transactionHash))?.gasUsed ?? 0n;
+  }
+  return {
+    transactions: receipts.length,
+    batches: posted.length,
+    certified: new Set(certified.map(({ args }) => args.batchHash)).size,
+    exits,
+    gasPerTx: Math.round(Number(gas) / receipts.length),
+  };
+}

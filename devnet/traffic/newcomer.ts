@@ -1,0 +1,89 @@
+import { Wallet, parseEther } from "ethers";
+import { coinBalance, type Chain } from "../../web/src/holder/chain";
+import { cross, progressOf, quote, routesOf } from "../../web/src/holder/crossing";
+import { delegation } from "../../web/src/holder/delegations";
+import type { TextStore } from "../../web/src/holder/journal";
+import { keyWallet } from "../../web/src/holder/keyWallet";
+import { askFaucet, passDays } from "../../web/src/holder/localNetwork";
+import { readPledges } from "../../web/src/holder/pledgeView";
+import { Site } from "../../web/src/holder/site";
+import { balanceOf, spend } from "../../web/src/holder/spend";
+import { holderOf, transact, type Holder } from "../../web/src/holder/transact";
+import { ask, type ReadyNetwork, type Server } from "../../web/src/play/network";
+import { until } from "../site/passTime";
+
+const AMOUNT = parseEther("1000");
+/** Most that all the newcomer's gas may cost. */
+const GAS_WEI = parseEther("0.01");
+
+/** Counts for `npm start -- --once`: nodes pledged, transfers that arrived, nodes whose BNB came back. */
+export interface HolderSummary {
+  readonly pledged: number;
+  readonly bridged: number;
+  readonly withdrawn: number;
+}
+
+export function memoryTextStore(): TextStore {
+  const kept = new Map<string, string>();
+  return { getItem: (key) => kept.get(key) ?? null, setItem: (key, value) => void kept.set(key, value) };
+}
+
+/**
+ * Goes a newcomer's way through the pages' own code and server: pledges a node, delegates COS, sends COS away, and two
+ * years later brings it back and takes everything out. Throws if anything is missing then.
+ * @param mayPassTime Resolves when others no longer need the clocks to run evenly.
+ */
+export async function holdAsNewcomer(origin: string, mayPassTime: Promise<unknown>): Promise<HolderSummary> {
+  const holder = await newcomer({ origin, fetcher: fetch });
+  const { site, address } = holder;
+  const funds = () => Promise.all([coinBalance(site.home, address), balanceOf(site.cos, address)]);
+  const positions = async () => (await readPledges(site, address)).positions.rows;
+  const nodeCount = async () => (await positions()).filter(({ key }) => key.startsWith("node")).length;
+  const [coins, cos] = await funds();
+
+  const view = await readPledges(site, address);
+  for (const { action } of view.nodes.slice(0, 1)) await transact(holder, action);
+  await spend(holder, delegation(site, view.delegation.validators[0]?.address ?? "", AMOUNT));
+  const pledged = await nodeCount();
+  let bridged = await sendCos(holder, (from) => from === site.home);
+  for (const { option } of await positions()) if (option !== undefined) await transact(holder, option);
+
+  await mayPassTime;
+  await passDays(site, 730);
+  bridged += await sendCos(holder, (from) => from !== site.home);
+  await until("every position taken out", async () => {
+    const left = await positions();
+    for (const { action } of left) if (action !== undefined) await transact(holder, action);
+    return left.length === 0;
+  });
+  const [coinsAfter, cosAfter] = await funds();
+  if (coinsAfter < coins - GAS_WEI || cosAfter <= cos) {
+    throw new Error(
+      `the newcomer began with ${coins} wei and ${cos} of COS, and ends with ${coinsAfter} and ${cosAfter}`,
+    );
+  }
+  return { pledged, bridged, withdrawn: pledged - (await nodeCount()) };
+}
+
+async function newcomer(server: Server): Promise<Holder> {
+  const network = await ask<ReadyNetwork>(server, "/network");
+  if (network.holders === undefined) throw new Error("the network's description has no part for holders");
+  const site = new Site(server, network, network.holders);
+  const { address, privateKey } = Wallet.createRandom();
+  await askFaucet(site, address);
+  return holderOf(
+    site,
+    { address, wallet: keyWallet(site, { address, unlock: async () => privateKey }) },
+    memoryTextStore(),
+  );
+}
+
+/** Sends COS from a chain and waits for the result; returns 1 if the amount has arrived. */
+async function sendCos(holder: Holder, isSource: (chain: Chain) => boolean): Promise<number> {
+  const route = routesOf(holder.site).find(({ from }) => from.symbol === "COS" && isSource(from.chain));
+  if (route === undefined) throw new Error("COS has no way to the other chain");
+  const before = await balanceOf(route.to, holder.address);
+  const id = await cross(holder, { ...route, ...(await quote(route)), receiver: holder.address, amount: AMOUNT });
+  await until(`COS on ${route.to.chain.name}`, async () => (await progressOf(route, id)).isFinished === true);
+  return Number((await balanceOf(route.to, holder.address)) === before + AMOUNT);
+}

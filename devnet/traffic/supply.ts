@@ -1,0 +1,72 @@
+import { formatEther } from "ethers";
+import type { LocalChain, LocalNetwork } from "../network";
+import type { LinkedToken } from "../tokens";
+
+/** Supply of a token on both chains, and the amount in transit: burned, but not yet minted or reclaimed. */
+interface TokenSupply {
+  readonly token: LinkedToken;
+  readonly created: bigint;
+  onTheWay: bigint;
+}
+
+/** Follows tokens by their events and by their supplies, two independent sources that must agree. */
+export class SupplyObserver {
+  private readonly nextBlock = new Map<LocalChain, number>();
+
+  private constructor(
+    private readonly network: LocalNetwork,
+    private readonly tokens: readonly TokenSupply[],
+  ) {}
+
+  /** Starts to observe. Call it after the tokens' creation and before the first exchange. */
+  static async start(network: LocalNetwork, tokens: readonly LinkedToken[]): Promise<SupplyObserver> {
+    const made = tokens.map(async (token) => ({ token, created: await token.home.totalSupply(), onTheWay: 0n }));
+    return new SupplyObserver(network, await Promise.all(made));
+  }
+
+  /** Reads the supplies: a line per token, and `unchanged` if each total equals the created amount. */
+  async poll(): Promise<{ readonly lines: readonly string[]; readonly unchanged: boolean }> {
+    const { home, away } = this.network;
+    const [atHome, atAway] = await Promise.all([this.follow(home), this.follow(away)]);
+    const shown = await Promise.all(
+      this.tokens.map(async ({ token, created, onTheWay }) => {
+        const [here, there] = await Promise.all([
+          token.home.totalSupply({ blockTag: atHome }),
+          token.away.totalSupply({ blockTag: atAway }),
+        ]);
+        const total = here + there + onTheWay;
+        const parts = [`${amount(here)} at home`, `${amount(there)} away`];
+        if (onTheWay > 0n) parts.push(`${amount(onTheWay)} on the way`);
+        return { text: `${token.symbol} ${parts.join(" + ")} = ${amount(total)}`, unchanged: total === created };
+      }),
+    );
+    return { lines: shown.map(({ text }) => text), unchanged: shown.every(({ unchanged }) => unchanged) };
+  }
+
+  /** Reads the tokens' events on a chain up to its latest block; returns that block. */
+  private async follow(chain: LocalChain): Promise<number> {
+    const to = await chain.provider.getBlockNumber();
+    const from = this.nextBlock.get(chain) ?? 0;
+    if (to < from) return from - 1;
+    this.nextBlock.set(chain, to + 1);
+    for (const supply of this.tokens) {
+      const token = chain === this.network.home ? supply.token.home : supply.token.away;
+      const logs = await chain.provider.getLogs({ address: await token.getAddress(), fromBlock: from, toBlock: to });
+      for (const log of logs) {
+        const parsed = token.interface.parseLog(log);
+        if (parsed?.name === "Exchanged") supply.onTheWay += parsed.args.amount as bigint;
+        if (parsed?.name === "ExchangeReceived" || parsed?.name === "Reclaimed") {
+          supply.onTheWay -= parsed.args.amount as bigint;
+        }
+      }
+    }
+    return to;
+  }
+}
+
+/** Formats an amount in whole coins, with grouped digits. */
+function amount(wei: bigint): string {
+  return formatEther(wei)
+    .replace(/\.0$/, "")
+    .replace(/\B(?=(\d{3})+(?!\d))/g, ",");
+}

@@ -1,0 +1,38 @@
+import { Interface, type InterfaceAbi } from "ethers";
+import { opcodeName } from "./opcodes";
+import { inspectCode } from "./purity";
+import { likelyCause } from "./purityCause";
+import { MICROS, WORK_RATES } from "../layer2/batches/workClock";
+
+const FUNCTIONS = [
+  "start(bytes,uint256)",
+  "play(bytes,uint256,bytes)",
+  "turn(bytes)",
+  "expire(bytes)",
+  "outcome(bytes)",
+] as const;
+
+/** Lists the functions of `IGame` that a contract does not have. */
+export function missingFunctions(abi: InterfaceAbi): readonly string[] {
+  const contract = new Interface(abi);
+  return FUNCTIONS.filter((signature) => contract.getFunction(signature) === null);
+}
+
+/** Explains why the registry refuses the code of rules; undefined if it admits them. */
+export function whyRefused(code: Uint8Array): string | undefined {
+  const purity = inspectCode(code);
+  if (purity.kind === "pure") return undefined;
+  if (purity.kind === "empty") return "it has no code";
+  const { offset, opcode } = purity;
+  const byte = `0x${opcode.toString(16).padStart(2, "0")}`;
+  return [
+    `${opcodeName(opcode) ?? "no instruction"} (${byte}) at offset ${offset} of ${code.length} bytes`,
+    `likely cause: ${likelyCause(code, offset, opcode)}`,
+  ].join("\n");
+}
+
+/** Says what a game's `callGas` costs on layer 2, at the default rates. */
+export function describeCallGas(callGas: number): string {
+  const perSecond = (WORK_RATES.gasPerMicro * MICROS) / BigInt(callGas);
+  return `each call gets ${callGas} gas: layer 2 has time for at most ${perSecond} such calls a second`;
+}

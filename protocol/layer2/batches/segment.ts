@@ -1,0 +1,66 @@
+import type { BatchContext } from "../transition/authority";
+import type { Entry } from "../transactions/entries";
+import { MAX_IN_SEGMENT, METER, SEGMENT_METER, meterOf } from "./meter";
+import type { Result } from "../transition/result";
+import type { Asking } from "../transition/rulesCall";
+import { applyEntry, applyTransaction } from "../transition/transition";
+import { readSigned, type SignedTransaction } from "../transactions/transactions";
+import type { LedgerView } from "../ledger/ledgerView";
+import { WireReader } from "../wireFormat";
+
+/** Results of a segment's entries and transactions, in order. */
+export interface SegmentResult {
+  readonly entries: readonly Result[];
+  readonly transactions: readonly Result[];
+  /** Queue position after the segment. */
+  readonly queue: bigint;
+}
+
+/** An entry or a transaction, with its result. */
+export type ExecutedStep = { readonly result: Result } & (
+  { readonly entry: Entry } | { readonly signed: SignedTransaction }
+);
+export type StepObserver = (step: ExecutedStep) => void;
+
+/**
+ * Executes a segment. Total: execution stops at the first unknown or truncated transaction, after 16 of them, or at the
+ * meter's limit.
+ * @param entryAt Returns the queue entry with this number, as layer 1 has it.
+ */
+export function* executeSegment(
+  view: LedgerView,
+  body: Uint8Array,
+  queueFrom: bigint,
+  entryAt: (number: bigint) => Entry,
+  context: BatchContext,
+  observe?: StepObserver,
+): Asking<SegmentResult> {
+  const reader = new WireReader(body);
+  const wanted = (reader.read("u8") as number | undefined) ?? 0;
+  const entries: Result[] = [];
+  const transactions: Result[] = [];
+  let queue = queueFrom;
+  let meter = 0;
+  const admits = (cost: number): boolean => {
+    meter += cost;
+    return entries.length + transactions.length < MAX_IN_SEGMENT && meter <= SEGMENT_METER;
+  };
+
+  while (entries.length < wanted && queue < context.queueTo) {
+    const entry = entryAt(queue);
+    if (!admits(meterOf(entry))) return { entries, transactions, queue };
+    queue += 1n;
+    const result = yield* applyEntry(view, entry, queue, context);
+    entries.push(result);
+    observe?.({ entry, result });
+  }
+  for (;;) {
+    const signed = readSigned(reader);
+    if (signed === undefined || !admits(METER[signed.transaction.kind])) return { entries, transactions, queue };
+    const { transaction, signatures, at } = signed;
+    const step = { view, transaction, authority: { signatures }, at, clock: context.time, queue, context };
+    const result = yield* applyTransaction(step);
+    transactions.push(result);
+    observe?.({ signed, result });
+  }
+}

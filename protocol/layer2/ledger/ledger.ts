@@ -1,0 +1,169 @@
+import type { LedgerCrypto } from "../crypto";
+import { decodeLeaf, encodeLeaf, type Leaf } from "./leaves";
+import { LeafStore } from "./leafStore";
+import { LedgerTree, TREE_PAGE_SETS, type Multiproof } from "./tree";
+import type { LedgerView } from "./ledgerView";
+import { MemoryPages, type OpenPages } from "./pages";
+import { stateHash } from "../batches/batch";
+
+const EMPTY = new Uint8Array(32);
+
+/** Summary of a state; `hash` commits to the other fields. */
+export interface LedgerState {
+  readonly root: Uint8Array;
+  readonly nextLeaf: number;
+  readonly queue: bigint;
+  readonly gas: bigint;
+  readonly hash: Uint8Array;
+}
+
+/** Previous values of the leaves that a segment changed, for a rollback. */
+export interface Undo {
+  readonly leaves: ReadonlyMap<number, Uint8Array | undefined>;
+  readonly nextLeaf: number;
+  readonly queue: bigint;
+  readonly gas: bigint;
+}
+
+/** Everything needed to execute a segment without the full state: the leaves it reads and their multiproof. */
+export interface Witness {
+  /** Ascending. */
+  readonly leaves: readonly { readonly index: number; readonly bytes: Uint8Array }[];
+  readonly siblings: Multiproof;
+}
+
+/** Sets of pages that a ledger needs. */
+export const PAGE_SETS = TREE_PAGE_SETS + 2;
+
+/** The full state, in pages. A segment works on decoded copies of the leaves that it touches; `commit` writes them. */
+export class Ledger implements LedgerView {
+  private readonly leaves: LeafStore;
+  private readonly tree: LedgerTree;
+  private touched = new Map<number, Leaf | undefined>();
+  private changed = new Set<number>();
+  private next = 1;
+  private committedNext = 1;
+  private position = 0n;
+  private granted = 0n;
+  private committedGas = 0n;
+
+  /** @param open Opens one of the `PAGE_SETS` sets of pages that hold the state; default: in memory. */
+  constructor(
+    private readonly crypto: LedgerCrypto,
+    open: OpenPages = () => new MemoryPages(),
+  ) {
+    this.tree = new LedgerTree(crypto.keccak256, open);
+    this.leaves = new LeafStore(open(TREE_PAGE_SETS), open(TREE_PAGE_SETS + 1));
+  }
+
+  get nextLeaf(): number {
+    return this.next;
+  }
+
+  /** Gas granted to calls of rules so far. */
+  get gas(): bigint {
+    return this.granted;
+  }
+
+  /** Number of queue entries consumed. */
+  get queue(): bigint {
+    return this.position;
+  }
+
+  leaf(index: number): Leaf | undefined {
+    if (this.touched.has(index)) return this.touched.get(index);
+    const leaf = this.committedLeaf(index);
+    this.touched.set(index, leaf);
+    return leaf;
+  }
+
+  /** Committed bytes of a leaf; undefined if empty. */
+  bytes(index: number): Uint8Array | undefined {
+    return this.leaves.get(index)?.slice();
+  }
+
+  /** Last committed value of a leaf; reading it does not add it to the witness. */
+  committedLeaf(index: number): Leaf | undefined {
+    const bytes = this.leaves.get(index);
+    return bytes === undefined ? undefined : decodeLeaf(bytes);
+  }
+
+  put(index: number, leaf: Leaf | undefined): void {
+    this.touched.set(index, leaf);
+    this.changed.add(index);
+  }
+
+  append(leaf: Leaf): number {
+    const index = this.next++;
+    this.put(index, leaf);
+    return index;
+  }
+
+  grant(gas: number): void {
+    this.granted += BigInt(gas);
+  }
+
+  /** Witness of all leaves touched since the last commit, against the state before them. */
+  witness(): Witness {
+    const indices = [...this.touched.keys()].sort((a, b) => a - b);
+    const leaves = indices.map((index) => ({ index, bytes: this.leaves.get(index)?.slice() ?? new Uint8Array() }));
+    return { leaves, siblings: this.tree.prove(indices) };
+  }
+
+  /** Commits all changes and returns how to undo them. */
+  commit(queue: bigint): Undo {
+    const before = new Map<number, Uint8Array | undefined>();
+    for (const index of this.changed) {
+      before.set(index, this.leaves.get(index)?.slice());
+      const leaf = this.touched.get(index);
+      this.write(index, leaf === undefined ? undefined : encodeLeaf(leaf));
+    }
+    const undo = { leaves: before, nextLeaf: this.committedNext, queue: this.position, gas: this.committedGas };
+    this.committedGas = this.granted;
+    this.committedNext = this.next;
+    this.position = queue;
+    this.forget();
+    return undo;
+  }
+
+  /** Drops all changes since the last commit. */
+  discard(): void {
+    this.next = this.committedNext;
+    this.granted = this.committedGas;
+    this.forget();
+  }
+
+  /** Undoes the latest commit that is not undone yet. */
+  revert(undo: Undo): void {
+    this.discard();
+    for (const [index, bytes] of undo.leaves) this.write(index, bytes);
+    this.next = this.committedNext = undo.nextLeaf;
+    this.position = undo.queue;
+    this.granted = this.committedGas = undo.gas;
+  }
+
+  /** Summary of the committed state. */
+  state(): LedgerState {
+    const root = this.tree.root();
+    const header = { root, nextLeaf: this.committedNext, queue: this.position, gas: this.committedGas };
+    return { ...header, hash: stateHash(this.crypto, header) };
+  }
+
+  /** Siblings on the path of a committed leaf, from the leaf upwards. */
+  prove(index: number): Multiproof {
+    this.tree.root();
+    return this.tree.prove([index]);
+  }
+
+  private write(index: number, bytes: Uint8Array | undefined): void {
+    this.leaves.set(index, bytes);
+    // Hashed in place: WebAssembly and native code read a view of a large buffer faster than a separate small array.
+    const stored = this.leaves.get(index);
+    this.tree.set(index, stored === undefined ? EMPTY : this.crypto.keccak256(stored));
+  }
+
+  private forget(): void {
+    this.touched = new Map();
+    this.changed = new Set();
+  }
+}

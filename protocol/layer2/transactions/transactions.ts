@@ -1,0 +1,303 @@
+import type { LedgerCrypto } from "../crypto";
+import { WireReader, WireWriter, type Fields, type Value, type Values, type Wire } from "../wireFormat";
+
+/** Scopes of a session key. */
+export const SCOPE = { Transfers: 1, Items: 2, Games: 4 } as const;
+
+interface Definition {
+  readonly type: number;
+  readonly fields: Fields;
+  /** Context of the named leaves: signed with the fields, but not part of the data. */
+  readonly leafContext: Fields;
+  readonly signatures: 0 | 1 | 2;
+}
+
+const GAME = { gameId: "u64", rules: "address", rakeBps: "u16", asset: "u32" } as const;
+/** Hash of the opener's account, its owner, its nonce and the setup. */
+const OPENING = { opening: "u256" } as const;
+/** Identity and terms of a session. */
+const SESSION = {
+  ...GAME,
+  stake: "u128",
+  players: "u8",
+  moveSeconds: "u32",
+  lifeSeconds: "u32",
+  ...OPENING,
+} as const;
+
+const SALE = {
+  fields: { item: "u32", into: "u32", amount: "u64", pay: "u32", receive: "u32", price: "f40" },
+  leafContext: { id: "u256", asset: "u32", seller: "address" },
+} as const;
+
+/** Transaction types: fields in the order of the data and of the signed struct. */
+export const TRANSACTIONS = {
+  Transfer: {
+    type: 1,
+    signatures: 1,
+    fields: { from: "u32", to: "u32", amount: "f40" },
+    leafContext: { receiver: "address", asset: "u32" },
+  },
+  TransferToNew: {
+    type: 2,
+    signatures: 1,
+    fields: { from: "u32", to: "address", amount: "f40" },
+    leafContext: { asset: "u32" },
+  },
+  OpenBalance: { type: 3, signatures: 1, fields: { account: "u32", asset: "u32" }, leafContext: {} },
+  Withdraw: { type: 4, signatures: 1, fields: { from: "u32", amount: "u128" }, leafContext: { asset: "u32" } },
+  ItemMint: {
+    type: 5,
+    signatures: 1,
+    fields: { allowance: "u32", to: "u32", amount: "u64" },
+    leafContext: { id: "u256", receiver: "address" },
+  },
+  ItemTransfer: {
+    type: 6,
+    signatures: 1,
+    fields: { item: "u32", to: "u32", into: "u32", amount: "u64" },
+    leafContext: { id: "u256", receiver: "address" },
+  },
+  ItemBurn: { type: 7, signatures: 1, fields: { item: "u32", amount: "u64" }, leafContext: { id: "u256" } },
+  ItemSwap: { type: 8, signatures: 2, ...SALE },
+  ItemWithdraw: { type: 9, signatures: 1, fields: { item: "u32", amount: "u64" }, leafContext: { id: "u256" } },
+  GrantKey: {
+    type: 10,
+    signatures: 1,
+    fields: { account: "u32", key: "address", expiry: "u64", scope: "u8", game: "u32" },
+    leafContext: {},
+  },
+  RevokeKey: { type: 11, signatures: 1, fields: { account: "u32" }, leafContext: {} },
+  SessionOpen: {
+    type: 12,
+    signatures: 1,
+    fields: {
+      balance: "u32",
+      game: "u32",
+      stake: "f40",
+      players: "u8",
+      moveSeconds: "u32",
+      lifeSeconds: "u32",
+      setup: "bytes8",
+      item: "u32",
+    },
+    leafContext: { ...GAME, id: "u256" },
+  },
+  SessionJoin: {
+    type: 13,
+    signatures: 1,
+    fields: { session: "u32", balance: "u32", item: "u32" },
+    leafContext: { ...SESSION, setup: "bytes8", items: "bytes8", id: "u256" },
+  },
+  SessionLeave: { type: 14, signatures: 1, fields: { session: "u32", player: "u8" }, leafContext: OPENING },
+  SessionMove: {
+    type: 15,
+    signatures: 1,
+    fields: { session: "u32", player: "u8", move: "bytes8" },
+    leafContext: SESSION,
+  },
+  SessionTimeout: { type: 16, signatures: 0, fields: { session: "u32" }, leafContext: {} },
+  SessionSettle: { type: 17, signatures: 0, fields: { session: "u32" }, leafContext: {} },
+  CollectFees: { type: 18, signatures: 0, fields: { game: "u32" }, leafContext: {} },
+  ItemOffer: {
+    type: 19,
+    signatures: 1,
+    fields: { item: "u32", amount: "u64", receive: "u32", price: "f40", until: "u64" },
+    leafContext: { id: "u256", asset: "u32" },
+  },
+  ItemBuy: { type: 20, signatures: 1, ...SALE },
+} as const satisfies Record<string, Definition>;
+
+type Definitions = typeof TRANSACTIONS;
+export type TransactionKind = keyof Definitions;
+
+export type TransactionOf<Kind extends TransactionKind> = { readonly kind: Kind } & Values<Definitions[Kind]["fields"]>;
+
+export type Transaction = { [Kind in TransactionKind]: TransactionOf<Kind> }[TransactionKind];
+
+/** Content of the leaves that a transaction names, signed with it; keys as in its `leafContext` in `TRANSACTIONS`. */
+export type LeafContext = Values<Fields>;
+
+/** The signing account: its leaf (`holder`), its owner, and its nonce, which each signature uses up. */
+export interface SignerAccount {
+  readonly holder: number;
+  readonly owner: Uint8Array;
+  readonly nonce: bigint;
+}
+
+const SIGNER_ACCOUNT = { holder: "u32", owner: "address", nonce: "u64" } as const satisfies Fields;
+
+/** A transaction as encoded in a segment. */
+export interface SignedTransaction {
+  readonly transaction: Transaction;
+  /** 64 bytes each. */
+  readonly signatures: readonly Uint8Array[];
+  /** Leaf that the poster chose for a `SessionOpen`, in a prefix that nobody signs; absent for a new leaf. */
+  readonly at?: number;
+}
+
+const KINDS = new Map<number, TransactionKind>(
+  (Object.keys(TRANSACTIONS) as TransactionKind[]).map((kind) => [TRANSACTIONS[kind].type, kind] as const),
+);
+
+const SIGNATURE_BYTES = 64;
+/** First byte of the prefix that names the leaf for a `SessionOpen`. */
+const AT = 128;
+export const AT_BYTES = 5;
+
+/** Puts the prefix that names a leaf before the bytes of a signed `SessionOpen`. */
+export function placedAt(at: number, signed: Uint8Array): Uint8Array {
+  return Uint8Array.from([...new WireWriter().write("u8", AT).write("u32", at).bytes(), ...signed]);
+}
+
+export function encodeTransaction(transaction: Transaction): Uint8Array {
+  const { type, fields } = TRANSACTIONS[transaction.kind];
+  return new WireWriter()
+    .write("u8", type)
+    .writeAll(fields as Fields, transaction as unknown as Values<Fields>)
+    .bytes();
+}
+
+/** Reads the next transaction without signatures; undefined if unknown or truncated. */
+export function readTransaction(reader: WireReader): Transaction | undefined {
+  const kind = KINDS.get((reader.read("u8") as number | undefined) ?? 0);
+  if (kind === undefined) return undefined;
+  return reader.readInto({ kind }, TRANSACTIONS[kind].fields as Fields) as Transaction | undefined;
+}
+
+/** Reads the next transaction with its signatures; undefined if unknown or truncated. */
+export function readSigned(reader: WireReader): SignedTransaction | undefined {
+  const start = reader.offset;
+  const at = reader.read("u8") === AT ? (reader.read("u32") as number | undefined) : undefined;
+  if (at === undefined) reader.offset = start;
+  const transaction = readTransaction(reader);
+  if (transaction === undefined) return undefined;
+  if (at !== undefined && (at === 0 || transaction.kind !== "SessionOpen")) return undefined;
+  const signatures: Uint8Array[] = [];
+  for (let i = 0; i < TRANSACTIONS[transaction.kind].signatures; i++) {
+    const signature = reader.take(SIGNATURE_BYTES);
+    if (signature === undefined) return undefined;
+    signatures.push(signature);
+  }
+  return at === undefined ? { transaction, signatures } : { transaction, signatures, at };
+}
+
+const SOLIDITY: Readonly<Record<Wire, string>> = {
+  u8: "uint8",
+  u16: "uint16",
+  u32: "uint32",
+  u64: "uint64",
+  u128: "uint128",
+  u256: "uint256",
+  f40: "uint128",
+  address: "address",
+  bytes8: "bytes",
+  bytes16: "bytes",
+};
+
+/** EIP-712 members of the signed struct: the fields, the leaves' context, then the signing account. */
+export function typedFields(kind: TransactionKind): readonly { readonly name: string; readonly type: string }[] {
+  const { fields, leafContext } = TRANSACTIONS[kind];
+  const members = [fields as Fields, leafContext as Fields, SIGNER_ACCOUNT].flatMap((some) => Object.entries(some));
+  return members.map(([name, wire]) => ({ name, type: SOLIDITY[wire] }));
+}
+
+type Members = readonly (readonly [string, Wire])[];
+
+/** Signed members of a transaction kind, and a buffer with its type hash and their words. */
+interface TypedKind {
+  readonly fields: Members;
+  readonly leafContext: Members;
+  readonly words: Uint8Array;
+  readonly view: DataView;
+}
+
+const WORD = 32;
+
+/** Hash of a context's words as they are signed; a forced transaction names its context by it. */
+export function contextHashOf(
+  { keccak256 }: Pick<LedgerCrypto, "keccak256">,
+  kind: TransactionKind,
+  leafContext: LeafContext,
+): Uint8Array {
+  const members = Object.entries(TRANSACTIONS[kind].leafContext as Fields);
+  const words = new Uint8Array(WORD * members.length);
+  putWords(keccak256, { words, view: new DataView(words.buffer) }, members, leafContext, 0);
+  return keccak256(words);
+}
+
+/** Digests of transactions for one rollup. */
+export class TransactionDigests {
+  private readonly kinds: Readonly<Record<TransactionKind, TypedKind>>;
+  /** `0x1901`, the domain separator and the struct hash. */
+  private readonly message = new Uint8Array(2 + 2 * WORD);
+
+  /** @param separator EIP-712 domain separator, 32 bytes. */
+  constructor(
+    private readonly crypto: LedgerCrypto,
+    separator: Uint8Array,
+  ) {
+    const text = new TextEncoder();
+    const typed = (kind: TransactionKind): TypedKind => {
+      const members = typedFields(kind).map(({ name, type }) => `${type} ${name}`);
+      const words = new Uint8Array(WORD * (1 + members.length));
+      words.set(crypto.keccak256(text.encode(`${kind}(${members.join(",")})`)));
+      const { fields, leafContext } = TRANSACTIONS[kind] as Definition;
+      return {
+        fields: Object.entries(fields),
+        leafContext: Object.entries(leafContext),
+        words,
+        view: new DataView(words.buffer),
+      };
+    };
+    const kinds = Object.keys(TRANSACTIONS) as TransactionKind[];
+    this.kinds = Object.fromEntries(kinds.map((kind) => [kind, typed(kind)])) as Record<TransactionKind, TypedKind>;
+    this.message.set([0x19, 0x01]);
+    this.message.set(separator, 2);
+  }
+
+  /** Returns the EIP-712 digest that an account signs. */
+  digest(transaction: Transaction, leafContext: LeafContext, { holder, owner, nonce }: SignerAccount): Uint8Array {
+    const typed = this.kinds[transaction.kind];
+    const { words, view } = typed;
+    words.fill(0, WORD);
+    const middle = putWords(this.crypto.keccak256, typed, typed.fields, transaction as unknown as LeafContext, WORD);
+    const end = putWords(this.crypto.keccak256, typed, typed.leafContext, leafContext, middle);
+    view.setUint32(end + WORD - 4, holder);
+    words.set(owner, end + 2 * WORD - owner.length);
+    putBig(view, end + 3 * WORD, nonce);
+    this.message.set(this.crypto.keccak256(words), 2 + WORD);
+    return this.crypto.keccak256(this.message);
+  }
+}
+
+/** Writes members after `offset`; returns the end. */
+function putWords(
+  keccak256: LedgerCrypto["keccak256"],
+  { words, view }: Pick<TypedKind, "words" | "view">,
+  members: Members,
+  values: LeafContext,
+  offset: number,
+): number {
+  let end = offset;
+  for (const [name, wire] of members) {
+    end += WORD;
+    const value = values[name] as Value<Wire>;
+    if (typeof value === "number") {
+      view.setUint32(end - 4, value);
+    } else if (typeof value === "bigint") {
+      putBig(view, end, value);
+    } else {
+      const bytes = wire === "address" ? value : keccak256(value);
+      words.set(bytes, end - bytes.length);
+    }
+  }
+  return end;
+}
+
+/** Writes a number below 2^256 big-endian, ending before `end`. */
+function putBig(view: DataView, end: number, value: bigint): void {
+  for (let at = end - 8, rest = value; rest > 0n; at -= 8, rest >>= 64n) {
+    view.setBigUint64(at, rest);
+  }
+}

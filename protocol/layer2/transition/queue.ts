@@ -1,0 +1,43 @@
+import { same } from "./authority";
+import type { PlainEntryOf } from "../transactions/entries";
+import type { LeafOf } from "../ledger/leaves";
+import { RESULT, type Result } from "./result";
+import { AMOUNT_LIMIT, NO_KEY, openAccount } from "./transfers";
+import { hasCapacity, leafOf, type LedgerView } from "../ledger/ledgerView";
+
+/** Credits the named balance if it belongs to the receiver and has this asset; otherwise opens a new account. */
+export function deposit(view: LedgerView, entry: PlainEntryOf<"Deposit">): Result {
+  const { to, asset, amount } = entry;
+  const balance = leafOf(view, entry.balance, "Balance");
+  if (balance !== undefined && balance.asset === asset && owns(view, balance.account, to)) {
+    if (balance.amount + amount >= AMOUNT_LIMIT) return RESULT.Overflow;
+    view.put(entry.balance, { ...balance, amount: balance.amount + amount });
+    return RESULT.Applied;
+  }
+  if (!hasCapacity(view, 2)) return RESULT.TreeFull;
+  openAccount(view, to, asset, amount);
+  return RESULT.Applied;
+}
+
+/** Adds an item or allowance to the named account if it belongs to the receiver; otherwise to a new account. */
+export function depositItem(view: LedgerView, entry: PlainEntryOf<"ItemDeposit" | "Allow">): Result {
+  if (!hasCapacity(view, 2)) return RESULT.TreeFull;
+  const { to, id, amount } = entry;
+  const account = owns(view, entry.account, to)
+    ? entry.account
+    : view.append({ kind: "Account", owner: to, nonce: 0n, ...NO_KEY });
+  view.append({ kind: entry.kind === "Allow" ? "Allowance" : "Item", account, id, amount });
+  return RESULT.Applied;
+}
+
+export function listGame(view: LedgerView, entry: PlainEntryOf<"ListGame">): Result {
+  if (!hasCapacity(view, 1)) return RESULT.TreeFull;
+  const { gameId, rules, asset, rakeBps, callGas } = entry;
+  view.append({ kind: "Game", gameId, rules, asset, rakeBps, callGas, fees: 0n });
+  return RESULT.Applied;
+}
+
+function owns(view: LedgerView, index: number, owner: Uint8Array): boolean {
+  const account: LeafOf<"Account"> | undefined = leafOf(view, index, "Account");
+  return account !== undefined && same(account.owner, owner);
+}

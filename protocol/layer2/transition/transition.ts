@@ -1,0 +1,75 @@
+import type { BatchContext, Step } from "./authority";
+import type { Entry } from "../transactions/entries";
+import { burnItem, mintItem, offerItem, swapItem, transferItem, withdrawItem } from "./items";
+import { grantKey, revokeKey } from "./sessionKeys";
+import { deposit, depositItem, listGame } from "./queue";
+import { RESULT, type Result } from "./result";
+import type { Asking } from "./rulesCall";
+import { collectFees, joinSession, leaveSession, openSession, playMove, settle, timeOut } from "./sessions";
+import { openBalance, transfer, transferToNew, withdraw } from "./transfers";
+import type { LedgerView } from "../ledger/ledgerView";
+
+/** Applies one transaction. Total: it is applied completely or changes no leaf. */
+export function* applyTransaction(step: Step): Asking<Result> {
+  const { transaction } = step;
+  switch (transaction.kind) {
+    case "Transfer":
+      return transfer(step, transaction);
+    case "TransferToNew":
+      return transferToNew(step, transaction);
+    case "OpenBalance":
+      return openBalance(step, transaction);
+    case "Withdraw":
+      return withdraw(step, transaction);
+    case "ItemMint":
+      return mintItem(step, transaction);
+    case "ItemTransfer":
+      return transferItem(step, transaction);
+    case "ItemBurn":
+      return burnItem(step, transaction);
+    case "ItemOffer":
+      return offerItem(step, transaction);
+    case "ItemSwap":
+    case "ItemBuy":
+      return swapItem(step, transaction);
+    case "ItemWithdraw":
+      return withdrawItem(step, transaction);
+    case "GrantKey":
+      return grantKey(step, transaction);
+    case "RevokeKey":
+      return revokeKey(step, transaction);
+    case "SessionOpen":
+      return openSession(step, transaction);
+    case "SessionJoin":
+      return yield* joinSession(step, transaction);
+    case "SessionLeave":
+      return leaveSession(step, transaction);
+    case "SessionMove":
+      return yield* playMove(step, transaction);
+    case "SessionTimeout":
+      return yield* timeOut(step, transaction);
+    case "SessionSettle":
+      return yield* settle(step, transaction);
+    case "CollectFees":
+      return collectFees(step.view, transaction);
+  }
+}
+
+/** Applies one queue entry; `queue` is the number of the next one. */
+export function* applyEntry(view: LedgerView, entry: Entry, queue: bigint, context: BatchContext): Asking<Result> {
+  switch (entry.kind) {
+    case "Deposit":
+      return deposit(view, entry);
+    case "ItemDeposit":
+    case "Allow":
+      return depositItem(view, entry);
+    case "ListGame":
+      return listGame(view, entry);
+    case "Forced": {
+      const { transaction, sender, lastNonce, contextHash, queuedAt } = entry;
+      if (transaction === undefined) return RESULT.Malformed;
+      const authority = { sender, lastNonce, contextHash };
+      return yield* applyTransaction({ view, transaction, authority, clock: queuedAt, queue, context });
+    }
+  }
+}

@@ -1,0 +1,108 @@
+import type { ChainConfig, RelayerConfig } from "../../config/config";
+import { within } from "../../../runtime/async/abort";
+import { inspectStore } from "../../store/inspectStore";
+import { ChainAccess } from "../chainAccess";
+import { contractFindings, laneFinding } from "./contractFindings";
+import { diskSpaceFindings } from "./diskSpaceFindings";
+import { chainIdFinding, endpointFindings, withoutEndpoints } from "./endpointFindings";
+import { fail, find, type Finding } from "./finding";
+import { keyFindings, knownAddress } from "./keyFindings";
+import { peersFinding } from "./peersFinding";
+import { registrationFindings } from "./registrationFindings";
+import { layer2Findings } from "./layer2Findings";
+import { endpointTrust } from "../endpointTrust";
+import type { KeyOptions } from "../../../runtime/config/keystore";
+
+/** Lists the endpoint operators that are trusted for a chain. Informational, never fails. */
+function trustFindings(chain: ChainConfig): readonly Finding[] {
+  const detail = endpointTrust(chain);
+  return detail === undefined ? [] : [{ subject: chain.name, check: "is trusted to", ok: true, detail }];
+}
+
+function storeFinding({ store }: RelayerConfig): Promise<Finding> {
+  const where = "sqlite" in store ? store.sqlite : "PostgreSQL";
+  const remedy = "correct store, use the newer program, or restore the backup of a damaged one";
+  return find(
+    "store",
+    "can be written, and fits this program",
+    remedy,
+    async () => `${where}, ${await inspectStore(store)}`,
+  );
+}
+
+function publicEndpointFinding(endpoint: string, signal: AbortSignal): Promise<Finding> {
+  const remedy = "start the relayer, and let api.publicEndpoint lead to it from outside";
+  return find("api", "is reachable at its public endpoint", remedy, async () => {
+    const response = await within(5_000, signal, (limited) =>
+      fetch(new URL("/health", endpoint), { signal: limited }),
+    ).catch((error: unknown) => fail(`no answer: ${String((error as Error).cause ?? error)}`));
+    return response.ok ? endpoint : fail(`HTTP status ${response.status}`);
+  });
+}
+
+/** Checks the operator's registration and its peers; empty for processes that do not sign. */
+async function operatorFindings(config: RelayerConfig, signal: AbortSignal): Promise<readonly Finding[]> {
+  const { signer, roles, chains, api } = config;
+  const own = signer === undefined ? undefined : await knownAddress(signer);
+  if (own === undefined || !(roles.attestor || roles.certifier)) return [];
+  const access = new Map(chains.map((chain) => [chain.chainId, new ChainAccess(chain)]));
+  const home = chains.find(({ registry }) => registry !== undefined);
+  const registered =
+    home?.registry === undefined
+      ? []
+      : registrationFindings(
+          new ChainAccess(home),
+          home.registry,
+          { signer: own, publicEndpoint: api.publicEndpoint },
+          signal,
+        );
+  return Promise.all([...registered, ...(roles.attestor ? [peersFinding(config, access, own, signal)] : [])]);
+}
+
+/** Checks everything that a relayer with this configuration depends on. */
+export async function diagnose(
+  configured: RelayerConfig,
+  keys: KeyOptions,
+  signal: AbortSignal,
+): Promise<readonly Finding[]> {
+  // Further checks of an unreachable chain would only mislead.
+  const ill = new Set<string>();
+  const chainIds = configured.chains.flatMap((chain) =>
+    chain.endpoints.map(async ({ url }) => {
+      const finding = await chainIdFinding(chain, url, signal);
+      if (!finding.ok) ill.add(`${chain.name} ${url}`);
+      return finding;
+    }),
+  );
+  const first = await Promise.all(chainIds);
+  const config = withoutEndpoints(configured, ill);
+  const endpoints = config.chains.flatMap((chain) => {
+    const remote = config.lanes.find(({ sourceChainId }) => sourceChainId === chain.chainId)?.targetChainId ?? 0n;
+    return chain.endpoints.flatMap(({ url }) => endpointFindings(chain, url, remote, signal));
+  });
+  const contracts = config.chains.flatMap((chain) => contractFindings(chain, config.store, signal));
+  const lanes = config.lanes.map((lane) => laneFinding(lane, config, signal));
+  const remote = await Promise.all([...endpoints, ...contracts, ...lanes, ...layer2Findings(config, signal)]);
+  const { publicEndpoint } = config.api;
+  return [
+    ...first,
+    ...configured.chains.flatMap(trustFindings),
+    ...remote,
+    ...(await keyFindings(config, keys, signal)),
+    ...(await operatorFindings(config, signal)),
+    await storeFinding(config),
+    ...(await Promise.all(diskSpaceFindings(config))),
+    ...(publicEndpoint === undefined ? [] : [await publicEndpointFinding(publicEndpoint, signal)]),
+  ];
+}
+
+/** Formats findings as a table for the terminal. */
+export function renderFindings(findings: readonly Finding[]): string {
+  const width = Math.max(...findings.map(({ subject }) => subject.length));
+  return findings
+    .map(({ ok, subject, check, detail, remedy }) => {
+      const line = `${ok ? "✓" : "✗"} ${subject.padEnd(width)}  ${check}: ${detail}`;
+      return remedy === undefined ? line : `${line}\n  ${" ".repeat(width)}  → ${remedy}`;
+    })
+    .join("\n");
+}

@@ -1,0 +1,92 @@
+import { ZeroAddress, formatEther } from "ethers";
+import type { ChainAccess } from "../chainAccess";
+import type { RelayerConfig, RollupConfig } from "../../config/config";
+import { isoTime } from "../../../runtime/isoTime";
+import type { OwnProcess } from "./ownProcess";
+import { ROLLUP } from "../../../protocol/abi/rollup";
+import { type PosterView, type RollupHead } from "../../layer2/contract/rollupCalls";
+import type { Store } from "../../store/store";
+
+/** Newest batches that are checked for a certificate. */
+const CHECKED_BATCHES = 32n;
+
+/** Command that pays a poster's bond. */
+export const PAY_BOND = "npx hardhat layer2:bond --network <network>, with the sender's KEYSTORE";
+
+/** Status lines of a rollup, and what needs the operator. */
+export interface RollupReport {
+  readonly lines: readonly string[];
+  readonly needs: readonly string[];
+}
+
+interface Accounts {
+  readonly signer: string | undefined;
+  readonly sender: string | undefined;
+}
+
+/** Describes the rollup's state on layer 1 and this operator's roles in it. */
+export async function describeRollup(
+  config: RelayerConfig & { readonly rollup: RollupConfig },
+  deps: { readonly access: ChainAccess; readonly store: Store; readonly process: OwnProcess },
+  { signer, sender }: Accounts,
+  signal: AbortSignal,
+): Promise<RollupReport> {
+  const { rollup, roles } = config;
+  const { access, store, process } = deps;
+  const needs: string[] = [];
+  const view = <Value>(name: string, args: readonly unknown[] = []): Promise<Value> =>
+    access.view(ROLLUP, rollup.address, name, args, signal) as Promise<Value>;
+
+  const head = await view<RollupHead>("head");
+  const [window, open] = [await view<bigint>("CHALLENGE_SECONDS"), await view<bigint>("OPEN_SECONDS")];
+  const lines = [
+    `${access.config.name} rollup: batch ${head.number} posted ${isoTime(head.postedAt)} in block ${head.blockNumber}, ` +
+      `${await certifiedInWords(view, head.number)}, challengeable until ${isoTime(head.postedAt + window)}`,
+    `  queue ${head.queueLength}, waiting ${head.queueLength - head.queue}; ` +
+      (head.frozen ? "FROZEN" : `without another batch posting opens to everyone ${isoTime(head.postedAt + open)}`),
+  ];
+  if (head.frozen) needs.push("layer 2 has ended: stop the roles that serve it (docs/OPERATING.md, RollupFrozen)");
+  const progress = process.kind === "answering" ? process.progress : undefined;
+  if (progress !== undefined) {
+    lines.push(`  re-executed here up to ${progress.executed}, final up to ${progress.final}`);
+    if (progress.falseBatch !== undefined) {
+      needs.push(`batch ${progress.falseBatch} of layer 2 is false (docs/OPERATING.md, FalseBatch)`);
+    }
+  }
+  if (roles.certifier && signer !== undefined) {
+    const target = { chainId: rollup.chainId, rollup: rollup.address };
+    const last = await store.rollup.lastSigned(target, signer);
+    lines.push(`  certifier ${signer}: ${last === undefined ? "certified nothing yet" : `certified up to ${last}`}`);
+  }
+  if (roles.challenger && sender !== undefined) {
+    const reward = await view<bigint>("owed", [sender, ZeroAddress]);
+    lines.push(`  challenger ${sender}: ${formatEther(reward)} BNB of rewards to withdraw`);
+  }
+  if (roles.sequencer && sender !== undefined) {
+    const { bond, leavingAt, sequencer } = await view<PosterView>("posterOf", [sender]);
+    const required = await view<bigint>("BOND");
+    const admitted = sequencer ? "admitted" : "not admitted";
+    const leaving = leavingAt === 0n ? "" : `, leaving, its bond free ${isoTime(leavingAt + window)}`;
+    lines.push(
+      `  sequencer ${sender}: ${admitted}, bond ${formatEther(bond)} of ${formatEther(required)} BNB${leaving}`,
+    );
+    if (!sequencer) needs.push("the sequencer is not admitted: ROLLUP_ADMIN admits it (setSequencer)");
+    if (bond < required) needs.push(`the sequencer's bond is not paid in full: ${PAY_BOND}`);
+  }
+  return { lines, needs };
+}
+
+/** A certificate covers all earlier batches, so the highest certified one is reported. */
+async function certifiedInWords(
+  view: <Value>(name: string, args: readonly unknown[]) => Promise<Value>,
+  latest: bigint,
+): Promise<string> {
+  for (let number = latest; number > 0n && latest - number < CHECKED_BATCHES; number--) {
+    if (await view<boolean>("isCertified", [await view<string>("batchHashOf", [number])])) {
+      return `certified up to ${number}`;
+    }
+  }
+  return latest === 0n
+    ? "not certified"
+    : `none of the last ${CHECKED_BATCHES < latest ? CHECKED_BATCHES : latest} is certified`;
+}

@@ -1,0 +1,43 @@
+import { within } from "../../../runtime/async/abort";
+import type { RelayerConfig } from "../../config/config";
+import { progressAnswer, type RollupProgress } from "../../layer2/follower/peers/nodeMessages";
+
+/** Timeout of requests to a process on this machine. */
+const TIMEOUT_MS = 5_000;
+
+/** State of the running relayer with this configuration. */
+export type OwnProcess =
+  | { readonly kind: "silent" }
+  | {
+      readonly kind: "answering";
+      readonly ready: boolean;
+      readonly reasons: readonly string[];
+      /** Undefined if it follows no rollup or has not polled it yet. */
+      readonly progress: RollupProgress | undefined;
+    };
+
+/** URL of the relayer's API on this machine. */
+function ownUrl({ host, port }: RelayerConfig["api"]): string {
+  const everywhere: Readonly<Record<string, string>> = { "0.0.0.0": "127.0.0.1", "::": "::1" };
+  const reached = everywhere[host] ?? host;
+  return `http://${reached.includes(":") ? `[${reached}]` : reached}:${port}`;
+}
+
+export async function askOwnProcess(config: RelayerConfig, signal: AbortSignal): Promise<OwnProcess> {
+  try {
+    return await within(TIMEOUT_MS, signal, async (limited) => {
+      const get = (path: string): Promise<Response> => fetch(new URL(path, ownUrl(config.api)), { signal: limited });
+      const answer = await get("/ready");
+      const { ready, reasons } = (await answer.json()) as { readonly ready: boolean; readonly reasons: string[] };
+      const followed = await get("/rollup/progress");
+      const progress = followed.ok ? progressAnswer.parse(await followed.json()) : undefined;
+      return {
+        ...{ kind: "answering", ready, reasons },
+        progress: progress && { ...progress, falseBatch: progress.falseBatch },
+      };
+    });
+  } catch {
+    signal.throwIfAborted();
+    return { kind: "silent" };
+  }
+}

@@ -1,0 +1,228 @@
+import { formatEther } from "ethers";
+import { decodeMessage, messageId, type Message } from "../../../protocol/crosschain/message";
+import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
+import { quorumOf } from "../../../protocol/crosschain/quorum";
+import { opposite } from "../../cassini/lane";
+import { ChainAccess, RENEWED_BEFORE_SECONDS } from "../chainAccess";
+import { chainOf, type ChainConfig, type RelayerConfig, type RollupConfig } from "../../config/config";
+import { isoTime } from "../../../runtime/isoTime";
+import { RESERVE_GAS, staleFinality } from "../monitor";
+import { endpointTrust } from "../endpointTrust";
+import { askOwnProcess, type OwnProcess } from "./ownProcess";
+import { describeRollup } from "./layer2Status";
+import type { Store } from "../../store/store";
+
+/** Recent headers of a lane whose signers are counted. */
+const LATELY = 20;
+
+const nameOf = (config: RelayerConfig, lane: LaneEnds): string =>
+  `${chainOf(config, lane.sourceChainId).name} → ${chainOf(config, lane.targetChainId).name}`;
+
+const unknownDueTo = (error: unknown): string => `unknown (${error instanceof Error ? error.message : String(error)})`;
+
+/** Age at which an open transaction needs the operator. */
+const STUCK_MS = 900_000;
+
+/** Addresses of the operator's keys; undefined if not configured. */
+export interface OwnAccounts {
+  readonly signer: string | undefined;
+  readonly sender: string | undefined;
+}
+
+/**
+ * Describes lanes, signers of the current epochs, transactions, balances and layer 2; ends with what needs the
+ * operator.
+ */
+export async function describeStatus(
+  config: RelayerConfig,
+  store: Store,
+  accounts: OwnAccounts,
+  signal: AbortSignal,
+): Promise<readonly string[]> {
+  const access = new Map(config.chains.map((chain) => [chain.chainId, new ChainAccess(chain)]));
+  const status: Status = { config, store, accounts, access, signal, lines: [], needs: [] };
+  const { lines, needs } = status;
+  const process = await askOwnProcess(config, signal);
+  if (process.kind === "silent")
+    needs.push("the relayer does not answer: start it if it does not run, otherwise it is overloaded (see its log)");
+  else if (!process.ready) needs.push(`the relayer is not ready: ${process.reasons.join("; ")}`);
+  for (const lane of config.lanes) {
+    await describeLane(status, lane);
+    await describeSigning(status, lane);
+  }
+  for (const chain of config.chains) {
+    const trust = endpointTrust(chain);
+    if (trust !== undefined) lines.push(`${chain.name}: trusted to ${trust}`);
+    await describeFinality(status, chain);
+    await describeEpoch(status, chain);
+    if (chain.stateChannels !== undefined) {
+      const contract = { chainId: chain.chainId, channels: chain.stateChannels };
+      lines.push(`${chain.name}: watches over ${await store.channels.count(contract)} channels`);
+    }
+    if (accounts.sender !== undefined) await describeSender(status, chain, accounts.sender);
+  }
+  if (config.rollup !== undefined) await describeLayer2(status, config.rollup, process);
+  return [...lines, ...(needs.length === 0 ? ["nothing needs the operator"] : needs.map((need) => `! ${need}`))];
+}
+
+/** A report in the making. */
+interface Status {
+  readonly config: RelayerConfig;
+  readonly store: Store;
+  readonly accounts: OwnAccounts;
+  readonly access: ReadonlyMap<bigint, ChainAccess>;
+  readonly signal: AbortSignal;
+  readonly lines: string[];
+  /** Problems that the operator must solve. */
+  readonly needs: string[];
+}
+
+async function describeLane({ config, access, signal, lines, needs }: Status, lane: LaneEnds): Promise<void> {
+  const name = nameOf(config, lane);
+  try {
+    const source = await (access.get(lane.sourceChainId) as ChainAccess).lane(lane.targetChainId, signal);
+    const target = await (access.get(lane.targetChainId) as ChainAccess).lane(lane.sourceChainId, signal);
+    const paused = [...(source.paused ? ["source"] : []), ...(target.paused ? ["target"] : [])];
+    if (paused.length > 0) needs.push(`${name} is paused: RECOVERY can resume it`);
+    lines.push(
+      `${name}: sent ${source.outSeq}, executed ${target.inSeq}, acknowledged ${source.ackSeq}, ` +
+        `backlog ${source.outSeq - target.inSeq}${paused.length === 0 ? "" : `, paused on ${paused.join(" and ")}`}`,
+    );
+  } catch (error) {
+    lines.push(`${name}: ${unknownDueTo(error)}`);
+  }
+}
+
+/** Describes which blocks of a lane are read, and who signed its latest headers. */
+async function describeSigning({ store, lines }: Status, lane: LaneEnds): Promise<void> {
+  const headers = await store.attestations.attested(lane, 0n, LATELY);
+  const read = (await store.lanes.cursor(lane)) ?? 0n;
+  const ahead = await store.unprovenLogs.end(lane);
+  const behind = ahead === undefined ? "" : `, catching up: has the logs up to block ${ahead}`;
+  const counts = new Map<string, number>();
+  for (const { signatures } of headers) {
+    for (const signer of signatures.keys()) counts.set(signer, (counts.get(signer) ?? 0) + 1);
+  }
+  const signed = [...counts].map(([signer, count]) => `${signer} ${count}`).join(", ");
+  lines.push(`  read up to block ${read}${behind}; of the last ${headers.length} headers signed: ${signed || "none"}`);
+}
+
+async function describeFinality({ access, signal, lines, needs }: Status, chain: ChainConfig): Promise<void> {
+  try {
+    const block = await (access.get(chain.chainId) as ChainAccess).finalBlock(signal);
+    const stale = staleFinality(chain, block, Date.now());
+    lines.push(`${chain.name}: final block ${block.number} of ${isoTime(block.timestamp)}`);
+    if (stale !== undefined) needs.push(`${chain.name} or its endpoints are stalled: ${stale}`);
+  } catch (error) {
+    lines.push(`${chain.name}: final block ${unknownDueTo(error)}`);
+  }
+}
+
+async function describeEpoch(status: Status, { chainId, name }: ChainConfig): Promise<void> {
+  const { config, access, signal, lines, needs } = status;
+  const { signer } = status.accounts;
+  const chain = access.get(chainId) as ChainAccess;
+  try {
+    const { epoch, validUntil, signers } = await chain.currentEpoch(signal);
+    const quorum = `quorum ${quorumOf(signers.length)} of ${signers.length}`;
+    lines.push(`${name}: epoch ${epoch}, ${quorum}, valid until ${isoTime(validUntil)}`);
+    const open = await chain.publishableFrom(signal);
+    if (open !== undefined) lines.push(`  the registry accepts the next epoch from ${isoTime(open)} on`);
+    lines.push(...signers.map((each) => `  ${each}${each === signer ? " (this operator)" : ""}`));
+    const now = BigInt(Math.floor(Date.now() / 1_000));
+    if (validUntil - now < RENEWED_BEFORE_SECONDS) needs.push(`the signers of ${name} end ${isoTime(validUntil)}`);
+    if (signer !== undefined && config.lanes.length > 0 && !signers.includes(signer)) {
+      needs.push(`this operator's signer ${signer} is not in epoch ${epoch} of ${name}`);
+    }
+  } catch (error) {
+    lines.push(`${name}: epoch ${unknownDueTo(error)}`);
+  }
+}
+
+async function describeSender(status: Status, chain: ChainConfig, sender: string): Promise<void> {
+  const { access, store, signal, lines, needs } = status;
+  const { chainId, name } = chain;
+  const balance = await (access.get(chainId) as ChainAccess).balance(sender, signal).catch(unknownDueTo);
+  const least = chain.maxGasPrice * RESERVE_GAS;
+  const { count, since } = await store.transactions.waiting({ chainId, sender });
+  lines.push(
+    `${name}: sender ${sender} has ${typeof balance === "bigint" ? formatEther(balance) : balance}, ` +
+      `open transactions ${count}${since === undefined ? "" : `, the oldest since ${isoTime(BigInt(since) / 1_000n)}`}`,
+  );
+  if (typeof balance === "bigint" && balance < least) {
+    needs.push(`the sender has less than ${formatEther(least)} on ${name}: send it some`);
+  }
+  if (since !== undefined && Date.now() - since > STUCK_MS) {
+    needs.push(`a transaction waits on ${name} since ${isoTime(BigInt(since) / 1_000n)}`);
+  }
+}
+
+async function describeLayer2(status: Status, rollup: RollupConfig, process: OwnProcess): Promise<void> {
+  const { config, store, accounts, signal, lines, needs } = status;
+  const access = status.access.get(rollup.chainId) as ChainAccess;
+  try {
+    const report = await describeRollup({ ...config, rollup }, { access, store, process }, accounts, signal);
+    lines.push(...report.lines);
+    needs.push(...report.needs);
+  } catch (error) {
+    lines.push(`${access.config.name} rollup: ${unknownDueTo(error)}`);
+  }
+}
+
+/** Finds a message by its id, or by source, target (names or chain ids) and sequence. */
+export function findMessage(
+  config: RelayerConfig,
+  words: readonly string[],
+): { readonly lane: LaneEnds; readonly seq: bigint } | undefined {
+  const [first, second, third] = words;
+  if (first !== undefined && second === undefined && /^0x[0-9a-fA-F]{64}$/.test(first)) {
+    const seq = BigInt(`0x${first.slice(50)}`);
+    const lane = config.lanes.find((each) => messageId({ ...each, seq }) === first.toLowerCase());
+    return lane && { lane, seq };
+  }
+  if (third === undefined || !/^[0-9]{1,18}$/.test(third)) return undefined;
+  const named = (word: string | undefined, chainId: bigint): boolean =>
+    word === chainId.toString() || word === chainOf(config, chainId).name;
+  const lane = config.lanes.find((each) => named(first, each.sourceChainId) && named(second, each.targetChainId));
+  return lane && { lane, seq: BigInt(third) };
+}
+
+function describeContent(message: Message): readonly string[] {
+  return [
+    `sender      ${message.sender}`,
+    `recipient   ${message.recipient}`,
+    `gas limit   ${message.gasLimit}`,
+    `deadline    ${message.deadline === 0n ? "never" : new Date(Number(message.deadline) * 1000).toISOString()}`,
+    `reclaimable ${message.reclaimable ? "yes" : "no"}`,
+    `payload     ${message.payload}`,
+  ];
+}
+
+/** Describes everything that the store has about one message. */
+export async function describeMessage(
+  config: RelayerConfig,
+  store: Store,
+  lane: LaneEnds,
+  seq: bigint,
+): Promise<readonly string[]> {
+  const id = messageId({ ...lane, seq });
+  const lines = [`message     ${id}`, `lane        ${nameOf(config, lane)}, sequence ${seq}`];
+  const [message] = await store.blocks.messages(lane, seq, seq);
+  if (message === undefined) return [...lines, "status      not seen in a finalized block of the source"];
+  lines.push(...describeContent(decodeMessage(message.packed)));
+  lines.push(`sent        block ${message.block}, transaction ${message.transactionHash}`);
+
+  const header = await store.blocks.headerOfMessage(lane, seq);
+  if (header === undefined) return [...lines, "status      no header yet"];
+  lines.push(`header      block ${header.header.sourceBlock}, epoch ${header.header.epoch}, digest ${header.digest}`);
+  for (const signer of (await store.attestations.signaturesOf(lane, header.digest)).keys())
+    lines.push(`  signed by ${signer}`);
+  for (const delivery of await store.deliveries.ofMessage(lane, seq)) {
+    lines.push(`own delivery ${delivery.status}, transaction ${delivery.transactionHash ?? "none"}`);
+  }
+  const result = await store.blocks.resultOf(opposite(lane), seq);
+  if (result === undefined) return [...lines, "status      no result in a finalized block of the target yet"];
+  const failed = ((result.failures >> (seq - result.first)) & 1n) === 1n;
+  lines.push(`delivered   block ${result.block}, transaction ${result.transactionHash}, paid to ${result.payout}`);
+  return [...lines, `status      ${failed ? "failed" : "executed"}`];
+}

@@ -1,0 +1,89 @@
+import type { FastifyInstance } from "fastify";
+import { z } from "zod";
+import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
+import { linkAbort } from "../../../runtime/async/abort";
+import { closingSignal } from "../../../runtime/http/closingSignal";
+import { notFound, parseRequest } from "../../../runtime/http/httpError";
+import { address, toJson, uint64 } from "../../../runtime/json";
+import { LongPoll } from "../../../runtime/http/longPoll";
+import type { Clock } from "../../../runtime/ports";
+import type { AttestationRepository } from "../../store/repositories/attestationRepository";
+import type { BlockRepository } from "../../store/repositories/blockRepository";
+import { targetOf } from "../lane";
+import { PAGE_LIMIT, WAIT_LIMIT_MS } from "./peerMessages";
+
+export interface AttestationRoutesDeps {
+  readonly store: {
+    readonly attestations: Pick<AttestationRepository, "bySigner" | "rotations">;
+    readonly blocks: Pick<BlockRepository, "messages">;
+    onAttested(listener: () => void): () => void;
+  };
+  readonly lanes: readonly LaneEnds[];
+  readonly clock: Clock;
+}
+
+const boundedInt = (most: number) =>
+  z
+    .string()
+    .regex(/^[0-9]{1,9}$/, `give a whole number from 0 to ${most}`)
+    .transform((value) => Number(value))
+    .refine((value) => value <= most, `give at most ${most}`);
+
+const laneQuery = { source: uint64, target: uint64 };
+
+const attestationsQuery = z.strictObject({
+  ...laneQuery,
+  after: uint64.default(0n),
+  signer: address.optional(),
+  waitMs: boundedInt(WAIT_LIMIT_MS).default(0),
+});
+
+const rotationsQuery = z.strictObject({ target: uint64, afterEpoch: uint64.default(0n) });
+
+const messagesQuery = z.strictObject({
+  ...laneQuery,
+  from: uint64.default(1n),
+  limit: boundedInt(PAGE_LIMIT).default(PAGE_LIMIT),
+});
+
+/** Adds the public routes of the lanes: signed headers and rotations, and messages. */
+export function attestationRoutes(api: FastifyInstance, { store, lanes, clock }: AttestationRoutesDeps): void {
+  const closing = closingSignal(api);
+  const longPoll = new LongPoll(clock, (listener) => store.onAttested(listener));
+
+  const laneOf = (source: bigint, target: bigint): LaneEnds => {
+    const lane = lanes.find((each) => each.sourceChainId === source && each.targetChainId === target);
+    if (lane === undefined) throw notFound("UNKNOWN_LANE", `no lane from ${source} to ${target} is served here`);
+    return lane;
+  };
+
+  api.get("/attestations", async (request, reply) => {
+    const { source, target, after, signer, waitMs } = parseRequest(attestationsQuery, request.query);
+    const lane = laneOf(source, target);
+    const { controller: gone, unlink } = linkAbort(closing);
+    reply.raw.once("close", () => {
+      gone.abort();
+      unlink();
+    });
+    const attestations = await longPoll.until(
+      () => store.attestations.bySigner(lane, signer, after, PAGE_LIMIT),
+      waitMs,
+      gone.signal,
+    );
+    return { attestations: toJson(attestations) };
+  });
+
+  api.get("/rotations", async (request) => {
+    const { target, afterEpoch } = parseRequest(rotationsQuery, request.query);
+    const lane = lanes.find(({ targetChainId }) => targetChainId === target);
+    if (lane === undefined) return { rotations: [] };
+    const page = { own: true, limit: PAGE_LIMIT };
+    return { rotations: toJson(await store.attestations.rotations(targetOf(lane), afterEpoch, page)) };
+  });
+
+  api.get("/messages", async (request) => {
+    const { source, target, from, limit } = parseRequest(messagesQuery, request.query);
+    const lane = laneOf(source, target);
+    return { messages: toJson(await store.blocks.messages(lane, from, from + BigInt(limit) - 1n)) };
+  });
+}

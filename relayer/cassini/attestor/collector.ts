@@ -1,0 +1,142 @@
+import { getAddress } from "ethers";
+import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
+import type { Attestation, AttestationPeer, ChainReader, Clock } from "../../../runtime/ports";
+import type { Store } from "../../store/store";
+import { signedBy } from "./attestor";
+import type { Emit } from "../cassiniEvents";
+import { sourceOf, targetOf } from "../lane";
+import type { SignerSets } from "../signerSets";
+import { readTarget } from "../deliverer/targetView";
+
+/** Longest time that a peer may hold a request. */
+const WAIT_MS = 20_000;
+/** Minimum interval between requests after an empty answer. */
+const EMPTY_MS = 250;
+/** Interval at which a peer is asked from the beginning, in case it signed out of order or restarted. */
+const REWIND_MS = 30_000;
+/**
+ * Headers of one signer that are kept before this operator has reproduced them. As many again are kept if they
+ * contradict others, so that invented headers cannot hide an equivocation.
+ */
+const UNVERIFIED_HEADERS = 1_024;
+
+/** Most epochs per answer whose sets are looked up: a peer may name any number. */
+const EPOCHS_PER_PAGE = 4;
+
+/** Collects one peer's signatures for one lane and verifies each. */
+export class Collector {
+  private after: bigint | undefined;
+  private rewoundAt = Number.NEGATIVE_INFINITY;
+
+  constructor(
+    private readonly lane: LaneEnds,
+    private readonly peer: AttestationPeer,
+    private readonly deps: {
+      readonly store: Store;
+      readonly sets: SignerSets;
+      readonly emit: Emit;
+      readonly clock: Clock;
+      readonly target: ChainReader;
+      readonly onCollected: () => void;
+    },
+  ) {}
+
+  /** Requests one page; throws if the answer was useless, so that misbehaving peers are asked less often. */
+  async step(signal: AbortSignal): Promise<void> {
+    const { emit } = this.deps;
+    this.after ??= await this.settled(signal);
+    const asked = this.deps.clock.monotonic();
+    const page = await this.peer.attestations(
+      { source: this.lane.sourceChainId, target: this.lane.targetChainId, after: this.after, waitMs: WAIT_MS },
+      signal,
+    );
+    if (page.length === 0) {
+      await this.rewind(signal);
+      // Limits the request rate for peers that ignore `waitMs`.
+      const early = asked + EMPTY_MS - this.deps.clock.monotonic();
+      if (early > 0) await this.deps.clock.sleep(early, signal);
+      return;
+    }
+    const checked = await this.check(page, signal);
+    const signatures = await this.keep(checked);
+    const newest = checked.reduce((max, { header }) => (header.sourceBlock > max ? header.sourceBlock : max), 0n);
+    const moved = newest > this.after;
+    if (moved) this.after = newest;
+    if (signatures > 0) {
+      emit({ kind: "collected", lane: this.lane, peer: this.peer.endpoint, signatures, newest });
+      this.deps.onCollected();
+    }
+    if (!moved) throw new Error("the peer's answer holds nothing that was asked for");
+    if (signatures === 0) throw new Error("the peer signs headers that are false, or this relayer is far behind");
+  }
+
+  /** Block of the last header that the target has fully processed; older ones are useless. */
+  private async settled(signal: AbortSignal): Promise<bigint> {
+    const { inSeq, ackSeq } = await readTarget(this.lane, this.deps.target, signal);
+    return (await this.deps.store.blocks.lastPassed(this.lane, inSeq, ackSeq)) ?? 0n;
+  }
+
+  private async rewind(signal: AbortSignal): Promise<void> {
+    const now = this.deps.clock.monotonic();
+    if (now - this.rewoundAt < REWIND_MS) return;
+    this.rewoundAt = now;
+    this.after = await this.settled(signal);
+  }
+
+  /** Returns the valid attestations for this lane; invalid ones are reported as misbehaviour of the peer. */
+  private async check(page: readonly Attestation[], signal: AbortSignal): Promise<readonly Attestation[]> {
+    const { emit, sets } = this.deps;
+    const target = targetOf(this.lane);
+    const checked: Attestation[] = [];
+    const epochs = new Set<bigint>();
+    for (const attestation of page) {
+      const { header } = attestation;
+      const misbehaved = (reason: "wrong_lane" | "wrong_signature"): void =>
+        emit({ kind: "peer_misbehaved", lane: this.lane, peer: this.peer.endpoint, reason });
+      if (
+        header.source !== this.lane.sourceChainId ||
+        attestation.target.chainId !== target.chainId ||
+        getAddress(attestation.target.gateway) !== getAddress(target.gateway)
+      ) {
+        misbehaved("wrong_lane");
+        continue;
+      }
+      const signer = getAddress(attestation.signer);
+      if (!signedBy(attestation, target, signer)) {
+        misbehaved("wrong_signature");
+        continue;
+      }
+      // Each epoch may need a call: the rest is checked with the next answer.
+      if (epochs.add(header.epoch).size > EPOCHS_PER_PAGE) break;
+      // Not a fault: an operator that left the set may go on signing for a while.
+      const set = await sets.ofAny([sourceOf(this.lane), target], header.epoch, signal);
+      if (set.includes(signer)) checked.push({ ...attestation, signer, target });
+    }
+    return checked;
+  }
+
+  /**
+   * Stores attestations and returns their number. Reports equivocations: the second header is kept as evidence, further
+   * ones are not.
+   */
+  private async keep(attestations: readonly Attestation[]): Promise<number> {
+    const { store, emit } = this.deps;
+    const fresh: Attestation[] = [];
+    const evidence: Attestation[] = [];
+    for (const attestation of attestations) {
+      const { signer, header } = attestation;
+      const [first, ...more] = await store.attestations.contradicting(this.lane, signer, header);
+      if (more.length > 0) continue;
+      if (first === undefined) {
+        fresh.push(attestation);
+        continue;
+      }
+      emit({ kind: "equivocation", lane: this.lane, signer, first: first.header, second: header });
+      evidence.push(attestation);
+    }
+    return (
+      (await store.attestations.collect(this.lane, fresh, UNVERIFIED_HEADERS)) +
+      (await store.attestations.collect(this.lane, evidence, 2 * UNVERIFIED_HEADERS))
+    );
+  }
+}

@@ -1,0 +1,57 @@
+import { answerText, httpRequest } from "../../../runtime/http/httpRequest";
+import { within } from "../../../runtime/async/abort";
+import { RelayerError } from "../../../runtime/errors";
+import type { Attestation, AttestationPeer, RotationAttestation } from "../../../runtime/ports";
+import { WAIT_LIMIT_MS, parseAttestations, parseRotations } from "./peerMessages";
+
+/** Timeout in addition to the time that the request may wait. */
+const TIMEOUT_MS = 5_000;
+/** Largest answer that is read, in bytes; a full page is smaller. */
+const ANSWER_BYTES = 1_048_576;
+
+type Query = Readonly<Record<string, bigint | number | string | undefined>>;
+
+/**
+ * Attestation endpoint of another operator over HTTP. Only the format of answers is checked here; callers verify the
+ * signatures.
+ */
+export class HttpPeer implements AttestationPeer {
+  constructor(readonly endpoint: string) {}
+
+  async attestations(
+    query: Parameters<AttestationPeer["attestations"]>[0],
+    signal: AbortSignal,
+  ): Promise<readonly Attestation[]> {
+    const waitMs = Math.min(query.waitMs, WAIT_LIMIT_MS);
+    return parseAttestations(await this.get("attestations", { ...query, waitMs }, waitMs, signal));
+  }
+
+  async rotations(
+    query: Parameters<AttestationPeer["rotations"]>[0],
+    signal: AbortSignal,
+  ): Promise<readonly RotationAttestation[]> {
+    return parseRotations(await this.get("rotations", query, 0, signal));
+  }
+
+  private async get(path: string, query: Query, waitMs: number, signal: AbortSignal): Promise<unknown> {
+    const url = new URL(path, this.endpoint.endsWith("/") ? this.endpoint : `${this.endpoint}/`);
+    for (const [name, value] of Object.entries(query)) {
+      if (value !== undefined) url.searchParams.set(name, value.toString());
+    }
+    try {
+      return await within(waitMs + TIMEOUT_MS, signal, async (limited) => {
+        const response = await httpRequest(url, limited);
+        const text = await answerText(response, ANSWER_BYTES);
+        if (response.status !== 200) throw new Error(`HTTP status ${response.status}: ${text.slice(0, 200)}`);
+        return JSON.parse(text) as unknown;
+      });
+    } catch (error) {
+      if (signal.aborted) throw signal.reason;
+      throw new RelayerError("ENDPOINT_UNAVAILABLE", "a peer did not answer", {
+        retriable: true,
+        context: { peer: this.endpoint, path },
+        cause: error,
+      });
+    }
+  }
+}

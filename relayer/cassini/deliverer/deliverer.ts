@@ -1,0 +1,302 @@
+import { messageSeed, type LaneEnds } from "../../../protocol/crosschain/hashChain";
+import type { TransactionAccount } from "../../../runtime/sender/transactionStore";
+import { ContractRevert } from "../../../runtime/errors";
+import type { ChainReader, Clock, TransactionOutcome, TransactionSender } from "../../../runtime/ports";
+import type { AttestedHeader } from "../../store/repositories/attestationRepository";
+import type { DeliveryRow } from "../../store/repositories/deliveryRepository";
+import { laneId } from "../../store/repositories/laneRepository";
+import type { Store } from "../../store/store";
+import type { Emit } from "../cassiniEvents";
+import { GATEWAY } from "../../../protocol/abi/gateway";
+import { gatewayErrorName, isOvertaken } from "./gatewayErrors";
+import { targetOf } from "../lane";
+import {
+  batchesOf,
+  bringsForward,
+  deliveryOf,
+  provenHeaders,
+  turnOf,
+  type Backlog,
+  type Batch,
+  type DeliveryLimits,
+  type ProvenHeader,
+} from "./deliveryPlan";
+import type { SignerSets } from "../signerSets";
+import { readTarget, type TargetView } from "./targetView";
+
+export interface DelivererOptions {
+  readonly limits: DeliveryLimits;
+  /** Address on the source chain that receives delivery fees. */
+  readonly payout: string;
+  /** Delay between the turns of two operators. */
+  readonly staggerMs: number;
+  /** Time that an acknowledgement without messages waits for messages to be delivered with it. */
+  readonly ackDelayMs: number;
+  /** Time for the target to show a mined delivery before it is sent again. */
+  readonly patienceMs: number;
+}
+
+/** Headers considered per step. The newest covers all messages in flight; older ones matter if it lacks signatures. */
+const HEADERS_PER_STEP = 128;
+/** Pause before an epoch that the target rejected is tried again. */
+const REFUSED_EPOCH_MS = 10_000;
+
+interface Plan extends ProvenHeader {
+  readonly key: string;
+  readonly data: string;
+  readonly gas: bigint;
+  readonly first: bigint;
+  readonly last: bigint;
+  readonly results: number;
+}
+
+/**
+ * Delivers headers with a quorum's signatures to one lane's target. It needs no state of its own: each step starts from
+ * the target's state, and the target executes every message once, however often it is delivered.
+ */
+export class Deliverer {
+  private since: { readonly at: string; readonly time: number } | undefined;
+  private readonly refusedEpochs = new Map<bigint, number>();
+  private sweptAt: string | undefined;
+  private settledBlock = 0n;
+  /** Plans that a call rejected before sending, for the target's state `at`. */
+  private rehearsed = { at: "", refusals: 0 };
+
+  constructor(
+    private readonly lane: LaneEnds,
+    private readonly deps: {
+      readonly target: ChainReader;
+      readonly sender: TransactionSender;
+      readonly store: Store;
+      readonly sets: SignerSets;
+      readonly clock: Clock;
+      readonly emit: Emit;
+      /** Address that determines this operator's turn. */
+      readonly operator: string;
+      readonly options: DelivererOptions;
+    },
+  ) {}
+
+  /**
+   * Delivers once if there is something to deliver and it is this operator's turn. Returns the milliseconds until the
+   * next step; undefined: wait for news.
+   */
+  async step(signal: AbortSignal): Promise<number | undefined> {
+    const { clock, store, options } = this.deps;
+    const view = await readTarget(this.lane, this.deps.target, signal);
+    const at = `${view.inSeq}:${view.ackSeq}`;
+    if (this.sweptAt !== at) {
+      await this.sweep(view);
+      // Headers that the target has processed are not read again.
+      this.settledBlock = (await store.blocks.lastPassed(this.lane, view.inSeq, view.ackSeq)) ?? 0n;
+      this.sweptAt = at;
+    }
+    if (view.paused) return undefined;
+    const attested = await store.attestations.attested(this.lane, this.settledBlock, HEADERS_PER_STEP);
+    const candidates = attested.filter(({ header }) => bringsForward(view, header));
+    const proven = await this.prove(view, candidates, signal);
+    const [newest] = proven;
+    if (newest === undefined) {
+      this.since = undefined;
+      return undefined;
+    }
+    // The turn depends on the target's state, not on the header, so that new headers do not change the order.
+    if (this.since?.at !== at) this.since = { at, time: clock.monotonic() };
+    const set = await this.deps.sets.of(targetOf(this.lane), newest.header.epoch, signal);
+    const turn = turnOf(laneId(this.lane), view, set, this.deps.operator);
+    const ackOnly = newest.header.toSeq === view.inSeq;
+    const wait = this.since.time + turn * options.staggerMs + (ackOnly ? options.ackDelayMs : 0) - clock.monotonic();
+    if (wait > 0) return wait;
+    const before = await store.deliveries.plannedOn(this.lane, view);
+    const patience = await this.followUp(before, signal);
+    if (patience !== undefined) return patience;
+    if (this.rehearsed.at !== at) this.rehearsed = { at, refusals: 0 };
+    const refusals = before.filter(({ status }) => status !== "delivered").length + this.rehearsed.refusals;
+    const plan = await this.plan(view, proven, { attempt: before.length, refusals });
+    if (plan === undefined) return undefined;
+    await this.send(view, plan, signal);
+    return 0;
+  }
+
+  /**
+   * Handles earlier plans for the same target state, from any process of this operator: finishes open transactions, and
+   * gives the target time to show mined ones. Undefined: a new delivery may be planned.
+   */
+  private async followUp(before: readonly DeliveryRow[], signal: AbortSignal): Promise<number | undefined> {
+    const { store, sender, clock, options } = this.deps;
+    for (const { key, settledAt, transactionHash } of before.toReversed()) {
+      if (settledAt !== undefined) {
+        const age = clock.now() - settledAt;
+        // A larger difference means that the clock was set back since.
+        const isFresh = Math.abs(age) < options.patienceMs;
+        if (transactionHash !== undefined && isFresh) return options.patienceMs - age;
+        continue;
+      }
+      const row = await store.transactions.find({ ...this.account, key });
+      if (row?.outcome !== undefined) {
+        await this.settleDelivery(key, row.outcome);
+        return options.patienceMs;
+      }
+      if (row === undefined || row.status === "abandoned") continue;
+      const { to, data, gasLimit } = row;
+      await this.settleDelivery(key, await sender.submit({ key, to, data, gasLimit }, signal));
+      return 0;
+    }
+    return undefined;
+  }
+
+  private get account(): TransactionAccount {
+    return { chainId: this.lane.targetChainId, sender: this.deps.sender.address };
+  }
+
+  private async prove(
+    view: TargetView,
+    candidates: readonly AttestedHeader[],
+    signal: AbortSignal,
+  ): Promise<readonly ProvenHeader[]> {
+    const sets = new Map<bigint, readonly string[]>();
+    for (const epoch of new Set(candidates.map(({ header }) => header.epoch))) {
+      if ((this.refusedEpochs.get(epoch) ?? 0) > this.deps.clock.monotonic()) continue;
+      const call = GATEWAY.encodeFunctionData("epochValidUntil", [epoch]);
+      const data = await this.deps.target.call(this.lane.targetGateway, call, signal);
+      const [validUntil] = GATEWAY.decodeFunctionResult("epochValidUntil", data) as unknown as [bigint];
+      if (validUntil === 0n) continue;
+      sets.set(epoch, await this.deps.sets.of(targetOf(this.lane), epoch, signal));
+    }
+    return provenHeaders(view, candidates, sets);
+  }
+
+  /** Lane accumulator after the last message that the target executed. */
+  private async accBefore(view: TargetView): Promise<string> {
+    if (view.inSeq === 0n) return messageSeed(this.lane);
+    const [message] = await this.deps.store.blocks.messages(this.lane, view.inSeq, view.inSeq);
+    if (message === undefined) throw new Error(`message ${view.inSeq}, which the target has executed, is not stored`);
+    return message.acc;
+  }
+
+  private async backlog(view: TargetView, proven: ProvenHeader): Promise<Backlog> {
+    const { blocks } = this.deps.store;
+    const [from, { toSeq, ackSeq }] = [view.inSeq + 1n, proven.header];
+    const upTo = view.inSeq + BigInt(this.deps.options.limits.maxMessages);
+    return {
+      proven,
+      accBefore: await this.accBefore(view),
+      leaves: await blocks.leaves(this.lane, from, toSeq),
+      messages: await blocks.messages(this.lane, from, upTo < toSeq ? upTo : toSeq),
+      results: await blocks.results(this.lane, view.ackSeq, ackSeq),
+    };
+  }
+
+  /**
+   * Plans the largest delivery under the newest header. After each rejection the next smaller one follows, finally
+   * under the oldest header, which has the fewest leaves. Undefined if none fits the limits.
+   */
+  private async plan(
+    view: TargetView,
+    proven: readonly ProvenHeader[],
+    { attempt, refusals }: { readonly attempt: number; readonly refusals: number },
+  ): Promise<Plan | undefined> {
+    const plans: { readonly backlog: Backlog; readonly batch: Batch }[] = [];
+    for (const header of proven.filter((_, index) => index === 0 || index === proven.length - 1)) {
+      if (refusals < plans.length) continue;
+      const backlog = await this.backlog(view, header);
+      plans.push(...batchesOf(backlog, this.deps.options.limits).map((batch) => ({ backlog, batch })));
+    }
+    const chosen = plans[refusals % plans.length];
+    if (chosen === undefined || (refusals > 0 && refusals % plans.length === 0)) {
+      this.deps.emit({ kind: "delivery_stuck", lane: this.lane, inSeq: view.inSeq, ackSeq: view.ackSeq, refusals });
+    }
+    if (chosen === undefined) return undefined;
+    const { backlog, batch } = chosen;
+    const first = view.inSeq + 1n;
+    return {
+      ...backlog.proven,
+      key: `${laneId(this.lane)}:${backlog.proven.digest}:${first}:${view.ackSeq + 1n}:${attempt}`,
+      data: GATEWAY.encodeFunctionData("deliver", [deliveryOf(backlog, batch, this.deps.options.payout)]),
+      gas: batch.gas,
+      first,
+      last: view.inSeq + BigInt(batch.messages),
+      results: batch.results,
+    };
+  }
+
+  private async send(view: TargetView, plan: Plan, signal: AbortSignal): Promise<void> {
+    const { sender, store, clock, emit } = this.deps;
+    const { key, header, first, last } = plan;
+    if (!(await this.rehearse(plan, signal))) return;
+    await store.deliveries.plan(this.lane, {
+      key,
+      sourceBlock: header.sourceBlock,
+      inSeq: view.inSeq,
+      ackSeq: view.ackSeq,
+      first,
+      last,
+      results: BigInt(plan.results),
+      plannedAt: clock.now(),
+    });
+    const { results } = plan;
+    emit({ kind: "delivering", lane: this.lane, header, first, last, results });
+    const gasLimit = plan.gas;
+    const outcome = await sender.submit({ key, to: this.lane.targetGateway, data: plan.data, gasLimit }, signal);
+    await this.settleDelivery(key, outcome);
+    const { hash: transactionHash, gasUsed } = outcome;
+    if (outcome.succeeded) {
+      const { quorum } = plan;
+      emit({ kind: "delivered", lane: this.lane, header, first, last, results, transactionHash, gasUsed, quorum });
+    } else {
+      emit({ kind: "delivery_failed", lane: this.lane, reason: "reverted on chain", transactionHash });
+    }
+  }
+
+  /**
+   * Tries the delivery with a call on the target's current state; false if another operator was faster or the epoch is
+   * rejected. Gas is not estimated: that would execute the batch about twenty times, and the plan has an upper bound.
+   */
+  private async rehearse(plan: Plan, signal: AbortSignal): Promise<boolean> {
+    const { target, clock, emit, sets } = this.deps;
+    try {
+      await target.call(this.lane.targetGateway, plan.data, signal);
+      return true;
+    } catch (error) {
+      if (!(error instanceof ContractRevert)) throw error;
+      const reason = gatewayErrorName(error.data) ?? error.data;
+      if (isOvertaken(error.data)) {
+        emit({ kind: "overtaken", lane: this.lane, reason });
+        return false;
+      }
+      const { epoch } = plan.header;
+      emit({ kind: "delivery_failed", lane: this.lane, reason });
+      sets.forget(targetOf(this.lane), epoch);
+      if (reason !== "EpochNotAccepted") {
+        this.rehearsed = { ...this.rehearsed, refusals: this.rehearsed.refusals + 1 };
+        throw error;
+      }
+      this.refusedEpochs.set(epoch, clock.monotonic() + REFUSED_EPOCH_MS);
+      return false;
+    }
+  }
+
+  /** Settles deliveries that a crash or a faster operator left open, once the target has passed them. */
+  private async sweep(view: TargetView): Promise<void> {
+    const { store, clock } = this.deps;
+    for (const row of await store.deliveries.planned(this.lane)) {
+      const outcome = (await store.transactions.find({ ...this.account, key: row.key }))?.outcome;
+      if (outcome !== undefined) await this.settleDelivery(row.key, outcome);
+      else if (view.inSeq > row.inSeq || view.ackSeq > row.ackSeq) {
+        const settledAt = clock.now();
+        await store.deliveries.settle(this.lane, row.key, { status: "failed", reason: "overtaken", settledAt });
+      }
+    }
+  }
+
+  private async settleDelivery(key: string, outcome: Pick<TransactionOutcome, "hash" | "succeeded" | "gasUsed">) {
+    const { store, clock } = this.deps;
+    await store.deliveries.settle(this.lane, key, {
+      status: outcome.succeeded ? "delivered" : "failed",
+      transactionHash: outcome.hash,
+      gasUsed: outcome.gasUsed,
+      reason: outcome.succeeded ? undefined : "reverted",
+      settledAt: clock.now(),
+    });
+  }
+}

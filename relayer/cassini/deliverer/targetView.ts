@@ -1,0 +1,17 @@
+import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
+import { contractAnswer } from "../../../runtime/chain/contractAnswer";
+import type { ChainReader } from "../../../runtime/ports";
+import { GATEWAY } from "../../../protocol/abi/gateway";
+import type { TargetState } from "./deliveryPlan";
+
+/** State of a lane's target as reported by its gateway. */
+export interface TargetView extends TargetState {
+  readonly paused: boolean;
+}
+
+/** Reads the target's state by call; the gateway checks deliveries itself. */
+export async function readTarget(lane: LaneEnds, target: ChainReader, signal: AbortSignal): Promise<TargetView> {
+  const call = GATEWAY.encodeFunctionData("laneState", [lane.sourceChainId]);
+  const data = await target.call(lane.targetGateway, call, signal);
+  return contractAnswer(GATEWAY, "laneState", data);
+}

@@ -1,0 +1,110 @@
+import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
+import type { Target } from "../../../protocol/crosschain/header";
+import type { AttestationSigner, TransactionSender } from "../../../runtime/ports";
+import { whileSending } from "../../../runtime/sender/whileSending";
+import { AuthorityEpochs, type Authority } from "./authorityEpochs";
+import type { CassiniChain, CassiniRun } from "../cassiniRun";
+import type { Part } from "../cassiniEvents";
+import { EpochPublisher } from "./epochPublisher";
+import { targetOf } from "../lane";
+import { LivenessKeeper } from "../liveness/livenessKeeper";
+import { RotationAttestor } from "./rotationAttestor";
+import { RotationRelay } from "./rotationRelay";
+
+/**
+ * Loops that keep all gateways at the registry's set: one publishes epochs, one signs rotations, one per gateway
+ * delivers them. Another one sends liveness transactions.
+ */
+export class EpochLoops {
+  private readonly home: CassiniChain;
+  private readonly epochs: AuthorityEpochs;
+
+  constructor(
+    private readonly authority: Authority,
+    private readonly run: CassiniRun,
+  ) {
+    this.home = run.chain(authority.chainId);
+    this.epochs = new AuthorityEpochs(authority, this.home.reader, run.sets);
+  }
+
+  /** Resolves when all loops have ended. */
+  async ended(): Promise<void> {
+    const { signer, lanes } = this.run.deps;
+    const { sender } = this.home;
+    const gateways = gatewaysBut(this.authority, lanes);
+    await Promise.all([
+      ...(sender === undefined ? [] : [this.keepAlive(sender), this.publish(sender)]),
+      ...(signer === undefined ? [] : [this.sign(signer, gateways)]),
+      ...gateways.map((gateway) => this.deliver(gateway)),
+    ]);
+  }
+
+  private async keepAlive(sender: TransactionSender): Promise<void> {
+    const { liveness, chainId } = this.authority;
+    if (liveness === undefined) return;
+    const { signer, lanes } = this.run.deps;
+    const fromHome = lanes.filter(({ sourceChainId }) => sourceChainId === chainId);
+    const keeper = new LivenessKeeper({ ...this.authority, liveness }, fromHome, {
+      ...{ ...this.turns, reader: this.home.reader, sender, operator: this.operator },
+      ...(signer !== undefined && { signer: signer.address }),
+    });
+    await this.every("liveness", async (until) => {
+      await whileSending(sender, (term) => keeper.step(term), until);
+    });
+  }
+
+  private async publish(sender: TransactionSender): Promise<void> {
+    const { registry } = this.authority;
+    if (registry === undefined) return;
+    const { patienceMs } = this.run.options;
+    const publisher = new EpochPublisher(
+      { ...this.authority, registry },
+      { ...this.turns, reader: this.home.reader, sender, operator: this.operator, patienceMs },
+    );
+    await this.every("epoch publisher", async (until) => {
+      await whileSending(sender, (term) => publisher.step(term), until);
+    });
+  }
+
+  private sign(signer: AttestationSigner, gateways: readonly Target[]): Promise<void> {
+    const { store, emit } = this.run.deps;
+    const attestor = new RotationAttestor(gateways, { epochs: this.epochs, store, signer, emit });
+    return this.every("rotation attestor", (until) => attestor.step(until));
+  }
+
+  private async deliver(gateway: Target): Promise<void> {
+    const { signer, peers } = this.run.deps;
+    const { reader, sender } = this.run.chain(gateway.chainId);
+    if (sender === undefined) return;
+    const operator = signer?.address ?? sender.address;
+    const relay = new RotationRelay(gateway, { ...this.turns, epochs: this.epochs, reader, sender, operator });
+    await this.every("rotation deliverer", (until) => relay.step(peers(), until));
+  }
+
+  /** Address by which this operator takes its turn on the authority's chain. */
+  private get operator(): string {
+    return this.run.deps.signer?.address ?? this.home.payout;
+  }
+
+  /** Dependencies of all parts that operators do in turns. */
+  private get turns() {
+    const { deps, sets, options } = this.run;
+    const { clock, emit, store } = deps;
+    return { sets, clock, emit, store, staggerMs: options.rotationStaggerMs };
+  }
+
+  private every(part: Part, step: (until: AbortSignal) => Promise<void>): Promise<void> {
+    const { run } = this;
+    return run.loop(part, async (until) => {
+      await step(until);
+      await run.deps.clock.sleep(run.options.rotationMs, until);
+    });
+  }
+}
+
+/** Gateways of all lanes except the authority's. */
+function gatewaysBut(authority: Target, lanes: readonly LaneEnds[]): readonly Target[] {
+  const targets = new Map(lanes.map((lane) => [lane.targetChainId, targetOf(lane)]));
+  targets.delete(authority.chainId);
+  return [...targets.values()];
+}

@@ -1,0 +1,146 @@
+import { ZeroAddress } from "ethers";
+import { ContractRevert } from "../../../runtime/errors";
+import type { ChainReader, Clock, TransactionSender } from "../../../runtime/ports";
+import type { Store } from "../../store/store";
+import { submitAttempt } from "../../store/submitAttempt";
+import type { Authority } from "./authorityEpochs";
+import type { Emit } from "../cassiniEvents";
+import { turnOf } from "../deliverer/deliveryPlan";
+import { gasLimitFor } from "../../../runtime/sender/fees/gasLimit";
+import { VALIDATOR_REGISTRY } from "../../../protocol/abi/validatorRegistry";
+import { registryErrorName } from "../operatorStatus";
+import type { SignerSets } from "../signerSets";
+
+/** Seed of the turn order for publishing epochs. */
+const PUBLICATION_TURN = "0x7075626c69636174696f6e";
+
+/**
+ * Publishes the registry's set as the authority's next epoch as soon as the registry accepts one: after a change of the
+ * set, or to renew it before it expires. First gives seats to standby operators that are due, one per turn. The first
+ * epoch is published by the deployment.
+ */
+export class EpochPublisher {
+  private since: { readonly at: string; readonly time: number } | undefined;
+  /** Operators that were given a seat since that epoch, or could not be; each is tried once. */
+  private tried: { readonly after: bigint; readonly operators: Set<string> } | undefined;
+  private published: { readonly after: bigint; readonly time: number } | undefined;
+  private refused = "";
+
+  constructor(
+    private readonly authority: Authority & { readonly registry: string },
+    private readonly deps: {
+      readonly reader: ChainReader;
+      readonly sender: TransactionSender;
+      readonly store: Store;
+      readonly sets: SignerSets;
+      readonly clock: Clock;
+      readonly emit: Emit;
+      readonly operator: string;
+      readonly staggerMs: number;
+      readonly patienceMs: number;
+    },
+  ) {}
+
+  async step(signal: AbortSignal): Promise<void> {
+    const { clock, staggerMs, patienceMs } = this.deps;
+    const latest = await this.view("latestEpoch", signal);
+    const open = latest !== 0n && (await this.isOpen(signal));
+    if (!open) {
+      this.since = undefined;
+      return;
+    }
+    // The endpoint does not show the mined transaction yet, or a reorg undid it; in that case retry after a while.
+    if (this.published?.after === latest && clock.monotonic() < this.published.time + patienceMs) return;
+    const standby = await this.nextToSeat(latest, signal);
+    const at = `${latest}:${standby ?? ""}`;
+    if (this.since?.at !== at) this.since = { at, time: clock.monotonic() };
+    const turn = await this.turn(latest, signal);
+    if (clock.monotonic() < this.since.time + turn * staggerMs) return;
+    if (standby === undefined) await this.publish(latest, signal);
+    else await this.seat(latest, standby, signal);
+  }
+
+  private async nextToSeat(latest: bigint, signal: AbortSignal): Promise<string | undefined> {
+    if (this.tried?.after !== latest) this.tried = { after: latest, operators: new Set() };
+    const operator = await this.view<string>("nextToSeat", signal);
+    return operator === ZeroAddress || this.tried.operators.has(operator) ? undefined : operator;
+  }
+
+  private async view<T = bigint>(name: string, signal: AbortSignal): Promise<T> {
+    const { reader } = this.deps;
+    const data = await reader.call(this.authority.registry, VALIDATOR_REGISTRY.encodeFunctionData(name), signal);
+    return VALIDATOR_REGISTRY.decodeFunctionResult(name, data)[0] as T;
+  }
+
+  /**
+   * Compares with the later of this clock and the chain's: local chains produce blocks only on demand. The registry
+   * decides.
+   */
+  private async isOpen(signal: AbortSignal): Promise<boolean> {
+    const from = await this.view("publishableFrom", signal);
+    if (BigInt(Math.floor(this.deps.clock.now() / 1_000)) >= from) return true;
+    return (await this.deps.reader.finalized(signal)).timestamp >= from;
+  }
+
+  private async turn(latest: bigint, signal: AbortSignal): Promise<number> {
+    const { sets, operator } = this.deps;
+    const set = await sets.of(this.authority, latest, signal);
+    return turnOf(PUBLICATION_TURN, { inSeq: this.authority.chainId, ackSeq: latest }, set, operator);
+  }
+
+  /** Gives a standby operator its seat. If that fails, the set is published without it. */
+  private async seat(latest: bigint, operator: string, signal: AbortSignal): Promise<void> {
+    const { reader, sender, store, emit } = this.deps;
+    const { registry, chainId } = this.authority;
+    const data = VALIDATOR_REGISTRY.encodeFunctionData("takeSeat", [operator]);
+    this.tried?.operators.add(operator);
+    let gas: bigint;
+    try {
+      gas = await reader.estimateGas({ from: sender.address, to: registry, data }, signal);
+    } catch (error) {
+      if (error instanceof ContractRevert) return;
+      this.tried?.operators.delete(operator);
+      throw error;
+    }
+    const key = `seat:${registry.toLowerCase()}:${latest}:${operator.toLowerCase()}`;
+    const outcome = await submitAttempt(
+      store,
+      sender,
+      { chainId, key, to: registry, data, gasLimit: gasLimitFor(gas) },
+      signal,
+    );
+    if (outcome.succeeded)
+      emit({ kind: "seat_taken", target: this.authority, operator, transactionHash: outcome.hash });
+  }
+
+  private async publish(latest: bigint, signal: AbortSignal): Promise<void> {
+    const { reader, sender, store, clock, emit } = this.deps;
+    const { registry, chainId } = this.authority;
+    const data = VALIDATOR_REGISTRY.encodeFunctionData("publishEpoch");
+    let gas: bigint;
+    try {
+      gas = await reader.estimateGas({ from: sender.address, to: registry, data }, signal);
+    } catch (error) {
+      if (!(error instanceof ContractRevert)) throw error;
+      const reason = registryErrorName(error.data) ?? error.data;
+      // Another operator was faster, the set changed back, or the chain's clock is behind: wait for the next turn.
+      this.since = undefined;
+      if (reason !== "PublishedTooEarly") this.refuse(latest, reason);
+      return;
+    }
+    const key = `publish:${registry.toLowerCase()}:${latest}`;
+    const call = { chainId, key, to: registry, data, gasLimit: gasLimitFor(gas) };
+    const outcome = await submitAttempt(store, sender, call, signal);
+    this.since = undefined;
+    if (!outcome.succeeded || this.published?.after === latest) return;
+    this.published = { after: latest, time: clock.monotonic() };
+    emit({ kind: "epoch_published", target: this.authority, after: latest, transactionHash: outcome.hash });
+  }
+
+  /** Reports each combination of epoch and reason once. */
+  private refuse(latest: bigint, reason: string): void {
+    if (this.refused === `${latest}:${reason}`) return;
+    this.refused = `${latest}:${reason}`;
+    this.deps.emit({ kind: "publication_refused", target: this.authority, after: latest, reason });
+  }
+}

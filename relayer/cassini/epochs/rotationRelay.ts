@@ -1,0 +1,234 @@
+import { getAddress } from "ethers";
+import { recoverSigner, rotationDigest, type Rotation, type Target } from "../../../protocol/crosschain/header";
+import { quorumProof, type QuorumProof } from "../../../protocol/crosschain/quorum";
+import { ContractRevert } from "../../../runtime/errors";
+import { gasLimitFor } from "../../../runtime/sender/fees/gasLimit";
+import { whileSending } from "../../../runtime/sender/whileSending";
+import type { AttestationPeer, ChainReader, Clock, RotationAttestation, TransactionSender } from "../../../runtime/ports";
+import type { Store } from "../../store/store";
+import { submitAttempt } from "../../store/submitAttempt";
+import { EPOCHS_BACK, type AuthorityEpochs } from "./authorityEpochs";
+import type { Emit } from "../cassiniEvents";
+import { GATEWAY } from "../../../protocol/abi/gateway";
+import { gatewayError, isOvertaken } from "../deliverer/gatewayErrors";
+import { turnOf } from "../deliverer/deliveryPlan";
+import type { SignerSets } from "../signerSets";
+
+/** Seed of the turn order for rotations. */
+const ROTATION_TURN = "0x726f746174696f6e";
+
+/** Longest pause between attempts: a gateway may be closed for hours, and endpoints may claim years. */
+const LONGEST_CLOSED_SECONDS = 600n;
+
+/** Time for the members to sign before a missing quorum is reported. */
+const SIGNING_MS = 60_000;
+
+/**
+ * Brings one gateway to the authority's newest epoch; in several rotations if its current set has no quorum for the
+ * newest.
+ */
+export class RotationRelay {
+  /** Last known epoch of the gateway. */
+  private known: bigint | undefined;
+  private since: { readonly at: string; readonly time: number } | undefined;
+  private closed: { readonly at: string; readonly until: number; readonly opens: bigint } | undefined;
+  private behindSince: { readonly epoch: bigint; readonly time: number } | undefined;
+  private said = "";
+
+  constructor(
+    private readonly target: Target,
+    private readonly deps: {
+      readonly epochs: AuthorityEpochs;
+      readonly reader: ChainReader;
+      readonly store: Store;
+      readonly sets: SignerSets;
+      readonly clock: Clock;
+      readonly emit: Emit;
+      readonly sender: TransactionSender;
+      readonly operator: string;
+      readonly staggerMs: number;
+    },
+  ) {}
+
+  /**
+   * Collects signatures for the gateway, even while it is unreachable: their signers may be gone later. Then delivers
+   * one rotation if it has a quorum and it is this operator's turn.
+   */
+  async step(peers: readonly AttestationPeer[], signal: AbortSignal): Promise<void> {
+    const { epochs } = this.deps;
+    const { epoch: newest } = await epochs.current(signal);
+    const oldest = newest > EPOCHS_BACK ? newest - EPOCHS_BACK : 1n;
+    // A gateway never goes back, so signatures for epochs up to the last known one are not needed.
+    if (this.known === undefined || this.known < newest) {
+      await this.collect(peers, this.known === undefined || this.known < oldest ? oldest : this.known, newest, signal);
+    }
+    await whileSending(this.deps.sender, (term) => this.advance(newest, term), signal);
+  }
+
+  private async advance(newest: bigint, signal: AbortSignal): Promise<void> {
+    const { sets, clock } = this.deps;
+    const current = await this.currentEpoch(signal);
+    this.known = current;
+    if (current >= newest) {
+      this.since = this.behindSince = undefined;
+      return;
+    }
+    if (this.behindSince?.epoch !== current) this.behindSince = { epoch: current, time: clock.monotonic() };
+    const set = await sets.of(this.target, current, signal);
+    const next = await this.provable(current, await this.missing(current, newest, signal), set);
+    if (next !== undefined) await this.deliver(next.rotation, next.proof, current, set, signal);
+    else if (clock.monotonic() > this.behindSince.time + SIGNING_MS) this.stuck(current, "NO_QUORUM");
+  }
+
+  /** Reads the epoch by call; the gateway checks the rotation itself. */
+  private async currentEpoch(signal: AbortSignal): Promise<bigint> {
+    const call = GATEWAY.encodeFunctionData("currentEpoch");
+    const data = await this.deps.reader.call(this.target.gateway, call, signal);
+    return (GATEWAY.decodeFunctionResult("currentEpoch", data) as unknown as [bigint])[0];
+  }
+
+  /** Rotations after `current`, newest first. */
+  private async missing(current: bigint, newest: bigint, signal: AbortSignal): Promise<readonly Rotation[]> {
+    const oldest = newest - current > EPOCHS_BACK ? newest - EPOCHS_BACK : current;
+    const found: Rotation[] = [];
+    for (let epoch = newest; epoch > oldest; epoch--) {
+      const rotation = await this.deps.epochs.rotation(epoch, signal);
+      if (rotation !== undefined) found.push(rotation);
+    }
+    return found;
+  }
+
+  private async collect(
+    peers: readonly AttestationPeer[],
+    current: bigint,
+    newest: bigint,
+    signal: AbortSignal,
+  ): Promise<void> {
+    const { epochs, store, emit } = this.deps;
+    const missing = await this.missing(current, newest, signal);
+    const digests = new Set(missing.map((rotation) => rotationDigest(rotation, this.target)));
+    const before = await epochs.signers(current, signal);
+    const members = new Set([...before, ...missing.flatMap(({ signers }) => signers)]);
+    await Promise.all(
+      peers.map(async (peer) => {
+        try {
+          const received = await peer.rotations({ target: this.target.chainId, afterEpoch: current }, signal);
+          const valid = received.filter((attestation) => this.isValid(attestation, digests, members));
+          await store.attestations.collectRotations(
+            valid.map((attestation) => ({ ...attestation, target: this.target })),
+          );
+        } catch (error) {
+          emit({ kind: "failed", part: "rotation deliverer", peer: peer.endpoint, error, retryInMs: 0 });
+        }
+      }),
+    );
+  }
+
+  /** True if a member signed one of the missing rotations. */
+  private isValid(
+    { rotation, signer, signature, target }: RotationAttestation,
+    digests: ReadonlySet<string>,
+    members: ReadonlySet<string>,
+  ): boolean {
+    try {
+      const digest = rotationDigest(rotation, this.target);
+      return (
+        target.chainId === this.target.chainId &&
+        getAddress(target.gateway) === getAddress(this.target.gateway) &&
+        digests.has(digest) &&
+        members.has(getAddress(signer)) &&
+        recoverSigner(digest, signature) === getAddress(signer)
+      );
+    } catch {
+      return false;
+    }
+  }
+
+  /** Newest missing rotation with a quorum of the gateway's current set. */
+  private async provable(
+    current: bigint,
+    missing: readonly Rotation[],
+    set: readonly string[],
+  ): Promise<{ readonly rotation: Rotation; readonly proof: QuorumProof } | undefined> {
+    const { attestations } = this.deps.store;
+    const collected = await attestations.rotations(this.target, current, { own: false, limit: 1_024 });
+    for (const rotation of missing) {
+      const digest = rotationDigest(rotation, this.target);
+      const signatures = new Map(
+        collected
+          .filter((attestation) => rotationDigest(attestation.rotation, this.target) === digest)
+          .map((attestation) => [attestation.signer, attestation.signature]),
+      );
+      const proof = quorumProof(set, signatures);
+      if (proof !== undefined) return { rotation, proof };
+    }
+    return undefined;
+  }
+
+  private async deliver(
+    rotation: Rotation,
+    proof: QuorumProof,
+    current: bigint,
+    set: readonly string[],
+    signal: AbortSignal,
+  ): Promise<void> {
+    const { sender, store, clock, reader, emit, operator, staggerMs, sets } = this.deps;
+    const at = `${current}:${rotation.epoch}`;
+    if (await this.isClosed(at, signal)) return;
+    if (this.since?.at !== at) this.since = { at, time: clock.monotonic() };
+    const turn = turnOf(ROTATION_TURN, { inSeq: this.target.chainId, ackSeq: current }, set, operator);
+    if (clock.monotonic() < this.since.time + turn * staggerMs) return;
+
+    const to = this.target.gateway;
+    const data = GATEWAY.encodeFunctionData("rotate", [rotation, proof.signers, proof.signatures]);
+    let gas: bigint;
+    try {
+      gas = await reader.estimateGas({ from: sender.address, to, data }, signal);
+    } catch (error) {
+      if (!(error instanceof ContractRevert)) throw error;
+      if (isOvertaken(error.data)) return;
+      const refusal = gatewayError(error.data);
+      if (refusal?.name === "RotationTooEarly" || refusal?.name === "ValidityOutOfRange") {
+        const [first, second] = refusal.args as unknown as [bigint, bigint];
+        const seconds = refusal.name === "RotationTooEarly" ? second - first : first - second;
+        const closed = seconds < LONGEST_CLOSED_SECONDS ? seconds : LONGEST_CLOSED_SECONDS;
+        if (closed > 0n) await this.close(at, closed, signal);
+        else this.stuck(current, "ROTATION_EXPIRED");
+        return;
+      }
+      sets.forget(this.target, current);
+      if (refusal?.name !== "EpochNotAccepted") throw error;
+      this.stuck(current, "SET_EXPIRED");
+      return;
+    }
+    const key = `rotation:${this.target.chainId}:${rotationDigest(rotation, this.target)}`;
+    const call = { chainId: this.target.chainId, key, to, data, gasLimit: gasLimitFor(gas) };
+    const outcome = await submitAttempt(store, sender, call, signal);
+    // Reverted: another operator was faster, or the next step finds the reason.
+    if (!outcome.succeeded) return;
+    emit({ kind: "rotation_delivered", target: this.target, rotation, transactionHash: outcome.hash });
+  }
+
+  /** Pauses attempts: a gateway enforces a minimum time between rotations, and its clock may be behind. */
+  private async close(at: string, seconds: bigint, signal: AbortSignal): Promise<void> {
+    const { timestamp } = await this.deps.reader.finalized(signal);
+    this.closed = { at, until: this.deps.clock.monotonic() + Number(seconds) * 1_000, opens: timestamp + seconds };
+  }
+
+  /** Checks this clock and the chain's. When the gateway opens, turns start from then. */
+  private async isClosed(at: string, signal: AbortSignal): Promise<boolean> {
+    if (this.closed?.at !== at) return false;
+    const { until, opens } = this.closed;
+    if (this.deps.clock.monotonic() < until && (await this.deps.reader.finalized(signal)).timestamp < opens)
+      return true;
+    this.closed = this.since = undefined;
+    return false;
+  }
+
+  /** Reports a state that needs an operator, once. */
+  private stuck(epoch: bigint, reason: "NO_QUORUM" | "SET_EXPIRED" | "ROTATION_EXPIRED"): void {
+    if (this.said === `${epoch}:${reason}`) return;
+    this.said = `${epoch}:${reason}`;
+    this.deps.emit({ kind: "rotation_stuck", target: this.target, epoch, reason });
+  }
+}

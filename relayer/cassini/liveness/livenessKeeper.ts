@@ -1,0 +1,262 @@
+import { concat } from "ethers";
+import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
+import type { Target } from "../../../protocol/crosschain/header";
+import { quorumOf, type QuorumProof } from "../../../protocol/crosschain/quorum";
+import { ContractRevert } from "../../../runtime/errors";
+import type { ChainReader, Clock, TransactionSender } from "../../../runtime/ports";
+import type { AttestedHeader } from "../../store/repositories/attestationRepository";
+import type { Store } from "../../store/store";
+import { submitAttempt } from "../../store/submitAttempt";
+import type { Emit, LivenessCall } from "../cassiniEvents";
+import { GATEWAY } from "../../../protocol/abi/gateway";
+import { LIVENESS } from "../../../protocol/abi/liveness";
+import { livenessRefusal } from "./livenessErrors";
+import { gasLimitFor } from "../../../runtime/sender/fees/gasLimit";
+import { turnOf } from "../deliverer/deliveryPlan";
+import type { SignerSets } from "../signerSets";
+
+/** Seed of the turn order for liveness transactions. */
+const LIVENESS_TURN = "0x6c6976656e657373";
+/**
+ * Maximum age of a sampled header. The contract accepts 256 blocks; the margin covers the time until the transaction is
+ * mined.
+ */
+const FRESH_BLOCKS = 192n;
+/** Headers per lane considered for a sample. */
+const HEADERS_PER_LANE = 32;
+/** Time after which a slot that needed nothing is checked again: the endpoint may have been behind or lying. */
+const RECHECK_MS = 600_000;
+/** Most slots checked per step, whatever number endpoints report for a period. */
+const MOST_SLOTS = 256n;
+/** Most transactions that this operator sends per slot. */
+const TRANSACTIONS_PER_SLOT = 4;
+
+interface Sample {
+  readonly digest: string;
+  readonly epoch: bigint;
+  readonly signed: bigint;
+}
+
+interface Shown {
+  readonly lane: LaneEnds;
+  readonly attested: AttestedHeader;
+  readonly proof: QuorumProof;
+  readonly count: number;
+}
+
+/**
+ * Reports operators' liveness to the registry: opens a sample per slot, adds this operator's signature if missing, and
+ * closes periods. Every step reads the chain; the state in memory only saves requests and gas.
+ */
+export class LivenessKeeper {
+  /** Time at which each slot was last seen to need nothing from this operator. */
+  private readonly settled = new Map<bigint, number>();
+  /** Time since which each transaction has been due. */
+  private due = new Map<string, number>();
+  private spent: { readonly slot: bigint; readonly keys: Set<string> } = { slot: -1n, keys: new Set() };
+  /** Slots per period, read once per slot. */
+  private slots = 0n;
+  private refused = "";
+
+  constructor(
+    private readonly target: Target & { readonly liveness: string },
+    /** Lanes that start at the target's gateway. */
+    private readonly lanes: readonly LaneEnds[],
+    private readonly deps: {
+      readonly reader: ChainReader;
+      readonly sender: TransactionSender;
+      readonly store: Store;
+      readonly sets: SignerSets;
+      readonly clock: Clock;
+      readonly emit: Emit;
+      /** Address that determines this operator's turn. */
+      readonly operator: string;
+      /** Address of this operator's attestation key; absent: it has no signature to add. */
+      readonly signer?: string;
+      readonly staggerMs: number;
+    },
+  ) {}
+
+  async step(signal: AbortSignal): Promise<void> {
+    const slot = await this.number("currentSlot", signal);
+    const period = await this.number("openPeriod", signal);
+    if (this.spent.slot !== slot) {
+      this.slots = await this.number("SLOTS", signal);
+      this.spent = { slot, keys: new Set() };
+    }
+    const before = this.due;
+    this.due = new Map();
+    const { gateway } = this.target;
+    const data = await this.deps.reader.call(gateway, GATEWAY.encodeFunctionData("currentEpoch"), signal);
+    const [epoch] = GATEWAY.decodeFunctionResult("currentEpoch", data) as unknown as [bigint];
+    const set = await this.deps.sets.of(this.target, epoch, signal);
+
+    /** Operators take turns at each transaction, starting when they see that it is due. */
+    const isTurn = (what: LivenessCall, subject: bigint, places = 0): boolean => {
+      const { clock, operator, staggerMs } = this.deps;
+      // A sample that no slot has got stays due: a short slot may end before anybody's turn.
+      const key = what === "openSample" ? what : `${what}:${subject}`;
+      const since = before.get(key) ?? clock.monotonic();
+      this.due.set(key, since);
+      const turn = turnOf(LIVENESS_TURN, { inSeq: this.target.chainId, ackSeq: subject }, set, operator);
+      return clock.monotonic() >= since + (turn + places) * staggerMs;
+    };
+    await this.addMissing(period * this.slots, slot, isTurn, signal);
+    await this.open(slot, epoch, set, isTurn, signal);
+    if ((await this.isClosable(signal)) && isTurn("closePeriod", period)) {
+      await this.send("closePeriod", [], period, `${period}`, signal);
+    }
+  }
+
+  private async view<T>(name: string, args: readonly unknown[], signal: AbortSignal): Promise<T> {
+    const data = LIVENESS.encodeFunctionData(name, args);
+    return LIVENESS.decodeFunctionResult(name, await this.deps.reader.call(this.target.liveness, data, signal))[0] as T;
+  }
+
+  private number(name: string, signal: AbortSignal): Promise<bigint> {
+    return this.view<bigint>(name, [], signal);
+  }
+
+  /**
+   * Compares with the later of this clock and the chain's: local chains produce blocks only on demand. The contract
+   * decides.
+   */
+  private async isClosable(signal: AbortSignal): Promise<boolean> {
+    const from = await this.number("closableAt", signal);
+    if (BigInt(Math.floor(this.deps.clock.now() / 1_000)) >= from) return true;
+    return (await this.deps.reader.finalized(signal)).timestamp >= from;
+  }
+
+  /**
+   * Adds this operator's signature to samples that lack it, along with other missing ones. Only the two oldest open
+   * periods are handled; later ones follow when those are closed.
+   */
+  private async addMissing(first: bigint, current: bigint, isTurn: IsTurn, signal: AbortSignal): Promise<void> {
+    const { signer } = this.deps;
+    if (signer === undefined) return;
+    const end = first + (2n * this.slots < MOST_SLOTS ? 2n * this.slots : MOST_SLOTS);
+    const now = this.deps.clock.monotonic();
+    for (const [slot, seen] of this.settled) {
+      if (slot < first || now >= seen + RECHECK_MS) this.settled.delete(slot);
+    }
+    for (let slot = first; slot <= current && slot < end; slot++) {
+      if (this.settled.has(slot)) continue;
+      const sample = await this.view<Sample>("sampleOf", [slot], signal);
+      if (sample.epoch === 0n) {
+        // A past slot cannot get a sample any more.
+        if (slot < current) this.settled.set(slot, now);
+        continue;
+      }
+      const set = await this.deps.sets.of(this.target, sample.epoch, signal);
+      const index = set.indexOf(signer);
+      if (set.length > 0 && (index < 0 || has(sample.signed, index))) {
+        this.settled.set(slot, now);
+        continue;
+      }
+      const known = await this.signaturesOf(sample.digest);
+      if (!known.has(signer) || !isTurn("addSignatures", slot)) continue;
+      const { signers, signatures } = proofOf(set, known, sample.signed);
+      await this.send("addSignatures", [slot, signers, signatures], slot, sample.digest, signal);
+    }
+  }
+
+  private async signaturesOf(digest: string): Promise<ReadonlyMap<string, string>> {
+    for (const lane of this.lanes) {
+      const known = await this.deps.store.attestations.signaturesOf(lane, digest);
+      if (known.size > 0) return known;
+    }
+    return new Map();
+  }
+
+  private async open(
+    slot: bigint,
+    epoch: bigint,
+    set: readonly string[],
+    isTurn: IsTurn,
+    signal: AbortSignal,
+  ): Promise<void> {
+    if ((await this.view<Sample>("sampleOf", [slot], signal)).epoch !== 0n) return;
+    const best = await this.bestShown(epoch, set, signal);
+    // Operators whose signature is missing get one turn's time to publish it: that is cheaper than another transaction.
+    if (best === undefined || !isTurn("openSample", slot, best.count < set.length ? 1 : 0)) return;
+    const { lane, attested, proof } = best;
+    const args = [lane.targetChainId, attested.header, proof.signers, proof.signatures];
+    await this.send("openSample", args, slot, `${slot}`, signal);
+  }
+
+  /** Recent header with the most known signatures of the current set; the newest one in a tie. */
+  private async bestShown(epoch: bigint, set: readonly string[], signal: AbortSignal): Promise<Shown | undefined> {
+    const last = await this.number("lastSampledBlock", signal);
+    const { number } = await this.deps.reader.finalized(signal);
+    const after = number - FRESH_BLOCKS > last ? number - FRESH_BLOCKS : last;
+    const least = quorumOf(set.length);
+    let best: Shown | undefined;
+    for (const lane of this.lanes) {
+      for (const attested of await this.deps.store.attestations.attested(lane, after, HEADERS_PER_LANE)) {
+        const { header, signatures } = attested;
+        const count = set.filter((signer) => signatures.has(signer)).length;
+        if (header.epoch !== epoch || count === 0 || count < least) continue;
+        const newer = best !== undefined && header.sourceBlock > best.attested.header.sourceBlock;
+        if (best !== undefined && (count < best.count || (count === best.count && !newer))) continue;
+        best = { lane, attested, proof: proofOf(set, signatures, 0n), count };
+      }
+    }
+    return best;
+  }
+
+  /**
+   * Sends a transaction once per slot, and only if it would not revert now, for example because another operator was
+   * faster.
+   */
+  private async send(
+    call: LivenessCall,
+    args: readonly unknown[],
+    subject: bigint,
+    content: string,
+    signal: AbortSignal,
+  ): Promise<void> {
+    const { reader, sender, store, emit } = this.deps;
+    const { chainId, liveness: to } = this.target;
+    const key = `${call}:${to.toLowerCase()}:${content}`;
+    const { keys } = this.spent;
+    if (keys.has(key) || keys.size >= TRANSACTIONS_PER_SLOT) return;
+    const data = LIVENESS.encodeFunctionData(call, args);
+    let gas: bigint;
+    try {
+      gas = await reader.estimateGas({ from: sender.address, to, data }, signal);
+    } catch (error) {
+      if (!(error instanceof ContractRevert)) throw error;
+      const reason = livenessRefusal(error.data);
+      if (reason !== undefined) this.refuse(call, subject, reason);
+      return;
+    }
+    keys.add(key);
+    const outcome = await submitAttempt(store, sender, { chainId, key, to, data, gasLimit: gasLimitFor(gas) }, signal);
+    if (!outcome.succeeded) return;
+    emit({ kind: "liveness_called", target: this.target, call, subject, transactionHash: outcome.hash });
+  }
+
+  /** Reports each combination of subject and reason once. */
+  private refuse(call: LivenessCall, subject: bigint, reason: string): void {
+    if (this.refused === `${call}:${subject}:${reason}`) return;
+    this.refused = `${call}:${subject}:${reason}`;
+    this.deps.emit({ kind: "liveness_refused", target: this.target, call, subject, reason });
+  }
+}
+
+type IsTurn = (what: LivenessCall, subject: bigint, places?: number) => boolean;
+
+const has = (bits: bigint, index: number): boolean => ((bits >> BigInt(index)) & 1n) === 1n;
+
+/** All known signatures of the set except those in `shown`. */
+function proofOf(set: readonly string[], known: ReadonlyMap<string, string>, shown: bigint): QuorumProof {
+  let signers = 0n;
+  const signatures: string[] = [];
+  for (const [index, member] of set.entries()) {
+    const signature = known.get(member);
+    if (signature === undefined || has(shown, index)) continue;
+    signers |= 1n << BigInt(index);
+    signatures.push(signature);
+  }
+  return { signers, signatures: concat(signatures) };
+}

@@ -1,0 +1,27 @@
+import { VALIDATOR_REGISTRY } from "../../protocol/abi/validatorRegistry";
+
+/** Values of the registry's `OperatorStatus`. */
+export const OPERATOR_STATUS = {
+  candidate: 1n,
+  active: 2n,
+  standby: 3n,
+  inactive: 4n,
+  closed: 5n,
+  slashed: 6n,
+} as const;
+
+/** Fields of `operatorOf` that the relayer uses. */
+export interface OperatorView {
+  readonly status: bigint;
+  readonly signer: string;
+  readonly endpoint: string;
+}
+
+/** Name of the error in revert data; undefined if it is not an error of the registry. */
+export function registryErrorName(data: string): string | undefined {
+  try {
+    return VALIDATOR_REGISTRY.parseError(data)?.name;
+  } catch {
+    return undefined;
+  }
+}

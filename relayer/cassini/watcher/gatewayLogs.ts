@@ -1,0 +1,115 @@
+import { dataSlice, toBeHex, type Result } from "ethers";
+import { type LaneEnds, type ResultRecord } from "../../../protocol/crosschain/hashChain";
+import {
+  DEFAULT_GAS_LIMIT,
+  messageId,
+  messageIdSeq,
+  parseInteroperableAddress,
+  type Message,
+} from "../../../protocol/crosschain/message";
+import type { ChainLog } from "../../../runtime/ports";
+import { ATTRIBUTES } from "../../../protocol/crosschain/messageAttributes";
+import { GATEWAY } from "../../../protocol/abi/gateway";
+
+/** A decoded log of the source gateway, for one lane. */
+export type LaneEvent = { readonly block: bigint; readonly transactionHash: string } & (
+  | { readonly kind: "message"; readonly message: Message }
+  | { readonly kind: "result"; readonly record: ResultRecord }
+  | { readonly kind: "epoch"; readonly epoch: bigint }
+  | { readonly kind: "cadence"; readonly cadence: bigint }
+);
+
+const topicOf = (event: string): string => GATEWAY.getEvent(event)?.topicHash ?? "";
+
+const MESSAGE_SENT = topicOf("MessageSent");
+const EPOCH_ROTATED = topicOf("EpochRotated");
+
+/** Topics of the gateway events that lanes consist of. */
+export const LANE_TOPICS = [[MESSAGE_SENT, topicOf("BatchDelivered"), EPOCH_ROTATED, topicOf("LimitsSet")]] as const;
+
+/** True if a log of {@link LANE_TOPICS} belongs to this lane. Checks the topics only, since the data may be long. */
+export function concerns(lane: LaneEnds, { topics }: Pick<ChainLog, "topics">): boolean {
+  const [event, subject = ""] = topics;
+  if (event === EPOCH_ROTATED) return true;
+  if (event === MESSAGE_SENT) return subject.slice(18, 34) === toBeHex(lane.targetChainId, 8).slice(2);
+  return subject === toBeHex(lane.targetChainId, 32);
+}
+
+function attributesOf(attributes: readonly string[]): Pick<Message, "gasLimit" | "deadline" | "reclaimable"> {
+  let gasLimit = DEFAULT_GAS_LIMIT;
+  let deadline = 0n;
+  let reclaimable = false;
+  for (const attribute of attributes) {
+    const parsed = ATTRIBUTES.parseTransaction({ data: attribute });
+    if (parsed === null) throw new RangeError(`unknown attribute ${dataSlice(attribute, 0, 4)}`);
+    if (parsed.name === "gasLimit") gasLimit = parsed.args.value as bigint;
+    else if (parsed.name === "deadline") deadline = parsed.args.value as bigint;
+    else reclaimable = parsed.args.value as boolean;
+  }
+  return { gasLimit, deadline, reclaimable };
+}
+
+/** Index of the payload's offset among the first words of a `MessageSent` log. */
+const PAYLOAD_WORD = 2;
+
+/**
+ * Splits the payload off a `MessageSent` log. Its length is up to the message's sender, and ethers would take a second
+ * and 200 MB of memory to convert 4 MB to hex.
+ */
+function cutPayload(data: string): { readonly payload: string; readonly rest: Uint8Array } {
+  const rest = Buffer.from(data.slice(2), "hex");
+  const wordAt = (position: number): number => {
+    const word = BigInt(`0x${rest.toString("hex", position, position + 32) || "0"}`);
+    if (word > BigInt(rest.length)) throw new RangeError("a log that ends within its payload");
+    return Number(word);
+  };
+  const start = wordAt(PAYLOAD_WORD * 32) + 32;
+  const length = wordAt(start - 32);
+  if (start + length > rest.length) throw new RangeError("a log that ends within its payload");
+  const payload = `0x${rest.toString("hex", start, start + length)}`;
+  rest.fill(0, start - 32, start);
+  return { payload, rest };
+}
+
+function messageOf(lane: LaneEnds, args: Result, payload: string): Message {
+  const id = args.sendId as string;
+  const seq = messageIdSeq(id);
+  const { sourceChainId, targetChainId, sourceGateway } = lane;
+  if (id !== messageId({ sourceChainId, targetChainId, sourceGateway, seq })) {
+    throw new RangeError(`message id of another gateway: ${id}`);
+  }
+  const recipient = parseInteroperableAddress(args.recipient as string);
+  if (recipient.chainId !== targetChainId)
+    throw new RangeError(`the recipient of ${id} is on chain ${recipient.chainId}`);
+  return {
+    seq,
+    sender: parseInteroperableAddress(args.sender as string).account,
+    recipient: recipient.account,
+    ...attributesOf([...(args.attributes as readonly string[])]),
+    payload,
+  };
+}
+
+/** Decodes a log; undefined if it belongs to another lane. Throws on a log that the gateway cannot have emitted. */
+export function laneEvent(lane: LaneEnds, log: ChainLog): LaneEvent | undefined {
+  if (!concerns(lane, log)) return undefined;
+  const event = GATEWAY.getEvent(log.topics[0] ?? "");
+  if (event === null) return undefined;
+  const { payload, rest } = event.name === "MessageSent" ? cutPayload(log.data) : { payload: "0x", rest: log.data };
+  const args = GATEWAY.decodeEventLog(event, rest, log.topics);
+  const at = { block: log.blockNumber, transactionHash: log.transactionHash };
+  switch (event.name) {
+    case "MessageSent":
+      return { ...at, kind: "message", message: messageOf(lane, args, payload) };
+    case "BatchDelivered": {
+      const { first, last, failures, payout } = args as unknown as ResultRecord;
+      return { ...at, kind: "result", record: { first, last, failures, payout } };
+    }
+    case "EpochRotated":
+      return { ...at, kind: "epoch", epoch: args.epoch as bigint };
+    case "LimitsSet":
+      return { ...at, kind: "cadence", cadence: args.cadence as bigint };
+    default:
+      return undefined;
+  }
+}

@@ -1,0 +1,224 @@
+import { formatUnits, isAddress, isHexString, parseUnits } from "ethers";
+import { z } from "zod";
+import { leastGasPrice } from "../../protocol/chains";
+import { refuseEndpoints, type Refuse } from "../../runtime/config/endpointRules";
+
+const chainName = z.string().regex(/^[a-z0-9-]{1,32}$/, "give 1 to 32 of a-z, 0-9 and -");
+
+const address = z
+  .string()
+  .refine((value) => isAddress(value), "give a 20-byte address, 0x-prefixed, in lowercase or with a right checksum");
+
+const httpUrl = z
+  .string()
+  .refine((value) => /^https?:\/\//.test(value) && URL.canParse(value), "give an http:// or https:// URL");
+
+const operatorName = z
+  .string("name its operator, such as your provider")
+  .regex(/^[a-z0-9.-]{1,64}$/, "give 1 to 64 of a-z, 0-9, . and -");
+
+const endpoint = z.union(
+  [
+    httpUrl,
+    z.strictObject({
+      url: httpUrl,
+      operator: operatorName,
+      own: z.boolean("give true or false").default(false),
+    }),
+  ],
+  "give { url: <http:// or https:// URL>, operator: <who runs it> }",
+);
+
+const port = z
+  .int("give a port number")
+  .min(0, "give a port from 0 to 65535")
+  .max(65_535, "give a port from 0 to 65535");
+
+const milliseconds = (least: number, most: number): z.ZodInt =>
+  z.int("give whole milliseconds").min(least, `give at least ${least} ms`).max(most, `give at most ${most} ms`);
+
+/** Parses gwei, as a number or decimal string, into wei. */
+const gwei = z.union([z.number(), z.string()], "give gwei, such as 0.05").transform((value, context) => {
+  try {
+    const wei = parseUnits(`${value}`, "gwei");
+    if (wei > 0n) return wei;
+  } catch {
+    // Reported below.
+  }
+  context.addIssue({ code: "custom", message: "give more than 0 gwei with at most 9 decimals" });
+  return z.NEVER;
+});
+
+const keystore = z.strictObject({
+  keystore: z.string("give the path of an encrypted JSON keystore (relayer keys new)").min(1),
+  passwordFile: z.string().min(1).optional(),
+});
+
+const rawKey = z.strictObject({
+  privateKey: z.string().refine((value) => isHexString(value, 32), "give 32 bytes of hex, 0x-prefixed"),
+});
+
+const key = z.union([keystore, rawKey], "give either keystore (with passwordFile, else it is asked for) or privateKey");
+
+/** Reports problems through the context of a refinement. */
+export const refuseIn =
+  (context: z.core.$RefinementCtx): Refuse =>
+  (path, message) =>
+    context.addIssue({ code: "custom", path: [...path], message });
+
+const chain = z
+  .strictObject({
+    name: chainName,
+    chainId: z
+      .int("give the chain id as a number")
+      .positive("give the chain id as a positive number")
+      .transform((value) => BigInt(value)),
+    endpoints: z.array(endpoint).min(1, "give at least one RPC endpoint"),
+    quorum: z.int("give how many operators must agree").positive("give how many operators must agree").optional(),
+    finality: z.enum(["finalized", "safe", "latest"], "give finalized, safe or latest").default("finalized"),
+    votes: z
+      .strictObject({
+        trustedBlock: z
+          .string()
+          .regex(/^0x[0-9a-f]{64}$/, "give the hash of an epoch block that you compared at two independent places"),
+        epochLength: z.int("give a number of blocks").min(2, "give at least 2 blocks").optional(),
+      })
+      .optional(),
+    gateway: address,
+    registry: address.optional(),
+    liveness: address.optional(),
+    stateChannels: address.optional(),
+    startBlock: z
+      .int("give a block number")
+      .nonnegative("give a block number")
+      .default(0)
+      .transform((value) => BigInt(value)),
+    pollMs: milliseconds(10, 60_000).default(450),
+    requestTimeoutMs: milliseconds(100, 60_000).default(5_000),
+    logRange: z.int("give a number of blocks").positive("give a number of blocks").default(1_000),
+    minGasPriceGwei: gwei.optional(),
+    maxGasPriceGwei: gwei.default(parseUnits("5", "gwei")),
+    maxBlobGasPriceGwei: gwei.default(parseUnits("5", "gwei")),
+    payout: address.optional(),
+    finalWithinSeconds: z.int("give whole seconds").positive("give whole seconds").optional(),
+  })
+  .superRefine((value, context) => {
+    const least = value.minGasPriceGwei ?? leastGasPrice(value.chainId);
+    // Leave headroom for replacements: two bumps of an eighth each.
+    if (64n * value.maxGasPriceGwei < 81n * least) {
+      const message = `is too low: this chain takes nothing below ${formatUnits(least, "gwei")} gwei, and replacements cost more`;
+      context.addIssue({ code: "custom", path: ["maxGasPriceGwei"], message });
+    }
+    refuseEndpoints(value, refuseIn(context));
+    if (value.liveness !== undefined && value.registry === undefined) {
+      const message = "liveness needs the registry: give that too, or remove it";
+      context.addIssue({ code: "custom", path: ["liveness"], message });
+    }
+  });
+
+const whole = (least: number, most: number): z.ZodInt =>
+  z.int("give a whole number").min(least, `give at least ${least}`).max(most, `give at most ${most}`);
+
+const perSecond = z.number("give transfers a second").nonnegative("give at least 0");
+
+export const sequencerSchema = z.strictObject({
+  directory: z.string().min(1).default("data/sequencer"),
+  mode: z.enum(["calldata", "blobs", "cheapest"], "give calldata, blobs or cheapest").default("calldata"),
+  staking: address.optional(),
+  batch: z
+    .strictObject({
+      transactions: whole(1, 1_000_000).default(4_096),
+      bytes: whole(1_024, 1_000_000).optional(),
+      blobs: whole(1, 6).default(3),
+      entries: whole(128, 4_096).default(512),
+      ageMs: milliseconds(50, 600_000).default(15_000),
+    })
+    .prefault({}),
+  mempool: z
+    .strictObject({
+      transactions: whole(16, 1_000_000).default(20_000),
+      bytes: whole(4_096, 2 ** 30).default(8_388_608),
+    })
+    .prefault({}),
+  quotas: z
+    .strictObject({
+      free: perSecond.default(2),
+      perStakedCos: perSecond.default(0.01),
+      most: perSecond.default(200),
+      burstSeconds: z.number("give seconds").min(1, "give at least 1").default(30),
+      sponsored: z
+        .array(z.strictObject({ gameId: whole(1, Number.MAX_SAFE_INTEGER), transfersPerSecond: perSecond }))
+        .default([]),
+    })
+    .prefault({}),
+  perAddress: whole(1, 1_000_000).default(500),
+  threads: whole(1, 64).default(2),
+  kzgThreads: whole(1, 16).default(1),
+  receipts: whole(1_000, 10_000_000).default(200_000),
+  mostUnposted: whole(1, 10_000).default(64),
+  checkpointBytes: whole(1_000_000, 2 ** 40).default(256_000_000),
+  takeOver: z.boolean("give true or false").default(false),
+});
+
+const rollup = z.strictObject({
+  chain: chainName,
+  address,
+  startBlock: z
+    .int("give the block in which the rollup was deployed")
+    .nonnegative("give the block in which the rollup was deployed")
+    .transform((value) => BigInt(value)),
+  pollMs: milliseconds(10, 60_000).default(2_000),
+  directory: z.string().min(1).default("data/rollup"),
+  cacheMegabytes: whole(16, 1_048_576).default(512),
+  snapshots: z.string().min(1).optional(),
+  snapshotHours: z.int("give whole hours").min(1, "give at least 1 hour").max(8_760, "give at most 8760").default(24),
+  peers: z.array(httpUrl).default([]),
+  payout: address.optional(),
+  freeze: z.boolean("give true or false").default(true),
+  sequencer: sequencerSchema.optional(),
+});
+
+/** Schema of the configuration file, value by value. */
+export const documentSchema = z.strictObject({
+  operator: z.string("give a name for logs and metrics").min(1, "give a name for logs and metrics"),
+  roles: z
+    .strictObject({
+      attestor: z.boolean().default(false),
+      deliverer: z.boolean().default(false),
+      watchtower: z.boolean().default(false),
+      certifier: z.boolean().default(false),
+      challenger: z.boolean().default(false),
+      sequencer: z.boolean().default(false),
+    })
+    .prefault({}),
+  send: z.boolean("give true or false").default(false),
+  chains: z.array(chain).min(1, "give at least one chain"),
+  lanes: z.array(z.tuple([chainName, chainName], "give two names of chains, such as [bsc, games]")).default([]),
+  rollup: rollup.optional(),
+  signer: key.optional(),
+  sender: key.optional(),
+  store: z
+    .union(
+      [z.strictObject({ sqlite: z.string().min(1) }), z.strictObject({ postgres: z.string().min(1) })],
+      "give either sqlite: <path> or postgres: <url>",
+    )
+    .default({ sqlite: "relayer.sqlite" }),
+  api: z
+    .strictObject({
+      host: z.string().min(1).default("127.0.0.1"),
+      port: port.default(7_400),
+      publicEndpoint: httpUrl.optional(),
+      channels: z.boolean("give true or false").default(false),
+      proxies: z.array(z.union([z.ipv4(), z.ipv6()], "give IP addresses")).default([]),
+    })
+    .default({ host: "127.0.0.1", port: 7_400, channels: false, proxies: [] }),
+  peers: z
+    .strictObject({ static: z.array(httpUrl).default([]), fromRegistry: z.boolean().default(false) })
+    .default({ static: [], fromRegistry: false }),
+  logLevel: z
+    .enum(["trace", "debug", "info", "warn", "error"], "give trace, debug, info, warn or error")
+    .default("info"),
+});
+
+/** A parsed file whose values are valid individually. */
+export type ConfigDocument = z.output<typeof documentSchema>;

@@ -1,0 +1,85 @@
+import { getAddress } from "ethers";
+import { certificateDigest, type RollupTarget } from "../../../protocol/layer2/batches/certificate";
+import { recoverSigner } from "../../../protocol/crosschain/header";
+import type { SignedCertificate } from "../../../runtime/ports";
+import type { Layer2Store } from "../layer2Store";
+import type { Certifier } from "./certifier";
+import type { CertifierEpochs } from "./certifierEpochs";
+import type { EmitRollup } from "../follower/followerEvents";
+import type { Follower } from "../follower/follower";
+
+/** Another operator that serves its own certificates. */
+export interface CertificatePeer {
+  readonly endpoint: string;
+  certificates(query: { readonly after: bigint }, signal: AbortSignal): Promise<readonly SignedCertificate[]>;
+}
+
+/** Collects one peer's certificates of batches that this node has executed, and verifies each. */
+export class CertificateCollector {
+  /** Keys of the certificates kept from the last page. */
+  private known: ReadonlySet<string> = new Set();
+
+  constructor(
+    private readonly rollup: RollupTarget,
+    private readonly peer: CertificatePeer,
+    private readonly deps: {
+      readonly node: Pick<Follower, "at" | "replica">;
+      readonly certifier: Pick<Certifier, "pending">;
+      readonly epochs: Pick<CertifierEpochs, "of">;
+      readonly store: Pick<Layer2Store, "rollup">;
+      readonly emit: EmitRollup;
+    },
+  ) {}
+
+  async step(signal: AbortSignal): Promise<void> {
+    const { certifier, store, emit } = this.deps;
+    const first = certifier.pending[0];
+    if (first === undefined) return;
+    const page = await this.peer.certificates({ after: first.batch.number - 1n }, signal);
+    const fresh: SignedCertificate[] = [];
+    const known = new Set<string>();
+    for (const certificate of page) {
+      const key = `${certificate.batchHash}:${certificate.epoch}:${certificate.signer}`;
+      if (known.has(key)) continue;
+      if (!this.known.has(key)) {
+        if (!(await this.isGenuine(certificate, signal))) continue;
+        fresh.push(certificate);
+      }
+      known.add(key);
+    }
+    await store.rollup.collect(this.rollup, fresh);
+    this.known = known;
+    if (fresh.length > 0) {
+      emit({ kind: "certificates_collected", peer: this.peer.endpoint, signatures: fresh.length });
+    }
+  }
+
+  /**
+   * True for a valid certificate of a known batch by a member of its epoch. An unknown batch may be ahead of this node;
+   * its certificate is served again.
+   */
+  private async isGenuine(certificate: SignedCertificate, signal: AbortSignal): Promise<boolean> {
+    const { node, epochs, emit } = this.deps;
+    const { at, replica } = node;
+    const batch = replica.find(certificate.batchHash);
+    if (at === undefined || batch === undefined) return false;
+    const misbehaved = (reason: string): false => {
+      emit({ kind: "peer_misbehaved", peer: this.peer.endpoint, reason });
+      return false;
+    };
+    if (batch.batch.number !== certificate.number) return misbehaved("wrong number");
+    const { signers } = await epochs.of(certificate.epoch, at.block, signal);
+    if (!signers.includes(getAddress(certificate.signer))) return misbehaved("not a member");
+    return isSignedBy(certificate, this.rollup) || misbehaved("forged");
+  }
+}
+
+function isSignedBy(certificate: SignedCertificate, rollup: RollupTarget): boolean {
+  try {
+    return (
+      recoverSigner(certificateDigest(certificate, rollup), certificate.signature) === getAddress(certificate.signer)
+    );
+  } catch {
+    return false;
+  }
+}

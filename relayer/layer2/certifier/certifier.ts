@@ -1,0 +1,160 @@
+import { concat, keccak256 } from "ethers";
+import type { Certificate, RollupTarget } from "../../../protocol/layer2/batches/certificate";
+import { quorumProof } from "../../../protocol/crosschain/quorum";
+import { whileSending } from "../../../runtime/sender/whileSending";
+import { RelayerError } from "../../../runtime/errors";
+import type { ChainReader, Clock, TransactionSender } from "../../../runtime/ports";
+import type { Layer2Store } from "../layer2Store";
+import type { CertifierEpochs, CertifierSet } from "./certifierEpochs";
+import type { EmitRollup } from "../follower/followerEvents";
+import type { Follower } from "../follower/follower";
+import { NODE_PAGE } from "../follower/peers/nodeMessages";
+import type { KnownBatch } from "../follower/replica/knownBatch";
+import { ROLLUP } from "../../../protocol/abi/rollup";
+import { abiBatch } from "../contract/rollupCalls";
+import type { RollupAt, RollupView } from "../contract/rollupView";
+import { sendOnce } from "../contract/sendOnce";
+
+/** Delay between two operators' turns at sending a certificate; longer than a transaction takes. */
+const STAGGER_MS = 5_000;
+/** Most batches that wait for a certificate, which covers those before them, too: as many as a peer's answer has. */
+const MOST_PENDING = NODE_PAGE;
+/** Newest batches that are checked for a certificate per step. */
+const CHECKED_AT_ONCE = 4;
+
+/** The operator's key behind the store's guard against equivocation. */
+export interface CertifierKey {
+  readonly address: string;
+  /** Signs and stores a certificate; rejects with SIGNING_CONFLICT if another batch of its number was signed. */
+  sign(certificate: Certificate): Promise<unknown>;
+}
+
+/**
+ * Signs re-executed batches and sends a quorum's signatures to the contract. A certificate covers all earlier batches,
+ * so only the newest batch with a quorum is sent.
+ */
+export class Certifier {
+  /** Signed pending batches, as `hash:epoch`. */
+  private signed = new Set<string>();
+  /** Highest batch known to be certified on chain. */
+  private certifiedTo = -1n;
+  private turn: { readonly hash: string; readonly since: number } | undefined;
+
+  constructor(
+    private readonly rollup: RollupTarget,
+    private readonly deps: {
+      readonly node: Pick<Follower, "at" | "replica">;
+      readonly epochs: Pick<CertifierEpochs, "current">;
+      readonly view: Pick<RollupView, "isCertified">;
+      /** Absent if this process does not sign. */
+      readonly signer?: CertifierKey;
+      /** Absent if this process does not send. */
+      readonly sender?: TransactionSender;
+      readonly reader: Pick<ChainReader, "estimateGas">;
+      readonly store: Layer2Store;
+      readonly clock: Pick<Clock, "monotonic">;
+      readonly emit: EmitRollup;
+      readonly staggerMs?: number;
+    },
+  ) {}
+
+  /** Newest executed batches that are neither final nor certified, oldest first. */
+  get pending(): readonly KnownBatch[] {
+    const newest = this.deps.node.replica.newest(MOST_PENDING);
+    return newest.filter(({ batch }) => batch.number > 0n && batch.number > this.certifiedTo);
+  }
+
+  async step(signal: AbortSignal): Promise<void> {
+    const { node, epochs } = this.deps;
+    const { at } = node;
+    if (at === undefined || at.head.frozen) return;
+    await this.refresh(at, signal);
+    const { pending } = this;
+    if (pending.length === 0) return;
+    const set = await epochs.current(at.block, signal);
+    await this.sign(pending, set, signal);
+    const { sender } = this.deps;
+    if (sender !== undefined) await whileSending(sender, (term) => this.send(sender, pending, set, term), signal);
+  }
+
+  /** Finds the highest certified batch. If that batch was rolled back, lower ones count again. */
+  private async refresh({ block }: RollupAt, signal: AbortSignal): Promise<void> {
+    const { node, view } = this.deps;
+    if (this.certifiedTo > node.replica.at.batch.number) this.certifiedTo = -1n;
+    for (const { batch, hash } of this.pending.slice(-CHECKED_AT_ONCE).reverse()) {
+      if (!(await view.isCertified(hash, block, signal))) continue;
+      this.certifiedTo = batch.number;
+      this.deps.emit({ kind: "certified_on_chain", number: batch.number });
+      return;
+    }
+  }
+
+  private async sign(
+    pending: readonly KnownBatch[],
+    { epoch, signers }: CertifierSet,
+    signal: AbortSignal,
+  ): Promise<void> {
+    const { signer, emit } = this.deps;
+    if (signer === undefined || !signers.includes(signer.address)) return;
+    for (const { batch, hash } of pending) {
+      signal.throwIfAborted();
+      const key = `${hash}:${epoch}`;
+      if (this.signed.has(key)) continue;
+      const certificate = { batchHash: hash, number: batch.number, epoch };
+      try {
+        await signer.sign(certificate);
+        emit({ kind: "certificate_signed", ...certificate });
+      } catch (error) {
+        if (!(error instanceof RelayerError) || error.code !== "SIGNING_CONFLICT") throw error;
+        emit({ kind: "certifying_refused", number: batch.number, batchHash: hash, error });
+      }
+      this.signed.add(key);
+    }
+    this.signed = new Set(pending.map(({ hash }) => `${hash}:${epoch}`));
+  }
+
+  private async send(
+    sender: TransactionSender,
+    pending: readonly KnownBatch[],
+    set: CertifierSet,
+    signal: AbortSignal,
+  ): Promise<void> {
+    const { store, emit } = this.deps;
+    for (const { batch, hash } of [...pending].reverse()) {
+      const signatures = await store.rollup.signaturesOf(this.rollup, hash, set.epoch);
+      const proof = quorumProof(set.signers, signatures);
+      if (proof === undefined) continue;
+      if (!this.isTurn(hash, set)) return;
+      const data = ROLLUP.encodeFunctionData("certify", [abiBatch(batch), set.epoch, proof.signers, proof.signatures]);
+      const sent = await sendOnce(
+        { ...this.deps, sender, rollup: this.rollup },
+        `rollup:certify:${hash}`,
+        data,
+        signal,
+      );
+      if (typeof sent === "string" || !sent.outcome.succeeded) return;
+      this.certifiedTo = batch.number;
+      if (!sent.known)
+        emit({ kind: "certified", number: batch.number, batchHash: hash, transactionHash: sent.outcome.hash });
+      return;
+    }
+  }
+
+  /**
+   * True if it is this operator's turn, by an order derived from the batch's hash. An operator that is down costs one
+   * turn.
+   */
+  private isTurn(hash: string, { signers }: CertifierSet): boolean {
+    const { signer, sender, clock } = this.deps;
+    const now = clock.monotonic();
+    if (this.turn?.hash !== hash) this.turn = { hash, since: now };
+    const order = [...signers].sort((a, b) => (rankOf(hash, a) < rankOf(hash, b) ? -1 : 1));
+    const place = order.indexOf(signer?.address ?? sender?.address ?? "");
+    const turns = place < 0 ? order.length : place;
+    return now - this.turn.since >= turns * (this.deps.staggerMs ?? STAGGER_MS);
+  }
+}
+
+function rankOf(hash: string, signer: string): string {
+  return keccak256(concat([hash, signer]));
+}

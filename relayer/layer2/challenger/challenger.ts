@@ -1,0 +1,143 @@
+import { ZeroAddress, hexlify, randomBytes } from "ethers";
+import type { RollupTarget } from "../../../protocol/layer2/batches/certificate";
+import type { LedgerCrypto } from "../../../protocol/layer2/crypto";
+import { orAborted } from "../../../runtime/async/abort";
+import type { ChainReader, TransactionSender } from "../../../runtime/ports";
+import type { Layer2Store } from "../layer2Store";
+import type { BlobProver } from "../kzg/blobProver";
+import type { EmitRollup } from "../follower/followerEvents";
+import { commitmentOf, fraudProofCall } from "./fraudProof";
+import type { Follower } from "../follower/follower";
+import type { FalseSegment } from "../follower/replica/replica";
+import { ROLLUP } from "../../../protocol/abi/rollup";
+import { abiBatch, firstBatch } from "../contract/rollupCalls";
+import type { RollupAt, RollupConstants, RollupView } from "../contract/rollupView";
+import { sendOnce, type Sent } from "../contract/sendOnce";
+
+/** Reverts that mean that a proof is not needed any more. */
+const OVERTAKEN: ReadonlySet<string> = new Set(["NotCanonical", "RollupIsFrozen"]);
+/** Reverts that mean that a proof must wait. */
+const TOO_EARLY: ReadonlySet<string> = new Set(["CommitmentTooYoung", "NoCommitment"]);
+
+/** Proves false batches for the reward, and freezes a rollup that is not served any more. */
+export class Challenger {
+  private rewardSeenAt: string | undefined;
+  private lastRefusal: string | undefined;
+  private made: { readonly commitment: string; readonly call: Promise<string> } | undefined;
+
+  constructor(
+    private readonly rollup: RollupTarget,
+    private readonly deps: {
+      readonly node: Pick<Follower, "fraud" | "at" | "isCurrent" | "replica">;
+      readonly reader: Pick<ChainReader, "estimateGas">;
+      readonly view: Pick<RollupView, "reward" | "entry">;
+      readonly sender: TransactionSender;
+      readonly store: Layer2Store;
+      readonly crypto: LedgerCrypto;
+      readonly blobProver: Pick<BlobProver, "open">;
+      readonly constants: Pick<RollupConstants, "challengeSeconds" | "openSeconds">;
+      /** Address that receives rewards. */
+      readonly payout: string;
+      /** True: freezes an overdue rollup. */
+      readonly freezes: boolean;
+      readonly emit: EmitRollup;
+    },
+  ) {}
+
+  /** Performs what is due at the latest final block. Idempotent across steps and processes. */
+  async step(signal: AbortSignal): Promise<void> {
+    const { node, freezes } = this.deps;
+    if (node.fraud !== undefined) {
+      // The proof rolls back to a batch at which the reward was checked before.
+      this.rewardSeenAt = undefined;
+      await this.prove(node.fraud, signal);
+    } else if (freezes && node.at !== undefined && node.isCurrent) await this.freeze(node.at, signal);
+    if (node.at !== undefined) await this.withdraw(node.at, signal);
+  }
+
+  private async prove(found: FalseSegment, signal: AbortSignal): Promise<void> {
+    const { store, sender, emit } = this.deps;
+    const { batch, hash } = found.batch;
+    const { number } = batch;
+    const { segment } = found;
+    // Store the salt before publishing the commitment, which is worthless without it.
+    const claim = await store.rollup.claimProof(this.rollup, {
+      batchHash: hash,
+      prover: sender.address,
+      segment,
+      salt: hexlify(randomBytes(32)),
+    });
+    const commitment = commitmentOf(hash, segment, claim);
+    const commit = ROLLUP.encodeFunctionData("commitProof", [commitment]);
+    const committed = await this.send(`rollup:commit:${commitment}`, commit, signal);
+    if (typeof committed === "string") return this.refused(found, committed);
+    if (!committed.known) {
+      emit({ kind: "proof_committed", number, segment, transactionHash: committed.outcome.hash });
+    }
+
+    // The proof of a batch in blobs may take longer than this process holds the lease.
+    if (this.made?.commitment !== commitment) {
+      const call = fraudProofCall(this.deps, found, claim);
+      call.catch(() => (this.made = undefined));
+      this.made = { commitment, call };
+    }
+    const proof = await orAborted(this.made.call, signal);
+    const proven = await this.send(`rollup:prove:${commitment}`, proof, signal);
+    if (typeof proven === "string") {
+      // Retried at the next block.
+      if (!TOO_EARLY.has(proven)) this.refused(found, proven);
+      return;
+    }
+    if (proven.outcome.succeeded && !proven.known) {
+      emit({ kind: "fraud_proven", number, segment, transactionHash: proven.outcome.hash });
+    }
+  }
+
+  private refused({ batch, segment }: FalseSegment, reason: string): void {
+    const refusal = `${batch.hash}:${reason}`;
+    if (OVERTAKEN.has(reason) || this.lastRefusal === refusal) return;
+    this.lastRefusal = refusal;
+    this.deps.emit({ kind: "proof_refused", number: batch.batch.number, segment, reason });
+  }
+
+  /** Freezes the rollup if no batch was posted for a whole window open to everyone, or if the queue was not served. */
+  private async freeze({ block, head }: RollupAt, signal: AbortSignal): Promise<void> {
+    const { node, view, constants, emit } = this.deps;
+    if (head.frozen) return;
+    const patience = constants.openSeconds + constants.challengeSeconds;
+    let since = head.postedAt;
+    if (head.queue < head.queueLength) {
+      const { queuedAt } = await view.entry(head.queue, block, signal);
+      if (queuedAt < since) since = queuedAt;
+    }
+    if (block.timestamp < since + patience) return;
+    const [last, next] = node.replica.batches;
+    if (last === undefined) return;
+    const ignored = firstBatch({ number: 0n, timestamp: 0n });
+    const data = ROLLUP.encodeFunctionData("freeze", [abiBatch(last.batch), abiBatch(next?.batch ?? ignored)]);
+    const sent = await this.send(`rollup:freeze:${last.hash}:${head.number}`, data, signal);
+    if (typeof sent === "string" || sent.known || !sent.outcome.succeeded) return;
+    emit({ kind: "freeze_sent", number: last.batch.number, transactionHash: sent.outcome.hash });
+  }
+
+  /** Withdraws rewards. Checked once per head: a reward comes with a proof, which changes the head. */
+  private async withdraw({ block, headHash }: RollupAt, signal: AbortSignal): Promise<void> {
+    const { view, sender, payout, emit } = this.deps;
+    if (this.rewardSeenAt === headHash) return;
+    const amount = await view.reward(sender.address, block, signal);
+    if (amount > 0n) {
+      const data = ROLLUP.encodeFunctionData("withdraw", [ZeroAddress, payout]);
+      const sent = await this.send(`rollup:reward:${block.number}`, data, signal);
+      if (typeof sent === "string") return;
+      if (sent.outcome.succeeded && !sent.known) {
+        emit({ kind: "reward_withdrawn", amount, transactionHash: sent.outcome.hash });
+      }
+    }
+    this.rewardSeenAt = headHash;
+  }
+
+  private send(key: string, data: string, signal: AbortSignal): Promise<Sent> {
+    const { reader, sender, store } = this.deps;
+    return sendOnce({ reader, sender, store, rollup: this.rollup }, key, data, signal);
+  }
+}

@@ -1,0 +1,60 @@
+import { AbiCoder, hexlify, keccak256 } from "ethers";
+import { DATA_MODE, segmentHash } from "../../../protocol/layer2/batches/batch";
+import { BLOB_OPENING_TYPE } from "../../../protocol/layer2/batches/blobs";
+import type { LedgerCrypto } from "../../../protocol/layer2/crypto";
+import type { BlobProver } from "../kzg/blobProver";
+import type { FalseSegment, PostedBatch } from "../follower/replica/replica";
+import { ROLLUP } from "../../../protocol/abi/rollup";
+import { abiBatch, abiState } from "../contract/rollupCalls";
+
+const coder = AbiCoder.defaultAbiCoder();
+const OPENING = ["tuple(bytes32[] segmentHashes, bytes32 bodyHashBefore, bytes body, bytes32 claimed)"];
+
+/** Encodes the opening of a segment in calldata. */
+function calldataOpening(crypto: LedgerCrypto, { segments }: PostedBatch, at: number): string {
+  const { body, claimed } = segments[at] as PostedBatch["segments"][number];
+  const before = segments[at - 1];
+  const bodyHashBefore = before === undefined ? new Uint8Array(32) : crypto.keccak256(before.body);
+  const segmentHashes = segments.map((segment) => segmentHash(crypto, segment));
+  return coder.encode(OPENING, [{ segmentHashes, bodyHashBefore, body, claimed }]);
+}
+
+/** Encodes the opening of a segment in blobs. */
+async function blobOpening(prover: Pick<BlobProver, "open">, { blobs }: PostedBatch, at: number): Promise<string> {
+  return coder.encode([BLOB_OPENING_TYPE], [await prover.open(blobs ?? [], at)]);
+}
+
+/** Prover and salt of a fraud proof. */
+export interface ProofClaim {
+  readonly prover: string;
+  readonly salt: string;
+}
+
+/** Commitment that a prover publishes before the proof, so that others cannot copy it. */
+export function commitmentOf(batchHash: string, segment: number, { prover, salt }: ProofClaim): string {
+  return keccak256(coder.encode(["bytes32", "uint256", "address", "bytes32"], [batchHash, segment, prover, salt]));
+}
+
+/** Encodes the call of `proveFraud` for a false segment. */
+export async function fraudProofCall(
+  { crypto, blobProver }: { readonly crypto: LedgerCrypto; readonly blobProver: Pick<BlobProver, "open"> },
+  { batch: posted, parent, segment, before, witness }: FalseSegment,
+  claim: ProofClaim,
+): Promise<string> {
+  const inCalldata = posted.batch.mode === DATA_MODE.Calldata;
+  const proof = {
+    batch: abiBatch(posted.batch),
+    parent: abiBatch(parent),
+    segment,
+    before: abiState(before),
+    opening: inCalldata ? calldataOpening(crypto, posted, segment) : await blobOpening(blobProver, posted, segment),
+    witness: {
+      indices: witness.leaves.map(({ index }) => index),
+      leaves: witness.leaves.map(({ bytes }) => hexlify(bytes)),
+      siblings: witness.siblings.map((sibling) => hexlify(sibling)),
+      entries: witness.entries.map((entry) => hexlify(entry)),
+    },
+    ...claim,
+  };
+  return ROLLUP.encodeFunctionData("proveFraud", [proof]);
+}

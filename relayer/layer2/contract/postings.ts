@@ -1,0 +1,51 @@
+import { hexlify } from "ethers";
+import { ROLLUP } from "../../../protocol/abi/rollup";
+import { DATA_MODE, batchHash, type Batch, type PostedSegment } from "../../../protocol/layer2/batches/batch";
+import type { LedgerCrypto } from "../../../protocol/layer2/crypto";
+import type { BlockBody, LogFilter } from "../../../runtime/ports";
+import { blobBatch, calldataBatch, decodePosting } from "./rollupCalls";
+
+const BATCH_POSTED = ROLLUP.getEvent("BatchPosted")?.topicHash ?? "";
+
+/** A transaction that posts a batch. */
+export interface Posting {
+  /** Its number is 0 until a known hash tells it: the contract counts batches, the call does not. */
+  readonly batch: Batch;
+  /** Block of the parent batch. */
+  readonly parentBlock: bigint;
+  /** Empty if they are in blobs. */
+  readonly segments: readonly PostedSegment[];
+  readonly blobs?: { readonly transaction: string; readonly hashes: readonly string[] };
+}
+
+/** Logs of the transactions that post to a rollup. */
+export const logsOfPostings = (rollup: string): LogFilter => ({ address: rollup, topics: [BATCH_POSTED] });
+
+/** Postings to a rollup in a block; one may have failed, or be an endpoint's invention. */
+export function postingsIn(crypto: LedgerCrypto, rollup: string, body: BlockBody): readonly Posting[] {
+  return body.calls.flatMap(({ hash: transaction, from: poster, to, input, blobHashes }) => {
+    const call = to === rollup ? decodePosting(input) : undefined;
+    if (call === undefined) return [];
+    const { parentBlock } = call.claim;
+    const place = { number: 0n, postedAt: body.timestamp, blockNumber: body.number, poster };
+    if (call.mode === DATA_MODE.Blobs) {
+      const { batch } = blobBatch(crypto, call, place, blobHashes);
+      return [{ batch, parentBlock, segments: [], blobs: { transaction, hashes: blobHashes } }];
+    }
+    const posted = calldataBatch(crypto, call, place);
+    return posted === undefined ? [] : [{ batch: posted.batch, parentBlock, segments: posted.segments }];
+  });
+}
+
+/** Returns the posting of the batch with this number and hash. */
+export function postingOf(
+  crypto: LedgerCrypto,
+  postings: readonly Posting[],
+  { number, hash }: { readonly number: bigint; readonly hash: string },
+): Posting | undefined {
+  for (const posting of postings) {
+    const batch = { ...posting.batch, number };
+    if (hexlify(batchHash(crypto, batch)) === hash) return { ...posting, batch };
+  }
+  return undefined;
+}

@@ -1,0 +1,196 @@
+import { getBytes, hexlify } from "ethers";
+import { ROLLUP } from "../../../protocol/abi/rollup";
+import { hexToBytes } from "../../../protocol/hex";
+import {
+  stateHash,
+  DATA_MODE,
+  batchHash,
+  calldataCommitment,
+  decodeSegments,
+  type Batch,
+  type DataMode,
+  type StateHeader,
+} from "../../../protocol/layer2/batches/batch";
+import { blobsCommitment } from "../../../protocol/layer2/batches/blobs";
+import type { LedgerCrypto } from "../../../protocol/layer2/crypto";
+import type { KnownBatch } from "../follower/replica/knownBatch";
+import type { PostedBatch } from "../follower/replica/replica";
+
+/** A queue entry as stored by layer 1. */
+export interface QueuedEntry {
+  /** Hash of the queue up to this entry, as 27 bytes of hex. */
+  readonly queueHash: string;
+  /** Unix seconds. */
+  readonly queuedAt: bigint;
+}
+
+/** Latest batch and length of the queue, as returned by `head`. */
+export interface RollupHead {
+  readonly number: bigint;
+  readonly time: bigint;
+  readonly queue: bigint;
+  readonly postedAt: bigint;
+  readonly blockNumber: bigint;
+  readonly queueLength: bigint;
+  readonly frozen: boolean;
+}
+
+/** A poster, as returned by `posterOf`. */
+export interface PosterView {
+  /** Wei. */
+  readonly bond: bigint;
+  /** Unix seconds at which the poster announced to leave; 0: it has not. */
+  readonly leavingAt: bigint;
+  readonly sequencer: boolean;
+}
+
+/** State claimed by a poster. */
+export interface BatchClaim {
+  readonly parent: Uint8Array;
+  readonly parentBlock: bigint;
+  readonly state: StateHeader;
+  readonly time: bigint;
+  readonly queueTime: bigint;
+}
+
+interface AbiState {
+  readonly root: string;
+  readonly nextLeaf: bigint;
+  readonly queue: bigint;
+  readonly gas: bigint;
+}
+
+type AbiClaim = Omit<BatchClaim, "parent" | "state"> & { readonly parent: string; readonly state: AbiState };
+
+/** Converts a batch to an ABI argument. */
+export function abiBatch(batch: Batch): Record<string, unknown> {
+  const { parent, poster, data, state } = batch;
+  return {
+    ...batch,
+    parent: hexlify(parent),
+    poster: hexlify(poster),
+    data: hexlify(data),
+    state: abiState(state),
+  };
+}
+
+export function abiState({ root, nextLeaf, queue, gas }: StateHeader): Record<string, unknown> {
+  return { root: hexlify(root), nextLeaf, queue, gas };
+}
+
+/** Decoded call that posts a batch. */
+export interface PostingCall {
+  readonly claim: BatchClaim;
+  readonly mode: DataMode;
+  /** Segments in calldata; empty for blobs. */
+  readonly segments: Uint8Array;
+  /** Number of segments in blobs; 0 for calldata. */
+  readonly count: number;
+}
+
+/** Digits of a word, and of `0x` with a selector. */
+const WORD = 64;
+const SELECTOR = 10;
+/** Words before the segments: eight of the claim, then the position of the segments or, for blobs, their number. */
+const HEAD_WORDS = 9;
+
+/** Decodes a call of `postBatch` or `postBlobs`; undefined for any other or a malformed one. */
+export function decodePosting(input: string): PostingCall | undefined {
+  const selector = input.slice(0, SELECTOR);
+  const postBatch = ROLLUP.getFunction("postBatch");
+  const postBlobs = ROLLUP.getFunction("postBlobs");
+  if (selector !== postBatch?.selector && selector !== postBlobs?.selector) return undefined;
+  const inCalldata = selector === postBatch?.selector;
+  try {
+    // Both functions begin alike. ethers would take 60 ms for the segments of a full batch.
+    const head = input.slice(SELECTOR, SELECTOR + HEAD_WORDS * WORD);
+    const args = ROLLUP.decodeFunctionData("postBlobs", `${postBlobs?.selector}${head}`);
+    const [claim, count] = args as unknown as [AbiClaim, bigint];
+    const { root, nextLeaf, queue, gas } = claim.state;
+    return {
+      claim: {
+        parent: getBytes(claim.parent),
+        parentBlock: claim.parentBlock,
+        state: { root: getBytes(root), nextLeaf: Number(nextLeaf), queue, gas },
+        time: claim.time,
+        queueTime: claim.queueTime,
+      },
+      mode: inCalldata ? DATA_MODE.Calldata : DATA_MODE.Blobs,
+      segments: inCalldata ? segmentsOf(input) : new Uint8Array(),
+      count: inCalldata ? 0 : Number(count),
+    };
+  } catch {
+    return undefined;
+  }
+}
+
+/** Reads the segments of a call of `postBatch` as the contract does: their last word need not be filled up. */
+function segmentsOf(input: string): Uint8Array {
+  const wordAt = (digit: number): bigint => BigInt(`0x${input.slice(digit, digit + WORD)}`);
+  const position = SELECTOR + 2 * Number(wordAt(SELECTOR + (HEAD_WORDS - 1) * WORD));
+  const start = position + WORD;
+  const end = start + 2 * Number(wordAt(position));
+  if (end > input.length) throw new RangeError("the segments reach beyond the call");
+  return hexToBytes(`0x${input.slice(start, end)}`);
+}
+
+/** Initial batch of a rollup, created in the block of its deployment. */
+export function firstBatch(block: { readonly number: bigint; readonly timestamp: bigint }): Batch {
+  const time = block.timestamp;
+  return {
+    number: 0n,
+    parent: new Uint8Array(32),
+    state: { root: new Uint8Array(32), nextLeaf: 1, queue: 0n, gas: 0n },
+    time,
+    queueTime: time,
+    postedAt: time,
+    blockNumber: block.number,
+    poster: new Uint8Array(20),
+    mode: DATA_MODE.Calldata,
+    segments: 0,
+    data: new Uint8Array(32),
+  };
+}
+
+/** Values that the contract adds to a claim. */
+export interface PostingPlace {
+  readonly number: bigint;
+  readonly postedAt: bigint;
+  readonly blockNumber: bigint;
+  readonly poster: string;
+}
+
+/** Assembles a batch from a posting, its place and its data commitment. */
+function batchOf(
+  { claim, mode }: PostingCall,
+  { number, postedAt, blockNumber, poster }: PostingPlace,
+  { segments, data }: Pick<Batch, "segments" | "data">,
+): Batch {
+  const { parent, state, time, queueTime } = claim;
+  const where = { postedAt, blockNumber, poster: getBytes(poster) };
+  return { number, parent, state, time, queueTime, ...where, mode, segments, data };
+}
+
+/** Batch posted in calldata; undefined if the contract would reject its segments. */
+export function calldataBatch(crypto: LedgerCrypto, call: PostingCall, place: PostingPlace): PostedBatch | undefined {
+  const segments = decodeSegments(call.segments, stateHash(crypto, call.claim.state));
+  if (segments === undefined) return undefined;
+  const data = calldataCommitment(crypto, segments);
+  const batch = batchOf(call, place, { segments: segments.length, data });
+  return { batch, hash: hexlify(batchHash(crypto, batch)), segments };
+}
+
+/** Batch posted in blobs. */
+export function blobBatch(
+  crypto: LedgerCrypto,
+  call: PostingCall,
+  place: PostingPlace,
+  blobHashes: readonly string[],
+): KnownBatch {
+  const data = blobsCommitment(
+    crypto,
+    blobHashes.map((hash) => getBytes(hash)),
+  );
+  const batch = batchOf(call, place, { segments: call.count, data });
+  return { batch, hash: hexlify(batchHash(crypto, batch)) };
+}

@@ -1,0 +1,87 @@
+import { ZeroAddress } from "ethers";
+import type { StateReader, VerifiedBlock } from "../../../runtime/ports";
+import { ContractView } from "./contractView";
+import { ROLLUP } from "../../../protocol/abi/rollup";
+import { type QueuedEntry, type RollupHead } from "./rollupCalls";
+import type { Halt } from "../../../protocol/layer2/transition/gameClock";
+import type { Work, WorkRates } from "../../../protocol/layer2/batches/workClock";
+
+/** State of a rollup's contract at the end of a final block. */
+export interface RollupAt {
+  readonly block: VerifiedBlock;
+  readonly head: RollupHead;
+  /** Hash of the latest batch, lowercase hex. */
+  readonly headHash: string;
+}
+
+/** Constants of a rollup's contract. */
+export interface RollupConstants {
+  readonly separator: string;
+  readonly challengeSeconds: bigint;
+  readonly openSeconds: bigint;
+  readonly rates: WorkRates;
+}
+
+/** Reads a rollup's contract at final blocks, without trust in a single endpoint. */
+export class RollupView {
+  private readonly contract: ContractView;
+
+  constructor(
+    readonly address: string,
+    reader: StateReader,
+  ) {
+    this.contract = new ContractView(ROLLUP, address, reader);
+  }
+
+  async at(block: VerifiedBlock, signal: AbortSignal): Promise<RollupAt> {
+    const head = await this.contract.read<RollupHead>("head", [], block, signal);
+    return { block, head, headHash: await this.batchHash(head.number, block, signal) };
+  }
+
+  async constants(block: VerifiedBlock, signal: AbortSignal): Promise<RollupConstants> {
+    const [separator, challengeSeconds, openSeconds, rates] = await Promise.all([
+      this.contract.read<string>("domainSeparator", [], block, signal),
+      this.contract.read<bigint>("CHALLENGE_SECONDS", [], block, signal),
+      this.contract.read<bigint>("OPEN_SECONDS", [], block, signal),
+      this.contract.read<WorkRates>("workRates", [], block, signal),
+    ]);
+    // Plain objects: the sequencer reads them for each transaction, and fields of ethers' results are slow.
+    const { batchMicros, blobMicros, segmentMicros, gasPerMicro, leafMillis } = rates;
+    return {
+      separator,
+      challengeSeconds,
+      openSeconds,
+      rates: { batchMicros, blobMicros, segmentMicros, gasPerMicro, leafMillis },
+    };
+  }
+
+  async work(block: VerifiedBlock, signal: AbortSignal): Promise<Work> {
+    const { gas, nextLeaf, busyUntil, grownUntil } = await this.contract.read<Work>("work", [], block, signal);
+    return { gas, nextLeaf, busyUntil, grownUntil };
+  }
+
+  batchHash(number: bigint, block: VerifiedBlock, signal: AbortSignal): Promise<string> {
+    return this.contract.read("batchHashOf", [number], block, signal);
+  }
+
+  entry(number: bigint, block: VerifiedBlock, signal: AbortSignal): Promise<QueuedEntry> {
+    return this.contract.read("entryOf", [number], block, signal);
+  }
+
+  async movesHalt(time: bigint, block: VerifiedBlock, signal: AbortSignal): Promise<Halt> {
+    const { from, to, before } = await this.contract.read<Halt>("movesHaltAt", [time], block, signal);
+    return { from, to, before };
+  }
+
+  isCertified(batchHash: string, block: VerifiedBlock, signal: AbortSignal): Promise<boolean> {
+    return this.contract.read("isCertified", [batchHash], block, signal);
+  }
+
+  isProvenFalse(batchHash: string, block: VerifiedBlock, signal: AbortSignal): Promise<boolean> {
+    return this.contract.read("isProvenFalse", [batchHash], block, signal);
+  }
+
+  reward(prover: string, block: VerifiedBlock, signal: AbortSignal): Promise<bigint> {
+    return this.contract.read("owed", [prover, ZeroAddress], block, signal);
+  }
+}

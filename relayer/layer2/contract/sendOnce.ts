@@ -1,0 +1,74 @@
+import type { RollupTarget } from "../../../protocol/layer2/batches/certificate";
+import { submitAttempt } from "../../store/submitAttempt";
+import { gasLimitFor } from "../../../runtime/sender/fees/gasLimit";
+import type { TransactionRow } from "../../../runtime/sender/transactionStore";
+import { ContractRevert } from "../../../runtime/errors";
+import type { ChainReader, TransactionOutcome, TransactionSender } from "../../../runtime/ports";
+import type { Layer2Store } from "../layer2Store";
+import { ROLLUP } from "../../../protocol/abi/rollup";
+
+/**
+ * Result of a call. `known`: it had already succeeded before. A string is the name of the error with which it would
+ * revert now.
+ */
+export type Sent = { readonly outcome: TransactionOutcome; readonly known: boolean } | string;
+
+export interface SendDeps {
+  readonly rollup: RollupTarget;
+  readonly reader: Pick<ChainReader, "estimateGas">;
+  readonly sender: TransactionSender;
+  readonly store: Pick<Layer2Store, "transactions">;
+}
+
+/**
+ * Calls the rollup once per key, across repeated calls and crashes. A mined call is checked again, since a reorg may
+ * have dropped it; a reverted one gets another attempt. A call that would revert is not sent.
+ */
+export async function sendOnce(deps: SendDeps, key: string, data: string, signal: AbortSignal): Promise<Sent> {
+  const { store, sender } = deps;
+  const { chainId, rollup: to } = deps.rollup;
+  const row = await lastAttempt(deps, key);
+  const known = row?.outcome?.succeeded === true;
+  // Skip the estimate if a transaction is open: it could fail because of that one.
+  if (row === undefined || row.status === "abandoned") {
+    const gas = await estimate(deps, data, signal);
+    if (typeof gas === "string") return gas;
+    const request = { chainId, key, to, data, gasLimit: gasLimitFor(gas) };
+    return { outcome: await submitAttempt(store, sender, request, signal), known };
+  }
+  const { gasLimit } = row;
+  return { outcome: await submitAttempt(store, sender, { chainId, key, to, data, gasLimit }, signal), known };
+}
+
+/** Latest attempt that has not reverted on chain; undefined if there is none. */
+async function lastAttempt(
+  { store, sender, rollup: { chainId } }: SendDeps,
+  key: string,
+): Promise<TransactionRow | undefined> {
+  for (let attempt = 0; ; attempt++) {
+    const row = await store.transactions.find({ chainId, sender: sender.address, key: `${key}:${attempt}` });
+    if (row?.outcome?.succeeded !== false) return row;
+  }
+}
+
+/** Gas estimate, or the name of the error with which the call would revert. */
+async function estimate(
+  { reader, sender, rollup }: SendDeps,
+  data: string,
+  signal: AbortSignal,
+): Promise<bigint | string> {
+  try {
+    return await reader.estimateGas({ from: sender.address, to: rollup.rollup, data }, signal);
+  } catch (error) {
+    if (error instanceof ContractRevert) return errorName(error.data);
+    throw error;
+  }
+}
+
+function errorName(data: string): string {
+  try {
+    return ROLLUP.parseError(data)?.name ?? data;
+  } catch {
+    return data;
+  }
+}

@@ -1,0 +1,152 @@
+import { RelayerError } from "../../../runtime/errors";
+import type { ChainReader } from "../../../runtime/ports";
+import type { BatchReader } from "./batchReader";
+import { readAhead, type ReadyBatch } from "./readAhead";
+import type { EmitRollup } from "./followerEvents";
+import type { QueueReader } from "./queueReader";
+import type { FalseSegment, Replica } from "./replica/replica";
+import type { RollupAt, RollupConstants, RollupView } from "../contract/rollupView";
+import type { StoredRules } from "./storedRules";
+
+/** Sees each batch while the replica has its parent's state. If it rejects, the batch comes again. */
+export type BeforeBatch = (batch: ReadyBatch, replica: Replica, signal: AbortSignal) => Promise<void>;
+
+/**
+ * Follows a rollup: reads its contract at final blocks, re-executes every batch, follows rollbacks and stops at a false
+ * batch.
+ */
+export class Follower {
+  private seen: RollupAt | undefined;
+  private found: FalseSegment | undefined;
+  private reportedFinal = false;
+
+  constructor(
+    private readonly deps: {
+      readonly reader: Pick<ChainReader, "finalized">;
+      readonly view: Pick<RollupView, "at" | "movesHalt">;
+      readonly batches: Pick<BatchReader, "pathTo" | "read">;
+      readonly queue: Pick<QueueReader, "sync" | "entries">;
+      readonly codes: Pick<StoredRules, "keepListed">;
+      readonly replica: Replica;
+      readonly constants: Pick<RollupConstants, "challengeSeconds">;
+      readonly emit: EmitRollup;
+      readonly beforeBatch?: BeforeBatch | undefined;
+    },
+  ) {}
+
+  get replica(): Replica {
+    return this.deps.replica;
+  }
+
+  /** Contract state at the last completed step. */
+  get at(): RollupAt | undefined {
+    return this.seen;
+  }
+
+  /** First canonical batch that is false; undefined if there is none. */
+  get fraud(): FalseSegment | undefined {
+    return this.found;
+  }
+
+  /** True if the ledger is at the contract's latest batch. */
+  get isCurrent(): boolean {
+    return this.seen !== undefined && this.seen.headHash === this.replica.at.hash;
+  }
+
+  /** Processes the next final block; false if there is none. */
+  async step(signal: AbortSignal): Promise<boolean> {
+    const { reader, view, queue, replica, emit } = this.deps;
+    const block = await reader.finalized(signal);
+    if (block.number === this.seen?.block.number) return false;
+    const at = await view.at(block, signal);
+    await queue.sync(block, signal).catch((error: unknown) => {
+      if (signal.aborted) throw error;
+      // Missing entries are searched individually when needed.
+      emit({ kind: "failed", part: "queue", error });
+    });
+    await this.follow(at, signal);
+    this.settle(block);
+    this.reportFalse(block);
+    await replica.save();
+    if (at.head.frozen && this.seen?.head.frozen !== true) emit({ kind: "frozen", number: at.head.number });
+    this.seen = at;
+    const { number: latest, queueLength, queue: consumed, frozen } = at.head;
+    const final = replica.final.batch.number;
+    const waiting = queueLength - consumed;
+    emit({ kind: "followed", number: replica.at.batch.number, final, latest, queueLength, waiting, frozen });
+    return true;
+  }
+
+  private async follow({ block, head, headHash }: RollupAt, signal: AbortSignal): Promise<void> {
+    const { batches, replica, emit } = this.deps;
+    const latest = { number: head.number, hash: headHash, blockNumber: head.blockNumber };
+    const least = replica.final.batch.number;
+    const { from, places } = await batches.pathTo(
+      latest,
+      ({ hash, number }) => {
+        if (hash === this.found?.batch.hash || replica.find(hash) !== undefined) return true;
+        if (number > least) return false;
+        throw new RelayerError("STATE_ROLLED_BACK", `batch ${least} is not the one that this node began with`, {
+          alert: true,
+          context: { number, hash, least },
+        });
+      },
+      signal,
+    );
+    // A false batch has no valid successors.
+    if (from === this.found?.batch.hash) return;
+    this.found = undefined;
+    const base = replica.find(from);
+    if (base !== undefined && replica.at.hash !== from) {
+      const { number } = replica.at.batch;
+      replica.rollBack(base.batch.number);
+      emit({ kind: "rolled_back", to: base, from: number });
+    }
+    for await (const batch of readAhead(places, replica.at.batch.state.queue, this.deps, block, signal)) {
+      signal.throwIfAborted();
+      await this.deps.beforeBatch?.(batch, replica, signal);
+      if (!(await this.apply(batch))) return;
+      this.settle(block);
+      await replica.save();
+    }
+  }
+
+  /** Executes a batch; false if it is false. */
+  private async apply({ posted, inputs }: ReadyBatch): Promise<boolean> {
+    const { replica, emit } = this.deps;
+    const { batch, hash } = posted;
+    const verdict = await replica.apply(posted, inputs);
+    if (verdict.kind === "false") {
+      this.found = verdict.proof;
+      this.reportedFinal = false;
+      emit({ kind: "batch_false", proof: verdict.proof });
+      return false;
+    }
+    const transactions = verdict.results.reduce((sum, result) => sum + result.transactions.length, 0);
+    emit({ kind: "batch_applied", number: batch.number, batchHash: hash, transactions });
+    return true;
+  }
+
+  /** Makes the executed batches final whose window has passed. */
+  private settle(block: RollupAt["block"]): void {
+    const { replica } = this.deps;
+    let last = replica.final.batch.number;
+    for (const { batch } of replica.batches) {
+      if (!this.isFinal(batch, block)) break;
+      last = batch.number;
+    }
+    replica.finalize(last);
+  }
+
+  private reportFalse(block: RollupAt["block"]): void {
+    const { found } = this;
+    if (found === undefined || this.reportedFinal || !this.isFinal(found.batch.batch, block)) return;
+    this.reportedFinal = true;
+    const { batch, hash } = found.batch;
+    this.deps.emit({ kind: "false_batch_final", number: batch.number, batchHash: hash });
+  }
+
+  private isFinal({ postedAt }: { readonly postedAt: bigint }, { timestamp }: RollupAt["block"]): boolean {
+    return postedAt + this.deps.constants.challengeSeconds <= timestamp;
+  }
+}

@@ -1,0 +1,69 @@
+import type { KnownBatch } from "./replica/knownBatch";
+import type { FalseSegment } from "./replica/replica";
+
+/** Parts of a rollup node, as named in failures. */
+export type RollupPart = "node" | "queue" | "challenger" | "certifier" | "certificate collector" | "snapshots";
+
+/** All events around a rollup; each has its line in the log. */
+export type FollowerEvent =
+  | {
+      readonly kind: "batch_applied";
+      readonly number: bigint;
+      readonly batchHash: string;
+      readonly transactions: number;
+    }
+  | { readonly kind: "batch_false"; readonly proof: FalseSegment }
+  /** A false batch became final: it cannot be challenged any more. */
+  | { readonly kind: "false_batch_final"; readonly number: bigint; readonly batchHash: string }
+  /** Layer 1 rolled back every batch after this one. */
+  | { readonly kind: "rolled_back"; readonly to: KnownBatch; readonly from: bigint }
+  | {
+      readonly kind: "followed";
+      readonly number: bigint;
+      readonly final: bigint;
+      /** Latest batch of the contract; ahead of `number` while the node catches up or has stopped at a false batch. */
+      readonly latest: bigint;
+      readonly queueLength: bigint;
+      /** Queue entries not yet consumed by a batch. */
+      readonly waiting: bigint;
+      readonly frozen: boolean;
+    }
+  /** Highest batch that is certified on chain. */
+  | { readonly kind: "certified_on_chain"; readonly number: bigint }
+  | { readonly kind: "frozen"; readonly number: bigint }
+  | {
+      readonly kind: "proof_committed";
+      readonly number: bigint;
+      readonly segment: number;
+      readonly transactionHash: string;
+    }
+  | {
+      readonly kind: "fraud_proven";
+      readonly number: bigint;
+      readonly segment: number;
+      readonly transactionHash: string;
+    }
+  /** The contract rejected the proof, and not because another prover was faster. */
+  | { readonly kind: "proof_refused"; readonly number: bigint; readonly segment: number; readonly reason: string }
+  | { readonly kind: "reward_withdrawn"; readonly amount: bigint; readonly transactionHash: string }
+  | { readonly kind: "freeze_sent"; readonly number: bigint; readonly transactionHash: string }
+  | { readonly kind: "certificate_signed"; readonly number: bigint; readonly batchHash: string; readonly epoch: bigint }
+  | {
+      readonly kind: "certifying_refused";
+      readonly number: bigint;
+      readonly batchHash: string;
+      readonly error: unknown;
+    }
+  | { readonly kind: "certificates_collected"; readonly peer: string; readonly signatures: number }
+  | { readonly kind: "peer_misbehaved"; readonly peer: string; readonly reason: string }
+  | {
+      readonly kind: "certified";
+      readonly number: bigint;
+      readonly batchHash: string;
+      readonly transactionHash: string;
+    }
+  | { readonly kind: "snapshot_written"; readonly number: bigint; readonly leaves: number }
+  | { readonly kind: "snapshot_refused"; readonly source: string; readonly reason: string }
+  | { readonly kind: "failed"; readonly part: RollupPart; readonly error: unknown; readonly retryInMs?: number };
+
+export type EmitRollup = (event: FollowerEvent) => void;

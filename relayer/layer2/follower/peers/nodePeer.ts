@@ -1,0 +1,73 @@
+import { getBytes } from "ethers";
+import type { z } from "zod";
+import { AnswerTooLarge, answerText, httpRequest, type HttpAnswer } from "../../../../runtime/http/httpRequest";
+import { within } from "../../../../runtime/async/abort";
+import { RelayerError } from "../../../../runtime/errors";
+import type { SignedCertificate } from "../../../../runtime/ports";
+import type { CertificatePeer } from "../../certifier/certificateCollector";
+import type { EntryPeer } from "../queueReader";
+import { certificatesPage, entriesPage } from "./nodeMessages";
+
+const TIMEOUT_MS = 5_000;
+/** Largest answer that is read, in bytes; full pages are smaller. */
+const ANSWER_BYTES = 1_048_576;
+
+/** Another rollup node over HTTP. Only the format of answers is checked here; callers verify the content. */
+export class NodePeer implements CertificatePeer, EntryPeer {
+  constructor(readonly endpoint: string) {}
+
+  async certificates(
+    { after }: { readonly after: bigint },
+    signal: AbortSignal,
+  ): Promise<readonly SignedCertificate[]> {
+    return (await this.page(`rollup/certificates?after=${after}`, certificatesPage, signal)).certificates;
+  }
+
+  async entries(
+    { from, limit }: { readonly from: bigint; readonly limit: number },
+    signal: AbortSignal,
+  ): Promise<ReadonlyMap<bigint, Uint8Array>> {
+    const { entries } = await this.page(`rollup/entries?from=${from}&limit=${limit}`, entriesPage, signal);
+    return new Map(entries.map(({ number, entry }) => [number, getBytes(entry)]));
+  }
+
+  /** Streams the node's newest snapshot. */
+  async snapshot(signal: AbortSignal): Promise<AsyncIterable<Uint8Array>> {
+    return (await this.get("rollup/snapshot", signal)).body;
+  }
+
+  private async page<Page extends z.ZodType>(path: string, page: Page, signal: AbortSignal): Promise<z.output<Page>> {
+    const text = await within(TIMEOUT_MS, signal, async (limited) => {
+      const response = await this.get(path, limited);
+      return answerText(response, ANSWER_BYTES).catch((error: unknown) => {
+        throw error instanceof AnswerTooLarge ? this.unusable("too long an answer", error) : error;
+      });
+    });
+    try {
+      return page.parse(JSON.parse(text));
+    } catch (error) {
+      throw this.unusable("a malformed answer", error);
+    }
+  }
+
+  private async get(path: string, signal: AbortSignal): Promise<HttpAnswer> {
+    const url = new URL(path, this.endpoint.endsWith("/") ? this.endpoint : `${this.endpoint}/`);
+    try {
+      const response = await httpRequest(url, signal);
+      if (response.status === 200) return response;
+      response.body.destroy();
+      throw new Error(`HTTP status ${response.status}`);
+    } catch (error) {
+      signal.throwIfAborted();
+      throw this.unusable("no answer", error);
+    }
+  }
+
+  private unusable(reason: string, cause?: unknown): RelayerError {
+    return new RelayerError("ENDPOINT_UNAVAILABLE", `a rollup node gave ${reason}`, {
+      retriable: true,
+      context: { peer: this.endpoint },
+      cause,
+    });
+  }
+}

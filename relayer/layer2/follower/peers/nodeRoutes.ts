@@ -1,0 +1,63 @@
+import { Readable } from "node:stream";
+import type { FastifyInstance } from "fastify";
+import { hexlify } from "ethers";
+import type { RollupTarget } from "../../../../protocol/layer2/batches/certificate";
+import { clientAddress } from "../../../../runtime/http/clientAddress";
+import { HttpError, notFound, parseRequest } from "../../../../runtime/http/httpError";
+import { toJson } from "../../../../runtime/json";
+import type { Store } from "../../../store/store";
+import type { SnapshotFiles } from "../snapshots/snapshotFiles";
+import { NODE_PAGE, certificatesQuery, entriesQuery, type RollupProgress } from "./nodeMessages";
+
+/** Concurrent snapshot downloads, in total and per network address. */
+const MAX_READERS = 64;
+const MAX_READERS_OF_ADDRESS = 8;
+
+export interface NodeRoutesDeps {
+  readonly rollup: RollupTarget;
+  readonly store: Pick<Store, "rollup">;
+  /** Absent if no snapshots are written. */
+  readonly snapshots?: Pick<SnapshotFiles, "newest">;
+  /** Undefined if this process does not follow the rollup, or has not polled it yet. */
+  readonly progress?: () => Promise<RollupProgress | undefined>;
+}
+
+/** Public routes of a rollup node: progress, certificates, queue entries and a snapshot. Peers verify all of it. */
+export function nodeRoutes(app: FastifyInstance, { rollup, store, snapshots, progress }: NodeRoutesDeps): void {
+  app.get("/rollup/progress", async () => {
+    const found = await progress?.();
+    if (found === undefined) throw notFound("NOT_FOLLOWED", "the rollup is not re-executed here, or not yet");
+    return toJson(found);
+  });
+
+  app.get("/rollup/certificates", async (request) => {
+    const { after } = parseRequest(certificatesQuery, request.query);
+    return { certificates: toJson(await store.rollup.certificates(rollup, after, { own: true, limit: NODE_PAGE })) };
+  });
+
+  app.get("/rollup/entries", async (request) => {
+    const { from, limit } = parseRequest(entriesQuery, request.query);
+    const entries = await store.rollup.entries(rollup, from, from + BigInt(limit));
+    return { entries: [...entries].map(([number, entry]) => ({ number: number.toString(), entry: hexlify(entry) })) };
+  });
+
+  const readers = new Set<{ readonly client: string }>();
+  // HEAD would read the whole file and send nothing.
+  app.get("/rollup/snapshot", { exposeHeadRoute: false }, async ({ ip }, reply) => {
+    const client = clientAddress(ip);
+    const ofAddress = [...readers].filter((reader) => reader.client === client).length;
+    if (readers.size >= MAX_READERS || ofAddress >= MAX_READERS_OF_ADDRESS) {
+      throw new HttpError(
+        429,
+        "TOO_MANY_REQUESTS",
+        "too many snapshot downloads: ask another node, or try again later",
+      );
+    }
+    const reader = { client };
+    readers.add(reader);
+    reply.raw.once("close", () => readers.delete(reader));
+    const found = await snapshots?.newest();
+    if (found === undefined) throw notFound("NO_SNAPSHOT", "this node has no snapshot: ask another one");
+    return reply.type("application/octet-stream").send(Readable.from(found));
+  });
+}

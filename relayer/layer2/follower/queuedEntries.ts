@@ -1,0 +1,99 @@
+import { getBytes, type FunctionFragment } from "ethers";
+import { ROLLUP } from "../../../protocol/abi/rollup";
+import { ROLLUP_VAULT } from "../../../protocol/abi/rollupVault";
+import { encodeEntry } from "../../../protocol/layer2/transactions/entries";
+import type { BlockBody, BlockCall } from "../../../runtime/ports";
+
+/** Functions whose queue entry follows from their arguments alone. */
+const QUEUEING = [
+  ROLLUP.getFunction("force"),
+  ...["deposit", "depositItems", "depositAllowance"].map((name) => ROLLUP_VAULT.getFunction(name)),
+] as readonly FunctionFragment[];
+
+type Arguments = readonly (string | bigint)[];
+
+/** Hex digits of a selector and of a word. */
+const [SELECTOR, WORD] = [8, 64];
+/** `EntryQueue.MAX_FORCED_BYTES`. */
+const MAX_FORCED_BYTES = 512;
+/** ABI offset of the bytes argument of `force`. */
+const BYTES_OFFSET = "20".padStart(WORD, "0");
+
+/** Entries that a call may have queued at that time. */
+function entriesOf(name: string, args: Arguments, call: BlockCall, queuedAt: bigint): readonly Uint8Array[] {
+  const [first, second, third, fourth] = args as [never, never, never, never];
+  switch (name) {
+    case "force": {
+      // The sender of a forced transaction is the caller: the account itself, or a contract that it called.
+      const senders = call.to === undefined ? [call.from] : [call.from, call.to];
+      return senders.map((sender) =>
+        encodeEntry({ kind: "Forced", queuedAt, sender: getBytes(sender), body: getBytes(first) }),
+      );
+    }
+    case "deposit":
+      return [
+        encodeEntry({
+          kind: "Deposit",
+          queuedAt,
+          to: getBytes(third),
+          balance: Number(fourth),
+          asset: Number(first),
+          amount: second,
+        }),
+      ];
+    default:
+      return [
+        encodeEntry({
+          kind: name === "depositItems" ? "ItemDeposit" : "Allow",
+          queuedAt,
+          to: getBytes(third),
+          account: Number(fourth),
+          id: first,
+          amount: second,
+        }),
+      ];
+  }
+}
+
+/**
+ * Entries that a block's transactions may have queued, directly or by nested calls in their data, as with
+ * smart-contract wallets. Callers compare them with a known hash.
+ */
+export function* entriesWithin(body: BlockBody): Generator<Uint8Array> {
+  for (const call of body.calls) {
+    const data = call.input.slice(2);
+    for (const { name, selector, inputs } of FUNCTIONS) {
+      for (let at = data.indexOf(selector); at >= 0; at = data.indexOf(selector, at + 1)) {
+        if (at % 2 !== 0) continue;
+        const args = name === "force" ? forcedAt(data, at + SELECTOR) : wordsAt(data, at + SELECTOR, inputs);
+        if (args !== undefined) yield* entriesOf(name, args, call, body.timestamp);
+      }
+    }
+  }
+}
+
+// Decodes arguments by hand: data may contain a selector in every fourth byte.
+const FUNCTIONS = QUEUEING.map(({ name, selector, inputs }) => ({
+  name,
+  selector: selector.slice(2),
+  inputs: inputs.map(({ type }) => type),
+}));
+
+function forcedAt(data: string, at: number): Arguments | undefined {
+  if (!data.startsWith(BYTES_OFFSET, at)) return undefined;
+  const start = at + 2 * WORD;
+  const end = start + 2 * Number(`0x${data.slice(at + WORD, start)}`);
+  return end <= Math.min(data.length, start + 2 * MAX_FORCED_BYTES) ? [`0x${data.slice(start, end)}`] : undefined;
+}
+
+/** Decodes single-word arguments; undefined if one does not match its type. */
+function wordsAt(data: string, at: number, types: readonly string[]): Arguments | undefined {
+  const args: (string | bigint)[] = [];
+  for (const [index, type] of types.entries()) {
+    const word = data.slice(at + index * WORD, at + (index + 1) * WORD);
+    const digits = type === "address" ? 40 : Number(type.slice("uint".length)) / 4;
+    if (word.length < WORD || !word.startsWith("0".repeat(WORD - digits))) return undefined;
+    args.push(type === "address" ? `0x${word.slice(-digits)}` : BigInt(`0x${word}`));
+  }
+  return args;
+}

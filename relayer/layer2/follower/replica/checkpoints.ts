@@ -1,0 +1,18 @@
+import type { CheckpointJobs } from "./checkpointThread";
+import { JobThread } from "../../../../runtime/threads/jobThread";
+
+/** Moves committed writes from a database's write-ahead log to its file, in a thread that starts on demand. */
+export class Checkpoints {
+  private readonly thread = new JobThread<CheckpointJobs>("checkpointThread.ts");
+  private latest: Promise<unknown> = Promise.resolve();
+
+  checkpoint(path: string): Promise<void> {
+    return (this.latest = this.thread.ask("checkpoint", path));
+  }
+
+  /** Waits for a running checkpoint first: a thread that is terminated inside SQLite aborts the process. */
+  async close(): Promise<void> {
+    await this.latest.catch(() => undefined);
+    await this.thread.close();
+  }
+}

@@ -1,0 +1,294 @@
+import { hexlify } from "ethers";
+import type { BatchContext } from "../../../../protocol/layer2/transition/authority";
+import type { Batch, PostedSegment, StateHeader } from "../../../../protocol/layer2/batches/batch";
+import type { LedgerCrypto } from "../../../../protocol/layer2/crypto";
+import type { Ledger, Undo, Witness } from "../../../../protocol/layer2/ledger/ledger";
+import type { SegmentResult } from "../../../../protocol/layer2/batches/segment";
+import type { TransactionDigests } from "../../../../protocol/layer2/transactions/transactions";
+import { rootOf } from "../../../../protocol/layer2/ledger/tree";
+import { Turns } from "../../../../runtime/async/turns";
+import { damagedState } from "./damagedState";
+import { redoBatch, undoBatch, type Journal } from "./journal";
+import type { KnownBatch } from "./knownBatch";
+import { KnownSigners } from "../../signatures/knownSigners";
+import { encodeChanges } from "./leafChanges";
+import type { RulesAnswers } from "../../../../sdk/rules/rulesAnswers";
+import { runSegment, type EntryBytes } from "./segmentRun";
+import { SignersAhead } from "../../signatures/signersAhead";
+import type { SignatureRecovery } from "../../signatures/signatureBatch";
+import type { Halt } from "../../../../protocol/layer2/transition/gameClock";
+
+/** Segments whose signers are recovered together. */
+const IN_GROUP = 4;
+/** Groups that are being recovered while one is executed. */
+const GROUPS_AHEAD = 3;
+
+/** A batch with its data. */
+export interface PostedBatch extends KnownBatch {
+  readonly segments: readonly PostedSegment[];
+  /** Blobs of the batch, if its segments are in blobs. */
+  readonly blobs?: readonly Uint8Array[];
+}
+
+/** Other inputs of a batch's execution, from layer 1. */
+export interface BatchInputs {
+  /** Queue entries from the parent's position to the batch's. */
+  readonly entries: readonly Uint8Array[];
+  /** Rules are not called from this time on, in Unix seconds. */
+  readonly movesHalt: Halt;
+}
+
+/** A segment whose claimed state is wrong, with the data for `proveFraud`. */
+export interface FalseSegment {
+  readonly batch: PostedBatch;
+  readonly parent: Batch;
+  readonly segment: number;
+  readonly before: StateHeader;
+  readonly witness: Witness & { readonly entries: readonly Uint8Array[] };
+}
+
+export type Verdict =
+  | { readonly kind: "applied"; readonly results: readonly SegmentResult[] }
+  /** The ledger is back at the parent. */
+  | { readonly kind: "false"; readonly proof: FalseSegment };
+
+/** A leaf with its path to the root of a batch's state, as the vault requires it. */
+export interface ProvenLeaf extends KnownBatch {
+  readonly index: number;
+  readonly leaf: Uint8Array;
+  /** From the leaf upwards. */
+  readonly siblings: readonly Uint8Array[];
+}
+
+/** Error of a ledger whose root is not the one of its batch. */
+const wrongRoot = (ledger: string): Error => damagedState(`the ledger of the ${ledger} state has another root`);
+
+/**
+ * The ledger at a canonical batch, by re-execution. Non-final batches can be rolled back. Not reentrant: wait for
+ * `apply` before any other call.
+ */
+export class Replica {
+  private readonly turns = new Turns();
+  private readonly signers: KnownSigners;
+  private readonly rules: RulesAnswers;
+
+  constructor(
+    private readonly deps: {
+      readonly ledger: Ledger;
+      /** Second ledger that follows final batches; absent if not needed. */
+      readonly settled?: Ledger;
+      readonly crypto: LedgerCrypto;
+      readonly digests: TransactionDigests;
+      readonly rules: RulesAnswers;
+      /** Recovers signers in threads; absent: they are recovered during the execution. */
+      readonly recovery?: SignatureRecovery | undefined;
+    },
+    /** Its last batch is the one whose state the ledger has, its first one that of `settled`. */
+    private readonly journal: Journal,
+  ) {
+    this.signers = new KnownSigners(deps.crypto);
+    this.rules = {
+      answer: async (call) => {
+        const answer = await deps.rules.answer(call);
+        await this.turns.next();
+        return answer;
+      },
+    };
+  }
+
+  get ledger(): Ledger {
+    return this.deps.ledger;
+  }
+
+  /** The batch whose state the ledger has. */
+  get at(): KnownBatch {
+    return this.journal.last;
+  }
+
+  /** Known batches, starting with the last final one; read one by one, as there may be many. */
+  get batches(): Iterable<KnownBatch> {
+    return this.from(this.final.batch.number);
+  }
+
+  /** The newest known batches, oldest first. */
+  newest(count: number): readonly KnownBatch[] {
+    const first = this.final.batch.number;
+    const from = this.at.batch.number - BigInt(count) + 1n;
+    return [...this.from(from > first ? from : first)];
+  }
+
+  /** Returns the known batch with this number. */
+  batch(number: bigint): KnownBatch | undefined {
+    return this.journal.at(number);
+  }
+
+  /** Finds a known batch by its hash. */
+  find(hash: string): KnownBatch | undefined {
+    return this.journal.find(hash);
+  }
+
+  /** Executes the next batch; throws if its parent is not the current one. */
+  async apply(posted: PostedBatch, inputs: BatchInputs): Promise<Verdict> {
+    const { batch } = posted;
+    const parent = this.at;
+    if (hexlify(batch.parent) !== parent.hash) {
+      throw new RangeError(`batch ${batch.number} does not follow batch ${parent.batch.number}`);
+    }
+    const from = parent.batch.state.queue;
+    const entryAt: EntryBytes = (number) => {
+      const entry = inputs.entries[Number(number - from)];
+      if (entry === undefined) throw new RangeError(`entry ${number} of batch ${batch.number} was not given`);
+      return entry;
+    };
+    const context = this.contextOf(batch, inputs.movesHalt);
+    const undos: Undo[] = [];
+    const results: SegmentResult[] = [];
+    const signersOf = this.recoverAhead(posted.segments);
+    try {
+      for (const [segment, { body, claimed }] of posted.segments.entries()) {
+        await signersOf(segment);
+        await this.turns.next();
+        const before = headerOf(this.ledger);
+        const run = await runSegment(this.ledger, body, entryAt, context, this.rules);
+        undos.push(this.ledger.commit(run.queue));
+        if (same(this.ledger.state().hash, claimed)) {
+          results.push(run);
+          continue;
+        }
+        // The witness must be against the state before: go back and execute the segment again.
+        this.ledger.revert(undos.pop() as Undo);
+        this.ledger.state();
+        const again = await runSegment(this.ledger, body, entryAt, context, this.rules);
+        const witness = this.ledger.witness();
+        this.requireGenuine(witness, before);
+        const proof = {
+          ...{ batch: posted, parent: parent.batch, segment, before },
+          witness: { ...witness, entries: again.read },
+        };
+        this.takeBack(undos);
+        return { kind: "false", proof };
+      }
+    } catch (error) {
+      this.takeBack(undos);
+      throw error;
+    }
+    this.journal.push(
+      { batch, hash: posted.hash },
+      encodeChanges(earliest(undos), (index) => this.ledger.bytes(index)),
+    );
+    return { kind: "applied", results };
+  }
+
+  /** Rolls back every batch above `number`; throws if one of them is final. */
+  rollBack(number: bigint): void {
+    const first = this.final.batch.number;
+    if (number < first) throw new RangeError(`batch ${first} is final: nothing below it is kept`);
+    while (this.at.batch.number > number) {
+      undoBatch(this.journal, this.at.batch.number, this.ledger);
+      this.journal.pop();
+    }
+  }
+
+  /** Last final batch, or the one that this replica started from. */
+  get final(): KnownBatch {
+    return this.journal.first;
+  }
+
+  /** The ledger at `final`; undefined if none is kept. */
+  get settled(): Ledger | undefined {
+    return this.deps.settled;
+  }
+
+  /** Marks the batches up to `number` as final: they cannot be rolled back any more. */
+  finalize(number: bigint): void {
+    const { journal, settled } = this;
+    for (let next = this.final.batch.number + 1n; next <= number && journal.at(next) !== undefined; next++) {
+      if (settled !== undefined) redoBatch(journal, next, settled);
+      journal.shift();
+    }
+  }
+
+  /** Makes the state durable, if it is kept on a disk and that is due. */
+  async save(isDue = this.journal.isDue): Promise<void> {
+    if (!isDue) return;
+    if (!same(this.ledger.state().root, this.at.batch.state.root)) throw wrongRoot("latest");
+    if (this.settled !== undefined && !same(this.settled.state().root, this.final.batch.state.root)) {
+      throw wrongRoot("final");
+    }
+    await this.journal.save();
+  }
+
+  /** Proves a leaf in the latest or the last final batch; undefined if it is empty there. */
+  prove(index: number, at: "latest" | "final"): ProvenLeaf | undefined {
+    const ledger = at === "latest" ? this.ledger : this.settled;
+    if (ledger === undefined) throw new RangeError("this replica has no ledger of the final state");
+    const leaf = ledger.bytes(index);
+    if (leaf === undefined) return undefined;
+    const { batch, hash } = at === "latest" ? this.at : this.final;
+    return { batch, hash, index, leaf, siblings: ledger.prove(index) };
+  }
+
+  /**
+   * Recovers signers in threads, some segments ahead of the execution.
+   * @returns Waits for the signers of a segment; call it for each in order.
+   */
+  private recoverAhead(segments: readonly PostedSegment[]): (segment: number) => Promise<void> {
+    const { digests, recovery } = this.deps;
+    if (recovery === undefined) return async () => undefined;
+    const ahead = new SignersAhead(this.ledger, digests, recovery, this.signers);
+    const asked: Promise<void>[] = [];
+    const askNext = (): void => {
+      const bodies = segments.slice(asked.length * IN_GROUP, (asked.length + 1) * IN_GROUP).map(({ body }) => body);
+      // The execution recovers those itself that are missing.
+      asked.push(ahead.ask(bodies).catch(() => undefined));
+    };
+    return async (segment) => {
+      if (segment % IN_GROUP !== 0) return;
+      const group = segment / IN_GROUP;
+      while (asked.length <= group + GROUPS_AHEAD && asked.length * IN_GROUP < segments.length) askNext();
+      await asked[group];
+    };
+  }
+
+  private *from(number: bigint): Generator<KnownBatch> {
+    for (let found = this.batch(number); found !== undefined; found = this.batch(++number)) yield found;
+  }
+
+  /** Throws if a witness does not prove its leaves: then this ledger is damaged, and the batch may be true. */
+  private requireGenuine({ leaves, siblings }: Witness, { root }: StateHeader): void {
+    const { keccak256 } = this.deps.crypto;
+    const indices = leaves.map(({ index }) => index);
+    const hashes = leaves.map(({ bytes }) => (bytes.length === 0 ? new Uint8Array(32) : keccak256(bytes)));
+    if (leaves.length > 0 && !same(rootOf(keccak256, indices, hashes, siblings) ?? new Uint8Array(), root)) {
+      throw damagedState("leaves do not match their root");
+    }
+  }
+
+  private contextOf(batch: Batch, movesHalt: Halt): BatchContext {
+    const { time, queueTime, state } = batch;
+    return { time, queueTime, queueTo: state.queue, movesHalt, digests: this.deps.digests, crypto: this.signers };
+  }
+
+  private takeBack(undos: readonly Undo[]): void {
+    this.ledger.discard();
+    for (const undo of [...undos].reverse()) this.ledger.revert(undo);
+  }
+}
+
+function headerOf(ledger: Ledger): StateHeader {
+  const { root, nextLeaf, queue, gas } = ledger.state();
+  return { root, nextLeaf, queue, gas };
+}
+
+/** Values of the leaves before the first of several commits. */
+function earliest(undos: readonly Undo[]): Undo["leaves"] {
+  const leaves = new Map<number, Uint8Array | undefined>();
+  for (const undo of undos) {
+    for (const [index, bytes] of undo.leaves) if (!leaves.has(index)) leaves.set(index, bytes);
+  }
+  return leaves;
+}
+
+function same(a: Uint8Array, b: Uint8Array): boolean {
+  return Buffer.compare(a, b) === 0;
+}

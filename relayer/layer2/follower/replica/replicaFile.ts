@@ -1,0 +1,180 @@
+import type { RollupTarget } from "../../../../protocol/layer2/batches/certificate";
+import type { LedgerCrypto } from "../../../../protocol/layer2/crypto";
+import { Ledger, PAGE_SETS } from "../../../../protocol/layer2/ledger/ledger";
+import { LruCache } from "../../../../runtime/lruCache";
+import type { Clock } from "../../../../runtime/ports";
+import { Checkpoints } from "./checkpoints";
+import { damagedState } from "./damagedState";
+import { undoBatch, type Journal } from "./journal";
+import { PageCache } from "./pageCache";
+import type { KnownBatch } from "./knownBatch";
+import { ReplicaDatabase, type OwnCheckpoints } from "./replicaDatabase";
+import type { Ledgers, ReplicaStorage } from "./replicaStorage";
+
+/** Least time between two saves. After a crash, what followed the last one is executed again. */
+const SAVE_EVERY_MS = 60_000;
+/** Saving takes at most one part in so many of the time. */
+const SHARE_OF_SAVING = 20;
+/** Batches kept in memory, without their changes. */
+const BATCHES_IN_MEMORY = 1_024;
+/** First set of pages of the final state; the latest one's come before. */
+const FINAL_SETS = PAGE_SETS;
+
+export interface ReplicaFileOptions {
+  readonly directory: string;
+  readonly rollup: RollupTarget;
+  /** True if the ledger of the final state is kept, too. */
+  readonly provesFinal: boolean;
+  /** Memory for pages of both ledgers. */
+  readonly cacheBytes: number;
+  readonly crypto: LedgerCrypto;
+  readonly clock: Pick<Clock, "monotonic">;
+  /** Default: a thread that this one starts. */
+  readonly checkpoints?: OwnCheckpoints;
+}
+
+/** Keeps a replica's state in a SQLite file, with a bounded part of it in memory. A crash leaves the last save. */
+export class ReplicaFile implements ReplicaStorage {
+  private readonly database: ReplicaDatabase;
+  private cache: PageCache;
+
+  /** Opens or creates the file. Throws if another process has it, or if it is damaged or another rollup's. */
+  constructor(private readonly options: ReplicaFileOptions) {
+    this.database = ReplicaDatabase.open(options.directory, options.rollup, options.checkpoints ?? new Checkpoints());
+    this.cache = new PageCache(this.database, options.cacheBytes);
+  }
+
+  /** Memory that pages take at present. */
+  get cachedBytes(): number {
+    return this.cache.bytes;
+  }
+
+  open(): (Ledgers & { readonly journal: Journal }) | undefined {
+    const { database } = this;
+    database.restart();
+    const first = database.batch("first");
+    const last = database.batch("last");
+    if (first === undefined || last === undefined) return undefined;
+    const journal = this.journal(first, last);
+    const copies = this.options.provesFinal && !database.provesFinal;
+    if (copies) database.copyPages(FINAL_SETS);
+    const ledgers = this.ledgers();
+    standAt(ledgers.ledger, last);
+    if (ledgers.settled !== undefined) {
+      standAt(ledgers.settled, copies ? last : first);
+      for (let number = last.batch.number; copies && number > first.batch.number; number--) {
+        undoBatch(journal, number, ledgers.settled);
+      }
+    }
+    return { ...ledgers, journal };
+  }
+
+  clear(): Ledgers {
+    this.database.restart();
+    this.database.clear();
+    return this.ledgers();
+  }
+
+  begin(at: KnownBatch): Journal {
+    this.database.putBatch(at, new Uint8Array());
+    return this.journal(at, at);
+  }
+
+  /** Closes the file. What was not saved is executed again after the next start. */
+  async close(): Promise<void> {
+    await this.database.close();
+  }
+
+  private journal(first: KnownBatch, last: KnownBatch): Journal {
+    return new FileJournal(this.database, () => this.cache.flush(), this.options.clock, first, last);
+  }
+
+  private ledgers(): Ledgers {
+    const { database } = this;
+    const { provesFinal, crypto, cacheBytes } = this.options;
+    if (!provesFinal) database.deletePages(FINAL_SETS);
+    database.provesFinal = provesFinal;
+    this.cache.abandon();
+    const cache = (this.cache = new PageCache(database, cacheBytes));
+    return {
+      ledger: new Ledger(crypto, (set) => cache.open(set)),
+      ...(provesFinal && { settled: new Ledger(crypto, (set) => cache.open(FINAL_SETS + set)) }),
+    };
+  }
+}
+
+/** Continues a ledger whose pages have the state of a batch. */
+function standAt(ledger: Ledger, { batch }: KnownBatch): void {
+  const { nextLeaf, queue, gas, root } = batch.state;
+  ledger.revert({ leaves: new Map(), nextLeaf, queue, gas });
+  if (Buffer.compare(ledger.state().root, root) !== 0) throw damagedState(`batch ${batch.number} has another root`);
+}
+
+class FileJournal implements Journal {
+  private readonly recent = new LruCache<bigint, KnownBatch>(BATCHES_IN_MEMORY);
+  private dueAt: number;
+
+  constructor(
+    private readonly database: ReplicaDatabase,
+    private readonly flush: () => Promise<void>,
+    private readonly clock: Pick<Clock, "monotonic">,
+    public first: KnownBatch,
+    public last: KnownBatch,
+  ) {
+    this.dueAt = clock.monotonic() + SAVE_EVERY_MS;
+  }
+
+  get isDue(): boolean {
+    return this.clock.monotonic() >= this.dueAt;
+  }
+
+  at(number: bigint): KnownBatch | undefined {
+    const known = this.recent.get(number) ?? this.database.batchAt(number);
+    if (known !== undefined) this.recent.set(number, known);
+    return known;
+  }
+
+  find(hash: string): KnownBatch | undefined {
+    return this.database.batchOf(hash);
+  }
+
+  changes(number: bigint): Uint8Array {
+    return this.database.changes(number);
+  }
+
+  push(known: KnownBatch, changes: Uint8Array): void {
+    this.database.putBatch(known, changes);
+    this.last = known;
+  }
+
+  pop(): void {
+    const { number } = this.last.batch;
+    this.last = this.require(number - 1n);
+    this.remove(number);
+  }
+
+  shift(): void {
+    const { number } = this.first.batch;
+    this.first = this.require(number + 1n);
+    this.remove(number);
+  }
+
+  async save(): Promise<void> {
+    const began = this.clock.monotonic();
+    await this.flush();
+    await this.database.commit();
+    const ended = this.clock.monotonic();
+    this.dueAt = ended + Math.max(SAVE_EVERY_MS, SHARE_OF_SAVING * (ended - began));
+  }
+
+  private remove(number: bigint): void {
+    this.database.deleteBatch(number);
+    this.recent.delete(number);
+  }
+
+  private require(number: bigint): KnownBatch {
+    const found = this.at(number);
+    if (found === undefined) throw damagedState(`batch ${number} is missing`);
+    return found;
+  }
+}

@@ -1,0 +1,36 @@
+import type { BatchContext } from "../../../../protocol/layer2/transition/authority";
+import { decodeEntry, type Entry } from "../../../../protocol/layer2/transactions/entries";
+import type { Ledger } from "../../../../protocol/layer2/ledger/ledger";
+import { executeSegment, type SegmentResult } from "../../../../protocol/layer2/batches/segment";
+import type { RulesAnswers } from "../../../../sdk/rules/rulesAnswers";
+
+/** Returns the queue entry with this number, as layer 1 has it. */
+export type EntryBytes = (number: bigint) => Uint8Array;
+
+/** Result of an executed segment that is not committed yet. */
+export interface SegmentRun extends SegmentResult {
+  /** Entries read, in order; the last one may not have been consumed. */
+  readonly read: readonly Uint8Array[];
+}
+
+/** Executes a segment on a ledger; the caller commits or discards the changes. */
+export async function runSegment(
+  ledger: Ledger,
+  body: Uint8Array,
+  entryAt: EntryBytes,
+  context: BatchContext,
+  rules: RulesAnswers,
+): Promise<SegmentRun> {
+  const read: Uint8Array[] = [];
+  const entry = (number: bigint): Entry => {
+    const bytes = entryAt(number);
+    const decoded = decodeEntry(bytes);
+    if (decoded === undefined) throw new RangeError(`entry ${number} is malformed: layer 1 never queues it`);
+    read.push(bytes);
+    return decoded;
+  };
+  const steps = executeSegment(ledger, body, ledger.queue, entry, context);
+  let step = steps.next();
+  while (step.done !== true) step = steps.next(await rules.answer(step.value));
+  return { ...step.value, read };
+}

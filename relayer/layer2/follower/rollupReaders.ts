@@ -1,0 +1,64 @@
+import { getBytes } from "ethers";
+import type { RollupTarget } from "../../../protocol/layer2/batches/certificate";
+import type { LedgerCrypto } from "../../../protocol/layer2/crypto";
+import { TransactionDigests } from "../../../protocol/layer2/transactions/transactions";
+import type { BodyReader, ChainReader, StateReader } from "../../../runtime/ports";
+import type { Layer2Store } from "../layer2Store";
+import { QueueReader, type EntryPeer } from "./queueReader";
+import { RollupView, type RollupConstants } from "../contract/rollupView";
+import { BookAnswers } from "../../../sdk/rules/rulesAnswers";
+import { sharedAnswers, type SharedAnswers } from "./sharedAnswers";
+import { StoredRules } from "./storedRules";
+
+/** A rollup's constants, and the digests of transactions that follow from them. */
+export interface RollupDomain extends RollupConstants {
+  readonly digests: TransactionDigests;
+}
+
+/** Reads a rollup's contract, queue and game rules. The follower and the sequencer of one process share it. */
+export class RollupReaders {
+  readonly crypto: LedgerCrypto;
+  readonly view: RollupView;
+  readonly queue: QueueReader;
+  readonly codes: StoredRules;
+  readonly rules: SharedAnswers;
+  private readonly reader: ChainReader & StateReader;
+  private known: RollupDomain | undefined;
+  private ending = new AbortController().signal;
+
+  constructor(deps: {
+    readonly rollup: RollupTarget;
+    /** Block of the rollup's deployment. */
+    readonly startBlock: bigint;
+    readonly reader: ChainReader & StateReader & BodyReader;
+    readonly store: Pick<Layer2Store, "rollup">;
+    readonly crypto: LedgerCrypto;
+    readonly peers: () => readonly EntryPeer[];
+  }) {
+    const { rollup, reader, store, peers, startBlock } = deps;
+    this.crypto = deps.crypto;
+    this.reader = reader;
+    this.view = new RollupView(rollup.rollup, reader);
+    this.queue = new QueueReader(rollup, { reader, view: this.view, store, peers, startBlock });
+    this.codes = new StoredRules(rollup, store, { getCode: (address) => this.codeAt(address) });
+    this.rules = sharedAnswers(new BookAnswers(this.codes));
+  }
+
+  /** Reads the rollup's constants; a second call returns the same object. */
+  async domain(signal: AbortSignal): Promise<RollupDomain> {
+    if (this.known !== undefined) return this.known;
+    const constants = await this.view.constants(await this.reader.finalized(signal), signal);
+    const digests = new TransactionDigests(this.crypto, getBytes(constants.separator));
+    return (this.known ??= { ...constants, digests });
+  }
+
+  /** Ends requests for the code of rules when `signal` aborts. */
+  endWith(signal: AbortSignal): void {
+    this.ending = signal;
+  }
+
+  private async codeAt(address: string): Promise<string> {
+    const signal = this.ending;
+    return this.reader.codeAt(address, await this.reader.finalized(signal), signal);
+  }
+}

@@ -1,0 +1,243 @@
+import { createHash } from "node:crypto";
+import { open, rename } from "node:fs/promises";
+import { z } from "zod";
+import type { RollupTarget } from "../../../../protocol/layer2/batches/certificate";
+import { encodeLeaf } from "../../../../protocol/layer2/ledger/leaves";
+import type { Ledger } from "../../../../protocol/layer2/ledger/ledger";
+import { MAX_PLAYERS } from "../../../../protocol/layer2/transition/sessions";
+import { MAX_STATE_BYTES } from "../../../../protocol/game/gameAnswer";
+import { toJson, uint64 } from "../../../../runtime/json";
+import { RelayerError } from "../../../../runtime/errors";
+import { batchCodec, batchJson, uint32 } from "../replica/batchJson";
+import type { KnownBatch } from "../replica/knownBatch";
+import { MAX_ENTRY_BYTES } from "../peers/nodeMessages";
+
+/*
+ * Snapshot format: magic, u32 length and JSON of the header; then each leaf as u32 index, u16 length and bytes,
+ * ascending; then each entry as u16 length and bytes; then the SHA-256 of everything before. Integers are big-endian.
+ * The batch is compared with the chain before any leaf is read, and the leaves with the batch's root after the last
+ * one.
+ */
+
+const MAGIC = Buffer.from("COSL2/1\n", "latin1");
+const CHECKSUM_BYTES = 32;
+const MAX_HEADER_BYTES = 16_384;
+const WRITE_BYTES = 1_048_576;
+/** Leaves written to a ledger at once. */
+const LEAVES_AT_ONCE = 4_096;
+/** Most entries: more never wait for a batch. */
+const MAX_ENTRIES = 100_000;
+/** Longest leaf: a full session with the longest state. */
+const MAX_LEAF_BYTES = encodeLeaf({
+  kind: "Session",
+  ...{ game: 0, stake: 0n, players: MAX_PLAYERS, joined: 0, phase: 0, moveSeconds: 0, lifeSeconds: 0 },
+  ...{ deadline: 0n, endsBy: 0n, items: [], moveNonces: new Array<bigint>(MAX_PLAYERS).fill(0n), opening: 0n },
+  ...{ balances: new Array<number>(MAX_PLAYERS).fill(0) },
+  state: new Uint8Array(MAX_STATE_BYTES),
+}).length;
+
+const headerCodec = z.strictObject({
+  chainId: uint64,
+  rollup: z.string(),
+  hash: z.string().regex(/^0x[0-9a-f]{64}$/),
+  batch: batchCodec,
+  leaves: uint32,
+  entries: z.int().min(0).max(MAX_ENTRIES),
+  queueBlock: uint64,
+});
+
+/** Header of a snapshot. */
+export interface SnapshotHeader extends RollupTarget, KnownBatch {
+  /** Number of non-empty leaves. */
+  readonly leaves: number;
+  /** Number of entries, starting at the batch's queue position. */
+  readonly entries: number;
+  /** Block up to which the entries are complete. */
+  readonly queueBlock: bigint;
+}
+
+export interface Snapshot extends SnapshotHeader {
+  readonly queued: ReadonlyMap<bigint, Uint8Array>;
+}
+
+const refuse = (reason: string, cause?: unknown): RelayerError =>
+  new RelayerError("SNAPSHOT_REFUSED", `the snapshot is refused: ${reason}`, { retriable: true, cause });
+
+/** Encodes a snapshot in pieces. The ledger must not change until the last one. */
+export function* snapshotBytes(
+  header: Omit<SnapshotHeader, "leaves" | "entries">,
+  ledger: Ledger,
+  entries: readonly Uint8Array[],
+): Generator<Uint8Array> {
+  const { chainId, rollup, hash, batch, queueBlock } = header;
+  let leaves = 0;
+  for (let index = 1; index < batch.state.nextLeaf; index++) if (ledger.bytes(index) !== undefined) leaves++;
+  const counts = { leaves, entries: entries.length };
+  const json = JSON.stringify({
+    ...(toJson({ chainId, rollup, hash, queueBlock, ...counts }) as object),
+    batch: batchJson(batch),
+  });
+  const head = Buffer.alloc(MAGIC.length + 4);
+  MAGIC.copy(head);
+  head.writeUInt32BE(Buffer.byteLength(json), MAGIC.length);
+  yield Buffer.concat([head, Buffer.from(json)]);
+  for (let index = 1; index < batch.state.nextLeaf; index++) {
+    const leaf = ledger.bytes(index);
+    if (leaf === undefined) continue;
+    const part = Buffer.alloc(6 + leaf.length);
+    part.writeUInt32BE(index);
+    part.writeUInt16BE(leaf.length, 4);
+    part.set(leaf, 6);
+    yield part;
+  }
+  for (const entry of entries) {
+    const part = Buffer.alloc(2 + entry.length);
+    part.writeUInt16BE(entry.length);
+    part.set(entry, 2);
+    yield part;
+  }
+}
+
+/** Writes a snapshot to a file atomically. */
+export async function writeSnapshot(
+  path: string,
+  header: Omit<SnapshotHeader, "leaves" | "entries">,
+  ledger: Ledger,
+  entries: readonly Uint8Array[],
+): Promise<void> {
+  const hash = createHash("sha256");
+  const file = await open(`${path}.partial`, "w");
+  try {
+    let waiting: Uint8Array[] = [];
+    let bytes = 0;
+    const flush = async (): Promise<void> => {
+      const chunk = Buffer.concat(waiting);
+      hash.update(chunk);
+      await file.write(chunk);
+      waiting = [];
+      bytes = 0;
+    };
+    for (const part of snapshotBytes(header, ledger, entries)) {
+      waiting.push(part);
+      bytes += part.length;
+      if (bytes >= WRITE_BYTES) await flush();
+    }
+    await flush();
+    await file.write(hash.digest());
+    await file.sync();
+  } finally {
+    await file.close();
+  }
+  await rename(`${path}.partial`, path);
+}
+
+/** Reads a stream in pieces of a given length. */
+class Pieces {
+  private buffer: Buffer = Buffer.alloc(0);
+  private readonly iterator: AsyncIterator<Uint8Array>;
+  readonly hash = createHash("sha256");
+
+  constructor(pieces: AsyncIterable<Uint8Array>) {
+    this.iterator = pieces[Symbol.asyncIterator]();
+  }
+
+  async take(length: number, isHashed = true): Promise<Buffer> {
+    const parts: Buffer[] = [this.buffer];
+    let found = this.buffer.length;
+    while (found < length) {
+      const next = await this.iterator.next();
+      if (next.done === true) throw refuse("it is cut short");
+      parts.push(Buffer.from(next.value));
+      found += next.value.length;
+    }
+    const all = parts.length === 1 ? (parts[0] as Buffer) : Buffer.concat(parts);
+    this.buffer = all.subarray(length);
+    const taken = all.subarray(0, length);
+    if (isHashed) this.hash.update(taken);
+    return taken;
+  }
+
+  /** Reads length-prefixed bytes; rejects a length above `most` before reading them. */
+  async takeCounted(length: number, most: number): Promise<Uint8Array> {
+    if (length > most) throw refuse(`${length} bytes, at most ${most} are allowed`);
+    return Uint8Array.from(await this.take(length));
+  }
+
+  /** Tells the source that no more is read. */
+  async end(): Promise<void> {
+    await this.iterator.return?.();
+  }
+}
+
+/**
+ * Reads a snapshot into empty ledgers. `isTrusted` compares its batch with the chain first; it throws or returns false
+ * if the batch is not final, and may add the ledgers. Throws SNAPSHOT_REFUSED; the ledgers are unusable then.
+ */
+export async function readSnapshot(
+  pieces: AsyncIterable<Uint8Array>,
+  ledgers: readonly Ledger[],
+  isTrusted: (header: SnapshotHeader) => Promise<boolean>,
+): Promise<Snapshot> {
+  const input = new Pieces(pieces);
+  try {
+    return await readAll(input, ledgers, isTrusted);
+  } finally {
+    await input.end();
+  }
+}
+
+async function readAll(
+  input: Pieces,
+  ledgers: readonly Ledger[],
+  isTrusted: (header: SnapshotHeader) => Promise<boolean>,
+): Promise<Snapshot> {
+  const header = await readHeader(input);
+  if (!(await isTrusted(header))) throw refuse(`batch ${header.batch.number} is not final on chain, or differs`);
+  await readLeaves(input, header, ledgers);
+  const queued = new Map<bigint, Uint8Array>();
+  for (let i = 0; i < header.entries; i++) {
+    const length = (await input.take(2)).readUInt16BE();
+    queued.set(header.batch.state.queue + BigInt(i), await input.takeCounted(length, MAX_ENTRY_BYTES));
+  }
+  const expected = input.hash.digest();
+  if (!expected.equals(await input.take(CHECKSUM_BYTES, false))) throw refuse("its checksum does not match");
+  return { ...header, queued };
+}
+
+async function readHeader(input: Pieces): Promise<SnapshotHeader> {
+  const head = await input.take(MAGIC.length + 4);
+  if (!head.subarray(0, MAGIC.length).equals(MAGIC)) throw refuse("it has another format");
+  const length = head.readUInt32BE(MAGIC.length);
+  if (length > MAX_HEADER_BYTES) throw refuse(`its header has ${length} bytes`);
+  try {
+    return headerCodec.parse(JSON.parse((await input.take(length)).toString("utf8")));
+  } catch (error) {
+    throw error instanceof RelayerError ? error : refuse("its header is malformed", error);
+  }
+}
+
+async function readLeaves(input: Pieces, header: SnapshotHeader, ledgers: readonly Ledger[]): Promise<void> {
+  const { root, nextLeaf, queue, gas } = header.batch.state;
+  let last = 0;
+  let leaves = new Map<number, Uint8Array>();
+  const put = (): void => {
+    for (const ledger of ledgers) {
+      ledger.revert({ leaves, nextLeaf, queue, gas });
+      // Now, as the tree remembers every change until its next root.
+      ledger.state();
+    }
+    leaves = new Map();
+  };
+  for (let i = 0; i < header.leaves; i++) {
+    const head = await input.take(6);
+    const index = head.readUInt32BE();
+    if (index <= last || index >= nextLeaf) throw refuse(`leaf ${index} is out of order`);
+    last = index;
+    leaves.set(index, await input.takeCounted(head.readUInt16BE(4), MAX_LEAF_BYTES));
+    if (leaves.size === LEAVES_AT_ONCE) put();
+  }
+  put();
+  for (const ledger of ledgers) {
+    if (!Buffer.from(root).equals(ledger.state().root)) throw refuse("its leaves do not match the batch's root");
+  }
+}

@@ -1,0 +1,72 @@
+import { createReadStream } from "node:fs";
+import { mkdir, readdir, rm } from "node:fs/promises";
+import { join } from "node:path";
+import type { RollupTarget } from "../../../../protocol/layer2/batches/certificate";
+import type { RollupConfig } from "../../../config/config";
+import type { EmitRollup } from "../followerEvents";
+import type { Follower } from "../follower";
+import type { QueueReader } from "../queueReader";
+import { writeSnapshot } from "./snapshot";
+
+/** Snapshots kept on disk: a peer may still be reading the previous one. */
+const KEPT = 2;
+const NAME = /^([0-9]{1,20})-0x[0-9a-f]{64}\.snapshot$/;
+
+/** Folder of snapshots of final batches; the newest one is served to peers. */
+export class SnapshotFiles {
+  private written: bigint | undefined;
+
+  constructor(
+    private readonly directory: string,
+    /** Interval between snapshots, by the batches' clocks. */
+    private readonly everySeconds: bigint,
+  ) {}
+
+  /** Paths, newest first. */
+  async paths(): Promise<readonly string[]> {
+    await mkdir(this.directory, { recursive: true });
+    const names = (await readdir(this.directory)).filter((name) => NAME.test(name));
+    return names.sort((a, b) => (numberOf(a) > numberOf(b) ? -1 : 1)).map((name) => join(this.directory, name));
+  }
+
+  /** Streams the newest snapshot; undefined if there is none. The file is open only while it is read. */
+  async newest(): Promise<AsyncIterable<Uint8Array> | undefined> {
+    const [path] = await this.paths();
+    return path === undefined ? undefined : bytesOf(path);
+  }
+
+  /** Writes a snapshot if the last one is old enough; the node must not step meanwhile. */
+  async keep(
+    rollup: RollupTarget,
+    { node, queue, emit }: { readonly node: Follower; readonly queue: QueueReader; readonly emit: EmitRollup },
+    signal: AbortSignal,
+  ): Promise<void> {
+    const { final, settled } = node.replica;
+    const { at } = node;
+    if (at === undefined || settled === undefined || final.batch.number === 0n) return;
+    if (this.written !== undefined && final.batch.time < this.written + this.everySeconds) return;
+    const from = final.batch.state.queue;
+    const entries = await queue.entries(from, at.head.queueLength, at.block, signal);
+    const path = join(this.directory, `${final.batch.number}-${final.hash}.snapshot`);
+    const known = await this.paths();
+    if (!known.includes(path)) {
+      await writeSnapshot(path, { ...rollup, ...final, queueBlock: at.block.number }, settled, entries);
+      emit({ kind: "snapshot_written", number: final.batch.number, leaves: settled.nextLeaf });
+      for (const old of known.slice(KEPT - 1)) await rm(old, { force: true });
+    }
+    this.written = final.batch.time;
+  }
+}
+
+/** Returns the snapshots that a configuration names; undefined if it has none. */
+export function snapshotFilesOf({ snapshots, snapshotHours }: RollupConfig): SnapshotFiles | undefined {
+  return snapshots === undefined ? undefined : new SnapshotFiles(snapshots, BigInt(snapshotHours) * 3_600n);
+}
+
+async function* bytesOf(path: string): AsyncGenerator<Uint8Array> {
+  yield* createReadStream(path) as AsyncIterable<Uint8Array>;
+}
+
+function numberOf(name: string): bigint {
+  return BigInt(name.slice(0, name.indexOf("-")));
+}

@@ -1,0 +1,44 @@
+import type { BlobOpening } from "../../../protocol/layer2/batches/blobs";
+import type { SidecarBlob } from "../../../runtime/ports";
+import type { BlobProver } from "./blobProver";
+import { JobThread } from "../../../runtime/threads/jobThread";
+import type { KzgJobs } from "./kzgThread";
+
+const PROGRAM = "kzgThread.ts";
+
+/** Runs KZG operations in threads, started on demand, so that transactions are accepted meanwhile. */
+export class KzgThreads implements BlobProver {
+  private readonly threads: readonly JobThread<KzgJobs>[];
+  /** Separate thread for proofs of segments: they take up to half a minute and must not delay posting and reading. */
+  private readonly opener = new JobThread<KzgJobs>(PROGRAM);
+
+  constructor(most: number) {
+    if (!Number.isInteger(most) || most < 1) throw new RangeError(`${most} threads`);
+    this.threads = Array.from({ length: most }, () => new JobThread<KzgJobs>(PROGRAM));
+  }
+
+  verify(sidecar: SidecarBlob): Promise<boolean> {
+    return this.idlest().ask("verify", sidecar);
+  }
+
+  commit(blob: Uint8Array): Promise<Uint8Array> {
+    return this.idlest().ask("commit", blob);
+  }
+
+  prove(blob: Uint8Array): Promise<SidecarBlob> {
+    return this.idlest().ask("prove", blob);
+  }
+
+  open(blobs: readonly Uint8Array[], segment: number): Promise<BlobOpening> {
+    return this.opener.ask("open", blobs, segment);
+  }
+
+  async close(): Promise<void> {
+    await Promise.all([...this.threads, this.opener].map((thread) => thread.close()));
+  }
+
+  /** Returns the thread with the fewest jobs, the first one in a tie, so that the last ones start only if needed. */
+  private idlest(): JobThread<KzgJobs> {
+    return this.threads.reduce((least, thread) => (thread.waiting < least.waiting ? thread : least));
+  }
+}

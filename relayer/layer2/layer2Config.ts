@@ -1,0 +1,15 @@
+import { requires, type ConfigRule } from "../config/configConflicts";
+
+const requiresForCertifier = requires("certifier", { rollup: "give the rollup", signer: "give its signing key" });
+
+const requiresForChallenger = requires("challenger", {
+  rollup: "give the rollup",
+  send: "set send to true, since it proves by transactions",
+  sender: "give the key that pays for proofs",
+});
+
+/** Reports what the roles certifier and challenger lack. */
+export const refuseRollup: ConfigRule = (document, refuse) => {
+  requiresForCertifier(document, refuse);
+  requiresForChallenger(document, refuse);
+};

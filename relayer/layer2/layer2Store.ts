@@ -1,0 +1,20 @@
+import type { Store } from "../store/store";
+
+/** Functions of `Store.rollup` that layer 2's roles use. They sign through a `CertifierKey`. */
+export const ROLLUP_RECORDS = [
+  "keepEntries",
+  "dropEntry",
+  "queueBlock",
+  "entries",
+  "keepCode",
+  "code",
+  "collect",
+  "signaturesOf",
+  "claimProof",
+] as const;
+
+/** The part of the store that layer 2's roles use. */
+export interface Layer2Store {
+  readonly rollup: Pick<Store["rollup"], (typeof ROLLUP_RECORDS)[number]>;
+  readonly transactions: Pick<Store["transactions"], "find">;
+}

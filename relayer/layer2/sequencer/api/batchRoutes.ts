@@ -1,0 +1,79 @@
+import type { FastifyInstance } from "fastify";
+import type { Batch, PostedSegment } from "../../../../protocol/layer2/batches/batch";
+import { closingSignal } from "../../../../runtime/http/closingSignal";
+import { notFound, parseRequest, type HttpError } from "../../../../runtime/http/httpError";
+import type { KnownBatch } from "../../follower/replica/knownBatch";
+import type { Sequencer } from "../sequencer";
+import { jsonOf } from "./leafJson";
+import { batchParams, indexParams, proofQuery, segmentParams } from "./requestMessages";
+
+/** A leaf of a batch's state with its Merkle path. */
+export interface LeafProof {
+  readonly batch: Batch;
+  readonly hash: Uint8Array;
+  readonly index: number;
+  readonly leaf: Uint8Array;
+  readonly siblings: readonly Uint8Array[];
+}
+
+/** Data of a node that re-executes the chain in the same process. */
+export interface ChainArchive {
+  /** Proves a leaf in the latest posted or final batch; undefined if it is not there. */
+  prove(leaf: number, at: "posted" | "final", signal: AbortSignal): Promise<LeafProof | undefined>;
+  /** Undefined if not known yet, or not any more. */
+  batch(number: bigint): KnownBatch | undefined;
+  /** Segments of a batch, read from layer 1. */
+  segments(number: bigint, signal: AbortSignal): Promise<readonly PostedSegment[] | undefined>;
+}
+
+/** Adds the routes that show batches, and prove leaves in them. */
+export function batchRoutes(
+  api: FastifyInstance,
+  sequencer: Pick<Sequencer, "batch" | "progress">,
+  archive: ChainArchive | undefined,
+): void {
+  const { progress } = sequencer;
+  const closing = closingSignal(api);
+
+  api.get("/rollup/proofs/:index", async (request) => {
+    const { index } = parseRequest(indexParams, request.params);
+    const { at } = parseRequest(proofQuery, request.query);
+    const proof = await archive?.prove(index, at, closing);
+    if (proof === undefined)
+      throw notFound("NOT_IN_BATCH", `leaf ${index} is not in the latest ${at} batch that is known here`);
+    return jsonOf(proof);
+  });
+
+  api.get("/rollup/batches/:number", async (request) => {
+    const { number } = parseRequest(batchParams, request.params);
+    const sealed = sequencer.batch(number);
+    const found = number > progress.posted ? undefined : archive?.batch(number);
+    const unknown = notFound("UNKNOWN_BATCH", `batch ${number} is not known here`);
+    if (sealed === undefined && found === undefined) throw unknown;
+    const { time, queueTime } = sealed?.header ?? found?.batch ?? refuse(unknown);
+    const { root, nextLeaf, queue, gas } = sealed?.state ?? found?.batch.state ?? refuse(unknown);
+    return jsonOf({
+      number,
+      status: progress.statusOf(number),
+      time,
+      queueTime,
+      state: { root, nextLeaf, queue, gas },
+      segments: sealed?.segments.length ?? found?.batch.segments,
+      ...(sealed !== undefined && { transactions: sealed.transactions }),
+      ...(found !== undefined && { hash: found.hash, batch: found.batch }),
+    });
+  });
+
+  api.get("/rollup/batches/:number/segments/:segment", async (request) => {
+    const { number, segment } = parseRequest(segmentParams, request.params);
+    const sealed = sequencer.batch(number);
+    const segments = sealed?.segments ?? (await archive?.segments(number, closing));
+    const found = segments?.[segment];
+    if (found === undefined) throw notFound("UNKNOWN_BATCH", `segment ${segment} of batch ${number} is not known here`);
+    return jsonOf({ ...found, ...(sealed !== undefined && { results: sealed.results[segment] }) });
+  });
+}
+
+function refuse(refusal: HttpError): never {
+  throw refusal;
+}

@@ -1,0 +1,50 @@
+import type { FastifyInstance } from "fastify";
+import type { DataRoute } from "../../../config/config";
+import type { Sequencer } from "../sequencer";
+import { allowPages } from "./allowPages";
+import { batchRoutes, type ChainArchive } from "./batchRoutes";
+import { jsonOf } from "./leafJson";
+import { stateOf, stateRoutes } from "./stateRoutes";
+import type { SubmissionRate } from "./submissionRate";
+import { transactionRoutes } from "./transactionRoutes";
+
+export interface RollupApiDeps {
+  readonly chainId: bigint;
+  readonly rollup: string;
+  readonly mode: DataRoute;
+  readonly sequencer: Pick<Sequencer, "intake" | "state" | "progress" | "receipts" | "batch">;
+  readonly archive?: ChainArchive;
+}
+
+/** Adds layer 2's public API. */
+export function addRollupRoutes(api: FastifyInstance, deps: RollupApiDeps, rate: SubmissionRate): void {
+  const { sequencer, archive, chainId, rollup, mode } = deps;
+  const { progress } = sequencer;
+
+  api.addContentTypeParser("application/octet-stream", { parseAs: "buffer" }, (_request, body, done) =>
+    done(null, body),
+  );
+  allowPages(api);
+
+  api.get("/rollup", async () => {
+    const { engine } = stateOf(sequencer);
+    const { open } = engine;
+    return {
+      chainId: chainId.toString(),
+      rollup,
+      mode,
+      pending: {
+        batch: (engine.sealed + 1n).toString(),
+        ...(open !== undefined && { time: open.header.time.toString() }),
+        nextLeaf: engine.ledger.nextLeaf,
+        queue: engine.ledger.queue.toString(),
+        transactions: open?.transactions ?? 0,
+      },
+      ...(jsonOf({ ...progress }) as object),
+    };
+  });
+
+  transactionRoutes(api, sequencer, rate);
+  stateRoutes(api, sequencer);
+  batchRoutes(api, sequencer, archive);
+}

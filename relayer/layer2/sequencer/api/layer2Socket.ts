@@ -1,0 +1,190 @@
+import { hexlify } from "ethers";
+import { HttpError } from "../../../../runtime/http/httpError";
+import type { Change } from "../execution/draft";
+import { addressKey } from "../execution/ownerIndex";
+import { hashKey, type BatchStatus } from "../execution/receipts";
+import type { Sequencer, SequencerNews } from "../sequencer";
+import type { JsonValue } from "./leafJson";
+import type { SubmissionRate } from "./submissionRate";
+import { ownersOf, receiptJson, resultJson, sessionJson, type PendingState } from "./apiJson";
+import { clientMessage, type Topics } from "./requestMessages";
+import type { SocketHandler } from "./socketServer";
+
+/** Most topics per connection. */
+const MAX_TOPICS = 4_000;
+
+interface Client {
+  readonly id: number;
+  readonly source: string;
+  readonly topics: Set<string>;
+}
+
+/** Sends a text to clients of a `SocketServer`. */
+export type SendText = (clients: readonly number[], text: string) => void;
+
+export interface SocketDeps {
+  readonly sequencer: Pick<Sequencer, "intake" | "state" | "progress" | "onNews">;
+  readonly rate: SubmissionRate;
+  readonly send: SendText;
+}
+
+/** Clients by the topics that they subscribed to, so that news cost nothing for others. */
+class Subscribers {
+  private readonly clients = new Map<string, Set<Client>>();
+
+  of(topic: string): ReadonlySet<Client> | undefined {
+    return this.clients.get(topic);
+  }
+
+  add(topic: string, client: Client): void {
+    this.clients.set(topic, (this.clients.get(topic) ?? new Set<Client>()).add(client));
+    client.topics.add(topic);
+  }
+
+  delete(topic: string, client: Client): void {
+    const subscribed = this.clients.get(topic);
+    if (subscribed?.delete(client) === true && subscribed.size === 0) this.clients.delete(topic);
+    client.topics.delete(topic);
+  }
+}
+
+const BATCHES = "batches";
+const topicOf = {
+  transaction: (hash: Uint8Array): string => `transaction ${hashKey(hash)}`,
+  session: (index: number): string => `session ${index}`,
+  owner: (owner: Uint8Array): string => `owner ${addressKey(owner)}`,
+};
+
+/** Number of topics that count for the limit. */
+const topicsOf = ({ topics }: Client): number => topics.size - Number(topics.has(BATCHES));
+
+/** Serves layer 2 to the clients of a `SocketServer`: submissions and subscriptions. */
+export class Layer2Socket implements SocketHandler {
+  private readonly clients = new Map<number, Client>();
+  private readonly subscribers = new Subscribers();
+  private readonly statusOf: (batch: bigint) => BatchStatus;
+  /** Progress that subscribers know. */
+  private shown: Numbers;
+
+  constructor(private readonly deps: SocketDeps) {
+    const { progress } = deps.sequencer;
+    this.statusOf = progress.statusOf.bind(progress);
+    this.shown = { ...progress };
+    deps.sequencer.onNews((news) => this.tell(news));
+  }
+
+  async received(id: number, source: string, text: string): Promise<void> {
+    const client = this.clients.get(id) ?? { id, source, topics: new Set() };
+    this.clients.set(id, client);
+    // Not awaited: a client's next submission need not wait for this one's receipts.
+    void this.answer(client, text).then((answer) => this.deps.send([id], JSON.stringify(answer)));
+  }
+
+  closed(id: number): void {
+    const client = this.clients.get(id);
+    if (client === undefined) return;
+    this.clients.delete(id);
+    for (const topic of client.topics) this.subscribers.delete(topic, client);
+  }
+
+  /** Sends news to those who subscribed to them. */
+  private tell({ receipts, changes }: SequencerNews): void {
+    const { state, progress } = this.deps.sequencer;
+    for (const receipt of receipts) {
+      this.send(topicOf.transaction(receipt.hash), () => ({
+        event: "receipt",
+        receipt: receiptJson(receipt, this.statusOf),
+      }));
+    }
+    if (state !== undefined) this.tellChanges(state, changes);
+    for (const batch of progressEvents(this.shown, progress)) this.send(BATCHES, () => batch);
+    this.shown = { ...progress };
+  }
+
+  private tellChanges(state: PendingState, changes: readonly Change[]): void {
+    const sessions = changes.filter(({ before, after }) => before?.kind === "Session" || after?.kind === "Session");
+    for (const index of new Set(sessions.map((change) => change.index))) {
+      this.send(topicOf.session(index), () => ({
+        event: "session",
+        index,
+        session: sessionJson(state, index) ?? null,
+      }));
+    }
+    for (const { owner, leaves } of ownersOf(state, changes)) {
+      this.send(topicOf.owner(owner), () => ({
+        event: "owner",
+        owner: hexlify(owner),
+        leaves: [...leaves].sort((a, b) => a - b),
+      }));
+    }
+  }
+
+  /** Encodes an event once, and only if somebody subscribed to it. */
+  private send(topic: string, event: () => JsonValue): void {
+    const subscribed = this.subscribers.of(topic);
+    if (subscribed === undefined) return;
+    const clients = [...subscribed].map(({ id }) => id);
+    this.deps.send(clients, JSON.stringify(event()));
+  }
+
+  private async answer(client: Client, text: string): Promise<JsonValue> {
+    let id: string | number | null = null;
+    try {
+      const given = JSON.parse(text) as { readonly id?: unknown };
+      if (typeof given?.id === "string" || typeof given?.id === "number") id = given.id;
+      const message = clientMessage.parse(given);
+      if ("submit" in message) {
+        const { sequencer, rate } = this.deps;
+        rate.require(client.source, message.submit.length);
+        const results = await sequencer.intake.submit(client.source, message.submit);
+        return { id, results: results.map((result) => resultJson(result, this.statusOf)) };
+      }
+      if ("unsubscribe" in message) this.change(client, message.unsubscribe, "delete");
+      else this.subscribe(client, message.subscribe);
+      return { id, subscribed: topicsOf(client) };
+    } catch (error) {
+      if (error instanceof HttpError) return { id, error: error.code, message: error.message };
+      return {
+        id,
+        error: "BAD_REQUEST",
+        message: "give a JSON message as documented in relayer/layer2/sequencer/DESIGN.md",
+      };
+    }
+  }
+
+  private subscribe(client: Client, topics: Topics): void {
+    this.change(client, topics, "add");
+    if (topicsOf(client) <= MAX_TOPICS) return;
+    this.change(client, topics, "delete");
+    throw new HttpError(429, "TOO_MANY_TOPICS", `at most ${MAX_TOPICS} topics: these are not subscribed`);
+  }
+
+  private change(client: Client, topics: Topics, way: "add" | "delete"): void {
+    for (const hash of topics.transactions) this.subscribers[way](topicOf.transaction(hash), client);
+    for (const session of topics.sessions) this.subscribers[way](topicOf.session(session), client);
+    for (const owner of topics.owners) this.subscribers[way](topicOf.owner(owner), client);
+    if (topics.batches) this.subscribers[way](BATCHES, client);
+  }
+}
+
+const STATUSES = [
+  ["sealed", "included"],
+  ["posted", "posted"],
+  ["certified", "certified"],
+  ["final", "final"],
+] as const;
+
+type Numbers = { readonly [Name in (typeof STATUSES)[number][0]]: bigint };
+
+/** Changes in the progress of batches. Each number includes all earlier batches; for a rollback, all later ones. */
+function progressEvents(before: Numbers, after: Numbers): readonly JsonValue[] {
+  const batchEvent = (number: bigint, status: string): JsonValue => ({
+    event: "batch",
+    number: number.toString(),
+    status,
+  });
+  const found = STATUSES.flatMap(([name, status]) =>
+    after[name] > before[name] ? [batchEvent(after[name], status)] : [],
+  );
+  return after.posted < before.posted ? [...found, batchEvent(after.posted + 1n, "rolledBack")] : found;
+}

@@ -1,0 +1,124 @@
+import type { Server } from "node:http";
+import { WebSocket, WebSocketServer } from "ws";
+import { addressBehind, clientAddress } from "../../../../runtime/http/clientAddress";
+import { MAX_REQUEST_BYTES } from "./requestMessages";
+
+export const SOCKET_PATH = "/rollup/ws";
+/** Most connections, in total and per network address (`clientAddress`). */
+const MAX_CONNECTIONS = 2_000;
+const MAX_OF_ADDRESS = 64;
+/** Unsent bytes after which a slow client is disconnected; it can subscribe again and request what it missed. */
+const MAX_BUFFERED = 4 * 1_048_576;
+/** Unsent bytes from which pings get no answer: a client that does not read would make their answers pile up. */
+const MAX_BUFFERED_FOR_PONG = 4_096;
+const PING_MS = 30_000;
+const TOO_MANY = 1_013;
+const RESTARTING = 1_012;
+
+/** Takes what the clients of a `SocketServer` do. A client is a number that is never used again. */
+export interface SocketHandler {
+  /** A client's next message waits until the promise resolves; if it rejects, the client is disconnected. */
+  received(client: number, source: string, text: string): Promise<void>;
+  closed(client: number): void;
+}
+
+interface Connection {
+  readonly socket: WebSocket;
+  readonly source: string;
+  alive: boolean;
+  /** Messages that the handler has not taken yet: at most those of one read from the network. */
+  readonly untaken: string[];
+  /** Resolves when it has taken them. */
+  taken: Promise<void>;
+}
+
+/** Keeps the WebSocket connections of layer 2's clients within limits. It does not look into their messages. */
+export class SocketServer {
+  private readonly upgrades = new WebSocketServer({ noServer: true, maxPayload: MAX_REQUEST_BYTES, autoPong: false });
+  private readonly connections = new Map<number, Connection>();
+  private readonly pulse = setInterval(() => this.ping(), PING_MS).unref();
+  private count = 0;
+
+  /** @param proxies Trusted reverse proxies. */
+  constructor(
+    server: Server,
+    proxies: readonly string[],
+    private readonly handler: SocketHandler,
+  ) {
+    server.on("upgrade", (request, socket, head) => {
+      // Not parsed as a URL: an invalid one would throw outside of any handler.
+      const [path] = (request.url ?? "/").split("?", 1);
+      if (path !== SOCKET_PATH) return socket.destroy();
+      const source = clientAddress(addressBehind(proxies, request));
+      this.upgrades.handleUpgrade(request, socket, head, (opened) => this.add(opened, source));
+    });
+  }
+
+  /** Sends a text to those of the clients that are still connected. */
+  send(clients: readonly number[], text: string): void {
+    for (const client of clients) {
+      const socket = this.connections.get(client)?.socket;
+      if (socket?.readyState !== WebSocket.OPEN) continue;
+      if (socket.bufferedAmount > MAX_BUFFERED) socket.terminate();
+      else socket.send(text);
+    }
+  }
+
+  /** Tells all clients to connect and subscribe again, since the handler has lost what it knew of them. */
+  disconnect(): void {
+    for (const { socket } of this.connections.values()) socket.close(RESTARTING, "restarting");
+  }
+
+  close(): void {
+    clearInterval(this.pulse);
+    for (const { socket } of this.connections.values()) socket.terminate();
+    this.upgrades.close();
+  }
+
+  private add(socket: WebSocket, source: string): void {
+    // Needed for rejected connections too: an invalid frame emits an error, and an unhandled one ends the process.
+    socket.on("error", () => socket.terminate());
+    const ofAddress = [...this.connections.values()].filter((other) => other.source === source).length;
+    if (this.connections.size >= MAX_CONNECTIONS || ofAddress >= MAX_OF_ADDRESS)
+      return socket.close(TOO_MANY, "too many");
+    const client = this.count++;
+    const connection: Connection = { socket, source, alive: true, untaken: [], taken: Promise.resolve() };
+    this.connections.set(client, connection);
+    socket.on("pong", () => (connection.alive = true));
+    socket.on("ping", (data) => {
+      if (socket.bufferedAmount < MAX_BUFFERED_FOR_PONG) socket.pong(data);
+    });
+    socket.on("close", async () => {
+      await connection.taken;
+      this.connections.delete(client);
+      this.handler.closed(client);
+    });
+    socket.on("message", (data, isBinary) => {
+      if (isBinary) return socket.close(1_003, "texts only");
+      if (socket.readyState !== WebSocket.OPEN) return;
+      if (connection.untaken.push(String(data)) === 1) connection.taken = this.pass(client, connection);
+    });
+  }
+
+  /** Passes a client's messages one at a time, and reads no others meanwhile. */
+  private async pass(client: number, { socket, source, untaken }: Connection): Promise<void> {
+    socket.pause();
+    try {
+      for (const text of untaken) await this.handler.received(client, source, text);
+    } catch {
+      socket.close(RESTARTING, "restarting");
+    } finally {
+      untaken.length = 0;
+      socket.resume();
+    }
+  }
+
+  /** Disconnects clients that did not answer the last ping, and pings the others. */
+  private ping(): void {
+    for (const connection of this.connections.values()) {
+      if (!connection.alive) connection.socket.terminate();
+      connection.alive = false;
+      connection.socket.ping();
+    }
+  }
+}

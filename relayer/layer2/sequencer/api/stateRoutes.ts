@@ -1,0 +1,115 @@
+import type { FastifyInstance } from "fastify";
+import { hexlify } from "ethers";
+import { encodeLeaf, type Leaf } from "../../../../protocol/layer2/ledger/leaves";
+import { HttpError, notFound, parseRequest } from "../../../../runtime/http/httpError";
+import type { Sequencer } from "../sequencer";
+import type { Page } from "../execution/ownerIndex";
+import { accountJson, accountsJson, busyMessage, sessionJson } from "./apiJson";
+import { leafJson } from "./leafJson";
+import { PAGE, addressParams, indexParams, offersQuery, ownedQuery, page, sessionsQuery } from "./requestMessages";
+
+/** Returns the pending state; throws BUSY while the sequencer recovers it. */
+export function stateOf({ state }: Pick<Sequencer, "state">): NonNullable<Sequencer["state"]> {
+  if (state === undefined) throw new HttpError(503, "BUSY", busyMessage);
+  return state;
+}
+
+/** Reads one page of a list; `next` continues it, if there is more. */
+function pageOf(
+  { after, limit }: Page,
+  read: (page: Page) => readonly number[],
+): { readonly found: readonly number[]; readonly next?: number } {
+  const list = read({ after, limit: limit + 1 });
+  const found = list.slice(0, limit);
+  return { found, ...(list.length > limit && { next: found.at(-1) ?? after }) };
+}
+
+/** Adds the routes that show the pending state: leaves, accounts, sessions and games. */
+export function stateRoutes(api: FastifyInstance, sequencer: Pick<Sequencer, "intake" | "state">): void {
+  const leafAt = (index: number): Leaf => {
+    const leaf = stateOf(sequencer).leaf(index);
+    if (leaf === undefined) throw notFound("EMPTY_LEAF", `there is nothing at leaf ${index}`);
+    return leaf;
+  };
+
+  api.get("/rollup/leaves/:index", async (request) => {
+    const { index } = parseRequest(indexParams, request.params);
+    const leaf = leafAt(index);
+    return { ...(leafJson(index, leaf) as object), bytes: hexlify(encodeLeaf(leaf)) };
+  });
+
+  api.get("/rollup/accounts/:index/nonce", async (request) => {
+    const { index } = parseRequest(indexParams, request.params);
+    const leaf = leafAt(index);
+    if (leaf.kind !== "Account") throw notFound("NOT_AN_ACCOUNT", `leaf ${index} is no account but ${leaf.kind}`);
+    return { account: index, nonce: sequencer.intake.nextNonce(index, leaf.nonce).toString() };
+  });
+
+  api.get("/rollup/accounts/:index", async (request) => {
+    const { index } = parseRequest(indexParams, request.params);
+    const account = accountJson(stateOf(sequencer), index, PAGE);
+    if (account === undefined) throw notFound("NOT_AN_ACCOUNT", `leaf ${index} is no account`);
+    return account;
+  });
+
+  api.get("/rollup/sessions/:index", async (request) => {
+    const { index } = parseRequest(indexParams, request.params);
+    const session = sessionJson(stateOf(sequencer), index);
+    if (session === undefined) throw notFound("NOT_A_SESSION", `there is no session at leaf ${index}`);
+    return session;
+  });
+
+  api.get("/rollup/sessions", async (request) => {
+    const { owner, ...query } = parseRequest(sessionsQuery, request.query);
+    const { found, ...next } = pageOf(query, (part) => stateOf(sequencer).index.sessionsOf(owner, part));
+    return { sessions: found, ...next };
+  });
+
+  api.get("/rollup/games", async () => ({
+    games: stateOf(sequencer).index.games.map((index) => leafJson(index, leafAt(index))),
+  }));
+
+  ownerRoutes(api, sequencer);
+}
+
+/** Adds the routes that find leaves by owner, account, key and offered item. */
+function ownerRoutes(api: FastifyInstance, sequencer: Pick<Sequencer, "state">): void {
+  const leafPage = (page: Page, read: (page: Page) => readonly number[]): object => {
+    const { found, ...next } = pageOf(page, read);
+    const { leaf } = stateOf(sequencer);
+    return { leaves: found.map((index) => leafJson(index, leaf(index) as Leaf)), ...next };
+  };
+
+  api.get("/rollup/accounts/:index/items", async (request) => {
+    const { index } = parseRequest(indexParams, request.params);
+    const query = parseRequest(page, request.query);
+    return leafPage(query, (part) => stateOf(sequencer).index.itemsOf(index, part));
+  });
+
+  api.get("/rollup/offers", async (request) => {
+    const { id, ...query } = parseRequest(offersQuery, request.query);
+    return leafPage(query, (part) => stateOf(sequencer).index.offersOf(id, part));
+  });
+
+  api.get("/rollup/owners/:address", async (request) => {
+    const { address } = parseRequest(addressParams, request.params);
+    const { kind, ...query } = parseRequest(ownedQuery, request.query);
+    const { index } = stateOf(sequencer);
+    const read = (part: Page) => (kind === "Exit" ? index.exitsOf(address, part) : index.leavesOf(address, part));
+    return { owner: hexlify(address), ...leafPage(query, read) };
+  });
+
+  api.get("/rollup/owners/:address/accounts", async (request) => {
+    const { address } = parseRequest(addressParams, request.params);
+    return { owner: hexlify(address), accounts: accountsJson(stateOf(sequencer), address) };
+  });
+
+  api.get("/rollup/keys/:address", async (request) => {
+    const { address } = parseRequest(addressParams, request.params);
+    const query = parseRequest(page, request.query);
+    return {
+      key: hexlify(address),
+      ...leafPage(query, (part) => stateOf(sequencer).index.accountsOfKey(address, part)),
+    };
+  });
+}

@@ -1,0 +1,59 @@
+import type { FastifyInstance } from "fastify";
+import { TRANSACTIONS, readTransaction } from "../../../../protocol/layer2/transactions/transactions";
+import { WireReader } from "../../../../protocol/layer2/wireFormat";
+import { clientAddress } from "../../../../runtime/http/clientAddress";
+import { HttpError, notFound, parseRequest } from "../../../../runtime/http/httpError";
+import type { Sequencer } from "../sequencer";
+import { receiptJson, resultJson } from "./apiJson";
+import { MAX_BODY_BYTES, MAX_REQUEST_BYTES, MAX_SUBMITTED, hashParams, submission } from "./requestMessages";
+import type { SubmissionRate } from "./submissionRate";
+
+/** Adds the routes that take transactions and answer with their receipts. */
+export function transactionRoutes(
+  api: FastifyInstance,
+  { intake, receipts, progress }: Pick<Sequencer, "intake" | "receipts" | "progress">,
+  rate: SubmissionRate,
+): void {
+  const statusOf = progress.statusOf.bind(progress);
+
+  api.options("/rollup/transactions", async (_request, reply) => reply.status(204).send());
+
+  api.post("/rollup/transactions", { bodyLimit: MAX_REQUEST_BYTES }, async (request) => {
+    const { body } = request;
+    const client = clientAddress(request.ip);
+    const transactions =
+      body instanceof Uint8Array ? splitTransactions(body) : parseRequest(submission, body).transactions;
+    if (transactions.reduce((sum, { length }) => sum + length, 0) > MAX_BODY_BYTES) {
+      throw new HttpError(413, "OVERSIZED", `at most ${MAX_BODY_BYTES} bytes of transactions`);
+    }
+    rate.require(client, transactions.length);
+    const results = await intake.submit(client, transactions);
+    return { results: results.map((result) => resultJson(result, statusOf)) };
+  });
+
+  api.get("/rollup/transactions/:hash", async (request) => {
+    const { hash } = parseRequest(hashParams, request.params);
+    const receipt = receipts.get(hash);
+    if (receipt !== undefined) return receiptJson(receipt, statusOf);
+    throw notFound("UNKNOWN_TRANSACTION", "no receipt of this transaction: it was never accepted, or long ago");
+  });
+}
+
+/** Splits concatenated signed transactions. */
+function splitTransactions(bytes: Uint8Array): readonly Uint8Array[] {
+  const reader = new WireReader(bytes);
+  const found: Uint8Array[] = [];
+  while (reader.left > 0) {
+    const start = reader.offset;
+    const transaction = readTransaction(reader);
+    const signatures =
+      transaction === undefined ? undefined : reader.take(64 * TRANSACTIONS[transaction.kind].signatures);
+    if (signatures === undefined || found.length === MAX_SUBMITTED) {
+      const problem = found.length === MAX_SUBMITTED ? `more than ${MAX_SUBMITTED} transactions` : "no transaction";
+      throw new HttpError(400, "BAD_REQUEST", `${problem} at byte ${start}: none was accepted`);
+    }
+    found.push(bytes.subarray(start, reader.offset));
+  }
+  if (found.length === 0) throw new HttpError(400, "BAD_REQUEST", "give at least one transaction");
+  return found;
+}

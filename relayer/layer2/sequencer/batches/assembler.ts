@@ -1,0 +1,77 @@
+import type { SignedTransaction } from "../../../../protocol/layer2/transactions/transactions";
+import type { BatchHeader, Engine, Execution, SealedBatch } from "../execution/engine";
+import type { LogRecord } from "../recovery/logRecord";
+import { entryFits, fitOf, type BatchLimits } from "./batchLimits";
+
+/** A signed transaction with its bytes in a segment, and its hash: that of the bytes without the prefix for `at`. */
+export interface Prepared {
+  readonly signed: SignedTransaction;
+  readonly bytes: Uint8Array;
+  readonly hash: Uint8Array;
+}
+
+/** Decides where segments and batches end, and logs each step of the engine after it succeeded. */
+export class Assembler {
+  constructor(
+    readonly engine: Engine,
+    private readonly limits: BatchLimits,
+    private readonly record: (record: LogRecord) => void,
+  ) {}
+
+  /** Opens a batch and consumes its queue entries; on a failure no batch stays open. */
+  async begin(header: BatchHeader): Promise<void> {
+    const { engine } = this;
+    engine.begin(header);
+    const steps: LogRecord[] = [{ kind: "open", header }];
+    try {
+      for (;;) {
+        const count = await this.consumeSegment();
+        if (count > 0) steps.push({ kind: "entries", count });
+        if (engine.nextEntryMeter() === undefined) break;
+        engine.cut();
+        steps.push({ kind: "cut" });
+      }
+    } catch (error) {
+      engine.abandon();
+      throw error;
+    }
+    for (const step of steps) this.record(step);
+  }
+
+  /** Executes a transaction in the open batch; undefined if the batch must be sealed first. */
+  async add({ signed, bytes }: Prepared, mostLeaves?: number): Promise<Execution | undefined> {
+    const { engine, limits } = this;
+    const bodyBytes = bytes.length - 64 * signed.signatures.length;
+    const fit = fitOf(engine, signed, bodyBytes, limits);
+    if (fit === "seal") return undefined;
+    if (fit === "cut") {
+      engine.cut();
+      this.record({ kind: "cut" });
+    }
+    const execution = await engine.execute(signed, mostLeaves);
+    if (execution.result === 0) this.record({ kind: "transaction", bytes });
+    return execution;
+  }
+
+  /** Logs a record that does not change the state. */
+  note(record: LogRecord & { readonly kind: "dropped" }): void {
+    this.record(record);
+  }
+
+  seal(): SealedBatch {
+    const sealed = this.engine.seal();
+    this.record({ kind: "seal", number: sealed.header.number, stateHash: sealed.state.hash });
+    return sealed;
+  }
+
+  /** Consumes as many entries as fit into one segment. */
+  private async consumeSegment(): Promise<number> {
+    const { engine } = this;
+    for (let count = 0; ; count++) {
+      const meter = engine.nextEntryMeter();
+      const segment = engine.open?.segment;
+      if (meter === undefined || segment === undefined || !entryFits(segment, meter)) return count;
+      await engine.consume(1);
+    }
+  }
+}

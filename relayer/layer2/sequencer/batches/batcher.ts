@@ -1,0 +1,177 @@
+import { same } from "../../../../protocol/layer2/transition/authority";
+import { RelayerError, retriableError } from "../../../../runtime/errors";
+import { hexlify } from "ethers";
+import type { SealedBatch } from "../execution/engine";
+import type { EmitSequencer } from "../sequencerEvents";
+import type { ChainHead, PostingChain } from "../sequencerPorts";
+import { STALE_SECONDS } from "../recovery/replay";
+import type { WorkBudget } from "./workBudget";
+
+/** Sealed batches must be executed again, on another parent or with a newer clock. */
+export class RebaseNeeded extends Error {
+  constructor(readonly reason: string) {
+    super(`batches must be executed again: ${reason}`);
+    this.name = "RebaseNeeded";
+  }
+}
+
+/** Contract errors after which the same batch can be posted again later. */
+const RETRIABLE = new Set(["NotOnTheLatest", "WrongParentBlock", "QueueOutOfRange", "TooMuchWork", "TooManyLeaves"]);
+/** Contract errors that need a new clock or another part of the queue. */
+const REBASING = new Set(["BatchTimeOutOfRange", "QueueTimeTooLate", "QueueTimeTooEarly", "QueueSkipped"]);
+
+/**
+ * Posts sealed batches to layer 1, one after the other. Trusts the chain rather than its own state: posted batches are
+ * compared with the sealed ones, so neither a crash nor a reorg makes it post one twice or skip one.
+ */
+export class Batcher {
+  /** Sealed batches by number, as far back as a reorg could reach. */
+  private readonly sealed = new Map<bigint, SealedBatch>();
+  /** Hashes of the posted batches that match the sealed ones. */
+  private readonly known = new Map<bigint, Uint8Array>();
+  private latest: bigint;
+
+  /** @param base Batch that the state started from. */
+  constructor(
+    private readonly chain: PostingChain,
+    private readonly emit: EmitSequencer,
+    base: bigint,
+    readonly budget: WorkBudget,
+  ) {
+    this.latest = base;
+  }
+
+  /** Number of sealed batches that are not on chain. */
+  get unposted(): number {
+    let count = 0;
+    for (const number of this.sealed.keys()) if (number > this.latest) count += 1;
+    return count;
+  }
+
+  /** Latest batch that is on chain as it was sealed. */
+  get posted(): bigint {
+    return this.latest;
+  }
+
+  batch(number: bigint): SealedBatch | undefined {
+    return this.sealed.get(number);
+  }
+
+  add(batch: SealedBatch): void {
+    this.sealed.set(batch.header.number, batch);
+    this.budget.add(batch);
+    if (batch.header.number > this.latest) this.chain.prepare(batch);
+  }
+
+  /** Polls the chain and posts the next batch, if any; true if there may be more to do at once. */
+  async step(signal: AbortSignal): Promise<boolean> {
+    const head = await this.chain.head(signal);
+    if (head.frozen) {
+      if (!(await this.chain.settled(signal)).frozen)
+        throw retriableError("an endpoint reports the rollup as frozen, which is not final yet");
+      throw new RelayerError("POSTING_REFUSED", "the rollup is frozen: nothing can be posted any more", {
+        alert: true,
+      });
+    }
+    await this.compare(head, signal);
+    await this.forget(signal);
+    this.budget.update(await this.chain.work(signal));
+    const next = this.sealed.get(head.number + 1n);
+    if (next === undefined) return false;
+    if (next.header.time + STALE_SECONDS < head.now) throw new RebaseNeeded("a clock is too old to be posted");
+    // An estimate cannot tell this for blobs, and a transaction that reverts is paid.
+    if (this.budget.isEarly(next.header.number)) return false;
+    const outcome = await this.chain.post(next, head, signal);
+    if (outcome.kind === "posted") {
+      const { transactionHash, gasUsed, blobs } = outcome;
+      const { transactions } = next;
+      this.emit({ kind: "posted", batch: next.header.number, transactionHash, gasUsed, blobs, transactions });
+      return true;
+    }
+    const { error = "unknown", message } = outcome;
+    this.emit({ kind: "posting_refused", batch: next.header.number, error, message });
+    // Retried at the next poll.
+    if (RETRIABLE.has(error)) return false;
+    // Neither too old nor before its parent: layer 1's clock is behind this machine's and catches up.
+    if (error === "BatchTimeOutOfRange" && next.header.time >= head.time) return false;
+    if (REBASING.has(error)) throw new RebaseNeeded(error);
+    throw new RelayerError("POSTING_REFUSED", `layer 1 rejects the batch: ${error}: ${message}`, {
+      alert: true,
+      retriable: true,
+      context: { batch: next.header.number, error },
+    });
+  }
+
+  /** Compares the latest batch on chain with the sealed ones; throws FOREIGN_BATCH if another one is in its place. */
+  private async compare(head: ChainHead, signal: AbortSignal): Promise<void> {
+    const before = this.latest;
+    if (head.number < this.latest) {
+      const gone = [...this.known].filter(([number]) => number > head.number);
+      for (const [number, hash] of gone) {
+        if (await this.chain.isProvenFalse(hash, signal)) throw provenFalse(number, hash);
+      }
+      for (const [number] of gone) this.known.delete(number);
+      this.latest = head.number;
+      this.emit({ kind: "rolled_back", from: before, to: head.number });
+    }
+    const known = this.known.get(head.number);
+    if (known !== undefined && same(known, head.hash)) {
+      this.latest = head.number;
+      return;
+    }
+    const sealed = this.sealed.get(head.number);
+    if (sealed === undefined) {
+      // The base was verified when the log was opened; all other batches on chain were sealed here.
+      if (head.number === this.latest && known === undefined) return;
+      if (head.number <= this.latest) throw new RebaseNeeded("final batches were rolled back");
+      throw await this.strange(head, signal);
+    }
+    if (!(await this.chain.isPosted(sealed, head, signal))) throw await this.strange(head, signal);
+    this.known.set(head.number, head.hash);
+    this.latest = head.number;
+  }
+
+  /**
+   * Error for a batch on chain that is not from this log. The operator is needed only if a quorum has a foreign batch
+   * in a final block: a single endpoint may lie, be behind, or show a block that a reorg removes.
+   */
+  private async strange({ number }: ChainHead, signal: AbortSignal): Promise<RelayerError> {
+    const settled = await this.chain.settled(signal);
+    const own = this.sealed.get(settled.number);
+    const isForeign =
+      own === undefined ? settled.number > this.latest : !(await this.chain.isPosted(own, settled, signal));
+    return isForeign ? foreign(settled.number, settled.hash) : notFinal(number);
+  }
+
+  /** Drops batches that no reorg can bring back. */
+  private async forget(signal: AbortSignal): Promise<void> {
+    const { number: settled } = await this.chain.settled(signal);
+    for (const number of this.sealed.keys()) {
+      if (number >= settled || number >= this.latest) continue;
+      this.sealed.delete(number);
+      this.known.delete(number);
+    }
+  }
+}
+
+export function foreign(number: bigint, hash: Uint8Array): RelayerError {
+  return new RelayerError(
+    "FOREIGN_BATCH",
+    `batch ${number} on layer 1 is not from this log: another sequencer posts, or this log is an old copy. Stop the other one, ` +
+      "then start with rollup.sequencer.takeOver: true, which continues from the chain and keeps the transactions acknowledged here",
+    { alert: true, context: { number, hash: hexlify(hash) } },
+  );
+}
+
+/** Retriable error for a foreign batch in a block that is not final. */
+export function notFinal(number: bigint): RelayerError {
+  return retriableError(`batch ${number} on layer 1 is not from this log, which is not final yet`);
+}
+
+function provenFalse(number: bigint, hash: Uint8Array): RelayerError {
+  return new RelayerError(
+    "POSTING_REFUSED",
+    `batch ${number} of this sequencer was proven false, and its bond is lost: this program and layer 1 execute differently`,
+    { alert: true, context: { number, hash: hexlify(hash) } },
+  );
+}

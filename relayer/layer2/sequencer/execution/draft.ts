@@ -1,0 +1,65 @@
+import type { Leaf } from "../../../../protocol/layer2/ledger/leaves";
+import type { LedgerView } from "../../../../protocol/layer2/ledger/ledgerView";
+
+/** A leaf changed by one transaction or entry. */
+export interface Change {
+  readonly index: number;
+  readonly before: Leaf | undefined;
+  readonly after: Leaf | undefined;
+}
+
+/**
+ * Changes of one transaction, kept separate until it is known to apply. If its rules cannot be called, the ledger stays
+ * unchanged.
+ */
+export class Draft implements LedgerView {
+  private readonly changed = new Map<number, Leaf | undefined>();
+  private readonly first: number;
+  private next: number;
+  /** Gas granted to its calls to rules. */
+  gas = 0;
+
+  constructor(private readonly base: LedgerView) {
+    this.first = this.next = base.nextLeaf;
+  }
+
+  get nextLeaf(): number {
+    return this.next;
+  }
+
+  leaf(index: number): Leaf | undefined {
+    return this.changed.has(index) ? this.changed.get(index) : this.base.leaf(index);
+  }
+
+  put(index: number, leaf: Leaf | undefined): void {
+    this.changed.set(index, leaf);
+  }
+
+  append(leaf: Leaf): number {
+    const index = this.next++;
+    this.changed.set(index, leaf);
+    return index;
+  }
+
+  grant(gas: number): void {
+    this.gas += gas;
+  }
+
+  /** Writes the changes to the base, which must not have changed since. */
+  apply(): readonly Change[] {
+    const changes: Change[] = [];
+    if (this.gas !== 0) this.base.grant(this.gas);
+    for (const [index, after] of this.changed) {
+      if (index >= this.first) continue;
+      changes.push({ index, before: this.base.leaf(index), after });
+      this.base.put(index, after);
+    }
+    for (let index = this.first; index < this.next; index++) {
+      const after = this.changed.get(index);
+      if (after === undefined) throw new TypeError(`leaf ${index} was made and emptied at once`);
+      this.base.append(after);
+      changes.push({ index, before: undefined, after });
+    }
+    return changes;
+  }
+}

@@ -1,0 +1,340 @@
+import type { BatchContext } from "../../../../protocol/layer2/transition/authority";
+import type { PostedSegment } from "../../../../protocol/layer2/batches/batch";
+import type { LedgerCrypto } from "../../../../protocol/layer2/crypto";
+import { decodeEntry } from "../../../../protocol/layer2/transactions/entries";
+import type { Ledger, LedgerState, Undo } from "../../../../protocol/layer2/ledger/ledger";
+import { METER, meterOf } from "../../../../protocol/layer2/batches/meter";
+import { RESULT, type Result } from "../../../../protocol/layer2/transition/result";
+import type { Asking, RulesAnswer, RulesCall } from "../../../../protocol/layer2/transition/rulesCall";
+import {
+  encodeTransaction,
+  placedAt,
+  type SignedTransaction,
+  type TransactionDigests,
+} from "../../../../protocol/layer2/transactions/transactions";
+import { applyEntry, applyTransaction } from "../../../../protocol/layer2/transition/transition";
+import type { GasMeter } from "../../../../sdk/rules/rules";
+import { hexlify } from "ethers";
+import { RelayerError } from "../../../../runtime/errors";
+import { Draft, type Change } from "./draft";
+import type { Halt } from "../../../../protocol/layer2/transition/gameClock";
+
+/** Inputs of a batch, fixed when it is opened. */
+export interface BatchHeader {
+  readonly number: bigint;
+  /** Layer 2's clock, Unix seconds. */
+  readonly time: bigint;
+  readonly queueTime: bigint;
+  readonly movesHalt: Halt;
+  /** Queue entries that it consumes, from the parent's position on. */
+  readonly entries: readonly Uint8Array[];
+}
+
+/** A batch with final content. */
+export interface SealedBatch {
+  readonly header: BatchHeader;
+  readonly state: LedgerState;
+  readonly segments: readonly PostedSegment[];
+  /** Results by segment: entries first, then transactions. */
+  readonly results: readonly (readonly Result[])[];
+  readonly transactions: number;
+}
+
+/** Position of a transaction. */
+export interface Place {
+  readonly batch: bigint;
+  readonly segment: number;
+  /** Index in its segment, entries included. */
+  readonly position: number;
+}
+
+export type Execution = {
+  /** Gas of its calls to rules: all that was granted if it applies, since layer 1 charges that; else what they used. */
+  readonly gas: bigint;
+} & (
+  | { readonly result: Exclude<Result, 0> }
+  | { readonly result: 0; readonly place: Place; readonly changes: readonly Change[] }
+);
+
+/** Answers calls to rules; rejects if the answer is unavailable, never guesses. */
+export interface RulesPort {
+  /** @param meter Counts the gas that the call uses. */
+  answer(call: RulesCall, meter: GasMeter): Promise<RulesAnswer>;
+}
+
+export interface EngineDeps {
+  readonly digests: TransactionDigests;
+  readonly crypto: LedgerCrypto;
+  readonly rules: RulesPort;
+}
+
+/** Receives changes of the pending state synchronously. */
+export interface EngineListener {
+  changed(changes: readonly Change[]): void;
+  /** Earlier changes were rolled back. */
+  takenBack(): void;
+}
+
+interface OpenSegment {
+  entries: number;
+  meter: number;
+  bytes: number;
+  readonly parts: Uint8Array[];
+  readonly results: Result[];
+}
+
+interface OpenBatch {
+  readonly header: BatchHeader;
+  readonly context: BatchContext;
+  readonly segments: PostedSegment[];
+  readonly results: Result[][];
+  readonly undos: Undo[];
+  readonly before: bigint;
+  readonly gasBefore: bigint;
+  segment: OpenSegment;
+  queue: bigint;
+  transactions: number;
+  bytes: number;
+}
+
+/** Bytes of a segment before its transactions: the number of entries. */
+const SEGMENT_HEAD = 1;
+
+/**
+ * Executes transactions on the pending state. It decides nothing: its caller ends segments and batches, so a log can be
+ * replayed exactly. Not reentrant.
+ */
+export class Engine {
+  private batch: OpenBatch | undefined;
+  /** Undo data of the last sealed batch. */
+  private undos: readonly Undo[] = [];
+  private listener: EngineListener | undefined;
+
+  /** @param number Batch whose state the ledger has. */
+  constructor(
+    readonly ledger: Ledger,
+    private number: bigint,
+    private readonly deps: EngineDeps,
+  ) {}
+
+  /** Number of the latest sealed batch. */
+  get sealed(): bigint {
+    return this.number;
+  }
+
+  /** Number of queue entries that are consumed once the open batch is sealed. */
+  get consumed(): bigint {
+    return this.batch?.context.queueTo ?? this.ledger.queue;
+  }
+
+  /** The open batch, if any. */
+  get open():
+    | {
+        readonly header: BatchHeader;
+        readonly context: BatchContext;
+        readonly transactions: number;
+        readonly segments: number;
+        readonly bytes: number;
+        /** Gas granted to rules. */
+        readonly gas: bigint;
+        /** Entries that it still has to consume. */
+        readonly waiting: number;
+        readonly segment: { readonly count: number; readonly meter: number; readonly bytes: number };
+      }
+    | undefined {
+    if (this.batch === undefined) return undefined;
+    const { header, context, transactions, segments, segment, bytes, queue, before } = this.batch;
+    return {
+      header,
+      context,
+      transactions,
+      segments: segments.length,
+      bytes: bytes + segment.bytes,
+      gas: this.ledger.gas - this.batch.gasBefore,
+      waiting: header.entries.length - Number(queue - before),
+      segment: { count: segment.results.length, meter: segment.meter, bytes: segment.bytes },
+    };
+  }
+
+  listen(listener: EngineListener): void {
+    this.listener = listener;
+  }
+
+  begin(header: BatchHeader): void {
+    if (this.batch !== undefined) throw new TypeError(`batch ${this.batch.header.number} is open`);
+    if (header.number !== this.number + 1n) throw new TypeError(`batch ${header.number} after ${this.number}`);
+    const queue = this.ledger.queue;
+    const { time, queueTime, movesHalt } = header;
+    const { digests, crypto } = this.deps;
+    this.batch = {
+      header,
+      context: { time, queueTime, queueTo: queue + BigInt(header.entries.length), movesHalt, digests, crypto },
+      segments: [],
+      results: [],
+      undos: [],
+      before: queue,
+      gasBefore: this.ledger.gas,
+      segment: newSegment(),
+      queue,
+      transactions: 0,
+      bytes: 0,
+    };
+  }
+
+  /** Proof cost of the next entry; undefined if none is left. */
+  nextEntryMeter(): number | undefined {
+    const batch = this.requireOpen();
+    const bytes = batch.header.entries[Number(batch.queue - batch.before)];
+    return bytes === undefined ? undefined : meterOf(requireEntry(bytes));
+  }
+
+  /** Consumes the next queue entries; they must come before the segment's transactions. */
+  async consume(count: number): Promise<void> {
+    const batch = this.requireOpen();
+    const { segment } = batch;
+    if (segment.parts.length > 0) throw new TypeError("entries come first in a segment");
+    for (let i = 0; i < count; i++) {
+      const bytes = batch.header.entries[Number(batch.queue - batch.before)];
+      if (bytes === undefined) throw new TypeError(`batch ${batch.header.number} has no entry ${batch.queue}`);
+      const entry = requireEntry(bytes);
+      const draft = new Draft(this.ledger);
+      const result = await this.drive(applyEntry(draft, entry, batch.queue + 1n, batch.context), { used: 0n });
+      batch.queue += 1n;
+      segment.entries += 1;
+      segment.meter += meterOf(entry);
+      segment.results.push(result);
+      // A refused entry changes no leaf, but its calls to rules count.
+      const changes = draft.apply();
+      if (result === RESULT.Applied) this.listener?.changed(changes);
+    }
+  }
+
+  /** Executes a transaction; it is added to the batch only if it applies. More than `mostLeaves` leaves: `TreeFull`. */
+  async execute(signed: SignedTransaction, mostLeaves = Infinity): Promise<Execution> {
+    const batch = this.requireOpen();
+    const { segment, header, context } = batch;
+    const { transaction, signatures } = signed;
+    const draft = new Draft(this.ledger);
+    const step = {
+      view: draft,
+      transaction,
+      authority: { signatures },
+      at: signed.at,
+      clock: header.time,
+      queue: batch.queue,
+      context,
+    };
+    const meter: GasMeter = { used: 0n };
+    const result = await this.drive(applyTransaction(step), meter);
+    if (result !== RESULT.Applied) return { result, gas: meter.used };
+    if (draft.nextLeaf - this.ledger.nextLeaf > mostLeaves) return { result: RESULT.TreeFull, gas: meter.used };
+    const changes = draft.apply();
+    const place = { batch: header.number, segment: batch.segments.length, position: segment.results.length };
+    const bytes = encodeSigned(signed);
+    segment.parts.push(bytes);
+    segment.bytes += bytes.length;
+    segment.meter += METER[transaction.kind];
+    segment.results.push(RESULT.Applied);
+    batch.transactions += 1;
+    this.listener?.changed(changes);
+    return { result, place, changes, gas: BigInt(draft.gas) };
+  }
+
+  /** Ends the segment. */
+  cut(): void {
+    const batch = this.requireOpen();
+    const { segment } = batch;
+    const body = new Uint8Array(segment.bytes);
+    body[0] = segment.entries;
+    let offset = SEGMENT_HEAD;
+    for (const part of segment.parts) {
+      body.set(part, offset);
+      offset += part.length;
+    }
+    batch.undos.push(this.ledger.commit(batch.queue));
+    batch.segments.push({ body, claimed: this.ledger.state().hash });
+    batch.results.push(segment.results);
+    batch.bytes += segment.bytes;
+    batch.segment = newSegment();
+  }
+
+  /** Seals the open batch; an empty one gets one empty segment. */
+  seal(): SealedBatch {
+    const batch = this.requireOpen();
+    if (batch.segment.results.length > 0 || batch.segments.length === 0) this.cut();
+    if (batch.queue !== batch.context.queueTo) throw new TypeError(`batch ${batch.header.number} leaves entries`);
+    this.batch = undefined;
+    this.undos = batch.undos;
+    this.number = batch.header.number;
+    const { header, segments, results, transactions } = batch;
+    return { header, state: this.ledger.state(), segments, results, transactions };
+  }
+
+  /** Undoes the open batch. */
+  abandon(): void {
+    const { undos, segment } = this.requireOpen();
+    this.ledger.discard();
+    this.revert(undos);
+    this.batch = undefined;
+    if (undos.length > 0 || segment.results.length > 0) this.listener?.takenBack();
+  }
+
+  /** Undoes the last sealed batch; no other one may be open. */
+  unseal(): void {
+    if (this.batch !== undefined) throw new TypeError(`batch ${this.batch.header.number} is open`);
+    this.revert(this.undos);
+    this.undos = [];
+    this.number -= 1n;
+    this.listener?.takenBack();
+  }
+
+  private async drive(steps: Asking<Result>, meter: GasMeter): Promise<Result> {
+    let step = steps.next();
+    while (step.done !== true) step = steps.next(await this.answer(step.value, meter));
+    return step.value;
+  }
+
+  private async answer(call: RulesCall, meter: GasMeter): Promise<RulesAnswer> {
+    try {
+      return await this.deps.rules.answer(call, meter);
+    } catch (error) {
+      throw new RelayerError("ENDPOINT_UNAVAILABLE", "a game's rules cannot be called", {
+        retriable: true,
+        context: { rules: hexlify(call.rules), call: call.call },
+        cause: error,
+      });
+    }
+  }
+
+  private revert(undos: readonly Undo[]): void {
+    for (const undo of undos.toReversed()) this.ledger.revert(undo);
+  }
+
+  private requireOpen(): OpenBatch {
+    if (this.batch === undefined) throw new TypeError("no batch is open");
+    return this.batch;
+  }
+}
+
+function newSegment(): OpenSegment {
+  return { entries: 0, meter: 0, bytes: SEGMENT_HEAD, parts: [], results: [] };
+}
+
+function requireEntry(bytes: Uint8Array): NonNullable<ReturnType<typeof decodeEntry>> {
+  const entry = decodeEntry(bytes);
+  if (entry === undefined) throw new TypeError("malformed queue entry");
+  return entry;
+}
+
+/** Encodes a transaction as in a segment. */
+export function encodeSigned({ transaction, signatures, at }: SignedTransaction): Uint8Array {
+  const head = encodeTransaction(transaction);
+  const bytes = new Uint8Array(head.length + signatures.reduce((sum, { length }) => sum + length, 0));
+  bytes.set(head, 0);
+  let offset = head.length;
+  for (const signature of signatures) {
+    bytes.set(signature, offset);
+    offset += signature.length;
+  }
+  return at === undefined ? bytes : placedAt(at, bytes);
+}

@@ -1,0 +1,35 @@
+import { decodeLeaf, type Leaf } from "../../../../protocol/layer2/ledger/leaves";
+import type { Prepared } from "../batches/assembler";
+import { requiredSigners } from "../intake/requiredSigners";
+import type { Engine, Execution } from "./engine";
+import type { Receipt } from "./receipts";
+import { isFree } from "../../../../protocol/layer2/transition/sessions";
+
+/** Returns a leaf of the pending state, open batch included. */
+export function leafOf(engine: Engine, index: number): Leaf | undefined {
+  const { ledger, open } = engine;
+  if (index === 0) return undefined;
+  if (open !== undefined && open.segment.count > 0) return ledger.leaf(index);
+  // Read without touching the leaf, which would add it to the next segment's witness.
+  const bytes = ledger.bytes(index);
+  return bytes === undefined ? undefined : decodeLeaf(bytes);
+}
+
+/** Nonce that a transaction would use if executed now; undefined without a signer. */
+export function nonceOf(engine: Engine, { signed }: Prepared): bigint | undefined {
+  const leaves = { leaf: (index: number) => leafOf(engine, index) };
+  return requiredSigners(leaves, signed.transaction)?.[0]?.account.nonce;
+}
+
+/**
+ * Receipt of an applied transaction.
+ * @param nonce Account nonce before the execution.
+ */
+export function receiptOf(
+  { hash, signed }: Prepared,
+  { place, changes }: Execution & { readonly result: 0 },
+  nonce: bigint | undefined,
+): Receipt {
+  const leaves = changes.filter(({ before, after }) => isFree(before) && after !== undefined);
+  return { hash, kind: signed.transaction.kind, place, nonce, leaves: leaves.map(({ index }) => index) };
+}

@@ -1,0 +1,54 @@
+import type { TransactionKind } from "../../../../protocol/layer2/transactions/transactions";
+import { LruCache } from "../../../../runtime/lruCache";
+import type { Place } from "./engine";
+import type { RefusedTransaction } from "../intake/refusals";
+
+/** Status of a batch. */
+export type BatchStatus = "pending" | "included" | "posted" | "certified" | "final";
+
+/** Result of an acknowledged transaction. */
+export interface Receipt {
+  readonly hash: Uint8Array;
+  readonly kind: TransactionKind;
+  readonly place: Place;
+  readonly nonce: bigint | undefined;
+  /** Indices of the created leaves. */
+  readonly leaves: readonly number[];
+  /** Set if its batch was rolled back and it does not apply any more. */
+  readonly dropped?: RefusedTransaction;
+}
+
+export const hashKey = (hash: Uint8Array): string =>
+  Buffer.from(hash.buffer, hash.byteOffset, hash.length).toString("latin1");
+
+/** Cache of the receipts that were made or read last. */
+export class Receipts {
+  private readonly byHash: LruCache<string, Receipt>;
+
+  constructor(capacity: number) {
+    this.byHash = new LruCache(capacity);
+  }
+
+  get(hash: Uint8Array): Receipt | undefined {
+    return this.byHash.get(hashKey(hash));
+  }
+
+  put(receipt: Receipt): void {
+    this.byHash.set(hashKey(receipt.hash), receipt);
+  }
+}
+
+/** Latest batch by status. */
+export class Progress {
+  sealed = 0n;
+  posted = 0n;
+  certified = 0n;
+  final = 0n;
+
+  statusOf(batch: bigint): BatchStatus {
+    if (batch <= this.final) return "final";
+    if (batch <= this.certified) return "certified";
+    if (batch <= this.posted) return "posted";
+    return batch <= this.sealed ? "included" : "pending";
+  }
+}

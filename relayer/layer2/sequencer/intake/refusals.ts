@@ -1,0 +1,71 @@
+import { RESULT, type Result } from "../../../../protocol/layer2/transition/result";
+
+/** Reasons for which a transaction is rejected, as clients see them. */
+export type RefusalCode =
+  | "MALFORMED"
+  | "OVERSIZED"
+  | "FORGED"
+  | "NONCE_USED"
+  | "NONCE_AHEAD"
+  | "KEY_EXPIRED"
+  | "WRONG_SCOPE"
+  | "UNKNOWN_LEAF"
+  | "UNDERFUNDED"
+  | "WRONG_AMOUNT"
+  | "OVERFLOW"
+  | "TREE_FULL"
+  | "WRONG_TERMS"
+  | "WRONG_PHASE"
+  | "WRONG_TIME"
+  | "RULES_REFUSED"
+  | "RATE_LIMITED"
+  | "BUSY";
+
+/** A rejected transaction, with a remedy for its signer. */
+export interface RefusedTransaction {
+  readonly code: RefusalCode;
+  readonly message: string;
+  /** The account's next nonce, if the given one was wrong. */
+  readonly nonce?: bigint;
+}
+
+/** Remedies by code. */
+export const REMEDIES: Readonly<Record<RefusalCode, string>> = {
+  MALFORMED: "these bytes are no signed transaction: encode it again",
+  OVERSIZED: "it is longer than any transaction: submit transactions one by one, or several as a batch",
+  FORGED:
+    "neither the account's owner nor its session key signed this for the current leaves: read them, and sign with the right key",
+  NONCE_USED: "this nonce was used: sign again with the account's next one",
+  NONCE_AHEAD: "a transaction with an earlier nonce is missing or was refused: sign again with the account's next one",
+  KEY_EXPIRED: "the session key has expired: grant a new one, or let the owner sign",
+  WRONG_SCOPE: "the session key may not do this: grant one with this scope and game, or let the owner sign",
+  UNKNOWN_LEAF: "a named leaf is missing, or has the wrong kind, asset or account: read it again",
+  UNDERFUNDED: "there is less than this amount: read the balance again",
+  WRONG_AMOUNT: "the amount must be above zero",
+  OVERFLOW: "the receiver can hold no such sum",
+  TREE_FULL: "layer 2 has no capacity for another leaf",
+  WRONG_TERMS: "the terms are out of range, or not those of the offer or the session: see contracts/layer2/DESIGN.md",
+  WRONG_PHASE: "the session is not in the phase for this, or there is no such player: read it again",
+  WRONG_TIME: "it is too late for this, or too early",
+  RULES_REFUSED: "the game's rules refuse it, or the game is not over",
+  RATE_LIMITED: "the quota of this account or network address is used up: wait, stake COS, or play a sponsored game",
+  BUSY: "nothing can be accepted right now: try again in a second",
+};
+
+export function refused(code: RefusalCode, nonce?: bigint): RefusedTransaction {
+  return { code, message: REMEDIES[code], ...(nonce !== undefined && { nonce }) };
+}
+
+/** Codes for the ledger's results; wrong amounts and signatures are diagnosed further. */
+export const LEDGER_REFUSALS: Readonly<Record<Exclude<Result, 0>, RefusalCode>> = {
+  [RESULT.WrongLeaf]: "UNKNOWN_LEAF",
+  [RESULT.WrongAmount]: "UNDERFUNDED",
+  [RESULT.Overflow]: "OVERFLOW",
+  [RESULT.NotAuthorized]: "FORGED",
+  [RESULT.TreeFull]: "TREE_FULL",
+  [RESULT.WrongTerms]: "WRONG_TERMS",
+  [RESULT.WrongPhase]: "WRONG_PHASE",
+  [RESULT.WrongTime]: "WRONG_TIME",
+  [RESULT.RulesRefused]: "RULES_REFUSED",
+  [RESULT.Malformed]: "MALFORMED",
+};

@@ -1,0 +1,70 @@
+import type { Log } from "../../../runtime/log/log";
+import type { Metrics } from "../../../runtime/metrics/metrics";
+import type { Clock } from "../../../runtime/ports";
+import { observeFailure } from "../../../runtime/log/observeFailure";
+import { unreachable } from "../../../runtime/unreachable";
+import type { EmitSequencer, SequencerEvent } from "./sequencerEvents";
+
+const PART = "sequencer";
+
+/** Writes sequencer events to the log and metrics. */
+export function sequencerObserver(deps: {
+  readonly log: Log;
+  readonly metrics: Metrics;
+  readonly clock: Pick<Clock, "now">;
+}): EmitSequencer {
+  const { log, metrics, clock } = deps;
+  const progress = (scope: string): void =>
+    metrics.lastProgress.set({ part: PART, scope }, Math.floor(clock.now() / 1_000));
+  return (event: SequencerEvent): void => {
+    switch (event.kind) {
+      case "recovered":
+        log.info(event, "layer 2 recovered from its log");
+        return progress("recovery");
+      case "rebased":
+        metrics.l2Rebases.inc();
+        log.warn(event, "batches rebased: transactions executed again on another parent");
+        return;
+      case "accepted":
+        metrics.l2Transactions.inc(event.count);
+        metrics.l2Waiting.set(event.waiting);
+        return progress("transactions");
+      case "transaction_refused":
+        metrics.l2Refusals.inc({ code: event.code });
+        return;
+      case "sealed":
+        metrics.l2Batch.set({ stage: "sealed" }, Number(event.batch));
+        log.debug(event, "batch sealed");
+        return;
+      case "posted":
+        metrics.l2Batch.set({ stage: "posted" }, Number(event.batch));
+        metrics.l2PostingGas.inc(Number(event.gasUsed));
+        metrics.l2PostingBlobs.inc(event.blobs);
+        log.info(event, "batch posted");
+        return progress("posting");
+      case "confirmed":
+        metrics.l2Batch.set({ stage: "certified" }, Number(event.certified));
+        metrics.l2Batch.set({ stage: "final" }, Number(event.final));
+        return;
+      case "blobs_proven":
+        metrics.l2BlobProving.set(event.milliseconds / 1_000);
+        log.debug(event, "blobs proven");
+        return;
+      case "posting_refused":
+        metrics.refusals.inc({ part: PART, code: event.error });
+        log.warn(event, "batch rejected by layer 1");
+        return;
+      case "rolled_back":
+        metrics.l2Batch.set({ stage: "posted" }, Number(event.to));
+        log.warn(event, "layer 1 rolled back");
+        return;
+      case "checkpointed":
+        log.info(event, "checkpoint written");
+        return;
+      case "failed":
+        return observeFailure(deps, PART, event);
+      default:
+        return unreachable(event);
+    }
+  };
+}

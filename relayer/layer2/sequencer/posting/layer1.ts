@@ -1,0 +1,197 @@
+import { getBytes, hexlify } from "ethers";
+import { same } from "../../../../protocol/layer2/transition/authority";
+import {
+  DATA_MODE,
+  batchHash,
+  calldataCommitment,
+  claimedState,
+  type Batch,
+  type DataMode,
+} from "../../../../protocol/layer2/batches/batch";
+import { blobsCommitment } from "../../../../protocol/layer2/batches/blobs";
+import type { LedgerCrypto } from "../../../../protocol/layer2/crypto";
+import { contractAnswer } from "../../../../runtime/chain/contractAnswer";
+import { versionedHash } from "../../../../protocol/layer2/batches/versionedHash";
+import { RelayerError, retriableError } from "../../../../runtime/errors";
+import type { BodyReader, ChainReader, Clock, StateReader, VerifiedBlock } from "../../../../runtime/ports";
+import type { QueueReader } from "../../follower/queueReader";
+import { ROLLUP } from "../../../../protocol/abi/rollup";
+import { logsOfPostings, postingOf, postingsIn } from "../../contract/postings";
+import type { RollupHead } from "../../contract/rollupCalls";
+import type { RollupAt, RollupView } from "../../contract/rollupView";
+import { certainSeconds } from "../batches/nextHeader";
+import type { SealedBatch } from "../execution/engine";
+import { fitsIn } from "../batches/batchLimits";
+import type {
+  ChainHead,
+  PostingChain,
+  PostingOutcome,
+  QueueSource,
+  QueueView,
+  SettledHead,
+  SettledWork,
+} from "../sequencerPorts";
+import type { Poster } from "./poster";
+import type { Sidecars } from "./sidecars";
+import type { Halt } from "../../../../protocol/layer2/transition/gameClock";
+import type { Work } from "../../../../protocol/layer2/batches/workClock";
+
+export interface Layer1Deps {
+  readonly rollup: string;
+  readonly crypto: LedgerCrypto;
+  readonly reader: ChainReader & StateReader & BodyReader;
+  readonly view: RollupView;
+  readonly queue: Pick<QueueReader, "sync" | "entries">;
+  readonly poster: Poster;
+  readonly sidecars: Sidecars;
+  readonly clock: Pick<Clock, "now">;
+}
+
+/** The rollup's contract, as a sequencer reads it and posts to it. Data for execution is read at final blocks only. */
+export class Layer1 implements QueueSource, PostingChain {
+  private seen: RollupAt | undefined;
+  /** The entries that were read last: each poll asks for them until a batch takes them, and final ones do not change. */
+  private read: { readonly from: bigint; readonly to: bigint; readonly entries: QueueView["entries"] } | undefined;
+  private clocks: { readonly at: string; readonly work: Work } | undefined;
+  /** Parent and data route of the batches that this process has posted. */
+  private readonly sent = new WeakMap<SealedBatch, Pick<Batch, "parent" | "mode">>();
+
+  constructor(private readonly deps: Layer1Deps) {}
+
+  async queue(from: bigint, limit: number, signal: AbortSignal): Promise<QueueView> {
+    const { block, head } = await this.final(signal);
+    const knownUntil = block.timestamp;
+    const most = from + BigInt(limit);
+    const to = head.queueLength < most ? head.queueLength : most;
+    if (to <= from) return { entries: [], knownUntil };
+    if (this.read?.from !== from || this.read.to !== to) {
+      await this.deps.queue.sync(block, signal);
+      this.read = { from, to, entries: await this.deps.queue.entries(from, to, block, signal) };
+    }
+    return { entries: this.read.entries, knownUntil };
+  }
+
+  async movesHaltAt(time: bigint, signal: AbortSignal): Promise<Halt> {
+    const { block } = await this.final(signal);
+    return this.deps.view.movesHalt(time, block, signal);
+  }
+
+  async head(signal: AbortSignal): Promise<ChainHead> {
+    const head = await this.call<RollupHead>("head", [], signal);
+    const hash = await this.batchHashOf(head.number, signal);
+    const { block, head: settled, headHash } = await this.final(signal);
+    const known = settled.number === head.number ? headHash === hexlify(hash) : settled.number < head.number;
+    // Otherwise a final batch was just rolled back, which a later final block will show.
+    if (!known)
+      throw retriableError(`an endpoint's batch ${head.number} contradicts the quorum's batch ${settled.number}`);
+    const { number, time, postedAt, blockNumber, frozen } = head;
+    return {
+      number,
+      hash,
+      time,
+      postedAt,
+      blockNumber,
+      frozen,
+      now: this.nowAfter(block),
+    };
+  }
+
+  async settled(signal: AbortSignal): Promise<SettledHead> {
+    const { head, headHash } = await this.final(signal);
+    const { number, postedAt, blockNumber, frozen } = head;
+    return { number, hash: getBytes(headHash), postedAt, blockNumber, frozen };
+  }
+
+  async work(signal: AbortSignal): Promise<SettledWork> {
+    const { block, head } = await this.final(signal);
+    const work = this.clocks?.at === block.hash ? this.clocks.work : await this.deps.view.work(block, signal);
+    this.clocks = { at: block.hash, work };
+    return { number: head.number, work, now: this.nowAfter(block) };
+  }
+
+  async isPosted(sealed: SealedBatch, head: SettledHead, signal: AbortSignal): Promise<boolean> {
+    if (await this.isPostedAsSent(sealed, head)) return true;
+    const { crypto, reader, rollup } = this.deps;
+    const found = reader.fromBody(
+      head.blockNumber,
+      // Undefined if the block is another one: try the next endpoint.
+      (body) => postingOf(crypto, postingsIn(crypto, rollup, body), { number: head.number, hash: hexlify(head.hash) }),
+      signal,
+      logsOfPostings(rollup),
+    );
+    const { batch } = await found.catch(async (error: unknown) => {
+      if (!(error instanceof RelayerError) || error.code !== "DATA_UNAVAILABLE") throw error;
+      const { block } = await this.final(signal);
+      if (head.blockNumber <= block.number) throw error;
+      throw retriableError(
+        `block ${head.blockNumber} was removed by a reorg while batch ${head.number} was being read`,
+      );
+    });
+    const { header, state, segments } = sealed;
+    if (batch.number !== header.number || batch.time !== header.time || batch.queueTime !== header.queueTime)
+      return false;
+    if (batch.segments !== segments.length || !same(claimedState(crypto, batch), state.hash)) return false;
+    if (batch.mode === DATA_MODE.Blobs && !fitsIn("blobs", segments)) return false;
+    return same(batch.data, await this.dataOf(sealed, batch.mode));
+  }
+
+  async isProvenFalse(hash: Uint8Array, signal: AbortSignal): Promise<boolean> {
+    if (!(await this.call<boolean>("isProvenFalse", [hexlify(hash)], signal))) return false;
+    const { block } = await this.final(signal);
+    if (await this.deps.view.isProvenFalse(hexlify(hash), block, signal)) return true;
+    throw retriableError("an endpoint reports a batch of this sequencer as proven false, which is not final yet");
+  }
+
+  prepare(sealed: SealedBatch): void {
+    this.deps.poster.prepare(sealed);
+  }
+
+  async post(sealed: SealedBatch, parent: ChainHead, signal: AbortSignal): Promise<PostingOutcome> {
+    const outcome = await this.deps.poster.post(sealed, parent, signal);
+    if (outcome.kind === "posted") {
+      this.sent.set(sealed, { parent: parent.hash, mode: outcome.blobs > 0 ? DATA_MODE.Blobs : DATA_MODE.Calldata });
+    }
+    return outcome;
+  }
+
+  /** Recognises a batch that this process has posted by its hash, so that the next one waits for no transaction's data. */
+  private async isPostedAsSent(sealed: SealedBatch, { hash, postedAt, blockNumber }: SettledHead): Promise<boolean> {
+    const sent = this.sent.get(sealed);
+    if (sent === undefined) return false;
+    const { crypto, poster } = this.deps;
+    const { header, state, segments } = sealed;
+    const { number, time, queueTime } = header;
+    const place = { number, postedAt, blockNumber, poster: getBytes(poster.address) };
+    const content = { state, time, queueTime, segments: segments.length, data: await this.dataOf(sealed, sent.mode) };
+    return same(hash, batchHash(crypto, { ...sent, ...place, ...content }));
+  }
+
+  /** Returns the commitment to a batch's segments. */
+  private async dataOf(sealed: SealedBatch, mode: DataMode): Promise<Uint8Array> {
+    const { crypto, sidecars } = this.deps;
+    if (mode === DATA_MODE.Calldata) return calldataCommitment(crypto, sealed.segments);
+    const hashes = (await sidecars.of(sealed)).map(({ commitment }) => getBytes(versionedHash(commitment)));
+    return blobsCommitment(crypto, hashes);
+  }
+
+  private nowAfter({ timestamp }: VerifiedBlock): bigint {
+    const local = certainSeconds(this.deps.clock.now());
+    return timestamp > local ? timestamp : local;
+  }
+
+  private batchHashOf(number: bigint, signal: AbortSignal): Promise<Uint8Array> {
+    return this.call<string>("batchHashOf", [number], signal).then((hash) => getBytes(hash));
+  }
+
+  private async call<Value>(name: string, args: readonly unknown[], signal: AbortSignal): Promise<Value> {
+    const answer = await this.deps.reader.call(this.deps.rollup, ROLLUP.encodeFunctionData(name, args), signal);
+    return contractAnswer(ROLLUP, name, answer);
+  }
+
+  /** Contract state at the latest final block. */
+  private async final(signal: AbortSignal): Promise<RollupAt> {
+    const block: VerifiedBlock = await this.deps.reader.finalized(signal);
+    if (this.seen?.block.hash !== block.hash) this.seen = await this.deps.view.at(block, signal);
+    return this.seen;
+  }
+}

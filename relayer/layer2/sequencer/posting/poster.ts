@@ -1,0 +1,190 @@
+import { keccak256 } from "ethers";
+import { hexToBytes } from "../../../../protocol/hex";
+import { SLOTS_PER_BLOB } from "../../../../protocol/layer2/batches/blobs";
+import { submitAttempt } from "../../../store/submitAttempt";
+import { gasLimitFor } from "../../../../runtime/sender/fees/gasLimit";
+import { GAS_PER_BLOB } from "../../../../runtime/sender/sidecar";
+import { versionedHash } from "../../../../protocol/layer2/batches/versionedHash";
+import { whileSending } from "../../../../runtime/sender/whileSending";
+import type { DataRoute } from "../../../config/config";
+import { ContractRevert, RelayerError } from "../../../../runtime/errors";
+import type { ChainReader, GasMarket, GasPrices, SidecarBlob, TransactionSender } from "../../../../runtime/ports";
+import type { Layer2Store } from "../../layer2Store";
+import { ROLLUP } from "../../../../protocol/abi/rollup";
+import type { SealedBatch } from "../execution/engine";
+import { fitsIn } from "../batches/batchLimits";
+import type { ChainHead, PostingOutcome } from "../sequencerPorts";
+import { blobCall, calldataCall } from "./postingCall";
+import type { Sidecars } from "./sidecars";
+
+/**
+ * Gas of `postBlobs`: 68,000 (`npm run bench:rollup`), independent of the batch. Not estimated, because some nodes
+ * reject estimates with blobs.
+ */
+const BLOB_POST_GAS = 68_000n;
+const BLOB_POST_GAS_LIMIT = 150_000n;
+/**
+ * Batches that may wait behind one in blobs if the route is `cheapest`. BSC takes blobs in every fifth block only
+ * (BEP-657), and calldata in each.
+ */
+const MOST_BEHIND = 2n;
+
+type Way = Exclude<DataRoute, "cheapest">;
+type Refused = PostingOutcome & { readonly kind: "refused" };
+
+export interface PosterDeps {
+  readonly chainId: bigint;
+  readonly rollup: string;
+  readonly route: DataRoute;
+  readonly reader: Pick<ChainReader, "estimateGas">;
+  readonly sender: TransactionSender & GasMarket;
+  readonly store: Pick<Layer2Store, "transactions">;
+  readonly sidecars: Sidecars;
+}
+
+/** Sends sealed batches to the rollup, by calldata or by blobs. */
+export class Poster {
+  /** Number of the newest sealed batch. */
+  private newest = 0n;
+  /** Route of the next batches, as far as is known. */
+  private way: Way | undefined;
+
+  constructor(private readonly deps: PosterDeps) {
+    this.way = deps.route === "cheapest" ? undefined : deps.route;
+  }
+
+  /** Account that posts. */
+  get address(): string {
+    return this.deps.sender.address;
+  }
+
+  /** Proves the blobs ahead of time, while earlier batches are being posted: it may take seconds. */
+  prepare(sealed: SealedBatch): void {
+    this.newest = sealed.header.number;
+    // A failure recurs and is reported when it is this batch's turn.
+    if (this.way === "blobs" && fitsIn("blobs", sealed.segments)) {
+      this.deps.sidecars.of(sealed).catch(() => undefined);
+    }
+  }
+
+  async post(sealed: SealedBatch, parent: ChainHead, signal: AbortSignal): Promise<PostingOutcome> {
+    const { sender } = this.deps;
+    // Open transactions of an earlier process are finished first.
+    const outcome = await whileSending(sender, (term) => this.postNow(sealed, parent, term), signal);
+    if (outcome !== undefined) return outcome;
+    throw new RelayerError("SENDING_ELSEWHERE", "another process holds the lease of the posting account", {
+      retriable: true,
+      context: { sender: sender.address },
+    });
+  }
+
+  private async postNow(sealed: SealedBatch, parent: ChainHead, signal: AbortSignal): Promise<PostingOutcome> {
+    const { route } = this.deps;
+    // The log may contain batches that were sealed for the other route.
+    if (!fitsIn("calldata", sealed.segments)) return this.postBlobs(sealed, parent, signal);
+    if (!fitsIn("blobs", sealed.segments)) return this.postCalldata(sealed, parent, signal);
+    if (route === "cheapest") return this.postCheapest(sealed, parent, signal);
+    return route === "blobs" ? this.postBlobs(sealed, parent, signal) : this.postCalldata(sealed, parent, signal);
+  }
+
+  /** Posts by the cheaper route, or by the faster one if others wait. */
+  private async postCheapest(sealed: SealedBatch, parent: ChainHead, signal: AbortSignal): Promise<PostingOutcome> {
+    const data = calldataCall(sealed, parent);
+    const [prices, byCalldata] = await Promise.all([this.deps.sender.prices(signal), this.estimate(data, signal)]);
+    if (typeof byCalldata !== "bigint") return byCalldata;
+    const isLate = this.newest - sealed.header.number > MOST_BEHIND;
+    this.way = !isLate && areBlobsCheaper(sealed, prices, byCalldata) ? "blobs" : "calldata";
+    if (this.way === "calldata") return this.sendCalldata(sealed, data, byCalldata, signal);
+    // The estimate has checked everything but the blobs.
+    return this.sendBlobs(sealed, blobCall(sealed, parent), signal);
+  }
+
+  private async postCalldata(sealed: SealedBatch, parent: ChainHead, signal: AbortSignal): Promise<PostingOutcome> {
+    const data = calldataCall(sealed, parent);
+    const gas = await this.estimate(data, signal);
+    return typeof gas === "bigint" ? this.sendCalldata(sealed, data, gas, signal) : gas;
+  }
+
+  private sendCalldata(sealed: SealedBatch, data: string, gas: bigint, signal: AbortSignal): Promise<PostingOutcome> {
+    return this.send(sealed, { data, gasLimit: gasLimitFor(gas) }, () => this.estimate(data, signal), signal);
+  }
+
+  private async postBlobs(sealed: SealedBatch, parent: ChainHead, signal: AbortSignal): Promise<PostingOutcome> {
+    const data = blobCall(sealed, parent);
+    const refused = await this.refusalOfBlobs(sealed, data, signal);
+    return refused ?? this.sendBlobs(sealed, data, signal);
+  }
+
+  private async sendBlobs(sealed: SealedBatch, data: string, signal: AbortSignal): Promise<PostingOutcome> {
+    const blobs = await this.deps.sidecars.of(sealed);
+    const call = { data, gasLimit: BLOB_POST_GAS_LIMIT, blobs };
+    return this.send(sealed, call, () => this.refusalOfBlobs(sealed, data, signal), signal);
+  }
+
+  /**
+   * Sends a batch.
+   * @param why Finds the reason if the transaction reverted.
+   */
+  private async send(
+    sealed: SealedBatch,
+    call: { readonly data: string; readonly gasLimit: bigint; readonly blobs?: readonly SidecarBlob[] },
+    why: () => Promise<bigint | Refused | undefined>,
+    signal: AbortSignal,
+  ): Promise<PostingOutcome> {
+    const { sender, store, chainId, rollup: to } = this.deps;
+    const blobs = call.blobs ?? [];
+    const parts = [call.data, ...blobs.map(({ commitment }) => versionedHash(commitment))];
+    const content = keccak256(Buffer.concat(parts.map(hexToBytes)));
+    const key = `batch ${sealed.header.number} ${content.slice(2, 18)}`;
+    const { succeeded, hash, gasUsed } = await submitAttempt(store, sender, { chainId, key, to, ...call }, signal);
+    if (succeeded) return { kind: "posted", transactionHash: hash, gasUsed, blobs: blobs.length };
+    const refused = await why();
+    if (typeof refused === "object") return refused;
+    return { kind: "refused", error: "NotOnTheLatest", message: `reverted: ${hash}` };
+  }
+
+  private async estimate(data: string, signal: AbortSignal): Promise<bigint | Refused> {
+    const { reader, sender, rollup: to } = this.deps;
+    try {
+      return await reader.estimateGas({ from: sender.address, to, data }, signal);
+    } catch (error) {
+      if (!(error instanceof ContractRevert)) throw error;
+      return { kind: "refused", ...describeRevert(error.data) };
+    }
+  }
+
+  /**
+   * Reason for which the contract would reject a batch in blobs. The estimate has no blobs, and the contract checks
+   * them last: if only they are missing, everything else is valid.
+   */
+  private async refusalOfBlobs(
+    { segments }: SealedBatch,
+    data: string,
+    signal: AbortSignal,
+  ): Promise<Refused | undefined> {
+    const answer = await this.estimate(data, signal);
+    if (typeof answer === "bigint") return undefined;
+    return answer.message === `SegmentsOutOfRange(${segments.length}, 0)` ? undefined : answer;
+  }
+}
+
+function areBlobsCheaper(
+  { segments }: SealedBatch,
+  { gas, blobGas, mostBlobGas }: GasPrices,
+  byCalldata: bigint,
+): boolean {
+  if (blobGas === undefined || blobGas > mostBlobGas) return false;
+  const blobs = BigInt(Math.ceil(segments.length / SLOTS_PER_BLOB));
+  return BLOB_POST_GAS * gas + blobs * GAS_PER_BLOB * blobGas < byCalldata * gas;
+}
+
+function describeRevert(data: string): { readonly error: string | undefined; readonly message: string } {
+  try {
+    const parsed = ROLLUP.parseError(data);
+    if (parsed !== null)
+      return { error: parsed.name, message: `${parsed.name}(${parsed.args.map(String).join(", ")})` };
+  } catch {
+    // Reported below.
+  }
+  return { error: undefined, message: data };
+}

@@ -1,0 +1,34 @@
+import { hexlify } from "ethers";
+import { encodeSegments } from "../../../../protocol/layer2/batches/batch";
+import { ROLLUP } from "../../../../protocol/abi/rollup";
+import { wordToHex } from "../../../../protocol/hex";
+import { abiState } from "../../contract/rollupCalls";
+import type { SealedBatch } from "../execution/engine";
+import type { ChainHead } from "../sequencerPorts";
+
+const WORD_BYTES = 32;
+
+/** Call that posts a batch in calldata. */
+export function calldataCall(batch: SealedBatch, parent: ChainHead): string {
+  const segments = encodeSegments(batch.segments);
+  const padded = Buffer.alloc(Math.ceil(segments.length / WORD_BYTES) * WORD_BYTES);
+  padded.set(segments);
+  // The call without segments ends with their length, 0. ethers would take 90 ms for those of a full batch.
+  const empty = ROLLUP.encodeFunctionData("postBatch", [claimOf(batch, parent), "0x"]);
+  return `${empty.slice(0, -2 * WORD_BYTES)}${wordToHex(BigInt(segments.length)).slice(2)}${padded.toString("hex")}`;
+}
+
+/** Call that posts a batch in blobs. */
+export function blobCall(batch: SealedBatch, parent: ChainHead): string {
+  return ROLLUP.encodeFunctionData("postBlobs", [claimOf(batch, parent), batch.segments.length]);
+}
+
+function claimOf({ state, header }: SealedBatch, parent: ChainHead): Record<string, unknown> {
+  return {
+    parent: hexlify(parent.hash),
+    parentBlock: parent.blockNumber,
+    state: abiState(state),
+    time: header.time,
+    queueTime: header.queueTime,
+  };
+}

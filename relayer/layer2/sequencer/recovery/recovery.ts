@@ -1,0 +1,286 @@
+import { retriableError } from "../../../../runtime/errors";
+import type { LedgerCrypto } from "../../../../protocol/layer2/crypto";
+import { RESULT } from "../../../../protocol/layer2/transition/result";
+import type { TransactionDigests } from "../../../../protocol/layer2/transactions/transactions";
+import type { Clock } from "../../../../runtime/ports";
+import type { KnownSigners } from "../../signatures/knownSigners";
+import type { AccountOrigins } from "../intake/accountOrigins";
+import { Assembler, type Prepared } from "../batches/assembler";
+import { NextHeader, parentOf } from "../batches/nextHeader";
+import { Batcher, foreign, notFinal } from "../batches/batcher";
+import type { Change } from "../execution/draft";
+import { Engine, type EngineDeps, type RulesPort, type SealedBatch } from "../execution/engine";
+import type { EmitSequencer } from "../sequencerEvents";
+import { encodeRecord } from "./logRecord";
+import { OwnerIndex } from "../execution/ownerIndex";
+import { leafOf, nonceOf, receiptOf } from "../execution/pendingState";
+import type { BatchLimits } from "../batches/batchLimits";
+import type { PostingChain, QueueSource, SettledHead, StateSource } from "../sequencerPorts";
+import type { Progress, Receipts } from "../execution/receipts";
+import { LEDGER_REFUSALS, refused } from "../intake/refusals";
+import { replay, transactionsBehind, type Replayed } from "./replay";
+import { writeState, type StoredState } from "./stateFile";
+import { WriteAheadLog } from "./writeAheadLog";
+import { FreeLeaves, placeAgain } from "../execution/freeLeaves";
+import { Timeouts } from "../execution/timeouts";
+import { WorkBudget } from "../batches/workBudget";
+import type { WorkTerms } from "../../../../protocol/layer2/batches/workClock";
+
+/** State that a recovery creates anew. */
+export interface RecoveredState {
+  readonly log: WriteAheadLog;
+  readonly engine: Engine;
+  readonly assembler: Assembler;
+  readonly batcher: Batcher;
+  readonly index: OwnerIndex;
+  readonly freeLeaves: FreeLeaves;
+  readonly timeouts: Timeouts;
+  readonly nextHeader: NextHeader;
+  /** Changes of the pending state that are not published yet. */
+  readonly news: Change[];
+  /** Clock of the latest sealed batch. */
+  time: bigint;
+  openedAt: number;
+  /** Bytes of transactions logged since the last checkpoint. */
+  logged: number;
+}
+
+export interface RecoveryOptions {
+  /** Directory of the log. */
+  readonly directory: string;
+  /** Identifies the rollup; the log of another one is rejected. */
+  readonly scope: string;
+  readonly limits: BatchLimits;
+  readonly work: WorkTerms;
+  /** True: continue from batches that another sequencer posted. */
+  readonly takeOver: boolean;
+}
+
+export interface RecoveryDeps {
+  readonly crypto: LedgerCrypto;
+  readonly digests: TransactionDigests;
+  readonly signers: KnownSigners;
+  readonly rules: RulesPort;
+  readonly queue: QueueSource;
+  readonly chain: PostingChain;
+  readonly states: StateSource;
+  readonly clock: Clock;
+  readonly emit: EmitSequencer;
+}
+
+/** Restores the pending state from the log; from layer 1 if there is no log or another sequencer has posted. */
+export class Recovery {
+  constructor(
+    private readonly options: RecoveryOptions,
+    private readonly deps: RecoveryDeps,
+    /** Receives what is recovered. */
+    private readonly found: {
+      readonly receipts: Receipts;
+      readonly progress: Progress;
+      readonly origins: AccountOrigins;
+    },
+  ) {}
+
+  /**
+   * Recovers from the disk and layer 1. Throws a {@link RelayerError} that is not retriable if the operator must
+   * decide.
+   */
+  async recover(signal: AbortSignal): Promise<RecoveredState> {
+    const { options, deps } = this;
+    const { clock, chain, emit } = deps;
+    const began = clock.monotonic();
+    const head = await chain.head(signal);
+    let log = await WriteAheadLog.open(options.directory, options.scope);
+    if (log === undefined) {
+      const state = await deps.states.latest(signal);
+      if (state.number !== head.number) throw retriableError("the latest batch on chain changed while it was read");
+      const finish = await this.createLog(state);
+      log = await finish([]);
+    }
+    try {
+      await this.found.origins.load(options.directory);
+      const settled = await chain.settled(signal);
+      const sealed: SealedBatch[] = [];
+      let transactions = 0;
+      let latest = 0n;
+      const replayed = await replay(log, head, this.engineDeps(), {
+        sealed: (batch) => {
+          latest = batch.header.number;
+          if (latest >= settled.number) sealed.push(batch);
+          this.found.progress.sealed = latest;
+        },
+        executed: (prepared, execution, nonce) => {
+          transactions += 1;
+          this.found.receipts.put(receiptOf(prepared, execution, nonce));
+        },
+        dropped: (prepared, result) => this.drop(prepared, LEDGER_REFUSALS[result]),
+        changed: (changes) => this.found.origins.update(changes),
+      });
+      latest = replayed.engine.sealed;
+      const isForeign = async (found: SettledHead): Promise<boolean> => {
+        const own = sealed.find(({ header }) => header.number === found.number);
+        return own === undefined ? found.number > latest : !(await chain.isPosted(own, found, signal));
+      };
+      if (await isForeign(head)) {
+        if (!(await isForeign(settled))) throw notFinal(head.number);
+        return await this.takeOver(log, head.number, head.hash, signal);
+      }
+      const recovered = await this.settleIn(log, replayed, sealed, head.number, signal);
+      emit({ kind: "recovered", batch: latest, transactions, milliseconds: Math.round(clock.monotonic() - began) });
+      return recovered;
+    } catch (error) {
+      await log.close().catch(() => undefined);
+      throw error;
+    }
+  }
+
+  /** Continues from a replayed log. Transactions that must be executed again atomically replace the log's end. */
+  private async settleIn(
+    log: WriteAheadLog | undefined,
+    { engine, time, again }: Replayed,
+    sealed: readonly SealedBatch[],
+    head: bigint,
+    signal: AbortSignal,
+  ): Promise<RecoveredState> {
+    const { options, deps } = this;
+    const budget = new WorkBudget(options.work, await deps.chain.work(signal));
+    const batches = [...sealed];
+    let written = log;
+    if (again !== undefined) {
+      const records: Uint8Array[] = [];
+      const assembler = new Assembler(engine, options.limits, (record) => records.push(encodeRecord(record)));
+      const from = engine.sealed;
+      const counts = await this.executeAgain(
+        assembler,
+        budget,
+        time,
+        again.transactions,
+        (batch) => batches.push(batch),
+        signal,
+      );
+      written = await again.write(records);
+      deps.emit({ kind: "rebased", from, ...counts });
+    }
+    if (written === undefined) throw new TypeError("no log was written");
+    const batcher = new Batcher(deps.chain, deps.emit, head, budget);
+    for (const batch of batches) batcher.add(batch);
+    this.found.progress.sealed = engine.sealed;
+    const appended = written;
+    return {
+      log: written,
+      engine,
+      assembler: new Assembler(engine, options.limits, (record) => appended.append(encodeRecord(record))),
+      batcher,
+      nextHeader: new NextHeader(deps.queue, deps.clock),
+      ...this.follow(engine),
+      time: batches.findLast(({ header }) => header.number === engine.sealed)?.header.time ?? time,
+      openedAt: deps.clock.monotonic(),
+      logged: written.tailBytes,
+    };
+  }
+
+  /** Builds the indices of the pending state, and keeps them current. */
+  private follow(engine: Engine): Pick<RecoveredState, "index" | "freeLeaves" | "timeouts" | "news"> {
+    const index = new OwnerIndex((leaf) => leafOf(engine, leaf));
+    const freeLeaves = new FreeLeaves(this.deps.clock);
+    const timeouts = new Timeouts((leaf) => leafOf(engine, leaf));
+    const news: Change[] = [];
+    const rebuild = (): void => {
+      const { nextLeaf } = engine.ledger;
+      for (const each of [freeLeaves, timeouts]) each.truncate(nextLeaf);
+      index.rebuild(nextLeaf, (leaf, after) => {
+        for (const each of [freeLeaves, timeouts]) each.update([{ index: leaf, after }]);
+      });
+    };
+    rebuild();
+    engine.listen({
+      changed: (changes) => {
+        for (const each of [this.found.origins, index, freeLeaves, timeouts]) each.update(changes);
+        news.push(...changes);
+      },
+      takenBack: rebuild,
+    });
+    return { index, freeLeaves, timeouts, news };
+  }
+
+  private async executeAgain(
+    assembler: Assembler,
+    budget: WorkBudget,
+    parentTime: bigint,
+    again: readonly Prepared[],
+    onSealed: (batch: SealedBatch) => void,
+    signal: AbortSignal,
+  ): Promise<{ readonly again: number; readonly dropped: number }> {
+    const { engine } = assembler;
+    const next = new NextHeader(this.deps.queue, this.deps.clock);
+    let time = parentTime;
+    let dropped = 0;
+    for (const prepared of again) {
+      for (;;) {
+        if (engine.open === undefined) {
+          const most = budget.entries(engine, this.options.limits.entries);
+          await assembler.begin(await next.read(parentOf(engine, time), most, signal));
+        }
+        const nonce = nonceOf(engine, prepared);
+        const execution = await assembler.add(placeAgain(engine, prepared));
+        if (execution === undefined) {
+          const batch = assembler.seal();
+          time = batch.header.time;
+          onSealed(batch);
+          continue;
+        }
+        if (execution.result === RESULT.Applied) this.found.receipts.put(receiptOf(prepared, execution, nonce));
+        else {
+          dropped += 1;
+          this.drop(prepared, LEDGER_REFUSALS[execution.result]);
+          assembler.note({ kind: "dropped", result: execution.result, bytes: prepared.bytes });
+        }
+        break;
+      }
+    }
+    return { again: again.length - dropped, dropped };
+  }
+
+  /** Another sequencer has posted: continues from its batches only if the operator allows it. */
+  private async takeOver(
+    log: WriteAheadLog,
+    number: bigint,
+    hash: Uint8Array,
+    signal: AbortSignal,
+  ): Promise<RecoveredState> {
+    if (!this.options.takeOver) throw foreign(number, hash);
+    const state = await this.deps.states.latest(signal);
+    if (state.number !== number) throw retriableError("the latest batch on chain changed while it was read");
+    const transactions = await transactionsBehind(state.passed, log, this.deps);
+    await log.close();
+    const write = await this.createLog(state);
+    const engine = new Engine(state.ledger, state.number, this.engineDeps());
+    engine.listen({ changed: (changes) => this.found.origins.update(changes), takenBack: () => undefined });
+    const replayed: Replayed = { engine, time: state.time, again: { transactions, write } };
+    return this.settleIn(undefined, replayed, [], number, signal);
+  }
+
+  private createLog(state: StoredState): Promise<(records: readonly Uint8Array[]) => Promise<WriteAheadLog>> {
+    const { directory, scope } = this.options;
+    return WriteAheadLog.create(directory, scope, state.number, (path) => writeState(path, state));
+  }
+
+  private drop(prepared: Prepared, code: Parameters<typeof refused>[0]): void {
+    const before = this.found.receipts.get(prepared.hash);
+    const { kind } = prepared.signed.transaction;
+    const place = before?.place ?? { batch: 0n, segment: 0, position: 0 };
+    this.found.receipts.put({
+      hash: prepared.hash,
+      kind,
+      place,
+      nonce: before?.nonce,
+      leaves: [],
+      dropped: refused(code),
+    });
+  }
+
+  private engineDeps(): EngineDeps {
+    const { digests, signers, rules } = this.deps;
+    return { digests, crypto: signers, rules };
+  }
+}

@@ -1,0 +1,199 @@
+import { same } from "../../../../protocol/layer2/transition/authority";
+import type { LedgerCrypto } from "../../../../protocol/layer2/crypto";
+import { RESULT, type Result } from "../../../../protocol/layer2/transition/result";
+import { readSigned, AT_BYTES } from "../../../../protocol/layer2/transactions/transactions";
+import { WireReader } from "../../../../protocol/layer2/wireFormat";
+import { hexlify } from "ethers";
+import { RelayerError } from "../../../../runtime/errors";
+import type { Prepared } from "../batches/assembler";
+import type { Change } from "../execution/draft";
+import { Engine, type BatchHeader, type EngineDeps, type Execution, type SealedBatch } from "../execution/engine";
+import { decodeRecord, type LogRecord } from "./logRecord";
+import { nonceOf } from "../execution/pendingState";
+import { readState } from "./stateFile";
+import type { Checkpoint, WriteAheadLog } from "./writeAheadLog";
+
+/** Maximum age of an unposted batch's clock: layer 1 accepts 15 minutes, minus the time until it is posted. */
+export const STALE_SECONDS = 720n;
+
+/** Receives the contents of a replayed log. */
+export interface RecoveryEvents {
+  sealed(batch: SealedBatch): void;
+  executed(prepared: Prepared, execution: Execution & { readonly result: 0 }, nonce: bigint | undefined): void;
+  dropped(prepared: Prepared, result: Exclude<Result, 0>): void;
+  changed(changes: readonly Change[]): void;
+}
+
+/** State restored from a log, up to the first batch that cannot stay as it was. */
+export interface Replayed {
+  readonly engine: Engine;
+  /** Clock of the latest sealed batch. */
+  readonly time: bigint;
+  /** Transactions to execute again on this state, in order; undefined if there are none. */
+  readonly again?: {
+    readonly transactions: readonly Prepared[];
+    /** Replaces the end of the log with the records of their execution. */
+    readonly write: (records: readonly Uint8Array[]) => Promise<WriteAheadLog>;
+  };
+}
+
+/** Newest checkpoint at or before a batch. */
+export function checkpointFor(log: WriteAheadLog, number: bigint): Checkpoint {
+  const found = log.checkpoints.findLast((each) => each.batch <= number);
+  if (found !== undefined) return found;
+  throw new RelayerError(
+    "LOG_DIVERGED",
+    "layer 1 rolled back beyond this log: move its directory away, and start from the chain",
+    { alert: true, context: { number, oldest: log.checkpoints[0]?.batch } },
+  );
+}
+
+/**
+ * Replays a log. Batches up to `head.number` are on layer 1 and must give the same result. Later ones that do not, or
+ * whose clock is too old, are returned for another execution.
+ */
+export async function replay(
+  log: WriteAheadLog,
+  head: Head,
+  deps: EngineDeps,
+  events: RecoveryEvents,
+): Promise<Replayed> {
+  const checkpoint = checkpointFor(log, head.number);
+  const stored = await readState(log.pathOf(checkpoint.file), deps.crypto);
+  const engine = new Engine(stored.ledger, stored.number, deps);
+  engine.listen({ changed: (changes) => events.changed(changes), takenBack: () => undefined });
+  const replaying = new Replaying(engine, stored.time, head, deps, events);
+  /** End of the log's part that stays as it is. */
+  let end: { file: string; kept: readonly Uint8Array[] } = { file: checkpoint.next, kept: [] };
+  for await (const { file, records } of log.read(checkpoint)) {
+    for (const [at, bytes] of records.entries()) {
+      const isSealed = await replaying.take(decodeRecord(bytes));
+      if (isSealed) end = { file, kept: records.slice(0, at + 1) };
+    }
+  }
+  const { time, again: transactions } = replaying;
+  if (transactions === undefined) return { engine, time };
+  const write = async (written: readonly Uint8Array[]): Promise<WriteAheadLog> => {
+    await log.rewrite(end.file, [...end.kept, ...written]);
+    return log;
+  };
+  return { engine, time, again: { transactions, write } };
+}
+
+interface Head {
+  readonly number: bigint;
+  readonly now: bigint;
+}
+
+/** Repeats a log's records on an engine until the first batch that cannot stay as it was. */
+class Replaying {
+  /** Transactions from that batch on; undefined before it. */
+  again: Prepared[] | undefined;
+  /** Transactions of the open batch. */
+  private open: Prepared[] = [];
+
+  constructor(
+    private readonly engine: Engine,
+    /** Clock of the latest sealed batch. */
+    public time: bigint,
+    private readonly head: Head,
+    private readonly deps: EngineDeps,
+    private readonly events: RecoveryEvents,
+  ) {}
+
+  /** Repeats a record; resolves to true if it sealed a batch that stays. */
+  async take(record: LogRecord): Promise<boolean> {
+    const { engine, again } = this;
+    if (again !== undefined) {
+      if (record.kind === "transaction") again.push(prepare(record.bytes, this.deps));
+      return false;
+    }
+    switch (record.kind) {
+      case "open":
+        this.begin(record.header);
+        return false;
+      case "entries":
+        await engine.consume(record.count);
+        return false;
+      case "cut":
+        engine.cut();
+        return false;
+      case "transaction":
+        await this.execute(prepare(record.bytes, this.deps));
+        return false;
+      case "seal":
+        return this.seal(record);
+      case "dropped":
+        this.events.dropped(prepare(record.bytes, this.deps), record.result as Exclude<Result, 0>);
+        return false;
+    }
+  }
+
+  private begin(header: BatchHeader): void {
+    const { engine, head } = this;
+    // An empty batch was reopened.
+    if (engine.open !== undefined) engine.abandon();
+    this.open = [];
+    if (header.number > head.number && header.time + STALE_SECONDS < head.now) this.diverge(header.number);
+    else engine.begin(header);
+  }
+
+  private async execute(prepared: Prepared): Promise<void> {
+    const { engine } = this;
+    const nonce = nonceOf(engine, prepared);
+    this.open.push(prepared);
+    const number = engine.open?.header.number ?? 0n;
+    const execution = await engine.execute(prepared.signed);
+    if (execution.result !== RESULT.Applied) this.diverge(number);
+    else this.events.executed(prepared, execution, nonce);
+  }
+
+  private seal({ number, stateHash }: LogRecord & { readonly kind: "seal" }): boolean {
+    const sealed = this.engine.seal();
+    if (!same(sealed.state.hash, stateHash)) {
+      if (number > this.head.number) this.engine.unseal();
+      this.diverge(number);
+      return false;
+    }
+    this.time = sealed.header.time;
+    this.open = [];
+    this.events.sealed(sealed);
+    return true;
+  }
+
+  private diverge(number: bigint): void {
+    if (number <= this.head.number) {
+      throw new RelayerError("LOG_DIVERGED", "this log gives another result for a batch on layer 1", {
+        alert: true,
+        context: { number },
+      });
+    }
+    if (this.engine.open !== undefined) this.engine.abandon();
+    this.again = this.open;
+  }
+}
+
+/** Transactions logged after the last state that is also on layer 1; earlier ones are part of layer 1's state. */
+export async function transactionsBehind(
+  passed: ReadonlySet<string>,
+  log: WriteAheadLog,
+  deps: { readonly crypto: LedgerCrypto },
+): Promise<readonly Prepared[]> {
+  let found: Prepared[] = [];
+  for await (const { records } of log.read(log.checkpoints[0] as Checkpoint)) {
+    for (const bytes of records) {
+      const record = decodeRecord(bytes);
+      if (record.kind === "transaction") found.push(prepare(record.bytes, deps));
+      if (record.kind === "seal" && passed.has(hexlify(record.stateHash))) found = [];
+    }
+  }
+  return found;
+}
+
+/** Decodes a logged transaction and computes its hash. */
+export function prepare(bytes: Uint8Array, { crypto }: { readonly crypto: LedgerCrypto }): Prepared {
+  const reader = new WireReader(bytes);
+  const signed = readSigned(reader);
+  if (signed === undefined || reader.left !== 0) throw new RangeError("these bytes are no signed transaction");
+  return { signed, bytes, hash: crypto.keccak256(signed.at === undefined ? bytes : bytes.subarray(AT_BYTES)) };
+}

@@ -1,0 +1,330 @@
+import { randomInt } from "node:crypto";
+import { open, readFile, readdir, rename, unlink, type FileHandle } from "node:fs/promises";
+import { join } from "node:path";
+import { z } from "zod";
+import { RelayerError } from "../../../../runtime/errors";
+import { HEAD_BYTES, encodeFrame, fileHead, isRotten, readFileHead, readFrame } from "./logFrame";
+
+/** Stored state after `batch`, from which the log can be replayed. */
+export interface Checkpoint {
+  readonly batch: bigint;
+  readonly file: string;
+  /** Log file whose first record follows the checkpoint. */
+  readonly next: string;
+}
+
+/** Contents of a directory; replaced atomically. */
+interface Manifest {
+  readonly scope: string;
+  /** Oldest first; the last one is being written. */
+  readonly files: readonly string[];
+  /** Oldest first. */
+  readonly checkpoints: readonly Checkpoint[];
+}
+
+const MANIFEST = "manifest.json";
+
+const manifestCodec = z.strictObject({
+  scope: z.string(),
+  files: z.array(z.string()).min(1),
+  checkpoints: z
+    .array(z.strictObject({ batch: z.string().transform(BigInt), file: z.string(), next: z.string() }))
+    .min(1),
+});
+
+interface Tail {
+  readonly name: string;
+  readonly handle: FileHandle;
+  readonly salt: number;
+  size: number;
+}
+
+/**
+ * Durable log of records. Appended records are written and synced together, all that arrived in the meantime. A
+ * manifest names the valid files and is replaced atomically, so a rewritten end, a new file or a checkpoint is either
+ * complete or absent. One process at a time (`lockDirectory`).
+ */
+export class WriteAheadLog {
+  private buffer: Uint8Array[] = [];
+  private flushing: Promise<void> | undefined;
+  private queued: Promise<void> | undefined;
+  private failure: unknown;
+  private stem = Date.now();
+
+  private constructor(
+    private readonly directory: string,
+    private manifest: Manifest,
+    private tail: Tail,
+  ) {}
+
+  /** Opens the log of a directory and cuts off a torn end; undefined if there is none yet. */
+  static async open(directory: string, scope: string): Promise<WriteAheadLog | undefined> {
+    let text: string;
+    try {
+      text = await readFile(join(directory, MANIFEST), "utf8");
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code === "ENOENT") return undefined;
+      throw error;
+    }
+    const manifest = manifestCodec.parse(JSON.parse(text));
+    if (manifest.scope !== scope) {
+      throw new RelayerError(
+        "LOG_CORRUPT",
+        "this log belongs to another rollup: use an empty directory, or the log's rollup",
+        {
+          alert: true,
+          context: { directory, found: manifest.scope, expected: scope },
+        },
+      );
+    }
+    const tail = await reopen(directory, manifest.files.at(-1) as string);
+    // Removes files left by a crash before their manifest was written.
+    await removeUnnamed(directory, manifest);
+    return new WriteAheadLog(directory, manifest, tail);
+  }
+
+  /**
+   * Creates a log that starts from a batch's state and replaces the directory's contents. The state is written at once;
+   * the log exists when the returned function has resolved.
+   * @param writeState Writes the checkpoint to a path, durably.
+   */
+  static async create(
+    directory: string,
+    scope: string,
+    batch: bigint,
+    writeState: (path: string) => Promise<void>,
+  ): Promise<(records: readonly Uint8Array[]) => Promise<WriteAheadLog>> {
+    const stem = Date.now();
+    const file = `state-${batch}-${stem}.bin`;
+    await writeState(join(directory, file));
+    return async (records) => {
+      const tail = await create(directory, `log-${stem}-0.wal`, records);
+      const manifest = { scope, files: [tail.name], checkpoints: [{ batch, file, next: tail.name }] };
+      await writeManifest(directory, manifest);
+      await removeUnnamed(directory, manifest);
+      return new WriteAheadLog(directory, manifest, tail);
+    };
+  }
+
+  get checkpoints(): readonly Checkpoint[] {
+    return this.manifest.checkpoints;
+  }
+
+  /** Size of the file being written. */
+  get tailBytes(): number {
+    return this.tail.size;
+  }
+
+  pathOf(file: string): string {
+    return join(this.directory, file);
+  }
+
+  /** All records after a checkpoint, by file, oldest first. Nothing may be appended meanwhile. */
+  async *read(
+    checkpoint: Checkpoint,
+  ): AsyncGenerator<{ readonly file: string; readonly records: readonly Uint8Array[] }> {
+    const first = this.manifest.files.indexOf(checkpoint.next);
+    for (const file of this.manifest.files.slice(first)) {
+      yield { file, records: (await readLogFile(this.directory, file, file === this.tail.name)).records };
+    }
+  }
+
+  /** Appends a record; it is on disk once `durable` resolves. */
+  append(record: Uint8Array): void {
+    this.buffer.push(record);
+  }
+
+  /** Resolves when all appended records are on disk; after a failure it always rejects. */
+  durable(): Promise<void> {
+    if (this.failure !== undefined) return Promise.reject(this.failure);
+    if (this.buffer.length === 0) return this.queued ?? this.flushing ?? Promise.resolve();
+    if (this.flushing === undefined) return this.flush();
+    // Callers that arrive during a flush share the next one.
+    this.queued ??= this.flushing.then(() => {
+      this.queued = undefined;
+      return this.flush();
+    });
+    return this.queued;
+  }
+
+  /** Starts a new file; all earlier records are durable in the old ones. */
+  async rotate(): Promise<void> {
+    await this.durable();
+    const next = await create(this.directory, this.newName());
+    await this.become({ ...this.manifest, files: [...this.manifest.files, next.name] }, next);
+  }
+
+  /** Writes a checkpoint and continues in a new file. Drops checkpoints before `oldest` and their files. */
+  async checkpoint(batch: bigint, oldest: bigint, writeState: (path: string) => Promise<void>): Promise<void> {
+    await this.durable();
+    const file = `state-${batch}-${this.nextStem()}.bin`;
+    await writeState(join(this.directory, file));
+    const next = await create(this.directory, this.newName());
+    const files = [...this.manifest.files, next.name];
+    const all = [...this.manifest.checkpoints, { batch, file, next: next.name }];
+    const firstKept = Math.max(
+      0,
+      all.findLastIndex((each) => each.batch <= oldest),
+    );
+    const checkpoints = all.slice(firstKept);
+    const from = files.indexOf((checkpoints[0] as Checkpoint).next);
+    await this.become({ ...this.manifest, files: files.slice(from), checkpoints }, next);
+  }
+
+  /** Atomically replaces everything from `file` on by `records`. */
+  async rewrite(file: string, records: readonly Uint8Array[]): Promise<void> {
+    await this.durable();
+    const from = this.manifest.files.indexOf(file);
+    const kept = this.manifest.files.slice(0, from);
+    const dropped = new Set(this.manifest.files.slice(from));
+    const next = await create(this.directory, this.newName(), records);
+    // Drop checkpoints after the replaced part; one right before it continues in the new file.
+    const checkpoints = this.manifest.checkpoints
+      .filter((each) => !dropped.has(each.next) || each.next === file)
+      .map((each) => (each.next === file ? { ...each, next: next.name } : each));
+    await this.become({ ...this.manifest, files: [...kept, next.name], checkpoints }, next);
+  }
+
+  async close(): Promise<void> {
+    try {
+      // An empty frame at the end shows that everything before it was durable.
+      if (this.failure === undefined) {
+        await this.durable();
+        await this.write([]);
+      }
+    } finally {
+      await this.tail.handle.close();
+    }
+  }
+
+  private async flush(): Promise<void> {
+    const records = this.buffer;
+    this.buffer = [];
+    this.flushing = this.write(records).finally(() => (this.flushing = undefined));
+    return this.flushing;
+  }
+
+  private async write(records: readonly Uint8Array[]): Promise<void> {
+    const { handle, salt, size } = this.tail;
+    const frame = encodeFrame(records, size, salt);
+    try {
+      await writeAll(handle, frame, size);
+      await handle.datasync();
+    } catch (error) {
+      // After a failed sync the disk's content is unknown: acknowledge nothing any more.
+      this.failure = new RelayerError("LOG_FAILED", "the log cannot be written: check the disk", {
+        alert: true,
+        context: { directory: this.directory, file: this.tail.name },
+        cause: error,
+      });
+      throw this.failure;
+    }
+    this.tail.size = size + frame.length;
+  }
+
+  private async become(manifest: Manifest, tail: Tail): Promise<void> {
+    await writeManifest(this.directory, manifest);
+    await this.tail.handle.close();
+    this.manifest = manifest;
+    this.tail = tail;
+    await removeUnnamed(this.directory, manifest);
+  }
+
+  private newName(): string {
+    return `log-${this.nextStem()}-${this.manifest.files.length}.wal`;
+  }
+
+  private nextStem(): number {
+    this.stem = Math.max(this.stem + 1, Date.now());
+    return this.stem;
+  }
+}
+
+async function writeAll(handle: FileHandle, bytes: Uint8Array, position: number): Promise<void> {
+  for (let done = 0; done < bytes.length;) {
+    const { bytesWritten } = await handle.write(bytes, done, bytes.length - done, position + done);
+    done += bytesWritten;
+  }
+}
+
+async function create(directory: string, name: string, records: readonly Uint8Array[] = []): Promise<Tail> {
+  const handle = await open(join(directory, name), "wx+");
+  const salt = randomInt(2 ** 32);
+  await writeAll(handle, fileHead(salt), 0);
+  let size = HEAD_BYTES;
+  if (records.length > 0) {
+    const frame = encodeFrame(records, size, salt);
+    await writeAll(handle, frame, size);
+    size += frame.length;
+  }
+  await handle.sync();
+  return { name, handle, salt, size };
+}
+
+async function reopen(directory: string, name: string): Promise<Tail> {
+  const { salt, end } = await readLogFile(directory, name, true);
+  const handle = await open(join(directory, name), "r+");
+  await handle.truncate(end);
+  await handle.sync();
+  return { name, handle, salt, size: end };
+}
+
+/** @param last True if a crash may have torn its end. */
+async function readLogFile(
+  directory: string,
+  name: string,
+  last: boolean,
+): Promise<{ readonly records: readonly Uint8Array[]; readonly salt: number; readonly end: number }> {
+  const bytes = await readFile(join(directory, name));
+  const salt = readFileHead(bytes);
+  const corrupt = (offset: number): RelayerError =>
+    new RelayerError("LOG_CORRUPT", "a part of the log that was durable is damaged: restore this directory", {
+      alert: true,
+      context: { directory, file: name, offset },
+    });
+  if (salt === undefined) throw corrupt(0);
+  const records: Uint8Array[] = [];
+  let end = HEAD_BYTES;
+  while (end < bytes.length) {
+    const frame = readFrame(bytes, end, salt);
+    if (frame === undefined) {
+      if (!last || isRotten(bytes, end, salt)) throw corrupt(end);
+      break;
+    }
+    for (const record of frame.records) records.push(record);
+    end = frame.end;
+  }
+  return { records, salt, end };
+}
+
+/** Removes log and state files that the manifest does not name. */
+async function removeUnnamed(directory: string, { files, checkpoints }: Manifest): Promise<void> {
+  const named = new Set([...files, ...checkpoints.map(({ file }) => file)]);
+  for (const name of await readdir(directory)) {
+    if (/^(log|state)-/.test(name) && !named.has(name)) await unlink(join(directory, name)).catch(() => undefined);
+  }
+}
+
+async function writeManifest(directory: string, manifest: Manifest): Promise<void> {
+  const text = JSON.stringify(manifest, (_, value: unknown) => (typeof value === "bigint" ? value.toString() : value));
+  const temporary = join(directory, `${MANIFEST}.new`);
+  await durably(temporary, text);
+  await rename(temporary, join(directory, MANIFEST));
+  // A rename is durable only after its directory is synced.
+  const handle = await open(directory, "r");
+  try {
+    await handle.sync();
+  } finally {
+    await handle.close();
+  }
+}
+
+async function durably(path: string, text: string): Promise<void> {
+  const handle = await open(path, "w");
+  try {
+    await handle.writeFile(text);
+    await handle.sync();
+  } finally {
+    await handle.close();
+  }
+}

@@ -1,0 +1,177 @@
+import type { FastifyInstance } from "fastify";
+import { insist, repeat } from "../../../runtime/async/loop";
+import type { BodyReader, ChainReader, Clock, GasMarket, StateReader, TransactionSender } from "../../../runtime/ports";
+import type { SequencerConfig } from "../../config/config";
+import type { Layer2Store } from "../layer2Store";
+import { RelayerError } from "../../../runtime/errors";
+import { addRollupRoutes } from "./api/layer2Routes";
+import { SubmissionRate } from "./api/submissionRate";
+import { Layer2Socket, type SendText } from "./api/layer2Socket";
+import type { SocketHandler } from "./api/socketServer";
+import type { BlobProver } from "../kzg/blobProver";
+import { KnownSigners } from "../signatures/knownSigners";
+import { ReplicaArchive } from "./api/replicaArchive";
+import type { RollupRunner } from "../runFollower";
+import type { RollupDomain } from "../follower/rollupReaders";
+import type { SignatureRecovery } from "../signatures/signatureBatch";
+import { ChainStates } from "./recovery/chainStates";
+import type { EmitSequencer } from "./sequencerEvents";
+import { Layer1 } from "./posting/layer1";
+import { hardLimits, workLimits } from "./batches/batchLimits";
+import { Poster } from "./posting/poster";
+import { Sequencer, type SequencerOptions } from "./sequencer";
+import { Sidecars } from "./posting/sidecars";
+import { ChainStakes, NO_STAKES } from "./intake/stakes";
+
+export interface SequencerRunDeps {
+  readonly chainId: bigint;
+  /** Lowercase. */
+  readonly rollup: string;
+  readonly pollMs: number;
+  readonly config: SequencerConfig;
+  readonly reader: ChainReader & StateReader & BodyReader;
+  readonly sender: TransactionSender & GasMarket;
+  readonly blobProver: BlobProver;
+  readonly recovery: SignatureRecovery;
+  readonly store: Pick<Layer2Store, "transactions">;
+  /** Node that re-executes the same rollup in this process. */
+  readonly runner: Pick<RollupRunner, "node" | "batches" | "readers">;
+  readonly clock: Clock;
+  readonly emit: EmitSequencer;
+}
+
+export interface RunningSequencer {
+  readonly sequencer: Sequencer;
+  /** Adds its routes to an API that does not listen yet. */
+  routes(app: FastifyInstance): void;
+  /** Returns the handler for a `SocketServer`, whose `send` it is given. */
+  sockets(send: SendText): SocketHandler;
+  /** Runs until `signal` aborts; rejects on an error that needs the operator. */
+  work(signal: AbortSignal): Promise<void>;
+}
+
+/** Longest backoff after a failure of the archive. */
+const MAX_BACKOFF_MS = 15_000;
+/** Longest age of an empty batch: a third of the contract's tolerance. */
+const MOST_EMPTY_AGE_MS = 5_000;
+/** Least age of a batch that is sealed while others wait; more would leave its clock far behind layer 1's. */
+const AGE_BEHIND_MS = 15_000;
+
+/** Assembles a sequencer. Reads the contract's constants first, and retries until `signal` aborts. */
+export async function assembleSequencer(deps: SequencerRunDeps, signal: AbortSignal): Promise<RunningSequencer> {
+  const { chainId, rollup, config, reader, sender, blobProver, store, clock, emit, runner } = deps;
+  const { crypto, view, queue } = runner.readers;
+  const rules = runner.readers.rules.ofSequencer;
+  const domain = await domainOf(deps, signal);
+  const { digests } = domain;
+  const sidecars = new Sidecars(blobProver, clock, emit);
+  const poster = new Poster({ chainId, rollup, route: config.mode, reader, sender, store, sidecars });
+  const layer1 = new Layer1({ rollup, crypto, reader, view, queue, poster, sidecars, clock });
+  const sequencer = new Sequencer(optionsOf(deps, domain), {
+    ...{ crypto, digests, rules, clock, emit },
+    signers: new KnownSigners(crypto),
+    recovery: deps.recovery,
+    stakes: config.staking === undefined ? NO_STAKES : new ChainStakes(config.staking, reader, clock),
+    chain: layer1,
+    queue: layer1,
+    states: new ChainStates(runner, crypto),
+    send: true,
+  });
+  const archive = new ReplicaArchive(runner, crypto, view, clock);
+  const rate = new SubmissionRate(config.perAddress, 4 * config.perAddress, clock);
+  return {
+    sequencer,
+    routes: (app) => addRollupRoutes(app, { chainId, rollup, mode: config.mode, sequencer, archive }, rate),
+    sockets: (send) => new Layer2Socket({ sequencer, rate, send }),
+    work: async (until) => {
+      const end = new AbortController();
+      const both = AbortSignal.any([until, end.signal]);
+      const reporting = reportProgress(deps, sequencer, archive, both);
+      try {
+        await sequencer.run(both);
+      } finally {
+        end.abort();
+        await reporting;
+      }
+    },
+  };
+}
+
+/** Reads the rollup's constants, however long the chain does not answer. */
+function domainOf(
+  { config, sender, runner, clock, emit }: SequencerRunDeps,
+  signal: AbortSignal,
+): Promise<RollupDomain> {
+  const ask = async (): Promise<RollupDomain> => {
+    if (config.mode === "blobs") await requireBlobs(sender, signal);
+    return runner.readers.domain(signal);
+  };
+  const onError = (error: unknown, retryInMs: number): void =>
+    emit({ kind: "failed", part: "sequencer", error, retryInMs });
+  return insist(ask, { clock, maxBackoffMs: MAX_BACKOFF_MS, onError }, signal);
+}
+
+/** Reports which batches are certified and final, until `signal` aborts. */
+async function reportProgress(
+  { clock, emit, pollMs }: SequencerRunDeps,
+  sequencer: Sequencer,
+  archive: ReplicaArchive,
+  signal: AbortSignal,
+): Promise<void> {
+  const step = async (until: AbortSignal): Promise<void> => {
+    const { certified, final } = sequencer.progress;
+    await archive.report(sequencer.progress, until);
+    const now = { certified: sequencer.progress.certified, final: sequencer.progress.final };
+    if (certified !== now.certified || final !== now.final) {
+      emit({ kind: "confirmed", ...now });
+      sequencer.announce();
+    }
+    await clock.sleep(pollMs, until);
+  };
+  const onError = (error: unknown, retryInMs: number): void =>
+    emit({ kind: "failed", part: "progress", error, retryInMs });
+  await repeat(step, { clock, maxBackoffMs: MAX_BACKOFF_MS, onError }, signal);
+}
+
+async function requireBlobs(market: GasMarket, signal: AbortSignal): Promise<void> {
+  if ((await market.prices(signal)).blobGas !== undefined) return;
+  throw new RelayerError(
+    "BLOBS_NOT_TAKEN",
+    "the blocks of this chain have no blobs (EIP-4844): set rollup.sequencer.mode to calldata, or to cheapest",
+    { alert: true },
+  );
+}
+
+function optionsOf(
+  { config, chainId, rollup, pollMs }: SequencerRunDeps,
+  { openSeconds, challengeSeconds, rates }: RollupDomain,
+): SequencerOptions {
+  const { mode, batch, quotas } = config;
+  const limits = hardLimits(mode, batch.blobs);
+  const work = { rates, challengeSeconds };
+  const { gas, entries } = workLimits(work);
+  return {
+    directory: config.directory,
+    scope: `${chainId}:${rollup}`,
+    limits: {
+      ...limits,
+      transactions: batch.transactions,
+      bytes: Math.min(limits.bytes, batch.bytes ?? limits.bytes),
+      entries: Math.min(limits.entries, entries, batch.entries),
+      gas,
+      ageMs: batch.ageMs,
+      ageBehindMs: Math.max(batch.ageMs, AGE_BEHIND_MS),
+      emptyAgeMs: Math.min(batch.ageMs, MOST_EMPTY_AGE_MS),
+    },
+    work,
+    mempool: config.mempool,
+    quotas,
+    receipts: config.receipts,
+    mostUnposted: config.mostUnposted,
+    // Well before posting opens to everyone.
+    heartbeatSeconds: Math.floor(Number(openSeconds) / 4),
+    checkpointBytes: config.checkpointBytes,
+    takeOver: config.takeOver,
+    pollMs,
+  };
+}

@@ -1,0 +1,513 @@
+import { mkdir } from "node:fs/promises";
+import { setImmediate } from "node:timers/promises";
+import type { Leaf } from "../../../protocol/layer2/ledger/leaves";
+import { RESULT } from "../../../protocol/layer2/transition/result";
+import { orAborted } from "../../../runtime/async/abort";
+import { Bell } from "../../../runtime/async/bell";
+import { isRetriable } from "../../../runtime/errors";
+import { repeat } from "../../../runtime/async/loop";
+import { RateLimit } from "../../../runtime/http/rateLimit";
+import { AccountOrigins } from "./intake/accountOrigins";
+import { RebaseNeeded } from "./batches/batcher";
+import { diagnose } from "./intake/diagnosis";
+import { lockDirectory } from "./recovery/directoryLock";
+import { Intake, type Candidate, type SubmissionResult } from "./intake/intake";
+import type { Change } from "./execution/draft";
+import type { Engine, SealedBatch } from "./execution/engine";
+import { Mempool, type MempoolLimits } from "./intake/mempool";
+import { parentOf, type Parent } from "./batches/nextHeader";
+import type { OwnerIndex } from "./execution/ownerIndex";
+import { leafOf, nonceOf, receiptOf } from "./execution/pendingState";
+import type { SignatureRecovery } from "../signatures/signatureBatch";
+import type { StakeSource } from "./sequencerPorts";
+import { Quotas, type QuotaTerms } from "./intake/quotas";
+import { Progress, Receipts, type Receipt } from "./execution/receipts";
+import { Recovery, type RecoveredState, type RecoveryDeps, type RecoveryOptions } from "./recovery/recovery";
+import { refused, type RefusedTransaction } from "./intake/refusals";
+import { writeState } from "./recovery/stateFile";
+import { NO_HALT, gameTime, isHalted, type Halt } from "../../../protocol/layer2/transition/gameClock";
+import { ROUND_MS } from "./execution/timeouts";
+import { hasCapacity } from "../../../protocol/layer2/ledger/ledgerView";
+
+export interface SequencerOptions extends RecoveryOptions {
+  readonly mempool: MempoolLimits;
+  readonly quotas: QuotaTerms;
+  /** Receipts in memory. */
+  readonly receipts: number;
+  /** Unposted sealed batches at which nothing more is accepted. */
+  readonly mostUnposted: number;
+  /** Time after which an empty batch is posted, so that posting never opens to everyone. */
+  readonly heartbeatSeconds: number;
+  /** Bytes of log between two checkpoints. */
+  readonly checkpointBytes: number;
+  /** Poll interval of layer 1. */
+  readonly pollMs: number;
+}
+
+export interface SequencerDeps extends RecoveryDeps {
+  readonly recovery: SignatureRecovery;
+  readonly stakes: StakeSource;
+  /** Posts batches; false: they are only sealed. */
+  readonly send: boolean;
+}
+
+/** News for subscribers, published once durable. */
+export interface SequencerNews {
+  readonly receipts: readonly Receipt[];
+  readonly changes: readonly Change[];
+}
+
+/** Executed but not yet acknowledged. */
+interface Accepted {
+  readonly candidate: Candidate;
+  readonly receipt: Receipt;
+}
+
+/** First and longest pause after a failure; doubled with each consecutive one. */
+const RETRY_MS = 1_000;
+const MAX_RETRY_MS = 15_000;
+
+/** Transfers, or what takes as long, that are executed before other work of the process has its turn. */
+const CHUNK = 64;
+/** Searches for the signed nonce, over all sources: 16 recoveries each, in the executing thread. */
+const SEARCHES_PER_SECOND = 20;
+const SEARCHES_AT_ONCE = 100;
+/** Recoveries per source in the executing thread, for signatures whose nonce or leaves changed during verification. */
+const RECOVERIES_PER_SECOND = 50;
+const RECOVERIES_AT_ONCE = 100;
+/** Batches that wait for layer 1 from which the open one goes on growing: one is being posted, one is ready. */
+const BATCHES_AHEAD = 2;
+/** Chunks that may wait for the disk. */
+const MOST_CHUNKS = 16;
+
+/**
+ * Orders, executes and logs transactions, and posts them to layer 1 in batches. Acknowledged transactions are durable
+ * and keep their order, unless layer 1 rolls back.
+ */
+export class Sequencer {
+  readonly progress = new Progress();
+  readonly receipts: Receipts;
+  readonly intake: Intake;
+  private readonly mempool: Mempool<Candidate>;
+  private readonly origins = new AccountOrigins();
+  private readonly recovery: Recovery;
+  private readonly listeners = new Set<(news: SequencerNews) => void>();
+  private readonly searches: RateLimit;
+  /** Rings when the execution may have something to do. */
+  private readonly bell = new Bell();
+  /** Rings when the next header has another parent. */
+  private readonly opened = new Bell();
+  private recovered: RecoveredState | undefined;
+  private chunks = 0;
+  /** The halt of moves as it was last read. */
+  private halt = NO_HALT;
+
+  constructor(
+    private readonly options: SequencerOptions,
+    private readonly deps: SequencerDeps,
+  ) {
+    this.receipts = new Receipts(options.receipts);
+    this.mempool = new Mempool<Candidate>(options.mempool);
+    const { receipts, progress, origins } = this;
+    this.recovery = new Recovery(options, deps, { receipts, progress, origins });
+    this.searches = new RateLimit(SEARCHES_PER_SECOND, SEARCHES_AT_ONCE, deps.clock);
+    this.intake = new Intake({
+      ...deps,
+      searches: this.searches,
+      recoveries: new RateLimit(RECOVERIES_PER_SECOND, RECOVERIES_AT_ONCE, deps.clock),
+      quotas: new Quotas(options.quotas, deps.clock),
+      mempool: this.mempool,
+      origins,
+      pending: () => this.pending(),
+      receiptOf: (hash) => this.receipts.get(hash),
+      closed: () => this.isFull(),
+      onWaiting: () => this.bell.ring(),
+    });
+  }
+
+  /** The pending state; undefined during a recovery. */
+  get state():
+    | {
+        readonly leaf: (index: number) => Leaf | undefined;
+        readonly index: OwnerIndex;
+        readonly engine: Engine;
+        readonly halt: Halt;
+      }
+    | undefined {
+    const { recovered } = this;
+    if (recovered === undefined) return undefined;
+    return {
+      leaf: (index) => leafOf(recovered.engine, index),
+      index: recovered.index,
+      engine: recovered.engine,
+      halt: this.halt,
+    };
+  }
+
+  /** Throws during a recovery, when nothing is accepted. */
+  requireTaking(): void {
+    if (this.recovered === undefined) throw new Error("the pending state of layer 2 is being recovered");
+  }
+
+  /** Returns a sealed batch that is still in memory. */
+  batch(number: bigint): SealedBatch | undefined {
+    return this.recovered?.batcher.batch(number);
+  }
+
+  get waiting(): number {
+    return this.mempool.length;
+  }
+
+  get unposted(): number {
+    return this.recovered?.batcher.unposted ?? 0;
+  }
+
+  /** Publishes the progress of batches to subscribers. */
+  announce(): void {
+    this.publish({ receipts: [], changes: [] });
+  }
+
+  onNews(listener: (news: SequencerNews) => void): () => void {
+    this.listeners.add(listener);
+    return () => this.listeners.delete(listener);
+  }
+
+  /** Runs until `signal` aborts; rejects on an error that needs the operator. */
+  async run(signal: AbortSignal): Promise<void> {
+    const { directory } = this.options;
+    await mkdir(directory, { recursive: true });
+    const lock = lockDirectory(directory);
+    try {
+      const isFatal = (error: unknown): boolean => !(error instanceof RebaseNeeded) && !isRetriable(error);
+      await this.repeat("sequencer", (until) => this.runRecovered(until), isFatal, signal);
+    } finally {
+      lock.release();
+      this.refuseWaiting();
+    }
+  }
+
+  /** Recovers and runs until the next recovery is needed. */
+  private async runRecovered(signal: AbortSignal): Promise<void> {
+    const recovered = await this.recovery.recover(signal);
+    this.recovered = recovered;
+    const end = new AbortController();
+    const until = AbortSignal.any([signal, end.signal]);
+    const posting = this.deps.send ? [this.post(recovered, until)] : [];
+    const parts = [
+      this.execute(recovered, until),
+      this.readAhead(recovered, until),
+      this.timeOut(recovered, until),
+      ...posting,
+    ];
+    for (const part of parts) part.catch(() => undefined).finally(() => end.abort());
+    try {
+      await Promise.all(parts);
+    } finally {
+      end.abort();
+      await Promise.allSettled(parts);
+      this.recovered = undefined;
+      await recovered.log
+        .close()
+        .catch((error: unknown) => this.deps.emit({ kind: "failed", part: "log", error, retryInMs: 0 }));
+    }
+  }
+
+  private post({ batcher }: RecoveredState, signal: AbortSignal): Promise<void> {
+    const step = async (until: AbortSignal): Promise<void> => {
+      const more = await batcher.step(until);
+      if (batcher.posted !== this.progress.posted) {
+        this.progress.posted = batcher.posted;
+        this.bell.ring();
+        this.publish({ receipts: [], changes: [] });
+      }
+      if (!more) await this.deps.clock.sleep(this.options.pollMs, until);
+    };
+    return this.repeat("batcher", step, (error) => !isRetriable(error), signal);
+  }
+
+  /** Keeps the next batch's header current, so that no transaction waits for layer 1's endpoints. */
+  private async readAhead(recovered: RecoveredState, signal: AbortSignal): Promise<void> {
+    const opened = this.opened.listen();
+    while (!signal.aborted) {
+      const header = await this.attempt("queue", () => recovered.nextHeader.read(...this.nextBatch(recovered), signal));
+      this.halt = header?.movesHalt ?? this.halt;
+      if (header !== undefined && header.entries.length > 0) this.bell.ring();
+      await opened.heard(this.options.pollMs, signal);
+    }
+  }
+
+  private timeOut(recovered: RecoveredState, signal: AbortSignal): Promise<void> {
+    const { timeouts, engine, nextHeader } = recovered;
+    const step = async (until: AbortSignal): Promise<void> => {
+      // By a later clock than its batch's, a time-out would be refused, and keep that batch open.
+      const header = engine.open?.header ?? nextHeader.known(...this.nextBatch(recovered));
+      if (header !== undefined && !isHalted(header.movesHalt, header.time)) {
+        const now = gameTime(header.movesHalt, header.queueTime);
+        await timeouts.round(now, (transaction) => orAborted(this.intake.submitOwn(transaction), until));
+      }
+      await this.deps.clock.sleep(ROUND_MS, until);
+    };
+    return this.repeat("timeouts", step, (error) => !isRetriable(error), signal);
+  }
+
+  private repeat(
+    part: string,
+    step: (signal: AbortSignal) => Promise<void>,
+    isFatal: (error: unknown) => boolean,
+    signal: AbortSignal,
+  ): Promise<void> {
+    const { clock, emit } = this.deps;
+    const onError = (error: unknown, retryInMs: number): void => emit({ kind: "failed", part, error, retryInMs });
+    return repeat(step, { clock, backoffMs: RETRY_MS, maxBackoffMs: MAX_RETRY_MS, onError, isFatal }, signal);
+  }
+
+  // ---- execution
+
+  private async execute(recovered: RecoveredState, signal: AbortSignal): Promise<void> {
+    const { engine, log } = recovered;
+    const bell = this.bell.listen();
+    while (!signal.aborted) {
+      if (engine.open === undefined && !(await this.attempt("queue", () => this.openIfNeeded(recovered, signal)))) {
+        await bell.heard(this.options.pollMs, signal);
+        continue;
+      }
+      if (this.sealIsDue(recovered)) {
+        await this.seal(recovered);
+        continue;
+      }
+      if (this.mempool.length === 0 || this.chunks >= MOST_CHUNKS) {
+        await bell.heard(Math.max(1, this.nextSealMs(recovered)), signal);
+        continue;
+      }
+      await this.executeChunk(recovered, signal);
+      // Everything above may run without a pause: requests and timers would wait for all that is there.
+      await setImmediate();
+    }
+    await log.durable();
+  }
+
+  private async executeChunk(recovered: RecoveredState, signal: AbortSignal): Promise<void> {
+    const accepted: Accepted[] = [];
+    const end = this.mempool.spent + CHUNK;
+    try {
+      while (this.mempool.spent < end) {
+        const candidate = this.mempool.next();
+        if (candidate === undefined) break;
+        const result = await this.executeNext(recovered, candidate, signal);
+        if ("receipt" in result) {
+          candidate.executed(true);
+          accepted.push({ candidate, receipt: result.receipt });
+        } else this.refuse(candidate, result.refused);
+      }
+    } finally {
+      if (accepted.length > 0) this.acknowledge(recovered, accepted);
+    }
+  }
+
+  private async executeNext(
+    recovered: RecoveredState,
+    candidate: Candidate,
+    signal: AbortSignal,
+  ): Promise<SubmissionResult> {
+    const { hash } = candidate;
+    const busy: SubmissionResult = { hash, refused: refused("BUSY") };
+    if (recovered.engine.open === undefined) return busy;
+    if (candidate.isOverdrawn()) return { hash, refused: refused("RATE_LIMITED") };
+    try {
+      return (await this.attempt("execution", () => this.executeOne(recovered, candidate, signal))) ?? busy;
+    } catch (error) {
+      // The run ends here, but clients need an answer. What waits may follow on this transaction.
+      this.refuse(candidate, busy.refused);
+      this.refuseWaiting();
+      throw error;
+    }
+  }
+
+  private refuseWaiting(): void {
+    for (let next = this.mempool.next(); next !== undefined; next = this.mempool.next()) {
+      this.refuse(next, refused("BUSY"));
+    }
+  }
+
+  private refuse(candidate: Candidate, why: RefusedTransaction): void {
+    this.deps.emit({ kind: "transaction_refused", code: why.code });
+    candidate.executed(false);
+    candidate.settle({ hash: candidate.hash, refused: why });
+  }
+
+  /** Acknowledges executed transactions once they are on disk. */
+  private acknowledge({ log, news }: RecoveredState, accepted: readonly Accepted[]): void {
+    const changes = news.splice(0);
+    const receipts = accepted.map(({ receipt }) => receipt);
+    this.chunks += 1;
+    log
+      .durable()
+      .then(
+        () => {
+          for (const receipt of receipts) this.receipts.put(receipt);
+          for (const { candidate, receipt } of accepted) candidate.settle({ hash: candidate.hash, receipt });
+          this.publish({ receipts, changes });
+          this.deps.emit({ kind: "accepted", count: receipts.length, waiting: this.mempool.length });
+        },
+        // Nothing is acknowledged that may not be on disk; `execute` fails with the same error.
+        () => undefined,
+      )
+      .finally(() => {
+        this.chunks -= 1;
+        this.bell.ring();
+      });
+  }
+
+  private async executeOne(
+    recovered: RecoveredState,
+    candidate: Candidate,
+    signal: AbortSignal,
+  ): Promise<SubmissionResult> {
+    const { assembler, engine } = recovered;
+    const { hash, signed } = candidate;
+    for (;;) {
+      const leavesLeft = recovered.batcher.budget.allowance(engine, candidate.favoured);
+      if (leavesLeft === undefined) return { hash, refused: refused("BUSY") };
+      const nonce = nonceOf(engine, candidate);
+      const execution = await assembler.add(recovered.freeLeaves.place(candidate), leavesLeft);
+      if (execution === undefined) {
+        await this.seal(recovered);
+        await this.begin(recovered, signal);
+        continue;
+      }
+      candidate.charge(execution.gas);
+      if (execution.result === RESULT.TreeFull && hasCapacity(engine.ledger, leavesLeft + 1)) {
+        return { hash, refused: refused("BUSY") };
+      }
+      if (execution.result === RESULT.Applied) {
+        recovered.logged += candidate.bytes.length;
+        return { hash, receipt: receiptOf(candidate, execution, nonce) };
+      }
+      const clock = engine.open?.header.time ?? recovered.time;
+      const leaves = { leaf: (index: number) => leafOf(engine, index) };
+      return {
+        hash,
+        refused: diagnose(leaves, signed, execution.result, clock, { ...this.deps, searches: this.searches }),
+      };
+    }
+  }
+
+  /** Runs `step`; undefined after a retriable error. */
+  private async attempt<Value>(part: string, step: () => Promise<Value>): Promise<Value | undefined> {
+    try {
+      return await step();
+    } catch (error) {
+      if (!isRetriable(error)) throw error;
+      this.deps.emit({ kind: "failed", part, error, retryInMs: this.options.pollMs });
+      return undefined;
+    }
+  }
+
+  /** Opens a batch if there is something for it; true if one is open. */
+  private async openIfNeeded(recovered: RecoveredState, signal: AbortSignal): Promise<boolean> {
+    const { engine } = recovered;
+    const { clock } = this.deps;
+    // Entries wait too: the clock of a batch that is opened now would be too old when layer 1 has time for it.
+    if (recovered.batcher.budget.allowance(engine, true) === undefined) {
+      this.refuseWaiting();
+      return false;
+    }
+    const now = BigInt(Math.floor(clock.now() / 1_000));
+    const isSilent = now >= recovered.time + BigInt(this.options.heartbeatSeconds);
+    const isWanted = this.mempool.length > 0 || (isSilent && recovered.batcher.unposted === 0);
+    const entries = recovered.nextHeader.known(...this.nextBatch(recovered))?.entries ?? [];
+    if (!isWanted && entries.length === 0) return false;
+    await this.begin(recovered, signal);
+    if (!isWanted || this.mempool.length > 0) return true;
+    await this.seal(recovered);
+    return false;
+  }
+
+  private async begin(recovered: RecoveredState, signal: AbortSignal): Promise<void> {
+    const { assembler, nextHeader } = recovered;
+    const next = this.nextBatch(recovered);
+    await assembler.begin(nextHeader.known(...next) ?? (await nextHeader.read(...next, signal)));
+    recovered.openedAt = this.deps.clock.monotonic();
+    this.opened.ring();
+  }
+
+  /** Returns the parent of the next batch, and the most entries that it may consume. */
+  private nextBatch({ engine, batcher, time }: RecoveredState): readonly [parent: Parent, most: number] {
+    return [parentOf(engine, time), batcher.budget.entries(engine, this.options.limits.entries)];
+  }
+
+  private sealIsDue(recovered: RecoveredState): boolean {
+    return recovered.engine.open !== undefined && this.nextSealMs(recovered) <= 0;
+  }
+
+  /** Time until the open batch is sealed, unless it is full before. */
+  private nextSealMs({ engine, batcher, openedAt }: RecoveredState): number {
+    const { ageMs, ageBehindMs, emptyAgeMs } = this.options.limits;
+    const batch = engine.open;
+    const isEmpty = batch === undefined || (batch.transactions === 0 && batch.header.entries.length === 0);
+    const most = isEmpty ? emptyAgeMs : batcher.unposted < BATCHES_AHEAD ? ageMs : ageBehindMs;
+    return most - (this.deps.clock.monotonic() - openedAt);
+  }
+
+  private async seal(recovered: RecoveredState): Promise<void> {
+    const { engine, assembler, batcher, log } = recovered;
+    const batch = engine.open;
+    if (batch !== undefined && batch.transactions === 0 && batch.header.entries.length === 0) {
+      const now = BigInt(Math.floor(this.deps.clock.now() / 1_000));
+      // An empty batch is reopened later with a newer clock.
+      if (now < recovered.time + BigInt(this.options.heartbeatSeconds)) {
+        engine.abandon();
+        return this.opened.ring();
+      }
+    }
+    const sealed = assembler.seal();
+    const { header, segments, transactions } = sealed;
+    recovered.time = header.time;
+    await log.durable();
+    this.progress.sealed = header.number;
+    batcher.add(sealed);
+    const bytes = segments.reduce((sum, { body }) => sum + body.length, 0);
+    const sizes = { transactions, segments: segments.length, entries: header.entries.length, bytes };
+    this.deps.emit({ kind: "sealed", batch: header.number, ...sizes });
+    const changes = recovered.news.splice(0);
+    this.publish({ receipts: [], changes });
+    if (recovered.logged >= this.options.checkpointBytes) await this.checkpoint(recovered);
+  }
+
+  private async checkpoint(recovered: RecoveredState): Promise<void> {
+    const { engine, log, batcher } = recovered;
+    const began = this.deps.clock.monotonic();
+    const number = engine.sealed;
+    const state = { ledger: engine.ledger, number, time: recovered.time };
+    // Batches that may be rolled back need a checkpoint before them.
+    const oldest = this.progress.final < batcher.posted ? this.progress.final : batcher.posted;
+    await log.checkpoint(number, oldest, async (path) => {
+      await writeState(path, state);
+      await this.origins.save(this.options.directory);
+    });
+    recovered.logged = 0;
+    this.deps.emit({
+      kind: "checkpointed",
+      batch: number,
+      milliseconds: Math.round(this.deps.clock.monotonic() - began),
+    });
+  }
+
+  // ---- reading
+
+  private pending() {
+    const { recovered } = this;
+    if (recovered === undefined) return undefined;
+    const now = BigInt(Math.floor(this.deps.clock.now() / 1_000));
+    const clock = recovered.engine.open?.header.time ?? (now > recovered.time ? now : recovered.time);
+    return { leaf: (index: number) => leafOf(recovered.engine, index), clock };
+  }
+
+  private isFull(): boolean {
+    return this.recovered === undefined || this.recovered.batcher.unposted >= this.options.mostUnposted;
+  }
+
+  private publish(news: SequencerNews): void {
+    for (const listener of this.listeners) listener(news);
+  }
+}

@@ -1,0 +1,96 @@
+import type { Ledger } from "../../../protocol/layer2/ledger/ledger";
+import type { SealedBatch } from "./execution/engine";
+import type { Halt } from "../../../protocol/layer2/transition/gameClock";
+import type { Work } from "../../../protocol/layer2/batches/workClock";
+
+/** Final part of layer 1's queue. */
+export interface QueueView {
+  /** Entries from `from` on, in order, up to the requested number. */
+  readonly entries: readonly Uint8Array[];
+  /** Unix seconds; all entries that are not known yet have this `queuedAt` or a later one. */
+  readonly knownUntil: bigint;
+}
+
+/** Data of layer 1 that the sequencer needs to open a batch. */
+export interface QueueSource {
+  queue(from: bigint, limit: number, signal: AbortSignal): Promise<QueueView>;
+  /** The halt of moves that a batch with this `time` is executed with. */
+  movesHaltAt(time: bigint, signal: AbortSignal): Promise<Halt>;
+}
+
+/** The latest batch on layer 1. */
+export interface ChainHead {
+  readonly number: bigint;
+  readonly hash: Uint8Array;
+  readonly time: bigint;
+  readonly postedAt: bigint;
+  readonly blockNumber: bigint;
+  readonly frozen: boolean;
+  /** Unix seconds of the block in which it was read. */
+  readonly now: bigint;
+}
+
+/** Latest batch at a final block. */
+export type SettledHead = Pick<ChainHead, "number" | "hash" | "postedAt" | "blockNumber" | "frozen">;
+
+/** Layer 1's clocks at a final block. */
+export interface SettledWork {
+  /** Latest batch that they count. */
+  readonly number: bigint;
+  readonly work: Work;
+  /** Unix seconds that layer 1's time has reached. */
+  readonly now: bigint;
+}
+
+/** Result of posting a batch. `refused`: rejected before sending, or reverted. */
+export type PostingOutcome =
+  | {
+      readonly kind: "posted";
+      readonly transactionHash: string;
+      readonly gasUsed: bigint;
+      /** 0 if posted in calldata. */
+      readonly blobs: number;
+    }
+  | {
+      readonly kind: "refused";
+      /** Name of the contract's error; undefined if unknown. */
+      readonly error: string | undefined;
+      readonly message: string;
+    };
+
+/** The chain that batches are posted to. */
+export interface PostingChain {
+  /** Latest batch according to a single endpoint. Never base an irreversible decision on it. */
+  head(signal: AbortSignal): Promise<ChainHead>;
+  /** Latest batch at the finalized block, according to a quorum. */
+  settled(signal: AbortSignal): Promise<SettledHead>;
+  /** The clocks at the finalized block, according to a quorum. */
+  work(signal: AbortSignal): Promise<SettledWork>;
+  /** True if the latest batch has this content, whoever posted it. */
+  isPosted(sealed: SealedBatch, head: SettledHead, signal: AbortSignal): Promise<boolean>;
+  isProvenFalse(hash: Uint8Array, signal: AbortSignal): Promise<boolean>;
+  /** Starts slow preparations for posting ahead of the batch's turn. */
+  prepare(batch: SealedBatch): void;
+  /** Posts a batch once, whatever crashes in between; resolves when it is mined or refused. */
+  post(batch: SealedBatch, parent: ChainHead, signal: AbortSignal): Promise<PostingOutcome>;
+}
+
+/** State after the latest batch. */
+export interface ChainState {
+  readonly number: bigint;
+  readonly time: bigint;
+  /** A copy; the caller may modify it. */
+  readonly ledger: Ledger;
+  /** Hashes of the states of batches since the last final one, lowercase hex. */
+  readonly passed: ReadonlySet<string>;
+}
+
+/** Re-executed state of the chain, from which a sequencer without a log starts. */
+export interface StateSource {
+  latest(signal: AbortSignal): Promise<ChainState>;
+}
+
+/** Source of stakes, in wei of COS. It never rejects. */
+export interface StakeSource {
+  stakeOf(owner: Uint8Array): Promise<bigint>;
+}

@@ -1,0 +1,70 @@
+import { same } from "../../../protocol/layer2/transition/authority";
+import type { LedgerCrypto } from "../../../protocol/layer2/crypto";
+import type { SignatureItem } from "./signatureBatch";
+
+interface Known {
+  readonly item: SignatureItem;
+  readonly address: Uint8Array | undefined;
+}
+
+/** Most cached signers; the oldest are evicted first. */
+const CAPACITY = 65_536;
+/**
+ * Bytes of a digest in its cache key, as many as a number holds exactly. Digests with the same key replace each other.
+ */
+const KEY_BYTES = 6;
+
+/**
+ * Ledger cryptography with a cache of signers that were recovered earlier, at intake or in a thread. Each entry is used
+ * once. Unknown signatures are recovered on demand, so results never depend on the cache.
+ */
+export class KnownSigners implements LedgerCrypto {
+  readonly keccak256: LedgerCrypto["keccak256"];
+  private readonly known = new Map<number, Known>();
+
+  constructor(
+    private readonly crypto: LedgerCrypto,
+    private readonly capacity = CAPACITY,
+  ) {
+    this.keccak256 = crypto.keccak256;
+  }
+
+  /** Number of cached signers. */
+  get size(): number {
+    return this.known.size;
+  }
+
+  /**
+   * Caches recovered signers.
+   * @param addresses One per item; undefined for an invalid signature.
+   */
+  learn(items: readonly SignatureItem[], addresses: readonly (Uint8Array | undefined)[]): void {
+    for (const [i, item] of items.entries()) this.known.set(keyOf(item.digest), { item, address: addresses[i] });
+    for (const key of this.known.keys()) {
+      if (this.known.size <= this.capacity) return;
+      this.known.delete(key);
+    }
+  }
+
+  /** Removes and returns what is cached for exactly this digest and signature. */
+  take(digest: Uint8Array, signature: Uint8Array): Pick<Known, "address"> | undefined {
+    const key = keyOf(digest);
+    const known = this.known.get(key);
+    if (known === undefined || !same(known.item.digest, digest) || !same(known.item.signature, signature)) {
+      return undefined;
+    }
+    this.known.delete(key);
+    return known;
+  }
+
+  readonly recover = (digest: Uint8Array, signature: Uint8Array): Uint8Array | undefined => {
+    const known = this.take(digest, signature);
+    return known === undefined ? this.crypto.recover(digest, signature) : known.address;
+  };
+}
+
+function keyOf(digest: Uint8Array): number {
+  let key = 0;
+  for (let i = 0; i < KEY_BYTES; i++) key = key * 256 + (digest[i] as number);
+  return key;
+}

@@ -1,0 +1,78 @@
+import { createRequire } from "node:module";
+import { secp256k1 as noble } from "@noble/curves/secp256k1.js";
+import type { LedgerCrypto } from "../../../protocol/layer2/crypto";
+import { createKeccak256 } from "../../../sdk/rules/engine/keccak256";
+
+const SIGNATURE_BYTES = 64;
+const DIGEST_BYTES = 32;
+const KEY_BYTES = 65;
+/** Half of the curve's order; a larger `s` is high. */
+const MAX_S = Uint8Array.from(Buffer.from("7fffffffffffffffffffffffffffffff5d576e7357a4501ddfe92f46681b20a0", "hex"));
+
+type Keccak256 = LedgerCrypto["keccak256"];
+/** Recovers the uncompressed public key (65 bytes) of `r ‖ s`; throws if there is none. */
+type RecoverKey = (digest: Uint8Array, rs: Uint8Array, parity: number) => Uint8Array;
+
+/** Functions of the package `secp256k1` that are used. */
+interface Secp256k1 {
+  ecdsaRecover(rs: Uint8Array, parity: number, digest: Uint8Array, compressed: boolean, output: Uint8Array): Uint8Array;
+}
+
+/**
+ * Recovery by libsecp256k1; undefined if the optional package has no native build. Its JavaScript fallback is slower
+ * than noble's.
+ */
+function nativeRecovery(): RecoverKey | undefined {
+  let secp256k1: Secp256k1;
+  try {
+    secp256k1 = createRequire(__filename)("secp256k1/bindings.js") as Secp256k1;
+  } catch {
+    return undefined;
+  }
+  const key = new Uint8Array(KEY_BYTES);
+  // Copying costs less than V8's conversion of a small array for native code.
+  const message = new Uint8Array(DIGEST_BYTES);
+  return (digest, rs, parity) => {
+    message.set(digest);
+    return secp256k1.ecdsaRecover(rs, parity, message, false, key);
+  };
+}
+
+const nobleRecovery: RecoverKey = (digest, rs, parity) => {
+  const signature = noble.Signature.fromBytes(rs, "compact").addRecoveryBit(parity);
+  return signature.recoverPublicKey(digest).toBytes(false);
+};
+
+function recovery(keccak256: Keccak256, recoverKey: RecoverKey): LedgerCrypto["recover"] {
+  const rs = new Uint8Array(SIGNATURE_BYTES);
+  return (digest, signature) => {
+    if (signature.length !== SIGNATURE_BYTES) return undefined;
+    rs.set(signature);
+    const parity = (rs[32] as number) >> 7;
+    rs[32] = (rs[32] as number) & 0x7f;
+    if (isHigh(rs)) return undefined;
+    try {
+      return keccak256(recoverKey(digest, rs, parity).subarray(1)).slice(12);
+    } catch {
+      return undefined;
+    }
+  };
+}
+
+function isHigh(rs: Uint8Array): boolean {
+  for (let i = 0; i < MAX_S.length; i++) {
+    const difference = (rs[32 + i] as number) - (MAX_S[i] as number);
+    if (difference !== 0) return difference > 0;
+  }
+  return false;
+}
+
+/**
+ * Creates the ledger's cryptography.
+ * @param native False: use noble even if libsecp256k1 is installed.
+ */
+export async function createLedgerCrypto(native = true): Promise<LedgerCrypto> {
+  const keccak256 = await createKeccak256();
+  const recoverKey = (native ? nativeRecovery() : undefined) ?? nobleRecovery;
+  return { keccak256, recover: recovery(keccak256, recoverKey) };
+}

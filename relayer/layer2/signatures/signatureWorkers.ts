@@ -1,0 +1,40 @@
+import { availableParallelism } from "node:os";
+import { JobThread } from "../../../runtime/threads/jobThread";
+import { packItems, unpackAnswers, type SignatureItem } from "./signatureBatch";
+import type { SignatureJobs } from "./signatureThread";
+
+/** Items per message: enough to amortize its cost, few enough to keep all threads busy. */
+const ITEMS_IN_MESSAGE = 128;
+
+/** Recovers signers in threads while the main thread executes. */
+export class SignatureWorkers {
+  private constructor(private readonly threads: readonly JobThread<SignatureJobs>[]) {}
+
+  static start(threads = availableParallelism()): SignatureWorkers {
+    if (!Number.isInteger(threads) || threads < 1) throw new RangeError(`${threads} threads`);
+    const started = Array.from({ length: threads }, () => new JobThread<SignatureJobs>("signatureThread.ts"));
+    for (const thread of started) thread.start();
+    return new SignatureWorkers(started);
+  }
+
+  /**
+   * Returns the signers in the order of `items`; undefined for a malformed or high-s signature. Rejects if a thread
+   * ends meanwhile.
+   */
+  async recover(items: readonly SignatureItem[]): Promise<(Uint8Array | undefined)[]> {
+    const parts: Promise<(Uint8Array | undefined)[]>[] = [];
+    for (let from = 0; from < items.length; from += ITEMS_IN_MESSAGE) {
+      const packed = packItems(items.slice(from, from + ITEMS_IN_MESSAGE));
+      parts.push(this.idlest().ask("recover", packed).then(unpackAnswers));
+    }
+    return (await Promise.all(parts)).flat();
+  }
+
+  async close(): Promise<void> {
+    await Promise.all(this.threads.map((thread) => thread.close()));
+  }
+
+  private idlest(): JobThread<SignatureJobs> {
+    return this.threads.reduce((least, thread) => (thread.waiting < least.waiting ? thread : least));
+  }
+}

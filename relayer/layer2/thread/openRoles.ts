@@ -1,0 +1,87 @@
+import { createRequire } from "node:module";
+import { systemClock as clock } from "../../../runtime/systemClock";
+import type { PeerList } from "../../role/peerList";
+import { KnownSigners } from "../signatures/knownSigners";
+import { KzgThreads } from "../kzg/kzgThreads";
+import { createLedgerCrypto } from "../signatures/ledgerCrypto";
+import { NodePeer } from "../follower/peers/nodePeer";
+import { ReplicaFile } from "../follower/replica/replicaFile";
+import { RollupRunner } from "../runFollower";
+import { sharedRecovery } from "../signatures/sharedRecovery";
+import { SignatureWorkers } from "../signatures/signatureWorkers";
+import { snapshotFilesOf } from "../follower/snapshots/snapshotFiles";
+import type { ServedSequencer } from "./serveSequencer";
+import type { Layer2Settings } from "./threadCalls";
+import type { ThreadPorts } from "./threadPorts";
+
+/** Layer 2's roles, with their state open. */
+export interface OpenRoles {
+  readonly runner: RollupRunner;
+  readonly sequencer: ServedSequencer | undefined;
+  /** Works until `signal` aborts or `close` is called; rejects on an error that needs the operator. */
+  run(signal: AbortSignal): Promise<void>;
+  /** Ends all roles, and closes their threads and files. */
+  close(): Promise<void>;
+}
+
+/** Opens the follower's state, and assembles certifier, challenger and sequencer as the settings enable them. */
+export async function openRoles(
+  settings: Layer2Settings,
+  ports: ThreadPorts,
+  peers: PeerList,
+  signal: AbortSignal,
+): Promise<OpenRoles> {
+  const { roles, rollup: config, chain } = settings;
+  const { chainId, address, directory, startBlock, pollMs, payout, freeze: freezes } = config;
+  const { reader, store, signer, sender } = ports;
+  const rollup = { chainId, rollup: address };
+  const crypto = await createLedgerCrypto();
+  const snapshots = snapshotFilesOf(config);
+  const storage = new ReplicaFile({
+    ...{
+      directory,
+      rollup,
+      clock,
+      crypto,
+      checkpoints: ports.checkpoints,
+      cacheBytes: config.cacheMegabytes * 1_000_000,
+    },
+    // Exits are proven by a sequencer, and snapshots are of final states.
+    provesFinal: roles.sequencer || snapshots !== undefined,
+  });
+  const blobProver = new KzgThreads(config.sequencer?.kzgThreads ?? 1);
+  const workers = SignatureWorkers.start(config.sequencer?.threads ?? 1);
+  const { ofSequencer, ofFollower } = sharedRecovery(workers, new KnownSigners(crypto));
+  const runner = new RollupRunner({
+    ...{ rollup, gateway: chain.gateway, startBlock, pollMs, clock, crypto },
+    ...{ reader, store, storage, blobProver, recovery: ofFollower, emit: ports.emitRollup },
+    peers: peers.madeBy((endpoint) => new NodePeer(endpoint), config.peers),
+    ...(snapshots && { snapshots }),
+    ...(roles.certifier && signer && { certifier: { signer, ...(sender && { sender }) } }),
+    ...(roles.challenger && sender && { challenger: { sender, payout: payout ?? sender.address, freezes } }),
+  });
+  let sequencer: ServedSequencer | undefined;
+  if (config.sequencer !== undefined && sender !== undefined) {
+    // Loaded for a sequencer only, with its HTTP server.
+    const { serveSequencer } = createRequire(__filename)("./serveSequencer") as typeof import("./serveSequencer");
+    const own = { ...rollup, pollMs: chain.pollMs, config: config.sequencer, emit: ports.emitSequencer };
+    const shared = { reader, store, sender, clock, runner, blobProver, recovery: ofSequencer };
+    sequencer = await serveSequencer({ ...own, ...shared }, ports, signal);
+  }
+  const closing = new AbortController();
+  let parts: readonly Promise<void>[] = [];
+  return {
+    ...{ runner, sequencer },
+    run: async (stop) => {
+      const until = AbortSignal.any([stop, closing.signal]);
+      parts = [runner.run(until), ...(sequencer ? [sequencer.work(until)] : [])];
+      await Promise.all(parts);
+    },
+    close: async () => {
+      closing.abort();
+      await Promise.allSettled(parts);
+      await Promise.all([blobProver.close(), workers.close()]);
+      await storage.close();
+    },
+  };
+}

@@ -1,0 +1,39 @@
+import type { FastifyInstance } from "fastify";
+import { createHttpApi } from "../../../runtime/http/httpApi";
+import type { SocketHandler } from "../sequencer/api/socketServer";
+import { assembleSequencer, type RunningSequencer, type SequencerRunDeps } from "../sequencer/runSequencer";
+import type { ForwardedAnswer, ForwardedRequest } from "./forwardRequests";
+import type { ThreadPorts } from "./threadPorts";
+
+/** A sequencer that answers the requests and socket messages which the main thread forwards. */
+export interface ServedSequencer extends Pick<RunningSequencer, "sequencer" | "work"> {
+  readonly sockets: SocketHandler;
+  answer(request: ForwardedRequest): Promise<ForwardedAnswer>;
+}
+
+/** Assembles a sequencer with its routes, which listen on no port. Waits for the chain until `signal` aborts. */
+export async function serveSequencer(
+  deps: SequencerRunDeps,
+  { log, sendToSockets }: Pick<ThreadPorts, "log" | "sendToSockets">,
+  signal: AbortSignal,
+): Promise<ServedSequencer> {
+  const { sequencer, routes, sockets, work } = await assembleSequencer(deps, signal);
+  const api = createHttpApi([], log);
+  routes(api);
+  await api.ready();
+  return { sequencer, work, sockets: sockets(sendToSockets), answer: (request) => answerRequest(api, request) };
+}
+
+/** Answers a forwarded request by the routes of `api`. */
+export async function answerRequest(
+  api: FastifyInstance,
+  { method, url, ip, contentType, body }: ForwardedRequest,
+): Promise<ForwardedAnswer> {
+  const answer = await api.inject({
+    ...{ method, url, remoteAddress: ip, validate: false },
+    ...(contentType !== undefined && { headers: { "content-type": contentType } }),
+    ...(body !== undefined && { payload: Buffer.from(body.buffer, body.byteOffset, body.length) }),
+  });
+  const type = answer.headers["content-type"];
+  return { status: answer.statusCode, contentType: type === undefined ? undefined : String(type), body: answer.body };
+}

@@ -1,0 +1,65 @@
+import type { ErrorLog } from "../../../runtime/http/httpError";
+import { packError, type PackedError } from "../../../runtime/threads/packedError";
+import type { GasMarket, TransactionSender } from "../../../runtime/ports";
+import type { ThreadLink } from "../../../runtime/threads/threadLink";
+import { BlockData } from "../../../runtime/chain/blocks/blockData";
+import { EndpointPool } from "../../../runtime/chain/endpoints/endpointPool";
+import type { CertifierKey } from "../certifier/certifier";
+import type { OwnCheckpoints } from "../follower/replica/replicaDatabase";
+import type { EmitRollup } from "../follower/followerEvents";
+import { ROLLUP_RECORDS, type Layer2Store } from "../layer2Store";
+import type { RollupDeps } from "../runFollower";
+import type { SendText } from "../sequencer/api/layer2Socket";
+import type { EmitSequencer } from "../sequencer/sequencerEvents";
+import { RemoteSender } from "./remoteSender";
+import { READS, type Layer2Settings, type MainCalls } from "./threadCalls";
+
+type Link = Pick<ThreadLink<MainCalls>, "ask" | "tell">;
+
+/** Everything outside of layer 2's thread, as its roles see it. */
+export interface ThreadPorts {
+  readonly reader: RollupDeps["reader"];
+  readonly store: Layer2Store;
+  readonly signer: CertifierKey | undefined;
+  readonly sender: (TransactionSender & GasMarket) | undefined;
+  readonly emitRollup: EmitRollup;
+  readonly emitSequencer: EmitSequencer;
+  readonly log: ErrorLog;
+  readonly checkpoints: OwnCheckpoints;
+  readonly sendToSockets: SendText;
+}
+
+/** Makes ports that call the main thread. Only transactions and blobs, which may be large, are read in this one. */
+export function threadPorts(link: Link, { chain, signer, sender }: Layer2Settings): ThreadPorts {
+  const { chainId, endpoints, requestTimeoutMs: timeoutMs } = chain;
+  const pool = new EndpointPool({ chainId, endpoints, timeoutMs, observe: (got) => link.tell("endpointEvent", got) });
+  const data = new BlockData(chainId, pool);
+  return {
+    reader: {
+      chainId,
+      ...remote(link, READS),
+      fromBody: data.fromBody.bind(data),
+      fromBlobs: data.fromBlobs.bind(data),
+    },
+    store: { rollup: remote(link, ROLLUP_RECORDS), transactions: remote(link, ["find"]) },
+    signer: signer === undefined ? undefined : { address: signer, sign: (it) => link.ask("signCertificate", it) },
+    sender: sender === undefined ? undefined : new RemoteSender(sender, link),
+    emitRollup: (event) => link.tell("rollupEvent", ...apart(event)),
+    emitSequencer: (event) => link.tell("sequencerEvent", ...apart(event)),
+    checkpoints: { ...remote(link, ["checkpoint"]), close: async () => {} },
+    sendToSockets: (clients, text) => link.tell("sendToSockets", clients, text),
+    log: { error: ({ error }, message) => link.tell("logError", packError(error), message) },
+  };
+}
+
+/** Some functions of the main thread. */
+function remote<Name extends keyof MainCalls>(link: Link, names: readonly Name[]): Pick<MainCalls, Name> {
+  const functions = names.map((name) => [name, (...given: Parameters<MainCalls[Name]>) => link.ask(name, ...given)]);
+  return Object.fromEntries(functions) as Pick<MainCalls, Name>;
+}
+
+/** Separates an event from its error, which a message would not copy whole. */
+function apart<Event extends object>(event: Event): [Event, PackedError?] {
+  if (!("error" in event) || typeof event.error === "string") return [event];
+  return [{ ...event, error: undefined }, packError(event.error)];
+}

@@ -1,0 +1,32 @@
+import { parentPort, workerData, type MessagePort } from "node:worker_threads";
+import { useFastKeccak } from "../../../runtime/fastKeccak";
+import { ThreadLink } from "../../../runtime/threads/threadLink";
+import { PeerList } from "../../role/peerList";
+import { openRoles, type OpenRoles } from "./openRoles";
+import type { ServedSequencer } from "./serveSequencer";
+import type { Layer2Settings, MainCalls, ThreadCalls } from "./threadCalls";
+import { threadPorts } from "./threadPorts";
+
+// The program of layer 2's thread; `Layer2Thread` starts it.
+
+const settings = workerData as Layer2Settings;
+const peers = new PeerList(settings);
+let roles: OpenRoles | undefined;
+const sequencer = (): ServedSequencer => roles?.sequencer as ServedSequencer;
+
+const calls: ThreadCalls = {
+  open: async (signal) => {
+    await useFastKeccak();
+    roles = await openRoles(settings, threadPorts(link, settings), peers, signal);
+  },
+  run: async (signal) => roles?.run(signal),
+  close: async () => roles?.close(),
+  exit: () => process.exit(0),
+  check: async () => roles?.sequencer?.sequencer.requireTaking(),
+  progress: () => roles?.runner.progress,
+  announce: (endpoints) => peers.announce(endpoints),
+  request: (request) => sequencer().answer(request),
+  socketMessage: (client, source, text) => sequencer().sockets.received(client, source, text),
+  socketClosed: (client) => sequencer().sockets.closed(client),
+};
+const link = new ThreadLink<MainCalls>(parentPort as MessagePort, calls);

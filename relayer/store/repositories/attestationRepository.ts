@@ -1,0 +1,419 @@
+import { getAddress } from "ethers";
+import { sql, type Kysely, type Transaction } from "kysely";
+import { headerPositions, rotationPosition, type SignedPosition } from "../../../protocol/crosschain/equivocation";
+import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
+import { headerDigest, rotationDigest, type Header, type Rotation, type Target } from "../../../protocol/crosschain/header";
+import { RelayerError } from "../../../runtime/errors";
+import type { Attestation, AttestationSigner, RotationAttestation } from "../../../runtime/ports";
+import { atomically } from "../atomically";
+import { headerRow, readHeader, type StoredHeader } from "./blockRepository";
+import { ensureLane, laneId } from "./laneRepository";
+import type { Schema } from "../schema";
+
+/** A verified header with its known signatures, by checksummed signer. */
+export interface AttestedHeader extends StoredHeader {
+  readonly signatures: ReadonlyMap<string, string>;
+}
+
+const laneTarget = (lane: LaneEnds): Target => ({ chainId: lane.targetChainId, gateway: lane.targetGateway });
+
+/** Records the content that `signer` signs for a position; throws SIGNING_CONFLICT if it has signed another one. */
+async function claim(
+  tx: Transaction<Schema>,
+  signer: string,
+  { scope, kind, position, content }: SignedPosition,
+): Promise<void> {
+  await tx
+    .insertInto("signed")
+    .values({ signer, scope, kind, key: position, content })
+    .onConflict((conflict) => conflict.doNothing())
+    .execute();
+  const stored = await tx
+    .selectFrom("signed")
+    .select("content")
+    .where("signer", "=", signer)
+    .where("scope", "=", scope)
+    .where("kind", "=", kind)
+    .where("key", "=", position)
+    .executeTakeFirstOrThrow();
+  if (stored.content !== content) {
+    throw new RelayerError("SIGNING_CONFLICT", ANOTHER_CONTENT, {
+      alert: true,
+      context: { signer, scope, kind, key: position, signed: stored.content, refused: content },
+    });
+  }
+}
+
+const ANOTHER_CONTENT =
+  "this key has signed another content for the same position, and signing a second one would forfeit the deposit: run `relayer doctor`, " +
+  "and compare the chain's endpoints; either one of them lied, or a final block has changed";
+
+const ANOTHER_GATEWAY =
+  "this key has signed for another gateway of the source chain, and signing another content would forfeit the deposit: set that gateway " +
+  "(signedGateway) in chains[].gateway again; one that replaces it needs a new gateway at the lane's other end too";
+
+/**
+ * Records the positions of a signed header; the error names the conflicting gateway if it was signed for another
+ * gateway of the source chain.
+ */
+async function claimHeader(tx: Transaction<Schema>, lane: LaneEnds, signer: string, header: Header): Promise<void> {
+  try {
+    for (const position of headerPositions(header, laneTarget(lane))) await claim(tx, signer, position);
+  } catch (error) {
+    if (!(error instanceof RelayerError)) throw error;
+    const signed = await contradictions(tx, lane, signer, header);
+    const other = signed.find((row) => row.lane !== laneId(lane));
+    if (other === undefined) throw error;
+    const context = { ...error.context, signedGateway: getAddress(other.source_gateway), gateway: lane.sourceGateway };
+    throw new RelayerError("SIGNING_CONFLICT", ANOTHER_GATEWAY, { alert: true, context });
+  }
+}
+
+/** Up to two headers that `signer` attested for the same position as `header`, with another content. */
+async function contradictions(db: Kysely<Schema>, lane: LaneEnds, signer: string, header: Header) {
+  return db
+    .selectFrom("attestations")
+    .innerJoin("headers", (join) =>
+      join.onRef("headers.lane", "=", "attestations.lane").onRef("headers.digest", "=", "attestations.digest"),
+    )
+    .innerJoin("lanes", "lanes.id", "headers.lane")
+    .selectAll("headers")
+    .select("lanes.source_gateway")
+    .where("attestations.lane", "in", await lanesBetween(db, lane))
+    .where("attestations.signer", "=", signer)
+    .where("headers.digest", "!=", headerDigest(header, laneTarget(lane)))
+    .where((where) =>
+      where.or([
+        where("headers.source_block", "=", header.sourceBlock),
+        where.and([where("headers.to_seq", "=", header.toSeq), where("headers.acc", "!=", header.acc)]),
+        where.and([where("headers.ack_seq", "=", header.ackSeq), where("headers.res_acc", "!=", header.resAcc)]),
+      ]),
+    )
+    .limit(2)
+    .execute();
+}
+
+/**
+ * Ids of all lanes with the same signing scope as `lane`, whatever the source's gateway. More than one only if the
+ * configuration named another gateway before.
+ */
+async function lanesBetween(db: Kysely<Schema>, lane: LaneEnds): Promise<readonly string[]> {
+  const rows = await db
+    .selectFrom("lanes")
+    .select("id")
+    .where("source_chain_id", "=", lane.sourceChainId)
+    .where("target_chain_id", "=", lane.targetChainId)
+    .where("target_gateway", "=", lane.targetGateway.toLowerCase())
+    .execute();
+  return rows.length === 0 ? [laneId(lane)] : rows.map(({ id }) => id);
+}
+
+/** Signatures: this operator's own, which never conflict, and those collected from peers. */
+export class AttestationRepository {
+  constructor(
+    private readonly db: Kysely<Schema>,
+    private readonly committed: () => void,
+  ) {}
+
+  /**
+   * Signs a header, or returns the stored signature. Records the signed positions (`protocol/crosschain/equivocation.ts`) in the
+   * same transaction, before the signature is visible. Rejects with SIGNING_CONFLICT if this key has signed another
+   * content for one of them.
+   */
+  async sign(lane: LaneEnds, header: Header, signer: AttestationSigner): Promise<Attestation> {
+    const target = laneTarget(lane);
+    const attestation = await atomically(this.db, async (tx) => {
+      const id = await ensureLane(tx, lane);
+      const row = headerRow(lane, id, header, true);
+      const by = signer.address.toLowerCase();
+      await claimHeader(tx, lane, by, header);
+      await tx
+        .insertInto("headers")
+        .values(row)
+        .onConflict((conflict) => conflict.columns(["lane", "digest"]).doUpdateSet({ verified: 1n }))
+        .execute();
+      const stored = await tx
+        .selectFrom("attestations")
+        .select("signature")
+        .where("lane", "=", id)
+        .where("digest", "=", row.digest)
+        .where("signer", "=", by)
+        .executeTakeFirst();
+      if (stored !== undefined) return { header, target, signer: signer.address, signature: stored.signature };
+      const signature = signer.signHeader(header, target);
+      await tx
+        .insertInto("attestations")
+        .values(ownRow(id, row.digest, by, header.sourceBlock, signature))
+        .execute();
+      return { header, target, signer: signer.address, signature };
+    });
+    this.committed();
+    return attestation;
+  }
+
+  /**
+   * Restores an own signature that this store lost and a peer kept, so that nothing else is signed for its positions.
+   * The header does not count as verified. Returns false if it was known; rejects like {@link sign}.
+   */
+  async adopt(lane: LaneEnds, attestation: Attestation): Promise<boolean> {
+    const { header, signature } = attestation;
+    return atomically(this.db, async (tx) => {
+      const id = await ensureLane(tx, lane);
+      const row = headerRow(lane, id, header, false);
+      const by = attestation.signer.toLowerCase();
+      await claimHeader(tx, lane, by, header);
+      await tx
+        .insertInto("headers")
+        .values(row)
+        .onConflict((conflict) => conflict.columns(["lane", "digest"]).doNothing())
+        .execute();
+      const inserted = await tx
+        .insertInto("attestations")
+        .values(ownRow(id, row.digest, by, header.sourceBlock, signature))
+        .onConflict((conflict) => conflict.columns(["lane", "digest", "signer"]).doNothing())
+        .executeTakeFirst();
+      return (inserted.numInsertedOrUpdatedRows ?? 0n) > 0n;
+    });
+  }
+
+  /**
+   * Headers that `signer` attested and that contradict `header`: same block, sequence or acknowledgement, different
+   * content.
+   */
+  async contradicting(lane: LaneEnds, signer: string, header: Header): Promise<readonly StoredHeader[]> {
+    const rows = await contradictions(this.db, lane, signer.toLowerCase(), header);
+    return rows.map((row) => readHeader(lane, row));
+  }
+
+  /** Signs a rotation, like {@link sign}: one content per target and epoch. */
+  async signRotation(target: Target, rotation: Rotation, signer: AttestationSigner): Promise<RotationAttestation> {
+    const attestation = await atomically(this.db, async (tx) => {
+      const digest = rotationDigest(rotation, target);
+      const by = signer.address.toLowerCase();
+      await claim(tx, by, rotationPosition(rotation, target));
+      const stored = await tx
+        .selectFrom("rotations")
+        .select("signature")
+        .where("target_chain_id", "=", target.chainId)
+        .where("target_gateway", "=", target.gateway.toLowerCase())
+        .where("digest", "=", digest)
+        .where("signer", "=", by)
+        .executeTakeFirst();
+      const signature = stored?.signature ?? signer.signRotation(rotation, target);
+      const signed = { rotation, target, signer: signer.address, signature };
+      if (stored === undefined) await insertRotations(tx, [signed], true);
+      return signed;
+    });
+    this.committed();
+    return attestation;
+  }
+
+  /**
+   * Stores signatures of others, which the caller has verified. A signer may have at most `limit` headers that this
+   * operator has not reproduced; otherwise one member could fill the disk. Returns the number of stored signatures.
+   */
+  async collect(lane: LaneEnds, attestations: readonly Attestation[], limit: number): Promise<number> {
+    if (attestations.length === 0) return 0;
+    return atomically(this.db, async (tx) => {
+      const id = await ensureLane(tx, lane);
+      const unverified = new Map<string, number>();
+      let kept = 0;
+      for (const { header, signer: address, signature } of attestations) {
+        const signer = address.toLowerCase();
+        const row = headerRow(lane, id, header, false);
+        const known = await tx
+          .selectFrom("headers")
+          .select("digest")
+          .where("lane", "=", id)
+          .where("digest", "=", row.digest)
+          .executeTakeFirst();
+        if (known === undefined) {
+          const count = unverified.get(signer) ?? (await countUnverified(tx, id, signer));
+          unverified.set(signer, count < limit ? count + 1 : count);
+          if (count >= limit) continue;
+          await tx
+            .insertInto("headers")
+            .values(row)
+            .onConflict((conflict) => conflict.columns(["lane", "digest"]).doNothing())
+            .execute();
+        }
+        await tx
+          .insertInto("attestations")
+          .values({ lane: id, digest: row.digest, signer, source_block: header.sourceBlock, signature, own: 0n })
+          .onConflict((conflict) => conflict.doNothing())
+          .execute();
+        kept += 1;
+      }
+      return kept;
+    });
+  }
+
+  async collectRotations(attestations: readonly RotationAttestation[]): Promise<void> {
+    if (attestations.length > 0) await atomically(this.db, (tx) => insertRotations(tx, attestations, false));
+  }
+
+  /**
+   * Attestations after block `after`, oldest first: of one signer, or this operator's own by default. Those of a signer
+   * include signatures for other gateways of the source chain, which it must not contradict after losing its store.
+   */
+  async bySigner(
+    lane: LaneEnds,
+    signer: string | undefined,
+    after: bigint,
+    limit: number,
+  ): Promise<readonly Attestation[]> {
+    const rows = await this.db
+      .selectFrom("attestations")
+      .innerJoin("headers", (join) =>
+        join.onRef("headers.lane", "=", "attestations.lane").onRef("headers.digest", "=", "attestations.digest"),
+      )
+      .selectAll("headers")
+      .select(["attestations.signer", "attestations.signature"])
+      .where("attestations.lane", "in", signer === undefined ? [laneId(lane)] : await lanesBetween(this.db, lane))
+      .$if(signer === undefined, (query) => query.where("attestations.own", "=", 1n))
+      .$if(signer !== undefined, (query) => query.where("attestations.signer", "=", (signer ?? "").toLowerCase()))
+      .where("attestations.source_block", ">", after)
+      .orderBy("attestations.source_block")
+      .limit(limit)
+      .execute();
+    return rows.map((row) => ({
+      header: readHeader(lane, row).header,
+      target: laneTarget(lane),
+      signer: getAddress(row.signer),
+      signature: row.signature,
+    }));
+  }
+
+  /** Last block that `signer` attested on this lane; undefined if none. */
+  async lastBlockOf(lane: LaneEnds, signer: string): Promise<bigint | undefined> {
+    const row = await this.db
+      .selectFrom("attestations")
+      .select((select) => select.fn.max("source_block").as("block"))
+      .where("lane", "=", laneId(lane))
+      .where("signer", "=", signer.toLowerCase())
+      .executeTakeFirst();
+    return row?.block ?? undefined;
+  }
+
+  /** Signatures of one header, by checksummed signer. */
+  async signaturesOf(lane: LaneEnds, digest: string): Promise<ReadonlyMap<string, string>> {
+    const rows = await this.db
+      .selectFrom("attestations")
+      .select(["signer", "signature"])
+      .where("lane", "=", laneId(lane))
+      .where("digest", "=", digest)
+      .orderBy("signer")
+      .execute();
+    return new Map(rows.map((row) => [getAddress(row.signer), row.signature]));
+  }
+
+  /** Verified headers after block `after` with their signatures, newest first. */
+  async attested(lane: LaneEnds, after: bigint, limit: number): Promise<readonly AttestedHeader[]> {
+    const id = laneId(lane);
+    const headers = await this.db
+      .selectFrom("headers")
+      .selectAll()
+      .where("lane", "=", id)
+      .where("verified", "=", 1n)
+      .where("source_block", ">", after)
+      .orderBy("source_block", "desc")
+      .limit(limit)
+      .execute();
+    if (headers.length === 0) return [];
+    const rows = await this.db
+      .selectFrom("attestations")
+      .select(["digest", "signer", "signature"])
+      .where("lane", "=", id)
+      .where(
+        "digest",
+        "in",
+        headers.map(({ digest }) => digest),
+      )
+      .execute();
+    const signatures = new Map<string, Map<string, string>>();
+    for (const row of rows) {
+      const known = signatures.get(row.digest) ?? new Map<string, string>();
+      signatures.set(row.digest, known.set(getAddress(row.signer), row.signature));
+    }
+    return headers.map((row) => ({
+      ...readHeader(lane, row),
+      signatures: signatures.get(row.digest) ?? new Map<string, string>(),
+    }));
+  }
+
+  /** Rotations of the gateway `target` to epochs after `afterEpoch`, lowest first; with `own` only this operator's. */
+  async rotations(
+    target: Target,
+    afterEpoch: bigint,
+    options: { readonly own: boolean; readonly limit: number },
+  ): Promise<readonly RotationAttestation[]> {
+    const rows = await this.db
+      .selectFrom("rotations")
+      .selectAll()
+      .where("target_chain_id", "=", target.chainId)
+      .where("target_gateway", "=", target.gateway.toLowerCase())
+      .where("epoch", ">", afterEpoch)
+      .$if(options.own, (query) => query.where("own", "=", 1n))
+      .orderBy("epoch")
+      .orderBy("signer")
+      .limit(options.limit)
+      .execute();
+    return rows.map((row) => ({
+      rotation: { epoch: row.epoch, validUntil: row.valid_until, signers: row.signers.split(",").map(getAddress) },
+      target: { chainId: row.target_chain_id, gateway: row.target_gateway },
+      signer: getAddress(row.signer),
+      signature: row.signature,
+    }));
+  }
+}
+
+/** Number of headers attested by `signer` that this operator has not reproduced. */
+async function countUnverified(tx: Transaction<Schema>, lane: string, signer: string): Promise<number> {
+  const { count } = await tx
+    .selectFrom("headers")
+    .select((select) => select.fn.countAll().as("count"))
+    .where("lane", "=", lane)
+    // A literal, because SQLite uses the partial index only then.
+    .where("verified", "=", sql.lit(0n))
+    .where((where) =>
+      where.exists(
+        where
+          .selectFrom("attestations")
+          .select("signer")
+          .whereRef("attestations.lane", "=", "headers.lane")
+          .whereRef("attestations.digest", "=", "headers.digest")
+          .where("signer", "=", signer),
+      ),
+    )
+    .executeTakeFirstOrThrow();
+  return Number(count);
+}
+
+async function insertRotations(
+  tx: Transaction<Schema>,
+  attestations: readonly RotationAttestation[],
+  own: boolean,
+): Promise<void> {
+  for (const { rotation, target, signer, signature } of attestations) {
+    await tx
+      .insertInto("rotations")
+      .values({
+        target_chain_id: target.chainId,
+        target_gateway: target.gateway.toLowerCase(),
+        digest: rotationDigest(rotation, target),
+        signer: signer.toLowerCase(),
+        epoch: rotation.epoch,
+        valid_until: rotation.validUntil,
+        signers: rotation.signers.join(",").toLowerCase(),
+        signature,
+        own: own ? 1n : 0n,
+      })
+      .onConflict((conflict) => conflict.doNothing())
+      .execute();
+  }
+}
+
+/** Row of an own signature. */
+function ownRow(lane: string, digest: string, signer: string, sourceBlock: bigint, signature: string) {
+  return { lane, digest, signer, source_block: sourceBlock, signature, own: 1n };
+}

@@ -1,0 +1,270 @@
+import { getAddress, getBytes, hexlify } from "ethers";
+import type { Kysely, Transaction } from "kysely";
+import type { Certificate, RollupTarget } from "../../../protocol/layer2/batches/certificate";
+import { RelayerError } from "../../../runtime/errors";
+import type { CertificateSigner, SignedCertificate } from "../../../runtime/ports";
+import { atomically } from "../atomically";
+import type { Schema } from "../schema";
+
+/** A fraud proof that this operator is preparing. */
+export interface StoredProof {
+  readonly batchHash: string;
+  readonly prover: string;
+  readonly segment: number;
+  /** 32 bytes of hex. */
+  readonly salt: string;
+}
+
+/** Rows per INSERT, valid on every engine. */
+const ROWS = 256;
+
+const columns = ({ chainId, rollup }: RollupTarget) => ({ chain_id: chainId, rollup: rollup.toLowerCase() });
+
+/** Data of rollup nodes: queue entries, code of games, certificates and salts of fraud proofs. */
+export class Layer2Repository {
+  constructor(
+    private readonly db: Kysely<Schema>,
+    private readonly committed: () => void,
+  ) {}
+
+  /** Stores queue entries by number. `block`: all entries queued up to its end are stored now. */
+  async keepEntries(
+    rollup: RollupTarget,
+    entries: ReadonlyMap<bigint, Uint8Array>,
+    block: bigint | undefined,
+  ): Promise<void> {
+    const rows = [...entries].map(([number, entry]) => ({ ...columns(rollup), number, entry: hexlify(entry) }));
+    await atomically(this.db, async (tx) => {
+      for (let at = 0; at < rows.length; at += ROWS) {
+        await tx
+          .insertInto("rollup_entries")
+          .values(rows.slice(at, at + ROWS))
+          .onConflict((conflict) => conflict.doNothing())
+          .execute();
+      }
+      if (block === undefined) return;
+      await tx
+        .insertInto("rollup_queues")
+        .values({ ...columns(rollup), block })
+        .onConflict((conflict) => conflict.columns(["chain_id", "rollup"]).doUpdateSet({ block }))
+        .execute();
+    });
+  }
+
+  /** Deletes an entry that does not match layer 1's. */
+  async dropEntry(rollup: RollupTarget, number: bigint): Promise<void> {
+    const { chain_id, rollup: address } = columns(rollup);
+    await this.db
+      .deleteFrom("rollup_entries")
+      .where("chain_id", "=", chain_id)
+      .where("rollup", "=", address)
+      .where("number", "=", number)
+      .execute();
+  }
+
+  /** Block up to which all entries are stored; undefined if none. */
+  async queueBlock(rollup: RollupTarget): Promise<bigint | undefined> {
+    const { chain_id, rollup: address } = columns(rollup);
+    const row = await this.db
+      .selectFrom("rollup_queues")
+      .select("block")
+      .where("chain_id", "=", chain_id)
+      .where("rollup", "=", address)
+      .executeTakeFirst();
+    return row?.block;
+  }
+
+  /** Stored entries `from` (inclusive) to `to` (exclusive); there may be gaps. */
+  async entries(rollup: RollupTarget, from: bigint, to: bigint): Promise<ReadonlyMap<bigint, Uint8Array>> {
+    const { chain_id, rollup: address } = columns(rollup);
+    const rows = await this.db
+      .selectFrom("rollup_entries")
+      .select(["number", "entry"])
+      .where("chain_id", "=", chain_id)
+      .where("rollup", "=", address)
+      .where("number", ">=", from)
+      .where("number", "<", to)
+      .orderBy("number")
+      .execute();
+    return new Map(rows.map(({ number, entry }) => [number, getBytes(entry)]));
+  }
+
+  /** Stores the code of a game's rules, which the caller has verified, by its lowercase address. */
+  async keepCode(rollup: RollupTarget, address: string, code: Uint8Array): Promise<void> {
+    await this.db
+      .insertInto("rollup_codes")
+      .values({ ...columns(rollup), address, code: Buffer.from(code).toString("base64") })
+      .onConflict((conflict) => conflict.doNothing())
+      .execute();
+  }
+
+  /** Stored code at a lowercase address; undefined if none. */
+  async code({ chainId, rollup }: RollupTarget, address: string): Promise<Uint8Array | undefined> {
+    const row = await this.db
+      .selectFrom("rollup_codes")
+      .select("code")
+      .where("chain_id", "=", chainId)
+      .where("rollup", "=", rollup.toLowerCase())
+      .where("address", "=", address)
+      .executeTakeFirst();
+    return row && Buffer.from(row.code, "base64");
+  }
+
+  /**
+   * Signs a certificate, or returns the stored signature. Records the signed batch in the same transaction, before the
+   * signature is visible: one batch per number, in any epoch. Rejects with SIGNING_CONFLICT if another one was signed.
+   */
+  async sign(rollup: RollupTarget, certificate: Certificate, signer: CertificateSigner): Promise<SignedCertificate> {
+    const signed = await atomically(this.db, async (tx) => {
+      await claim(tx, rollup, certificate, signer.address);
+      const known = await certificates(tx, rollup)
+        .where("batch_hash", "=", certificate.batchHash)
+        .where("epoch", "=", certificate.epoch)
+        .where("signer", "=", signer.address.toLowerCase())
+        .executeTakeFirst();
+      const signature = known?.signature ?? signer.signCertificate(certificate, rollup);
+      const made = { ...certificate, signer: signer.address, signature };
+      if (known === undefined) await insert(tx, rollup, [made], true);
+      return made;
+    });
+    this.committed();
+    return signed;
+  }
+
+  /** Stores certificates of others, which the caller has verified. */
+  async collect(rollup: RollupTarget, found: readonly SignedCertificate[]): Promise<void> {
+    if (found.length > 0) await atomically(this.db, (tx) => insert(tx, rollup, found, false));
+  }
+
+  /** Highest batch that `signer` has certified; undefined if none. */
+  async lastSigned({ chainId, rollup }: RollupTarget, signer: string): Promise<bigint | undefined> {
+    const row = await this.db
+      .selectFrom("rollup_signed")
+      .select((select) => select.fn.max("number").as("number"))
+      .where("chain_id", "=", chainId)
+      .where("rollup", "=", rollup.toLowerCase())
+      .where("signer", "=", signer.toLowerCase())
+      .executeTakeFirst();
+    return row?.number ?? undefined;
+  }
+
+  /** Certificates of batches after number `after`, lowest first; with `own` only this operator's. */
+  async certificates(
+    rollup: RollupTarget,
+    after: bigint,
+    options: { readonly own: boolean; readonly limit: number },
+  ): Promise<readonly SignedCertificate[]> {
+    const rows = await certificates(this.db, rollup)
+      .where("number", ">", after)
+      .$if(options.own, (query) => query.where("own", "=", 1n))
+      .orderBy("number")
+      .orderBy("epoch")
+      .orderBy("signer")
+      .limit(options.limit)
+      .execute();
+    return rows.map(readCertificate);
+  }
+
+  /** Signatures of one batch in one epoch, by checksummed signer. */
+  async signaturesOf(rollup: RollupTarget, batchHash: string, epoch: bigint): Promise<ReadonlyMap<string, string>> {
+    const rows = await certificates(this.db, rollup)
+      .where("batch_hash", "=", batchHash)
+      .where("epoch", "=", epoch)
+      .execute();
+    return new Map(rows.map(({ signer, signature }) => [getAddress(signer), signature]));
+  }
+
+  /** Returns the stored proof of this batch and prover, or stores `proof`. */
+  async claimProof(rollup: RollupTarget, proof: StoredProof): Promise<StoredProof> {
+    return atomically(this.db, async (tx) => {
+      const { batchHash, segment, salt } = proof;
+      const prover = proof.prover.toLowerCase();
+      await tx
+        .insertInto("rollup_proofs")
+        .values({ ...columns(rollup), batch_hash: batchHash, prover, segment: BigInt(segment), salt })
+        .onConflict((conflict) => conflict.doNothing())
+        .execute();
+      const { chain_id, rollup: address } = columns(rollup);
+      const row = await tx
+        .selectFrom("rollup_proofs")
+        .selectAll()
+        .where("chain_id", "=", chain_id)
+        .where("rollup", "=", address)
+        .where("batch_hash", "=", batchHash)
+        .where("prover", "=", prover)
+        .executeTakeFirstOrThrow();
+      return { batchHash, prover: proof.prover, segment: Number(row.segment), salt: row.salt };
+    });
+  }
+}
+
+function certificates(db: Kysely<Schema>, rollup: RollupTarget) {
+  const { chain_id, rollup: address } = columns(rollup);
+  return db
+    .selectFrom("rollup_certificates")
+    .selectAll()
+    .where("chain_id", "=", chain_id)
+    .where("rollup", "=", address);
+}
+
+function readCertificate(row: Schema["rollup_certificates"]): SignedCertificate {
+  return {
+    batchHash: row.batch_hash,
+    number: row.number,
+    epoch: row.epoch,
+    signer: getAddress(row.signer),
+    signature: row.signature,
+  };
+}
+
+/** Records the batch that `signer` certifies for a number; throws SIGNING_CONFLICT if it has certified another one. */
+async function claim(
+  tx: Transaction<Schema>,
+  rollup: RollupTarget,
+  { number, batchHash }: Certificate,
+  by: string,
+): Promise<void> {
+  const signer = by.toLowerCase();
+  const { chain_id, rollup: address } = columns(rollup);
+  await tx
+    .insertInto("rollup_signed")
+    .values({ chain_id, rollup: address, signer, number, batch_hash: batchHash })
+    .onConflict((conflict) => conflict.doNothing())
+    .execute();
+  const { batch_hash: signed } = await tx
+    .selectFrom("rollup_signed")
+    .select("batch_hash")
+    .where("chain_id", "=", chain_id)
+    .where("rollup", "=", address)
+    .where("signer", "=", signer)
+    .where("number", "=", number)
+    .executeTakeFirstOrThrow();
+  if (signed === batchHash) return;
+  throw new RelayerError("SIGNING_CONFLICT", "this key has certified another batch of this number", {
+    alert: true,
+    context: { signer, rollup: address, number, signed, refused: batchHash },
+  });
+}
+
+async function insert(
+  tx: Transaction<Schema>,
+  rollup: RollupTarget,
+  found: readonly SignedCertificate[],
+  own: boolean,
+): Promise<void> {
+  for (const { batchHash, number, epoch, signer, signature } of found) {
+    await tx
+      .insertInto("rollup_certificates")
+      .values({
+        ...columns(rollup),
+        batch_hash: batchHash,
+        epoch,
+        signer: signer.toLowerCase(),
+        number,
+        signature,
+        own: own ? 1n : 0n,
+      })
+      .onConflict((conflict) => conflict.doNothing())
+      .execute();
+  }
+}

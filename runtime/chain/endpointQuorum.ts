@@ -1,0 +1,284 @@
+import { bytesToHex } from "../../protocol/hex";
+import {
+  QUORUM_SLOT,
+  epochSlot,
+  laneSlots,
+  readCurrentEpoch,
+  readElectedEpoch,
+  readEpoch,
+  readLaneState,
+  readSignerSet,
+  type ProvenLane,
+} from "../../protocol/crosschain/laneStorage";
+import { ContractRevert, RelayerError } from "../errors";
+import type {
+  BlobReader,
+  BlockBody,
+  BodyReader,
+  ChainReader,
+  EpochReader,
+  LogFilter,
+  LogPage,
+  ProvenEpoch,
+  ServedBlob,
+  StateReader,
+  VerifiedBlock,
+} from "../ports";
+import { AgreedBlocks, type Finality } from "./finality/agreedBlocks";
+import { Agreement, endpointsFailed } from "./endpoints/agreement";
+import { BlockData } from "./blocks/blockData";
+import type { VerifiedHeader } from "./finality/verifyHeader";
+import { EndpointPool, countOperators, type Endpoint, type EndpointPoolOptions } from "./endpoints/endpointPool";
+import { notFinalYet, type FinalBlocks } from "./finality/finalBlocks";
+import { LogReader, type LogQuery } from "./logs/logReader";
+import { median } from "./endpoints/median";
+import { ProvenCalls } from "./state/provenCalls";
+import { bytes, quantity, toQuantity } from "./endpoints/quantity";
+import { RpcError } from "./endpoints/rpc";
+import { StateProofs } from "./state/stateProofs";
+import { VotedBlocks, type VotesOptions } from "./finality/votedBlocks";
+
+export interface EndpointQuorumOptions extends EndpointPoolOptions {
+  /** Number of endpoint operators that must agree on a block. */
+  readonly quorum: number;
+  /** Default `finalized`. */
+  readonly finality?: Finality;
+  /** Verifies BSC's finality by votes; absent: a quorum of endpoints is trusted. */
+  readonly votes?: VotesOptions | undefined;
+  /** Most blocks per `eth_getLogs`. Default 5,000. */
+  readonly logRange?: number;
+  /** Cached blocks. Default 1,024. */
+  readonly cachedBlocks?: number;
+}
+
+/** Error codes if all endpoints refused a proof; a false proof among them makes no difference. */
+const NO_PROOF: ReadonlySet<string> = new Set(["PROOF_UNAVAILABLE", "PROOF_INVALID"]);
+/** Calls after which another endpoint is asked first, so that a lying or stalled one is replaced soon. */
+const ASKED_IN_A_ROW = 64;
+
+/**
+ * Reads a chain through several endpoints, none of which is trusted alone. With BSC's votes not even all of them
+ * together are trusted: every block, storage value and call is proven.
+ */
+export class EndpointQuorum implements ChainReader, EpochReader, StateReader, BodyReader, BlobReader {
+  readonly chainId: bigint;
+  private readonly pool: EndpointPool;
+  private readonly agreement: Agreement;
+  private readonly finality: Finality;
+  private readonly agreed: AgreedBlocks;
+  private readonly final: FinalBlocks;
+  private readonly proofs: StateProofs;
+  private readonly calls: ProvenCalls | undefined;
+  private readonly logReader: LogReader;
+  private readonly data: BlockData;
+  /** Number of the newest known final block. */
+  private reached = -1n;
+  /** Calls to single endpoints so far. */
+  private asked = 0;
+
+  constructor(options: EndpointQuorumOptions) {
+    const { chainId, quorum, votes, finality = "finalized", cachedBlocks = 1_024 } = options;
+    this.chainId = chainId;
+    this.pool = new EndpointPool(options);
+    const operators = countOperators(this.pool.endpoints);
+    if (!Number.isInteger(quorum) || quorum < 1 || quorum > operators) {
+      throw new RelayerError("CONFIG_INVALID", `a quorum of ${quorum} of ${operators} operators of endpoints`);
+    }
+    this.agreement = new Agreement(chainId, this.pool, quorum);
+    this.data = new BlockData(chainId, this.pool);
+    this.finality = finality;
+    this.agreed = new AgreedBlocks(this.agreement, finality, cachedBlocks);
+    this.final = votes === undefined ? this.agreed : new VotedBlocks(this.agreement, votes, cachedBlocks);
+    // A block that is final by votes is older than the tagged one.
+    const tag = votes === undefined && typeof finality === "string" ? finality : undefined;
+    this.proofs = new StateProofs(chainId, this.pool, tag);
+    this.calls = votes && new ProvenCalls(chainId, this.proofs);
+    this.logReader = new LogReader(this.pool, options.logRange ?? 5_000, (number, signal) =>
+      this.headerAt(number, signal),
+    );
+  }
+
+  async finalized(signal: AbortSignal): Promise<VerifiedBlock> {
+    const newest = await this.final.newest(signal);
+    this.reached = newest.number;
+    return newest;
+  }
+
+  block(number: bigint, signal: AbortSignal): Promise<VerifiedBlock> {
+    return this.final.at(number, signal);
+  }
+
+  async timestampOf(number: bigint, signal: AbortSignal): Promise<bigint> {
+    return (await this.headerAt(number, signal)).timestamp;
+  }
+
+  /** A final block of any age. If its votes are too old to verify, a quorum of endpoints decides. */
+  private async headerAt(number: bigint, signal: AbortSignal): Promise<VerifiedHeader> {
+    try {
+      return await this.final.at(number, signal);
+    } catch (error) {
+      if (!(error instanceof RelayerError) || error.code !== "FINALITY_UNPROVEN") throw error;
+      return this.agreed.agree(number, signal);
+    }
+  }
+
+  async laneState(
+    gateway: string,
+    remoteChainId: bigint,
+    block: VerifiedBlock,
+    signal: AbortSignal,
+  ): Promise<ProvenLane> {
+    const { values } = await this.proofs.account(gateway, laneSlots(remoteChainId), block, signal);
+    return readLaneState(values);
+  }
+
+  async currentEpoch(gateway: string, block: VerifiedBlock, signal: AbortSignal): Promise<ProvenEpoch> {
+    const word = async (slot: string): Promise<bigint> =>
+      (await this.proofs.account(gateway, [slot], block, signal)).values[0] as bigint;
+    const quorum = await word(QUORUM_SLOT);
+    const epoch = readCurrentEpoch(quorum);
+    if (epoch === 0n) return { epoch, validUntil: 0n, signers: [] };
+    const { set, validUntil } = readEpoch(await word(epochSlot(epoch)));
+    const { codeHash } = await this.proofs.account(set, [], block, signal);
+    return {
+      epoch,
+      validUntil,
+      signers: readSignerSet(bytesToHex(await this.proofs.code(set, codeHash, signal))),
+      ...(readElectedEpoch(quorum) !== epoch && { restored: true }),
+    };
+  }
+
+  async logs(query: LogQuery, signal: AbortSignal): Promise<LogPage> {
+    if (query.to < query.from) return { logs: [], to: query.to };
+    const final = this.reached >= query.to ? this.reached : (await this.finalized(signal)).number;
+    if (final < query.to) throw notFinalYet(query.to, final);
+    try {
+      return await this.logReader.page(query, signal);
+    } catch (error) {
+      throw endpointsFailed(error, this.chainId, "LOGS_INCOMPLETE", `no logs of blocks ${query.from} to ${query.to}`);
+    }
+  }
+
+  async call(to: string, data: string, signal: AbortSignal): Promise<string> {
+    try {
+      return await this.pool.first(
+        async (endpoint, abort) => bytes(await endpoint.ask("eth_call", [{ to, data }, "latest"], abort), "eth_call"),
+        signal,
+        this.nextTurn(),
+      );
+    } catch (error) {
+      throw endpointsFailed(error, this.chainId, "ENDPOINT_UNAVAILABLE", `no answer to a call of ${to}`);
+    }
+  }
+
+  async callAt(to: string, data: string, block: VerifiedBlock, signal: AbortSignal): Promise<string> {
+    const { calls } = this;
+    if (calls === undefined) return this.agreedAt("eth_call", [{ to, data }], `a call of ${to}`, block, signal);
+    return this.provenAt(block, (at) => calls.call(to, data, at, signal), signal);
+  }
+
+  async codeAt(account: string, block: VerifiedBlock, signal: AbortSignal): Promise<string> {
+    if (this.calls === undefined)
+      return this.agreedAt("eth_getCode", [account], `the code of ${account}`, block, signal);
+    const code = async (at: VerifiedBlock): Promise<string> =>
+      bytesToHex(
+        await this.proofs.code(account, (await this.proofs.account(account, [], at, signal)).codeHash, signal),
+      );
+    return this.provenAt(block, code, signal);
+  }
+
+  private nextTurn(): number {
+    return Math.floor(this.asked++ / ASKED_IN_A_ROW);
+  }
+
+  /** Proves a value at `block`, or at the newest final block if nodes have dropped that state. */
+  private async provenAt<Value>(
+    block: VerifiedBlock,
+    read: (at: VerifiedBlock) => Promise<Value>,
+    signal: AbortSignal,
+  ): Promise<Value> {
+    try {
+      return await read(block);
+    } catch (error) {
+      if (!(error instanceof RelayerError) || !NO_PROOF.has(error.code)) throw error;
+      const newest = await this.final.newest(signal);
+      if (newest.number === block.number) throw error;
+      return read(newest);
+    }
+  }
+
+  fromBody<Value>(
+    number: bigint,
+    accept: (body: BlockBody) => Value | undefined,
+    signal: AbortSignal,
+    emitted?: LogFilter,
+  ): Promise<Value> {
+    return this.data.fromBody(number, accept, signal, emitted);
+  }
+
+  fromBlobs<Value>(
+    transaction: string,
+    accept: (blobs: readonly ServedBlob[]) => Promise<Value | undefined>,
+    signal: AbortSignal,
+  ): Promise<Value> {
+    return this.data.fromBlobs(transaction, accept, signal);
+  }
+
+  /** Answer of a quorum of endpoints about the state at the end of `block`. */
+  private async agreedAt(
+    method: "eth_call" | "eth_getCode",
+    params: readonly unknown[],
+    subject: string,
+    block: VerifiedBlock,
+    signal: AbortSignal,
+  ): Promise<string> {
+    const byAnswer = new Map<string, Endpoint[]>();
+    const at = async (endpoint: Endpoint, abort: AbortSignal): Promise<string> => {
+      const ask = async (tag: string): Promise<string> =>
+        bytes(await endpoint.ask(method, [...params, tag], abort), method);
+      try {
+        return await ask(toQuantity(block.number));
+      } catch (error) {
+        // The node has dropped that state: ask for its latest final one.
+        if (!(error instanceof RpcError) || typeof this.finality !== "string") throw error;
+        return ask(this.finality);
+      }
+    };
+    return this.agreement.collect(
+      `${subject} at block ${block.number}`,
+      async (endpoint, abort) => {
+        const answer = await at(endpoint, abort);
+        byAnswer.set(answer, [...(byAnswer.get(answer) ?? []), endpoint]);
+        return answer.length > 80 ? `${answer.slice(0, 80)}…` : answer;
+      },
+      () => [...byAnswer].find(([, endpoints]) => this.agreement.reached(endpoints))?.[0],
+      signal,
+      () => byAnswer.size > 1,
+    );
+  }
+
+  async estimateGas(
+    transaction: { readonly from: string; readonly to: string; readonly data: string },
+    signal: AbortSignal,
+  ): Promise<bigint> {
+    const { from, to, data } = transaction;
+    try {
+      const estimates = await this.pool.survey<bigint | ContractRevert>(
+        (endpoint) =>
+          endpoint.ask("eth_estimateGas", [{ from, to, data }], signal).then((gas) => quantity(gas, "gas"), revertOf),
+        signal,
+      );
+      const reverts = estimates.filter((answer) => answer instanceof ContractRevert);
+      if (2 * reverts.length > estimates.length) throw reverts[0] as ContractRevert;
+      return median(estimates.filter((answer) => typeof answer === "bigint"));
+    } catch (error) {
+      throw endpointsFailed(error, this.chainId, "ENDPOINT_UNAVAILABLE", `no gas estimate of a call of ${to}`);
+    }
+  }
+}
+
+/** Returns a revert, which is an answer; rethrows any other error. */
+function revertOf(error: unknown): ContractRevert {
+  if (error instanceof ContractRevert) return error;
+  throw error;
+}

@@ -1,0 +1,282 @@
+import { ContractRevert, RelayerError } from "../../errors";
+import { linkAbort } from "../../async/abort";
+import { RpcClient } from "./rpc";
+import { quantity } from "./quantity";
+
+/** Events of single endpoints, for the operator; reads go on with the others. */
+export type EndpointEvent =
+  | { readonly kind: "endpoint_failed"; readonly endpoint: string; readonly reason: string }
+  | {
+      readonly kind: "endpoint_paused";
+      readonly endpoint: string;
+      readonly milliseconds: number;
+      /** Pauses since its last answer. */
+      readonly pauses: number;
+      readonly reason: string;
+    }
+  | { readonly kind: "endpoint_recovered"; readonly endpoint: string }
+  | { readonly kind: "endpoint_disagreed"; readonly endpoint: string; readonly said: string; readonly agreed: string };
+
+export interface EndpointPoolOptions {
+  readonly chainId: bigint;
+  /** Endpoints of the operator's choice; a plain URL counts as its own operator. */
+  readonly endpoints: readonly (string | { readonly url: string; readonly operator: string })[];
+  /** Timeout of one call. Default 5,000. */
+  readonly timeoutMs?: number;
+  /** Delay before the next endpoint is asked too. Default 500. */
+  readonly hedgeMs?: number;
+  /** First pause after two consecutive failures; doubles up to 16 times that. Default 1,000. */
+  readonly penaltyMs?: number;
+  readonly observe?: (event: EndpointEvent) => void;
+}
+
+const FAILURES_BEFORE_PAUSE = 2;
+const LONGEST_PAUSE = 16;
+/** Longest survey after its first answer, as a multiple of `hedgeMs`. */
+const LONGEST_SURVEY = 4;
+
+/** One endpoint with its failure record. */
+export class Endpoint {
+  private failures = 0;
+  private pausedUntil = 0;
+  private slowUntil = 0;
+  private chainChecked = false;
+
+  constructor(
+    readonly name: string,
+    /** Company or person that runs it. */
+    readonly operator: string,
+    private readonly client: RpcClient,
+    private readonly chainId: bigint,
+    private readonly penaltyMs: number,
+    private readonly observe: (event: EndpointEvent) => void,
+  ) {}
+
+  get paused(): boolean {
+    return performance.now() < this.pausedUntil;
+  }
+
+  get slow(): boolean {
+    return performance.now() < this.slowUntil;
+  }
+
+  /** Sends a request. First checks the endpoint's chain id, once and after each failure. */
+  async ask(method: string, params: readonly unknown[], signal: AbortSignal, mostBytes?: number): Promise<unknown> {
+    try {
+      if (!this.chainChecked) await this.checkChain(signal);
+      const result = await this.client.request(method, params, signal, mostBytes);
+      this.succeeded();
+      return result;
+    } catch (error) {
+      if (error instanceof ContractRevert) this.succeeded();
+      else if (error instanceof RelayerError) this.failed(error.message);
+      throw error;
+    }
+  }
+
+  /** Records a wrong or missing answer. */
+  failed(reason: string): void {
+    this.chainChecked = false;
+    this.failures += 1;
+    this.observe({ kind: "endpoint_failed", endpoint: this.name, reason });
+    if (this.failures < FAILURES_BEFORE_PAUSE) return;
+    const milliseconds = this.penaltyMs * Math.min(2 ** (this.failures - FAILURES_BEFORE_PAUSE), LONGEST_PAUSE);
+    this.pausedUntil = performance.now() + milliseconds;
+    const pauses = this.failures - FAILURES_BEFORE_PAUSE + 1;
+    this.observe({ kind: "endpoint_paused", endpoint: this.name, milliseconds, pauses, reason });
+  }
+
+  /** Asks this endpoint last for a while because the next one was faster; not a failure. */
+  demote(): void {
+    this.slowUntil = performance.now() + this.penaltyMs;
+  }
+
+  private succeeded(): void {
+    if (this.failures === 0) return;
+    this.failures = 0;
+    this.pausedUntil = 0;
+    this.observe({ kind: "endpoint_recovered", endpoint: this.name });
+  }
+
+  private async checkChain(signal: AbortSignal): Promise<void> {
+    const actual = quantity(await this.client.request("eth_chainId", [], signal), "chain id");
+    if (actual !== this.chainId) {
+      throw new RelayerError("CHAIN_ID_MISMATCH", `${this.name} serves chain ${actual}, not ${this.chainId}`, {
+        retriable: true,
+        alert: true,
+        context: { endpoint: this.name, actual, expected: this.chainId },
+      });
+    }
+    this.chainChecked = true;
+  }
+}
+
+/** An endpoint's answer to a request that several were asked. */
+export interface Statement {
+  readonly endpoint: string;
+  readonly said: string;
+}
+
+export const describeError = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+
+/** Number of operators behind these endpoints; endpoints of one operator count as one. */
+export const countOperators = (endpoints: Iterable<Endpoint>): number =>
+  new Set([...endpoints].map(({ operator }) => operator)).size;
+
+/** None of the endpoints that were asked has answered. */
+export class NoAnswer extends RelayerError {
+  /** @param errors One for each endpoint, with its own error as the cause. */
+  constructor(readonly errors: readonly Error[]) {
+    const said = errors.map(({ message }) => message);
+    super("ENDPOINT_UNAVAILABLE", `no endpoint answered: ${said.join("; ")}`, { retriable: true, context: { said } });
+  }
+}
+
+/** Endpoints of one chain. */
+export class EndpointPool {
+  readonly endpoints: readonly Endpoint[];
+  readonly observe: (event: EndpointEvent) => void;
+  private readonly hedgeMs: number;
+
+  constructor(options: EndpointPoolOptions) {
+    if (options.endpoints.length === 0) throw new RelayerError("CONFIG_INVALID", "a chain needs an endpoint");
+    this.hedgeMs = options.hedgeMs ?? 500;
+    this.observe = options.observe ?? (() => undefined);
+    this.endpoints = options.endpoints.map((given, index) => {
+      const { url, operator } = typeof given === "string" ? { url: given, operator: given } : given;
+      const client = new RpcClient(url, options.timeoutMs ?? 5_000);
+      const name = `${client.name}#${index + 1}`;
+      return new Endpoint(name, operator, client, options.chainId, options.penaltyMs ?? 1_000, this.observe);
+    });
+  }
+
+  /** Endpoints to ask: those that are not paused, or all if too few operators remain. */
+  candidates(needed: number): readonly Endpoint[] {
+    const healthy = this.endpoints.filter((endpoint) => !endpoint.paused);
+    return countOperators(healthy) >= needed ? healthy : this.endpoints;
+  }
+
+  /** Asks only endpoint number `turn`; fails like {@link first}. */
+  async only<Result>(
+    operation: (endpoint: Endpoint, signal: AbortSignal) => Promise<Result>,
+    signal: AbortSignal,
+    turn: number,
+  ): Promise<Result> {
+    signal.throwIfAborted();
+    const endpoint = this.endpoints[turn % this.endpoints.length] as Endpoint;
+    try {
+      return await operation(endpoint, signal);
+    } catch (error) {
+      if (signal.aborted) throw signal.reason;
+      throw new NoAnswer([named(endpoint, error)]);
+    }
+  }
+
+  /**
+   * First answer of any endpoint, starting with number `rotation`. The next one is asked when one fails or is slow;
+   * with `strict` only when one fails. A revert counts as an answer once a second operator's endpoint confirms it, if
+   * any other answers. Throws the aborted signal's reason, otherwise `NoAnswer`.
+   */
+  async first<Result>(
+    operation: (endpoint: Endpoint, signal: AbortSignal) => Promise<Result>,
+    signal: AbortSignal,
+    rotation = 0,
+    strict = false,
+  ): Promise<Result> {
+    signal.throwIfAborted();
+    const turn = rotation % this.endpoints.length;
+    const rotated = [...this.endpoints.slice(turn), ...this.endpoints.slice(0, turn)];
+    const rank = (endpoint: Endpoint): number => (endpoint.paused ? 2 : endpoint.slow && !strict ? 1 : 0);
+    const queue = rotated.sort((a, b) => rank(a) - rank(b));
+    const { controller: losers, unlink } = linkAbort(signal);
+    let hedge: NodeJS.Timeout | undefined;
+    try {
+      return await new Promise<Result>((resolve, reject) => {
+        const errors: Error[] = [];
+        let reverted: { readonly error: ContractRevert; readonly operator: string } | undefined;
+        let asked = 0;
+        const askNext = (): void => {
+          clearTimeout(hedge);
+          const endpoint = queue[asked];
+          if (endpoint === undefined) return;
+          asked += 1;
+          if (asked < queue.length && !strict) {
+            hedge = setTimeout(() => {
+              endpoint.demote();
+              askNext();
+            }, this.hedgeMs);
+          }
+          operation(endpoint, losers.signal).then(resolve, (error: unknown) => {
+            if (signal.aborted) return reject(signal.reason);
+            if (error instanceof ContractRevert) {
+              const { operator } = endpoint;
+              reverted ??= { error, operator };
+              if (reverted.operator !== operator) return reject(reverted.error);
+            }
+            errors.push(named(endpoint, error));
+            if (errors.length < queue.length) askNext();
+            else reject(reverted?.error ?? new NoAnswer(errors));
+          });
+        };
+        askNext();
+      });
+    } finally {
+      clearTimeout(hedge);
+      unlink();
+      losers.abort(new Error("another endpoint answered"));
+    }
+  }
+
+  /**
+   * Answers of several endpoints, for values that no single one may decide. Asks all that are not paused at once. Ends
+   * as soon as more than half give the same answer, or `hedgeMs` after the first answer if more than half have answered
+   * by then. Fewer answers, which may be quick lies, count only after four times as long. `wording` defines equality.
+   * Throws the aborted signal's reason, or `NoAnswer`.
+   */
+  async survey<Answer>(
+    question: (endpoint: Endpoint) => Promise<Answer>,
+    signal: AbortSignal,
+    wording: (answer: Answer) => string = String,
+  ): Promise<readonly Answer[]> {
+    signal.throwIfAborted();
+    const asked = this.candidates(1);
+    const answers: Answer[] = [];
+    const errors: Error[] = [];
+    let patience: NodeJS.Timeout | undefined;
+    try {
+      return await new Promise<readonly Answer[]>((resolve, reject) => {
+        const end = (): void => {
+          if (answers.length > 0) resolve([...answers]);
+          else reject(signal.aborted ? signal.reason : new NoAnswer(errors));
+        };
+        const areMost = (given: readonly Answer[]): boolean => 2 * given.length > asked.length;
+        let isLate = false;
+        const waitForMost = (): void => {
+          isLate = true;
+          if (areMost(answers)) end();
+          else patience = setTimeout(end, (LONGEST_SURVEY - 1) * this.hedgeMs);
+        };
+        const accept = (answer: Answer): void => {
+          answers.push(answer);
+          patience ??= setTimeout(waitForMost, this.hedgeMs);
+          const alike = answers.filter((each) => wording(each) === wording(answer));
+          if (areMost(alike) || (isLate && areMost(answers))) end();
+        };
+        for (const endpoint of asked) {
+          question(endpoint)
+            .then(accept, (error: unknown) => void errors.push(named(endpoint, error)))
+            .finally(() => {
+              if (answers.length + errors.length === asked.length) end();
+            });
+        }
+      });
+    } finally {
+      clearTimeout(patience);
+    }
+  }
+}
+
+/** Wraps an error with the endpoint's name. */
+function named(endpoint: Endpoint, cause: unknown): Error {
+  return new Error(`${endpoint.name}: ${describeError(cause)}`, { cause });
+}

@@ -1,0 +1,154 @@
+import { isHexBytes } from "../../../protocol/hex";
+import { AnswerTooLarge, answerText, httpRequest } from "../../http/httpRequest";
+import { ContractRevert, RelayerError } from "../../errors";
+import { TimedOut, within } from "../../async/abort";
+import { EndpointWords } from "./endpointWords";
+import { fields } from "./quantity";
+
+/** A JSON-RPC error returned by an endpoint. */
+export class RpcError extends Error {
+  constructor(
+    readonly endpoint: string,
+    readonly method: string,
+    readonly code: number,
+    message: string,
+    readonly data: unknown,
+  ) {
+    super(message);
+    this.name = "RpcError";
+  }
+}
+
+/** Sends a JSON-RPC request to an endpoint of the caller's choice, and returns its result. */
+export type Ask = (method: string, params: readonly unknown[]) => Promise<unknown>;
+
+/** Largest normal answer in bytes: many requests run concurrently, and an endpoint may fill each answer. */
+const ANSWER_BYTES = 4 * 1024 * 1024;
+/**
+ * Largest answer whose length depends on block contents. The maximum is the logs of one block: 17.5 MB at 8 gas a byte
+ * and 140 million gas, doubled by hex.
+ */
+const BLOCK_BYTES = 64 * 1024 * 1024;
+
+/** Answers with block contents: logs, receipts and full blocks. */
+function mostBytesOf(method: string, params: readonly unknown[]): number {
+  const holdsBlock = method === "eth_getLogs" || method === "eth_getTransactionReceipt" || params[1] === true;
+  return holdsBlock ? BLOCK_BYTES : ANSWER_BYTES;
+}
+
+/** Scheme, host and port of a URL; everything else may contain a key. */
+export function redactUrl(url: string): string {
+  const { protocol, host, pathname, search } = new URL(url);
+  return `${protocol}//${host}${pathname.length > 1 || search.length > 0 ? "/…" : ""}`;
+}
+
+const REVERT_CODE = 3;
+
+/** Revert data of an error, which nodes nest differently; undefined if it is not a revert. */
+function revertData(error: RpcError): string | undefined {
+  if (error.method !== "eth_call" && error.method !== "eth_estimateGas") return undefined;
+  let data: unknown = error.data;
+  if (typeof data === "object" && data !== null && "data" in data) data = data.data;
+  const hex = typeof data === "string" && isHexBytes(data) ? data : undefined;
+  if (error.code === REVERT_CODE || /revert/i.test(error.message)) return hex ?? "0x";
+  return undefined;
+}
+
+/** Errors that are passed on; any other one means that there was no answer. */
+const ANSWERS = [RpcError, RelayerError, ContractRevert, AnswerTooLarge] as const;
+
+/** JSON-RPC over HTTP to one endpoint. All errors name the endpoint without its credentials. */
+export class RpcClient {
+  readonly name: string;
+  private readonly url: URL;
+  private readonly words: EndpointWords;
+  private nextId = 1;
+
+  constructor(
+    url: string,
+    private readonly timeoutMs: number,
+  ) {
+    if (!URL.canParse(url) || !/^https?:/i.test(url)) {
+      throw new RelayerError("CONFIG_INVALID", "an endpoint is not an HTTP URL");
+    }
+    this.name = redactUrl(url);
+    this.url = new URL(url);
+    this.words = new EndpointWords(url);
+  }
+
+  /**
+   * Returns the result of one call. Throws an {@link RpcError} if the endpoint returned an error, a ContractRevert if
+   * that is a revert, ENDPOINT_UNAVAILABLE without an answer, AnswerTooLarge beyond `mostBytes`, and the signal's
+   * reason once it aborts.
+   */
+  async request(
+    method: string,
+    params: readonly unknown[],
+    signal: AbortSignal,
+    mostBytes = mostBytesOf(method, params),
+  ): Promise<unknown> {
+    signal.throwIfAborted();
+    const id = this.nextId++;
+    try {
+      return await within(this.timeoutMs, signal, async (limited) => {
+        const response = await httpRequest(this.url, limited, JSON.stringify({ jsonrpc: "2.0", id, method, params }));
+        return this.result({ id, method }, response.status, await answerText(response, mostBytes));
+      });
+    } catch (error) {
+      if (signal.aborted) throw signal.reason;
+      if (ANSWERS.some((kind) => error instanceof kind)) throw error;
+      throw this.unavailable(method, this.explain(error), error instanceof TimedOut ? "timeout" : undefined);
+    }
+  }
+
+  private result(
+    { id, method }: { readonly id: number; readonly method: string },
+    status: number,
+    text: string,
+  ): unknown {
+    const said = (): string => `HTTP status ${status}: ${this.words.first(text)}`;
+    let answer: Readonly<Record<string, unknown>>;
+    try {
+      answer = fields(JSON.parse(text), "JSON-RPC answer");
+    } catch {
+      throw this.unavailable(
+        method,
+        status === 200 ? `the answer is not JSON-RPC: ${this.words.first(text)}` : said(),
+        status,
+      );
+    }
+    // Errors have no id if the endpoint could not parse the request.
+    const isError = answer.error !== undefined && answer.error !== null;
+    if (answer.id !== id && !(isError && (answer.id ?? null) === null)) {
+      throw this.unavailable(method, status === 200 ? "the answer belongs to another request" : said(), status);
+    }
+    if (isError) {
+      // Rate limits and rejected keys often come without a code.
+      if (typeof answer.error !== "object") throw this.unavailable(method, said(), status);
+      const { code, message, data } = fields(answer.error, "JSON-RPC error");
+      // The HTTP status identifies a rate limit more reliably than the provider's code.
+      const kind = status === 429 ? status : Number(code ?? 0);
+      const error = new RpcError(this.name, method, kind, this.words.first(String(message ?? "")), data);
+      const revert = revertData(error);
+      if (revert !== undefined) throw new ContractRevert(revert, error.message);
+      throw error;
+    }
+    if (status !== 200) throw this.unavailable(method, said(), status);
+    if (!("result" in answer)) throw this.unavailable(method, `the answer has no result: ${this.words.first(text)}`);
+    return answer.result;
+  }
+
+  /** Error for a missing answer; `status` is the HTTP status, if any. */
+  private unavailable(method: string, reason: string, status?: number | "timeout"): RelayerError {
+    return new RelayerError("ENDPOINT_UNAVAILABLE", `${this.name}: ${reason}`, {
+      retriable: true,
+      context: { endpoint: this.name, method, ...(status !== undefined && { status }) },
+    });
+  }
+
+  private explain(error: unknown): string {
+    if (!(error instanceof Error)) return "unknown failure";
+    // A host with several addresses fails with one error for each.
+    return this.words.first(error instanceof AggregateError ? error.errors.join(", ") : error.message);
+  }
+}

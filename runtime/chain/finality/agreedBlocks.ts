@@ -1,0 +1,165 @@
+import { RelayerError } from "../../errors";
+import { LruCache } from "../../lruCache";
+import type { Agreement } from "../endpoints/agreement";
+import type { VerifiedHeader } from "./verifyHeader";
+import { endpointHeader } from "./endpointHeader";
+import type { Endpoint } from "../endpoints/endpointPool";
+import { notFinalYet, type FinalBlocks } from "./finalBlocks";
+import { quantity, toQuantity } from "../endpoints/quantity";
+
+/** A block tag, or a number of confirmations on chains without finality. */
+export type Finality = "finalized" | "safe" | "latest" | { readonly confirmations: number };
+
+interface Head {
+  readonly number: bigint;
+  /** Header of the block, if the finality is a tag. */
+  readonly header: VerifiedHeader | undefined;
+}
+
+/** Final blocks according to a quorum of endpoints, for chains whose finality cannot be verified. */
+export class AgreedBlocks implements FinalBlocks {
+  private readonly blocks: LruCache<bigint, VerifiedHeader>;
+  private readonly heads = new Map<Endpoint, Head>();
+  private readonly asked = new Map<Endpoint, Promise<Head>>();
+  private last: VerifiedHeader | undefined;
+
+  constructor(
+    private readonly agreement: Agreement,
+    private readonly finality: Finality,
+    cachedBlocks: number,
+  ) {
+    this.blocks = new LruCache(cachedBlocks);
+  }
+
+  async newest(signal: AbortSignal): Promise<VerifiedHeader> {
+    const { quorum } = this.agreement;
+    const answered = new Set<Endpoint>();
+    await this.agreement.collect(
+      "finalized block",
+      async (endpoint, abort) => {
+        abort.throwIfAborted();
+        const { number } = await this.head(endpoint);
+        answered.add(endpoint);
+        return `block ${number}`;
+      },
+      () => (this.agreement.reached(answered) ? true : undefined),
+      signal,
+    );
+
+    // Late answers of earlier calls count too, so that a slow endpoint does not delay the result.
+    const highest = new Map<string, bigint>();
+    for (const [{ operator }, { number }] of this.heads) {
+      if (number >= (highest.get(operator) ?? 0n)) highest.set(operator, number);
+    }
+    const reached = [...highest.values()].sort((a, b) => (a > b ? -1 : 1));
+    const number = reached[quorum - 1] as bigint;
+    const last = this.last;
+    if (last !== undefined && number < last.number) return last;
+
+    const header = this.agreedHead(number) ?? (await this.agree(number, signal));
+    if (last !== undefined) await this.refuseRewrite(last, header, signal);
+    // A concurrent call may have advanced further.
+    if (this.last === undefined || header.number > this.last.number) this.last = header;
+    this.blocks.set(header.number, header);
+    return this.last;
+  }
+
+  async at(number: bigint, signal: AbortSignal): Promise<VerifiedHeader> {
+    const cached = this.blocks.get(number);
+    if (cached !== undefined) return cached;
+    const last = this.last !== undefined && this.last.number >= number ? this.last : await this.newest(signal);
+    if (last.number < number) throw notFinalYet(number, last.number);
+    const header = last.number === number ? last : await this.agree(number, signal);
+    this.blocks.set(number, header);
+    return header;
+  }
+
+  /**
+   * Newest final block of an endpoint. One request at a time; it survives the call that started it, and its answer
+   * counts whenever it arrives.
+   */
+  private head(endpoint: Endpoint): Promise<Head> {
+    const asked = this.asked.get(endpoint);
+    if (asked !== undefined) return asked;
+    const asking = this.askHead(endpoint)
+      .then((head) => {
+        this.heads.set(endpoint, head);
+        return head;
+      })
+      .finally(() => this.asked.delete(endpoint));
+    this.asked.set(endpoint, asking);
+    return asking;
+  }
+
+  private async askHead(endpoint: Endpoint): Promise<Head> {
+    const { signal } = new AbortController();
+    if (typeof this.finality === "string") {
+      const header = endpointHeader(
+        endpoint,
+        await endpoint.ask("eth_getBlockByNumber", [this.finality, false], signal),
+      );
+      return { number: header.number, header };
+    }
+    const number = quantity(await endpoint.ask("eth_blockNumber", [], signal), "block number");
+    const final = number - BigInt(this.finality.confirmations);
+    return { number: final > 0n ? final : 0n, header: undefined };
+  }
+
+  /** Header with this number that a quorum returned along with its heads. */
+  private agreedHead(number: bigint): VerifiedHeader | undefined {
+    const found = [...this.heads].filter(([, { header }]) => header?.number === number);
+    const saying = (hash: string | undefined): readonly Endpoint[] =>
+      found.flatMap(([endpoint, { header }]) => (header?.hash === hash ? [endpoint] : []));
+    return found.find(([, { header }]) => this.agreement.reached(saying(header?.hash)))?.[1].header;
+  }
+
+  /** Throws if a final block has changed: nothing is certain then until an operator has investigated. */
+  private async refuseRewrite(last: VerifiedHeader, next: VerifiedHeader, signal: AbortSignal): Promise<void> {
+    if (next.hash === last.hash || (next.number === last.number + 1n && next.parentHash === last.hash)) return;
+    const now = next.number === last.number ? next : await this.agree(last.number, signal);
+    if (now.hash !== last.hash) throw changedBlock(last, now);
+  }
+
+  /** Header with this number according to a quorum of endpoints; not necessarily final, and not cached. */
+  async agree(number: bigint, signal: AbortSignal): Promise<VerifiedHeader> {
+    const { pool } = this.agreement;
+    const byHash = new Map<string, { readonly header: VerifiedHeader; readonly endpoints: Endpoint[] }>();
+    const agreed = await this.agreement.collect(
+      `block ${number}`,
+      async (endpoint, abort) => {
+        const header = endpointHeader(
+          endpoint,
+          await endpoint.ask("eth_getBlockByNumber", [toQuantity(number), false], abort),
+        );
+        if (header.number !== number) throw new Error(`answered with block ${header.number}`);
+        const same = byHash.get(header.hash);
+        if (same === undefined) byHash.set(header.hash, { header, endpoints: [endpoint] });
+        else same.endpoints.push(endpoint);
+        return header.hash;
+      },
+      () => [...byHash.values()].find(({ endpoints }) => this.agreement.reached(endpoints))?.header,
+      signal,
+      () => byHash.size > 1,
+    );
+    for (const { header, endpoints } of byHash.values()) {
+      if (header.hash === agreed.hash) continue;
+      for (const endpoint of endpoints) {
+        const event = { endpoint: endpoint.name, said: header.hash, agreed: agreed.hash };
+        pool.observe({ kind: "endpoint_disagreed", ...event });
+      }
+    }
+    return agreed;
+  }
+}
+
+export function changedBlock(before: VerifiedHeader, after: VerifiedHeader): RelayerError {
+  return new RelayerError(
+    "ENDPOINT_DISAGREEMENT",
+    `final block ${before.number} changed from ${before.hash} to ${after.hash}`,
+    {
+      retriable: true,
+      alert: true,
+      context: { number: before.number, before: before.hash, after: after.hash },
+    },
+  );
+}

@@ -1,0 +1,301 @@
+import { keccak256 } from "ethers";
+import type { RpcHeader } from "../../../protocol/proofs/blockHeader";
+import { BSC_RULES, BscFinality } from "../../../protocol/bsc/finality";
+import { FinalityError } from "../../../protocol/bsc/finalityError";
+import type { Checkpoint } from "../../../protocol/bsc/extraData";
+import { RelayerError } from "../../errors";
+import { LruCache } from "../../lruCache";
+import type { Clock } from "../../ports";
+import { changedBlock } from "./agreedBlocks";
+import { endpointsFailed, type Agreement } from "../endpoints/agreement";
+import { verifyHeader, type VerifiedHeader } from "./verifyHeader";
+import { parseBlsKeys } from "./compiledBlsKeys";
+import { endpointHeader } from "./endpointHeader";
+import { describeError, type Endpoint } from "../endpoints/endpointPool";
+import { notFinalYet, type FinalBlocks } from "./finalBlocks";
+import { fields, quantity, toQuantity } from "../endpoints/quantity";
+
+/** An epoch header with known validators, reached from a block that the operator trusted. */
+export interface FollowedEpoch {
+  readonly trustedBlock: string;
+  readonly number: bigint;
+  readonly hash: string;
+}
+
+/** Persists the last followed epoch, so that a restart needs no new trusted block. */
+export interface EpochMemory {
+  load(): Promise<FollowedEpoch | undefined>;
+  save(epoch: FollowedEpoch): Promise<void>;
+}
+
+export interface VotesOptions {
+  /** Hash of an epoch header that the operator compared at two independent places. */
+  readonly trustedBlock: string;
+  /** Default: BSC's epoch length. */
+  readonly epochLength?: number | undefined;
+  readonly memory: EpochMemory;
+  readonly clock: Pick<Clock, "now">;
+}
+
+/**
+ * Maximum age of a trusted set: validators can withdraw their stake after seven days and then sign anything without a
+ * loss.
+ */
+export const TRUST_SECONDS = 5 * 86_400;
+/** Epochs whose headers are requested concurrently while catching up. */
+const EPOCHS_AT_ONCE = 16;
+/** Longest run of headers without votes; longer than the time until a newly announced set votes. */
+const LONGEST_GAP = 256n;
+const COMPARE =
+  "compare a new one at two independent places (relayer doctor says which), and give its hash as votes.trustedBlock";
+/** Cached verified votes: several endpoints return the same ones. */
+const KEPT_VOTES = 64;
+/** Error codes of honest headers that prove nothing, for lack of votes. */
+const PROVES_NOTHING: ReadonlySet<string> = new Set(["NO_VOTES", "NOT_ADJACENT"]);
+
+/**
+ * The light client of BSC: final blocks, proven by the votes of two thirds of its validators. Endpoints can withhold
+ * blocks but not forge any: one honest endpoint is enough.
+ */
+export class VotedBlocks implements FinalBlocks {
+  private readonly blocks: LruCache<bigint, VerifiedHeader>;
+  private readonly votes = new LruCache<string, Checkpoint>(KEPT_VOTES);
+  private readonly heads = new Map<Endpoint, Promise<void>>();
+  private followed: BscFinality | undefined;
+  /** The last followed epoch header. */
+  private epoch: VerifiedHeader | undefined;
+  private last: VerifiedHeader | undefined;
+
+  constructor(
+    private readonly agreement: Agreement,
+    private readonly options: VotesOptions,
+    cachedBlocks: number,
+  ) {
+    this.blocks = new LruCache(cachedBlocks);
+  }
+
+  async newest(signal: AbortSignal): Promise<VerifiedHeader> {
+    let answered = false;
+    await this.agreement.collect(
+      "a final block",
+      async (endpoint) => {
+        await this.refresh(endpoint);
+        answered = true;
+        return `block ${this.last?.number}`;
+      },
+      () => (answered && this.last !== undefined ? true : undefined),
+      signal,
+    );
+    return this.last as VerifiedHeader;
+  }
+
+  async at(number: bigint, signal: AbortSignal): Promise<VerifiedHeader> {
+    const cached = this.blocks.get(number);
+    if (cached !== undefined) return cached;
+    const last = this.last !== undefined && this.last.number >= number ? this.last : await this.newest(signal);
+    if (last.number === number) return last;
+    const { pool, chainId } = this.agreement;
+    if (last.number < number) throw notFinalYet(number, last.number);
+    const first = BigInt((this.followed as BscFinality).firstBlock);
+    if (number + 1n < first) throw forgotten(number, first);
+    try {
+      const header = await pool.first(async (endpoint, abort) => {
+        const finality = await this.finality(endpoint, abort);
+        return this.provenBy(endpoint, abort, number, (...proof) => finality.prove(...proof));
+      }, signal);
+      this.blocks.set(number, header);
+      return header;
+    } catch (error) {
+      throw endpointsFailed(error, chainId, "FINALITY_UNPROVEN", `no proof that block ${number} is final`, [
+        "TRUST_EXPIRED",
+      ]);
+    }
+  }
+
+  /** Processes the latest header of an endpoint. One request at a time; it survives the call that started it. */
+  private refresh(endpoint: Endpoint): Promise<void> {
+    const asked = this.heads.get(endpoint);
+    if (asked !== undefined) return asked;
+    const asking = this.askHead(endpoint).finally(() => this.heads.delete(endpoint));
+    this.heads.set(endpoint, asking);
+    return asking;
+  }
+
+  private async askHead(endpoint: Endpoint): Promise<void> {
+    const { signal } = new AbortController();
+    const carrier = await headerOf(endpoint, "latest", signal);
+    const final = await this.finalBy(endpoint, carrier, signal);
+    if (final === undefined || BigInt(final.number) < (this.last?.number ?? 0n)) return;
+    if (final.hash === this.last?.hash) return;
+    const header = endpointHeader(endpoint, await endpoint.ask("eth_getBlockByHash", [final.hash, false], signal));
+    if (header.hash !== final.hash) throw new Error(`answered with block ${header.hash}`);
+    // Another endpoint may have returned a later block meanwhile.
+    if (this.last !== undefined && header.number < this.last.number) return;
+    // Two final blocks of the same height: a third of the validators is dishonest. Stop until an operator has
+    // investigated.
+    if (header.number === this.last?.number && header.hash !== this.last.hash) throw changedBlock(this.last, header);
+    this.last = header;
+    this.blocks.set(header.number, header);
+  }
+
+  /** Block that a header's votes make final; undefined without votes. */
+  private async finalBy(endpoint: Endpoint, carrier: RpcHeader, signal: AbortSignal): Promise<Checkpoint | undefined> {
+    const key = `${String(carrier.number)} ${keccak256(String(carrier.extraData))}`;
+    const known = this.votes.get(key);
+    if (known !== undefined) return known;
+    const finality = await this.finality(endpoint, signal, quantity(carrier.number, "block number"));
+    try {
+      const final = finality.finalBy(carrier);
+      this.votes.set(key, final);
+      return final;
+    } catch (error) {
+      if (error instanceof FinalityError && PROVES_NOTHING.has(error.code)) return undefined;
+      throw unproven(endpoint, error);
+    }
+  }
+
+  /** Follows the validator sets up to block `to`. Headers may come from any endpoint: each is proven. */
+  private async finality(endpoint: Endpoint, signal: AbortSignal, to = 0n): Promise<BscFinality> {
+    const begun = this.followed ?? (await this.begin(endpoint, signal));
+    const finality = (this.followed ??= begun);
+    for (;;) {
+      // Check before each use: members of an old set may have left meanwhile.
+      this.refuseExpired();
+      if (BigInt(finality.nextEpoch) + 2n > to) return finality;
+      const { epochLength = BSC_RULES.epochLength } = this.options;
+      const ahead = Array.from({ length: EPOCHS_AT_ONCE }, (_, index) =>
+        BigInt(finality.nextEpoch + index * epochLength),
+      );
+      const reached = ahead.filter((epoch) => epoch + 2n <= to);
+      // Requested concurrently, verified in order.
+      const shown = reached.map((epoch) => [headerOf(endpoint, epoch, signal), headerOf(endpoint, epoch + 2n, signal)]);
+      await Promise.all(shown.flat());
+      for (const [index, epoch] of reached.entries()) {
+        const headers = await Promise.all(shown[index] as readonly Promise<RpcHeader>[]);
+        await this.follow(finality, endpoint, epoch, headers, signal);
+      }
+    }
+  }
+
+  private async follow(
+    finality: BscFinality,
+    endpoint: Endpoint,
+    epoch: bigint,
+    shown: readonly RpcHeader[],
+    signal: AbortSignal,
+  ): Promise<void> {
+    // Another endpoint's headers may have been faster.
+    if (BigInt(finality.nextEpoch) !== epoch) return;
+    const header = await this.provenBy(
+      endpoint,
+      signal,
+      epoch,
+      (...proof) => (BigInt(finality.nextEpoch) === epoch ? finality.follow(...proof) : finality.prove(...proof)),
+      shown,
+    ).catch((error: unknown) => {
+      throw isUnknownSet(error) ? brokenOff(epoch) : error;
+    });
+    const before = this.epoch;
+    if (before === undefined || before.number >= epoch) return;
+    this.epoch = header;
+    // Save the previous epoch: a new set votes only some turns after its announcement.
+    const { memory, trustedBlock } = this.options;
+    await memory.save({ trustedBlock, number: before.number, hash: before.hash });
+  }
+
+  /** Proves a header with the votes of a later one: two blocks later, or further on if votes are missing. */
+  private async provenBy(
+    endpoint: Endpoint,
+    signal: AbortSignal,
+    number: bigint,
+    prove: (header: RpcHeader, carrier: RpcHeader, descendants: readonly RpcHeader[]) => string,
+    [shown, votes]: readonly RpcHeader[] = [],
+  ): Promise<VerifiedHeader> {
+    const header = shown ?? (await headerOf(endpoint, number, signal));
+    const descendants: RpcHeader[] = [];
+    let carrier = votes ?? (await headerOf(endpoint, number + 2n, signal));
+    for (let next = number + 3n; ; next++) {
+      try {
+        return verifyHeader({ ...header, hash: prove(header, carrier, descendants) });
+      } catch (error) {
+        const waits = error instanceof FinalityError && PROVES_NOTHING.has(error.code);
+        if (!waits || next > number + LONGEST_GAP) throw unproven(endpoint, error);
+      }
+      descendants.push(await headerOf(endpoint, next - 2n, signal));
+      carrier = await headerOf(endpoint, next, signal);
+    }
+  }
+
+  /** Starts from the last followed epoch, or from the block that the operator trusted. */
+  private async begin(endpoint: Endpoint, signal: AbortSignal): Promise<BscFinality> {
+    const { trustedBlock, memory, epochLength } = this.options;
+    const known = await memory.load();
+    const hash = known?.trustedBlock === trustedBlock ? known.hash : trustedBlock;
+    const answer = await endpoint.ask("eth_getBlockByHash", [hash, false], signal);
+    if (answer === null) throw new Error(`it does not have the trusted block ${hash}`);
+    const header = fields(answer, "block header");
+    const rules = { ...BSC_RULES, ...(epochLength !== undefined && { epochLength }) };
+    try {
+      const finality = new BscFinality(header, hash, parseBlsKeys, rules);
+      this.epoch ??= verifyHeader({ ...header, hash });
+      return finality;
+    } catch (error) {
+      throw unproven(endpoint, error);
+    }
+  }
+
+  private refuseExpired(): void {
+    const { number, hash, timestamp } = this.epoch as VerifiedHeader;
+    const seconds = this.options.clock.now() / 1_000 - Number(timestamp);
+    if (seconds <= TRUST_SECONDS) return;
+    throw new RelayerError(
+      "TRUST_EXPIRED",
+      `the last block whose validators are known, ${number}, is ${Math.floor(seconds / 86_400)} days old, and can be trusted for 5 at most: ${COMPARE}`,
+      { alert: true, retriable: true, context: { number, hash } },
+    );
+  }
+}
+
+async function headerOf(endpoint: Endpoint, at: bigint | "latest", signal: AbortSignal): Promise<RpcHeader> {
+  const answer = await endpoint.ask("eth_getBlockByNumber", [at === "latest" ? at : toQuantity(at), false], signal);
+  if (answer === null) throw new Error(`it has no block ${at}`);
+  return fields(answer, "block header");
+}
+
+/** Error for a block whose validators are older than the first known set: it cannot be proven. */
+function forgotten(number: bigint, first: bigint): RelayerError {
+  return new RelayerError("FINALITY_UNPROVEN", `block ${number} has no proof: validators are known from ${first} on`, {
+    retriable: true,
+    alert: true,
+    context: { number, first },
+  });
+}
+
+const isUnknownSet = (error: unknown): boolean =>
+  error instanceof RelayerError && error.cause instanceof FinalityError && error.cause.code === "SET_UNKNOWN";
+
+/**
+ * Error for an epoch header that the previous set did not vote for before the new one took over: it cannot be proven.
+ */
+function brokenOff(epoch: bigint): RelayerError {
+  return new RelayerError(
+    "TRUST_EXPIRED",
+    `the validators changed after block ${epoch}, while too few of them voted to prove it; the last known block proves no new one: ${COMPARE}`,
+    { alert: true, retriable: true, context: { number: epoch } },
+  );
+}
+
+/**
+ * Converts a failed proof into a retriable error; counts it as a failure of the endpoint unless votes are only missing
+ * so far.
+ */
+function unproven(endpoint: Endpoint, error: unknown): unknown {
+  if (!(error instanceof FinalityError)) return error;
+  if (error.code !== "SET_UNKNOWN" && !PROVES_NOTHING.has(error.code)) endpoint.failed(describeError(error));
+  return new RelayerError("FINALITY_UNPROVEN", error.message, {
+    retriable: true,
+    alert: error.code !== "SET_UNKNOWN",
+    context: { reason: error.code },
+    cause: error,
+  });
+}

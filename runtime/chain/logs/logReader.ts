@@ -1,0 +1,185 @@
+import { RelayerError } from "../../errors";
+import type { ChainLog, LogFilter, LogPage } from "../../ports";
+import type { VerifiedHeader } from "../finality/verifyHeader";
+import { endpointHeader } from "../finality/endpointHeader";
+import { NoAnswer, describeError, type Endpoint, type EndpointPool } from "../endpoints/endpointPool";
+import { parseLogs, refusalOf, sortLogs, valuesOf } from "./logQuery";
+import { bloomAdmits } from "./logsBloom";
+import { toQuantity } from "../endpoints/quantity";
+import { RpcError } from "../endpoints/rpc";
+
+export type LogQuery = LogFilter & { readonly from: bigint; readonly to: bigint; readonly attempt: number };
+
+/**
+ * Largest answer to `eth_getLogs` in bytes; beyond it half as many blocks are requested. A single block has no limit.
+ */
+const PAGE_BYTES = 4 * 1024 * 1024;
+/** Blocks per page if no endpoint answers for ranges. Their headers are requested concurrently. */
+const BLOCKS_BY_HASH = 8n;
+/**
+ * Consecutive answers after which the range doubles again. Some endpoints give the same error for a large range and for
+ * overload; if the range is the reason, only one request in this many fails.
+ */
+const ANSWERS_TO_WIDEN = 8;
+
+/** Reads logs of final blocks page by page. Endpoints have different limits and may omit logs. */
+export class LogReader {
+  /** Reduced range per endpoint, with the number of answers since. */
+  private readonly narrowed = new Map<Endpoint, { readonly range: bigint; readonly answers: number }>();
+
+  constructor(
+    private readonly pool: EndpointPool,
+    /** Most blocks per `eth_getLogs`. */
+    private readonly range: number,
+    /** Returns a final header according to a quorum of endpoints. */
+    private readonly header: (number: bigint, signal: AbortSignal) => Promise<VerifiedHeader>,
+  ) {}
+
+  /**
+   * Reads as many blocks as an endpoint answers for at once. Falls back to single blocks by hash only if every endpoint
+   * rejects even one block with an error of its own.
+   */
+  async page(query: LogQuery, signal: AbortSignal): Promise<LogPage> {
+    try {
+      return await this.ask((endpoint, abort) => this.byRange(endpoint, query, abort), query, signal);
+    } catch (error) {
+      if (!servesNoRange(error)) throw error;
+      return this.byHash(query, signal);
+    }
+  }
+
+  /** Attempt 0 asks any endpoint, later ones a single endpoint: mixing answers could spoil a correct one. */
+  private ask<Result>(
+    operation: (endpoint: Endpoint, signal: AbortSignal) => Promise<Result>,
+    { attempt }: LogQuery,
+    signal: AbortSignal,
+  ): Promise<Result> {
+    return attempt === 0 ? this.pool.first(operation, signal) : this.pool.only(operation, signal, attempt);
+  }
+
+  private async byRange(endpoint: Endpoint, query: LogQuery, signal: AbortSignal): Promise<LogPage> {
+    const { address, topics, from } = query;
+    for (;;) {
+      const end = from + (this.narrowed.get(endpoint)?.range ?? BigInt(this.range)) - 1n;
+      const to = end < query.to ? end : query.to;
+      const blocks = to - from + 1n;
+      try {
+        const filter = { address, topics, fromBlock: toQuantity(from), toBlock: toQuantity(to) };
+        const answer = await endpoint.ask("eth_getLogs", [filter], signal, blocks === 1n ? undefined : PAGE_BYTES);
+        const logs = sortLogs(checkedLogs(endpoint, answer, query, from, to));
+        this.widen(endpoint);
+        return { logs, to };
+      } catch (error) {
+        const refusal = refusalOf(error);
+        if (refusal === "load" && error instanceof RpcError) throw overloaded(endpoint, error);
+        if (blocks === 1n || refusal === "load" || refusal === "other") throw error;
+        this.narrowed.set(endpoint, { range: blocks / 2n, answers: 0 });
+        if (refusal === "size or load") throw error;
+      }
+    }
+  }
+
+  private widen(endpoint: Endpoint): void {
+    const narrowed = this.narrowed.get(endpoint);
+    if (narrowed === undefined) return;
+    const { range, answers } = narrowed;
+    if (answers + 1 < ANSWERS_TO_WIDEN) this.narrowed.set(endpoint, { range, answers: answers + 1 });
+    else if (range * 2n < BigInt(this.range)) this.narrowed.set(endpoint, { range: range * 2n, answers: 0 });
+    else this.narrowed.delete(endpoint);
+  }
+
+  /**
+   * Reads logs by block hash, for blocks whose bloom filter matches. The hashes form a chain up to a block that a
+   * quorum agreed on, so a single endpoint is enough for the earlier headers.
+   */
+  private async byHash(query: LogQuery, signal: AbortSignal): Promise<LogPage> {
+    const { address, topics, from } = query;
+    const end = from + BLOCKS_BY_HASH - 1n;
+    const last = await this.header(end < query.to ? end : query.to, signal);
+    const headers = await this.pool.first((endpoint, abort) => chainBelow(endpoint, last, from, abort), signal);
+    const logs: ChainLog[] = [];
+    let size = 0;
+    for (const { hash, number, logsBloom } of headers) {
+      if (!mayHold(logsBloom, query)) continue;
+      const found = await this.ask(
+        async (endpoint, abort) => {
+          const answer = await endpoint.ask("eth_getLogs", [{ address, topics, blockHash: hash }], abort);
+          return sortLogs(checkedLogs(endpoint, answer, query, number, number, hash));
+        },
+        query,
+        signal,
+      );
+      logs.push(...found);
+      size += found.reduce((sum, { data }) => sum + data.length, 0);
+      if (size > PAGE_BYTES) return { logs, to: number };
+    }
+    return { logs, to: last.number };
+  }
+}
+
+/** True if every endpoint answered with an error other than overload. */
+function servesNoRange(error: unknown): boolean {
+  return error instanceof NoAnswer && error.errors.every(({ cause }) => cause instanceof RpcError);
+}
+
+/** Treats a rate-limited endpoint as unavailable, so that the range is not reduced. */
+function overloaded(endpoint: Endpoint, cause: RpcError): RelayerError {
+  return new RelayerError("ENDPOINT_UNAVAILABLE", cause.message, {
+    retriable: true,
+    context: { endpoint: endpoint.name, method: cause.method },
+    cause,
+  });
+}
+
+function mayHold(logsBloom: string, { address, topics }: LogFilter): boolean {
+  const wanted = [valuesOf(address), ...topics.flatMap((topic) => (topic === null ? [] : [valuesOf(topic)]))];
+  return wanted.every((values) => values.some((value) => bloomAdmits(logsBloom, value)));
+}
+
+/** Headers from number `low` to `tip`, each verified as the parent of the next. */
+async function chainBelow(
+  endpoint: Endpoint,
+  tip: VerifiedHeader,
+  low: bigint,
+  signal: AbortSignal,
+): Promise<readonly VerifiedHeader[]> {
+  const numbers = Array.from({ length: Number(tip.number - low) }, (_, index) => tip.number - 1n - BigInt(index));
+  const answers = await Promise.all(
+    numbers.map((number) => endpoint.ask("eth_getBlockByNumber", [toQuantity(number), false], signal)),
+  );
+  const headers = [tip];
+  for (const answer of answers) {
+    const header = endpointHeader(endpoint, answer);
+    const child = headers[0] as VerifiedHeader;
+    if (header.hash !== child.parentHash) {
+      throw new RelayerError("HEADER_HASH_MISMATCH", `block ${header.number} is not the parent of the next`, {
+        retriable: true,
+        context: { number: header.number, hash: header.hash, expected: child.parentHash },
+      });
+    }
+    headers.unshift(header);
+  }
+  return headers;
+}
+
+function checkedLogs(
+  endpoint: Endpoint,
+  answer: unknown,
+  filter: LogFilter,
+  from: bigint,
+  to: bigint,
+  blockHash?: string,
+): readonly ChainLog[] {
+  try {
+    const logs = parseLogs(answer, filter, from, to);
+    const stray = logs.find((log) => blockHash !== undefined && log.blockHash !== blockHash);
+    if (stray === undefined) return logs;
+    throw new RelayerError("LOGS_INCOMPLETE", `a log of block ${stray.blockHash} in an answer for ${blockHash}`, {
+      retriable: true,
+      alert: true,
+    });
+  } catch (error) {
+    endpoint.failed(describeError(error));
+    throw error;
+  }
+}

@@ -1,0 +1,179 @@
+import { Hardfork, Mainnet, createCustomCommon, type Common } from "@ethereumjs/common";
+import { createEVM, type EVMRunCallOpts } from "@ethereumjs/evm";
+import { SimpleStateManager } from "@ethereumjs/statemanager";
+import { Account, Address, bytesToHex, createAddressFromString, createZeroAddress, hexToBytes } from "@ethereumjs/util";
+import { getBytes, hexlify, toBeHex } from "ethers";
+import { ContractRevert } from "../../errors";
+import { LruCache } from "../../lruCache";
+import type { VerifiedBlock } from "../../ports";
+import type { ProvenAccount } from "../../../protocol/proofs/accountProof";
+import type { StateProofs } from "./stateProofs";
+
+/** Gas limit of local calls. */
+const CALL_GAS = 30_000_000n;
+/** Functions whose last slots are cached. */
+const KEPT_FUNCTIONS = 256;
+/** Calls whose last answer is cached. */
+const KEPT_ANSWERS = 256;
+
+const WORD_BYTES = 32;
+const ZERO_ADDRESS = createZeroAddress().toString();
+
+type Block = NonNullable<EVMRunCallOpts["block"]>;
+
+/** Slots by account; an account of which only code, balance or nonce was read has none. */
+type Slots = ReadonlyMap<string, ReadonlySet<string>>;
+
+/** An answer of a call that saw neither number nor time of its block, with the state that it read. */
+interface KnownAnswer {
+  readonly answer: string;
+  readonly read: Slots;
+  readonly values: string;
+}
+
+/** State at the end of one block, proven on demand as the EVM reads it. */
+class ProvenState extends SimpleStateManager {
+  readonly read = new Map<string, Set<string>>();
+  private readonly accounts = new Map<string, Promise<ProvenAccount>>();
+  private readonly storage = new Map<string, Promise<bigint>>();
+
+  constructor(
+    private readonly proofs: StateProofs,
+    private readonly block: VerifiedBlock,
+    private readonly signal: AbortSignal,
+    /** Slots that will probably be read, requested at once with one proof per account. */
+    expected: Slots,
+  ) {
+    super();
+    for (const [account, slots] of expected) this.prove(account, [...slots]);
+  }
+
+  override async getAccount(address: Address): Promise<Account | undefined> {
+    const written = await super.getAccount(address);
+    const name = address.toString();
+    if (written !== undefined || name === ZERO_ADDRESS) return written;
+    this.slotsOf(name);
+    const { nonce, balance, codeHash } = await this.account(name);
+    return new Account(nonce, balance, undefined, getBytes(codeHash));
+  }
+
+  override async getCode(address: Address): Promise<Uint8Array> {
+    const name = address.toString();
+    this.slotsOf(name);
+    const { codeHash } = await this.account(name);
+    return this.proofs.code(name, codeHash, this.signal);
+  }
+
+  override async getStorage(address: Address, key: Uint8Array): Promise<Uint8Array> {
+    const [name, slot] = [address.toString(), bytesToHex(key)];
+    this.slotsOf(name).add(slot);
+    return getBytes(toBeHex(await this.value(name, slot), WORD_BYTES));
+  }
+
+  /** Returns everything that a call can see of these accounts and slots, as one text. */
+  async valuesOf(read: Slots): Promise<string> {
+    const ofAccounts = [...read].map(async ([name, slots]) => {
+      const { nonce, balance, codeHash } = await this.account(name);
+      const values = await Promise.all([...slots].map((slot) => this.value(name, slot)));
+      return [nonce, balance, codeHash, ...values].join(" ");
+    });
+    return (await Promise.all(ofAccounts)).join("\n");
+  }
+
+  /** Counts an account as read. @returns Its slots that were read so far. */
+  private slotsOf(name: string): Set<string> {
+    const slots = this.read.get(name) ?? new Set();
+    this.read.set(name, slots);
+    return slots;
+  }
+
+  private value(name: string, slot: string): Promise<bigint> {
+    if (!this.storage.has(name + slot)) this.prove(name, [slot]);
+    return this.storage.get(name + slot) as Promise<bigint>;
+  }
+
+  private account(name: string): Promise<ProvenAccount> {
+    return this.accounts.get(name) ?? this.prove(name, []);
+  }
+
+  private prove(name: string, slots: readonly string[]): Promise<ProvenAccount> {
+    const proven = this.proofs.account(name, slots, this.block, this.signal);
+    if (!this.accounts.has(name)) this.accounts.set(name, proven);
+    for (const [index, slot] of slots.entries()) {
+      const value = proven.then(({ values }) => values[index] as bigint);
+      // A call that does not read the slot does not wait for it.
+      value.catch(() => undefined);
+      this.storage.set(name + slot, value);
+    }
+    proven.catch(() => undefined);
+    return proven;
+  }
+}
+
+/**
+ * Block context of a view function, without coinbase, earlier hashes and base fee (0 on BSC).
+ * @param onSeen Called when the EVM reads a field in which blocks differ.
+ */
+function blockOf({ number, timestamp }: VerifiedBlock, onSeen: () => void): Block {
+  const header = {
+    get number() {
+      onSeen();
+      return number;
+    },
+    get timestamp() {
+      onSeen();
+      return timestamp;
+    },
+    coinbase: createZeroAddress(),
+    difficulty: 0n,
+    prevRandao: new Uint8Array(WORD_BYTES),
+    gasLimit: CALL_GAS,
+    baseFeePerGas: 0n,
+    getBlobGasPrice: () => 1n,
+  };
+  return { header };
+}
+
+/** Executes view functions locally over proven state, without trust in any endpoint. */
+export class ProvenCalls {
+  /** Slots that the last call of each function read; the next call reads mostly the same. */
+  private readonly slots = new LruCache<string, Slots>(KEPT_FUNCTIONS);
+  private readonly answers = new LruCache<string, KnownAnswer>(KEPT_ANSWERS);
+  private readonly common: Common;
+
+  constructor(
+    chainId: bigint,
+    private readonly proofs: StateProofs,
+  ) {
+    this.common = createCustomCommon({ chainId: Number(chainId) }, Mainnet, { hardfork: Hardfork.Osaka });
+  }
+
+  /**
+   * Returns the result of a call at the end of `block`. Throws a ContractRevert if it reverts. A call is not executed
+   * again if proofs show that everything that it read before is the same in this block.
+   */
+  async call(to: string, data: string, block: VerifiedBlock, signal: AbortSignal): Promise<string> {
+    const name = `${to.toLowerCase()} ${data.slice(0, 10)}`;
+    const key = `${to.toLowerCase()} ${data}`;
+    const known = this.answers.get(key);
+    const state = new ProvenState(this.proofs, block, signal, known?.read ?? this.slots.get(name) ?? new Map());
+    if (known !== undefined && (await state.valuesOf(known.read)) === known.values) return known.answer;
+    this.answers.delete(key);
+
+    let seesBlock = false;
+    const evm = await createEVM({ common: this.common, stateManager: state });
+    const { execResult } = await evm.runCall({
+      to: createAddressFromString(to.toLowerCase()),
+      data: hexToBytes(`0x${data.slice(2)}`),
+      gasLimit: CALL_GAS,
+      isStatic: true,
+      block: blockOf(block, () => (seesBlock = true)),
+    });
+    this.slots.set(name, state.read);
+    const answer = hexlify(execResult.returnValue);
+    const { exceptionError } = execResult;
+    if (exceptionError !== undefined) throw new ContractRevert(answer, `the call reverts: ${exceptionError.error}`);
+    if (!seesBlock) this.answers.set(key, { answer, read: state.read, values: await state.valuesOf(state.read) });
+    return answer;
+  }
+}

@@ -1,0 +1,72 @@
+import { keccak256 } from "ethers";
+import { EMPTY_CODE_HASH, type ProvenAccount } from "../../../protocol/proofs/accountProof";
+import { hexToBytes } from "../../../protocol/hex";
+import { RelayerError } from "../../errors";
+import { LruCache } from "../../lruCache";
+import type { VerifiedBlock } from "../../ports";
+import { endpointsFailed } from "../endpoints/agreement";
+import type { Endpoint, EndpointPool } from "../endpoints/endpointPool";
+import { bytes, toQuantity } from "../endpoints/quantity";
+import { RpcError } from "../endpoints/rpc";
+import { verifyAccount } from "./storageProof";
+
+/** Contracts whose code is cached. */
+const KEPT_CODES = 64;
+
+/** State reads that are proven (EIP-1186), so any endpoint may answer them. */
+export class StateProofs {
+  private readonly codes = new LruCache<string, Uint8Array>(KEPT_CODES);
+
+  constructor(
+    private readonly chainId: bigint,
+    private readonly pool: EndpointPool,
+    /** Block tag for nodes that keep few states and may still prove the requested block by it. */
+    private readonly tag: string | undefined,
+  ) {}
+
+  /** Proves an account and the values of its `slots` at the end of `block`. */
+  async account(
+    account: string,
+    slots: readonly string[],
+    block: VerifiedBlock,
+    signal: AbortSignal,
+  ): Promise<ProvenAccount> {
+    const { tag } = this;
+    const prove = async (endpoint: Endpoint, at: string, abort: AbortSignal): Promise<ProvenAccount> =>
+      verifyAccount(block.stateRoot, account, slots, await endpoint.ask("eth_getProof", [account, slots, at], abort));
+    try {
+      return await this.pool.first(async (endpoint, abort) => {
+        try {
+          return await prove(endpoint, toQuantity(block.number), abort);
+        } catch (error) {
+          if (error instanceof RelayerError && error.code === "PROOF_INVALID") endpoint.failed(error.message);
+          if (!(error instanceof RpcError) || tag === undefined) throw error;
+          // The proof is valid only if the tag still refers to the same state.
+          return prove(endpoint, tag, abort).catch((later: unknown) => {
+            throw later instanceof RelayerError && later.code === "PROOF_INVALID" ? error : later;
+          });
+        }
+      }, signal);
+    } catch (error) {
+      const subject = `no proof of ${account} at block ${block.number}`;
+      throw endpointsFailed(error, this.chainId, "PROOF_UNAVAILABLE", subject, ["PROOF_INVALID"]);
+    }
+  }
+
+  /** Contract code with a proven hash, from any endpoint. */
+  async code(account: string, codeHash: string, signal: AbortSignal): Promise<Uint8Array> {
+    const known = codeHash === EMPTY_CODE_HASH ? new Uint8Array() : this.codes.get(codeHash);
+    if (known !== undefined) return known;
+    try {
+      const code = await this.pool.first(async (endpoint, abort) => {
+        const found = hexToBytes(bytes(await endpoint.ask("eth_getCode", [account, "latest"], abort), "eth_getCode"));
+        if (keccak256(found) === codeHash) return found;
+        throw new RelayerError("PROOF_INVALID", `the code of ${account} is not the proven one`, { retriable: true });
+      }, signal);
+      this.codes.set(codeHash, code);
+      return code;
+    } catch (error) {
+      throw endpointsFailed(error, this.chainId, "PROOF_UNAVAILABLE", `no code of ${account}`, ["PROOF_INVALID"]);
+    }
+  }
+}

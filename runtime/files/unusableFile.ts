@@ -1,0 +1,49 @@
+import { accessSync, constants, existsSync, statSync, statfsSync } from "node:fs";
+import { dirname } from "node:path";
+import { RelayerError } from "../errors";
+
+/** Free disk space in bytes below which a full disk is reported as the cause. */
+const LEAST_FREE_BYTES = 1_000_000;
+
+/** Nearest existing folder above `path`. */
+export function existingFolder(path: string): string {
+  const folder = dirname(path);
+  return existsSync(folder) || folder === path ? folder : existingFolder(folder);
+}
+
+/** Explains why this process cannot read or write a path, with the remedy; undefined if it can. */
+export function whyNot(what: "read" | "write", path: string): string | undefined {
+  const there = existsSync(path) ? path : existingFolder(path);
+  if (there !== path && !statSync(there).isDirectory()) return `${there} is a file, not a folder: choose another path`;
+  try {
+    accessSync(there, what === "read" ? constants.R_OK : constants.W_OK);
+    return undefined;
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === "EROFS") return `${there} is on a read-only disk: mount it writable`;
+    const { uid } = statSync(there);
+    const own = process.getuid?.();
+    if (uid === own)
+      return `${there} may not be ${what === "read" ? "read" : "written"} by its own user: chmod u+rw ${there}`;
+    const remedy = what === "read" ? "" : `, or change its owner (chown ${own} ${there})`;
+    return `${there} belongs to user ${uid}, and this process, of user ${own}, may not ${what} it: run as user ${uid}${remedy}`;
+  }
+}
+
+/** FILE_UNUSABLE error with cause and remedy. The first of `files` is the one that was opened. */
+export function unusableFile(files: readonly [string, ...string[]], cause: unknown): RelayerError {
+  const [path] = files;
+  const { bavail, bsize } = statfsSync(existingFolder(path));
+  const isFull = bavail * bsize < LEAST_FREE_BYTES || /\bfull\b|ENOSPC/i.test(String(cause));
+  const reason =
+    files.map((file) => whyNot("write", file)).find((each) => each !== undefined) ??
+    (isFull
+      ? `${path} cannot be written: the disk is full. Free disk space`
+      : `${path} cannot be used (${cause instanceof Error ? cause.message : String(cause)}): check the disk; restore a damaged file from its backup`);
+  return new RelayerError("FILE_UNUSABLE", reason, { context: { path }, cause });
+}
+
+/** Throws FILE_UNUSABLE if this process cannot read, write or create a path. */
+export function requireUsable(what: "read" | "write", path: string): void {
+  const why = whyNot(what, path);
+  if (why !== undefined) throw new RelayerError("FILE_UNUSABLE", why, { context: { path } });
+}

@@ -1,0 +1,47 @@
+import { linkAbort } from "../async/abort";
+import type { Clock } from "../ports";
+
+/** Poll interval as a fallback for lost notifications from other processes. */
+const POLL_MS = 2_000;
+
+/** Most requests that may wait at a time; further ones are answered at once. */
+const WAITING_LIMIT = 256;
+
+/** Holds requests until there is something to answer, for a bounded time and a bounded number of requests. */
+export class LongPoll {
+  private waiting = 0;
+
+  constructor(
+    private readonly clock: Clock,
+    private readonly onNews: (listener: () => void) => () => void,
+  ) {}
+
+  /** Calls `page` until it returns something, `waitMs` have passed or `signal` aborts. */
+  async until<T>(page: () => Promise<readonly T[]>, waitMs: number, signal: AbortSignal): Promise<readonly T[]> {
+    const deadline = this.clock.monotonic() + (this.waiting < WAITING_LIMIT ? waitMs : 0);
+    let wake: () => void = () => undefined;
+    let news = 0;
+    const stopListening = this.onNews(() => {
+      news++;
+      wake();
+    });
+    this.waiting++;
+    try {
+      for (;;) {
+        const seen = news;
+        const found = await page();
+        const left = deadline - this.clock.monotonic();
+        if (found.length > 0 || left <= 0 || signal.aborted) return found;
+        const { controller: pause, unlink } = linkAbort(signal);
+        wake = () => pause.abort();
+        // News that arrived while the page was read.
+        if (news !== seen) wake();
+        await this.clock.sleep(Math.min(left, POLL_MS), pause.signal).catch(() => undefined);
+        unlink();
+      }
+    } finally {
+      this.waiting--;
+      stopListening();
+    }
+  }
+}

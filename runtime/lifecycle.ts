@@ -1,0 +1,78 @@
+import { setTimeout as delay } from "node:timers/promises";
+import type { Log } from "./log/log";
+
+/** A part of the process that is closed on shutdown. */
+export interface Closable {
+  readonly name: string;
+  close(): Promise<void>;
+}
+
+export interface LifecycleOptions {
+  readonly log: Log;
+  /** Longest time for the work to end after it is aborted. */
+  readonly drainMs: number;
+  /** Emitter of SIGTERM and SIGINT, usually `process`. */
+  readonly signals: Pick<NodeJS.EventEmitter, "on" | "removeListener">;
+}
+
+const SIGNALS = ["SIGTERM", "SIGINT"] as const;
+
+/** Works until `signal` aborts. */
+export type Work = (signal: AbortSignal) => Promise<unknown>;
+
+/**
+ * Runs all parts of the work until they end, one fails or a signal arrives. Then aborts them, waits up to `drainMs` for
+ * all of them, since each may use what another one closes, and closes `closables` in order. Resolves to the exit code,
+ * 0 after an orderly shutdown. Abandoned work can be resumed safely.
+ */
+export async function runUntilStopped(
+  parts: readonly Work[],
+  closables: readonly Closable[],
+  { log, drainMs, signals }: LifecycleOptions,
+): Promise<number> {
+  const controller = new AbortController();
+  const stop = (): void => {
+    if (!controller.signal.aborted) log.info("stopping");
+    controller.abort();
+  };
+  for (const signal of SIGNALS) signals.on(signal, stop);
+
+  let exitCode = 0;
+  const run = async (part: Work): Promise<void> => {
+    try {
+      await part(controller.signal);
+    } catch (error) {
+      if (controller.signal.aborted) return;
+      exitCode = 1;
+      log.fatal({ error }, "stopped by an error");
+      controller.abort();
+    }
+  };
+  const working = Promise.all(parts.map(run));
+  await Promise.race([working, aborted(controller.signal)]);
+  controller.abort();
+
+  const late = new AbortController();
+  const drained = await Promise.race([
+    working.then(() => true),
+    delay(drainMs, false, { signal: late.signal }).catch(() => true),
+  ]);
+  late.abort();
+  if (!drained) {
+    exitCode = 1;
+    log.error({ drainMs }, "shutdown timed out: work abandoned");
+  }
+  for (const closable of closables) {
+    await closable.close().catch((error: unknown) => {
+      exitCode = 1;
+      log.error({ part: closable.name, error }, "part not closed");
+    });
+  }
+  for (const signal of SIGNALS) signals.removeListener(signal, stop);
+  log.info({ exitCode }, "stopped");
+  return exitCode;
+}
+
+function aborted(signal: AbortSignal): Promise<void> {
+  return new Promise((resolve) => signal.addEventListener("abort", () => resolve(), { once: true }));
+}

@@ -1,0 +1,149 @@
+import { Counter, Gauge, Histogram, Registry, collectDefaultMetrics } from "prom-client";
+import type { LaneEnds } from "../../protocol/crosschain/hashChain";
+
+/** Label of a lane's direction. */
+export const laneLabel = (lane: LaneEnds): string => `${lane.sourceChainId}>${lane.targetChainId}`;
+
+/** Buckets of message latency, in seconds. */
+const LATENCY_BUCKETS = [1, 2, 4, 8, 15, 30, 60, 120, 300, 900, 3_600];
+
+/** All metrics of a process, in one registry. */
+export class Metrics {
+  readonly registry = new Registry();
+
+  readonly headersSigned = this.counter("headers_signed_total", "Headers signed by this operator", ["lane"]);
+  readonly rotationsSigned = this.counter("rotations_signed_total", "Rotations signed by this operator", ["chain"]);
+  readonly rotationsDelivered = this.counter("rotations_delivered_total", "Rotations delivered by this operator", [
+    "chain",
+  ]);
+  readonly epochsPublished = this.counter("epochs_published_total", "Epochs published by this operator", ["chain"]);
+  readonly seatsTaken = this.counter("seats_taken_total", "Seats given to standby operators by this operator", [
+    "chain",
+  ]);
+  readonly livenessCalls = this.counter("liveness_calls_total", "Own liveness transactions", ["chain", "call"]);
+  readonly statesKept = this.counter("channel_states_kept_total", "Channel states accepted by the watchtower", [
+    "chain",
+  ]);
+  readonly staleChallenges = this.counter(
+    "stale_challenges_total",
+    "Challenges with an older state than the kept one",
+    ["chain"],
+  );
+  readonly challengesAnswered = this.counter("challenges_answered_total", "Own answers to challenges", ["chain"]);
+  readonly challengesMissed = this.counter(
+    "challenges_missed_total",
+    "Stale challenges that were not answered in time",
+    ["chain"],
+  );
+  readonly channelsWatched = this.gauge("channels_watched", "Watched channels", ["chain"]);
+  readonly batchesApplied = this.counter("rollup_batches_total", "Batches re-executed and found true", ["chain"]);
+  readonly falseBatches = this.counter("rollup_false_batches_total", "Batches found false", ["chain"]);
+  readonly falseFinal = this.counter("rollup_false_final_total", "False batches that became final", ["chain"]);
+  readonly fraudsProven = this.counter("rollup_frauds_proven_total", "Own proofs of fraud", ["chain"]);
+  readonly rollbacks = this.counter("rollup_rollbacks_total", "Rollbacks by layer 1", ["chain"]);
+  readonly certificatesSigned = this.counter("rollup_certificates_signed_total", "Own certificates", ["chain"]);
+  readonly certificatesSent = this.counter("rollup_certificates_sent_total", "Certificates sent to the contract", [
+    "chain",
+  ]);
+  readonly rollupBatch = this.gauge("rollup_batch", "Latest batch by state", ["chain", "state"]);
+  readonly rollupQueue = this.gauge("rollup_queue_length", "Entries queued so far", ["chain"]);
+  readonly rollupWaiting = this.gauge("rollup_queue_waiting", "Queue entries not yet consumed by a batch", ["chain"]);
+  readonly rollupFrozen = this.gauge("rollup_frozen", "1 if the rollup is frozen", ["chain"]);
+  readonly rollupTransactions = this.counter("rollup_transactions_total", "Transactions re-executed", ["chain"]);
+  readonly l2Transactions = this.counter("l2_transactions_total", "Layer 2 transactions acknowledged", []);
+  readonly l2Refusals = this.counter("l2_refusals_total", "Layer 2 transactions rejected", ["code"]);
+  readonly l2Waiting = this.gauge("l2_waiting", "Layer 2 transactions waiting for execution", []);
+  readonly l2Batch = this.gauge("l2_batch", "Latest own batch by stage", ["stage"]);
+  readonly l2PostingGas = this.counter("l2_posting_gas_total", "Gas of own batches", []);
+  readonly l2PostingBlobs = this.counter("l2_posting_blobs_total", "Blobs of own batches", []);
+  readonly l2BlobProving = this.gauge("l2_blob_proving_seconds", "Time to prove the blobs of the latest batch", []);
+  readonly l2Rebases = this.counter("l2_rebases_total", "Times that batches were executed again on another parent", []);
+  readonly epoch = this.gauge("epoch", "Current epoch of a gateway", ["chain"]);
+  readonly epochEnd = this.gauge("epoch_valid_until_timestamp_seconds", "End of the current epoch, Unix seconds", [
+    "chain",
+  ]);
+  readonly refusals = this.counter("refusals_total", "Failures and rejections by error code", ["part", "code"]);
+  readonly attestationsCollected = this.counter(
+    "attestations_collected_total",
+    "Verified signatures collected from other operators",
+    ["lane", "peer"],
+  );
+  readonly equivocations = this.counter(
+    "equivocations_total",
+    "Equivocations: keys that signed two different headers",
+    ["lane"],
+  );
+  readonly deliveries = this.counter("deliveries_total", "Deliveries by outcome", ["lane", "outcome"]);
+  readonly messagesDelivered = this.counter("messages_delivered_total", "Messages in own deliveries", ["lane"]);
+  readonly deliveryGas = this.counter("delivery_gas_total", "Gas of own deliveries", ["lane"]);
+  readonly endpointErrors = this.counter("endpoint_errors_total", "Failures of RPC endpoints", ["chain", "code"]);
+  readonly feeBumps = this.counter("fee_bumps_total", "Transactions replaced at a higher price", ["chain"]);
+  readonly backlog = this.gauge("lane_backlog", "Messages of a lane not yet executed on the target", ["lane"]);
+  readonly laneSequence = this.gauge("lane_sequence", "Latest message of a lane by state", ["lane", "state"]);
+  readonly laneLatency = this.histogram(
+    "lane_latency_seconds",
+    "Time from a message's sending to its execution, by any operator",
+    ["lane"],
+    LATENCY_BUCKETS,
+  );
+  readonly finalizedHeight = this.gauge("finalized_height", "Latest finalized block", ["chain"]);
+  readonly finalizedTime = this.gauge(
+    "finalized_timestamp_seconds",
+    "Timestamp of the latest finalized block, Unix seconds",
+    ["chain"],
+  );
+  readonly finalizedLimit = this.gauge("finalized_age_limit_seconds", "Maximum age of the latest finalized block", [
+    "chain",
+  ]);
+  readonly balance = this.gauge("sender_balance_wei", "Balance of the sender", ["chain", "account"]);
+  readonly sending = this.gauge("sending", "1 if this process holds the account's lease, 0 if another one does", [
+    "chain",
+    "account",
+  ]);
+  readonly leastBalance = this.gauge("sender_balance_least_wei", "Minimum balance that the sender should have", [
+    "chain",
+  ]);
+  readonly openTransactions = this.gauge("open_transactions", "Own transactions not yet mined", ["chain"]);
+  readonly oldestTransaction = this.gauge(
+    "oldest_open_transaction_timestamp_seconds",
+    "Creation time of the oldest open transaction, Unix seconds; 0: none",
+    ["chain"],
+  );
+  readonly role = this.gauge("role", "1 for each enabled role", ["role"]);
+  readonly logDropped = this.counter("log_lines_dropped_total", "Log lines dropped because nothing read them", []);
+  readonly ready = this.gauge("ready", "1 if this process is ready, as reported by /ready", []);
+  readonly storeUp = this.gauge("store_up", "1 if the store was writable at the last poll", []);
+  readonly storeSeconds = this.gauge("store_check_seconds", "Duration of that poll", []);
+  readonly lastProgress = this.gauge("last_progress_timestamp_seconds", "Time of a part's last success, Unix seconds", [
+    "part",
+    "scope",
+  ]);
+
+  /** Adds the process metrics of Node.js: CPU, memory, event loop. */
+  watchProcess(): void {
+    collectDefaultMetrics({ register: this.registry });
+  }
+
+  private counter<L extends string>(name: string, help: string, labelNames: readonly L[]): Counter<L> {
+    return new Counter({ name: `relayer_${name}`, help, labelNames, registers: [this.registry] });
+  }
+
+  private gauge<L extends string>(name: string, help: string, labelNames: readonly L[]): Gauge<L> {
+    return new Gauge({ name: `relayer_${name}`, help, labelNames, registers: [this.registry] });
+  }
+
+  private histogram<L extends string>(
+    name: string,
+    help: string,
+    labelNames: readonly L[],
+    buckets: readonly number[],
+  ): Histogram<L> {
+    return new Histogram({
+      name: `relayer_${name}`,
+      help,
+      labelNames,
+      buckets: [...buckets],
+      registers: [this.registry],
+    });
+  }
+}

@@ -1,0 +1,174 @@
+import { setMaxListeners } from "node:events";
+import { RelayerError } from "../errors";
+import type {
+  Clock,
+  GasMarket,
+  GasPrices,
+  TransactionCall,
+  TransactionOutcome,
+  TransactionSender,
+} from "../ports";
+import { describeError } from "../chain/endpoints/endpointPool";
+import type { LeaseClaimant, SenderLease, SenderLeases } from "./senderLease";
+import type { TransactionAccount, TransactionStore } from "./transactionStore";
+
+/** Duration and renewal interval of a lease. Another process takes over from a dead one after the duration. */
+const LEASE_MS = 5_000;
+const RENEW_MS = 1_000;
+
+/** Events for the operator. */
+export type LeaseEvent =
+  /** This process holds the lease from now on, or lost it. */
+  | { readonly kind: "sending" | "replaced"; readonly term: bigint }
+  /** Another process holds the lease. */
+  | { readonly kind: "standby" }
+  /** Another process with other roles holds the lease, so this process's transactions are not sent by anyone. */
+  | { readonly kind: "other_roles"; readonly alert: true; readonly roles: string; readonly own: string }
+  | { readonly kind: "lease_failed" | "recovery_failed"; readonly reason: string };
+
+export interface LeasedSenderOptions {
+  readonly account: TransactionAccount;
+  readonly claimant: LeaseClaimant;
+  readonly leases: SenderLeases;
+  /** True if all earlier processes are known to have ended, so their leases can be overruled. */
+  readonly isAlone: boolean;
+  readonly clock: Clock;
+  /** Creates a fresh sender over this store. */
+  readonly makeSender: (store: TransactionStore) => TransactionSender;
+  readonly market: GasMarket;
+  readonly observe: (event: LeaseEvent) => void;
+}
+
+/** The time during which this process holds the lease. */
+interface Term {
+  /** Counts the terms of this process. */
+  readonly number: number;
+  readonly sender: TransactionSender;
+  readonly signal: AbortSignal;
+  /** True once the transactions that the previous holder left open are finished. */
+  isReady: boolean;
+}
+
+/**
+ * Sends from an account that several processes share, while this one holds the lease. Each term starts with a new
+ * sender that finishes what the previous holder left open. The store rejects writes of a process that lost its lease
+ * unnoticed. Transactions are stored before they are broadcast, so one may be sent twice but never with other contents.
+ */
+export class LeasedSender implements TransactionSender, GasMarket {
+  private term: Term | undefined;
+  private until: AbortSignal | undefined;
+  private said = "";
+  private terms = 0;
+
+  constructor(private readonly options: LeasedSenderOptions) {}
+
+  get address(): string {
+    return this.options.account.sender;
+  }
+
+  /** The present term, once it has finished what the previous holder left open; undefined if there is none. */
+  get sending(): Pick<Term, "number" | "signal"> | undefined {
+    const { term } = this;
+    return term?.isReady === true && !term.signal.aborted ? term : undefined;
+  }
+
+  prices(signal: AbortSignal): Promise<GasPrices> {
+    return this.options.market.prices(signal);
+  }
+
+  async recover(signal: AbortSignal): Promise<AbortSignal | undefined> {
+    signal.throwIfAborted();
+    const { term } = this;
+    if (term?.isReady !== true) return undefined;
+    // The term already ends with the process's own signal.
+    return signal === this.until ? term.signal : AbortSignal.any([signal, term.signal]);
+  }
+
+  async submit(call: TransactionCall, signal: AbortSignal): Promise<TransactionOutcome> {
+    signal.throwIfAborted();
+    const { term } = this;
+    if (term?.isReady !== true) {
+      throw new RelayerError("SENDING_ELSEWHERE", "another process holds this account's lease", {
+        retriable: true,
+        context: { ...this.options.account },
+      });
+    }
+    return term.sender.submit(call, signal === term.signal ? signal : AbortSignal.any([signal, term.signal]));
+  }
+
+  /** Acquires the lease whenever it is free and renews it; releases it when `signal` aborts. */
+  async run(signal: AbortSignal): Promise<void> {
+    const { clock, observe } = this.options;
+    this.until = signal;
+    while (!signal.aborted) {
+      try {
+        const lease = await this.take();
+        if (lease !== undefined) await this.hold(lease, signal);
+      } catch (error) {
+        if (!signal.aborted) observe({ kind: "lease_failed", reason: describeError(error) });
+      }
+      await clock.sleep(RENEW_MS, signal).catch(() => undefined);
+    }
+  }
+
+  private async take(): Promise<SenderLease | undefined> {
+    const { leases, account, claimant, isAlone, observe } = this.options;
+    const taken = await leases.take(account, claimant, { milliseconds: LEASE_MS, overrule: isAlone });
+    if ("term" in taken) {
+      this.said = "";
+      return taken;
+    }
+    const { heldBy } = taken;
+    if (this.said === `by ${heldBy}`) return undefined;
+    this.said = `by ${heldBy}`;
+    if (heldBy === claimant.roles) observe({ kind: "standby" });
+    else observe({ kind: "other_roles", alert: true, roles: heldBy, own: claimant.roles });
+    return undefined;
+  }
+
+  private async hold(lease: SenderLease, signal: AbortSignal): Promise<void> {
+    const { leases, clock, makeSender, observe } = this.options;
+    const lost = new AbortController();
+    const end = AbortSignal.any([signal, lost.signal]);
+    // Every pending send adds a listener.
+    setMaxListeners(0, end);
+    const sender = makeSender(leases.transactions(lease));
+    const term: Term = { number: ++this.terms, sender, signal: end, isReady: false };
+    this.term = term;
+    observe({ kind: "sending", term: lease.term });
+    const recovering = this.finishEarlier(term);
+    let wasAway = false;
+    while (!end.aborted) {
+      await clock.sleep(RENEW_MS, end).catch(() => undefined);
+      if (end.aborted) break;
+      try {
+        if (!(await leases.renew(lease, LEASE_MS))) lost.abort(new Error("another process took the lease"));
+        // The store may have applied writes whose answers were lost: a new term starts from its state.
+        if (wasAway) lost.abort(new Error("the store was away"));
+      } catch (error) {
+        // The store decides whether the lease is still held; until it answers, nothing can be written.
+        wasAway = true;
+        observe({ kind: "lease_failed", reason: describeError(error) });
+      }
+    }
+    this.term = undefined;
+    observe({ kind: "replaced", term: lease.term });
+    await recovering;
+    if (signal.aborted) await leases.release(lease);
+  }
+
+  private async finishEarlier(term: Term): Promise<void> {
+    const { clock, observe } = this.options;
+    while (!term.signal.aborted) {
+      try {
+        await term.sender.recover(term.signal);
+        term.isReady = !term.signal.aborted;
+        return;
+      } catch (error) {
+        if (term.signal.aborted) return;
+        observe({ kind: "recovery_failed", reason: describeError(error) });
+        await clock.sleep(RENEW_MS, term.signal).catch(() => undefined);
+      }
+    }
+  }
+}

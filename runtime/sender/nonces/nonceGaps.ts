@@ -1,0 +1,112 @@
+import type { AccountNonces } from "./accountNonces";
+import { broadcast } from "../broadcast";
+import { NOOP_GAS, broadcastForm } from "../envelope";
+import type { OpenTransaction, SendingDeps } from "../openTransaction";
+import { isOpen, type TransactionAccount, type TransactionRow } from "../transactionStore";
+
+/** Key of the no-op that closes a gap. */
+export const gapKey = (nonce: bigint): string => `gap:${nonce}`;
+
+/** Multiple of `stuckMs` after which a missing nonce is reported to the operator. */
+const PATIENCE = 4;
+
+/** Closes gaps in an account's nonces: no transaction is mined while a lower nonce is missing. */
+export class NonceGaps {
+  private gap: { readonly nonce: bigint; readonly since: number; isTold: boolean } | undefined;
+  /** Time since which each transaction has been far above the others, by key. */
+  private far = new Map<string, number>();
+
+  constructor(
+    private readonly account: TransactionAccount,
+    private readonly nonces: AccountNonces,
+    private readonly deps: SendingDeps,
+    /** Continues an open row. */
+    private readonly open: (row: TransactionRow) => void,
+  ) {}
+
+  /**
+   * Closes gaps starting at `next`, the account's next nonce; `waiting` is ascending. Returns the transactions worth
+   * pushing: those without a wide gap below them.
+   */
+  async close(
+    next: bigint,
+    waiting: readonly OpenTransaction[],
+    signal: AbortSignal,
+  ): Promise<readonly OpenTransaction[]> {
+    const { maxGap } = this.deps.limits;
+    const firstFar = waiting.findIndex(({ row }, at) => {
+      const before = waiting[at - 1];
+      return row.nonce - (before === undefined ? next : before.row.nonce + 1n) > BigInt(maxGap);
+    });
+    const near = firstFar < 0 ? waiting : waiting.slice(0, firstFar);
+    const lowest = waiting[0]?.row.nonce;
+    if (lowest === undefined || lowest <= next) this.gap = undefined;
+    else await this.fill(next, near.length > 0, signal);
+    await this.bringDown(next, waiting.slice(near.length));
+    return near;
+  }
+
+  /** Broadcasts the stored transaction for a missing nonce, otherwise a no-op. */
+  private async fill(nonce: bigint, isNarrow: boolean, signal: AbortSignal): Promise<void> {
+    const { store, clock, limits, pool, observe } = this.deps;
+    const now = clock.monotonic();
+    if (this.gap?.nonce !== nonce) this.gap = { nonce, since: now, isTold: false };
+    const age = now - this.gap.since;
+    if (age < limits.rebroadcastMs) return;
+    if (age >= PATIENCE * limits.stuckMs && !this.gap.isTold) {
+      this.gap.isTold = true;
+      const reason = `no transaction with nonce ${nonce} is mined, and all later ones wait: check whether the endpoints are behind, and whether this database belongs to this chain`;
+      observe({ kind: "gap_stays", alert: true, nonce, reason });
+    }
+    // A foreign transaction may be pending there; after a while it is outbid.
+    if (age < limits.stuckMs && (await this.nonces.afterPools(signal)) > nonce) return;
+    const rows = (await store.findByNonce(this.account, nonce)).filter((row) => row.nonce === nonce);
+    const stored = rows.flatMap((row) =>
+      row.attempts
+        .filter((attempt) => attempt.nonce === nonce && (attempt.maxFeePerBlobGas === undefined || isOpen(row)))
+        // The caller of an abandoned transaction was told so: do not send it again.
+        .filter(({ kind }) => kind === "noop" || row.status !== "abandoned")
+        .map((attempt) => broadcastForm(row, attempt)),
+    );
+    for (const raw of stored) await broadcast(pool, raw, signal);
+    if (stored.length > 0 && (await this.nonces.afterPools(signal)) > nonce) return;
+    const left = rows.find(isOpen);
+    if (left !== undefined) return this.open(left);
+    if (isNarrow) await this.fillWithNoop(nonce);
+  }
+
+  private async fillWithNoop(nonce: bigint): Promise<void> {
+    const { store, clock, observe } = this.deps;
+    const { account } = this;
+    const call = { key: gapKey(nonce), to: account.sender, data: "0x", gasLimit: NOOP_GAS, createdAt: clock.now() };
+    let row = await store.reserveAt({ ...account, ...call }, nonce);
+    // The gap was closed before, and a reorg reopened it.
+    if (row?.status === "mined") row = await store.reopen(row);
+    if (row?.status === "abandoned") row = await store.reassign(row, row.nonce, nonce);
+    if (row === undefined || !isOpen(row)) return;
+    observe({ kind: "gap_filled", nonce });
+    this.open(row);
+  }
+
+  /**
+   * Moves transactions far above all others to the missing nonces: a wrong answer put them there, and they would wait
+   * forever. Skipped if the store knows a use of the next nonce: then the endpoints are behind.
+   */
+  private async bringDown(next: bigint, far: readonly OpenTransaction[]): Promise<void> {
+    const { store, clock, limits, observe } = this.deps;
+    const now = clock.monotonic();
+    this.far = new Map(far.map(({ row: { key } }) => [key, this.far.get(key) ?? now]));
+    const due = far.filter(({ row: { key } }) => now - (this.far.get(key) ?? now) >= limits.stuckMs);
+    if (due.length === 0) return;
+    const known = (await store.findByNonce(this.account, next)).filter((row) => row.nonce === next);
+    if (known.some(({ status, attempts }) => status === "mined" || attempts.some(({ kind }) => kind === "noop")))
+      return;
+    for (const transaction of due) {
+      const { key, nonce: from } = transaction.row;
+      const row = await store.reassign(transaction.row, from, next);
+      if (row.nonce === from) continue;
+      observe({ kind: "moved", key, nonce: row.nonce, from });
+      await transaction.restart(row);
+    }
+  }
+}

@@ -1,0 +1,322 @@
+import { formatUnits, keccak256 } from "ethers";
+import { hexToBytes } from "../../protocol/hex";
+import { RelayerError } from "../errors";
+import type { Clock, TransactionOutcome } from "../ports";
+import { broadcast, type Broadcast } from "./broadcast";
+import { describeError, type EndpointPool } from "../chain/endpoints/endpointPool";
+import { broadcastForm, signAttempt, type TransactionSigner } from "./envelope";
+import type { FeeMarket } from "./fees/feeMarket";
+import { bumpedFees, priceCap, raisedFees, type FeePolicy, type Fees } from "./fees/gasPrice";
+import type { SenderEvent } from "./senderEvents";
+import { GAS_PER_BLOB } from "./sidecar";
+import type { MinedOutcome, TransactionAttempt, TransactionRow, TransactionStore } from "./transactionStore";
+
+export interface SendingLimits {
+  readonly pollMs: number;
+  readonly stuckMs: number;
+  readonly rebroadcastMs: number;
+  readonly displacedMs: number;
+  readonly maxBumps: number;
+  readonly maxGap: number;
+}
+
+export interface SendingDeps {
+  readonly signer: TransactionSigner;
+  readonly store: TransactionStore;
+  readonly clock: Clock;
+  readonly fees: FeePolicy;
+  readonly limits: SendingLimits;
+  readonly pool: EndpointPool;
+  readonly market: FeeMarket;
+  readonly observe: (event: SenderEvent) => void;
+}
+
+/** True if an attempt offers the current price. */
+const isAbove = (offered: TransactionAttempt, market: Fees): boolean =>
+  offered.maxFeePerGas >= market.maxFeePerGas && (offered.maxFeePerBlobGas ?? 0n) >= (market.maxFeePerBlobGas ?? 0n);
+
+/** Rounds up to thousandths of a gwei. */
+const roundUp = (price: bigint): bigint => (price / 1_000_000n + 1n) * 1_000_000n;
+
+/** An open row: signs, broadcasts and replaces its transaction until it is settled. */
+export class OpenTransaction {
+  readonly outcome: Promise<TransactionOutcome>;
+  /** Monotonic times for a used nonce without a receipt: first seen, and next check of its user. */
+  missing: { readonly since: number; askAt: number } | undefined;
+  private resolve: (outcome: TransactionOutcome) => void = () => undefined;
+  private reject: (error: unknown) => void = () => undefined;
+  private working: Promise<void> = Promise.resolve();
+  /** True if a pool has the latest attempt; `wasTaken`: one may have had any attempt with the current nonce. */
+  private isTaken = false;
+  private wasTaken: boolean;
+  /** Monotonic times: when a pool accepted the latest attempt, and until when it is not rebroadcast. */
+  private takenAt = Number.NEGATIVE_INFINITY;
+  private restsUntil = Number.NEGATIVE_INFINITY;
+  /** Time since which pools reject it for good, and their reason. */
+  private refused: { readonly since: number; readonly reason: string } | undefined;
+  /** Time since which pools are busy or accept no more from this sender, and their reason. */
+  private putOff: { readonly since: number; readonly reason: string } | undefined;
+  private bumps = 0;
+  /** Last alert; each is reported once. */
+  private alerted: string | undefined;
+  private isClosed = false;
+
+  constructor(
+    private current: TransactionRow,
+    private readonly deps: SendingDeps,
+    private readonly onClosed: (transaction: OpenTransaction) => void,
+  ) {
+    this.outcome = new Promise<TransactionOutcome>((resolve, reject) => {
+      this.resolve = resolve;
+      this.reject = reject;
+    });
+    // It may fail before a caller awaits it.
+    this.outcome.catch(() => undefined);
+    if (current.outcome !== undefined) this.resolve(current.outcome);
+    this.wasTaken = this.latest !== undefined;
+  }
+
+  get row(): TransactionRow {
+    return this.current;
+  }
+
+  /** True if a pool has the latest attempt. */
+  get isInPool(): boolean {
+    return this.isTaken;
+  }
+
+  /** Latest attempt with the current nonce. */
+  private get latest(): TransactionAttempt | undefined {
+    return this.current.attempts.findLast(({ nonce }) => nonce === this.current.nonce);
+  }
+
+  /** Signs if necessary and broadcasts, in the background. */
+  start(): void {
+    void this.inTurn(async () => {
+      const { signal } = new AbortController();
+      const { latest } = this;
+      if (latest !== undefined) return this.broadcast(latest, signal);
+      const { market } = this.deps;
+      const fees = await (this.current.blobs === undefined ? market.fees(signal) : market.blobFees(signal));
+      await this.replace("call", fees, "sent", signal);
+    });
+  }
+
+  /** Retries at once if no pool has it: the account may have been funded meanwhile. */
+  hurry(): void {
+    if (!this.isTaken) this.start();
+  }
+
+  /** Continues with another nonce. */
+  async restart(row: TransactionRow): Promise<void> {
+    await this.working;
+    this.current = row;
+    this.missing = this.refused = this.putOff = this.alerted = undefined;
+    this.isTaken = false;
+    this.wasTaken = this.latest !== undefined;
+    this.restsUntil = Number.NEGATIVE_INFINITY;
+    this.bumps = 0;
+    this.start();
+  }
+
+  async settleMined(mined: MinedOutcome): Promise<void> {
+    await this.deps.store.settleMined(this.current, mined);
+    this.close();
+    this.resolve(mined);
+  }
+
+  /** Gives the transaction up. The caller gets a retriable error and may submit it again. */
+  async abandon(why: string): Promise<void> {
+    const { key, nonce } = this.current;
+    await this.deps.store.settleAbandoned(this.current);
+    this.close();
+    this.reject(
+      new RelayerError("TRANSACTION_ABANDONED", `${key} ${why}`, { retriable: true, context: { key, nonce } }),
+    );
+  }
+
+  /**
+   * Rebroadcasts what nodes may have dropped and raises the price of a stuck transaction.
+   * @param isNext It has the account's next nonce.
+   * @param isHoldingUp Pools have a later transaction of the account, which waits for this one.
+   */
+  async push(isNext: boolean, isHoldingUp: boolean, signal: AbortSignal): Promise<void> {
+    await this.working;
+    if (this.isClosed) return;
+    if (await this.isDue(signal)) {
+      this.start();
+      await this.working;
+    }
+    const { latest } = this;
+    // Pools that accept later ones are not busy: they reject this one.
+    const refused = this.refused ?? (isHoldingUp && !this.wasTaken ? this.putOff : undefined);
+    if (this.isClosed || latest === undefined || (!this.isTaken && refused === undefined)) return;
+    const { clock, limits, market, fees: policy } = this.deps;
+    if (clock.monotonic() - (refused?.since ?? this.takenAt) < limits.stuckMs) return;
+    // No pool ever had it, so its nonce is free without a no-op.
+    if (refused !== undefined && !this.wasTaken) return this.abandon(`is rejected by every pool: ${refused.reason}`);
+
+    const fees = await (latest.maxFeePerBlobGas === undefined ? market.fees(signal) : market.blobFees(signal));
+    // A later transaction may be waiting for an earlier one: its own price is the reason only if it is below the
+    // market's.
+    if (!isNext && refused === undefined && isAbove(latest, fees)) return;
+    const mayRise = latest.kind === "call" && refused === undefined && this.bumps < limits.maxBumps;
+    const raised = mayRise ? bumpedFees(latest, fees, policy, "call") : undefined;
+    if (raised !== undefined) {
+      this.bumps += 1;
+      return this.inTurn(() => this.replace("call", raised, "bumped", signal));
+    }
+    const noop = bumpedFees(latest, fees, policy, "noop");
+    if (noop !== undefined) return this.inTurn(() => this.replace("noop", noop, "given_up", signal));
+    const offered = formatUnits(latest.maxFeePerGas, "gwei");
+    this.alert({
+      kind: "stuck",
+      reason: `is not mined at ${offered} gwei per gas, the most that maxGasPriceGwei allows`,
+    });
+  }
+
+  /** Runs steps one at a time. A failure is reported, and the next poll retries. */
+  private async inTurn(step: () => Promise<void>): Promise<void> {
+    this.working = this.working.then(step).catch((error: unknown) => {
+      this.tellRefused(describeError(error));
+      // If the store is unavailable, keep the transaction open: its nonce must not stay unused.
+      if (!(error instanceof RelayerError && error.code === "INSUFFICIENT_BALANCE")) return;
+      // The row keeps its nonce in the store, and the next submit with the key continues it.
+      this.close();
+      this.reject(error);
+    });
+    await this.working;
+  }
+
+  private close(): void {
+    this.isClosed = true;
+    this.onClosed(this);
+  }
+
+  /** True if it should be sent again. Blobs are large and are sent only if nodes have dropped them. */
+  private async isDue(signal: AbortSignal): Promise<boolean> {
+    const { clock, limits } = this.deps;
+    const { latest } = this;
+    if (latest === undefined) return true;
+    if (clock.monotonic() < this.restsUntil) return false;
+    if (latest.maxFeePerBlobGas === undefined || !(await this.isKnown(latest, signal))) return true;
+    this.restsUntil = clock.monotonic() + limits.rebroadcastMs;
+    this.take();
+    return false;
+  }
+
+  /** Records that a pool accepted the latest attempt; from now on it can be stuck. */
+  private take(): void {
+    this.refused = this.putOff = undefined;
+    if (this.isTaken) return;
+    this.isTaken = this.wasTaken = true;
+    this.takenAt = this.deps.clock.monotonic();
+    this.alerted = undefined;
+  }
+
+  /** Signs, stores and broadcasts, always in this order. */
+  private async replace(
+    kind: TransactionAttempt["kind"],
+    fees: Fees,
+    event: "sent" | "bumped" | "given_up",
+    signal: AbortSignal,
+  ): Promise<void> {
+    const { signer, store, clock, observe } = this.deps;
+    const row = this.current;
+    const { maxFeePerGas, maxPriorityFeePerGas, maxFeePerBlobGas } = fees;
+    const raw = signAttempt(signer, row, kind, fees);
+    const attempt: TransactionAttempt = {
+      hash: keccak256(hexToBytes(raw)),
+      raw,
+      nonce: row.nonce,
+      kind,
+      maxFeePerGas,
+      maxPriorityFeePerGas,
+      ...(maxFeePerBlobGas !== undefined && { maxFeePerBlobGas }),
+      createdAt: clock.now(),
+    };
+    if (!(await store.addAttempt(row, attempt))) {
+      // Another process continued this row.
+      this.current = (await store.find(row)) ?? row;
+      return;
+    }
+    this.current = { ...row, status: "pending", attempts: [...row.attempts, attempt] };
+    this.isTaken = false;
+    observe({ kind: event, key: row.key, nonce: row.nonce, hash: attempt.hash });
+    await this.broadcast(attempt, signal);
+  }
+
+  private async broadcast(attempt: TransactionAttempt, signal: AbortSignal): Promise<void> {
+    const { pool, clock, limits } = this.deps;
+    const response = await broadcast(pool, broadcastForm(this.current, attempt), signal);
+    const isLost = response.kind === "silent" || response.kind === "nonceAhead";
+    this.restsUntil = isLost ? Number.NEGATIVE_INFINITY : clock.monotonic() + limits.rebroadcastMs;
+    const isKnown = response.kind === "other" && (await this.isKnown(attempt, signal));
+    if (response.kind === "taken" || response.kind === "nonceUsed" || isKnown) return this.take();
+    // A silent endpoint may have accepted it.
+    this.wasTaken ||= response.kind === "silent";
+    if (response.kind !== "silent" && response.kind !== "busy") this.isTaken = false;
+    const refusal = { since: clock.monotonic(), reason: response.reason };
+    this.refused = response.kind === "other" ? (this.refused ?? refusal) : undefined;
+    this.putOff = response.kind === "busy" ? (this.putOff ?? refusal) : undefined;
+    this.tellRefused(response.reason);
+    if (response.kind === "insufficientFunds") throw this.insufficientBalance(attempt);
+    if (response.kind === "underpriced") await this.raise(attempt, response, signal);
+  }
+
+  /** Offers the price that pools ask for, up to the limit. */
+  private async raise(attempt: TransactionAttempt, { leastPrice }: Broadcast, signal: AbortSignal): Promise<void> {
+    const { market, fees: policy } = this.deps;
+    const { kind, maxFeePerGas: offered, maxFeePerBlobGas } = attempt;
+    const current = await (maxFeePerBlobGas === undefined ? market.fees(signal) : market.blobFees(signal));
+    const fees = raisedFees(attempt, current, policy, kind, leastPrice);
+    if (fees !== undefined) return this.replace(kind, fees, "bumped", signal);
+    const cap = priceCap(policy, kind, maxFeePerBlobGas !== undefined);
+    const needed = roundUp(((leastPrice ?? 2n * offered) * policy.maxGasPrice) / cap);
+    const [most, allowed, raised] = [policy.maxGasPrice, offered, needed].map((price) => formatUnits(price, "gwei"));
+    const asked =
+      leastPrice === undefined ? "more than that" : `at least ${formatUnits(leastPrice, "gwei")} gwei per gas`;
+    const reason = `maxGasPriceGwei ${most} allows ${allowed} gwei per gas, and pools ask for ${asked}: set it to ${raised}`;
+    this.alert({ kind: "underpriced", asked: leastPrice, offered, reason });
+  }
+
+  private alert(
+    event:
+      | { readonly kind: "stuck"; readonly reason: string }
+      | {
+          readonly kind: "underpriced";
+          readonly asked: bigint | undefined;
+          readonly offered: bigint;
+          readonly reason: string;
+        },
+  ): void {
+    if (this.alerted === event.reason) return;
+    this.alerted = event.reason;
+    const { key, nonce } = this.current;
+    this.deps.observe({ ...event, alert: true, key, nonce });
+  }
+
+  private tellRefused(reason: string): void {
+    const { key, nonce } = this.current;
+    this.deps.observe({ kind: "refused", key, nonce, reason });
+  }
+
+  private async isKnown({ hash }: TransactionAttempt, signal: AbortSignal): Promise<boolean> {
+    const found = await this.deps.pool.survey(
+      async (endpoint) => (await endpoint.ask("eth_getTransactionByHash", [hash], signal)) !== null,
+      signal,
+    );
+    return found.includes(true);
+  }
+
+  private insufficientBalance(attempt: TransactionAttempt): RelayerError {
+    const { chainId, sender, key, gasLimit, blobs } = this.current;
+    const blobGas = GAS_PER_BLOB * BigInt(blobs?.length ?? 0);
+    const needed = gasLimit * attempt.maxFeePerGas + blobGas * (attempt.maxFeePerBlobGas ?? 0n);
+    return new RelayerError("INSUFFICIENT_BALANCE", `${sender} cannot pay up to ${needed} wei for ${key}`, {
+      retriable: true,
+      alert: true,
+      context: { chainId, sender, key, needed },
+    });
+  }
+}

@@ -1,0 +1,250 @@
+import { RelayerError } from "../errors";
+import type {
+  Clock,
+  GasMarket,
+  GasPrices,
+  TransactionCall,
+  TransactionOutcome,
+  TransactionSender,
+} from "../ports";
+import { orAborted } from "../async/abort";
+import { AccountNonces } from "./nonces/accountNonces";
+import { EndpointPool, describeError, type EndpointPoolOptions } from "../chain/endpoints/endpointPool";
+import { FeeMarket } from "./fees/feeMarket";
+import type { FeePolicy } from "./fees/gasPrice";
+import { NonceGaps, gapKey } from "./nonces/nonceGaps";
+import { OpenTransaction, type SendingDeps, type SendingLimits } from "./openTransaction";
+import type { TransactionSigner } from "./envelope";
+import { Receipts } from "./transactionReceipts";
+import type { SenderEvent } from "./senderEvents";
+import type { TransactionAccount, TransactionRequest, TransactionRow, TransactionStore } from "./transactionStore";
+
+export interface SenderOptions extends Omit<EndpointPoolOptions, "observe"> {
+  readonly signer: TransactionSigner;
+  readonly store: TransactionStore;
+  readonly clock: Clock;
+  readonly fees: FeePolicy;
+  /** Poll interval for receipts. Default 400. */
+  readonly pollMs?: number;
+  /**
+   * Time after which an unmined transaction is replaced at a higher price, or given up if every pool rejects it.
+   * Default 15,000.
+   */
+  readonly stuckMs?: number;
+  /** Time after which an unmined transaction is rebroadcast. Default 3,000. */
+  readonly rebroadcastMs?: number;
+  /** Time that a used nonce may have no receipt before the blocks are searched for its transaction. Default 10,000. */
+  readonly displacedMs?: number;
+  /** Replacements of one call before a no-op takes its nonce. Default 5. */
+  readonly maxBumps?: number;
+  /** Most missing nonces that are filled. Default 16. */
+  readonly maxGap?: number;
+  readonly observe?: (event: SenderEvent) => void;
+}
+
+/** Multiple of `displacedMs` after which a used nonce without a known transaction counts as used by someone else. */
+const PATIENCE = 6;
+
+/** Sends the transactions of one account on one chain. */
+export class NonceSender implements TransactionSender, GasMarket {
+  readonly address: string;
+  private readonly account: TransactionAccount;
+  private readonly deps: SendingDeps;
+  private readonly nonces: AccountNonces;
+  private readonly receipts: Receipts;
+  private readonly gaps: NonceGaps;
+  private readonly open = new Map<string, OpenTransaction>();
+  private waiters = 0;
+  private pumping = false;
+  private wake: (() => void) | undefined;
+  private assigning: Promise<unknown> = Promise.resolve();
+  private recovered: Promise<void> | undefined;
+
+  constructor(options: SenderOptions) {
+    if ((options.fees.bumpBps ?? 1_250n) < 1_250n) {
+      throw new RelayerError("CONFIG_INVALID", `bumpBps ${options.fees.bumpBps} is below 1250`);
+    }
+    const { observe = () => undefined, ...endpoints } = options;
+    const { signer, store, clock, fees, chainId } = options;
+    const pool = new EndpointPool(endpoints);
+    this.address = signer.address;
+    this.account = { chainId, sender: this.address };
+    const market = new FeeMarket(pool, fees, clock);
+    this.deps = { signer, store, clock, fees, pool, market, observe, limits: limitsOf(options) };
+    this.nonces = new AccountNonces(pool, this.address);
+    this.receipts = new Receipts(pool, this.address);
+    this.gaps = new NonceGaps(this.account, this.nonces, this.deps, (row) => this.track(row).start());
+  }
+
+  async recover(signal: AbortSignal): Promise<AbortSignal> {
+    this.recovered ??= this.finishOpen(signal).catch((error: unknown) => {
+      this.recovered = undefined;
+      throw error;
+    });
+    await this.recovered;
+    return signal;
+  }
+
+  prices(signal: AbortSignal): Promise<GasPrices> {
+    return this.deps.market.prices(signal);
+  }
+
+  async submit(request: TransactionCall, signal: AbortSignal): Promise<TransactionOutcome> {
+    signal.throwIfAborted();
+    const known = this.open.get(request.key);
+    if (known !== undefined) {
+      known.hurry();
+      return this.waitFor(known.outcome, signal);
+    }
+    const { market } = this.deps;
+    const affordable = request.blobs === undefined ? market.fees(signal) : market.requireBlobs(signal);
+    const [next] = await Promise.all([this.nonces.next(signal), affordable]);
+    const transaction = await orAborted(
+      this.exclusively(() => this.assign(request, next, signal)),
+      signal,
+    );
+    return this.waitFor(transaction.outcome, signal);
+  }
+
+  private async finishOpen(signal: AbortSignal): Promise<void> {
+    const rows = await this.deps.store.open(this.account);
+    const left = rows.map((row) => this.track(row));
+    for (const transaction of left) transaction.start();
+    await this.waitFor(Promise.allSettled(left.map(({ outcome }) => outcome)), signal);
+  }
+
+  /** Runs tasks one at a time in call order, so that nonces are assigned in order. */
+  private exclusively<Result>(task: () => Promise<Result>): Promise<Result> {
+    const result = this.assigning.then(task);
+    this.assigning = result.catch(() => undefined);
+    return result;
+  }
+
+  private async assign(request: TransactionCall, next: bigint, signal: AbortSignal): Promise<OpenTransaction> {
+    const known = this.open.get(request.key);
+    if (known !== undefined) return known;
+    const { store, clock } = this.deps;
+    const { key, blobs, ...call } = request;
+    const carried = blobs !== undefined && { blobs };
+    const wanted: TransactionRequest = { ...this.account, key, ...call, ...carried, createdAt: clock.now() };
+    let row = await store.reserve(wanted, next);
+    if (row.status === "mined" || row.status === "abandoned") {
+      // An abandoned transaction may have been mined after all.
+      const receipt = await this.receipts.find(row, signal);
+      const isDone = receipt?.kind === "call" || row.status === "mined";
+      if (receipt !== undefined && isDone) return this.track({ ...row, status: "mined", outcome: receipt.mined });
+    }
+    if (blobs !== undefined && row.blobs === undefined) row = await store.keepBlobs(row, blobs);
+    if (row.status === "abandoned") row = await store.reassign(row, row.nonce, next);
+    if (row.status === "mined") row = await store.reopen(row);
+    const transaction = this.track(row);
+    transaction.start();
+    return transaction;
+  }
+
+  private track(row: TransactionRow): OpenTransaction {
+    const known = this.open.get(row.key);
+    if (known !== undefined) return known;
+    const transaction = new OpenTransaction(row, this.deps, () => this.open.delete(row.key));
+    if (row.status !== "mined" || row.outcome === undefined) this.open.set(row.key, transaction);
+    return transaction;
+  }
+
+  /** Waits for a result and keeps polling meanwhile: nothing runs in the background without a waiter. */
+  private async waitFor<Result>(result: Promise<Result>, signal: AbortSignal): Promise<Result> {
+    signal.throwIfAborted();
+    this.waiters += 1;
+    if (!this.pumping) void this.pump();
+    try {
+      return await orAborted(result, signal);
+    } finally {
+      this.waiters -= 1;
+      if (this.waiters === 0) this.wake?.();
+    }
+  }
+
+  private async pump(): Promise<void> {
+    const { clock, limits, observe } = this.deps;
+    this.pumping = true;
+    try {
+      while (this.waiters > 0) {
+        const stop = new AbortController();
+        this.wake = () => stop.abort(new Error("no waiters left"));
+        try {
+          if (this.open.size > 0) await this.poll(stop.signal);
+        } catch (error) {
+          if (!stop.signal.aborted) observe({ kind: "poll_failed", reason: describeError(error) });
+        }
+        await clock.sleep(limits.pollMs, stop.signal).catch(() => undefined);
+      }
+    } finally {
+      this.pumping = false;
+      this.wake = undefined;
+      if (this.waiters > 0) void this.pump();
+    }
+  }
+
+  /** Settles mined transactions and pushes the others. */
+  private async poll(signal: AbortSignal): Promise<void> {
+    const next = await this.nonces.next(signal);
+    const all = [...this.open.values()].sort((a, b) => (a.row.nonce < b.row.nonce ? -1 : 1));
+    await Promise.all(all.filter(({ row }) => row.nonce < next).map((each) => this.settle(each, next, signal)));
+    const waiting = all.filter(({ row }) => row.nonce >= next && this.open.has(row.key));
+    // The count may have been too high for a moment: reset what followed from it.
+    for (const each of waiting) each.missing = undefined;
+    const near = await this.gaps.close(next, waiting, signal);
+    for (const [index, each] of near.entries()) {
+      const isHoldingUp = near.slice(index + 1).some(({ isInPool }) => isInPool);
+      await each.push(each.row.nonce === next, isHoldingUp, signal);
+    }
+  }
+
+  /** Finds the transaction that used a nonce, normally this one. */
+  private async settle(transaction: OpenTransaction, next: bigint, signal: AbortSignal): Promise<void> {
+    const { clock, limits, store, observe } = this.deps;
+    const { row } = transaction;
+    const receipt = await this.receipts.find(row, signal);
+    const conclude = ({ kind, mined }: NonNullable<typeof receipt>): Promise<void> =>
+      kind === "call" ? transaction.settleMined(mined) : transaction.abandon("was not mined at any allowed price");
+    if (receipt?.isAgreed === true) return conclude(receipt);
+
+    const now = clock.monotonic();
+    const missing = (transaction.missing ??= { since: now, askAt: now + limits.displacedMs });
+    if (now < missing.askAt) return;
+    missing.askAt = now + limits.rebroadcastMs;
+    const user = await this.receipts.userOf(row, signal);
+    // Mined, but most endpoints have no receipt yet.
+    if (receipt !== undefined && user !== "foreign") return conclude(receipt);
+    if (user === "own") return;
+    if (user === "unknown" && now - missing.since < PATIENCE * limits.displacedMs) return;
+    // The transaction that used the nonce before a reorg was mined again.
+    if (row.key === gapKey(row.nonce)) return transaction.abandon("is not needed any more");
+
+    const { key, nonce } = row;
+    if (!(await this.hasUsed(row, signal))) {
+      const reason = `nonce ${nonce} was used by a transaction that this relayer did not send: use ${this.address} for nothing else`;
+      observe({ kind: "displaced", alert: true, key, nonce, reason });
+    }
+    await this.exclusively(async () => {
+      await transaction.restart(await store.reassign(row, nonce, next > nonce ? next : nonce + 1n));
+    });
+  }
+
+  /** True if another stored transaction used the row's nonce, such as a gap's no-op that was given up too early. */
+  private async hasUsed({ key, nonce }: TransactionRow, signal: AbortSignal): Promise<boolean> {
+    const others = (await this.deps.store.findByNonce(this.account, nonce)).filter((row) => row.key !== key);
+    const users = await Promise.all(others.map((row) => this.receipts.userOf({ ...row, nonce }, signal)));
+    return users.includes("own");
+  }
+}
+
+function limitsOf(options: SenderOptions): SendingLimits {
+  return {
+    pollMs: options.pollMs ?? 400,
+    stuckMs: options.stuckMs ?? 15_000,
+    rebroadcastMs: options.rebroadcastMs ?? 3_000,
+    displacedMs: options.displacedMs ?? 10_000,
+    maxBumps: options.maxBumps ?? 5,
+    maxGap: options.maxGap ?? 16,
+  };
+}

@@ -1,0 +1,113 @@
+import type { Endpoint, EndpointPool } from "../chain/endpoints/endpointPool";
+import { bytes, fields, list, quantity, toQuantity } from "../chain/endpoints/quantity";
+import type { MinedOutcome, TransactionAttempt, TransactionRow } from "./transactionStore";
+
+/** Recent blocks whose state nodes keep (BSC: 128), searched for the block that used a nonce. */
+const KEPT_STATES = 120n;
+
+export interface Receipt {
+  readonly kind: TransactionAttempt["kind"];
+  readonly mined: MinedOutcome;
+  /** True if most endpoints returned the same receipt. */
+  readonly isAgreed: boolean;
+}
+
+/** Finds receipts and nonce users of a row's transactions; no single endpoint is trusted. */
+export class Receipts {
+  constructor(
+    private readonly pool: EndpointPool,
+    private readonly address: string,
+  ) {}
+
+  /** Receipt of the row's mined attempt, searched newest first; undefined if no endpoint has one. */
+  async find({ attempts }: Pick<TransactionRow, "attempts">, signal: AbortSignal): Promise<Receipt | undefined> {
+    for (const { hash, kind } of attempts.toReversed()) {
+      const answers = await this.pool.survey((endpoint) => receiptOf(endpoint, hash, signal), signal, wordingOf);
+      const [most] = ranked(answers, wordingOf).filter(([receipt]) => receipt !== undefined);
+      if (most?.[0] !== undefined) return { kind, mined: most[0], isAgreed: 2 * most[1] > answers.length };
+    }
+    return undefined;
+  }
+
+  /**
+   * Determines whose transaction used the row's nonce, even before there is a receipt: `foreign` if most endpoints show
+   * another one, `unknown` if none shows any.
+   */
+  async userOf(row: TransactionRow, signal: AbortSignal): Promise<"own" | "foreign" | "unknown"> {
+    // Nothing was ever signed with this nonce.
+    if (!row.attempts.some(({ nonce }) => nonce === row.nonce)) return "foreign";
+    const users = await this.pool.survey((endpoint) => this.userAt(endpoint, row, signal), signal);
+    const count = (user: string): number => users.filter((each) => each === user).length;
+    if (2 * count("foreign") > users.length) return "foreign";
+    return count("own") > 0 ? "own" : "unknown";
+  }
+
+  private async userAt(
+    endpoint: Endpoint,
+    { nonce, attempts }: TransactionRow,
+    signal: AbortSignal,
+  ): Promise<"own" | "foreign" | "unknown"> {
+    const hashes = attempts.filter((attempt) => attempt.nonce === nonce).map(({ hash }) => hash);
+    for (const hash of hashes.toReversed()) {
+      const found = await endpoint.ask("eth_getTransactionByHash", [hash], signal);
+      if (found !== null && (fields(found, "transaction").blockNumber ?? null) !== null) return "own";
+    }
+    // The index by hash may lag like the receipts; the block that used the nonce does not.
+    const block = await this.blockOf(endpoint, nonce, signal);
+    if (block === undefined) return "unknown";
+    const body = fields(await endpoint.ask("eth_getBlockByNumber", [toQuantity(block), true], signal), "block");
+    const used = list(body.transactions, "transactions")
+      .map((each) => fields(each, "transaction"))
+      .find(
+        (each) => bytes(each.from, "sender") === this.address.toLowerCase() && quantity(each.nonce, "nonce") === nonce,
+      );
+    if (used === undefined) return "unknown";
+    return hashes.includes(bytes(used.hash, "transaction hash", 32)) ? "own" : "foreign";
+  }
+
+  /** Recent block in which the account's nonce was used; undefined if older. */
+  private async blockOf(endpoint: Endpoint, nonce: bigint, signal: AbortSignal): Promise<bigint | undefined> {
+    const isUsedAt = async (block: bigint): Promise<boolean> => {
+      const count = await endpoint.ask("eth_getTransactionCount", [this.address, toQuantity(block)], signal);
+      return quantity(count, "nonce") > nonce;
+    };
+    let after = quantity(await endpoint.ask("eth_blockNumber", [], signal), "block number");
+    let before = after > KEPT_STATES ? after - KEPT_STATES : 0n;
+    if (!(await isUsedAt(after)) || (await isUsedAt(before))) return undefined;
+    while (after - before > 1n) {
+      const middle = (before + after) / 2n;
+      if (await isUsedAt(middle)) after = middle;
+      else before = middle;
+    }
+    return after;
+  }
+}
+
+async function receiptOf(endpoint: Endpoint, hash: string, signal: AbortSignal): Promise<MinedOutcome | undefined> {
+  const receipt = await endpoint.ask("eth_getTransactionReceipt", [hash], signal);
+  if (receipt === null) return undefined;
+  const { status, blockNumber, gasUsed, transactionHash } = fields(receipt, "receipt");
+  if (bytes(transactionHash, "receipt hash", 32) !== hash) return undefined;
+  return {
+    hash,
+    succeeded: quantity(status, "receipt status") === 1n,
+    blockNumber: quantity(blockNumber, "receipt block"),
+    gasUsed: quantity(gasUsed, "receipt gas"),
+  };
+}
+
+const wordingOf = (outcome: MinedOutcome | undefined): string =>
+  outcome === undefined ? "" : Object.values(outcome).join();
+
+/** Distinct answers with their counts, most frequent first. */
+function ranked<Answer>(
+  answers: readonly Answer[],
+  wording: (answer: Answer) => string,
+): readonly (readonly [Answer, number])[] {
+  const counts = new Map<string, readonly [Answer, number]>();
+  for (const answer of answers) {
+    const key = wording(answer);
+    counts.set(key, [answer, (counts.get(key)?.[1] ?? 0) + 1]);
+  }
+  return [...counts.values()].sort(([, a], [, b]) => b - a);
+}

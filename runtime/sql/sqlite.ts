@@ -1,0 +1,126 @@
+import { existsSync, mkdirSync } from "node:fs";
+import { dirname } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import { pathToFileURL } from "node:url";
+import {
+  type CompiledQuery,
+  Kysely,
+  SqliteAdapter,
+  SqliteIntrospector,
+  SqliteQueryCompiler,
+  type DatabaseConnection,
+  type Dialect,
+  type Driver,
+  type QueryResult,
+} from "kysely";
+import LibsqlDatabase from "libsql";
+import { isBusy } from "../files/fileLock";
+import { requireUsable } from "../files/unusableFile";
+import type { StoreEngine } from "./storeEngine";
+import type { Schema } from "../../relayer/store/schema";
+
+/** Time that a statement may block this thread for another process's lock; longer waits are asynchronous. */
+const BUSY_TIMEOUT_MS = 50;
+/** Attempts to begin a transaction while another connection writes, 5 ms apart in addition to the busy timeout. */
+const BEGIN_ATTEMPTS = 500;
+
+class SqliteConnection implements DatabaseConnection {
+  constructor(private readonly database: LibsqlDatabase.Database) {}
+
+  executeQuery<R>({ sql, parameters }: CompiledQuery): Promise<QueryResult<R>> {
+    const statement = this.database.prepare(sql);
+    if (statement.reader) return Promise.resolve({ rows: statement.all([...parameters]) as R[] });
+    const { changes } = statement.run([...parameters]);
+    return Promise.resolve({ rows: [], numAffectedRows: BigInt(changes) });
+  }
+
+  // eslint-disable-next-line require-yield
+  async *streamQuery<R>(): AsyncIterableIterator<QueryResult<R>> {
+    throw new Error("the SQLite store does not stream");
+  }
+}
+
+/** Driver with one connection, used by one caller at a time in order. Transactions take the write lock at once. */
+class SqliteDriver implements Driver {
+  private readonly connection: SqliteConnection;
+  private tail: Promise<void> = Promise.resolve();
+  private release: () => void = () => undefined;
+
+  constructor(private readonly database: LibsqlDatabase.Database) {
+    this.connection = new SqliteConnection(database);
+  }
+
+  async init(): Promise<void> {}
+
+  async acquireConnection(): Promise<DatabaseConnection> {
+    const before = this.tail;
+    let release: () => void = () => undefined;
+    this.tail = new Promise((resolve) => (release = resolve));
+    await before;
+    this.release = release;
+    return this.connection;
+  }
+
+  async releaseConnection(): Promise<void> {
+    this.release();
+  }
+
+  // Not as prepared statements: a rejected one keeps its snapshot until it is garbage-collected.
+  async beginTransaction(): Promise<void> {
+    for (let attempt = 1; ; attempt++) {
+      try {
+        this.database.exec("begin immediate");
+        return;
+      } catch (error) {
+        if (!isBusy(error) || attempt === BEGIN_ATTEMPTS) throw error;
+        await delay(5);
+      }
+    }
+  }
+
+  async commitTransaction(): Promise<void> {
+    this.database.exec("commit");
+  }
+
+  async rollbackTransaction(): Promise<void> {
+    this.database.exec("rollback");
+  }
+
+  async destroy(): Promise<void> {
+    this.database.close();
+  }
+}
+
+class SqliteDialect implements Dialect {
+  constructor(private readonly database: LibsqlDatabase.Database) {}
+
+  createDriver = (): Driver => new SqliteDriver(this.database);
+  createQueryCompiler = (): SqliteQueryCompiler => new SqliteQueryCompiler();
+  createAdapter = (): SqliteAdapter => new SqliteAdapter();
+  createIntrospector = (db: Kysely<unknown>): SqliteIntrospector => new SqliteIntrospector(db);
+}
+
+/** A SQLite database file and its companions while it is open. */
+export const sqliteFiles = (path: string): [string, string, string] => [path, `${path}-wal`, `${path}-shm`];
+
+/** Opens or creates a SQLite file; commits survive a power failure. */
+export function openSqlite(path: string): StoreEngine {
+  mkdirSync(dirname(path), { recursive: true });
+  const database = new LibsqlDatabase(path, { timeout: BUSY_TIMEOUT_MS });
+  for (const pragma of ["journal_mode = WAL", "synchronous = FULL", "foreign_keys = ON"]) database.pragma(pragma);
+  return engineOf(database);
+}
+
+/** Opens an existing SQLite file read-only, without creating companion files. */
+export function readSqlite(path: string): StoreEngine {
+  for (const file of sqliteFiles(path).filter(existsSync)) requireUsable("read", file);
+  // Without a write-ahead log no process has it open, and a normal read would create one with this user as its owner.
+  const mode = existsSync(`${path}-wal`) ? "mode=ro" : "immutable=1";
+  return engineOf(new LibsqlDatabase(`${pathToFileURL(path).href}?${mode}`, { timeout: BUSY_TIMEOUT_MS }));
+}
+
+function engineOf(database: LibsqlDatabase.Database): StoreEngine {
+  database.defaultSafeIntegers(true);
+  const db = new Kysely<Schema>({ dialect: new SqliteDialect(database) });
+  return { kind: "sqlite", db, close: () => db.destroy() };
+}

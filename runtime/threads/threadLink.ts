@@ -1,0 +1,101 @@
+import type { MessagePort } from "node:worker_threads";
+import { orAborted } from "../async/abort";
+import { packError, unpackError, type PackedError } from "./packedError";
+
+/** Functions that one end of a link offers, by name. Arguments and results are copied. */
+export type Offered = Readonly<Record<string, (...given: never[]) => unknown>>;
+
+type Message =
+  /** Without an id it gets no answer. */
+  | { readonly name: string; readonly given: readonly unknown[]; readonly id?: number; readonly hasSignal?: boolean }
+  | { readonly aborted: number }
+  | { readonly id: number; readonly answer: unknown }
+  | { readonly id: number; readonly error: PackedError };
+
+/** The other end of a link has ended; a call that it did not answer may or may not have had its effect. */
+export class ThreadEnded extends Error {
+  constructor(cause: unknown) {
+    super(`the thread has ended: ${cause instanceof Error ? cause.message : String(cause)}`, { cause });
+    this.name = "ThreadEnded";
+  }
+}
+
+/**
+ * One end of a link between two threads, which call each other's functions. An `AbortSignal` as the last argument
+ * reaches the other end, and errors of the relayer keep their class.
+ */
+export class ThreadLink<Other extends Offered> {
+  private readonly asked = new Map<number, { resolve(answer: unknown): void; reject(error: Error): void }>();
+  private readonly answering = new Map<number, { readonly abort: AbortController; readonly done: Promise<void> }>();
+  private count = 0;
+  private ended: ThreadEnded | undefined;
+
+  constructor(
+    private readonly port: Pick<MessagePort, "postMessage"> & {
+      on(event: "message", on: (got: Message) => void): void;
+    },
+    private readonly own: Offered,
+  ) {
+    port.on("message", (message) => this.receive(message));
+  }
+
+  /** Calls a function of the other end. Rejects at once if its signal aborts, and with ThreadEnded after `end`. */
+  async ask<Name extends keyof Other & string>(
+    name: Name,
+    ...given: Parameters<Other[Name]>
+  ): Promise<Awaited<ReturnType<Other[Name]>>> {
+    const last: unknown = given.at(-1);
+    const signal = last instanceof AbortSignal ? last : undefined;
+    signal?.throwIfAborted();
+    if (this.ended !== undefined) throw this.ended;
+    const id = this.count++;
+    const answer = new Promise((resolve, reject) => this.asked.set(id, { resolve, reject }));
+    try {
+      this.post({
+        name,
+        id,
+        given: signal === undefined ? given : given.slice(0, -1),
+        hasSignal: signal !== undefined,
+      });
+      return (await (signal === undefined ? answer : orAborted(answer, signal))) as Awaited<ReturnType<Other[Name]>>;
+    } finally {
+      this.asked.delete(id);
+      if (signal?.aborted === true) this.post({ aborted: id });
+    }
+  }
+
+  /** Calls a function of the other end that neither answers nor fails. */
+  tell<Name extends keyof Other & string>(name: Name, ...given: Parameters<Other[Name]>): void {
+    this.post({ name, given });
+  }
+
+  /** Call it when the other end is gone. Aborts the calls that it made, and resolves when all of them are over. */
+  async end(cause: unknown): Promise<void> {
+    const ended = (this.ended ??= new ThreadEnded(cause));
+    for (const { reject } of this.asked.values()) reject(ended);
+    const answering = [...this.answering.values()];
+    for (const { abort } of answering) abort.abort(ended);
+    await Promise.all(answering.map(({ done }) => done));
+  }
+
+  private post(message: Message): void {
+    if (this.ended === undefined) this.port.postMessage(message);
+  }
+
+  private receive(message: Message): void {
+    if (this.ended !== undefined) return;
+    if ("aborted" in message) return this.answering.get(message.aborted)?.abort.abort();
+    if ("error" in message) return this.asked.get(message.id)?.reject(unpackError(message.error));
+    if ("answer" in message) return this.asked.get(message.id)?.resolve(message.answer);
+    const { name, given, id, hasSignal } = message;
+    const offered = this.own[name] as (...all: readonly unknown[]) => unknown;
+    if (id === undefined) return void offered(...given);
+    const abort = new AbortController();
+    const run = async (): Promise<void> =>
+      this.post({ id, answer: await offered(...given, ...(hasSignal === true ? [abort.signal] : [])) });
+    const done = run()
+      .catch((error: unknown) => this.post({ id, error: packError(error) }))
+      .finally(() => this.answering.delete(id));
+    this.answering.set(id, { abort, done });
+  }
+}

@@ -1,0 +1,74 @@
+import type { Log } from "ethers";
+import { STATE_CHANNELS } from "../../../protocol/abi/stateChannels";
+import { stateHash, type ChannelState } from "../../../protocol/game/channel";
+import type { ContractClient } from "../../chain/contractClient";
+import { SdkError } from "../../errors";
+import type { ChannelStatus } from "../channelStatus";
+
+const CHALLENGED = STATE_CHANNELS.getEvent("Challenged")?.topicHash ?? null;
+const CLOSED = STATE_CHANNELS.getEvent("ChannelClosed")?.topicHash ?? null;
+
+/** Reads what others did in a channel from the contract's events. */
+export class ChannelLogs {
+  constructor(
+    /** Id of the channel. */
+    private readonly id: string,
+    private readonly contract: ContractClient,
+    private readonly fromBlock: number,
+    private readonly challengeSeconds: bigint,
+  ) {}
+
+  /**
+   * Finds the disputed state by its hash in the contract: among `known` ones, in the logs, or in the receipts of the
+   * second in which the dispute changed last. Throws STATE_UNKNOWN.
+   */
+  async disputedState(status: ChannelStatus, known: readonly ChannelState[]): Promise<ChannelState> {
+    const found = known.find((each) => stateHash(each) === status.stateHash);
+    if (found !== undefined) return found;
+    const base = known.find(({ version }) => version === status.version);
+    let cause: unknown;
+    for (const read of [() => this.ofDispute(), () => this.ofLastCall(status)]) {
+      try {
+        const state = this.replay(await read(), base);
+        if (state !== undefined && stateHash(state) === status.stateHash) return state;
+      } catch (error) {
+        cause = error;
+      }
+    }
+    throw new SdkError("STATE_UNKNOWN", { cause, context: { channelId: this.id, version: status.version } });
+  }
+
+  /** Payouts by participant; undefined while the channel is open, or if its log is not found. */
+  async payouts(): Promise<readonly bigint[] | undefined> {
+    const [log] = await this.contract.logsBackwards([CLOSED, this.id], this.fromBlock, (all) => all.length > 0);
+    return log === undefined
+      ? undefined
+      : (STATE_CHANNELS.parseLog(log)?.args.payouts as readonly bigint[] | undefined);
+  }
+
+  private ofDispute(): Promise<readonly Log[]> {
+    const isBegin = ({ topics }: Log): boolean => topics[0] === CHALLENGED;
+    return this.contract.logsBackwards([null, this.id], this.fromBlock, (all) => all.some(isBegin));
+  }
+
+  /** The deadline is a challenge time after the last call that moved it. */
+  private ofLastCall({ deadline }: ChannelStatus): Promise<readonly Log[]> {
+    return this.contract.logsOfSecond([null, this.id], deadline - this.challengeSeconds);
+  }
+
+  /** Returns the state after the logged calls; `base` is the disputed state, if the first logs are missing. */
+  private replay(logs: readonly Log[], base: ChannelState | undefined): ChannelState | undefined {
+    let state = base;
+    for (const log of logs) {
+      const event = STATE_CHANNELS.parseLog(log);
+      if (event?.name === "Challenged" || event?.name === "Answered") {
+        const { version, stake, balances, gameState } = event.args.state as ChannelState;
+        state = { channelId: this.id, version, stake, balances: [...balances], gameState };
+      }
+      if ((event?.name === "MovePlayed" || event?.name === "MoveExpired") && state !== undefined) {
+        state = { ...state, gameState: event.args.gameState as string };
+      }
+    }
+    return state;
+  }
+}

@@ -1,0 +1,80 @@
+import {
+  channelDomain,
+  channelId,
+  closeDigest,
+  stateDigest,
+  type Channel,
+  type ChannelState,
+  type ChannelVenue,
+  type SignedClose,
+  type SignedState,
+} from "../../../protocol/game/channel";
+import { balancesFault, stateFault } from "../../../protocol/game/channelFault";
+import type { Signatures } from "../../keys/channelKey";
+import { messageDigest, type SignedMessage, type UnsignedMessage } from "./channelMessages";
+
+/** Digests of one channel, and checks of the participants' signatures, exactly as the contract makes them. */
+export class ChannelChecks {
+  readonly id: string;
+  private readonly domain: string;
+  /** Signer addresses by participant, in lower case. */
+  private readonly signers: readonly string[];
+  /** Caches digests: each is needed when its state is signed and again for every signature received. */
+  private readonly digests = new WeakMap<ChannelState, string>();
+
+  constructor(
+    private readonly channel: Channel,
+    private readonly venue: ChannelVenue,
+    private readonly signatures: Signatures,
+  ) {
+    this.id = channelId(channel, venue);
+    this.domain = channelDomain(venue);
+    this.signers = channel.participants.map(({ signer }) => signer.toLowerCase());
+  }
+
+  stateDigest(state: ChannelState): string {
+    const known = this.digests.get(state);
+    if (known !== undefined) return known;
+    const digest = stateDigest(state, this.domain);
+    this.digests.set(state, digest);
+    return digest;
+  }
+
+  closeDigest({ version, balances }: Pick<SignedClose, "version" | "balances">): string {
+    return closeDigest(this.id, version, balances, this.domain);
+  }
+
+  messageDigest(message: UnsignedMessage): string {
+    return messageDigest(this.id, message);
+  }
+
+  isSignature(participant: number, digest: string, signature: string | null | undefined): boolean {
+    const signer = this.signers[participant];
+    if (signer === undefined || typeof signature !== "string") return false;
+    return this.signatures.recover(digest, signature)?.toLowerCase() === signer;
+  }
+
+  isCloseSignature(
+    participant: number,
+    close: Pick<SignedClose, "version" | "balances">,
+    given: string | null | undefined,
+  ): boolean {
+    if (balancesFault(this.channel, close.balances, 0n) !== undefined) return false;
+    return this.isSignature(participant, this.closeDigest(close), given);
+  }
+
+  /** True if the contract would accept this state with all signatures. */
+  isState(state: ChannelState): boolean {
+    return stateFault(this.channel, this.venue, state) === undefined;
+  }
+
+  isSignedByAll({ state, signatures }: SignedState): boolean {
+    if (signatures.length !== this.channel.participants.length || !this.isState(state)) return false;
+    const digest = this.stateDigest(state);
+    return signatures.every((signature, index) => this.isSignature(index, digest, signature));
+  }
+
+  isSender(peer: number, message: SignedMessage): boolean {
+    return this.isSignature(peer, this.messageDigest(message), message.signature);
+  }
+}

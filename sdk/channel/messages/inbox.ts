@@ -1,0 +1,110 @@
+import type { Closings } from "../steps/closings";
+import type { Invitations } from "../steps/invitations";
+import type { Handshake } from "./handshake";
+import type { Messenger } from "./messenger";
+import type { Proposals } from "../steps/proposals";
+import type { Requests } from "../steps/requests";
+import type { Participant, Verdict } from "../participant";
+import { ThreadBreaks } from "./threadBreaks";
+import { parseMessage, type SignedMessage, type Message, type MessageOf } from "./channelMessages";
+
+/** Limit of unread messages per peer; further ones are dropped. */
+const MAX_WAITING = 256;
+
+/** The handlers of each type of message. */
+export interface Handlers {
+  readonly handshake: Handshake;
+  readonly proposals: Proposals;
+  readonly requests: Requests;
+  readonly invitations: Invitations;
+  readonly closings: Closings;
+}
+
+/** Reads the peers' messages one at a time; each is carried out or refused with a code. */
+export class Inbox {
+  private readonly waiting = new Map<number, number>();
+  private readonly breaks = new ThreadBreaks();
+
+  constructor(
+    private readonly participant: Participant,
+    private readonly messenger: Messenger,
+    private readonly handlers: Handlers,
+  ) {}
+
+  /** Takes an unchecked JSON value from a peer. */
+  receive(peer: number, body: unknown): void {
+    const waiting = this.waiting.get(peer) ?? 0;
+    if (waiting >= MAX_WAITING) return;
+    this.waiting.set(peer, waiting + 1);
+    const read = this.participant.enqueue(() => this.breaks.after(() => this.read(peer, body)));
+    read.catch(() => undefined).finally(() => this.waiting.set(peer, (this.waiting.get(peer) as number) - 1));
+  }
+
+  /** Handles a message again that arrived too early. */
+  readAgain(peer: number, message: Message): void {
+    const read = this.participant.enqueue(() => this.breaks.after(() => this.answer(peer, message)));
+    read.catch(() => undefined);
+  }
+
+  private async read(peer: number, body: unknown): Promise<void> {
+    const message = parseMessage(body);
+    if (message === undefined) return this.messenger.refuse(peer, "", 0n, "GARBAGE");
+    await this.answer(peer, message);
+  }
+
+  private async answer(peer: number, message: Message): Promise<void> {
+    const code = await this.handle(peer, message);
+    if (code !== undefined) await this.messenger.refuse(peer, message.type, this.versionOf(message), code);
+    this.participant.changed.notify();
+  }
+
+  private versionOf(message: Message): bigint {
+    if (message.type === "propose") return message.state.version;
+    return "version" in message ? message.version : this.participant.state.version;
+  }
+
+  private async handle(peer: number, message: Message): Promise<Verdict> {
+    const { handshake, proposals, closings } = this.handlers;
+    switch (message.type) {
+      case "hello":
+        return handshake.onHello(peer, message);
+      case "propose":
+        return proposals.onPropose(peer, message);
+      case "signed":
+        return proposals.onSigned(peer, message);
+      case "close":
+        return closings.onClose(peer, message);
+      case "refuse":
+        return this.onRefuse(peer, message);
+      default:
+        if (!this.participant.checks.isSender(peer, message)) return "BAD_SIGNATURE";
+        return this.handleSigned(peer, message);
+    }
+  }
+
+  private async handleSigned(peer: number, message: Exclude<SignedMessage, { type: "refuse" }>): Promise<Verdict> {
+    const { requests, invitations } = this.handlers;
+    switch (message.type) {
+      case "request":
+        return requests.onRequest(peer, message);
+      case "invite":
+        return invitations.onInvite(peer, message);
+      case "accept":
+        return invitations.onAccept(peer, message);
+      case "decline":
+        await invitations.onDecline(peer, message);
+        return undefined;
+    }
+  }
+
+  private async onRefuse(peer: number, refused: MessageOf<"refuse">): Promise<undefined> {
+    const { of, version, code } = refused;
+    const { proposals, requests, invitations } = this.handlers;
+    this.participant.emit({ kind: "refused", by: peer, code, of });
+    // Only a refusal signed by the peer has a consequence.
+    if (refused.signature === null || !this.participant.checks.isSender(peer, refused)) return;
+    if (of === "propose") proposals.onRefusal(version, code);
+    if (of === "invite") await invitations.onRefusal(version, code);
+    if (of === "request") await requests.onRefusal(peer, version, code);
+  }
+}

@@ -1,0 +1,49 @@
+import type { ChannelState } from "../../../protocol/game/channel";
+import { bytesToHex, hexToBytes } from "../../../protocol/hex";
+import { roundResult } from "../../../protocol/game/roundResult";
+import type { SdkErrorCode } from "../../errors";
+import type { Rules } from "../../rules/rules";
+import type { Step } from "./step";
+
+export type Advance =
+  { readonly ok: true; readonly state: ChannelState } | { readonly ok: false; readonly code: SdkErrorCode };
+
+const NO_ROUND = "0x";
+
+function refused(code: SdkErrorCode): Advance {
+  return { ok: false, code };
+}
+
+/** Returns the version after a step. A `void` step skips that of the state whose place it takes. */
+export function nextVersion(state: ChannelState, step: Step): bigint {
+  return state.version + (step.kind === "void" ? 2n : 1n);
+}
+
+/** Computes the state after a step, or the code for its refusal. Each participant does this for itself. */
+export async function advance(rules: Rules, state: ChannelState, step: Step): Promise<Advance> {
+  const version = nextVersion(state, step);
+  const players = BigInt(state.balances.length);
+  if (step.kind === "void") return { ok: true, state: { ...state, version } };
+  if (step.kind === "begin") {
+    if (state.gameState !== NO_ROUND) return refused("ROUND_RUNS");
+    if (state.balances.some((balance) => balance < step.stake)) return refused("STAKE_TOO_HIGH");
+    const first = await rules.start(hexToBytes(step.setup), players);
+    if (first === undefined) return refused("BAD_SETUP");
+    return { ok: true, state: { ...state, version, stake: step.stake, gameState: bytesToHex(first) } };
+  }
+  if (state.gameState === NO_ROUND) return refused("NO_ROUND");
+  const current = hexToBytes(state.gameState);
+  if (step.kind === "move") {
+    const next = await rules.play(current, BigInt(step.player), hexToBytes(step.move));
+    if (next === undefined) return refused("ILLEGAL_MOVE");
+    // As on chain, a state without a lawful outcome has ended the round.
+    const before = await rules.outcome(current, players);
+    if (before === undefined || before.over) return refused("ROUND_OVER");
+    return { ok: true, state: { ...state, version, gameState: bytesToHex(next) } };
+  }
+  const outcome = await rules.outcome(current, players);
+  // Without a valid outcome each player keeps its stake, as on chain.
+  if (outcome !== undefined && !outcome.over) return refused("NOT_OVER");
+  const balances = outcome === undefined ? state.balances : roundResult(state.balances, state.stake, outcome.shareBps);
+  return { ok: true, state: { ...state, version, stake: 0n, balances, gameState: NO_ROUND } };
+}

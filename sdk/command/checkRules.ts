@@ -1,0 +1,59 @@
+import { readFileSync } from "node:fs";
+import { getBytes, isHexString, type InterfaceAbi } from "ethers";
+import { describeCallGas, missingFunctions, whyRefused } from "../../protocol/game/rulesCheck";
+import { CommandError } from "./commandError";
+import { MAX_CALL_GAS, MIN_CALL_GAS, isCallGas } from "../../protocol/game/gameAnswer";
+
+/** A compiler's artifact: Hardhat has the code as text, Foundry in `object`. */
+interface Artifact {
+  readonly abi?: InterfaceAbi;
+  /** Added by the template's `compile.ts`. */
+  readonly callGas?: number;
+  readonly deployedBytecode?: string | { readonly object?: string };
+}
+
+/** Returns the size of the admitted rules, and the gas of their calls. Throws with the reason if the registry refuses them. */
+export function checkRules(path: string): string {
+  const { abi, code, callGas } = readRules(path);
+  const missing = abi === undefined ? [] : missingFunctions(abi);
+  if (missing.length > 0) throw new CommandError(`${path} is no game: it has no ${missing.join(", ")}`);
+  if (!isHexString(code)) {
+    throw new CommandError(
+      `${path} has no whole bytecode: if it links a library, make the library's functions internal`,
+    );
+  }
+  const bytes = getBytes(code);
+  const reason = whyRefused(bytes);
+  if (reason !== undefined) throw new CommandError(`${path} is refused: ${reason}`);
+  const admitted = `${path} is admitted: ${bytes.length} bytes of pure code`;
+  if (callGas === undefined) return admitted;
+  if (!isCallGas(callGas))
+    throw new CommandError(`${path} is refused: callGas is ${callGas}, not ${MIN_CALL_GAS} to ${MAX_CALL_GAS}`);
+  return `${admitted}\n${describeCallGas(callGas)}`;
+}
+
+function readRules(path: string): Artifact & { readonly code: string } {
+  const text = read(path).trim();
+  if (!text.startsWith("{")) return { code: withPrefix(text) };
+  const { deployedBytecode, ...rest } = parse(path, text);
+  const code = typeof deployedBytecode === "object" ? deployedBytecode.object : deployedBytecode;
+  return { ...rest, code: withPrefix(code ?? "") };
+}
+
+function read(path: string): string {
+  try {
+    return readFileSync(path, "utf8");
+  } catch (cause) {
+    throw new CommandError(`${path} cannot be read: compile the rules first`, { cause });
+  }
+}
+
+function parse(path: string, text: string): Artifact {
+  try {
+    return JSON.parse(text) as Artifact;
+  } catch (cause) {
+    throw new CommandError(`${path} is no JSON: name the compiler's artifact`, { cause });
+  }
+}
+
+const withPrefix = (code: string): string => (code.startsWith("0x") ? code : `0x${code}`);

@@ -1,0 +1,24 @@
+import { TypedDataEncoder, getBytes, keccak256, type TypedDataDomain } from "ethers";
+import type { LedgerCrypto } from "../../protocol/layer2/crypto";
+import { TransactionDigests } from "../../protocol/layer2/transactions/transactions";
+
+/** The rollup that transactions are signed for. */
+export interface LedgerVenue {
+  readonly chainId: bigint;
+  /** Address of `Rollup`. */
+  readonly rollup: string;
+}
+
+/** EIP-712 domain of a rollup's transactions. Source: contracts/layer2/DESIGN.md. */
+export function ledgerDomain({ chainId, rollup }: LedgerVenue): TypedDataDomain {
+  return { name: "COS GameNet", version: "1", chainId, verifyingContract: rollup };
+}
+
+export const hashing: Pick<LedgerCrypto, "keccak256"> = { keccak256: (bytes) => getBytes(keccak256(bytes)) };
+
+/** Digests of the transactions of one rollup. */
+export function ledgerDigests(venue: LedgerVenue): TransactionDigests {
+  const separator = getBytes(TypedDataEncoder.hashDomain(ledgerDomain(venue)));
+  // Digests need no recovery of signers.
+  return new TransactionDigests({ ...hashing, recover: () => undefined }, separator);
+}

@@ -1,0 +1,154 @@
+import { ZeroAddress, type Provider, type Signer, type TransactionReceipt } from "ethers";
+import { TOKEN_TRANSFER_ERRORS } from "../../protocol/token/tokenErrors";
+import { forcedBytes, needsContext } from "../../protocol/layer2/transactions/entries";
+import { TRANSACTIONS, contextHashOf, type Transaction, type LeafContext } from "../../protocol/layer2/transactions/transactions";
+import { ContractClient } from "../chain/contractClient";
+import { ROLLUP } from "../../protocol/abi/rollup";
+import { ROLLUP_VAULT } from "../../protocol/abi/rollupVault";
+import { SdkError } from "../errors";
+import type { LeafEvidence } from "./sequencerApi";
+import { hashing } from "./ledgerDomain";
+
+/** Asset numbers on layer 2. */
+export const ASSET = { BNB: 0, COS: 1 } as const;
+
+/**
+ * Client of layer 2's contracts on layer 1: deposits, forced transactions and payouts. The given signer pays for each
+ * call.
+ */
+export class RollupClient {
+  private readonly vault: ContractClient;
+  private readonly rollup: ContractClient;
+
+  constructor(venue: { readonly rollup: string; readonly vault: string }, provider: Provider) {
+    this.vault = new ContractClient(venue.vault, ROLLUP_VAULT, provider, [ROLLUP, TOKEN_TRANSFER_ERRORS]);
+    this.rollup = new ContractClient(venue.rollup, ROLLUP, provider);
+  }
+
+  /**
+   * Deposits an amount to layer 2; a token must be approved for the vault first. Returns the number of the queue entry;
+   * the deposit is credited by the batch that consumes it.
+   * @param balance Leaf of the receiver's balance in that asset; 0 opens a new account, even if the receiver has one.
+   */
+  async deposit(sender: Signer, asset: number, amount: bigint, to: string, balance = 0): Promise<bigint> {
+    const [token] = await this.vault.read("tokenOf", [asset]);
+    const price = await this.price("depositPrice", []);
+    const value = price + (token === ZeroAddress ? amount : 0n);
+    const receipt = await this.vault.write(sender, "deposit", [asset, amount, to, balance], value);
+    return entryOf(receipt, "Deposited");
+  }
+
+  /**
+   * Deposits items, which must be approved for the vault first.
+   * @param account Leaf of the receiver's account; 0 opens a new one.
+   */
+  async depositItems(sender: Signer, id: bigint, amount: bigint, to: string, account = 0): Promise<bigint> {
+    const price = await this.price("depositPrice", []);
+    const receipt = await this.vault.write(sender, "depositItems", [id, amount, to, account], price);
+    return entryOf(receipt, "ItemDeposited");
+  }
+
+  /** Deposits items as an allowance: `to` may mint as many on layer 2. */
+  async depositAllowance(sender: Signer, id: bigint, amount: bigint, to: string, account = 0): Promise<bigint> {
+    const price = await this.price("depositPrice", []);
+    const receipt = await this.vault.write(sender, "depositAllowance", [id, amount, to, account], price);
+    return entryOf(receipt, "AllowanceDeposited");
+  }
+
+  /** Lists a registered game on layer 2, to be played in one asset. */
+  async listGame(sender: Signer, gameId: bigint, asset: number): Promise<bigint> {
+    const receipt = await this.vault.write(sender, "listGame", [gameId, asset], await this.price("depositPrice", []));
+    return entryOf(receipt, "GameListed");
+  }
+
+  /**
+   * Queues a transaction of `owner` on layer 1, which the sequencer must execute. It needs no signature on layer 2.
+   * @param nonce The nonce of an earlier signature for the same transaction: then only one of the two is executed.
+   * Signatures for earlier nonces that are not executed yet become void.
+   * @param expected The whole context of the named leaves: the transaction has no effect if it differs. Required for
+   * joining, leaving and moving (`sessionContext`): throws CONTEXT_MISSING without it.
+   */
+  async force(
+    owner: Signer,
+    transaction: Transaction,
+    nonce?: bigint,
+    expected?: LeafContext,
+  ): Promise<TransactionReceipt> {
+    const { kind } = transaction;
+    const missing = Object.keys(TRANSACTIONS[kind].leafContext).filter((name) => expected?.[name] === undefined);
+    if (missing.length > 0 && (expected !== undefined || needsContext(transaction))) {
+      throw new SdkError("CONTEXT_MISSING", { context: { kind, missing } });
+    }
+    const bytes = forcedBytes(transaction, nonce, expected && contextHashOf(hashing, kind, expected));
+    return this.rollup.write(owner, "force", [bytes], await this.price("forcePrice", [bytes]));
+  }
+
+  /** Pays an exit of a final batch to its owner. Callable by anyone. */
+  claimExit(sender: Signer, exit: LeafEvidence): Promise<TransactionReceipt> {
+    return this.vault.write(sender, "claimExit", [exit.batch, proofOf(exit)]);
+  }
+
+  /** Pays a game's fees to those who share its revenue. Callable by anyone. */
+  claimFees(sender: Signer, exit: LeafEvidence): Promise<TransactionReceipt> {
+    return this.vault.write(sender, "claimFees", [exit.batch, proofOf(exit)]);
+  }
+
+  /** Pays a balance, an item or an allowance to the owner of its account after a freeze. Callable by anyone. */
+  escape(sender: Signer, leaf: LeafEvidence, account: LeafEvidence): Promise<TransactionReceipt> {
+    return this.vault.write(sender, "escape", [leaf.batch, proofOf(leaf), proofOf(account)]);
+  }
+
+  /** Pays a session to its players by its rules after a freeze. Callable by anyone. */
+  escapeSession(
+    sender: Signer,
+    session: LeafEvidence,
+    game: LeafEvidence,
+    players: readonly { readonly balance: LeafEvidence; readonly account: LeafEvidence }[],
+  ): Promise<TransactionReceipt> {
+    const balances = players.map(({ balance }) => proofOf(balance));
+    const accounts = players.map(({ account }) => proofOf(account));
+    return this.vault.write(sender, "escapeSession", [
+      session.batch,
+      proofOf(session),
+      proofOf(game),
+      balances,
+      accounts,
+    ]);
+  }
+
+  /** Refunds a deposit after a freeze that layer 2 did not consume. Callable by anyone. */
+  refund(sender: Signer, entry: bigint, bytes: string): Promise<TransactionReceipt> {
+    return this.vault.write(sender, "refund", [entry, bytes]);
+  }
+
+  async isClaimed(leaf: number): Promise<boolean> {
+    return (await this.vault.read("isClaimed", [leaf]))[0] as boolean;
+  }
+
+  /** The amount of refused payments that waits for `owner`. */
+  async owed(owner: string, asset: number): Promise<bigint> {
+    const [token] = await this.vault.read("tokenOf", [asset]);
+    return (await this.vault.read("owed", [owner, token]))[0] as bigint;
+  }
+
+  async withdrawOwed(owner: Signer, asset: number, to: string): Promise<void> {
+    const [token] = await this.vault.read("tokenOf", [asset]);
+    await this.vault.write(owner, "withdraw", [token, to]);
+  }
+
+  private async price(method: "depositPrice" | "forcePrice", args: readonly unknown[]): Promise<bigint> {
+    return (await this.rollup.read(method, args))[0] as bigint;
+  }
+}
+
+function proofOf({ index, leaf, siblings }: LeafEvidence): object {
+  return { index, leaf, siblings };
+}
+
+function entryOf(receipt: TransactionReceipt, event: string): bigint {
+  for (const log of receipt.logs) {
+    const parsed = ROLLUP_VAULT.parseLog(log);
+    if (parsed?.name === event) return parsed.args.entry as bigint;
+  }
+  throw new SdkError("CHAIN_FAILED", { context: { event, transaction: receipt.hash } });
+}

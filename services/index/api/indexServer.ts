@@ -1,0 +1,150 @@
+import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest } from "fastify";
+import { z } from "zod";
+import type { Page } from "../../../protocol/api/indexApi";
+import { clientAddress, keepAllHeaders } from "../../../runtime/http/clientAddress";
+import { closingSignal } from "../../../runtime/http/closingSignal";
+import { isRetriable } from "../../../runtime/errors";
+import { HttpError, answerErrors, answerHttpError, notFound, parseRequest } from "../../../runtime/http/httpError";
+import type { Log } from "../../../runtime/log/log";
+import { RateLimit } from "../../../runtime/http/rateLimit";
+import { WITHOUT_SCHEMAS } from "../../../runtime/http/withoutSchemas";
+import { chainReadSchema } from "./chainReads";
+import { csvOf } from "./csv";
+import { addEventStream } from "./eventStream";
+import { isList, openApiOf } from "./openApi";
+import { PARAMETER, chainOf, type Index, type Route } from "./route";
+import { ROUTES } from "./routes";
+
+const BURST_SECONDS = 10;
+/** Requests that may wait for endpoints and relayers at once. */
+const MOST_REMOTE = { all: 64, ofAddress: 16 } as const;
+/** Pages of 100 rows in a CSV file. */
+const CSV_PAGES = 10;
+/** Length of an answer that counts as one more request. */
+const CHARACTERS_PER_REQUEST = 50_000;
+
+/** Builds the index's HTTP server; it does not listen yet. */
+export function buildIndexApi(index: Index, log: Log): FastifyInstance {
+  const { config, clock } = index;
+  const app = fastify({
+    bodyLimit: 4_096,
+    requestTimeout: 10_000,
+    forceCloseConnections: true,
+    trustProxy: [...config.proxies],
+    schemaController: WITHOUT_SCHEMAS,
+  });
+  keepAllHeaders(app.server);
+  const rate = new RateLimit(config.requestsPerSecond, BURST_SECONDS * config.requestsPerSecond, clock);
+  const charge = (client: string, text: string): void => rate.charge(client, text.length / CHARACTERS_PER_REQUEST);
+  answerErrors(app, log);
+  app.setNotFoundHandler(async (_request, reply) =>
+    answerHttpError(reply, notFound("NOT_FOUND", "no such route: see /openapi.json")),
+  );
+  app.addHook("onRequest", async (request, reply) => {
+    reply.headers({
+      "access-control-allow-origin": "*",
+      "x-content-type-options": "nosniff",
+      "cache-control": "no-cache",
+    });
+    if (request.url === "/health" || rate.allows(clientAddress(request.ip))) return;
+    reply.header("retry-after", 1);
+    throw new HttpError(429, "RATE_LIMITED", "too many requests from one address: wait");
+  });
+  app.addHook("onSend", async (request, _reply, body) => {
+    if (typeof body === "string") charge(clientAddress(request.ip), body);
+  });
+  const answers = new Answers(index, closingSignal(app), log);
+  for (const route of ROUTES) app.get(`/api${route.path}`, (request, reply) => answers.answer(route, request, reply));
+  app.options("/api/*", async (_request, reply) =>
+    reply.header("access-control-allow-headers", "*").status(204).send(),
+  );
+  app.post("/api/chains/:chainId/rpc", async (request) => {
+    const chain = chainOf(index, parseRequest(z.object({ chainId: PARAMETER.whole }), request.params).chainId);
+    const { method, params } = parseRequest(chainReadSchema, request.body);
+    return { result: await answers.remote(request, (signal) => chain.ask(method, params, signal)) };
+  });
+  addEventStream(app, index, { allows: (client) => rate.allows(client, 0), charge }, log);
+  let description: object | undefined;
+  app.get("/openapi.json", async () => (description ??= openApiOf(ROUTES)));
+  app.get("/health", async () => ({ alive: true }));
+  return app;
+}
+
+/** Answers routes, each within the limits of its cost. */
+class Answers {
+  private readonly shared = new Map<string, Promise<unknown>>();
+  /** Client of each request that waits for others' servers. */
+  private readonly waiting: string[] = [];
+
+  constructor(
+    private readonly index: Index,
+    private readonly closing: AbortSignal,
+    private readonly log: Log,
+  ) {}
+
+  async answer(route: Route, request: FastifyRequest, reply: FastifyReply): Promise<unknown> {
+    const given = { ...(request.query as Record<string, unknown>), ...(request.params as Record<string, unknown>) };
+    if (isList(route) && given.format === "csv") return this.csv(route, given, request, reply);
+    const answer = (): Promise<unknown> => route.answer(this.index, given, this.closing);
+    if (route.cost === "live") return answer();
+    if (route.cost === "remote") return this.remote(request, answer);
+    if (route.cost === "shared") return Object.keys(given).length === 0 ? this.share(route.path, answer) : answer();
+    const cursors = await this.index.store.factsUnder("cursor");
+    const tag = `"${[...cursors].map(([chain, { block, time }]) => `${chain}-${block}-${time}`).join(".")}"`;
+    if (request.headers["if-none-match"] === tag) return reply.header("etag", tag).status(304).send();
+    const body = await answer();
+    return reply.header("etag", tag).send(body);
+  }
+
+  async remote(request: FastifyRequest, ask: (signal: AbortSignal) => Promise<unknown>): Promise<unknown> {
+    const { waiting } = this;
+    const client = clientAddress(request.ip);
+    if (
+      waiting.length >= MOST_REMOTE.all ||
+      waiting.filter((each) => each === client).length >= MOST_REMOTE.ofAddress
+    ) {
+      throw new HttpError(503, "BUSY", "too many requests wait for the chains: try again");
+    }
+    waiting.push(client);
+    try {
+      return await ask(this.closing);
+    } catch (error) {
+      if (!isRetriable(error) && !this.closing.aborted) throw error;
+      // The error names the operator's endpoints.
+      this.log.debug({ error }, "request to a chain failed");
+      throw new HttpError(503, "CHAIN_SILENT", "no endpoint of the chain answers this request: try again");
+    } finally {
+      waiting.splice(waiting.indexOf(client), 1);
+    }
+  }
+
+  private share(path: string, answer: () => Promise<unknown>): Promise<unknown> {
+    const forget = (): void => void setTimeout(() => this.shared.delete(path), this.index.config.pollMs).unref();
+    const shared = this.shared.get(path) ?? answer().finally(forget);
+    this.shared.set(path, shared);
+    return shared;
+  }
+
+  private async csv(
+    route: Route,
+    { format: _format, ...given }: Record<string, unknown>,
+    request: FastifyRequest,
+    reply: FastifyReply,
+  ) {
+    const rows: object[] = [];
+    let { before } = given;
+    for (let pages = 0; pages < CSV_PAGES && (pages === 0 || before !== undefined); pages++) {
+      const page = (await route.answer(this.index, { ...given, before, limit: "100" }, this.closing)) as Page<object>;
+      rows.push(...page.rows);
+      before = page.next;
+    }
+    if (before !== undefined) {
+      reply.header(
+        "link",
+        `<?${new URLSearchParams({ ...(request.query as object), before: String(before) })}>; rel="next"`,
+      );
+    }
+    reply.header("content-disposition", `attachment; filename="${route.path.split("/").at(-1)}.csv"`);
+    return reply.type("text/csv; charset=utf-8").send(csvOf(rows));
+  }
+}

@@ -1,0 +1,29 @@
+import type { IndexedEvent, Page } from "../../../../protocol/api/indexApi";
+import type { IndexStore } from "../../indexStore";
+import { paged, type Paging } from "../route";
+
+export interface EventFilter {
+  readonly subject?: string | undefined;
+  readonly name?: string | undefined;
+  readonly hash?: string | undefined;
+  readonly chain?: number | undefined;
+}
+
+/** Lists events, newest first. Each filter has an index, and so have `subject` and `name` together. */
+export async function eventsOf(
+  store: IndexStore,
+  filter: EventFilter,
+  { before = "~", limit }: Paging,
+): Promise<Page<IndexedEvent>> {
+  const columns = (["subject", "name", "hash", "chain"] as const).filter((column) => filter[column] !== undefined);
+  const where = `where ${[...columns.map((column) => `${column} = ?`), "key < ?"].join(" and ")} order by key desc limit ${limit + 1}`;
+  const text =
+    filter.subject === undefined
+      ? `select body from index_events ${where}`
+      : `select body from index_events where key in (select key from index_subjects ${where}) order by key desc`;
+  const found = await store.bodies<IndexedEvent>(text, [...columns.map((column) => filter[column] ?? ""), before]);
+  return paged(found, limit, ({ key }) => key);
+}
+
+export const newestEvent = async (store: IndexStore, filter: EventFilter): Promise<IndexedEvent | undefined> =>
+  (await eventsOf(store, filter, { limit: 1 })).rows[0];

@@ -1,0 +1,59 @@
+import type { Match } from "../../../../protocol/api/indexApi";
+import { findBatch, leavesWhere } from "./batches";
+import { newestEvent, type EventFilter } from "./events";
+import { findMessage, messageAt } from "./messages";
+import type { Index } from "../route";
+
+const MOST_MATCHES = 25;
+
+/** Finds all that a text may mean: an address, a hash, a number, or the name of a token or contract. */
+export async function search(index: Index, given: string): Promise<Match[]> {
+  const { store, chains } = index;
+  // The link of a table has its leaf and a suffix.
+  const text = given.toLowerCase().replace(/^(?:.*\/table\/)?(\d+)-\w+$/, "$1");
+  if (/^0x[0-9a-f]{40}$/.test(text)) return [{ kind: "addresses", id: text, label: "Address" }];
+  const found: Match[] = [];
+  const nameOf = (id: number): string =>
+    chains.find(({ config }) => config.chainId === id)?.config.name ?? `chain ${id}`;
+  const byEvent = async (filter: EventFilter, match: Match) => (await newestEvent(store, filter)) && found.push(match);
+  const isHash = /^0x[0-9a-f]{64}$/.test(text);
+  if (isHash) {
+    if (await findMessage(index, text)) found.push({ kind: "messages", id: text, label: "Message" });
+    await byEvent({ hash: text }, { kind: "transactions", id: text, label: "Transaction" });
+  }
+  if (isHash || /^\d{1,78}$/.test(text)) {
+    const batch = await findBatch(store, text);
+    if (batch) found.push({ kind: "batches", id: text, label: `Batch ${batch.number}` });
+    await byEvent(
+      { subject: `session:${text}` },
+      { kind: "sessions", id: text, label: `Game on layer ${isHash ? 2 : 1}` },
+    );
+    await byEvent({ subject: `item:${BigInt(text)}` }, { kind: "items", id: `${BigInt(text)}`, label: "Item" });
+  }
+  if (/^\d{1,15}$/.test(text)) {
+    for (const [lane, { chainId, remote }] of await store.factsUnder("lane")) {
+      const message = await messageAt(store, lane, Number(text));
+      if (message)
+        found.push({
+          kind: "messages",
+          id: message.id,
+          label: `Message ${text} from ${nameOf(chainId)} to ${nameOf(remote)}`,
+        });
+    }
+    const isTable = await byEvent({ subject: `table:${text}` }, { kind: "tables", id: text, label: `Table ${text}` });
+    const [leaf] = isTable ? [] : await leavesWhere(store, "leaf = ?", [Number(text)]);
+    if (leaf) found.push({ kind: "leaves", id: text, label: `${leaf.kind} ${text} on layer 2` });
+  } else if (!isHash) {
+    for (const { symbol, name, address, chainId } of (await store.factsUnder("token")).values()) {
+      if (`${symbol} ${name}`.toLowerCase().includes(text))
+        found.push({ kind: "addresses", id: address, label: `Token ${symbol} (${name}) on ${nameOf(chainId)}` });
+    }
+    for (const { config } of chains) {
+      for (const [name, { address }] of Object.entries(config.contracts)) {
+        if (name.toLowerCase().includes(text))
+          found.push({ kind: "addresses", id: address, label: `Contract ${name} on ${config.name}` });
+      }
+    }
+  }
+  return found.slice(0, MOST_MATCHES);
+}

@@ -1,0 +1,78 @@
+import type { Interface } from "ethers";
+import { linkAbort } from "../../../runtime/async/abort";
+import { RelayerError } from "../../../runtime/errors";
+import type { ChainLog, LogPage, VerifiedBlock } from "../../../runtime/ports";
+import { contractAnswer } from "../../../runtime/chain/contractAnswer";
+import { EndpointPool } from "../../../runtime/chain/endpoints/endpointPool";
+import { EndpointQuorum } from "../../../runtime/chain/endpointQuorum";
+import type { IndexChainConfig } from "../indexConfig";
+
+/** Largest answer of a single endpoint. */
+const ANSWER_BYTES = 2 * 1024 * 1024;
+
+export const logsUpTo = (logs: readonly ChainLog[], to: bigint): ChainLog[] =>
+  logs.filter(({ blockNumber }) => blockNumber <= to);
+
+/** One chain as the index reads it. All that is stored comes from a quorum of its endpoints. */
+export class ChainSource {
+  readonly reader: EndpointQuorum;
+  /** A pool of its own: strangers' requests must not pause the endpoints of the quorum. */
+  private readonly pool: EndpointPool;
+
+  constructor(readonly config: IndexChainConfig) {
+    const options = { ...config, chainId: BigInt(config.chainId), timeoutMs: config.requestTimeoutMs };
+    this.reader = new EndpointQuorum(options);
+    this.pool = new EndpointPool(options);
+  }
+
+  get gateway(): string {
+    return this.config.contracts.Gateway.address;
+  }
+
+  /** Returns the unverified answer of any one endpoint. */
+  ask(method: string, params: readonly unknown[], signal: AbortSignal): Promise<unknown> {
+    return this.pool.first((endpoint, abort) => endpoint.ask(method, params, abort, ANSWER_BYTES), signal);
+  }
+
+  /** Returns a function that calls a contract's views at a final block. */
+  views(abi: Interface, address: string, block: VerifiedBlock, signal: AbortSignal) {
+    return async <Value = bigint>(name: string, ...args: readonly unknown[]): Promise<Value> =>
+      contractAnswer(abi, name, await this.reader.callAt(address, abi.encodeFunctionData(name, args), block, signal));
+  }
+
+  /** Reads the logs of contracts in final blocks from `from` on, as far as a quorum of operators answers alike. */
+  async logs(address: readonly string[], from: bigint, to: bigint, signal: AbortSignal): Promise<LogPage> {
+    const { endpoints, quorum, name } = this.config;
+    const { controller, unlink } = linkAbort(signal);
+    const answers: { readonly operator: string; readonly page: LogPage }[] = [];
+    const isAgreed = (page: LogPage): boolean => {
+      const alike = answers.filter((other) => other.page === page || continues(other.page, page));
+      return new Set(alike.map(({ operator }) => operator)).size >= quorum;
+    };
+    const asked = endpoints.map(async ({ operator }, index) => {
+      const query = { address, topics: [], from, to, attempt: endpoints.length + index };
+      answers.push({ operator, page: await this.reader.logs(query, controller.signal) });
+      const agreed = answers.find(({ page }) => isAgreed(page));
+      if (agreed === undefined) throw new Error(`too few others confirm endpoint ${index + 1}`);
+      return agreed.page;
+    });
+    try {
+      return await Promise.any(asked);
+    } catch (error) {
+      const message = `fewer than ${quorum} operators agree on the logs of ${name} from block ${from} on`;
+      throw new RelayerError("LOGS_INCOMPLETE", message, {
+        retriable: true,
+        context: { said: (error as AggregateError).errors.map(String) },
+      });
+    } finally {
+      unlink();
+      controller.abort(new Error("the others agreed"));
+    }
+  }
+}
+
+/** True if `longer` has exactly the logs of `page` in that page's blocks. */
+function continues(longer: LogPage, page: LogPage): boolean {
+  const textOf = (logs: readonly ChainLog[]): string => logs.map((log) => Object.values(log).join(" ")).join("\n");
+  return longer.to >= page.to && textOf(logsUpTo(longer.logs, page.to)) === textOf(page.logs);
+}

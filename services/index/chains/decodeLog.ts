@@ -1,0 +1,92 @@
+import type { EventFragment, Interface, ParamType } from "ethers";
+import type { ChainLog } from "../../../runtime/ports";
+
+/** A log as JSON: integers are decimal texts, addresses and bytes lowercase hex. */
+export interface DecodedLog {
+  readonly name: string;
+  readonly args: Record<string, unknown>;
+  /** All addresses among the arguments. */
+  readonly addresses: readonly string[];
+}
+
+const WORD = 64;
+const EVENTS = new WeakMap<Interface, ReadonlyMap<string, EventFragment>>();
+
+/**
+ * Decodes a log of a known contract; undefined for an unknown event. ethers would hash each signature and address again
+ * for each log, and throw on a text that is not UTF-8.
+ */
+export function decodeLog(abi: Interface, { topics, data }: Pick<ChainLog, "topics" | "data">): DecodedLog | undefined {
+  const event = eventsOf(abi).get(topics[0] ?? "");
+  if (event === undefined) return undefined;
+  const addresses: string[] = [];
+  const plain = readAll(
+    event.inputs.filter(({ indexed }) => !indexed),
+    data.slice(2),
+    addresses,
+  );
+  const indexed = topics.slice(1);
+  const values = event.inputs.map((type) => {
+    if (!type.indexed) return plain.shift();
+    const topic = indexed.shift() ?? "";
+    return wordsOf(type) === 1 ? read(type, topic.slice(2), addresses) : topic;
+  });
+  return { name: event.name, args: named(event.inputs, values), addresses };
+}
+
+function eventsOf(abi: Interface): ReadonlyMap<string, EventFragment> {
+  const known = EVENTS.get(abi);
+  if (known !== undefined) return known;
+  const events = new Map<string, EventFragment>();
+  abi.forEachEvent((event) => events.set(event.topicHash, event));
+  EVENTS.set(abi, events);
+  return events;
+}
+
+const named = (types: readonly ParamType[], values: readonly unknown[]): Record<string, unknown> =>
+  Object.fromEntries(types.map(({ name }, index) => [name, values[index]]));
+
+/** Words of a static type; Infinity for a dynamic one. */
+function wordsOf(type: ParamType): number {
+  if (type.isArray()) return type.arrayLength < 0 ? Infinity : type.arrayLength * wordsOf(type.arrayChildren);
+  if (type.isTuple()) return type.components.reduce((sum, each) => sum + wordsOf(each), 0);
+  return type.type === "bytes" || type.type === "string" ? Infinity : 1;
+}
+
+function sizeAt(hex: string, at: number): number {
+  const size = Number.parseInt(hex.slice(at, at + WORD), 16);
+  if (!(2 * size <= hex.length)) throw new RangeError("a log ends within an argument");
+  return size;
+}
+
+function readAll(types: readonly ParamType[], hex: string, addresses: string[]): unknown[] {
+  let at = 0;
+  return types.map((type) => {
+    const words = wordsOf(type);
+    const start = words === Infinity ? 2 * sizeAt(hex, at) : at;
+    at += words === Infinity ? WORD : words * WORD;
+    return read(type, hex.slice(start), addresses);
+  });
+}
+
+function read(type: ParamType, hex: string, addresses: string[]): unknown {
+  if (hex.length < WORD) throw new RangeError("a log ends within an argument");
+  if (type.isTuple()) return named(type.components, readAll(type.components, hex, addresses));
+  if (type.isArray()) {
+    const [length, items] = type.arrayLength < 0 ? [sizeAt(hex, 0), hex.slice(WORD)] : [type.arrayLength, hex];
+    return readAll(Array<ParamType>(length).fill(type.arrayChildren), items, addresses);
+  }
+  const name = type.type;
+  if (name === "bytes" || name === "string") {
+    const bytes = hex.slice(WORD, WORD + 2 * sizeAt(hex, 0));
+    return name === "bytes" ? `0x${bytes}` : Buffer.from(bytes, "hex").toString("utf8");
+  }
+  if (name.startsWith("bytes")) return `0x${hex.slice(0, 2 * Number(name.slice(5)))}`;
+  if (name === "address") {
+    addresses.push(`0x${hex.slice(24, WORD)}`);
+    return addresses.at(-1);
+  }
+  const value = BigInt(`0x${hex.slice(0, WORD)}`);
+  if (name === "bool") return value !== 0n;
+  return `${name.startsWith("int") ? BigInt.asIntN(256, value) : value}`;
+}

@@ -1,0 +1,145 @@
+import { DELEGATION } from "../../../protocol/abi/delegation";
+import { LIVENESS } from "../../../protocol/abi/liveness";
+import { NODE_STAKING } from "../../../protocol/abi/nodeStaking";
+import { ROLLUP } from "../../../protocol/abi/rollup";
+import { VALIDATOR_REGISTRY } from "../../../protocol/abi/validatorRegistry";
+import type { IndexedValidator, Spread } from "../../../protocol/api/indexApi";
+import type { VerifiedBlock } from "../../../runtime/ports";
+import { OPERATOR_STATUS, type OperatorView } from "../../../relayer/cassini/operatorStatus";
+import { quantity } from "../../../runtime/chain/endpoints/quantity";
+import type { QueuedEntry, RollupHead } from "../../../relayer/layer2/contract/rollupCalls";
+import type { ChainSource } from "./chainSource";
+import { Changes } from "../changes";
+import { LEAST_SIGNERS, ONLY, countActive, type RollupState } from "../facts";
+import type { IndexStore } from "../indexStore";
+
+/** Gas that a sequencer should be able to pay for: about a hundred full batches. */
+const SEQUENCER_RESERVE_GAS = 500_000_000n;
+
+interface Reading {
+  readonly chain: ChainSource;
+  readonly store: IndexStore;
+  readonly block: VerifiedBlock;
+  readonly signal: AbortSignal;
+}
+
+/** Stores the figures that the home chain's contracts compute: validators, funded rewards, the rollup's queue. */
+export async function readHomeState(chain: ChainSource, store: IndexStore, signal: AbortSignal): Promise<void> {
+  // Operators and sequencers are known from events.
+  if ((await store.fact("cursor", chain.config.chainId)) === undefined) return;
+  const block = await chain.reader.finalized(signal);
+  const reading = { chain, store, block, signal };
+  const changes = new Changes();
+  const validators = await validatorsOf(reading);
+  changes.set("validators", ONLY, {
+    time: Number(block.timestamp),
+    validators,
+    spreads: await spreadsOf(store, validators),
+  });
+  const rollup = await rollupOf(reading);
+  changes.set("rollup", ONLY, rollup);
+  const short = [...(rollup?.poorSequencers ?? []), ...(countActive(validators) < LEAST_SIGNERS ? ["signers"] : [])];
+  changes.update("shortSince", ONLY, (known = {}) =>
+    Object.fromEntries(short.map((name) => [name, known[name] ?? Number(block.timestamp)])),
+  );
+  const rewards: Record<string, number> = {};
+  for (const name of ["NodeStaking", "COSStaking", "Delegation"]) {
+    const contract = chain.config.contracts[name];
+    if (contract !== undefined)
+      rewards[name] = Number(await chain.views(DELEGATION, contract.address, block, signal)("emissionEnd"));
+  }
+  changes.set("rewards", ONLY, rewards);
+  await store.write((inner) => changes.write(inner));
+}
+
+async function validatorsOf({ chain, store, block, signal }: Reading): Promise<IndexedValidator[]> {
+  const { ValidatorRegistry, Delegation, Liveness, NodeStaking } = chain.config.contracts;
+  if (!ValidatorRegistry || !Delegation || !Liveness || !NodeStaking) return [];
+  const registry = chain.views(VALIDATOR_REGISTRY, ValidatorRegistry.address, block, signal);
+  const delegation = chain.views(DELEGATION, Delegation.address, block, signal);
+  const liveness = chain.views(LIVENESS, Liveness.address, block, signal);
+  const nodes = chain.views(NODE_STAKING, NodeStaking.address, block, signal);
+  const found: IndexedValidator[] = [];
+  for (const operator of (await store.factsUnder("operator")).keys()) {
+    const [{ status, signer, endpoint }, { bond, commissionBps }, { sampled, missed }, deposit] = await Promise.all([
+      registry<OperatorView>("operatorOf", operator).then(withReadableEndpoint),
+      delegation<Record<"bond" | "commissionBps", bigint>>("poolOf", operator),
+      liveness<Record<"sampled" | "missed", bigint>>("attendanceOf", operator),
+      nodes("depositOf", operator).then((position) => (position === 0n ? 0n : nodes("principalOf", position))),
+    ]);
+    found.push({
+      ...{ operator, signer: signer.toLowerCase(), endpoint, deposit: `${deposit}`, bond: `${bond}` },
+      ...{ commissionBps: Number(commissionBps), sampled: Number(sampled), missed: Number(missed) },
+      status: Object.entries(OPERATOR_STATUS).find(([, value]) => value === status)?.[0] ?? "none",
+    });
+  }
+  return found.sort((a, b) => Number(BigInt(b.bond) - BigInt(a.bond)));
+}
+
+/** Drops an endpoint that is not UTF-8, for which ethers throws when it is read. */
+function withReadableEndpoint(view: OperatorView): OperatorView {
+  const { status, signer } = view;
+  try {
+    return { status, signer, endpoint: view.endpoint };
+  } catch {
+    return { status, signer, endpoint: "" };
+  }
+}
+
+async function rollupOf({ chain, store, block, signal }: Reading): Promise<RollupState | undefined> {
+  const { Rollup } = chain.config.contracts;
+  if (Rollup === undefined) return undefined;
+  const rollup = chain.views(ROLLUP, Rollup.address, block, signal);
+  const [head, window] = await Promise.all([rollup<RollupHead>("head"), rollup("CHALLENGE_SECONDS")]);
+  const oldest = head.queue < head.queueLength ? await rollup<QueuedEntry>("entryOf", head.queue) : undefined;
+  const reserve = SEQUENCER_RESERVE_GAS * quantity(await chain.ask("eth_gasPrice", [], signal), "gas price");
+  const poorSequencers: string[] = [];
+  for (const sequencer of (await store.factsUnder("sequencer")).keys()) {
+    const balance = quantity(await chain.ask("eth_getBalance", [sequencer, "latest"], signal), "balance");
+    if (balance < reserve) poorSequencers.push(sequencer);
+  }
+  return {
+    time: Number(block.timestamp),
+    challengeSeconds: Number(window),
+    latest: Number(head.number),
+    queuedSince: oldest && Number(oldest.queuedAt),
+    poorSequencers,
+  };
+}
+
+async function spreadsOf(store: IndexStore, validators: readonly IndexedValidator[]): Promise<Spread[]> {
+  const active = validators.filter(({ status }) => status === "active");
+  const hosts = active.map(({ endpoint }) => (URL.canParse(endpoint) ? new URL(endpoint).hostname : ""));
+  const nodes = async (kind: string): Promise<bigint[]> =>
+    [...(await store.factsUnder("nodes", `${kind}:`)).values()].map(BigInt);
+  return [
+    spreadOf(
+      "Seats of signers, by operator",
+      active.map(() => 1n),
+    ),
+    spreadOf(
+      "Seats of signers, by host",
+      [...new Set(hosts)].map((host) => BigInt(hosts.filter((each) => each === host).length)),
+    ),
+    spreadOf(
+      "Delegated COS, by signer",
+      active.map(({ bond }) => BigInt(bond)),
+    ),
+    spreadOf("Core nodes, by owner", await nodes("core")),
+    spreadOf("Cellular nodes, by owner", await nodes("cellular")),
+  ];
+}
+
+/** Measures how few parties have how much of something. */
+export function spreadOf(subject: string, weights: readonly bigint[]): Spread {
+  const sorted = weights.filter((weight) => weight > 0n).sort((a, b) => Number(b - a));
+  let total = 0n;
+  const sums = sorted.map((weight) => (total += weight));
+  return {
+    subject,
+    parties: sorted.length,
+    largestBps: sorted[0] === undefined ? 0 : Number((10_000n * sorted[0]) / total),
+    third: sums.findIndex((sum) => 3n * sum > total) + 1,
+    twoThirds: sums.findIndex((sum) => 3n * sum >= 2n * total) + 1,
+  };
+}

@@ -1,0 +1,149 @@
+import type {
+  Execution,
+  IndexedBalance,
+  IndexedEpoch,
+  IndexedPosition,
+  Place,
+  ReplayData,
+  Validators,
+} from "../../protocol/api/indexApi";
+
+/** Chain id under which layer 2 is indexed; its blocks are batches. */
+export const LAYER2 = 0;
+
+/** The last block that was read, its time, and the time of reading, in Unix seconds. */
+export interface Cursor {
+  readonly block: number;
+  readonly time: number;
+  readonly at: number;
+}
+
+/** A gateway's state for one remote chain. */
+export interface LaneEnd {
+  readonly chainId: number;
+  readonly remote: number;
+  readonly sent: number;
+  readonly acc: string;
+  readonly acknowledged: number;
+  readonly received: number;
+  readonly resAcc: string;
+  readonly cadence: number;
+  readonly fee: string;
+  readonly lastDelivery?: Place;
+  readonly pausedSince?: number | undefined;
+}
+
+export interface Token {
+  readonly chainId: number;
+  readonly address: string;
+  readonly contract: string;
+  readonly symbol: string;
+  readonly name: string;
+  readonly decimals: number;
+  /** Ids of the tokens that it is linked to. */
+  readonly links: readonly string[];
+  readonly backing: string;
+  readonly supply: string;
+  readonly onTheWay: string;
+  readonly pausedSince?: number | undefined;
+}
+
+/** One end of an exchange. */
+export interface Movement {
+  readonly token: string;
+  readonly amount: string;
+  readonly time: number;
+}
+
+export interface Role {
+  readonly name: string;
+  readonly holders: readonly { readonly account: string; readonly delaySeconds: number; readonly since: number }[];
+}
+
+/** State of the rollup's contract. */
+export interface RollupState {
+  readonly time: number;
+  readonly challengeSeconds: number;
+  readonly latest: number;
+  /** Time of the oldest queue entry that no batch has taken. */
+  readonly queuedSince: number | undefined;
+  /** Sequencers whose coins pay for few more batches. */
+  readonly poorSequencers: readonly string[];
+}
+
+/** Values that the index keeps by kind and id. */
+export interface Facts {
+  /** By chain id. */
+  cursor: Cursor;
+  /** By {@link laneId}. */
+  lane: LaneEnd;
+  /** Messages sent, by lane and hour. */
+  hour: number;
+  /** By chain id and number, or `current`. */
+  epoch: IndexedEpoch;
+  /** By message id. */
+  message: { readonly fee?: string; readonly retried?: Place; readonly reclaimed?: Place };
+  /** By chain id and address. */
+  token: Token;
+  /** By holder, chain id and token. */
+  balance: IndexedBalance;
+  /** Exchanges of which one end is known, by message id. */
+  departure: Movement;
+  arrival: Movement;
+  /** By owner, contract and id. */
+  position: IndexedPosition;
+  /** By contract and position. */
+  owner: string;
+  /** Pledged nodes, by `core` or `cellular` and owner. */
+  nodes: number;
+  /** By address. */
+  operator: true;
+  sequencer: true;
+  /** By chain id and role. */
+  role: Role;
+  /** The role that may call a function, by chain id, contract and selector. */
+  permission: string;
+  /** By chain id and operation. */
+  scheduled: { readonly caller: string; readonly target: string; readonly data: string; readonly from: number };
+  /** By batch hash. */
+  certified: Place & { readonly epoch: number };
+  execution: Execution;
+  /** Number of a batch that was proven false, by the key of that event. */
+  fraud: number;
+  /** By the time of posting and batch hash. */
+  replay: ReplayData;
+  /** By leaf. */
+  claim: Place;
+  /** The rest has one value each, under the id {@link ONLY}. */
+  head: string;
+  frozen: number;
+  halt: { readonly from: number; readonly to: number };
+  rollup: RollupState;
+  validators: Validators;
+  /** Time at which this index first read a shortage that still lasts: of `signers`, or of a sequencer's coins, by its address. */
+  shortSince: Readonly<Record<string, number>>;
+  /** End of each contract's funded rewards. */
+  rewards: Readonly<Record<string, number>>;
+}
+
+export const ONLY = "only";
+
+/** Fewest active validators with which a signer set can be renewed. */
+export const LEAST_SIGNERS = 4;
+
+export const countActive = (validators: Validators["validators"]): number =>
+  validators.filter(({ status }) => status === "active").length;
+
+export const laneId = (source: number, target: number): string => `${source}-${target}`;
+
+/** Hex digits of a number, in a width in which texts sort as the numbers do. */
+export const sortable = (value: number, digits: number): string => value.toString(16).padStart(digits, "0");
+
+export const replayId = (postedAt: number, hash: string): string => `${sortable(postedAt, 9)}:${hash}`;
+
+/** Key of an event. `chain` is the chain's position in the configuration. */
+export const eventKey = (time: number, chain: number, block: number, index: number): string =>
+  sortable(time, 9) + sortable(chain, 2) + sortable(block, 10) + sortable(index, 6);
+
+/** Adds to a decimal number. */
+export const plus = (sum: string | undefined, amount: bigint): string => `${BigInt(sum ?? 0) + amount}`;

@@ -1,0 +1,22 @@
+import type { IndexedEvent, IndexedMessage, Place } from "../../../protocol/api/indexApi";
+import type { Changes } from "../changes";
+
+/** An event of a final block, with all that its handler may change. */
+export interface Occurrence extends IndexedEvent {
+  readonly place: Place;
+  readonly changes: Changes;
+  /** Subjects by which the event is found; a handler may add some. */
+  readonly subjects: string[];
+  /** Returns an argument as text. */
+  readonly text: (name: string) => string;
+  readonly number: (name: string) => number;
+  /** Tokens that the messages of the same blocks move, by message id. */
+  readonly transfers: Map<string, NonNullable<IndexedMessage["transfer"]>>;
+  /** Gateways of the indexed chains, by chain id. */
+  readonly gateways: ReadonlyMap<number, string>;
+  /** Unix seconds at which the block was read. */
+  readonly now: number;
+}
+
+/** Handlers of a contract, by the name of the event. */
+export type Handlers = Readonly<Record<string, (event: Occurrence) => void>>;

@@ -1,0 +1,20 @@
+import { ONLY } from "../facts";
+import type { Handlers, Occurrence } from "./handler";
+
+const claim = ({ changes, text, place }: Occurrence): void => changes.set("claim", text("leaf"), place);
+
+/** Handlers of the rollup and its vault. */
+export const ROLLUP_HANDLERS: Handlers = {
+  BatchPosted: ({ subjects, text }) => subjects.push(`batch:${text("number")}`),
+  BatchCertified({ changes, text, number, place }) {
+    changes.update("certified", text("batchHash"), (first) => first ?? { ...place, epoch: number("epoch") });
+  },
+  FraudProven: ({ changes, key, number }) => changes.set("fraud", key, number("number")),
+  RollupFrozen: ({ changes, time }) => changes.set("frozen", ONLY, time),
+  MovesHaltSet: ({ changes, number }) => changes.set("halt", ONLY, { from: number("from"), to: number("to") }),
+  SequencerSet: ({ changes, text, args }) =>
+    changes.set("sequencer", text("sequencer"), args.admitted === true || undefined),
+  ExitClaimed: claim,
+  ItemExitClaimed: claim,
+  FeesClaimed: claim,
+};

@@ -1,0 +1,89 @@
+import { ZeroAddress } from "ethers";
+import { parseInteroperableAddress } from "../../../protocol/crosschain/message";
+import type { Changes } from "../changes";
+import { plus, type Movement, type Token } from "../facts";
+import type { Handlers, Occurrence } from "./handler";
+
+const idOf = ({ chainId, emitter }: Occurrence): string => `${chainId}:${emitter}`;
+
+function change(event: Occurrence, part: (token: Token) => Partial<Token>): void {
+  event.changes.update("token", idOf(event), (token) => token && { ...token, ...part(token) });
+}
+
+function add(changes: Changes, id: string, total: "backing" | "supply" | "onTheWay", amount: bigint): void {
+  changes.update("token", id, (token) => token && { ...token, [total]: plus(token[total], amount) });
+}
+
+const movementOf = (event: Occurrence): Movement => ({
+  token: idOf(event),
+  amount: event.text("amount"),
+  time: event.time,
+});
+
+/** Ends an exchange by its arrival or its reclaim. One without a departure of the same amount is kept. */
+function arrive(event: Occurrence, id: string): void {
+  const { changes } = event;
+  const arrival = movementOf(event);
+  if (event.contract === "Lockbox") add(changes, arrival.token, "backing", -BigInt(arrival.amount));
+  changes.update("departure", id, (departure) => {
+    if (departure?.amount !== arrival.amount) {
+      changes.set("arrival", id, arrival);
+      return departure;
+    }
+    add(changes, departure.token, "onTheWay", -BigInt(departure.amount));
+    return undefined;
+  });
+}
+
+/** Handlers of COS, of the factory's tokens and of lockboxes. */
+export const TOKEN_HANDLERS: Handlers = {
+  Transfer(event) {
+    const { changes, chainId, emitter: token, text } = event;
+    const value = BigInt(text("value"));
+    event.subjects.push(token);
+    for (const [holder, gain] of [
+      [text("from"), -value],
+      [text("to"), value],
+    ] as const) {
+      if (holder === ZeroAddress) {
+        add(changes, idOf(event), "supply", -gain);
+        // COS crosses by a lockbox, so all that it mints is issued.
+        if (event.contract === "COSToken") add(changes, idOf(event), "backing", -gain);
+        continue;
+      }
+      changes.update("balance", `${holder}:${idOf(event)}`, (known) => {
+        const amount = plus(known?.amount, gain);
+        return amount === "0" ? undefined : { chainId, token, amount };
+      });
+    }
+  },
+  Issued: (event) => add(event.changes, idOf(event), "backing", BigInt(event.text("amount"))),
+  Paused: (event) => change(event, () => ({ pausedSince: event.time })),
+  Unpaused: (event) => change(event, () => ({ pausedSince: undefined })),
+  LinkRegistered(event) {
+    const { chainId, account } = parseInteroperableAddress(event.text("counterpart"));
+    // An issuer may link to any number of chains.
+    const link = event.gateways.has(Number(chainId)) ? `${chainId}:${account.toLowerCase()}` : "elsewhere";
+    change(event, ({ links }) => ({ links: [...new Set([...links, link])] }));
+  },
+  Exchanged(event) {
+    const { changes, text } = event;
+    const [id, departure] = [text("sendId"), movementOf(event)];
+    const { token, amount } = departure;
+    event.transfers.set(id, { from: text("from"), to: `0x${text("to").slice(-40)}`, amount });
+    if (event.contract === "Lockbox") add(changes, token, "backing", BigInt(amount));
+    add(changes, token, "onTheWay", BigInt(amount));
+    changes.set("departure", id, departure);
+    // The target's blocks may have been read first.
+    changes.update("arrival", id, (arrival) => {
+      if (arrival?.amount !== amount) return arrival;
+      changes.update("departure", id, (open) => void (open && add(changes, token, "onTheWay", -BigInt(amount))));
+      return undefined;
+    });
+  },
+  ExchangeReceived: (event) => arrive(event, event.text("receiveId")),
+  Reclaimed(event) {
+    arrive(event, event.text("sendId"));
+    event.changes.update("message", event.text("sendId"), (known) => ({ ...known, reclaimed: event.place }));
+  },
+};

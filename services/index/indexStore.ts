@@ -1,0 +1,170 @@
+import { CompiledQuery, type Kysely } from "kysely";
+import type { StoreLocation } from "../../relayer/config/config";
+import { RelayerError } from "../../runtime/errors";
+import { unusableFile } from "../../runtime/files/unusableFile";
+import { openPostgres } from "../../runtime/sql/postgres";
+import type { Schema } from "../../relayer/store/schema";
+import { openSqlite, sqliteFiles } from "../../runtime/sql/sqlite";
+import type { StoreEngine } from "../../runtime/sql/storeEngine";
+import type { Facts } from "./facts";
+
+/** Version of tables and facts. An index is rebuilt, never migrated. */
+const VERSION = 2;
+/** Arbitrary constant of this program; PostgreSQL only. */
+const ADVISORY_LOCK = 7_117_004;
+const ROWS_AT_ONCE = 500;
+
+/** Columns are what queries search by; `body` is JSON. */
+const TABLES = `
+  create table index_facts (kind text, id text, body text, primary key (kind, id));
+  create table index_events (key text primary key, chain bigint, name text, hash text, body text);
+  create index index_events_chain on index_events (chain, key);
+  create index index_events_name on index_events (name, key);
+  create index index_events_hash on index_events (hash, key);
+  create table index_subjects (subject text, name text, key text, primary key (subject, key)) without rowid;
+  create index index_subjects_name on index_subjects (subject, name, key);
+  create table index_messages (key text primary key, lane text, seq bigint, leaf text, acc_before text, body text, payload text);
+  create unique index index_messages_seq on index_messages (lane, seq);
+  create index index_messages_lane on index_messages (lane, key);
+  create table index_deliveries (lane text, leg text, seq bigint, acc_before text, body text, primary key (lane, leg, seq));
+  create table index_leaves (leaf bigint primary key, owner text, body text);
+  create index index_leaves_owner on index_leaves (owner, leaf)`;
+
+export interface Rows {
+  facts: [kind: string, id: string, body: string];
+  events: [key: string, chain: number, name: string, hash: string, body: string];
+  subjects: [subject: string, name: string, key: string];
+  messages: [key: string, lane: string, seq: number, leaf: string, accBefore: string, body: string, payload: string];
+  deliveries: [lane: string, leg: "message" | "result", lastSeq: number, accBefore: string, body: string];
+  leaves: [leaf: number, owner: string, body: string];
+}
+
+const REPLACES: Partial<Record<keyof Rows, string>> = {
+  facts: "on conflict (kind, id) do update set body = excluded.body",
+  leaves: "on conflict (leaf) do update set owner = excluded.owner, body = excluded.body",
+};
+
+type Parameter = string | number;
+
+export function chunksOf<Item>(items: readonly Item[], size: number): Item[][] {
+  return Array.from({ length: Math.ceil(items.length / size) }, (_, at) => items.slice(at * size, (at + 1) * size));
+}
+
+const marks = (values: readonly unknown[]): string => `(${values.map(() => "?").join()})`;
+
+/** The index's tables in SQLite or PostgreSQL, or one transaction on them. */
+export class IndexStore {
+  private constructor(
+    private readonly engine: StoreEngine,
+    private readonly db: Kysely<Schema> = engine.db,
+  ) {}
+
+  /** Opens or creates a store. Throws STORE_INCOMPATIBLE if it was made for another `identity` or version. */
+  static async open(
+    location: StoreLocation,
+    identity: string,
+    onIdleError: (error: Error) => void,
+  ): Promise<IndexStore> {
+    let store: IndexStore | undefined;
+    try {
+      store = new IndexStore(
+        "sqlite" in location ? openSqlite(location.sqlite) : openPostgres(location.postgres, onIdleError),
+      );
+      await store.write((inner) => inner.prepare(`${VERSION} ${identity}`));
+      return store;
+    } catch (error) {
+      await store?.close();
+      throw error instanceof RelayerError || "postgres" in location
+        ? error
+        : unusableFile(sqliteFiles(location.sqlite), error);
+    }
+  }
+
+  /** Runs a transaction. All writers of all processes take turns. */
+  write<Result>(step: (store: IndexStore) => Promise<Result>): Promise<Result> {
+    return this.db.transaction().execute(async (tx) => {
+      const store = new IndexStore(this.engine, tx);
+      if (this.engine.kind === "postgres") await store.query(`select pg_advisory_xact_lock(${ADVISORY_LOCK})`);
+      return step(store);
+    });
+  }
+
+  /** Runs a statement with a `?` for each parameter. */
+  async query<Row>(text: string, parameters: readonly Parameter[] = []): Promise<Row[]> {
+    let count = 0;
+    const sql = this.engine.kind === "postgres" ? text.replaceAll("?", () => `$${++count}`) : text;
+    return (await this.db.executeQuery<Row>(CompiledQuery.raw(sql, [...parameters]))).rows;
+  }
+
+  /** Runs a query for the column `body`, and parses it. */
+  async bodies<Body>(text: string, parameters: readonly Parameter[]): Promise<Body[]> {
+    return (await this.query<{ body: string }>(text, parameters)).map(({ body }) => JSON.parse(body) as Body);
+  }
+
+  async insert<Table extends keyof Rows>(table: Table, rows: readonly Rows[Table][]): Promise<void> {
+    for (const some of chunksOf<readonly Parameter[]>(rows, ROWS_AT_ONCE)) {
+      await this.query(
+        `insert into index_${table} values ${some.map(marks).join()} ${REPLACES[table] ?? ""}`,
+        some.flat(),
+      );
+    }
+  }
+
+  async fact<Kind extends keyof Facts>(kind: Kind, id: Parameter): Promise<Facts[Kind] | undefined> {
+    return (await this.facts(kind, [`${id}`])).get(`${id}`);
+  }
+
+  async facts<Kind extends keyof Facts>(kind: Kind, ids: readonly string[]): Promise<Map<string, Facts[Kind]>> {
+    const found = new Map<string, Facts[Kind]>();
+    for (const some of chunksOf(ids, ROWS_AT_ONCE)) {
+      for (const [id, value] of await this.factsWhere(kind, `id in ${marks(some)}`, some)) found.set(id, value);
+    }
+    return found;
+  }
+
+  /** Returns the facts whose ids begin with `prefix`, by the rest of their ids, descending from `before`. */
+  async factsUnder<Kind extends keyof Facts>(
+    kind: Kind,
+    prefix = "",
+    before = "~",
+    limit = 2 ** 31,
+  ): Promise<Map<string, Facts[Kind]>> {
+    const found = await this.factsWhere(kind, `id >= ? and id < ? order by id desc limit ${limit}`, [
+      prefix,
+      prefix + before,
+    ]);
+    return new Map(found.map(([id, value]) => [id.slice(prefix.length), value]));
+  }
+
+  async deleteFacts(kind: keyof Facts, ids: readonly string[]): Promise<void> {
+    for (const some of chunksOf(ids, ROWS_AT_ONCE)) {
+      await this.query(`delete from index_facts where kind = ? and id in ${marks(some)}`, [kind, ...some]);
+    }
+  }
+
+  close(): Promise<void> {
+    return this.engine.close();
+  }
+
+  private async factsWhere<Kind extends keyof Facts>(kind: Kind, condition: string, parameters: readonly Parameter[]) {
+    const text = `select id, body from index_facts where kind = ? and ${condition}`;
+    const rows = await this.query<{ id: string; body: string }>(text, [kind, ...parameters]);
+    return rows.map(({ id, body }) => [id, JSON.parse(body) as Facts[Kind]] as const);
+  }
+
+  private async prepare(identity: string): Promise<void> {
+    await this.query("create table if not exists index_identity (body text)");
+    const [known] = await this.query<{ body: string }>("select body from index_identity");
+    if (known?.body === identity) return;
+    if (known !== undefined) {
+      const message =
+        "the store is of other chains, contracts or another version: name an empty one, which is filled from the chains";
+      throw new RelayerError("STORE_INCOMPATIBLE", message);
+    }
+    // Ranges of ids need the order of bytes, whatever the server's language.
+    const inPostgres = TABLES.replaceAll(" text", ' text collate "C"').replace(" without rowid", "");
+    for (const statement of (this.engine.kind === "postgres" ? inPostgres : TABLES).split(";"))
+      await this.query(statement);
+    await this.query("insert into index_identity values (?)", [identity]);
+  }
+}

@@ -1,0 +1,151 @@
+import { concat, keccak256, toBeHex } from "ethers";
+import { bytesToHex } from "../../../protocol/hex";
+import type { IndexedLeaf, ReplayData } from "../../../protocol/api/indexApi";
+import { DATA_MODE } from "../../../protocol/layer2/batches/batch";
+import { BatchReplay } from "../../../protocol/layer2/batches/batchReplay";
+import { decodeEntry, type Entry } from "../../../protocol/layer2/transactions/entries";
+import type { ExecutedStep } from "../../../protocol/layer2/batches/segment";
+import { encodeTransaction } from "../../../protocol/layer2/transactions/transactions";
+import { RelayerError } from "../../../runtime/errors";
+import type { Clock } from "../../../runtime/ports";
+import { Turns } from "../../../runtime/async/turns";
+import type { BlobProver } from "../../../relayer/layer2/kzg/blobProver";
+import type { ReadyBatch } from "../../../relayer/layer2/follower/readAhead";
+import type { Replica } from "../../../relayer/layer2/follower/replica/replica";
+import type { RollupReaders } from "../../../relayer/layer2/follower/rollupReaders";
+import { jsonOf } from "../../../relayer/layer2/sequencer/api/leafJson";
+import { Changes } from "../changes";
+import { LAYER2, ONLY, eventKey, replayId } from "../facts";
+import type { IndexStore } from "../indexStore";
+import { describeStep, fieldsOf, ownerOf } from "./layer2Events";
+
+/** Place of layer 2 among the chains in an event's key. */
+const POSITION = 255;
+
+interface RecorderDeps {
+  readonly store: IndexStore;
+  readonly readers: RollupReaders;
+  readonly blobProver: Pick<BlobProver, "prove">;
+  readonly clock: Pick<Clock, "now">;
+  readonly replayDays: number;
+}
+
+/**
+ * Executes the batch that follows a replica's state, and stores its transactions, its leaves and what a browser needs
+ * to execute it again. A false batch leaves no transactions and no leaves, so a fraud proof undoes nothing here.
+ */
+export async function recordBatch(
+  deps: RecorderDeps,
+  ready: ReadyBatch,
+  { ledger, at }: Replica,
+  signal: AbortSignal,
+): Promise<void> {
+  const { store, readers, clock, replayDays } = deps;
+  const { batch, hash } = ready.posted;
+  if ((await store.fact("execution", hash)) !== undefined) return;
+  const replay = new BatchReplay(at.batch.state, (index) => ledger.bytes(index));
+  const executed = await execute(readers, replay, ready, signal);
+  for (const index of replay.touched.keys()) ledger.leaf(index);
+  ledger.state();
+  const witness = ledger.witness();
+  ledger.discard();
+  const falseSegment = replay.firstFalse(readers.crypto, witness);
+  const changes = falseSegment === undefined ? executed : new Changes();
+  const time = Number(batch.postedAt);
+  if (falseSegment === undefined) {
+    changes.set("cursor", LAYER2, { block: Number(batch.number), time, at: Math.floor(clock.now() / 1_000) });
+    changes.set("head", ONLY, hash);
+  }
+  changes.set("execution", hash, {
+    ...{
+      poster: bytesToHex(batch.poster),
+      root: bytesToHex(batch.state.root),
+      inBlobs: batch.mode === DATA_MODE.Blobs,
+    },
+    ...{ segments: batch.segments, transactions: changes.rows.events.length, falseSegment },
+  });
+  const posted = await postedData(deps, ready);
+  const data = jsonOf({ batch, parent: at.batch, ...posted, entries: ready.inputs.entries, ...witness });
+  changes.set("replay", replayId(time, hash), data as ReplayData);
+  await store.write(async (inner) => {
+    if ((await inner.fact("execution", hash)) !== undefined) return;
+    if ((await inner.fact("head", ONLY)) !== (at.batch.number === 0n ? undefined : at.hash)) {
+      // Another process has passed a false batch that layer 1 dropped.
+      if (falseSegment !== undefined) return;
+      const message = `batch ${batch.number} does not follow the last indexed one: restart, and if this lasts rebuild the index`;
+      throw new RelayerError("STORE_INCOMPATIBLE", message, { alert: true });
+    }
+    await changes.write(inner);
+    await inner.query("delete from index_facts where kind = 'replay' and id < ?", [
+      replayId(Math.max(0, time - replayDays * 86_400), ""),
+    ]);
+  });
+}
+
+/** Returns a batch's segments, or its blobs. Blobs are kept whole: their commitments also cover bytes of no segment. */
+async function postedData({ blobProver }: RecorderDeps, { posted: { segments, blobs } }: ReadyBatch) {
+  if (blobs === undefined) return { segments, blobs: [] };
+  const sidecars = await Promise.all(blobs.map((blob) => blobProver.prove(blob)));
+  return {
+    segments: [],
+    blobs: sidecars.map(({ blob, commitment, proof }) => ({
+      blob: blob.subarray(0, blob.findLastIndex(Boolean) + 1),
+      commitment,
+      proof,
+    })),
+  };
+}
+
+async function execute(
+  readers: RollupReaders,
+  replay: BatchReplay,
+  { posted, inputs }: ReadyBatch,
+  signal: AbortSignal,
+): Promise<Changes> {
+  const { batch, hash } = posted;
+  const { crypto, view } = readers;
+  const { digests } = await readers.domain(signal);
+  const context = {
+    time: batch.time,
+    queueTime: batch.queueTime,
+    queueTo: batch.state.queue,
+    movesHalt: inputs.movesHalt,
+    digests,
+    crypto,
+  };
+  const entries = inputs.entries.map((bytes) => decodeEntry(bytes) as Entry);
+  const changes = new Changes();
+  const [block, time] = [Number(batch.number), Number(batch.postedAt)];
+  const observe = (step: ExecutedStep): void => {
+    const { name, args, subjects } = describeStep(replay, step);
+    const position = changes.rows.events.length;
+    // A transaction has the hash of its receipt; an entry has none, and is named by its place.
+    const parts =
+      "signed" in step
+        ? [encodeTransaction(step.signed.transaction), ...step.signed.signatures]
+        : [hash, toBeHex(position, 4)];
+    const place = {
+      key: eventKey(time, POSITION, block, position),
+      chainId: LAYER2,
+      block,
+      time,
+      transaction: keccak256(concat(parts)),
+    };
+    changes.add({ ...place, contract: "Layer2", emitter: view.address, name, args }, [...subjects, `batch:${hash}`]);
+  };
+  const turns = new Turns();
+  for (const segment of posted.segments) {
+    const steps = replay.execute(segment, entries, context, observe);
+    for (let step = steps.next(); step.done !== true;)
+      step = steps.next(await readers.rules.ofFollower.answer(step.value));
+    await turns.next();
+    signal.throwIfAborted();
+  }
+  for (const index of replay.written) {
+    const leaf = replay.peek(index);
+    const owner = ownerOf(replay, leaf);
+    const body: IndexedLeaf = { index, kind: leaf?.kind ?? "Empty", owner, batch: block, fields: fieldsOf(leaf ?? {}) };
+    changes.rows.leaves.push([index, owner ?? "", JSON.stringify(body)]);
+  }
+  return changes;
+}

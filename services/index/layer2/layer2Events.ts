@@ -1,0 +1,54 @@
+import { bytesToHex, wordToHex } from "../../../protocol/hex";
+import type { BatchReplay } from "../../../protocol/layer2/batches/batchReplay";
+import type { Leaf } from "../../../protocol/layer2/ledger/leaves";
+import { RESULT } from "../../../protocol/layer2/transition/result";
+import type { ExecutedStep } from "../../../protocol/layer2/batches/segment";
+import { jsonOf } from "../../../relayer/layer2/sequencer/api/leafJson";
+
+const RESULT_NAMES = new Map<number, string>(Object.entries(RESULT).map(([name, value]) => [value, name]));
+
+/** Address that a leaf belongs to; undefined for games and sessions. */
+export function ownerOf(replay: BatchReplay, leaf: Leaf | undefined): string | undefined {
+  if (leaf === undefined) return undefined;
+  if ("owner" in leaf) return bytesToHex(leaf.owner);
+  return "account" in leaf ? ownerOf(replay, replay.peek(leaf.account)) : undefined;
+}
+
+export const fieldsOf = (value: object): Record<string, unknown> =>
+  jsonOf({ ...value, kind: undefined }) as Record<string, unknown>;
+
+/** Describes the step that a replay has just executed: its fields, its result, and what it did to balances and sessions. */
+export function describeStep(replay: BatchReplay, step: ExecutedStep) {
+  const given = "entry" in step ? step.entry : step.signed.transaction;
+  const action = given.kind === "Forced" ? (given.transaction ?? given) : given;
+  const args: Record<string, unknown> = { ...fieldsOf(action), result: RESULT_NAMES.get(step.result) };
+  const subjects: string[] = [];
+  if (given.kind === "Forced") subjects.push((args.forcedBy = bytesToHex(given.sender)));
+  const gains: object[] = [];
+  for (const [index, before] of replay.takeStep()) {
+    const after = replay.peek(index);
+    const leaf = after ?? before;
+    // Anybody can name anybody's leaves in a transaction that is refused.
+    if (leaf === undefined || step.result !== RESULT.Applied) continue;
+    const owner = ownerOf(replay, leaf);
+    subjects.push(`leaf:${index}`, ...(owner === undefined ? [] : [owner]));
+    if ("id" in leaf) subjects.push(`item:${leaf.id}`);
+    if (leaf.kind === "Exit" || leaf.kind === "ItemExit") args.exit = index;
+    if (leaf.kind === "Balance") {
+      const amount = leaf.amount - (before?.kind === "Balance" ? before.amount : 0n);
+      if (amount !== 0n) gains.push({ owner, asset: leaf.asset, amount: `${amount}` });
+    }
+    if ("opening" in leaf && action.kind.startsWith("Session")) {
+      const game = replay.peek(leaf.game);
+      const sessionId = wordToHex(leaf.opening);
+      subjects.push(`session:${sessionId}`, ...(action.kind === "SessionOpen" ? [`table:${index}`] : []));
+      Object.assign(args, {
+        ...{ sessionId, session: index },
+        gameId: game?.kind === "Game" ? `${game.gameId}` : undefined,
+        seats: leaf.balances.flatMap((balance) => ownerOf(replay, replay.peek(balance)) ?? []),
+        state: leaf.joined === leaf.players ? bytesToHex(leaf.state) : undefined,
+      });
+    }
+  }
+  return { name: action.kind, args: gains.length > 0 ? { ...args, gains } : args, subjects };
+}

@@ -1,0 +1,74 @@
+import { once } from "node:events";
+import { id } from "ethers";
+import { RelayerError } from "../../runtime/errors";
+import type { Closable, Work } from "../../runtime/lifecycle";
+import type { Log } from "../../runtime/log/log";
+import { repeat } from "../../runtime/async/loop";
+import type { Clock } from "../../runtime/ports";
+import { systemClock } from "../../runtime/systemClock";
+import { createLedgerCrypto } from "../../relayer/layer2/signatures/ledgerCrypto";
+import { buildIndexApi } from "./api/indexServer";
+import { ChainFollower } from "./chains/chainFollower";
+import { ChainSource } from "./chains/chainSource";
+import { followLayer2 } from "./layer2/followLayer2";
+import { readHomeState } from "./chains/homeState";
+import type { IndexConfig } from "./indexConfig";
+import { IndexStore } from "./indexStore";
+
+const MAX_BACKOFF_POLLS = 10;
+/** Polls of a chain for one of the home chain's computed figures. */
+const POLLS_PER_STATE = 10;
+
+export interface StartedIndex {
+  readonly address: string;
+  readonly parts: readonly Work[];
+  readonly closables: readonly Closable[];
+}
+
+/** Opens an index and serves its API; `parts` follow the chains. */
+export async function startIndex(config: IndexConfig, log: Log, clock: Clock = systemClock): Promise<StartedIndex> {
+  const { host, port, pollMs } = config;
+  const identity = id(
+    JSON.stringify(config.chains.map(({ chainId, contracts, lockboxes }) => [chainId, contracts, lockboxes])),
+  );
+  const chains = config.chains.map((chain) => new ChainSource(chain));
+  const home = chains.find(({ config: { contracts } }) => contracts.ValidatorRegistry ?? contracts.Rollup);
+  const store = await IndexStore.open(config.store, identity, (error) =>
+    log.warn({ error }, "store connection failed"),
+  );
+  const closables: Closable[] = [{ name: "store", close: () => store.close() }];
+  const loop = (message: string, everyMs: number, step: (signal: AbortSignal) => Promise<boolean | void>): Work => {
+    const patience = {
+      clock,
+      maxBackoffMs: MAX_BACKOFF_POLLS * pollMs,
+      onError: (error: unknown) => log.warn({ error }, message),
+    };
+    return (signal) =>
+      repeat(async () => void ((await step(signal)) || (await clock.sleep(everyMs, signal))), patience, signal);
+  };
+  try {
+    const gateways = new Map(chains.map((chain) => [chain.config.chainId, chain.gateway]));
+    const followers = config.follow ? chains.map((chain) => new ChainFollower(chain, { store, gateways, clock })) : [];
+    const parts: Work[] = followers.flatMap((follower) => [
+      loop("chain not read", pollMs, (signal) => follower.step(signal)),
+      loop("newest blocks not read", pollMs, (signal) => follower.pollSeen(signal)),
+    ]);
+    if (config.follow && home !== undefined) {
+      parts.push(loop("validators not read", POLLS_PER_STATE * pollMs, (signal) => readHomeState(home, store, signal)));
+      parts.push(...(await followLayer2(home, { config, store, clock, log }, closables)));
+    }
+    const seen = () => followers.flatMap((follower) => follower.seen);
+    const app = buildIndexApi({ config, store, chains, home, clock, seen, crypto: await createLedgerCrypto() }, log);
+    closables.unshift({ name: "api", close: () => app.close() });
+    const address = await app.listen({ host, port });
+    return { address, parts: [...parts, async (signal) => signal.aborted || once(signal, "abort")], closables };
+  } catch (cause) {
+    for (const closable of closables) await closable.close();
+    if ((cause as NodeJS.ErrnoException).code !== "EADDRINUSE") throw cause;
+    throw new RelayerError(
+      "CONFIG_INVALID",
+      `port: ${host}:${port} is in use: choose another one, or stop what listens there`,
+      { cause },
+    );
+  }
+}

@@ -1,0 +1,35 @@
+import { readFileSync, readdirSync } from "node:fs";
+import { join } from "node:path";
+import type { FastifyInstance } from "fastify";
+import { z } from "zod";
+import { readAirdropFile, type AirdropFileEntry } from "../../protocol/token/airdropList";
+import { RelayerError } from "../../runtime/errors";
+import { parseRequest } from "../../runtime/http/httpError";
+
+const params = z.strictObject({ account: z.string().regex(/^0x[0-9a-fA-F]{40}$/, "give an address") });
+
+/** `GET /airdrops/:account`: an account's entries with their proofs, from a folder of tree files. Throws CONFIG_INVALID. */
+export function addAirdropRoute(app: FastifyInstance, folder: string | undefined): void {
+  const listed = new Map<string, (AirdropFileEntry & { readonly root: string })[]>();
+  for (const path of folder === undefined ? [] : filesIn(folder)) {
+    const file = readAirdropFile(readFileSync(path, "utf8"));
+    if (file === undefined)
+      throw new RelayerError("CONFIG_INVALID", `airdrops: ${path} is not the tree file of a round`);
+    for (const entry of file.entries) {
+      const account = entry.account.toLowerCase();
+      listed.set(account, [...(listed.get(account) ?? []), { ...entry, root: file.root }]);
+    }
+  }
+  app.get(
+    "/airdrops/:account",
+    async (request) => listed.get(parseRequest(params, request.params).account.toLowerCase()) ?? [],
+  );
+}
+
+function filesIn(folder: string): readonly string[] {
+  try {
+    return readdirSync(folder).flatMap((name) => (name.endsWith(".json") ? [join(folder, name)] : []));
+  } catch (cause) {
+    throw new RelayerError("CONFIG_INVALID", `airdrops: the folder ${folder} cannot be read`, { cause });
+  }
+}

@@ -1,0 +1,142 @@
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import httpProxy from "@fastify/http-proxy";
+import fastifyStatic from "@fastify/static";
+import fastify, { type FastifyInstance, type FastifyReply } from "fastify";
+import { keepAllHeaders } from "../../runtime/http/clientAddress";
+import { HttpError, answerErrors, answerHttpError, notFound } from "../../runtime/http/httpError";
+import { RelayerError } from "../../runtime/errors";
+import type { Log } from "../../runtime/log/log";
+import type { Clock } from "../../runtime/ports";
+import { RateLimit } from "../../runtime/http/rateLimit";
+import { WITHOUT_SCHEMAS } from "../../runtime/http/withoutSchemas";
+import { addAirdropRoute } from "./airdropLists";
+import { addChainProxy } from "./chainProxy";
+import type { WebConfig } from "./webConfig";
+import { Lobby, addLobbyRoutes } from "./lobby";
+import { NetworkFile } from "./networkFile";
+
+/** Page addresses; `web/src/main.tsx` renders them. */
+const PAGES: readonly string[] = ["/", "/play/:game", "/table/:session", "/coins", "/pledge", "/bridge", "/wallet"];
+const EXPLORER_PAGES = [
+  ...["", "/batches", "/tokens", "/validators", "/roles", "/operations", "/search"],
+  ...["messages", "batches", "transactions", "addresses", "leaves", "items", "tables", "sessions", "slashings"].map(
+    (kind) => `/${kind}/:id`,
+  ),
+].map((page) => `/explorer${page}`);
+/** Same limit as the sequencer's, as hex. */
+const MAX_BODY_BYTES = 300_000;
+/** Time limit for receiving a request. */
+const REQUEST_MS = 10_000;
+/** Seconds of `callsPerSecond` that a visitor may use at once: a page reads much when it opens. */
+const BURST_SECONDS = 20;
+const YEAR_MS = 31_536_000_000;
+const UPSTREAM_CONNECTIONS = 1_024;
+
+const HEADERS = {
+  "content-security-policy": [
+    "default-src 'none'",
+    "script-src 'self' 'wasm-unsafe-eval'",
+    "style-src 'self'",
+    "font-src 'self'",
+    "img-src 'self'",
+    "connect-src 'self'",
+    "worker-src 'self'",
+    "manifest-src 'self'",
+    "base-uri 'none'",
+    "form-action 'none'",
+    "frame-ancestors 'none'",
+  ].join("; "),
+  "referrer-policy": "no-referrer",
+  "x-content-type-options": "nosniff",
+  "cross-origin-opener-policy": "same-origin",
+} as const;
+
+/** Serves the pages and proxies their requests from one address, in a process without keys. Does not listen yet. */
+export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promise<FastifyInstance> {
+  const { pages, sequencer, endpoint, sponsor, proxies } = config;
+  if (!existsSync(join(pages, "index.html"))) {
+    throw new RelayerError("CONFIG_INVALID", `pages: ${pages} has no index.html: run npm run build:web`);
+  }
+  const network = new NetworkFile(config.network);
+  network.current();
+  const app = fastify({
+    bodyLimit: MAX_BODY_BYTES,
+    requestTimeout: REQUEST_MS,
+    forceCloseConnections: true,
+    trustProxy: [...proxies],
+    schemaController: WITHOUT_SCHEMAS,
+  });
+  keepAllHeaders(app.server);
+
+  app.setNotFoundHandler(async (request, reply) => {
+    if (request.method === "GET" && request.headers.accept?.includes("text/html") === true) {
+      return show(reply.status(404), "index.html");
+    }
+    const message = `nothing is served at ${request.method} ${request.url}`;
+    return answerHttpError(reply, notFound("NOT_FOUND", message));
+  });
+  answerErrors(app, log);
+  app.addHook("onSend", async (_request, reply) => {
+    reply.headers(HEADERS);
+  });
+
+  // Looked up per request: a new build may replace the pages at any time.
+  await app.register(fastifyStatic, {
+    root: join(pages, "assets"),
+    prefix: "/assets/",
+    index: false,
+    preCompressed: true,
+    // File names contain a hash of the content.
+    immutable: true,
+    maxAge: YEAR_MS,
+  });
+  const show = (reply: FastifyReply, file: string): FastifyReply =>
+    reply.sendFile(file, pages, { immutable: false, maxAge: 0 });
+  for (const page of [...PAGES, ...EXPLORER_PAGES]) app.get(page, async (_request, reply) => show(reply, "index.html"));
+  app.get("/icon.svg", async (_request, reply) => show(reply, "icon.svg"));
+
+  app.get("/health", async () => ({ alive: true }));
+  app.get("/network", async (_request, reply) => reply.header("cache-control", "no-store").send(network.current()));
+  addLobbyRoutes(app, new Lobby(clock, (leave, address) => submit(sequencer, leave, address, log)));
+  const chains = { rate: new RateLimit(config.callsPerSecond, BURST_SECONDS * config.callsPerSecond, clock), log };
+  addChainProxy(app, "/rpc", endpoint, chains);
+  for (const [chainId, url] of Object.entries(config.otherChains)) addChainProxy(app, `/rpc/${chainId}`, url, chains);
+  addAirdropRoute(app, config.airdrops);
+  await passOn(app, "/rollup", sequencer);
+  if (sponsor !== undefined) await passOn(app, "/sponsor", sponsor);
+  if (config.index !== undefined) {
+    for (const prefix of ["/api", "/openapi.json"]) await passOn(app, prefix, config.index);
+  }
+  return app;
+}
+
+/** Submits a player's signed transaction to the sequencer, at the expense of its address. An outdated one has no effect. */
+async function submit(sequencer: string, transaction: string, address: string, log: Log): Promise<void> {
+  const body = JSON.stringify({ transactions: [transaction] });
+  const headers = { "content-type": "application/json", "x-forwarded-for": address };
+  const signal = AbortSignal.timeout(REQUEST_MS);
+  await fetch(`${sequencer}/rollup/transactions`, { method: "POST", headers, body, signal }).catch((error: unknown) =>
+    log.warn({ error }, "seat not given back"),
+  );
+}
+
+/** Proxies everything below a path to another server, with the client's address. */
+async function passOn(app: FastifyInstance, prefix: string, upstream: string): Promise<void> {
+  await app.register(httpProxy, {
+    upstream,
+    // Each of the index's streams keeps a connection.
+    undici: { connections: UPSTREAM_CONNECTIONS },
+    // Buffer the body: slow senders would occupy all upstream connections.
+    proxyPayloads: false,
+    prefix,
+    rewritePrefix: prefix,
+    replyOptions: {
+      rewriteRequestHeaders: ({ ip }, headers) => ({ ...headers, "x-forwarded-for": ip }),
+      onError: (reply) => {
+        const message = `the server behind ${prefix} does not answer: try again`;
+        void answerHttpError(reply as FastifyReply, new HttpError(502, "UPSTREAM_SILENT", message));
+      },
+    },
+  });
+}

@@ -1,0 +1,24 @@
+import { formatEther } from "ethers";
+import { task } from "hardhat/config";
+import { openRollup } from "../layer2";
+import { TaskError } from "../../taskError";
+import { openSession } from "../../session";
+import { withCommonParams, type CommonArgs } from "../../taskParams";
+import { submit } from "../../transactions/submit";
+
+withCommonParams(
+  task("layer2:bond", "Pays the bond that stands for what the account that sends posts on layer 2"),
+).setAction(async (args: CommonArgs, hre): Promise<{ readonly paid: bigint; readonly transaction: string }> => {
+  const session = await openSession(hre, args);
+  const { rollup } = await openRollup(session);
+  const { address } = await session.signer();
+  const required = await rollup.BOND();
+  const { bond, leavingAt } = await rollup.posterOf(address);
+  if (leavingAt !== 0n) throw new TaskError(`${address} has announced to leave: post from another account`);
+  if (bond === required) throw new TaskError(`${address} has paid its bond of ${formatEther(bond)} BNB already`);
+  const value = required - bond;
+  const data = rollup.interface.encodeFunctionData("payBond");
+  const what = `Pay ${formatEther(value)} BNB, the bond of ${address}, which a false batch loses`;
+  const { hash } = await submit(session, what, { to: await rollup.getAddress(), data, value });
+  return { paid: value, transaction: hash };
+});

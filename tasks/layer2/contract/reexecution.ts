@@ -1,0 +1,154 @@
+import { getAddress, hexlify } from "ethers";
+import type { FollowerEvent } from "../../../relayer/layer2/follower/followerEvents";
+import type { FalseSegment, Replica } from "../../../relayer/layer2/follower/replica/replica";
+import { RollupRunner, type RollupDeps } from "../../../relayer/layer2/runFollower";
+import { RelayerError } from "../../../runtime/errors";
+import { timeInWords } from "../../explain";
+import { TaskError } from "../../taskError";
+import type { SignerSender } from "./signerSender";
+
+/** Result of a re-execution: the last true batch, the first false segment, and whether that was proven. */
+export interface Reexecuted {
+  /** The last batch that is true. */
+  readonly trueUpTo: bigint;
+  /** The first one that is not. */
+  readonly found: FalseSegment | undefined;
+  /** Number of transactions that were re-executed and found true. */
+  readonly transactions: number;
+  readonly end: "checked" | "proven" | "overtaken";
+}
+
+/** Range of batches to re-execute, and the sender and payout of proofs. */
+export interface ReexecutionPlan {
+  /** The batch behind which nothing is looked at; undefined: up to the latest. */
+  readonly upTo: bigint | undefined;
+  /** The latest one when this began. */
+  readonly latest: bigint;
+  /** True if a batch that was posted at that time is final. */
+  readonly isFinal: (postedAt: bigint) => boolean;
+  /** Absent: nothing is proven. */
+  readonly sender: SignerSender | undefined;
+  readonly payout: string;
+  readonly say: (line: string) => void;
+}
+
+/** Failures in a row that are tried again. */
+const PATIENCE = 6;
+const SAY_EVERY_MS = 5_000;
+
+/** A relayer's node and challenger, run once: until all is found true, or what is false is proven and paid. */
+export class Reexecution {
+  private readonly ended = new AbortController();
+  private readonly runner: RollupRunner;
+  private trueUpTo = 0n;
+  private transactions = 0;
+  private found: FalseSegment | undefined;
+  private isProven = false;
+  private failures = 0;
+  private saidAt = performance.now();
+  private outcome: Reexecuted | undefined;
+  private failure: unknown;
+
+  constructor(
+    deps: Omit<RollupDeps, "emit" | "challenger">,
+    private readonly plan: ReexecutionPlan,
+  ) {
+    const { sender, payout } = plan;
+    this.runner = new RollupRunner({
+      ...deps,
+      emit: (event) => this.on(event),
+      ...(sender !== undefined && { challenger: { sender, payout, freezes: false } }),
+    });
+  }
+
+  /** The state at which it has ended. */
+  get replica(): Replica | undefined {
+    return this.runner.node?.replica;
+  }
+
+  async run(): Promise<Reexecuted> {
+    await this.runner.run(this.ended.signal);
+    if (this.outcome === undefined) throw this.failure;
+    return this.outcome;
+  }
+
+  private on(event: FollowerEvent): void {
+    if (this.ended.signal.aborted) return;
+    const { plan } = this;
+    switch (event.kind) {
+      case "batch_applied":
+        return this.applied(event.number, event.transactions);
+      case "batch_false":
+        return this.foundFalse(event.proof);
+      case "fraud_proven":
+        this.isProven = true;
+        // Another one of the same poster has taken the bond.
+        if (plan.sender?.reward === 0n) this.finish("proven");
+        return;
+      case "reward_withdrawn":
+        if (this.isProven) this.finish("proven");
+        return;
+      case "followed":
+        if (this.found === undefined) this.finish("checked");
+        else if (!this.isProven && this.runner.node?.fraud === undefined) this.finish("overtaken");
+        return;
+      case "proof_refused":
+        return this.fail(new TaskError(`layer 1 refuses the proof of batch ${event.number}: ${event.reason}`));
+      case "snapshot_refused":
+        return plan.say(`  ${event.source} gave no state to begin with (${event.reason})`);
+      case "failed":
+        return this.failed(event.error, event.retryInMs !== undefined);
+      default:
+        return;
+    }
+  }
+
+  private applied(number: bigint, transactions: number): void {
+    const { upTo, latest, say } = this.plan;
+    this.trueUpTo = number;
+    this.failures = 0;
+    this.transactions += transactions;
+    if (upTo !== undefined && number >= upTo) return this.finish("checked");
+    if (performance.now() - this.saidAt < SAY_EVERY_MS) return;
+    this.saidAt = performance.now();
+    say(`  batch ${number} of ${upTo ?? latest}, ${this.transactions} transactions`);
+  }
+
+  private foundFalse(proof: FalseSegment): void {
+    const { say, sender, isFinal } = this.plan;
+    const { batch, segments, hash } = proof.batch;
+    this.found = proof;
+    const segment = segments.length === 1 ? "segment" : `segment ${proof.segment} of 0 to ${segments.length - 1}`;
+    say(`Batch ${batch.number} is FALSE: its ${segment} does not lead to the state that it claims`);
+    say(`  ${hash}`);
+    const poster = getAddress(hexlify(batch.poster));
+    say(`  posted ${timeInWords(batch.postedAt)} in block ${batch.blockNumber} by ${poster}`);
+    if (isFinal(batch.postedAt)) {
+      return this.fail(new TaskError(`batch ${batch.number} is false, and final: no proof is taken any more`));
+    }
+    if (sender === undefined) this.finish("checked");
+  }
+
+  private failed(error: unknown, isRetried: boolean): void {
+    if (!(error instanceof RelayerError)) return this.fail(error);
+    const words = `${error.code}: ${error.message}`;
+    this.failures += 1;
+    const { code } = error;
+    const advice = code === "DATA_UNAVAILABLE" ? ": a node that has it, or a later state, is named by --node" : "";
+    // What never answered is the wrong endpoint, rather than one with a bad moment.
+    const patience = this.runner.node === undefined ? 0 : PATIENCE;
+    if (!error.retriable || this.failures > patience) return this.fail(new TaskError(`${words}${advice}`, error));
+    if (isRetried) this.plan.say(`  ${words}; trying again`);
+  }
+
+  private finish(end: Reexecuted["end"]): void {
+    const { trueUpTo, found, transactions } = this;
+    this.outcome = { trueUpTo, found, transactions, end };
+    this.ended.abort();
+  }
+
+  private fail(error: unknown): void {
+    this.failure = error;
+    this.ended.abort();
+  }
+}

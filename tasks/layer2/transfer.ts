@@ -1,0 +1,57 @@
+import { task } from "hardhat/config";
+import { payable } from "../../sdk/layer2/ledgerAccount";
+import type { Receipt, SequencerApi } from "../../sdk/layer2/sequencerApi";
+import { TaskError } from "../taskError";
+import { openSession } from "../session";
+import { parseAccount } from "../parseValues";
+import { withCommonParams } from "../taskParams";
+import { balancesIn, openLayer2, parseLeaf, openSpending, withSpending, type SpendingArgs } from "./layer2";
+import { onLayer2 } from "./onLayer2";
+
+interface TransferArgs extends SpendingArgs {
+  readonly amount: string;
+  readonly to: string;
+}
+
+withSpending(withCommonParams(task("layer2:transfer", "Pays somebody on layer 2; it costs nothing")))
+  .addParam("amount", "How much, such as 1.5")
+  .addParam("to", "An address, or the number of a balance")
+  .setAction(async (args: TransferArgs, hre): Promise<Receipt> => {
+    const session = await openSession(hre, args);
+    const layer2 = await openLayer2(session, args);
+    const { account, asset, amount, from } = await openSpending(session, layer2, args, args.amount);
+    if (payable(amount) !== amount) {
+      throw new TaskError(
+        `--amount ${args.amount}: too many digits for a transfer; ${asset.show(payable(amount))} goes`,
+      );
+    }
+
+    const { receiver, balance } = await onLayer2(() => receiverOf(layer2.sequencer, args.to, asset.number));
+    await session.confirm(`Pay ${asset.show(amount)} to ${receiver} on layer 2`);
+    const receipt = await onLayer2(() =>
+      balance === undefined
+        ? account.transferToNew(from, receiver, amount, asset.number)
+        : account.transfer(from, balance, amount, { receiver, asset: asset.number }),
+    );
+    const left = await onLayer2(() => account.balance(asset.number));
+    session.say(`  paid, in batch ${receipt.batch}: ${receipt.hash}`);
+    session.say(`  account ${account.index} has ${asset.show(left?.amount ?? 0n)} left`);
+    return receipt;
+  });
+
+/** The address that `--to` stands for, and its balance if it has one. */
+async function receiverOf(
+  sequencer: SequencerApi,
+  to: string,
+  asset: number,
+): Promise<{ readonly receiver: string; readonly balance: number | undefined }> {
+  if (!/^\d+$/.test(to)) {
+    const receiver = parseAccount("to", to);
+    return { receiver, balance: balancesIn(await sequencer.accountsOf(receiver.toLowerCase()), asset)[0]?.index };
+  }
+  const balance = parseLeaf("to", to);
+  const leaf = await sequencer.leaf(balance);
+  const account = leaf?.kind === "Balance" && leaf.asset === asset ? await sequencer.account(leaf.account) : undefined;
+  if (account === undefined) throw new TaskError(`--to ${to}: there is no such balance in this asset`);
+  return { receiver: account.owner, balance };
+}

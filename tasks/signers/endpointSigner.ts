@@ -1,0 +1,104 @@
+import {
+  AbstractSigner,
+  TypedDataEncoder,
+  hexlify,
+  toQuantity,
+  toUtf8Bytes,
+  type Provider,
+  type TransactionRequest,
+  type TransactionResponse,
+  type TypedDataDomain,
+  type TypedDataField,
+} from "ethers";
+import { setTimeout as delay } from "node:timers/promises";
+import { TaskError } from "../taskError";
+import { Unanswered } from "./unanswered";
+import { WalletEndpoint } from "./walletEndpoint";
+
+/** Longest time that a transaction may take from the wallet's node to ours. */
+const APPEARS_WITHIN_MS = 60_000;
+const LOOK_MS = 500;
+
+/**
+ * An account whose key is in a wallet behind an endpoint, such as a hardware wallet's: the wallet is asked to sign, and to
+ * send where it does that; everything else is read from the network's own endpoint.
+ */
+export class EndpointSigner extends AbstractSigner {
+  private constructor(
+    readonly address: string,
+    private readonly wallet: WalletEndpoint,
+    provider: Provider,
+  ) {
+    super(provider);
+  }
+
+  /** The accounts that the wallet offers; refuses one that stands on another chain, or does not answer. */
+  static async all(url: string, chainId: bigint, provider: Provider): Promise<readonly EndpointSigner[]> {
+    const wallet = await WalletEndpoint.open(url, chainId);
+    return wallet.accounts.map((account) => new EndpointSigner(account, wallet, provider));
+  }
+
+  override getAddress(): Promise<string> {
+    return Promise.resolve(this.address);
+  }
+
+  override connect(provider: Provider): EndpointSigner {
+    return new EndpointSigner(this.address, this.wallet, provider);
+  }
+
+  override async sendTransaction(request: TransactionRequest): Promise<TransactionResponse> {
+    const { to, data, value, gasLimit, nonce, chainId, ...fees } = await this.populateTransaction(request);
+    const price =
+      fees.maxFeePerGas == null
+        ? { gasPrice: quantity(fees.gasPrice) }
+        : { maxFeePerGas: quantity(fees.maxFeePerGas), maxPriorityFeePerGas: quantity(fees.maxPriorityFeePerGas) };
+    const transaction = {
+      from: this.address,
+      to: to ?? undefined,
+      data: data ?? undefined,
+      value: quantity(value ?? 0n),
+      gas: quantity(gasLimit),
+      nonce: quantity(nonce),
+      chainId: quantity(chainId),
+      ...price,
+    };
+    const signed = await this.wallet.sign(transaction);
+    if ("raw" in signed) return this.connected().broadcastTransaction(signed.raw);
+    const { hash } = signed;
+    const deadline = performance.now() + APPEARS_WITHIN_MS;
+    for (;;) {
+      const sent = await this.connected().getTransaction(hash);
+      if (sent !== null) return sent;
+      if (performance.now() > deadline) {
+        throw new Unanswered(`the wallet sent ${hash}, which this network's endpoint does not know yet`);
+      }
+      await delay(LOOK_MS);
+    }
+  }
+
+  override signTransaction(): Promise<string> {
+    return Promise.reject(new TaskError("a wallet behind SIGNER_RPC signs only what it sends"));
+  }
+
+  override signMessage(message: string | Uint8Array): Promise<string> {
+    const bytes = typeof message === "string" ? toUtf8Bytes(message) : message;
+    return this.wallet.signMessage(this.address, hexlify(bytes));
+  }
+
+  override signTypedData(
+    domain: TypedDataDomain,
+    types: Record<string, TypedDataField[]>,
+    value: Record<string, unknown>,
+  ): Promise<string> {
+    return this.wallet.signTypedData(this.address, TypedDataEncoder.getPayload(domain, types, value));
+  }
+
+  private connected(): Provider {
+    if (this.provider === null) throw new TaskError("a wallet behind SIGNER_RPC needs the network's endpoint, too");
+    return this.provider;
+  }
+}
+
+function quantity(value: unknown): string | undefined {
+  return value == null ? undefined : toQuantity(value as bigint);
+}

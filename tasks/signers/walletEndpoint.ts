@@ -1,0 +1,159 @@
+import { FetchRequest, JsonRpcProvider, Network, Transaction, getAddress, type TransactionLike } from "ethers";
+import { TaskError } from "../taskError";
+import { Unanswered, lostEndpoint } from "./unanswered";
+
+/** A transaction as JSON-RPC names its fields, all of them quantities or data. */
+export type WalletTransaction = Readonly<Record<string, string | undefined>>;
+
+/** The wallet's result: the hash of a transaction that it sent, or a signed one for somebody else to send. */
+export type Signed = { readonly hash: string } | { readonly raw: string };
+
+/** Time that a person has to approve; the wallet itself may give up earlier. */
+const DECISION_MS = 60 * 60_000;
+
+/**
+ * JSON-RPC methods of wallets, the best first: a late approval sends nothing where the wallet only signs. Clef has
+ * `account_` methods, Web3Signer `eth_` ones, and Frame sends itself.
+ */
+const LISTS = ["eth_accounts", "account_list"] as const;
+const SENDS = "eth_sendTransaction";
+const SIGNS = ["eth_signTransaction", "account_signTransaction", SENDS] as const;
+const SIGNS_TYPED_DATA = ["eth_signTypedData_v4", "eth_signTypedData", "account_signTypedData"] as const;
+
+/** JSON-RPC's code for a method that a server does not have. */
+const NO_METHOD = -32_601;
+/** The node behind a wallet answers in its place where that does not sign, and has no such account. */
+const NO_METHOD_WORDS =
+  /method .*(not (found|exist|available|supported|allowed|whitelisted)|does not exist)|unsupported method|unknown account/i;
+const TIMED_OUT = /timed? ?-?out/i;
+
+/** Remedies for refusals that are Clef's, not a person's. */
+const ADVICE: readonly { readonly said: RegExp; readonly advice: string }[] = [
+  { said: /ABI signature|not valid ABI/i, advice: "start Clef with --advanced" },
+  { said: /chainid .* does not match/i, advice: "start Clef with --chainid, and this network's id" },
+];
+
+interface Answer {
+  readonly code: number;
+  readonly message: string;
+}
+
+/** A wallet behind an endpoint, in the dialect that it speaks. */
+export class WalletEndpoint {
+  private constructor(
+    private readonly url: string,
+    private readonly rpc: JsonRpcProvider,
+    readonly accounts: readonly string[],
+  ) {}
+
+  /** Refuses one that does not answer, or stands on another chain. One that knows no chain signs for that of the transaction. */
+  static async open(url: string, chainId: bigint): Promise<WalletEndpoint> {
+    const options = { staticNetwork: true, batchMaxCount: 1, cacheTimeout: -1 } as const;
+    const connection = new FetchRequest(url);
+    connection.timeout = DECISION_MS;
+    const rpc = new JsonRpcProvider(connection, Network.from(chainId), options);
+    const { answer: stands } = await ask(url, rpc, ["eth_chainId"], () => []);
+    if (stands !== undefined && BigInt(stands as string) !== chainId) {
+      throw new TaskError(
+        `SIGNER_RPC: the wallet at ${url} is on chain ${BigInt(stands as string)}: switch it to ${chainId}`,
+      );
+    }
+    const { answer: accounts } = await ask(url, rpc, LISTS, () => []);
+    if (accounts === undefined)
+      throw new TaskError(`SIGNER_RPC: what answers at ${url} lists no accounts: it is no wallet`);
+    const shown = accounts as readonly string[];
+    if (shown.length === 0)
+      throw new TaskError(`SIGNER_RPC: the wallet at ${url} shows no account: unlock it, and allow one`);
+    return new WalletEndpoint(url, rpc, shown.map(getAddress));
+  }
+
+  async sign(transaction: WalletTransaction): Promise<Signed> {
+    const { method, answer } = await ask(this.url, this.rpc, SIGNS, () => [transaction]);
+    if (method === undefined) throw new TaskError(`SIGNER_RPC: the wallet at ${this.url} signs no transactions`);
+    if (method === SENDS) return { hash: answer as string };
+    const raw = typeof answer === "string" ? answer : (answer as { readonly raw: string }).raw;
+    this.requireSame(Transaction.from(raw), transaction);
+    return { raw };
+  }
+
+  /** @param payload As EIP-712 has it. */
+  async signTypedData(account: string, payload: unknown): Promise<string> {
+    const { answer } = await ask(this.url, this.rpc, SIGNS_TYPED_DATA, (method) =>
+      method.startsWith("eth_") ? [account, JSON.stringify(payload)] : [account, payload],
+    );
+    if (answer === undefined) {
+      throw new TaskError(
+        `SIGNER_RPC: the wallet at ${this.url} signs no typed data: where Clef is behind it, name Clef itself`,
+      );
+    }
+    return answer as string;
+  }
+
+  async signMessage(account: string, data: string): Promise<string> {
+    const { answer } = await ask(this.url, this.rpc, ["personal_sign"], () => [data, account]);
+    if (answer === undefined) throw new TaskError(`SIGNER_RPC: the wallet at ${this.url} signs no messages`);
+    return answer as string;
+  }
+
+  /** Refuses a transaction that the wallet has changed; only the gas settings may differ. */
+  private requireSame(signed: TransactionLike, asked: WalletTransaction): void {
+    const same =
+      signed.from?.toLowerCase() === asked.from?.toLowerCase() &&
+      signed.to?.toLowerCase() === asked.to?.toLowerCase() &&
+      (signed.data ?? "0x") === (asked.data ?? "0x") &&
+      BigInt(signed.value ?? 0) === BigInt(asked.value ?? 0) &&
+      BigInt(signed.nonce ?? 0) === BigInt(asked.nonce ?? 0) &&
+      BigInt(signed.chainId ?? 0) === BigInt(asked.chainId ?? 0);
+    if (!same)
+      throw new TaskError(`SIGNER_RPC: the wallet at ${this.url} signed another transaction than it was asked for`);
+  }
+}
+
+/** Asks by the first of `methods` that the wallet has; neither is there where it has none. */
+async function ask<Method extends string>(
+  url: string,
+  rpc: JsonRpcProvider,
+  methods: readonly Method[],
+  paramsOf: (method: Method) => readonly unknown[],
+): Promise<{ readonly method?: Method; readonly answer?: unknown }> {
+  for (const method of methods) {
+    try {
+      return { method, answer: await rpc.send(method, [...paramsOf(method)]) };
+    } catch (error) {
+      if (!lacksMethod(answerIn(error))) throw refusalOf(url, method, error);
+    }
+  }
+  return {};
+}
+
+/** In the wallet's own words, in one line: what the libraries add is the whole request. */
+function refusalOf(url: string, method: string, error: unknown): Error {
+  const answer = answerIn(error);
+  const lost = answer === undefined ? (lostEndpoint(error) ?? "no answer") : undefined;
+  const late = answer !== undefined && TIMED_OUT.test(answer.message);
+  if (method === SENDS && (answer === undefined || late)) {
+    return new Unanswered(`the wallet at ${url}: ${lost ?? answer?.message}`, { cause: error });
+  }
+  if (answer === undefined) {
+    return new TaskError(
+      `SIGNER_RPC: the wallet at ${url} does not answer (${lost}): start it, and allow this request`,
+      error,
+    );
+  }
+  const words = answer.message.split("\n", 1)[0] ?? "";
+  const advice = late
+    ? "nobody approved in the wallet's time, and who does so now has nothing sent: run this again"
+    : ADVICE.find(({ said }) => said.test(words))?.advice;
+  return new TaskError(`the wallet refuses: ${words}${advice === undefined ? "" : `: ${advice}`}`, error);
+}
+
+/** The error that the wallet answered with; undefined where it answered nothing. */
+function answerIn(error: unknown): Answer | undefined {
+  const { error: inner, info } = error as { readonly error?: unknown; readonly info?: { readonly error?: unknown } };
+  const answer = (inner ?? info?.error) as Partial<Answer> | undefined;
+  return typeof answer?.message === "string" ? { code: answer.code ?? 0, message: answer.message } : undefined;
+}
+
+function lacksMethod(answer: Answer | undefined): boolean {
+  return answer !== undefined && (answer.code === NO_METHOD || NO_METHOD_WORDS.test(answer.message));
+}

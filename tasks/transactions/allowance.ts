@@ -1,0 +1,77 @@
+import { ZeroAddress } from "ethers";
+import { connect } from "../../deploy/contracts";
+import { contractError, inWords } from "../explain";
+import { signPermit, type Permit } from "./permit";
+import { TaskError } from "../taskError";
+import type { Session } from "../session";
+import { rehearse, submit, type Call } from "./submit";
+
+/** Payment that a contract takes from the account that sends, in a token or in BNB. */
+export interface Payment {
+  /** Zero for BNB, which needs no allowance. */
+  readonly token: string;
+  readonly amount: bigint;
+  readonly show: (amount: bigint) => string;
+  /** The contract that takes it, and what people call it: "the market". */
+  readonly payee: string;
+  readonly name: string;
+}
+
+/** Errors of our contracts for a missing approval; foreign tokens have others. */
+const APPROVAL = /^(ERC20InsufficientAllowance|ERC1155MissingApprovalForAll)$/;
+
+/** Lets a contract take a payment, where it may not yet. @param call What takes it, where that comes next. */
+export async function allowPayment(session: Session, payment: Payment, call?: Call): Promise<void> {
+  if (await lacksAllowance(session, payment, call)) await approve(session, payment);
+}
+
+/**
+ * Returns the call to send for a payment: with a permit if it needs an allowance. Where there can be no permit, an approval
+ * is sent first.
+ * @param withPermit Encodes the variant of `call` that takes a permit.
+ */
+export async function permitPayment(
+  session: Session,
+  payment: Payment,
+  call: Call,
+  withPermit: (permit: Permit) => string,
+): Promise<Call> {
+  if (!(await lacksAllowance(session, payment, call))) return call;
+  const permit = await signPermit(session, payment.token, payment.payee, payment.amount);
+  if (permit !== undefined) return { ...call, data: withPermit(permit) };
+  await approve(session, payment);
+  return call;
+}
+
+/** True if the payment needs an allowance; refuses one that would fail with it, too. */
+async function lacksAllowance(
+  session: Session,
+  { token, amount, show, payee }: Payment,
+  call?: Call,
+): Promise<boolean> {
+  if (token === ZeroAddress || amount === 0n) return false;
+  const erc20 = await connect("QSC", token, session.provider, session.artifacts);
+  const { address } = await session.signer();
+  const balance = await erc20.balanceOf(address);
+  if (balance < amount) throw new TaskError(`${address} has ${show(balance)}, not ${show(amount)}`);
+  if ((await erc20.allowance(address, payee)) >= amount) return false;
+  if (call !== undefined) await requireApprovalAlone(session, call);
+  return true;
+}
+
+async function approve(session: Session, { token, amount, show, payee, name }: Payment): Promise<void> {
+  const erc20 = await connect("QSC", token, session.provider, session.artifacts);
+  const data = erc20.interface.encodeFunctionData("approve", [payee, amount]);
+  await submit(session, `Let ${name} take ${show(amount)}`, { to: token, data });
+}
+
+/** Refuses a call that would fail with an approval, too: it would be paid in vain. */
+export async function requireApprovalAlone(session: Session, call: Call): Promise<void> {
+  const { address } = await session.signer();
+  try {
+    await rehearse(session, address, call);
+  } catch (error) {
+    const reason = await contractError(error, session.artifacts);
+    if (reason !== undefined && !APPROVAL.test(reason.name)) throw new TaskError(inWords(reason), error);
+  }
+}

@@ -1,0 +1,51 @@
+import { Signature, TypedDataEncoder } from "ethers";
+import { connect } from "../../deploy/contracts";
+import type { Session } from "../session";
+
+/** An ERC-2612 signature, as the contracts take it. */
+export interface Permit {
+  readonly deadline: bigint;
+  readonly v: number;
+  readonly r: string;
+  readonly s: string;
+}
+
+/** Time for a person to confirm the transaction that carries the permit. */
+const PERMIT_SECONDS = 3_600n;
+/** Versions of the domain that tokens use; most do not tell theirs. */
+const VERSIONS = ["1", "2"];
+const TYPES = {
+  Permit: [
+    { name: "owner", type: "address" },
+    { name: "spender", type: "address" },
+    { name: "value", type: "uint256" },
+    { name: "nonce", type: "uint256" },
+    { name: "deadline", type: "uint256" },
+  ],
+};
+
+/** Signs a permit for exactly `value`; undefined if the token does not accept it, or the wallet does not sign it. */
+export async function signPermit(
+  session: Session,
+  token: string,
+  spender: string,
+  value: bigint,
+): Promise<Permit | undefined> {
+  const erc20 = await connect("QSC", token, session.provider, session.artifacts);
+  const signer = await session.signer();
+  const [owner, deadline] = [signer.address, (await session.time()) + PERMIT_SECONDS];
+  try {
+    const [name, separator, nonce] = await Promise.all([erc20.name(), erc20.DOMAIN_SEPARATOR(), erc20.nonces(owner)]);
+    const domains = VERSIONS.map((version) => ({ name, version, chainId: session.chainId, verifyingContract: token }));
+    const domain = domains.find((each) => TypedDataEncoder.hashDomain(each) === separator);
+    if (domain === undefined) return undefined;
+    const { v, r, s } = Signature.from(
+      await signer.signTypedData(domain, TYPES, { owner, spender, value, nonce, deadline }),
+    );
+    // Some tokens have a domain and nonces, but a permit of another form.
+    await erc20.permit.staticCall(owner, spender, value, deadline, v, r, s);
+    return { deadline, v, r, s };
+  } catch {
+    return undefined;
+  }
+}

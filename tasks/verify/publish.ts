@@ -1,0 +1,66 @@
+import { types } from "hardhat/config";
+import type { ConfigurableTaskDefinition } from "hardhat/types";
+import { buildCompilations } from "../../deploy/build/compilation";
+import { EnvironmentReader } from "../../deploy/parameters/environment";
+import { Explorer } from "../../deploy/publish/explorer";
+import { publishSources, type PublishedSource, type SourceSubject } from "../../deploy/publish/publishSources";
+import { TaskError } from "../taskError";
+import { inWords, type Session } from "../session";
+import { withCommonParams, type BuildArgs } from "../taskParams";
+
+export interface PublishArgs extends BuildArgs {
+  readonly minutes: number;
+  readonly rate: number;
+}
+
+const POLL_MS = 3_000;
+const MINUTE_MS = 60_000;
+/** Explorer pages that show a chain's sources, by chain id. */
+const PAGES: Readonly<Record<string, string>> = { "56": "https://bscscan.com", "97": "https://testnet.bscscan.com" };
+
+export function withPublishParams(definition: ConfigurableTaskDefinition): ConfigurableTaskDefinition {
+  return withCommonParams(definition)
+    .addFlag("noCompile", "Take the contracts as they were compiled last")
+    .addOptionalParam("minutes", "How long to wait for the explorer's verdicts", 5, types.float)
+    .addOptionalParam("rate", "Calls a second that the key allows, at most; a free one three", 2.5, types.float);
+}
+
+/** Publishes, lists what became of each, and refuses where one is not verified. */
+export async function publish(
+  session: Session,
+  { minutes, rate }: PublishArgs,
+  subjects: () => Promise<readonly SourceSubject[]>,
+): Promise<readonly PublishedSource[]> {
+  const { hre, chainId, provider, say } = session;
+  if (!session.live) throw new TaskError(`no block explorer knows the local chain ${chainId}`);
+  const read = new EnvironmentReader(process.env);
+  const published = await inWords(session, async () => {
+    const apiKey = read.required("ETHERSCAN_API_KEY", "a key of etherscan.io, which serves all its chains");
+    const url = read.optional("ETHERSCAN_API_URL");
+    return publishSources({
+      provider,
+      subjects: await subjects(),
+      compilations: buildCompilations(hre.config.paths.artifacts),
+      explorer: new Explorer({ chainId, apiKey, pauseMs: 1_000 / rate, ...(url === undefined ? {} : { url }) }),
+      rounds: Math.ceil((minutes * MINUTE_MS) / POLL_MS),
+      pollMs: POLL_MS,
+      observe: (name, what) => say(`  ${name}: ${what}`),
+    });
+  });
+
+  const width = Math.max(...published.map(({ name }) => name.length));
+  const page = PAGES[chainId.toString()];
+  for (const { name, address, outcome, reason } of published) {
+    const where = page === undefined ? address : `${page}/address/${address}#code`;
+    say(`${outcome.padEnd(16)} ${name.padEnd(width)} ${where}${reason === undefined ? "" : `  ${reason}`}`);
+  }
+  await session.said();
+  const failed = published.filter(({ outcome }) => outcome === "failed");
+  if (failed.length > 0) {
+    const list = failed.map(({ name, reason }) => `${name}: ${reason}`);
+    throw new TaskError(`${failed.length} of ${published.length} contracts are not verified:\n${list.join("\n")}`);
+  }
+  say(`${published.length} contracts are verified`);
+  await session.said();
+  return published;
+}

@@ -1,0 +1,25 @@
+import { task } from "hardhat/config";
+import { tokenCreations, tokenSubject } from "../../deploy/publish/createdTokens";
+import { subjectsOf, type PublishedSource } from "../../deploy/publish/publishSources";
+import { publish, withPublishParams, type PublishArgs } from "./publish";
+import { openBuildSession } from "../session";
+import { openDeployment } from "../openDeployment";
+
+withPublishParams(
+  task(
+    "verify:all",
+    "Publishes the source of every contract, and of every token of the factory, on the block explorer; what is there already is fine",
+  ),
+).setAction(async (args: PublishArgs, hre): Promise<readonly PublishedSource[]> => {
+  const session = await openBuildSession(hre, args);
+  const { provider, say } = session;
+  return publish(session, args, async () => {
+    const { record, qscFactory } = await openDeployment(session);
+    const created = await tokenCreations(qscFactory, record, provider);
+    if (created === undefined) {
+      say("the endpoint does not serve the factory's logs: name each token's creation to verify:token");
+    }
+    const tokens = (created ?? []).map((creation) => tokenSubject(qscFactory, provider, creation));
+    return [...subjectsOf(record), ...(await Promise.all(tokens))];
+  });
+});

@@ -1,0 +1,31 @@
+import { task } from "hardhat/config";
+import type { PublishedSource, SourceSubject } from "../../deploy/publish/publishSources";
+import { compiledRules, openGames, parseNumber } from "../game/openGames";
+import { publish, withPublishParams, type PublishArgs } from "./publish";
+import { inWords, openBuildSession, type Session } from "../session";
+
+interface VerifyGameArgs extends PublishArgs {
+  readonly game: string;
+  readonly contract: string;
+}
+
+withPublishParams(
+  task("verify:game", "Publishes the source of a game's rules, for the copy of the registry that decides it"),
+)
+  .addParam("game", "Number of the game")
+  .addParam("contract", "Name of its rules, a contract of this build")
+  .setAction(async (args: VerifyGameArgs, hre): Promise<readonly PublishedSource[]> => {
+    const session = await openBuildSession(hre, args);
+    return publish(session, args, async () => [await rulesSubject(session, args)]);
+  });
+
+export async function rulesSubject(
+  session: Session,
+  { game, contract }: Pick<VerifyGameArgs, "game" | "contract">,
+): Promise<SourceSubject> {
+  const gameId = parseNumber("game", game);
+  const { registry } = await openGames(session);
+  const { rules } = await inWords(session, () => registry.gameOf(gameId));
+  const { sourceName, contractName } = await compiledRules(session.hre, contract);
+  return { name: contractName, contract: `${sourceName}:${contractName}`, address: rules, args: [] };
+}

@@ -1,0 +1,50 @@
+import { task } from "hardhat/config";
+import { buildCompilations } from "../../deploy/build/compilation";
+import type { Finding } from "../../deploy/finding";
+import { checkedOut } from "../../deploy/record/origin";
+import { verifyState } from "../../deploy/verify/verifyState";
+import { networkParameters } from "../networkParameters";
+import { TaskError } from "../taskError";
+import { acceptWithoutLogs, inWords, openBuildSession } from "../session";
+import { loadDeployed } from "../openDeployment";
+import { withCommonParams, withLogParam, type LogArgs } from "../taskParams";
+
+const MARKS = { same: "ok", different: "DIFFERS", unknown: "unknown" } as const;
+
+withLogParam(
+  withCommonParams(task("verify:state", "Compares the chain with the deployment's parameters; fails on a difference")),
+)
+  .addFlag("noCompile", "Take the contracts as they were compiled last")
+  .setAction(async (args: LogArgs, hre): Promise<readonly Finding[]> => {
+    const session = await openBuildSession(hre, args);
+    const [record, parameters] = [await loadDeployed(session), await networkParameters(session)];
+    const { provider, artifacts } = session;
+    const compilations = buildCompilations(hre.config.paths.artifacts);
+    const commit = await checkedOut();
+    const findings = await inWords(session, () =>
+      verifyState({ provider, artifacts, compilations, parameters, record, ...(commit && { commit }) }),
+    );
+
+    const width = Math.max(...findings.map(({ subject }) => subject.length));
+    for (const each of findings) {
+      const compared = each.verdict === "same" ? each.found : difference(each);
+      session.say(`${MARKS[each.verdict].padEnd(8)} ${each.subject.padEnd(width)} ${compared}`);
+    }
+    await session.said();
+    const different = findings.filter(({ verdict }) => verdict === "different");
+    if (different.length > 0) {
+      const list = different.map((each) => `${each.subject}: ${difference(each)}`);
+      const isNamed = different.some(({ transaction }) => transaction !== undefined);
+      const advice = isNamed ? "\nWhere that was decided, enter its transaction: role:enter --transaction 0x…" : "";
+      throw new TaskError(`${different.length} of ${findings.length} values differ:\n${list.join("\n")}${advice}`);
+    }
+    const unseen = findings.filter(({ verdict }) => verdict === "unknown").map(({ subject }) => subject);
+    if (unseen.length > 0) acceptWithoutLogs(session, args, unseen.join(", "));
+    session.say(`${findings.length - unseen.length} values checked, none differs`);
+    await session.said();
+    return findings;
+  });
+
+function difference({ expected, found, transaction }: Finding): string {
+  return `expected ${expected}, found ${found}${transaction === undefined ? "" : `, set by ${transaction}`}`;
+}

@@ -1,0 +1,94 @@
+import { time } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { ethers } from "hardhat";
+import type { SessionLeaf } from "../../../protocol/layer2/ledger/leaves";
+import { scripted } from "../../support/contracts/gamesFixture";
+import { segmentOf } from "../../support/layer2/ledger";
+import { BNB_ASSET, Bank, GAME, bytesOf, deployVault, load, scriptedAnswer, somebody } from "../../support/layer2/vault";
+
+const [alice, bob] = [somebody(0), somebody(1)];
+const [GAME_LEAF, SESSION] = [5, 6];
+
+/** A quest for one win, and a session on layer 2 that bob has won since. */
+async function played() {
+  const fixture = await deployVault();
+  const { games, assets, rollup, sword } = fixture;
+  const deployed = await ethers.deployContract("GameQuests", [games.registry, games.engine, assets, rollup]);
+  const quests = deployed.connect(games.developer);
+  await games.registry.connect(games.developer).setOperator(GAME, quests, true);
+  const until = (await time.latest()) + 10_000_000;
+  const terms = { gameId: GAME, until, played: 1, won: 1, claims: 2, achievements: 0, item: sword, amount: 3n };
+  await quests.defineQuest(terms);
+  const bankOf = new Bank(fixture);
+  for (const { address } of [alice, bob]) {
+    await bankOf.deposit(BNB_ASSET, 100n, address);
+    await fixture.payer.sendTransaction({ to: address, value: 10n ** 18n });
+  }
+  await bankOf.listGame(BNB_ASSET);
+  await bankOf.post();
+  const setup = bytesOf(scripted("finish", "nothing", [3, 9_997]));
+  const table = { game: GAME_LEAF, stake: 100n, players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup };
+  await bankOf.post([alice.key, { kind: "SessionOpen", item: 0, balance: 2, ...table }, 0n]);
+  await bankOf.post([bob.key, { kind: "SessionJoin", item: 0, session: SESSION, balance: 4 }, 0n]);
+  const { opening } = bankOf.ledger.committedLeaf(SESSION) as SessionLeaf;
+  const seatOf = (seat: number) => ({
+    ...{ batch: bankOf.layer2.latest.batch, seat, session: bankOf.proof(SESSION), game: bankOf.proof(GAME_LEAF) },
+    ...{ balance: bankOf.proof(2 * seat + 2), account: bankOf.proof(2 * seat + 1) },
+  });
+  const running = seatOf(1);
+  await bankOf.layer2.run([segmentOf(0, [{ kind: "SessionSettle", session: SESSION }])], { answer: scriptedAnswer });
+  return { ...fixture, bankOf, quests, terms, opening, running, lost: seatOf(0), won: seatOf(1) };
+}
+
+describe("a finished session of layer 2", () => {
+  it("counts for quests that were defined before its end, once, and as a win for its winner alone", async () => {
+    const { bankOf, quests, assets, sword, terms, opening, lost, won } = await load(played);
+    await bankOf.finalize();
+    const by = ({ key }: typeof bob) => quests.connect(new ethers.Wallet(key, ethers.provider));
+    await quests.recordLayer2Session(lost);
+    await expect(by(alice).claimQuest(1, [opening]))
+      .to.be.revertedWithCustomError(quests, "QuestNotFulfilled")
+      .withArgs(1, 0);
+    await expect(by(bob).claimQuest(1, [opening]))
+      .to.be.revertedWithCustomError(quests, "SessionNotCounted")
+      .withArgs(opening, bob.address);
+    await expect(quests.recordLayer2Session(won))
+      .to.emit(quests, "AchievementsEarned")
+      .withArgs(GAME, bob.address, 9_997, opening);
+    await expect(by(bob).claimQuest(1, [opening, opening]))
+      .to.be.revertedWithCustomError(quests, "SessionsNotAscending")
+      .withArgs(opening, opening);
+    await by(bob).claimQuest(1, [opening]);
+    expect(await assets.balanceOf(bob.address, sword)).to.equal(3n);
+    await quests.defineQuest(terms);
+    await expect(by(bob).claimQuest(2, [opening]))
+      .to.be.revertedWithCustomError(quests, "SessionNotCounted")
+      .withArgs(opening, bob.address);
+  });
+
+  it("is not recorded before it is final, while it runs, or for another seat", async () => {
+    const { bankOf, quests, rollup, running, lost, won } = await load(played);
+    await expect(quests.recordLayer2Session(won)).to.be.revertedWithCustomError(rollup, "BatchNotFinal");
+    await bankOf.finalize();
+    for (const [proof, error, args] of [
+      [running, "WrongLeafKind", [SESSION, 6]],
+      [{ ...lost, seat: 1 }, "OtherLeafNamed", [2, 4]],
+      [{ ...won, account: lost.account }, "OtherLeafNamed", [1, 3]],
+      [{ ...won, seat: 2 }, "OtherLeafNamed", [4, 0]],
+    ] as const) {
+      await expect(quests.recordLayer2Session(proof))
+        .to.be.revertedWithCustomError(quests, error)
+        .withArgs(...args);
+    }
+  });
+
+  it("is not paid again after a freeze", async () => {
+    const { bankOf, bank, lost, won } = await load(played);
+    const batch = await bankOf.freeze();
+    await expect(
+      bank.escapeSession(batch, won.session, won.game, [lost.balance, won.balance], [lost.account, won.account]),
+    )
+      .to.be.revertedWithCustomError(bank, "WrongLeafKind")
+      .withArgs(SESSION, 10);
+  });
+});

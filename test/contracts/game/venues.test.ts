@@ -1,0 +1,125 @@
+import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { ZeroAddress, getBytes } from "ethers";
+import type { Entry } from "../../../protocol/layer2/transactions/entries";
+import { Ledger } from "../../../protocol/layer2/ledger/ledger";
+import { RESULT } from "../../../protocol/layer2/transition/result";
+import type { RulesAnswer, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
+import type { Transaction } from "../../../protocol/layer2/transactions/transactions";
+import { DEED, PHASE, STAKE, deployGames, play, scripted } from "../../support/contracts/gamesFixture";
+import { TIME, crypto, player, run, segmentOf, sign } from "../../support/layer2/ledger";
+import { scriptedAnswer } from "../../support/layer2/vault";
+import { Bout, deployChannels } from "../../support/contracts/stateChannels";
+
+const TIMES = { moveSeconds: 7_200, lifeSeconds: 720_000 };
+const [GAME, CALL_GAS] = [2n, 1_000_000];
+const [WIN, UNLAWFUL] = [
+  [10_000, 0],
+  [10_000, 1],
+];
+
+/** Engine and channels, each with the scripted rules as a game without rake. */
+async function venues() {
+  const [games, channels] = [await deployGames(), await deployChannels()];
+  for (const { registry } of [games, channels]) await registry.registerGame(games.rules, 0, CALL_GAS, "");
+  return { games, channels };
+}
+
+async function inEngine(state: string, seconds: number): Promise<readonly bigint[]> {
+  const { games } = await loadFixture(venues);
+  const { engine, alice, bob } = games;
+  const session = await play(games, TIMES, GAME);
+  await engine.connect(alice).playGame(session, state);
+  await time.increase(seconds);
+  if ((await engine.sessionOf(session)).phase === PHASE.playing) await engine.expireGame(session);
+  return [await engine.owed(alice, ZeroAddress), await engine.owed(bob, ZeroAddress)];
+}
+
+async function inChannel(gameState: string, seconds: number): Promise<readonly bigint[]> {
+  const { channels: fixture } = await loadFixture(venues);
+  const { channels, registry } = fixture;
+  const bout = await Bout.funded(fixture, { gameId: GAME, rules: (await registry.gameOf(GAME)).rules });
+  const state = bout.state({ stake: STAKE, gameState });
+  await bout.challenge(state);
+  await time.increase(seconds);
+  // The contract accepts exactly one of both.
+  await bout.conclude(state).catch(() => bout.expire(state));
+  const [closed] = await channels.queryFilter(channels.filters.ChannelClosed(bout.id), "latest");
+  return [...closed!.args.payouts];
+}
+
+/** The scripted rules, with the deeds of the cases below. */
+function answer(call: RulesCall): RulesAnswer {
+  if (call.call === "outcome" && call.state[0] === DEED.revert) return undefined;
+  if (call.call !== "expire" || call.state[1] === DEED.nothing) return scriptedAnswer(call);
+  return call.state[1] === DEED.finish ? { state: Uint8Array.of(DEED.finish, ...call.state.slice(1)) } : undefined;
+}
+
+function onLayer2(state: string, seconds: number): readonly bigint[] {
+  const ledger = new Ledger(crypto);
+  const [alice, bob] = [player(0), player(1)];
+  const entries: Entry[] = [alice, bob].map(({ address: to }) => ({
+    kind: "Deposit",
+    queuedAt: TIME,
+    to,
+    balance: 0,
+    asset: 0,
+    amount: STAKE,
+  }));
+  entries.push({
+    kind: "ListGame",
+    queuedAt: TIME,
+    gameId: GAME,
+    rules: new Uint8Array(20),
+    asset: 0,
+    rakeBps: 0,
+    callGas: CALL_GAS,
+  });
+  run(ledger, segmentOf(3), entries);
+  const open: Transaction = {
+    kind: "SessionOpen",
+    item: 0,
+    balance: 2,
+    game: 5,
+    stake: STAKE,
+    players: 2,
+    ...TIMES,
+    setup: getBytes(state),
+  };
+  const join: Transaction = { kind: "SessionJoin", item: 0, session: 6, balance: 4 };
+  for (const [{ key }, transaction] of [
+    [alice, open],
+    [bob, join],
+  ] as const) {
+    const segment = segmentOf(0, [transaction, sign(key, transaction, 0n, ledger)]);
+    expect(run(ledger, segment, [], {}, answer).transactions).to.deep.equal([RESULT.Applied]);
+  }
+  const later = TIME + BigInt(seconds);
+  for (const kind of ["SessionTimeout", "SessionSettle"] as const) {
+    run(ledger, segmentOf(0, [{ kind, session: 6 }]), [], { time: later, queueTime: later }, answer);
+  }
+  return [2, 4].map((index) => ledger.leaf(index)).flatMap((leaf) => (leaf?.kind === "Balance" ? [leaf.amount] : []));
+}
+
+describe("A game that its players leave, in the engine, in a channel and on layer 2", () => {
+  const [returned, won] = [
+    [STAKE, STAKE],
+    [2n * STAKE, 0n],
+  ];
+  for (const [title, state, payouts] of [
+    ["returns the stakes if the outcome reverts", scripted("revert", "finish", WIN), returned],
+    ["returns the stakes if the shares are not whole", scripted("finish", "finish", UNLAWFUL), returned],
+    ["returns the stakes if the expiry reverts", scripted("nothing", "revert", WIN), returned],
+    ["returns the stakes if the expiry changes nothing", scripted("nothing", "nothing", WIN), returned],
+    ["returns the stakes if the expiry has no lawful outcome", scripted("nothing", "finish", UNLAWFUL), returned],
+    ["pays the winner of a missed move", scripted("nothing", "finish", WIN), won],
+    ["pays the winner of a finished game", scripted("finish", "revert", WIN), won],
+  ] as const) {
+    it(`${title}, before the end of its life and after it`, async () => {
+      for (const seconds of [2 * TIMES.moveSeconds, 2 * TIMES.lifeSeconds]) {
+        const paid = [await inEngine(state, seconds), await inChannel(state, seconds), onLayer2(state, seconds)];
+        expect(paid, `after ${seconds} s`).to.deep.equal([payouts, payouts, payouts]);
+      }
+    });
+  }
+});

@@ -1,0 +1,59 @@
+import { loadFixture } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { encodeEntry } from "../../../protocol/layer2/transactions/entries";
+import { Ledger } from "../../../protocol/layer2/ledger/ledger";
+import { RESULT } from "../../../protocol/layer2/transition/result";
+import { encodeTransaction } from "../../../protocol/layer2/transactions/transactions";
+import { TIME, crypto, digests, signInContext } from "../../support/layer2/ledger";
+import { Random } from "../../support/random";
+import { PLAYERS, SegmentGenerator } from "../../support/layer2/segmentGenerator";
+import { Twins } from "../../support/layer2/twins";
+import { NO_HALT } from "../../../protocol/layer2/transition/gameClock";
+
+const SEEDS = [7, 11, 13];
+const SEGMENTS = 40;
+
+describe("the ledger in Solidity and in TypeScript", () => {
+  it("executes what is generated to the same state, with the same results", async () => {
+    const twins = await loadFixture(Twins.deploy);
+    const seen = new Map<number, number>();
+    let count = 0;
+    for (const seed of SEEDS) {
+      const ledger = new Ledger(crypto);
+      const generator = new SegmentGenerator(
+        new Random(seed),
+        ledger,
+        twins.games,
+        (number, transaction, leafContext, signerAccount) =>
+          signInContext(PLAYERS[number]!.key, transaction, leafContext, signerAccount),
+      );
+      for (let number = 0; number < SEGMENTS; number++) {
+        const { results, difference } = await twins.execute(ledger, generator.next(), { digests, crypto });
+        expect(difference, `seed ${seed}, segment ${number}`).to.equal(undefined);
+        for (const result of results) seen.set(result, (seen.get(result) ?? 0) + 1);
+        count += results.length;
+      }
+    }
+    // The generated segments reach every result except a full tree.
+    const { TreeFull: _, ...reached } = RESULT;
+    expect([...seen.keys()].sort((a, b) => a - b)).to.deep.equal(Object.values(reached).sort((a, b) => a - b));
+    expect(seen.get(RESULT.Applied)).to.be.greaterThan(count / 5);
+  });
+
+  // Found by `npm run fuzz:ledger`: TypeScript accepted the zero address as the owner.
+  it("lets nobody act for an account of the zero address, not even a forced transaction in its name", async () => {
+    const twins = await loadFixture(Twins.deploy);
+    const ledger = new Ledger(crypto);
+    const nobody = new Uint8Array(20);
+    const body = encodeTransaction({ kind: "Withdraw", from: 2, amount: 1n });
+    const entries = [
+      encodeEntry({ kind: "Deposit", queuedAt: TIME, to: nobody, balance: 0, asset: 0, amount: 5n }),
+      encodeEntry({ kind: "Forced", queuedAt: TIME, sender: nobody, body }),
+    ];
+    const times = { time: TIME, queueTime: TIME, movesHalt: NO_HALT };
+    const segment = { wanted: 2, entries, parts: [], ...times, leftBehind: 0 };
+    const { results, difference } = await twins.execute(ledger, segment, { digests, crypto });
+    expect(difference).to.equal(undefined);
+    expect(results).to.deep.equal([RESULT.Applied, RESULT.NotAuthorized]);
+  });
+});

@@ -1,0 +1,146 @@
+import { loadFixture } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { hexlify } from "ethers";
+import { ethers, network } from "hardhat";
+import type { BatchContext } from "../../../protocol/layer2/transition/authority";
+import { decodeEntry, encodeEntry, type Entry } from "../../../protocol/layer2/transactions/entries";
+import type { LeafOf } from "../../../protocol/layer2/ledger/leaves";
+import { RESULT } from "../../../protocol/layer2/transition/result";
+import { executeSegment } from "../../../protocol/layer2/batches/segment";
+import type { Transaction } from "../../../protocol/layer2/transactions/transactions";
+import { TREE_CAPACITY } from "../../../protocol/layer2/ledger/ledgerView";
+import { TIME, contextOf, player, segmentOf, sign } from "../../support/layer2/ledger";
+import { Random } from "../../support/random";
+import { FullTree } from "./fullTree";
+import {
+  HEAVY_RULES,
+  TRANSACTION_KINDS,
+  heavySegment,
+  type HeavySegment,
+  type Part,
+} from "../../support/layer2/heaviestSegments";
+import { verifierCall } from "./verifierCall";
+
+/** Number of new leaves for each kind that needs any. */
+const TAKES: Readonly<Partial<Record<Part, number>>> = {
+  ...{ Deposit: 2, ItemDeposit: 2, Allow: 2, ListGame: 1 },
+  ...{ TransferToNew: 2, OpenBalance: 1, Withdraw: 1, ItemMint: 1, ItemWithdraw: 1, SessionOpen: 1, CollectFees: 1 },
+};
+const PARTS: readonly Part[] = ["Deposit", "ItemDeposit", "Allow", "ListGame", ...TRANSACTION_KINDS];
+
+const QUEUE = 7n;
+const FUNDS = 1_000n;
+const [ALICE, BOB] = [player(0), player(1)];
+
+async function deployVerifier() {
+  for (const { address, code } of Object.values(HEAVY_RULES)) {
+    await network.provider.send("hardhat_setCode", [hexlify(address), code]);
+  }
+  const verifier = await ethers.deployContract("RollupVerifier");
+
+  /** Results in Solidity, which must reach the same state as TypeScript. */
+  const resultsOf = async ({ before, context, body, witness, after }: Omit<HeavySegment, "meter" | "result">) => {
+    const [state, results] = await verifier.execute(...verifierCall(before, context, body, witness));
+    expect([state.root, Number(state.nextLeaf), state.queue]).to.deep.equal([
+      hexlify(after.root),
+      after.nextLeaf,
+      after.queue,
+    ]);
+    return results.map(Number);
+  };
+  return { resultsOf };
+}
+
+/** A tree in which alice has an account. */
+function withAccount() {
+  const tree = new FullTree(new Random(3));
+  const none = { key: new Uint8Array(20), keyExpiry: 0n, keyScope: 0, keyGame: 0 };
+  return { tree, account: tree.plant({ kind: "Account", owner: ALICE.address, nonce: 0n, ...none }) };
+}
+
+/** Executes this segment over a tree without free leaves. */
+function executed(tree: FullTree, body: Uint8Array, entries: readonly Uint8Array[] = []) {
+  tree.nextLeaf = TREE_CAPACITY;
+  const context: BatchContext = contextOf({ queueTo: QUEUE + BigInt(entries.length) });
+  const entryAt = (number: bigint): Entry => decodeEntry(entries[Number(number - QUEUE)]!) as Entry;
+  const step = executeSegment(tree, body, QUEUE, entryAt, context).next();
+  if (step.done !== true) throw new Error("no rules are called");
+  const { indices, leaves, siblings, before, after } = tree.proof();
+  return {
+    before: { root: before, nextLeaf: TREE_CAPACITY, queue: QUEUE, gas: 0n },
+    after: { root: after, nextLeaf: tree.nextLeaf, queue: step.value.queue, gas: tree.gas },
+    context,
+    body,
+    witness: { indices, leaves, siblings, entries },
+    results: [...step.value.entries, ...step.value.transactions],
+  };
+}
+
+/** Result of this entry if alice has an account and a balance. */
+function deposit(entry: Omit<Extract<Entry, { readonly kind: "Deposit" }>, "kind" | "queuedAt">, own: number) {
+  const { tree, account } = withAccount();
+  const balance = tree.plant({ kind: "Balance", account, asset: 0, amount: FUNDS });
+  const bytes = encodeEntry({ kind: "Deposit", queuedAt: TIME - 100n, ...entry, balance: own === 0 ? 0 : balance });
+  const done = executed(tree, segmentOf(1), [bytes]);
+  return { ...done, amount: (tree.leaf(balance) as LeafOf<"Balance">).amount };
+}
+
+/** Result of a transfer of this many of alice's ten items to herself. */
+function transferOfTen(amount: bigint) {
+  const { tree, account } = withAccount();
+  const item = tree.plant({ kind: "Item", account, id: 7n, amount: 10n });
+  const transaction: Transaction = { kind: "ItemTransfer", item, to: account, into: 0, amount };
+  return executed(
+    tree,
+    segmentOf(0, [transaction, sign(ALICE.key, transaction, 0n, { committedLeaf: (index) => tree.peek(index) })]),
+  );
+}
+
+describe("a tree that is full", () => {
+  for (const part of PARTS) {
+    const takes = TAKES[part] ?? 0;
+    const title = takes === 0 ? "takes no room for" : `has no room for ${takes === 1 ? "the leaf" : "both leaves"} of`;
+    it(`${title} ${part}, in Solidity and in TypeScript`, async () => {
+      const { resultsOf } = await loadFixture(deployVerifier);
+      if (takes > 0) {
+        const refused = heavySegment([part], 1, undefined, takes - 1);
+        expect([...refused.result.entries, ...refused.result.transactions]).to.deep.equal([RESULT.TreeFull]);
+        expect(refused.after.nextLeaf).to.equal(refused.before.nextLeaf);
+        expect(hexlify(refused.after.root)).to.equal(hexlify(refused.before.root));
+        expect(await resultsOf(refused)).to.deep.equal([RESULT.TreeFull]);
+      }
+      const fits = heavySegment([part], 1, undefined, takes);
+      expect([...fits.result.entries, ...fits.result.transactions]).to.deep.equal([RESULT.Applied]);
+      expect(fits.after.nextLeaf).to.equal(TREE_CAPACITY);
+      expect(await resultsOf(fits)).to.deep.equal([RESULT.Applied]);
+    });
+  }
+
+  it("consumes a deposit for whom it has no room, and does nothing: what that brought stays in the vault", async () => {
+    const { resultsOf } = await loadFixture(deployVerifier);
+    const lost = deposit({ to: BOB.address, balance: 0, asset: 0, amount: 5n }, 0);
+    expect(lost.results).to.deep.equal([RESULT.TreeFull]);
+    expect(lost.after.queue).to.equal(QUEUE + 1n);
+    expect(hexlify(lost.after.root)).to.equal(hexlify(lost.before.root));
+    expect(await resultsOf(lost)).to.deep.equal([RESULT.TreeFull]);
+  });
+
+  it("still takes a deposit to a balance that its receiver has", async () => {
+    const { resultsOf } = await loadFixture(deployVerifier);
+    const kept = deposit({ to: ALICE.address, balance: 0, asset: 0, amount: 5n }, 1);
+    expect(kept.results).to.deep.equal([RESULT.Applied]);
+    expect(kept.amount).to.equal(FUNDS + 5n);
+    expect(await resultsOf(kept)).to.deep.equal([RESULT.Applied]);
+  });
+
+  it("has no room for a part of an item, which needs a leaf, and takes none for the whole of it", async () => {
+    const { resultsOf } = await loadFixture(deployVerifier);
+    const part = transferOfTen(9n);
+    expect(part.results).to.deep.equal([RESULT.TreeFull]);
+    expect(hexlify(part.after.root)).to.equal(hexlify(part.before.root));
+    expect(await resultsOf(part)).to.deep.equal([RESULT.TreeFull]);
+    const whole = transferOfTen(10n);
+    expect(whole.results).to.deep.equal([RESULT.Applied]);
+    expect(await resultsOf(whole)).to.deep.equal([RESULT.Applied]);
+  });
+});

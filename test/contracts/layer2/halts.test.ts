@@ -1,0 +1,84 @@
+import { time } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { DAY, PARAMS, loadPlayed } from "../../support/layer2/rollup";
+
+const NONE = [0n, 0n, 0n];
+/** A batch may consume entries that were queued so long after its clock. */
+const LAG = 900n;
+
+describe("halts of moves", () => {
+  it("are announced a window and a day ahead, one after the other, for at most 30 days, by the timelock alone", async () => {
+    const { rollup, stranger, layer2 } = await loadPlayed();
+    await expect(rollup.connect(stranger).setMovesHalt(0, 1)).to.be.revertedWithCustomError(
+      rollup,
+      "AccessManagedUnauthorized",
+    );
+    const now = (await layer2.now()) + 10n;
+    const least = now + PARAMS.challengeSeconds + DAY;
+    const refused = async (from: bigint, to: bigint, bound = least) => {
+      await expect(rollup.setMovesHalt(from, to))
+        .to.be.revertedWithCustomError(rollup, "MovesHaltOutOfRange")
+        .withArgs(from, to, bound);
+    };
+    await time.setNextBlockTimestamp(now);
+    await refused(least - 1n, least + DAY);
+    await time.setNextBlockTimestamp(now + 1n);
+    await refused(least + 1n, least + 1n, least + 1n);
+    await time.setNextBlockTimestamp(now + 2n);
+    await refused(least + 2n, least + 2n + 30n * DAY + 1n, least + 2n);
+    await time.setNextBlockTimestamp(now + 3n);
+    const [from, to] = [least + 3n, least + 3n + 30n * DAY];
+    await expect(rollup.setMovesHalt(from, to)).to.emit(rollup, "MovesHaltSet").withArgs(from, to);
+    // A day between two halts, in which games go on.
+    const next = to + DAY;
+    await refused(next - 1n, next + DAY, next);
+    await expect(rollup.setMovesHalt(next, next + DAY))
+      .to.emit(rollup, "MovesHaltSet")
+      .withArgs(next, next + DAY);
+  });
+
+  it("are for batches from their beginning until the next one, with the time of all earlier ones, for ever", async () => {
+    const { rollup, layer2 } = await loadPlayed();
+    expect(await rollup.movesHaltAt(await layer2.now())).to.deep.equal(NONE);
+    const from = (await layer2.now()) + PARAMS.challengeSeconds + 2n * DAY;
+    await rollup.setMovesHalt(from, from + DAY);
+    await rollup.setMovesHalt(from + 5n * DAY, from + 6n * DAY);
+    const at = (clock: bigint) => rollup.movesHaltAt(clock);
+    const check = async () => {
+      expect(await at(from - LAG - 1n)).to.deep.equal(NONE);
+      for (const clock of [from - LAG, from + 5n * DAY - LAG - 1n]) {
+        expect(await at(clock)).to.deep.equal([from, from + DAY, 0n]);
+      }
+      for (const clock of [from + 5n * DAY - LAG, from + 6n * DAY]) {
+        expect(await at(clock)).to.deep.equal([from + 5n * DAY, from + 6n * DAY, DAY]);
+      }
+    };
+    await check();
+    // A later halt does not change the result of a past batch.
+    await time.increaseTo(from + 20n * DAY);
+    const next = from + 40n * DAY;
+    await rollup.setMovesHalt(next, next + DAY);
+    await check();
+    expect(await at(next)).to.deep.equal([next, next + DAY, 2n * DAY]);
+  });
+
+  describe("[gas]", () => {
+    it("are found among many at a cost that does not grow with their number", async () => {
+      const { rollup, layer2 } = await loadPlayed();
+      const from = (await layer2.now()) + PARAMS.challengeSeconds + 2n * DAY;
+      const COUNT = 70n;
+      // Halts of one second each.
+      const begin = (index: bigint) => from + 2n * DAY * index;
+      for (let index = 0n; index < COUNT; index++) await rollup.setMovesHalt(begin(index), begin(index) + 1n);
+      for (let index = 0n; index < COUNT; index++) {
+        expect(await rollup.movesHaltAt(begin(index))).to.deep.equal([begin(index), begin(index) + 1n, index]);
+      }
+      // A cold read is 2,100 gas (EIP-2929): a binary search over 70 needs seven, plus one for the length. Reading all
+      // would cost 147,000.
+      const CALL = 21_000n + 2_000n;
+      for (const clock of [from - 1n, from, begin(COUNT)]) {
+        expect(await rollup.movesHaltAt.estimateGas(clock)).to.be.at.most(CALL + 8n * 2_500n);
+      }
+    });
+  });
+});

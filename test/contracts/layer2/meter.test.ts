@@ -1,0 +1,111 @@
+import { loadFixture } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { dataLength, hexlify } from "ethers";
+import { ethers, network } from "hardhat";
+import { BYTE, SEGMENT_METER, MAX_IN_SEGMENT } from "../../../protocol/layer2/batches/meter";
+import {
+  HEAVY_RULES,
+  TRANSACTION_KINDS,
+  fill,
+  heavySegment,
+  meterOfPart,
+  type HeavySegment,
+  type Part,
+} from "../../support/layer2/heaviestSegments";
+import { verifierCall } from "./verifierCall";
+import { TRANSACTIONS } from "../../../protocol/layer2/transactions/transactions";
+
+/** Gas of a proof in one transaction: the rest is for the contract that calls the verifier. */
+const MAX_GAS = 9_500_000;
+/** Bytes of a proof: the transaction's limit is 100,000, of which 6,000 are reserved for a body. */
+const MAX_WITNESS_BYTES = 86_000;
+
+const ENTRIES: readonly Part[] = ["Deposit", "ItemDeposit", "Allow", "ListGame", "Malformed"];
+const PARTS: readonly Part[] = [
+  ...TRANSACTION_KINDS,
+  ...TRANSACTION_KINDS.map((kind): Part => `Forced${kind}`),
+  ...ENTRIES,
+];
+
+async function deployVerifier() {
+  const [sender] = await ethers.getSigners();
+  for (const { address, code } of Object.values(HEAVY_RULES)) {
+    await network.provider.send("hardhat_setCode", [hexlify(address), code]);
+  }
+  const verifier = await ethers.deployContract("RollupVerifier");
+
+  /** Executes a segment in a transaction, and returns its cost. The verifier's result must equal TypeScript's. */
+  const costOf = async (segment: HeavySegment): Promise<{ readonly gas: number; readonly bytes: number }> => {
+    const call = verifierCall(segment.before, segment.context, segment.body, segment.witness);
+    const [after, results] = await verifier.execute(...call);
+    expect(results.map(Number)).to.deep.equal([...segment.result.entries, ...segment.result.transactions]);
+    expect([after.root, Number(after.nextLeaf), after.queue]).to.deep.equal([
+      hexlify(segment.after.root),
+      segment.after.nextLeaf,
+      segment.after.queue,
+    ]);
+    const data = verifier.interface.encodeFunctionData("execute", call);
+    const sent = await sender!.sendTransaction({ to: verifier, data, gasLimit: MAX_GAS });
+    const receipt = await sent.wait();
+    return { gas: Number(receipt!.gasUsed), bytes: dataLength(data) };
+  };
+  return { costOf, nothing: await costOf(heavySegment([])) };
+}
+
+describe("the meter of the ledger [gas]", () => {
+  it("charges each kind at least its gas and its bytes, where every leaf has its own path in a full tree", async () => {
+    const { costOf, nothing } = await loadFixture(deployVerifier);
+    for (const part of PARTS) {
+      const { gas, bytes } = await costOf(heavySegment([part]));
+      expect(meterOfPart(part), `gas of ${part}`).to.be.at.least(gas - nothing.gas);
+      expect(meterOfPart(part), `bytes of ${part}`).to.be.at.least(BYTE * (bytes - nothing.bytes));
+    }
+  });
+
+  it("charges each kind at least its bytes where it is refused for naming the longest leaves", async () => {
+    const { costOf, nothing } = await loadFixture(deployVerifier);
+    const cases: (readonly [Part, readonly string[]])[] = [["SessionOpen", ["at"]]];
+    for (const kind of TRANSACTION_KINDS) {
+      const fields = Object.entries(TRANSACTIONS[kind].fields);
+      const names = fields.filter(([name, wire]) => wire === "u32" && !name.endsWith("Seconds")).map(([name]) => name);
+      // A forced transaction has more bytes than a signed one.
+      for (const long of [names, ...(names.length > 1 ? names.map((name) => [name]) : [])])
+        cases.push([`Forced${kind}`, long]);
+    }
+    for (const [part, long] of cases) {
+      const { bytes } = await costOf(heavySegment([part], 1, undefined, undefined, long));
+      expect(meterOfPart(part), `${part}: ${long.join()}`).to.be.at.least(BYTE * (bytes - nothing.bytes));
+    }
+  });
+
+  it("admits no segment with more than sixteen signatures, in any mix of kinds", () => {
+    for (const kind of TRANSACTION_KINDS) {
+      expect((MAX_IN_SEGMENT + 1) * meterOfPart(kind), kind).to.be.above(TRANSACTIONS[kind].signatures * SEGMENT_METER);
+    }
+  });
+
+  it("admits no segment whose proof does not fit in one transaction", async () => {
+    const { costOf } = await loadFixture(deployVerifier);
+    const segments: readonly (readonly Part[])[] = [
+      fill("SessionMove", "GrantKey"),
+      fill("SessionJoin", "GrantKey"),
+      fill("ForcedSessionJoin", "CollectFees"),
+      fill("SessionSettle", "OpenBalance"),
+      fill("ItemSwap", "Transfer", "RevokeKey"),
+      fill("ItemBuy", "ItemBurn"),
+      fill("ItemTransfer"),
+      fill("SessionOpen"),
+      fill("ForcedSessionOpen"),
+      fill("Deposit"),
+      fill("SessionTimeout", "OpenBalance"),
+      [...fill("SessionTimeout").slice(0, 2), ...fill("ItemTransfer").slice(0, 5)],
+    ];
+    for (const parts of segments) {
+      const segment = heavySegment(parts);
+      expect(segment.meter, parts.join()).to.be.at.most(SEGMENT_METER);
+      const { gas, bytes } = await costOf(segment);
+      expect(gas, parts.join()).to.be.at.most(MAX_GAS);
+      expect(bytes - segment.body.length, parts.join()).to.be.at.most(MAX_WITNESS_BYTES);
+    }
+  });
+});

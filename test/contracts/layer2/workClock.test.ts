@@ -1,0 +1,254 @@
+import { loadFixture, setBalance, takeSnapshot, time } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { HDNodeWallet, Mnemonic } from "ethers";
+import { ethers } from "hardhat";
+import { BLOB_BYTES } from "../../../protocol/layer2/batches/blobs";
+import { RESULT } from "../../../protocol/layer2/transition/result";
+import { encodeTransaction } from "../../../protocol/layer2/transactions/transactions";
+import { MICROS, MILLIS, charged, isWithinClocks } from "../../../protocol/layer2/batches/workClock";
+import { deployFurnace } from "../../support/games/furnace";
+import { player, segmentOf } from "../../support/layer2/ledger";
+import { Random } from "../../support/random";
+import { RATES, SESSION, answer, furnaceScene, settling } from "../../support/layer2/furnaceScene";
+import { expectCaught } from "../../support/layer2/lies";
+import {
+  DAY,
+  HOUR,
+  Layer2,
+  PARAMS,
+  blobTransaction,
+  bodyOf,
+  claimOn,
+  commit,
+  deployRollupFrom,
+  type PostedBatch,
+} from "../../support/layer2/rollup";
+import { METER, SEGMENT_METER } from "../../../protocol/layer2/batches/meter";
+
+const TERMS = { ...PARAMS, rates: RATES };
+const PHRASE = "test test test test test test test test test test test junk";
+/** Gas that fills an hour, in a batch of one segment. */
+const HOUR_OF_GAS = 71_997_965_000n;
+const WEEK_OF_LEAVES = 1_234_285;
+const ROLLBACKS = process.env.DEEP === "1" ? 1_000 : 20;
+
+async function deployIdle() {
+  const seed = HDNodeWallet.fromMnemonic(Mnemonic.fromPhrase(PHRASE), "m/44'/60'/0'/0");
+  const fixture = await deployRollupFrom(await ethers.getSigners(), TERMS);
+  // The sequencer's own key: only a wallet sends blobs.
+  return { ...fixture, wallet: seed.deriveChild(1).connect(ethers.provider) };
+}
+
+/** A rollup that has been idle for longer than either clock saves up. */
+async function idle() {
+  const fixture = await loadFixture(deployIdle);
+  return { ...fixture, layer2: new Layer2(fixture), now: BigInt(await time.latest()) + 7n * DAY + HOUR };
+}
+
+/** Posts empty segments at `now`, and claims so much more than the latest batch: layer 1 does not execute them. */
+async function claim(
+  layer2: Layer2,
+  now: bigint,
+  { gas = 0n, leaves = 0, entries = 0, segments = 1 },
+): Promise<PostedBatch> {
+  const before = layer2.latest.batch.state;
+  const counters = { gas: before.gas + gas, nextLeaf: before.nextLeaf + leaves, queue: before.queue + BigInt(entries) };
+  const { queueTime } = await claimOn(layer2, { time: now, state: { ...before, ...counters } });
+  const draft = await layer2.draft(Array<Uint8Array>(segments).fill(segmentOf(0)), { time: now, queueTime });
+  const undo = await takeSnapshot();
+  await time.setNextBlockTimestamp(now);
+  try {
+    return await layer2.post(Layer2.lie(draft, segments - 1, (state) => ({ ...state, ...counters })));
+  } catch (error) {
+    // A reverted transaction is mined, and would use up this second.
+    await undo.restore();
+    throw error;
+  }
+}
+
+async function prove(layer2: Layer2, posted: PostedBatch) {
+  await commit(layer2.fixture, posted, 0);
+  const { rollup, prover } = layer2.fixture;
+  return rollup.proveFraud(layer2.proofOf(posted, 0, await prover.getAddress()));
+}
+
+/** Proves a batch false, and lets its poster pay a new bond. */
+async function rollBack(layer2: Layer2, posted: PostedBatch): Promise<void> {
+  await prove(layer2, posted);
+  layer2.forgetFrom(posted);
+  await layer2.fixture.rollup.connect(layer2.fixture.sequencer).payBond({ value: PARAMS.bond });
+}
+
+describe("The work clock", () => {
+  it("saves up an hour, and then admits a second of work each second", async () => {
+    const { rollup, layer2, now } = await idle();
+    const refuses = (at: bigint, gas: bigint) =>
+      expect(claim(layer2, at, { gas }))
+        .to.be.revertedWithCustomError(rollup, "TooMuchWork")
+        .withArgs(at * MICROS + 1n, at * MICROS);
+    await refuses(now, HOUR_OF_GAS + 20n);
+    await claim(layer2, now, { gas: HOUR_OF_GAS });
+    await refuses(now + 1n, 17_965_020n);
+    await claim(layer2, now + 2n, { gas: 37_965_000n });
+    expect((await rollup.work()).busyUntil).to.equal((now + 2n) * MICROS);
+  });
+
+  it("refuses counters that fall, or that are at their ends", async () => {
+    const { rollup, layer2, now } = await idle();
+    await claim(layer2, now, { gas: 5n, leaves: 2 });
+    await expect(claim(layer2, now + 1n, { gas: -1n }))
+      .to.be.revertedWithCustomError(rollup, "CounterFalls")
+      .withArgs(4, 5);
+    await expect(claim(layer2, now + 1n, { leaves: -1 }))
+      .to.be.revertedWithCustomError(rollup, "CounterFalls")
+      .withArgs(2, 3);
+    await expect(claim(layer2, now + 1n, { gas: 2n ** 64n - 6n })).to.be.revertedWithCustomError(rollup, "TooMuchWork");
+    await expect(claim(layer2, now + 1n, { leaves: 2 ** 32 - 4 })).to.be.revertedWithCustomError(
+      rollup,
+      "TooManyLeaves",
+    );
+  });
+
+  it("charges every blob, also those without a segment", async () => {
+    const { rollup, wallet, layer2, now } = await idle();
+    // Commitment and proof of a blob of zeros are the point at infinity.
+    const infinity = `0xc0${"00".repeat(47)}`;
+    const blob = { data: new Uint8Array(BLOB_BYTES), commitment: infinity, proof: infinity };
+    await time.setNextBlockTimestamp(now);
+    await rollup
+      .connect(wallet)
+      .postBlobs(await claimOn(layer2, { time: now }), 1, blobTransaction(Array<typeof blob>(6).fill(blob)));
+    expect((await rollup.work()).busyUntil).to.equal((now - HOUR) * MICROS + 161_750n);
+  });
+
+  it("admits 128 due timeouts of the heaviest game 13 seconds after it was drained, and no batch without them", async () => {
+    const { rollup, stranger, layer2 } = await idle();
+    // All in one block, so that they are due in the same second.
+    const timeout = encodeTransaction({ kind: "SessionTimeout", session: SESSION });
+    const options = { value: await rollup.forcePrice(timeout), gasLimit: 100_000 };
+    await ethers.provider.send("evm_setAutomine", [false]);
+    try {
+      for (let i = 0; i < 128; i++) await rollup.connect(stranger).force(timeout, options);
+      await ethers.provider.send("evm_mine", []);
+    } finally {
+      await ethers.provider.send("evm_setAutomine", [true]);
+    }
+    const { queuedAt } = await rollup.entryOf(127);
+    const drained = queuedAt + HOUR - 1n;
+    await claim(layer2, drained, { gas: HOUR_OF_GAS });
+    const segments = Math.ceil(128 / Math.floor(SEGMENT_METER / METER.SessionTimeout));
+    const all = { entries: 128, segments, gas: 128n * 2_000_000n };
+    await expect(claim(layer2, drained + 12n, all)).to.be.revertedWithCustomError(rollup, "TooMuchWork");
+    for (const entries of [0, 127]) {
+      await expect(claim(layer2, drained + 13n, { entries }))
+        .to.be.revertedWithCustomError(rollup, "QueueSkipped")
+        .withArgs(entries, queuedAt);
+    }
+    await claim(layer2, drained + 13n, all);
+  });
+
+  it("never falls, however many batches are rolled back", async () => {
+    const { rollup, sequencer, layer2, now } = await idle();
+    await setBalance(await sequencer.getAddress(), 2_000n * PARAMS.bond);
+    await rollBack(layer2, await claim(layer2, now, { gas: HOUR_OF_GAS }));
+    for (let i = 1n; i <= ROLLBACKS; i++) {
+      await rollBack(layer2, await claim(layer2, (await layer2.now()) + 1n, { gas: 69_965_000n }));
+      // Each is charged 3.6 seconds.
+      expect(await rollup.work()).to.deep.equal([0n, 1n, now * MICROS + i * 3_600_000n, 0n]);
+    }
+  });
+
+  it("has no rate of zero", async () => {
+    const fixture = await loadFixture(deployIdle);
+    const { rollup, manager, gateway, verifier, calldataSegments, blobSegments } = fixture;
+    expect(await rollup.workRates()).to.deep.equal(Object.values(RATES));
+    for (const name of Object.keys(RATES)) {
+      const params = { ...TERMS, rates: { ...RATES, [name]: 0n } };
+      await expect(
+        ethers.deployContract("Rollup", [manager, gateway, verifier, calldataSegments, blobSegments, params]),
+      ).to.be.revertedWithCustomError(rollup, "ZeroRate");
+    }
+  });
+
+  it("agrees with its twin near the ends of both clocks", async () => {
+    const { rollup, layer2, now: first } = await idle();
+    await claim(layer2, first, { gas: HOUR_OF_GAS, leaves: WEEK_OF_LEAVES });
+    const random = new Random(5);
+    const seen = new Set<boolean>();
+    for (let now = first + 1n; now < first + 40n; now++) {
+      const before = await rollup.work();
+      const more = { gas: BigInt(random.below(70_000_000)), leaves: random.below(9), segments: 1 + random.below(4) };
+      const load = { ...more, gas: before.gas + more.gas, nextLeaf: Number(before.nextLeaf) + more.leaves };
+      const after = charged(TERMS, before, { ...load, entries: 0, blobs: 0 }, now);
+      seen.add(isWithinClocks(after, now));
+      if (isWithinClocks(after, now)) {
+        await claim(layer2, now, more);
+        expect(await rollup.work()).to.deep.equal(Object.values(after));
+      } else {
+        const error = after.busyUntil > now * MICROS ? "TooMuchWork" : "TooManyLeaves";
+        await expect(claim(layer2, now, more)).to.be.revertedWithCustomError(rollup, error);
+      }
+    }
+    expect(seen.size).to.equal(2);
+  });
+});
+
+describe("The growth clock", () => {
+  it("saves up a week, and then admits two leaves a second, and two more for each entry", async () => {
+    const { rollup, layer2, now } = await idle();
+    const refuses = (at: bigint, more: { leaves: number; entries?: number }, beyond: bigint) =>
+      expect(claim(layer2, at, more))
+        .to.be.revertedWithCustomError(rollup, "TooManyLeaves")
+        .withArgs(at * MILLIS + beyond, at * MILLIS);
+    await time.setNextBlockTimestamp(now - 1n);
+    await layer2.deposit(0, 1n);
+    await refuses(now, { leaves: WEEK_OF_LEAVES + 1 }, 140n);
+    await claim(layer2, now, { leaves: WEEK_OF_LEAVES });
+    await refuses(now + 1n, { leaves: 3 }, 120n);
+    await refuses(now + 1n, { leaves: 5, entries: 1 }, 120n);
+    await claim(layer2, now + 1n, { leaves: 4, entries: 1 });
+  });
+
+  it("returns the leaves that a false batch claimed", async () => {
+    const { rollup, layer2, now } = await idle();
+    await rollBack(layer2, await claim(layer2, now, { leaves: WEEK_OF_LEAVES }));
+    await claim(layer2, (await layer2.now()) + 1n, { leaves: WEEK_OF_LEAVES });
+    expect((await rollup.work()).nextLeaf).to.equal(1 + WEEK_OF_LEAVES);
+  });
+});
+
+describe("The gas in a state", () => {
+  const CALL_GAS = 50_000;
+  const running = async (): Promise<Layer2> => furnaceScene((await deployFurnace(1)).address, CALL_GAS);
+
+  /** Posts a true batch of one segment; returns its results, its gas, and the microseconds that it is charged. */
+  async function cost(layer2: Layer2, body: Uint8Array) {
+    const { rollup } = layer2.fixture;
+    const before = await rollup.work();
+    const posted = await layer2.run([body], { answer });
+    await expect(prove(layer2, posted))
+      .to.be.revertedWithCustomError(rollup, "BatchIsTrue")
+      .withArgs(posted.batch.number, 0);
+    const { gas, busyUntil } = await rollup.work();
+    return [posted.segments[0]?.results, gas - before.gas, busyUntil - (posted.batch.postedAt - HOUR) * MICROS];
+  }
+
+  it("grows by all gas of each call, also of a refused transaction, and not without a call", async () => {
+    const layer2 = await running();
+    expect(await cost(layer2, settling(1))).to.deep.equal([[RESULT.RulesRefused], 50_000n, 104_250n]);
+    const move = { kind: "SessionMove", session: SESSION, player: 0, move: new Uint8Array() } as const;
+    const forged = bodyOf(layer2, 0, [player(7).key, move, 1n]);
+    expect(await cost(layer2, forged)).to.deep.equal([[RESULT.NotAuthorized], 0n, 101_750n]);
+    await time.increase(3n * HOUR);
+    const timeout = segmentOf(0, [{ kind: "SessionTimeout", session: SESSION }]);
+    expect(await cost(layer2, timeout)).to.deep.equal([[RESULT.Applied], 100_000n, 106_750n]);
+  });
+
+  it("is proven false by the segment that claims one less", async () => {
+    const layer2 = await running();
+    const draft = await layer2.draft([settling(2), settling(1)], { answer });
+    const posted = await layer2.post(Layer2.lie(draft, 1, (state) => ({ ...state, gas: state.gas - 1n })));
+    await expectCaught({ fixture: layer2.fixture, layer2 }, posted, 1);
+    expect((await layer2.fixture.rollup.work()).gas).to.equal(CALL_GAS);
+  });
+});

@@ -1,0 +1,308 @@
+import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { ZeroAddress, concat, id, toBeHex } from "ethers";
+import { ethers } from "hardhat";
+import { ADMIN_DELAY, HOME, LOCAL, REMOTE, STATUS, UNLIMITED, at, remoteParamsOf, sendIdOf } from "../../support/contracts/qsc";
+import { signPermit } from "../../support/contracts/behaviors/erc2612";
+import { HELD, deployCOSBridge, lockboxRolesOf, type Bridge } from "../../support/contracts/lockbox";
+import type { COSToken } from "../../../typechain-types";
+
+const RECEIVE_ID = id("receive");
+const MAX_AMOUNT = 2n ** 96n - 1n;
+
+function payloadOf(from: string, to: string, amount: bigint): string {
+  return concat([from, to, toBeHex(amount, 12)]);
+}
+
+/** A bridge on which alice locked 400, which bob has on the remote chain. */
+async function bridged(): Promise<Bridge<COSToken>> {
+  const bridge = await deployCOSBridge();
+  const { lockbox, homeGateway, remoteGateway, alice, bob } = bridge;
+  const sendId = await sendIdOf(lockbox, lockbox.connect(alice).qcpExchange(at(REMOTE, bob), 400n));
+  await homeGateway.deliver(sendId, remoteGateway);
+  return bridge;
+}
+
+describe("Lockbox", function () {
+  describe("constructor", function () {
+    it("reverts for an account without code, as no token", async function () {
+      const { lockbox, homeGateway, ...of } = await loadFixture(deployCOSBridge);
+      await expect(ethers.deployContract("Lockbox", [of.bob, homeGateway, lockboxRolesOf(of), []]))
+        .to.be.revertedWithCustomError(lockbox, "InvalidToken")
+        .withArgs(of.bob);
+    });
+
+    it("reverts for a counterpart on its own chain, for none, and for two on one chain", async function () {
+      const { token, lockbox, remote, homeGateway, ...of } = await loadFixture(deployCOSBridge);
+      const deploy = (...links: readonly (readonly [bigint, string])[]) =>
+        ethers.deployContract("Lockbox", [
+          token,
+          homeGateway,
+          lockboxRolesOf(of),
+          links.map(([chainId, counterpart]) => ({ chainId, counterpart, inbound: UNLIMITED })),
+        ]);
+      const counterpart = await remote.getAddress();
+      await expect(deploy([LOCAL, counterpart]))
+        .to.be.revertedWithCustomError(lockbox, "InvalidLink")
+        .withArgs(LOCAL, counterpart);
+      await expect(deploy([REMOTE, ZeroAddress]))
+        .to.be.revertedWithCustomError(lockbox, "InvalidLink")
+        .withArgs(REMOTE, ZeroAddress);
+      await expect(deploy([REMOTE, counterpart], [REMOTE, of.bob.address])).to.be.revertedWithCustomError(
+        lockbox,
+        "LinkAlreadyRegistered",
+      );
+    });
+
+    it("sets links and limits that apply at once", async function () {
+      const { token, homeGateway, remote, ...of } = await loadFixture(deployCOSBridge);
+      const inbound = { capacity: 500n, window: 1_000n };
+      const links = [{ chainId: REMOTE, counterpart: remote, inbound }];
+      const lockbox = await ethers.deployContract("Lockbox", [token, homeGateway, lockboxRolesOf(of), links]);
+      expect(await lockbox.inboundLimit(REMOTE)).to.deep.equal([[500n, 1_000n], 500n, [0n, 0n], 0n]);
+      expect(await lockbox.TOKEN()).to.equal(token);
+      expect(await lockbox.GATEWAY()).to.equal(homeGateway);
+    });
+  });
+
+  describe("qcpExchange", function () {
+    it("locks, and sends what a QSC sends", async function () {
+      const { token, lockbox, remote, homeGateway, alice, bob } = await loadFixture(deployCOSBridge);
+      const exchange = lockbox.connect(alice).qcpExchange(at(REMOTE, bob), 30n, { value: 5n });
+      await expect(exchange).to.changeTokenBalances(token, [alice, lockbox], [-30n, 30n]);
+      await expect(exchange).to.changeEtherBalances([lockbox, homeGateway], [0n, 5n]);
+      const sendId = await sendIdOf(lockbox, exchange);
+      await expect(exchange).to.emit(lockbox, "Exchanged").withArgs(sendId, alice, at(REMOTE, bob), 30n);
+      expect(await lockbox.locked()).to.equal(30n);
+      expect(await lockbox.exchangeOf(sendId)).to.deep.equal([alice.address, 30n]);
+      const sent = await homeGateway.messageOf(sendId);
+      expect(sent.sender).to.equal(lockbox);
+      expect(sent.recipient).to.equal(remote);
+      expect(sent.payload).to.equal(payloadOf(alice.address, bob.address, 30n).toLowerCase());
+      expect([sent.reclaimable, sent.deadline, sent.gasLimit]).to.deep.equal([true, 0n, 250_000n]);
+    });
+
+    it("mints at the counterpart", async function () {
+      const { remote, bob } = await loadFixture(bridged);
+      expect(await remote.balanceOf(bob)).to.equal(400n);
+      expect(await remote.totalSupply()).to.equal(400n);
+    });
+
+    it("reverts without approval, above the balance, and with nothing or more than 96 bits", async function () {
+      const { token, lockbox, alice, carol } = await loadFixture(deployCOSBridge);
+      await expect(lockbox.connect(carol).qcpExchange(at(REMOTE, alice), 1n))
+        .to.be.revertedWithCustomError(token, "ERC20InsufficientAllowance")
+        .withArgs(lockbox, 0n, 1n);
+      await expect(lockbox.connect(alice).qcpExchange(at(REMOTE, alice), HELD + 1n))
+        .to.be.revertedWithCustomError(token, "ERC20InsufficientBalance")
+        .withArgs(alice, HELD, HELD + 1n);
+      for (const amount of [0n, MAX_AMOUNT + 1n]) {
+        await expect(lockbox.connect(alice).qcpExchange(at(REMOTE, alice), amount))
+          .to.be.revertedWithCustomError(lockbox, "ExchangeAmountOutOfRange")
+          .withArgs(amount, MAX_AMOUNT);
+      }
+    });
+
+    it("returns what a counterpart refused that has not linked the lockbox", async function () {
+      const { token, homeGateway, remoteGateway, ...of } = await loadFixture(deployCOSBridge);
+      const unlinked = await ethers.deployContract("QSC", [remoteParamsOf(of), remoteGateway], of.admin);
+      const links = [{ chainId: REMOTE, counterpart: unlinked, inbound: UNLIMITED }];
+      const lockbox = await ethers.deployContract("Lockbox", [token, homeGateway, lockboxRolesOf(of), links]);
+      await token.connect(of.alice).approve(lockbox, 5n);
+      const sendId = await sendIdOf(lockbox, lockbox.connect(of.alice).qcpExchange(at(REMOTE, of.bob), 5n));
+      await homeGateway.deliver(sendId, remoteGateway);
+      await expect(lockbox.qcpReclaim(sendId)).to.changeTokenBalance(token, of.alice, 5n);
+    });
+  });
+
+  describe("qcpExchangeWithPermit", function () {
+    async function permitted() {
+      const bridge = await deployCOSBridge();
+      const { token, lockbox, alice } = bridge;
+      await token.connect(alice).approve(lockbox, 0n);
+      return { ...bridge, permit: await signPermit(token, alice, lockbox, 30n) };
+    }
+
+    it("locks with a permit in the same call", async function () {
+      const { token, lockbox, alice, bob, permit } = await loadFixture(permitted);
+      await expect(
+        lockbox.connect(alice).qcpExchangeWithPermit(at(REMOTE, bob), 30n, 0n, permit),
+      ).to.changeTokenBalances(token, [alice, lockbox], [-30n, 30n]);
+      expect(await token.allowance(alice, lockbox)).to.equal(0n);
+    });
+
+    it("locks also if somebody used the permit before", async function () {
+      const { token, lockbox, alice, bob, carol, permit } = await loadFixture(permitted);
+      const { deadline, v, r, s } = permit;
+      await token.connect(carol).permit(alice, lockbox, 30n, deadline, v, r, s);
+      await expect(
+        lockbox.connect(alice).qcpExchangeWithPermit(at(REMOTE, bob), 30n, 0n, permit),
+      ).to.changeTokenBalance(token, lockbox, 30n);
+    });
+
+    it("reverts for anybody but the signer, and for another amount", async function () {
+      const { token, lockbox, alice, bob, carol, permit } = await loadFixture(permitted);
+      for (const [caller, amount] of [
+        [carol, 30n],
+        [alice, 31n],
+      ] as const) {
+        await expect(lockbox.connect(caller).qcpExchangeWithPermit(at(REMOTE, bob), amount, 0n, permit))
+          .to.be.revertedWithCustomError(token, "ERC20InsufficientAllowance")
+          .withArgs(lockbox, 0n, amount);
+      }
+    });
+
+    it("sends the deadline along", async function () {
+      const { lockbox, homeGateway, alice, bob, permit } = await loadFixture(permitted);
+      const deadline = BigInt(await time.latest()) + 86_400n;
+      const exchange = lockbox.connect(alice).qcpExchangeWithPermit(at(REMOTE, bob), 30n, deadline, permit);
+      expect((await homeGateway.messageOf(await sendIdOf(lockbox, exchange))).deadline).to.equal(deadline);
+    });
+  });
+
+  describe("receiveMessage", function () {
+    it("unlocks what the counterpart burned", async function () {
+      const { token, lockbox, remote, homeGateway, remoteGateway, bob, carol } = await loadFixture(bridged);
+      const back = await sendIdOf(remote, remote.connect(bob).qcpExchange(at(HOME, carol), 150n));
+      const delivery = remoteGateway.deliver(back, homeGateway);
+      await expect(delivery).to.changeTokenBalances(token, [lockbox, carol], [-150n, 150n]);
+      await expect(delivery).to.emit(lockbox, "ExchangeReceived").withArgs(back, at(REMOTE, bob), carol, 150n);
+      expect(await lockbox.locked()).to.equal(250n);
+      expect(await remote.totalSupply()).to.equal(250n);
+    });
+
+    it("reverts for any other caller or sender", async function () {
+      const { lockbox, remote, homeGateway, remoteGateway, admin, alice } = await loadFixture(bridged);
+      const payload = payloadOf(alice.address, alice.address, 1n);
+      await expect(lockbox.connect(admin).receiveMessage(RECEIVE_ID, at(REMOTE, alice), payload))
+        .to.be.revertedWithCustomError(lockbox, "ERC7786RecipientUnauthorizedGateway")
+        .withArgs(admin, at(REMOTE, alice));
+      await expect(
+        remoteGateway.executeOrRevert(RECEIVE_ID, REMOTE, remote, lockbox, payload),
+      ).to.be.revertedWithCustomError(lockbox, "ERC7786RecipientUnauthorizedGateway");
+      await expect(homeGateway.executeOrRevert(RECEIVE_ID, REMOTE, alice, lockbox, payload))
+        .to.be.revertedWithCustomError(lockbox, "ERC7786RecipientUnauthorizedGateway")
+        .withArgs(homeGateway, at(REMOTE, alice));
+    });
+
+    it("never unlocks more than was locked, whatever else was sent to it", async function () {
+      const { token, lockbox, remote, homeGateway, alice } = await loadFixture(bridged);
+      await token.connect(alice).transfer(lockbox, 1_000n);
+      const payload = payloadOf(alice.address, alice.address, 401n);
+      await expect(homeGateway.executeOrRevert(RECEIVE_ID, REMOTE, remote, lockbox, payload))
+        .to.be.revertedWithCustomError(lockbox, "UnlockExceedsLocked")
+        .withArgs(401n, 400n);
+    });
+
+    it("fails to the lockbox itself, so that the sender gets the tokens back", async function () {
+      const { lockbox, remote, homeGateway, remoteGateway, bob } = await loadFixture(bridged);
+      const to = at(HOME, { address: await lockbox.getAddress() });
+      const back = await sendIdOf(remote, remote.connect(bob).qcpExchange(to, 150n));
+      await remoteGateway.deliver(back, homeGateway);
+      expect(await remoteGateway.statusOf(back)).to.equal(STATUS.failedFinal);
+      await expect(remote.qcpReclaim(back)).to.changeTokenBalance(remote, bob, 150n);
+      expect(await lockbox.locked()).to.equal(400n);
+    });
+
+    it("fails above the limit of the chain, and the holder reclaims on that chain", async function () {
+      const { lockbox, remote, homeGateway, remoteGateway, pauser, bob } = await loadFixture(bridged);
+      await lockbox.connect(pauser).setInboundLimit(REMOTE, { capacity: 100n, window: 1_000n });
+      const send = (amount: bigint) => sendIdOf(remote, remote.connect(bob).qcpExchange(at(HOME, bob), amount));
+      const [large, small] = [await send(101n), await send(100n)];
+      await remoteGateway.deliver(large, homeGateway);
+      await remoteGateway.deliver(small, homeGateway);
+      expect(await remoteGateway.statusOf(large)).to.equal(STATUS.failedFinal);
+      expect(await remoteGateway.statusOf(small)).to.equal(STATUS.succeeded);
+      await expect(remote.qcpReclaim(large)).to.changeTokenBalance(remote, bob, 101n);
+    });
+  });
+
+  describe("qcpReclaim", function () {
+    it("returns an expired exchange to its holder, once, whoever calls, also during a pause", async function () {
+      const { token, lockbox, homeGateway, remoteGateway, pauser, alice, bob, carol } = await loadFixture(bridged);
+      const deadline = BigInt(await time.latest()) + 100n;
+      const exchange = lockbox.connect(alice).qcpExchangeUntil(at(REMOTE, bob), 30n, deadline);
+      const sendId = await sendIdOf(lockbox, exchange);
+      await expect(lockbox.qcpReclaim(sendId))
+        .to.be.revertedWithCustomError(lockbox, "NotReclaimable")
+        .withArgs(sendId, STATUS.pending);
+      await time.increaseTo(deadline + 1n);
+      await homeGateway.deliver(sendId, remoteGateway);
+      await lockbox.connect(pauser).pause();
+      const reclaim = lockbox.connect(carol).qcpReclaim(sendId);
+      await expect(reclaim).to.changeTokenBalances(token, [alice, lockbox, carol], [30n, -30n, 0n]);
+      await expect(reclaim).to.emit(lockbox, "Reclaimed").withArgs(sendId, alice, 30n);
+      expect(await lockbox.locked()).to.equal(400n);
+      await expect(lockbox.qcpReclaim(sendId))
+        .to.be.revertedWithCustomError(lockbox, "NothingToReclaim")
+        .withArgs(sendId);
+    });
+  });
+
+  describe("pause", function () {
+    it("stops exchanges in both directions until it ends", async function () {
+      const { token, lockbox, remote, homeGateway, pauser, alice } = await loadFixture(bridged);
+      const payload = payloadOf(alice.address, alice.address, 1n);
+      const receive = () => homeGateway.executeOrRevert(RECEIVE_ID, REMOTE, remote, lockbox, payload);
+      await lockbox.connect(pauser).pause();
+      await expect(lockbox.connect(alice).qcpExchange(at(REMOTE, alice), 1n)).to.be.revertedWithCustomError(
+        lockbox,
+        "EnforcedPause",
+      );
+      await expect(receive()).to.be.revertedWithCustomError(lockbox, "EnforcedPause");
+      await lockbox.connect(pauser).unpause();
+      await lockbox.connect(alice).qcpExchange(at(REMOTE, alice), 1n);
+      await expect(receive()).to.changeTokenBalance(token, alice, 1n);
+    });
+
+    it("reverts for any caller but the pauser", async function () {
+      const { lockbox, admin } = await loadFixture(deployCOSBridge);
+      for (const call of ["pause", "unpause"] as const) {
+        await expect(lockbox.connect(admin)[call]())
+          .to.be.revertedWithCustomError(lockbox, "AccessControlUnauthorizedAccount")
+          .withArgs(admin, await lockbox.PAUSER_ROLE());
+      }
+    });
+  });
+
+  describe("locked tokens", function () {
+    it("have no vote: COS that is locked is delegated to nobody", async function () {
+      const { token, lockbox, alice, bob } = await loadFixture(deployCOSBridge);
+      await token.connect(alice).delegate(alice);
+      await lockbox.connect(alice).qcpExchange(at(REMOTE, bob), 30n);
+      expect(await token.delegates(lockbox)).to.equal(ZeroAddress);
+      expect(await token.getVotes(alice)).to.equal(HELD - 30n);
+      expect(await token.getVotes(lockbox)).to.equal(0n);
+    });
+
+    it("are out of reach of every role: a holder of all has only limits, pauses and roles", async function () {
+      const { lockbox } = await loadFixture(deployCOSBridge);
+      const mutators: string[] = [];
+      lockbox.interface.forEachFunction(({ name, constant }) => {
+        if (!constant) mutators.push(name);
+      });
+      // By the gateway, by anybody with own tokens, for limits and pauses, and for roles.
+      expect(new Set(mutators)).to.deep.equal(
+        new Set([
+          "receiveMessage",
+          ...["qcpExchange", "qcpExchangeUntil", "qcpExchangeWithPermit", "qcpReclaim"],
+          ...["setInboundLimit", "pause", "unpause"],
+          ...["grantRole", "revokeRole", "renounceRole"],
+          ...["beginDefaultAdminTransfer", "cancelDefaultAdminTransfer", "acceptDefaultAdminTransfer"],
+          ...["changeDefaultAdminDelay", "rollbackDefaultAdminDelay"],
+        ]),
+      );
+    });
+
+    it("are released faster only after the admin's delay", async function () {
+      const { lockbox, linker, pauser } = await loadFixture(bridged);
+      await lockbox.connect(pauser).setInboundLimit(REMOTE, { capacity: 10n, window: 1_000n });
+      await lockbox.connect(linker).setInboundLimit(REMOTE, { capacity: 20n, window: 1_000n });
+      const from = BigInt(await time.latest()) + ADMIN_DELAY;
+      await time.increaseTo(from - 1n);
+      expect((await lockbox.inboundLimit(REMOTE)).available).to.equal(10n);
+      await time.increaseTo(from);
+      expect((await lockbox.inboundLimit(REMOTE)).available).to.equal(20n);
+    });
+  });
+});

@@ -1,0 +1,154 @@
+import { loadFixture } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { concat, id, toBeHex } from "ethers";
+import { HOME, REMOTE, STATUS, at, sendIdOf } from "../../support/contracts/qsc";
+import { HELD, deployHookedBridge, deployHostileBridge, type Bridge } from "../../support/contracts/lockbox";
+import type { HookedERC20Mock } from "../../../typechain-types";
+
+/** A bridge on which alice locked 400, which bob has on the remote chain. */
+async function hooked(): Promise<Bridge<HookedERC20Mock>> {
+  const bridge = await deployHookedBridge();
+  const { lockbox, homeGateway, remoteGateway, alice, bob } = bridge;
+  const sendId = await sendIdOf(lockbox, lockbox.connect(alice).qcpExchange(at(REMOTE, bob), 400n));
+  await homeGateway.deliver(sendId, remoteGateway);
+  return bridge;
+}
+
+describe("Lockbox with hostile tokens", function () {
+  it("refuses a fee on the transfer", async function () {
+    const { token, lockbox, alice } = await loadFixture(deployHostileBridge);
+    await token.setFee(100n);
+    await expect(lockbox.connect(alice).qcpExchange(at(REMOTE, alice), 1_000n))
+      .to.be.revertedWithCustomError(lockbox, "InexactTransfer")
+      .withArgs(990n, 1_000n);
+  });
+
+  it("refuses new tokens while a rebase leaves the locked ones uncovered, and still unlocks", async function () {
+    const { token, lockbox, remote, homeGateway, remoteGateway, alice, bob } = await loadFixture(deployHostileBridge);
+    const there = await sendIdOf(lockbox, lockbox.connect(alice).qcpExchange(at(REMOTE, bob), 1_000n));
+    await homeGateway.deliver(there, remoteGateway);
+    await token.burn(lockbox, 1n);
+    await expect(lockbox.connect(alice).qcpExchange(at(REMOTE, alice), 1n))
+      .to.be.revertedWithCustomError(lockbox, "LockedNotCovered")
+      .withArgs(999n, 1_000n);
+    const back = await sendIdOf(remote, remote.connect(bob).qcpExchange(at(HOME, bob), 999n));
+    await expect(remoteGateway.deliver(back, homeGateway)).to.changeTokenBalance(token, bob, 999n);
+  });
+
+  it("refuses a token that returns false, when it locks, unlocks and returns", async function () {
+    const { token, lockbox, remote, homeGateway, remoteGateway, alice, bob } = await loadFixture(deployHostileBridge);
+    const failed = await sendIdOf(lockbox, lockbox.connect(alice).qcpExchange(at(REMOTE, bob), 10n));
+    await homeGateway.fail(failed);
+    const there = await sendIdOf(lockbox, lockbox.connect(alice).qcpExchange(at(REMOTE, bob), 10n));
+    await homeGateway.deliver(there, remoteGateway);
+    await token.setAnswersFalse(true);
+    await expect(lockbox.connect(alice).qcpExchange(at(REMOTE, alice), 1n))
+      .to.be.revertedWithCustomError(lockbox, "SafeERC20FailedOperation")
+      .withArgs(token);
+    await expect(lockbox.qcpReclaim(failed))
+      .to.be.revertedWithCustomError(lockbox, "SafeERC20FailedOperation")
+      .withArgs(token);
+    const back = await sendIdOf(remote, remote.connect(bob).qcpExchange(at(HOME, bob), 10n));
+    await remoteGateway.deliver(back, homeGateway);
+    expect(await remoteGateway.statusOf(back)).to.equal(STATUS.failedFinal);
+    await token.setAnswersFalse(false);
+    await expect(lockbox.qcpReclaim(failed)).to.changeTokenBalance(token, alice, 10n);
+    await expect(remote.qcpReclaim(back)).to.changeTokenBalance(remote, bob, 10n);
+    expect(await lockbox.locked()).to.equal(10n);
+  });
+
+  it("locks and unlocks a token that returns nothing", async function () {
+    const { token, lockbox, remote, homeGateway, remoteGateway, alice, bob } = await loadFixture(hooked);
+    await token.setReturnsNothing(true);
+    await expect(lockbox.connect(alice).qcpExchange(at(REMOTE, bob), 5n)).to.changeTokenBalance(token, lockbox, 5n);
+    const back = await sendIdOf(remote, remote.connect(bob).qcpExchange(at(HOME, bob), 400n));
+    await expect(remoteGateway.deliver(back, homeGateway)).to.changeTokenBalance(token, bob, 400n);
+  });
+
+  it("accepts a permit of a token that has none as no permit", async function () {
+    const { token, lockbox, alice, bob } = await loadFixture(hooked);
+    const permit = { deadline: 0n, v: 27n, r: id("r"), s: id("s") };
+    await expect(lockbox.connect(alice).qcpExchangeWithPermit(at(REMOTE, bob), 5n, 0n, permit)).to.changeTokenBalance(
+      token,
+      lockbox,
+      5n,
+    );
+  });
+
+  describe("that call out during a transfer", function () {
+    for (const hook of ["setBefore", "setAfter"] as const) {
+      const when = hook === "setBefore" ? "before" : "after";
+
+      it(`records both of two nested exchanges exactly, the inner one ${when} the tokens move`, async function () {
+        const { token, lockbox, alice, bob } = await loadFixture(hooked);
+        const inner = lockbox.interface.encodeFunctionData("qcpExchange", [at(REMOTE, bob), 7n]);
+        await token[hook](lockbox, inner);
+        await expect(lockbox.connect(alice).qcpExchange(at(REMOTE, bob), 5n)).to.changeTokenBalances(
+          token,
+          [alice, token, lockbox],
+          [-5n, -7n, 12n],
+        );
+        expect(await lockbox.locked()).to.equal(412n);
+      });
+
+      it(`counts no inner exchange for the outer one, ${when} which nothing moves`, async function () {
+        const { token, lockbox, alice, bob } = await loadFixture(hooked);
+        const inner = lockbox.interface.encodeFunctionData("qcpExchange", [at(REMOTE, bob), 5n]);
+        await token[hook](lockbox, inner);
+        await token.skipNext();
+        await expect(lockbox.connect(alice).qcpExchange(at(REMOTE, bob), 5n))
+          .to.be.revertedWithCustomError(lockbox, "InexactTransfer")
+          .withArgs(0n, 5n);
+      });
+
+      it(`cannot make the exchanges of others fail by a delivery ${when} the tokens move`, async function () {
+        const { token, lockbox, remote, homeGateway, remoteGateway, alice, bob } = await loadFixture(hooked);
+        const victim = await sendIdOf(remote, remote.connect(bob).qcpExchange(at(HOME, bob), 400n));
+        const delivery = remoteGateway.interface.encodeFunctionData("deliver", [
+          victim,
+          await homeGateway.getAddress(),
+        ]);
+        await token[hook](remoteGateway, delivery);
+        await expect(lockbox.connect(alice).qcpExchange(at(REMOTE, alice), 5n)).to.changeTokenBalances(
+          token,
+          [alice, bob, lockbox],
+          [-5n, 400n, -395n],
+        );
+        expect(await remoteGateway.statusOf(victim)).to.equal(STATUS.succeeded);
+        expect(await lockbox.locked()).to.equal(5n);
+      });
+
+      it(`cannot reclaim one exchange twice, ${when} the tokens move`, async function () {
+        const { token, lockbox, homeGateway, alice, bob } = await loadFixture(hooked);
+        const sendId = await sendIdOf(lockbox, lockbox.connect(alice).qcpExchange(at(REMOTE, bob), 30n));
+        await homeGateway.fail(sendId);
+        await token[hook](lockbox, lockbox.interface.encodeFunctionData("qcpReclaim", [sendId]));
+        await expect(lockbox.qcpReclaim(sendId))
+          .to.be.revertedWithCustomError(lockbox, "NothingToReclaim")
+          .withArgs(sendId);
+        expect(await lockbox.exchangeOf(sendId)).to.deep.equal([alice.address, 30n]);
+      });
+
+      it(`locks what a recipient sends on ${when} its tokens arrive`, async function () {
+        const { token, lockbox, remote, homeGateway, alice, bob } = await loadFixture(hooked);
+        const inner = lockbox.interface.encodeFunctionData("qcpExchange", [at(REMOTE, bob), 50n]);
+        await token[hook](lockbox, inner);
+        const payload = concat([alice.address, bob.address, toBeHex(400n, 12)]);
+        const receive = homeGateway.executeOrRevert(id("receive"), REMOTE, remote, lockbox, payload);
+        await expect(receive).to.changeTokenBalances(token, [bob, token, lockbox], [400n, -50n, -350n]);
+        expect(await lockbox.locked()).to.equal(50n);
+      });
+    }
+
+    it("keeps the tokens of others when an unlocked amount does not leave", async function () {
+      const { token, lockbox, remote, homeGateway, alice, bob } = await loadFixture(hooked);
+      await token.skipNext();
+      const payload = concat([alice.address, bob.address, toBeHex(9n, 12)]);
+      await expect(homeGateway.executeOrRevert(id("receive"), REMOTE, remote, lockbox, payload))
+        .to.be.revertedWithCustomError(lockbox, "InexactTransfer")
+        .withArgs(0n, 9n);
+      expect(await lockbox.locked()).to.equal(400n);
+      expect(await token.balanceOf(alice)).to.equal(HELD - 400n);
+    });
+  });
+});

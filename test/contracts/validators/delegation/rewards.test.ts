@@ -1,0 +1,608 @@
+import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { ZeroAddress, getAddress, id } from "ethers";
+import type { Delegation } from "../../../../typechain-types";
+import {
+  DAY,
+  SCALE,
+  TERMS,
+  actions,
+  at,
+  cos,
+  deployDelegation,
+  inOneBlock,
+  nextEpochStart,
+  now,
+  type Account,
+} from "../../../support/contracts/delegation";
+
+/** Wei of COS a second: 864 COS an epoch. */
+const RATE = cos("0.01");
+const DAILY = RATE * DAY;
+
+async function deployed() {
+  const fixture = await deployDelegation();
+  const [one, two, three, four] = fixture.validators as [Account, Account, Account, Account];
+  const [ann, bob] = fixture.delegators as [Account, Account];
+  return { ...fixture, ...actions(fixture), one, two, three, four, ann, bob };
+}
+
+/** A stream of 864 COS a day for 100 days from an epoch's start on, after all earlier epochs were settled. */
+async function streaming<Fixture extends Awaited<ReturnType<typeof deployed>>>(fixture: Fixture) {
+  const { settle, fund, validators } = fixture;
+  const start = await nextEpochStart();
+  await inOneBlock(
+    start,
+    () => settle(start / DAY - 1n, undefined, [], validators),
+    () => fund(DAILY * 100n, start + 100n * DAY),
+  );
+  return { ...fixture, start, epoch: start / DAY };
+}
+
+const funded = async () => streaming(await deployed());
+
+/** Bonds: `one` has 60 COS of its own and 40 of ann, `two` 100 of bob, `three` and `four` none. */
+async function bonded() {
+  const fixture = await deployed();
+  const { delegate, one, two, ann, bob } = fixture;
+  await delegate(one, one, cos(60));
+  await delegate(ann, one, cos(40));
+  await delegate(bob, two, cos(100));
+  return streaming(fixture);
+}
+
+describe("Delegation: rewards", () => {
+  describe("fund", () => {
+    it("reverts for anybody but the vault", async () => {
+      const { delegation, registry, vault } = await loadFixture(deployed);
+      await expect(delegation.connect(registry.signer).fund(1, (await now()) + DAY))
+        .to.be.revertedWithCustomError(delegation, "NotVault")
+        .withArgs(registry.address, vault.address);
+    });
+
+    it("reverts for an end that is not after now", async () => {
+      const { delegation, fund } = await loadFixture(deployed);
+      const timestamp = (await now()) + 5n;
+      await at(timestamp);
+      await expect(fund(1n, timestamp))
+        .to.be.revertedWithCustomError(delegation, "EmissionEndTooEarly")
+        .withArgs(timestamp, timestamp + 1n);
+    });
+
+    it("reverts for an end before the running one", async () => {
+      const { delegation, fund, start } = await loadFixture(funded);
+      await expect(fund(cos(1), start + 100n * DAY - 1n))
+        .to.be.revertedWithCustomError(delegation, "EmissionEndTooEarly")
+        .withArgs(start + 100n * DAY - 1n, start + 100n * DAY);
+    });
+
+    it("reverts where nothing arrives", async () => {
+      const { delegation, fund } = await loadFixture(deployed);
+      await expect(fund(0n, (await now()) + DAY)).to.be.revertedWithCustomError(delegation, "ZeroFunding");
+    });
+
+    it("reverts where the rate of a running stream would fall, by a wei", async () => {
+      const { delegation, fund, start } = await loadFixture(funded);
+      await at(start + DAY);
+      const end = start + 101n * DAY;
+      await expect(fund(RATE * DAY - 1n, end))
+        .to.be.revertedWithCustomError(delegation, "RewardRateFell")
+        .withArgs(RATE - 1n, RATE);
+      await at(start + DAY + 1n);
+      await expect(fund(RATE * DAY, end))
+        .to.emit(delegation, "RewardFunded")
+        .withArgs(RATE * DAY, RATE, end, 0);
+    });
+
+    it("keeps what no rate can be made of for the next funding", async () => {
+      const { delegation, fund } = await loadFixture(deployed);
+      const timestamp = (await now()) + 5n;
+      await at(timestamp);
+      await expect(fund(1_007n, timestamp + 100n))
+        .to.emit(delegation, "RewardFunded")
+        .withArgs(1_007, 10, timestamp + 100n, 7);
+      expect(await delegation.undistributed()).to.equal(7n);
+      await at(timestamp + 40n);
+      await fund(593n, timestamp + 140n);
+      expect([
+        await delegation.rewardRate(),
+        await delegation.undistributed(),
+        await delegation.unsettled(),
+        await delegation.streamedUntil(),
+        await delegation.emissionEnd(),
+      ]).to.deep.equal([12n, 0n, 400n, timestamp + 40n, timestamp + 140n]);
+    });
+
+    it("starts anew after the end, at any rate, without paying for the gap", async () => {
+      const { delegation, fund, settle, start, epoch } = await loadFixture(funded);
+      await at(start + 105n * DAY);
+      await fund(10n * DAY, start + 115n * DAY);
+      expect(await delegation.rewardRate()).to.equal(1n);
+      expect(await delegation.unsettled()).to.equal(DAILY * 100n);
+      await at(start + 106n * DAY);
+      await expect(settle(epoch + 105n, undefined, []))
+        .to.emit(delegation, "EpochSettled")
+        .withArgs(epoch + 105n, DAILY * 100n + DAY, DAILY * 100n + DAY);
+    });
+  });
+
+  describe("credit", () => {
+    it("reverts where nothing arrives", async () => {
+      const { delegation, ann } = await loadFixture(deployed);
+      await expect(delegation.connect(ann.signer).credit(0)).to.be.revertedWithCustomError(delegation, "ZeroFunding");
+    });
+
+    it("adds what anyone gives to the epoch that is settled next, beside the stream", async () => {
+      const { delegation, token, address, settle, one, two, ann, bob, start, epoch } = await loadFixture(bonded);
+      const given = cos(100);
+      const sent = delegation.connect(ann.signer).credit(given);
+      await expect(sent).to.emit(delegation, "RewardGiven").withArgs(ann.address, given);
+      await expect(sent).to.changeTokenBalances(token, [ann.signer, address], [-given, given]);
+      expect(await delegation.unsettled()).to.equal(given);
+      expect(await delegation.rewardRate()).to.equal(RATE);
+      await at(start + DAY);
+      await expect(settle(epoch, one, [one, two]))
+        .to.emit(delegation, "EpochSettled")
+        .withArgs(epoch, DAILY + given, 0);
+      const part = ((DAILY + given) * 48n) / 100n;
+      expect((await delegation.positionOf(two.address, bob.address)).reward).to.equal((part * 9n) / 10n);
+      await at(start + 2n * DAY);
+      await expect(settle(epoch + 1n, one, [one, two]))
+        .to.emit(delegation, "EpochSettled")
+        .withArgs(epoch + 1n, DAILY, 0);
+    });
+  });
+
+  describe("settle", () => {
+    it("reverts for anybody but the registry", async () => {
+      const { delegation, one } = await loadFixture(deployed);
+      await expect(delegation.connect(one.signer).settle(1, ZeroAddress, [], []))
+        .to.be.revertedWithCustomError(delegation, "WrongCaller")
+        .withArgs(one.address, await delegation.registry());
+    });
+
+    it("reverts a second before the epoch's end, and succeeds at the second", async () => {
+      const { delegation, settle, start, epoch } = await loadFixture(funded);
+      await at(start + DAY - 1n);
+      await expect(settle(epoch, undefined, []))
+        .to.be.revertedWithCustomError(delegation, "RewardEpochRunning")
+        .withArgs(epoch, epoch);
+      await at(start + DAY);
+      await expect(settle(epoch, undefined, []))
+        .to.emit(delegation, "EpochSettled")
+        .withArgs(epoch, DAILY, DAILY);
+      expect(await delegation.nextRewardEpoch()).to.equal(epoch + 1n);
+    });
+
+    it("reverts for an epoch that is settled, or before one that is", async () => {
+      const { delegation, settle, start, epoch } = await loadFixture(funded);
+      await at(start + 2n * DAY);
+      await settle(epoch + 1n, undefined, []);
+      for (const settled of [epoch, epoch + 1n]) {
+        await expect(settle(settled, undefined, []))
+          .to.be.revertedWithCustomError(delegation, "RewardEpochSettled")
+          .withArgs(settled, epoch + 2n);
+      }
+    });
+
+    it("pays for the seconds since the last settlement, whatever epochs it names", async () => {
+      const { delegation, settle, start, epoch } = await loadFixture(funded);
+      let last = start;
+      for (const [settled, timestamp] of [
+        [epoch, start + 10n * DAY + 1_234n],
+        [epoch + 3n, start + 10n * DAY + 1_235n],
+        [epoch + 9n, start + 11n * DAY],
+      ] as const) {
+        await at(timestamp);
+        const reward = (timestamp - last) * RATE;
+        await expect(settle(settled, undefined, []))
+          .to.emit(delegation, "EpochSettled")
+          .withArgs(settled, reward, reward);
+        expect(await delegation.settledAt()).to.equal(timestamp);
+        last = timestamp;
+      }
+    });
+
+    it("pays nothing before the first funding and after the stream's end", async () => {
+      const { delegation, settle, fund, one } = await loadFixture(deployed);
+      const start = await nextEpochStart();
+      await at(start);
+      await expect(settle(start / DAY - 1n, one, [one]))
+        .to.emit(delegation, "EpochSettled")
+        .withArgs(start / DAY - 1n, 0, 0)
+        .and.not.to.emit(delegation, "RewardCredited");
+      await at(start + DAY / 2n);
+      await fund(cos(1), start + DAY - DAY / 4n);
+      await at(start + 2n * DAY);
+      const reward = cos(1) - (await delegation.undistributed());
+      await expect(settle(start / DAY, undefined, []))
+        .to.emit(delegation, "EpochSettled")
+        .withArgs(start / DAY, reward, reward);
+      await expect(settle(start / DAY + 1n, undefined, []))
+        .to.emit(delegation, "EpochSettled")
+        .withArgs(start / DAY + 1n, 0, 0);
+    });
+
+    it("gives 4 % to the proposer's pool and the rest to those that signed, by bond", async () => {
+      const { delegation, settle, delegate, one, two, three, ann, start, epoch } = await loadFixture(bonded);
+      await delegate(ann, three, cos(50));
+      await at(start + DAY);
+      // `three` did not sign; bonds are 100 and 100.
+      const proposer = (DAILY * 4n) / 100n;
+      const each = (DAILY - proposer) / 2n;
+      const commission = (reward: bigint): bigint => (reward * TERMS.commission) / 10_000n;
+      const sent = settle(epoch, one, [two, one], [three]);
+      for (const [validator, reward] of [
+        [one, proposer + each],
+        [two, each],
+      ] as const) {
+        const toDelegators = reward - commission(reward);
+        await expect(sent)
+          .to.emit(delegation, "RewardCredited")
+          .withArgs(epoch, validator.address, commission(reward), toDelegators, (toDelegators * SCALE) / cos(100));
+      }
+      await expect(sent).to.emit(delegation, "EpochSettled").withArgs(epoch, DAILY, 0);
+      expect((await delegation.positionOf(three.address, ann.address)).reward).to.equal(0n);
+    });
+
+    it("earns a delegator (r − c)·own/bond and its validator c on top", async () => {
+      const { delegation, settle, one, two, ann, bob, start, epoch } = await loadFixture(bonded);
+      await at(start + DAY);
+      await settle(epoch, one, [one, two]);
+      const r = (DAILY * 4n) / 100n + (DAILY * 48n) / 100n;
+      const c = (r * TERMS.commission) / 10_000n;
+      expect((await delegation.positionOf(one.address, ann.address)).reward).to.equal(((r - c) * 40n) / 100n);
+      expect((await delegation.positionOf(one.address, one.address)).reward).to.equal(c + ((r - c) * 60n) / 100n);
+      const two48 = (DAILY * 48n) / 100n;
+      expect((await delegation.positionOf(two.address, bob.address)).reward).to.equal((two48 * 9n) / 10n);
+      expect((await delegation.positionOf(two.address, two.address)).reward).to.equal(two48 / 10n);
+    });
+
+    it("gives the community the part of a proposer that there is none of, or that did not sign", async () => {
+      const { delegation, settle, one, two, start, epoch } = await loadFixture(bonded);
+      await at(start + DAY);
+      await expect(settle(epoch, undefined, [one, two]))
+        .to.emit(delegation, "EpochSettled")
+        .withArgs(epoch, DAILY, (DAILY * 4n) / 100n);
+      await at(start + 2n * DAY);
+      await expect(settle(epoch + 1n, one, [two], [one]))
+        .to.emit(delegation, "EpochSettled")
+        .withArgs(epoch + 1n, DAILY, (DAILY * 4n) / 100n);
+      expect(await delegation.unsweptCommunity()).to.equal((DAILY * 8n) / 100n);
+    });
+
+    it("gives everything to the community where nobody that signed has a bond or a pool", async () => {
+      const { delegation, settle, three, four, ann, start, epoch } = await loadFixture(bonded);
+      await at(start + DAY);
+      await expect(settle(epoch, ann, [three, four, ann]))
+        .to.emit(delegation, "EpochSettled")
+        .withArgs(epoch, DAILY, DAILY)
+        .and.not.to.emit(delegation, "RewardCredited");
+    });
+
+    it("credits a wiped pool with nothing, as proposer either", async () => {
+      const { delegation, settle, slash, one, two, start, epoch } = await loadFixture(bonded);
+      await slash(one, 10_000n);
+      await at(start + DAY);
+      await expect(settle(epoch, one, [one, two]))
+        .to.emit(delegation, "EpochSettled")
+        .withArgs(epoch, DAILY, (DAILY * 4n) / 100n);
+      expect((await delegation.positionOf(one.address, one.address)).reward).to.equal(0n);
+    });
+
+    it("pays a validator without delegators its commission, and the remainder to the community", async () => {
+      const { delegation, settle, three, two, start, epoch } = await loadFixture(bonded);
+      await at(start + DAY);
+      const commission = (DAILY * 4n) / 1_000n;
+      await expect(settle(epoch, three, [two, three]))
+        .to.emit(delegation, "EpochSettled")
+        .withArgs(epoch, DAILY, (DAILY * 4n) / 100n - commission);
+      expect((await delegation.positionOf(three.address, three.address)).reward).to.equal(commission);
+    });
+
+    it("divides a reward among a single share", async () => {
+      const { delegation, delegate, settle, three, ann, start, epoch } = await loadFixture(bonded);
+      await delegate(ann, three, 1n);
+      await at(start + DAY);
+      await settle(epoch, undefined, [three]);
+      const part = (DAILY * 96n) / 100n;
+      const { reward } = await delegation.positionOf(three.address, ann.address);
+      expect(reward).to.be.within(part - part / 10n - 1n, part - part / 10n);
+    });
+
+    it("gives the dust of every division to the community", async () => {
+      const { delegation, delegate, settle, fund, validators, one, two, three, ann } = await loadFixture(deployed);
+      await delegate(ann, one, cos(3));
+      await delegate(ann, two, cos(3));
+      await delegate(ann, three, cos(1));
+      // A wei a second.
+      const start = await nextEpochStart();
+      await inOneBlock(
+        start,
+        () => settle(start / DAY - 1n, undefined, [], validators),
+        () => fund(DAY + 7n, start + DAY),
+      );
+      await at(start + DAY);
+      const proposer = (DAY * 400n) / 10_000n;
+      const rest = DAY - proposer;
+      const parts = [proposer, (rest * 3n) / 7n, (rest * 3n) / 7n, rest / 7n];
+      const dust = DAY - parts.reduce((sum, part) => sum + part, 0n);
+      expect(dust).to.be.greaterThan(0n);
+      await expect(settle(start / DAY, one, [one, two, three]))
+        .to.emit(delegation, "EpochSettled")
+        .withArgs(start / DAY, DAY, dust);
+    });
+
+    it("counts what shares stood for until they were undelegated, at their worth after a slash", async () => {
+      const { delegation, settle, slash, undelegate, one, two, ann, bob, start, epoch } = await loadFixture(bonded);
+      await inOneBlock(
+        start + DAY / 2n,
+        () => slash(one, 5_000n),
+        () => undelegate(ann, one, cos(20)),
+        () => undelegate(bob, two, cos(20)),
+      );
+      await at(start + DAY);
+      await settle(epoch, undefined, [one, two]);
+      // 100 shares for half a day and 80 for the other half, with half of the weight of `one`.
+      const rest = (DAILY * 96n) / 100n;
+      expect((await delegation.positionOf(two.address, bob.address)).reward).to.equal((((rest * 2n) / 3n) * 9n) / 10n);
+      expect((await delegation.positionOf(one.address, ann.address)).reward).to.equal((rest * 9n) / 10n / 9n);
+    });
+  });
+
+  describe("the time that was stood", () => {
+    /** Reward of a validator's only delegator, given the pool's part of the day as `parts` / `of`. */
+    const part = (parts: bigint, of: bigint): bigint => (((((DAILY * 96n) / 100n) * parts) / of) * 9n) / 10n;
+    const rewardOf = async (delegation: Delegation, validator: Account, delegator: Account): Promise<bigint> =>
+      (await delegation.positionOf(validator.address, delegator.address)).reward;
+
+    it("is paid to a validator that lost its seat seconds before the settlement, and to who took it", async () => {
+      const fixture = await loadFixture(deployed);
+      const { delegation, delegate, reseat, settle, one, two, three, ann, bob } = fixture;
+      await reseat(three, undefined);
+      for (const validator of [one, two, three]) await delegate(validator === two ? bob : ann, validator, cos(100));
+      const { start, epoch } = await streaming(fixture);
+      await at(start + DAY - 10n);
+      await reseat(two, three);
+      expect(await delegation.departed()).to.deep.equal([two.address]);
+      await at(start + DAY);
+      await settle(epoch, undefined, [one, two, three]);
+      expect(await delegation.departed()).to.deep.equal([]);
+      expect(await rewardOf(delegation, one, ann)).to.be.closeTo(part(1n, 2n), 1n);
+      expect(await rewardOf(delegation, two, bob)).to.be.closeTo(part(DAY - 10n, 2n * DAY), 1n);
+      expect(await rewardOf(delegation, three, ann)).to.be.closeTo(part(10n, 2n * DAY), 1n);
+      // Rewards of later days go to the operator with the seat.
+      await at(start + 2n * DAY);
+      const before = await rewardOf(delegation, two, bob);
+      await settle(epoch + 1n, undefined, [one, three]);
+      expect(await rewardOf(delegation, two, bob)).to.equal(before);
+    });
+
+    it("is added up where a seat was lost and taken again, and its validator named once", async () => {
+      const { delegation, reseat, settle, one, two, ann, bob, start, epoch } = await loadFixture(bonded);
+      for (const [leaving, entering, timestamp] of [
+        [two, undefined, start + DAY / 4n],
+        [undefined, two, start + DAY / 2n],
+        [two, undefined, start + (DAY * 3n) / 4n],
+      ] as const) {
+        await at(timestamp);
+        await reseat(leaving, entering);
+        expect(await delegation.departed()).to.deep.equal(entering === two ? [] : [two.address]);
+      }
+      await at(start + DAY);
+      await settle(epoch, undefined, [one, two]);
+      expect(await rewardOf(delegation, two, bob)).to.be.closeTo(part(1n, 3n), 1n);
+      expect(await rewardOf(delegation, one, ann)).to.be.closeTo((part(2n, 3n) * 4n) / 10n, 1n);
+    });
+
+    it("gives a proposer its part for as long as it had a seat, and the remainder to the community", async () => {
+      const { delegation, reseat, settle, one, two, start, epoch } = await loadFixture(bonded);
+      await at(start + DAY / 4n);
+      await reseat(two, undefined);
+      await at(start + DAY);
+      await expect(settle(epoch, two, [one, two]))
+        .to.emit(delegation, "EpochSettled")
+        .withArgs(epoch, DAILY, (((DAILY * 4n) / 100n) * 3n) / 4n);
+    });
+
+    it("is worth nothing where its validator was absent, also later", async () => {
+      const { delegation, settle, one, two, ann, bob, start, epoch } = await loadFixture(bonded);
+      await at(start + DAY);
+      await settle(epoch, undefined, [one], [two]);
+      expect(await rewardOf(delegation, two, bob)).to.equal(0n);
+      await at(start + 2n * DAY);
+      await settle(epoch + 1n, undefined, [one, two]);
+      expect(await rewardOf(delegation, two, bob)).to.be.closeTo(part(1n, 2n), 1n);
+      expect(await rewardOf(delegation, one, ann)).to.be.closeTo(((part(1n, 1n) + part(1n, 2n)) * 4n) / 10n, 1n);
+    });
+
+    it("lists 42 that lost their seat; one more is paid once it had a seat again", async () => {
+      const fixture = await loadFixture(deployed);
+      const { delegation, registry, delegate, reseat, settle, ann } = fixture;
+      const many = Array.from({ length: 43 }, (_, index) => ({
+        ...ann,
+        address: id(`departed ${index}`).slice(0, 42),
+      }));
+      for (const validator of many) {
+        await delegation.connect(registry.signer).open(validator.address, 0, 0, 0);
+        await reseat(undefined, validator);
+        await delegate(ann, validator, cos(1));
+      }
+      const { start, epoch } = await streaming({ ...fixture, validators: [...fixture.validators, ...many] });
+      await inOneBlock(start + DAY / 2n, ...many.map((validator) => () => reseat(validator, undefined)));
+      const listed = [...(await delegation.departed())];
+      expect(listed).to.have.length(42);
+      const missing = many.find(({ address }) => !listed.includes(getAddress(address)))!;
+      const named = many.filter((validator) => validator !== missing);
+      await at(start + DAY);
+      await settle(epoch, undefined, named);
+      expect(await rewardOf(delegation, missing, ann)).to.equal(0n);
+      await reseat(undefined, missing);
+      await at(start + 2n * DAY);
+      await settle(epoch + 1n, undefined, [missing]);
+      expect(await rewardOf(delegation, missing, ann)).to.be.closeTo((DAILY * 96n) / 100n, 1n);
+    });
+
+    it("makes the average bond by which a proposer is elected", async () => {
+      const { delegation, delegate, reseat, one, three, ann, start } = await loadFixture(bonded);
+      expect(await delegation.averageBondOf(one.address)).to.equal(cos(100));
+      await at(start + 99n);
+      await delegate(ann, three, cos(5_000));
+      await at(start + 100n);
+      await reseat(one, undefined);
+      expect(await delegation.averageBondOf(three.address)).to.equal(cos(50));
+      expect(await delegation.averageBondOf(one.address)).to.equal(cos(100));
+      await time.increaseTo(start + 200n);
+      expect(await delegation.averageBondOf(one.address)).to.equal(cos(50));
+    });
+
+    it("begins and ends by the registry alone", async () => {
+      const { delegation, one, two } = await loadFixture(deployed);
+      await expect(delegation.connect(one.signer).reseat(two.address, one.address))
+        .to.be.revertedWithCustomError(delegation, "WrongCaller")
+        .withArgs(one.address, await delegation.registry());
+    });
+  });
+
+  describe("commission", () => {
+    const set = (delegation: Delegation, validator: Account, bps: bigint) =>
+      delegation.connect(validator.signer).setCommission(bps);
+    const charged = async (delegation: Delegation, validator: Account): Promise<readonly bigint[]> => {
+      const { commissionBps, chargedBps } = await delegation.poolOf(validator.address);
+      return [commissionBps, chargedBps];
+    };
+    /** Runs a day whose reward only `three`, which has no own bond, earns. */
+    const alone = async () => {
+      const fixture = await deployed();
+      await fixture.delegate(fixture.ann, fixture.three, cos(100));
+      const begun = await streaming(fixture);
+      await at(begun.start + DAY);
+      await begun.settle(begun.epoch, undefined, [begun.three]);
+      const first = (await begun.delegation.positionOf(begun.three.address, begun.three.address)).reward;
+      const commissionOf = async (epoch: bigint): Promise<bigint> => {
+        const filter = begun.delegation.filters.RewardCredited(epoch, begun.three.address);
+        return (await begun.delegation.queryFilter(filter))[0]!.args.commission;
+      };
+      return { ...begun, first, commissionOf };
+    };
+
+    it("counts from the next settlement on where it was raised in the last second before one", async () => {
+      const { delegation, settle, three, start, epoch, first, commissionOf } = await loadFixture(alone);
+      await at(start + 2n * DAY - 1n);
+      await set(delegation, three, 1_100n);
+      expect(await charged(delegation, three)).to.deep.equal([1_100n, 1_000n]);
+      for (const [day, bps] of [
+        [1n, 1_000n],
+        [2n, 1_100n],
+      ] as const) {
+        await at(start + (day + 1n) * DAY);
+        await settle(epoch + day, undefined, [three]);
+        expect(await commissionOf(epoch + day)).to.equal((first * bps) / 1_000n);
+      }
+      expect(await charged(delegation, three)).to.deep.equal([1_100n, 1_100n]);
+    });
+
+    it("counts at once where it was lowered, also if it was raised again before the settlement", async () => {
+      const { delegation, settle, three, start, epoch, first, commissionOf } = await loadFixture(alone);
+      await at(start + DAY + 5n);
+      await set(delegation, three, 900n);
+      await at(start + 2n * DAY + 5n);
+      await set(delegation, three, 950n);
+      expect(await charged(delegation, three)).to.deep.equal([950n, 900n]);
+      await at(start + 3n * DAY);
+      await settle(epoch + 2n, undefined, [three]);
+      expect(await commissionOf(epoch + 2n)).to.equal((2n * first * 900n) / 1_000n);
+    });
+  });
+
+  describe("claim", () => {
+    const settled = async () => {
+      const fixture = await bonded();
+      await at(fixture.start + DAY);
+      await fixture.settle(fixture.epoch, undefined, [fixture.one]);
+      return { ...fixture, part: (DAILY * 96n) / 100n };
+    };
+
+    it("reverts for a zero receiver and where there is nothing", async () => {
+      const { delegation, claim, one, two, three, ann } = await loadFixture(settled);
+      await expect(delegation.connect(ann.signer).claim(one.address, ZeroAddress)).to.be.revertedWithCustomError(
+        delegation,
+        "ZeroReceiver",
+      );
+      for (const [by, validator] of [
+        [ann, two],
+        [three, three],
+        [ann, ann],
+      ] as const) {
+        await expect(claim(by, validator))
+          .to.be.revertedWithCustomError(delegation, "NoReward")
+          .withArgs(validator.address, by.address);
+      }
+    });
+
+    it("pays what was earned, once, where the caller says", async () => {
+      const { delegation, token, address, claim, one, ann, bob, part } = await loadFixture(settled);
+      const amount = (part * 9n * 4n) / 100n;
+      const sent = claim(ann, one, bob);
+      await expect(sent).to.changeTokenBalances(token, [address, ann.address, bob.address], [-amount, 0n, amount]);
+      await expect(sent).to.emit(delegation, "RewardClaimed").withArgs(one.address, ann.address, bob.address, amount);
+      await expect(claim(ann, one)).to.be.revertedWithCustomError(delegation, "NoReward");
+    });
+
+    it("pays a validator its commission with what its own bond earned", async () => {
+      const { token, claim, one, part } = await loadFixture(settled);
+      await expect(claim(one, one)).to.changeTokenBalance(token, one.address, part / 10n + (part * 9n * 6n) / 100n);
+    });
+
+    it("pays what was earned before undelegating, before more was delegated, and before a slash", async () => {
+      const { delegation, token, delegate, undelegate, claim, slash, settle, one, ann, start, epoch, part } =
+        await loadFixture(settled);
+      await undelegate(ann, one, cos(40));
+      await slash(one, 10_000n);
+      const amount = (part * 9n * 4n) / 100n;
+      expect((await delegation.positionOf(one.address, ann.address)).reward).to.equal(amount);
+      await expect(delegate(ann, one, 1n)).to.be.revertedWithCustomError(delegation, "PoolWiped");
+      await at(start + 2n * DAY);
+      await settle(epoch + 1n, undefined, [one]);
+      await expect(claim(ann, one)).to.changeTokenBalance(token, ann.address, amount);
+    });
+
+    it("pays whoever comes later for the time since then, and nothing of what was settled before", async () => {
+      const { delegation, delegate, settle, one, ann, bob, start, epoch, part } = await loadFixture(settled);
+      await inOneBlock(
+        start + DAY + DAY / 2n,
+        () => delegate(bob, one, cos(100)),
+        () => delegate(ann, one, cos(100)),
+      );
+      expect((await delegation.positionOf(one.address, bob.address)).reward).to.equal(0n);
+      await at(start + 2n * DAY);
+      await settle(epoch + 1n, undefined, [one]);
+      // 100 shares for half a day and 300 for the other half.
+      expect((await delegation.positionOf(one.address, bob.address)).reward).to.equal((part * 9n) / 10n / 4n);
+      expect((await delegation.positionOf(one.address, ann.address)).reward).to.equal(
+        (part * 9n * 4n) / 100n + (part * 9n * 9n) / 200n,
+      );
+    });
+  });
+
+  describe("sweepCommunity", () => {
+    it("reverts for nothing", async () => {
+      const { delegation } = await loadFixture(bonded);
+      await expect(delegation.sweepCommunity()).to.be.revertedWithCustomError(delegation, "NothingToSweep");
+    });
+
+    it("pays the community's part to its account, once, whoever calls", async () => {
+      const { delegation, token, address, settle, community, ann, start, epoch } = await loadFixture(bonded);
+      await at(start + DAY);
+      await settle(epoch, undefined, []);
+      await at(start + 2n * DAY);
+      await settle(epoch + 1n, undefined, []);
+      const sent = delegation.connect(ann.signer).sweepCommunity();
+      await expect(sent).to.changeTokenBalances(token, [address, community.address], [-2n * DAILY, 2n * DAILY]);
+      await expect(sent)
+        .to.emit(delegation, "CommunitySwept")
+        .withArgs(community.address, 2n * DAILY);
+      await expect(delegation.sweepCommunity()).to.be.revertedWithCustomError(delegation, "NothingToSweep");
+    });
+  });
+});

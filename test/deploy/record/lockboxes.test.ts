@@ -1,0 +1,115 @@
+import { loadFixture } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { keccak256 } from "ethers";
+import hre, { ethers } from "hardhat";
+import { buildCompilations } from "../../../deploy/build/compilation";
+import { lockboxName, planLockbox } from "../../../deploy/record/lockboxes";
+import { subjectsOf } from "../../../deploy/publish/publishSources";
+import { recordableArgs, type DeploymentRecord, type LockboxRecord } from "../../../deploy/record/record";
+import { verifyState } from "../../../deploy/verify/verifyState";
+import type { HostileERC20Mock, Lockbox } from "../../../typechain-types";
+import { REMOTE_CHAIN, REMOTE_GATEWAY, deployBusiness, parts, testArtifacts } from "../../support/scenes/deployment";
+import { at } from "../../support/contracts/qsc";
+import type { Deployment } from "../../../deploy/deployment";
+
+interface Locking {
+  readonly deployment: Deployment;
+  readonly token: HostileERC20Mock;
+  readonly lockbox: Lockbox;
+  readonly recorded: LockboxRecord;
+}
+
+/** A token whose holder has locked 10. */
+async function locking(): Promise<Locking> {
+  const deployment = await deployBusiness();
+  const { deployer } = await parts();
+  const admin = await deployer.getAddress();
+  const token = await ethers.deployContract("HostileERC20Mock");
+  const inbound = { capacity: 100n, window: 60n };
+  const terms = {
+    token: await token.getAddress(),
+    gateway: await deployment.gateway.getAddress(),
+    roles: { admin, adminDelay: 60n, pauser: admin, linker: admin },
+    links: [{ chainId: REMOTE_CHAIN, counterpart: REMOTE_GATEWAY, inbound }],
+  };
+  const { address, args, call } = await planLockbox(terms, testArtifacts);
+  await deployer.sendTransaction(call);
+  const lockbox = await ethers.getContractAt("Lockbox", address);
+  await token.mint(admin, 10n);
+  await token.approve(address, 10n);
+  await lockbox.qcpExchange(at(REMOTE_CHAIN, { address: admin }), 10n);
+  const recorded = {
+    symbol: "HOST",
+    address,
+    block: await ethers.provider.getBlockNumber(),
+    args: recordableArgs(args) as LockboxRecord["args"],
+    codeHash: keccak256(await ethers.provider.getCode(address)),
+  };
+  return { deployment, token, lockbox, recorded };
+}
+
+/** Subjects that differ, without the lockbox's name, and what was found. */
+async function differences(
+  { parameters, record }: Deployment,
+  lockbox: LockboxRecord,
+): Promise<readonly (readonly [string, string])[]> {
+  const findings = await verifyState({
+    provider: ethers.provider,
+    artifacts: testArtifacts,
+    compilations: buildCompilations(hre.config.paths.artifacts),
+    parameters,
+    record: { ...record, lockboxes: [lockbox] },
+  });
+  const name = `${lockboxName(lockbox)} `;
+  return findings
+    .filter(({ verdict }) => verdict !== "same")
+    .map(({ subject, found }) => [subject.replace(name, ""), found] as const);
+}
+
+describe("lockboxes of a deployment", () => {
+  it("are found as they were recorded, whatever their limits are since", async () => {
+    const { deployment, lockbox, recorded } = await loadFixture(locking);
+    expect(await differences(deployment, recorded)).to.deep.equal([]);
+    await lockbox.setInboundLimit(REMOTE_CHAIN, { capacity: 1n, window: 60n });
+    expect(await differences(deployment, recorded)).to.deep.equal([]);
+  });
+
+  it("are found with less than they have locked, and paused", async () => {
+    const { deployment, token, lockbox, recorded } = await loadFixture(locking);
+    await token.burn(lockbox, 1n);
+    await lockbox.pause();
+    expect(await differences(deployment, recorded)).to.deep.equal([
+      ["paused", "true"],
+      ["has what it locked", "0.000000000000000009 HOST"],
+    ]);
+  });
+
+  it("are found with another token or counterpart than recorded, and missing", async () => {
+    const { deployment, lockbox, recorded } = await loadFixture(locking);
+    const [token, gateway, roles, [link]] = recorded.args;
+    if (link === undefined) throw new Error("no link");
+    const links = [{ ...link, counterpart: token }];
+    const other = await differences(deployment, { ...recorded, args: [token, gateway, roles, links] });
+    expect(other).to.deep.equal([["address", await lockbox.getAddress()]]);
+    const another = await ethers.deployContract("HostileERC20Mock");
+    const swapped = await differences(deployment, {
+      ...recorded,
+      args: [await another.getAddress(), gateway, roles, [link]],
+    });
+    expect(swapped.map(([subject]) => subject)).to.deep.equal(["address", "TOKEN", "has what it locked"]);
+    const gone = await differences(deployment, { ...recorded, address: REMOTE_GATEWAY });
+    expect(gone.map(([subject]) => subject)).to.deep.equal(["code", "address", "code as recorded"]);
+  });
+
+  it("are published with the deployment's contracts", async () => {
+    const { deployment, recorded } = await loadFixture(locking);
+    const record: DeploymentRecord = { ...deployment.record, lockboxes: [recorded] };
+    const { address, args } = recorded;
+    expect(subjectsOf(record).at(-1)).to.deep.equal({
+      name: lockboxName(recorded),
+      contract: "Lockbox",
+      address,
+      args,
+    });
+  });
+});

@@ -1,0 +1,57 @@
+import { access, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { expect } from "chai";
+import { DeploymentError } from "../../../deploy/deploymentError";
+import { holdingRecord } from "../../../deploy/record/recordLock";
+import { temporaryFolder } from "../../support/temporaryFolder";
+
+async function refusal(promise: Promise<unknown>): Promise<string> {
+  const error = await promise.then(
+    () => undefined,
+    (reason: unknown) => reason as Error,
+  );
+  expect(error).to.be.instanceOf(DeploymentError);
+  return error?.message ?? "";
+}
+
+describe("the lock of a deployment's record", () => {
+  it("lets one run at a time, and is gone after it, also where that failed", async () => {
+    const record = join(temporaryFolder("lock-"), "deployments", "record.json");
+    const inner = await holdingRecord(record, () => refusal(holdingRecord(record, () => Promise.resolve())));
+    expect(inner).to.contain(record);
+    const failed = holdingRecord(record, () => Promise.reject(new Error("stopped")));
+    expect(await failed.catch((error: unknown) => (error as Error).message)).to.equal("stopped");
+    expect(await holdingRecord(record, () => Promise.resolve(7))).to.equal(7);
+    expect(await access(`${record}.lock`).catch(() => "gone")).to.equal("gone");
+  });
+
+  it("is taken over by one alone where several find what a killed process has left", async () => {
+    for (let round = 0; round < 20; round++) {
+      const record = join(temporaryFolder("lock-"), "record.json");
+      await writeFile(`${record}.lock`, "4194999\n");
+      let holders = 0;
+      const hold = async (): Promise<void> => {
+        expect(++holders).to.equal(1);
+        await new Promise((resolve) => setTimeout(resolve, 20));
+        holders--;
+      };
+      // One after the other, so that some look at the lock while others remove and take it.
+      const start = async (_: unknown, index: number): Promise<void> => {
+        for (let turn = 0; turn < index; turn++) await new Promise((resolve) => setImmediate(resolve));
+        return holdingRecord(record, hold);
+      };
+      const runs = await Promise.allSettled(Array.from({ length: 16 }, start));
+      const refused = runs.flatMap((run) => (run.status === "rejected" ? [run.reason as unknown] : []));
+      expect(refused.length).to.be.below(16);
+      for (const reason of refused) expect(reason).to.be.instanceOf(DeploymentError);
+    }
+  });
+
+  it("is taken over from a process that was killed, also if a running one has its number, as in a container", async () => {
+    const record = join(temporaryFolder("lock-"), "record.json");
+    for (const left of [`${process.pid}\n`, "4194999\n", ""]) {
+      await writeFile(`${record}.lock`, left);
+      expect(await holdingRecord(record, () => Promise.resolve(left))).to.equal(left);
+    }
+  });
+});

@@ -1,0 +1,57 @@
+import { expect } from "chai";
+import { JsonRpcProvider, Wallet, id, parseEther, toQuantity } from "ethers";
+import { deploy, type DeploymentEvent } from "../../../deploy/deployment";
+import { localParameters } from "../../../deploy/parameters";
+import { memoryRecorder } from "../../../deploy/record/record";
+import { sortSigners } from "../../../protocol/crosschain/quorum";
+import { startAnvil, type LocalNode } from "../../../devnet/nodes/nodes";
+import { startBalancedNodes, type BalancedNodes } from "../../support/endpoints/balancedNodes";
+
+const CHAIN_ID = 31_337;
+const account = (name: string): string => new Wallet(id(name)).address;
+
+describe("a deployment through an endpoint with several nodes", () => {
+  let node: LocalNode;
+  let nodes: BalancedNodes;
+  let provider: JsonRpcProvider;
+
+  before(async () => {
+    node = await startAnvil({ chainId: CHAIN_ID, blockTime: 0.1 });
+  });
+  afterEach(async () => {
+    provider.destroy();
+    await nodes.stop();
+  });
+  after(() => node.stop());
+
+  for (const behind of [3, 20]) {
+    it(`needs one run, and pays each step once, where they are ${behind} blocks apart`, async () => {
+      nodes = await startBalancedNodes(node, behind);
+      provider = new JsonRpcProvider(nodes.url, CHAIN_ID, { staticNetwork: true, batchMaxCount: 1, cacheTimeout: -1 });
+      const deployer = new Wallet(id(`a deployer before nodes ${behind} blocks apart`), provider);
+      await node.rpc("anvil_setBalance", [deployer.address, toQuantity(parseEther("100"))]);
+      const { timestamp } = await node.rpc<{ readonly timestamp: string }>("eth_getBlockByNumber", ["latest", false]);
+      const choice = {
+        ...{ chainId: BigInt(CHAIN_ID), multisig: account("multisig"), guardian: account("guardian") },
+        genesis: {
+          epoch: 1n,
+          validUntil: BigInt(timestamp) + 500_000n,
+          signers: sortSigners(["a", "b", "c", "d"].map(account)),
+        },
+      };
+      const mined: string[] = [];
+      const observe = ({ phase, transaction }: DeploymentEvent): void => {
+        if (phase === "mined" && transaction !== undefined) mined.push(transaction);
+      };
+      const { record } = await deploy({
+        signer: deployer,
+        parameters: { ...localParameters(choice), confirmations: 5, pollMs: 100 },
+        recorder: memoryRecorder(),
+        observe,
+      });
+      expect(record.handedOver).to.equal(true);
+      const sent = await node.rpc<string>("eth_getTransactionCount", [deployer.address, "latest"]);
+      expect(Number(sent)).to.equal(mined.length);
+    });
+  }
+});

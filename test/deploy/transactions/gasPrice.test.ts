@@ -1,0 +1,65 @@
+import { expect } from "chai";
+import { FeeData, parseUnits, type Provider } from "ethers";
+import { DeploymentError } from "../../../deploy/deploymentError";
+import { feesOf, noMoreThan, priceOf, type Fees } from "../../../deploy/transactions/gasPrice";
+
+const gwei = (value: string): bigint => parseUnits(value, "gwei");
+
+/** An endpoint that suggests this: one price, or the most and a tip. */
+function suggesting(gasPrice: string, most?: string, tip?: string): Provider {
+  const data = new FeeData(
+    gwei(gasPrice),
+    most === undefined ? null : gwei(most),
+    tip === undefined ? null : gwei(tip),
+  );
+  return { getFeeData: () => Promise.resolve(data) } as unknown as Provider;
+}
+
+describe("what a transaction offers per gas", () => {
+  it("is what the endpoint suggests", async () => {
+    expect(await feesOf(suggesting("3"), 97n)).to.deep.equal({ gasPrice: gwei("3") });
+    const fees = await feesOf(suggesting("3", "9", "2"), 5_611n);
+    expect(fees).to.deep.equal({ maxFeePerGas: gwei("9"), maxPriorityFeePerGas: gwei("2") });
+    expect(priceOf(fees)).to.equal(gwei("9"));
+  });
+
+  it("is the least that the chain takes where the endpoint suggests less", async () => {
+    expect(await feesOf(suggesting("0"), 56n)).to.deep.equal({ gasPrice: gwei("0.05") });
+    expect(await feesOf(suggesting("0", "0.03", "0.01"), 97n)).to.deep.equal({
+      maxFeePerGas: gwei("0.12"),
+      maxPriorityFeePerGas: gwei("0.1"),
+    });
+    expect(await feesOf(suggesting("0"), 5_611n)).to.deep.equal({ gasPrice: 0n });
+  });
+
+  it("is no more than what was agreed to, and is refused where the chain asks for more", async () => {
+    const offer = (fees: Fees): Promise<Fees> => noMoreThan(gwei("5"), () => Promise.resolve(fees))();
+    const [one, two] = [{ gasPrice: gwei("5") }, { maxFeePerGas: gwei("5"), maxPriorityFeePerGas: gwei("1") }];
+    expect([await offer(one), await offer(two)]).to.deep.equal([one, two]);
+    // A base fee of 4 gwei, with room for twice as much.
+    expect(await offer({ maxFeePerGas: gwei("9"), maxPriorityFeePerGas: gwei("1") })).to.deep.equal(two);
+    for (const more of [
+      { gasPrice: gwei("5") + 1n },
+      { maxFeePerGas: gwei("9") + 2n, maxPriorityFeePerGas: gwei("1") },
+      { maxFeePerGas: gwei("5") + 1n, maxPriorityFeePerGas: gwei("5") + 1n },
+    ]) {
+      const error = await offer(more).then(
+        () => undefined,
+        (reason: unknown) => reason as DeploymentError,
+      );
+      expect(error?.key).to.equal("GAS_PRICE");
+    }
+  });
+
+  it("is what was chosen, and that is refused below what the chain takes", async () => {
+    expect(await feesOf(suggesting("3"), 97n, gwei("0.1"))).to.deep.equal({ gasPrice: gwei("0.1") });
+    const both = { maxFeePerGas: gwei("0.1"), maxPriorityFeePerGas: gwei("0.1") };
+    expect(await feesOf(suggesting("3", "9", "2"), 97n, gwei("0.1"))).to.deep.equal(both);
+    const error = await feesOf(suggesting("3"), 97n, gwei("0.1") - 1n).then(
+      () => undefined,
+      (reason: unknown) => reason as DeploymentError,
+    );
+    expect(error).to.be.instanceOf(DeploymentError);
+    expect(error?.key).to.equal("GAS_PRICE");
+  });
+});

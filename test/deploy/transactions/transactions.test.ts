@@ -1,0 +1,80 @@
+import { expect } from "chai";
+import { ethers, network } from "hardhat";
+import { Wallet, id, makeError, parseEther, type Provider, type Signer } from "ethers";
+import { DeploymentError } from "../../../deploy/deploymentError";
+import { awaitPending, sendAndWait, type Sending } from "../../../deploy/transactions/transactions";
+
+const payee = new Wallet(id("a payee of a step")).address;
+const call = { to: payee, data: "0x" };
+
+async function sendingAs(signer: Signer): Promise<Sending> {
+  return Promise.resolve({ signer, provider: signer.provider as Provider, confirmations: 1, pollMs: 1 });
+}
+
+/** A signer whose node answers a transaction with this error. */
+function refusing(error: unknown): Signer {
+  return { provider: ethers.provider, sendTransaction: () => Promise.reject(error as Error) } as unknown as Signer;
+}
+
+async function refusal(promise: Promise<unknown>): Promise<DeploymentError> {
+  const error = await promise.then(
+    () => undefined,
+    (reason: unknown) => reason as DeploymentError,
+  );
+  expect(error).to.be.instanceOf(DeploymentError);
+  return error as DeploymentError;
+}
+
+describe("a transaction of a deployment", () => {
+  it("offers what was decided, and is mined when it returns", async () => {
+    const [signer] = await ethers.getSigners();
+    const gasPrice = 5_000_000_000n;
+    const sending = { ...(await sendingAs(signer as Signer)), fees: () => Promise.resolve({ gasPrice }) };
+    const receipt = await sendAndWait(sending, "a step", call);
+    expect(receipt.status).to.equal(1);
+    expect(receipt.gasPrice).to.equal(gasPrice);
+  });
+
+  it("is refused with what to do where the node refuses it", async () => {
+    const underpriced = {
+      code: -32_000,
+      message: "transaction gas price below minimum: gas tip cap 1, minimum needed 2",
+    };
+    const wrapped = makeError("could not coalesce error", "UNKNOWN_ERROR", { error: underpriced });
+    const low = await refusal(sendAndWait(await sendingAs(refusing(wrapped)), "a step", call));
+    expect(low.key).to.equal("GAS_PRICE");
+    expect(low.message).to.contain(underpriced.message);
+    for (const message of ["nonce too low", "already known", "replacement transaction underpriced"]) {
+      const late = await refusal(sendAndWait(await sendingAs(refusing(new Error(message))), "a step", call));
+      expect(late.key).to.equal(undefined);
+      expect(late.message).to.contain("no other deployment");
+    }
+    const poor = refusing(new Error("insufficient funds for gas * price + value"));
+    expect((await refusal(sendAndWait(await sendingAs(poor), "a step", call))).message).to.contain("send the deployer");
+  });
+
+  it("leaves any other error as it is", async () => {
+    const error = new Error("the line is dead");
+    const caught = await sendAndWait(await sendingAs(refusing(error)), "a step", call).catch((e: unknown) => e);
+    expect(caught).to.equal(error);
+  });
+
+  it("waits for what is sent already and not mined", async () => {
+    const [funder] = await ethers.getSigners();
+    const wallet = new Wallet(id("an interrupted deployer"), ethers.provider);
+    await funder?.sendTransaction({ to: wallet.address, value: parseEther("1") });
+    await network.provider.send("evm_setAutomine", [false]);
+    try {
+      await wallet.sendTransaction({ to: payee, value: 1n, gasLimit: 21_000n });
+      let settled = false;
+      const waiting = awaitPending(await sendingAs(wallet)).then(() => (settled = true));
+      await new Promise((resolve) => setTimeout(resolve, 20));
+      expect(settled).to.equal(false);
+      await network.provider.send("evm_mine");
+      await waiting;
+      expect(await ethers.provider.getTransactionCount(wallet.address)).to.equal(1);
+    } finally {
+      await network.provider.send("evm_setAutomine", [true]);
+    }
+  });
+});

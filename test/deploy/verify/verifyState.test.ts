@@ -1,0 +1,429 @@
+import { expect } from "chai";
+import type { TransactionReceipt } from "ethers";
+import hre, { ethers } from "hardhat";
+import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
+import { buildCompilations, type CompilationSource } from "../../../deploy/build/compilation";
+import type { ContractName } from "../../../deploy/contracts";
+import { DecisionReader } from "../../../deploy/roles/decisions";
+import { deploy, type Deployment } from "../../../deploy/deployment";
+import type { DeploymentParameters } from "../../../deploy/parameters";
+import type { DeploymentRecord } from "../../../deploy/record/record";
+import type { Finding } from "../../../deploy/finding";
+import { verifyCode } from "../../../deploy/verify/verifyCode";
+import { verifyState } from "../../../deploy/verify/verifyState";
+import {
+  REMOTE_CHAIN,
+  REMOTE_GATEWAY,
+  deployBusiness,
+  deployHome,
+  homeParameters,
+  optionsFor,
+  parts,
+  testArtifacts,
+} from "../../support/scenes/deployment";
+
+const compilations = buildCompilations(hre.config.paths.artifacts);
+
+interface Change {
+  readonly parameters?: Partial<DeploymentParameters>;
+  readonly record?: Partial<DeploymentRecord>;
+  readonly compilations?: CompilationSource;
+  readonly commit?: string;
+}
+
+function stateOf(deployment: Deployment, change: Change = {}): Promise<readonly Finding[]> {
+  return verifyState({
+    provider: ethers.provider,
+    artifacts: testArtifacts,
+    parameters: { ...deployment.parameters, ...change.parameters },
+    record: { ...deployment.record, ...change.record },
+    compilations: change.compilations ?? compilations,
+    ...(change.commit === undefined ? {} : { commit: change.commit }),
+  });
+}
+
+/** Findings about the code alone. */
+function codeOf(deployment: Deployment, change: Change): Promise<readonly Finding[]> {
+  return verifyCode({
+    provider: ethers.provider,
+    artifacts: testArtifacts,
+    parameters: { ...deployment.parameters, ...change.parameters },
+    record: { ...deployment.record, ...change.record },
+    compilations: change.compilations ?? compilations,
+    ...(change.commit === undefined ? {} : { commit: change.commit }),
+  });
+}
+
+async function differences(deployment: Deployment, change: Change = {}): Promise<readonly Finding[]> {
+  const findings = await stateOf(deployment, change);
+  return findings
+    .filter(({ verdict }) => verdict !== "same")
+    .map(({ subject, expected, found, verdict }) => ({ subject, expected, found, verdict }));
+}
+
+/** Makes a call of the access manager itself, or through it, as the multisig: with its delay. */
+async function asMultisig(deployment: Deployment, target: string, data: string): Promise<TransactionReceipt | null> {
+  const { multisig } = await parts();
+  const manager = deployment.accessManager.connect(multisig);
+  await manager.schedule(target, data, 0);
+  await time.increase(61);
+  return (await manager.execute(target, data)).wait();
+}
+
+describe("verifyState", () => {
+  it("finds no difference after a deployment", async () => {
+    expect(await differences(await loadFixture(deployHome))).to.deep.equal([]);
+  });
+
+  it("finds a member that nobody expects", async () => {
+    const deployment = await loadFixture(deployHome);
+    const { user } = await parts();
+    const account = await user.getAddress();
+    const { accessManager } = deployment;
+    const data = accessManager.interface.encodeFunctionData("grantRole", [2, account, 0]);
+    await asMultisig(deployment, await accessManager.getAddress(), data);
+    const found = await differences(deployment);
+    expect(found).to.deep.equal([
+      { subject: `GUARDIAN of ${account}`, expected: "no member", found: "member, delay 0 s", verdict: "different" },
+    ]);
+  });
+
+  it("finds a sequencer that nobody expects", async () => {
+    const deployment = await loadFixture(deployHome);
+    const { rollup } = deployment.parameters;
+    if (rollup === undefined) throw new Error("no rollup");
+    const found = await differences(deployment, { parameters: { rollup: { ...rollup, sequencer: undefined } } });
+    expect(found).to.deep.equal([
+      { subject: `sequencer ${rollup.sequencer}`, expected: "false", found: "true", verdict: "different" },
+    ]);
+  });
+
+  it("finds a lost member", async () => {
+    const deployment = await loadFixture(deployHome);
+    const { guardian } = await parts();
+    const account = await guardian.getAddress();
+    await deployment.accessManager.connect(guardian).renounceRole(2, account);
+    const found = await differences(deployment);
+    expect(found.map(({ subject, found: present }) => [subject, present])).to.deep.equal([
+      [`GUARDIAN of ${account}`, "no member"],
+    ]);
+  });
+
+  it("finds a function that was given to another role", async () => {
+    const deployment = await loadFixture(deployHome);
+    const { accessManager, gateway } = deployment;
+    const selectors = [gateway.interface.getFunction("addLane").selector];
+    const target = await gateway.getAddress();
+    const data = accessManager.interface.encodeFunctionData("setTargetFunctionRole", [target, selectors, 2]);
+    await asMultisig(deployment, await accessManager.getAddress(), data);
+    const found = await differences(deployment);
+    expect(found).to.deep.equal([
+      { subject: "Gateway.addLane role", expected: "LANE_ADMIN", found: "GUARDIAN", verdict: "different" },
+    ]);
+  });
+
+  it("finds changed limits and a pause of a lane", async () => {
+    const deployment = await loadFixture(deployHome);
+    const { gateway } = deployment;
+    const limits = { cadence: 2, maxGas: 5_000_000, maxBytes: 48_000 };
+    const data = gateway.interface.encodeFunctionData("setLimits", [REMOTE_CHAIN, limits]);
+    await asMultisig(deployment, await gateway.getAddress(), data);
+    const { guardian } = await parts();
+    await gateway.connect(guardian).pauseLane(REMOTE_CHAIN);
+    const found = await differences(deployment);
+    expect(found.map(({ subject }) => subject)).to.have.members(["lane 56 limits", "lane 56 paused"]);
+  });
+
+  it("finds changed fees of a lane", async () => {
+    const deployment = await loadFixture(deployHome);
+    const { gateway } = deployment;
+    const data = gateway.interface.encodeFunctionData("setFees", [REMOTE_CHAIN, { base: 1, perGas: 2, perByte: 3 }]);
+    await asMultisig(deployment, await gateway.getAddress(), data);
+    const found = await differences(deployment);
+    expect(found).to.deep.equal([
+      {
+        subject: "lane 56 fees",
+        expected: "0 + 0/gas + 0/byte mwei",
+        found: "1 + 2/gas + 3/byte mwei",
+        verdict: "different",
+      },
+    ]);
+  });
+
+  it("takes a decision for the present value, and the file with the value before it or after it", async () => {
+    const deployment = await loadFixture(deployHome);
+    const { games, parameters, record } = deployment;
+    if (games === undefined || parameters.games === undefined) throw new Error("no games");
+    const data = games.marketplace.interface.encodeFunctionData("setFee", [300]);
+    const receipt = await asMultisig(deployment, await games.marketplace.getAddress(), data);
+    if (receipt === null) throw new Error("not mined");
+    const decision = (await DecisionReader.over(record, testArtifacts)).decisionOf(receipt);
+    if (decision === undefined) throw new Error("no decision");
+    const differing = async (marketFeeBps: bigint): Promise<readonly string[]> => {
+      const changed = { games: { ...parameters.games, marketFeeBps } as typeof parameters.games };
+      const found = await differences(deployment, { parameters: changed, record: { decisions: [decision] } });
+      return found.map(({ subject }) => subject);
+    };
+    expect(await differing(250n)).to.deep.equal([]);
+    expect(await differing(300n)).to.deep.equal([]);
+    expect(await differing(301n)).to.deep.equal(["Marketplace arguments"]);
+  });
+
+  it("finds a lane that nobody expects, and one that is missing", async () => {
+    const deployment = await loadFixture(deployHome);
+    const unexpected = await differences(deployment, { parameters: { lanes: [] }, record: { lanes: [] } });
+    expect(unexpected).to.deep.equal([
+      { subject: "lane 56", expected: "none", found: REMOTE_GATEWAY, verdict: "different" },
+    ]);
+    const lanes = [...deployment.record.lanes, { chainId: "97", gateway: REMOTE_GATEWAY }];
+    const missing = await differences(deployment, { record: { lanes } });
+    expect(missing).to.deep.equal([
+      { subject: "lane 97", expected: REMOTE_GATEWAY, found: "none", verdict: "different" },
+    ]);
+  });
+
+  it("finds other values than those of the parameters", async () => {
+    const deployment = await loadFixture(deployHome);
+    const found = await differences(deployment, {
+      parameters: { minSigners: 5n, delays: { ...deployment.parameters.delays, timelock: 30n } },
+    });
+    expect(found.map(({ subject }) => subject)).to.have.members([
+      "Gateway arguments",
+      "Gateway MIN_SIGNERS",
+      `PARAMETERS of ${deployment.parameters.multisig}`,
+      `RECOVERY of ${deployment.parameters.multisig}`,
+      `TREASURER of ${deployment.parameters.multisig}`,
+      `ROLLUP_ADMIN of ${deployment.parameters.multisig}`,
+    ]);
+  });
+
+  it("finds another vesting and another start than those of the parameters", async () => {
+    const deployment = await loadFixture(deployHome);
+    const { token } = deployment.parameters;
+    if (token === undefined) throw new Error("no COS");
+    const advisors = { ...token.vesting.advisors, beneficiary: deployment.parameters.guardian, cliff: 1n };
+    const changed = { token: { ...token, vesting: { ...token.vesting, advisors } } };
+    const found = await differences(deployment, { parameters: changed });
+    expect(found.map(({ subject }) => subject)).to.deep.equal([
+      "AdvisorsVesting arguments",
+      "vesting of the advisors: beneficiary",
+      "vesting of the advisors: cliff",
+    ]);
+  });
+
+  it("finds an allowance of the vault that was changed, and other terms of the release", async () => {
+    const deployment = await loadFixture(deployHome);
+    const { token } = deployment;
+    if (token === undefined || deployment.parameters.token === undefined) throw new Error("no COS");
+    const { release } = deployment.parameters.token;
+    const args = [await token.cos.getAddress(), await token.releaseSchedule.getAddress(), 7n] as const;
+    const data = token.ecosystemVault.interface.encodeFunctionData("approve", [...args]);
+    await asMultisig(deployment, await token.ecosystemVault.getAddress(), data);
+    const terms = { ...release, start: release.start + 1n };
+    const found = await differences(deployment, {
+      parameters: { token: { ...deployment.parameters.token, release: terms } },
+    });
+    const values = found.filter(({ subject }) => subject !== "ReleaseSchedule arguments");
+    expect(values.map(({ subject, found: present }) => [subject, present])).to.deep.equal([
+      ["ReleaseSchedule START", release.start.toString()],
+      ["ReleaseSchedule released or approved", "7"],
+    ]);
+  });
+
+  it("finds another treasury, community and reward epoch of the bonds than those of the parameters", async () => {
+    const deployment = await loadFixture(deployHome);
+    const { delegation, guardian } = deployment.parameters;
+    if (delegation === undefined) throw new Error("no bonds");
+    const changed = { delegation: { treasury: guardian, community: guardian, epochSeconds: 61n } };
+    const found = await differences(deployment, { parameters: changed });
+    expect(found.map(({ subject }) => subject)).to.deep.equal([
+      "Delegation arguments",
+      "Delegation EPOCH_SECONDS",
+      "Delegation treasury",
+      "Delegation community",
+    ]);
+  });
+
+  it("finds another minimum, cooldown and other terms of the pledges than those of the parameters", async () => {
+    const deployment = await loadFixture(deployHome);
+    const changed = { pledges: { minimum: 1n, cooldownSeconds: 2n, termSeconds: [0n, 3n] } };
+    const found = await differences(deployment, { parameters: changed });
+    expect(found.map(({ subject }) => subject)).to.deep.equal([
+      "COSStaking arguments",
+      "COSStaking MINIMUM",
+      "COSStaking COOLDOWN_SECONDS",
+      "COSStaking terms",
+    ]);
+  });
+
+  it("finds another treasury, share and other tokens of the revenue than those of the parameters", async () => {
+    const deployment = await loadFixture(deployHome);
+    const changed = {
+      revenue: { treasury: deployment.parameters.guardian, nodeShareBps: 1n, tokens: [deployment.parameters.guardian] },
+    };
+    const found = await differences(deployment, { parameters: changed });
+    expect(found.map(({ subject }) => subject)).to.deep.equal([
+      "RevenueSplitter arguments",
+      "RevenueSplitter treasury",
+      "RevenueSplitter node share",
+      `RevenueSplitter takes ${deployment.parameters.guardian}`,
+    ]);
+  });
+
+  it("finds another division of what games earn than that of the parameters", async () => {
+    const deployment = await loadFixture(deployHome);
+    const { games } = deployment.parameters;
+    if (games === undefined) throw new Error("no games");
+    const other = { developerBps: 1n, stakersBps: 9_999n, treasuryBps: 0n, marketFeeBps: 1n };
+    const changed = { games: { ...games, ...other } };
+    const found = await differences(deployment, { parameters: changed });
+    const values = found.filter(({ subject }) => !subject.endsWith(" arguments"));
+    expect(values.map(({ subject, found: present }) => [subject, present])).to.deep.equal([
+      ["GameRegistry shares", "7000,2000,1000"],
+      ["Marketplace fee", "250"],
+    ]);
+  });
+
+  it("finds another bond, other windows, prices and receivers of layer 2 than those of the parameters", async () => {
+    const deployment = await loadFixture(deployHome);
+    const { rollup, guardian } = deployment.parameters;
+    if (rollup === undefined) throw new Error("no rollup");
+    const changed = {
+      rollup: {
+        bond: rollup.bond + 1n,
+        challengeSeconds: 61n,
+        openSeconds: 1n,
+        rates: { ...rollup.rates, segmentMicros: 1n },
+        entryPrice: 2n,
+        sequencer: guardian,
+        repaid: guardian,
+        weiPerBatch: 3n,
+      },
+    };
+    const found = await differences(deployment, { parameters: changed });
+    expect(found.map(({ subject }) => subject)).to.deep.equal([
+      "Rollup arguments",
+      "RollupVault arguments",
+      "Rollup BOND",
+      "Rollup CHALLENGE_SECONDS",
+      "Rollup OPEN_SECONDS",
+      "Rollup segmentMicros",
+      "Rollup entry price",
+      `sequencer ${guardian}`,
+      `sequencer ${rollup.sequencer}`,
+      "RollupVault repays",
+      "RollupVault repays for a batch",
+    ]);
+  });
+
+  it("finds another first signer set than that of the parameters", async () => {
+    const deployment = await loadFixture(deployBusiness);
+    const { genesis } = deployment.parameters;
+    const found = await differences(deployment, { parameters: { genesis: { ...genesis, epoch: genesis.epoch + 1n } } });
+    expect(found.map(({ subject }) => subject)).to.deep.equal(["Gateway arguments"]);
+    expect(found[0]?.expected).to.contain(`"epoch":"${genesis.epoch + 1n}"`);
+    expect(found[0]?.found).to.contain(`"epoch":"${genesis.epoch}"`);
+  });
+
+  it("finds an operator and a token of the revenue that the contracts know and the parameters do not", async () => {
+    const deployment = await loadFixture(deployHome);
+    const { registry, revenue } = deployment.parameters;
+    if (registry === undefined || revenue === undefined) throw new Error("not the home chain");
+    const genesisOperators = registry.genesisOperators.slice(1);
+    const fewer = await differences(deployment, { parameters: { registry: { ...registry, genesisOperators } } });
+    expect(fewer.map(({ subject }) => subject)).to.deep.equal(["NodeStaking arguments"]);
+    const token = deployment.record.contracts.COSToken?.address ?? "";
+    const parameters = await homeParameters({ revenue: { ...revenue, tokens: [token] } });
+    const other = await deploy(await optionsFor(parameters));
+    const found = await differences(other, { parameters: { revenue } });
+    expect(found.map(({ subject }) => subject)).to.deep.equal(["RevenueSplitter arguments"]);
+  });
+
+  it("finds contracts that the parameters do not lead to, and the other way round", async () => {
+    const [home, business] = [await loadFixture(deployHome), await loadFixture(deployBusiness)];
+    const more = await codeOf(home, { parameters: business.parameters });
+    expect(more.filter(({ subject }) => subject === "COSToken")).to.have.lengthOf(1);
+    const fewer = await codeOf(business, { parameters: home.parameters });
+    expect(fewer.find(({ subject }) => subject === "COSToken arguments")?.found).to.equal("no such contract");
+  });
+
+  it("finds COS that was minted to somebody else", async () => {
+    const deployment = await loadFixture(deployHome);
+    const { contracts } = deployment.record;
+    const { EcosystemVault, AirdropVault } = contracts;
+    if (EcosystemVault === undefined || AirdropVault === undefined) throw new Error("no vaults");
+    const record = { contracts: { ...contracts, EcosystemVault: AirdropVault, AirdropVault: EcosystemVault } };
+    const found = await differences(deployment, { record });
+    expect(found.map(({ subject }) => subject)).to.include.members([
+      "COSToken arguments",
+      "NodeStaking ECOSYSTEM",
+      "COSStaking ECOSYSTEM",
+      "Delegation VAULT",
+    ]);
+  });
+
+  it("finds code that changed since it was recorded", async () => {
+    const deployment = await loadFixture(deployHome);
+    const { contracts } = deployment.record;
+    const { Gateway } = contracts;
+    if (Gateway === undefined) throw new Error("no gateway");
+    const record = { contracts: { ...contracts, Gateway: { ...Gateway, codeHash: ethers.ZeroHash } } };
+    const found = await differences(deployment, { record });
+    expect(found.map(({ subject }) => subject)).to.deep.equal(["Gateway code as recorded"]);
+  });
+
+  it("compares every contract's code with that of this build", async () => {
+    const deployment = await loadFixture(deployHome);
+    const names = Object.keys(deployment.record.contracts) as ContractName[];
+    for (const changed of names) {
+      // One bit of the build's code, outside its immutables: at the very end.
+      const other: CompilationSource = async (name) => {
+        const compilation = await compilations(name);
+        if (name !== changed) return compilation;
+        const { deployedBytecode } = compilation;
+        const last = (Number.parseInt(deployedBytecode.slice(-1), 16) ^ 1).toString(16);
+        return { ...compilation, deployedBytecode: deployedBytecode.slice(0, -1) + last };
+      };
+      const code = (await codeOf(deployment, { compilations: other })).filter(({ subject }) =>
+        /^\w+ code$/.test(subject),
+      );
+      expect(code).to.have.lengthOf(names.length);
+      const different = code.filter(({ verdict }) => verdict !== "same");
+      expect(different).to.deep.equal([
+        { subject: `${changed} code`, expected: "that of this build", found: "other code", verdict: "different" },
+      ]);
+    }
+  });
+
+  it("says which contract was built from another commit, whether its code differs or not", async () => {
+    const deployment = await loadFixture(deployHome);
+    const { contracts } = deployment.record;
+    const { Gateway, QSCFactory } = contracts;
+    if (Gateway === undefined || QSCFactory === undefined) throw new Error("not deployed");
+    const record = { contracts: { ...contracts, Gateway: { ...Gateway, commit: "abc" } } };
+    const same = await codeOf(deployment, { record, commit: "def" });
+    const gateway = same.find(({ subject }) => subject === "Gateway code");
+    expect(gateway?.verdict).to.equal("same");
+    expect(gateway?.found).to.contain("another commit: abc; this is def");
+    const swapped = { ...Gateway, address: QSCFactory.address, commit: "abc" };
+    const other = await codeOf(deployment, {
+      record: { contracts: { ...contracts, Gateway: swapped } },
+      commit: "def",
+    });
+    const code = other.find(({ subject }) => subject === "Gateway code");
+    expect(code?.verdict).to.equal("different");
+    expect(code?.found).to.match(/^other code .*abc; this is def/);
+  });
+
+  it("finds an argument other than the one that the contract was created with", async () => {
+    const deployment = await loadFixture(deployHome);
+    const { contracts } = deployment.record;
+    const { Gateway } = contracts;
+    if (Gateway === undefined) throw new Error("no gateway");
+    const [authority, , ...others] = Gateway.args;
+    const record = { contracts: { ...contracts, Gateway: { ...Gateway, args: [authority, "5", ...others] } } };
+    const found = await differences(deployment, { record });
+    expect(found.map(({ subject }) => subject)).to.deep.equal(["Gateway address", "Gateway arguments"]);
+    expect(found[0]?.found).to.equal(Gateway.address);
+  });
+});

@@ -1,0 +1,140 @@
+import { once } from "node:events";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { json } from "node:stream/consumers";
+import { setTimeout as delay } from "node:timers/promises";
+import { expect } from "chai";
+import { Wallet, type TransactionReceipt } from "ethers";
+import { LocalProvider } from "../../../devnet/nodes/localProvider";
+import { startHardhatNode, type LocalNode } from "../../../devnet/nodes/nodes";
+import { until } from "../../support/scenes/operators";
+
+/** Longer than the test, so that the timer mines no block. */
+const BLOCK_SECONDS = 3_600;
+const KEY = "0xac0974bec39a17e36ba4a6b4d238ff944bacb478cbed5efcae784d7bf4f2ff80";
+
+/** Provider whose first request for a receipt fails, as after a machine has slept. */
+class InterruptedProvider extends LocalProvider {
+  failures = 0;
+
+  override async send(method: string, params: unknown[] | Record<string, unknown>): Promise<unknown> {
+    if (method !== "eth_getTransactionReceipt" || this.failures > 0) return super.send(method, params);
+    this.failures++;
+    throw new Error("read ECONNRESET");
+  }
+}
+
+describe("provider of the local network", () => {
+  let node: LocalNode;
+  let provider: LocalProvider;
+
+  before(async () => {
+    node = await startHardhatNode({ chainId: 31_337, blockTime: BLOCK_SECONDS });
+    provider = new LocalProvider(node);
+  });
+
+  after(async () => {
+    provider?.destroy();
+    await node?.stop();
+  });
+
+  it("makes a block for each transaction, until it is told to leave that to the clock", async () => {
+    const wallet = new Wallet(KEY, provider);
+    const receiptOfNext = async (): Promise<TransactionReceipt | null> => {
+      const { hash } = await wallet.sendTransaction({ to: wallet.address });
+      return provider.getTransactionReceipt(hash);
+    };
+    expect((await receiptOfNext())?.blockNumber).to.equal(1);
+    expect((await receiptOfNext())?.blockNumber).to.equal(2);
+    provider.minesAtOnce = false;
+    expect(await receiptOfNext()).to.equal(null);
+    expect(await provider.getBlockNumber()).to.equal(2);
+  });
+
+  for (const hasArrived of [true, false]) {
+    it(`sends a signed transaction once if its connection closes ${hasArrived ? "after" : "before"} it arrives`, async () => {
+      let isCut = false;
+      const server = createServer(async (request, reply) => {
+        const call = (await json(request)) as {
+          readonly id: number;
+          readonly method: string;
+          readonly params: unknown[];
+        };
+        const cuts = !isCut && call.method === "eth_sendRawTransaction";
+        const result = cuts && !hasArrived ? undefined : await node.rpc(call.method, call.params);
+        isCut ||= cuts;
+        if (cuts) request.socket.destroy();
+        else reply.end(JSON.stringify({ id: call.id, result }));
+      }).listen(0, "127.0.0.1");
+      await once(server, "listening");
+      const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+      const cut = new LocalProvider({ url, chainId: node.chainId });
+      try {
+        await node.rpc("evm_mine");
+        const wallet = new Wallet(KEY, cut);
+        const { hash, nonce } = await wallet.sendTransaction({ to: wallet.address });
+        expect((await cut.getTransactionReceipt(hash))?.status).to.equal(1);
+        expect(await wallet.getNonce()).to.equal(nonce + 1);
+      } finally {
+        cut.destroy();
+        server.close();
+      }
+    });
+  }
+
+  it("repeats a read whose connection was closed, and no transaction that the node signs", async () => {
+    const asked: string[] = [];
+    const server = createServer(async (request, reply) => {
+      const { id, method } = (await json(request)) as { readonly id: number; readonly method: string };
+      if (asked.includes(method)) reply.end(JSON.stringify({ id, result: "0x7" }));
+      else request.socket.destroy();
+      asked.push(method);
+    }).listen(0, "127.0.0.1");
+    await once(server, "listening");
+    const closing = new LocalProvider({
+      url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
+      chainId: 1,
+    });
+    try {
+      expect(await closing.getBlockNumber()).to.equal(7);
+      await closing.send("eth_sendTransaction", ["0x"]).catch(() => undefined);
+      expect(asked).to.deep.equal(["eth_blockNumber", "eth_blockNumber", "eth_sendTransaction"]);
+    } finally {
+      closing.destroy();
+      server.close().closeAllConnections();
+    }
+  });
+
+  it("has a node that survives empty blocks on request, before and after a timed one with a transaction", async () => {
+    const timed = await startHardhatNode({ chainId: 31_337, blockTime: 0.5 });
+    try {
+      const [from] = await timed.rpc<string[]>("eth_accounts");
+      for (let round = 0; round < 3; round++) {
+        await timed.rpc("evm_mine");
+        const hash = await timed.rpc("eth_sendTransaction", [{ from, to: from }]);
+        await until(
+          async () => (await timed.rpc("eth_getTransactionReceipt", [hash])) !== null,
+          () => "no timed block took the transaction",
+        );
+      }
+      expect(await timed.rpc("eth_getTransactionCount", [from, "latest"])).to.equal("0x3");
+    } finally {
+      await timed.stop();
+    }
+  });
+
+  it("goes on waiting for a transaction after the node has not answered", async () => {
+    const interrupted = new InterruptedProvider(node);
+    const wallet = new Wallet(KEY, interrupted);
+    const { hash } = await wallet.sendTransaction({ to: wallet.address });
+    const seen: TransactionReceipt[] = [];
+    await interrupted.once(hash, (receipt: TransactionReceipt) => seen.push(receipt));
+    while (seen.length === 0) {
+      await interrupted.send("evm_mine", []);
+      await delay(50);
+    }
+    expect(seen.map((receipt) => receipt.hash)).to.deep.equal([hash]);
+    expect(interrupted.failures).to.equal(1);
+    interrupted.destroy();
+  });
+});

@@ -1,0 +1,423 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import { gzipSync } from "node:zlib";
+import { expect } from "chai";
+import { ZeroAddress, ZeroHash, parseEther, toQuantity } from "ethers";
+import type { Browser, Page } from "playwright-core";
+import { ROLES } from "../../../deploy/roles/roles";
+import { playAsGuests } from "../../../devnet/traffic/guests";
+import { ACCOUNTS, type LocalChain } from "../../../devnet/network";
+import type { Playground } from "../../../devnet/site/playground";
+import { createLinkedToken } from "../../../devnet/tokens";
+import { exchange } from "../../../devnet/traffic/traffic";
+import { GATEWAY } from "../../../protocol/abi/gateway";
+import { QSC } from "../../../protocol/abi/qsc";
+import type { IndexedChain, IndexedEvent, Page as Rows, Replay } from "../../../protocol/api/indexApi";
+import { interoperableAddress } from "../../../protocol/crosschain/message";
+import { keystoreAddress } from "../../../runtime/config/keystore";
+import { ROLE_WORDS } from "../../../web/src/explorer/roleWords";
+import { expectAccessible, picture } from "./audit";
+import { button, region, see, useTestWallet } from "./holder";
+import { newPerson, startBrowser, type Person } from "./person";
+import { playground } from "./playground";
+
+const MARKUP = "<img src=x onerror=alert(1)>";
+const RECIPIENT = `0x${"e1".repeat(20)}`;
+const PATIENCE_MS = 60_000;
+/** Script that returns the sum of a page's layout shifts. */
+const SHIFT = `(() => {
+  const observer = new PerformanceObserver(() => {});
+  observer.observe({ type: "layout-shift", buffered: true });
+  return observer.takeRecords().reduce((sum, { value }) => sum + value, 0);
+})()`;
+
+/** Script that returns the milliseconds until a page's largest paint. */
+const LARGEST_PAINT = `new Promise((resolve) =>
+  new PerformanceObserver((list) => resolve(list.getEntries().at(-1).startTime)).observe({ type: "largest-contentful-paint", buffered: true }))`;
+const SLOW_NETWORK = { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 90_000 };
+
+const mined = async <Receipt>(sent: Promise<{ wait(): Promise<Receipt> }>) => (await (await sent).wait())!;
+
+describe("The explorer", () => {
+  let browser: Browser;
+  let site: Playground;
+  let home: LocalChain;
+  let away: LocalChain;
+  let person: Person;
+  let page: Page;
+  /** A message that arrives. */
+  let arrived: string;
+  let settled: IndexedEvent;
+  let item: string;
+  let session: string;
+
+  const unpause = () => GATEWAY.encodeFunctionData("unpauseLane", [home.node.chainId]);
+  const manager = () => away.deployment.accessManager.connect(away.account(ACCOUNTS.multisig));
+  const sendGold = async () => (await exchange(site.tokens.gold, home, away, site.network)).sendId;
+  const status = (word: string) => page.locator(`.lead [data-word=${word}]`).waitFor();
+
+  async function newest(name: string): Promise<IndexedEvent> {
+    for (;;) {
+      const { rows } = (await (await fetch(`${site.pages.url}/api/events?name=${name}`)).json()) as Rows<IndexedEvent>;
+      if (rows[0] !== undefined) return rows[0];
+      await delay(250);
+    }
+  }
+
+  /** Defines an item, and makes a move on layer 1. */
+  async function playOnLayer1(): Promise<void> {
+    const { engine, assets, registry } = home.deployment.games!;
+    const [bob, other] = [home.account(ACCOUNTS.bob), home.account(ACCOUNTS.guardian)];
+    const terms = {
+      setup: "0x",
+      players: 2,
+      token: ZeroAddress,
+      stake: 0,
+      moveSeconds: 7_200,
+      lifeSeconds: 720_000,
+      invited: [],
+    };
+    await mined(engine.connect(bob).createGame(1, terms));
+    session = `${await engine.sessionCount()}`;
+    await mined(engine.connect(other).joinGame(session));
+    await mined(engine.connect(bob).playGame(session, "0x04", { gasLimit: 3_000_000 }));
+    await mined(registry.connect(bob).registerGame((await registry.gameOf(1)).rules, 0, 100_000, ""));
+    const params = {
+      kind: 1,
+      unique: false,
+      bound: false,
+      cap: 10,
+      royaltyReceiver: ZeroAddress,
+      royaltyBps: 0,
+      uri: MARKUP,
+    };
+    await mined(assets.connect(bob).defineItem(await registry.gameCount(), params));
+    item = String((await newest("ItemDefined")).args.itemId);
+  }
+
+  /** Runs a proof; returns its verdict, and the gzipped kilobytes of script that it loaded. */
+  async function prove(label: string) {
+    const started = page.waitForEvent("worker");
+    await button(page, label).click();
+    const script = readFileSync(join(__dirname, "../../../web/dist", new URL((await started).url()).pathname));
+    const outcome = page.locator("[data-verdict]");
+    const [text, ms, kB] = [
+      await outcome.innerText(),
+      await outcome.getAttribute("data-ms"),
+      gzipSync(script, { level: 9 }).length / 1_024,
+    ];
+    console.log(`      ${label}: ${ms} ms, ${kB.toFixed(1)} kB`);
+    return { text, kB };
+  }
+
+  async function help(remedy: string, label: string): Promise<void> {
+    await button(page, remedy).click();
+    await button(page, label).click();
+  }
+
+  before(async () => {
+    browser = await startBrowser();
+    site = await playground();
+    ({ home, away } = site.network);
+    // Its delay passes during the first tests.
+    await mined(manager().schedule(away.deployment.gateway, unpause(), 0));
+    arrived = await sendGold();
+    // Alone: their sponsor runs in this process.
+    await playAsGuests(site.pages.url);
+    await Promise.all([playOnLayer1(), createLinkedToken(site.network, "MARK", MARKUP)]);
+    for (let count = 0; count < 5; count++) await sendGold();
+    settled = await newest("SessionSettle");
+    await newest("ExchangeReceived");
+    await exchange(site.tokens.gold, away, home, site.network);
+  });
+  beforeEach(async () => {
+    ({ page } = person = await newPerson(browser, site.pages.url));
+    page.setDefaultTimeout(PATIENCE_MS);
+  });
+  afterEach(() => person.leave());
+  after(() => browser.close());
+
+  it("opens on a slow phone with 25 kB of script, 150 kB in all, and 20 requests", async () => {
+    const phone = await newPerson(browser, site.pages.url, "phone");
+    const session = await phone.context.newCDPSession(phone.page);
+    await session.send("Emulation.setCPUThrottlingRate", { rate: 4 });
+    await session.send("Network.emulateNetworkConditions", SLOW_NETWORK);
+    // By address: a poll that repeats counts once.
+    const loaded = new Map<string, Promise<number>>();
+    phone.page.on("requestfinished", (request) =>
+      loaded.set(
+        request.url(),
+        request.sizes().then(({ responseBodySize }) => responseBodySize / 1_024),
+      ),
+    );
+    await phone.page.goto("/explorer");
+    await see(phone.page, "home → away #1");
+    await phone.page.evaluate("document.fonts.ready");
+    const weight = async (pattern: RegExp): Promise<number> =>
+      (await Promise.all([...loaded].flatMap(([url, kB]) => (pattern.test(url) ? [kB] : [])))).reduce(
+        (sum, kB) => sum + kB,
+      );
+    const [script, all, ms] = [
+      await weight(/\.js$/),
+      await weight(/./),
+      await phone.page.evaluate<number>(LARGEST_PAINT),
+    ];
+    console.log(
+      `      ${all.toFixed(1)} kB in ${loaded.size} requests, of it script ${script.toFixed(1)}; largest paint after ${ms.toFixed(0)} ms`,
+    );
+    expect(script).to.be.within(1, 25);
+    expect(all).to.be.at.most(150);
+    expect(loaded.size).to.be.at.most(20);
+    await phone.leave();
+  });
+
+  it("proves a message within its weight, remembers the validators, and finds a lie", async () => {
+    await page.goto(`/explorer/messages/${arrived}`);
+    await see(page, "its carrier earned");
+    const { text, kB } = await prove("Prove it");
+    expect(text).to.match(/^Proven/);
+    await see(page, "that the server names");
+    await picture(page, "proof-desktop");
+    await expectAccessible(page);
+    await page.route(`**/api/messages/${arrived}`, async (route) =>
+      route.fulfill({ json: { ...(await (await route.fetch()).json()), gasLimit: 1 } }),
+    );
+    await page.reload();
+    expect((await prove("Prove it")).text).to.match(/^Do not believe/);
+    await see(page, "that this browser trusted before");
+    await page.unrouteAll({ behavior: "ignoreErrors" });
+    expect(kB).to.be.at.most(50);
+  });
+
+  it("shows no other message or batch than its link names", async () => {
+    for (const [kind, other] of [
+      ["messages", arrived],
+      ["batches", settled.block],
+    ]) {
+      const json: unknown = await (await page.request.get(`/api/${kind}/${other}`)).json();
+      await page.route(`**/api/${kind}/${ZeroHash}`, (route) => route.fulfill({ json }));
+      await page.goto(`/explorer/${kind}/${ZeroHash}`);
+      expect(await page.getByRole("heading", { level: 1 }).innerText()).to.match(/^No such/);
+    }
+  });
+
+  it("replays games of both layers on a board, and executes a batch again", async () => {
+    for (const id of [session, settled.args.sessionId]) {
+      await page.goto(`/explorer/sessions/${id}`);
+      const moves = Number(await page.getByRole("slider").inputValue());
+      expect(await page.locator(".mark").count())
+        .to.equal(moves)
+        .and.be.above(0);
+      await button(page, "Back").click();
+      await see(page, `Move ${moves - 1} of ${moves}`);
+      expect(await page.locator(".mark").count()).to.equal(moves - 1);
+    }
+    await page
+      .getByRole("link", { name: /layer 2, batch/ })
+      .first()
+      .click();
+    const { text, kB } = await prove("Re-execute this batch");
+    expect(text).to.match(/^This browser got the same state/);
+    expect(kB).to.be.at.most(160);
+    await page.route("**/api/batches/*/replay", async (route) => {
+      const json = (await (await route.fetch()).json()) as Replay;
+      await route.fulfill({ json: { ...json, leaves: json.leaves.slice(1) } });
+    });
+    await page.reload();
+    expect((await prove("Re-execute this batch")).text).to.match(/^Do not believe/);
+  });
+
+  for (const device of ["desktop", "phone"] as const) {
+    it(`shows each page to everybody on a ${device}, without jumps, and markup as text`, async () => {
+      const visitor = await newPerson(browser, site.pages.url, device);
+      const pages = {
+        "": "home → away #1",
+        [`/messages/${arrived}`]: "by 3 of 4",
+        "/batches": "Batch 1",
+        [`/batches/${settled.block}`]: "Session settle",
+        [`/transactions/${settled.transaction}`]: "Transaction on layer 2",
+        [`/sessions/${settled.args.sessionId}`]: "% of the pot",
+        [`/addresses/${await home.account(ACCOUNTS.operators).getAddress()}`]: "Core node",
+        [`/items/${item}`]: MARKUP,
+        "/tokens": MARKUP,
+        "/validators": "100 BNB",
+        "/roles": "after a notice of",
+        "/operations": "has paused FROST on away",
+      };
+      const faults: string[] = [];
+      for (const [path, text] of Object.entries(pages)) {
+        expect((await visitor.page.goto(`/explorer${path}`))?.status()).to.equal(200);
+        await see(visitor.page, text);
+        await expectAccessible(visitor.page).catch((error: { actual: string[] }) =>
+          faults.push(`${path} ${error.actual}`),
+        );
+        const shift = await visitor.page.evaluate<number>(SHIFT);
+        if (shift > 0.02) faults.push(`${path} shifts by ${shift}`);
+        if (
+          (await visitor.page.evaluate(() => document.documentElement.scrollWidth)) > visitor.page.viewportSize()!.width
+        )
+          faults.push(`${path} is too wide`);
+        await picture(visitor.page, `${path.split("/")[1] ?? "lanes"}-${device}`);
+      }
+      await visitor.leave();
+      expect(faults).to.deep.equal([]);
+      expect(ROLE_WORDS).to.include.keys(ROLES.map(({ name }) => name));
+    });
+  }
+
+  it("starts a proof by keyboard, at 200 % zoom with reduced motion", async () => {
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    await page.setViewportSize({ width: 640, height: 450 });
+    await page.goto(`/explorer/messages/${arrived}`);
+    await button(page, "Prove it").waitFor();
+    const isFocused = () => page.evaluate(() => document.activeElement?.textContent === "Prove it");
+    for (let presses = 0; presses < 40 && !(await isFocused()); presses++) await page.keyboard.press("Tab");
+    await page.keyboard.press("Enter");
+    await see(page, "What remains trusted");
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).to.be.at.most(640);
+  });
+
+  it("finds each kind of thing by keyboard, and says if it knows none", async () => {
+    const [player] = settled.args.seats as [string];
+    await page.goto("/explorer");
+    await see(page, "Messages between chains");
+    const cases = {
+      [arrived]: /^Message \d+ from home/,
+      [settled.transaction]: /^Transaction on/,
+      [String(settled.args.sessionId)]: /^A game on/,
+      [item]: /^Item 1 of/,
+      [ZeroHash]: /^No such thing/,
+      rollupvault: /^RollupVault on home/,
+      [player]: /^Address/,
+    };
+    for (const [text, name] of Object.entries(cases)) {
+      await page.keyboard.press("/");
+      await page.keyboard.insertText(text);
+      await page.keyboard.press("Enter");
+      await page.getByRole("heading", { name }).waitFor();
+    }
+    await region(page, "On layer 2")
+      .getByRole("link", { name: /^Balance/ })
+      .click();
+    await page.getByRole("heading", { name: /^Balance \d+ on layer 2/ }).waitFor();
+    await page.goto(`/explorer/tables/${settled.args.session}`);
+    await see(page, "Session open");
+    await page.goto(`/explorer/messages/${ZeroHash}`);
+    await see(page, "No such message is known");
+    expect((await page.goto("/explorer/nothing"))?.status()).to.equal(404);
+    expect(await (await page.request.get("/openapi.json")).json()).to.have.property("openapi");
+  });
+
+  it("keeps a filter in the URL, holds rows that are being read, and streams and exports them", async () => {
+    await page.goto("/explorer");
+    await page.getByRole("link", { name: "home → away", exact: true }).click();
+    await page.reload();
+    const top = page.locator("tbody a").first();
+    const before = await top.innerText();
+    expect(before).to.match(/^home → away/);
+    await page.setViewportSize({ width: 1_280, height: 300 });
+    await page.locator("footer").scrollIntoViewIfNeeded();
+    await page.evaluate(
+      `new Promise((onopen) => Object.assign(new EventSource("/api/stream"), { onopen, onmessage: ({ data }) => (window.streamed += data) }))`,
+    );
+    const id = await sendGold();
+    await button(page, "Show newer").waitFor();
+    expect(await top.innerText()).to.equal(before);
+    await button(page, "Show newer").click();
+    await page.locator(`tbody a[href$="${id}"]`).waitFor();
+    await page.waitForFunction((wanted) => String(Reflect.get(window, "streamed")).includes(wanted), id);
+    const [download] = await Promise.all([
+      page.waitForEvent("download"),
+      page.getByRole("link", { name: /^CSV/ }).click(),
+    ]);
+    expect(readFileSync(await download.path(), "utf8")).to.contain(id);
+  });
+
+  it("shows what it knew and how old that is while the index is overrun or gone, and goes on", async () => {
+    await page.goto("/explorer/tokens");
+    await see(page, "locked on home");
+    await page.route("**/api/**", (route) => route.fulfill({ status: 429, json: { error: "RATE_LIMITED" } }));
+    await see(page, /The index is overrun. This is what it said \d+ s ago/);
+    await site.index.kill();
+    try {
+      await page.unrouteAll();
+      await see(page, /The index does not answer. This is what it said/);
+      expect(new Set(await page.locator(".card .badge").allInnerTexts())).to.deep.equal(new Set(["balanced"]));
+    } finally {
+      await site.index.start();
+    }
+    await page.getByText("The index does not answer").waitFor({ state: "hidden" });
+  });
+
+  it("lets a person retry a message that failed", async () => {
+    const recipient = interoperableAddress(BigInt(away.node.chainId), RECIPIENT);
+    const { logs } = await mined(
+      home.deployment.gateway.connect(home.account(ACCOUNTS.alice)).sendMessage(recipient, "0x", []),
+    );
+    await useTestWallet(page);
+    await page.goto(`/explorer/messages/${logs.at(-1)?.topics[1]}`);
+    await status("failed");
+    await see(page, "not a contract that takes messages");
+    // Code that returns the selector, as a recipient must.
+    await away.node.rpc("hardhat_setCode", [
+      RECIPIENT,
+      `0x63${QSC.getFunction("receiveMessage")?.selector.slice(2)}60e01b5f5260205ff3`,
+    ]);
+    await help("Retry it", "Retry");
+    await status("retried");
+  });
+
+  it("tells a person why a paused message waits, who tops it up, delivers it, earns its fee and reclaims it", async () => {
+    const { gateway } = away.deployment;
+    const senders = await Promise.all(
+      site.network.relayers.map(({ directory }) => keystoreAddress(join(directory, "sender.json"))),
+    );
+    const fundRelayers = (coins: string) =>
+      Promise.all(
+        senders.map((sender) => away.node.rpc("hardhat_setBalance", [sender, toQuantity(parseEther(coins))])),
+      );
+    const account = await useTestWallet(page);
+    const alice = home.account(ACCOUNTS.alice);
+    // A lying index names another gateway, and builds a delivery that pays another account.
+    const chains = (await (await page.request.get("/api/chains")).json()) as IndexedChain[];
+    await page.route("**/api/chains", (route) =>
+      route.fulfill({ json: chains.map((chain) => ({ ...chain, contracts: { Gateway: RECIPIENT } })) }),
+    );
+    await page.route("**/delivery?payout=*", (route) =>
+      route.continue({
+        url: route
+          .request()
+          .url()
+          .replace(/payout=.*/, `payout=${RECIPIENT}`),
+      }),
+    );
+    const held = await site.tokens.frost.home.balanceOf(alice);
+    await mined(gateway.connect(away.account(ACCOUNTS.guardian)).pauseLane(home.node.chainId));
+    try {
+      await page.goto(`/explorer/messages/${(await exchange(site.tokens.frost, home, away, site.network)).sendId}`);
+      await see(page, "The lane is paused on away");
+      await see(page.getByRole("complementary", { name: "Halted" }), "The lane between home and away is paused since");
+      await picture(page, "paused-desktop");
+      await help("Top up its fee", "Top up");
+      await see(region(page, "Content"), "0.0001 coins");
+      await expectAccessible(page);
+      // Relayers go on signing, and cannot deliver.
+      await fundRelayers("0");
+    } finally {
+      const from = Number((await newest("OperationScheduled")).args.schedule);
+      while ((await away.provider.getBlock("latest"))!.timestamp < from) await delay(250);
+      await mined(manager().execute(gateway, unpause()));
+    }
+    try {
+      await help("Deliver it yourself", "Deliver");
+      await status("failed");
+    } finally {
+      await fundRelayers("100");
+    }
+    await help("Reclaim the tokens", "Reclaim");
+    await status("reclaimed");
+    expect(await site.tokens.frost.home.balanceOf(alice)).to.equal(held);
+    expect(await home.deployment.gateway.owed(account, ZeroAddress)).to.equal(parseEther("0.0001"));
+  });
+});

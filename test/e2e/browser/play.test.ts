@@ -1,0 +1,151 @@
+import { expect } from "chai";
+import { Wallet, getAddress, parseEther } from "ethers";
+import type { Browser, Page } from "playwright-core";
+import type { Playground } from "../../../devnet/site/playground";
+import { expectAccessible, picture } from "./audit";
+import { SLOW, see } from "./holder";
+import { newPerson, startBrowser, type Person } from "./person";
+import { playground } from "./playground";
+import { follow, mark, playDice, showHand, sitDown } from "./table";
+
+/** Time limit for a payout: the local network's batches are final after a minute. */
+const FINAL_MS = 150_000;
+/** Highest price of the forwarding payment: 21,000 gas at 10 gwei. */
+const PASSING_ON = 21_000n * 10n ** 10n;
+
+describe("Two people without a wallet", () => {
+  let browser: Browser;
+  let local: Playground;
+  let ada: Person;
+  let bob: Person;
+  /** Links to the replays of the games that have ended. */
+  const replays: string[] = [];
+
+  before(async () => {
+    [browser, local] = await Promise.all([startBrowser(), playground()]);
+    ada = await newPerson(browser, local.pages.url, "desktop");
+    bob = await newPerson(browser, local.pages.url, "phone");
+  });
+
+  after(() => browser.close());
+
+  const expectEnds = async (texts: readonly RegExp[]): Promise<void> => {
+    for (const [i, { page }] of [ada, bob].entries()) await page.getByText(texts[i] as RegExp).waitFor();
+    replays.push((await bob.page.getByRole("link", { name: /^Was this fair/ }).getAttribute("href")) ?? "");
+  };
+
+  it("play tic-tac-toe to its end", async () => {
+    const began = Date.now();
+    const link = await sitDown(ada.page, "tic-tac-toe");
+    console.log(`      from "Invite a friend" to a seat: ${Date.now() - began} ms`);
+    await expectAccessible(ada.page);
+    await bob.page.goto(link);
+    await bob.page.getByRole("heading", { level: 1 }).waitFor();
+    await expectAccessible(bob.page);
+    await follow(bob.page, link);
+    for (const [person, cell] of [
+      [ada, 0],
+      [bob, 4],
+      [ada, 1],
+      [bob, 8],
+      [ada, 2],
+    ] as const) {
+      await mark(person.page, cell);
+    }
+    await expectEnds([/^You won 0\.2 test BNB/, /^They won/]);
+    for (const { page } of [ada, bob]) await expectAccessible(page);
+  });
+
+  it("play rock, paper, scissors to its end, and see each other's hand only when both have chosen", async () => {
+    const link = await sitDown(ada.page, "rock-paper-scissors");
+    await follow(bob.page, link);
+    await showHand(ada.page, "Rock");
+    await ada.page.getByText(/^Their move/).waitFor();
+    const { page } = bob;
+    await page.getByText(/^Your move, until/).waitFor();
+    expect(await page.locator(".last-round").innerText()).to.equal("Round 1 of 3");
+    await showHand(page, "Paper");
+    await ada.page.getByText("Rock against paper: theirs").waitFor();
+    await page.getByText("Paper against rock: yours").waitFor();
+    await showHand(ada.page, "Scissors");
+    await showHand(page, "Rock");
+    await expectEnds([/^They won/, /^You won 0\.2 test BNB/]);
+  });
+
+  it("play liar's dice to its end", async () => {
+    const link = await sitDown(ada.page, "liars-dice");
+    await follow(bob.page, link);
+    await bob.page.getByText(/^(Your|Their) move/).waitFor();
+    await expectAccessible(bob.page);
+    await playDice([ada.page, bob.page]);
+    await expectEnds([/^(You|They) won/, /^(You|They) won/]);
+  });
+
+  it("see all hands and dice of their games again, move by move", async () => {
+    const page = await bob.context.newPage();
+    const replay = async (link: string | undefined, move: number): Promise<string> => {
+      await page.goto(link ?? "");
+      await page.getByText("gets 100 % of the pot").waitFor(SLOW);
+      await page.getByRole("slider").fill(`${move}`);
+      await see(page, `Move ${move} of`);
+      await expectAccessible(page);
+      return page.locator(".step").innerText();
+    };
+    expect(await replay(replays[1], 4)).to.match(/Player 2 wins the round\.$/);
+    expect(await page.locator(".shown-hands li").allInnerTexts()).to.deep.equal(["Rock", "Paper"]);
+    await see(page, "Rock against paper: player 2 wins it");
+    await picture(page, "hands-phone");
+    const [, dice] = /^Player \d shows (.*)\.$/.exec(await replay(replays[2], 7)) ?? [];
+    await page
+      .locator(".cups")
+      .getByText(dice ?? "no dice")
+      .first()
+      .waitFor({ state: "attached" });
+    expect(await page.locator(".cups .die:not(.hidden-die)").count()).to.equal(10);
+    await picture(page, "dice-phone");
+    await page.close();
+  });
+
+  it("are paid out on the chain: to any address, and to their own", async () => {
+    const { provider } = local.network.home;
+    const anywhere = Wallet.createRandom().address;
+    const amounts = [await cashOut(ada.page, anywhere), await cashOut(bob.page)];
+    expect(amounts.reduce((sum, amount) => sum + amount, 0n)).to.equal(parseEther("2"));
+    const own = await bob.page.locator("form code").innerText();
+    for (const { page } of [ada, bob]) {
+      await page.getByText(/^Will be paid \S+ at \d/).waitFor();
+      await expectAccessible(page);
+    }
+    // Bob leaves during the game.
+    await bob.page.goto("about:blank");
+    await ada.page.getByText("Paid", { exact: true }).waitFor({ timeout: FINAL_MS });
+    const cost = (amounts[0] as bigint) - (await provider.getBalance(anywhere));
+    expect(cost > 0n && cost <= PASSING_ON, `${cost} wei`).to.equal(true);
+    await bob.page.goto(`${local.pages.url}/coins`);
+    await bob.page.getByText("Paid", { exact: true }).waitFor();
+    expect(await provider.getBalance(getAddress(own))).to.equal(amounts[1]);
+  });
+
+  it("find their key on paper, which any wallet imports", async () => {
+    const { page } = ada;
+    await page.getByRole("button", { name: "Show my twelve words" }).click();
+    const words = await page.locator(".word-list li").allInnerTexts();
+    expect(Wallet.fromPhrase(words.join(" ")).address).to.equal(await page.locator("form code").innerText());
+  });
+
+  it("leave without an error of the pages', nor a request to anybody else", async () => {
+    await ada.leave();
+    await bob.leave();
+  });
+});
+
+/** Withdraws all coins; resolves to the amount. */
+async function cashOut(page: Page, to = ""): Promise<bigint> {
+  await page.goto("/coins");
+  await page.getByLabel("Pay out to").fill(to);
+  await page.locator('button:enabled:text("Cash out")').waitFor();
+  const amount = parseEther(await page.locator(".amount strong").innerText());
+  await page.getByRole("button", { name: "Cash out" }).click();
+  await page.locator(".payouts li").waitFor();
+  return amount;
+}

@@ -1,0 +1,56 @@
+import type { Context } from "mocha";
+import { readFileSync, readdirSync } from "node:fs";
+import { join } from "node:path";
+import { buildArtifacts } from "../../../deploy/contracts";
+import { presentArtifacts } from "../../../deploy/build/packedArtifacts";
+import { compileContracts } from "../../../devnet/compileContracts";
+import { startPlayground, type Playground } from "../../../devnet/site/playground";
+import { temporaryFolder } from "../../support/temporaryFolder";
+
+/** Enough for the batches of a few players; a payout takes this long. */
+const CHALLENGE_SECONDS = 20;
+/** Every second block: five relayers that poll for each one keep a core busy. */
+const POLL_MS = 900;
+
+/** Warnings and errors of each process that are printed after a failed test. */
+const LAST_WARNINGS = 8;
+
+const directory = temporaryFolder("browser-");
+let started: Promise<Playground> | undefined;
+
+/** Returns the network shared by all browser tests, started as by `npm start`. */
+export function playground(): Promise<Playground> {
+  started ??= start();
+  return started;
+}
+
+function start(): Promise<Playground> {
+  return startPlayground({
+    directory,
+    webDirectory: temporaryFolder("web-"),
+    artifacts: () => presentArtifacts(buildArtifacts(), compileContracts),
+    onProgress: (line) => console.log(`    ${line}`),
+    challengeSeconds: CHALLENGE_SECONDS,
+    pollMs: POLL_MS,
+    port: 0,
+  });
+}
+
+/** Prints the latest warnings and errors of each process of the network, whose logs are deleted after the run. */
+function printWarnings(): void {
+  for (const log of readdirSync(directory, { recursive: true, encoding: "utf8" })) {
+    if (!log.endsWith(".log")) continue;
+    const lines = readFileSync(join(directory, log), "utf8").split("\n");
+    const warnings = lines.filter((line) => line !== "" && !/"level":"(debug|info)"/.test(line));
+    for (const line of warnings.slice(-LAST_WARNINGS)) console.log(`      ${log}: ${line}`);
+  }
+}
+
+export const mochaHooks = {
+  afterEach(this: Context): void {
+    if (this.currentTest?.state === "failed") printWarnings();
+  },
+  async afterAll(): Promise<void> {
+    await (await started)?.stop();
+  },
+};

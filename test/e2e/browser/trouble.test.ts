@@ -1,0 +1,168 @@
+import { expect } from "chai";
+import type { Browser } from "playwright-core";
+import type { Playground } from "../../../devnet/site/playground";
+import { newPerson, startBrowser, type Passkeys, type Person } from "./person";
+import { playground } from "./playground";
+import { follow, mark, showHand, sitDown } from "./table";
+
+describe("A player in trouble", () => {
+  let browser: Browser;
+  let local: Playground;
+  const people: Person[] = [];
+
+  before(async () => {
+    [browser, local] = await Promise.all([startBrowser(), playground()]);
+  });
+
+  after(() => browser.close());
+
+  const someone = async (passkeys: Passkeys = "prf"): Promise<Person> => {
+    const person = await newPerson(browser, local.pages.url, people.length % 2 === 0 ? "phone" : "desktop", passkeys);
+    people.push(person);
+    return person;
+  };
+
+  afterEach(async () => {
+    for (const person of people.splice(0)) await person.leave();
+  });
+
+  for (const passkeys of ["none", "plain"] as const) {
+    const device = passkeys === "none" ? "without passkeys" : "whose passkeys give no key";
+    it(`plays on a device ${device}, and is told where the key is`, async () => {
+      const { page } = await someone(passkeys);
+      await sitDown(page, "tic-tac-toe");
+      await page.getByText("Your key is kept in this browser alone.").waitFor();
+      await page.goto("/coins");
+      await page.getByRole("button", { name: "Show my twelve words" }).click();
+      const words = await page.locator(".word-list li").allInnerTexts();
+      const address = await page.locator("form code").innerText();
+      // The recovery words give another browser access to the same coins.
+      const other = await someone("none");
+      await other.page.goto("/coins");
+      await other.page.getByLabel("Or type your twelve words").fill(`${words.join("  ").toUpperCase()} `);
+      await other.page.getByRole("button", { name: "Find my coins" }).click();
+      await other.page.getByRole("button", { name: "Unlock" }).click();
+      expect(await other.page.locator("form code").innerText()).to.equal(address);
+    });
+  }
+
+  it("closes the passkey's window, and plays without one", async () => {
+    const { page, decline } = await someone();
+    await decline(true);
+    await page.goto("/play/tic-tac-toe");
+    await page.getByRole("button", { name: "Invite a friend" }).click();
+    await page.getByText("You closed the passkey’s window.").waitFor();
+    await page.getByRole("button", { name: "Play without a passkey" }).click();
+    await page.locator("[data-invitation]").waitFor();
+  });
+
+  it("finds the same coins by the same passkey after the browser has forgotten everything", async () => {
+    const { page } = await someone();
+    await sitDown(page, "tic-tac-toe");
+    await page.goto("/coins");
+    const address = await page.locator("form code").innerText();
+    await page.evaluate(async () => {
+      localStorage.clear();
+      for (const { name = "" } of await indexedDB.databases()) indexedDB.deleteDatabase(name);
+    });
+    await page.reload();
+    await page.getByRole("button", { name: "Use my passkey" }).click();
+    await page.getByRole("button", { name: "Unlock" }).click();
+    expect(await page.locator("form code").innerText()).to.equal(address);
+  });
+
+  it("loads the page again in the middle of a game, with a secret choice made", async () => {
+    const [ada, bob] = [await someone(), await someone()];
+    await follow(bob.page, await sitDown(ada.page, "rock-paper-scissors"));
+    await showHand(ada.page, "Rock");
+    await ada.page.getByText(/^Their move/).waitFor();
+    await ada.page.reload();
+    await showHand(bob.page, "Scissors");
+    await bob.page.getByText("Scissors against rock: theirs").waitFor();
+  });
+
+  it("closes the lid during the other's move, and goes on where the game is", async () => {
+    const [ada, bob] = [await someone(), await someone()];
+    await follow(bob.page, await sitDown(ada.page, "tic-tac-toe"));
+    await mark(ada.page, 4);
+    await ada.page.getByText(/^Their move/).waitFor();
+    await ada.context.setOffline(true);
+    await mark(bob.page, 0);
+    await ada.page
+      .getByText(/(has|does) not answer/)
+      .first()
+      .waitFor();
+    await ada.context.setOffline(false);
+    await ada.page
+      .getByText(/(has|does) not answer/)
+      .first()
+      .waitFor({ state: "hidden" });
+    await mark(ada.page, 8);
+    await bob.page.getByText(/^Your move/).waitFor();
+  });
+
+  it("moves while the game server is gone, and has moved once when it is back", async () => {
+    const [ada, bob] = [await someone(), await someone()];
+    await follow(bob.page, await sitDown(ada.page, "tic-tac-toe"));
+    await ada.page.getByText(/^Your move/).waitFor();
+    const { sequencer } = local.network;
+    await sequencer?.kill();
+    await mark(ada.page, 4);
+    await ada.page.getByText(/has not answered since/).waitFor();
+    await sequencer?.start();
+    await bob.page.getByRole("button", { name: "Row 2, column 2: theirs" }).waitFor();
+    await mark(bob.page, 0);
+    await ada.page.getByText(/^Your move/).waitFor();
+  });
+
+  it("opens the table in a second tab, and plays in one of them", async () => {
+    const [ada, bob] = [await someone(), await someone()];
+    const link = await sitDown(ada.page, "tic-tac-toe");
+    const second = await ada.context.newPage();
+    await second.goto(link);
+    await second.getByText("You sit here in another tab.").waitFor();
+    await second.getByRole("button", { name: "Play in this tab" }).click();
+    await ada.page.getByText("You sit here in another tab.").waitFor();
+    await follow(bob.page, link);
+    await mark(second, 4);
+    await bob.page.getByText(/^Your move/).waitFor();
+  });
+
+  it("comes too late for an invitation, to a table that was left, and to one that never was", async () => {
+    const [ada, bob, eve] = [await someone(), await someone(), await someone()];
+    const link = await sitDown(ada.page, "tic-tac-toe");
+    // Two players follow the link, and only one gets the seat.
+    await eve.page.goto(link);
+    const seat = eve.page.getByRole("button", { name: "Take the seat" });
+    await seat.waitFor();
+    await follow(bob.page, link);
+    await bob.page.getByText(/^Their move/).waitFor();
+    await seat.click();
+    await eve.page.getByText("Somebody was faster: this seat is taken.").waitFor();
+    await eve.page.reload();
+    await eve.page.getByText("This seat is taken.").waitFor();
+
+    const left = await sitDown(eve.page, "tic-tac-toe");
+    await eve.page.getByRole("button", { name: /^Leave/ }).click();
+    await eve.page.getByText("This table is over.").waitFor();
+    for (const stale of [left, "/table/4000000000"]) {
+      const late = await someone();
+      await late.page.goto(stale);
+      await late.page.getByText("This table is over.").waitFor();
+      await late.page.getByRole("link", { name: "Choose a game" }).waitFor();
+    }
+  });
+
+  it("is alone, and plays against a program until somebody who looks for a game is seated there", async () => {
+    const [ada, bob] = [await someone(), await someone()];
+    await ada.page.goto("/play/tic-tac-toe");
+    await ada.page.getByRole("button", { name: "Play now" }).click();
+    await ada.page.locator("[data-invitation]").waitFor();
+    await ada.page.getByRole("button", { name: "Row 2, column 2: free" }).click();
+    await ada.page.getByRole("button", { name: /: theirs$/ }).waitFor();
+    await bob.page.goto("/play/tic-tac-toe");
+    await bob.page.getByRole("button", { name: "Play now" }).click();
+    await bob.page.getByText(/^Their move/).waitFor();
+    await mark(ada.page, 0);
+  });
+});

@@ -1,0 +1,360 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect } from "chai";
+import { Wallet, ZeroAddress, parseEther, type ContractTransactionResponse } from "ethers";
+import type { Browser, Locator, Page } from "playwright-core";
+import { AMPLE_GAS } from "../../../devnet/economy";
+import { ACCOUNTS } from "../../../devnet/network";
+import { until } from "../../../devnet/site/passTime";
+import type { Playground } from "../../../devnet/site/playground";
+import { expectAccessible } from "./audit";
+import { SLOW, act, button, delegate, fillBridge, open, position, region, see, sendAcross } from "./holder";
+import { InstalledWallet } from "./installedWallet";
+import { newPerson, startBrowser, type Person } from "./person";
+import { playground } from "./playground";
+import { sitDown } from "./table";
+
+const [SIGN, SEND] = ["eth_signTypedData_v4", "eth_sendTransaction"];
+const MARKUP = "<img src=x onerror=alert(1)>";
+const LOCK = /^Lock 1 BNB until \d+ \w+ \d{4}$/;
+/** Sums the layout shifts of a page so far. */
+const SHIFT = `{
+  const observer = new PerformanceObserver(() => {});
+  observer.observe({ type: "layout-shift", buffered: true });
+  observer.takeRecords().reduce((sum, { value }) => sum + value, 0);
+}`;
+
+const mined = async (sent: Promise<ContractTransactionResponse>): Promise<unknown> => (await sent).wait();
+
+/** Its tests take three of the four cellular places, and leave a fee on the lane from home. */
+describe("A holder with an installed wallet", () => {
+  let browser: Browser;
+  let local: Playground;
+  let person: Person;
+  let page: Page;
+  let wallet: InstalledWallet;
+  let raiseFee: () => Promise<unknown>;
+
+  before(async () => {
+    [browser, local] = await Promise.all([startBrowser(), playground()]);
+    const { home, away } = local.network;
+    const { gateway, accessManager, parameters } = home.deployment;
+    // Scheduled now, so that its delay passes during the other tests.
+    const manager = accessManager.connect(home.account(ACCOUNTS.multisig));
+    const data = gateway.interface.encodeFunctionData("setFees", [
+      away.node.chainId,
+      { base: 10n ** 8n, perGas: 0, perByte: 0 },
+    ]);
+    await mined(manager.schedule(gateway, data, 0));
+    const due = (await local.tokens.cos.home.clock()) + parameters.delays.lanes;
+    raiseFee = async () => {
+      await until("the delay of the fee", async () => (await local.tokens.cos.home.clock()) > due);
+      return mined(manager.execute(gateway, data));
+    };
+
+    person = await newPerson(browser, local.pages.url);
+    page = person.page;
+    await new InstalledWallet(person.context, local.network).install(MARKUP);
+    wallet = await new InstalledWallet(person.context, local.network).install("Second");
+    await page.goto("/pledge");
+    await button(page, "Second").click();
+    await act(button(page, "Get test coins"));
+  });
+
+  beforeEach(() => {
+    wallet.onPrompt = () => undefined;
+    wallet.onSigned = (broadcast) => broadcast();
+    wallet.prompts.length = 0;
+  });
+
+  after(async () => {
+    try {
+      await person.leave();
+    } finally {
+      await browser.close();
+    }
+  });
+
+  const signings = (): string[] => wallet.prompts.filter((method) => method === SIGN || method === SEND);
+  const during = (wanted: string, happen: () => unknown): void => {
+    wallet.onPrompt = (method) => method === wanted && happen();
+  };
+
+  /** Gives an account two pieces of a new item on each layer, and gas. */
+  const giveItems = async (to: string): Promise<void> => {
+    const { deployment, account } = local.network.home;
+    const { games, rollup, record } = deployment;
+    if (games === undefined || rollup === undefined) throw new Error("not the home chain");
+    const studio = account(ACCOUNTS.bob);
+    const assets = games.assets.connect(studio);
+    await mined(games.registry.connect(studio).registerGame(record.contracts.TicTacToe?.address ?? "", 0, 100_000, ""));
+    const game = await games.registry.gameCount();
+    const item = { kind: 1, unique: false, bound: false, cap: 4, royaltyReceiver: ZeroAddress, royaltyBps: 0, uri: "" };
+    const id = await assets.defineItem.staticCall(game, item);
+    await assets.defineItem(game, item, AMPLE_GAS);
+    for (const holder of [to, studio]) await assets.mint(holder, id, 2, AMPLE_GAS);
+    await assets.setApprovalForAll(rollup.vault, true, AMPLE_GAS);
+    await studio.sendTransaction({ to, value: parseEther("0.1") });
+    await mined(
+      rollup.vault
+        .connect(studio)
+        .depositItems(id, 2, to, 0, { ...AMPLE_GAS, value: await rollup.rollup.depositPrice() }),
+    );
+  };
+
+  it("chooses among two wallets, declines, connects, and is back after a reload without a prompt", async () => {
+    await button(page, "Disconnect").click();
+    await button(page, MARKUP).waitFor();
+    during("eth_requestAccounts", () => Promise.reject({ code: 4001 }));
+    await button(page, "Second").click();
+    await see(page, "You declined in your wallet.");
+    wallet.onPrompt = () => undefined;
+    await button(page, "Second").click();
+    await see(page, wallet.key.address);
+    await page.reload();
+    await see(page, wallet.key.address);
+    expect(wallet.prompts).to.deep.equal(["eth_requestAccounts", "eth_requestAccounts"]);
+  });
+
+  it("is told why core nodes are closed, has the chain added, and pledges once by a double click", async () => {
+    await see(page, "Core nodes open once 4 cellular nodes have been pledged.");
+    await see(page, "Your wallet is on another chain.");
+    await button(page, LOCK).dblclick();
+    await position(page, "Cellular node").waitFor();
+    expect(signings()).to.deep.equal([SEND]);
+    expect([...wallet.knownChains]).to.deep.equal([1, 31_337]);
+    const [file] = await Promise.all([page.waitForEvent("download"), button(page, "Add to calendar").click()]);
+    expect(readFileSync(await file.path(), "utf8")).to.match(/^SUMMARY:Cellular node \d+: 1 BNB is unlocked/m);
+  });
+
+  it("locks the wallet, and changes to an account with too little BNB and none of the positions", async () => {
+    const { key } = wallet;
+    wallet.isLocked = true;
+    await wallet.emit("accountsChanged");
+    await see(page, "Second is locked.");
+    Object.assign(wallet, { isLocked: false, key: Wallet.createRandom() });
+    await wallet.emit("accountsChanged");
+    await see(page, "You have nothing locked");
+    await button(page, LOCK).click();
+    await see(page, "You have 0 BNB on Home, and need 1 BNB more.");
+    wallet.key = key;
+    await wallet.emit("accountsChanged");
+    await see(page, key.address);
+    expect(wallet.prompts).to.deep.equal([]);
+  });
+
+  it("declines a transaction, and loses the wallet in the midst of the next", async () => {
+    during(SEND, () => Promise.reject({ code: 4001 }));
+    await button(page, LOCK).click();
+    await see(page, "You declined in your wallet. Nothing was sent.");
+    during(SEND, () => Promise.reject({ code: 4900 }));
+    await button(page, LOCK).click();
+    await see(page, "your wallet has not said whether it sent this.");
+    await button(page, LOCK).click();
+    await see(page, "is still on its way.");
+    expect(signings()).to.deep.equal([SEND, SEND]);
+    await button(page, "Stop waiting").click();
+  });
+
+  it("closes the tab, and finds the transaction again", async () => {
+    const signed = new Promise<() => Promise<unknown>>((resolve) => (wallet.onSigned = resolve));
+    const tab = await person.context.newPage();
+    await tab.goto("/pledge");
+    await button(tab, LOCK).click();
+    await see(page, "sent, and not in a block yet.");
+    await tab.close();
+    await page.reload();
+    await see(page, "sent, and not in a block yet.");
+    await (
+      await signed
+    )();
+    await see(page, /Lock 1 BNB until .*: done\./);
+    await position(page, "Cellular node").nth(1).waitFor();
+  });
+
+  it("pledges a node and COS by keyboard alone, COS with one signature and one transaction", async () => {
+    const tabTo = async (target: Locator): Promise<void> => {
+      for (let presses = 0; !(await target.evaluate((node) => node === document.activeElement)); presses++) {
+        expect(presses).to.be.below(80);
+        await page.keyboard.press("Tab");
+      }
+    };
+    await tabTo(button(page, LOCK));
+    await page.keyboard.press("Enter");
+    await position(page, "Cellular node").nth(2).waitFor();
+    await tabTo(page.getByLabel("COS to lock"));
+    await page.keyboard.type("250\n");
+    await position(page, /Pledge \d+: 250 COS/).waitFor();
+    expect(signings()).to.deep.equal([SEND, SIGN, SEND]);
+  });
+
+  it("leaves a pledge for its cooldown; delegates, and undelegates", async () => {
+    await act(button(page, "Leave, and wait 10 minutes"));
+    await see(position(page, /Pledge \d+: 250 COS/), "Locked until");
+    await delegate(page, "300");
+    await act(button(page, "Undelegate, and wait 15 days"));
+    await see(position(page, "300 COS leaving"), "It can still be slashed");
+    expect(signings()).to.deep.equal([SEND, SIGN, SEND, SEND]);
+  });
+
+  it("deposits to layer 2 and starts the way out, which has a date", async () => {
+    await act(await fillBridge(page, "COS: Home → Layer 2", "20"));
+    const exit = await fillBridge(page, "COS: Layer 2 → Home", "5");
+    await page.getByPlaceholder("You have 20 COS").waitFor(SLOW);
+    await see(page, /^about \d+ \w+ \d{4}/);
+    await act(exit);
+    await position(page, "5 COS from Layer 2").waitFor();
+  });
+
+  it("is not asked to sign for a paused counterpart, above the limit, or with a frozen account", async () => {
+    const { gold } = local.tokens;
+    const limit = (capacity: string) =>
+      mined(gold.away.setInboundLimit(31_337, { capacity: parseEther(capacity), window: 86_400 }));
+    await Promise.all([limit("5"), mined(gold.home.frozen(wallet.key.address, parseEther("60")))]);
+    for (const [token, amount, words] of [
+      ["FROST", "1", "It would fail on Away. The token’s issuer has paused it."],
+      ["GOLD", "6", "It would fail on Away. That is more than may cross now."],
+      ["GOLD", "41", "The token’s issuer has frozen this much"],
+      ["GOLD", "1,5", "without commas"],
+    ] as const) {
+      await (await fillBridge(page, `${token}: Home → Away`, amount)).click();
+      await see(page.getByRole("alert"), words);
+    }
+    await page.getByLabel("Receiver").fill(`${local.network.home.deployment.liveness?.target}`);
+    await page.getByLabel("Amount").fill("1");
+    await see(page, "The receiver is a contract that Away does not have.");
+    await page.getByLabel("Receiver").clear();
+    await limit("1000000");
+    expect(wallet.prompts).to.deep.equal([]);
+  });
+
+  it("reclaims tokens whose counterpart was paused while the wallet's window was open", async () => {
+    const { gold } = local.tokens;
+    during(SEND, () => mined(gold.away.pause()));
+    await sendAcross(await fillBridge(page, "GOLD: Home → Away", "7"));
+    wallet.onPrompt = () => undefined;
+    await button(page, "Reclaim 7 GOLD").waitFor(SLOW);
+    await Promise.all([act(button(page, "Reclaim 7 GOLD")), mined(gold.away.unpause())]);
+    expect(await gold.home.balanceOf(wallet.key.address)).to.equal(parseEther("100"));
+  });
+
+  it("sends a token from the wallet's page, and keeps the last figures while a chain is silent", async () => {
+    const friend = Wallet.createRandom().address;
+    await open(page, "Wallet");
+    const gold = region(page, "Home").locator("details", { hasText: "GOLD" });
+    await gold.getByText("60 of it frozen or bound").click();
+    await gold.getByLabel("Receiver").fill(friend);
+    await gold.getByLabel("Amount").fill("2");
+    await see(region(page, "Away"), "10 ETH");
+    await page.route("**/rpc/31338", (route) => route.abort());
+    await act(button(gold, "Send 2 GOLD"));
+    expect(await local.tokens.gold.home.balanceOf(friend)).to.equal(parseEther("2"));
+    await see(region(page, "History"), "Send 2 GOLD to");
+    await see(region(page, "Away"), "These figures are from");
+    await see(region(page, "Away"), "10 ETH");
+    await page.unrouteAll();
+  });
+
+  it("prints the sheet of a guest's key, and moves the guest's coins and items to the wallet", async () => {
+    await sitDown(page, "tic-tac-toe");
+    await button(page, /^Leave/).click();
+    await see(page, "This table is over.");
+    await open(page, "Wallet");
+    await button(page, "Disconnect").click();
+    await button(page, "My player’s key").click();
+    const items = giveItems(await page.locator("[data-account]").innerText());
+    const coins = region(page, "Layer 2").locator("details", { hasText: "BNB" });
+    await coins.getByText("1 BNB").click();
+    await coins.getByLabel("Receiver").fill(wallet.key.address);
+    await coins.getByLabel("Amount").fill("0.123456789012345678");
+    await act(button(coins, /^Send/));
+    await page.route("**/rollup/transactions", (route) => route.fetch().then(() => route.abort()), { times: 1 });
+    await coins.getByLabel("Amount").fill("0.1");
+    await button(coins, /^Send/).click();
+    await see(coins, "This may have been sent.");
+    expect(await coins.getByLabel("Amount").inputValue()).to.equal("");
+    await items;
+    for (const place of ["Home", "Layer 2"]) await region(page, place).getByText("2 item 1 of game").waitFor(SLOW);
+    await button(page, "Show my recovery sheet").click();
+    await page.locator(".sheet").waitFor();
+    const { address } = Wallet.fromPhrase((await page.locator(".sheet li").allInnerTexts()).join(" "));
+    expect(await page.locator("[data-account]").innerText()).to.equal(address);
+    await button(page, "Disconnect").click();
+    await button(page, "Second").click();
+    await act(button(page, "Move everything to this wallet"));
+    await see(region(page, "Layer 2"), /^1 BNB/);
+    await see(region(page, "Layer 2"), "2 item 1 of game");
+    await see(region(page, "Home"), "2 item 1 of game");
+  });
+
+  it("can use each page at 200 % zoom with reduced motion, and a token's name with markup stays text", async () => {
+    await page.route("**/network", async (route) =>
+      route.fulfill({ body: (await (await route.fetch()).text()).replace("FROST", MARKUP) }),
+    );
+    // Without the journal, transfers are found by the index.
+    await page.evaluate(
+      "Object.keys(localStorage).filter((key) => key.startsWith('transactions')).forEach((key) => localStorage.removeItem(key))",
+    );
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    await page.setViewportSize({ width: 640, height: 450 });
+    for (const [path, text] of [
+      ["/pledge", "Yours"],
+      ["/bridge", "7 GOLD to Away"],
+      ["/wallet", `100 ${MARKUP}`],
+    ] as const) {
+      await page.goto(path);
+      await see(page, text);
+      await expectAccessible(page);
+      expect(await page.evaluate("document.documentElement.scrollWidth"), path).to.be.at.most(640);
+    }
+    await page.unrouteAll({ behavior: "wait" });
+    await page.setViewportSize({ width: 1280, height: 900 });
+  });
+
+  it("pays no fee that was raised between quote and signature, and sends at the new one", async () => {
+    const send = await fillBridge(page, "COS: Home → Away", "30");
+    await see(page, "Tried on both chains: they accept it now.");
+    await see(page, /^about \d+ (second|minute)s?$/);
+    during(SEND, raiseFee);
+    await send.click();
+    await page.getByRole("alert").getByText("The fee has changed since it was shown.").waitFor(SLOW);
+    wallet.onPrompt = () => undefined;
+    await see(page, "0.0001 BNB");
+    await sendAcross(send);
+    await position(page, "30 COS to Away").getByText("Arrived.").waitFor(SLOW);
+    expect(await local.tokens.cos.away.balanceOf(wallet.key.address)).to.equal(parseEther("30"));
+    expect(signings()).to.deep.equal([SIGN, SEND, SIGN, SEND]);
+  });
+
+  it("claims the exit from layer 2 once it is final", async () => {
+    const held = () => local.tokens.cos.home.balanceOf(wallet.key.address);
+    const before = await held();
+    await button(page, "Claim 5 COS").waitFor(SLOW);
+    await act(button(page, "Claim 5 COS"));
+    expect(await held()).to.equal(before + parseEther("5"));
+  });
+
+  it("loads at most 45 kB of gzipped script for each page, whose layout stays still", async () => {
+    for (const [path, text] of [
+      ["/pledge", "Places left"],
+      ["/bridge", /^[\d,.]+ COS$/],
+      ["/wallet", "Connect a wallet."],
+    ] as const) {
+      const visitor = await newPerson(browser, local.pages.url);
+      const first = await (await visitor.page.goto(path))?.text();
+      await see(visitor.page, text);
+      const loaded = await visitor.page.evaluate<string[]>(
+        "performance.getEntriesByType('resource').map(({ name }) => new URL(name).pathname)",
+      );
+      const scripts = [...new Set(loaded)].filter((file) => file.endsWith(".js") && !first?.includes(file));
+      const kB =
+        scripts.reduce((sum, file) => sum + readFileSync(join(__dirname, "../../../web/dist", `${file}.gz`)).length, 0) /
+        1_024;
+      const shift = await visitor.page.evaluate<number>(SHIFT);
+      console.log(`      ${path}: ${kB.toFixed(1)} kB, layout shift ${shift.toFixed(3)}`);
+      expect(kB, path).to.be.within(1, 45);
+      expect(shift, path).to.be.at.most(0.02);
+      await visitor.leave();
+    }
+  });
+});

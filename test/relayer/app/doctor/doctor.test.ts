@@ -1,0 +1,135 @@
+import { expect } from "chai";
+import { Wallet, id } from "ethers";
+import { mkdtemp, readdir, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { stringify } from "yaml";
+import { parseConfig } from "../../../../relayer/app/loadConfig";
+import type { RelayerConfig } from "../../../../relayer/config/config";
+import { diagnose, renderFindings } from "../../../../relayer/app/doctor/doctor";
+import type { Finding } from "../../../../relayer/app/doctor/finding";
+import { freePort, startAnvil, type LocalNode } from "../../../../devnet/nodes/nodes";
+
+const KEY = id("an operator");
+
+describe("relayer doctor", () => {
+  let left: LocalNode;
+  let right: LocalNode;
+  let directory: string;
+  const gateway = `0x${"aa".repeat(20)}`;
+
+  before(async () => {
+    [left, right] = await Promise.all([startAnvil({ chainId: 31337 }), startAnvil({ chainId: 31338 })]);
+    directory = await mkdtemp(join(tmpdir(), "relayer-doctor-"));
+    await left.rpc("anvil_setCode", [gateway, "0x00"]);
+    await left.rpc("anvil_setBalance", [new Wallet(KEY).address, "0x3635c9adc5dea00000"]);
+  });
+
+  after(async () => {
+    await left.stop();
+    await right.stop();
+    await rm(directory, { recursive: true, force: true });
+  });
+
+  const configured = (change: Record<string, unknown> = {}, chain: Record<string, unknown> = {}): RelayerConfig =>
+    parseConfig(
+      stringify({
+        operator: "one",
+        roles: { attestor: true, deliverer: true },
+        signer: { privateKey: KEY },
+        sender: { privateKey: KEY },
+        chains: [
+          { name: "left", chainId: 31337, endpoints: [left.url], gateway, ...chain },
+          { name: "right", chainId: 31338, endpoints: [right.url], gateway: `0x${"bb".repeat(20)}` },
+        ],
+        lanes: [["left", "right"]],
+        ...change,
+      }),
+      directory,
+    );
+
+  const findings = (config: RelayerConfig): Promise<readonly Finding[]> =>
+    diagnose(config, { prompt: undefined, warn: () => undefined }, new AbortController().signal);
+
+  const of = (all: readonly Finding[], subject: string, check: RegExp): Finding => {
+    const found = all.filter((each) => each.subject.startsWith(subject) && check.test(each.check));
+    expect(found, `${subject} ${check}`).to.have.length(1);
+    return found[0] as Finding;
+  };
+
+  it("finds a node's chain id, finality, proofs, logs and clock to be right", async () => {
+    const all = await findings(configured());
+    for (const check of [/chain id/, /finalized block/, /storage/, /logs/, /clock/, /has a gateway/, /funds/]) {
+      expect(of(all, "left", check)).to.include({ ok: true });
+    }
+    expect(of(all, "store", /written/).ok).to.equal(true);
+    expect(of(all, "signer", /opened/).detail).to.equal(new Wallet(KEY).address);
+  });
+
+  it("makes no file and no folder", async () => {
+    const rollup = { chain: "left", address: gateway, startBlock: 0, snapshots: "snapshots" };
+    const all = await findings(configured({ rollup, store: { sqlite: "data/relayer.sqlite" } }));
+    expect(
+      all.filter(({ subject }) => subject === "store" || subject === "snapshots").map(({ ok }) => ok),
+    ).to.deep.equal([true, true, true, true]);
+    expect(await readdir(directory)).to.deep.equal([]);
+  });
+
+  it("tells a wrong chain id, and what it is", async () => {
+    const config = configured({}, { chainId: 31339 });
+    const found = of(await findings(config), "left", /chain id/);
+    expect(found.ok).to.equal(false);
+    expect(found.detail).to.equal("chain 31337, configured is 31339");
+    expect(found.remedy).to.include("chainId");
+  });
+
+  it("tells a gateway that is not there, and a lane that cannot be read", async () => {
+    const all = await findings(configured());
+    expect(of(all, "right", /has a gateway/)).to.deep.include({ ok: false });
+    expect(of(all, "right", /has a gateway/).remedy).to.equal("correct chains[right].gateway");
+    expect(of(all, "left → right", /lane/).ok).to.equal(false);
+    expect(of(all, "right", /current epoch/).ok).to.equal(false);
+  });
+
+  it("tells an empty sender and an endpoint that does not answer", async () => {
+    const silent = `http://127.0.0.1:${await freePort()}`;
+    const all = await findings(configured({}, { endpoints: [left.url, silent] }));
+    expect(of(all, "right", /funds/).detail).to.match(/has 0\.0, less than/);
+    const dead = all.filter(({ subject }) => subject === `left ${silent}`);
+    expect(dead.map(({ ok }) => ok)).to.deep.equal([false]);
+  });
+
+  it("names the operators whose word is taken for a live chain, and none for a local one", async () => {
+    const silent = await Promise.all(["two", "one"].map(async (operator) => ({ operator, port: await freePort() })));
+    const endpoints = silent.map(({ operator, port }) => ({ url: `http://127.0.0.1:${port}`, operator }));
+    const without = { roles: {}, signer: undefined, sender: undefined };
+    const all = await findings(configured(without, { chainId: 9_700, endpoints }));
+    const trusted = all.filter(({ check }) => check === "is trusted to");
+    expect(trusted.map(({ subject, ok }) => [subject, ok])).to.deep.equal([["left", true]]);
+    expect(trusted[0]?.detail).to.include("2 operators").and.include("two, one");
+  });
+
+  it("says nothing of a chain that no endpoint serves, but that", async () => {
+    const all = await findings(configured({}, { endpoints: [right.url] }));
+    const wrong = all.filter(({ subject, ok }) => subject.startsWith("left") && !ok);
+    expect(wrong.map(({ detail }) => detail)).to.deep.equal(["chain 31338, configured is 31337"]);
+  });
+
+  it("tells a public endpoint that leads nowhere and a keystore that is missing", async () => {
+    const publicEndpoint = `http://127.0.0.1:${await freePort()}`;
+    const all = await findings(
+      configured({ api: { publicEndpoint }, signer: { keystore: "none.json", passwordFile: "none" } }),
+    );
+    expect(of(all, "api", /public endpoint/).ok).to.equal(false);
+    expect(of(all, "signer", /opened/).remedy).to.include("signer.keystore");
+    expect(all.filter(({ check }) => check.includes("current epoch"))).to.deep.equal([]);
+  });
+
+  it("renders one line per check and what to do under those that failed", () => {
+    const table = renderFindings([
+      { subject: "a", check: "is", ok: true, detail: "well" },
+      { subject: "longer", check: "is", ok: false, detail: "ill", remedy: "cure it" },
+    ]);
+    expect(table.split("\n")).to.deep.equal(["✓ a       is: well", "✗ longer  is: ill", "          → cure it"]);
+  });
+});

@@ -1,0 +1,148 @@
+import { expect } from "chai";
+import { createServer, type Server } from "node:http";
+import { mkdtemp, rm } from "node:fs/promises";
+import type { AddressInfo } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { stringify } from "yaml";
+import type { ChainAccess } from "../../../../relayer/app/chainAccess";
+import { OPERATOR_STATUS } from "../../../../relayer/cassini/operatorStatus";
+import { parseConfig } from "../../../../relayer/app/loadConfig";
+import type { RelayerConfig } from "../../../../relayer/config/config";
+import type { Finding } from "../../../../relayer/app/doctor/finding";
+import { peersFinding } from "../../../../relayer/app/doctor/peersFinding";
+import { registrationFindings } from "../../../../relayer/app/doctor/registrationFindings";
+import { diskSpaceFindings } from "../../../../relayer/app/doctor/diskSpaceFindings";
+import { freePort } from "../../../../devnet/nodes/nodes";
+
+const SIGNER = `0x${"51".repeat(20)}`;
+const OTHER = `0x${"07".repeat(20)}`;
+const OPERATOR = `0x${"0a".repeat(20)}`;
+const REGISTRY = `0x${"be".repeat(20)}`;
+const ENDPOINT = "https://relayer.example.org";
+
+describe("relayer doctor about a registration", () => {
+  const signal = new AbortController().signal;
+
+  async function findings(
+    operator: { status: bigint; signer?: string; endpoint?: string },
+    publicEndpoint: string | undefined = ENDPOINT,
+  ): Promise<readonly [Finding, Finding]> {
+    const view = (_contract: unknown, to: string, name: string): Promise<unknown> => {
+      expect(to).to.equal(REGISTRY);
+      return Promise.resolve(name === "operators" ? [OPERATOR] : { signer: SIGNER, endpoint: ENDPOINT, ...operator });
+    };
+    const access = { config: { name: "home" }, view } as unknown as ChainAccess;
+    const all = await Promise.all(registrationFindings(access, REGISTRY, { signer: SIGNER, publicEndpoint }, signal));
+    return all as unknown as readonly [Finding, Finding];
+  }
+
+  for (const [word, status] of [
+    ["active", OPERATOR_STATUS.active],
+    ["on standby", OPERATOR_STATUS.standby],
+  ] as const) {
+    it(`finds an operator that is ${word} to be right, and its endpoint`, async () => {
+      const [registered, announced] = await findings({ status });
+      expect(registered).to.include({ ok: true, detail: `${OPERATOR} is ${word}` });
+      expect(announced).to.include({ ok: true, detail: ENDPOINT });
+    });
+  }
+
+  for (const [word, status] of [
+    ["validator:vote", OPERATOR_STATUS.candidate],
+    ["validator:unjail", OPERATOR_STATUS.inactive],
+    ["is closed", OPERATOR_STATUS.closed],
+    ["was slashed", OPERATOR_STATUS.slashed],
+  ] as const) {
+    it(`tells one that may not sign, and what to do: ${word}`, async () => {
+      const [registered] = await findings({ status });
+      expect(registered.ok).to.equal(false);
+      expect(registered.detail).to.include(word);
+    });
+  }
+
+  it("tells a key that is nobody's", async () => {
+    const [registered, announced] = await findings({ status: OPERATOR_STATUS.active, signer: OTHER });
+    expect(registered).to.include({ ok: false, detail: `no operator signs with ${SIGNER}` });
+    expect(registered.remedy).to.include("validator:register");
+    expect(announced.ok).to.equal(false);
+  });
+
+  it("tells another endpoint than the announced one, and none", async () => {
+    const status = OPERATOR_STATUS.active;
+    const [, wrong] = await findings({ status, endpoint: "https://old.example.org" });
+    expect(wrong).to.include({
+      ok: false,
+      detail: `it announces https://old.example.org, configured is ${ENDPOINT}`,
+    });
+    const access = await findings({ status, endpoint: `${ENDPOINT}/` });
+    expect(access[1].ok).to.equal(true);
+  });
+});
+
+describe("relayer doctor about peers and disks", () => {
+  const signal = new AbortController().signal;
+  let peer: Server;
+  let directory: string;
+  before(async () => {
+    directory = await mkdtemp(join(tmpdir(), "doctor-room-"));
+    peer = createServer((request, response) => {
+      response.statusCode = request.url === "/health" ? 200 : 404;
+      response.end("{}");
+    });
+    await new Promise<void>((resolve) => peer.listen(0, "127.0.0.1", resolve));
+  });
+  after(async () => {
+    peer?.close();
+    await rm(directory, { recursive: true, force: true });
+  });
+
+  const configured = (change: Record<string, unknown>): RelayerConfig =>
+    parseConfig(
+      stringify({
+        operator: "one",
+        chains: [1, 2].map((each) => ({
+          ...{ name: `chain-${each}`, chainId: 31_336 + each, endpoints: ["http://127.0.0.1:1"] },
+          gateway: `0x${`a${each}`.repeat(20)}`,
+        })),
+        lanes: [["chain-1", "chain-2"]],
+        ...change,
+      }),
+      directory,
+    );
+
+  /** The finding about two peers beside this operator: one that answers, and one that does not. */
+  async function peersOf(members: readonly string[]): Promise<Finding> {
+    const answering = `http://127.0.0.1:${(peer.address() as AddressInfo).port}`;
+    const config = configured({ peers: { static: [answering, `http://127.0.0.1:${await freePort()}`] } });
+    const access = { currentEpoch: () => Promise.resolve({ signers: members }) } as unknown as ChainAccess;
+    return peersFinding(config, new Map([[31_337n, access]]), SIGNER, signal);
+  }
+
+  it("finds as many peers as make a quorum with this operator to be enough", async () => {
+    const found = await peersOf([SIGNER, OTHER, OPERATOR].slice(0, 2));
+    expect(found.ok).to.equal(true);
+    expect(found.detail).to.match(/^1 of 2 answer, 1 are needed; silent: http:\/\/127\.0\.0\.1:\d+$/);
+  });
+
+  it("tells that too few answer for a quorum", async () => {
+    const found = await peersOf([SIGNER, OTHER, OPERATOR, REGISTRY]);
+    expect(found.ok).to.equal(false);
+    expect(found.detail).to.match(/^1 of 2 answer, 2 are needed/);
+    expect(found.remedy).to.include("peers.static");
+  });
+
+  it("counts the room of each disk that is written: the store's, and a sequencer's for its checkpoints", async () => {
+    const rollup = { chain: "chain-1", address: REGISTRY, startBlock: 0, snapshots: "snapshots" };
+    const roles = { roles: { sequencer: true }, send: true, sender: { privateKey: `0x${"11".repeat(32)}` } };
+    const sequencer = { directory: "log", checkpointBytes: 2 ** 40 };
+    const all = await Promise.all(diskSpaceFindings(configured({ ...roles, rollup: { ...rollup, sequencer } })));
+    expect(all.map(({ subject, ok }) => [subject, ok])).to.deep.equal([
+      ["store", true],
+      ["layer 2", true],
+      ["sequencer", false],
+      ["snapshots", true],
+    ]);
+    expect(all[2]?.detail).to.match(/less than 3299\.5 GB$/);
+  });
+});

@@ -1,0 +1,129 @@
+import { loadFixture } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { createServer, type Server } from "node:http";
+import type { AddressInfo } from "node:net";
+import { stringify } from "yaml";
+import { parseConfig } from "../../../../relayer/app/loadConfig";
+import { isoTime } from "../../../../runtime/isoTime";
+import { KeySigner } from "../../../../runtime/config/keystore";
+import { PAY_BOND } from "../../../../relayer/app/status/layer2Status";
+import { describeStatus } from "../../../../relayer/app/status/relayerStatus";
+import { Store } from "../../../../relayer/store/store";
+import { Layer2, bodyOf, deployRollup } from "../../../support/layer2/rollup";
+import { startInProcessEndpoint, type InProcessEndpoint } from "../../../support/endpoints/inProcessEndpoint";
+import { accountOf } from "../../../support/localAccounts";
+
+/** Accounts of the fixture. */
+const [SEQUENCER, STRANGER] = [1, 4];
+const CERTIFIED = 5n;
+
+async function posted() {
+  const fixture = await deployRollup();
+  const layer2 = new Layer2(fixture);
+  await layer2.deposit(0, 1_000n);
+  await layer2.run([bodyOf(layer2, 1)]);
+  await layer2.deposit(0, 2_000n);
+  return { ...fixture, layer2 };
+}
+
+describe("relayer status about a rollup", () => {
+  let endpoint: InProcessEndpoint;
+  let store: Store;
+  let own: Server;
+  let answers: Record<string, unknown>;
+
+  before(async () => {
+    endpoint = await startInProcessEndpoint();
+    store = await Store.open({ sqlite: ":memory:" });
+    own = createServer((request, response) => {
+      const answer = answers[request.url ?? ""];
+      response.statusCode = answer === undefined ? 404 : 200;
+      response.end(JSON.stringify(answer ?? {}));
+    });
+    await new Promise<void>((resolve) => own.listen(0, "127.0.0.1", resolve));
+  });
+  after(async () => {
+    own?.close();
+    await store?.close();
+    await endpoint?.stop();
+  });
+  beforeEach(() => {
+    answers = { "/ready": { ready: true, reasons: [] } };
+  });
+
+  async function lines(
+    { rollup, gateway, beginning }: Awaited<ReturnType<typeof posted>>,
+    { sender = SEQUENCER, roles = {} as Record<string, boolean>, follows = true } = {},
+  ): Promise<readonly string[]> {
+    const { port } = own.address() as AddressInfo;
+    const other = { name: "other", chainId: 31_338, endpoints: [endpoint.url], gateway: `0x${"aa".repeat(20)}` };
+    const home = { name: "home", chainId: 31_337, endpoints: [endpoint.url], finality: "latest" };
+    const address = await rollup.getAddress();
+    const config = {
+      ...{ operator: "one", roles, send: true, api: { port } },
+      chains: [{ ...home, gateway: await gateway.getAddress() }, ...(follows ? [] : [other])],
+      ...(follows
+        ? { rollup: { chain: "home", address, startBlock: Number(beginning.blockNumber) } }
+        : { lanes: [["home", "other"]] }),
+      signer: { privateKey: accountOf(STRANGER).privateKey },
+      sender: { privateKey: accountOf(sender).privateKey },
+      store: { sqlite: "unused.sqlite" },
+    };
+    const accounts = { signer: accountOf(STRANGER).address, sender: accountOf(sender).address };
+    return describeStatus(parseConfig(stringify(config), "/"), store, accounts, new AbortController().signal);
+  }
+
+  const needs = (all: readonly string[]): readonly string[] => all.filter((line) => line.startsWith("! "));
+
+  it("shows batches, the queue, and how far the own process has come", async () => {
+    const fixture = await loadFixture(posted);
+    const { batch } = fixture.layer2.latest;
+    answers["/rollup/progress"] = { latest: "1", executed: "1", final: "0" };
+    const all = await lines(fixture, { roles: { sequencer: true } });
+    const window = await fixture.rollup.CHALLENGE_SECONDS();
+    const stand =
+      `home rollup: batch ${batch.number} posted ${isoTime(batch.postedAt)} in block ${batch.blockNumber}, ` +
+      `none of the last ${batch.number} is certified, challengeable until ${isoTime(batch.postedAt + window)}`;
+    expect(all).to.include(stand);
+    expect(all.some((line) => /^ {2}queue \d+, waiting [1-9]\d*; without another batch/.test(line))).to.equal(true);
+    expect(all).to.include("  re-executed here up to 1, final up to 0");
+    expect(all).to.include(`  sequencer ${accountOf(SEQUENCER).address}: admitted, bond 1.0 of 1.0 BNB`);
+  });
+
+  it("shows what this operator certified, and has to withdraw", async () => {
+    const fixture = await loadFixture(posted);
+    const target = { chainId: 31_337n, rollup: (await fixture.rollup.getAddress()).toLowerCase() };
+    const signer = new KeySigner(accountOf(STRANGER).privateKey);
+    const roles = { certifier: true, challenger: true };
+    expect(await lines(fixture, { roles })).to.include(`  certifier ${signer.address}: certified nothing yet`);
+    for (const number of [CERTIFIED, CERTIFIED - 1n]) {
+      await store.rollup.sign(target, { batchHash: `0x${"0".repeat(63)}${number}`, number, epoch: 1n }, signer);
+    }
+    const all = await lines(fixture, { roles });
+    expect(all).to.include(`  certifier ${signer.address}: certified up to ${CERTIFIED}`);
+    expect(all).to.include(`  challenger ${accountOf(SEQUENCER).address}: 0.0 BNB of rewards to withdraw`);
+  });
+
+  it("says that a sequencer without admission and bond needs the operator, and that a batch is false", async () => {
+    const fixture = await loadFixture(posted);
+    answers["/rollup/progress"] = { latest: "1", executed: "0", final: "0", falseBatch: "1" };
+    const all = await lines(fixture, { sender: STRANGER, roles: { sequencer: true } });
+    expect(all).to.include(`  sequencer ${accountOf(STRANGER).address}: not admitted, bond 0.0 of 1.0 BNB`);
+    expect(needs(all)).to.include.members([
+      "! batch 1 of layer 2 is false (docs/OPERATING.md, FalseBatch)",
+      "! the sequencer is not admitted: ROLLUP_ADMIN admits it (setSequencer)",
+      `! the sequencer's bond is not paid in full: ${PAY_BOND}`,
+    ]);
+  });
+
+  it("says why the own process is not ready", async () => {
+    const fixture = await loadFixture(posted);
+    answers["/ready"] = { ready: false, reasons: ["store: no disk"] };
+    expect(needs(await lines(fixture))).to.include("! the relayer is not ready: store: no disk");
+  });
+
+  it("has nothing about layer 2 for who follows none", async () => {
+    const all = await lines(await loadFixture(posted), { follows: false });
+    expect(all.join("\n")).not.to.match(/rollup|sequencer|certif/);
+  });
+});

@@ -1,0 +1,76 @@
+import { expect } from "chai";
+import { stringify } from "yaml";
+import { parseConfig } from "../../../../relayer/app/loadConfig";
+import { describeStatus } from "../../../../relayer/app/status/relayerStatus";
+import { Store } from "../../../../relayer/store/store";
+import { freePort } from "../../../../devnet/nodes/nodes";
+import { startCannedEndpoint } from "../../../support/endpoints/cannedEndpoint";
+
+const SENDER = `0x${"5e".repeat(20)}`;
+
+describe("relayer status where nothing answers", () => {
+  let store: Store;
+  before(async () => {
+    store = await Store.open({ sqlite: ":memory:" });
+  });
+  after(() => store.close());
+
+  it("says what is unknown, what it has itself, and that the process does not answer", async () => {
+    const [port, silent] = [await freePort(), await freePort()];
+    const config = parseConfig(
+      stringify({
+        operator: "one",
+        chains: [1, 2].map((each) => ({
+          ...{ name: `chain-${each}`, chainId: 31_336 + each, endpoints: [`http://127.0.0.1:${silent}`] },
+          gateway: `0x${`a${each}`.repeat(20)}`,
+        })),
+        lanes: [["chain-1", "chain-2"]],
+        api: { port },
+      }),
+      "/",
+    );
+    const since = Date.UTC(2026, 0, 2, 3, 4, 5);
+    const request = { chainId: 31_338n, sender: SENDER, to: SENDER, data: "0x", gasLimit: 21_000n };
+    await store.transactions.reserve({ ...request, key: "first", createdAt: since }, 1n);
+    const accounts = { signer: undefined, sender: SENDER };
+    const lines = await describeStatus(config, store, accounts, new AbortController().signal);
+
+    expect(lines.filter((line) => line.startsWith("chain-1 → chain-2: unknown"))).to.have.length(1);
+    expect(lines.find((line) => line.startsWith("chain-2: sender"))).to.match(
+      /has unknown .*, open transactions 1, the oldest since 2026-01-02T03:04:05Z$/,
+    );
+    expect(lines.find((line) => line.startsWith("chain-1: sender"))).to.match(/open transactions 0$/);
+    expect(lines.filter((line) => line.startsWith("! "))).to.deep.equal([
+      "! the relayer does not answer: start it if it does not run, otherwise it is overloaded (see its log)",
+      "! a transaction waits on chain-2 since 2026-01-02T03:04:05Z",
+    ]);
+    expect(lines.join("\n")).not.to.include("rollup");
+  });
+
+  it("says that a chain stands still whose final block is old", async () => {
+    const timestamp = 1_700_000_000;
+    const endpoint = await startCannedEndpoint({
+      eth_getBlockByNumber: { number: "0x7", timestamp: `0x${timestamp.toString(16)}` },
+    });
+    const port = await freePort();
+    const config = parseConfig(
+      stringify({
+        operator: "one",
+        chains: [1, 2].map((each) => ({
+          ...{ name: `chain-${each}`, chainId: 31_336 + each, endpoints: [endpoint.url] },
+          gateway: `0x${`a${each}`.repeat(20)}`,
+          ...(each === 2 && { finalWithinSeconds: 60 }),
+        })),
+        lanes: [["chain-1", "chain-2"]],
+        api: { port },
+      }),
+      "/",
+    );
+    const accounts = { signer: undefined, sender: undefined };
+    const lines = await describeStatus(config, store, accounts, new AbortController().signal);
+    await endpoint.stop();
+    expect(lines).to.include("chain-1: final block 7 of 2023-11-14T22:13:20Z");
+    expect(lines.filter((line) => line.startsWith("! chain-"))).to.have.length(1);
+    expect(lines.find((line) => line.startsWith("! chain-2 "))).to.include("final block 7");
+  });
+});

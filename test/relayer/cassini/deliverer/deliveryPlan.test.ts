@@ -1,0 +1,199 @@
+import { expect } from "chai";
+import fc from "fast-check";
+import { ZeroHash, dataLength, id } from "ethers";
+import { MAX_BATCH, encodeMessage } from "../../../../protocol/crosschain/message";
+import { quorumOf } from "../../../../protocol/crosschain/quorum";
+import {
+  DEFAULT_LIMITS,
+  batchesOf,
+  bringsForward,
+  deliveryOf,
+  provenHeaders,
+  turnOf,
+  type Backlog,
+} from "../../../../relayer/cassini/deliverer/deliveryPlan";
+import { GATEWAY } from "../../../../protocol/abi/gateway";
+import type { AttestedHeader } from "../../../../relayer/store/repositories/attestationRepository";
+import { RECIPIENT } from "../support/fakeChain";
+import { epochOf } from "../../../support/scenes/operators";
+
+const { signers: SET } = epochOf(1n, ["a", "b", "c", "d"]);
+const SETS = new Map([[1n, SET]]);
+
+function attested(sourceBlock: bigint, toSeq: bigint, signatures: number, ackSeq = 0n, epoch = 1n): AttestedHeader {
+  const header = { source: 1n, sourceBlock, epoch, toSeq, acc: id(`${toSeq}`), ackSeq, resAcc: id(`${ackSeq}`) };
+  const signed = SET.slice(0, signatures).map((signer) => [signer, `0x${"11".repeat(64)}`] as const);
+  return { header, digest: id(`${sourceBlock}`), signatures: new Map(signed) };
+}
+
+interface Waiting {
+  readonly messages?: number;
+  readonly results?: number;
+  /** Size of the first message's payload; the others are empty. */
+  readonly payloadBytes?: number;
+  readonly gasLimit?: bigint;
+  readonly othersGas?: bigint;
+  readonly perRecord?: bigint;
+  readonly signers?: number;
+  readonly resultsOlder?: boolean;
+}
+
+function backlog(waiting: Waiting): Backlog {
+  const { messages = 0, results = 0, payloadBytes = 0, gasLimit = 20_000n, perRecord = 1n, signers = 4 } = waiting;
+  const envelope = { sender: RECIPIENT, recipient: RECIPIENT, deadline: 0n, reclaimable: false };
+  const packed = (seq: bigint): string =>
+    seq === 1n
+      ? encodeMessage({ ...envelope, seq, gasLimit, payload: `0x${"ff".repeat(payloadBytes)}` })
+      : encodeMessage({ ...envelope, seq, gasLimit: waiting.othersGas ?? 20_000n, payload: "0x" });
+  const [header] = provenHeaders({ inSeq: 0n, ackSeq: 0n }, [attested(9n, BigInt(messages) + 1n, 4)], SETS);
+  if (header === undefined) throw new Error("no quorum");
+  const signatures = `0x${"11".repeat(64 * quorumOf(signers))}`;
+  return {
+    proven: { ...header, proof: { signers: (1n << BigInt(quorumOf(signers))) - 1n, signatures } },
+    accBefore: ZeroHash,
+    leaves: Array.from({ length: messages }, () => ZeroHash),
+    messages: Array.from({ length: Math.min(messages, MAX_BATCH) }, (_, index) => ({
+      packed: packed(BigInt(index) + 1n),
+      block: 5n,
+    })),
+    results: Array.from({ length: results }, (_, index) => {
+      const first = BigInt(index) * perRecord + 1n;
+      const last = first + perRecord - 1n;
+      return { first, last, failures: 0n, payout: RECIPIENT, block: waiting.resultsOlder ? 4n : 6n };
+    }),
+  };
+}
+
+const batches = (waiting: Waiting) => batchesOf(backlog(waiting), DEFAULT_LIMITS);
+const shapes = (waiting: Waiting) => batches(waiting).map(({ messages, results }) => [messages, results]);
+
+describe("provenHeaders", () => {
+  const target = { inSeq: 5n, ackSeq: 2n };
+
+  it("are those with a quorum, newest first", () => {
+    const candidates = [attested(3n, 6n, 4, 2n), attested(8n, 9n, 2, 2n), attested(4n, 7n, 3, 2n)];
+    const proven = provenHeaders(target, candidates, SETS);
+    expect(proven.map(({ header, quorum }) => [header.sourceBlock, quorum])).to.deep.equal([
+      [4n, "3/4"],
+      [3n, "3/4"],
+    ]);
+  });
+
+  it("takes exactly a quorum of the signatures", () => {
+    const [chosen] = provenHeaders(target, [attested(4n, 7n, 4, 2n)], SETS);
+    expect(dataLength(chosen?.proof.signatures ?? "0x")).to.equal(3 * 64);
+  });
+
+  it("ignores headers of an epoch that the target does not accept", () => {
+    expect(provenHeaders(target, [attested(4n, 7n, 4, 2n, 2n)], SETS)).to.deep.equal([]);
+  });
+
+  it("ignores headers that bring the target nowhere or back", () => {
+    const stale = [attested(4n, 5n, 4, 2n), attested(5n, 4n, 4, 9n), attested(6n, 9n, 4, 1n)];
+    expect(stale.map(({ header }) => bringsForward(target, header))).to.deep.equal([false, false, false]);
+    expect(provenHeaders(target, stale, SETS)).to.deep.equal([]);
+  });
+
+  it("takes a header that only acknowledges", () => {
+    expect(provenHeaders(target, [attested(4n, 5n, 4, 3n)], SETS)).to.have.length(1);
+  });
+});
+
+describe("batchesOf", () => {
+  it("take up to 256 messages and 64 results", () => {
+    expect(shapes({ messages: 300, results: 80, othersGas: 5_000n })[0]).to.deep.equal([256, 64]);
+  });
+
+  it("are none where nothing waits", () => {
+    expect(batches({})).to.deep.equal([]);
+  });
+
+  it("stay within the target's gas per transaction", () => {
+    const [batch] = batches({ messages: 256, othersGas: 200_000n });
+    expect(batch?.messages).to.be.greaterThan(60).and.lessThan(84);
+    expect((batch?.gas ?? 0n) <= DEFAULT_LIMITS.maxGas).to.equal(true);
+  });
+
+  it("leave the results to the next transaction where a message needs all of the gas, and the other way round", () => {
+    const waiting = { messages: 1, results: 64, gasLimit: 16_220_000n };
+    expect(shapes(waiting)[0]).to.deep.equal([1, 0]);
+    expect(shapes({ ...waiting, resultsOlder: true })[0]).to.deep.equal([0, 64]);
+  });
+
+  it("begin with the kind that waits longer where the leaves of both do not fit", () => {
+    const waiting = { messages: 2_048, results: 2_048 };
+    expect(shapes(waiting)[0]).to.deep.equal([256, 0]);
+    expect(shapes({ ...waiting, resultsOlder: true })[0]).to.deep.equal([0, 64]);
+  });
+
+  it("go on after a refusal with another one each time, down to one message and one result", () => {
+    expect(shapes({ messages: 300, results: 80, othersGas: 5_000n })).to.deep.equal([
+      [256, 64],
+      [256, 0],
+      [0, 64],
+      [16, 0],
+      [1, 0],
+      [0, 1],
+    ]);
+  });
+
+  // `Gateway.setLimits` allows no lane beyond these limits: 2^24 gas and 128 KB, less the overhead of a full lane.
+  const mostBytes = 131_072 - (32 * 2_048 + 4_096) - 58;
+  const mostGas = (payloadBytes: number): bigint =>
+    ((16_777_216n - 2_500_000n - 64n * BigInt(payloadBytes)) * 63n) / 64n;
+
+  it("are never empty and never beyond a limit, whatever waits in a lane that the gateway admits", () => {
+    const count = fc.oneof(fc.constantFrom(0, 1, 64, 65, 256, 257, 2_047, 2_048), fc.integer({ min: 0, max: 2_048 }));
+    const waiting = fc.record({
+      messages: count,
+      results: count,
+      payloadBytes: fc.constantFrom(0, 1, mostBytes >> 1, mostBytes),
+      mostGas: fc.boolean(),
+      allMostGas: fc.boolean(),
+      signers: fc.constantFrom(4, 7, 21),
+      resultsOlder: fc.boolean(),
+      perRecord: fc.constantFrom(1n, 8n),
+    });
+    fc.assert(
+      fc.property(waiting, ({ mostGas: dear, allMostGas, ...rest }) => {
+        fc.pre(rest.messages + rest.results > 0 && BigInt(rest.results) * rest.perRecord <= 2_048n);
+        const gasLimit = dear ? mostGas(rest.payloadBytes) : 0n;
+        const all = backlog({ ...rest, gasLimit, othersGas: allMostGas ? mostGas(0) : 20_000n });
+        const found = batchesOf(all, DEFAULT_LIMITS);
+        expect(found).to.not.deep.equal([]);
+        for (const batch of found) {
+          expect(batch.messages + batch.results).to.be.greaterThan(0);
+          expect(batch.gas <= DEFAULT_LIMITS.maxGas).to.equal(true);
+        }
+        // The smallest item of each kind is always included: either may be next.
+        if (rest.messages > 0)
+          expect(found.some(({ messages, results }) => messages > 0 && results === 0)).to.equal(true);
+        if (rest.results > 0)
+          expect(found.some(({ messages, results }) => results > 0 && messages === 0)).to.equal(true);
+        const [fullest] = found;
+        if (fullest === undefined) return;
+        const data = GATEWAY.encodeFunctionData("deliver", [deliveryOf(all, fullest, RECIPIENT)]);
+        expect(dataLength(data)).to.be.at.most(DEFAULT_LIMITS.maxBytes);
+      }),
+      { numRuns: 100, seed: 2_048 },
+    );
+  });
+});
+
+describe("turnOf", () => {
+  const turns = (inSeq: bigint): readonly number[] =>
+    SET.map((operator) => turnOf("0x0102030405060708", { inSeq, ackSeq: 0n }, SET, operator));
+
+  it("gives every operator another place", () => {
+    for (let inSeq = 0n; inSeq < 20n; inSeq++) expect([...turns(inSeq)].sort()).to.deep.equal([0, 1, 2, 3]);
+  });
+
+  it("lets everybody be first now and then", () => {
+    const first = new Set(Array.from({ length: 60 }, (_, inSeq) => turns(BigInt(inSeq)).indexOf(0)));
+    expect(first.size).to.equal(SET.length);
+  });
+
+  it("puts strangers last", () => {
+    expect(turnOf("0x0102030405060708", { inSeq: 0n, ackSeq: 0n }, SET, RECIPIENT)).to.equal(SET.length);
+  });
+});

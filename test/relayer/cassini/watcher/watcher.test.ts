@@ -1,0 +1,291 @@
+import { expect } from "chai";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { join } from "node:path";
+import type { ChainLog, LogPage, VerifiedBlock } from "../../../../runtime/ports";
+import type { CassiniEvent } from "../../../../relayer/cassini/cassiniEvents";
+import { SharedLogs } from "../../../../relayer/cassini/watcher/sharedLogs";
+import { Watcher } from "../../../../relayer/cassini/watcher/watcher";
+import { Store } from "../../../../relayer/store/store";
+import { temporaryFolder } from "../../../support/temporaryFolder";
+import { LANE, catchUp } from "../../../support/endpoints/catchUp";
+import { FakeChain } from "../support/fakeChain";
+import { LongLane } from "../support/longLane";
+import { epochOf } from "../../../support/scenes/operators";
+
+const { signal } = new AbortController();
+const folder = temporaryFolder("catch-up-");
+const RANGE = 100n;
+const SHAPE = { blocks: 10_000n, every: 150n, messages: 2, payloadBytes: 8 };
+
+type Place = Parameters<SharedLogs["page"]>[0];
+
+describe("Watcher of a lane that is far behind", () => {
+  const lane = new LongLane(LANE, SHAPE);
+  let store: Store;
+  let asked: Place[];
+  let events: CassiniEvent[];
+  /** Replaces the logs that an endpoint answers; an error rejects the request. */
+  let answer: (logs: readonly ChainLog[], place: Place) => readonly ChainLog[];
+
+  beforeEach(async () => {
+    store = await Store.open({ sqlite: ":memory:" });
+    asked = [];
+    events = [];
+    answer = (logs) => logs;
+  });
+
+  afterEach(() => store.close());
+
+  /** A watcher as a new process creates it. */
+  function start(chain = lane): Watcher {
+    const page = async (place: Place): Promise<LogPage> => {
+      asked.push(place);
+      const end = place.from + RANGE - 1n;
+      const to = end < place.to ? end : place.to;
+      return { logs: answer([...chain.logs(place.from, to)], place), to };
+    };
+    const emit = (event: CassiniEvent): void => void events.push(event);
+    return new Watcher(LANE, { reader: chain, logs: { page }, store, emit, startBlock: 1n, logAttempts: 4 });
+  }
+
+  /** Steps until one succeeds; with `restarts`, each step runs in a new watcher. */
+  async function untilRead(restarts = false): Promise<void> {
+    let watcher = start();
+    for (let step = 0; step < 1_000; step++) {
+      if (await watcher.step(signal).catch(() => false)) return;
+      if (restarts) watcher = start();
+    }
+    throw new Error("it was never through");
+  }
+
+  async function expectComplete(): Promise<void> {
+    const { toSeq, acc } = await lane.laneState();
+    const messages = await store.blocks.messages(LANE, 1n, toSeq);
+    expect([messages.length, messages.at(-1)?.acc]).to.deep.equal([Number(toSeq), acc]);
+    expect((await store.blocks.lastHeader(LANE))?.header).to.include({ toSeq, acc });
+    expect(await store.lanes.cursor(LANE)).to.equal(lane.length);
+    expect(await store.unprovenLogs.next(LANE, 0n)).to.equal(undefined);
+  }
+
+  async function expectOnePageLostForEachRefusal(restarts: boolean): Promise<void> {
+    answer = (logs) => {
+      if (asked.length % 7 === 0) throw new Error("HTTP status 429");
+      return logs;
+    };
+    await untilRead(restarts);
+    await expectComplete();
+    const refused = Math.floor(asked.length / 7);
+    expect(asked.length - refused).to.equal(100);
+  }
+
+  it("goes on behind the last page where every seventh question is refused", () =>
+    expectOnePageLostForEachRefusal(false));
+
+  it("goes on there in a new process after each refusal", () => expectOnePageLostForEachRefusal(true));
+
+  it("records and signs nothing of what it has read before that is proven", async () => {
+    answer = (logs, { from }) => {
+      if (from > 9_000n) throw new Error("HTTP status 429");
+      return logs;
+    };
+    expect(
+      await start()
+        .step(signal)
+        .catch(() => "refused"),
+    ).to.equal("refused");
+    expect(await store.unprovenLogs.next(LANE, 8_999n)).to.have.property("to", 9_000n);
+    expect(await store.blocks.messages(LANE, 1n, 1_000n)).to.deep.equal([]);
+    expect(await store.blocks.headers(LANE, -1n, 1_000)).to.deep.equal([]);
+    expect(await store.lanes.cursor(LANE)).to.equal(undefined);
+  });
+
+  it("records page by page, and goes on there where it is stopped in between", async () => {
+    const whole = store;
+    let pages = 0;
+    const transaction: Store["transaction"] = (step) => {
+      pages += 1;
+      return pages < 5 ? whole.transaction(step) : Promise.reject(new Error("killed"));
+    };
+    store = Object.assign(Object.create(whole) as Store, { transaction });
+    const stopped = await start()
+      .step(signal)
+      .catch(() => "killed");
+    store = whole;
+    expect(stopped).to.equal("killed");
+    expect(await store.blocks.lastMessage(LANE)).to.have.property("seq", 6n);
+    const before = asked.length;
+    await untilRead();
+    await expectComplete();
+    expect(asked.length).to.equal(before);
+  });
+
+  it("goes on where another process recorded what a killed one had only kept", async () => {
+    let head = 40n;
+    let range = RANGE;
+    const reader = {
+      finalized: () => lane.block(head),
+      block: (number: bigint) => lane.block(number),
+      laneState: (_: string, __: bigint, { number }: VerifiedBlock) =>
+        new LongLane(LANE, { ...SHAPE, blocks: number }).laneState(),
+    };
+    const page = async ({ from, to }: Place): Promise<LogPage> => {
+      const end = from + range - 1n < to ? from + range - 1n : to;
+      if (end === 340n) throw new Error("HTTP status 429");
+      return { logs: [...lane.logs(from, end)], to: end };
+    };
+    const deps = { reader, logs: { page }, store, emit: () => undefined, startBlock: 1n, logAttempts: 1 };
+    const fast = new Watcher(LANE, deps);
+    await fast.step(signal);
+    head = 1_000n;
+    const killed = new Watcher(LANE, deps);
+    await killed.step(signal).catch(() => undefined);
+    expect(await store.unprovenLogs.end(LANE)).to.equal(240n);
+    range = 5_000n;
+    await fast.step(signal);
+    expect(await store.lanes.cursor(LANE)).to.equal(head);
+    head = lane.length;
+    for (let step = 0; step < 5; step++) await fast.step(signal);
+    await expectComplete();
+  });
+
+  const lies: readonly [string, (logs: readonly ChainLog[]) => readonly ChainLog[]][] = [
+    ["leaves out old logs", (logs) => (logs.every(({ blockNumber }) => blockNumber < 9_000n) ? [] : logs)],
+    [
+      "leaves out one message",
+      (logs) => logs.filter(({ blockNumber, logIndex }) => blockNumber !== 4_500n || logIndex !== 2),
+    ],
+    [
+      "changes a payload",
+      (logs) =>
+        logs.map((log) =>
+          log.blockNumber === 4_500n
+            ? { ...log, data: log.data.replaceAll("abababababababab", "abababababababac") }
+            : log,
+        ),
+    ],
+  ];
+  for (const [what, lie] of lies) {
+    it(`finds the truth at another endpoint where the first one ${what}, though that one refuses at times`, async () => {
+      answer = (logs, { attempt }) => {
+        if (attempt % 3 !== 0 && asked.length % 11 === 0) throw new Error("HTTP status 429");
+        return attempt % 3 === 0 ? lie(logs) : logs;
+      };
+      await untilRead();
+      await expectComplete();
+      expect(events.filter(({ kind }) => kind === "logs_refused")).to.not.have.length(0);
+      // Each round reads at most four times as much again as the previous one.
+      expect(asked.length).to.be.lessThan(600);
+    });
+  }
+
+  it("is there after a question for each range of blocks, and one for each refusal", async () => {
+    const shape = { blocks: 2_000_000n, every: 10_000n, messages: 1, payloadBytes: 32 };
+    const refusal = { milliseconds: 300, everyMs: 10_000 };
+    const { questions, refused, messages } = await catchUp(store, { shape, range: 5_000, answerMs: 100, refusal });
+    expect(messages).to.equal(200n);
+    expect(questions - refused).to.equal(400);
+    expect(refused).to.be.lessThan(20);
+  });
+});
+
+describe("Watcher of a chain that makes several headers final at once", () => {
+  let store: Store;
+  let chain: FakeChain;
+  beforeEach(async () => {
+    store = await Store.open({ sqlite: ":memory:" });
+    chain = new FakeChain(LANE, epochOf(1n, ["alice"]), 4n);
+    chain.settle();
+  });
+  afterEach(() => store.close());
+
+  it("goes on while the cadence changes, whichever block is final", async () => {
+    const logs = new SharedLogs(LANE.sourceGateway, chain);
+    const deps = { reader: chain, logs, store, emit: () => undefined, startBlock: 0n, logAttempts: 1 };
+    const watcher = new Watcher(LANE, deps);
+    for (const cadence of [12n, 4n, 20n, 2n]) {
+      chain.send();
+      chain.mine(3);
+      chain.setCadence(cadence);
+      chain.mine(5);
+      chain.send();
+      for (let blocks = 0; blocks < 24; blocks++) {
+        chain.mine();
+        chain.finalizedBlock = chain.head;
+        await watcher.step(signal);
+      }
+    }
+    const headers = await store.blocks.headers(LANE, -1n, 100);
+    for (const { header } of headers) expect(header).to.deep.equal(chain.headerAt(header.sourceBlock));
+    expect(headers.at(-1)?.header.toSeq).to.equal(8n);
+  });
+
+  for (const [where, blocks] of [
+    ["earlier", -4n],
+    ["later", 4n],
+  ] as const) {
+    it(`puts no message into the header of another block where an endpoint moves its log to an ${where} one`, async () => {
+      const logs = new SharedLogs(LANE.sourceGateway, chain);
+      const deps = { reader: chain, logs, store, emit: () => undefined, startBlock: 0n, logAttempts: 4 };
+      const watcher = new Watcher(LANE, deps);
+      await watcher.step(signal);
+      chain.mine(8);
+      const { seq } = chain.send();
+      chain.mine(12);
+      const sentAt = chain.head - 11n;
+      chain.settle();
+      chain.tamper = (found, attempt) =>
+        attempt > 0 ? found : found.map((log) => ({ ...log, blockNumber: log.blockNumber + blocks }));
+      expect(await watcher.step(signal)).to.equal(true);
+      const [header, ...others] = await store.blocks.headers(LANE, -1n, 10);
+      expect([header?.header, others]).to.deep.equal([chain.headerAt(sentAt + 3n - ((sentAt + 3n) % 4n)), []]);
+      expect(header?.header.toSeq).to.equal(seq);
+    });
+  }
+});
+
+describe("Watcher with little memory", () => {
+  it("reads a lane whose logs do not fit into its memory", async () => {
+    const child = spawn(
+      process.execPath,
+      ["--max-old-space-size=90", "--import", "tsx", join(__dirname, "../support/catchUpChild.ts"), join(folder, "store")],
+      { stdio: ["ignore", "pipe", "ignore"] },
+    );
+    const output: Buffer[] = [];
+    child.stdout.on("data", (chunk: Buffer) => output.push(chunk));
+    await once(child, "close");
+    expect(Buffer.concat(output).toString()).to.equal("800 messages");
+  });
+});
+
+describe("SharedLogs", () => {
+  it("asks once for lanes that are equally far, and for each of two that are not", async () => {
+    const asked: bigint[] = [];
+    const logs = new SharedLogs(LANE.sourceGateway, {
+      logs: async ({ from, to }) => {
+        asked.push(from);
+        return { logs: [], to: from + 99n < to ? from + 99n : to };
+      },
+    });
+    const read = async (first: bigint): Promise<void> => {
+      for (let from = first; from <= 1_000n;)
+        from = (await logs.page({ from, to: 1_000n, attempt: 0 }, signal)).to + 1n;
+    };
+    await Promise.all([read(1n), read(1n), read(1n)]);
+    expect(asked).to.have.length(10);
+    await read(1n);
+    expect(asked).to.have.length(20);
+  });
+
+  it("asks anew at another attempt", async () => {
+    let count = 0;
+    const logs = new SharedLogs(LANE.sourceGateway, {
+      logs: async ({ to }) => {
+        count += 1;
+        return { logs: [], to };
+      },
+    });
+    for (const attempt of [0, 0, 1, 1, 0]) await logs.page({ from: 1n, to: 9n, attempt }, signal);
+    expect(count).to.equal(3);
+  });
+});

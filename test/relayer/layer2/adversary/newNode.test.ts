@@ -1,0 +1,148 @@
+import { time } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { hexlify } from "ethers";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type { FollowerEvent } from "../../../../relayer/layer2/follower/followerEvents";
+import { KzgThreads } from "../../../../relayer/layer2/kzg/kzgThreads";
+import type { NodePeer } from "../../../../relayer/layer2/follower/peers/nodePeer";
+import { ReplicaFile } from "../../../../relayer/layer2/follower/replica/replicaFile";
+import { firstBatch } from "../../../../relayer/layer2/contract/rollupCalls";
+import { RollupRunner, type RollupDeps } from "../../../../relayer/layer2/runFollower";
+import { SnapshotFiles } from "../../../../relayer/layer2/follower/snapshots/snapshotFiles";
+import { Store } from "../../../../relayer/store/store";
+import { systemClock } from "../../../../runtime/systemClock";
+import { crypto } from "../../../support/layer2/ledger";
+import { until } from "../../../support/scenes/operators";
+import { PARAMS, bodyOf } from "../../../support/layer2/rollup";
+import { ALICE, BOB, openScene, type Scene } from "../../../support/layer2/lies";
+import { InProcessReader } from "../../../support/layer2/adversary";
+
+const PATIENCE_MS = 240_000;
+
+describe("a new node of a rollup", function () {
+  this.timeout(3 * PATIENCE_MS);
+  let directory: string;
+
+  beforeEach(() => (directory = mkdtempSync(join(tmpdir(), "node-"))));
+  afterEach(() => rmSync(directory, { recursive: true, force: true }));
+
+  /** Follows until it has reached the latest batch, then ends. */
+  async function followed(
+    { fixture, layer2 }: Scene,
+    snapshots: SnapshotFiles,
+    peers: readonly NodePeer[] = [],
+    more: Pick<RollupDeps, "snapshotMs" | "storage"> = {},
+  ): Promise<{ readonly runner: RollupRunner; readonly events: readonly FollowerEvent[] }> {
+    const events: FollowerEvent[] = [];
+    const reader = new InProcessReader() as unknown as RollupDeps["reader"];
+    const store = await Store.open({ sqlite: ":memory:" });
+    const runner = new RollupRunner({
+      rollup: { chainId: 31_337n, rollup: (await fixture.rollup.getAddress()).toLowerCase() },
+      gateway: await fixture.gateway.getAddress(),
+      startBlock: fixture.beginning.blockNumber,
+      pollMs: 10,
+      reader,
+      store,
+      crypto,
+      blobProver: new KzgThreads(1),
+      clock: systemClock,
+      emit: (event) => events.push(event),
+      peers: () => peers,
+      snapshots,
+      ...more,
+    });
+    const ending = new AbortController();
+    const running = runner.run(ending.signal);
+    const { hash } = layer2.latest;
+    const said = (): string =>
+      events.map((event) => `${event.kind} ${"error" in event ? String(event.error) : ""}`).join();
+    // The snapshot is written in the same poll, after the step.
+    await until(() => runner.node?.replica.at.hash === hash && runner.node.isCurrent, said, PATIENCE_MS);
+    ending.abort();
+    await running;
+    await store.close();
+    return { runner, events };
+  }
+
+  it("starts from the newest final snapshot of a peer, and arrives at the same root", async () => {
+    const scene = await openScene();
+    const { layer2, draft, body } = scene;
+    await layer2.deposit(ALICE.number, 31n, ALICE.balance);
+    await time.increase(PARAMS.challengeSeconds);
+    const first = new SnapshotFiles(join(directory, "first"), 3_600n);
+    const { runner: old } = await followed(scene, first);
+    expect(await first.paths()).to.have.length(1);
+    expect(old.node?.replica.final.batch.number).to.equal(2n);
+
+    const transfer = { kind: "Transfer", from: ALICE.balance, to: BOB.balance, amount: 9n } as const;
+    await layer2.post(await draft([bodyOf(layer2, 1), body([ALICE.number, transfer, 1n])]));
+    // An endpoint would no longer have the entry's log: the snapshot contains it.
+    const peer = { endpoint: "memory", snapshot: () => first.newest() } as unknown as NodePeer;
+    const { runner, events } = await followed(scene, new SnapshotFiles(join(directory, "second"), 3_600n), [peer]);
+    expect(events.flatMap((event) => (event.kind === "batch_applied" ? [event.number] : []))).to.deep.equal([3n]);
+    const { replica } = runner.node!;
+    expect(hexlify(replica.ledger.state().root)).to.equal(hexlify(layer2.ledger.state().root));
+    expect(hexlify(replica.settled!.state().root)).to.equal(layer2.batches[1]!.batch.state.root);
+    expect(replica.prove(BOB.balance, "final")?.batch.number).to.equal(2n);
+    expect(replica.prove(BOB.balance, "latest")?.batch.number).to.equal(3n);
+  });
+
+  it("continues from its saved state, and not from that of another chain", async () => {
+    const scene = await openScene();
+    const { fixture, layer2, draft, body } = scene;
+    const rollup = { chainId: 31_337n, rollup: (await fixture.rollup.getAddress()).toLowerCase() };
+    const options = { rollup, provesFinal: true, cacheBytes: 1_000_000, crypto, clock: systemClock };
+    const restarted = async (): Promise<{ readonly executed: readonly bigint[]; readonly refused: number }> => {
+      const storage = new ReplicaFile({ ...options, directory: join(directory, "state") });
+      try {
+        const files = new SnapshotFiles(join(directory, "none"), 3_600n);
+        const { runner, events } = await followed(scene, files, [], { storage });
+        expect(hexlify(runner.node!.replica.ledger.state().root)).to.equal(layer2.latest.batch.state.root);
+        return {
+          executed: events.flatMap((event) => (event.kind === "batch_applied" ? [event.number] : [])),
+          refused: events.filter(({ kind }) => kind === "snapshot_refused").length,
+        };
+      } finally {
+        await storage.close();
+      }
+    };
+    expect(await restarted()).to.deep.equal({ executed: [1n, 2n], refused: 0 });
+    const transfer = { kind: "Transfer", from: ALICE.balance, to: BOB.balance, amount: 9n } as const;
+    await layer2.post(await draft([body([ALICE.number, transfer, 1n])]));
+    expect(await restarted()).to.deep.equal({ executed: [3n], refused: 0 });
+
+    // The same contract on a chain that began again: batch 0 is in another block.
+    const file = new ReplicaFile({ ...options, directory: join(directory, "state") });
+    const first = firstBatch({ number: 1n, timestamp: 1n });
+    const journal = (file.clear(), file.begin({ batch: first, hash: `0x${"ab".repeat(32)}` }));
+    await journal.save();
+    await file.close();
+    expect(await restarted()).to.deep.equal({ executed: [1n, 2n, 3n], refused: 1 });
+  });
+
+  it("refuses a snapshot that is none, and begins with the rollup", async () => {
+    const scene = await openScene();
+    const files = new SnapshotFiles(directory, 3_600n);
+    writeFileSync(join(directory, `9-0x${"ab".repeat(32)}.snapshot`), "COSL2/1\nnothing");
+    const { events } = await followed(scene, files);
+    const kinds = events.map(({ kind }) => kind);
+    expect(kinds.filter((kind) => kind === "snapshot_refused")).to.have.length(1);
+    expect(kinds.filter((kind) => kind === "batch_applied")).to.have.length(2);
+  });
+
+  it("waits for no peer that gives its snapshot without end", async () => {
+    const scene = await openScene();
+    const snapshot = async function* (signal: AbortSignal): AsyncGenerator<Uint8Array> {
+      for (const byte of Buffer.from("COSL2/1\n")) yield Uint8Array.of(byte);
+      await new Promise((_, reject) => signal.addEventListener("abort", () => reject(signal.reason as Error)));
+    };
+    const peer = { endpoint: "slow", snapshot: async (signal: AbortSignal) => snapshot(signal) } as unknown as NodePeer;
+    const { events } = await followed(scene, new SnapshotFiles(directory, 3_600n), [peer], { snapshotMs: 50 });
+    expect(events.flatMap((event) => (event.kind === "snapshot_refused" ? [event.source] : []))).to.deep.equal([
+      "slow",
+    ]);
+    expect(events.filter(({ kind }) => kind === "batch_applied")).to.have.length(2);
+  });
+});

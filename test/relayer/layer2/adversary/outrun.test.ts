@@ -1,0 +1,105 @@
+import { time } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { getBytes } from "ethers";
+import { ethers } from "hardhat";
+import { METER, SEGMENT_METER } from "../../../../protocol/layer2/batches/meter";
+import { MICROS } from "../../../../protocol/layer2/batches/workClock";
+import { deployFurnace } from "../../../support/games/furnace";
+import { ChallengerRig } from "../../../support/layer2/adversary";
+import { answer, furnaceScene, settling } from "../../../support/layer2/furnaceScene";
+import { Layer2, deployRollup, type PostedBatch } from "../../../support/layer2/rollup";
+import { StoredRules } from "../../../../relayer/layer2/follower/storedRules";
+import { Store } from "../../../../relayer/store/store";
+
+const CALLS = Math.floor(SEGMENT_METER / METER.SessionSettle);
+/** Costs of the slowest supported follower. The chain's time passes by them, whatever this machine needs. */
+const SLOWEST = { gasPerSecond: 40e6, segmentSeconds: 0.000_875, batchSeconds: 0.05 };
+
+/** A window of 30 seconds with all its time saved up, rules that use nearly all their gas, and a current challenger. */
+async function begin() {
+  const { address, gas } = await deployFurnace(420);
+  expect(gas).to.be.within(980_000, 999_999);
+  const layer2 = await furnaceScene(address, 1_000_000, 30n);
+  const rig = await ChallengerRig.start(layer2.fixture);
+  await rig.settle();
+  return { layer2, rig, rollup: layer2.fixture.rollup, now: BigInt(await time.increase(60)) + 1n };
+}
+
+/** Posts at `now` a batch that calls the rules so many times. */
+async function post(layer2: Layer2, now: bigint, calls: number, isFalse = false): Promise<PostedBatch> {
+  const bodies = Array.from({ length: Math.ceil(calls / CALLS) }, (_, i) =>
+    settling(Math.min(CALLS, calls - i * CALLS)),
+  );
+  const draft = await layer2.draft(bodies, { answer, time: now });
+  await time.setNextBlockTimestamp(now);
+  try {
+    return await layer2.post(isFalse ? Layer2.lie(draft, bodies.length - 1) : draft);
+  } catch (error) {
+    for (const { undo } of draft.segments.toReversed()) layer2.ledger.revert(undo);
+    throw error;
+  }
+}
+
+/** Lets the challenger begin only after the last batch was posted, and expects that it proves this one false. */
+async function expectProven(layer2: Layer2, rig: ChallengerRig): Promise<void> {
+  const { number, state } = rig.node.replica.at.batch;
+  const { batch, hash } = layer2.latest;
+  let seconds = Number(batch.state.gas - state.gas) / SLOWEST.gasPerSecond;
+  for (const { segments } of layer2.batches.slice(Number(number))) {
+    seconds += SLOWEST.batchSeconds + segments.length * SLOWEST.segmentSeconds;
+  }
+  await rig.node.step(rig.signal);
+  await time.increaseTo(batch.postedAt + BigInt(Math.ceil(seconds)));
+  for (let polls = 0; polls < 4; polls++) {
+    await time.setNextBlockTimestamp((await time.latest()) + 1);
+    await rig.look();
+  }
+  expect(await layer2.fixture.rollup.isProvenFalse(hash)).to.equal(true);
+  expect(rig.ofKind("false_batch_final")).to.deep.equal([]);
+  expect(rig.node.replica.at.batch.number).to.equal(batch.number - 1n);
+}
+
+describe("A poster that tries to outrun the challenger", () => {
+  it("cannot post a window of true work in front of its false batch", async () => {
+    const { layer2, rig, rollup, now } = await begin();
+    await expect(post(layer2, now, 256 * CALLS)).to.be.revertedWithCustomError(rollup, "TooMuchWork");
+    await post(layer2, now + 1n, CALLS, true);
+    await expectProven(layer2, rig);
+  });
+
+  it("causes no request by the first call of a game that was listed long before, even after a restart or with a new store", async () => {
+    const layer2 = new Layer2(await deployRollup());
+    const { address } = await deployFurnace(1);
+    await layer2.enqueue({
+      kind: "ListGame",
+      queuedAt: 0n,
+      gameId: 1n,
+      rules: getBytes(address),
+      asset: 0,
+      rakeBps: 0,
+      callGas: 10_000,
+    });
+    await layer2.run([Uint8Array.of(1)]);
+    const { node, store, signal } = await ChallengerRig.start(layer2.fixture);
+    await node.step(signal);
+    const target = { chainId: 31_337n, rollup: await layer2.fixture.rollup.getAddress() };
+    const restarted = new StoredRules(target, store, { getCode: () => Promise.reject(new Error("a request")) });
+    const rules = await restarted.rulesAt(address, 10_000);
+    expect(await rules.outcome(Uint8Array.of(0), 2n)).to.deep.equal({ over: false, shareBps: [0n, 0n] });
+
+    const fresh = await Store.open({ sqlite: ":memory:" });
+    await new StoredRules(target, fresh, ethers.provider).keepAll(node.replica.ledger, signal);
+    expect(await fresh.rollup.code(target, address)).to.deep.equal(await store.rollup.code(target, address));
+    await fresh.close();
+  });
+
+  it("is proven false within 30 seconds behind all the work that the clock admits", async () => {
+    const { layer2, rig, rollup, now } = await begin();
+    await expect(post(layer2, now, 297)).to.be.revertedWithCustomError(rollup, "TooMuchWork");
+    await post(layer2, now + 1n, 296);
+    await post(layer2, now + 2n, 18, true);
+    // Less than one more call.
+    expect((now + 2n) * MICROS - (await rollup.work()).busyUntil).to.be.below(50_000n);
+    await expectProven(layer2, rig);
+  });
+});

@@ -1,0 +1,311 @@
+import { expect } from "chai";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { readFileSync, statSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import { hexlify } from "ethers";
+import LibsqlDatabase from "libsql";
+import type { Leaf } from "../../../../../protocol/layer2/ledger/leaves";
+import { Ledger } from "../../../../../protocol/layer2/ledger/ledger";
+import { RelayerError } from "../../../../../runtime/errors";
+import { ReplicaFile, type ReplicaFileOptions } from "../../../../../relayer/layer2/follower/replica/replicaFile";
+import type { Replica } from "../../../../../relayer/layer2/follower/replica/replica";
+import { MemoryStorage } from "../../../../../relayer/layer2/follower/replica/replicaStorage";
+import { Random } from "../../../../support/random";
+import { ScriptedBatches } from "../../../../support/layer2/scriptedBatches";
+import { temporaryFolder } from "../../../../support/temporaryFolder";
+import { BATCHES, CACHE_BYTES, ROLLUP, SEED } from "./replicaVictim";
+
+const KILLS = 4;
+const COUNT = Number(BATCHES);
+/** Leaves between two whose proofs are compared. */
+const STRIDE = 13;
+
+function codeOf(work: () => unknown): string {
+  try {
+    work();
+  } catch (error) {
+    if (error instanceof RelayerError) return error.code;
+    throw error;
+  }
+  return "none";
+}
+
+const leavesOf = (ledger: Ledger): string =>
+  Array.from({ length: ledger.nextLeaf }, (_, index) => hexlify(ledger.bytes(index) ?? "0x")).join();
+
+describe("the state of a follower in a file", function () {
+  this.timeout(240_000);
+  let batches: ScriptedBatches;
+  let directory: string;
+  const opened: ReplicaFile[] = [];
+
+  before(async () => (batches = await ScriptedBatches.of(SEED, COUNT)));
+  beforeEach(() => (directory = temporaryFolder("replica-")));
+  afterEach(async () => {
+    for (const file of opened.splice(0)) await file.close();
+  });
+
+  function fileOf(change: Partial<ReplicaFileOptions> = {}): ReplicaFile {
+    const { crypto } = batches;
+    const file = new ReplicaFile({
+      ...{ directory, rollup: ROLLUP, provesFinal: true, cacheBytes: CACHE_BYTES, crypto },
+      clock: { monotonic: () => 0 },
+      ...change,
+    });
+    opened.push(file);
+    return file;
+  }
+
+  async function close(file: ReplicaFile): Promise<void> {
+    opened.splice(opened.indexOf(file), 1);
+    await file.close();
+  }
+
+  function begin(file: ReplicaFile): Replica {
+    return batches.replica(file.clear(), file.begin(batches.first));
+  }
+
+  function reopened(file: ReplicaFile): Replica {
+    const found = file.open();
+    if (found === undefined) throw new Error("nothing was saved");
+    return batches.replica(found, found.journal);
+  }
+
+  /** Compares roots, leaves and proofs of both states with those of a replica in memory. */
+  async function expectSame(replica: Replica, latest: bigint, final: bigint): Promise<void> {
+    const storage = new MemoryStorage(batches.crypto, true);
+    const expected = batches.replica(storage.clear(), storage.begin(batches.first));
+    await batches.follow(expected, latest);
+    expected.finalize(final);
+    expect([replica.at.hash, replica.final.hash]).to.deep.equal([expected.at.hash, expected.final.hash]);
+    for (const state of ["latest", "final"] as const) {
+      for (let index = 1; index < expected.ledger.nextLeaf; index += STRIDE) {
+        expect(replica.prove(index, state)).to.deep.equal(expected.prove(index, state));
+      }
+    }
+    expect(replica.ledger.state()).to.deep.equal(expected.ledger.state());
+    expect(replica.settled?.state()).to.deep.equal(expected.settled?.state());
+    expect(leavesOf(replica.ledger)).to.equal(leavesOf(expected.ledger));
+  }
+
+  it("has the roots, proofs and leaves of a ledger in memory, with room for three pages", () => {
+    const random = new Random(3);
+    const { ledger } = fileOf().clear();
+    const expected = new Ledger(batches.crypto);
+    const session = { game: 1, stake: 5n, players: 2, joined: 1, phase: 0, moveSeconds: 7, lifeSeconds: 9 };
+    const times = { deadline: 0n, endsBy: 0n, items: [], moveNonces: [0n, 0n], opening: 0n, balances: [1, 0] };
+    const leaf = (): Leaf | undefined =>
+      random.pick<() => Leaf | undefined>([
+        () => undefined,
+        () => ({ kind: "Balance", account: random.below(1_000), asset: 0, amount: BigInt(random.below(1_000)) }),
+        () => ({ kind: "Session", ...session, ...times, state: random.bytes(random.below(900)) }),
+      ])();
+    const both = [expected, ledger];
+    for (let round = 0; round < 15; round++) {
+      const undos = both.map(() => []) as ReturnType<Ledger["commit"]>[][];
+      for (let change = 0; change < 30; change++) {
+        const [index, value] = [1 + random.below(2_000), leaf()];
+        for (const each of both) each.put(index, value);
+      }
+      const read = 1 + random.below(2_000);
+      expect(ledger.leaf(read)).to.deep.equal(expected.leaf(read));
+      expect(ledger.witness()).to.deep.equal(expected.witness());
+      for (const [i, each] of both.entries()) undos[i]?.push(each.commit(0n));
+      expect(ledger.state()).to.deep.equal(expected.state());
+      if (round % 5 === 0) for (const [i, each] of both.entries()) for (const undo of undos[i] ?? []) each.revert(undo);
+      expect(ledger.state()).to.deep.equal(expected.state());
+      expect(ledger.prove(read)).to.deep.equal(expected.prove(read));
+    }
+  });
+
+  it("continues after a restart where it was saved, and proves the final state", async () => {
+    const file = fileOf();
+    const replica = begin(file);
+    await batches.follow(replica, 12n);
+    replica.finalize(5n);
+    await replica.save(true);
+    await batches.follow(replica, 15n);
+    await close(file);
+    await expectSame(reopened(fileOf()), 12n, 5n);
+  });
+
+  it("rolls several batches back after a restart, and goes on", async () => {
+    const file = fileOf();
+    const replica = begin(file);
+    await batches.follow(replica, 14n);
+    replica.finalize(4n);
+    await replica.save(true);
+    await close(file);
+    const again = reopened(fileOf());
+    again.rollBack(6n);
+    await expectSame(again, 6n, 4n);
+    expect(() => again.rollBack(3n)).to.throw(RangeError);
+    await batches.follow(again, 20n);
+    again.finalize(20n);
+    await again.save(true);
+    await expectSame(again, 20n, 20n);
+  });
+
+  it("is whole after a kill at any moment, and comes to the same state", async () => {
+    const random = new Random(11);
+    const program = ["--require", require.resolve("tsx/cjs"), join(__dirname, "replicaVictim.ts"), directory];
+    let reached = 0n;
+    for (let kill = 0; kill < KILLS; kill++) {
+      const victim = spawn(process.execPath, program, { stdio: ["ignore", "pipe", "inherit"] });
+      const ended = once(victim, "exit");
+      await Promise.race([once(victim.stdout, "data"), ended]);
+      expect(victim.exitCode, "ended by itself").to.equal(null);
+      await delay(random.below(400));
+      victim.kill("SIGKILL");
+      await ended;
+      const file = fileOf();
+      const { at, final } = reopened(file);
+      await expectSame(reopened(file), at.batch.number, final.batch.number);
+      expect(final.batch.number >= reached).to.equal(true);
+      reached = final.batch.number;
+      await close(file);
+    }
+    const replica = reopened(fileOf());
+    await batches.follow(replica, BATCHES);
+    await expectSame(replica, BATCHES, replica.final.batch.number);
+  });
+
+  it("takes no more memory, however many batches are not final", async () => {
+    const file = fileOf();
+    const replica = begin(file);
+    for (let number = 1n; number <= BATCHES; number++) {
+      await batches.follow(replica, number);
+      expect(file.cachedBytes).to.be.at.most(CACHE_BYTES);
+    }
+    expect([...replica.batches]).to.have.length(COUNT + 1);
+    expect(replica.newest(3).map(({ batch }) => batch.number)).to.deep.equal([BATCHES - 2n, BATCHES - 1n, BATCHES]);
+  });
+
+  it("replaces its write-ahead log at each save, instead of adding to it", async () => {
+    const file = fileOf();
+    const replica = begin(file);
+    const sizes: number[] = [];
+    for (let number = 1n; number <= BATCHES; number++) {
+      await batches.follow(replica, number);
+      await replica.save(true);
+      sizes.push(statSync(join(directory, "state.sqlite-wal")).size);
+    }
+    expect(statSync(join(directory, "state.sqlite")).size).to.be.above(sizes[0] as number);
+    // A save writes the changed pages only, which are not more than all.
+    expect(Math.max(...sizes)).to.be.at.most(statSync(join(directory, "state.sqlite")).size * 2);
+  });
+
+  it("gets the final state from the journal where it is wanted later, and drops it where it is not", async () => {
+    const without = fileOf({ provesFinal: false });
+    const replica = begin(without);
+    await batches.follow(replica, 9n);
+    replica.finalize(3n);
+    await replica.save(true);
+    await close(without);
+    const withFinal = fileOf();
+    const again = reopened(withFinal);
+    await again.save(true);
+    await close(withFinal);
+    const kept = fileOf();
+    await expectSame(reopened(kept), 9n, 3n);
+    await close(kept);
+    expect(reopened(fileOf({ provesFinal: false })).settled).to.equal(undefined);
+  });
+
+  it("keeps what was saved until something else is", async () => {
+    const file = fileOf();
+    const replica = begin(file);
+    await batches.follow(replica, 6n);
+    await replica.save(true);
+    await batches.follow(begin(file), 2n);
+    await expectSame(reopened(file), 6n, 0n);
+  });
+
+  it("writes nothing after a failure, and continues from what was saved", async () => {
+    const file = fileOf();
+    const replica = begin(file);
+    await batches.follow(replica, 3n);
+    await replica.save(true);
+    await batches.follow(replica, 5n);
+    expect(codeOf(() => file.begin(batches.at(2n)))).to.equal("FILE_UNUSABLE");
+    const saving = replica.save(true).then(
+      () => "saved",
+      (error: unknown) => (error as RelayerError).code,
+    );
+    expect(await saving).to.equal("FILE_UNUSABLE");
+    await expectSame(reopened(file), 3n, 0n);
+  });
+
+  it("takes nothing more once it is closed, whoever still executes", async () => {
+    const file = fileOf();
+    const replica = begin(file);
+    await batches.follow(replica, 3n);
+    await replica.save(true);
+    await batches.follow(replica, 5n);
+    await close(file);
+    const going = batches.follow(replica, 8n).then(
+      () => "went on",
+      (error: Error) => error.message,
+    );
+    expect(await going).to.equal("the state's file is closed");
+    expect(() => file.open()).to.throw("the state's file is closed");
+    await expectSame(reopened(fileOf()), 3n, 0n);
+  });
+
+  describe("is refused", () => {
+    const path = (): string => join(directory, "state.sqlite");
+
+    async function savedAndClosed(): Promise<void> {
+      const file = fileOf();
+      const replica = begin(file);
+      await batches.follow(replica, 4n);
+      await replica.save(true);
+      await close(file);
+    }
+
+    it("where another process uses it", () => {
+      fileOf();
+      expect(codeOf(() => fileOf())).to.equal("STORE_LOCKED");
+    });
+
+    it("where it is of another rollup, another chain, or another program, and stays as it is", async () => {
+      await savedAndClosed();
+      const before = readFileSync(path());
+      for (const rollup of [
+        { ...ROLLUP, rollup: `0x${"cd".repeat(20)}` },
+        { ...ROLLUP, chainId: 56n },
+      ]) {
+        expect(codeOf(() => fileOf({ rollup }))).to.equal("STORE_INCOMPATIBLE");
+      }
+      expect(readFileSync(path()).equals(before)).to.equal(true);
+      directory = temporaryFolder("replica-foreign-");
+      const database = new LibsqlDatabase(path());
+      database.exec("create table lanes (id integer)");
+      database.close();
+      expect(codeOf(() => fileOf())).to.equal("STORE_INCOMPATIBLE");
+    });
+
+    it("where it is no database", () => {
+      writeFileSync(path(), "damaged".repeat(2_000));
+      expect(codeOf(() => fileOf())).to.equal("STATE_DAMAGED");
+    });
+
+    it("where a page has changed by itself", async () => {
+      await savedAndClosed();
+      const database = new LibsqlDatabase(path());
+      database.exec("update pages set bytes = zeroblob(length(bytes))");
+      database.close();
+      expect(codeOf(() => reopened(fileOf()))).to.equal("STATE_DAMAGED");
+    });
+
+    it("where its pages are of another time than its batches", async () => {
+      await savedAndClosed();
+      const database = new LibsqlDatabase(path());
+      database.exec("delete from batches where number = 4");
+      database.close();
+      expect(codeOf(() => reopened(fileOf()))).to.equal("STATE_DAMAGED");
+    });
+  });
+});

@@ -1,0 +1,238 @@
+import { expect } from "chai";
+import { on, once } from "node:events";
+import { createServer, type Server } from "node:http";
+import { connect, type AddressInfo, type Socket } from "node:net";
+import { hexlify, randomBytes, toBeHex } from "ethers";
+import { WebSocket } from "ws";
+import { SubmissionRate } from "../../../../../relayer/layer2/sequencer/api/submissionRate";
+import { Layer2Socket, type SocketDeps } from "../../../../../relayer/layer2/sequencer/api/layer2Socket";
+import { SOCKET_PATH, SocketServer } from "../../../../../relayer/layer2/sequencer/api/socketServer";
+import { Progress, type Receipt } from "../../../../../relayer/layer2/sequencer/execution/receipts";
+import type { SequencerNews } from "../../../../../relayer/layer2/sequencer/sequencer";
+import { systemClock } from "../../../../../runtime/systemClock";
+
+type Served = SocketDeps["sequencer"];
+
+describe("socket of layer 2", () => {
+  let server: Server;
+  let sockets: SocketServer;
+  let handler: Layer2Socket;
+  let port: number;
+  let progress: Progress;
+  let tell: (news: SequencerNews) => void;
+
+  /** The handler takes no message before this resolves. */
+  let taken: Promise<void>;
+  let passed: number;
+
+  beforeEach(async () => {
+    [taken, passed] = [Promise.resolve(), 0];
+    server = createServer();
+    progress = new Progress();
+    /** A sequencer that accepts nothing, and reports what a test sets. */
+    const sequencer: Served = {
+      intake: { submit: async () => [] } as unknown as Served["intake"],
+      state: undefined,
+      progress,
+      onNews: (listener) => {
+        tell = listener;
+        return () => undefined;
+      },
+    };
+    const rate = new SubmissionRate(10, 10, systemClock);
+    handler = new Layer2Socket({ sequencer, rate, send: (clients, text) => sockets.send(clients, text) });
+    sockets = new SocketServer(server, ["127.0.0.1"], {
+      received: (...given) => {
+        passed += 1;
+        return taken.then(() => handler.received(...given));
+      },
+      closed: (client) => handler.closed(client),
+    });
+    server.listen(0, "127.0.0.1");
+    await once(server, "listening");
+    ({ port } = server.address() as AddressInfo);
+  });
+
+  afterEach(async () => {
+    sockets.close();
+    server.close();
+    await once(server, "close");
+  });
+
+  /** Requests an upgrade at any `target`; resolves when the connection is closed. */
+  async function upgradeAt(target: string): Promise<void> {
+    const socket = connect(port, "127.0.0.1");
+    socket.resume();
+    socket.write(`GET ${target} HTTP/1.1\r\nHost: localhost\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n\r\n`);
+    await once(socket, "close");
+  }
+
+  async function open(target: string, headers = {}): Promise<WebSocket> {
+    const socket = new WebSocket(`ws://127.0.0.1:${port}${target}`, { headers });
+    await once(socket, "open");
+    return socket;
+  }
+
+  async function ask(socket: WebSocket, message: unknown): Promise<unknown> {
+    socket.send(JSON.stringify(message));
+    const [answer] = (await once(socket, "message")) as [Buffer];
+    return JSON.parse(String(answer));
+  }
+
+  it("reads no more from a client while its handler is busy, and loses none of its messages", async () => {
+    let take = (): void => undefined;
+    taken = new Promise((resolve) => (take = resolve));
+    const accepted = once(server, "connection") as Promise<[Socket]>;
+    const socket = await open(SOCKET_PATH);
+    const [served] = await accepted;
+    const ids = Array.from({ length: 40 }, (_, id) => id);
+    const answers = on(socket, "message");
+    for (const id of ids) socket.send(JSON.stringify({ id, subscribe: {} }).padEnd(200_000));
+    await once(served, "pause");
+    expect(served.bytesRead).to.be.below(400_000);
+    take();
+    for (const id of ids) {
+      const [answer] = (await answers.next()).value as [Buffer];
+      expect(JSON.parse(String(answer))).to.deep.equal({ id, subscribed: 0 });
+    }
+  });
+
+  it("passes one message of a client at a time, and answers no ping of one that does not read", async () => {
+    let take = (): void => undefined;
+    taken = new Promise((resolve) => (take = resolve));
+    const accepted = once(server, "connection") as Promise<[Socket]>;
+    const socket = await open(SOCKET_PATH);
+    const [served] = await accepted;
+    socket.ping();
+    await once(socket, "pong");
+    // As if the network took nothing more.
+    served.cork();
+    for (let count = 0; count < 2_000; count++) socket.ping("a".repeat(125));
+    for (let count = 0; count < 100; count++) socket.send("");
+    await once(served, "pause");
+    await new Promise(setImmediate);
+    expect(served.writableLength).to.be.below(5_000);
+    expect(passed).to.equal(1);
+    served.uncork();
+    take();
+    for await (const _ of on(socket, "message")) if (passed === 100) break;
+  });
+
+  it("tells its clients to connect again if its handler is lost", async () => {
+    const [idle, sending] = await Promise.all([open(SOCKET_PATH), open(SOCKET_PATH)]);
+    taken = Promise.reject(new Error("the thread has ended"));
+    taken.catch(() => undefined);
+    sending.send("{}");
+    expect((await once(sending, "close"))[0]).to.equal(1_012);
+    sockets.disconnect();
+    expect((await once(idle, "close"))[0]).to.equal(1_012);
+  });
+
+  it("closes a connection to another path, and to what is none, and goes on", async () => {
+    for (const target of ["//", "//[", "/rollup", "*"]) await upgradeAt(target);
+    const socket = await open(`${SOCKET_PATH}?a=b`);
+    expect(await ask(socket, { id: 1, subscribe: { batches: true } })).to.deep.equal({ id: 1, subscribed: 0 });
+    socket.terminate();
+  });
+
+  it("says with one number each how far batches have come, also after a start, and from where on they are gone", async () => {
+    const socket = await open(SOCKET_PATH);
+    await ask(socket, { id: 1, subscribe: { batches: true } });
+    /** Messages that arrive before the answer to a later request. */
+    const tellOf = async (now: Partial<Progress>): Promise<readonly unknown[]> => {
+      const heard: object[] = [];
+      const answered = new Promise<void>((resolve) => {
+        socket.on("message", (data) => {
+          const message = JSON.parse(String(data)) as object;
+          if ("id" in message) resolve();
+          else heard.push(message);
+        });
+      });
+      Object.assign(progress, now);
+      tell({ receipts: [], changes: [] });
+      socket.send(JSON.stringify({ id: 2, subscribe: {} }));
+      await answered;
+      socket.removeAllListeners("message");
+      return heard;
+    };
+    const batch = (number: string, status: string) => ({ event: "batch", number, status });
+    expect(await tellOf({ sealed: 900n, posted: 800n, certified: 700n, final: 600n })).to.deep.equal([
+      batch("900", "included"),
+      batch("800", "posted"),
+      batch("700", "certified"),
+      batch("600", "final"),
+    ]);
+    expect(await tellOf({ posted: 790n })).to.deep.equal([batch("791", "rolledBack")]);
+    socket.terminate();
+  });
+
+  it("encodes a receipt once, for those alone who subscribed to it", async () => {
+    const [first, second, idle] = await Promise.all([open(SOCKET_PATH), open(SOCKET_PATH), open(SOCKET_PATH)]);
+    const [asked, other] = [randomBytes(32), randomBytes(32)];
+    for (const socket of [first, second]) {
+      const transactions = [hexlify(asked)];
+      expect(await ask(socket, { id: 1, subscribe: { transactions } })).to.deep.equal({ id: 1, subscribed: 1 });
+    }
+    const encoded: Uint8Array[] = [];
+    const receiptOf = (hash: Uint8Array): Receipt => ({
+      ...{ hash, kind: "Transfer", place: { batch: 1n, segment: 0, position: 0 }, nonce: 0n },
+      // Read for each JSON of a receipt.
+      get leaves() {
+        encoded.push(hash);
+        return [];
+      },
+    });
+    const heard = Promise.all([first, second].map(async (socket) => String((await once(socket, "message"))[0])));
+    idle.on("message", (data) => expect(String(data)).to.include('"id":2'));
+    tell({ receipts: [receiptOf(asked), receiptOf(other)], changes: [] });
+    for (const text of await heard) expect(JSON.parse(text)).to.have.nested.property("receipt.hash", hexlify(asked));
+    expect(encoded).to.deep.equal([asked]);
+    expect(await ask(idle, { id: 2, subscribe: {} })).to.deep.equal({ id: 2, subscribed: 0 });
+    for (const socket of [first, second, idle]) socket.terminate();
+  });
+
+  it("serves 64 connections of an IPv6 /64, and others behind the same proxy", async () => {
+    const behind = (client: string) => open(SOCKET_PATH, { "x-forwarded-for": `192.0.2.1, 2001:db8:0:${client}` });
+    const served = await Promise.all(Array.from({ length: 64 }, (_, i) => behind(`1::${i}`)));
+    const refused = await behind("1::64");
+    const [code] = (await once(refused, "close")) as [number];
+    expect(code).to.equal(1_013);
+    const other = await behind("2::1");
+    expect(await ask(other, { id: 1, subscribe: {} })).to.deep.equal({ id: 1, subscribed: 0 });
+    for (const socket of [...served, other]) socket.terminate();
+  });
+
+  it("goes on when a connection that is one too many sends what is no frame", async () => {
+    const served = await Promise.all(Array.from({ length: 64 }, () => open(SOCKET_PATH)));
+    const refused = connect(port, "127.0.0.1");
+    refused.write(
+      `GET ${SOCKET_PATH} HTTP/1.1\r\nHost: localhost\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n` +
+        "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n",
+    );
+    await once(refused, "data");
+    const unmasked = Uint8Array.of(0x81, 1, 0x41);
+    refused.end(unmasked);
+    refused.resume();
+    await once(refused, "close");
+    expect(await ask(served[0]!, { id: 1, unsubscribe: {} })).to.deep.equal({ id: 1, subscribed: 0 });
+    for (const socket of served) socket.terminate();
+  });
+
+  it("keeps no topic of a subscription that is one too many", async () => {
+    const socket = await open(SOCKET_PATH);
+    const owners = (from: number, count: number): readonly string[] =>
+      Array.from({ length: count }, (_, i) => toBeHex(from + i, 20));
+    for (let i = 0; i < 4; i++) {
+      const answer = await ask(socket, { id: i, subscribe: { owners: owners(1 + 1_000 * i, 1_000) } });
+      expect(answer).to.deep.equal({ id: i, subscribed: 1_000 * (i + 1) });
+    }
+    const refused = (await ask(socket, { id: 5, subscribe: { owners: owners(5_000, 1_000) } })) as { error: string };
+    expect(refused.error).to.equal("TOO_MANY_TOPICS");
+    const unknown = [`0x${Buffer.from(randomBytes(32)).toString("hex")}`];
+    expect(await ask(socket, { id: 6, unsubscribe: { transactions: unknown } })).to.deep.equal({
+      id: 6,
+      subscribed: 4_000,
+    });
+    socket.terminate();
+  });
+});

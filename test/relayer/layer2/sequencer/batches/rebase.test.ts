@@ -1,0 +1,344 @@
+import { expect } from "chai";
+import { once } from "node:events";
+import type { LeafOf } from "../../../../../protocol/layer2/ledger/leaves";
+import { encodeTransaction } from "../../../../../protocol/layer2/transactions/transactions";
+import { RelayerError } from "../../../../../runtime/errors";
+import { Batcher } from "../../../../../relayer/layer2/sequencer/batches/batcher";
+import type { SealedBatch } from "../../../../../relayer/layer2/sequencer/execution/engine";
+import type { SequencerEvent } from "../../../../../relayer/layer2/sequencer/sequencerEvents";
+import {
+  MemoryChain,
+  OPTIONS,
+  accountOf,
+  balanceOf,
+  fund,
+  newDirectory,
+  player,
+  signed,
+  start,
+  until,
+  type Running,
+} from "../../../../support/layer2/sequencer";
+import { WorkBudget } from "../../../../../relayer/layer2/sequencer/batches/workBudget";
+
+const SOURCE = "127.0.0.1";
+const transfer = (amount: bigint) => ({ kind: "Transfer", from: balanceOf(0), to: balanceOf(1), amount }) as const;
+const balance = ({ sequencer }: Running, number: number): bigint =>
+  (sequencer.state?.leaf(balanceOf(number)) as LeafOf<"Balance">).amount;
+
+async function begin(
+  directory: string,
+  chain: MemoryChain,
+  options: Parameters<typeof start>[2] = {},
+): Promise<Running> {
+  const running = await start(chain, directory, options);
+  await until(() => running.sequencer.state?.leaf(balanceOf(2)) !== undefined);
+  return running;
+}
+
+function funded(): MemoryChain {
+  const chain = new MemoryChain();
+  fund(chain, 3);
+  return chain;
+}
+
+async function failure(ended: Promise<void>): Promise<RelayerError> {
+  const error = await ended.then(
+    () => undefined,
+    (cause: unknown) => cause,
+  );
+  expect(error).to.be.instanceOf(RelayerError);
+  return error as RelayerError;
+}
+
+describe("sequencer and what layer 1 makes of its batches", () => {
+  it("goes on from its log, with receipts, at the same root", async () => {
+    const [chain, directory] = [funded(), newDirectory()];
+    const first = await begin(directory, chain, { send: false });
+    const bytes = [0n, 1n, 2n].map((nonce) => signed(transfer(nonce + 1n), 0, nonce));
+    const results = await first.sequencer.intake.submit(SOURCE, bytes);
+    await until(() => first.sequencer.state?.engine.open === undefined);
+    const root = first.sequencer.state?.engine.ledger.state().root;
+    await first.stop();
+    const second = await begin(directory, chain);
+    expect(second.sequencer.state?.engine.ledger.state().root).to.deep.equal(root);
+    for (const result of results) {
+      if (!("receipt" in result)) throw new Error("refused");
+      expect(second.sequencer.receipts.get(result.receipt.hash)).to.deep.equal(result.receipt);
+    }
+    await until(() => second.sequencer.progress.posted >= 1n && second.sequencer.unposted === 0);
+    expect(chain.latest.batch.state.root).to.deep.equal(root);
+    await second.stop();
+  });
+
+  it("waits, and goes on taking transactions, where layer 1's clock is behind a batch's", async () => {
+    const chain = funded();
+    const running = await begin(newDirectory(), chain);
+    await until(() => running.sequencer.unposted === 0 && running.sequencer.state?.engine.open === undefined);
+    chain.refusal = "BatchTimeOutOfRange";
+    await running.sequencer.intake.submit(SOURCE, [signed(transfer(7n), 0, 0n)]);
+    await until(() => running.events.some(({ kind }) => kind === "posting_refused"));
+    running.sequencer.requireTaking();
+    await until(() => chain.batches.some(({ sealed }) => sealed?.transactions === 1));
+    expect(running.events.filter(({ kind }) => kind === "recovered" || kind === "rebased")).to.have.length(1);
+    await running.stop();
+  });
+
+  it("polls again at its next turn, not at once, where an endpoint is behind", async () => {
+    const chain = funded();
+    const batcher = new Batcher(chain, () => undefined, 0n, new WorkBudget(chain.terms, await chain.work()));
+    const header = {
+      number: 1n,
+      time: chain.time,
+      queueTime: chain.time,
+      movesHalt: await chain.movesHaltAt(),
+      entries: [],
+    };
+    const state = { ...chain.latest.batch.state, hash: chain.latest.hash };
+    batcher.add({ header, state, segments: [], results: [], transactions: 0 } satisfies SealedBatch);
+    for (const refusal of ["NotOnTheLatest", "TooMuchWork", "TooManyLeaves"]) {
+      chain.refusal = refusal;
+      expect(await batcher.step(new AbortController().signal)).to.equal(false);
+    }
+  });
+
+  it("executes its batches anew where layer 1 finds that they know too little, and moves their receipts", async () => {
+    const chain = funded();
+    const running = await begin(newDirectory(), chain);
+    await until(() => running.sequencer.unposted === 0 && running.sequencer.state?.engine.open === undefined);
+    chain.refusal = "QueueTimeTooEarly";
+    await running.sequencer.intake.submit(SOURCE, [signed(transfer(7n), 0, 0n)]);
+    await until(() => running.events.some(({ kind }) => kind === "posting_refused"));
+    await until(() => chain.batches.some(({ sealed }) => sealed?.transactions === 1));
+    expect(balance(running, 1)).to.equal(1_000_007n);
+    await running.stop();
+  });
+
+  it("answers everybody whose transaction it had taken when its batches are executed anew", async () => {
+    const chain = funded();
+    const running = await begin(newDirectory(), chain, { limits: { ...OPTIONS.limits, transactions: 2 } });
+    const { sequencer, events } = running;
+    await until(() => sequencer.progress.posted >= 1n);
+    await until(() => sequencer.state?.engine.open === undefined && sequencer.unposted === 0);
+    const { engine } = sequencer.state!;
+    const { sealed } = engine;
+    const queue = chain.queue.bind(chain);
+    chain.queue = async (from, limit, signal) => {
+      // The third of five transactions needs another batch: layer 1 rejects the first one while its header is read.
+      if ((engine.open !== undefined || engine.sealed > sealed) && signal !== undefined) {
+        await once(signal, "abort");
+        chain.queue = queue;
+        signal.throwIfAborted();
+      }
+      return queue(from, limit);
+    };
+    chain.refusal = "QueueTimeTooEarly";
+    const bytes = [0n, 1n, 2n, 3n, 4n].map((nonce) => signed(transfer(nonce + 1n), 0, nonce));
+    const results = await sequencer.intake.submit(SOURCE, bytes);
+    expect(events.some(({ kind }) => kind === "posting_refused")).to.equal(true);
+    const codes = results.map((result) => ("receipt" in result ? "taken" : result.refused.code));
+    expect(codes).to.deep.equal(["taken", "taken", "BUSY", "BUSY", "BUSY"]);
+    await until(() => sequencer.state !== undefined);
+    expect(sequencer.intake.nextNonce(accountOf(0), 2n)).to.equal(2n);
+    const [again] = await sequencer.intake.submit(SOURCE, bytes.slice(2, 3));
+    expect(again).to.have.property("receipt");
+    await running.stop();
+  });
+
+  it("tells in its receipt that a transaction does not apply any more on another clock", async () => {
+    const [chain, directory] = [funded(), newDirectory()];
+    const first = await begin(directory, chain, { send: false });
+    const key = player(7).address;
+    const grant = {
+      kind: "GrantKey",
+      account: accountOf(0),
+      key,
+      expiry: chain.time + 500n,
+      scope: 1,
+      game: 0,
+    } as const;
+    const submit = (...bytes: readonly Uint8Array[]) => first.sequencer.intake.submit(SOURCE, bytes);
+    await submit(signed(grant, 0, 0n));
+    const [byKey] = await submit(signed(transfer(9n), 7, 1n));
+    await first.stop();
+    if (byKey === undefined || !("receipt" in byKey)) throw new Error("refused");
+    chain.ahead = 2_000n;
+    const second = await begin(directory, chain);
+    const receipt = second.sequencer.receipts.get(byKey.receipt.hash);
+    expect(receipt).to.have.nested.property("dropped.code", "FORGED");
+    expect(balance(second, 1)).to.equal(1_000_000n);
+    expect(second.events.find(({ kind }) => kind === "rebased")).to.include({ dropped: 2 });
+    await second.stop();
+    const third = await begin(directory, chain);
+    expect(third.sequencer.receipts.get(byKey.receipt.hash)).to.have.nested.property("dropped.code", "FORGED");
+    await third.stop();
+  });
+
+  describe("drops a transaction whose leaf has become another one meanwhile:", () => {
+    /** Signature of a transaction over the present leaves. */
+    const signedNow = ({ sequencer }: Running, ...[transaction, who, nonce]: Parameters<typeof signed>): Uint8Array =>
+      signed(transaction, who, nonce, { committedLeaf: (index) => sequencer.state?.leaf(index) });
+
+    it("a payment, where another's balance came between", async () => {
+      const [chain, directory] = [funded(), newDirectory()];
+      const first = await begin(directory, chain, { send: false });
+      const toNew = { kind: "TransferToNew", from: balanceOf(0), to: player(5).address, amount: 10n } as const;
+      await first.sequencer.intake.submit(SOURCE, [signedNow(first, toNew, 0, 0n)]);
+      const payment = { kind: "Transfer", from: balanceOf(1), to: balanceOf(3), amount: 900_000n } as const;
+      const [paid] = await first.sequencer.intake.submit(SOURCE, [signedNow(first, payment, 1, 0n)]);
+      await first.stop();
+      if (paid === undefined || !("receipt" in paid)) throw new Error("refused");
+      chain.enqueue({ kind: "Deposit", to: player(6).address, balance: 0, asset: 0, amount: 1n });
+      chain.ahead = 2_000n;
+      const second = await begin(directory, chain);
+      expect(balance(second, 3)).to.equal(1n);
+      expect(balance(second, 1)).to.equal(1_000_000n);
+      expect(second.sequencer.receipts.get(paid.receipt.hash)).to.have.nested.property("dropped.code", "FORGED");
+      await second.stop();
+    });
+
+    it("a payment that waits in the intake, whose signature was checked before", async () => {
+      const chain = funded();
+      let [checksStake, answer] = [false, (): void => undefined];
+      const checking = new Promise<bigint>((resolve) => (answer = () => resolve(0n)));
+      const running = await begin(newDirectory(), chain, { stakeOf: () => (checksStake ? checking : 0n) });
+      const { sequencer, events } = running;
+      await until(() => sequencer.unposted === 0 && sequencer.state?.engine.open === undefined);
+      let refuse = (): void => undefined;
+      chain.held = new Promise((resolve) => (refuse = resolve));
+      chain.refusal = "QueueTimeTooEarly";
+      const toNew = { kind: "TransferToNew", from: balanceOf(0), to: player(5).address, amount: 10n } as const;
+      await sequencer.intake.submit(SOURCE, [signedNow(running, toNew, 0, 0n)]);
+      chain.enqueue({ kind: "Deposit", to: player(6).address, balance: 0, asset: 0, amount: 1n });
+      chain.ahead = 2_000n;
+      const payment = { kind: "Transfer", from: balanceOf(1), to: balanceOf(3), amount: 900_000n } as const;
+      checksStake = true;
+      const paying = sequencer.intake.submit("127.0.0.2", [signedNow(running, payment, 1, 0n)]);
+      refuse();
+      await until(() => events.some(({ kind }) => kind === "posting_refused"));
+      await until(() => sequencer.state !== undefined && balance(running, 3) === 1n);
+      answer();
+      const [paid] = await paying;
+      expect(paid).to.have.nested.property("refused.code", "FORGED");
+      expect(balance(running, 1)).to.equal(1_000_000n);
+      await running.stop();
+    });
+
+    for (const stake of [1n, 1_000_000n]) {
+      it(`a player who joins, where another's session for ${stake} came between`, async () => {
+        const [chain, directory] = [funded(), newDirectory()];
+        const [game, session] = [7, 8];
+        chain.enqueue({
+          kind: "ListGame",
+          gameId: 1n,
+          rules: player(50).address,
+          asset: 0,
+          rakeBps: 0,
+          callGas: 1_000_000,
+        });
+        const terms = { players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() } as const;
+        const open = (stake: bigint, balance: number) =>
+          ({ kind: "SessionOpen", item: 0, balance, game, stake, ...terms }) as const;
+        const answer = () => ({ state: Uint8Array.of(1) });
+        const first = await begin(directory, chain, { send: false, answer });
+        await until(() => first.sequencer.state?.leaf(game) !== undefined);
+        await first.sequencer.intake.submit(SOURCE, [signedNow(first, open(1n, balanceOf(0)), 0, 0n)]);
+        const join = { kind: "SessionJoin", item: 0, session, balance: balanceOf(1) } as const;
+        const [joined] = await first.sequencer.intake.submit(SOURCE, [signedNow(first, join, 1, 0n)]);
+        expect(joined).to.have.property("receipt");
+        await first.stop();
+        const body = encodeTransaction(open(stake, balanceOf(2)));
+        chain.enqueue({ kind: "Forced", sender: player(2).address, body });
+        chain.ahead = 2_000n;
+        const second = await begin(directory, chain, { answer });
+        expect(second.sequencer.state?.leaf(session)).to.include({ stake, joined: 1 });
+        expect(balance(second, 1)).to.equal(1_000_000n);
+        await second.stop();
+      });
+    }
+  });
+
+  it("posts again what layer 1 has rolled back", async () => {
+    const chain = funded();
+    const running = await begin(newDirectory(), chain);
+    await running.sequencer.intake.submit(SOURCE, [signed(transfer(7n), 0, 0n)]);
+    await until(() => chain.batches.some(({ sealed }) => sealed?.transactions === 1));
+    await until(() => running.sequencer.unposted === 0);
+    const { batch } = chain.latest;
+    chain.batches.pop();
+    await until(() => chain.latest.batch.number === batch.number);
+    expect(chain.latest.batch.state).to.deep.equal(batch.state);
+    expect(running.events.map(({ kind }) => kind)).to.include("rolled_back");
+    await running.stop();
+  });
+
+  it("does not start over what another sequencer has posted", async () => {
+    const [chain, directory] = [funded(), newDirectory()];
+    const one = await begin(directory, chain, { send: false });
+    const [taken] = await one.sequencer.intake.submit(SOURCE, [signed(transfer(3n), 0, 0n)]);
+    expect(taken).to.have.property("receipt");
+    await until(() => one.sequencer.progress.sealed >= 1n);
+    const other = await begin(newDirectory(), chain);
+    // Its batch differs, whether the deposits had one of their own or not.
+    await other.sequencer.intake.submit(SOURCE, [signed(transfer(4n), 0, 0n)]);
+    await until(() => chain.batches.some(({ sealed }) => sealed?.transactions === 1));
+    await other.stop();
+    await one.stop();
+    chain.unsettled = 0;
+    const again = await start(chain, directory).catch((error: unknown) => error as RelayerError);
+    expect(again).to.have.property("code", "FOREIGN_BATCH");
+  });
+
+  it("ends by an error where a second one has posted in its place", async () => {
+    const chain = funded();
+    chain.unsettled = 0;
+    const one = await begin(newDirectory(), chain, { limits: { ...OPTIONS.limits, ageMs: 2_000 } });
+    const other = await begin(newDirectory(), chain);
+    await other.sequencer.intake.submit(SOURCE, [signed(transfer(3n), 0, 0n)]);
+    await until(() => chain.latest.batch.number >= 1n);
+    await one.sequencer.intake.submit(SOURCE, [signed(transfer(4n), 0, 0n)]);
+    expect((await failure(one.ended)).code).to.equal("FOREIGN_BATCH");
+    await other.stop();
+  });
+
+  it("goes on where another's batch in the place of its own is undone before it is final", async () => {
+    const [chain, elsewhere] = [funded(), funded()];
+    const other = await begin(newDirectory(), elsewhere);
+    await until(() => elsewhere.latest.sealed !== undefined);
+    await other.stop();
+    const strange = elsewhere.latest;
+    const refused = ({ events }: Pick<Running, "events">, part: string): boolean =>
+      events.some((event) => event.kind === "failed" && event.part === part);
+
+    // While it runs, and when it starts: it waits both times.
+    const directory = newDirectory();
+    const first = await begin(directory, chain, { send: false });
+    await first.sequencer.intake.submit(SOURCE, [signed(transfer(7n), 0, 0n)]);
+    await until(() => first.sequencer.progress.sealed >= 1n);
+    await first.stop();
+    chain.batches.push(strange);
+    const events: SequencerEvent[] = [];
+    const starting = start(chain, directory, { events });
+    await until(() => refused({ events }, "sequencer"));
+    chain.batches.pop();
+    const second = await starting;
+    await until(() => chain.batches.some(({ sealed }) => sealed?.transactions === 1));
+    const own = chain.batches.splice(1);
+    chain.batches.push(strange);
+    await Promise.race([until(() => refused(second, "batcher")), second.ended]);
+    chain.batches.splice(1, 1, ...own);
+    await second.sequencer.intake.submit(SOURCE, [signed(transfer(8n), 0, 1n)]);
+    await until(() => chain.latest.sealed?.transactions === 1 && chain.latest !== own.at(-1));
+    expect(balance(second, 1)).to.equal(1_000_015n);
+    await second.stop();
+  });
+
+  it("stops for good where its batch was proven false", async () => {
+    const chain = funded();
+    const running = await begin(newDirectory(), chain);
+    await until(() => running.sequencer.progress.posted >= 1n);
+    chain.falseOnes.add(Buffer.from(chain.latest.hash).toString("hex"));
+    chain.batches.pop();
+    expect((await failure(running.ended)).code).to.equal("POSTING_REFUSED");
+  });
+});

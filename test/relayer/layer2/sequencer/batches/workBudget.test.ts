@@ -1,0 +1,194 @@
+import { expect } from "chai";
+import { same } from "../../../../../protocol/layer2/transition/authority";
+import type { RulesAnswer, RulesCall } from "../../../../../protocol/layer2/transition/rulesCall";
+import { encodeTransaction, type Transaction } from "../../../../../protocol/layer2/transactions/transactions";
+import { MICROS, MILLIS } from "../../../../../protocol/layer2/batches/workClock";
+import { workLimits } from "../../../../../relayer/layer2/sequencer/batches/batchLimits";
+import {
+  MemoryChain,
+  OPTIONS,
+  balanceOf,
+  fund,
+  newDirectory,
+  now,
+  player,
+  signed,
+  start,
+  until,
+  type Running,
+} from "../../../../support/layer2/sequencer";
+
+const [STAKER, FREE] = [0, 1];
+const [GAME, SESSION] = [5, 6];
+/** A window of 30 seconds, and a call of the game takes one: 15 calls are saved up. */
+const TERMS = {
+  rates: { batchMicros: 100_000n, blobMicros: 10_000n, segmentMicros: 8_000n, gasPerMicro: 1n, leafMillis: 490n },
+  challengeSeconds: 30n,
+};
+
+const answer = ({ call }: RulesCall): RulesAnswer =>
+  call === "outcome" ? { over: false, shareBps: [0n, 0n] } : { state: Uint8Array.of(1) };
+
+/** A chain whose time passes only by `ahead`. It begins a while from now, so that this machine's never decides. */
+class StoppedChain extends MemoryChain {
+  polls = 0;
+  private readonly began = now() + 600n;
+
+  override get time(): bigint {
+    return this.began + this.ahead;
+  }
+
+  override work(): ReturnType<MemoryChain["work"]> {
+    this.polls += 1;
+    return super.work();
+  }
+}
+
+describe("The sequencer under layer 1's clocks", () => {
+  let chain: StoppedChain;
+  let directory: string;
+  let running: Running;
+
+  async function run(): Promise<void> {
+    running = await start(chain, directory, {
+      work: chain.terms,
+      limits: { ...OPTIONS.limits, ...workLimits(chain.terms), ageMs: 10, ageBehindMs: 10 },
+      ...{ answer, pollMs: 2, mostUnposted: 64, checkpointBytes: 1 },
+      stakeOf: (owner) => (same(owner, player(STAKER).address) ? 10n ** 24n : 0n),
+    });
+  }
+
+  /** Submits a transaction; returns "taken" or the code of its refusal. */
+  async function send(who: number, transaction: Transaction): Promise<string> {
+    const { state, intake } = running.sequencer;
+    const account = state?.leaf(balanceOf(who) - 1);
+    const nonce = account?.kind === "Account" ? account.nonce : 0n;
+    const bytes = signed(transaction, who, nonce, { committedLeaf: (index) => state?.leaf(index) });
+    const [result] = await intake.submit(`client ${who}`, [bytes]);
+    return "refused" in result! ? result.refused.code : "taken";
+  }
+
+  const pay = (who: number) =>
+    send(who, { kind: "Transfer", from: balanceOf(who), to: balanceOf(1 - who), amount: 1n });
+  const withdraw = (who: number) => send(who, { kind: "Withdraw", from: balanceOf(who), amount: 1n });
+  const move = () => send(STAKER, { kind: "SessionMove", session: SESSION, player: 0, move: Uint8Array.of(1) });
+  const force = (transaction: Transaction) =>
+    chain.enqueue({ kind: "Forced", sender: player(FREE).address, body: encodeTransaction(transaction) });
+
+  /** Lets layer 1's time pass, and waits until the sequencer has seen it. */
+  async function pass(seconds: bigint): Promise<void> {
+    chain.ahead += seconds;
+    const { polls } = chain;
+    await until(() => chain.polls > polls + 1);
+  }
+
+  /** Waits until layer 1 has everything; its time passes only while a batch waits for it. */
+  async function postAll(): Promise<void> {
+    await until(async () => {
+      const { unposted, state } = running.sequencer;
+      if (unposted > 0) await pass(3n);
+      const { number, state: posted } = chain.latest.batch;
+      return (
+        state?.engine.open === undefined &&
+        state?.engine.sealed === number &&
+        posted.queue === BigInt(chain.entries.length)
+      );
+    });
+  }
+
+  /** Starts a sequencer with a running session, and uses up both clocks. */
+  async function drained(terms = TERMS): Promise<void> {
+    [chain, directory] = [new StoppedChain(), newDirectory()];
+    chain.terms = terms;
+    fund(chain, 2);
+    chain.enqueue({
+      kind: "ListGame",
+      gameId: 1n,
+      rules: player(50).address,
+      asset: 0,
+      rakeBps: 0,
+      callGas: 1_000_000,
+    });
+    await run();
+    await postAll();
+    const table = { stake: 0n, players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() };
+    await send(STAKER, { kind: "SessionOpen", item: 0, balance: balanceOf(STAKER), game: GAME, ...table });
+    await send(FREE, { kind: "SessionJoin", item: 0, session: SESSION, balance: balanceOf(FREE) });
+    await postAll();
+    chain.clocks = { ...chain.clocks, busyUntil: chain.time * MICROS, grownUntil: chain.time * MILLIS };
+    await pass(0n);
+  }
+
+  afterEach(async () => {
+    await running.stop();
+    expect(running.events.filter(({ kind }) => ["posting_refused", "rebased", "failed"].includes(kind))).to.deep.equal(
+      [],
+    );
+  });
+
+  it("accepts a minute of work ahead, also across a restart, and posts it unchanged when its time has come", async () => {
+    await drained();
+    const before = chain.latest.batch;
+    expect(await pay(FREE)).to.equal("BUSY");
+    let moves = 0;
+    while (moves < 100 && (await move()) === "taken") moves++;
+    // The batches and their segments take the rest.
+    expect(moves).to.be.within(53, 60);
+    expect(await pay(STAKER)).to.equal("BUSY");
+    await running.stop();
+    await run();
+    expect(await pay(STAKER)).to.equal("BUSY");
+    expect(chain.latest.batch).to.equal(before);
+    await postAll();
+    expect(chain.latest.batch.state.gas - before.state.gas).to.equal(BigInt(moves) * 1_000_000n);
+    await pass(1n);
+    expect(await pay(FREE)).to.equal("taken");
+  });
+
+  it("refuses new leaves alone while they are used up, and keeps the first minute of them for stakers", async () => {
+    await drained();
+    expect([await withdraw(STAKER), await pay(STAKER)]).to.deep.equal(["BUSY", "taken"]);
+    await pass(1n);
+    expect([await withdraw(FREE), await pay(FREE)]).to.deep.equal(["BUSY", "taken"]);
+    expect([await withdraw(STAKER), await withdraw(STAKER), await withdraw(STAKER)]).to.deep.equal([
+      "taken",
+      "taken",
+      "BUSY",
+    ]);
+    await pass(61n);
+    expect(await withdraw(FREE)).to.equal("taken");
+    await postAll();
+  });
+
+  it("takes no more entries than it must while the work clock is used up, and more once it has time", async () => {
+    await drained({ rates: { ...TERMS.rates, gasPerMicro: 20n }, challengeSeconds: 604_800n });
+    const sizes = async (): Promise<readonly (number | undefined)[]> => {
+      const { length } = chain.batches;
+      fund(chain, 1);
+      chain.entries.push(...Array<Uint8Array>(149).fill(chain.entries.at(-1)!));
+      await postAll();
+      return chain.batches.slice(length).map(({ sealed }) => sealed?.header.entries.length);
+    };
+    expect(await sizes()).to.deep.equal([128, 22]);
+    await pass(20n);
+    expect(await sizes()).to.deep.equal([150]);
+  });
+
+  it("executes a forced exit behind minutes of forced work, with both clocks used up", async () => {
+    await drained({ ...TERMS, rates: { ...TERMS.rates, gasPerMicro: 20n, leafMillis: 1_000_000n } });
+    const before = chain.latest.batch.state;
+    for (let i = 0; i < 2_000; i++) force({ kind: "SessionSettle", session: SESSION });
+    force({ kind: "Withdraw", from: balanceOf(FREE), amount: 7n });
+    await until(async () => (await pay(STAKER)) === "BUSY");
+    await pass(0n);
+    expect(Number(running.sequencer.state?.engine.ledger.queue)).to.be.below(1_400);
+    await postAll();
+    expect(chain.latest.batch.state.gas - before.gas).to.equal(2_000n * 1_000_000n);
+    expect(running.sequencer.state?.leaf(before.nextLeaf)).to.include({ kind: "Exit", amount: 7n });
+
+    // A checkpoint keeps the gas.
+    await running.stop();
+    await run();
+    expect(running.sequencer.state?.engine.ledger.gas).to.equal(chain.latest.batch.state.gas);
+  });
+});

@@ -1,0 +1,43 @@
+import { expect } from "chai";
+import { placedAt, type Transaction } from "../../../../../protocol/layer2/transactions/transactions";
+import { systemClock } from "../../../../../runtime/systemClock";
+import { KEPT_MS, placeAgain } from "../../../../../relayer/layer2/sequencer/execution/freeLeaves";
+import { prepare } from "../../../../../relayer/layer2/sequencer/recovery/replay";
+import { MemoryChain, crypto, fund, newDirectory, signed, start, until } from "../../../../support/layer2/sequencer";
+
+const [GAME, SESSION] = [3, 4];
+const TERMS = { stake: 1n, players: 2, moveSeconds: 3_600, lifeSeconds: 360_000, setup: new Uint8Array(), item: 0 };
+const OPEN: Transaction = { kind: "SessionOpen", balance: 2, game: GAME, ...TERMS };
+
+describe("the leaf of a new session", () => {
+  it("is the sequencer's choice, and stays with its receipt when the log is executed again, unless it is taken", async () => {
+    const [chain, directory] = [new MemoryChain(), newDirectory()];
+    fund(chain, 1);
+    chain.enqueue({ kind: "ListGame", gameId: 1n, rules: new Uint8Array(20), asset: 0, rakeBps: 0, callGas: 10_000 });
+    let skipped = 0;
+    const clock = { ...systemClock, monotonic: () => systemClock.monotonic() + skipped };
+    let running = await start(chain, directory, { clock, send: false });
+    try {
+      const seen = { committedLeaf: (index: number) => running.sequencer.state?.leaf(index) };
+      const submit = async (bytes: Uint8Array) => (await running.sequencer.intake.submit("client", [bytes]))[0];
+      await until(() => seen.committedLeaf(GAME) !== undefined);
+      await submit(signed(OPEN, 0, 0n, seen));
+      await submit(signed({ kind: "SessionLeave", session: SESSION, player: 0 }, 0, 1n, seen));
+      skipped = KEPT_MS;
+      const again = signed(OPEN, 0, 2n, seen);
+      expect(await submit(placedAt(SESSION, again))).to.nested.include({ "refused.code": "MALFORMED" });
+      await submit(again);
+      // First as it was logged, then with a new clock.
+      for (const ahead of [0n, 1_000n]) {
+        await running.stop();
+        chain.ahead = ahead;
+        running = await start(chain, directory, { send: false });
+        expect(running.sequencer.receipts.get(crypto.keccak256(again))?.leaves).to.deep.equal([SESSION]);
+      }
+      const logged = prepare(placedAt(SESSION, again), { crypto });
+      expect(placeAgain(running.sequencer.state!.engine, logged)).to.deep.equal(prepare(again, { crypto }));
+    } finally {
+      await running.stop();
+    }
+  });
+});

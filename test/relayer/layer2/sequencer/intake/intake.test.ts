@@ -1,0 +1,51 @@
+import { expect } from "chai";
+import type { LeafOf } from "../../../../../protocol/layer2/ledger/leaves";
+import { NO_KEY } from "../../../../../protocol/layer2/transition/transfers";
+import { KnownSigners } from "../../../../../relayer/layer2/signatures/knownSigners";
+import { AccountOrigins } from "../../../../../relayer/layer2/sequencer/intake/accountOrigins";
+import { Intake, type Candidate } from "../../../../../relayer/layer2/sequencer/intake/intake";
+import { Mempool } from "../../../../../relayer/layer2/sequencer/intake/mempool";
+import { Quotas } from "../../../../../relayer/layer2/sequencer/intake/quotas";
+import { NO_STAKES } from "../../../../../relayer/layer2/sequencer/intake/stakes";
+import { crypto, digests, player } from "../../../../support/layer2/ledger";
+import { OPTIONS, signed } from "../../../../support/layer2/sequencer";
+
+describe("intake", () => {
+  it("knows an account's next nonce while a transaction is executed, but not reported yet", async () => {
+    let account: LeafOf<"Account"> = { kind: "Account", owner: player(0).address, nonce: 0n, ...NO_KEY };
+    const mempool = new Mempool<Candidate>(OPTIONS.mempool);
+    const allows = { allows: () => true };
+    const state = { leaf: (index: number) => (index === 1 ? account : undefined), clock: 1n };
+    const intake = new Intake({
+      ...{ crypto, digests, mempool, stakes: NO_STAKES, searches: allows, recoveries: allows },
+      signers: new KnownSigners(crypto),
+      recovery: { recover: async (items) => items.map((item) => crypto.recover(item.digest, item.signature)) },
+      quotas: new Quotas(OPTIONS.quotas, { monotonic: () => 0 }),
+      origins: new AccountOrigins(),
+      pending: () => state,
+      receiptOf: () => undefined,
+      closed: () => false,
+      onWaiting: () => undefined,
+    });
+    const submit = (nonce: bigint) =>
+      intake.submit(`client ${nonce}`, [signed({ kind: "OpenBalance", account: 1, asset: 0 }, 0, nonce)]);
+    /** Lets a submission come to the mempool, or be rejected. */
+    const admitted = async (nonce: bigint): Promise<Candidate | undefined> => {
+      const rejected = submit(nonce).then(() => undefined);
+      const waits = (async () => {
+        while (mempool.length === 0) await new Promise(setImmediate);
+        return mempool.next();
+      })();
+      return Promise.race([rejected, waits]);
+    };
+    const first = await admitted(0n);
+    account = { ...account, nonce: 1n };
+    expect(intake.nextNonce(1, account.nonce)).to.equal(1n);
+    const second = await admitted(1n);
+    expect(second).to.not.equal(undefined);
+    first?.executed(true);
+    expect(intake.nextNonce(1, account.nonce)).to.equal(2n);
+    second?.executed(false);
+    expect(intake.nextNonce(1, account.nonce)).to.equal(1n);
+  });
+});

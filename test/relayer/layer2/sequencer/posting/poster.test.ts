@@ -1,0 +1,227 @@
+import { expect } from "chai";
+import type { PostedSegment } from "../../../../../protocol/layer2/batches/batch";
+import { MAX_BLOB_BODY, encodeBlobs } from "../../../../../protocol/layer2/batches/blobs";
+import type { DataRoute } from "../../../../../relayer/config/config";
+import { ContractRevert } from "../../../../../runtime/errors";
+import type { GasPrices, TransactionCall } from "../../../../../runtime/ports";
+import { ROLLUP } from "../../../../../protocol/abi/rollup";
+import type { SealedBatch } from "../../../../../relayer/layer2/sequencer/execution/engine";
+import { fitsIn, hardLimits } from "../../../../../relayer/layer2/sequencer/batches/batchLimits";
+import type { ChainHead } from "../../../../../relayer/layer2/sequencer/sequencerPorts";
+import { Poster } from "../../../../../relayer/layer2/sequencer/posting/poster";
+import { Sidecars } from "../../../../../relayer/layer2/sequencer/posting/sidecars";
+import { NO_HALT } from "../../../../../protocol/layer2/transition/gameClock";
+
+const CHAIN_ID = 31_337n;
+const ADDRESS = "0x00000000000000000000000000000000000c0de0";
+/** Estimated gas of posting by calldata. */
+const CALLDATA_GAS = 100_000n;
+const HEAD = { number: 6n, hash: new Uint8Array(32).fill(6), blockNumber: 60n } as ChainHead;
+const signal = new AbortController().signal;
+
+const segment = (bytes: number): PostedSegment => ({
+  body: new Uint8Array(bytes),
+  claimed: new Uint8Array(32).fill(1),
+});
+
+const sealed = (...segments: readonly PostedSegment[]): SealedBatch => numbered(7n, ...segments);
+
+function numbered(number: bigint, ...segments: readonly PostedSegment[]): SealedBatch {
+  const header = { number, time: 5n, queueTime: 4n, movesHalt: NO_HALT, entries: [] };
+  const hash = new Uint8Array(32).fill(9);
+  return {
+    header,
+    state: { root: hash, nextLeaf: 3, queue: 2n, gas: 0n, hash },
+    segments,
+    results: [],
+    transactions: 1,
+  };
+}
+
+/** A poster on a chain that accepts everything. */
+class Bench {
+  readonly sent: TransactionCall[] = [];
+  proven = 0;
+  estimates = 0;
+  /** Name of the error with which the contract rejects a batch; undefined: it accepts the batch. */
+  refusal: string | undefined;
+  private readonly poster: Poster;
+
+  constructor(route: DataRoute, prices: GasPrices = { gas: 0n, blobGas: undefined, mostBlobGas: 0n }) {
+    const revert = (name: string, args: readonly unknown[]): never => {
+      throw new ContractRevert(ROLLUP.encodeErrorResult(name, args), name);
+    };
+    const prover = {
+      prove: async (blob: Uint8Array) => {
+        this.proven += 1;
+        return { blob, commitment: blob.slice(0, 48), proof: blob.slice(0, 48) };
+      },
+    };
+    this.poster = new Poster({
+      chainId: CHAIN_ID,
+      rollup: ADDRESS,
+      route,
+      reader: {
+        estimateGas: async ({ data }) => {
+          this.estimates += 1;
+          const call = ROLLUP.parseTransaction({ data })!;
+          if (this.refusal !== undefined) return revert(this.refusal, [1, 2]);
+          // An estimate has no blobs, so the contract misses them.
+          return call.name === "postBlobs" ? revert("SegmentsOutOfRange", [call.args[1], 0]) : CALLDATA_GAS;
+        },
+      },
+      sender: {
+        address: ADDRESS,
+        recover: async (signal) => signal,
+        prices: async () => prices,
+        submit: async (call) => {
+          this.sent.push(call);
+          return { hash: "0x01", succeeded: true, blockNumber: 61n, gasUsed: 60_000n };
+        },
+      },
+      store: { transactions: { find: async () => undefined } as never },
+      sidecars: new Sidecars(prover, { monotonic: () => 0 }, () => undefined),
+    });
+  }
+
+  prepare(batch: SealedBatch): void {
+    this.poster.prepare(batch);
+  }
+
+  post(batch: SealedBatch) {
+    return this.poster.post(batch, HEAD, signal);
+  }
+
+  /** The data route of the last batch. */
+  get way(): "calldata" | "blobs" {
+    return this.sent.at(-1)!.blobs === undefined ? "calldata" : "blobs";
+  }
+}
+
+describe("a batch on its way to layer 1", () => {
+  it("goes by blobs with all of its segments, and with a gas limit that no estimate gave", async () => {
+    const bench = new Bench("blobs");
+    const segments = Array.from({ length: 65 }, (_, i) => segment(i));
+    const outcome = await bench.post(sealed(...segments));
+    expect(outcome).to.deep.equal({ kind: "posted", transactionHash: "0x01", gasUsed: 60_000n, blobs: 2 });
+    const [call] = bench.sent;
+    expect(call?.blobs?.map(({ blob }) => blob)).to.deep.equal(encodeBlobs(segments));
+    expect(call?.gasLimit).to.equal(150_000n);
+    const parsed = ROLLUP.parseTransaction({ data: call!.data })!;
+    expect([parsed.name, parsed.args[1]]).to.deep.equal(["postBlobs", 65n]);
+  });
+
+  it("has its blobs proven once, ahead of its turn and for each time that it is sent", async () => {
+    const bench = new Bench("blobs");
+    const batch = sealed(segment(10), segment(20));
+    bench.prepare(batch);
+    expect(bench.proven).to.equal(1);
+    await bench.post(batch);
+    await bench.post(batch);
+    expect(bench.proven).to.equal(1);
+    expect(new Set(bench.sent.map(({ key }) => key)).size).to.equal(1);
+  });
+
+  it("is not sent where the contract would refuse it for anything but its blobs", async () => {
+    for (const route of ["blobs", "calldata", "cheapest"] as const) {
+      const bench = new Bench(route, { gas: 1n, blobGas: 1n, mostBlobGas: 1n });
+      bench.refusal = "QueueSkipped";
+      const refused = { kind: "refused", error: "QueueSkipped", message: "QueueSkipped(1, 2)" };
+      expect(await bench.post(sealed(segment(10)))).to.deep.equal(refused);
+      bench.refusal = "SegmentsOutOfRange";
+      expect(await bench.post(sealed(segment(10)))).to.have.property("message", "SegmentsOutOfRange(1, 2)");
+      expect(bench.sent).to.be.empty;
+    }
+  });
+
+  it("goes the way that it fits where its log is from before the mode was changed", async () => {
+    const [toBlobs, toCalldata] = [new Bench("blobs"), new Bench("calldata")];
+    await toBlobs.post(sealed(segment(MAX_BLOB_BODY)));
+    expect(toBlobs.way).to.equal("blobs");
+    await toBlobs.post(sealed(segment(MAX_BLOB_BODY + 1)));
+    expect(toBlobs.way).to.equal("calldata");
+    await toCalldata.post(sealed(...Array.from({ length: 256 }, () => segment(10))));
+    expect(toCalldata.way).to.equal("calldata");
+    await toCalldata.post(sealed(...Array.from({ length: 257 }, () => segment(10))));
+    expect(toCalldata.way).to.equal("blobs");
+  });
+
+  it("goes the cheaper way, at the chain's prices and up to what is allowed", async () => {
+    // One blob: 68,000 gas and 131,072 blob gas against 100,000 gas.
+    const dearest = (32_000n * 1_000n) / 131_072n;
+    const wayAt = async (blobGas: bigint | undefined, mostBlobGas = 1_000n): Promise<string> => {
+      const bench = new Bench("cheapest", { gas: 1_000n, blobGas, mostBlobGas });
+      await bench.post(sealed(segment(10)));
+      return bench.way;
+    };
+    expect(await wayAt(dearest)).to.equal("blobs");
+    expect(await wayAt(dearest + 1n)).to.equal("calldata");
+    expect(await wayAt(dearest, dearest - 1n)).to.equal("calldata");
+    expect(await wayAt(undefined)).to.equal("calldata");
+  });
+
+  it("goes by calldata where more than two wait behind it, though blobs are cheaper, until they do not wait", async () => {
+    const bench = new Bench("cheapest", { gas: 1_000n, blobGas: 1n, mostBlobGas: 1_000n });
+    const batches = [7n, 8n, 9n, 10n, 11n].map((number) => numbered(number, segment(10)));
+    for (const batch of batches) bench.prepare(batch);
+    const ways: string[] = [];
+    for (const batch of batches) {
+      await bench.post(batch);
+      ways.push(bench.way);
+    }
+    expect(ways).to.deep.equal(["calldata", "calldata", "blobs", "blobs", "blobs"]);
+  });
+
+  it("has its blobs proven ahead where the one before it went by blobs as the cheaper way", async () => {
+    const bench = new Bench("cheapest", { gas: 1_000n, blobGas: 1n, mostBlobGas: 1_000n });
+    const [first, second] = [numbered(7n, segment(10)), numbered(8n, segment(10))];
+    bench.prepare(first);
+    expect(bench.proven).to.equal(0);
+    await bench.post(first);
+    bench.prepare(second);
+    expect(bench.proven).to.equal(2);
+    await bench.post(second);
+    expect(bench.proven).to.equal(2);
+  });
+
+  it("is estimated once where the cheaper way is looked for", async () => {
+    for (const [blobGas, way] of [
+      [1n, "blobs"],
+      [1_000_000n, "calldata"],
+    ] as const) {
+      const bench = new Bench("cheapest", { gas: 1_000n, blobGas, mostBlobGas: 1_000_000n });
+      await bench.post(sealed(segment(10)));
+      expect([bench.way, bench.estimates]).to.deep.equal([way, 1]);
+    }
+  });
+});
+
+describe("limits of a batch", () => {
+  it("admit what fits both ways where either may be the cheaper one", () => {
+    const [calldata, blobs, either] = (["calldata", "blobs", "cheapest"] as const).map((route) => hardLimits(route, 3));
+    for (const limit of ["bytes", "segments", "segmentBytes"] as const) {
+      expect(either![limit]).to.equal(Math.min(calldata![limit], blobs![limit]));
+    }
+    expect(
+      fitsIn(
+        "blobs",
+        Array.from({ length: 384 }, () => segment(MAX_BLOB_BODY)),
+      ),
+    ).to.equal(true);
+    expect(
+      fitsIn(
+        "blobs",
+        Array.from({ length: 385 }, () => segment(1)),
+      ),
+    ).to.equal(false);
+  });
+
+  it("leave a segment for transactions behind the most entries, however heavy each is", () => {
+    for (const route of ["calldata", "blobs", "cheapest"] as const) {
+      const { entries, segments } = hardLimits(route, 1);
+      // A segment's meter allows three of the heaviest entries, time-outs.
+      expect(entries).to.equal(3 * (segments - 1));
+      expect(entries >= 128).to.equal(true);
+    }
+  });
+});

@@ -1,0 +1,218 @@
+import { expect } from "chai";
+import type { LeafOf } from "../../../../protocol/layer2/ledger/leaves";
+import { orAborted } from "../../../../runtime/async/abort";
+import type { Clock } from "../../../../runtime/ports";
+import { systemClock } from "../../../../runtime/systemClock";
+import {
+  MemoryChain,
+  OPTIONS,
+  balanceOf,
+  accountOf,
+  fund,
+  newDirectory,
+  player,
+  signed,
+  start,
+  until,
+  type Running,
+} from "../../../support/layer2/sequencer";
+
+const SOURCE = "127.0.0.1";
+
+const amountOf = ({ sequencer }: Running, leaf: number): bigint =>
+  (sequencer.state?.leaf(leaf) as LeafOf<"Balance">).amount;
+
+/** A stopped clock: no time passes in which a rate limit would allow more. */
+function stoppedClock(): Clock {
+  const now = Date.now();
+  return { ...systemClock, now: () => now, monotonic: () => now };
+}
+
+describe("sequencer", () => {
+  let chain: MemoryChain;
+  let running: Running;
+
+  const funded = async (options: Parameters<typeof start>[2] = {}): Promise<Running> => {
+    chain = new MemoryChain();
+    fund(chain, 3);
+    running = await start(chain, newDirectory(), options);
+    await until(() => running.sequencer.state?.leaf(balanceOf(2)) !== undefined);
+    return running;
+  };
+
+  afterEach(() => running.stop());
+
+  it("acknowledges a transfer, seals it and posts it on the batch before", async () => {
+    await funded();
+    const transfer = { kind: "Transfer", from: balanceOf(0), to: balanceOf(1), amount: 300n } as const;
+    const [result] = await running.sequencer.intake.submit(SOURCE, [signed(transfer, 0, 0n)]);
+    expect(result).to.have.nested.property("receipt.kind", "Transfer");
+    expect(amountOf(running, balanceOf(0))).to.equal(999_700n);
+    expect(amountOf(running, balanceOf(1))).to.equal(1_000_300n);
+    await until(() => chain.latest.sealed !== undefined && running.sequencer.progress.posted >= 1n);
+    await until(() => chain.batches.reduce((sum, { sealed }) => sum + (sealed?.transactions ?? 0), 0) === 1);
+    expect(chain.latest.batch.state.root).to.deep.equal(running.sequencer.state?.engine.ledger.state().root);
+    expect(chain.latest.batch.state.queue).to.equal(3n);
+    // Each was announced ahead of its turn, once.
+    expect(chain.prepared).to.deep.equal(chain.batches.slice(1).map(({ batch }) => batch.number));
+  });
+
+  describe("while layer 1's endpoints do not answer", () => {
+    const transfer = { kind: "Transfer", from: balanceOf(0), to: balanceOf(1), amount: 1n } as const;
+    const submit = (nonce: bigint): Promise<unknown> =>
+      running.sequencer.intake.submit(SOURCE, [signed(transfer, 0, nonce)]);
+
+    /** Lets the sequencer read the queue once more, and holds its later requests. Resolves at the first of these. */
+    function holdQueue(): Promise<void> {
+      const read = chain.queue.bind(chain);
+      let reads = 0;
+      return new Promise((resolve) => {
+        chain.queue = async (from, limit, signal) => {
+          if (reads++ === 0 || signal === undefined) return read(from, limit);
+          resolve();
+          return orAborted(new Promise<never>(() => undefined), signal);
+        };
+      });
+    }
+
+    it("opens a batch with the header that it has read ahead", async () => {
+      await funded({ limits: { ...OPTIONS.limits, ageMs: 0 }, clock: stoppedClock() });
+      await until(() => running.sequencer.state?.engine.open === undefined);
+      await holdQueue();
+      expect(await submit(0n)).to.have.nested.property("[0].receipt.place.batch", 2n);
+    });
+
+    it("goes on from a full batch to the next one", async () => {
+      await funded({ limits: { ...OPTIONS.limits, transactions: 1 }, clock: stoppedClock() });
+      expect(await submit(0n)).to.have.nested.property("[0].receipt.place.batch", 1n);
+      await holdQueue();
+      expect(await submit(1n)).to.have.nested.property("[0].receipt.place.batch", 2n);
+    });
+  });
+
+  it("fills one batch while two wait for layer 1, and posts it when it is its turn", async () => {
+    await funded({ limits: { ...OPTIONS.limits, ageMs: 1, ageBehindMs: 600_000 } });
+    await until(() => chain.latest.batch.state.queue === 3n && running.sequencer.unposted === 0);
+    let release = (): void => undefined;
+    chain.held = new Promise((resolve) => (release = resolve));
+    const before = chain.batches.length;
+    for (let nonce = 0n; nonce < 5n; nonce++) {
+      const transfer = { kind: "Transfer", from: balanceOf(0), to: balanceOf(1), amount: 1n } as const;
+      await running.sequencer.intake.submit(SOURCE, [signed(transfer, 0, nonce)]);
+      // The first two are sealed as soon as they have content, the third stays open.
+      if (nonce < 2n) await until(() => running.sequencer.unposted === Number(nonce) + 1);
+    }
+    release();
+    const sizes = (): readonly number[] => chain.batches.slice(before).map(({ sealed }) => sealed?.transactions ?? 0);
+    await until(() => sizes().reduce((sum, size) => sum + size, 0) === 5);
+    expect(sizes()).to.deep.equal([1, 1, 3]);
+  });
+
+  it("says that it takes nothing once it has ended, as before it has begun", async () => {
+    await funded();
+    expect(() => running.sequencer.requireTaking()).not.to.throw();
+    await running.stop();
+    expect(() => running.sequencer.requireTaking()).to.throw(Error);
+  });
+
+  it("takes several transactions of one account at once, in the order of their nonces", async () => {
+    await funded();
+    const transfers = [1n, 2n, 3n].map((amount, nonce) =>
+      signed({ kind: "Transfer", from: balanceOf(0), to: balanceOf(1), amount }, 0, BigInt(nonce)),
+    );
+    const results = await running.sequencer.intake.submit(SOURCE, transfers);
+    expect(results.map((result) => "receipt" in result && result.receipt.nonce)).to.deep.equal([0n, 1n, 2n]);
+  });
+
+  it("rejects invalid transactions in the intake, by code", async () => {
+    await funded();
+    const { intake } = running.sequencer;
+    const transfer = (amount: bigint, to = balanceOf(1)) =>
+      ({ kind: "Transfer", from: balanceOf(0), to, amount }) as const;
+    const good = signed(transfer(1n), 0, 0n);
+    const cases: readonly (readonly [string, Uint8Array])[] = [
+      ["MALFORMED", good.subarray(0, 20)],
+      ["MALFORMED", Uint8Array.of(77, 1, 2)],
+      ["OVERSIZED", new Uint8Array(401)],
+      ["FORGED", signed(transfer(1n), 1, 0n)],
+      ["NONCE_AHEAD", signed(transfer(1n), 0, 3n)],
+      ["UNDERFUNDED", signed(transfer(1_000_001n), 0, 0n)],
+      ["WRONG_AMOUNT", signed(transfer(0n), 0, 0n)],
+      ["UNKNOWN_LEAF", signed({ ...transfer(1n), from: 900 }, 0, 0n)],
+      ["UNKNOWN_LEAF", signed(transfer(1n, 900), 0, 0n)],
+      ["WRONG_TERMS", signed({ kind: "RevokeKey", account: accountOf(0) }, 0, 0n)],
+    ];
+    for (const [code, bytes] of cases) {
+      const [result] = await intake.submit(SOURCE, [bytes]);
+      expect(result, code).to.have.nested.property("refused.code", code);
+    }
+    await intake.submit(SOURCE, [good]);
+    const [replayed] = await intake.submit(SOURCE, [signed(transfer(2n), 0, 0n)]);
+    expect(replayed).to.have.nested.property("refused.code", "NONCE_USED");
+    expect(replayed).to.have.nested.property("refused.nonce", 1n);
+  });
+
+  it("looks for the nonce that was signed of few wrong signatures, and takes good ones all the while", async () => {
+    await funded({ clock: stoppedClock() });
+    const { intake } = running.sequencer;
+    const transfer = { kind: "Transfer", from: balanceOf(0), to: balanceOf(1), amount: 1n } as const;
+    const ahead = signed(transfer, 0, 3n);
+    const [before] = await intake.submit(SOURCE, [ahead]);
+    expect(before).to.have.nested.property("refused.code", "NONCE_AHEAD");
+    await intake.submit(SOURCE, new Array<Uint8Array>(300).fill(signed(transfer, 1, 0n)));
+    const [behind] = await intake.submit(SOURCE, [ahead]);
+    expect(behind).to.have.nested.property("refused.code", "FORGED");
+    expect(behind).to.have.nested.property("refused.nonce", 0n);
+    const [good] = await intake.submit(SOURCE, [signed(transfer, 0, 0n)]);
+    expect(good).to.have.property("receipt");
+  });
+
+  it("limits signature recovery for a source that sends unexpected nonces, and for no other", async () => {
+    await funded({ clock: stoppedClock() });
+    const { intake } = running.sequencer;
+    const transfer = { kind: "Transfer", from: balanceOf(0), to: balanceOf(1), amount: 1n } as const;
+    const forged = new Array<Uint8Array>(1_000).fill(signed(transfer, 1, 0n));
+    const good = [0n, 1n].map((nonce) => signed(transfer, 0, nonce));
+    const [results, [first, second]] = await Promise.all([
+      intake.submit(SOURCE, forged),
+      intake.submit("127.0.0.2", good),
+    ]);
+    const codes = results.map((result) => "refused" in result && result.refused.code);
+    expect(new Set(codes)).to.deep.equal(new Set(["FORGED", "BUSY"]));
+    expect(first).to.have.property("receipt");
+    expect(second).to.have.property("receipt");
+  });
+
+  it("answers a transaction that is sent again with its receipt", async () => {
+    await funded();
+    const bytes = signed({ kind: "Transfer", from: balanceOf(0), to: balanceOf(1), amount: 5n }, 0, 0n);
+    const [first] = await running.sequencer.intake.submit(SOURCE, [bytes]);
+    const [again] = await running.sequencer.intake.submit(SOURCE, [bytes]);
+    expect(again).to.deep.equal(first);
+    expect(amountOf(running, balanceOf(1))).to.equal(1_000_005n);
+  });
+
+  it("lets a session key do what it was granted for, until it expires", async () => {
+    await funded();
+    const { intake } = running.sequencer;
+    const key = player(7).address;
+    const grant = { kind: "GrantKey", account: accountOf(0), key, expiry: 10_000_000_000n, scope: 1, game: 0 } as const;
+    await intake.submit(SOURCE, [signed(grant, 0, 0n)]);
+    const transfer = { kind: "Transfer", from: balanceOf(0), to: balanceOf(1), amount: 5n } as const;
+    const [moved] = await intake.submit(SOURCE, [signed(transfer, 7, 1n)]);
+    expect(moved).to.have.nested.property("receipt.nonce", 1n);
+    const [withdrawn] = await intake.submit(SOURCE, [
+      signed({ kind: "Withdraw", from: balanceOf(0), amount: 5n }, 7, 2n),
+    ]);
+    expect(withdrawn).to.have.nested.property("refused.code", "WRONG_SCOPE");
+    const [granted] = await intake.submit(SOURCE, [signed({ ...grant, expiry: chain.time + 500n }, 0, 2n)]);
+    expect(granted).to.have.nested.property("receipt.nonce", 2n);
+    // Transactions that are not posted yet would be executed again with the later clock.
+    await until(() => chain.batches.reduce((sum, { sealed }) => sum + (sealed?.transactions ?? 0), 0) === 3);
+    chain.ahead = 1_000n;
+    await until(async () => {
+      const [late] = await intake.submit(SOURCE, [signed({ ...transfer, amount: 10_000_000n }, 7, 3n)]);
+      return late !== undefined && "refused" in late && late.refused.code === "KEY_EXPIRED";
+    });
+  });
+});

@@ -1,0 +1,111 @@
+import { expect } from "chai";
+import { connect, type AddressInfo } from "node:net";
+import { text } from "node:stream/consumers";
+import type { FastifyInstance } from "fastify";
+import { createHttpApi } from "../../../../runtime/http/httpApi";
+import { forwardRequests, type ForwardedRequest } from "../../../../relayer/layer2/thread/forwardRequests";
+import { answerRequest } from "../../../../relayer/layer2/thread/serveSequencer";
+import { MAX_REQUEST_BYTES } from "../../../../relayer/layer2/sequencer/api/requestMessages";
+import { until } from "../../../support/scenes/operators";
+
+const LOOPBACK = "127.0.0.1";
+const CLIENT = "203.0.113.9";
+const log = { error: () => undefined };
+
+describe("Requests for layer 2's thread", () => {
+  let front: FastifyInstance;
+  let port: number;
+  let asked: ForwardedRequest[];
+  /** The thread answers nothing before this resolves, and has ended if it rejects. */
+  let thread: () => Promise<void>;
+
+  async function start(proxies: readonly string[]): Promise<void> {
+    const routes = createHttpApi([], log);
+    routes.get("/rollup", async ({ ip, query }) => ({ ip, query }));
+    routes.post("/rollup/echo", { bodyLimit: MAX_REQUEST_BYTES }, async ({ body }) => body);
+    [asked, thread] = [[], async () => undefined];
+    front = createHttpApi(proxies, log);
+    front.get("/rollup/entries", async () => "own");
+    forwardRequests(front, async (request) => {
+      asked.push(request);
+      await thread();
+      return answerRequest(routes, structuredClone(request));
+    });
+    await front.listen({ host: LOOPBACK, port: 0 });
+    ({ port } = front.server.address() as AddressInfo);
+  }
+
+  const get = (path: string, client = CLIENT): Promise<Response> =>
+    fetch(`http://${LOOPBACK}:${port}${path}`, { headers: { "x-forwarded-for": `198.51.100.1, ${client}` } });
+  const post = (body: string): Promise<Response> =>
+    fetch(`http://${LOOPBACK}:${port}/rollup/echo`, { method: "POST", body });
+
+  afterEach(() => front.close());
+
+  for (const [proxies, seen] of [
+    [[], LOOPBACK],
+    [[LOOPBACK], CLIENT],
+  ] as const) {
+    it(`name their client as ${seen} behind ${proxies.length} trusted proxies`, async () => {
+      await start(proxies);
+      expect(await (await get("/rollup?a=1")).json()).to.deep.equal({ ip: seen, query: { a: "1" } });
+    });
+  }
+
+  it("have a limit and the thread's errors, and leave the routes of peers to the main thread", async () => {
+    await start([]);
+    expect(await (await post("a".repeat(MAX_REQUEST_BYTES))).text()).to.have.length(MAX_REQUEST_BYTES);
+    expect((await post("a".repeat(MAX_REQUEST_BYTES + 1))).status).to.equal(413);
+    expect(await (await get("/rollup/unknown")).json()).to.include({ error: "NOT_FOUND" });
+    expect(await (await get("/rollup/entries")).text()).to.equal("own");
+  });
+
+  it("carry no second request, whatever their headers are", async () => {
+    await start([]);
+    const inner = `GET /rollup?inner HTTP/1.1\r\nHost: a\r\nX-Forwarded-For: ${CLIENT}\r\n\r\n`;
+    const headers = `Host: a\r\nConnection: close\r\nTrailer: x\r\n${"a:b\r\n".repeat(1_100)}`;
+    const socket = connect(port, LOOPBACK);
+    socket.write(`GET /rollup HTTP/1.1\r\n${headers}Content-Length: ${inner.length}\r\n\r\n${inner}`);
+    expect(await text(socket)).to.match(/^HTTP\/1.1 200/);
+    expect(asked.map(({ url, ip }) => [url, ip])).to.deep.equal([["/rollup", LOOPBACK]]);
+  });
+
+  it("name the client that a proxy appends behind a thousand other headers", async () => {
+    await start([LOOPBACK]);
+    const chosen = `X-Forwarded-For: 198.51.100.1\r\n${"a:b\r\n".repeat(1_100)}`;
+    const socket = connect(port, LOOPBACK);
+    socket.write(`GET /rollup HTTP/1.1\r\nHost: a\r\nConnection: close\r\n${chosen}X-Forwarded-For: ${CLIENT}\r\n\r\n`);
+    expect(await text(socket)).to.contain(`"ip":"${CLIENT}"`);
+  });
+
+  it("are bounded for each address while the thread is busy, also those of a client that left", async () => {
+    await start([LOOPBACK]);
+    let release = (): void => undefined;
+    const busy = new Promise<void>((resolve) => (release = resolve));
+    thread = () => busy;
+    const socket = connect(port, LOOPBACK).resume();
+    socket.write(`GET /rollup HTTP/1.1\r\nHost: a\r\nX-Forwarded-For: ${CLIENT}\r\n\r\n`.repeat(1_100));
+    await until(
+      () => asked.length >= 1_024,
+      () => `${asked.length} requests`,
+    );
+    socket.destroy();
+    expect((await get("/rollup")).status).to.equal(429);
+    expect(asked).to.have.length(1_024);
+    const other = get("/rollup", "203.0.113.10");
+    release();
+    expect((await other).status).to.equal(200);
+    await until(
+      async () => (await get("/rollup")).ok,
+      () => "the address stays locked out",
+    );
+  });
+
+  it("are answered with BUSY, also to browsers, if the thread ends", async () => {
+    await start([]);
+    thread = () => Promise.reject(new Error("the thread has ended"));
+    const answer = await post("a");
+    expect([answer.status, answer.headers.get("access-control-allow-origin")]).to.deep.equal([503, "*"]);
+    expect(await answer.json()).to.include({ error: "BUSY" });
+  });
+});

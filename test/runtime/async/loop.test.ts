@@ -1,0 +1,58 @@
+import { expect } from "chai";
+import { insist, repeat } from "../../../runtime/async/loop";
+import { RelayerError } from "../../../runtime/errors";
+import { systemClock } from "../../../runtime/systemClock";
+
+describe("insisting on an answer", () => {
+  const silent = new RelayerError("ENDPOINT_UNAVAILABLE", "nobody answers", { retriable: true });
+  const wrong = new RelayerError("BLOBS_NOT_TAKEN", "another chain");
+
+  /** Calls a function that fails with these errors in turn, and then answers. */
+  async function ask(errors: readonly Error[], end = new AbortController()) {
+    const [left, seen] = [[...errors], [] as unknown[]];
+    const question = async (): Promise<string> => {
+      const error = left.shift();
+      if (error !== undefined) throw error;
+      return "an answer";
+    };
+    const onError = (error: unknown): void => {
+      seen.push(error);
+      if (seen.length === 3) end.abort();
+    };
+    const options = { clock: systemClock, maxBackoffMs: 1, onError };
+    const result = await insist(question, options, end.signal).catch((error: unknown) => error);
+    return { result, seen };
+  }
+
+  it("outlasts errors that pass by themselves", async () => {
+    expect(await ask([silent, silent])).to.deep.equal({ result: "an answer", seen: [silent, silent] });
+  });
+
+  it("ends by an error that stays, and by its signal", async () => {
+    expect(await ask([silent, wrong])).to.deep.equal({ result: wrong, seen: [silent] });
+    expect(await ask([silent, silent, silent, silent, silent])).to.deep.equal({
+      result: silent,
+      seen: [silent, silent, silent],
+    });
+  });
+});
+
+describe("repeating a step", () => {
+  it("goes on after an error, with longer pauses each time, and ends by a fatal one", async () => {
+    const [passing, fatal] = [new Error("passing"), new Error("fatal")];
+    const errors = [passing, passing, passing, fatal, passing];
+    const pauses: number[] = [];
+    const step = async (): Promise<void> => {
+      const error = errors.shift();
+      if (error !== undefined) throw error;
+    };
+    const options = {
+      clock: { ...systemClock, sleep: async () => undefined },
+      ...{ backoffMs: 10, maxBackoffMs: 30 },
+      onError: (_: unknown, retryInMs: number) => pauses.push(retryInMs),
+      isFatal: (error: unknown) => error === fatal,
+    };
+    const ended = await repeat(step, options, new AbortController().signal).catch((error: unknown) => error);
+    expect([ended, pauses, errors]).to.deep.equal([fatal, [10, 20, 30], [passing]]);
+  });
+});

@@ -1,0 +1,89 @@
+import { expect } from "chai";
+import { ContractRevert, isRetriable } from "../../../../runtime/errors";
+import { EndpointPool, type Endpoint } from "../../../../runtime/chain/endpoints/endpointPool";
+import { EndpointQuorum } from "../../../../runtime/chain/endpointQuorum";
+import { startCannedEndpoint } from "../../../support/endpoints/cannedEndpoint";
+
+const CHAIN_ID = 56n;
+const { signal } = new AbortController();
+/** Longer than any answer takes: no second endpoint is asked because the first one is slow. */
+const HEDGE_MS = 60_000;
+
+describe("an answer of any endpoint", () => {
+  /** The outcome of a request to endpoints of these operators, each of which reverts or answers. */
+  async function told(answers: readonly (readonly [operator: string, answer: string | ContractRevert])[]) {
+    const endpoints = answers.map(([operator], index) => ({ url: `http://127.0.0.1:${index + 1}`, operator }));
+    const pool = new EndpointPool({ chainId: CHAIN_ID, endpoints, hedgeMs: HEDGE_MS });
+    const asked: string[] = [];
+    const ask = async (endpoint: Endpoint): Promise<string> => {
+      asked.push(endpoint.operator);
+      const answer = answers[pool.endpoints.indexOf(endpoint)]?.[1];
+      if (typeof answer !== "string") throw answer ?? new Error("it was not to be asked");
+      return answer;
+    };
+    return { result: await pool.first(ask, signal).catch((error: unknown) => error), asked };
+  }
+
+  const revert = new ContractRevert("0xdeadbeef", "reverted");
+
+  it("is no revert that one operator alone tells", async () => {
+    expect(
+      await told([
+        ["one", revert],
+        ["one", revert],
+        ["two", "0x01"],
+      ]),
+    ).to.deep.equal({
+      result: "0x01",
+      asked: ["one", "one", "two"],
+    });
+  });
+
+  it("is a revert that two operators tell, or the only one there is", async () => {
+    expect(
+      await told([
+        ["one", revert],
+        ["two", revert],
+        ["three", "0x01"],
+      ]),
+    ).to.deep.equal({
+      result: revert,
+      asked: ["one", "two"],
+    });
+    expect((await told([["one", revert]])).result).to.equal(revert);
+  });
+
+  it("comes from each of them by turns", async () => {
+    const answers = ["0x01", "0x02"];
+    const endpoints = await Promise.all(
+      answers.map((answer) => startCannedEndpoint({ eth_chainId: "0x38", eth_call: answer })),
+    );
+    try {
+      const urls = endpoints.map(({ url }) => url);
+      const reader = new EndpointQuorum({ chainId: CHAIN_ID, endpoints: urls, quorum: 2, hedgeMs: HEDGE_MS });
+      const heard = new Set<string>();
+      for (let call = 0; call < 200; call++) heard.add(await reader.call(`0x${"11".repeat(20)}`, "0x", signal));
+      expect([...heard]).to.deep.equal(answers);
+    } finally {
+      await Promise.all(endpoints.map((endpoint) => endpoint.stop()));
+    }
+  });
+});
+
+describe("endpoints that all fail", () => {
+  const endpoints = ["http://127.0.0.1:1", "http://127.0.0.1:2"];
+  const pool = new EndpointPool({ chainId: CHAIN_ID, endpoints, hedgeMs: HEDGE_MS });
+  const fail = (): Promise<never> => Promise.reject(new Error("closed"));
+
+  for (const [way, ask] of [
+    ["asked one after another", () => pool.first(fail, signal)],
+    ["asked alone", () => pool.only(fail, signal, 1)],
+    ["asked all at once", () => pool.survey(fail, signal)],
+  ] as const) {
+    it(`stop nobody for good when ${way}`, async () => {
+      const error = await ask().catch((failure: unknown) => failure);
+      expect(isRetriable(error)).to.equal(true);
+      expect(error).to.have.property("message").that.includes("127.0.0.1:2#2: closed");
+    });
+  }
+});

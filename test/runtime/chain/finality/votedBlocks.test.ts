@@ -1,0 +1,336 @@
+import { expect } from "chai";
+import { AbiCoder, dataSlice, id, toQuantity } from "ethers";
+import { setTimeout as delay } from "node:timers/promises";
+import { ContractRevert, RelayerError, type RelayerErrorCode } from "../../../../runtime/errors";
+import type { VerifiedBlock } from "../../../../runtime/ports";
+import { EndpointQuorum, type EndpointQuorumOptions } from "../../../../runtime/chain/endpointQuorum";
+import type { FollowedEpoch } from "../../../../runtime/chain/finality/votedBlocks";
+import { BSC_TESTNET_RULES, BscEndpoint } from "../../../../devnet/bsc/endpoint";
+import { commandValidators } from "../../../../devnet/bsc/roster";
+import { nodeRpc, startAnvil, type LocalNode } from "../../../../devnet/nodes/nodes";
+import { FaultyEndpoint, type Fault } from "../../../support/endpoints/faultyEndpoint";
+
+const CHAIN_ID = 31_503;
+const EPOCH_LENGTH = 20;
+const PATIENCE_MS = 60_000;
+const DAY_MS = 86_400_000;
+const CONTRACT = "0x0000000000000000000000000000000000ca11ed";
+// Returns the slot that the first word names, plus the block's number: SLOAD(CALLDATALOAD(0)) + NUMBER.
+const CONTRACT_CODE = "0x6000355443015f5260205ff3";
+// Reverts with the first word.
+const REVERTING = "0x00000000000000000000000000000000000bad01";
+const REVERTING_CODE = "0x5f355f5260205ffd";
+// Returns CHAINID, TIMESTAMP, NUMBER, CALLER, ORIGIN, GASPRICE and SELFBALANCE.
+const CURIOUS = "0x0000000000000000000000000000000000c0ffee";
+const CURIOUS_CODE = "0x465f5242602052436040523360605232608052" + "3a60a0524760c05260e05ff3";
+
+const word = (value: bigint | number): string => AbiCoder.defaultAbiCoder().encode(["uint256"], [value]);
+
+describe("Final blocks by the votes of BSC's validators", () => {
+  let node: LocalNode;
+  let endpoint: BscEndpoint;
+  let proxies: FaultyEndpoint[];
+  let remembered: FollowedEpoch | undefined;
+  let signal: AbortSignal;
+  let clockAhead: number;
+
+  beforeEach(async () => {
+    node = await startAnvil({ chainId: CHAIN_ID, slotsInAnEpoch: 1 });
+    await node.rpc("anvil_setCode", [CONTRACT, CONTRACT_CODE]);
+    await node.rpc("anvil_setCode", [REVERTING, REVERTING_CODE]);
+    await node.rpc("anvil_setCode", [CURIOUS, CURIOUS_CODE]);
+    await node.rpc("anvil_setBalance", [CURIOUS, toQuantity(77)]);
+    await node.rpc("anvil_setStorageAt", [CONTRACT, word(7), word(1_000)]);
+    const rules = { ...BSC_TESTNET_RULES, epochLength: EPOCH_LENGTH, turnLength: 2, obeys: true };
+    endpoint = await BscEndpoint.before(node.url, rules);
+    proxies = await Promise.all([1, 2, 3].map(() => FaultyEndpoint.before(endpoint.url)));
+    remembered = undefined;
+    clockAhead = 0;
+    signal = AbortSignal.timeout(PATIENCE_MS);
+  });
+
+  afterEach(async () => {
+    await Promise.all(proxies.map((proxy) => proxy.stop()));
+    await endpoint.stop();
+    await node.stop();
+  });
+
+  const mine = (blocks: number): Promise<unknown> => node.rpc("anvil_mine", [`0x${blocks.toString(16)}`]);
+
+  async function hashOf(number: number | bigint): Promise<string> {
+    const block = await nodeRpc<{ readonly hash: string }>(endpoint.url, "eth_getBlockByNumber", [
+      toQuantity(number),
+      false,
+    ]);
+    return block.hash;
+  }
+
+  async function reader(
+    trusted: number | string = 0,
+    options: Partial<EndpointQuorumOptions> = {},
+  ): Promise<EndpointQuorum> {
+    const trustedBlock = typeof trusted === "string" ? trusted : await hashOf(trusted);
+    const memory = {
+      load: async () => remembered,
+      save: async (epoch: FollowedEpoch) => void (remembered = epoch),
+    };
+    return new EndpointQuorum({
+      chainId: BigInt(CHAIN_ID),
+      endpoints: proxies.map(({ url }) => url),
+      quorum: 2,
+      timeoutMs: 10_000,
+      hedgeMs: 50,
+      penaltyMs: 20,
+      votes: { trustedBlock, epochLength: EPOCH_LENGTH, memory, clock: { now: () => Date.now() + clockAhead } },
+      ...options,
+    });
+  }
+
+  async function refusal(promise: Promise<unknown>): Promise<RelayerErrorCode> {
+    const error = await promise.then(
+      () => expect.fail("not refused"),
+      (thrown: unknown) => thrown,
+    );
+    expect(error).to.be.instanceOf(RelayerError);
+    return (error as RelayerError).code;
+  }
+
+  /** Asks until the answer is this block: an endpoint's answer may count in a later call. */
+  async function reaches(number: bigint, chain: EndpointQuorum): Promise<VerifiedBlock> {
+    for (let tries = 0; tries < 100; tries++) {
+      const block = await chain.finalized(signal).catch(() => undefined);
+      if (block !== undefined && block.number >= number) return block;
+      await delay(20);
+    }
+    return chain.finalized(signal);
+  }
+
+  const setAll = (...faults: Fault[]): void => proxies.forEach((proxy) => proxy.set(...faults));
+
+  it("takes the block for final that the latest header's votes make final", async () => {
+    await mine(10);
+    const chain = await reader();
+    const { number, hash } = await chain.finalized(signal);
+    expect({ number, hash }).to.deep.equal({ number: 8n, hash: await hashOf(8) });
+    expect((await chain.block(3n, signal)).hash).to.equal(await hashOf(3));
+  });
+
+  it("refuses a block that all endpoints invent together, which a quorum of them would make final without votes", async () => {
+    await mine(10);
+    const [checked, believing] = [await reader(), await reader(0, { votes: undefined })];
+    setAll({ kind: "forgedHeader" });
+    expect((await believing.finalized(signal)).hash).not.to.equal(await hashOf(9));
+    expect(await refusal(checked.finalized(signal))).to.equal("ENDPOINT_UNAVAILABLE");
+  });
+
+  it("is held up no longer than all endpoints lie together, in whatever it asks them", async () => {
+    await mine(10);
+    const chain = await reader();
+    const header = { address: CONTRACT, topics: [], attempt: 0 } as const;
+    setAll({ kind: "forgedHeader" }, { kind: "logsByHashOnly" });
+    expect(await refusal(chain.timestampOf(9n, signal))).to.equal("ENDPOINT_UNAVAILABLE");
+    setAll({ kind: "logsByHashOnly" });
+    await mine(10);
+    const { number } = await chain.finalized(signal);
+    const block = await nodeRpc<{ readonly timestamp: string }>(endpoint.url, "eth_getBlockByNumber", ["0x12", false]);
+    expect(await chain.timestampOf(number, signal)).to.equal(BigInt(block.timestamp));
+    expect(await chain.logs({ ...header, from: 1n, to: number }, signal)).to.deep.equal({ logs: [], to: 8n });
+  });
+
+  it("needs one honest endpoint of three", async () => {
+    await mine(10);
+    const chain = await reader();
+    for (const fault of [{ kind: "forgedHeader" }, { kind: "hang" }, { kind: "lag", blocks: 6 }] satisfies Fault[]) {
+      proxies[0]?.set(fault);
+      proxies[1]?.set(fault);
+      await mine(1);
+      const final = BigInt(Number(await node.rpc<string>("eth_blockNumber")) - 2);
+      expect((await reaches(final, chain)).hash, fault.kind).to.equal(await hashOf(final));
+    }
+  });
+
+  it("follows the validators over many epochs, and goes on after a restart from the one that it remembers", async () => {
+    await mine(50 * EPOCH_LENGTH + 5);
+    const trusted = await hashOf(0);
+    await (await reader(trusted)).finalized(signal);
+    expect(remembered).to.deep.equal({ trustedBlock: trusted, number: 980n, hash: await hashOf(980) });
+
+    const asked = (): number => proxies.reduce((sum, proxy) => sum + proxy.count("eth_getBlockByNumber"), 0);
+    const before = asked();
+    expect((await reaches(1_003n, await reader(trusted))).number).to.equal(1_003n);
+    // The head and two headers per epoch of each endpoint: not the headers of 50 epochs again.
+    expect(asked() - before).to.be.at.most(30);
+  });
+
+  it("remembers an epoch by the hash that the votes prove, whatever hash endpoints write beside its header", async () => {
+    await mine(3 * EPOCH_LENGTH + 5);
+    const trusted = await hashOf(0);
+    for (const fault of [{ kind: "shorterHash" }, { kind: "wrongBlockHash" }] satisfies Fault[]) {
+      remembered = undefined;
+      const chain = await reader(trusted);
+      setAll(fault);
+      await refusal(chain.finalized(signal));
+      setAll();
+      expect(remembered, fault.kind).to.deep.equal({ trustedBlock: trusted, number: 40n, hash: await hashOf(40) });
+      expect((await (await reader(trusted)).finalized(signal)).number, fault.kind).to.equal(63n);
+    }
+  });
+
+  it("gives a block the hash that the votes prove", async () => {
+    await mine(10);
+    const chain = await reader();
+    await chain.finalized(signal);
+    setAll({ kind: "shorterHash" });
+    expect((await chain.block(5n, signal)).hash).to.equal(await hashOf(5));
+  });
+
+  it("begins anew where the operator trusts another block", async () => {
+    await mine(3 * EPOCH_LENGTH);
+    remembered = { trustedBlock: id("another"), number: 20n, hash: id("invented") };
+    expect((await (await reader(EPOCH_LENGTH)).finalized(signal)).number).to.equal(58n);
+  });
+
+  it("refuses a trusted block that is older than five days, and says what to do", async () => {
+    await mine(10);
+    clockAhead = 6 * DAY_MS;
+    const chain = await reader();
+    const error = await chain.finalized(signal).catch((thrown: unknown) => thrown);
+    expect(error).to.have.property("code", "TRUST_EXPIRED");
+    expect(error).to.have.property("alert", true);
+    expect(error).to.have.property("message").that.includes("votes.trustedBlock");
+  });
+
+  it("refuses votes of an epoch that is older than five days by now, until the clock is right again", async () => {
+    await mine(10);
+    const chain = await reader(0, { endpoints: [endpoint.url], quorum: 1 });
+    await chain.finalized(signal);
+    await mine(5);
+    clockAhead = 6 * DAY_MS;
+    expect(await refusal(chain.finalized(signal))).to.equal("TRUST_EXPIRED");
+    expect(await refusal(chain.block(3n, signal))).to.equal("TRUST_EXPIRED");
+    clockAhead = 0;
+    expect((await chain.finalized(signal)).number).to.equal(13n);
+  });
+
+  it("reads logs by hash and old times as soon as endpoints stop naming other blocks", async () => {
+    await mine(10);
+    const chain = await reader();
+    await chain.finalized(signal);
+    const query = { address: CONTRACT, topics: [], from: 1n, to: 8n, attempt: 0 };
+    setAll({ kind: "logsByHashOnly" }, { kind: "forgedHeader" });
+    await refusal(chain.logs(query, signal));
+    await mine(5);
+    setAll({ kind: "logsByHashOnly" });
+    await reaches(13n, chain);
+    expect(await chain.logs(query, signal)).to.deep.equal({ logs: [], to: 8n });
+    expect((await chain.logs({ ...query, from: 9n, to: 13n }, signal)).to).to.equal(13n);
+    expect(await chain.timestampOf(12n, signal)).to.equal((await chain.block(12n, signal)).timestamp);
+  });
+
+  it("proves what a contract answers, so that no endpoint is asked for its word", async () => {
+    await mine(10);
+    const chain = await reader();
+    const block = await chain.finalized(signal);
+    setAll({ kind: "error", method: "eth_call", code: -32_000, message: "asked to call" });
+    expect(BigInt(await chain.callAt(CONTRACT, word(7), block, signal))).to.equal(1_000n + block.number);
+    expect(BigInt(await chain.callAt(CONTRACT, word(8), block, signal))).to.equal(block.number);
+    expect(await chain.codeAt(CONTRACT, block, signal)).to.equal(CONTRACT_CODE);
+    expect(await chain.codeAt("0x000000000000000000000000000000000000dead", block, signal)).to.equal("0x");
+    const reverted = await chain.callAt(REVERTING, word(5), block, signal).catch((thrown: unknown) => thrown);
+    expect(reverted).to.be.instanceOf(ContractRevert).with.property("data", word(5));
+    setAll({ kind: "wrongProof" });
+    expect(await refusal(chain.callAt(CONTRACT, word(9), block, signal))).to.equal("PROOF_INVALID");
+  });
+
+  describe("a call that is repeated in a later block", () => {
+    const OTHER = "0x00000000000000000000000000000000000007e4";
+    /** Returns the word that these instructions leave on the stack. */
+    const returning = (instructions: string): string => `0x${instructions}5f5260205ff3`;
+    const CHANGES: Readonly<Record<string, readonly [code: string, method?: string, params?: readonly string[]]>> = {
+      "a slot": [returning("600754"), "anvil_setStorageAt", [CONTRACT, word(7), word(5)]],
+      "its balance": [returning("47"), "anvil_setBalance", [CONTRACT, "0x5"]],
+      "its code": [returning("6001"), "anvil_setCode", [CONTRACT, returning("6005")]],
+      "another account's balance": [returning("6107e431"), "anvil_setBalance", [OTHER, "0x5"]],
+      "another account's code": [returning("6107e43b"), "anvil_setCode", [OTHER, "0x5f5f"]],
+      "the block's number": [returning("43")],
+      "the block's time": [returning("42"), "evm_increaseTime", ["0x10"]],
+    };
+
+    for (const [changed, [code, method, params]] of Object.entries(CHANGES)) {
+      it(`sees that ${changed} has changed`, async () => {
+        await node.rpc("anvil_setCode", [CONTRACT, code]);
+        await mine(10);
+        const chain = await reader();
+        const first = await chain.finalized(signal);
+        const before = await chain.callAt(CONTRACT, "0x", first, signal);
+        if (method !== undefined) await node.rpc(method, params);
+        await mine(10);
+        const later = await reaches(first.number + 10n, chain);
+        const after = await node.rpc<string>("eth_call", [{ to: CONTRACT, data: "0x" }, toQuantity(later.number)]);
+        expect(after).not.to.equal(before);
+        expect(await chain.callAt(CONTRACT, "0x", later, signal)).to.equal(after);
+        expect(await chain.callAt(CONTRACT, "0x", first, signal)).to.equal(before);
+      });
+    }
+
+    it("has no answer without a true proof", async () => {
+      await node.rpc("anvil_setCode", [CONTRACT, returning("600754")]);
+      await mine(10);
+      const chain = await reader();
+      const block = await chain.finalized(signal);
+      await chain.callAt(CONTRACT, "0x", block, signal);
+      setAll({ kind: "wrongProof" });
+      expect(await refusal(chain.callAt(CONTRACT, "0x", block, signal))).to.equal("PROOF_INVALID");
+    });
+  });
+
+  it("answers from the newest state where nodes have forgotten the old one, whatever a lying endpoint proves of that", async () => {
+    await mine(10);
+    const chain = await reader();
+    const block = await chain.finalized(signal);
+    await mine(BSC_TESTNET_RULES.keptStates + 10);
+    const { number } = await reaches(146n, chain);
+    proxies[0]?.set({ kind: "says", method: "eth_getProof", result: { accountProof: ["0xc0"], storageProof: [] } });
+    expect(BigInt(await chain.callAt(CONTRACT, word(7), block, signal))).to.equal(1_000n + number);
+  });
+
+  it("reads zero from a slot that was set to zero, which anvil keeps", async () => {
+    await node.rpc("anvil_setStorageAt", [CONTRACT, word(7), word(0)]);
+    await mine(10);
+    const chain = await reader();
+    const block = await chain.finalized(signal);
+    expect(BigInt(await chain.callAt(CONTRACT, word(7), block, signal))).to.equal(block.number);
+  });
+
+  it("shows a contract the chain, the block and the caller that a node shows it", async () => {
+    await mine(10);
+    const chain = await reader();
+    const block = await chain.finalized(signal);
+    const seen = await chain.callAt(CURIOUS, "0x", block, signal);
+    expect(seen).to.equal(
+      await nodeRpc(endpoint.url, "eth_call", [{ to: CURIOUS, data: "0x" }, toQuantity(block.number)]),
+    );
+    expect(BigInt(dataSlice(seen, 0, 32))).to.equal(BigInt(CHAIN_ID));
+    expect(BigInt(dataSlice(seen, 192, 224))).to.equal(77n);
+  });
+
+  it("asks for a new trusted block where the validators changed while too few of them voted", async () => {
+    await mine(EPOCH_LENGTH - 4);
+    await commandValidators(node, { silent: 2 });
+    await mine(14);
+    await commandValidators(node, { silent: 0 });
+    await mine(6);
+    expect(await refusal((await reader()).finalized(signal))).to.equal("TRUST_EXPIRED");
+    const anew = await reader(EPOCH_LENGTH);
+    expect((await anew.finalized(signal)).number).to.equal(BigInt(EPOCH_LENGTH + 14));
+  });
+
+  it("proves no block older than the trusted one, and takes its time from a quorum of endpoints", async () => {
+    await mine(3 * EPOCH_LENGTH);
+    const chain = await reader(2 * EPOCH_LENGTH);
+    expect(await refusal(chain.block(5n, signal))).to.equal("FINALITY_UNPROVEN");
+    proxies[0]?.set({ kind: "forgedHeader" });
+    const { timestamp } = await (await reader()).block(5n, signal);
+    expect(await chain.timestampOf(5n, signal)).to.equal(timestamp);
+  });
+});

@@ -1,0 +1,100 @@
+import { randomBytes } from "node:crypto";
+import { once } from "node:events";
+import { createServer, type RequestListener, type Server } from "node:http";
+import type { AddressInfo } from "node:net";
+import { gzipSync } from "node:zlib";
+import { expect } from "chai";
+import { AnswerTooLarge, answerText, httpRequest } from "../../../runtime/http/httpRequest";
+
+const MOST_BYTES = 10_000;
+const GZIP = { "content-encoding": "gzip" };
+
+describe("a relayer's HTTP request", () => {
+  let server: Server;
+  let end: AbortController;
+  afterEach(() => server.close().closeAllConnections());
+
+  async function ask(listener: RequestListener, host = "127.0.0.1") {
+    end = new AbortController();
+    server = createServer(listener).listen(0, "127.0.0.1");
+    await once(server, "listening");
+    return httpRequest(new URL(`http://${host}:${(server.address() as AddressInfo).port}`), end.signal);
+  }
+  const outcome = (listener: RequestListener): Promise<unknown> =>
+    ask(listener)
+      .then((answer) => answerText(answer, MOST_BYTES))
+      .catch((error: unknown) => error);
+
+  it("reads a compressed answer", async () => {
+    expect(await outcome((_, reply) => reply.writeHead(200, GZIP).end(gzipSync("größer")))).to.equal("größer");
+  });
+
+  it("asks for compression, but not a host that is known to be this machine", async () => {
+    const echo: RequestListener = ({ headers }, reply) => reply.end(headers["accept-encoding"]);
+    expect(await outcome(echo)).to.equal("");
+    server.close().closeAllConnections();
+    // Another name of the same server.
+    expect(await answerText(await ask(echo, "0.0.0.0"), MOST_BYTES)).to.equal("gzip");
+  });
+
+  it("decompresses six blobs in few steps, however small the chunks in which they are sent", async () => {
+    const text = randomBytes(6 * 131_072).toString("hex");
+    const compressed = gzipSync(text);
+    const { body } = await ask((_, reply) => {
+      reply.writeHead(200, GZIP);
+      for (let at = 0; at < compressed.length; at += 4_096) reply.write(compressed.subarray(at, at + 4_096));
+      reply.end();
+    });
+    const pieces: Buffer[] = [];
+    await once(
+      body.on("data", (piece: Buffer) => pieces.push(piece)),
+      "end",
+    );
+    expect(Buffer.concat(pieces).equals(Buffer.from(text))).to.equal(true);
+    expect(pieces.length).to.be.at.most(12);
+  });
+
+  it("does not pile up an answer that comes byte by byte and never ends", async () => {
+    const text = randomBytes(2_000);
+    const { body } = await ask((_, reply) => {
+      reply.writeHead(200, GZIP);
+      for (const byte of gzipSync(text)) reply.write(Uint8Array.of(byte));
+    });
+    const [piece] = (await once(body, "data")) as [Buffer];
+    body.destroy();
+    expect(piece).to.deep.equal(text.subarray(0, piece.length));
+  });
+
+  it("limits an answer by its decompressed size", async () => {
+    const bomb = gzipSync(Buffer.alloc(100 * MOST_BYTES));
+    expect(await outcome((_, reply) => reply.writeHead(200, GZIP).end(bomb))).to.be.instanceOf(AnswerTooLarge);
+  });
+
+  it("limits a compressed answer without content", async () => {
+    const empty = Buffer.concat(Array<Buffer>(300_000).fill(gzipSync("")));
+    expect(await outcome((_, reply) => reply.writeHead(200, GZIP).end(empty))).to.be.instanceOf(AnswerTooLarge);
+  });
+
+  it("follows no redirect", async () => {
+    const { status } = await ask(({ url }, reply) =>
+      reply.writeHead(url === "/" ? 302 : 200, { location: "/a" }).end(),
+    );
+    expect(status).to.equal(302);
+  });
+
+  for (const [fault, text] of [
+    ["is cut short", "200 OK\r\ncontent-length: 9\r\n\r\nhalf"],
+    ["only claims to be compressed", "200 OK\r\ncontent-encoding: gzip\r\ncontent-length: 5\r\n\r\nplain"],
+    ["switches protocols", "101 Switching Protocols\r\nconnection: upgrade\r\nupgrade: other\r\n\r\n"],
+  ]) {
+    it(`fails for an answer that ${fault}`, async () => {
+      expect(await outcome(({ socket }) => socket.end(`HTTP/1.1 ${text}`))).to.be.instanceOf(Error);
+    });
+  }
+
+  it("stops reading a body that never ends when its signal aborts", async () => {
+    const reading = answerText(await ask((_, reply) => reply.write("first")), MOST_BYTES);
+    end.abort();
+    expect(await reading.catch((error: unknown) => error)).to.be.instanceOf(Error);
+  });
+});

@@ -1,0 +1,119 @@
+import { expect } from "chai";
+import { execFileSync, spawn, type ChildProcess } from "node:child_process";
+import { once } from "node:events";
+import { closeSync, constants, openSync, writeFileSync, writeSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { stringify } from "yaml";
+import { freePort } from "../../../devnet/nodes/nodes";
+import { temporaryFolder } from "../../support/temporaryFolder";
+import { until } from "../../support/scenes/operators";
+
+const REPOSITORY = resolve(__dirname, "../../..");
+const GATEWAY = `0x${"a1".repeat(20)}`;
+
+/** The write end of a full pipe without a reader. */
+function fullPipe(folder: string): number {
+  const path = join(folder, "log");
+  execFileSync("mkfifo", [path]);
+  const filling = openSync(path, constants.O_RDWR | constants.O_NONBLOCK);
+  const isTaken = (): boolean => {
+    try {
+      return writeSync(filling, "\n".repeat(4_096)) > 0;
+    } catch {
+      return false;
+    }
+  };
+  while (isTaken());
+  return openSync(path, constants.O_RDWR);
+}
+
+const started: ChildProcess[] = [];
+
+/** A process of the command line whose log is not read, and its standard error. */
+function startUnread(folder: string, args: readonly string[]) {
+  const pipe = fullPipe(folder);
+  const child = spawn(process.execPath, ["--import", "tsx", "relayer/cli.ts", ...args], {
+    cwd: REPOSITORY,
+    stdio: ["ignore", pipe, "pipe"],
+  });
+  closeSync(pipe);
+  started.push(child);
+  let errors = "";
+  child.stderr?.on("data", (data: Buffer) => (errors += data.toString()));
+  return { child, errors: () => errors };
+}
+
+const answers = async (port: number): Promise<boolean> =>
+  fetch(`http://127.0.0.1:${port}/health`, { signal: AbortSignal.timeout(1_000) }).then(
+    ({ ok }) => ok,
+    () => false,
+  );
+
+describe("a log that nothing reads", () => {
+  afterEach(() => {
+    for (const child of started.splice(0)) child.kill("SIGKILL");
+  });
+
+  const commands: Readonly<Record<string, (port: number) => object>> = {
+    run: (port) => ({
+      operator: "one",
+      chains: [1, 2].map((each) => ({
+        ...{ name: `chain-${each}`, chainId: 31_336 + each, endpoints: ["http://127.0.0.1:9"], gateway: GATEWAY },
+      })),
+      lanes: [["chain-1", "chain-2"]],
+      roles: { attestor: false, deliverer: false },
+      api: { port },
+    }),
+    web: (port) => ({
+      ...{ port, network: resolve(REPOSITORY, "services/site/network.example.json"), pages: "pages" },
+      ...{ sequencer: "http://127.0.0.1:9", endpoint: "http://127.0.0.1:9" },
+    }),
+  };
+  for (const [command, configOf] of Object.entries(commands)) {
+    it(`lets \`relayer ${command}\` answer, and end by SIGTERM`, async () => {
+      const folder = temporaryFolder("log-unread-");
+      const port = await freePort();
+      const config = join(folder, "config.yaml");
+      writeFileSync(config, stringify(configOf(port)));
+      execFileSync("mkdir", ["-p", join(folder, "pages/assets")]);
+      writeFileSync(join(folder, "pages/index.html"), "<!doctype html>");
+      const { child, errors } = startUnread(folder, [command, "--config", config]);
+      await until(
+        () => answers(port),
+        () => `it does not answer: ${errors()}`,
+        60_000,
+      );
+      // The first log line came after the server began to listen.
+      for (let count = 0; count < 3; count++) expect(await answers(port)).to.equal(true);
+      const ended = once(child, "exit");
+      child.kill("SIGTERM");
+      expect(await ended).to.deep.equal([0, null]);
+      expect(errors()).to.match(/^0 lines of the log were dropped.*not read either\n$/);
+    });
+  }
+
+  it("drops what does not fit, and tells how much once it is read", async () => {
+    const lines = 10_000;
+    const program = ["--import", "tsx", join(__dirname, "logWriter.ts"), `${lines}`];
+    const child = spawn(process.execPath, program, { stdio: ["pipe", "pipe", "pipe"] });
+    started.push(child);
+    await once(child.stderr, "data");
+    let text = "";
+    child.stdout.on("data", (data: Buffer) => (text += data.toString()));
+    await until(
+      () => text.includes('"dropped"'),
+      () => "it does not tell",
+      60_000,
+    );
+    const ended = once(child, "close");
+    child.stdin.end();
+    await ended;
+    const told = text
+      .trim()
+      .split("\n")
+      .map((line) => JSON.parse(line) as { readonly msg: string; readonly dropped?: number });
+    const read = told.filter(({ msg }) => msg === "line").length;
+    expect(read).to.be.greaterThan(0).and.lessThan(lines);
+    expect(told.at(-1)).to.deep.include({ msg: "dropped", dropped: lines - read });
+  });
+});

@@ -1,0 +1,198 @@
+import { expect } from "chai";
+import {
+  blobPriceCap,
+  bumpedFees,
+  marketBlobFees,
+  marketFees,
+  priceCap,
+  raisedFees,
+} from "../../../../runtime/sender/fees/gasPrice";
+import { classifyRefusal, leastPriceOf } from "../../../../runtime/sender/broadcastError";
+
+const policy = { maxGasPrice: 1_000n, minGasPrice: 50n };
+const free = { maxGasPrice: 1_000n };
+const prices = (baseFee: bigint, gasPrice: bigint, priorityFee: bigint) => ({ baseFee, gasPrice, priorityFee });
+
+describe("fees", () => {
+  it("are a legacy gas price, at least the minimum, where the base fee is zero", () => {
+    expect(marketFees(prices(0n, 10n, 0n), policy)).to.deep.equal({
+      legacy: true,
+      maxFeePerGas: 50n,
+      maxPriorityFeePerGas: 50n,
+    });
+  });
+
+  it("are EIP-1559 fees of twice the base fee elsewhere, with the minimum as their least tip", () => {
+    const fees = { legacy: false, maxFeePerGas: 203n, maxPriorityFeePerGas: 3n };
+    expect(marketFees(prices(100n, 103n, 3n), free)).to.deep.equal(fees);
+    expect(marketFees(prices(100n, 103n, 3n), policy)).to.include({ maxFeePerGas: 250n, maxPriorityFeePerGas: 50n });
+  });
+
+  it("never exceed the cap", () => {
+    expect(marketFees(prices(9_000n, 9_001n, 1n), policy).maxFeePerGas).to.equal(priceCap(policy, "call"));
+    expect(marketFees(prices(0n, 9_000n, 0n), policy).maxFeePerGas).to.equal(priceCap(policy, "call"));
+  });
+
+  it("rise by 12.5 % at least, rounded up, or to the market", () => {
+    const market = marketFees(prices(100n, 103n, 3n), free);
+    const bumped = bumpedFees({ maxFeePerGas: 201n, maxPriorityFeePerGas: 3n }, market, policy, "call");
+    expect(bumped).to.deep.equal({ legacy: false, maxFeePerGas: 227n, maxPriorityFeePerGas: 4n });
+    const cheap = bumpedFees({ maxFeePerGas: 100n, maxPriorityFeePerGas: 1n }, market, policy, "call");
+    expect(cheap).to.deep.equal({ legacy: false, maxFeePerGas: 203n, maxPriorityFeePerGas: 3n });
+  });
+
+  it("leave a no-op two bumps above the dearest call", () => {
+    const market = marketFees(prices(0n, 9_000n, 0n), policy);
+    expect(bumpedFees(market, market, policy, "call")).to.equal(undefined);
+    const first = bumpedFees(market, market, policy, "noop");
+    const second = first && bumpedFees(first, market, policy, "noop");
+    expect(second?.maxFeePerGas).to.be.a("bigint");
+    expect(second && bumpedFees(second, market, policy, "noop")).to.equal(undefined);
+  });
+});
+
+describe("fees after a refusal as underpriced", () => {
+  const offered = { maxFeePerGas: 100n, maxPriorityFeePerGas: 100n };
+  const legacy = marketFees(prices(0n, 100n, 0n), free);
+
+  it("are what a pool names, else twice as much, never more than the cap", () => {
+    expect(raisedFees(offered, legacy, free, "call", 300n)?.maxFeePerGas).to.equal(300n);
+    expect(raisedFees(offered, legacy, free, "call")?.maxFeePerGas).to.equal(200n);
+    expect(raisedFees(offered, legacy, free, "call", 100n)?.maxFeePerGas).to.equal(200n);
+    const cap = priceCap(free, "call");
+    expect(raisedFees(offered, legacy, free, "call", 9_000n)?.maxFeePerGas).to.equal(cap);
+    const highest = { maxFeePerGas: cap, maxPriorityFeePerGas: cap };
+    expect(raisedFees(highest, legacy, free, "call", 9_000n)).to.equal(undefined);
+  });
+
+  it("leave room for the base fee where there is one", () => {
+    const market = marketFees(prices(100n, 103n, 3n), free);
+    const previous = { maxFeePerGas: 203n, maxPriorityFeePerGas: 3n };
+    const expected = { legacy: false, maxFeePerGas: 240n, maxPriorityFeePerGas: 40n };
+    expect(raisedFees(previous, market, free, "call", 40n)).to.deep.equal(expected);
+  });
+
+  it("have the tip that pools ask for, though the base fee has reached the cap", () => {
+    const market = marketFees(prices(600n, 603n, 3n), free);
+    const cap = priceCap(free, "call");
+    expect(market).to.deep.equal({ legacy: false, maxFeePerGas: cap, maxPriorityFeePerGas: 3n });
+    const expected = { legacy: false, maxFeePerGas: cap, maxPriorityFeePerGas: 40n };
+    expect(raisedFees(market, market, free, "call", 40n)).to.deep.equal(expected);
+    const highest = { maxFeePerGas: cap, maxPriorityFeePerGas: cap };
+    expect(raisedFees(highest, market, free, "call", 9_000n)).to.equal(undefined);
+  });
+
+  it("double all three of a transaction with blobs", () => {
+    const blobs = { maxGasPrice: 1_000n, maxBlobGasPrice: 4_000n };
+    const market = marketBlobFees(prices(0n, 10n, 0n), 3n, blobs);
+    const expected = { legacy: true, maxFeePerGas: 20n, maxPriorityFeePerGas: 20n, maxFeePerBlobGas: 96n };
+    expect(raisedFees(market, market, blobs, "call")).to.deep.equal(expected);
+  });
+});
+
+describe("fees of a transaction with blobs", () => {
+  const blobs = { maxGasPrice: 1_000n, maxBlobGasPrice: 4_000n };
+
+  it("offer sixteen times the blob base fee, up to a quarter of the maximum", () => {
+    const fees = { legacy: true, maxFeePerGas: 10n, maxPriorityFeePerGas: 10n, maxFeePerBlobGas: 48n };
+    expect(marketBlobFees(prices(0n, 10n, 0n), 3n, blobs)).to.deep.equal(fees);
+    expect(marketBlobFees(prices(0n, 10n, 0n), 500n, blobs).maxFeePerBlobGas).to.equal(1_000n);
+    expect(marketBlobFees(prices(0n, 900n, 0n), 3n, blobs).maxFeePerGas).to.equal(250n);
+    expect([blobPriceCap(blobs, "call"), blobPriceCap(blobs, "noop")]).to.deep.equal([1_000n, 4_000n]);
+    expect(blobPriceCap(policy, "noop")).to.equal(0n);
+  });
+
+  it("double, all three, or rise to the market", () => {
+    const market = marketBlobFees(prices(100n, 103n, 3n), 50n, blobs);
+    expect(market).to.include({ maxFeePerGas: 203n, maxPriorityFeePerGas: 3n, maxFeePerBlobGas: 800n });
+    const previous = { maxFeePerGas: 120n, maxPriorityFeePerGas: 3n, maxFeePerBlobGas: 90n };
+    const expected = { legacy: false, maxFeePerGas: 240n, maxPriorityFeePerGas: 6n, maxFeePerBlobGas: 800n };
+    expect(bumpedFees(previous, market, blobs, "call")).to.deep.equal(expected);
+    const free = bumpedFees(
+      { ...previous, maxPriorityFeePerGas: 0n },
+      { ...market, maxPriorityFeePerGas: 0n },
+      blobs,
+      "call",
+    );
+    expect(free?.maxPriorityFeePerGas).to.equal(1n);
+  });
+
+  it("are none where one of them would exceed its cap, and leave a no-op two bumps", () => {
+    const market = marketBlobFees(prices(0n, 10n, 0n), 50n, blobs);
+    const dear = { maxFeePerGas: 10n, maxPriorityFeePerGas: 10n, maxFeePerBlobGas: 501n };
+    expect(bumpedFees(dear, market, blobs, "call")).to.equal(undefined);
+    const costly = { maxFeePerGas: 126n, maxPriorityFeePerGas: 126n, maxFeePerBlobGas: 5n };
+    expect(bumpedFees(costly, market, blobs, "call")).to.equal(undefined);
+    const highest = { maxFeePerGas: 250n, maxPriorityFeePerGas: 250n, maxFeePerBlobGas: 1_000n };
+    const first = bumpedFees(highest, market, blobs, "noop");
+    const second = first && bumpedFees(first, market, blobs, "noop");
+    expect(second).to.include({ maxFeePerGas: 1_000n, maxFeePerBlobGas: 4_000n });
+    expect(second && bumpedFees(second, market, blobs, "noop")).to.equal(undefined);
+  });
+});
+
+describe("a pool's refusal", () => {
+  /** Error messages by program; BSC shares most of geth's. */
+  const words: readonly (readonly [string, string])[] = [
+    // BSC 1.7.3
+    ["transaction gas price below minimum: gas tip cap 50000000, minimum needed 100000000", "underpriced"],
+    ["replacement transaction underpriced", "underpriced"],
+    ["already known", "known"],
+    ["nonce too low: next nonce 1, tx nonce 0", "nonceUsed"],
+    ["transaction gas limit too high (cap: 16777216, tx: 16777217)", "other"],
+    ["oversized data: transaction size 132204, limit 131072", "other"],
+    ["insufficient funds for gas * price + value: balance 1, tx cost 2, overshot 1", "insufficientFunds"],
+    ["invalid chain id for signer: have 56 want 97", "other"],
+    // geth
+    ["transaction underpriced: gas tip cap 0, minimum needed 50000000", "underpriced"],
+    ["max fee per gas less than block base fee: address 0x00, maxFeePerGas: 1, baseFee: 2", "underpriced"],
+    [
+      "replacement transaction underpriced: new tx blob gas fee cap 4 <= 3 queued + 100% replacement penalty",
+      "underpriced",
+    ],
+    ["txpool is full", "busy"],
+    ["in-flight transaction limit reached for delegated accounts", "busy"],
+    ["address already reserved", "reserved"],
+    ["intrinsic gas too low", "other"],
+    ["exceeds block gas limit", "other"],
+    // Erigon
+    ["fee too low", "underpriced"],
+    ["could not replace existing tx", "underpriced"],
+    ["pending sub-pool is full", "busy"],
+    ["existing txn with same hash", "known"],
+    // anvil, Hardhat
+    ["transaction already imported", "known"],
+    ["transaction underpriced", "underpriced"],
+    ["max fee per gas less than block base fee", "underpriced"],
+    ["Insufficient funds for gas * price + value", "insufficientFunds"],
+    ["Nonce too low. Expected nonce to be 1 but got 0.", "nonceUsed"],
+    [
+      "Nonce too high. Expected nonce to be 0 but got 1. Note that transactions can't be queued when automining.",
+      "nonceAhead",
+    ],
+    ["Sender doesn't have enough funds to send tx.", "insufficientFunds"],
+    // Nethermind
+    ["AlreadyKnown", "known"],
+    ["OldNonce", "nonceUsed"],
+    ["NonceGap", "nonceAhead"],
+    ["NonceTooFarInFuture", "nonceAhead"],
+    ["FeeTooLow", "underpriced"],
+    ["FeeTooLowToCompete", "underpriced"],
+    ["ReplacementNotAllowed", "underpriced"],
+    ["InsufficientFunds", "insufficientFunds"],
+    ["PendingTxsOfOtherType", "reserved"],
+    ["GasLimitExceeded", "other"],
+    // Providers
+    ["Too Many Requests", "busy"],
+    ["request timed out", "busy"],
+  ];
+  for (const [message, kind] of words) {
+    it(`is understood: "${message}"`, () => expect(classifyRefusal(new Error(message))).to.equal(kind));
+  }
+
+  it("names the least price, or none", () => {
+    const named = "transaction gas price below minimum: gas tip cap 50000000, minimum needed 100000000";
+    expect(leastPriceOf(new Error(named))).to.equal(100_000_000n);
+    expect(leastPriceOf(new Error("transaction underpriced"))).to.equal(undefined);
+  });
+});

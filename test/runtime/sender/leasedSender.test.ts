@@ -1,0 +1,259 @@
+import { expect } from "chai";
+import { id } from "ethers";
+import { once } from "node:events";
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { MessageChannel } from "node:worker_threads";
+import { LeasedSender, type LeaseEvent } from "../../../runtime/sender/leasedSender";
+import type { SenderLease, SenderLeases } from "../../../runtime/sender/senderLease";
+import type { TransactionStore } from "../../../runtime/sender/transactionStore";
+import { whileSending } from "../../../runtime/sender/whileSending";
+import { RelayerError } from "../../../runtime/errors";
+import type { TransactionCall, TransactionSender } from "../../../runtime/ports";
+import { ThreadLink } from "../../../runtime/threads/threadLink";
+import { RemoteSender, senderCalls, type SenderCalls } from "../../../relayer/layer2/thread/remoteSender";
+import { Store } from "../../../relayer/store/store";
+import { realClock, until } from "../../support/scenes/operators";
+import { testSigner } from "../../support/store/storeSamples";
+
+const ACCOUNT = { chainId: 31338n, sender: testSigner("sender").address };
+const CALL: TransactionCall = { key: "a", to: ACCOUNT.sender, data: "0x", gasLimit: 21_000n };
+
+/** The leases of a process that can be paused: its requests have no answer until it continues. */
+class PausedLeases implements SenderLeases {
+  isLost = false;
+
+  constructor(private readonly leases: SenderLeases) {}
+
+  take(...given: Parameters<SenderLeases["take"]>): ReturnType<SenderLeases["take"]> {
+    return this.leases.take(...given);
+  }
+
+  async renew(lease: SenderLease, milliseconds: number): Promise<boolean> {
+    if (this.isLost) throw new Error("no answer");
+    return this.leases.renew(lease, milliseconds);
+  }
+
+  release(lease: SenderLease): Promise<void> {
+    return this.leases.release(lease);
+  }
+
+  transactions(lease: SenderLease): TransactionStore {
+    return this.leases.transactions(lease);
+  }
+}
+
+/** One of two processes. */
+class Process {
+  readonly events: LeaseEvent[] = [];
+  /** Keys that it finished when it began to send, and those it sent later. */
+  readonly finished: string[] = [];
+  readonly sent: string[] = [];
+  readonly sender: LeasedSender;
+  readonly leases: PausedLeases;
+  private readonly stopping = new AbortController();
+  private readonly running: Promise<void>;
+
+  constructor(name: string, store: Store, roles = "deliverer", isAlone = false) {
+    this.leases = new PausedLeases(store.leases);
+    this.sender = new LeasedSender({
+      account: ACCOUNT,
+      claimant: { holder: name, roles },
+      leases: this.leases,
+      isAlone,
+      // A second of a process is ten milliseconds here, but not for the database.
+      clock: { ...realClock, sleep: (ms, signal) => realClock.sleep(ms / 100, signal) },
+      makeSender: (transactions) => this.makeSender(transactions),
+      market: { prices: () => Promise.reject(new Error("nobody asks")) },
+      observe: (event) => this.events.push(event),
+    });
+    this.running = this.sender.run(this.stopping.signal);
+  }
+
+  get signal(): AbortSignal {
+    return this.stopping.signal;
+  }
+
+  async stop(): Promise<void> {
+    this.stopping.abort();
+    await this.running;
+  }
+
+  kinds(): readonly string[] {
+    return this.events.map(({ kind }) => kind);
+  }
+
+  async sends(): Promise<void> {
+    await until(
+      async () => (await this.sender.recover(this.signal)) !== undefined,
+      () => "it does not send",
+    );
+  }
+
+  /** A sender that reserves a nonce and stops there. */
+  private makeSender(transactions: TransactionStore): TransactionSender {
+    return {
+      address: ACCOUNT.sender,
+      recover: async (signal) => {
+        this.finished.push(...(await transactions.open(ACCOUNT)).map(({ key }) => key));
+        return signal;
+      },
+      submit: async (call, signal) => {
+        signal.throwIfAborted();
+        const { nonce } = await transactions.reserve({ ...ACCOUNT, ...call, createdAt: 1 }, 0n);
+        this.sent.push(call.key);
+        return { hash: id(call.key), succeeded: true, blockNumber: nonce, gasUsed: 1n };
+      },
+    };
+  }
+}
+
+describe("LeasedSender", () => {
+  let folder: string;
+  let stores: Store[];
+  let processes: Process[];
+
+  beforeEach(async () => {
+    folder = await mkdtemp(join(tmpdir(), "leases-"));
+    stores = [];
+    processes = [];
+    for (let count = 0; count < 2; count++) stores.push(await Store.open({ sqlite: join(folder, "relayer.sqlite") }));
+  });
+
+  afterEach(async () => {
+    for (const each of processes) await each.stop();
+    for (const store of stores) await store.close();
+    await rm(folder, { recursive: true, force: true });
+  });
+
+  function start(name: string, roles?: string, isAlone?: boolean): Process {
+    const process = new Process(name, stores[processes.length % 2] as Store, roles, isAlone);
+    processes.push(process);
+    return process;
+  }
+
+  const codeOf = (promise: Promise<unknown>): Promise<unknown> =>
+    promise.then(
+      () => "no error",
+      (error: unknown) => (error instanceof RelayerError ? error.code : error),
+    );
+
+  it("lets one of two processes send, and the other one when that gives the right back", async () => {
+    const first = start("first");
+    await first.sends();
+    const second = start("second");
+    await until(
+      () => second.kinds().includes("standby"),
+      () => "the second one stands by for nobody",
+    );
+    expect(await second.sender.recover(second.signal)).to.equal(undefined);
+    expect(await codeOf(second.sender.submit(CALL, second.signal))).to.equal("SENDING_ELSEWHERE");
+    expect(await whileSending(second.sender, async () => "a step", second.signal)).to.equal(undefined);
+    expect((await first.sender.submit(CALL, first.signal)).blockNumber).to.equal(0n);
+    await first.stop();
+    await second.sends();
+    // The second one begins with the transactions that the first one left.
+    expect(second.finished).to.deep.equal(["a"]);
+    expect(first.kinds()).to.deep.equal(["sending", "replaced"]);
+  });
+
+  it("refuses what a process sends that was replaced without knowing it, and ends its steps once it knows", async () => {
+    const first = start("first");
+    await first.sends();
+    const term = (await first.sender.recover(first.signal)) as AbortSignal;
+    first.leases.isLost = true;
+    const overruling = start("second", "deliverer", true);
+    await overruling.sends();
+    expect(term.aborted).to.equal(false);
+    expect(await codeOf(first.sender.submit(CALL, term))).to.equal("SENDING_ELSEWHERE");
+    expect(first.sent).to.deep.equal([]);
+
+    let ended = false;
+    const step = whileSending(
+      first.sender,
+      (signal) =>
+        new Promise((_, reject) =>
+          signal.addEventListener("abort", () => {
+            ended = true;
+            reject(signal.reason);
+          }),
+        ),
+      first.signal,
+    );
+    first.leases.isLost = false;
+    expect(await step).to.equal(undefined);
+    expect(ended).to.equal(true);
+
+    // A step that began in an earlier term sends nothing in a later one.
+    await overruling.stop();
+    await first.sends();
+    expect(await codeOf(first.sender.submit(CALL, term))).to.equal(term.reason);
+    expect(first.sent).to.deep.equal([]);
+    await first.sender.submit(CALL, first.signal);
+    expect(first.sent).to.deep.equal(["a"]);
+  });
+
+  it("ends the steps of another thread with their term, and sends nothing of them in a later one", async () => {
+    const first = start("first");
+    await first.sends();
+    const { port1, port2 } = new MessageChannel();
+    const calls = senderCalls(first.sender);
+    // The other thread is busy: it learns of the term's end only when it is told.
+    let tell = (): void => undefined;
+    const told = new Promise<void>((resolve) => (tell = resolve));
+    const termEnded: SenderCalls["termEnded"] = (term, signal) => calls.termEnded(term, signal).then(() => told);
+    const main = new ThreadLink(port1, { ...calls, termEnded });
+    const remote = new RemoteSender(ACCOUNT.sender, new ThreadLink<SenderCalls>(port2, {}));
+    try {
+      const term = (await remote.recover(first.signal)) as AbortSignal;
+      const overruling = start("second", "deliverer", true);
+      await overruling.sends();
+      await until(
+        () => first.kinds().includes("replaced"),
+        () => "it keeps the lease",
+      );
+      await overruling.stop();
+      await first.sends();
+      expect(await codeOf(remote.submit(CALL, term))).to.equal("SENDING_ELSEWHERE");
+      tell();
+      await once(term, "abort");
+      expect(first.sent).to.deep.equal([]);
+      await whileSending(remote, (signal) => remote.submit(CALL, signal), first.signal);
+      expect(first.sent).to.deep.equal(["a"]);
+    } finally {
+      tell();
+      await main.end("done");
+      port1.close();
+    }
+  });
+
+  it("looks for what it left open once its store was away", async () => {
+    const first = start("first");
+    await first.sends();
+    first.leases.isLost = true;
+    await until(
+      () => first.kinds().includes("lease_failed"),
+      () => "it does not miss its store",
+    );
+    // Reserved, but the answer was lost.
+    await first.sender.submit(CALL, first.signal);
+    first.leases.isLost = false;
+    await until(
+      () => first.finished.includes("a"),
+      () => "it leaves it open",
+    );
+    expect(first.kinds().filter((kind) => kind === "sending")).to.have.length(2);
+  });
+
+  it("alerts where who sends does something else", async () => {
+    const first = start("first", "deliverer");
+    await first.sends();
+    const second = start("second", "challenger");
+    await until(
+      () => second.events.length > 0,
+      () => "it says nothing",
+    );
+    expect(second.events).to.deep.equal([{ kind: "other_roles", alert: true, roles: "deliverer", own: "challenger" }]);
+  });
+});

@@ -1,0 +1,564 @@
+import { expect } from "chai";
+import { getAddress, id, keccak256, Wallet } from "ethers";
+import { setTimeout as delay } from "node:timers/promises";
+import { RelayerError } from "../../../runtime/errors";
+import { NonceSender, type SenderOptions } from "../../../runtime/sender/sender";
+import type { SenderEvent } from "../../../runtime/sender/senderEvents";
+import type { TransactionStore } from "../../../runtime/sender/transactionStore";
+import { FaultyEndpoint } from "../../support/endpoints/faultyEndpoint";
+import { MemoryTransactionStore } from "../../support/store/memoryTransactionStore";
+import { startAnvil, startHardhatNode, type LocalNode } from "../../../devnet/nodes/nodes";
+import { systemClock } from "../../../runtime/systemClock";
+
+const CHAIN_ID = 31_501;
+const TARGET = "0x000000000000000000000000000000000000c0de";
+const REVERTING = "0x000000000000000000000000000000000000dead";
+const GWEI = 10n ** 9n;
+/** Time limit of a wait; generous, for a busy machine. */
+const GIVE_UP_MS = 240_000;
+
+interface NodeTransaction {
+  readonly hash: string;
+  readonly from: string;
+  readonly to: string;
+  readonly input: string;
+  readonly nonce: string;
+}
+
+describe("NonceSender", () => {
+  let node: LocalNode;
+  let endpoint: FaultyEndpoint;
+  /** Two more endpoints of the same node. */
+  let others: readonly FaultyEndpoint[];
+  let wallet: Wallet;
+  let store: MemoryTransactionStore;
+  let events: SenderEvent[];
+  let signal: AbortSignal;
+  let accounts = 0;
+
+  before(async () => {
+    node = await startAnvil({ chainId: CHAIN_ID });
+    endpoint = await FaultyEndpoint.before(node.url);
+    others = [await FaultyEndpoint.before(node.url), await FaultyEndpoint.before(node.url)];
+    await node.rpc("anvil_setCode", [REVERTING, "0x5f5ffd"]);
+  });
+
+  after(async () => {
+    for (const each of [endpoint, ...others]) await each.stop();
+    await node.stop();
+  });
+
+  beforeEach(async () => {
+    wallet = new Wallet(id(`sender ${accounts++}`));
+    await node.rpc("anvil_setBalance", [wallet.address, "0x8ac7230489e80000"]);
+    await node.rpc("evm_setAutomine", [true]);
+    for (const each of [endpoint, ...others]) each.set();
+    store = new MemoryTransactionStore();
+    events = [];
+    signal = AbortSignal.timeout(GIVE_UP_MS);
+  });
+
+  function sender(options: Partial<SenderOptions> = {}): NonceSender {
+    return new NonceSender({
+      chainId: BigInt(CHAIN_ID),
+      endpoints: [endpoint.url],
+      signer: wallet,
+      store,
+      clock: systemClock,
+      fees: { maxGasPrice: 100n * GWEI },
+      pollMs: 20,
+      stuckMs: 200,
+      rebroadcastMs: 100,
+      displacedMs: 150,
+      penaltyMs: 20,
+      timeoutMs: GIVE_UP_MS,
+      observe: (event) => events.push(event),
+      ...options,
+    });
+  }
+
+  const all = (): readonly string[] => [endpoint, ...others].map(({ url }) => url);
+  const idOf = (key: string) => ({ chainId: BigInt(CHAIN_ID), sender: wallet.address, key });
+  const kinds = (): readonly string[] => events.map(({ kind }) => kind);
+
+  const request = (key: string, to = TARGET) => ({ key, to, data: id(key), gasLimit: 100_000n });
+
+  /** The transactions of this wallet that the chain executed. */
+  async function executed(): Promise<readonly NodeTransaction[]> {
+    const head = Number(await node.rpc<string>("eth_blockNumber"));
+    const numbers = Array.from({ length: head + 1 }, (_, number) => `0x${number.toString(16)}`);
+    const blocks = await Promise.all(
+      numbers.map((number) => node.rpc<{ transactions: NodeTransaction[] }>("eth_getBlockByNumber", [number, true])),
+    );
+    return blocks.flatMap((block) => block.transactions).filter(({ from }) => from === wallet.address.toLowerCase());
+  }
+
+  async function until(condition: () => boolean | Promise<boolean>): Promise<void> {
+    const deadline = Date.now() + GIVE_UP_MS;
+    while (!(await condition())) {
+      if (Date.now() > deadline) expect.fail("the condition never held");
+      await delay(20);
+    }
+  }
+
+  it("sends and reports what was mined", async () => {
+    const outcome = await sender().submit(request("a"), signal);
+    expect(outcome.succeeded).to.equal(true);
+    const [mined, ...others] = await executed();
+    expect(mined).to.include({ hash: outcome.hash, to: TARGET, input: id("a") });
+    expect(others).to.be.empty;
+  });
+
+  it("sends once per key, however often it is asked", async () => {
+    const first = sender();
+    const outcomes = await Promise.all([1, 2, 3].map(() => first.submit(request("a"), signal)));
+    outcomes.push(await first.submit(request("a"), signal), await sender().submit(request("a"), signal));
+    expect(new Set(outcomes.map(({ hash }) => hash)).size).to.equal(1);
+    expect(await executed()).to.have.length(1);
+  });
+
+  it("reports a transaction that reverted on chain as one that did not succeed", async () => {
+    const outcome = await sender().submit(request("a", REVERTING), signal);
+    expect(outcome.succeeded).to.equal(false);
+  });
+
+  it("gives 50 parallel submissions 50 consecutive nonces without waiting for receipts", async () => {
+    const keys = Array.from({ length: 50 }, (_, index) => `parallel ${index}`);
+    await node.rpc("evm_setAutomine", [false]);
+    // On a busy machine they may wait long for the block: none of them is stuck.
+    const one = sender({ stuckMs: GIVE_UP_MS });
+    const outcomes = Promise.all(keys.map((key) => one.submit(request(key), signal)));
+    await until(
+      async () => Number(await node.rpc<string>("eth_getTransactionCount", [wallet.address, "pending"])) === 50,
+    );
+    await node.rpc("evm_mine");
+    expect(new Set((await outcomes).map(({ hash }) => hash)).size).to.equal(50);
+    const nonces = (await executed()).map(({ nonce }) => Number(nonce));
+    expect(nonces).to.deep.equal(keys.map((_, index) => index));
+  });
+
+  it("replaces a stuck transaction by one that pays at least 12.5 % more", async () => {
+    await node.rpc("evm_setAutomine", [false]);
+    const outcome = sender({ maxBumps: 100 }).submit(request("a"), signal);
+    await until(() => events.some(({ kind }) => kind === "bumped"));
+    await node.rpc("evm_mine");
+    const [row] = [...store.rows.values()];
+    const [first, second] = row?.attempts ?? [];
+    expect((second?.maxFeePerGas ?? 0n) * 1_000n >= (first?.maxFeePerGas ?? 0n) * 1_125n).to.equal(true);
+    expect((await outcome).succeeded).to.equal(true);
+    expect(await executed()).to.have.length(1);
+  });
+
+  it("gives a nonce to a no-op once the allowed prices are used up, and sends anew when asked again", async () => {
+    await node.rpc("evm_setAutomine", [false]);
+    const one = sender({ maxBumps: 1 });
+    const given = one.submit(request("a"), signal).catch((error: unknown) => error);
+    // The event comes before the transaction is sent: until the node has it, the replaced one would be mined.
+    await until(async () => {
+      const noop = events.find(({ kind }) => kind === "given_up");
+      return noop !== undefined && "hash" in noop && (await node.rpc("eth_getTransactionByHash", [noop.hash])) !== null;
+    });
+    await node.rpc("evm_mine");
+    const error = await given;
+    expect(error).to.be.instanceOf(RelayerError).with.property("code", "TRANSACTION_ABANDONED");
+    expect(error).to.have.property("retriable", true);
+    const [noop] = await executed();
+    expect(noop).to.include({ to: wallet.address.toLowerCase(), input: "0x" });
+
+    await node.rpc("evm_setAutomine", [true]);
+    expect((await one.submit(request("a"), signal)).succeeded).to.equal(true);
+    expect((await executed()).map(({ to }) => to)).to.deep.equal([wallet.address.toLowerCase(), TARGET]);
+  });
+
+  it("never pays more than the configured maximum", async () => {
+    await node.rpc("evm_setAutomine", [false]);
+    const maxGasPrice = 5n * GWEI;
+    const result = sender({ fees: { maxGasPrice }, maxBumps: 50 }).submit(request("a"), signal);
+    await until(() => events.some(({ kind }) => kind === "stuck"));
+    const [row] = [...store.rows.values()];
+    expect(row?.attempts.every(({ maxFeePerGas }) => maxFeePerGas <= maxGasPrice)).to.equal(true);
+    await node.rpc("evm_mine");
+    await result.catch(() => undefined);
+  });
+
+  it("broadcasts again what the node forgot", async () => {
+    endpoint.set({ kind: "swallowTransactions" });
+    const outcome = sender().submit(request("a"), signal);
+    await until(() => endpoint.count("eth_sendRawTransaction") > 0 && store.rows.size > 0);
+    endpoint.set();
+    expect((await outcome).succeeded).to.equal(true);
+    expect(await executed()).to.have.length(1);
+  });
+
+  it("takes a new nonce, and alerts, where somebody else used the account's", async () => {
+    endpoint.set({ kind: "swallowTransactions" });
+    const outcome = sender().submit(request("a"), signal);
+    await until(() => events.some(({ kind }) => kind === "sent"));
+    const foreign = await wallet.signTransaction({
+      chainId: CHAIN_ID,
+      nonce: 0,
+      to: wallet.address,
+      gasLimit: 21_000,
+      gasPrice: 10n * GWEI,
+    });
+    await node.rpc("eth_sendRawTransaction", [foreign]);
+    endpoint.set();
+    expect((await outcome).succeeded).to.equal(true);
+    expect(events.find(({ kind }) => kind === "displaced")).to.include({ alert: true, nonce: 0n });
+    expect((await executed()).map(({ to }) => to)).to.deep.equal([wallet.address.toLowerCase(), TARGET]);
+  });
+
+  it("fills a gap below its first nonce", async () => {
+    await store.reserve({ chainId: BigInt(CHAIN_ID), sender: wallet.address, ...request("later"), createdAt: 0 }, 2n);
+    await sender().recover(signal);
+    expect((await executed()).map(({ to }) => to)).to.deep.equal([
+      wallet.address.toLowerCase(),
+      wallet.address.toLowerCase(),
+      TARGET,
+    ]);
+  });
+
+  it("is content with whatever closes a gap", async () => {
+    await store.reserve({ chainId: BigInt(CHAIN_ID), sender: wallet.address, ...request("later"), createdAt: 0 }, 1n);
+    endpoint.set({ kind: "swallowTransactions" });
+    const later = sender().submit(request("later"), signal);
+    await until(() => events.some((event) => event.kind === "sent" && event.nonce === 0n));
+    const before = { chainId: CHAIN_ID, nonce: 0, to: TARGET, gasLimit: 21_000, gasPrice: 10n * GWEI };
+    await node.rpc("eth_sendRawTransaction", [await wallet.signTransaction(before)]);
+    const filler = async (): Promise<string | undefined> =>
+      (await store.find({ chainId: BigInt(CHAIN_ID), sender: wallet.address, key: "gap:0" }))?.status;
+    await until(async () => (await filler()) === "abandoned");
+    endpoint.set();
+    expect((await later).succeeded).to.equal(true);
+    expect((await executed()).map(({ to }) => to)).to.deep.equal([TARGET, TARGET]);
+    expect(events.map(({ kind }) => kind)).not.to.include("displaced");
+  });
+
+  it("is ready after a crash that left a gap's no-op, though something else closed it", async () => {
+    const account = { chainId: BigInt(CHAIN_ID), sender: wallet.address };
+    await store.reserveAt({ ...account, ...request("gap:0", wallet.address), createdAt: 0 }, 0n);
+    const before = { chainId: CHAIN_ID, nonce: 0, to: TARGET, gasLimit: 21_000, gasPrice: 10n * GWEI };
+    await node.rpc("eth_sendRawTransaction", [await wallet.signTransaction(before)]);
+    const restarted = sender();
+    await restarted.recover(signal);
+    expect((await restarted.submit(request("a"), signal)).succeeded).to.equal(true);
+    expect((await executed()).map(({ to }) => to)).to.deep.equal([TARGET, TARGET]);
+  });
+
+  it("takes the next nonce without an alert if a no-op of its own used this one", async () => {
+    const account = { chainId: BigInt(CHAIN_ID), sender: wallet.address };
+    const gap = { ...account, ...request("gap:0", wallet.address), createdAt: 0 };
+    await store.reserveAt(gap, 0n);
+    const gasPrice = 10n * GWEI;
+    const raw = await wallet.signTransaction({ chainId: CHAIN_ID, nonce: 0, to: TARGET, gasLimit: 21_000, gasPrice });
+    const fees = { maxFeePerGas: gasPrice, maxPriorityFeePerGas: gasPrice };
+    await store.addAttempt(gap, { hash: keccak256(raw), raw, nonce: 0n, kind: "noop", ...fees, createdAt: 0 });
+    await node.rpc("eth_sendRawTransaction", [raw]);
+    await store.settleAbandoned(gap);
+    await store.reserve({ ...account, ...request("a"), createdAt: 0 }, 0n);
+
+    await sender().recover(signal);
+    expect((await executed()).map(({ nonce }) => Number(nonce))).to.deep.equal([0, 1]);
+    expect(kinds()).not.to.include("displaced");
+  });
+
+  it("sends again what a reorg has dropped, though the first endpoint swallows it", async () => {
+    const snapshot = await node.rpc("evm_snapshot");
+    const one = sender({ endpoints: all() });
+    await one.submit(request("a"), signal);
+    await node.rpc("evm_revert", [snapshot]);
+    endpoint.set({ kind: "swallowTransactions" });
+    await one.submit(request("b"), signal);
+    expect((await executed()).map(({ input }) => input)).to.deep.equal([id("a"), id("b")]);
+  });
+
+  it("goes on with what holds the missing nonce", async () => {
+    await store.reserve({ chainId: BigInt(CHAIN_ID), sender: wallet.address, ...request("left"), createdAt: 0 }, 0n);
+    expect((await sender().submit(request("later"), signal)).succeeded).to.equal(true);
+    expect((await executed()).map(({ input }) => input)).to.deep.equal([id("left"), id("later")]);
+  });
+
+  it("uses a nonce that it has once its store is back", async () => {
+    const away = Object.assign(Object.create(store) as MemoryTransactionStore, { addAttempt: store.addAttempt });
+    let failures = 3;
+    away.addAttempt = async (...given) => {
+      if (failures-- > 0) throw new Error("the store is away");
+      return store.addAttempt(...given);
+    };
+    expect((await sender({ store: away }).submit(request("a"), signal)).succeeded).to.equal(true);
+    expect((await executed()).map(({ input }) => input)).to.deep.equal([id("a")]);
+  });
+
+  it("says that the balance does not suffice, and sends once it does", async () => {
+    await node.rpc("anvil_setBalance", [wallet.address, "0x1"]);
+    const one = sender();
+    const error = await one.submit(request("a"), signal).catch((thrown: unknown) => thrown);
+    expect(error).to.be.instanceOf(RelayerError);
+    expect(error).to.include({ code: "INSUFFICIENT_BALANCE", alert: true });
+    await node.rpc("anvil_setBalance", [wallet.address, "0x8ac7230489e80000"]);
+    expect((await one.submit(request("a"), signal)).succeeded).to.equal(true);
+  });
+
+  it("goes on where an endpoint fails and recovers", async () => {
+    endpoint.set({ kind: "status", status: 500 });
+    const one = sender({ endpoints: [endpoint.url, node.url] });
+    expect((await one.submit(request("a"), signal)).succeeded).to.equal(true);
+    endpoint.set({ kind: "dropAfterBroadcast" });
+    expect((await sender().submit(request("b"), signal)).succeeded).to.equal(true);
+    expect(await executed()).to.have.length(2);
+  });
+
+  it("takes no nonce from a single endpoint, whatever that says and for however long", async () => {
+    for (const result of ["0x1388", "0x0"]) {
+      endpoint.set({ kind: "says", method: "eth_getTransactionCount", result });
+      const one = sender({ endpoints: all() });
+      for (const key of ["a", "b"]) await one.submit(request(`${key} ${result}`), signal);
+    }
+    expect((await executed()).map(({ nonce }) => Number(nonce))).to.deep.equal([0, 1, 2, 3]);
+    expect(kinds()).not.to.include("displaced");
+  });
+
+  it("heals a store in which nonces are far too high, and sends on meanwhile", async () => {
+    for (const key of ["a", "b"]) await store.reserve({ ...idOf(key), ...request(key), createdAt: 0 }, 5_000n);
+    const restarted = sender();
+    const recovered = restarted.recover(signal);
+    expect((await restarted.submit(request("c"), signal)).succeeded).to.equal(true);
+    await recovered;
+    expect((await executed()).map(({ input }) => input)).to.have.members(["a", "b", "c"].map(id));
+    expect((await executed()).map(({ nonce }) => Number(nonce))).to.deep.equal([0, 1, 2]);
+    expect(events.filter(({ kind }) => kind === "moved")).to.have.length(2);
+  });
+
+  it("alerts where the store knows a use of the next nonce and the chain does not", async () => {
+    await store.reserve({ ...idOf("mined"), ...request("mined"), createdAt: 0 }, 0n);
+    await store.settleMined(idOf("mined"), { hash: id("mined"), succeeded: true, blockNumber: 1n, gasUsed: 1n });
+    await store.reserve({ ...idOf("far"), ...request("far"), createdAt: 0 }, 5_000n);
+    const stop = new AbortController();
+    const recovered = sender().recover(stop.signal);
+    await until(() => kinds().includes("gap_stays"));
+    expect(events.find(({ kind }) => kind === "gap_stays")).to.include({ alert: true, nonce: 0n });
+    expect(kinds()).not.to.include("moved");
+    stop.abort(new Error("seen"));
+    expect(await recovered.catch((error: unknown) => error)).to.equal(stop.signal.reason);
+  });
+
+  it("offers at once what pools ask for, and no more", async () => {
+    endpoint.set({ kind: "leastTip", tip: 30n * GWEI });
+    await sender({ stuckMs: GIVE_UP_MS }).submit(request("a"), signal);
+    const tips = (await store.find(idOf("a")))?.attempts.map(({ maxPriorityFeePerGas }) => maxPriorityFeePerGas);
+    expect(tips?.length).to.equal(2);
+    expect(tips?.[1]).to.equal(30n * GWEI);
+    expect(await executed()).to.have.length(1);
+  });
+
+  it("says both prices where pools ask for more than is allowed, and pays for nothing meanwhile", async () => {
+    endpoint.set({ kind: "leastTip", tip: 500n * GWEI });
+    const waiting = sender().submit(request("a"), signal);
+    await until(() => kinds().includes("underpriced"));
+    const alert = events.find((event) => event.kind === "underpriced");
+    const offered = (await store.find(idOf("a")))?.attempts.at(-1)?.maxFeePerGas;
+    expect(alert).to.include({ alert: true, asked: 500n * GWEI, offered });
+    await until(() => events.filter(({ kind }) => kind === "refused").length > 6);
+    endpoint.set();
+    expect((await waiting).succeeded).to.equal(true);
+    expect((await executed()).map(({ input }) => input)).to.deep.equal([id("a")]);
+    expect(events.filter(({ kind }) => kind === "underpriced")).to.have.length(1);
+  });
+
+  it("follows no single endpoint's price", async () => {
+    const fair = await sender().prices(signal);
+    for (const result of ["0x0", "0xde0b6b3a7640000"]) {
+      const methods = ["eth_gasPrice", "eth_maxPriorityFeePerGas"];
+      endpoint.set(...methods.map((method) => ({ kind: "says", method, result }) as const));
+      expect((await sender({ endpoints: all() }).prices(signal)).gas).to.equal(fair.gas);
+    }
+    // Neither does an endpoint that answers long before all others.
+    for (const other of others) other.set({ kind: "slow", milliseconds: 600 });
+    expect((await sender({ endpoints: all(), hedgeMs: 1_000 }).prices(signal)).gas).to.equal(fair.gas);
+  });
+
+  const busy: readonly (readonly [code: number, message: string, status?: number])[] = [
+    [-32_000, "txpool is full"],
+    [-32_005, "daily request count exceeded"],
+    [-32_603, "Monthly units are used up", 429],
+  ];
+  for (const [code, message, status] of busy) {
+    it(`keeps a call while nodes answer "${message}"`, async () => {
+      const refusal = { kind: "error", method: "eth_sendRawTransaction", code, message } as const;
+      endpoint.set(status === undefined ? refusal : { ...refusal, status });
+      const outcome = sender().submit(request("a"), signal);
+      // For several times as long as a finally rejected transaction is kept.
+      await until(() => events.filter(({ kind }) => kind === "refused").length > 8);
+      endpoint.set();
+      expect((await outcome).succeeded).to.equal(true);
+      expect((await store.find(idOf("a")))?.attempts).to.have.length(1);
+      expect(await executed()).to.have.length(1);
+    });
+  }
+
+  it("gives up what pools put off while they take later transactions, which it would hold up", async () => {
+    const to = getAddress(TARGET);
+    endpoint.set({ kind: "error", method: "eth_sendRawTransaction", to, code: -32_005, message: "limit exceeded" });
+    const one = sender();
+    const refused = one.submit(request("a"), signal).catch((thrown: unknown) => thrown);
+    await until(() => kinds().includes("refused"));
+    const other = "0x00000000000000000000000000000000000000aa";
+    expect((await one.submit({ ...request("urgent"), to: other }, signal)).succeeded).to.equal(true);
+    expect(await refused)
+      .to.be.instanceOf(RelayerError)
+      .with.property("code", "TRANSACTION_ABANDONED");
+    // Behind a missing nonce no price helps.
+    expect((await store.find(idOf("urgent")))?.attempts).to.have.length(1);
+  });
+
+  it("gives up what no pool will ever take, and pays no no-op for that", async () => {
+    const message = "transaction gas limit too high (cap: 16777216, tx: 16777217)";
+    endpoint.set({ kind: "error", method: "eth_sendRawTransaction", code: -32_000, message });
+    const one = sender();
+    const error = await one.submit(request("a"), signal).catch((thrown: unknown) => thrown);
+    expect(error).to.be.instanceOf(RelayerError).with.property("code", "TRANSACTION_ABANDONED");
+    endpoint.set();
+    expect((await one.submit(request("b"), signal)).succeeded).to.equal(true);
+    expect((await one.submit(request("a"), signal)).succeeded).to.equal(true);
+    expect((await executed()).map(({ input }) => input)).to.deep.equal([id("b"), id("a")]);
+  });
+
+  it("waits for receipts that come late, and sends nothing twice", async () => {
+    const late = ["eth_getTransactionReceipt", "eth_getTransactionByHash"];
+    for (const missing of [late.slice(0, 1), late]) {
+      endpoint.set(...missing.map((method) => ({ kind: "says", method, result: null }) as const));
+      const outcome = sender().submit(request(`${missing.length} missing`), signal);
+      const before = endpoint.count("eth_getTransactionReceipt");
+      await until(() => endpoint.count("eth_getTransactionReceipt") > before + 50);
+      endpoint.set();
+      expect((await outcome).succeeded).to.equal(true);
+    }
+    expect(await executed()).to.have.length(2);
+    expect(kinds()).not.to.include("displaced");
+  });
+
+  it("does not hold a nonce against a transaction that was counted as used once, long before it was", async () => {
+    await node.rpc("evm_setAutomine", [false]);
+    let later = 0;
+    const clock = { ...systemClock, monotonic: () => systemClock.monotonic() + later };
+    const fees = { maxGasPrice: 1_000n * GWEI };
+    const outcome = sender({ clock, fees, stuckMs: GIVE_UP_MS }).submit(request("a"), signal);
+    await until(() => kinds().includes("sent"));
+    const receipts = (): number => endpoint.count("eth_getTransactionReceipt");
+    const before = receipts();
+    endpoint.set({ kind: "wrongNonce", ahead: 7 });
+    await until(() => receipts() > before);
+    endpoint.set();
+    const counts = endpoint.count("eth_getTransactionCount");
+    await until(() => endpoint.count("eth_getTransactionCount") > counts + 3);
+    later = GIVE_UP_MS / 2;
+    // It is not yet known which transaction used it: receipts are late, and not every endpoint has the block.
+    endpoint.set({ kind: "lateReceipts", blocks: 100 }, { kind: "says", method: "eth_blockNumber", result: "0x0" });
+    const asked = receipts();
+    await node.rpc("evm_mine");
+    await until(() => receipts() > asked + 10);
+    endpoint.set();
+    expect((await outcome).succeeded).to.equal(true);
+    expect(kinds()).not.to.include("displaced");
+    expect(await executed()).to.have.length(1);
+  });
+
+  it("is not stopped by a wall clock that is set back", async () => {
+    let setBack = 0;
+    endpoint.set({ kind: "swallowTransactions" });
+    const clock = { ...systemClock, now: () => Date.now() - setBack };
+    const fees = { maxGasPrice: 1_000n * GWEI };
+    const outcome = sender({ clock, fees }).submit(request("a"), signal);
+    await until(() => kinds().includes("sent"));
+    setBack = 3_600_000;
+    await until(() => kinds().includes("bumped"));
+    endpoint.set();
+    expect((await outcome).succeeded).to.equal(true);
+  });
+
+  it("stops waiting when it is told to", async () => {
+    await node.rpc("evm_setAutomine", [false]);
+    const controller = new AbortController();
+    const waiting = sender().submit(request("a"), controller.signal);
+    controller.abort(new Error("shutting down"));
+    expect(await waiting.catch((error: unknown) => error)).to.equal(controller.signal.reason);
+  });
+
+  it("sends exactly once after a crash at any step of its store", async () => {
+    for (let step = 0; step < 40; step++) {
+      store = new MemoryTransactionStore();
+      wallet = new Wallet(id(`crash ${step}`));
+      await node.rpc("anvil_setBalance", [wallet.address, "0x8ac7230489e80000"]);
+      const { crashing, crashed } = crashAt(store, step);
+      const dying = new AbortController();
+      const first = sender({ store: crashing }).submit(request(`crash ${step}`), dying.signal);
+      await Promise.race([first.catch(() => undefined), crashed]);
+      dying.abort(new Error("crashed"));
+      await first.catch(() => undefined);
+
+      const second = sender();
+      await second.recover(signal);
+      await second.submit(request(`crash ${step}`), signal);
+      expect(await executed(), `step ${step}`).to.have.length(1);
+      if (!(await Promise.race([crashed.then(() => true), delay(0, false)]))) return;
+    }
+    expect.fail("the sender takes more steps than expected");
+  });
+
+  it("sends to a node that queues nothing", async () => {
+    const hardhat = await startHardhatNode({ chainId: CHAIN_ID });
+    try {
+      await hardhat.rpc("hardhat_setBalance", [wallet.address, "0x8ac7230489e80000"]);
+      const one = sender({ endpoints: [hardhat.url] });
+      const keys = Array.from({ length: 20 }, (_, index) => `hardhat ${index}`);
+      const outcomes = await Promise.all(keys.map((key) => one.submit(request(key), signal)));
+      expect(new Set(outcomes.map(({ hash }) => hash)).size).to.equal(keys.length);
+      expect(Number(await hardhat.rpc("eth_getTransactionCount", [wallet.address, "latest"]))).to.equal(keys.length);
+    } finally {
+      await hardhat.stop();
+    }
+  });
+});
+
+/**
+ * A store whose process dies at its n-th step: each call has two steps, before and after it takes effect. Later calls
+ * never return.
+ */
+function crashAt(
+  store: TransactionStore,
+  step: number,
+): { readonly crashing: TransactionStore; readonly crashed: Promise<void> } {
+  let steps = 0;
+  let crash: () => void = () => undefined;
+  const crashed = new Promise<void>((resolve) => (crash = resolve));
+  const never = new Promise<never>(() => undefined);
+  const pass = async (): Promise<void> => {
+    if (steps++ < step) return;
+    crash();
+    await never;
+  };
+  const wrap =
+    <Parameters extends readonly unknown[], Result>(method: (...parameters: Parameters) => Promise<Result>) =>
+    async (...parameters: Parameters): Promise<Result> => {
+      await pass();
+      const result = await method.apply(store, [...parameters] as never);
+      await pass();
+      return result;
+    };
+  return {
+    crashed,
+    crashing: {
+      reserve: wrap(store.reserve),
+      reserveAt: wrap(store.reserveAt),
+      reassign: wrap(store.reassign),
+      addAttempt: wrap(store.addAttempt),
+      keepBlobs: wrap(store.keepBlobs),
+      settleMined: wrap(store.settleMined),
+      settleAbandoned: wrap(store.settleAbandoned),
+      reopen: wrap(store.reopen),
+      find: wrap(store.find),
+      findByNonce: wrap(store.findByNonce),
+      open: wrap(store.open),
+    },
+  };
+}

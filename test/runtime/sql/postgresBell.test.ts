@@ -1,0 +1,22 @@
+import { once } from "node:events";
+import { createServer, type AddressInfo } from "node:net";
+import { Pool } from "pg";
+import { PostgresBell } from "../../../runtime/sql/postgresBell";
+
+describe("notifications of PostgreSQL", () => {
+  it("end while the server has not answered yet", async () => {
+    // Reads, so that it notices when a client leaves, and never answers.
+    const server = createServer((client) => client.on("error", () => undefined).resume());
+    server.listen(0, "127.0.0.1");
+    await once(server, "listening");
+    const url = `postgres://relayer@127.0.0.1:${(server.address() as AddressInfo).port}/relayer`;
+    const pool = new Pool({ connectionString: url });
+    const bell = new PostgresBell(url, pool, () => undefined);
+    const connected = once(server, "connection");
+    bell.listen(() => undefined);
+    await connected;
+    await bell.close();
+    await pool.end();
+    server.close();
+  });
+});

@@ -1,0 +1,83 @@
+import { expect } from "chai";
+import { once } from "node:events";
+import { MessageChannel } from "node:worker_threads";
+import { ContractRevert, RelayerError } from "../../../runtime/errors";
+import { ThreadEnded, ThreadLink, type Offered } from "../../../runtime/threads/threadLink";
+
+const failureOf = (call: Promise<unknown>): Promise<unknown> =>
+  call.then(
+    () => expect.fail("it was answered"),
+    (error: unknown) => error,
+  );
+
+describe("A link between threads", () => {
+  let channel: MessageChannel;
+  beforeEach(() => (channel = new MessageChannel()));
+  afterEach(() => channel.port1.close());
+
+  function linked<Calls extends Offered>(calls: Calls) {
+    return { near: new ThreadLink<Calls>(channel.port1, {}), far: new ThreadLink(channel.port2, calls) };
+  }
+
+  it("gives each call its own answer, in whichever order they come", async () => {
+    let release = (): void => undefined;
+    const { near } = linked({
+      slow: () => new Promise<bigint>((resolve) => (release = () => resolve(1n))),
+      twice: (value: bigint) => new Map([[value, 2n * value]]),
+    });
+    const slow = near.ask("slow");
+    expect(await near.ask("twice", 4n)).to.deep.equal(new Map([[4n, 8n]]));
+    release();
+    expect(await slow).to.equal(1n);
+  });
+
+  it("keeps class, code, context and causes of an error", async () => {
+    const options = { retriable: true, alert: true, context: { number: 7n } };
+    const { near } = linked({
+      fail: () =>
+        Promise.reject(new RelayerError("LOG_FAILED", "a", { ...options, cause: new ContractRevert("0x12", "b") })),
+    });
+    const error = (await failureOf(near.ask("fail"))) as RelayerError;
+    expect(error)
+      .to.be.instanceOf(RelayerError)
+      .and.deep.include({ code: "LOG_FAILED", ...options });
+    expect(error.cause).to.be.instanceOf(ContractRevert).and.include({ data: "0x12" });
+  });
+
+  it("rejects a call whose answer or error cannot be copied, and goes on", async () => {
+    const circular = new RelayerError("LOG_FAILED", "a", { context: { retry: () => 1 } });
+    circular.cause = circular;
+    const { near } = linked({ answer: () => () => 1, fail: () => Promise.reject(circular), one: () => 1 });
+    expect(await failureOf(near.ask("answer"))).to.include({ name: "DataCloneError" });
+    expect(await failureOf(near.ask("fail"))).to.include({ code: "LOG_FAILED" });
+    expect(await near.ask("one")).to.equal(1);
+  });
+
+  it("aborts a call at both ends, with the caller's reason", async () => {
+    let aborted: Promise<unknown> | undefined;
+    const { near } = linked({ wait: (signal: AbortSignal) => (aborted = once(signal, "abort")), one: () => 1 });
+    const [caller, reason] = [new AbortController(), new Error("enough")];
+    const waiting = failureOf(near.ask("wait", caller.signal));
+    await near.ask("one");
+    caller.abort(reason);
+    expect(await waiting).to.equal(reason);
+    expect(await aborted).to.have.length(1);
+  });
+
+  it("rejects open and later calls when the other end is gone, and waits for the calls that it made", async () => {
+    let isOver = false;
+    const wait = async (signal: AbortSignal): Promise<void> => {
+      await once(signal, "abort");
+      await new Promise(setImmediate);
+      isOver = true;
+    };
+    const { near, far } = linked({ wait, one: () => 1 });
+    const waiting = failureOf(near.ask("wait", new AbortController().signal));
+    await near.ask("one");
+    await far.end("gone");
+    expect(isOver).to.equal(true);
+    await near.end("gone");
+    expect(await waiting).to.be.instanceOf(ThreadEnded);
+    expect(await failureOf(near.ask("one"))).to.be.instanceOf(ThreadEnded);
+  });
+});

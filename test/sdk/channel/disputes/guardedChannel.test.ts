@@ -1,0 +1,326 @@
+import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import type { BrowserProvider, JsonRpcSigner, Provider, Signer } from "ethers";
+import { ethers } from "hardhat";
+import { STATE_CHANNELS } from "../../../../protocol/abi/stateChannels";
+import {
+  CHANNEL_PHASE,
+  channelDomain,
+  closeDigest,
+  type Channel,
+  type ChannelVenue,
+  type SignedState,
+} from "../../../../protocol/game/channel";
+import { ChannelClient } from "../../../../sdk/channel/channelClient";
+import { messageDigest, toWire } from "../../../../sdk/channel/messages/channelMessages";
+import { ChannelContract } from "../../../../sdk/channel/disputes/channelContract";
+import { Dispute, type DisputeStep } from "../../../../sdk/channel/disputes/dispute";
+import { RuleBook } from "../../../../sdk/rules/ruleBook";
+import type { Rules } from "../../../../sdk/rules/rules";
+import { MemoryStore } from "../../../../sdk/store/memoryStore";
+import { memoryTransports } from "../../../../sdk/transport/memoryTransport";
+import { PeerLink } from "../../../../sdk/transport/peerLink";
+import type { Transport } from "../../../../sdk/transport/transport";
+import { keyOf, signatures } from "../../../support/games/channelPlayers";
+import { DEPOSIT, deployChannels } from "../../../support/contracts/stateChannels";
+import { browserProvider, failureOf } from "../../chainSupport";
+
+const HOUR = 3_600n;
+/** Everything that a player has. */
+const TERMS = { stake: DEPOSIT, setup: "0x" };
+const TIC_TAC_TOE = 2n;
+const ALICE_WINS = ["0x00", "0x03", "0x01", "0x04", "0x02"];
+/** A setup with which Alice's copy of the rules never ends. */
+const ENDLESS = "0xee";
+const POLL_MS = 5;
+
+type Methods = Readonly<Record<string, (...args: never[]) => unknown>>;
+
+/** Returns the object with other methods while `isHostile` returns true. */
+function changed<Target extends object>(target: Target, methods: Methods, isHostile: () => boolean): Target {
+  return new Proxy(target, {
+    get(_, name) {
+      if (isHostile() && typeof name === "string" && name in methods) return methods[name];
+      const value: unknown = Reflect.get(target, name, target);
+      return typeof value === "function" ? value.bind(target) : value;
+    },
+  });
+}
+
+const never = (): Promise<never> => new Promise(() => undefined);
+const fails = (): Promise<never> => Promise.reject(new Error("limit exceeded"));
+/** BSC's own endpoints refuse logs. */
+const withoutLogs = (provider: BrowserProvider): Provider => changed(provider, { getLogs: fails }, () => true);
+const tells = (phase: keyof typeof CHANNEL_PHASE) => async (): Promise<string> =>
+  STATE_CHANNELS.encodeFunctionResult("statusOf", [
+    [CHANNEL_PHASE[phase], 0, 0n, 2n ** 40n - 1n, 2n ** 40n - 1n, ethers.ZeroHash],
+  ]);
+
+/** Endpoints that help a cheat, by what they do. */
+const HOSTILE: Readonly<Record<string, Methods>> = {
+  "never answers": { call: never, getBlock: never, getLogs: never },
+  fails: { call: fails, getBlock: fails, getLogs: fails },
+  "says that the channel is open": { call: tells("open") },
+  "says that the channel is closed": { call: tells("closed") },
+  "invents another dispute": { call: tells("disputed") },
+};
+
+async function deployed(): Promise<{ channels: string; rules: string; accounts: readonly string[] }> {
+  const { registry, channels } = await deployChannels();
+  const game = await ethers.deployContract("TicTacToe");
+  await registry.registerGame(await game.getAddress(), 0, 1_000_000, "ipfs://tic-tac-toe");
+  const { rules } = await registry.gameOf(TIC_TAC_TOE);
+  const accounts = (await ethers.getSigners()).slice(0, 2).map(({ address }) => address);
+  return { channels: await channels.getAddress(), rules, accounts };
+}
+
+/** Alice runs her guard over an endpoint without logs, and over one that becomes hostile. Mallory cheats. */
+class Scene {
+  /** Cells that Alice plays on chain, in turn. */
+  readonly cells: string[] = [];
+  /** Her moves on chain. A test waits for them: one that is left would fail during a later test. */
+  readonly moves: Promise<void>[] = [];
+  /** States in which she has moved. */
+  private readonly played = new Set<string>();
+  /** States that all have signed, oldest first. */
+  readonly history: SignedState[] = [];
+  isHostile = false;
+  /** True: Mallory's signatures under states do not reach Alice. */
+  withholds = false;
+  /** The newest message that Alice sent, by type. */
+  readonly heard = new Map<string, Record<string, unknown>>();
+  alice!: ChannelClient;
+  mallory!: ChannelClient;
+  line!: Transport;
+
+  private constructor(
+    readonly channel: Channel,
+    readonly venue: ChannelVenue,
+    readonly provider: BrowserProvider,
+    readonly accounts: readonly [JsonRpcSigner, JsonRpcSigner],
+    readonly rules: Rules,
+    /** Mallory's own view of the chain. */
+    readonly contract: ChannelContract,
+  ) {}
+
+  static async open(hostile: Methods = {}): Promise<Scene> {
+    const { channels, rules: address, accounts } = await loadFixture(deployed);
+    const provider = browserProvider();
+    const venue = { chainId: (await provider.getNetwork()).chainId, channels };
+    const channel = {
+      gameId: TIC_TAC_TOE,
+      rules: address,
+      callGas: 1_000_000n,
+      token: ethers.ZeroAddress,
+      participants: accounts.map((account, me) => ({ account, signer: keyOf(me).address, deposit: DEPOSIT })),
+      challengeSeconds: HOUR,
+      lifeSeconds: 100n * HOUR,
+      nonce: 1n,
+    };
+    const signers = (await Promise.all(accounts.map((each) => provider.getSigner(each)))) as [
+      JsonRpcSigner,
+      JsonRpcSigner,
+    ];
+    const rules = await new RuleBook(provider).rulesAt(address, channel.callGas);
+    const contract = new ChannelContract(channel, venue, provider);
+    const scene = new Scene(channel, venue, provider, signers, rules, contract);
+    await scene.sit(hostile);
+    return scene;
+  }
+
+  private async sit(hostile: Methods): Promise<void> {
+    const { channel, venue, provider, accounts, rules } = this;
+    const [one, two] = memoryTransports();
+    const isHostile = (): boolean => this.isHostile;
+    const lying = new ChannelContract(channel, venue, changed(withoutLogs(provider), hostile, isHostile));
+    // It also takes transactions, and passes none on.
+    const swallowing = changed<Signer>(accounts[0], { sendTransaction: async () => ({ wait: never }) }, isHostile);
+    const endless = changed(
+      rules,
+      { start: (setup: Uint8Array) => (setup[0] === 0xee ? never() : rules.start(setup, 2n)) },
+      () => true,
+    );
+    const common = { channel, venue, signatures, acceptTerms: () => true };
+    this.alice = await ChannelClient.open({
+      ...common,
+      key: keyOf(0),
+      rules: endless,
+      store: new MemoryStore(),
+      peers: new Map([[1, new PeerLink(one)]]),
+      guard: {
+        endpoints: [
+          { contract: lying, sender: swallowing },
+          { contract: new ChannelContract(channel, venue, withoutLogs(provider)), sender: accounts[0] },
+        ],
+        everyMs: POLL_MS,
+        onStep: (step, dispute) => this.move(step, dispute),
+        onError: () => undefined,
+      },
+      onEvent: ({ kind }) => void (kind === "agreed" && this.history.push(this.alice.agreed)),
+    });
+    this.line = two;
+    this.mallory = await ChannelClient.open({
+      ...common,
+      key: keyOf(1),
+      rules,
+      store: new MemoryStore(),
+      peers: new Map([[0, new PeerLink(this.mallorysEnd(two))]]),
+      guard: undefined,
+    });
+  }
+
+  private mallorysEnd(end: Transport): Transport {
+    return {
+      onOpen: (listener) => end.onOpen(listener),
+      close: () => end.close(),
+      send: (text) => {
+        if (!this.withholds || !text.includes('"type":"signed"')) end.send(text);
+      },
+      onText: (listener) =>
+        end.onText((text) => {
+          const { body } = JSON.parse(text) as { body: Record<string, unknown> };
+          this.heard.set(String(body.type), body);
+          listener(text);
+        }),
+    };
+  }
+
+  /** Alice's program: plays her next cell when the guard says that it is her turn. */
+  private move(step: DisputeStep, dispute: Dispute): void {
+    // The step is repeated, by each endpoint, until the move is in a block.
+    if (step.kind !== "move" || this.played.has(step.state.gameState)) return;
+    const cell = this.cells.shift();
+    if (cell === undefined) return;
+    this.played.add(step.state.gameState);
+    this.moves.push(dispute.play(step.state, cell));
+  }
+
+  async deposit(): Promise<void> {
+    for (const [me, account] of this.accounts.entries()) await this.contract.deposit(account, me);
+  }
+
+  /** Plays a round that Alice wins. */
+  async aliceWins(): Promise<void> {
+    const clients = [this.alice, this.mallory] as const;
+    await this.alice.begin(TERMS);
+    for (const [turn, cell] of ALICE_WINS.entries()) {
+      const client = clients[turn % 2] as ChannelClient;
+      while (client.state.version < BigInt(turn) + 1n) await new Promise((resolve) => setImmediate(resolve));
+      await client.play(cell);
+    }
+    while (this.alice.state.version < 6n) await new Promise((resolve) => setImmediate(resolve));
+  }
+
+  /** Polls the chain until a channel's status is as expected. */
+  async until(isMet: (status: Awaited<ReturnType<ChannelContract["status"]>>) => boolean): Promise<void> {
+    while (!isMet(await this.contract.status())) await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+  }
+
+  /** Lets the chain's time pass until the guard has had the channel paid. */
+  async payouts(): Promise<readonly bigint[] | undefined> {
+    await time.increase(HOUR + 1n);
+    await this.until(({ phase }) => phase === "closed");
+    return this.contract.payouts();
+  }
+}
+
+describe("ChannelClient with its guard", () => {
+  let scene: Scene;
+
+  afterEach(async () => {
+    // A message that never ends is not waited for.
+    void scene.alice.leaveChannel();
+    void scene.mallory.leaveChannel();
+    await Promise.all(scene.moves);
+  });
+
+  for (const [title, hostile] of Object.entries(HOSTILE)) {
+    it(`takes back a win from a peer with an old state, beside an endpoint that ${title}`, async () => {
+      scene = await Scene.open(hostile);
+      await scene.deposit();
+      await scene.aliceWins();
+      scene.isHostile = true;
+      await scene.contract.challenge(scene.accounts[1], scene.history[0] as SignedState);
+      await scene.until(({ version }) => version === 6n);
+      expect(await scene.payouts()).to.deep.equal([2n * DEPOSIT, 0n]);
+    });
+  }
+
+  it("signs nothing before all have paid, nor where a peer has challenged right after the last deposit", async () => {
+    scene = await Scene.open({ call: fails });
+    const { alice, contract, accounts } = scene;
+    await contract.deposit(accounts[0], 0);
+    const given = new AbortController();
+    const early = failureOf(alice.begin(TERMS, given.signal));
+    await scene.until(({ phase }) => phase === "funding");
+    given.abort();
+    expect(await early).to.equal("PEER_SILENT");
+    // Between these two the channel is open, and a guard that saw it by all endpoints would rightly let her sign.
+    scene.isHostile = true;
+    await contract.deposit(accounts[1], 1);
+    await contract.challenge(accounts[1], { state: scene.mallory.state, signatures: [] });
+    scene.isHostile = false;
+    expect(await contract.opened(1, new AbortController().signal)).to.equal(false);
+    expect(await failureOf(alice.begin(TERMS))).to.equal("STOPPED");
+    expect(await scene.payouts()).to.deep.equal([DEPOSIT, DEPOSIT]);
+  });
+
+  it("answers while a peer's message keeps it busy for ever", async () => {
+    scene = await Scene.open();
+    await scene.deposit();
+    await scene.aliceWins();
+    await scene.alice.settle();
+    while (scene.mallory.state.version < 7n) await new Promise((resolve) => setImmediate(resolve));
+    const { id } = scene.contract;
+    const invitation = { type: "invite", version: 7n, stake: 0n, setup: ENDLESS } as const;
+    const signature = await keyOf(1).sign(messageDigest(id, invitation));
+    for (const body of [toWire({ ...invitation, signature }), "nonsense"]) {
+      scene.line.send(JSON.stringify({ channel: id, body }));
+    }
+    await scene.contract.challenge(scene.accounts[1], scene.history[0] as SignedState);
+    await scene.until(({ version }) => version === 7n);
+    expect(scene.heard.get("refuse")?.code, "the message behind it").to.equal(undefined);
+    expect(await scene.payouts()).to.deep.equal([2n * DEPOSIT, 0n]);
+  });
+
+  it("wins a round on chain whose beginning a peer has withheld, and signs no closing that undoes it", async () => {
+    scene = await Scene.open();
+    const { accounts, alice, contract, mallory, rules } = scene;
+    await scene.deposit();
+    await alice.ready();
+    scene.withholds = true;
+    const given = new AbortController();
+    const begun = failureOf(alice.begin(TERMS, given.signal));
+    while (mallory.state.version < 1n) await new Promise((resolve) => setImmediate(resolve));
+    given.abort();
+    expect(await begun).to.equal("PEER_SILENT");
+    expect(alice.state.version).to.equal(0n);
+
+    await contract.challenge(accounts[1], mallory.agreed);
+    scene.cells.push("0x00", "0x01", "0x02");
+    await time.increase(HOUR + 1n);
+    const theirs = new Dispute(mallory, contract, rules, accounts[1]);
+    for (const [turn, cell] of ["0x03", "0x04"].entries()) {
+      if (turn === 1) await askToClose(scene);
+      for (;;) {
+        const step = await theirs.step();
+        if (step.kind === "move") {
+          await theirs.play(step.state, cell);
+          break;
+        }
+      }
+    }
+    await scene.until(({ phase }) => phase === "closed");
+    expect(await contract.payouts()).to.deep.equal([2n * DEPOSIT, 0n]);
+  });
+
+  /** Mallory asks for the balances before the round. */
+  async function askToClose({ contract, heard, line, venue }: Scene): Promise<void> {
+    const balances = [DEPOSIT, DEPOSIT];
+    const signature = await keyOf(1).sign(closeDigest(contract.id, 0n, balances, channelDomain(venue)));
+    const body = { type: "close", version: "0", balances: balances.map(String), signature };
+    line.send(JSON.stringify({ channel: contract.id, body }));
+    while (heard.get("refuse")?.of !== "close") await new Promise((resolve) => setImmediate(resolve));
+    expect([heard.get("refuse")?.code, heard.get("close")]).to.deep.equal(["STOPPED", undefined]);
+  }
+});

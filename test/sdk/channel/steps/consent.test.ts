@@ -1,0 +1,156 @@
+import { expect } from "chai";
+import type { ChannelOptions } from "../../../../sdk/channel/channelOptions";
+import { SdkError } from "../../../../sdk/errors";
+import { memoryTransports } from "../../../../sdk/transport/memoryTransport";
+import { PeerLink } from "../../../../sdk/transport/peerLink";
+import type { Transport } from "../../../../sdk/transport/transport";
+import { heapOf, take } from "../../../support/games/countdown";
+import { channelOf, join, table, type Party } from "../../../support/games/channelPlayers";
+
+const TERMS = { stake: 100n, setup: "0x05" };
+/** Terms of a round in which anyone may move, so that the first participant proposes. */
+const FREE = { stake: 100n, setup: "0x0501" };
+/** Time after which acceptances end in one test: long enough for a slow machine to propose the round. */
+const ACCEPTANCE_MS = 1_000;
+
+async function until(isMet: () => boolean): Promise<void> {
+  while (!isMet()) await new Promise((resolve) => setImmediate(resolve));
+}
+
+/** Returns the code of a failure, and whether the step was signed. */
+async function failureOf(work: Promise<unknown>): Promise<unknown> {
+  try {
+    await work;
+  } catch (error) {
+    if (error instanceof SdkError) return [error.code, error.context.isSigned];
+    throw error;
+  }
+  return "done";
+}
+
+const clientsOf = (parties: readonly Party[]): [Party["client"], Party["client"]] =>
+  parties.map(({ client }) => client) as [Party["client"], Party["client"]];
+
+interface Held {
+  readonly parties: readonly Party[];
+  /** Sends each message that waits. */
+  readonly held: (() => void)[];
+  release(): void;
+}
+
+/** Seats two participants; their messages of a type wait until `release`. */
+async function holding(type: string, given: (me: number) => Partial<ChannelOptions> = () => ({})): Promise<Held> {
+  const held: (() => void)[] = [];
+  let isHolding = true;
+  const slow = (end: Transport): Transport => ({
+    onText: (listener) => end.onText(listener),
+    onOpen: (listener) => end.onOpen(listener),
+    close: () => end.close(),
+    send(text) {
+      if (isHolding && text.includes(`"type":"${type}"`)) held.push(() => end.send(text));
+      else end.send(text);
+    },
+  });
+  const channel = channelOf(2);
+  const seat = (end: Transport, me: number): Promise<Party> =>
+    join(channel, me, new Map([[1 - me, new PeerLink(slow(end))]]), given(me));
+  const parties = await Promise.all(memoryTransports().map(seat));
+  return {
+    parties,
+    held,
+    release() {
+      isHolding = false;
+      for (const send of held.splice(0)) send();
+    },
+  };
+}
+
+describe("ChannelClient: consent", () => {
+  for (const host of [0, 1]) {
+    it(`begins no round after participant ${host} gave its invitation up, when the other accepts it later`, async () => {
+      let agree = (_isAccepted: boolean): void => undefined;
+      const acceptTerms = (): Promise<boolean> => new Promise((resolve) => (agree = resolve));
+      const parties = await table(2, () => ({ acceptTerms }));
+      const [own, other] = host === 0 ? clientsOf(parties) : clientsOf([...parties].reverse());
+      const given = new AbortController();
+      const begun = failureOf(own.begin(TERMS, given.signal));
+      await until(() => parties[1 - host]?.events.some(({ kind }) => kind === "invited") === true);
+      given.abort();
+      expect(await begun).to.deep.equal(["PEER_SILENT", false]);
+      await until(() => parties[1 - host]?.events.some(({ kind }) => kind === "declined") === true);
+      agree(true);
+      // Another round begins in its place, so nothing of the first one is under way any more.
+      const begins = other.begin({ ...TERMS, stake: 1n });
+      await until(() => parties[host]?.events.some(({ kind }) => kind === "invited") === true);
+      agree(true);
+      await begins;
+      expect([other.state.version, other.state.stake]).to.deep.equal([1n, 1n]);
+    });
+  }
+
+  it("lets go of terms that a third one has declined, also who accepts them later", async () => {
+    let agree = (_isAccepted: boolean): void => undefined;
+    const slowly = (): Promise<boolean> => new Promise((resolve) => (agree = resolve));
+    const parties = await table(3, (me) => ({ acceptTerms: me === 0 ? slowly : ({ stake }) => stake < TERMS.stake }));
+    const [zero, one] = clientsOf(parties);
+    const isInvited = (times: number) => (): boolean =>
+      parties[0]?.events.filter(({ kind }) => kind === "invited").length === times;
+    expect(await failureOf(one.begin(TERMS))).to.deep.equal(["TERMS_DECLINED", undefined]);
+    await until(isInvited(1));
+    agree(true);
+    const begun = failureOf(one.begin({ ...TERMS, stake: 1n }));
+    await until(isInvited(2));
+    agree(true);
+    expect(await begun).to.equal("done");
+    await until(() => zero.state.stake === 1n);
+  });
+
+  it("says that a step may still come to be which it has signed, and then it may", async () => {
+    const { parties, release } = await holding("signed");
+    const [one, two] = clientsOf(parties);
+    const given = new AbortController();
+    const begun = failureOf(one.begin(TERMS, given.signal));
+    await until(() => two.state.version === 1n);
+    given.abort();
+    expect(await begun).to.deep.equal(["PEER_SILENT", true]);
+    release();
+    await until(() => one.state.version === 1n);
+  });
+
+  it("plays no move that was given up, and the others play on", async () => {
+    // The first participant proposes the requested move only when the other has given it up.
+    const { parties, release } = await holding("request");
+    const [one, two] = clientsOf(parties);
+    await one.begin(FREE);
+    await until(() => two.state.version === 1n);
+    const given = new AbortController();
+    const moved = failureOf(two.play(take(3), given.signal));
+    await new Promise((resolve) => setImmediate(resolve));
+    given.abort();
+    expect(await moved).to.deep.equal(["PEER_SILENT", false]);
+    release();
+    await until(() => one.state.version === 3n && two.state.version === 3n);
+    expect(heapOf(one.state.gameState)).to.equal(5);
+    await two.play(take(1));
+    await one.play(take(2));
+    expect(heapOf(one.state.gameState)).to.equal(2);
+  });
+
+  it("begins no round on an acceptance whose time is over, and then one that is accepted anew", async () => {
+    let isWilling = true;
+    const acceptTerms = (): boolean => isWilling;
+    const { parties, held, release } = await holding("propose", () => ({ acceptanceMs: ACCEPTANCE_MS, acceptTerms }));
+    const [one, two] = clientsOf(parties);
+    const begun = failureOf(one.begin(TERMS));
+    await until(() => held.length > 0);
+    isWilling = false;
+    await new Promise((resolve) => setTimeout(resolve, ACCEPTANCE_MS + 1));
+    release();
+    // The proposed state is void, and the other is asked again.
+    expect(await begun).to.deep.equal(["TERMS_DECLINED", undefined]);
+    expect([one.state.version, one.state.stake]).to.deep.equal([2n, 0n]);
+    isWilling = true;
+    await two.begin(TERMS);
+    expect([two.state.version, two.state.stake]).to.deep.equal([3n, 100n]);
+  });
+});

@@ -1,0 +1,233 @@
+import { expect } from "chai";
+import { Wallet, getAddress, hexlify } from "ethers";
+import type { RulesAnswer, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
+import { SCOPE } from "../../../protocol/layer2/transactions/transactions";
+import { SdkError } from "../../../sdk/errors";
+import { nobleSignatures } from "../../../sdk/keys/nobleSignatures";
+import { LedgerAccount, payable } from "../../../sdk/layer2/ledgerAccount";
+import { SequencerApi } from "../../../sdk/layer2/sequencerApi";
+import type { Fetch } from "../../../sdk/transport/fetch";
+import { keySigner, walletSigner, type LedgerSigner } from "../../../sdk/layer2/ledgerSigner";
+import { player, zeros } from "../../support/layer2/ledger";
+import { accountOf, balanceOf } from "../../support/layer2/sequencer";
+import { VENUE, walletOf, withScene, type Scene } from "../../support/scenes/layer2Scene";
+
+const TERMS = { players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() };
+const FUNDS = 1_000_000n;
+const TO_BOB = { receiver: walletOf(1).address, asset: 0 };
+
+/** Player 0 moves once, and has won. */
+function oneMove(call: RulesCall): RulesAnswer {
+  if (call.call === "start") return { state: Uint8Array.of(1) };
+  if (call.call === "play") return call.move[0] === 7 ? undefined : { state: Uint8Array.of(2) };
+  if (call.call === "outcome") return { over: call.state[0] === 2, shareBps: [10_000n, 0n] };
+  return undefined;
+}
+
+const withSequencer = (play: (scene: Scene) => Promise<void>): Promise<void> => withScene(oneMove, FUNDS, play);
+
+async function failure(action: Promise<unknown>): Promise<SdkError> {
+  const error = await action.then(
+    () => undefined,
+    (cause: unknown) => cause,
+  );
+  expect(error).to.be.instanceOf(SdkError);
+  return error as SdkError;
+}
+
+describe("LedgerAccount", () => {
+  it("finds the accounts of an owner and what they hold", () =>
+    withSequencer(async ({ api, account }) => {
+      const signer = await walletSigner(walletOf(1), VENUE);
+      const found = await LedgerAccount.of(api, signer);
+      expect(found.map(({ index }) => index)).to.deep.equal([accountOf(1)]);
+      expect(await (await account(1)).balance(0)).to.include({ index: balanceOf(1), amount: FUNDS });
+      expect(await (await account(1)).balance(5)).to.equal(undefined);
+    }));
+
+  it("pays, signed by a wallet that shows each field", () =>
+    withSequencer(async ({ api, account }) => {
+      const alice = await account(0);
+      const receipt = await alice.transfer(balanceOf(0), balanceOf(1), 400n, TO_BOB);
+      expect(receipt.nonce).to.equal(0n);
+      expect(await (await account(1)).balance(0)).to.include({ amount: FUNDS + 400n });
+      const stranger = Wallet.createRandom().address;
+      const opened = await alice.transferToNew(balanceOf(0), stranger, 600n, 0);
+      expect(opened.leaves).to.have.length(2);
+      expect((await api.leavesOf(stranger.toLowerCase())).leaves).to.have.length(2);
+      expect(await alice.balance(0)).to.include({ amount: FUNDS - 1_000n });
+      const receiptNow = await alice.reached(receipt.hash, "posted", 20, AbortSignal.timeout(240_000));
+      expect(["posted", "certified", "final"]).to.include(receiptNow.status);
+    }));
+
+  it("signs what is sent at once one after another", () =>
+    withSequencer(async ({ account }) => {
+      const alice = await account(0);
+      const receipts = await Promise.all(
+        [1n, 2n, 3n].map((amount) => alice.transfer(balanceOf(0), balanceOf(1), amount, TO_BOB)),
+      );
+      expect(receipts.map(({ nonce }) => nonce)).to.deep.equal([0n, 1n, 2n]);
+      expect(await alice.balance(0)).to.include({ amount: FUNDS - 6n });
+    }));
+
+  it("plays by a session key what the key may, and nothing else", () =>
+    withSequencer(async ({ api, account, game }) => {
+      const [alice, bob] = [await account(0), await account(1)];
+      const secret = Wallet.createRandom();
+      const key = keySigner(nobleSignatures.keyOf(secret.privateKey), VENUE);
+      const expiry = BigInt(Math.floor(Date.now() / 1_000) + 3_600);
+      await alice.grantKey({ key: secret.address, expiry, scope: SCOPE.Games, game: game.index });
+      const [keyed] = await LedgerAccount.of(api, key);
+      expect(keyed?.index).to.equal(accountOf(0));
+
+      const { session } = await (keyed as LedgerAccount).openSession(balanceOf(0), { ...TERMS, game, stake: 1_000n });
+      await bob.joinSession(session, balanceOf(1));
+      expect(await api.session(session)).to.include({ phase: "running", seats: 2, state: "0x01" });
+      const refused = await failure((keyed as LedgerAccount).play(session, 0, Uint8Array.of(7)));
+      expect(refused.context).to.include({ error: "RULES_REFUSED" });
+      await (keyed as LedgerAccount).play(session, 0, Uint8Array.of(1));
+      await (keyed as LedgerAccount).settle(session);
+      expect(await api.session(session)).to.equal(undefined);
+      expect(await alice.balance(0)).to.include({ amount: FUNDS + 1_000n });
+
+      const beyond = await failure((keyed as LedgerAccount).transfer(balanceOf(0), balanceOf(1), 1n, TO_BOB));
+      expect(beyond.code).to.equal("LEDGER_REFUSED");
+      expect(beyond.context).to.include({ error: "WRONG_SCOPE" });
+      await (keyed as LedgerAccount).revokeKey();
+      expect(await LedgerAccount.of(api, key)).to.deep.equal([]);
+    }));
+
+  it("tells a player's accounts from those that strangers have granted the same key", () =>
+    withSequencer(async ({ api, account, game }) => {
+      const secret = Wallet.createRandom();
+      const key = keySigner(nobleSignatures.keyOf(secret.privateKey), VENUE);
+      const expiry = BigInt(Math.floor(Date.now() / 1_000) + 3_600);
+      for (const stranger of [0, 1, 2]) {
+        await (await account(stranger)).grantKey({ key: secret.address, expiry, scope: SCOPE.Games, game: game.index });
+      }
+      const indices = async (owner?: string): Promise<readonly number[]> =>
+        (await LedgerAccount.of(api, key, owner)).map(({ index }) => index);
+      expect(await indices()).to.deep.equal([accountOf(0), accountOf(1), accountOf(2)]);
+      expect(await indices(walletOf(1).address)).to.deep.equal([accountOf(1)]);
+      expect(await indices(secret.address)).to.deep.equal([]);
+    }));
+
+  it("signs for somebody else to submit, the same bytes until the nonce is used", () =>
+    withSequencer(async ({ api, game }) => {
+      const signer = keySigner(nobleSignatures.keyOf(walletOf(0).privateKey), VENUE);
+      const alice = new LedgerAccount(api, accountOf(0), signer);
+      const { session } = await alice.openSession(balanceOf(0), { ...TERMS, game, stake: 1_000n });
+      const leave = { kind: "SessionLeave", session: session.index, player: 0 } as const;
+      const signed = await alice.signOnly(leave);
+      expect(await alice.signOnly(leave)).to.deep.equal(signed);
+      expect(await api.session(session)).to.include({ phase: "waiting" });
+      await api.submit([signed]);
+      expect(await api.session(session)).to.equal(undefined);
+      expect(await alice.balance(0)).to.include({ amount: FUNDS });
+    }));
+
+  it("joins only at the stake that the player saw", () =>
+    withSequencer(async ({ account, game }) => {
+      const [alice, bob] = [await account(0), await account(1)];
+      const { session } = await alice.openSession(balanceOf(0), { ...TERMS, game, stake: 500n });
+      const error = await failure(bob.joinSession({ ...session, stake: 50n }, balanceOf(1)));
+      expect(error.code).to.equal("OTHER_TERMS");
+      expect(error.context).to.include({ found: 500n });
+      await alice.leaveSession(session, 0);
+      expect(await alice.balance(0)).to.include({ amount: FUNDS });
+    }));
+
+  it("leaves layer 2 with an exit of its own", () =>
+    withSequencer(async ({ api, account }) => {
+      const receipt = await (await account(2)).withdraw(balanceOf(2), 123_457n);
+      const exit = await api.leaf(receipt.leaves[0] as number);
+      expect(exit).to.include({ kind: "Exit", owner: hexlify(player(2).address), amount: 123_457n });
+    }));
+
+  it("refuses amounts that a transfer cannot carry, and says which can", () =>
+    withSequencer(async ({ account }) => {
+      const amount = 10n ** 18n + 1n;
+      const error = await failure((await account(0)).transfer(balanceOf(0), balanceOf(1), amount, TO_BOB));
+      expect(error.code).to.equal("AMOUNT_NOT_PAYABLE");
+      expect(error.context).to.include({ amount, nearest: payable(amount) });
+      expect(payable(amount)).to.equal(10n ** 18n);
+    }));
+
+  it("says why the sequencer refuses a payment", () =>
+    withSequencer(async ({ account }) => {
+      const error = await failure((await account(0)).transfer(balanceOf(0), balanceOf(1), FUNDS + 1n, TO_BOB));
+      expect(error.context).to.include({ kind: "Transfer", error: "UNDERFUNDED", nonce: 0n });
+    }));
+
+  it("names the transaction where the sequencer did not answer, and does not pay again unasked", () =>
+    withSequencer(async ({ endpoint, api, account }) => {
+      const deaf: Fetch = async (url, init) => {
+        const response = await fetch(url, init);
+        if (init.method === "POST") throw new TypeError("the line broke");
+        return response;
+      };
+      const signer: LedgerSigner = await walletSigner(walletOf(0), VENUE);
+      const alice = new LedgerAccount(new SequencerApi(endpoint, deaf), accountOf(0), signer);
+      const error = await failure(alice.transfer(balanceOf(0), balanceOf(1), 9n, TO_BOB));
+      expect(error.code).to.equal("SEQUENCER_SILENT");
+      const receipt = await api.receipt(error.context.hash as string);
+      expect(receipt?.nonce).to.equal(0n);
+      expect(error.context.nonce).to.equal(0n);
+      const again = await failure(alice.transfer(balanceOf(0), balanceOf(1), 9n, TO_BOB));
+      expect(again.code).to.equal("SIGNED_BEFORE");
+      expect(again.context).to.include({ hash: error.context.hash, nonce: 0n });
+      expect(await (await account(1)).balance(0)).to.include({ amount: FUNDS + 9n });
+      const wanted = await failure(alice.transfer(balanceOf(0), balanceOf(1), 9n, TO_BOB));
+      expect(wanted.context).to.include({ nonce: 1n });
+      expect(await (await account(1)).balance(0)).to.include({ amount: FUNDS + 18n });
+    }));
+
+  it("signs for the same nonce again what was refused, and counts nothing that was not signed", () =>
+    withSequencer(async ({ api }) => {
+      const signer = await walletSigner(walletOf(0), VENUE);
+      let declines = true;
+      const sign: LedgerSigner["sign"] = async (...all) => {
+        if (declines) throw new Error("declined");
+        return signer.sign(...all);
+      };
+      const alice = new LedgerAccount(api, accountOf(0), { address: signer.address, sign });
+      const nonceOf = api.nonce.bind(api);
+      api.nonce = async () => 5n;
+      const declined = await alice.transfer(balanceOf(0), balanceOf(1), 1n, TO_BOB).catch((error: unknown) => error);
+      expect(declined).to.have.property("message", "declined");
+      api.nonce = nonceOf;
+      declines = false;
+      for (const time of [1, 2]) {
+        const error = await failure(alice.transfer(balanceOf(0), balanceOf(1), FUNDS + 1n, TO_BOB));
+        expect(error.context, `time ${time}`).to.include({ error: "UNDERFUNDED", nonce: 0n });
+      }
+      expect(await alice.transfer(balanceOf(0), balanceOf(1), 1n, TO_BOB)).to.include({ nonce: 0n });
+      const late = await failure(alice.transfer(balanceOf(0), balanceOf(1), FUNDS + 1n, TO_BOB));
+      expect(late.context).to.include({ error: "UNDERFUNDED", nonce: 1n });
+    }));
+
+  it("signs for no nonce before one that it has signed for, whatever the sequencer says", () =>
+    withSequencer(async ({ api, account }) => {
+      const alice = await account(0);
+      for (const amount of [1n, 2n]) await alice.transfer(balanceOf(0), balanceOf(1), amount, TO_BOB);
+      api.nonce = async () => 0n;
+      const error = await failure(alice.transfer(balanceOf(0), balanceOf(1), 3n, TO_BOB));
+      expect(error.code).to.equal("NONCE_WENT_BACK");
+      expect(error.context).to.include({ nonce: 0n, signed: 1n });
+    }));
+
+  it("has the same signature from a wallet and from a key", async () => {
+    const transaction = { kind: "SessionMove", session: 5, player: 1, move: Uint8Array.of(1, 2) } as const;
+    const wallet = walletOf(3);
+    const [byWallet, byKey] = [
+      await walletSigner(wallet, VENUE),
+      keySigner(nobleSignatures.keyOf(wallet.privateKey), VENUE),
+    ];
+    expect(getAddress(byKey.address)).to.equal(byWallet.address);
+    const leafContext = { ...zeros("SessionMove"), rules: player(1).address, stake: 3n };
+    const signerAccount = { holder: 7, owner: player(2).address, nonce: 4n };
+    const sign = async ({ sign: by }: LedgerSigner): Promise<string> =>
+      hexlify(await by(transaction, leafContext, signerAccount));
+    expect(await sign(byKey)).to.equal(await sign(byWallet));
+  });
+});

@@ -1,0 +1,116 @@
+import { expect } from "chai";
+import { hexlify, keccak256 } from "ethers";
+import type { RulesAnswer, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
+import { placedAt } from "../../../protocol/layer2/transactions/transactions";
+import { systemClock } from "../../../runtime/systemClock";
+import { KEPT_MS } from "../../../relayer/layer2/sequencer/execution/freeLeaves";
+import type { SdkError } from "../../../sdk/errors";
+import type { LeafNamed } from "../../../sdk/layer2/sequencerApi";
+import { walletOf, withScene } from "../../support/scenes/layer2Scene";
+import { accountOf, balanceOf, player, until } from "../../support/layer2/sequencer";
+
+const TERMS = { stake: 100n, players: 2, moveSeconds: 3_600, lifeSeconds: 360_000, setup: new Uint8Array() };
+const FUNDS = 1_000n;
+
+/** Any move, and a missed deadline, end the game: player 1 has won. */
+function rules(call: RulesCall): RulesAnswer {
+  if (call.call === "outcome") return { over: call.state[0] === 2, shareBps: [0n, 10_000n] };
+  return { state: Uint8Array.of(call.call === "start" ? 1 : 2) };
+}
+
+const codeOf = (sent: Promise<unknown>): Promise<unknown> => sent.catch(({ code }: SdkError) => code);
+
+describe("play on layer 2, through the SDK and a sequencer", () => {
+  it("signs for no other game, rules, rake, asset, item or receiver than the caller names", () =>
+    withScene(rules, FUNDS, async ({ api, chain, account, game }) => {
+      const [alice, bob] = [await account(0), await account(1)];
+      for (const kind of ["ItemDeposit", "Allow"] as const) {
+        chain.enqueue({ kind, to: player(0).address, account: accountOf(0), id: 7n, amount: 5n });
+      }
+      await until(async () => (await alice.items()).leaves.length === 2);
+      const [item, allowance] = (await alice.items()).leaves as [LeafNamed<"Item">, LeafNamed<"Allowance">];
+      const { session } = await alice.openSession(balanceOf(0), { ...TERMS, game, item });
+      const [receiver, stranger] = [walletOf(1).address, walletOf(2).address];
+      const games = [{ gameId: 666n }, { rules: stranger }, { rakeBps: 1_000 }, { asset: 1 }].map((other) => ({
+        ...game,
+        ...other,
+      }));
+      const calls = [
+        ...games.map((other) => bob.joinSession({ ...session, game: other }, balanceOf(1))),
+        ...games.map((other) => bob.openSession(balanceOf(1), { ...TERMS, game: other })),
+        bob.joinSession({ ...session, items: [] }, balanceOf(1)),
+        alice.transfer(balanceOf(0), balanceOf(1), 1n, { receiver: stranger, asset: 0 }),
+        alice.transfer(balanceOf(0), balanceOf(1), 1n, { receiver, asset: 1 }),
+        alice.transferToNew(balanceOf(0), stranger, 1n, 1),
+        alice.mintItem(allowance, { index: accountOf(1), owner: stranger }, 1n),
+        alice.transferItem(item, { index: accountOf(1), owner: stranger }, 1n),
+        alice.burnItem({ ...item, id: 8n }, 1n),
+      ];
+      expect(await Promise.all(calls.map(codeOf))).to.deep.equal(calls.map(() => "OTHER_TERMS"));
+      await bob.joinSession((await api.session(session))!, balanceOf(1));
+
+      await alice.offerItem(
+        item,
+        { index: balanceOf(0), asset: 0 },
+        { amount: 5n, price: 30n, until: chain.time + 600n },
+      );
+      const [offered] = (await api.offersOf(7n)).leaves as [LeafNamed<"Item">];
+      await bob.buyItem(offered, offered.offer!, { index: balanceOf(1), asset: 0 });
+      expect((await api.offersOf(7n)).leaves).to.deep.equal([]);
+      expect((await bob.items()).leaves).to.deep.equal([{ ...item, account: accountOf(1) }]);
+      expect((await alice.items()).leaves).to.deep.equal([allowance]);
+    }));
+
+  it("reuses a finished session's leaf after an hour, and takes no session for the one before it", () => {
+    let skipped = 0;
+    const clock = { ...systemClock, monotonic: () => systemClock.monotonic() + skipped };
+    return withScene(
+      rules,
+      FUNDS,
+      async ({ api, chain, account, game }) => {
+        const [alice, bob] = [await account(0), await account(1)];
+        const open = () => alice.openSession(balanceOf(0), { ...TERMS, game });
+        const { session: first } = await open();
+        await bob.joinSession(first, balanceOf(1));
+        await bob.play(first, 1, Uint8Array.of(1));
+        await bob.settle(first);
+        expect((await open()).session.index).to.equal(first.index + 1);
+        expect(await api.finished(first)).to.include({ state: "0x02" });
+
+        skipped = KEPT_MS;
+        const signed = await alice.signOnly({
+          kind: "SessionOpen",
+          balance: balanceOf(0),
+          game: game.index,
+          item: 0,
+          ...TERMS,
+        });
+        const { session: second, hash, batch } = await open();
+        expect([second.index, hash]).to.deep.equal([first.index, keccak256(signed)]);
+        expect([await api.session(first), await api.finished(first)]).to.deep.equal([undefined, undefined]);
+        await bob.joinSession(second, balanceOf(1));
+        expect(await codeOf(bob.play(first, 1, Uint8Array.of(1)))).to.equal("OTHER_TERMS");
+        await bob.play(second, 1, Uint8Array.of(1));
+        await until(() => chain.latest.batch.number >= batch);
+        const bodies = chain.batches[Number(batch)]?.sealed?.segments.map(({ body }) => hexlify(body));
+        expect(bodies?.join()).to.contain(hexlify(placedAt(first.index, signed)).slice(2));
+      },
+      { clock },
+    );
+  });
+
+  it("shows deadlines in Unix seconds after a halt, and pays the winner of a missed one who does nothing", () =>
+    withScene(rules, FUNDS, async ({ api, chain, account, game }) => {
+      const [alice, bob] = [await account(0), await account(1)];
+      const { session } = await alice.openSession(balanceOf(0), { ...TERMS, game });
+      const { batch } = await bob.joinSession(session, balanceOf(1));
+      const { deadline } = (await api.session(session))!;
+      await until(() => chain.latest.batch.number >= batch);
+      chain.halt = { from: deadline - 1_000n, to: deadline + 9_000n, before: 0n };
+      chain.ahead = 12_000n;
+      await until(async () => (await api.session(session))?.deadline === deadline + 10_000n);
+      chain.ahead = 13_602n;
+      await until(async () => (await api.finished(session)) !== undefined);
+      expect(await bob.balance(0)).to.include({ amount: FUNDS + 100n });
+    }));
+});

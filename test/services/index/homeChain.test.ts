@@ -1,0 +1,293 @@
+import { loadFixture, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { ZeroAddress, ZeroHash, getBytes, parseEther } from "ethers";
+import { ethers } from "hardhat";
+import type { Deployment } from "../../../deploy/deployment";
+import { ROLES } from "../../../deploy/roles/roles";
+import { certificateDigest } from "../../../protocol/layer2/batches/certificate";
+import type * as api from "../../../protocol/api/indexApi";
+import { CONTRACTS } from "../../../services/index/chains/contracts";
+import { ACCESS_MANAGER } from "../../../services/index/handlers/roleHandlers";
+import type { GameBoard } from "../../../sdk/games/gameBoard";
+import { liarsDice, ownDice } from "../../../sdk/games/liarsDice";
+import { rockPaperScissors } from "../../../sdk/games/rockPaperScissors";
+import type { OperatorMock } from "../../../typechain-types";
+import { playedGame } from "../../../web/src/explorer/gameFrames";
+import { storyOf } from "../../../web/src/explorer/gameStory";
+import { deploy, signDigest } from "../../support/contracts/crosschain";
+import { REMOTE_CHAIN, attesters, deployRunningHome, parts } from "../../support/scenes/deployment";
+import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
+import { Layer2, commit, type RollupFixture } from "../../support/layer2/rollup";
+import { runIndex, type RunningIndex } from "../../support/scenes/runningIndex";
+import { LANE, messagesEvidence, signedRotation } from "../../support/contracts/validators";
+
+describe("The index of a whole home chain", () => {
+  let deployment: Deployment;
+  let endpoint: InProcessEndpoint;
+  let index: RunningIndex;
+  let isDead = false;
+  /** Input that the endpoint gives for every transaction. */
+  let falseInput: string | undefined;
+  const caughtUp = async () => index.reached(await ethers.provider.getBlockNumber());
+
+  before(async () => {
+    deployment = await loadFixture(deployRunningHome);
+    endpoint = await startInProcessEndpoint((method, result) => {
+      if (isDead) throw new Error("secret-key is out of service");
+      const isChanged = falseInput !== undefined && method === "eth_getTransactionByHash";
+      return isChanged ? { ...(result as object), input: falseInput } : result;
+    });
+    index = await runIndex([
+      { name: "home", record: deployment.record, endpoints: [endpoint.url], finality: "latest" },
+    ]);
+    await index.reached(await ethers.provider.getBlockNumber());
+  });
+  after(async () => {
+    await index.stop();
+    await endpoint.stop();
+  });
+
+  it("has every log of every deployed contract, and handles only events that exist", async () => {
+    const address = Object.values(deployment.record.contracts).map((contract) => contract.address);
+    const logs = await ethers.provider.getLogs({ address, fromBlock: 0 });
+    const csv = await (await index.request("/events?format=csv")).text();
+    expect(csv.trim().split("\r\n")).to.have.length(logs.length + 1);
+    expect(deployment.accessManager.interface.format()).to.include.members(ACCESS_MANAGER.format());
+    const all = Object.values(CONTRACTS);
+    for (const { handlers = {} } of all) {
+      for (const name of Object.keys(handlers))
+        expect(
+          all.some((each) => each.handlers === handlers && each.abi.hasEvent(name)),
+          name,
+        ).to.equal(true);
+    }
+  });
+
+  it("lists validators with their deposits, their positions and their spread, and the supply of COS", async () => {
+    const { validators, spreads } = await index.until<api.Validators>(
+      "/validators",
+      (found) => found.validators.length === 4,
+    );
+    expect(validators[0]).to.include({
+      status: "active",
+      deposit: `${await deployment.nodeStaking!.CORE_PRICE()}`,
+      missed: 0,
+    });
+    expect(spreads.map(({ parties }) => parties)).to.deep.equal([4, 1, 0, 4, 0]);
+    expect(spreads[0]).to.include({ largestBps: 2_500, third: 2, twoThirds: 3 });
+    expect(await index.get(`/addresses/${validators[0]?.operator}/positions`)).to.nested.include({
+      "rows.length": 1,
+      "rows[0].isCore": true,
+      "rows[0].isClosed": false,
+    });
+    expect((await index.get<api.Supply[]>("/tokens"))[0]).to.include({
+      symbol: "COS",
+      backing: `${await deployment.token!.cos.totalSupply()}`,
+      verdict: "balanced",
+    });
+  });
+
+  it("shows the roles that the deployment gave, and a call while it is scheduled", async () => {
+    const { accessManager: manager, gateway } = deployment;
+    const { multisig } = await parts();
+    const data = gateway.interface.encodeFunctionData("unpauseLane", [REMOTE_CHAIN]);
+    await manager.connect(multisig).schedule(gateway, data, 0);
+    const [chain] = await index.until<api.Roles[]>(
+      "/roles",
+      ([first]) => first?.scheduled[0]?.call === "Gateway.unpauseLane",
+    );
+    expect(chain?.roles.map(({ name, holders }) => [name, holders.length])).to.deep.equal(
+      ROLES.map(({ name, holders }) => [name, holders.length]),
+    );
+    expect(chain?.roles.find(({ name }) => name === "RECOVERY")).to.deep.nested.include({
+      "holders[0].delaySeconds": 60,
+      functions: ["Gateway.raiseFloor", "Gateway.restoreEpoch", "Gateway.unpauseLane"],
+    });
+    await manager.connect(multisig).cancel(multisig, gateway, data);
+    await index.until<api.Roles[]>("/roles", ([first]) => first?.scheduled.length === 0);
+  });
+
+  it("answers with what it has read while its endpoint is dead, and keeps the endpoint's words to itself", async () => {
+    isDead = true;
+    const body = JSON.stringify({ method: "eth_getBlockByNumber", params: ["latest", false] });
+    const answer = await index.request("/chains/31337/rpc", {
+      method: "POST",
+      headers: { "content-type": "application/json" },
+      body,
+    });
+    expect(answer.status).to.equal(503);
+    expect(await answer.text()).not.to.contain("secret-key");
+    expect((await index.get<api.Validators>("/validators")).validators).to.have.length(4);
+    isDead = false;
+    await ethers.provider.send("evm_mine", []);
+    await index.reached(await ethers.provider.getBlockNumber());
+  });
+
+  describe("for a replay", () => {
+    const kept = new Map<string, string>();
+    const secrets = {
+      keep: async (name: string, secret: string) => void kept.set(name, secret),
+      find: async (name: string) => kept.get(name),
+    };
+
+    /** Starts a session on layer 1. `choose` makes a choice, and all moves that follow without one. */
+    async function sitDown<View, Choice>(gameId: number, board: GameBoard<View, Choice>, seats: number, setup: string) {
+      const { engine } = deployment.games!;
+      const [host, ...guests] = (await parts()).operators.slice(0, seats);
+      const terms = { setup, players: seats, token: ZeroAddress, stake: 0, invited: [] };
+      await engine.connect(host).createGame(gameId, { ...terms, moveSeconds: 3_600, lifeSeconds: 720_000 });
+      const id = await engine.sessionCount();
+      for (const guest of guests) await engine.connect(guest).joinGame(id);
+      const view = async () => board.read(getBytes(await engine.stateOf(id)));
+      const play = (seat: number, move: Uint8Array) => engine.connect([host, ...guests][seat]).playGame(id, move);
+      async function followUp(): Promise<void> {
+        const now = await view();
+        const [seat] = board.waitingFor(now);
+        const move = seat === undefined ? undefined : await board.followUp(now, seat, secrets);
+        if (move !== undefined) await play(seat!, move).then(followUp);
+      }
+      await followUp();
+      return {
+        view,
+        choose: async (seat: number, choice: Choice) =>
+          play(seat, await board.move(await view(), seat, choice, secrets)).then(followUp),
+        miss: () => time.increase(3_601).then(() => engine.expireGame(id)),
+        frames: () =>
+          caughtUp().then(async () => (await playedGame({ origin: index.url, fetcher: fetch }, `${id}`)).frames),
+      };
+    }
+
+    it("has the moves of rock, paper, scissors, with a draw and a missed move", async () => {
+      const table = await sitDown(2, rockPaperScissors, 2, "0x");
+      await table.choose(0, "rock");
+      await table.choose(1, "paper");
+      await table.choose(1, "scissors");
+      await table.choose(0, "scissors");
+      await table.choose(0, "rock");
+      await table.miss();
+      const frames = await table.frames();
+      const secret = (player: number): string => `Player ${player} chooses a hand in secret.`;
+      expect((await storyOf("RockPaperScissors", frames)).steps).to.deep.equal([
+        "The game begins.",
+        ...[secret(1), secret(2), "Player 1 shows rock.", "Player 2 shows paper. Player 2 wins the round."],
+        ...[secret(2), secret(1), "Player 1 shows scissors.", "Player 2 shows scissors. The round is a draw."],
+        ...[secret(1), "A move was missed."],
+      ]);
+      expect(rockPaperScissors.result(rockPaperScissors.read(frames.at(-1)!.state))).to.deep.equal([10_000, 0]);
+    });
+
+    it("has the moves of liar's dice for three, and reveals only the dice of a round that was shown", async () => {
+      const table = await sitDown(3, liarsDice, 3, "0x02");
+      const bidding = await table.view();
+      const dice = await Promise.all([0, 1, 2].map(async (seat) => (await ownDice(bidding, seat, secrets))!));
+      await table.choose(0, { quantity: 2, face: 4 });
+      await table.choose(1, "doubt");
+      await table.miss();
+      const frames = await table.frames();
+      const story = await storyOf("LiarsDice", frames);
+      const found = dice.flat().filter((die) => die === 4).length;
+      expect(story.steps.slice(7, 12)).to.deep.equal([
+        "Player 1 bids 2 × 4.",
+        "Player 2 doubts the bid.",
+        `Player 1 shows ${dice[0]?.join(", ")}.`,
+        `Player 2 shows ${dice[1]?.join(", ")}.`,
+        `Player 3 shows ${dice[2]?.join(", ")}. The bid was 2 × 4, and the table has ${found}: Player ${found >= 2 ? 2 : 1} loses a die.`,
+      ]);
+      const diceAt = (at: number) => ownDice(liarsDice.read(frames.at(at)!.state), 2, story.secrets);
+      expect([await diceAt(7), await diceAt(-2)]).to.deep.equal([dice[2], undefined]);
+      expect(liarsDice.read(frames.at(-1)!.state)).to.deep.equal(await table.view());
+    });
+  });
+
+  describe("after offences", () => {
+    const keys = attesters();
+    const newest = async () =>
+      (await caughtUp().then(() => index.get<api.Page<api.IndexedSlashing>>("/slashings"))).rows[0]!;
+    const statementsOf = ({ key }: api.IndexedSlashing) => index.get<api.Statements>(`/slashings/${key}/statements`);
+    const statusOf = async ({ key }: api.IndexedSlashing) =>
+      (await index.request(`/slashings/${key}/statements`)).status;
+
+    it("lists a slashing with both losses, and the two headers that proved it", async () => {
+      const { operators, multisig } = await parts();
+      const operator = (await operators[0]!.getAddress()).toLowerCase();
+      const { cos, ecosystemVault } = deployment.token!;
+      await setBalance(String(ecosystemVault.target), parseEther("1"));
+      await cos
+        .connect(await ethers.getImpersonatedSigner(String(ecosystemVault.target)))
+        .transfer(multisig, parseEther("1000"));
+      await cos.connect(multisig).approve(deployment.delegation!, parseEther("1000"));
+      await deployment.delegation!.connect(multisig).delegate(operator, parseEther("1000"));
+      const [target, first, second] = messagesEvidence(keys[0]!);
+      const { hash: transaction } = await deployment.slashing!.proveMessages(target, first, second);
+      const slashing = await newest();
+      expect(slashing).to.include({ operator, signer: keys[0]!.address.toLowerCase(), offence: 0, transaction });
+      expect(slashing).to.include({ deposit: `${parseEther("100")}`, bond: `${parseEther("200")}` });
+      expect(await index.get(`/slashings/${slashing.key}`)).to.deep.equal(slashing);
+      expect((await statementsOf(slashing)).map(({ content, signature }) => [content.acc, signature])).to.deep.equal(
+        [first, second].map(({ header, signature }) => [header.acc, signature]),
+      );
+      const { validators } = await index.until<api.Validators>("/validators", (all) =>
+        all.validators.some(({ status }) => status === "slashed"),
+      );
+      expect(validators[0]).to.include({ operator, status: "slashed", deposit: "0" });
+    });
+
+    it("keeps the time since which there are too few validators", async () => {
+      const { time: since } = await newest();
+      await time.increase(100);
+      await index.until<api.Validators>("/validators", (read) => read.time > since);
+      expect((await index.get<api.Condition[]>("/operations")).find(({ code }) => code === "SIGNERS_FEW")).to.include({
+        since,
+      });
+    });
+
+    it("shows no statements that an endpoint invents", async () => {
+      const slashing = await newest();
+      const encode = (...call: Parameters<typeof messagesEvidence>) =>
+        deployment.slashing!.interface.encodeFunctionData("proveMessages", [...messagesEvidence(...call)]);
+      for (falseInput of [encode(keys[0]!, 2n), encode(keys[1]!), encode(keys[0]!).slice(0, 200)])
+        expect(await statusOf(slashing)).to.equal(404);
+      falseInput = undefined;
+      expect(await statusOf(slashing)).to.equal(200);
+    });
+
+    it("shows the signer sets of an equivocation, and no statements of a proof that a contract sent", async () => {
+      const rotation = { epoch: 2n, validUntil: 1n, signers: [keys[1]!.address] };
+      const both = [rotation, { ...rotation, validUntil: 2n }].map((each) => signedRotation(keys[1]!, each));
+      await deployment.slashing!.proveRotations(LANE, both[0]!, both[1]!);
+      expect(await newest()).to.include({ offence: 3, bond: "0" });
+      expect((await statementsOf(await newest()))[1]?.content).to.deep.equal({
+        ...{ epoch: "2", validUntil: "2", signers: [keys[1]!.address.toLowerCase()] },
+        ...{ chainId: `${LANE.chainId}`, gateway: LANE.gateway.toLowerCase() },
+      });
+      const data = deployment.slashing!.interface.encodeFunctionData("proveMessages", [...messagesEvidence(keys[2]!)]);
+      await (await deploy<OperatorMock>("OperatorMock", [])).execute(deployment.slashing!, data);
+      expect(await newest()).to.include({ signer: keys[2]!.address.toLowerCase() });
+      expect(await statusOf(await newest())).to.equal(404);
+    });
+
+    it("shows the certificate of a false batch", async () => {
+      const { rollup, certificateSlashing } = deployment.rollup!;
+      const { sequencer, user: prover } = await parts();
+      const { block } = deployment.record.contracts.Rollup!;
+      const at = BigInt((await ethers.provider.getBlock(block))!.timestamp);
+      const beginning = {
+        ...{ number: 0n, parent: ZeroHash, state: { root: ZeroHash, nextLeaf: 1, queue: 0n, gas: 0n } },
+        ...{ time: at, queueTime: at, postedAt: at, blockNumber: BigInt(block) },
+        ...{ poster: ZeroAddress, mode: 0, segments: 0, data: ZeroHash },
+      };
+      const needed: Partial<RollupFixture> = { rollup, sequencer, prover, admin: prover, beginning };
+      const layer2 = new Layer2(needed as RollupFixture);
+      await rollup.connect(sequencer).payBond({ value: await rollup.BOND() });
+      const lie = await layer2.post(Layer2.lie(await layer2.draft([Uint8Array.of(0)]), 0));
+      await commit(layer2.fixture, lie, 0);
+      await rollup.proveFraud(layer2.proofOf(lie, 0, await prover.getAddress()));
+      const target = { chainId: 31_337n, rollup: await rollup.getAddress() };
+      const signature = signDigest(keys[3]!, certificateDigest({ batchHash: lie.hash, number: 1n, epoch: 1n }, target));
+      await certificateSlashing.proveFalseCertificate(lie.hash, 1, 1, signature);
+      expect(await newest()).to.include({ offence: 7 });
+      const statements = await statementsOf(await newest());
+      expect(statements.map((each) => [each.content.batchHash, each.signature])).to.deep.equal([[lie.hash, signature]]);
+    });
+  });
+});

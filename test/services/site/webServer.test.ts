@@ -1,0 +1,241 @@
+import { once } from "node:events";
+import { mkdirSync, writeFileSync } from "node:fs";
+import { connect, type AddressInfo } from "node:net";
+import { join } from "node:path";
+import { expect } from "chai";
+import fastify, { type FastifyInstance } from "fastify";
+import { airdropFile, writeAirdropFile } from "../../../protocol/token/airdropList";
+import { createLog } from "../../../runtime/log/log";
+import { buildWeb } from "../../../services/site/webServer";
+import { startCannedEndpoint } from "../../support/endpoints/cannedEndpoint";
+import type { WebConfig } from "../../../services/site/webConfig";
+import { temporaryFolder } from "../../support/temporaryFolder";
+
+const STARTING = { state: "starting", name: "trial", steps: [{ name: "the contracts", done: false }] };
+const NOWHERE = "http://127.0.0.1:9";
+const PAGE = { accept: "text/html" };
+
+/** A server that answers with the request it got, in place of sequencer and layer 1. */
+async function echo(): Promise<{ readonly app: FastifyInstance; readonly url: string }> {
+  const app = fastify();
+  app.all("/*", async ({ url, headers, body }) => ({ url, from: headers["x-forwarded-for"], body }));
+  await app.listen({ host: "127.0.0.1", port: 0 });
+  return { app, url: `http://127.0.0.1:${(app.server.address() as AddressInfo).port}` };
+}
+
+describe("The server of the pages", () => {
+  let web: FastifyInstance;
+  let upstream: FastifyInstance;
+  let config: WebConfig;
+  let now: number;
+  const log = createLog({ operator: "test", level: "silent" }, process.stdout);
+
+  beforeEach(async () => {
+    const folder = temporaryFolder("pages-");
+    mkdirSync(join(folder, "assets"));
+    writeFileSync(join(folder, "index.html"), "<h1>COS GameNet</h1>");
+    writeFileSync(join(folder, "assets/main-1.js"), "play()");
+    writeFileSync(join(folder, "assets/main-1.js.br"), "small");
+    writeFileSync(join(folder, "network.json"), JSON.stringify(STARTING));
+    const { app, url } = await echo();
+    upstream = app;
+    config = {
+      ...{ host: "127.0.0.1", port: 0, pages: folder, network: join(folder, "network.json") },
+      ...{ sequencer: url, endpoint: url, sponsor: undefined, proxies: [], logLevel: "info" },
+      ...{ otherChains: { 5611: url }, callsPerSecond: 3 },
+    };
+    now = 0;
+    web = await buildWeb(config, { now: () => now, monotonic: () => now, sleep: async () => undefined }, log);
+  });
+
+  afterEach(async () => {
+    await web.close();
+    await upstream.close();
+  });
+
+  it("shows a page at each address that links lead to, and at no other", async () => {
+    for (const url of ["/", "/play/tic-tac-toe", "/table/57", "/coins", "/pledge", "/bridge", "/wallet"]) {
+      const { statusCode, body, headers } = await web.inject({ url, headers: PAGE });
+      expect([statusCode, body], url).to.deep.equal([200, "<h1>COS GameNet</h1>"]);
+      expect(headers["content-security-policy"]).to.contain("default-src 'none'").and.contain("'wasm-unsafe-eval'");
+    }
+    expect((await web.inject({ url: "/nowhere", headers: PAGE })).statusCode).to.equal(404);
+    const missing = await web.inject({ url: "/nowhere", headers: { accept: "application/json" } });
+    expect(missing.json()).to.include({ error: "NOT_FOUND" });
+    for (const url of ["/network.json", "/assets/../network.json", "/assets/%2e%2e/network.json"]) {
+      expect((await web.inject({ url })).statusCode, url).to.equal(404);
+    }
+  });
+
+  it("sends what was compressed before, to be kept for ever", async () => {
+    const { body, headers } = await web.inject({
+      url: "/assets/main-1.js",
+      headers: { "accept-encoding": "br, gzip" },
+    });
+    expect([body, headers["content-encoding"]]).to.deep.equal(["small", "br"]);
+    expect(headers["cache-control"]).to.equal("public, max-age=31536000, immutable");
+    expect((await web.inject({ url: "/assets/main-1.js" })).body).to.equal("play()");
+  });
+
+  it("tells the network as its file has it now", async () => {
+    expect((await web.inject({ url: "/network" })).json()).to.deep.equal(STARTING);
+    const done = { ...STARTING, steps: [{ name: "the contracts", done: true }] };
+    writeFileSync(config.network, JSON.stringify(done));
+    expect((await web.inject({ url: "/network" })).json()).to.deep.equal(done);
+  });
+
+  it("refuses to start with a network file that says nothing, and names it", async () => {
+    writeFileSync(config.network, JSON.stringify({ state: "ready", name: "trial" }));
+    const error = await buildWeb(
+      config,
+      { now: () => now, monotonic: () => now, sleep: async () => undefined },
+      log,
+    ).catch((e: Error) => e);
+    expect(error).to.have.property("code", "CONFIG_INVALID");
+    expect(error).to.have.property("message").that.contains(config.network).and.contains("rollup");
+  });
+
+  it("passes on to the sequencer alone what is the sequencer's, and in whose name", async () => {
+    const asked = await web.inject({ url: "/rollup/sessions?owner=0x01", remoteAddress: "203.0.113.7" });
+    expect(asked.json()).to.include({ url: "/rollup/sessions?owner=0x01", from: "203.0.113.7" });
+    const spoofed = await web.inject({
+      url: "/rollup",
+      remoteAddress: "203.0.113.7",
+      headers: { "x-forwarded-for": "198.51.100.1" },
+    });
+    expect(spoofed.json()).to.include({ from: "203.0.113.7" });
+    for (const url of [
+      "/rollup/../metrics",
+      "/rollup/%2e%2e/metrics",
+      "/rollup/..%2fmetrics",
+      "/rollupx",
+      "/sponsor/coins",
+    ]) {
+      expect((await web.inject({ url })).statusCode, url).to.be.within(400, 404);
+    }
+  });
+
+  it("serves others while strangers send requests that never end", async () => {
+    await web.listen({ host: "127.0.0.1", port: 0 });
+    const { port } = web.server.address() as AddressInfo;
+    const head =
+      "POST /rollup/transactions HTTP/1.1\r\nHost: a\r\nContent-Type: application/json\r\nContent-Length: 1000\r\n\r\n{";
+    const strangers = await Promise.all(
+      Array.from({ length: 200 }, async () => {
+        const socket = connect(port, "127.0.0.1");
+        socket.on("error", () => undefined);
+        await once(socket, "connect");
+        socket.write(head);
+        return socket;
+      }),
+    );
+    const answer = await fetch(`http://127.0.0.1:${port}/rollup`);
+    expect(await answer.json()).to.include({ url: "/rollup" });
+    for (const socket of strangers) socket.destroy();
+  });
+
+  it("says that the sequencer is silent where it is", async () => {
+    const alone = await buildWeb(
+      { ...config, sequencer: NOWHERE, endpoint: NOWHERE },
+      { now: () => now, monotonic: () => now, sleep: async () => undefined },
+      log,
+    );
+    const { statusCode, body } = await alone.inject({ url: "/rollup" });
+    expect([statusCode, (JSON.parse(body) as { error: string }).error]).to.deep.equal([502, "UPSTREAM_SILENT"]);
+    const call = { jsonrpc: "2.0", id: 1, method: "eth_gasPrice" };
+    const chain = await alone.inject({ method: "POST", url: "/rpc", payload: call });
+    expect([chain.statusCode, chain.json<{ error: string }>().error]).to.deep.equal([502, "CHAIN_SILENT"]);
+    await alone.close();
+  });
+
+  it("keeps a key that the endpoint of layer 1 repeats", async () => {
+    const key = "d41d8cd98f00b204";
+    const echo = await startCannedEndpoint({ eth_gasPrice: `the limit of ${key} is reached` });
+    const behind = await buildWeb(
+      { ...config, endpoint: `${echo.url}/v3/${key}` },
+      { now: () => now, monotonic: () => now, sleep: async () => undefined },
+      log,
+    );
+    const payload = { jsonrpc: "2.0", id: 1, method: "eth_gasPrice" };
+    const { body } = await behind.inject({ method: "POST", url: "/rpc", payload });
+    expect(JSON.parse(body)).to.deep.equal({ jsonrpc: "2.0", id: 1, result: "the limit of … is reached" });
+    await behind.close();
+    await echo.stop();
+  });
+
+  it("holds no more of an answer of layer 1 than its methods have", async () => {
+    const endless = await startCannedEndpoint({ eth_gasPrice: "0".repeat(1_000_000) });
+    const behind = await buildWeb(
+      { ...config, endpoint: endless.url },
+      { now: () => now, monotonic: () => now, sleep: async () => undefined },
+      log,
+    );
+    const payload = { jsonrpc: "2.0", id: 1, method: "eth_gasPrice" };
+    const answer = await behind.inject({ method: "POST", url: "/rpc", payload });
+    expect([answer.statusCode, answer.json<{ error: string }>().error]).to.deep.equal([502, "CHAIN_SILENT"]);
+    await behind.close();
+    await endless.stop();
+  });
+
+  it("limits requests and tables by the /64 of an IPv6 address", async () => {
+    const from = (host: string) => ({ method: "POST", remoteAddress: `2001:db8:0:${host}` }) as const;
+    const payload = { jsonrpc: "2.0", id: 1, method: "eth_gasPrice" };
+    const asked: number[] = [];
+    while (asked.at(-1) !== 429 && asked.length < 1_000) {
+      asked.push((await web.inject({ ...from(`1::${asked.length}`), url: "/rpc", payload })).statusCode);
+    }
+    expect(asked.at(-1)).to.equal(429);
+    expect((await web.inject({ ...from("2::1"), url: "/rpc", payload })).statusCode).to.equal(200);
+    const keep = async (session: number, host: string): Promise<number> =>
+      (await web.inject({ ...from(host), url: "/lobby", payload: { game: "TicTacToe", session } })).statusCode;
+    for (let session = 1; session <= 32; session++) expect(await keep(session, `1::${session}`)).to.equal(200);
+    expect([await keep(33, "1::33"), await keep(33, "2::1")]).to.deep.equal([429, 200]);
+  });
+
+  it("asks layer 1 what pages need, and nothing else", async () => {
+    const call = (method: string, params: readonly unknown[] = []) =>
+      web.inject({ method: "POST", url: "/rpc", payload: { jsonrpc: "2.0", id: 1, method, params } });
+    expect((await call("eth_gasPrice")).json()).to.have.nested.property("body.method", "eth_gasPrice");
+    for (const method of ["eth_getLogs", "evm_increaseTime", "eth_sendTransaction", "debug_traceBlock"]) {
+      expect((await call(method)).statusCode, method).to.equal(400);
+    }
+    expect((await call("eth_call", [{}, "latest", {}])).statusCode).to.equal(400);
+  });
+
+  it("checks and counts each call of a batch, over all chains", async () => {
+    const post = (url: string, methods: readonly string[]) =>
+      web.inject({ method: "POST", url, payload: methods.map((method, id) => ({ jsonrpc: "2.0", id, method })) });
+    const calls = (count: number): string[] => Array<string>(count).fill("eth_gasPrice");
+    expect((await post("/rpc", [...calls(1), "evm_mine"])).statusCode).to.equal(400);
+    expect((await post("/rpc", calls(51))).statusCode).to.equal(400);
+    expect((await post("/rpc/56", calls(1))).statusCode).to.equal(404);
+    expect((await post("/rpc/5611", calls(50))).json())
+      .to.have.property("body")
+      .with.length(50);
+    expect((await post("/rpc", calls(11))).statusCode).to.equal(429);
+    expect((await post("/rpc", calls(10))).statusCode).to.equal(200);
+  });
+
+  it("serves an account's entries in airdrops, and refuses to start with a file that was changed", async () => {
+    const [airdrops, account] = [temporaryFolder("airdrops-"), `0x${"ab".repeat(20)}`];
+    const file = airdropFile([{ account, amount: 5n }]);
+    const build = (text: string) => {
+      writeFileSync(join(airdrops, "round.json"), text);
+      return buildWeb(
+        { ...config, airdrops },
+        { now: () => now, monotonic: () => now, sleep: async () => undefined },
+        log,
+      );
+    };
+    const serving = await build(writeAirdropFile(file));
+    expect((await serving.inject({ url: `/airdrops/0x${"AB".repeat(20)}` })).json()).to.deep.equal([
+      { ...file.entries[0], root: file.root },
+    ]);
+    expect((await serving.inject({ url: `/airdrops/0x${"cd".repeat(20)}` })).json()).to.deep.equal([]);
+    await serving.close();
+    expect(await build(writeAirdropFile({ ...file, total: "6" })).catch((error: Error) => error)).to.have.property(
+      "code",
+      "CONFIG_INVALID",
+    );
+  });
+});

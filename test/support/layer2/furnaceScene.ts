@@ -1,0 +1,51 @@
+import { getBytes } from "ethers";
+import { ethers } from "hardhat";
+import type { RulesAnswer, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
+import { player, segmentOf } from "./ledger";
+import { Layer2, PARAMS, bodyOf, deployRollupFrom } from "./rollup";
+
+/** Rates that the numbers in the tests of the clocks follow from. */
+export const RATES = {
+  batchMicros: 100_000n,
+  blobMicros: 10_000n,
+  segmentMicros: 1_750n,
+  gasPerMicro: 20n,
+  leafMillis: 490n,
+};
+export const SESSION = 6;
+
+/** Answers of `deployFurnace`'s rules, which a poster knows without running them. */
+export const answer = ({ call }: RulesCall): RulesAnswer =>
+  call === "outcome" ? { over: false, shareBps: [0n, 0n] } : { state: Uint8Array.of(0) };
+
+/** A segment that asks `count` times to settle the session: five bytes and one call of rules each. */
+export const settling = (count: number): Uint8Array =>
+  segmentOf(0, ...Array.from({ length: count }, () => [{ kind: "SessionSettle", session: SESSION }] as const));
+
+/** Deploys a rollup with a running session of `deployFurnace`'s rules. */
+export async function furnaceScene(
+  rules: string,
+  callGas: number,
+  challengeSeconds = PARAMS.challengeSeconds,
+): Promise<Layer2> {
+  const layer2 = new Layer2(
+    await deployRollupFrom(await ethers.getSigners(), { ...PARAMS, rates: RATES, challengeSeconds }),
+  );
+  await layer2.deposit(0, 1_000n);
+  await layer2.deposit(1, 1_000n);
+  await layer2.enqueue({
+    kind: "ListGame",
+    queuedAt: 0n,
+    gameId: 1n,
+    rules: getBytes(rules),
+    asset: 0,
+    rakeBps: 0,
+    callGas,
+  });
+  await layer2.run([bodyOf(layer2, 3)]);
+  const terms = { stake: 0n, players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() };
+  const open = { kind: "SessionOpen", item: 0, balance: 2, game: 5, ...terms } as const;
+  const join = { kind: "SessionJoin", item: 0, session: SESSION, balance: 4 } as const;
+  await layer2.run([bodyOf(layer2, 0, [player(0).key, open, 0n], [player(1).key, join, 0n])], { answer });
+  return layer2;
+}

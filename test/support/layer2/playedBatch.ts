@@ -1,0 +1,47 @@
+import { getBytes } from "ethers";
+import type { RulesAnswer } from "../../../protocol/layer2/transition/rulesCall";
+import type { TicTacToe } from "../../../typechain-types";
+import { deploy } from "../contracts/crosschain";
+import { player } from "./ledger";
+import { bodyOf, type Layer2, type PostedBatch } from "./rollup";
+
+/**
+ * Posts two batches on an empty layer 2: deposits of 100 for players 1 and 2 with a game; then a session (leaf 6) with one
+ * move, a transfer that is refused, and an exit of 30 (leaf 7).
+ */
+export async function postPlayedBatches(layer2: Layer2): Promise<readonly [PostedBatch, PostedBatch]> {
+  const game = await deploy<TicTacToe>("TicTacToe", [], layer2.fixture.admin);
+  for (const number of [1, 2]) await layer2.deposit(number, 100n);
+  await layer2.enqueue({
+    kind: "ListGame",
+    queuedAt: 0n,
+    gameId: 1n,
+    rules: getBytes(await game.getAddress()),
+    asset: 0,
+    rakeBps: 0,
+    callGas: 100_000,
+  });
+  const funded = await layer2.run([bodyOf(layer2, 2), bodyOf(layer2, 1)]);
+  const [one, two] = [player(1).key, player(2).key];
+  const started = await game.start("0x", 2);
+  const answers: RulesAnswer[] = [started, await game.play(started, 0, "0x04")].map((state) => ({
+    state: getBytes(state),
+  }));
+  const terms = { stake: 10n, players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array(), item: 0 };
+  const bodies = [
+    bodyOf(
+      layer2,
+      0,
+      [one, { kind: "SessionOpen", balance: 2, game: 5, ...terms }, 0n],
+      [two, { kind: "SessionJoin", session: 6, balance: 4, item: 0 }, 0n],
+      [one, { kind: "SessionMove", session: 6, player: 0, move: Uint8Array.of(4) }, 1n],
+    ),
+    bodyOf(
+      layer2,
+      0,
+      [one, { kind: "Transfer", from: 2, to: 4, amount: 1_000n }, 2n],
+      [two, { kind: "Withdraw", from: 4, amount: 30n }, 1n],
+    ),
+  ];
+  return [funded, await layer2.run(bodies, { answer: () => answers.shift() })];
+}

@@ -1,0 +1,296 @@
+import { setTimeout as delay } from "node:timers/promises";
+import { hexlify } from "ethers";
+import { batchHash, calldataCommitment, claimedState, type Batch } from "../../../protocol/layer2/batches/batch";
+import { decodeEntry, encodeEntry } from "../../../protocol/layer2/transactions/entries";
+import { Ledger } from "../../../protocol/layer2/ledger/ledger";
+import type { RulesAnswer, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
+import { TransactionDigests, encodeTransaction, type Transaction } from "../../../protocol/layer2/transactions/transactions";
+import { NO_KEY } from "../../../protocol/layer2/transition/transfers";
+import { createLedgerCrypto } from "../../../relayer/layer2/signatures/ledgerCrypto";
+import type { GasMeter } from "../../../sdk/rules/rules";
+import { KnownSigners } from "../../../relayer/layer2/signatures/knownSigners";
+import type { SealedBatch } from "../../../relayer/layer2/sequencer/execution/engine";
+import type { SequencerEvent } from "../../../relayer/layer2/sequencer/sequencerEvents";
+import { hardLimits, workLimits } from "../../../relayer/layer2/sequencer/batches/batchLimits";
+import type {
+  ChainHead,
+  PostingChain,
+  PostingOutcome,
+  QueueSource,
+  SettledHead,
+  SettledWork,
+  StateSource,
+} from "../../../relayer/layer2/sequencer/sequencerPorts";
+import { Sequencer, type SequencerOptions } from "../../../relayer/layer2/sequencer/sequencer";
+import type { Clock } from "../../../runtime/ports";
+import { systemClock } from "../../../runtime/systemClock";
+import { DOMAIN, crypto, digests, player, sign, type Seen } from "./ledger";
+import { temporaryFolder } from "../temporaryFolder";
+import { WORK_RATES, charged, isWithinClocks, type Work, type WorkTerms } from "../../../protocol/layer2/batches/workClock";
+import { NO_HALT, type Halt } from "../../../protocol/layer2/transition/gameClock";
+
+export const SCOPE = `${DOMAIN.chainId}:${DOMAIN.verifyingContract}`;
+const WORK: WorkTerms = { rates: WORK_RATES, challengeSeconds: 604_800n };
+const FIRST = { number: 0n, segments: 0, mode: 0 } as const;
+
+export const now = (): bigint => BigInt(Math.floor(Date.now() / 1_000));
+
+type PlainEntry = Parameters<typeof encodeEntry>[0];
+type Unqueued<Entry> = Entry extends unknown ? Omit<Entry, "queuedAt"> : never;
+
+/** A layer 1 in memory: accepts batches that follow the latest one, as the contract does. */
+export class MemoryChain implements PostingChain, QueueSource {
+  readonly poster = player(99).address;
+  readonly batches: { readonly batch: Batch; readonly hash: Uint8Array; readonly sealed?: SealedBatch }[] = [];
+  readonly entries: Uint8Array[] = [];
+  readonly falseOnes = new Set<string>();
+  /** Numbers of batches that were announced for posting. */
+  readonly prepared: bigint[] = [];
+  frozen = false;
+  halt = NO_HALT;
+  /** Number of latest batches that are not final. */
+  unsettled = 2;
+  /** Error with which the next post is rejected. */
+  refusal: string | undefined;
+  /** Posting waits for this promise. */
+  held: Promise<void> = Promise.resolve();
+  /** Seconds that the chain's clock is ahead of this machine's. */
+  ahead = 0n;
+  block = 1n;
+  /** Its clocks after the latest batch. */
+  clocks: Work = { gas: 0n, nextLeaf: 1n, busyUntil: 0n, grownUntil: 0n };
+  terms = WORK;
+
+  constructor() {
+    const batch: Batch = {
+      ...FIRST,
+      parent: new Uint8Array(32),
+      state: { root: new Uint8Array(32), nextLeaf: 1, queue: 0n, gas: 0n },
+      time: now() - 1_000n,
+      queueTime: now() - 1_000n,
+      postedAt: now() - 1_000n,
+      blockNumber: 1n,
+      poster: new Uint8Array(20),
+      data: new Uint8Array(32),
+    };
+    this.batches.push({ batch, hash: batchHash(crypto, batch) });
+  }
+
+  get time(): bigint {
+    return now() + this.ahead;
+  }
+
+  get latest(): { readonly batch: Batch; readonly hash: Uint8Array; readonly sealed?: SealedBatch } {
+    return this.batches.at(-1) as { batch: Batch; hash: Uint8Array };
+  }
+
+  enqueue(entry: Unqueued<PlainEntry>): bigint {
+    this.entries.push(encodeEntry({ ...entry, queuedAt: this.time - 2n } as PlainEntry));
+    return BigInt(this.entries.length - 1);
+  }
+
+  async queue(from: bigint, limit: number, _signal?: AbortSignal): ReturnType<QueueSource["queue"]> {
+    return { entries: this.entries.slice(Number(from), Number(from) + limit), knownUntil: this.time };
+  }
+
+  async movesHaltAt(): Promise<Halt> {
+    return this.halt;
+  }
+
+  async head(): Promise<ChainHead> {
+    const { batch, hash } = this.latest;
+    const { number, time, postedAt, blockNumber } = batch;
+    return { number, hash, time, postedAt, blockNumber, frozen: this.frozen, now: this.time };
+  }
+
+  async settled(): Promise<SettledHead> {
+    const { batch, hash } =
+      this.batches.at(-1 - this.unsettled) ?? (this.batches[0] as { batch: Batch; hash: Uint8Array });
+    const { number, postedAt, blockNumber } = batch;
+    return { number, hash, postedAt, blockNumber, frozen: this.frozen && this.unsettled === 0 };
+  }
+
+  async work(): Promise<SettledWork> {
+    return { number: this.latest.batch.number, work: this.clocks, now: this.time };
+  }
+
+  private clocksAfter({ state, header, segments }: SealedBatch): Work {
+    const load = { ...state, entries: header.entries.length, segments: segments.length, blobs: 0 };
+    return charged(this.terms, this.clocks, load, this.time);
+  }
+
+  async isPosted({ state, segments, header }: SealedBatch, { hash }: SettledHead): Promise<boolean> {
+    const batch = this.batches.find((one) => one.hash === hash)?.batch;
+    return (
+      batch?.number === header.number &&
+      Buffer.compare(batch.state.root, state.root) === 0 &&
+      Buffer.compare(batch.data, calldataCommitment(crypto, segments)) === 0
+    );
+  }
+
+  async isProvenFalse(hash: Uint8Array): Promise<boolean> {
+    return this.falseOnes.has(Buffer.from(hash).toString("hex"));
+  }
+
+  prepare({ header }: SealedBatch): void {
+    this.prepared.push(header.number);
+  }
+
+  async post(sealed: SealedBatch, parent: ChainHead): Promise<PostingOutcome> {
+    await this.held;
+    const { refusal } = this;
+    this.refusal = undefined;
+    if (refusal !== undefined) return { kind: "refused", error: refusal, message: "as told" };
+    if (Buffer.compare(parent.hash, this.latest.hash) !== 0) {
+      return { kind: "refused", error: "NotOnTheLatest", message: "another one was first" };
+    }
+    if (!isWithinClocks(this.clocksAfter(sealed), this.time)) {
+      return { kind: "refused", error: "TooMuchWork", message: "too early" };
+    }
+    this.take(sealed, this.poster);
+    return { kind: "posted", transactionHash: "0x", gasUsed: 0n, blobs: 0 };
+  }
+
+  take(sealed: SealedBatch, poster: Uint8Array): void {
+    const { header, state, segments } = sealed;
+    const { root, nextLeaf, queue, gas } = state;
+    this.block += 1n;
+    this.clocks = this.clocksAfter(sealed);
+    const batch: Batch = {
+      number: header.number,
+      parent: this.latest.hash,
+      state: { root, nextLeaf, queue, gas },
+      time: header.time,
+      queueTime: header.queueTime,
+      postedAt: this.time,
+      blockNumber: this.block,
+      poster,
+      mode: 0,
+      segments: segments.length,
+      data: calldataCommitment(crypto, segments),
+    };
+    this.batches.push({ batch, hash: batchHash(crypto, batch), sealed });
+  }
+}
+
+/** Hashes of the states that the chain's batches left. */
+export const passedBy = ({ batches }: MemoryChain): ReadonlySet<string> =>
+  new Set(batches.map(({ batch }) => hexlify(claimedState(crypto, batch))));
+
+/** Executes the chain's batches from the beginning. */
+export const statesOf = (chain: MemoryChain): StateSource => ({
+  latest: async () => {
+    if (chain.latest.batch.number !== 0n) throw new Error("this test begins with an empty chain");
+    return { number: 0n, time: chain.latest.batch.time, ledger: new Ledger(crypto), passed: passedBy(chain) };
+  },
+});
+
+export const OPTIONS: Omit<SequencerOptions, "directory"> = {
+  scope: SCOPE,
+  work: WORK,
+  limits: {
+    transactions: 1_000,
+    ...hardLimits("calldata", 0),
+    ...workLimits(WORK),
+    entries: 128,
+    ageMs: 150,
+    ageBehindMs: 150,
+    emptyAgeMs: 100,
+  },
+  mempool: { transactions: 2_000, bytes: 1_000_000 },
+  quotas: { free: 10_000, perStakedCos: 1, most: 100_000, burstSeconds: 10, sponsored: new Map() },
+  receipts: 10_000,
+  mostUnposted: 16,
+  heartbeatSeconds: 3_600,
+  checkpointBytes: 1_000_000,
+  takeOver: false,
+  pollMs: 20,
+};
+
+export const newDirectory = (): string => temporaryFolder("sequencer-");
+
+export interface Running {
+  readonly sequencer: Sequencer;
+  readonly events: SequencerEvent[];
+  /** Stops it in order. */
+  readonly stop: () => Promise<void>;
+  /** Resolves when its run ends by itself; rejects with its error. */
+  readonly ended: Promise<void>;
+}
+
+export interface StartOptions extends Partial<Omit<SequencerOptions, "directory">> {
+  /** Receives the events, also those before it has started. */
+  readonly events?: SequencerEvent[];
+  readonly send?: boolean;
+  readonly stakeOf?: (owner: Uint8Array) => bigint | Promise<bigint>;
+  readonly answer?: (call: RulesCall, meter: GasMeter) => RulesAnswer;
+  readonly states?: StateSource;
+  readonly clock?: Clock;
+}
+
+/** Starts a sequencer on a chain in memory. */
+export async function start(chain: MemoryChain, directory: string, options: StartOptions = {}): Promise<Running> {
+  const { send = true, stakeOf = () => 0n, answer = () => undefined, states, clock = systemClock, ...rest } = options;
+  const native = await createLedgerCrypto();
+  const { events = [] } = options;
+  const sequencer = new Sequencer(
+    { ...OPTIONS, ...rest, directory },
+    {
+      crypto: native,
+      digests,
+      signers: new KnownSigners(native),
+      recovery: { recover: async (items) => items.map(({ digest, signature }) => native.recover(digest, signature)) },
+      rules: { answer: async (call, meter) => answer(call, meter) },
+      stakes: { stakeOf: async (owner) => stakeOf(owner) },
+      queue: chain,
+      chain,
+      states: states ?? statesOf(chain),
+      clock,
+      emit: (event) => events.push(event),
+      send,
+    },
+  );
+  const end = new AbortController();
+  const ended = sequencer.run(end.signal);
+  ended.catch(() => undefined);
+  await Promise.race([until(() => sequencer.state !== undefined), ended]);
+  const stop = async (): Promise<void> => {
+    end.abort();
+    await ended;
+  };
+  return { sequencer, events, stop, ended };
+}
+
+/** Waits until a condition holds; a test that waits in vain ends by its time limit. */
+export async function until(holds: () => boolean | Promise<boolean>): Promise<void> {
+  while (!(await holds())) await delay(5);
+}
+
+/** The leaves that `fund` creates, without their amounts. */
+const FUNDED: Seen = {
+  committedLeaf: (index) =>
+    index % 2 === 1
+      ? { kind: "Account", owner: player((index - 1) / 2).address, nonce: 0n, ...NO_KEY }
+      : { kind: "Balance", account: index - 1, asset: 0, amount: 0n },
+};
+
+/** Signs a transaction as a client that sees these leaves does. */
+export function signed(transaction: Transaction, number: number, nonce: bigint, seen = FUNDED): Uint8Array {
+  return joined(encodeTransaction(transaction), sign(player(number).key, transaction, nonce, seen));
+}
+
+export function joined(...parts: readonly Uint8Array[]): Uint8Array {
+  return Uint8Array.from(parts.flatMap((part) => [...part]));
+}
+
+/** Deposits to new accounts of players 0 to `count` - 1: account 2i + 1, balance 2i + 2. */
+export function fund(chain: MemoryChain, count: number, amount = 1_000_000n): void {
+  for (let i = 0; i < count; i++) {
+    chain.enqueue({ kind: "Deposit", to: player(i).address, balance: 0, asset: 0, amount });
+  }
+}
+
+export const accountOf = (number: number): number => 2 * number + 1;
+export const balanceOf = (number: number): number => 2 * number + 2;
+
+export { crypto, decodeEntry, digests, player, TransactionDigests };

@@ -1,0 +1,39 @@
+import { execFileSync } from "node:child_process";
+import { writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { temporaryFolder } from "../temporaryFolder";
+
+const ROOT = resolve(__dirname, "../../..");
+
+/** A folder of a studio's own, where nothing of this repository is but the installed SDK. */
+export interface Studio {
+  readonly folder: string;
+  readonly tarball: string;
+}
+
+/** Runs a program; its output is in the error if it fails. */
+export function run(folder: string, program: string, ...args: readonly string[]): string {
+  const env = { ...process.env, NODE_OPTIONS: "" };
+  return execFileSync(program, args, { cwd: folder, encoding: "utf8", env, stdio: "pipe" });
+}
+
+/** Packs the SDK as `npm run pack:sdk` does, and installs it. */
+export function openStudio(): Studio {
+  const folder = temporaryFolder("studio-");
+  const output = run(ROOT, process.execPath, "--import", "tsx", "tools/package/packSdk.ts");
+  const tarball = output.trim().split("\n").at(-1) ?? "";
+  writeFileSync(join(folder, "package.json"), JSON.stringify({ name: "studio", type: "module", private: true }));
+  install(folder, tarball);
+  return { folder, tarball };
+}
+
+/** Makes a game by the package's command and installs what it needs; returns its folder. */
+export function createGame({ folder }: Studio, name: string): string {
+  run(folder, join(folder, "node_modules/.bin/cos-gamenet"), "create", name);
+  install(join(folder, name));
+  return join(folder, name);
+}
+
+function install(folder: string, ...packages: readonly string[]): void {
+  run(folder, "npm", "install", "--no-audit", "--no-fund", "--prefer-offline", ...packages);
+}

@@ -1,0 +1,34 @@
+import { ContractFactory, JsonRpcProvider, Network } from "ethers";
+import { interfaceOf } from "../../../deploy/contracts";
+import { startAnvil, type LocalNode } from "../../../devnet/nodes/nodes";
+import type { QSCParamsStruct } from "../../../typechain-types/contracts/qsc/QSC";
+import { REMOTE_CHAIN, REMOTE_GATEWAY, testArtifacts } from "./deployment";
+import { actors, paramsOf } from "../contracts/qsc";
+
+/** The chain at the other end of a deployment's lane, with tokens but without a gateway. */
+export interface CounterpartChain {
+  readonly node: LocalNode;
+  /** Creates a QSC of COS's form, whose home is the test's chain. */
+  create(changes?: Partial<QSCParamsStruct>, gateway?: string): Promise<string>;
+  stop(): Promise<void>;
+}
+
+export async function startCounterpartChain(homeChainId: bigint): Promise<CounterpartChain> {
+  const node = await startAnvil({ chainId: Number(REMOTE_CHAIN) });
+  const provider = new JsonRpcProvider(node.url, Network.from(REMOTE_CHAIN), { staticNetwork: true, cacheTimeout: -1 });
+  return {
+    node,
+    async create(changes = {}, gateway = REMOTE_GATEWAY) {
+      const { abi, bytecode } = await testArtifacts("QSC");
+      const factory = new ContractFactory(interfaceOf(abi), bytecode, await provider.getSigner(0));
+      const form = { symbol: "COS", decimals: 18n, homeChainId, cap: 0n, holdings: [] };
+      const token = await factory.deploy(paramsOf(await actors(), { ...form, ...changes }), gateway);
+      await token.waitForDeployment();
+      return token.getAddress();
+    },
+    async stop() {
+      provider.destroy();
+      await node.stop();
+    },
+  };
+}

@@ -1,0 +1,109 @@
+import { setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
+import { Wallet, id, parseEther, type Addressable, type Signer } from "ethers";
+import { ethers, network } from "hardhat";
+import { deployChain, handOver } from "../../../deploy/deployment";
+import { holderContracts } from "../../../devnet/site/describeHolders";
+import { LOCAL_AIRDROP, fundEconomy } from "../../../devnet/economy";
+import { memoryTextStore } from "../../../devnet/traffic/newcomer";
+import type { Fetch } from "../../../sdk/transport/fetch";
+import { keyWallet } from "../../../web/src/holder/keyWallet";
+import { Site } from "../../../web/src/holder/site";
+import { holderOf } from "../../../web/src/holder/transact";
+import { homeParameters, optionsFor, startValidators } from "./deployment";
+
+const KEY = new Wallet(id("holder"));
+
+/** Deploys a funded home chain with validators and many places; the holder has BNB and COS. */
+export async function deployForHolder() {
+  const parameters = await homeParameters();
+  const registry = parameters.registry && {
+    ...parameters.registry,
+    nodes: { ...parameters.registry.nodes, cellularCap: 200n },
+  };
+  const options = await optionsFor({ ...parameters, registry });
+  await fundEconomy(await deployChain(options), KEY.address);
+  const deployment = await handOver(options);
+  await startValidators(deployment);
+  await setBalance(KEY.address, parseEther("200"));
+  const { token, nodeStaking, delegation, validatorRegistry, revenueSplitter, games } = deployment;
+  if (!token || !nodeStaking || !delegation || !validatorRegistry || !revenueSplitter || !games)
+    throw new Error("not the home chain");
+  return { ...deployment, token, nodeStaking, delegation, validatorRegistry, revenueSplitter, games };
+}
+
+export async function signerAs(contract: Addressable): Promise<Signer> {
+  await setBalance(await contract.getAddress(), parseEther("1000"));
+  return ethers.getImpersonatedSigner(await contract.getAddress());
+}
+
+/** Answers in place of the chain or the wallet, unless it returns undefined. */
+type Interception = (method: string, params: readonly unknown[]) => unknown;
+
+interface Script {
+  chain?: Interception;
+  wallet?: Interception;
+  /** Seconds by which the index is behind. */
+  lag?: number;
+  /** The sequencer's answers, by the last part of their paths. */
+  sequencer?: Readonly<Record<string, object>>;
+  /** Events of the index; without them it is silent. */
+  events?: readonly { readonly name: string; readonly args: object }[];
+}
+
+/** Returns a holder on the in-process chain, whose endpoint, wallet and index follow `script`. */
+export function holderScene({ record, gateway }: Awaited<ReturnType<typeof deployForHolder>>) {
+  const script: Script = {};
+  const { chainId } = record;
+  const contracts = holderContracts(record);
+  const rollup = record.contracts.Rollup?.address ?? "";
+  const site = new Site(
+    { origin: "http://pages.example", fetcher: serverOf(script) },
+    { state: "ready", name: "trial", id: "trial", chainId, rollup, challengeSeconds: 60, testCoins: true, games: {} },
+    {
+      chains: [{ chainId, name: "Home", coin: "BNB", walletRpc: "", gateway: `${gateway.target}` }],
+      contracts,
+      tokens: [{ symbol: "COS", decimals: 18, contracts: [{ chainId, address: contracts.COSToken }] }],
+    },
+  );
+  const key = keyWallet(site, { address: KEY.address, unlock: async () => KEY.privateKey });
+  const prompts: string[] = [];
+  const request: typeof key.request = async ({ method, params = [] }) => {
+    if (/sign|send/.test(method)) prompts.push(method);
+    return (await script.wallet?.(method, params)) ?? key.request({ method, params });
+  };
+  return {
+    script,
+    site,
+    key,
+    prompts,
+    holder: holderOf(site, { address: KEY.address, wallet: { request } }, memoryTextStore()),
+  };
+}
+
+function serverOf(script: Script): Fetch {
+  const call = async ({ id, method, params }: { id: number; method: string; params: unknown[] }): Promise<object> => {
+    try {
+      return { id, result: script.chain?.(method, params) ?? (await network.provider.send(method, params)) };
+    } catch (error) {
+      const { message, data } = error as { readonly message: string; readonly data?: unknown };
+      return { id, error: { message, data } };
+    }
+  };
+  const answer = async ({ pathname, searchParams }: URL, body = ""): Promise<unknown> => {
+    if (pathname === "/rpc") return Promise.all((JSON.parse(body) as Parameters<typeof call>[0][]).map(call));
+    if (pathname.startsWith("/rollup")) return script.sequencer?.[pathname.split("/").at(-1) ?? ""];
+    if (pathname === "/api/chains") return [{ read: { time: (await time.latest()) - (script.lag ?? 0) } }];
+    if (pathname === "/api/events")
+      return script.events && { rows: script.events.filter(({ name }) => name === searchParams.get("name")) };
+    const { root, entries } = LOCAL_AIRDROP;
+    return entries.filter(({ account }) => pathname === `/airdrops/${account}`).map((entry) => ({ ...entry, root }));
+  };
+  return async (url, { body }) => {
+    const value = await answer(new URL(url), body);
+    return {
+      ok: value !== undefined,
+      status: value === undefined ? 502 : 200,
+      text: async () => JSON.stringify(value),
+    };
+  };
+}

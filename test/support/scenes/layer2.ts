@@ -1,0 +1,133 @@
+import { mkdtemp, rm } from "node:fs/promises";
+import type { AddressInfo } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import { time } from "@nomicfoundation/hardhat-network-helpers";
+import type { Deployment } from "../../../deploy/deployment";
+import type { FastifyInstance } from "fastify";
+import { buildApi } from "../../../relayer/app/api";
+import { EndpointQuorum } from "../../../runtime/chain/endpointQuorum";
+import { NonceSender } from "../../../runtime/sender/sender";
+import { createLog } from "../../../runtime/log/log";
+import { Metrics } from "../../../runtime/metrics/metrics";
+import type { Clock } from "../../../runtime/ports";
+import { KzgThreads } from "../../../relayer/layer2/kzg/kzgThreads";
+import { SignatureWorkers } from "../../../relayer/layer2/signatures/signatureWorkers";
+import { createLedgerCrypto } from "../../../relayer/layer2/signatures/ledgerCrypto";
+import { nodeRoutes } from "../../../relayer/layer2/follower/peers/nodeRoutes";
+import { RollupRunner } from "../../../relayer/layer2/runFollower";
+import { assembleSequencer } from "../../../relayer/layer2/sequencer/runSequencer";
+import { Store } from "../../../relayer/store/store";
+import { systemClock } from "../../../runtime/systemClock";
+import { accountOf } from "../localAccounts";
+import { parts } from "./deployment";
+import { startInProcessEndpoint } from "../endpoints/inProcessEndpoint";
+
+/** Index of the account that the deployment admits as sequencer. */
+const SEQUENCER = 8;
+const CHAIN_ID = 31_337n;
+const POLL_MS = 20;
+const GWEI = 10n ** 9n;
+
+/** A sequencer in this process, for a deployment on Hardhat's chain, using the chain's clock. */
+export interface RunningLayer2 {
+  readonly url: string;
+  /** Advances the clocks of chain and sequencer. */
+  wait(seconds: bigint): Promise<void>;
+  stop(): Promise<void>;
+}
+
+export async function startLayer2({ rollup: contracts, gateway, record }: Deployment): Promise<RunningLayer2> {
+  if (contracts === undefined) throw new Error("not the home chain");
+  const { sequencer: account } = await parts();
+  await contracts.rollup.connect(account).payBond({ value: await contracts.rollup.BOND() });
+  const endpoint = await startInProcessEndpoint();
+  const directory = await mkdtemp(join(tmpdir(), "layer2-"));
+  const store = await Store.open({ sqlite: ":memory:" });
+  const end = new AbortController();
+  // Other tests may have advanced the chain's clock.
+  let ahead = 1_000 * (await time.latest()) - Date.now();
+  const clock: Clock = { ...systemClock, now: () => Date.now() + ahead };
+
+  const chain = { chainId: CHAIN_ID, endpoints: [endpoint.url] };
+  const reader = new EndpointQuorum({ ...chain, quorum: 1, finality: "latest" });
+  const fees = { maxGasPrice: 100n * GWEI };
+  const signer = accountOf(SEQUENCER);
+  const sender = new NonceSender({ ...chain, signer, store: store.transactions, clock, fees, pollMs: POLL_MS });
+  const rollup = (await contracts.rollup.getAddress()).toLowerCase();
+  const startBlock = BigInt(record.contracts.Rollup?.block ?? 0);
+  const recovery = SignatureWorkers.start(2);
+  const shared = {
+    startBlock,
+    pollMs: POLL_MS,
+    reader,
+    store,
+    clock,
+    blobProver: new KzgThreads(1),
+    recovery,
+    emit: () => undefined,
+    peers: () => [],
+  };
+  const target = { chainId: CHAIN_ID, rollup };
+  const runner = new RollupRunner({
+    ...{ ...shared, rollup: target, crypto: await createLedgerCrypto(), provesFinal: true },
+    gateway: (await gateway.getAddress()).toLowerCase(),
+  });
+  const config = configOf(join(directory, "log"));
+  const sequencer = await assembleSequencer(
+    { ...shared, chainId: CHAIN_ID, rollup, config, sender, runner },
+    end.signal,
+  );
+  const log = createLog({ operator: "layer 2", level: "silent" }, process.stdout);
+  const readiness = () => Promise.resolve({ ready: true, reasons: [] });
+  const nodeApi = (server: FastifyInstance): void => nodeRoutes(server, { rollup: target, store });
+  const api = buildApi({ metrics: new Metrics(), readiness, log, routes: [nodeApi, sequencer.routes] });
+  await api.listen({ host: "127.0.0.1", port: 0 });
+  const working = Promise.all([runner.run(end.signal), sequencer.work(end.signal)]);
+  working.catch(() => undefined);
+  await untilTaking(sequencer.sequencer);
+  return {
+    url: `http://127.0.0.1:${(api.server.address() as AddressInfo).port}`,
+    async wait(seconds) {
+      // With several blocks per second, the chain's clock runs ahead of the real one.
+      ahead = 1_000 * (await time.increase(seconds)) - Date.now();
+    },
+    async stop() {
+      end.abort();
+      await working.catch(() => undefined);
+      await api.close();
+      await recovery.close();
+      await store.close();
+      await endpoint.stop();
+      await rm(directory, { recursive: true, force: true });
+    },
+  };
+}
+
+async function untilTaking(sequencer: { requireTaking(): void }): Promise<void> {
+  for (;;) {
+    try {
+      return sequencer.requireTaking();
+    } catch {
+      await delay(POLL_MS);
+    }
+  }
+}
+
+const configOf = (directory: string) =>
+  ({
+    directory,
+    mode: "calldata",
+    staking: undefined,
+    batch: { transactions: 1_024, bytes: 120_000, blobs: 3, entries: 128, ageMs: 200 },
+    mempool: { transactions: 1_000, bytes: 1_048_576 },
+    quotas: { free: 1_000, perStakedCos: 0, most: 1_000, burstSeconds: 10, sponsored: new Map<bigint, number>() },
+    perAddress: 10_000,
+    threads: 1,
+    kzgThreads: 1,
+    receipts: 1_000,
+    mostUnposted: 100,
+    checkpointBytes: 1_000_000,
+    takeOver: false,
+  }) as const;

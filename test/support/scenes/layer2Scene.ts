@@ -1,0 +1,74 @@
+import type { AddressInfo } from "node:net";
+import { Wallet } from "ethers";
+import fastify from "fastify";
+import type { RulesAnswer, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
+import { HttpError } from "../../../runtime/http/httpError";
+import { addRollupRoutes } from "../../../relayer/layer2/sequencer/api/layer2Routes";
+import { SubmissionRate } from "../../../relayer/layer2/sequencer/api/submissionRate";
+import { systemClock } from "../../../runtime/systemClock";
+import { LedgerAccount } from "../../../sdk/layer2/ledgerAccount";
+import { SequencerApi } from "../../../sdk/layer2/sequencerApi";
+import { walletSigner } from "../../../sdk/layer2/ledgerSigner";
+import { DOMAIN, player } from "../layer2/ledger";
+import { MemoryChain, accountOf, fund, newDirectory, start, until, type StartOptions } from "../layer2/sequencer";
+import type { GameTerms } from "../../../sdk/layer2/terms";
+
+export const VENUE = { chainId: DOMAIN.chainId, rollup: DOMAIN.verifyingContract };
+
+export const walletOf = (number: number): Wallet => new Wallet(player(number).key.privateKey);
+
+export interface Scene {
+  readonly endpoint: string;
+  readonly api: SequencerApi;
+  readonly chain: MemoryChain;
+  /** The account of player `number`, signed for by its wallet. */
+  account(number: number): Promise<LedgerAccount>;
+  readonly game: GameTerms;
+}
+
+/** Runs a test with a sequencer and its HTTP interface, an in-memory layer 1, three funded players and a game. */
+export async function withScene(
+  answer: (call: RulesCall) => RulesAnswer,
+  funds: bigint,
+  play: (scene: Scene) => Promise<void>,
+  options: StartOptions = {},
+): Promise<void> {
+  const chain = new MemoryChain();
+  fund(chain, 3, funds);
+  const rules = new Uint8Array(20).fill(9);
+  chain.enqueue({ kind: "ListGame", gameId: 1n, rules, asset: 0, rakeBps: 0, callGas: 1_000_000 } as never);
+  const running = await start(chain, newDirectory(), { answer, ...options });
+  const app = fastify();
+  app.setErrorHandler((error, _request, reply) => {
+    if (!(error instanceof HttpError)) throw error;
+    return reply.status(error.status).send({ error: error.code, message: error.message });
+  });
+  const rate = new SubmissionRate(1_000, 1_000, systemClock);
+  addRollupRoutes(
+    app,
+    {
+      chainId: DOMAIN.chainId,
+      rollup: DOMAIN.verifyingContract.toLowerCase(),
+      mode: "calldata",
+      sequencer: running.sequencer,
+    },
+    rate,
+  );
+  await app.listen({ host: "127.0.0.1", port: 0 });
+  try {
+    const endpoint = `http://127.0.0.1:${(app.server.address() as AddressInfo).port}`;
+    const api = new SequencerApi(endpoint, fetch);
+    await until(async () => (await api.info()).pending.queue === 4n);
+    const [game] = await api.games();
+    await play({
+      endpoint,
+      api,
+      chain,
+      game: game as GameTerms,
+      account: async (number) => new LedgerAccount(api, accountOf(number), await walletSigner(walletOf(number), VENUE)),
+    });
+  } finally {
+    await app.close();
+    await running.stop();
+  }
+}

@@ -1,0 +1,76 @@
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import { expect } from "chai";
+import { stringify } from "yaml";
+import type { IndexedChain } from "../../../protocol/api/indexApi";
+import { createLog } from "../../../runtime/log/log";
+import { ROUTES } from "../../../services/index/api/routes";
+import { loadIndexConfig } from "../../../services/index/indexConfig";
+import { startIndex } from "../../../services/index/startIndex";
+import { temporaryFolder } from "../temporaryFolder";
+
+const POLL_MS = 50;
+const PATIENCE_MS = 30_000;
+
+export interface ChainSettings extends Readonly<Record<string, unknown>> {
+  readonly name: string;
+  /** Content of the deployment's record. */
+  readonly record: object;
+}
+
+export type RunningIndex = Awaited<ReturnType<typeof runIndex>>;
+
+/** Runs an index in this process. Each answer that a test reads is checked against the route's published schema. */
+export async function runIndex(chains: readonly ChainSettings[], settings: object = {}) {
+  const folder = temporaryFolder("index-");
+  const given = chains.map(({ record, ...chain }) => {
+    writeFileSync(join(folder, `${chain.name}.json`), JSON.stringify(record));
+    return { ...chain, deployment: `${chain.name}.json` };
+  });
+  writeFileSync(
+    join(folder, "index.yaml"),
+    stringify({ port: 0, pollMs: POLL_MS, requestsPerSecond: 10_000, chains: given, ...settings }),
+  );
+  const warnings: string[] = [];
+  const log = createLog({ operator: "index", level: "warn" }, { write: (line) => void warnings.push(line) });
+  const { address: url, parts, closables } = await startIndex(loadIndexConfig(join(folder, "index.yaml")), log);
+  const end = new AbortController();
+  const working = Promise.all(parts.map((part) => part(end.signal)));
+  const request = (path: string, init?: RequestInit): Promise<Response> => fetch(`${url}/api${path}`, init);
+  async function get<Value>(path: string): Promise<Value> {
+    const response = await request(path);
+    const body: unknown = await response.json();
+    expect(response.status, `${path}: ${JSON.stringify(body)} ${warnings.at(-1)}`).to.equal(200);
+    const route = ROUTES.find((each) => new RegExp(`^${each.path.replace(/:\w+/g, "[^/]+")}(\\?|$)`).test(path));
+    expect(route?.output.parse(body), path).to.deep.equal(body);
+    return body as Value;
+  }
+  /** Polls a path until its answer is wanted. */
+  async function until<Value>(
+    path: string,
+    isWanted: (value: Value) => unknown,
+    patienceMs = PATIENCE_MS,
+  ): Promise<Value> {
+    const deadline = performance.now() + patienceMs;
+    for (;;) {
+      const response = await request(path);
+      const body = (await response.json()) as Value;
+      if (response.ok && isWanted(body)) return get(path);
+      if (performance.now() > deadline) throw new Error(`${path} stays ${JSON.stringify(body)}: ${warnings.at(-1)}`);
+      await delay(POLL_MS);
+    }
+  }
+  return {
+    ...{ url, warnings, request, get, until },
+    /** Waits until each chain is read up to its block. */
+    reached: (...blocks: number[]) =>
+      until<IndexedChain[]>("/chains", (all) => all.every(({ read }, at) => (read?.block ?? -1) >= (blocks[at] ?? -1))),
+    async stop(): Promise<void> {
+      if (end.signal.aborted) return;
+      end.abort();
+      await working;
+      for (const closable of closables) await closable.close();
+    },
+  };
+}

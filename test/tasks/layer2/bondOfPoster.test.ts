@@ -1,0 +1,19 @@
+import { expect } from "chai";
+import { ethers } from "hardhat";
+import { afresh, refusal, run, running } from "../support";
+
+describe("layer2:bond", () => {
+  it("pays the bond of the account that sends, once", async () => {
+    const { deployment, file } = await afresh(running);
+    const contracts = deployment.rollup;
+    if (contracts === undefined) throw new Error("not the home chain");
+    const poster = await (await ethers.getSigners())[10]?.getAddress();
+    const required = await contracts.rollup.BOND();
+    const held = await ethers.provider.getBalance(contracts.rollup);
+    const { paid } = await run<{ readonly paid: bigint }>(file, "layer2:bond", { from: "10" });
+    expect(paid).to.equal(required);
+    expect((await ethers.provider.getBalance(contracts.rollup)) - held).to.equal(required);
+    expect((await contracts.rollup.posterOf(poster ?? "")).bond).to.equal(required);
+    expect(await refusal(run(file, "layer2:bond", { from: "10" }))).to.contain("already");
+  });
+});

@@ -1,0 +1,153 @@
+import { loadFixture, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { parseEther } from "ethers";
+import { ethers } from "hardhat";
+import { encodeTransaction } from "../../../protocol/layer2/transactions/transactions";
+import type { Escaped } from "../../../tasks/layer2/contract/escape";
+import { deployPureCode, idOf, params } from "../../support/contracts/assets";
+import { answerOf } from "../../support/layer2/lies";
+import { bodyOf } from "../../support/layer2/rollup";
+import { parts } from "../../support/scenes/deployment";
+import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
+import { postedLayer2, type PostedLayer2 } from "./postedLayer2";
+import { recordingSay, refusal, run } from "../support";
+import { forcedIn } from "../../support/layer2/ledger";
+
+const STRANGER = "15";
+const OTHER = 14;
+/** The first sample of the deployment: tic-tac-toe. */
+const GAME = 1n;
+const COS_ASSET = 1;
+const NOTHING = { leaves: [], entries: [] };
+
+/**
+ * The user has 1,000 at leaf 2, somebody else 300 at leaf 4. Of these 200 each are in the game that runs at leaf 6, and 100 of
+ * the user's have left as leaf 7. Entry 6 waits.
+ */
+async function silent() {
+  const fixture = await postedLayer2();
+  const { rollup, vault, layer2 } = fixture;
+  const { user } = await parts();
+  const other = (await ethers.getSigners())[OTHER]!;
+  const price = await rollup.depositPrice();
+  const deposit = async (amount: bigint, to: string): Promise<void> => {
+    const sent = await vault.connect(user).deposit(0, amount, to, 0, { value: amount + price });
+    layer2.recordEntry(await sent.wait());
+  };
+  await deposit(300n, other.address);
+  layer2.recordEntry(await (await vault.connect(user).listGame(GAME, 0, { value: price })).wait());
+  const terms = { players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() };
+  await layer2.force(
+    user,
+    encodeTransaction({ kind: "SessionOpen", item: 0, balance: 2, game: 5, stake: 200n, ...terms }),
+  );
+  await layer2.run([bodyOf(layer2, 3)]);
+  await layer2.force(other, forcedIn(layer2.ledger, { kind: "SessionJoin", item: 0, session: 6, balance: 4 }));
+  await layer2.force(user, encodeTransaction({ kind: "Withdraw", from: 2, amount: 100n }));
+  await layer2.run([bodyOf(layer2, 2)], { answer: answerOf });
+  await deposit(70n, await user.getAddress());
+  return { ...fixture, user: await user.getAddress(), other: other.address };
+}
+
+async function die<Fixture extends PostedLayer2>(fixture: Fixture): Promise<Fixture> {
+  const { rollup } = fixture;
+  await time.increase((await rollup.OPEN_SECONDS()) + (await rollup.CHALLENGE_SECONDS()));
+  return fixture;
+}
+
+const dead = async () => die(await silent());
+
+/** The user has 500 wei of COS at leaf 4 and six potions at leaf 6; entries 3 and 4 bring 70 and two more. */
+async function deadWithBelongings() {
+  const fixture = await postedLayer2();
+  const { rollup, vault, layer2, deployment } = fixture;
+  const { games, token } = deployment;
+  if (games === undefined || token === undefined) throw new Error("not the home chain");
+  const { user } = await parts();
+  const other = (await ethers.getSigners())[OTHER]!;
+  await games.registry.connect(other).registerGame(await deployPureCode(), 0, 1_000_000, "ipfs://game");
+  const gameId = await games.registry.gameCount();
+  await games.assets.connect(other).defineItem(gameId, params());
+  const potion = idOf("item", 1n, { gameId });
+  await games.assets.connect(other).mint(user, potion, 8);
+  await games.assets.connect(user).setApprovalForAll(vault, true);
+  const airdrop = await ethers.getImpersonatedSigner(await token.airdropVault.getAddress());
+  await setBalance(airdrop.address, parseEther("1"));
+  await token.cos.connect(airdrop).transfer(user, 570n);
+  await token.cos.connect(user).approve(vault, 570n);
+  const value = await rollup.depositPrice();
+  const bring = async (cos: bigint, potions: bigint): Promise<void> => {
+    const paid = await vault.connect(user).deposit(COS_ASSET, cos, user, 0, { value });
+    layer2.recordEntry(await paid.wait());
+    const given = await vault.connect(user).depositItems(potion, potions, user, 0, { value });
+    layer2.recordEntry(await given.wait());
+  };
+  await bring(500n, 6n);
+  await layer2.run([bodyOf(layer2, 2)]);
+  await bring(70n, 2n);
+  return die({ ...fixture, user: await user.getAddress(), cos: token.cos, assets: games.assets, potion });
+}
+
+describe("layer2:escape", () => {
+  let endpoint: InProcessEndpoint;
+  before(async () => {
+    endpoint = await startInProcessEndpoint();
+  });
+  after(() => endpoint.stop());
+
+  const escape = (file: string, args: Readonly<Record<string, unknown>> = {}): Promise<Escaped> =>
+    run<Escaped>(file, "layer2:escape", { from: STRANGER, endpoints: endpoint.url, ...args });
+
+  it("refuses while layer 2 is served, and says from when on it helps", async () => {
+    const { file, rollup, user } = await loadFixture(silent);
+    expect(await refusal(escape(file))).to.contain("layer 2 goes on: leave it by layer2:withdraw");
+    expect(await refusal(escape(file, { account: user, all: true }))).to.contain("--account or --all, not both");
+    expect(await refusal(escape(file, { account: "0x1" }))).to.contain("--account 0x1: not an address");
+    expect((await rollup.head()).frozen).to.equal(false);
+  });
+
+  it("says what it would pay, and sends nothing, in a dry run", async () => {
+    const { file, rollup, user } = await loadFixture(dead);
+    const block = await ethers.provider.getBlockNumber();
+    const { lines, ...found } = await recordingSay(() => escape(file, { account: user, dryRun: true, quiet: false }));
+    expect(found).to.deep.equal({ leaves: [2, 6, 7], entries: [6n] });
+    expect(lines.join("\n")).to.contain(`Leaf 2: pay `).and.contain(`BNB to ${user}`).and.contain("Entry 6: give back");
+    expect(await ethers.provider.getBlockNumber()).to.equal(block);
+    expect((await rollup.head()).frozen).to.equal(false);
+  });
+
+  it("ends layer 2 and pays an account from chain data alone, whoever sends; then everybody else", async () => {
+    const { file, rollup, vault, user, other } = await loadFixture(dead);
+    const balances = () => Promise.all([user, other].map((each) => ethers.provider.getBalance(each)));
+    const [userBefore, otherBefore] = await balances();
+    expect(await escape(file, { account: user })).to.deep.equal({ leaves: [2, 6, 7], entries: [6n] });
+    const head = await rollup.head();
+    expect([head.frozen, head.number]).to.deep.equal([true, 3n]);
+    const [userAfter, otherThen] = await balances();
+    expect(userAfter! - userBefore!).to.equal(700n + 200n + 100n + 70n);
+    // A session is paid to both who sit in it.
+    expect(otherThen! - otherBefore!).to.equal(200n);
+    expect(await vault.heldOf(0)).to.equal(100n);
+
+    expect(await escape(file, { account: user })).to.deep.equal(NOTHING);
+    // Of the account that sends there is nothing.
+    expect(await escape(file)).to.deep.equal(NOTHING);
+    expect(await escape(file, { all: true })).to.deep.equal({ leaves: [4], entries: [] });
+    const [, otherAfter] = await balances();
+    expect(otherAfter! - otherBefore!).to.equal(300n);
+    expect(await vault.heldOf(0)).to.equal(0n);
+    expect(await ethers.provider.getBalance(vault)).to.equal(0n);
+  });
+
+  it("pays tokens and items, and gives back those that layer 2 never took", async () => {
+    const { file, vault, user, cos, assets, potion } = await loadFixture(deadWithBelongings);
+    const { lines, ...found } = await recordingSay(() => escape(file, { account: user, quiet: false }));
+    expect(found).to.deep.equal({ leaves: [2, 4, 6], entries: [3n, 4n] });
+    expect(lines.join("\n"))
+      .to.contain(`Leaf 4: pay 0.0000000000000005 COS to ${user}`)
+      .and.contain(`Leaf 6: pay 6 × item ${potion} to ${user}`);
+    expect(await cos.balanceOf(user)).to.equal(570n);
+    expect(await assets.balanceOf(user, potion)).to.equal(8n);
+    expect(await Promise.all([vault.heldOf(COS_ASSET), vault.heldItemsOf(potion)])).to.deep.equal([0n, 0n]);
+  });
+});

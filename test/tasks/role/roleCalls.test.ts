@@ -1,0 +1,229 @@
+import { readFile } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { time } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { ethers } from "hardhat";
+import { ZeroHash, id } from "ethers";
+import { readRoleTable } from "../../../deploy/roles/roleTable";
+import { fileRecorder } from "../../../deploy/record/record";
+import type { RoleOutcome } from "../../../tasks/role/act";
+import { restrictedFunctions, type RestrictedFunction } from "../../../tasks/role/functions";
+import { checksumOf, type SafeBatch } from "../../../tasks/role/safeBatch";
+import { REMOTE_GATEWAY, parts, testArtifacts } from "../../support/scenes/deployment";
+import { afresh, differences, refusal, run, running, type TasksFixture } from "../support";
+
+const SETTER = { contract: "Marketplace", function: "setFee", args: "300" };
+const [MULTISIG, GUARDIAN] = [{ from: "1" }, { from: "2" }];
+
+/**
+ * Those that revert here: the deployment has connected the contracts, the set needs every member and has not expired, no entry
+ * was paid, nothing takes from that vault.
+ */
+const OUT_OF_REACH = [
+  "Rollup.setVault",
+  "Gateway.setRegistry",
+  "NodeStaking.setRegistry",
+  "Delegation.setRegistry",
+  "Delegation.setLiveness",
+  "ValidatorRegistry.setSlashers",
+  "ValidatorRegistry.setLiveness",
+  "ValidatorRegistry.jail",
+  "Gateway.restoreEpoch",
+  "Rollup.withdrawEntryFees",
+  "AirdropVault.fund",
+  // It would take the contract from the manager that the next call goes through.
+  "AccessManager.updateAuthority",
+];
+
+/** Arguments with which each function can be called in this order, the guardian's first. */
+async function argumentsOf({ deployment }: TasksFixture): Promise<Readonly<Record<string, string>>> {
+  const { contracts } = deployment.record;
+  const address = (name: keyof typeof contracts): string => contracts[name]?.address ?? "";
+  const { user } = await parts();
+  const somebody = await user.getAddress();
+  const now = BigInt(await time.latest());
+  const [start, end] = [now + 10_000n, now + 20_000n];
+  const cos = address("COSToken");
+  const token = await ethers.deployContract("OddTokenMock", [somebody, 1]);
+  const addLane = deployment.gateway.interface.getFunction("addLane").selector;
+  return {
+    "Gateway.pauseLane": "56",
+    "Gateway.pauseAll": "",
+    "GameRegistry.retireUnsafe": "1",
+    "Gateway.addLane": `97,${REMOTE_GATEWAY},[4,1000000,1000]`,
+    "Gateway.setLimits": "56,[2,2000000,2000]",
+    "Gateway.setFees": "56,[1,2,3]",
+    "Gateway.unpauseLane": "56",
+    "Gateway.raiseFloor": "1",
+    "NodeStaking.setTreasury": somebody,
+    "Delegation.setTreasury": somebody,
+    "Delegation.setCommunity": somebody,
+    "COSStaking.setMultiplier": "1,20000",
+    "RevenueSplitter.setTokenAllowed": `${cos},false`,
+    "RevenueSplitter.setNodeShare": "1234",
+    "RevenueSplitter.setTreasury": somebody,
+    "GameRegistry.setShares": "6000,3000,1000",
+    "Marketplace.setFee": "300",
+    "Rollup.setMovesHalt": `${now + 10_000_000n},${now + 10_000_060n}`,
+    "QSCFactory.certify": `${somebody},${end},${id("somebody")}`,
+    "QSCFactory.revoke": somebody,
+    "EcosystemVault.approve": `${cos},${address("ReleaseSchedule")},5`,
+    "EcosystemVault.fund": `${cos},${address("COSStaking")},1000000000000000000000,${now + 31_536_000n}`,
+    "EcosystemVault.transfer": `${cos},${somebody},7`,
+    "AirdropVault.approve": `${cos},${address("MerkleAirdrop")},9`,
+    "AirdropVault.transfer": `${cos},${somebody},7`,
+    "MerkleAirdrop.openRound": `${id("root")},8,${start},${end}`,
+    "MerkleAirdrop.topUp": "0,1",
+    "ReleaseSchedule.setPhase": "6,1",
+    "ReleaseSchedule.setRecipient": somebody,
+    "Rollup.setSequencer": `${somebody},true`,
+    "Rollup.setEntryPrice": "2",
+    "RollupVault.listAsset": await token.getAddress(),
+    "RollupVault.setPostingRepayment": `${somebody},3`,
+    "AccessManager.grantRole": `8,${somebody},100`,
+    "AccessManager.revokeRole": `8,${deployment.parameters.multisig}`,
+    "AccessManager.setRoleAdmin": "6,8",
+    "AccessManager.setRoleGuardian": "6,0",
+    "AccessManager.setGrantDelay": "6,5",
+    "AccessManager.setTargetFunctionRole": `${address("Gateway")},[${addLane}],4`,
+    "AccessManager.setTargetClosed": `${address("QSCFactory")},true`,
+    "AccessManager.setTargetAdminDelay": `${address("QSCFactory")},5`,
+  };
+}
+
+/** Opens round 0 of the airdrop, so that there is one to top up. */
+async function openRound({ deployment }: TasksFixture): Promise<void> {
+  const { multisig } = await parts();
+  const { cos, airdrop, airdropVault } = deployment.token!;
+  for (const call of [
+    await airdropVault.approve.populateTransaction(cos, airdrop, 1),
+    await airdrop.openRound.populateTransaction(id("first"), 1, 0, 2n ** 40n),
+  ]) {
+    await deployment.accessManager.connect(multisig).schedule(call.to, call.data, 0);
+    await time.increase(61);
+    await multisig.sendTransaction(call);
+  }
+}
+
+const nameOf = ({ contract, fragment }: RestrictedFunction): string => `${contract}.${fragment.name}`;
+
+describe("role:call", () => {
+  it("carries out every function that an account may have, and verify:state and roles hold afterwards", async () => {
+    const fixture = await afresh(running);
+    const { deployment, file } = fixture;
+    const { record, parameters } = deployment;
+    await openRound(fixture);
+    const wanted = await argumentsOf(fixture);
+    const all = await restrictedFunctions(record, testArtifacts);
+    expect([...Object.keys(wanted), ...OUT_OF_REACH]).to.have.members(all.map(nameOf));
+    const callAll = async (): Promise<Readonly<Record<string, RoleOutcome["outcome"]>>> => {
+      const outcomes: Record<string, RoleOutcome["outcome"]> = {};
+      for (const [name, args] of Object.entries(wanted)) {
+        const [contract, called] = name.split(".");
+        const role = all.find((each) => nameOf(each) === name)?.role.name ?? "";
+        const sender = /^(GUARDIAN|PAUSER)$/.test(role) ? GUARDIAN : MULTISIG;
+        const { outcome } = await run<RoleOutcome>(file, "role:call", { contract, function: called, args, ...sender });
+        outcomes[name] = outcome;
+      }
+      return outcomes;
+    };
+    const first = await callAll();
+    expect(new Set(Object.values(first))).to.deep.equal(new Set(["executed", "scheduled"]));
+    await time.increase(61);
+    for (const [name, outcome] of Object.entries(first))
+      if (outcome === "executed") delete (wanted as Record<string, string>)[name];
+    expect(new Set(Object.values(await callAll()))).to.deep.equal(new Set(["executed"]));
+
+    expect(await differences(fixture)).to.deep.equal([]);
+    const decided = (await fileRecorder(file).load()) ?? record;
+    const options = { provider: ethers.provider, artifacts: testArtifacts, parameters };
+    const { rows } = await readRoleTable({ ...options, record: decided });
+    expect(rows.filter(({ verdict }) => verdict !== "same")).to.deep.equal([]);
+  });
+
+  it("prints the one step that is next for a holder whose key is elsewhere", async () => {
+    const { file, deployment } = await afresh(running);
+    const { multisig } = await parts();
+    for (const step of ["schedule", "execute"]) {
+      const printed = await run<RoleOutcome>(file, "role:call", SETTER);
+      if (printed.outcome !== "printed") throw new Error(printed.outcome);
+      expect([printed.step, printed.holder]).to.deep.equal([step, deployment.parameters.multisig]);
+      if (step === "execute") await time.increase(61);
+      await multisig.sendTransaction(printed.call);
+    }
+    expect(await deployment.games?.marketplace.feeBps()).to.equal(300n);
+    const done = await run<RoleOutcome>(file, "role:call", SETTER);
+    expect(done.outcome).to.equal("done");
+    expect(await run(file, "role:call", SETTER)).to.deep.equal(done);
+    expect((await run<RoleOutcome>(file, "role:call", { ...SETTER, again: true })).outcome).to.equal("printed");
+  });
+
+  it("writes several calls into one file for a Safe, with the builder's checksum", async () => {
+    const { file, deployment } = await afresh(running);
+    const safe = join(dirname(file), "batch.json");
+    await run(file, "role:call", { ...SETTER, safe });
+    await run(file, "role:call", { contract: "Gateway", function: "unpauseLane", args: "56", safe });
+    const batch = JSON.parse(await readFile(safe, "utf8")) as SafeBatch;
+    const { meta, transactions } = batch;
+    expect([meta.createdFromSafeAddress, transactions.length]).to.deep.equal([deployment.parameters.multisig, 2]);
+    expect(meta.checksum).to.equal(checksumOf(batch));
+
+    expect(await refusal(run(file, "role:call", { ...SETTER, safe }))).to.contain("has this call already");
+    const guarded = { contract: "Gateway", function: "pauseLane", args: "56", safe };
+    expect(await refusal(run(file, "role:call", guarded))).to.contain("name another file");
+  });
+
+  it("computes the checksum that the builder itself computes, whatever the name of the batch is", () => {
+    const batch: SafeBatch = {
+      version: "1.0",
+      chainId: "97",
+      createdAt: 1_800_000_000_000,
+      meta: {
+        name: "COS GameNet",
+        description: "Marketplace.setFee(bps 300)",
+        createdFromSafeAddress: "0x00000000000000000000000000000000C0FFee97",
+        safeNonce: "3",
+      },
+      transactions: [{ to: "0x00000000000000000000000000000000C0De0097", value: "0", data: "0x1234" }],
+    };
+    // Printed by the app's own function.
+    const checksum = "0xe9b393101700420b8fc28899db9c8228e17283f2dc7a5be8700bb2d4374b755d";
+    expect(checksumOf(batch)).to.equal(checksum);
+    expect(checksumOf({ ...batch, meta: { ...batch.meta, name: "Fees", checksum } })).to.equal(checksum);
+  });
+
+  it("names the functions and their arguments where it is asked for none, or for one that is not there", async () => {
+    const { file } = await afresh(running);
+    const all = await run<readonly RestrictedFunction[]>(file, "role:call", { contract: "Gateway" });
+    expect(all.map(nameOf)).to.include.members(["Gateway.addLane", "Gateway.pauseAll"]);
+    const refused = (change: Readonly<Record<string, string>>): Promise<string> =>
+      refusal(run(file, "role:call", { ...SETTER, ...change }));
+    expect(await refused({ contract: "Market" })).to.contain("there are AccessManager, Rollup");
+    expect(await refused({ function: "buy" })).to.contain("there are Marketplace.setFee");
+    expect(await refused({ args: "" })).to.contain("setFee(uint16 bps)");
+    expect(await refused({ args: "70000" })).to.contain("setFee(uint16 bps)");
+    expect(await refused({ cancel: true as unknown as string })).to.contain("nothing is scheduled");
+    expect(await refusal(run(file, "role:call", { function: "approve", args: "" }))).to.contain("AirdropVault");
+  });
+});
+
+describe("role:enter", () => {
+  it("enters what a transaction decided, which verify:state had named", async () => {
+    const fixture = await afresh(running);
+    const { file, deployment } = fixture;
+    const { guardian } = await parts();
+    const sent = await deployment.gateway.connect(guardian).pauseLane(56);
+    const [found, ...others] = await differences(fixture);
+    expect(others).to.deep.equal([]);
+    expect([found?.subject, found?.transaction]).to.deep.equal(["lane 56 paused", sent.hash]);
+    await run(file, "role:enter", { transaction: sent.hash });
+    expect(await differences(fixture)).to.deep.equal([]);
+    await run(file, "role:enter", { transaction: sent.hash });
+    expect((await fileRecorder(file).load())?.decisions).to.have.lengthOf(1);
+
+    expect(await refusal(run(file, "role:enter", { transaction: "0x12" }))).to.contain("32 bytes");
+    expect(await refusal(run(file, "role:enter", { transaction: ZeroHash }))).to.contain("does not know");
+    const creation = deployment.record.contracts.COSToken?.transaction;
+    expect(await refusal(run(file, "role:enter", { transaction: creation }))).to.contain("decided nothing");
+  });
+});

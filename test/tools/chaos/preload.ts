@@ -1,3 +1,0 @@
-// Loaded by each thread of each relayer, before its program.
-import "../../support/threadFaults";
-import "./steppedClock";

@@ -1,0 +1,103 @@
+import { expect } from "chai";
+import { byContract, byModule, percent, total } from "../../tools/coverage/figures";
+import { compared, gapsOf } from "../../tools/coverage/gaps";
+import { merged, type Coverage, type SourceCoverage } from "../../tools/coverage/istanbul";
+import { testsOf } from "../../tools/coverage/plan";
+import { documented, snapshotOf, tables } from "../../tools/coverage/snapshot";
+
+const SOURCE = "contracts/module/Thing.sol";
+const TEXT = `contract Thing {
+    function act(uint256 a) external {
+        if (a == 0 || a > 9) revert Wrong(a);
+        b = a > 5 ? 1 : 2;
+    }
+}`;
+const point = { start: { line: 3, column: 8 }, end: { line: 3, column: 8 } };
+const span = (line: number, start: number, end: number) => ({
+  start: { line, column: start },
+  end: { line, column: end },
+});
+
+const covered = (l: Record<string, number>, b: Record<string, number[]>): SourceCoverage => ({
+  path: SOURCE,
+  l,
+  b,
+  f: { 1: 1 },
+  s: {},
+  fnMap: { 1: { name: "act", loc: { start: { line: 2 }, end: { line: 5 } } } },
+  branchMap: {
+    1: { line: 3, type: "if", locations: [point, point] },
+    2: { line: 3, type: "cond-expr", locations: [span(3, 12, 17), span(3, 22, 26)] },
+    3: { line: 4, type: "if", locations: [span(4, 20, 20), span(4, 24, 24)] },
+  },
+});
+const some: Coverage = { [SOURCE]: covered({ 3: 2, 4: 0 }, { 1: [0, 2], 2: [0, 0], 3: [0, 0] }) };
+const others: Coverage = { [SOURCE]: covered({ 3: 1, 4: 1 }, { 1: [0, 1], 2: [1, 0], 3: [1, 0] }) };
+const where = { source: "module/Thing.sol", function: "act" };
+const IF = "if (a == 0 || a > 9) revert Wrong(a);";
+
+describe("coverage of the contracts", () => {
+  it("is what several processes have covered together, of the same sources only", () => {
+    const all = merged([some, others]);
+    expect(all[SOURCE]).to.deep.include({ l: { 3: 3, 4: 1 }, b: { 1: [0, 3], 2: [1, 0], 3: [1, 0] } });
+    expect(() => merged([some, {}])).to.throw(RangeError, SOURCE);
+    expect(() => merged([some, { [SOURCE]: covered({ 3: 1 }, {}) }])).to.throw(RangeError, SOURCE);
+  });
+
+  it("names lines and ways that are missing by what stands there", () => {
+    expect(gapsOf(some, () => TEXT)).to.deep.equal([
+      { ...where, text: "b = a > 5 ? 1 : 2;" },
+      { ...where, text: IF, way: "where it holds" },
+      { ...where, text: IF, way: "where this decides: a == 0" },
+      { ...where, text: IF, way: "where this decides: a > 9" },
+      { ...where, text: "b = a > 5 ? 1 : 2;", way: "where it is 1" },
+      { ...where, text: "b = a > 5 ? 1 : 2;", way: "where it is 2" },
+    ]);
+  });
+
+  it("wants a reason for each gap, and a gap for each reason", () => {
+    const gaps = gapsOf(merged([some, others]), () => TEXT);
+    const known = { ...where, text: IF, way: "where it holds", reason: "nobody can" };
+    const closed = { ...where, text: IF, way: "where this decides: a == 0", reason: "nobody could" };
+    const { explained, unexplained, closed: found } = compared(gaps, [known, closed]);
+    expect([explained, found]).to.deep.equal([[known], [closed]]);
+    expect(unexplained.map(({ way }) => way)).to.deep.equal(["where this decides: a > 9", "where it is 2"]);
+  });
+
+  it("is counted by module and in all, and never rounded up", () => {
+    const contracts = byContract(merged([some, others]));
+    const figures = { lines: { covered: 2, all: 2 }, branches: { covered: 3, all: 6 } };
+    expect([contracts, byModule(contracts)]).to.deep.equal([{ "module/Thing.sol": figures }, { module: figures }]);
+    expect(total([figures, figures]).branches).to.deep.equal({ covered: 6, all: 12 });
+    expect(percent({ covered: 9_999, all: 10_000 })).to.equal(99.99);
+    expect(percent({ covered: 99_999, all: 100_000 })).to.equal(99.99);
+    expect(percent({ covered: 0, all: 0 })).to.equal(100);
+  });
+
+  it("is written where the document has a place for it", () => {
+    const snapshot = snapshotOf(byContract(some), [
+      { ...where, text: IF, way: "where it holds", reason: "nobody can" },
+    ]);
+    const before = "Text.\n\n<!-- tables of npm run coverage -->\nold\n<!-- end -->\n\nMore.\n";
+    expect(documented(before, snapshot)).to.equal(
+      `Text.\n\n<!-- tables of npm run coverage -->\n\n${tables(snapshot)}\n\n<!-- end -->\n\nMore.\n`,
+    );
+    expect(tables(snapshot)).to.include(String.raw`if (a == 0 \|\| a > 9) revert Wrong(a);`);
+    expect(() => documented("Text.\n", snapshot)).to.throw(Error);
+  });
+
+  it("is measured by the tests of contracts, not by models nor by processes", () => {
+    const files = testsOf(".");
+    expect(files).to.include.members(["test/contracts/layer2/fraud.test.ts", "test/contracts/game/channels/close.test.ts"]);
+    for (const file of [
+      ...["test/contracts/layer2/RollupModel.test.ts", "test/relayer/layer2/adversary/process.test.ts"],
+      ...[
+        "test/e2e/layer2/deadSystem.test.ts",
+        "test/relayer/store/store.test.ts",
+        "test/support/layer2/rollup.ts",
+      ],
+    ]) {
+      expect(files).not.to.include(file);
+    }
+  });
+});

@@ -1,0 +1,96 @@
+import { spawnSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { resolve } from "node:path";
+import { expect } from "chai";
+import {
+  compare,
+  isOurs,
+  notAnalysed,
+  slitherOutputSchema,
+  subjectOf,
+  triageSchema,
+  type Finding,
+} from "../../tools/slither/triage";
+
+const REPOSITORY = resolve(__dirname, "../..");
+
+const vault = {
+  type: "contract",
+  name: "Vault",
+  type_specific_fields: { parent: { type: "file", name: "Vault.sol" } },
+};
+const fund = { type: "function", name: "fund", type_specific_fields: { parent: vault } };
+const taken = { type: "variable", name: "taken", type_specific_fields: { parent: fund } };
+const finding = (check: string, ...elements: Finding["elements"]): Finding => ({ check, description: "…", elements });
+const reason = "because it is so, and nobody gains by it";
+
+describe("the triage of what Slither finds", () => {
+  it("knows a finding by its contract, function and variable, whatever its lines", () => {
+    const node = { type: "node", name: "taken != amount", type_specific_fields: { parent: fund } };
+    expect(
+      [finding("a", vault), finding("a", fund), finding("a", node, taken), finding("a")].map(subjectOf),
+    ).to.deep.equal(["Vault", "Vault.fund", "Vault.fund.taken", ""]);
+  });
+
+  it("takes a reason for a function or for a whole contract, of the same detector alone", () => {
+    const found = [finding("a", fund), finding("b", fund), finding("c", taken)];
+    const { unexplained, stale, kept } = compare(found, [
+      { check: "a", where: ["Vault.fund"], reason },
+      { check: "b", where: ["Vault.fun"], reason },
+      { check: "c", where: ["Vault"], reason },
+    ]);
+    expect(unexplained).to.deep.equal([found[1]]);
+    expect(stale).to.deep.equal(["b Vault.fun"]);
+    expect(kept).to.equal(2);
+  });
+
+  it("drops what is about a dependency or a mock, and keeps what only touches one", () => {
+    const inFile = (element: object, filename_relative: string) =>
+      ({ ...element, source_mapping: { filename_relative } }) as Finding["elements"][number];
+    const ours = inFile(fund, "contracts/token/Vault.sol");
+    const inherited = inFile(
+      { ...fund, name: "nonReentrant" },
+      "node_modules/@openzeppelin/contracts/ReentrancyGuard.sol",
+    );
+    const mock = inFile(fund, "contracts/mocks/VaultMock.sol");
+    const findings = [[ours, inherited], [inherited, ours], [mock], [fund]].map((each) => finding("a", ...each));
+    expect(findings.map(isOurs)).to.deep.equal([true, false, false, true]);
+  });
+
+  it("counts a function that Slither has skipped as a finding, once", () => {
+    const skipped = (name: string) =>
+      `Impossible to generate IR for ${name} (contracts/crosschain/Quorum.sol#31-60):\n 'x'\n`;
+    const found = notAnalysed(
+      ["Gateway._checkQuorum", "Inbox._checkQuorum", "Inbox._checkQuorum"].map(skipped).join(""),
+    );
+    expect(found.map(subjectOf)).to.deep.equal(["Gateway._checkQuorum", "Inbox._checkQuorum"]);
+    const elsewhere = { check: "a", where: ["Gateway.pauseAll", "Outbox.quote"], reason };
+    expect(compare(found, [elsewhere])).to.deep.equal({ unexplained: found, stale: ["a Outbox.quote"], kept: 0 });
+    expect(notAnalysed("INFO:Slither:. analyzed")).to.deep.equal([]);
+  });
+
+  it("has a reason for each place once", () => {
+    const triage = triageSchema.parse(JSON.parse(readFileSync(`${REPOSITORY}/slither.triage.json`, "utf8")));
+    const places = triage.flatMap(({ check, where }) => where.map((place) => `${check} ${place}`));
+    const known = new Set<string>();
+    const again = places.filter((place) => (known.has(place) ? true : (known.add(place), false)));
+    // A function may have two findings of one detector, each with its reason.
+    expect(again).to.deep.equal(["unused-return LedgerItems.mint"]);
+  });
+
+  it("refuses an output of another form", () => {
+    expect(() => slitherOutputSchema.parse({ success: true, results: { detectors: [{ check: "a" }] } })).to.throw();
+    expect(slitherOutputSchema.parse({ success: true, error: null, results: {} }).results.detectors).to.deep.equal([]);
+  });
+});
+
+describe("npm run slither", () => {
+  it("ends with 3 where there is no Slither: not run is no result", () => {
+    const { status, stderr } = spawnSync(process.execPath, ["--import", "tsx", "tools/slither/runSlither.ts"], {
+      cwd: REPOSITORY,
+      env: { PATH: "/nonexistent" },
+      encoding: "utf8",
+    });
+    expect(status, stderr).to.equal(3);
+  });
+});

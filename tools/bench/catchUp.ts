@@ -1,0 +1,36 @@
+import { Store } from "../../relayer/store/store";
+import { catchUp } from "../../test/support/endpoints/catchUp";
+
+/**
+ * Measures the catch-up of an operator that joins after months: it counts the requests to its endpoints, and computes
+ * the time from a fixed latency, independent of this machine.
+ *
+ * npx tsx tools/bench/catchUp.ts [days]
+ */
+const BLOCKS_PER_DAY = 192_000n;
+const RANGES = [1_000, 5_000] as const;
+/** Latency of `eth_getLogs` over the internet. */
+const ANSWER_MS = 100;
+/** Simulated rate limit: all endpoints refuse for 0.3 s every 10 s. */
+const REFUSAL = { milliseconds: 300, everyMs: 10_000 } as const;
+
+async function main(): Promise<void> {
+  const days = BigInt(process.argv[2] ?? 90);
+  const shape = { blocks: days * BLOCKS_PER_DAY, every: 20_000n, messages: 1, payloadBytes: 100 };
+  for (const range of RANGES) {
+    const store = await Store.open({ sqlite: ":memory:" });
+    const { questions, refused, seconds } = await catchUp(store, {
+      shape,
+      range,
+      answerMs: ANSWER_MS,
+      refusal: REFUSAL,
+    });
+    await store.close();
+    console.log(
+      `${days} days are ${shape.blocks} blocks; by ${range}: ${questions} questions, ${refused} of them refused, ` +
+        `${Math.round(seconds / 60)} min at ${ANSWER_MS} ms an answer`,
+    );
+  }
+}
+
+void main().then(() => process.exit(0));

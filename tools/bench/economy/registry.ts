@@ -1,0 +1,21 @@
+import { time } from "@nomicfoundation/hardhat-network-helpers";
+import { INTERVAL, RENEW_AFTER, admit, deployFull, setBond } from "../../../test/support/contracts/validators";
+import { gasOf, type EconomyGas } from "./receipts";
+
+/**
+ * Measures gas of a rotation of 21 seats, including the gateway: with one changed seat, and with an unchanged set. Also
+ * measures taking the weakest of 21 seats.
+ */
+export async function registryGas(): Promise<EconomyGas> {
+  const fixture = await deployFull();
+  const { registry, others } = fixture;
+  const challenger = others[0]!;
+  await time.increase(RENEW_AFTER);
+  const rotate21Unchanged = await gasOf(registry.publishEpoch());
+  await admit(fixture, challenger);
+  await setBond(fixture, challenger, 1_000n);
+  const takeSeat = await gasOf(registry.takeSeat(challenger.address));
+  await time.increase(INTERVAL);
+  const rotate21 = await gasOf(registry.publishEpoch());
+  return { rotate21, rotate21Unchanged, takeSeat };
+}

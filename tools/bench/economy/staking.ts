@@ -1,0 +1,143 @@
+import { setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
+import { Wallet, id, parseEther, toBeHex } from "ethers";
+import { ethers } from "hardhat";
+import type { NodeCrowdMock, NodeStaking } from "../../../typechain-types";
+import { deploy } from "../../../test/support/contracts/crosschain";
+import {
+  DAY,
+  KIND,
+  LOCK,
+  MINIMUM,
+  PRICE,
+  TERMS,
+  WEEK,
+  deployCOSPool,
+  deployNodes,
+  fund,
+  type COSFixture,
+  type NodeFixture,
+} from "../../../test/support/contracts/staking";
+import { CURVE, gasOf, type EconomyGas } from "./receipts";
+
+/** Nodes opened per transaction by the crowd contract. */
+const CROWD = 120;
+
+/** Advances the clock to the start of a new week. */
+async function freshWeek(): Promise<void> {
+  await time.increaseTo((BigInt(await time.latest()) / WEEK + 1n) * WEEK);
+}
+
+async function streaming<Fixture extends NodeFixture | COSFixture>(fixture: Fixture): Promise<Fixture> {
+  const now = BigInt(await time.latest());
+  await fund(fixture, fixture.pool, parseEther("100000000"), now + 3_000n * DAY);
+  return fixture;
+}
+
+/**
+ * Measures gas of nodes in a pool that has others, for the first call of a week, which records the week's start, and
+ * for later ones. Claims pay an account without COS; the position's span was ended by an earlier call, or is ended by
+ * the claim.
+ */
+async function nodeGas(): Promise<EconomyGas> {
+  const { pool, alice, bob } = await streaming(await deployNodes({ cellularCap: 10 }));
+  const pledge = (): Promise<number> => gasOf(pool.connect(alice).pledge(KIND.cellular, 0, { value: PRICE[0] }));
+  await pool.connect(bob).pledge(KIND.cellular, 0, { value: PRICE[0] });
+  await freshWeek();
+  await pool.sync();
+  await freshWeek();
+  const nodePledgeFirstOfWeek = await pledge();
+  const nodePledge = await pledge();
+  await pledge();
+  await time.increase(LOCK);
+  await freshWeek();
+  const nodeClaimThatEndsFour = await gasOf(pool.connect(alice).claim(2, receiver()));
+  const nodeClaim = await gasOf(pool.connect(alice).claim(3, receiver()));
+  const nodeWithdraw = await gasOf(pool.connect(alice).withdraw(2, alice));
+  const nodeWithdrawToNew = await gasOf(pool.connect(alice).withdraw(3, receiver()));
+  const nodeRepledge = await gasOf(pool.connect(alice).repledge(4, 0));
+  return {
+    nodePledge,
+    nodePledgeFirstOfWeek,
+    nodeClaim,
+    nodeClaimThatEndsFour,
+    nodeWithdraw,
+    nodeWithdrawToNew,
+    nodeRepledge,
+  };
+}
+
+/** Measures a claim among 10, 1,000 and 10,000 stakers: with an ended span, and with one that the claim ends. */
+async function nodeCurves(): Promise<EconomyGas> {
+  const nodeClaimByStakers: Record<string, number> = {};
+  const nodeClaimThatEndsItByStakers: Record<string, number> = {};
+  for (const size of CURVE) {
+    const { pool, alice } = await streaming(await deployNodes({ cellularCap: size + 3 }));
+    for (let index = 0; index < 2; ++index) await pool.connect(alice).pledge(KIND.cellular, 0, { value: PRICE[0] });
+    await time.increase(10);
+    await pool.connect(alice).pledge(KIND.cellular, 0, { value: PRICE[0] });
+    const [first, second] = [await pool.endOf(2), await pool.endOf(3)];
+    await crowd(pool, size);
+    await time.setNextBlockTimestamp(first);
+    await pool.connect(alice).claim(1, receiver());
+    nodeClaimByStakers[size] = await gasOf(pool.connect(alice).claim(2, receiver()));
+    const next = BigInt(await time.latest()) + 1n;
+    if (second > next) await time.setNextBlockTimestamp(second);
+    nodeClaimThatEndsItByStakers[size] = await gasOf(pool.connect(alice).claim(3, receiver()));
+  }
+  return { nodeClaimByStakers, nodeClaimThatEndsItByStakers };
+}
+
+async function crowd(pool: NodeStaking, size: number): Promise<void> {
+  const mock = await deploy<NodeCrowdMock>("NodeCrowdMock");
+  const [payer] = await ethers.getSigners();
+  await setBalance(payer!.address, parseEther("100000"));
+  // The crowd pledges a day after the two claimants.
+  await time.increase(DAY);
+  for (let left = size; left > 0; left -= CROWD) {
+    const count = Math.min(CROWD, left);
+    await mock.pledge(pool, count, { value: PRICE[0] * BigInt(count), gasLimit: 16_000_000 });
+  }
+}
+
+/** Measures a call that processes a hundred positions, which ended a quarter of a week apart. */
+async function walkGas(): Promise<EconomyGas> {
+  const { pool, alice } = await streaming(await deployNodes({ cellularCap: 100 }));
+  for (let index = 0; index < 100; ++index) {
+    await time.increase(WEEK / 4n);
+    await pool.connect(alice).pledge(KIND.cellular, 0, { value: PRICE[0] });
+  }
+  await time.increase(2n * LOCK);
+  return { hundredEndings: await gasOf(pool.sync()) };
+}
+
+/** Measures pledges in a pool that has others, by an account that has some, with and without a delegate. */
+async function cosGas(): Promise<EconomyGas> {
+  const { pool, cos, alice, bob } = await streaming(await deployCOSPool());
+  const pledge = (): Promise<number> => gasOf(pool.connect(alice).pledge(1, MINIMUM, 0));
+  for (const account of [alice, bob]) await pool.connect(account).pledge(1, MINIMUM, 0);
+  await freshWeek();
+  const cosPledgeFirstOfWeek = await pledge();
+  const cosPledge = await pledge();
+  await cos.connect(alice).delegate(alice);
+  await pledge();
+  await time.increase(10);
+  const cosPledgeWithVotes = await pledge();
+  await time.increase(TERMS[1]!);
+  await pool.sync();
+  await pool.connect(bob).claim(2, receiver());
+  const cosClaim = await gasOf(pool.connect(alice).claim(1, receiver()));
+  const cosWithdrawWithVotes = await gasOf(pool.connect(alice).withdraw(1, alice));
+  const cosWithdraw = await gasOf(pool.connect(bob).withdraw(2, bob));
+  return { cosPledge, cosPledgeFirstOfWeek, cosPledgeWithVotes, cosClaim, cosWithdraw, cosWithdrawWithVotes };
+}
+
+let receivers = 0;
+
+/** Returns a new account. */
+function receiver(): string {
+  return new Wallet(id(`receiver ${toBeHex(++receivers)}`)).address;
+}
+
+export async function stakingGas(): Promise<EconomyGas> {
+  return { ...(await nodeGas()), ...(await nodeCurves()), ...(await walkGas()), ...(await cosGas()) };
+}

@@ -1,0 +1,117 @@
+import { mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { ethers } from "hardhat";
+import { concat, hexlify, parseEther, type ContractTransactionResponse } from "ethers";
+import { encodeDelivery } from "../../protocol/crosschain/delivery";
+import { REMOTE_CHAIN, onRemote, deployGateway, sendBurst, type GatewayFixture } from "../../test/support/contracts/crosschain";
+import { lockboxRolesOf } from "../../test/support/contracts/lockbox";
+import { UNLIMITED, actors } from "../../test/support/contracts/qsc";
+import { deployCOS } from "../../test/support/contracts/token";
+
+/**
+ * Measures gas of sends and deliveries from receipts, on Hardhat's prague rules. Payloads have no zero byte; storage
+ * slots were used before (the first use is printed separately).
+ */
+const SETS = [4, 7, 21];
+const PAYLOADS = [32, 256];
+const BATCHES = [1, 10, 100];
+
+const payload = (length: number): string => hexlify(Uint8Array.from({ length }, (_, index) => (index % 255) + 1));
+
+async function gasOf(sent: Promise<ContractTransactionResponse>): Promise<number> {
+  const receipt = await (await sent).wait();
+  if (receipt?.status !== 1) throw new Error("the transaction did not succeed");
+  return Number(receipt.gasUsed);
+}
+
+async function measureSend(fixture: GatewayFixture, length: number): Promise<{ first: number; warm: number }> {
+  const recipient = onRemote("0x1111111111111111111111111111111111111111");
+  const send = (): Promise<number> => gasOf(fixture.gateway.sendMessage(recipient, payload(length), []));
+  const first = await send();
+  await send();
+  return { first, warm: await send() };
+}
+
+/** Measures an exchange of COS by a lockbox, approved for its exact amount, as `qsc:exchange` does: it locks and sends. */
+async function measureLockAndSend(): Promise<{ first: number; warm: number }> {
+  const [{ gateway }, of] = [await deployGateway(), await actors()];
+  const token = await deployCOS(of.alice.address);
+  const counterpart = "0x1111111111111111111111111111111111111111";
+  const links = [{ chainId: REMOTE_CHAIN, counterpart, inbound: UNLIMITED }];
+  const lockbox = await ethers.deployContract("Lockbox", [token, gateway, lockboxRolesOf(of), links]);
+  const send = async (): Promise<number> => {
+    await token.connect(of.alice).approve(lockbox, parseEther("12.5"));
+    return gasOf(lockbox.connect(of.alice).qcpExchange(onRemote(of.bob.address), parseEther("12.5")));
+  };
+  const first = await send();
+  await send();
+  return { first, warm: await send() };
+}
+
+async function measureDelivery(
+  signers: number,
+  length: number,
+): Promise<{ first: number; perMessage: Record<string, number> }> {
+  const fixture = await deployGateway(signers);
+  const { gateway, remote, wallets } = fixture;
+  const recipient = await (await ethers.deployContract("RecipientMock")).getAddress();
+  const sender = concat(["0x1234", payload(18)]);
+  const deliver = async (count: number): Promise<number> => {
+    const from = BigInt(remote.messages.length) + 1n;
+    for (let index = 0; index < count; index++) remote.send({ sender, recipient, payload: payload(length) });
+    const gas = await gasOf(gateway.deliver(encodeDelivery(remote.delivery(wallets, { from }))));
+    if ((await gateway.laneState(remote.chainId)).inSeq !== BigInt(remote.messages.length)) {
+      throw new Error("the batch was not delivered");
+    }
+    const [delivered] = await gateway.queryFilter(gateway.filters.BatchDelivered(), "latest");
+    if (delivered?.args.failures !== 0n) throw new Error("a message failed");
+    return gas;
+  };
+  const first = await deliver(1);
+  const perMessage: Record<string, number> = {};
+  for (const count of BATCHES) perMessage[count] = Math.round((await deliver(count)) / count);
+  return { first, perMessage };
+}
+
+/** Measures the delivery of 64 messages' results, of which `atOnce` were delivered together. */
+async function measureResults(atOnce: bigint): Promise<number> {
+  const { gateway, remote, wallets } = await deployGateway();
+  await sendBurst(gateway, 64);
+  for (let last = atOnce; last <= 64n; last += atOnce) remote.deliverBatch(last);
+  return gasOf(gateway.deliver(encodeDelivery(remote.delivery(wallets, { resultsFrom: 0 }))));
+}
+
+async function main(): Promise<void> {
+  const send: Record<string, number> = {};
+  const deliver: Record<string, Record<string, Record<string, number>>> = {};
+  for (const length of PAYLOADS) {
+    const { first, warm } = await measureSend(await deployGateway(), length);
+    send[length] = warm;
+    console.log(`send, ${length} B: ${warm} (first use ${first})`);
+  }
+  const lockAndSend = await measureLockAndSend();
+  console.log(`lock and send: ${lockAndSend.warm} (first use ${lockAndSend.first})`);
+  for (const signers of SETS) {
+    const byPayload: Record<string, Record<string, number>> = {};
+    for (const length of PAYLOADS) {
+      const { first, perMessage } = await measureDelivery(signers, length);
+      byPayload[length] = perMessage;
+      console.log(
+        `deliver, n = ${signers}, ${length} B: ${JSON.stringify(perMessage)} per message (first use ${first})`,
+      );
+    }
+    deliver[signers] = byPayload;
+  }
+  for (const atOnce of [64n, 1n]) {
+    console.log(`results of 64 messages, delivered ${atOnce} at a time: ${await measureResults(atOnce)}`);
+  }
+  const folder = join(__dirname, "results");
+  mkdirSync(folder, { recursive: true });
+  const figures = { send, lockAndSend: lockAndSend.warm, deliver };
+  writeFileSync(join(folder, "crosschain-gas.json"), `${JSON.stringify(figures, null, 2)}\n`);
+}
+
+main().catch((error: unknown) => {
+  console.error(error);
+  process.exitCode = 1;
+});

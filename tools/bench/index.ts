@@ -1,0 +1,112 @@
+import { mkdtempSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { availableParallelism, tmpdir } from "node:os";
+import { join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import { stringify } from "yaml";
+import { freePort } from "../../devnet/nodes/nodes";
+import { startRelayerProcess } from "../../devnet/relayerProcess";
+import type { IndexedChain, WholeMessage } from "../../protocol/api/indexApi";
+import { answerText, httpRequest } from "../../runtime/http/httpRequest";
+import { eventKey } from "../../services/index/facts";
+import {
+  GATEWAY_ADDRESS,
+  PER_BLOCK,
+  SOURCE,
+  TARGET,
+  idOf,
+  senderOf,
+  serveChains,
+  timeOf,
+  transactionOf,
+} from "./index/generatedChains";
+
+/**
+ * Entry point of `npm run bench:index`: `relayer index` reads a million messages from two generated chains over
+ * JSON-RPC into SQLite, and then answers requests for random ones over HTTP. With `MESSAGES` nothing is recorded.
+ */
+const MESSAGES = Number(process.env.MESSAGES ?? 1_000_000);
+const BLOCKS = Math.ceil(MESSAGES / PER_BLOCK);
+const REQUESTS = 300;
+const LEAST_EVENTS_PER_SECOND = 2_000;
+const MOST_P95_MS = 20;
+
+const keyOf = (seq: number): string => eventKey(timeOf(Math.ceil(seq / PER_BLOCK)), 0, 0, 0);
+
+const PATHS: Readonly<Record<string, (seq: number) => string>> = {
+  message: (seq) => `/messages/${idOf(seq)}`,
+  messages: (seq) => `/messages?before=${keyOf(seq)}`,
+  messagesOfLane: (seq) => `/messages?lane=${SOURCE}-${TARGET}&before=${keyOf(seq)}`,
+  messagesOfAddress: (seq) => `/messages?address=${senderOf(seq)}`,
+  eventsOfAddress: (seq) => `/events?address=${senderOf(seq)}`,
+  eventsByName: (seq) => `/events?name=BatchDelivered&before=${keyOf(seq)}`,
+  searchHash: (seq) => `/search?q=${transactionOf(seq)}`,
+  searchNumber: (seq) => `/search?q=${seq}`,
+  lanes: () => "/lanes",
+  operations: () => "/operations",
+};
+
+async function measure(url: string, began: number, folder: string) {
+  const get = async <Value>(path: string): Promise<Value> => {
+    const answer = await httpRequest(new URL(`${url}/api${path}`), new AbortController().signal);
+    const text = await answerText(answer, 2 ** 24);
+    if (answer.status !== 200) throw new Error(`${path}: ${text}`);
+    return JSON.parse(text) as Value;
+  };
+  while (!(await get<IndexedChain[]>("/chains")).every(({ read }) => read?.block === BLOCKS)) await delay(500);
+  const eventsPerSecond = Math.round((BLOCKS * (PER_BLOCK + 2)) / ((performance.now() - began) / 1_000));
+  const { status, acknowledged } = await get<WholeMessage>(`/messages/${idOf(MESSAGES)}`);
+  if (status !== "executed" || acknowledged === undefined) throw new Error("the last message has no result");
+  const p95Ms: Record<string, number> = {};
+  for (const [name, pathOf] of Object.entries(PATHS)) {
+    const times: number[] = [];
+    while (times.length < REQUESTS) {
+      const asked = performance.now();
+      await get(pathOf(1 + Math.floor(Math.random() * MESSAGES)));
+      times.push(performance.now() - asked);
+    }
+    p95Ms[name] = Number(times.sort((a, b) => a - b)[Math.ceil(0.95 * REQUESTS) - 1]?.toFixed(1));
+  }
+  const bytesPerMessage = Math.round(statSync(join(folder, "index.sqlite")).size / MESSAGES);
+  return { cores: availableParallelism(), messages: MESSAGES, eventsPerSecond, bytesPerMessage, p95Ms };
+}
+
+async function main(): Promise<void> {
+  const folder = mkdtempSync(join(tmpdir(), "bench-index-"));
+  const [endpoint, port] = await Promise.all([serveChains(BLOCKS), freePort()]);
+  const chains = [SOURCE, TARGET].map((chainId) => {
+    const deployment = join(folder, `${chainId}.json`);
+    writeFileSync(
+      deployment,
+      JSON.stringify({ chainId, contracts: { Gateway: { address: GATEWAY_ADDRESS, block: 0 } } }),
+    );
+    return {
+      name: `chain-${chainId}`,
+      deployment,
+      endpoints: [`${endpoint.url}/${chainId}`],
+      logRange: 50,
+      requestTimeoutMs: 60_000,
+    };
+  });
+  const place = { name: "index", url: `http://127.0.0.1:${port}`, directory: folder };
+  const began = performance.now();
+  const index = await startRelayerProcess(stringify({ port, chains, requestsPerSecond: 100_000 }), place, "index");
+  try {
+    const results = await measure(index.url, began, folder);
+    const text = `${JSON.stringify(results, null, 2)}\n`;
+    process.stdout.write(text);
+    if (process.env.MESSAGES === undefined) writeFileSync(join(__dirname, "results/index.json"), text);
+    if (results.eventsPerSecond < LEAST_EVENTS_PER_SECOND || Math.max(...Object.values(results.p95Ms)) > MOST_P95_MS) {
+      throw new Error(`wanted: ${LEAST_EVENTS_PER_SECOND} events a second, and a p95 of at most ${MOST_P95_MS} ms`);
+    }
+  } finally {
+    await index.stop();
+    await endpoint.stop();
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+main().catch((error: unknown) => {
+  console.error(error);
+  // The chains may still be served.
+  process.exit(1);
+});

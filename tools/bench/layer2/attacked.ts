@@ -1,0 +1,81 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import { parseEther, toQuantity, type Wallet } from "ethers";
+import { COS_TOKEN } from "../../../protocol/abi/cosToken";
+import { ASSET, RollupClient } from "../../../sdk/layer2/rollupClient";
+import { ACCOUNTS, startLocalNetwork, type LocalNetwork } from "../../../devnet/network";
+import { Burners } from "../../chaos/actors/burners";
+import { TRANSFERS, transferTimes, type Payer } from "./payer";
+
+const OPERATORS = 4;
+/** Time until the attackers have used what a quota allows at once. */
+const WARM_UP_MS = 5_000;
+const STAKE = parseEther("100000");
+const FUNDS = parseEther("1");
+
+const progress = (line: string): void => console.log(`  ${line}`);
+
+/**
+ * Measures how long a staker's transfer takes while twelve free accounts, each with a deposit and a network address of
+ * its own, make moves that burn a million gas. Sequencer, chains, attackers and payer share this machine. The
+ * four certifiers are stopped: no receipt waits for them, and each would burn the same gas again on the same cores.
+ */
+export async function attackedTransfers(): Promise<Record<string, unknown>> {
+  const directory = mkdtempSync(join(tmpdir(), "attacked-"));
+  const ended = new AbortController();
+  const options = { directory, operators: OPERATORS, blockTime: 1, pollMs: 1_000, layer2: true };
+  const network = await startLocalNetwork({ ...options, onProgress: progress });
+  try {
+    await Promise.all(network.relayers.map((relayer) => relayer.stop()));
+    const payer = await staker(network);
+    progress(`${TRANSFERS} transfers without an attack`);
+    const calm = await transferTimes(payer);
+    progress("the attackers deposit, and open their sessions");
+    const burners = await Burners.start(network, "each", 1, ended.signal);
+    const burning = burners.run(ended.signal);
+    await delay(WARM_UP_MS);
+    progress(`${TRANSFERS} transfers under attack`);
+    const attacked = await transferTimes(payer);
+    ended.abort();
+    await burning;
+    const moves = Object.fromEntries(burners.moves);
+    return { calmTransferP95Ms: p95(calm), attackedTransferP95Ms: p95(attacked), attackersMoves: moves };
+  } finally {
+    ended.abort();
+    await network.stop();
+    rmSync(directory, { recursive: true, force: true });
+  }
+}
+
+/** Gives an account a stake and a balance on layer 2. */
+async function staker({ home, sequencer }: LocalNetwork): Promise<Payer> {
+  const { rollup: contracts, token, cosStaking } = home.deployment;
+  if (contracts === undefined || token === undefined || cosStaking === undefined || sequencer === undefined) {
+    throw new Error("the local network has no layer 2");
+  }
+  const payer = home.account(ACCOUNTS.bob);
+  const owner = payer.signer as Wallet;
+  const [cos, ecosystem, staking] = await Promise.all(
+    [token.cos, token.ecosystemVault, cosStaking].map((c) => c.getAddress()),
+  );
+  // COS leave the vault by a vote only: this node lets anybody send for it.
+  await home.node.rpc("anvil_impersonateAccount", [ecosystem]);
+  await home.node.rpc("anvil_setBalance", [ecosystem, toQuantity(FUNDS)]);
+  const data = COS_TOKEN.encodeFunctionData("transfer", [owner.address, STAKE]);
+  const hash = await home.node.rpc<string>("eth_sendTransaction", [{ from: ecosystem, to: cos, data }]);
+  await home.provider.waitForTransaction(hash);
+  await (await token.cos.connect(payer).approve(staking as string, STAKE)).wait();
+  await (await cosStaking.connect(payer).pledge(0, STAKE, 0)).wait();
+
+  const domain = { chainId: BigInt(home.node.chainId), rollup: await contracts.rollup.getAddress() };
+  const client = new RollupClient({ ...domain, vault: await contracts.vault.getAddress() }, home.provider);
+  await client.deposit(payer, ASSET.BNB, FUNDS, owner.address);
+  return { sequencer: sequencer.url, chainId: home.node.chainId, rollup: domain.rollup, privateKey: owner.privateKey };
+}
+
+function p95(times: readonly number[]): number {
+  const sorted = [...times].sort((a, b) => a - b);
+  return Math.round(sorted[Math.floor(0.95 * sorted.length)] as number);
+}

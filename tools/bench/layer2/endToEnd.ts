@@ -1,0 +1,153 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import { JsonRpcProvider, TypedDataEncoder, getBytes } from "ethers";
+import { stringify } from "yaml";
+import { TransactionDigests, encodeTransaction } from "../../../protocol/layer2/transactions/transactions";
+import { useFastKeccak } from "../../../runtime/fastKeccak";
+import { createLedgerCrypto } from "../../../relayer/layer2/signatures/ledgerCrypto";
+import { startBscNode } from "../../../devnet/bsc/bscNode";
+import { freePort } from "../../../devnet/nodes/nodes";
+import { startRelayerProcess, type RelayerProcess } from "../../../devnet/relayerProcess";
+import { accountOf } from "../../../test/support/localAccounts";
+import { player } from "../../../test/support/layer2/ledger";
+import { Layer2, PARAMS, deployRollupFrom, type RollupFixture } from "../../../test/support/layer2/rollup";
+import { nativeSigner } from "./transfers";
+
+const PLAYERS = 32;
+/** Enough for several of the blocks that take blobs. */
+const EACH = 2_560;
+/** Seconds between two blocks of BSC. */
+const BLOCK_SECONDS = 0.45;
+/** Concurrent connections, each with its own players. */
+const CLIENTS = 8;
+const IN_REQUEST = 128;
+const CHAIN_ID = 31_337;
+const POLL_MS = 100;
+/** Longest wait for a batch. */
+const PATIENCE_MS = 120_000;
+
+type Mode = "calldata" | "blobs";
+
+/**
+ * Measures transfers per second from the first HTTP request to the last batch mined: submitted, executed, logged,
+ * acknowledged and posted by a relayer's process, which also re-executes its batches. Clients and chain run on the same
+ * machine. The chain has BSC's pace and rules: blobs come into every fifth block only.
+ */
+export async function endToEnd(): Promise<Record<string, number>> {
+  // The endpoint that behaves like BSC's runs here, and hashes each batch.
+  await useFastKeccak();
+  return { endToEndTps: await transfersPerSecond("calldata"), endToEndBlobTps: await transfersPerSecond("blobs") };
+}
+
+async function transfersPerSecond(mode: Mode): Promise<number> {
+  const chain = await startBscNode({ blockTime: BLOCK_SECONDS, chainId: CHAIN_ID });
+  const directory = mkdtempSync(join(tmpdir(), "end-to-end-"));
+  const options = { staticNetwork: true, pollingInterval: POLL_MS, batchMaxCount: 1, cacheTimeout: -1 };
+  const provider = new JsonRpcProvider(chain.endpoint.url, CHAIN_ID, options);
+  let sequencer: RelayerProcess | undefined;
+  try {
+    const wallets = Array.from({ length: 5 }, (_, i) => accountOf(i).connect(provider));
+    const fixture = await deployRollupFrom(wallets, PARAMS);
+    const layer2 = new Layer2(fixture);
+    for (let i = 0; i < PLAYERS; i++) await layer2.deposit(i, 10n ** 12n);
+    const requests = await signedRequests(getBytes(TypedDataEncoder.hashDomain(fixture.domain)));
+    const port = await freePort();
+    const url = `http://127.0.0.1:${port}`;
+    const yaml = await configOf(fixture, chain.endpoint.url, port, mode);
+    sequencer = await startRelayerProcess(yaml, { name: "sequencer", url, directory });
+    await untilStatus(url, ({ pending, posted }) => pending.nextLeaf > 2 * PLAYERS && +pending.batch === +posted + 1);
+    await untilStatus(url, ({ pending, posted }) => pending.time === undefined && +pending.batch === +posted + 1);
+
+    const began = performance.now();
+    const last = Math.max(...(await Promise.all(requests.map((own) => submitAll(`${url}/rollup/transactions`, own)))));
+    await untilStatus(url, ({ posted }) => Number(posted) >= last);
+    return Math.round((PLAYERS * EACH) / ((performance.now() - began) / 1_000));
+  } finally {
+    await sequencer?.stop();
+    provider.destroy();
+    await chain.stop();
+    rmSync(directory, { recursive: true, force: true });
+  }
+}
+
+/** A sequencer's configuration, without quotas that would limit these clients. */
+async function configOf(fixture: RollupFixture, endpoint: string, port: number, mode: Mode): Promise<string> {
+  const [gateway, address] = await Promise.all([fixture.gateway.getAddress(), fixture.rollup.getAddress()]);
+  const prices = { maxGasPriceGwei: 100, maxBlobGasPriceGwei: 100 };
+  const chain = { chainId: CHAIN_ID, endpoints: [endpoint], finality: "latest", gateway, pollMs: POLL_MS, ...prices };
+  const sequencer = {
+    ...{ directory: "log", mode, perAddress: 1_000_000 },
+    batch: { transactions: 8_192, blobs: 6, ageMs: 300 },
+    quotas: { free: 100_000, most: 100_000, burstSeconds: 10 },
+  };
+  return stringify({
+    ...{ operator: "sequencer", roles: { sequencer: true }, send: true },
+    chains: [{ name: "here", ...chain }],
+    rollup: { chain: "here", address, startBlock: Number(fixture.beginning.blockNumber), sequencer },
+    sender: { privateKey: accountOf(1).privateKey },
+    store: { sqlite: "relayer.sqlite" },
+    api: { host: "127.0.0.1", port },
+  });
+}
+
+/** The part of `GET /rollup` that is used here. */
+interface Status {
+  readonly pending: { readonly batch: string; readonly nextLeaf: number; readonly time?: string };
+  readonly posted: string;
+}
+
+async function untilStatus(url: string, holds: (status: Status) => boolean): Promise<void> {
+  for (const end = performance.now() + PATIENCE_MS; performance.now() < end; await delay(POLL_MS)) {
+    const answer = await fetch(`${url}/rollup`);
+    const status = (await answer.json()) as Status;
+    if (answer.ok && holds(status)) return;
+  }
+  throw new Error("the sequencer does not post its batches");
+}
+
+/** Returns the request bodies per client: transfers of its players in the order of their nonces. */
+async function signedRequests(separator: Uint8Array): Promise<readonly (readonly Uint8Array[])[]> {
+  const digests = new TransactionDigests(await createLedgerCrypto(), separator);
+  const { sign } = nativeSigner();
+  const players = Array.from({ length: PLAYERS }, (_, number) => {
+    const { address, key } = player(number);
+    return { number, address, secret: getBytes(key.privateKey) };
+  });
+  return Array.from({ length: CLIENTS }, (_, client) => {
+    const own = players.slice((client * PLAYERS) / CLIENTS, ((client + 1) * PLAYERS) / CLIENTS);
+    const transactions = Array.from({ length: EACH }, (_, nonce) =>
+      own.map(({ number, address: owner, secret }) => {
+        const receiver = players[(number + 1) % PLAYERS] as (typeof players)[0];
+        const to = 2 * receiver.number + 2;
+        const transfer = { kind: "Transfer", from: 2 * number + 2, to, amount: BigInt(nonce + 1) } as const;
+        const signerAccount = { holder: 2 * number + 1, owner, nonce: BigInt(nonce) };
+        const digest = digests.digest(transfer, { receiver: receiver.address, asset: 0 }, signerAccount);
+        return Buffer.concat([encodeTransaction(transfer), sign(secret, digest)]);
+      }),
+    ).flat();
+    return Array.from({ length: Math.ceil(transactions.length / IN_REQUEST) }, (_, i) =>
+      Uint8Array.from(Buffer.concat(transactions.slice(i * IN_REQUEST, (i + 1) * IN_REQUEST))),
+    );
+  });
+}
+
+interface Answer {
+  readonly results: readonly { readonly batch?: string; readonly error?: string }[];
+}
+
+/** Submits all requests. @returns The number of the last batch with one of them. */
+async function submitAll(url: string, bodies: readonly Uint8Array[]): Promise<number> {
+  let last = 0;
+  for (const body of bodies) {
+    const headers = { "content-type": "application/octet-stream" };
+    const response = await fetch(url, { method: "POST", headers, body: Buffer.from(body) });
+    const { results } = (await response.json()) as Answer;
+    for (const { batch, error } of results) {
+      if (batch === undefined) throw new Error(`a transfer was refused: ${error}`);
+      last = Math.max(last, Number(batch));
+    }
+  }
+  return last;
+}

@@ -1,0 +1,196 @@
+import { spawnSync } from "node:child_process";
+import { Ledger } from "../../../protocol/layer2/ledger/ledger";
+import { RESULT } from "../../../protocol/layer2/transition/result";
+import { executeSegment, type SegmentResult } from "../../../protocol/layer2/batches/segment";
+import type { BatchContext } from "../../../protocol/layer2/transition/authority";
+import { createLedgerCrypto } from "../../../relayer/layer2/signatures/ledgerCrypto";
+import { KnownSigners } from "../../../relayer/layer2/signatures/knownSigners";
+import { runSegment } from "../../../relayer/layer2/follower/replica/segmentRun";
+import { SignersAhead } from "../../../relayer/layer2/signatures/signersAhead";
+import { SignatureWorkers } from "../../../relayer/layer2/signatures/signatureWorkers";
+import { MOVES_IN_SEGMENT, makeMoves } from "./moves";
+import { peerErc20 } from "./peer";
+import { IN_SEGMENT, contextOf, makeAccounts, makeLoad, openAccounts, type Load } from "./transfers";
+
+/**
+ * Measures transfers per second of the ledger's engine: it recovers signatures, executes transactions, and computes a
+ * root for every segment of 16. Each figure is measured in a process of its own.
+ */
+const ACCOUNTS = 100_000;
+const SENDERS = 2_000;
+/** Transfers per window. The best window counts, since other load on the machine can only slow it down. */
+const WINDOW = 16_000;
+/** Number of windows. The first (warm-up) and the last (no signatures left to recover ahead) do not count. */
+const WINDOWS = 8;
+const MANY_ACCOUNTS = 1_000_000;
+/** Segments of a batch: 1,024 transactions. */
+const IN_BATCH = 64;
+/** Batches whose signatures are recovered ahead of execution. */
+const AHEAD = 4;
+
+/** Sessions that make all moves of a run. */
+const SESSIONS = Math.ceil((WINDOWS * WINDOW) / 9);
+
+const MEASURES = {
+  recoveriesPerSecond,
+  engineTps,
+  engineTpsWorkers,
+  movesPerSecond,
+  rebuildTps,
+  memoryBytesPerAccount,
+} as const;
+type Measure = keyof typeof MEASURES;
+
+/** Executes a segment of transfers and commits it; all have to be valid. */
+function execute(ledger: Ledger, body: Uint8Array, context: BatchContext): void {
+  const step = executeSegment(ledger, body, 0n, () => fail("no entry was queued"), context).next();
+  if (step.done !== true) return fail("a transfer asked for rules");
+  commit(ledger, step.value);
+}
+
+function commit(ledger: Ledger, { transactions, queue }: SegmentResult): void {
+  if (transactions.some((result) => result !== RESULT.Applied)) fail("a transaction was refused");
+  ledger.commit(queue);
+}
+
+function fail(message: string): never {
+  throw new Error(message);
+}
+
+/** Executes all bodies, of `inSegment` transactions each, without a pause, and calls `executed` after each. */
+type Work = (bodies: readonly Uint8Array[], executed: () => void) => Promise<void>;
+
+/** Returns transactions per second for each window of one run. */
+async function rates(bodies: readonly Uint8Array[], work: Work, inSegment = IN_SEGMENT): Promise<readonly number[]> {
+  const ends: bigint[] = [];
+  const inWindow = Math.floor(WINDOW / inSegment);
+  let count = 0;
+  await work(bodies, () => {
+    count += 1;
+    if (count % inWindow === 0) ends.push(process.hrtime.bigint());
+  });
+  const transactions = inWindow * inSegment;
+  return ends.slice(1, -1).map((end, i) => Math.round(transactions / (Number(end - (ends[i] as bigint)) / 1e9)));
+}
+
+/** Measures libsecp256k1 and nothing else: no thread executes more signed transactions than this. */
+export async function recoveriesPerSecond(): Promise<readonly number[]> {
+  const { crypto, secrets, sign } = await makeAccounts(0, 1);
+  const digests = Array.from({ length: IN_SEGMENT }, (_, i) => crypto.keccak256(Uint8Array.of(i)));
+  const signatures = digests.map((digest) => sign(secrets[0] as Uint8Array, digest));
+  const segments = Array.from({ length: (WINDOWS * WINDOW) / IN_SEGMENT }, () => new Uint8Array());
+  return rates(segments, async (all, executed) => {
+    for (let count = 0; count < all.length; count++) {
+      for (const [i, digest] of digests.entries()) crypto.recover(digest, signatures[i] as Uint8Array);
+      executed();
+    }
+  });
+}
+
+/** Measures execution with a single thread. */
+export async function engineTps(): Promise<readonly number[]> {
+  const { ledger, crypto, digests, bodies } = await makeLoad(ACCOUNTS, SENDERS, WINDOWS * WINDOW);
+  const context = contextOf(crypto, digests);
+  return rates(bodies, async (all, executed) => {
+    for (const body of all) {
+      execute(ledger, body, context);
+      ledger.state();
+      executed();
+    }
+  });
+}
+
+/** Measures execution with signatures recovered ahead by worker threads. */
+export async function engineTpsWorkers(): Promise<readonly number[]> {
+  return withWorkers(await makeLoad(ACCOUNTS, SENDERS, WINDOWS * WINDOW), 1, execute);
+}
+
+/** Measures moves of a small game with signatures recovered ahead by worker threads. */
+export async function movesPerSecond(): Promise<readonly number[]> {
+  const { rules, ...load } = await makeMoves(SESSIONS, SENDERS);
+  const run = async (ledger: Ledger, body: Uint8Array, context: BatchContext): Promise<void> =>
+    commit(ledger, await runSegment(ledger, body, () => fail("no entry was queued"), context, rules));
+  return withWorkers(load, 1, run, MOVES_IN_SEGMENT);
+}
+
+/** Measures a node that follows the chain and needs only one root per batch. */
+export async function rebuildTps(): Promise<readonly number[]> {
+  return withWorkers(await makeLoad(ACCOUNTS, SENDERS, WINDOWS * WINDOW), IN_BATCH, execute);
+}
+
+async function withWorkers(
+  { ledger, crypto, digests, bodies }: Load,
+  segmentsPerRoot: number,
+  run: (ledger: Ledger, body: Uint8Array, context: BatchContext) => void | Promise<void>,
+  inSegment = IN_SEGMENT,
+): Promise<readonly number[]> {
+  const signers = new KnownSigners(crypto);
+  const context = contextOf(signers, digests);
+  const workers = SignatureWorkers.start();
+  const ahead = new SignersAhead(ledger, digests, workers, signers);
+  try {
+    const work: Work = async (all, executed) => {
+      const batches: (readonly Uint8Array[])[] = [];
+      for (let from = 0; from < all.length; from += IN_BATCH) batches.push(all.slice(from, from + IN_BATCH));
+      const asked: Promise<void>[] = [];
+      for (const [number, batch] of batches.entries()) {
+        for (; asked.length < Math.min(batches.length, number + AHEAD);) {
+          asked.push(ahead.ask(batches[asked.length] as readonly Uint8Array[]));
+        }
+        await asked[number];
+        for (const [index, body] of batch.entries()) {
+          await run(ledger, body, context);
+          if ((index + 1) % segmentsPerRoot === 0) ledger.state();
+          executed();
+        }
+      }
+      ledger.state();
+    };
+    return await rates(bodies, work, inSegment);
+  } finally {
+    await workers.close();
+  }
+}
+
+/** Measures the process's memory per account with one balance, leaves and tree included. */
+export async function memoryBytesPerAccount(): Promise<readonly number[]> {
+  const crypto = await createLedgerCrypto();
+  const memory = (): number => {
+    (globalThis as { gc?: () => void }).gc?.();
+    const { heapUsed, external } = process.memoryUsage();
+    return heapUsed + external;
+  };
+  const before = memory();
+  const ledger = new Ledger(crypto);
+  const owners = Array.from({ length: 1_000 }, (_, i) => crypto.keccak256(Uint8Array.of(i >> 8, i & 255)).slice(12));
+  openAccounts(ledger, owners, MANY_ACCOUNTS);
+  const used = memory() - before;
+  return ledger.nextLeaf > 2 * MANY_ACCOUNTS ? [Math.round(used / MANY_ACCOUNTS)] : fail("leaves are missing");
+}
+
+/** Measures all figures of the engine and of the node it is compared with, each in a process of its own. */
+export async function engineRates(): Promise<Record<string, unknown>> {
+  const results: Record<string, number> = {};
+  const windows: Record<string, readonly number[]> = {};
+  for (const measure of Object.keys(MEASURES)) {
+    const args = ["--expose-gc", "--require", require.resolve("tsx/cjs"), __filename, measure];
+    const { status, stdout, stderr } = spawnSync(process.execPath, args, { encoding: "utf8" });
+    if (status !== 0) fail(`${measure}: ${stderr}`);
+    const measured = JSON.parse(stdout) as readonly number[];
+    results[measure] = Math.max(...measured);
+    if (measured.length > 1) windows[measure] = measured;
+  }
+  const { peer, transfersPerSecond } = await peerErc20();
+  return { ...results, windows, peerErc20Tps: transfersPerSecond, peerErc20: peer };
+}
+
+if (require.main === module) {
+  const measure = process.argv[2] as Measure;
+  MEASURES[measure]().then(
+    (figures) => console.log(JSON.stringify(figures)),
+    (error: unknown) => {
+      console.error(error);
+      process.exitCode = 1;
+    },
+  );
+}

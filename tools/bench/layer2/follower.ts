@@ -1,0 +1,138 @@
+import { execFileSync } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { deserialize, serialize } from "node:v8";
+import { getBytes, hexlify } from "ethers";
+import { LIVE_RATES } from "../../../deploy/parameters/layer2";
+import { batchHash, type PostedSegment } from "../../../protocol/layer2/batches/batch";
+import { RESULT } from "../../../protocol/layer2/transition/result";
+import { executeSegment } from "../../../protocol/layer2/batches/segment";
+import { systemClock } from "../../../runtime/systemClock";
+import { KnownSigners } from "../../../relayer/layer2/signatures/knownSigners";
+import { Replica, type PostedBatch } from "../../../relayer/layer2/follower/replica/replica";
+import { ReplicaFile } from "../../../relayer/layer2/follower/replica/replicaFile";
+import { firstBatch } from "../../../relayer/layer2/contract/rollupCalls";
+import type { SignatureRecovery } from "../../../relayer/layer2/signatures/signatureBatch";
+import { SignatureWorkers } from "../../../relayer/layer2/signatures/signatureWorkers";
+import { IN_SEGMENT, contextOf, makeAccounts, openAccounts, transferSegments } from "./transfers";
+
+/**
+ * Measures a follower with its state in a file, over ten challenge windows that are as full of transfers as layer 1's
+ * clock admits on a live network. One process writes the batches, and another one follows them.
+ */
+const ACCOUNTS = 1_000_000;
+const SENDERS = 2_000;
+const WINDOWS = 10;
+const WINDOW_SECONDS = Number(process.env.WINDOW_SECONDS ?? 60);
+/** Segments of six blobs. */
+const SEGMENTS = 384;
+const BATCH_MICROS = LIVE_RATES.batchMicros + 6n * LIVE_RATES.blobMicros + BigInt(SEGMENTS) * LIVE_RATES.segmentMicros;
+const BATCHES_IN_WINDOW = Math.ceil((WINDOW_SECONDS * 1e6) / Number(BATCH_MICROS));
+/** Default of `rollup.cacheMegabytes`. */
+const CACHE_BYTES = 512_000_000;
+
+function fail(message: string): never {
+  throw new Error(message);
+}
+
+/** Writes all batches into files, named by their numbers. */
+async function post(folder: string): Promise<void> {
+  const accounts = await makeAccounts(ACCOUNTS, SENDERS);
+  const { ledger, crypto, digests } = accounts;
+  const signers = new KnownSigners(crypto);
+  const context = contextOf(signers, digests);
+  const nextBody = transferSegments(accounts, signers);
+  const nextSegment = (): PostedSegment => {
+    const body = nextBody();
+    const step = executeSegment(ledger, body, 0n, () => fail("no entry was queued"), context).next();
+    if (step.done !== true) return fail("a transfer asked for rules");
+    if (step.value.transactions.some((result) => result !== RESULT.Applied)) fail("a transfer was refused");
+    ledger.commit(0n);
+    return { body, claimed: ledger.state().hash };
+  };
+  const first = firstBatch({ number: 1n, timestamp: context.time });
+  let { parent } = first;
+  for (let number = 0; number <= WINDOWS * BATCHES_IN_WINDOW; number++) {
+    const segments = Array.from({ length: number === 0 ? 0 : SEGMENTS }, nextSegment);
+    const { hash: _hash, ...state } = ledger.state();
+    const batch = { ...first, number: BigInt(number), parent, state };
+    const posted: PostedBatch = { batch, hash: hexlify(batchHash(crypto, batch)), segments };
+    writeFileSync(join(folder, `${number}`), serialize(posted));
+    parent = getBytes(posted.hash);
+    if (number % BATCHES_IN_WINDOW === 0) console.error(`posted ${number / BATCHES_IN_WINDOW} of ${WINDOWS} windows`);
+  }
+}
+
+/** Resident bytes of this process, its threads and SQLite included. */
+function memory(): number {
+  (globalThis as { gc?: () => void }).gc?.();
+  return process.memoryUsage.rss();
+}
+
+async function follow(directory: string): Promise<Record<string, unknown>> {
+  const { crypto, digests, owners } = await makeAccounts(0, SENDERS);
+  const { movesHalt } = contextOf(crypto, digests);
+  const batchOf = (number: bigint) => deserialize(readFileSync(join(directory, `${number}`))) as PostedBatch;
+  const rollup = { chainId: 56n, rollup: `0x${"c0".repeat(20)}` };
+  const file = new ReplicaFile({
+    directory,
+    rollup,
+    provesFinal: false,
+    cacheBytes: CACHE_BYTES,
+    crypto,
+    clock: systemClock,
+  });
+  const { ledger } = file.clear();
+  openAccounts(ledger, owners, ACCOUNTS);
+  const workers = SignatureWorkers.start(1);
+  // A hostile poster makes every predicted nonce wrong: the thread works in vain, and the execution recovers again.
+  let poster: "honest" | "hostile" = "honest";
+  const recovery: SignatureRecovery = {
+    recover: (items) => workers.recover(items).then((found) => (poster === "honest" ? found : fail("in vain"))),
+  };
+  const rules = { answer: () => fail("nobody plays here") };
+  const replica = new Replica({ ledger, crypto, digests, rules, recovery }, file.begin(batchOf(0n)));
+  await replica.save(true);
+  const used: number[] = [];
+  const spentMs = { honest: 0, hostile: 0 };
+  for (let window = 1; window <= WINDOWS; window++) {
+    poster = window % 2 === 0 ? "hostile" : "honest";
+    const began = performance.now();
+    for (let count = 0; count < BATCHES_IN_WINDOW; count++) {
+      const number = replica.at.batch.number + 1n;
+      const { kind } = await replica.apply(batchOf(number), { entries: [], movesHalt });
+      if (kind !== "applied") fail("a true batch was found false");
+      replica.finalize(number - BigInt(BATCHES_IN_WINDOW));
+      await replica.save();
+    }
+    const ms = performance.now() - began;
+    spentMs[poster] += ms;
+    used.push(memory());
+    console.error(`followed window ${window} (${poster} poster) in ${Math.round(ms)} ms, with ${used.at(-1)} bytes`);
+  }
+  await Promise.all([workers.close(), file.close()]);
+  const segmentsOfEach = (WINDOWS / 2) * BATCHES_IN_WINDOW * SEGMENTS;
+  const [afterTwo, afterTen] = [used[1] as number, used[WINDOWS - 1] as number];
+  return {
+    followerMemory: { accounts: ACCOUNTS, transfers: 2 * segmentsOfEach * IN_SEGMENT, afterTwo, afterTen },
+    memoryGrowth: Number((afterTen / afterTwo - 1).toFixed(3)),
+    followTps: Math.round((1_000 * segmentsOfEach * IN_SEGMENT) / spentMs.honest),
+    followerSegmentMs: Number((spentMs.hostile / segmentsOfEach).toPrecision(3)),
+  };
+}
+
+/** Measures a follower's memory, its rate behind an honest poster, and its time for a segment of a hostile one. */
+export async function followers(): Promise<Record<string, unknown>> {
+  const folder = mkdtempSync(join(tmpdir(), "follower-"));
+  try {
+    await post(folder);
+    const args = ["--expose-gc", "--require", require.resolve("tsx/cjs"), __filename, folder];
+    const output = execFileSync(process.execPath, args, { encoding: "utf8", stdio: ["ignore", "pipe", "inherit"] });
+    return JSON.parse(output) as Record<string, unknown>;
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+if (require.main === module) void follow(process.argv[2] as string).then((found) => console.log(JSON.stringify(found)));

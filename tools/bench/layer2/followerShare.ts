@@ -1,0 +1,86 @@
+import { HDNodeWallet, JsonRpcProvider, Mnemonic } from "ethers";
+import { startAnvil } from "../../../devnet/nodes/nodes";
+import { encodeBlobs } from "../../../protocol/layer2/batches/blobs";
+import { systemClock } from "../../../runtime/systemClock";
+import { EndpointQuorum } from "../../../runtime/chain/endpointQuorum";
+import { createKzg } from "../../../relayer/layer2/kzg/kzg";
+import { KzgThreads } from "../../../relayer/layer2/kzg/kzgThreads";
+import { createLedgerCrypto } from "../../../relayer/layer2/signatures/ledgerCrypto";
+import { RollupRunner } from "../../../relayer/layer2/runFollower";
+import { Store } from "../../../relayer/store/store";
+import { Layer2, PARAMS, deployRollupFrom } from "../../../test/support/layer2/rollup";
+import { segmentOf } from "../../../test/support/layer2/ledger";
+import { followerShares } from "../../../deploy/parameters/followerShare";
+import { LIVE_RATES } from "../../../deploy/parameters/layer2";
+
+const PHRASE = "test test test test test test test test test test test junk";
+const CHAIN_ID = 31_337;
+const BATCHES = 100;
+const BLOBS = 20;
+
+/** Measures what a batch and a blob take a follower besides their segments. */
+export async function followerParts(): Promise<Record<string, number>> {
+  return { followerBatchMs: await batchMs(), followerBlobMs: blobMs() };
+}
+
+/** Reads and executes batches with one empty segment each, from a chain as a process. */
+async function batchMs(): Promise<number> {
+  const node = await startAnvil({ chainId: CHAIN_ID });
+  const provider = new JsonRpcProvider(node.url, CHAIN_ID, { staticNetwork: true, batchMaxCount: 1, cacheTimeout: -1 });
+  const store = await Store.open({ sqlite: ":memory:" });
+  const blobProver = new KzgThreads(1);
+  const ended = new AbortController();
+  try {
+    const seed = HDNodeWallet.fromMnemonic(Mnemonic.fromPhrase(PHRASE), "m/44'/60'/0'/0");
+    const wallets = Array.from({ length: 5 }, (_, i) => seed.deriveChild(i).connect(provider));
+    const fixture = await deployRollupFrom(wallets, PARAMS);
+    const layer2 = new Layer2(fixture);
+    for (let i = 0; i < BATCHES; i++) await layer2.run([segmentOf(0)]);
+    await node.rpc("anvil_mine", ["0x2"]);
+    const runner = new RollupRunner({
+      rollup: { chainId: BigInt(CHAIN_ID), rollup: (await fixture.rollup.getAddress()).toLowerCase() },
+      gateway: await fixture.gateway.getAddress(),
+      startBlock: fixture.beginning.blockNumber,
+      pollMs: 1,
+      reader: new EndpointQuorum({ chainId: BigInt(CHAIN_ID), endpoints: [node.url], quorum: 1, finality: "latest" }),
+      ...{ store, blobProver, clock: systemClock, peers: () => [] },
+      crypto: await createLedgerCrypto(),
+      emit: (event) => {
+        if (event.kind === "failed") throw new Error("the follower failed", { cause: event.error });
+      },
+    });
+    const began = performance.now();
+    const running = runner.run(ended.signal);
+    while (runner.node?.isCurrent !== true) await systemClock.sleep(1, ended.signal);
+    const took = performance.now() - began;
+    ended.abort();
+    await running;
+    return Number((took / BATCHES).toPrecision(3));
+  } finally {
+    ended.abort();
+    provider.destroy();
+    await Promise.all([store.close(), blobProver.close(), node.stop()]);
+  }
+}
+
+/** Checks a blob by the proof that comes with it; the fastest time, as other load can only slow it down. */
+function blobMs(): number {
+  const kzg = createKzg();
+  const [blob] = encodeBlobs([{ body: new Uint8Array(1_500).fill(7), claimed: new Uint8Array(32) }]) as [Uint8Array];
+  const commitment = kzg.blobToKzgCommitment(blob);
+  const proof = kzg.computeBlobKzgProof(blob, commitment);
+  const times = Array.from({ length: BLOBS }, () => {
+    const began = performance.now();
+    if (!kzg.verifyBlobKzgProof(blob, commitment, proof)) throw new Error("a true proof was refused");
+    return performance.now() - began;
+  });
+  return Number(Math.min(...times).toPrecision(3));
+}
+
+/** Rounded shares of a follower's time at the rates of live networks; undefined before all parts are measured. */
+export function sharesOf(results: unknown): Readonly<Record<string, number>> | undefined {
+  const shares = followerShares(LIVE_RATES, results);
+  return (
+    shares && Object.fromEntries(Object.entries(shares).map(([part, share]) => [part, Number(share.toPrecision(2))]))
+  );
+}

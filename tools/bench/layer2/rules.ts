@@ -1,0 +1,131 @@
+import { createHash } from "node:crypto";
+import { getBytes } from "ethers";
+import { artifacts } from "hardhat";
+import { MAX_CALL_GAS } from "../../../protocol/game/gameAnswer";
+import { opcodeName } from "../../../protocol/game/opcodes";
+import { isAdmitted } from "../../../protocol/game/purity";
+import type { RulesEvm } from "../../../sdk/rules/engine/rulesEvm";
+import { EvmRules, createRulesEvm } from "../../../sdk/rules/evmRules";
+import { assemble } from "../../../test/support/rulesEvm/assemble";
+
+const MAX_CODE_BYTES = 24_576;
+const GAS_PER_HASHED_WORD = 6;
+const CALLS = 40;
+/** Moves of a window; the best window counts. */
+const MOVES = 1_000;
+const WINDOWS = 50;
+
+const MAX = `0x${"ff".repeat(32)}`;
+const ODD = `0x${"ff".repeat(31)}01`;
+const HALF = `0x80${"00".repeat(14)}01`;
+const LONG = `0x${"ff".repeat(19)}f1`;
+
+/** The words that a loop begins with, and the instructions that it repeats. */
+type Loop = readonly [words: string, body: string];
+
+const ADMITTED = Array.from({ length: 256 }, (_, opcode) => opcode)
+  .filter(isAdmitted)
+  .map((opcode) => opcodeName(opcode) as string);
+/** A call executes at most one of these. */
+const ENDINGS = ["STOP", "RETURN", "REVERT", "INVALID"];
+
+const each = (names: RegExp, loop: (name: string) => Loop): Record<string, Loop> =>
+  Object.fromEntries(ADMITTED.filter((name) => names.test(name)).map((name) => [name, loop(name)]));
+
+/** A loop for every admitted instruction, with operands that make it slow for its gas. */
+const LOOPS: Readonly<Record<string, Loop>> = {
+  ...each(/^PUSH[1-9]/, (name) => ["", `0x${"ff".repeat(Number(name.slice(4)))} POP`]),
+  ...each(/^(PUSH0|DUP\d+|CALLVALUE|CALLDATASIZE|CODESIZE)$/, (name) => [`${MAX} `.repeat(16), `${name} POP`]),
+  ...each(/^(JUMPDEST|SWAP\d+|ISZERO|NOT)$/, (name) => [`${MAX} `.repeat(17), name]),
+  ...each(/^(ADD|SUB|S?LT|S?GT|EQ|AND|X?OR)$/, (name) => [`${ODD} ${MAX}`, `DUP2 ${name}`]),
+  ...each(/^(SIGNEXTEND|BYTE|SHL|SHR|SAR)$/, (name) => [`0x05 ${ODD}`, `DUP2 ${name}`]),
+  ...each(/^(SDIV|S?MOD)$/, (name) => [`${HALF} 0x80${"ff".repeat(30)}01`, `DUP2 DUP2 ${name} POP`]),
+  ...each(/^(MLOAD|CALLDATALOAD)$/, (name) => ["PUSH0", name]),
+  ...each(/^MSTORE/, (name) => [MAX, `DUP1 PUSH0 ${name}`]),
+  ...each(/^(CODE|CALLDATA)COPY$/, (name) => ["", `0x6000 PUSH0 PUSH0 ${name}`]),
+  POP: ["", "PUSH0 POP"],
+  JUMPI: ["", "PUSH0 PUSH0 JUMPI"],
+  MUL: [ODD, "DUP1 MUL"],
+  "DIV by 128 bits": [`${HALF} ${ODD}`, "DUP2 DUP2 DIV POP"],
+  "DIV by 160 bits": [`${LONG} ${ODD}`, "DUP2 DUP2 DIV POP"],
+  ADDMOD: [`${HALF} ${ODD} ${MAX}`, "DUP3 DUP3 DUP3 ADDMOD POP"],
+  "MULMOD by 128 bits": [`${HALF} ${MAX} ${MAX}`, "DUP3 DUP3 DUP3 MULMOD POP"],
+  "MULMOD by 160 bits": [`${LONG} ${MAX} ${MAX}`, "DUP3 DUP3 DUP3 MULMOD POP"],
+  "MULMOD by 256 bits": [`${ODD} ${MAX} ${MAX}`, "DUP3 DUP3 DUP3 MULMOD POP"],
+  "EXP by a byte": [`0xff ${ODD}`, "DUP2 DUP2 EXP POP"],
+  "EXP by a word": [`${MAX} ${ODD}`, "DUP2 DUP2 EXP POP"],
+  "KECCAK256 of nothing": ["", "PUSH0 PUSH0 KECCAK256 POP"],
+  "KECCAK256 of 136 bytes": ["", "0x88 PUSH0 KECCAK256 POP"],
+  "KECCAK256 of 13 kB": ["", "0x34ff PUSH0 KECCAK256 POP"],
+  MCOPY: ["", "0x6000 PUSH0 0x01 MCOPY"],
+  JUMP: ["", "JUMPDEST PUSH0 JUMP"],
+};
+
+/** Repeats instructions until the code has the greatest length, and then from the beginning until the gas is used. */
+function loopOf(words: string, body: string): Uint8Array {
+  const start = assemble(`${words} JUMPDEST`);
+  const repeated = assemble(body);
+  const end = assemble(`0x${(start.length - 1).toString(16).padStart(4, "0")} JUMP`);
+  const times = Math.floor((MAX_CODE_BYTES - start.length - end.length) / repeated.length);
+  return Uint8Array.from([...start, ...Array.from({ length: times }, () => [...repeated]).flat(), ...end]);
+}
+
+function timeMs(work: () => void): number {
+  const began = performance.now();
+  work();
+  return performance.now() - began;
+}
+
+/**
+ * Returns the time of the fastest call of each work: other load on the machine can only slow it down. The works take
+ * turns, so that a busy second does not hit all calls of one.
+ */
+function fastestMs(works: readonly (() => void)[]): readonly number[] {
+  const rounds = Array.from({ length: CALLS }, () => works.map(timeMs));
+  return works.map((_, i) => Math.min(...rounds.map((times) => times[i] as number)));
+}
+
+/**
+ * Finds the instruction with the lowest rate of gas: it bounds how long a call of a hostile game can take. Beside it,
+ * the rate of KECCAK256 if it were OpenSSL's native SHA3-256, which has the same permutation: the machine's ceiling.
+ */
+function worstLoop(evm: RulesEvm): Record<string, unknown> {
+  const names = Object.keys(LOOPS);
+  const measured = new Set([...ENDINGS, ...names.map((name) => name.split(" ")[0])]);
+  const missing = ADMITTED.filter((name) => !measured.has(name));
+  if (missing.length > 0) throw new Error(`there is no loop for ${missing.join(", ")}`);
+  const hashed = new Uint8Array(32 * Math.floor(MAX_CALL_GAS / GAS_PER_HASHED_WORD));
+  const codes = Object.values(LOOPS).map(([words, body]) => loopOf(words, body));
+  const [nativeHashGasPerSecond, ...rates] = fastestMs([
+    () => createHash("sha3-256").update(hashed).digest(),
+    ...codes.map((code) => () => evm.run(code, new Uint8Array(0), MAX_CALL_GAS)),
+  ]).map((ms) => Math.round((MAX_CALL_GAS / ms) * 1_000));
+  const worst = Math.min(...rates);
+  return { rulesWorst: names[rates.indexOf(worst)], rulesWorstGasPerSecond: worst, nativeHashGasPerSecond };
+}
+
+/** Measures the first call to the longest code, without gas: a poster with many games makes every call a first one. */
+function loadMs(evm: RulesEvm): number {
+  const code = loopOf("", "JUMPDEST");
+  const [ms] = fastestMs([() => evm.run(code.slice(), new Uint8Array(0), 0)]) as [number];
+  return Number(ms.toPrecision(2));
+}
+
+/** Measures a legal move of TicTacToe, with its encoding. */
+async function moveMs(evm: RulesEvm): Promise<number> {
+  const rules = new EvmRules(evm, getBytes((await artifacts.readArtifact("TicTacToe")).deployedBytecode));
+  const state = (await rules.start(new Uint8Array(0), 2n)) as Uint8Array;
+  const times: number[] = [];
+  for (let window = 0; window < WINDOWS; window++) {
+    const began = performance.now();
+    for (let move = 0; move < MOVES; move++) await rules.play(state, 0n, Uint8Array.of(4));
+    times.push((performance.now() - began) / MOVES);
+  }
+  return Number(Math.min(...times).toPrecision(2));
+}
+
+/** Measures the rules of games: how much gas a second they use at worst, and the time of a small move. */
+export async function rulesRates(): Promise<Record<string, unknown>> {
+  const evm = await createRulesEvm();
+  return { ...worstLoop(evm), rulesLoadMs: loadMs(evm), rulesMoveMs: await moveMs(evm) };
+}

@@ -1,0 +1,156 @@
+import { setTimeout as delay } from "node:timers/promises";
+import { Wallet, parseEther } from "ethers";
+import { SdkError } from "../../../sdk/errors";
+import { within } from "../../../runtime/async/abort";
+import { LedgerAccount } from "../../../sdk/layer2/ledgerAccount";
+import { ASSET, RollupClient } from "../../../sdk/layer2/rollupClient";
+import { walletSigner, type LedgerSigner } from "../../../sdk/layer2/ledgerSigner";
+import { SequencerApi } from "../../../sdk/layer2/sequencerApi";
+import { ACCOUNTS, type LocalNetwork } from "../../../devnet/network";
+import { Random } from "../../../test/support/random";
+import { deployMock } from "../mocks";
+import type { SessionId } from "../../../sdk/layer2/terms";
+import { MAX_CALL_GAS } from "../../../protocol/game/gameAnswer";
+
+interface Burner {
+  /** Asks from the burner's own network address. */
+  readonly api: SequencerApi;
+  readonly signer: LedgerSigner;
+  account: LedgerAccount;
+  readonly session: SessionId;
+  readonly player: number;
+}
+
+const TABLES = 6;
+const FUNDS = parseEther("1");
+/** Hashes of a move; about half of the moves need more gas than a call gets. */
+const MOST_HASHES = 8_000;
+const TERMS = { stake: 0n, players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() };
+const START_MS = 120_000;
+const POLL_MS = 250;
+/** Least time between two moves of a player, so that refusals do not become a flood of requests. */
+const PACE_MS = 50;
+
+/**
+ * Free accounts that play a game of their own, whose moves burn all gas that a call may have, as fast as the sequencer
+ * takes them. Each account comes from a network address of its own.
+ */
+export class Burners {
+  /** Moves by their result: `taken`, or the code of the refusal. */
+  readonly moves = new Map<string, number>();
+
+  private constructor(
+    private readonly burners: readonly Burner[],
+    private readonly seed: number,
+  ) {}
+
+  /**
+   * Registers the game, and opens the accounts and their sessions.
+   * @param deposits One: a single deposit pays for all accounts. Each: every account has its own, and so its own quota.
+   */
+  static start(network: LocalNetwork, deposits: "one" | "each", seed: number, signal: AbortSignal): Promise<Burners> {
+    return within(START_MS, signal, (limited) => Burners.open(network, deposits, seed, limited));
+  }
+
+  private static async open(
+    { home, sequencer }: LocalNetwork,
+    deposits: "one" | "each",
+    seed: number,
+    signal: AbortSignal,
+  ): Promise<Burners> {
+    const { rollup: contracts, games } = home.deployment;
+    if (contracts === undefined || games === undefined || sequencer === undefined) {
+      throw new Error("the local network has no layer 2");
+    }
+    const stranger = home.account(ACCOUNTS.issuer);
+    const [rollup, vault] = await Promise.all([contracts.rollup.getAddress(), contracts.vault.getAddress()]);
+    const domain = { chainId: BigInt(home.node.chainId), rollup };
+    const client = new RollupClient({ ...domain, vault }, home.provider);
+    const api = new SequencerApi(sequencer.url, fetch);
+    // The sequencer trusts a proxy on this machine.
+    const apiFrom = (number: number): SequencerApi =>
+      new SequencerApi(sequencer.url, (url, init) => {
+        return fetch(url, { ...init, headers: { ...init?.headers, "x-forwarded-for": `198.51.100.${number}` } });
+      });
+    const until = async <Value>(ask: () => Promise<Value | undefined>): Promise<Value> => {
+      for (;;) {
+        const found = await ask();
+        if (found !== undefined) return found;
+        await delay(POLL_MS, undefined, { signal });
+      }
+    };
+
+    const furnace = await deployMock(home, "FurnaceGameMock");
+    const registry = games.registry.connect(stranger);
+    await (await registry.registerGame(await furnace.getAddress(), 0, MAX_CALL_GAS, "ipfs://furnace")).wait();
+    const gameId = await registry.gameCount();
+    await client.listGame(stranger, gameId, ASSET.BNB);
+    type Opened = Pick<Burner, "api" | "signer" | "account"> & { readonly balance: number };
+    /** Deposits for a new owner. @returns Waits until layer 2 has the deposit. */
+    const deposit = async (own: SequencerApi): Promise<() => Promise<Opened>> => {
+      const wallet = Wallet.createRandom();
+      await client.deposit(stranger, ASSET.BNB, FUNDS, wallet.address);
+      const signer = await walletSigner(wallet, domain);
+      return async () => {
+        const account = await until(async () => (await LedgerAccount.of(own, signer))[0]);
+        return { api: own, signer, account, balance: (await until(() => account.balance(ASSET.BNB))).index };
+      };
+    };
+    const purse = await (await deposit(api))();
+    const paid = async (own: SequencerApi): Promise<Opened> => {
+      const wallet = Wallet.createRandom();
+      const { leaves } = await purse.account.transferToNew(purse.balance, wallet.address, 1n, ASSET.BNB);
+      const [index, balance] = [leaves[0] as number, leaves[1] as number];
+      const signer = await walletSigner(wallet, domain);
+      return { api: own, signer, account: new LedgerAccount(own, index, signer), balance };
+    };
+    const openings: (() => Promise<Opened>)[] = [];
+    for (let number = 1; number <= 2 * TABLES; number++) {
+      openings.push(deposits === "each" ? await deposit(apiFrom(number)) : () => paid(apiFrom(number)));
+    }
+    const open = (): Promise<Opened> => (openings.shift() as () => Promise<Opened>)();
+    const game = await until(async () => (await api.games()).find((each) => each.gameId === gameId));
+
+    const burners: Burner[] = [];
+    for (let table = 0; table < TABLES; table++) {
+      const first = await open();
+      const second = await open();
+      const { session } = await first.account.openSession(first.balance, { game, ...TERMS });
+      await second.account.joinSession(session, second.balance);
+      for (const [player, { api: own, signer, account }] of [first, second].entries()) {
+        burners.push({ api: own, signer, account, session, player });
+      }
+    }
+    return new Burners(burners, seed);
+  }
+
+  /** Leaf of one of their sessions, which never ends. */
+  get session(): number {
+    return (this.burners[0] as Burner).session.index;
+  }
+
+  /** Lets all accounts move until `signal` aborts. */
+  async run(signal: AbortSignal): Promise<void> {
+    await Promise.all(this.burners.map((burner, index) => this.burn(burner, new Random(this.seed + index), signal)));
+  }
+
+  private async burn(burner: Burner, random: Random, signal: AbortSignal): Promise<void> {
+    const move = new Uint8Array(2);
+    while (!signal.aborted) {
+      new DataView(move.buffer).setUint16(0, random.below(MOST_HASHES));
+      const result = await burner.account.play(burner.session, burner.player, move.slice()).then(
+        () => "taken",
+        (error: unknown) => {
+          if (!(error instanceof SdkError)) throw error;
+          // After a rollback the account starts again: its lost moves do not matter.
+          if (error.code === "NONCE_WENT_BACK") {
+            burner.account = new LedgerAccount(burner.api, burner.account.index, burner.signer);
+          }
+          return String(error.context?.error ?? error.code);
+        },
+      );
+      this.moves.set(result, (this.moves.get(result) ?? 0) + 1);
+      await delay(PACE_MS, undefined, { signal }).catch(() => undefined);
+    }
+  }
+}

@@ -1,0 +1,321 @@
+import { existsSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import { toQuantity, parseUnits } from "ethers";
+import { Random } from "../../../test/support/random";
+import { commandValidators } from "../../../devnet/bsc/roster";
+import type { LocalChain, LocalNetwork } from "../../../devnet/network";
+import { betweenBlocks } from "../../../devnet/nodes/nodes";
+import type { RelayerProcess } from "../../../devnet/relayerProcess";
+import type { Fault } from "../../../test/support/endpoints/faultyEndpoint";
+import { FAULT } from "../../../test/support/layer2/threadFaults";
+import { stepClock } from "../clocks";
+import type { Endpoints } from "../endpoints";
+import type { Forger } from "./forger";
+import { Invention } from "../invention";
+import { laneBetween } from "../laneHistory";
+import type { LaneFiller } from "./laneFiller";
+import { nameOf, type ChainName, type Disturbance, type Planned, type PlannedFault } from "../schedule";
+import type { Supervisor } from "../supervisor";
+
+/** Seconds between blocks of both chains. */
+export const BLOCK_SECONDS = 1;
+
+const READY_MS = 2_000;
+const POLL_MS = 200;
+/** Number of silent validators, half of the home chain's: without them no block becomes final. */
+const SILENT = 2;
+/**
+ * Blocks with votes after a reorg. Without them, several reorgs could keep an epoch's header unproven until the next
+ * set votes, and no relayer could follow the chain any more.
+ */
+const VOTED_BLOCKS = 3;
+/** Attempts to end the validators' silence: more than the longest halt of a node takes. */
+const ATTEMPTS = 100;
+
+interface ReplacedTransaction {
+  readonly from: string;
+  readonly hash: string;
+}
+
+/** True if a sequencer accepts transactions, or a relayer's store and chains answer. */
+async function isReady({ url }: RelayerProcess): Promise<boolean> {
+  const { ok } = await fetch(`${url}/ready`, { signal: AbortSignal.timeout(READY_MS) });
+  return ok;
+}
+
+/** Carries out a schedule of disturbances. */
+export class Disturber {
+  /** Number of disturbances by kind. */
+  readonly done = new Map<Disturbance["kind"], number>();
+  /** Kinds of disturbances by process, including those of its endpoints. */
+  readonly suffered = new Map<string, Set<Disturbance["kind"]>>();
+  /** Number of disturbances skipped as impossible, such as killing a stopped process. */
+  passedOver = 0;
+  private latest: string[] = [];
+  private readonly running = new Set<Promise<void>>();
+  /** Halted chains. */
+  private readonly still = new Set<ChainName>();
+
+  constructor(
+    private readonly network: LocalNetwork,
+    private readonly endpoints: Endpoints,
+    private readonly supervisor: Supervisor,
+    private readonly forger: Forger,
+    private readonly filler: LaneFiller,
+  ) {}
+
+  /** Returns the disturbances since the last call. */
+  news(): readonly string[] {
+    return this.latest.splice(0);
+  }
+
+  async run(schedule: readonly Planned[], lengthMs: number, signal: AbortSignal): Promise<void> {
+    const began = performance.now();
+    const until = async (atMs: number): Promise<void> => {
+      await delay(Math.max(0, began + atMs - performance.now()), undefined, { signal });
+    };
+    for (const { atMs, disturbance } of schedule) {
+      await until(atMs);
+      const doing = this.perform(disturbance, signal).catch(() => {
+        this.passedOver += 1;
+      });
+      this.running.add(doing);
+      void doing.finally(() => this.running.delete(doing));
+    }
+    await until(lengthMs);
+  }
+
+  /** Ends all disturbances, and waits until they are over. */
+  async calm(): Promise<void> {
+    await Promise.all(this.running);
+    for (const chain of [this.network.home, this.network.away]) {
+      process.kill(chain.node.pid, "SIGCONT");
+      await this.mine(chain, true);
+    }
+  }
+
+  private async perform(disturbance: Disturbance, signal: AbortSignal): Promise<void> {
+    // Aborting ends the wait early; the disturbance is still undone.
+    const wait = (ms: number): Promise<void> => delay(ms, undefined, { signal }).catch(() => undefined);
+    const count = (): void => {
+      this.done.set(disturbance.kind, (this.done.get(disturbance.kind) ?? 0) + 1);
+      this.latest.push(nameOf(disturbance));
+      // A disturbed chain affects every process.
+      const victims =
+        "victim" in disturbance ? [disturbance.victim] : this.supervisor.processes.map(({ name }) => name);
+      for (const name of victims) {
+        this.suffered.set(name, (this.suffered.get(name) ?? new Set()).add(disturbance.kind));
+      }
+    };
+    switch (disturbance.kind) {
+      case "kill":
+      case "halt":
+        return this.bringDown(disturbance, wait, count, signal);
+      case "threadCrash":
+        return this.crashThread(disturbance.victim, wait, count, signal);
+      case "clockStep":
+        return this.alone(`clock of ${disturbance.victim}`, async () => {
+          const victim = this.supervisor.processes.find(({ name }) => name === disturbance.victim);
+          if (victim === undefined) throw new Error(`there is no ${disturbance.victim}`);
+          count();
+          stepClock(victim.directory, disturbance.byMs);
+          await wait(disturbance.forMs);
+          stepClock(victim.directory, 0);
+        });
+      case "reorg":
+        await this.alone("blocks", () => this.reorg(disturbance.depth, new Random(disturbance.dice), signal));
+        return count();
+      case "noBlocks":
+        count();
+        this.still.add(disturbance.chain);
+        await this.mine(this.chain(disturbance.chain), false);
+        await wait(disturbance.forMs);
+        await this.mine(this.chain(disturbance.chain), true);
+        this.still.delete(disturbance.chain);
+        return;
+      case "nodeHalts": {
+        const { pid } = this.chain(disturbance.chain).node;
+        count();
+        process.kill(pid, "SIGSTOP");
+        await wait(disturbance.forMs);
+        process.kill(pid, "SIGCONT");
+        return;
+      }
+      case "feeSpike": {
+        const method = disturbance.chain === "home" ? "anvil" : "hardhat";
+        const fee = toQuantity(parseUnits(`${disturbance.gwei}`, "gwei"));
+        await this.chain(disturbance.chain).node.rpc(`${method}_setNextBlockBaseFeePerGas`, [fee]);
+        return count();
+      }
+      case "dearPools": {
+        const tip = parseUnits(`${disturbance.gwei}`, "gwei");
+        count();
+        const end = this.endpoints.disturbAll(disturbance.chain, { kind: "leastTip", tip });
+        await wait(disturbance.forMs);
+        return end();
+      }
+      case "falseBatch":
+        await this.forger.post(signal);
+        return count();
+      case "fullLanes":
+        await this.alone("lanes", () => this.filler.fill(signal));
+        return count();
+      default:
+        return this.misbehave(disturbance, wait, count);
+    }
+  }
+
+  private async bringDown(
+    disturbance: Extract<Disturbance, { readonly kind: "kill" | "halt" }>,
+    wait: (ms: number) => Promise<void>,
+    count: () => void,
+    signal: AbortSignal,
+  ): Promise<void> {
+    const alone = await this.supervisor.alone(disturbance.victim, async (process) => {
+      if (!process.isRunning()) throw new Error(`${process.name} does not run`);
+      const early = disturbance.kind === "halt" || disturbance.early;
+      if (!early && !(await isReady(process))) throw new Error(`${process.name} is not ready yet`);
+      count();
+      if (disturbance.kind === "halt") {
+        process.signal("SIGSTOP");
+        await wait(disturbance.forMs);
+        process.signal("SIGCONT");
+        return;
+      }
+      await process.kill();
+      await wait(disturbance.downMs);
+      if (!signal.aborted) await this.supervisor.start(process);
+    });
+    if (!alone) throw new Error(`${disturbance.victim} is being killed or started`);
+  }
+
+  private async crashThread(
+    victim: string,
+    wait: (ms: number) => Promise<void>,
+    count: () => void,
+    signal: AbortSignal,
+  ): Promise<void> {
+    const alone = await this.supervisor.alone(victim, async (process) => {
+      if (!(await isReady(process))) throw new Error(`${victim} is not ready yet`);
+      const order = join(process.directory, FAULT.crash);
+      count();
+      writeFileSync(order, "");
+      while (existsSync(order) && process.isRunning() && !signal.aborted) await wait(POLL_MS);
+      // Otherwise the next start would fail by it.
+      rmSync(order, { force: true });
+    });
+    if (!alone) throw new Error(`${victim} is being killed or started`);
+  }
+
+  /** Disturbs a process's endpoints, one disturbance at a time: two liars of three would be a quorum. */
+  private async misbehave(
+    { victim, chains, faults, forMs }: Extract<Disturbance, { readonly faults: unknown }>,
+    wait: (ms: number) => Promise<void>,
+    count: () => void,
+  ): Promise<void> {
+    const places = chains.map((chain) => `endpoints of ${victim}/${chain}`);
+    await this.alone(places, async () => {
+      const present = await this.present(faults);
+      count();
+      const end = this.endpoints.disturb(victim, chains, present);
+      await wait(forMs);
+      end();
+    });
+  }
+
+  /** Turns planned faults into faults; an invented history is built on the chain's current state. */
+  private async present(faults: readonly (readonly PlannedFault[])[]): Promise<readonly (readonly Fault[])[]> {
+    if (!faults.flat().some(({ kind }) => kind === "invention")) return faults as readonly (readonly Fault[])[];
+    const { home, away } = this.network;
+    const script = await Invention.script(home.node, await laneBetween(home, away));
+    const invention: Fault = { kind: "scripted", script };
+    return faults.map((own) => own.map((fault) => (fault.kind === "invention" ? invention : fault)));
+  }
+
+  private readonly taken = new Set<string>();
+
+  /** Runs an action on things that no other disturbance uses; throws if one does. */
+  private async alone(things: string | readonly string[], action: () => Promise<void>): Promise<void> {
+    const all = [things].flat();
+    const taken = all.find((thing) => this.taken.has(thing));
+    if (taken !== undefined) throw new Error(`${taken} is already disturbed`);
+    for (const thing of all) this.taken.add(thing);
+    try {
+      await action();
+    } finally {
+      for (const thing of all) this.taken.delete(thing);
+    }
+  }
+
+  /** Causes a reorg of the home chain. Validators are silent meanwhile, because final blocks are never undone. */
+  private async reorg(depth: number, random: Random, signal: AbortSignal): Promise<void> {
+    const { node } = this.network.home;
+    const head = async (): Promise<number> => Number(await node.rpc<string>("eth_blockNumber"));
+    const blocks = async (count: number): Promise<void> => {
+      const wanted = (await head()) + count;
+      while ((await head()) < wanted) await delay(POLL_MS, undefined, { signal });
+    };
+    try {
+      await commandValidators(node, { silent: SILENT });
+      // The next block may have been started before the validators went silent.
+      await blocks(1 + depth);
+      if (this.still.has("home")) throw new Error("the home chain makes no blocks");
+      await betweenBlocks(node, BLOCK_SECONDS, () => this.replaceBlocks(depth, random));
+    } finally {
+      await this.letVote();
+      await blocks(VOTED_BLOCKS);
+    }
+  }
+
+  /** Repeated if the node is halted just then: validators that stay silent would end finality for good. */
+  private async letVote(): Promise<void> {
+    for (let attempt = 1; ; attempt++) {
+      try {
+        return await commandValidators(this.network.home.node, { silent: 0 });
+      } catch (error) {
+        if (attempt === ATTEMPTS) throw error;
+        await delay(POLL_MS);
+      }
+    }
+  }
+
+  /** Replaces blocks: the transactions of some senders are lost, the others move to other blocks in another order. */
+  private async replaceBlocks(depth: number, random: Random): Promise<void> {
+    const { node } = this.network.home;
+    const head = Number(await node.rpc<string>("eth_blockNumber"));
+    const replaced = new Map<string, string[]>();
+    for (let number = head - depth + 1; number <= head; number++) {
+      const { transactions } = await node.rpc<{ transactions: readonly ReplacedTransaction[] }>(
+        "eth_getBlockByNumber",
+        [toQuantity(number), true],
+      );
+      for (const { from, hash } of transactions) {
+        replaced.set(from, [
+          ...(replaced.get(from) ?? []),
+          await node.rpc<string>("eth_getRawTransactionByHash", [hash]),
+        ]);
+      }
+    }
+    const kept: (readonly [raw: string, block: number])[] = [];
+    for (const raws of replaced.values()) {
+      if (random.below(2) === 0) continue;
+      const block = random.below(depth);
+      const pairs = raws.map((raw) => [raw, block] as const);
+      if (random.below(2) === 0) kept.push(...pairs);
+      else kept.unshift(...pairs);
+    }
+    await node.rpc("anvil_reorg", [depth, kept]).catch(() => node.rpc("anvil_reorg", [depth, []]));
+    // A reorg sets anvil's clock back, which no real chain does, so set it right.
+    await node.rpc("anvil_setTime", [Math.floor(Date.now() / 1_000)]);
+  }
+
+  private mine({ name, node }: LocalChain, on: boolean): Promise<unknown> {
+    const interval = on ? BLOCK_SECONDS * (name === "home" ? 1 : 1_000) : 0;
+    return node.rpc("evm_setIntervalMining", [interval]);
+  }
+
+  private chain(name: ChainName): LocalChain {
+    return this.network[name];
+  }
+}

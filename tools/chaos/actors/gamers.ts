@@ -1,0 +1,225 @@
+import { setTimeout as delay } from "node:timers/promises";
+import { Wallet, parseEther } from "ethers";
+import { within } from "../../../runtime/async/abort";
+import { ROLLUP_VAULT } from "../../../protocol/abi/rollupVault";
+import { SdkError } from "../../../sdk/errors";
+import { LedgerAccount } from "../../../sdk/layer2/ledgerAccount";
+import { ASSET, RollupClient } from "../../../sdk/layer2/rollupClient";
+import { SequencerApi, type Receipt } from "../../../sdk/layer2/sequencerApi";
+import { walletSigner, type LedgerSigner } from "../../../sdk/layer2/ledgerSigner";
+import { Random } from "../../../test/support/random";
+import { ACCOUNTS, type LocalNetwork } from "../../../devnet/network";
+import type { Actor } from "./actor";
+import type { Journal } from "../journal";
+import type { GameTerms } from "../../../sdk/layer2/terms";
+
+interface Gamer {
+  readonly address: string;
+  readonly signer: LedgerSigner;
+  account: LedgerAccount;
+  readonly balance: number;
+}
+
+const PLAYERS = 6;
+/** Number of the first sample game; the first player wins it with the upper row. */
+const TIC_TAC_TOE = 1n;
+const MOVES: readonly (readonly [player: 0 | 1, cell: number])[] = [
+  [0, 0],
+  [1, 3],
+  [0, 1],
+  [1, 4],
+  [0, 2],
+];
+const TERMS = { players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() };
+const FUNDS = parseEther("5");
+const STAKE = parseEther("0.001");
+const TOP_UP = parseEther("0.01");
+const LARGEST_PAYMENT = 1_000;
+const PAYMENT_UNIT = parseEther("0.000001");
+const EXIT = parseEther("0.002");
+const PACE_MS = 350;
+const POLL_MS = 250;
+const SILENCE_MS = 700;
+const START_MS = 120_000;
+
+/** Players on layer 2 that keep paying, playing, depositing and withdrawing. */
+export class Gamers {
+  /** Number of refusals by code. */
+  readonly refusals = new Map<string, number>();
+  /** Transactions without an answer, which may have been taken or not. */
+  readonly unanswered = new Set<string>();
+  /** Leaves of acknowledged exits. */
+  readonly exits: number[] = [];
+  private players: readonly Gamer[] = [];
+  private game!: GameTerms;
+  private readonly client: RollupClient;
+  private readonly api: SequencerApi;
+
+  private constructor(
+    private readonly network: LocalNetwork,
+    private readonly journal: Journal,
+    private readonly payer: Actor,
+    private readonly venue: { readonly chainId: bigint; readonly rollup: string; readonly vault: string },
+    sequencer: string,
+    private readonly seed: number,
+  ) {
+    this.client = new RollupClient(venue, network.home.provider);
+    this.api = new SequencerApi(sequencer, fetch);
+  }
+
+  /** Lists the game and deposits for all players; resolves when they can play. */
+  static async start(
+    network: LocalNetwork,
+    journal: Journal,
+    payer: Actor,
+    seed: number,
+    signal: AbortSignal,
+  ): Promise<Gamers> {
+    const { home, sequencer } = network;
+    const { rollup: contracts } = home.deployment;
+    if (contracts === undefined || sequencer === undefined) throw new Error("the local network has no layer 2");
+    const venue = {
+      chainId: BigInt(home.node.chainId),
+      rollup: await contracts.rollup.getAddress(),
+      vault: await contracts.vault.getAddress(),
+    };
+    const gamers = new Gamers(network, journal, payer, venue, sequencer.url, seed);
+    await within(START_MS, signal, (limited) => gamers.open(limited));
+    return gamers;
+  }
+
+  private async open(signal: AbortSignal): Promise<void> {
+    const alice = this.network.home.account(ACCOUNTS.alice);
+    await this.client.listGame(alice, TIC_TAC_TOE, ASSET.BNB);
+    const wallets = Array.from({ length: PLAYERS }, () => Wallet.createRandom());
+    for (const { address } of wallets) await this.client.deposit(alice, ASSET.BNB, FUNDS, address);
+    const { rollup, chainId } = this.venue;
+    const players: Gamer[] = [];
+    for (const wallet of wallets) {
+      const signer = await walletSigner(wallet, { chainId, rollup });
+      for (;;) {
+        const [account] = await LedgerAccount.of(this.api, signer);
+        const balance = await account?.balance(ASSET.BNB);
+        if (account !== undefined && balance !== undefined) {
+          players.push({ address: wallet.address, signer, account, balance: balance.index });
+          break;
+        }
+        await delay(POLL_MS, undefined, { signal });
+      }
+    }
+    const game = (await this.api.games()).find(({ gameId, asset }) => gameId === TIC_TAC_TOE && asset === ASSET.BNB);
+    if (game === undefined) throw new Error("the game is not on layer 2");
+    this.game = game;
+    this.players = players;
+  }
+
+  /** Lets all players play until `signal` aborts. */
+  async run(signal: AbortSignal): Promise<void> {
+    await Promise.all(this.players.map((_, index) => this.live(index, new Random(this.seed + index), signal)));
+  }
+
+  private async live(index: number, random: Random, signal: AbortSignal): Promise<void> {
+    while (!signal.aborted) {
+      try {
+        await this.act(index, random, signal);
+      } catch (error) {
+        if (error instanceof SdkError && error.code === "NONCE_WENT_BACK") this.goOn();
+        await this.refused(error, signal);
+      }
+      await delay(random.below(2 * PACE_MS), undefined, { signal }).catch(() => undefined);
+    }
+  }
+
+  private async act(index: number, random: Random, signal: AbortSignal): Promise<void> {
+    const me = this.player(index);
+    const other = this.player((index + 1 + random.below(PLAYERS - 1)) % PLAYERS);
+    const action = random.below(20);
+    if (action === 0) return this.payIn(me, signal);
+    if (action === 1) {
+      const receipt = await this.keep("Withdraw", me.account.withdraw(me.balance, EXIT));
+      this.exits.push(receipt.leaves[0] as number);
+      return;
+    }
+    if (action < 5) return this.play(me, other);
+    const amount = BigInt(1 + random.below(LARGEST_PAYMENT)) * PAYMENT_UNIT;
+    await this.keep(
+      "Transfer",
+      me.account.transfer(me.balance, other.balance, amount, { receiver: other.address, asset: ASSET.BNB }),
+    );
+  }
+
+  private async play(me: Gamer, other: Gamer): Promise<void> {
+    const { session } = await this.keep(
+      "SessionOpen",
+      me.account.openSession(me.balance, { game: this.game, stake: STAKE, ...TERMS }),
+    );
+    await this.keep("SessionJoin", other.account.joinSession(session, other.balance));
+    for (const [player, cell] of MOVES) {
+      await this.keep("SessionMove", [me, other][player]!.account.play(session, player, Uint8Array.of(cell)));
+    }
+    await this.keep("SessionSettle", me.account.settle(session));
+  }
+
+  private async payIn({ address, balance }: Gamer, signal: AbortSignal): Promise<void> {
+    const { rollup: contracts } = this.network.home.deployment;
+    if (contracts === undefined) return;
+    const value = TOP_UP + (await contracts.rollup.depositPrice());
+    const data = contracts.vault.interface.encodeFunctionData("deposit", [ASSET.BNB, TOP_UP, address, balance]);
+    await this.payer.send({ to: await contracts.vault.getAddress(), data, value }, signal);
+  }
+
+  /** Continues with new account clients: it does not matter here which of the undone payments are still executed. */
+  private goOn(): void {
+    for (const player of this.players) {
+      player.account = new LedgerAccount(this.api, player.account.index, player.signer);
+    }
+  }
+
+  private async keep<Kept extends Receipt>(kind: string, sent: Promise<Kept>): Promise<Kept> {
+    const receipt = await sent;
+    this.journal.note(kind, receipt);
+    return receipt;
+  }
+
+  /** Counts an error, and remembers a transaction without an answer for `clearUp`. */
+  private async refused(error: unknown, signal: AbortSignal): Promise<void> {
+    const code = error instanceof SdkError ? String(error.context?.error ?? error.code) : "LAYER_1";
+    this.refusals.set(code, (this.refusals.get(code) ?? 0) + 1);
+    if (error instanceof SdkError && typeof error.context?.hash === "string" && error.code !== "LEDGER_REFUSED") {
+      this.unanswered.add(error.context.hash);
+    }
+    await delay(SILENCE_MS, undefined, { signal }).catch(() => undefined);
+  }
+
+  /** Looks up the transactions without an answer; those that were taken count as acknowledged. */
+  async clearUp(): Promise<number> {
+    let taken = 0;
+    for (const hash of this.unanswered) {
+      const receipt = await this.api.receipt(hash);
+      this.unanswered.delete(hash);
+      if (receipt === undefined) continue;
+      taken += 1;
+      this.journal.note("unanswered", receipt);
+    }
+    return taken;
+  }
+
+  /** Claims the exits of final batches; returns the number of remaining ones. */
+  async claimExits(signal: AbortSignal): Promise<number> {
+    for (const leaf of [...this.exits]) {
+      const proven = (await this.client.isClaimed(leaf)) ? "claimed" : await this.api.proof(leaf, "final");
+      if (proven === undefined) continue;
+      if (proven !== "claimed") {
+        const { batch, index, leaf: bytes, siblings } = proven;
+        const data = ROLLUP_VAULT.encodeFunctionData("claimExit", [batch, { index, leaf: bytes, siblings }]);
+        await this.payer.send({ to: this.venue.vault, data }, signal);
+      }
+      this.exits.splice(this.exits.indexOf(leaf), 1);
+    }
+    return this.exits.length;
+  }
+
+  private player(index: number): Gamer {
+    return this.players[index] as Gamer;
+  }
+}

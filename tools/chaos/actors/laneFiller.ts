@@ -1,0 +1,162 @@
+import { setTimeout as delay } from "node:timers/promises";
+import type { Contract } from "ethers";
+import { interoperableAddress } from "../../../protocol/crosschain/message";
+import { within } from "../../../runtime/async/abort";
+import { ATTRIBUTES } from "../../../protocol/crosschain/messageAttributes";
+import type { Fault } from "../../../test/support/endpoints/faultyEndpoint";
+import { LOCAL_LANE_LIMITS } from "../../../deploy/parameters/lanes";
+import type { LocalChain, LocalNetwork } from "../../../devnet/network";
+import type { Actor, Call } from "./actor";
+import type { Endpoints } from "../endpoints";
+import { deployMock } from "../mocks";
+import type { ChainName } from "../schedule";
+import type { Stranger } from "./stranger";
+
+/** Time limit; waiting messages are delivered afterwards in any case. */
+const PATIENCE_MS = 240_000;
+const POLL_MS = 500;
+/** Messages per transaction, and its gas. */
+const BURST = 128;
+const BURST_GAS = 8_000_000n;
+/** Number of waiting results, each of one message. */
+const RESULTS = 256;
+/** Messages per block that are delivered one by one; each such delivery contains the leaves of all later ones. */
+const SINGLES = 64;
+const CHEAP_GAS = 20_000n;
+
+/** Waiting messages and results over both lanes. */
+export interface Waiting {
+  readonly messages: number;
+  readonly results: number;
+}
+
+interface Side {
+  readonly chain: LocalChain;
+  readonly actor: Actor;
+  /** Contract that sends many messages in one transaction. */
+  readonly burst: Contract;
+  /** Recipient that accepts every message. */
+  readonly recipient: string;
+}
+
+/** Fills the lanes in both directions while the pools reject the relayers' deliveries. */
+export class LaneFiller {
+  /** Largest number of messages and results waiting at once. */
+  most: Waiting = { messages: 0, results: 0 };
+
+  private constructor(
+    private readonly home: Side,
+    private readonly away: Side,
+    private readonly endpoints: Endpoints,
+    private readonly stranger: Stranger,
+  ) {}
+
+  static async prepare(
+    { home, away }: LocalNetwork,
+    actors: { readonly home: Actor; readonly away: Actor },
+    endpoints: Endpoints,
+    stranger: Stranger,
+  ): Promise<LaneFiller> {
+    const sideOf = async (chain: LocalChain, actor: Actor): Promise<Side> => {
+      const [burst, recipient] = [await deployMock(chain, "BurstSenderMock"), await deployMock(chain, "RecipientMock")];
+      return { chain, actor, burst, recipient: await recipient.getAddress() };
+    };
+    const sides = await Promise.all([sideOf(home, actors.home), sideOf(away, actors.away)]);
+    return new LaneFiller(...sides, endpoints, stranger);
+  }
+
+  /** Resolves when both lanes were full at the same time, with results waiting. */
+  async fill(signal: AbortSignal): Promise<void> {
+    const { home, away } = this;
+    const held = await Promise.all([home, away].map(({ chain }) => this.hold(chain)));
+    try {
+      await within(PATIENCE_MS, signal, async (limited) => {
+        // Fewer results where deliveries one by one are slow: both lanes are to be full in any case.
+        const results = within(PATIENCE_MS / 2, limited, (half) => this.leaveResults(half)).catch(() => undefined);
+        await Promise.all([this.pack(home, away, limited), results]);
+        while (!(await this.isFull())) {
+          await Promise.all([this.pack(home, away, limited), this.pack(away, home, limited)]);
+        }
+      });
+    } finally {
+      for (const release of held) release();
+    }
+  }
+
+  private async hold({ name, deployment }: LocalChain): Promise<() => void> {
+    const to = await deployment.gateway.getAddress();
+    const refusal: Fault = {
+      kind: "error",
+      method: "eth_sendRawTransaction",
+      to,
+      code: -32_005,
+      message: "limit exceeded",
+    };
+    return this.endpoints.disturbAll(name as ChainName, refusal);
+  }
+
+  /** Sends messages and delivers them one by one at home, so that hundreds of results wait there. */
+  private async leaveResults(signal: AbortSignal): Promise<void> {
+    const { home, away } = this;
+    for (let sent = 0; sent < RESULTS; sent += SINGLES)
+      await this.orPause(this.send(away, home, SINGLES, signal), signal);
+    const { outSeq } = await away.chain.deployment.gateway.laneState(home.chain.node.chainId);
+    await this.stranger.deliver(away.chain, home.chain, outSeq, signal);
+  }
+
+  /**
+   * Sends until the outbox is full, beginning with the longest payload, whose delivery then contains all later leaves.
+   */
+  private async pack(from: Side, to: Side, signal: AbortSignal): Promise<void> {
+    const payload = `0x${"ff".repeat(Number(LOCAL_LANE_LIMITS.maxBytes))}`;
+    if ((await this.freePlaces(from, to)) > BURST) await this.send(from, to, 1, signal, payload);
+    for (;;) {
+      const free = await this.freePlaces(from, to);
+      if (free === 0) return;
+      // Other senders use the lane too, and a transaction that does not fit reverts as a whole.
+      await this.orPause(this.send(from, to, free, signal), signal);
+    }
+  }
+
+  /** Waits after a failure; the caller reads the lane's state and tries again. */
+  private async orPause(sending: Promise<void>, signal: AbortSignal): Promise<void> {
+    await sending.catch(() => delay(POLL_MS, undefined, { signal }));
+    signal.throwIfAborted();
+  }
+
+  private async send(from: Side, to: Side, count: number, signal: AbortSignal, payload = "0x"): Promise<void> {
+    const recipient = interoperableAddress(BigInt(to.chain.node.chainId), to.recipient);
+    const attributes = [ATTRIBUTES.encodeFunctionData("gasLimit", [CHEAP_GAS])];
+    const gateway = await from.chain.deployment.gateway.getAddress();
+    const address = await from.burst.getAddress();
+    const calls: Call[] = [];
+    for (let left = count; left > 0; left -= BURST) {
+      const values = [gateway, recipient, payload, attributes, Math.min(left, BURST)];
+      calls.push({ to: address, data: from.burst.interface.encodeFunctionData("send", values), gasLimit: BURST_GAS });
+    }
+    await from.actor.sendAll(calls, signal);
+  }
+
+  /** Returns the number of messages that the lane still accepts. */
+  private async freePlaces(from: Side, to: Side): Promise<number> {
+    const { gateway } = from.chain.deployment;
+    const { outSeq, ackSeq } = await gateway.laneState(to.chain.node.chainId);
+    return Number((await gateway.MAX_IN_FLIGHT()) - (outSeq - ackSeq));
+  }
+
+  private async isFull(): Promise<boolean> {
+    const { home, away } = this;
+    let [messages, results] = [0n, 0n];
+    for (const [from, to] of [
+      [home.chain, away.chain],
+      [away.chain, home.chain],
+    ] as const) {
+      const { outSeq, ackSeq } = await from.deployment.gateway.laneState(to.node.chainId);
+      const { inSeq } = await to.deployment.gateway.laneState(from.node.chainId);
+      messages += outSeq - inSeq;
+      results += inSeq - ackSeq;
+    }
+    if (messages > this.most.messages) this.most = { messages: Number(messages), results: Number(results) };
+    return (await this.freePlaces(home, away)) === 0 && (await this.freePlaces(away, home)) === 0;
+  }
+}

@@ -1,0 +1,71 @@
+import type { LocalNetwork } from "../../../devnet/network";
+import type { RelayerProcess } from "../../../devnet/relayerProcess";
+import type { LinkedToken } from "../../../devnet/tokens";
+import type { Receivers } from "../actors/messenger";
+import type { Death } from "../supervisor";
+import { auditLane } from "./lane";
+import { auditLedger } from "./ledger";
+import { auditProcesses, type ProcessFacts } from "./processes";
+import { readDatabases, readErrors } from "./readDatabases";
+import { countReverted, readAccumulators, readLane, readToken } from "./readLanes";
+import { readLedger } from "./readLedger";
+import { auditSignatures } from "./signatures";
+import { auditToken } from "./token";
+
+export interface AuditInputs {
+  readonly network: LocalNetwork;
+  readonly tokens: readonly { readonly token: LinkedToken; readonly created: bigint }[];
+  readonly receivers: Receivers;
+  readonly acknowledged: readonly string[];
+  /** Address of the forger, which posts false batches. */
+  readonly forger: string;
+  readonly deaths: readonly Death[];
+  readonly suffered: ProcessFacts["suffered"];
+  readonly processes: readonly RelayerProcess[];
+}
+
+export interface Audit {
+  readonly problems: readonly string[];
+  readonly errors: ReadonlyMap<string, number>;
+  readonly summary: Readonly<Record<string, unknown>>;
+}
+
+/** Stops the relayers and the sequencer, and audits both chains and all databases. */
+export async function auditAll(inputs: AuditInputs): Promise<Audit> {
+  const { network, tokens, receivers, acknowledged, forger, deaths, suffered, processes } = inputs;
+  const { home, away } = network;
+  const ledger = await readLedger(network, acknowledged, forger);
+  await Promise.all(processes.map((process) => process.stop()));
+  const lanes = [await readLane(home, away, network, receivers), await readLane(away, home, network, receivers)];
+  const tokenFacts = await Promise.all(tokens.map(({ token, created }) => readToken(token, created, network)));
+  const { rows, headers, open } = await readDatabases(processes);
+  const accumulators = new Set([...(await readAccumulators(home, away)), ...(await readAccumulators(away, home))]);
+  const errors = readErrors(processes);
+  const problems = [
+    ...lanes.flatMap(auditLane),
+    ...tokenFacts.flatMap(auditToken),
+    ...auditLedger(ledger),
+    ...auditSignatures({ rows, headers, accumulators, falseBatches: [...ledger.forged, ...ledger.provenFalse] }),
+    ...auditProcesses({ deaths, errors, open, suffered, falseBatches: ledger.forged.length }),
+  ];
+  const reverted = (await countReverted(home)) + (await countReverted(away));
+  const transactions = ledger.batches.reduce((sum, batch) => sum + batch.transactions.length, 0);
+  return {
+    problems,
+    errors,
+    summary: {
+      messages: lanes.reduce((sum, { sent }) => sum + sent.length, 0),
+      failed: tokenFacts.reduce((sum, { reclaimed }) => sum + reclaimed.length, 0),
+      duplicateDeliveries: reverted,
+      signatures: rows.length,
+      l2: {
+        acknowledged: new Set(acknowledged).size,
+        transactions,
+        batches: ledger.batches.length,
+        forged: ledger.forged.length,
+        provenFalse: ledger.provenFalse.length,
+        certificates: ledger.certified.length,
+      },
+    },
+  };
+}

@@ -1,0 +1,181 @@
+import { getBytes, hexlify, keccak256 } from "ethers";
+import { decodeLeaf, type Leaf } from "../../../protocol/layer2/ledger/leaves";
+import { Ledger } from "../../../protocol/layer2/ledger/ledger";
+import { RESULT } from "../../../protocol/layer2/transition/result";
+import { TransactionDigests, readSigned, AT_BYTES } from "../../../protocol/layer2/transactions/transactions";
+import { WireReader } from "../../../protocol/layer2/wireFormat";
+import { createLedgerCrypto } from "../../../relayer/layer2/signatures/ledgerCrypto";
+import { MemoryJournal } from "../../../relayer/layer2/follower/replica/journal";
+import { Replica, type PostedBatch } from "../../../relayer/layer2/follower/replica/replica";
+import { calldataBatch, decodePosting, firstBatch } from "../../../relayer/layer2/contract/rollupCalls";
+import { BookAnswers } from "../../../sdk/rules/rulesAnswers";
+import { ASSET } from "../../../sdk/layer2/rollupClient";
+import { RuleBook } from "../../../sdk/rules/ruleBook";
+import { SequencerApi } from "../../../sdk/layer2/sequencerApi";
+import type { LocalNetwork } from "../../../devnet/network";
+import type { LedgerFacts } from "./ledger";
+
+/** Re-executes layer 2 from the data on layer 1, and compares the result with sequencer and vault. */
+export async function readLedger(
+  { home, sequencer }: LocalNetwork,
+  acknowledged: readonly string[],
+  forger: string,
+): Promise<LedgerFacts> {
+  const { rollup: contracts, record } = home.deployment;
+  if (contracts === undefined || sequencer === undefined) throw new Error("the local network has no layer 2");
+  const { rollup, vault } = contracts;
+  const { provider } = home;
+  const crypto = await createLedgerCrypto();
+  const logs = await rollup.queryFilter(rollup.filters.BatchPosted(), record.contracts.Rollup?.block ?? 0);
+  const entries = (await rollup.queryFilter(rollup.filters.EntryQueued())).map(({ args }) => getBytes(args.entry));
+  const [beginning] = logs;
+  const block = beginning && (await provider.getBlock(beginning.blockNumber));
+  if (beginning === undefined || block === null || block === undefined)
+    throw new Error("the rollup's first block is missing");
+  const first = firstBatch({ number: BigInt(block.number), timestamp: BigInt(block.timestamp) });
+  const digests = new TransactionDigests(crypto, getBytes(await rollup.domainSeparator()));
+  const rules = new BookAnswers(new RuleBook(provider));
+  const ledger = new Ledger(crypto);
+  const replica = new Replica(
+    { ledger, crypto, digests, rules },
+    new MemoryJournal({ batch: first, hash: beginning.args.batchHash }),
+  );
+
+  const batches: LedgerFacts["batches"][number][] = [];
+  const canonical: string[] = [];
+  const { number: latest, queueLength } = await rollup.head();
+  for (let number = 1n; number <= latest; number++) {
+    const hash = await rollup.batchHashOf(number);
+    const log = logs.find(({ args }) => args.batchHash === hash);
+    if (log === undefined) throw new Error(`there is no log of batch ${number}`);
+    const posted = await postedBatch(log.transactionHash, number);
+    if (posted.hash !== hash) throw new Error(`batch ${number} is not what was posted`);
+    canonical.push(hash);
+    const from = Number(replica.at.batch.state.queue);
+    const inputs = {
+      entries: entries.slice(from, Number(posted.batch.state.queue)),
+      movesHalt: await rollup.movesHaltAt(posted.batch.time),
+    };
+    const verdict = await replica.apply(posted, inputs);
+    if (verdict.kind === "false") {
+      batches.push({ number, isTrue: false, transactions: [] });
+      break;
+    }
+    const transactions = posted.segments.flatMap(({ body }, segment) => {
+      const results = verdict.results[segment]?.transactions ?? [];
+      return hashesOf(body).map((one, index) => ({ ...one, applied: results[index] === RESULT.Applied }));
+    });
+    batches.push({ number, isTrue: true, transactions });
+  }
+
+  const leaves: (Leaf | undefined)[] = [];
+  for (let index = 0; index < ledger.nextLeaf; index++) {
+    const bytes = ledger.bytes(index);
+    leaves.push(bytes && decodeLeaf(bytes));
+  }
+  const claimed = new Set((await vault.queryFilter(vault.filters.ExitClaimed())).map(({ args }) => Number(args.leaf)));
+  const deposits = await vault.queryFilter(vault.filters.Deposited());
+  const exits = await vault.queryFilter(vault.filters.ExitClaimed());
+  const inBnb = <Row extends { readonly args: { readonly asset: bigint; readonly amount: bigint } }>(
+    rows: readonly Row[],
+  ): bigint =>
+    rows.filter(({ args }) => args.asset === BigInt(ASSET.BNB)).reduce((sum, { args }) => sum + args.amount, 0n);
+  const owed = (await vault.queryFilter(vault.filters.PayoutKept())).reduce((sum, { args }) => sum + args.amount, 0n);
+  const forged: string[] = [];
+  for (const { transactionHash, args } of logs) {
+    if ((await provider.getTransaction(transactionHash))?.from === forger) forged.push(args.batchHash);
+  }
+  const proven = (await rollup.queryFilter(rollup.filters.FraudProven())).map(({ args }) => args.batchHash);
+  return {
+    acknowledged,
+    batches,
+    differentLeaves: await compare(new SequencerApi(sequencer.url, fetch), leaves),
+    queueLength,
+    queue: ledger.queue,
+    held: await vault.heldOf(ASSET.BNB),
+    balance: await provider.getBalance(await vault.getAddress()),
+    owed,
+    inLeaves: bnbIn(leaves, claimed),
+    paidIn: inBnb(deposits),
+    paidOut: inBnb(exits),
+    provenFalse: proven,
+    forged,
+    certified: (await rollup.queryFilter(rollup.filters.BatchCertified())).map(({ args }) => args.batchHash),
+    canonical,
+  };
+
+  async function postedBatch(transactionHash: string, number: bigint): Promise<PostedBatch> {
+    const transaction = await provider.getTransaction(transactionHash);
+    const call = transaction && decodePosting(transaction.data);
+    const blockOf = transaction?.blockNumber && (await provider.getBlock(transaction.blockNumber));
+    if (!transaction || !call || !blockOf) throw new Error(`${transactionHash} posts no batch`);
+    const place = {
+      number,
+      postedAt: BigInt(blockOf.timestamp),
+      blockNumber: BigInt(blockOf.number),
+      poster: transaction.from,
+    };
+    const posted = calldataBatch(crypto, call, place);
+    if (posted === undefined) throw new Error(`${transactionHash} posts no segments`);
+    return posted;
+  }
+}
+
+/** Returns the hashes of a segment's signed transactions, in order. */
+export function hashesOf(body: Uint8Array) {
+  const reader = new WireReader(body);
+  reader.read("u8");
+  const hashes: { readonly hash: string; readonly isUnsigned: boolean }[] = [];
+  for (;;) {
+    const from = body.length - reader.left;
+    const signed = readSigned(reader);
+    if (signed === undefined) return hashes;
+    const bytes = body.subarray(signed.at === undefined ? from : from + AT_BYTES, reader.offset);
+    hashes.push({ hash: keccak256(bytes), isUnsigned: signed.signatures.length === 0 });
+  }
+}
+
+/** Sums the BNB in all leaves except paid exits. */
+export function bnbIn(leaves: readonly (Leaf | undefined)[], claimed: ReadonlySet<number>): bigint {
+  const isBnb = (asset: number): boolean => asset === ASSET.BNB;
+  return leaves.reduce((sum, leaf, index) => {
+    switch (leaf?.kind) {
+      case "Balance":
+        return isBnb(leaf.asset) ? sum + leaf.amount : sum;
+      case "Exit":
+      case "FeeExit":
+        return isBnb(leaf.asset) && !claimed.has(index) ? sum + leaf.amount : sum;
+      case "Game":
+        return isBnb(leaf.asset) ? sum + leaf.fees : sum;
+      case "Session": {
+        const game = leaves[leaf.game];
+        return game?.kind === "Game" && isBnb(game.asset) ? sum + leaf.stake * BigInt(leaf.joined) : sum;
+      }
+      default:
+        return sum;
+    }
+  }, 0n);
+}
+
+/** Returns the leaves that differ at the sequencer. */
+async function compare(api: SequencerApi, leaves: readonly (Leaf | undefined)[]): Promise<readonly number[]> {
+  const different: number[] = [];
+  for (const [index, leaf] of leaves.entries()) {
+    const told = await api.leaf(index);
+    if (told?.kind !== leaf?.kind) different.push(index);
+    else if (told?.kind === "FinishedSession" && leaf?.kind === "FinishedSession") {
+      // The API tells only these fields.
+      const [found, own] = [told, leaf].map(({ opening, game, balances, state }) =>
+        [opening, game, ...balances, hexlify(state)].join(),
+      );
+      if (found !== own) different.push(index);
+    } else if (leaf !== undefined && leaf.kind !== "Session") {
+      const found = told as unknown as Readonly<Record<string, unknown>>;
+      const same = Object.entries(leaf).every(([name, value]) =>
+        value instanceof Uint8Array ? found[name] === hexlify(value) : found[name] === value,
+      );
+      if (!same) different.push(index);
+    }
+  }
+  return different;
+}

@@ -1,0 +1,338 @@
+import { Random } from "../../test/support/random";
+import type { Fault } from "../../test/support/endpoints/faultyEndpoint";
+
+export type ChainName = "home" | "away";
+
+/**
+ * A planned fault of an endpoint. `invention`: it reports a message that was never sent, in agreement with other such
+ * endpoints.
+ */
+export type PlannedFault = Fault | { readonly kind: "invention" };
+
+/** A single disturbance. */
+export type Disturbance =
+  /** Kills a process and restarts it; `early`: even before it is ready after the last restart. */
+  | { readonly kind: "kill"; readonly victim: string; readonly downMs: number; readonly early: boolean }
+  /** Crashes layer 2's thread of a process. */
+  | { readonly kind: "threadCrash"; readonly victim: string }
+  /** Pauses a process (SIGSTOP) and resumes it. */
+  | { readonly kind: "halt"; readonly victim: string; readonly forMs: number }
+  /**
+   * Endpoints of a process misbehave; `faults` lists the faults of each.
+   * - `lie`, `wrongNonce`, `lowPrice`: one of three, and the others are a quorum.
+   * - `slow`, `refuse`, `lateReceipts`: all of them, without false answers.
+   * - `conspiracy`: two or all of the home chain's; relayers check its validators' votes and need not trust endpoints.
+   */
+  | {
+      readonly kind: "lie" | "wrongNonce" | "lowPrice" | "slow" | "refuse" | "lateReceipts" | "conspiracy";
+      readonly victim: string;
+      readonly chains: readonly ChainName[];
+      readonly faults: readonly (readonly PlannedFault[])[];
+      readonly forMs: number;
+    }
+  /** All pools of a chain reject lower tips. */
+  | { readonly kind: "dearPools"; readonly chain: ChainName; readonly gwei: number; readonly forMs: number }
+  /** Steps the wall clock of a process, and corrects it later. */
+  | { readonly kind: "clockStep"; readonly victim: string; readonly byMs: number; readonly forMs: number }
+  /** Fills both lanes with messages and hundreds of results. */
+  | { readonly kind: "fullLanes" }
+  /** Causes a reorg of home blocks without votes; `dice` decides which of their transactions are lost or reordered. */
+  | { readonly kind: "reorg"; readonly depth: number; readonly dice: number }
+  | { readonly kind: "noBlocks"; readonly chain: ChainName; readonly forMs: number }
+  /** Pauses a chain's node. */
+  | { readonly kind: "nodeHalts"; readonly chain: ChainName; readonly forMs: number }
+  | { readonly kind: "feeSpike"; readonly chain: ChainName; readonly gwei: number }
+  | { readonly kind: "falseBatch" };
+
+export interface Planned {
+  /** Milliseconds from the start of the disturbances. */
+  readonly atMs: number;
+  readonly disturbance: Disturbance;
+}
+
+/** The processes that can be disturbed. */
+export interface Cast {
+  readonly relayers: readonly string[];
+  readonly sequencer: string;
+}
+
+/** Endpoints per process and chain; two of them are a quorum. */
+export const ENDPOINTS = 3;
+const SLOWEST_MS = 3_000;
+/** Earliest time of a false batch: its poster must be admitted first. */
+const FIRST_FALSE_BATCH_MS = 100_000;
+const FIRST_FULL_LANES_MS = 20_000;
+const LONGEST_LAG = 4;
+export const MOST_UNDONE = 4;
+/** Longest delay of a receipt in blocks, which are seconds: longer than a sender waits before it checks its nonce. */
+const LATEST_RECEIPT = 25;
+const HOUR_MS = 3_600_000;
+/** Highest tip of a price spike, below a relayer's limit. */
+const DEAREST_GWEI = 60;
+
+const FAULTS: readonly ((random: Random) => Fault)[] = [
+  () => ({ kind: "wrongBlockHash" }),
+  () => ({ kind: "wrongStateRoot" }),
+  () => ({ kind: "forgedHeader" }),
+  () => ({ kind: "omitLogs" }),
+  () => ({ kind: "partialLogs" }),
+  () => ({ kind: "addLog" }),
+  () => ({ kind: "foreignLog" }),
+  () => ({ kind: "prunedLogs" }),
+  () => ({ kind: "wrongProof" }),
+  () => ({ kind: "noProofs" }),
+  (random) => ({ kind: "lag", blocks: 1 + random.below(LONGEST_LAG) }),
+  () => ({ kind: "hang" }),
+  () => ({ kind: "reset" }),
+  (random) => ({ kind: "slow", milliseconds: random.below(SLOWEST_MS) }),
+  () => ({ kind: "status", status: 500 }),
+  () => ({ kind: "garbage" }),
+  () => ({ kind: "wrongChainId", chainId: 1 }),
+  () => ({ kind: "swallowTransactions" }),
+  () => ({ kind: "dropAfterBroadcast" }),
+];
+
+const LOW_PRICE: readonly Fault[] = ["eth_gasPrice", "eth_maxPriorityFeePerGas"].map((method) => ({
+  kind: "says",
+  method,
+  result: "0x1",
+}));
+
+/** Refusals as providers give them, by a status alone or with a message. */
+const REFUSALS: readonly Fault[] = [
+  { kind: "status", status: 429, body: "Too Many Requests" },
+  { kind: "status", status: 500 },
+  { kind: "error", code: -32_005, message: "limit exceeded" },
+];
+
+/** Refused methods; undefined for all. */
+const REFUSED_METHODS = [undefined, "eth_getLogs", "eth_sendRawTransaction"] as const;
+
+/** Faults of conspiring endpoints. */
+const CONSPIRACIES: readonly (readonly PlannedFault[])[] = [
+  [{ kind: "invention" }],
+  [{ kind: "invention" }],
+  [{ kind: "forgedHeader" }, { kind: "wrongProof" }, { kind: "addLog" }],
+  [{ kind: "forgedHeader" }, { kind: "logsByHashOnly" }],
+  [{ kind: "wrongStateRoot" }],
+  [{ kind: "wrongBlockHash" }],
+  [{ kind: "wrongProof" }],
+  [{ kind: "addLog" }],
+  [{ kind: "partialLogs" }],
+  [{ kind: "omitLogs" }],
+];
+
+/**
+ * A kind of disturbance drawn at an even pace. Each track has its own random generator, so that a new kind does not
+ * change the others.
+ */
+interface Track {
+  readonly everyMs: readonly [least: number, most: number];
+  readonly fromMs?: number;
+  readonly draw: (random: Random) => Disturbance;
+}
+
+const between = (random: Random, least: number, most: number): number => least + random.below(most - least + 1);
+
+function tracksOf(cast: Cast): readonly Track[] {
+  return [...processTracks(cast), ...chainTracks(), ...endpointTracks(cast), threadTrack(cast)];
+}
+
+function threadTrack({ relayers, sequencer }: Cast): Track {
+  const victim = (random: Random): string => (random.below(2) === 0 ? sequencer : random.pick(relayers));
+  return { everyMs: [20_000, 40_000], draw: (random) => ({ kind: "threadCrash", victim: victim(random) }) };
+}
+
+function processTracks({ relayers, sequencer }: Cast): readonly Track[] {
+  const down = (random: Random, victim: string): Disturbance =>
+    random.below(3) === 0
+      ? { kind: "halt", victim, forMs: between(random, 1_000, 12_000) }
+      : { kind: "kill", victim, downMs: random.below(6_000), early: random.below(4) === 0 };
+  return [
+    { everyMs: [8_000, 20_000], draw: (random) => down(random, random.pick(relayers)) },
+    { everyMs: [15_000, 35_000], draw: (random) => down(random, sequencer) },
+    {
+      everyMs: [8_000, 20_000],
+      draw: (random) => ({
+        kind: "clockStep",
+        victim: random.pick(relayers),
+        byMs: between(random, -HOUR_MS, HOUR_MS),
+        forMs: between(random, 3_000, 30_000),
+      }),
+    },
+  ];
+}
+
+function chainTracks(): readonly Track[] {
+  const chain = (random: Random): ChainName => random.pick(["home", "away"] as const);
+  return [
+    {
+      everyMs: [6_000, 15_000],
+      draw: (random) => ({ kind: "reorg", depth: 1 + random.below(MOST_UNDONE), dice: random.below(2 ** 31) }),
+    },
+    {
+      everyMs: [25_000, 50_000],
+      draw: (random) => ({ kind: "noBlocks", chain: chain(random), forMs: between(random, 2_000, 8_000) }),
+    },
+    {
+      everyMs: [30_000, 60_000],
+      draw: (random) => ({ kind: "nodeHalts", chain: chain(random), forMs: between(random, 1_000, 6_000) }),
+    },
+    {
+      everyMs: [20_000, 45_000],
+      draw: (random) => ({ kind: "feeSpike", chain: chain(random), gwei: between(random, 10, 200) }),
+    },
+    {
+      everyMs: [20_000, 45_000],
+      draw: (random) => ({
+        kind: "dearPools",
+        chain: chain(random),
+        gwei: between(random, 1, DEAREST_GWEI),
+        forMs: between(random, 3_000, 15_000),
+      }),
+    },
+    { everyMs: [100_000, 160_000], fromMs: FIRST_FALSE_BATCH_MS, draw: () => ({ kind: "falseBatch" }) },
+    { everyMs: [150_000, 240_000], fromMs: FIRST_FULL_LANES_MS, draw: () => ({ kind: "fullLanes" }) },
+  ];
+}
+
+function endpointTracks({ relayers, sequencer }: Cast): readonly Track[] {
+  const everybody = [...relayers, sequencer];
+  const chains = [["home"], ["away"]] as const;
+  /** Draws a process and one of the sets of chains; the sequencer reads only the home chain. */
+  const placed = (random: Random, sets: readonly (readonly ChainName[])[] = chains) => {
+    const victim = random.pick(everybody);
+    return { victim, chains: victim === sequencer ? chains[0] : random.pick(sets) };
+  };
+  const each = (faults: (index: number) => readonly PlannedFault[]): readonly (readonly PlannedFault[])[] =>
+    Array.from({ length: ENDPOINTS }, (_, index) => faults(index));
+  const one = (random: Random, faults: readonly Fault[]): readonly (readonly PlannedFault[])[] => {
+    const liar = random.below(ENDPOINTS);
+    return each((index) => (index === liar ? faults : []));
+  };
+  return [
+    {
+      everyMs: [1_000, 4_000],
+      draw: (random) => ({
+        kind: "lie",
+        ...placed(random),
+        faults: one(random, [random.pick(FAULTS)(random)]),
+        forMs: between(random, 2_000, 15_000),
+      }),
+    },
+    {
+      everyMs: [10_000, 25_000],
+      draw: (random) => ({
+        kind: "slow",
+        ...placed(random),
+        faults: each(() => [{ kind: "slow", milliseconds: random.below(SLOWEST_MS) }]),
+        forMs: between(random, 2_000, 8_000),
+      }),
+    },
+    {
+      everyMs: [5_000, 12_000],
+      draw: (random) => {
+        const ahead = between(random, 10, 5_000);
+        const fault: Fault = { kind: "wrongNonce", ahead, ...(random.below(2) === 0 && { times: 1 }) };
+        return {
+          kind: "wrongNonce",
+          ...placed(random),
+          faults: one(random, [fault]),
+          forMs: between(random, 2_000, 10_000),
+        };
+      },
+    },
+    {
+      everyMs: [10_000, 25_000],
+      draw: (random) => ({
+        kind: "lowPrice",
+        ...placed(random),
+        faults: one(random, LOW_PRICE),
+        forMs: between(random, 5_000, 15_000),
+      }),
+    },
+    {
+      everyMs: [8_000, 20_000],
+      draw: (random) => {
+        const method = random.pick(REFUSED_METHODS);
+        const refusal = { ...random.pick(REFUSALS), ...(method !== undefined && { method }) };
+        return {
+          kind: "refuse",
+          ...placed(random, [...chains, ["home", "away"]]),
+          faults: each(() => [refusal]),
+          forMs: between(random, 300, 12_000),
+        };
+      },
+    },
+    {
+      everyMs: [15_000, 35_000],
+      draw: (random) => ({
+        kind: "lateReceipts",
+        ...placed(random),
+        faults: each(() => [{ kind: "lateReceipts", blocks: between(random, 2, LATEST_RECEIPT) }]),
+        forMs: between(random, 10_000, 30_000),
+      }),
+    },
+    {
+      everyMs: [8_000, 20_000],
+      draw: (random) => {
+        const honest = random.below(2 * ENDPOINTS);
+        const faults = random.pick(CONSPIRACIES);
+        return {
+          kind: "conspiracy",
+          ...placed(random, [chains[0]]),
+          faults: each((index) => (index === honest ? [] : faults)),
+          forMs: between(random, 2_000, 12_000),
+        };
+      },
+    },
+  ];
+}
+
+/** Returns all disturbances of a run, determined by the seed. */
+export function scheduleOf(seed: number, lengthMs: number, cast: Cast): readonly Planned[] {
+  const planned = tracksOf(cast).flatMap(({ everyMs: [least, most], fromMs, draw }, track) => {
+    const random = new Random(seed + track);
+    const found: Planned[] = [];
+    for (let atMs = fromMs ?? random.below(most); atMs < lengthMs; atMs += least + random.below(most - least)) {
+      found.push({ atMs, disturbance: draw(random) });
+    }
+    return found;
+  });
+  return planned.sort((one, other) => one.atMs - other.atMs);
+}
+
+/** Names a disturbance in one or two words, for the output. */
+export function nameOf(disturbance: Disturbance): string {
+  switch (disturbance.kind) {
+    case "kill":
+    case "halt":
+    case "threadCrash":
+      return `${disturbance.kind} ${disturbance.victim}`;
+    case "clockStep":
+      return `clock ${Math.round(disturbance.byMs / 1_000)} s ${disturbance.victim}`;
+    case "reorg":
+      return `reorg ${disturbance.depth}`;
+    case "feeSpike":
+      return `${disturbance.gwei} gwei ${disturbance.chain}`;
+    case "dearPools":
+      return `pools ask ${disturbance.gwei} gwei ${disturbance.chain}`;
+    case "noBlocks":
+    case "nodeHalts":
+      return `${disturbance.kind} ${disturbance.chain}`;
+    case "falseBatch":
+      return "false batch";
+    case "fullLanes":
+      return "full lanes";
+    default:
+      return nameOfFaults(disturbance);
+  }
+}
+
+function nameOfFaults({ kind, victim, chains, faults }: Extract<Disturbance, { readonly faults: unknown }>): string {
+  const own = faults.find((each) => each.length > 0)?.map((fault) => fault.kind);
+  const who = `${victim}/${chains.join("+")}`;
+  if (kind === "lie") return `${own?.join("+")} ${who}`;
+  if (kind === "conspiracy") return `${faults.filter((each) => each.length > 0).length} × ${own?.join("+")} ${who}`;
+  return `${kind} ${who}`;
+}

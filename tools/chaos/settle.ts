@@ -1,0 +1,78 @@
+import { setTimeout as delay } from "node:timers/promises";
+import { SequencerApi } from "../../sdk/layer2/sequencerApi";
+import type { LocalNetwork } from "../../devnet/network";
+import type { Gamers } from "./actors/gamers";
+import type { Messenger } from "./actors/messenger";
+
+/** Time limit for settling: a challenge window of layer 2, and the backlog after it. */
+const PATIENCE_MS = 480_000;
+const POLL_MS = 1_000;
+/** Time until the last blocks are final. */
+const FINAL_MS = 10_000;
+
+/** Waits until all messages, exits and transactions are settled; after the time limit, returns the unsettled ones. */
+export async function settle(
+  {
+    network,
+    messenger,
+    gamers,
+    say,
+  }: {
+    readonly network: LocalNetwork;
+    readonly messenger: Messenger;
+    readonly gamers: Gamers;
+    readonly say: (line: string) => void;
+  },
+  signal: AbortSignal,
+): Promise<readonly string[]> {
+  const deadline = performance.now() + PATIENCE_MS;
+  let asked = false;
+  for (;;) {
+    const left = await onTheWay(network, messenger, gamers, signal).catch((error: unknown) => [String(error)]);
+    if (left.length === 0 && !asked) {
+      asked = true;
+      const taken = await gamers.clearUp();
+      say(`settled; ${taken} transactions had been taken without an answer`);
+      await delay(FINAL_MS, undefined, { signal });
+      continue;
+    }
+    if (left.length === 0) return [];
+    if (performance.now() > deadline) return left.map((what) => `not settled after ${PATIENCE_MS / 1_000} s: ${what}`);
+    signal.throwIfAborted();
+    await delay(POLL_MS, undefined, { signal });
+  }
+}
+
+async function onTheWay(
+  { home, away, sequencer }: LocalNetwork,
+  messenger: Messenger,
+  gamers: Gamers,
+  signal: AbortSignal,
+): Promise<readonly string[]> {
+  const left: string[] = [];
+  for (const [from, to] of [
+    [home, away],
+    [away, home],
+  ] as const) {
+    const [{ outSeq, ackSeq }, { inSeq }] = await Promise.all([
+      from.deployment.gateway.laneState(to.node.chainId),
+      to.deployment.gateway.laneState(from.node.chainId),
+    ]);
+    if (inSeq !== outSeq || ackSeq !== outSeq) {
+      left.push(`${from.name} → ${to.name}: ${outSeq} sent, ${inSeq} executed, ${ackSeq} acknowledged`);
+    }
+  }
+  if (left.length === 0) {
+    const unclaimed = await messenger.reclaimAll(signal);
+    if (unclaimed > 0) left.push(`${unclaimed} failed exchanges were not taken back`);
+  }
+  const { pending, sealed, posted, certified } = await new SequencerApi(sequencer?.url ?? "", fetch).info();
+  if (pending.transactions > 0) left.push(`${pending.transactions} transactions of layer 2 wait for a batch`);
+  if (posted < sealed) left.push(`batch ${sealed} is sealed, ${posted} is posted`);
+  if (certified < posted) left.push(`batch ${posted} is posted, ${certified} is certified`);
+  const head = await home.deployment.rollup?.rollup.head();
+  if (head === undefined || head.queue !== head.queueLength) left.push("entries of the queue wait");
+  const exits = await gamers.claimExits(signal);
+  if (exits > 0) left.push(`${exits} exits are not paid`);
+  return left;
+}

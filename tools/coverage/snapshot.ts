@@ -1,0 +1,51 @@
+import type { ExplainedGap } from "./gaps";
+import { byModule, percent, total, type Figures, type Share } from "./figures";
+
+/** Content of `tools/snapshots/coverage.json`. */
+export interface CoverageSnapshot {
+  readonly total: Figures;
+  readonly modules: Readonly<Record<string, Figures>>;
+  readonly contracts: Readonly<Record<string, Figures>>;
+  /** Uncovered code, each with its reason. */
+  readonly gaps: readonly ExplainedGap[];
+}
+
+export function snapshotOf(
+  contracts: Readonly<Record<string, Figures>>,
+  gaps: readonly ExplainedGap[],
+): CoverageSnapshot {
+  return { total: total(Object.values(contracts)), modules: byModule(contracts), contracts, gaps };
+}
+
+const said = (share: Share): string => `${share.covered} of ${share.all} (${percent(share).toFixed(2)} %)`;
+const row = (cells: readonly string[]): string => `| ${cells.join(" | ")} |`;
+const code = (text: string): string => `\`${text.replaceAll("|", "\\|")}\``;
+
+/** Returns the tables of `docs/COVERAGE.md`. */
+export function tables({ total: all, modules, gaps }: CoverageSnapshot): string {
+  const named = [...Object.entries(modules).map(([module, figures]) => [`\`${module}\``, figures] as const)];
+  const figures = [...named, ["all", all] as const].map(([name, { lines, branches }]) =>
+    row([name, said(lines), said(branches)]),
+  );
+  const reasons = gaps.map((gap) =>
+    row([
+      `${code(gap.source)}, ${code(gap.function)}`,
+      gap.way === undefined ? code(gap.text) : `${code(gap.text)}, ${gap.way.replaceAll("|", "\\|")}`,
+      gap.reason,
+    ]),
+  );
+  return [
+    ...[row(["module", "lines", "branches"]), row(["---", "---", "---"]), ...figures, ""],
+    ...(reasons.length === 0
+      ? ["Nothing is left."]
+      : [row(["where", "what no test takes", "why"]), row(["---", "---", "---"]), ...reasons]),
+  ].join("\n");
+}
+
+const MARK = /(<!-- tables of npm run coverage -->\n)[^]*(<!-- end -->)/;
+
+/** Replaces the tables in the document. */
+export function documented(document: string, snapshot: CoverageSnapshot): string {
+  if (!MARK.test(document)) throw new Error("the document has no place for the tables");
+  return document.replace(MARK, (_, begin: string, end: string) => `${begin}\n${tables(snapshot)}\n\n${end}`);
+}

@@ -1,0 +1,66 @@
+import type { ExplainedGap } from "./gaps";
+
+const LOCAL_CHAIN = "the tests measured run on chain 31337, which is local";
+
+/** Uncovered code with its reasons. `npm run coverage` fails if another gap appears or one of these is covered. */
+export const UNREACHED: readonly ExplainedGap[] = [
+  {
+    source: "crosschain/Inbox.sol",
+    function: "_domainSeparator",
+    text: "return QCPHash.domainSeparator(block.chainid, address(this));",
+    reason:
+      "only after a fork that changes the chain's number: on an anvil, where nothing is counted, a test refuses every " +
+      "signature of before it",
+  },
+  {
+    source: "crosschain/Inbox.sol",
+    function: "_domainSeparator",
+    text: "if (block.chainid == DEPLOYED_CHAIN_ID) return DEPLOYED_DOMAIN;",
+    way: "where it does not hold",
+    reason: "likewise",
+  },
+  {
+    source: "crosschain/Quorum.sol",
+    function: "constructor",
+    text: "uint256 least = block.chainid == 31337 || block.chainid == 31338 ? 1 : 4;",
+    way: "where it is 1",
+    reason: 'taken by every test, and not counted: the counter is on the second side of an "or" whose first side holds',
+  },
+  {
+    source: "crosschain/Quorum.sol",
+    function: "constructor",
+    text: "uint256 least = block.chainid == 31337 || block.chainid == 31338 ? 1 : 4;",
+    way: "where it is 4",
+    reason: `${LOCAL_CHAIN}: a test deploys it on an anvil with another number`,
+  },
+  {
+    source: "layer2/PosterBonds.sol",
+    function: "constructor",
+    text: "uint256 least = block.chainid == 31337 || block.chainid == 31338 ? 1 : 1 days;",
+    way: "where it is 1",
+    reason: 'taken by every test, and not counted: the counter is on the second side of an "or" whose first side holds',
+  },
+  {
+    source: "layer2/PosterBonds.sol",
+    function: "constructor",
+    text: "uint256 least = block.chainid == 31337 || block.chainid == 31338 ? 1 : 1 days;",
+    way: "where it is 1 days",
+    reason: `${LOCAL_CHAIN}: a test deploys it on an anvil with another number`,
+  },
+  {
+    source: "layer2/libraries/LedgerExecutor.sol",
+    function: "_executeTransactions",
+    text: "return count;",
+    reason:
+      "behind a loop that has no end but its returns: without it the compiler warns that nothing might be returned",
+  },
+  {
+    source: "layer2/libraries/LedgerTree.sol",
+    function: "_node",
+    text: "if (left | right == 0) return 0;",
+    way: "where it holds",
+    reason:
+      "an empty leaf is never shown: what is shown hashes to no zero, nor does any node above it. With it the function is " +
+      "the tree's, whoever calls it",
+  },
+];

@@ -1,0 +1,125 @@
+import { TypedDataEncoder, getBytes, hexlify } from "ethers";
+import { Ledger, type Undo } from "../../protocol/layer2/ledger/ledger";
+import { RESULT } from "../../protocol/layer2/transition/result";
+import {
+  TransactionDigests,
+  type LeafContext,
+  type SignerAccount,
+  type Transaction,
+} from "../../protocol/layer2/transactions/transactions";
+import { createLedgerCrypto } from "../../relayer/layer2/signatures/ledgerCrypto";
+import { nodeSignatures } from "../../sdk/keys/nativeSignatures";
+import { PLAYERS, SegmentGenerator, type GeneratedSegment } from "../../test/support/layer2/segmentGenerator";
+import { bodyOf } from "../../test/support/layer2/segmentBody";
+import { Twins } from "../../test/support/layer2/twins";
+import { Random } from "../../test/support/random";
+import { DOMAIN } from "../../test/support/layer2/ledger";
+import { decodeLeaf } from "../../protocol/layer2/ledger/leaves";
+import { isFree } from "../../protocol/layer2/transition/sessions";
+
+/**
+ * Differential fuzzing: executes generated segments in Solidity and in TypeScript, and compares state, results and
+ * meter. `TRANSACTIONS` sets the number of transactions and entries (default 100,000). Ledgers have consecutive seeds,
+ * and `SEED=n` begins with ledger n. A difference ends the run, which prints the smallest part of the segment that
+ * still shows it.
+ */
+const TRANSACTIONS = Number(process.env.TRANSACTIONS ?? 100_000);
+const FIRST_SEED = Number(process.env.SEED ?? 1);
+/** Segments per ledger: few enough that most leaves named by transactions exist. */
+const SEGMENTS_PER_LEDGER = 60;
+const PROGRESS_MS = 5_000;
+
+interface Cryptography {
+  readonly crypto: Awaited<ReturnType<typeof createLedgerCrypto>>;
+  readonly digests: TransactionDigests;
+}
+
+/** Minimises a segment that shows a difference. */
+async function smallest(
+  twins: Twins,
+  ledger: Ledger,
+  segment: GeneratedSegment,
+  common: Cryptography,
+): Promise<{ readonly segment: GeneratedSegment; readonly difference: string }> {
+  let least = segment;
+  let difference = "";
+  const disagrees = async (candidate: GeneratedSegment): Promise<boolean> => {
+    const compared = await twins.execute(ledger, candidate, common);
+    ledger.revert(compared.undo);
+    if (compared.difference === undefined) return false;
+    [least, difference] = [candidate, compared.difference];
+    return true;
+  };
+  await disagrees(segment);
+  for (let i = 0; i < least.parts.length;) {
+    if (!(await disagrees({ ...least, parts: least.parts.filter((_, at) => at !== i) }))) i++;
+  }
+  for (let i = 0; i < least.entries.length;) {
+    const entries = least.entries.filter((_, at) => at !== i);
+    const wanted = Math.min(least.wanted, entries.length);
+    const leftBehind = Math.min(least.leftBehind, entries.length);
+    if (!(await disagrees({ ...least, entries, wanted, leftBehind }))) i++;
+  }
+  return { segment: least, difference };
+}
+
+/** Number of sessions that a segment has opened in leaves that were used before. */
+function reopenedBy({ leaves, nextLeaf }: Undo, ledger: Ledger): number {
+  const freed = [...leaves].filter(([index, bytes]) => index < nextLeaf && isFree(bytes && decodeLeaf(bytes)));
+  return freed.filter(([index]) => ledger.committedLeaf(index)?.kind === "Session").length;
+}
+
+async function main(): Promise<void> {
+  const twins = await Twins.deploy();
+  const crypto = await createLedgerCrypto();
+  const common = { crypto, digests: new TransactionDigests(crypto, getBytes(TypedDataEncoder.hashDomain(DOMAIN))) };
+  const keys = PLAYERS.map(({ key }) => nodeSignatures().keyOf(key.privateKey));
+  const sign = (
+    player: number,
+    transaction: Transaction,
+    leafContext: LeafContext,
+    signerAccount: SignerAccount,
+  ): Uint8Array =>
+    getBytes(keys[player]!.sign(hexlify(common.digests.digest(transaction, leafContext, signerAccount))) as string);
+
+  const results = new Map<number, number>();
+  let executed = 0;
+  let reopened = 0;
+  let shown = performance.now();
+  let seed = FIRST_SEED;
+  const show = (): void => console.log(`${executed} of ${TRANSACTIONS} transactions and entries, seed ${seed}`);
+  console.log(`from seed ${FIRST_SEED}`);
+  for (; executed < TRANSACTIONS; seed++) {
+    const ledger = new Ledger(crypto);
+    const generator = new SegmentGenerator(new Random(seed), ledger, twins.games, sign);
+    for (let number = 0; number < SEGMENTS_PER_LEDGER && executed < TRANSACTIONS; number++) {
+      const segment = generator.next();
+      const compared = await twins.execute(ledger, segment, common);
+      if (compared.difference !== undefined) {
+        ledger.revert(compared.undo);
+        const least = await smallest(twins, ledger, segment, common);
+        console.error(`seed ${seed}, segment ${number}: ${least.difference}`);
+        console.error(`body ${hexlify(bodyOf(least.segment))}`);
+        for (const entry of least.segment.entries) console.error(`entry ${hexlify(entry)}`);
+        console.error(`again: SEED=${seed} npm run fuzz:ledger`);
+        process.exitCode = 1;
+        return;
+      }
+      for (const result of compared.results) results.set(result, (results.get(result) ?? 0) + 1);
+      reopened += reopenedBy(compared.undo, ledger);
+      executed += compared.results.length;
+      if (performance.now() - shown > PROGRESS_MS) {
+        shown = performance.now();
+        show();
+      }
+    }
+  }
+  show();
+  console.log(`sessions in reused leaves: ${reopened}`);
+  for (const [name, value] of Object.entries(RESULT)) console.log(`${name}: ${results.get(value) ?? 0}`);
+}
+
+main().catch((error: unknown) => {
+  console.error(error);
+  process.exitCode = 1;
+});

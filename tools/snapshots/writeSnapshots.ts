@@ -1,0 +1,109 @@
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join, relative, resolve } from "node:path";
+import type { JsonFragment } from "ethers";
+import { artifacts } from "hardhat";
+import type { BuildInfo } from "hardhat/types";
+import { snapshotAbi } from "./abiModules";
+import { differences } from "./differences";
+import { snapshotPacked } from "./packed";
+import { snapshotRulesEvm } from "./rulesEvm";
+import { layoutOf, sizeOf, type Compiled } from "./views";
+
+/**
+ * Writes the production contracts' sizes and storage layouts into `snapshots/` and their ABIs into `protocol/abi`, whose
+ * diffs reviewers read, packs the build for `npm start`, and compiles the SDK's EVM for rules. With `CHECK=1` it writes
+ * nothing, prints the differences and exits with 1. `ONLY=size` updates one of them.
+ */
+const VIEWS = { size: sizeOf, layout: layoutOf } as const;
+const FOLDER = resolve(__dirname, ".");
+
+type Contracts = () => Promise<readonly Compiled[]>;
+
+/** Updates or checks a subject; true if it was unchanged. Those of the compiler's output ask for the contracts. */
+type Snapshot = (check: boolean, contracts: Contracts) => boolean | Promise<boolean>;
+
+const SUBJECTS: Readonly<Record<string, Snapshot>> = {
+  size: async (check, contracts) => snapshotView("size", await contracts(), check),
+  layout: async (check, contracts) => snapshotView("layout", await contracts(), check),
+  abi: async (check, contracts) => snapshotAbi(await contracts(), check),
+  packed: snapshotPacked,
+  rulesEvm: snapshotRulesEvm,
+};
+
+/** Returns a reader of the compiler's output that parses each file once: one file has nearly all contracts. */
+function buildInfos(): (qualified: string) => BuildInfo {
+  const parsed = new Map<string, BuildInfo>();
+  return (qualified) => {
+    const debugFile = artifacts.formArtifactPathFromFullyQualifiedName(qualified).replace(/\.json$/, ".dbg.json");
+    const { buildInfo } = JSON.parse(readFileSync(debugFile, "utf8")) as { readonly buildInfo: string };
+    const file = join(dirname(debugFile), buildInfo);
+    const info = parsed.get(file) ?? (JSON.parse(readFileSync(file, "utf8")) as BuildInfo);
+    parsed.set(file, info);
+    return info;
+  };
+}
+
+/** Returns the deployed contracts, without mocks and libraries with only internal functions. */
+async function production(): Promise<readonly Compiled[]> {
+  const names = (await artifacts.getAllFullyQualifiedNames()).filter(
+    (name) => name.startsWith("contracts/") && !/^contracts\/(mocks|games)\//.test(name),
+  );
+  const all = await Promise.all(names.map((name) => artifacts.readArtifact(name)));
+  const infoOf = buildInfos();
+  return all
+    .filter(
+      ({ deployedBytecode, abi }) =>
+        deployedBytecode !== "0x" && (abi as readonly JsonFragment[]).some(({ type }) => type === "function"),
+    )
+    .map(({ sourceName, contractName, deployedBytecode, abi }): Compiled => {
+      const output = infoOf(`${sourceName}:${contractName}`).output.contracts[sourceName]?.[contractName];
+      if (output === undefined) throw new Error(`${contractName} was not compiled: run npm run compile`);
+      return { name: contractName, deployedBytecode, abi: abi as readonly JsonFragment[], output };
+    })
+    .sort((a, b) => (a.name < b.name ? -1 : 1));
+}
+
+type View = keyof typeof VIEWS;
+
+/** Returns the subject named by `ONLY`, else all. */
+function asked(): readonly Snapshot[] {
+  const { ONLY } = process.env;
+  if (ONLY === undefined) return Object.values(SUBJECTS);
+  const named = SUBJECTS[ONLY];
+  if (named === undefined) throw new RangeError(`ONLY names ${ONLY}: there are ${Object.keys(SUBJECTS).join(", ")}`);
+  return [named];
+}
+
+/** Updates or checks a view; returns true if it was unchanged. */
+function snapshotView(view: View, contracts: readonly Compiled[], check: boolean): boolean {
+  const file = join(FOLDER, `${view}.json`);
+  const now = Object.fromEntries(contracts.map((contract) => [contract.name, VIEWS[view](contract)]));
+  const before = existsSync(file) ? (JSON.parse(readFileSync(file, "utf8")) as Record<string, unknown>) : {};
+  const changed = differences(before, now);
+  const name = relative(process.cwd(), file);
+  for (const line of changed) console.log(`${name}: ${line}`);
+  if (changed.length === 0) console.log(`${name}: ${contracts.length} contracts, as before`);
+  if (!check) {
+    mkdirSync(FOLDER, { recursive: true });
+    writeFileSync(file, `${JSON.stringify(now, null, 2)}\n`);
+  }
+  return changed.length === 0;
+}
+
+async function main(): Promise<void> {
+  const check = process.env.CHECK === "1";
+  let compiled: ReturnType<Contracts> | undefined;
+  const contracts: Contracts = () => (compiled ??= production());
+  const same: boolean[] = [];
+  for (const snapshot of asked()) same.push(await snapshot(check, contracts));
+  if (!check || !same.includes(false)) return;
+  process.exitCode = 1;
+  console.error(
+    "The build differs from the snapshots. If that is intended, run npm run snapshot, and give the reason in the commit.",
+  );
+}
+
+main().catch((error: unknown) => {
+  console.error(error);
+  process.exitCode = 1;
+});
