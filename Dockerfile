@@ -1,4 +1,4 @@
-# The relayer and what it runs from, nothing else. docs/OPERATING.md says how it is used, and how far this file was checked.
+# The relayer, the services and what they run from, nothing else. docs/OPERATING.md says how it is used, and how far this file was checked.
 ARG NODE_IMAGE=node:20.19.5-bookworm-slim
 
 FROM ${NODE_IMAGE} AS install
@@ -14,7 +14,9 @@ COPY --from=install /relayer/node_modules node_modules
 COPY package.json tsconfig.json LICENSE ./
 COPY protocol protocol
 COPY sdk sdk
+COPY runtime runtime
 COPY relayer relayer
+COPY services services
 # The configuration's relative paths begin at its folder: data, and keys beside it, are mounted there.
 RUN mkdir -p /config/keys /config/data && chown -R node:node /config
 USER node

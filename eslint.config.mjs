@@ -1,39 +1,8 @@
 import js from "@eslint/js";
 import tseslint from "typescript-eslint";
+import { require } from "tsx/cjs/api";
 
-/** Imports of the relayer flow one way: each folder names those that it may use. */
-const RELAYER_LAYERS = {
-  base: [],
-  chain: ["base"],
-  store: ["base", "chain"],
-  role: ["base", "chain", "store"],
-  cassini: ["base", "chain", "store", "role"],
-  watchtower: ["base", "chain", "store", "role"],
-  rollup: ["base", "chain", "store", "role"],
-  sequencer: ["base", "chain", "store", "role", "rollup"],
-  layer2: ["base", "chain", "store", "role", "rollup", "sequencer"],
-  index: ["base", "chain", "store", "cassini", "rollup", "sequencer"],
-  web: ["base"],
-};
-
-const relayerLayers = Object.entries(RELAYER_LAYERS).map(([layer, below]) => ({
-  files: [`relayer/${layer}/**/*.ts`],
-  rules: {
-    "no-restricted-imports": [
-      "error",
-      {
-        patterns: [
-          {
-            regex: `^(\\.\\./)+(${["app", ...Object.keys(RELAYER_LAYERS)].filter((other) => other !== layer && !below.includes(other)).join("|")})/`,
-            message: `relayer/${layer} may import ${below.length === 0 ? "no other folder" : below.join(", ")} of the relayer`,
-          },
-        ],
-      },
-    ],
-  },
-}));
-
-const production = ["compiler", "deploy", "devnet", "protocol", "relayer", "scripts", "sdk", "studio", "tasks", "web"];
+const { layersRule } = require("./tools/lint/layers.ts", import.meta.url);
 
 export default tseslint.config(
   {
@@ -46,15 +15,17 @@ export default tseslint.config(
   js.configs.recommended,
   ...tseslint.configs.recommended,
   {
+    plugins: { project: { rules: { layers: layersRule } } },
     rules: {
+      "project/layers": "error",
       "@typescript-eslint/no-explicit-any": "error",
       "@typescript-eslint/no-unused-vars": ["error", { argsIgnorePattern: "^_", varsIgnorePattern: "^_" }],
       "no-restricted-syntax": ["error", { selector: "ExportDefaultDeclaration", message: "named exports only" }],
     },
   },
-  ...relayerLayers,
   {
-    files: production.map((folder) => `${folder}/**/*.{ts,tsx,mts}`),
+    files: ["**/*.{ts,tsx,mts}"],
+    ignores: ["test/**", "examples/**", "tools/{bench,chaos,fuzz,mutation}/**"],
     rules: { "max-lines-per-function": ["error", 70] },
   },
   { files: ["test/**/*.ts"], rules: { "@typescript-eslint/no-unused-expressions": "off" } },

@@ -56,7 +56,7 @@ if (!coverage) {
 subtask(TASK_TEST_GET_TEST_FILES, async (args: { testFiles: readonly string[] }, _hre, runSuper): Promise<string[]> => {
   const files = (await runSuper(args)) as string[];
   if (args.testFiles.length > 0) return files;
-  return files.filter((file) => file.endsWith(".test.ts") && !file.startsWith(`${__dirname}/test/browser/`));
+  return files.filter((file) => file.endsWith(".test.ts") && !file.startsWith(`${__dirname}/test/e2e/browser/`));
 });
 
 /** A variable that is set to nothing, as in a copy of .env.example, counts as absent. */

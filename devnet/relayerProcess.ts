@@ -37,7 +37,7 @@ const START_TIMEOUT_MS = 180_000;
 const STOP_TIMEOUT_MS = 10_000;
 const REPOSITORY = resolve(__dirname, "..");
 
-/** Runs a command of the relayer; writes its configuration and log into the process's folder. */
+/** Runs the relayer or a service; writes its configuration and log into the process's folder. */
 export async function startRelayerProcess(
   yaml: string,
   operator: ProcessPlace,
@@ -60,7 +60,7 @@ export async function startRelayerProcess(
     url,
     config,
     start: async () => {
-      running ??= await run(operator, [command, "--config", config], died);
+      running ??= await run(operator, [command === "run" ? "relayer/cli.ts" : "services/cli.ts", command, "--config", config], died);
     },
     stop: () => end("SIGTERM"),
     kill: () => end("SIGKILL"),
@@ -85,7 +85,7 @@ async function run(
   const logPath = join(directory, "relayer.log");
   // Threads load what this variable names, too. Setting it also hides that the parent runs inside Hardhat.
   const NODE_OPTIONS = preload === undefined ? "" : `--require tsx/cjs --require ${JSON.stringify(preload)}`;
-  const child = spawn(process.execPath, ["--import", "tsx", "relayer/cli.ts", ...args], {
+  const child = spawn(process.execPath, ["--import", "tsx", ...args], {
     cwd: REPOSITORY,
     env: { ...process.env, NODE_OPTIONS, PROCESS_DIRECTORY: directory },
     stdio: ["ignore", "pipe", "pipe"],

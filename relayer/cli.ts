@@ -4,12 +4,8 @@ import { readFileSync } from "node:fs";
 import { loadConfig } from "./app/loadConfig";
 import type { RelayerConfig } from "./config/config";
 import { RelayerError } from "../runtime/errors";
-import type { Log } from "../runtime/log/log";
-import type { LogOutput } from "../runtime/log/logOutput";
+import { runCommand, serve } from "../runtime/command";
 import { addressOf, keystoreAddress, terminalPrompt, writeKeystore, type KeyOptions } from "../runtime/config/keystore";
-
-/** Longest time for a shutdown. */
-const DRAIN_MS = 15_000;
 
 const out = (line: string): void => void process.stdout.write(`${line}\n`);
 
@@ -18,61 +14,15 @@ const withConfig = (command: Command): Command =>
 
 const configOf = (options: { readonly config: string }): RelayerConfig => loadConfig(options.config, process.env);
 
-/** Runs `work` with a log on standard output and flushes it at the end. */
-async function withLog(
-  options: { readonly operator: string; readonly level: string },
-  work: (log: Log, output: LogOutput) => Promise<number>,
-): Promise<number> {
-  const { createLog } = await import("../runtime/log/log");
-  const { standardOutput } = await import("../runtime/log/logOutput");
-  const output = standardOutput();
-  const log = createLog(options, output);
-  output.onRead((dropped) => log.warn({ dropped }, "log lines dropped: nothing reads the log"));
-  try {
-    return await work(log, output);
-  } finally {
-    await output.close();
-  }
-}
-
 async function run(config: RelayerConfig): Promise<number> {
-  const { runUntilStopped } = await import("../runtime/lifecycle");
   const { startRelayer } = await import("./app/startRelayer");
   const { useFastKeccak } = await import("../runtime/fastKeccak");
   await useFastKeccak();
-  return withLog({ operator: config.operator, level: config.logLevel }, async (log, output) => {
+  return serve({ operator: config.operator, level: config.logLevel }, async (log, output) => {
     const relayer = await startRelayer(config, log, terminalPrompt());
     output.onDrop(() => relayer.metrics.logDropped.inc());
     log.info({ address: relayer.address, ...config.roles, send: config.send }, "started");
-    return runUntilStopped(relayer.parts, relayer.closables, { log, drainMs: DRAIN_MS, signals: process });
-  });
-}
-
-/** Serves the web pages, in a process without keys. */
-async function web(path: string): Promise<number> {
-  const { runUntilStopped } = await import("../runtime/lifecycle");
-  const { startWeb } = await import("../services/site/startWeb");
-  const { loadWebConfig } = await import("../services/site/webConfig");
-  const config = loadWebConfig(path);
-  return withLog({ operator: "web", level: config.logLevel }, async (log) => {
-    const { address, work, closables } = await startWeb(config, log);
-    log.info({ address }, "web server started");
-    return runUntilStopped([work], closables, { log, drainMs: DRAIN_MS, signals: process });
-  });
-}
-
-/** Indexes the chains and serves the API, in a process without keys. */
-async function index(path: string): Promise<number> {
-  const { runUntilStopped } = await import("../runtime/lifecycle");
-  const { useFastKeccak } = await import("../runtime/fastKeccak");
-  const { startIndex } = await import("../services/index/startIndex");
-  const { loadIndexConfig } = await import("../services/index/indexConfig");
-  const config = loadIndexConfig(path);
-  await useFastKeccak();
-  return withLog({ operator: "index", level: config.logLevel }, async (log) => {
-    const { address, parts, closables } = await startIndex(config, log);
-    log.info({ address }, "index started");
-    return runUntilStopped(parts, closables, { log, drainMs: DRAIN_MS, signals: process });
+    return relayer;
   });
 }
 
@@ -196,7 +146,7 @@ function keysCommand(exit: (code: number) => void): Command {
 }
 
 /** Builds the command line; `exit` receives the exit code. */
-export function buildCli(exit: (code: number) => void): Command {
+function buildCli(exit: (code: number) => void): Command {
   const program = new Command("relayer").description("Relays messages between chains by a quorum of signatures.");
   withConfig(program.command("run").description("run the configured roles")).action(
     async (options: { readonly config: string }) => exit(await run(configOf(options))),
@@ -215,28 +165,8 @@ export function buildCli(exit: (code: number) => void): Command {
   ).action(async (words: readonly string[], options: { readonly config: string }) =>
     exit(await inspect(configOf(options), words)),
   );
-  program
-    .command("web")
-    .description("serve the pages where people play, without any key")
-    .option("-c, --config <path>", "configuration file", "web.yaml")
-    .action(async ({ config }: { readonly config: string }) => exit(await web(config)));
-  program
-    .command("index")
-    .description("index the chains and layer 2, and serve the explorer's API, without any key")
-    .option("-c, --config <path>", "configuration file", "index.yaml")
-    .action(async ({ config }: { readonly config: string }) => exit(await index(config)));
   program.addCommand(keysCommand(exit));
   return program;
 }
 
-if (require.main === module) {
-  buildCli((code) => {
-    process.exitCode = code;
-  })
-    .parseAsync(process.argv)
-    .catch((error: unknown) => {
-      const known = error instanceof RelayerError;
-      process.stderr.write(`${known ? `${error.code}: ${error.message}` : String((error as Error).stack ?? error)}\n`);
-      process.exitCode = 1;
-    });
-}
+runCommand(buildCli((code) => void (process.exitCode = code)));

@@ -187,7 +187,7 @@ api:
   # In a process without roles: accepts states of channels for the watchtower of another process on the same database. Needs
   # stateChannels of a chain.
   # channels: false
-  # IP addresses of reverse proxies in front of this process, such as the one that serves the pages (relayer web).
+  # IP addresses of reverse proxies in front of this process, such as the one that serves the pages (npm run site -- web).
   # Only their X-Forwarded-For headers count for the limits per network address.
   # proxies: [10.0.0.2]
 

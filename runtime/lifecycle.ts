@@ -20,6 +20,15 @@ const SIGNALS = ["SIGTERM", "SIGINT"] as const;
 /** Works until `signal` aborts. */
 export type Work = (signal: AbortSignal) => Promise<unknown>;
 
+/** A program that has started: its server listens. */
+export interface Started {
+  /** URL of the server. */
+  readonly address: string;
+  readonly parts: readonly Work[];
+  /** In the order of closing. */
+  readonly closables: readonly Closable[];
+}
+
 /**
  * Runs all parts of the work until they end, one fails or a signal arrives. Then aborts them, waits up to `drainMs` for
  * all of them, since each may use what another one closes, and closes `closables` in order. Resolves to the exit code,

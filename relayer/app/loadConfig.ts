@@ -2,14 +2,9 @@ import { dirname, resolve } from "node:path";
 import type { z } from "zod";
 import { isBsc, isLocalChain, leastGasPrice } from "../../protocol/chains";
 import type { LaneEnds } from "../../protocol/crosschain/hashChain";
-import type {
-  ChainConfig,
-  KeySource,
-  RelayerConfig,
-  RollupConfig,
-  SequencerConfig,
-  StoreLocation,
-} from "../config/config";
+import type { ChainConfig, RelayerConfig, RollupConfig, SequencerConfig } from "../config/config";
+import type { KeySource } from "../../runtime/config/keystore";
+import type { StoreLocation } from "../../runtime/sql/sqlEngine";
 import { refuseConflicts, type ConfigRule } from "../config/configConflicts";
 import { documentSchema, refuseIn, sequencerSchema, type ConfigDocument } from "../config/configSchema";
 import { endpointOf, majorityOf } from "../../runtime/config/endpointRules";

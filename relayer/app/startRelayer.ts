@@ -1,7 +1,7 @@
 import type { FastifyInstance } from "fastify";
 import type { RelayerConfig } from "../config/config";
 import { RelayerError } from "../../runtime/errors";
-import type { Closable, Work } from "../../runtime/lifecycle";
+import type { Closable, Started, Work } from "../../runtime/lifecycle";
 import type { Log } from "../../runtime/log/log";
 import type { Metrics } from "../../runtime/metrics/metrics";
 import { startCassini } from "../cassini/startCassini";
@@ -13,14 +13,8 @@ import { startMonitor } from "./monitor";
 import { openContext } from "./openContext";
 
 /** An assembled relayer whose API listens. */
-export interface Relayer {
-  /** URL of the API. */
-  readonly address: string;
+export interface Relayer extends Started {
   readonly metrics: Metrics;
-  /** Its roles, and what they share. */
-  readonly parts: readonly Work[];
-  /** In the order of closing. */
-  readonly closables: readonly Closable[];
 }
 
 /** Assembles a relayer from its configuration: store, chains, roles, API. */

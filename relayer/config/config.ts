@@ -1,11 +1,7 @@
 import type { LaneEnds } from "../../protocol/crosschain/hashChain";
 import type { ChainEndpoint } from "../../runtime/config/endpointRules";
-
-/** Database of the relayer: a SQLite file, or a PostgreSQL server that several processes can share. */
-export type StoreLocation = { readonly sqlite: string } | { readonly postgres: string };
-
-export type KeySource =
-  { readonly keystore: string; readonly passwordFile: string | undefined } | { readonly privateKey: string };
+import type { KeySource } from "../../runtime/config/keystore";
+import type { StoreLocation } from "../../runtime/sql/sqlEngine";
 
 export interface ChainConfig {
   readonly name: string;

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { dirname } from "node:path";
 import { sql } from "kysely";
-import type { StoreLocation } from "../config/config";
+import type { StoreLocation } from "../../runtime/sql/sqlEngine";
 import { requireUsable } from "../../runtime/files/unusableFile";
 import { requireVersion, storeVersion } from "./migrate";
 import { MIGRATIONS } from "./migrations";

@@ -1,8 +1,7 @@
 import { sql, type Kysely } from "kysely";
 import { RelayerError } from "../../runtime/errors";
-import type { StoreEngine } from "../../runtime/sql/storeEngine";
 import { MIGRATIONS, applyMigration, type Migration } from "./migrations";
-import type { Schema } from "./schema";
+import type { Schema, StoreEngine } from "./schema";
 
 /** Arbitrary constant of this program; PostgreSQL only. */
 const ADVISORY_LOCK = 7_117_003n;

@@ -1,3 +1,5 @@
+import type { SqlEngine } from "../../runtime/sql/sqlEngine";
+
 /**
  * Tables after the last migration. Integers are `bigint`; addresses, hashes and bytes are lowercase hex; integers that
  * may exceed 63 bits are decimal strings.
@@ -227,3 +229,6 @@ export interface Schema {
     count: bigint;
   };
 }
+
+/** The database that a store runs on. */
+export type StoreEngine = SqlEngine<Schema>;

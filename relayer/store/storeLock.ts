@@ -1,6 +1,6 @@
 import { RelayerError } from "../../runtime/errors";
 import { FileLock } from "../../runtime/files/fileLock";
-import type { StoreLocation } from "../config/config";
+import type { StoreLocation } from "../../runtime/sql/sqlEngine";
 
 /**
  * Locks the SQLite file for one running relayer; read-only commands may still open it. Throws STORE_LOCKED if another

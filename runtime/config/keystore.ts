@@ -5,9 +5,12 @@ import { createInterface } from "node:readline";
 import { Writable } from "node:stream";
 import { certificateDigest } from "../../protocol/layer2/batches/certificate";
 import { headerDigest, rotationDigest } from "../../protocol/crosschain/header";
-import type { KeySource } from "../../relayer/config/config";
 import { RelayerError } from "../errors";
 import type { AttestationSigner, CertificateSigner } from "../ports";
+
+/** A key in an encrypted file, or as it is on local chains. */
+export type KeySource =
+  { readonly keystore: string; readonly passwordFile: string | undefined } | { readonly privateKey: string };
 
 /** scrypt cost of keystores. The light one takes milliseconds, protects nothing and is for local chains only. */
 const SCRYPT_N = 131_072;

@@ -8,9 +8,8 @@ import {
   type PostgresPoolClient,
 } from "kysely";
 import { Pool, types, type PoolClient } from "pg";
-import type { StoreEngine } from "./storeEngine";
+import type { SqlEngine } from "./sqlEngine";
 import { PostgresBell } from "./postgresBell";
-import type { Schema } from "../../relayer/store/schema";
 
 const CONNECTIONS = 10;
 /**
@@ -33,11 +32,11 @@ const bigintTypes: typeof types = Object.assign(Object.create(types) as typeof t
  * Opens a connection pool to a PostgreSQL server. `onError` receives errors of broken connections, idle or in use. An
  * `answerMs` of 0 disables the timeout.
  */
-export function openPostgres(
+export function openPostgres<Tables>(
   url: string,
   onError: (error: Error) => void,
   limits: { readonly answerMs?: number; readonly idleTransactionMs?: number } = {},
-): StoreEngine {
+): SqlEngine<Tables> {
   const pool = new Pool({
     connectionString: url,
     max: CONNECTIONS,
@@ -51,7 +50,7 @@ export function openPostgres(
   // The pool handles errors of idle connections only; an unhandled one in a transaction would end the process.
   pool.on("connect", (client) => client.on("error", onError));
   const dialect = new BoundedDialect(withoutBroken(pool), limits.idleTransactionMs ?? IDLE_TRANSACTION_MS);
-  const db = new Kysely<Schema>({ dialect });
+  const db = new Kysely<Tables>({ dialect });
   const bell = new PostgresBell(url, pool, onError);
   return {
     kind: "postgres",

@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
 import { Client, type Pool } from "pg";
-import type { StoreBell } from "./storeEngine";
+import type { SqlBell } from "./sqlEngine";
 
 const CHANNEL = "relayer_news";
 const UNHEARD =
@@ -13,7 +13,7 @@ const HEARD_MS = 5_000;
 const RETRY_MS = 1_000;
 
 /** Notifications between processes: `NOTIFY` on any connection, `LISTEN` on a dedicated one that reconnects. */
-export class PostgresBell implements StoreBell {
+export class PostgresBell implements SqlBell {
   private readonly closing = new AbortController();
   private readonly self = randomUUID();
   private client: Client | undefined;

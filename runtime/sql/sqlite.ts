@@ -16,8 +16,7 @@ import {
 import LibsqlDatabase from "libsql";
 import { isBusy } from "../files/fileLock";
 import { requireUsable } from "../files/unusableFile";
-import type { StoreEngine } from "./storeEngine";
-import type { Schema } from "../../relayer/store/schema";
+import type { SqlEngine } from "./sqlEngine";
 
 /** Time that a statement may block this thread for another process's lock; longer waits are asynchronous. */
 const BUSY_TIMEOUT_MS = 50;
@@ -104,7 +103,7 @@ class SqliteDialect implements Dialect {
 export const sqliteFiles = (path: string): [string, string, string] => [path, `${path}-wal`, `${path}-shm`];
 
 /** Opens or creates a SQLite file; commits survive a power failure. */
-export function openSqlite(path: string): StoreEngine {
+export function openSqlite<Tables>(path: string): SqlEngine<Tables> {
   mkdirSync(dirname(path), { recursive: true });
   const database = new LibsqlDatabase(path, { timeout: BUSY_TIMEOUT_MS });
   for (const pragma of ["journal_mode = WAL", "synchronous = FULL", "foreign_keys = ON"]) database.pragma(pragma);
@@ -112,15 +111,15 @@ export function openSqlite(path: string): StoreEngine {
 }
 
 /** Opens an existing SQLite file read-only, without creating companion files. */
-export function readSqlite(path: string): StoreEngine {
+export function readSqlite<Tables>(path: string): SqlEngine<Tables> {
   for (const file of sqliteFiles(path).filter(existsSync)) requireUsable("read", file);
   // Without a write-ahead log no process has it open, and a normal read would create one with this user as its owner.
   const mode = existsSync(`${path}-wal`) ? "mode=ro" : "immutable=1";
   return engineOf(new LibsqlDatabase(`${pathToFileURL(path).href}?${mode}`, { timeout: BUSY_TIMEOUT_MS }));
 }
 
-function engineOf(database: LibsqlDatabase.Database): StoreEngine {
+function engineOf<Tables>(database: LibsqlDatabase.Database): SqlEngine<Tables> {
   database.defaultSafeIntegers(true);
-  const db = new Kysely<Schema>({ dialect: new SqliteDialect(database) });
+  const db = new Kysely<Tables>({ dialect: new SqliteDialect(database) });
   return { kind: "sqlite", db, close: () => db.destroy() };
 }

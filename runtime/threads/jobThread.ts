@@ -1,4 +1,3 @@
-import { join } from "node:path";
 import { Worker } from "node:worker_threads";
 import type { Jobs, Outcome, Question } from "./jobProgram";
 
@@ -20,7 +19,7 @@ export class JobThread<Known extends Jobs> {
   private isSecondTry = false;
   private closed = false;
 
-  /** @param program File name beside this one. */
+  /** @param program Absolute path of the file. */
   constructor(private readonly program: string) {}
 
   get waiting(): number {
@@ -42,7 +41,7 @@ export class JobThread<Known extends Jobs> {
   start(): Worker {
     if (this.worker !== undefined) return this.worker;
     const { program, jobs } = this;
-    const worker = new Worker(join(__dirname, program), { execArgv: ["--require", require.resolve("tsx/cjs")] });
+    const worker = new Worker(program, { execArgv: ["--require", require.resolve("tsx/cjs")] });
     this.worker = worker;
     // Pending jobs keep the process alive, idle threads do not.
     worker.unref();

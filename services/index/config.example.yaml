@@ -1,4 +1,4 @@
-# Configuration of an index: `relayer index --config index.yaml`. It has no key. Commented-out keys show their defaults.
+# Configuration of an index: `npm run site -- index --config index.yaml`. It has no key. Commented-out keys show their defaults.
 # Relative paths start at this file's folder.
 
 # host: 127.0.0.1

@@ -1,11 +1,9 @@
 import { CompiledQuery, type Kysely } from "kysely";
-import type { StoreLocation } from "../../relayer/config/config";
 import { RelayerError } from "../../runtime/errors";
 import { unusableFile } from "../../runtime/files/unusableFile";
 import { openPostgres } from "../../runtime/sql/postgres";
-import type { Schema } from "../../relayer/store/schema";
 import { openSqlite, sqliteFiles } from "../../runtime/sql/sqlite";
-import type { StoreEngine } from "../../runtime/sql/storeEngine";
+import type { SqlEngine, StoreLocation } from "../../runtime/sql/sqlEngine";
 import type { Facts } from "./facts";
 
 /** Version of tables and facts. An index is rebuilt, never migrated. */
@@ -55,8 +53,8 @@ const marks = (values: readonly unknown[]): string => `(${values.map(() => "?").
 /** The index's tables in SQLite or PostgreSQL, or one transaction on them. */
 export class IndexStore {
   private constructor(
-    private readonly engine: StoreEngine,
-    private readonly db: Kysely<Schema> = engine.db,
+    private readonly engine: SqlEngine,
+    private readonly db: Kysely<unknown> = engine.db,
   ) {}
 
   /** Opens or creates a store. Throws STORE_INCOMPATIBLE if it was made for another `identity` or version. */

@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { id } from "ethers";
 import { RelayerError } from "../../runtime/errors";
-import type { Closable, Work } from "../../runtime/lifecycle";
+import type { Closable, Started, Work } from "../../runtime/lifecycle";
 import type { Log } from "../../runtime/log/log";
 import { repeat } from "../../runtime/async/loop";
 import type { Clock } from "../../runtime/ports";
@@ -19,14 +19,8 @@ const MAX_BACKOFF_POLLS = 10;
 /** Polls of a chain for one of the home chain's computed figures. */
 const POLLS_PER_STATE = 10;
 
-export interface StartedIndex {
-  readonly address: string;
-  readonly parts: readonly Work[];
-  readonly closables: readonly Closable[];
-}
-
 /** Opens an index and serves its API; `parts` follow the chains. */
-export async function startIndex(config: IndexConfig, log: Log, clock: Clock = systemClock): Promise<StartedIndex> {
+export async function startIndex(config: IndexConfig, log: Log, clock: Clock = systemClock): Promise<Started> {
   const { host, port, pollMs } = config;
   const identity = id(
     JSON.stringify(config.chains.map(({ chainId, contracts, lockboxes }) => [chainId, contracts, lockboxes])),

@@ -1,4 +1,4 @@
-# Configuration of the server of the players' pages: `relayer web --config web.yaml`. It has no key. Commented-out keys show
+# Configuration of the server of the players' pages: `npm run site -- web --config web.yaml`. It has no key. Commented-out keys show
 # their defaults. Relative paths start at this file's folder.
 
 # Address of the server. Passkeys belong to a domain for ever: choose it before the first player comes, and put a proxy with
@@ -30,7 +30,7 @@ endpoint: https://bsc-dataseed.bnbchain.org
 # Service that gives players coins and pays for their claims. Only local networks have one yet.
 # sponsor: http://127.0.0.1:7481
 
-# The index behind the explorer (relayer index). Name this process's IP address in its proxies.
+# The index behind the explorer (npm run site -- index). Name this process's IP address in its proxies.
 # index: http://127.0.0.1:7490
 
 # IP addresses of the reverse proxies in front of this process.

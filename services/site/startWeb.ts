@@ -1,20 +1,16 @@
 import { once } from "node:events";
 import { RelayerError } from "../../runtime/errors";
-import type { Closable } from "../../runtime/lifecycle";
+import type { Started } from "../../runtime/lifecycle";
 import type { Log } from "../../runtime/log/log";
 import { systemClock } from "../../runtime/systemClock";
 import type { WebConfig } from "./webConfig";
 import { buildWeb } from "./webServer";
 
-/** Starts the web process; `work` serves until its signal aborts. Throws CONFIG_INVALID if the port is taken. */
+/** Serves the pages. Throws CONFIG_INVALID if the port is taken. */
 export async function startWeb(
   config: WebConfig,
   log: Log,
-): Promise<{
-  readonly address: string;
-  readonly work: (signal: AbortSignal) => Promise<void>;
-  readonly closables: readonly Closable[];
-}> {
+): Promise<Started> {
   const { host, port } = config;
   const app = await buildWeb(config, systemClock, log);
   const address = await app.listen({ host, port }).catch((error: NodeJS.ErrnoException): never => {
@@ -24,9 +20,7 @@ export async function startWeb(
   });
   return {
     address,
-    work: async (signal) => {
-      if (!signal.aborted) await once(signal, "abort");
-    },
+    parts: [async (signal) => signal.aborted || once(signal, "abort")],
     closables: [{ name: "web", close: () => app.close() }],
   };
 }

@@ -20,7 +20,7 @@ async function constantsOfSources(): Promise<ReadonlyMap<string, string>> {
 }
 
 async function measured(results: string, keys: readonly string[]): Promise<unknown> {
-  let value: unknown = JSON.parse(await readFile(join("bench", "results", `${results}.json`), "utf8"));
+  let value: unknown = JSON.parse(await readFile(join("tools/bench/results", `${results}.json`), "utf8"));
   for (const key of keys) value = (value as Readonly<Record<string, unknown>>)[key];
   return value;
 }

@@ -1,22 +1,11 @@
 import { expect } from "chai";
-import { existsSync, readFileSync, readdirSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { posix } from "node:path";
 import { preProcessFile } from "typescript";
+import { LAYERS, layerViolation } from "../../tools/lint/layers";
+import { projectFiles } from "./markdown";
 
 type Graph = ReadonlyMap<string, ReadonlySet<string>>;
-
-/** Reads the table of layers: the folders that each folder may import, or "all". */
-function layers(): ReadonlyMap<string, readonly string[] | "all"> {
-  const [, section = ""] = readFileSync("docs/ARCHITECTURE.md", "utf8").split("\n## Layers\n");
-  const rows = (section.split("\n## ")[0] ?? "").split("\n").filter((line) => line.startsWith("| `"));
-  const names = (cell = ""): string[] => Array.from(cell.matchAll(/`([^`]+)`/g), ([, name = ""]) => name);
-  return new Map(
-    rows.flatMap((row) => {
-      const [, folders, below = ""] = row.split("|");
-      return names(folders).map((folder) => [folder, below.trim() === "all" ? "all" : names(below)] as const);
-    }),
-  );
-}
 
 /** Returns the project's files that a file imports, types included. */
 function importsOf(file: string): ReadonlySet<string> {
@@ -56,31 +45,35 @@ function cycleIn(graph: Graph): string | undefined {
 }
 
 describe("The layers in docs/ARCHITECTURE.md", () => {
-  const allowed = layers();
-  const sources = [...allowed.keys()].flatMap((folder) =>
-    readdirSync(folder, { recursive: true, encoding: "utf8" }).map((path) => posix.join(folder, path)),
-  );
-  const files: Graph = new Map(
-    sources.filter((path) => /\.tsx?$/.test(path) && !path.includes("/dist/")).map((path) => [path, importsOf(path)]),
-  );
+  let files: Graph;
+
+  before(async () => {
+    const sources = (await projectFiles()).filter((path) => /\/.*\.tsx?$/.test(path));
+    files = new Map(sources.map((path) => [path, importsOf(path)]));
+  });
 
   it("name every folder with sources", () => {
     const { include } = JSON.parse(readFileSync("tsconfig.json", "utf8")) as { readonly include: readonly string[] };
-    expect([...allowed.keys()]).to.include.members(include.filter((path) => !path.endsWith(".ts")));
+    expect([...LAYERS.keys()]).to.include.members(include.filter((path) => !path.endsWith(".ts")));
   });
 
   it("allow every import between folders", () => {
-    const folderOf = (file: string): string => file.split("/")[0] as string;
-    const wrong = [...files].flatMap(([file, imported]) => {
-      const below = allowed.get(folderOf(file)) as readonly string[] | "all";
-      const others = [...imported].filter((each) => folderOf(each) !== folderOf(file));
-      return others.filter((each) => below !== "all" && !below.includes(folderOf(each))).map((each) => [file, each]);
-    });
-    expect(wrong).to.deep.equal([]);
+    const violationsIn = (file: string, imported: ReadonlySet<string>) =>
+      [...imported].flatMap((each) => layerViolation(file, `./${posix.relative(posix.dirname(file), each)}`) ?? []);
+    expect([...files].filter(([file, imported]) => violationsIn(file, imported).length > 0)).to.deep.equal([]);
+  });
+
+  it("refuse an import upwards or sideways, and allow one through any number of layers downwards", () => {
+    const isAllowed = (file: string, specifier: string): boolean => layerViolation(file, specifier) === undefined;
+    expect(isAllowed("runtime/sql/a.ts", "../../relayer/store/b")).to.equal(false);
+    expect(isAllowed("relayer/cli.ts", "../services/cli")).to.equal(false);
+    expect(isAllowed("relayer/cassini/a.ts", "../layer2/b")).to.equal(false);
+    expect(isAllowed("relayer/cassini/a.ts", "../app/b")).to.equal(false);
+    expect(isAllowed("services/index/a.ts", "../../protocol/b")).to.equal(true);
   });
 
   it("have no cycle, neither of files nor of folders", () => {
-    const layered = new Map([...files].filter(([file]) => allowed.get(file.split("/")[0] as string) !== "all"));
+    const layered = new Map([...files].filter(([file]) => !/^(test|tools)\//.test(file)));
     expect([cycleIn(files), cycleIn(foldersOf(layered))]).to.deep.equal([undefined, undefined]);
   });
 

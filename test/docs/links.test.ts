@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { posix } from "node:path";
 import { expect } from "chai";
-import { anchorOf, documents } from "./markdown";
+import { anchorOf, documents, projectFiles } from "./markdown";
 
 /** Returns a text's links to files, except in code. */
 function linksOf(text: string): readonly string[] {

@@ -2,31 +2,14 @@ import { readFile, readdir } from "node:fs/promises";
 import { posix } from "node:path";
 
 /** Folders with sources or documents. */
-const FOLDERS = [
-  "bench",
-  "compiler",
-  "contracts",
-  "deploy",
-  "devnet",
-  "docs",
-  "examples",
-  "ops",
-  "protocol",
-  "relayer",
-  "scripts",
-  "sdk",
-  "studio",
-  "tasks",
-  "test",
-  "web",
-];
+const FOLDERS = "contracts deploy devnet docs examples ops protocol relayer runtime sdk services tasks test tools web";
 
 /** Returns the paths of the files in the root and in those folders, except installed and built ones. */
 export async function projectFiles(): Promise<readonly string[]> {
   const nested = await Promise.all(
-    FOLDERS.map(async (folder) => {
+    FOLDERS.split(" ").map(async (folder) => {
       const entries = await readdir(folder, { recursive: true });
-      return entries.map((entry) => posix.join(folder, entry));
+      return entries.map((entry) => posix.join(folder, entry.replaceAll("\\", "/")));
     }),
   );
   return [...(await readdir(".")), ...nested.flat()].filter((path) => !/(^|\/)(node_modules|dist)\//.test(path));

@@ -14,10 +14,12 @@ const foldersIn = (parent: string, except: readonly string[]): readonly string[]
 describe("The modules", () => {
   it("have a README and a DESIGN each", () => {
     const modules = [
-      ...["deploy", "devnet", "ops", "protocol", "relayer", "sdk", "studio", "tasks", "web"],
+      ...["deploy", "devnet", "ops", "protocol", "relayer", "runtime", "sdk", "sdk/command", "tasks", "web"],
+      ...["relayer/layer2/sequencer", "relayer/layer2/thread"],
       ...foldersIn("contracts", ["access", "mocks"]),
+      ...foldersIn("services", []),
       // The relayer's own documents describe these three.
-      ...foldersIn("relayer", ["app", "base", "role"]),
+      ...foldersIn("relayer", ["app", "config", "role"]),
     ];
     const wanted = modules.flatMap((module) => [`${module}/README.md`, `${module}/DESIGN.md`]);
     expect(wanted.filter((path) => !existsSync(path))).to.deep.equal([]);

@@ -49,7 +49,7 @@ describe("Dockerfile", () => {
     }
   });
 
-  it("has in it all that the relayer imports: production packages, and sources of the folders that are copied", async () => {
+  it("has in it all that relayer and services import: production packages, and sources of the folders that are copied", async () => {
     const { dependencies, optionalDependencies } = JSON.parse(await readFile("package.json", "utf8")) as Readonly<
       Record<string, Readonly<Record<string, string>>>
     >;
@@ -71,7 +71,7 @@ describe("Dockerfile", () => {
         }
       }
     };
-    for (const file of await sources("relayer")) await visit(file);
+    for (const file of [...(await sources("relayer")), ...(await sources("services"))]) await visit(file);
     expect(seen.size).to.be.greaterThan(100);
   });
 
@@ -124,7 +124,7 @@ describe("compose.yaml", () => {
   });
 
   it("gives a relayer longer to end than it takes, and a disk that it cannot write besides its data", async () => {
-    const [, drain = ""] = /DRAIN_MS = ([\d_]+)/.exec(await readFile("relayer/cli.ts", "utf8")) ?? [];
+    const [, drain = ""] = /DRAIN_MS = ([\d_]+)/.exec(await readFile("runtime/command.ts", "utf8")) ?? [];
     const { services } = await compose();
     const relayers = Object.entries(services).filter(([name]) => name.startsWith("relayer"));
     expect(relayers).not.to.be.empty;

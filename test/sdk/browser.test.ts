@@ -15,12 +15,12 @@ const NODE_ONLY: ReadonlySet<string> = new Set([
 /** Import path of those modules in the package. */
 const NODE_ENTRY = "exports/node.ts";
 
-/** Folder whose sources are compiled to WebAssembly. */
-const ASSEMBLY = "rules/engine/assembly/";
+/** Folders that no page imports: the source of the WebAssembly, the command, and the project that it writes. */
+const OTHERS = /^(rules\/engine\/assembly|command|template)\//;
 
 function sources(): string[] {
   const files = readdirSync(SDK, { recursive: true, encoding: "utf8" });
-  return files.filter((file) => file.endsWith(".ts") && !file.startsWith(ASSEMBLY)).sort();
+  return files.filter((file) => file.endsWith(".ts") && !OTHERS.test(file)).sort();
 }
 
 /** Records imports of Node's modules, and leaves them out of the bundle. */

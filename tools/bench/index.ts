@@ -21,7 +21,7 @@ import {
 } from "./index/generatedChains";
 
 /**
- * Entry point of `npm run bench:index`: `relayer index` reads a million messages from two generated chains over
+ * Entry point of `npm run bench:index`: `npm run site -- index` reads a million messages from two generated chains over
  * JSON-RPC into SQLite, and then answers requests for random ones over HTTP. With `MESSAGES` nothing is recorded.
  */
 const MESSAGES = Number(process.env.MESSAGES ?? 1_000_000);

@@ -1,7 +1,8 @@
 import { getAddress } from "ethers";
 import { isBsc, isLocalChain } from "../../../protocol/chains";
 import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
-import { chainOf, type ChainConfig, type RelayerConfig, type StoreLocation } from "../../config/config";
+import { chainOf, type ChainConfig, type RelayerConfig } from "../../config/config";
+import type { StoreLocation } from "../../../runtime/sql/sqlEngine";
 import { isoTime } from "../../../runtime/isoTime";
 import { ChainAccess, RENEWED_BEFORE_SECONDS } from "../chainAccess";
 import { fail, find, type Finding } from "./finding";

@@ -1,7 +1,7 @@
 import { computeAddress, formatEther, formatUnits } from "ethers";
-import type { KeySource, RelayerConfig } from "../../config/config";
+import type { RelayerConfig } from "../../config/config";
 import { ChainAccess } from "../chainAccess";
-import { addressOf, loadPrivateKey, type KeyOptions } from "../../../runtime/config/keystore";
+import { addressOf, loadPrivateKey, type KeyOptions, type KeySource } from "../../../runtime/config/keystore";
 import { RESERVE_GAS } from "../monitor";
 import { fail, find, type Finding } from "./finding";
 

@@ -1,7 +1,7 @@
 import { TypedDataEncoder, ZeroHash, formatEther, getAddress, hexlify } from "ethers";
 import { rollupDomain } from "../../../protocol/layer2/batches/certificate";
 import { batchHash } from "../../../protocol/layer2/batches/batch";
-import { chainOf, followsRollup, type KeySource, type RelayerConfig, type RollupConfig } from "../../config/config";
+import { chainOf, followsRollup, type RelayerConfig, type RollupConfig } from "../../config/config";
 import { whyNot } from "../../../runtime/files/unusableFile";
 import { wholeBody } from "../../../runtime/chain/blocks/blockBody";
 import { fields } from "../../../runtime/chain/endpoints/quantity";
@@ -11,7 +11,7 @@ import { createLedgerCrypto } from "../../layer2/signatures/ledgerCrypto";
 import { ROLLUP } from "../../../protocol/abi/rollup";
 import { firstBatch, type PosterView, type RollupHead } from "../../layer2/contract/rollupCalls";
 import { ChainAccess } from "../chainAccess";
-import { addressOf } from "../../../runtime/config/keystore";
+import { addressOf, type KeySource } from "../../../runtime/config/keystore";
 import { PAY_BOND } from "../status/layer2Status";
 import { fail, find, type Finding } from "./finding";
 

@@ -1,5 +1,6 @@
 import { BSC_RULES } from "../../../protocol/bsc/finality";
-import type { ChainConfig, StoreLocation } from "../../config/config";
+import type { ChainConfig } from "../../config/config";
+import type { StoreLocation } from "../../../runtime/sql/sqlEngine";
 import { RelayerError } from "../../../runtime/errors";
 import { systemClock } from "../../../runtime/systemClock";
 import { EndpointQuorum } from "../../../runtime/chain/endpointQuorum";

@@ -4,7 +4,7 @@ import type { BlobProver } from "./blobProver";
 import { JobThread } from "../../../runtime/threads/jobThread";
 import type { KzgJobs } from "./kzgThread";
 
-const PROGRAM = "kzgThread.ts";
+const PROGRAM = require.resolve("./kzgThread");
 
 /** Runs KZG operations in threads, started on demand, so that transactions are accepted meanwhile. */
 export class KzgThreads implements BlobProver {

@@ -2,8 +2,7 @@ import { sql, type Kysely, type RawBuilder, type Transaction } from "kysely";
 import type { LeaseClaimant, SenderLease, SenderLeases } from "../../../runtime/sender/senderLease";
 import type { TransactionAccount } from "../../../runtime/sender/transactionStore";
 import { atomically } from "../atomically";
-import type { StoreEngine } from "../../../runtime/sql/storeEngine";
-import type { Schema } from "../schema";
+import type { Schema, StoreEngine } from "../schema";
 import { TransactionRepository } from "./transactionRepository";
 import { lockAccount, senderOf } from "../accountLock";
 

@@ -1,11 +1,10 @@
-import type { ChainConfig } from "../../../relayer/config/config";
 import type { Log } from "../../log/log";
 import type { Metrics } from "../../metrics/metrics";
 import type { EndpointEvent } from "./endpointPool";
 
 /** Writes the events of a chain's endpoints to the log and metrics. */
 export function endpointObserver(
-  chain: Pick<ChainConfig, "name" | "chainId">,
+  chain: { readonly name: string; readonly chainId: bigint },
   { log, metrics }: { readonly log: Log; readonly metrics: Metrics },
 ): (event: EndpointEvent) => void {
   return (event) => {

@@ -36,12 +36,12 @@ export async function withChainData<Result>(
   use: (deps: Omit<RollupDeps, "emit" | "challenger"> & { readonly store: Store }) => Promise<Result>,
 ): Promise<Result> {
   // Hardhat loads every task at every start: what only these need waits until then.
-  const { Store: Stores } = load("../../relayer/store/store") as typeof storeModule;
-  const { EndpointQuorum } = load("../../relayer/chain/endpointQuorum") as typeof endpointQuorumModule;
-  const { NodePeer } = load("../../relayer/rollup/nodePeer") as typeof nodePeerModule;
-  const { createLedgerCrypto } = load("../../relayer/rollup/ledgerCrypto") as typeof ledgerCryptoModule;
-  const { KzgThreads } = load("../../relayer/rollup/kzgThreads") as typeof kzgThreadsModule;
-  const { systemClock } = load("../../relayer/base/systemClock") as typeof systemClockModule;
+  const { Store: Stores } = load("../../../relayer/store/store") as typeof storeModule;
+  const { EndpointQuorum } = load("../../../runtime/chain/endpointQuorum") as typeof endpointQuorumModule;
+  const { NodePeer } = load("../../../relayer/layer2/follower/peers/nodePeer") as typeof nodePeerModule;
+  const { createLedgerCrypto } = load("../../../relayer/layer2/signatures/ledgerCrypto") as typeof ledgerCryptoModule;
+  const { KzgThreads } = load("../../../relayer/layer2/kzg/kzgThreads") as typeof kzgThreadsModule;
+  const { systemClock } = load("../../../runtime/systemClock") as typeof systemClockModule;
   const { chainId, live } = session;
   const rollup = (await contracts.rollup.getAddress()).toLowerCase();
   const endpoints = endpointsOf(session, args.endpoints);

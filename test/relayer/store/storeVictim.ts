@@ -1,5 +1,5 @@
 import { id } from "ethers";
-import type { StoreLocation } from "../../../relayer/config/config";
+import type { StoreLocation } from "../../../runtime/sql/sqlEngine";
 import { Store } from "../../../relayer/store/store";
 import { headerAt, LANE, messagesUpTo } from "../../support/store/storeSamples";
 

@@ -42,18 +42,7 @@ function hardhat(folder: string, args: readonly string[]): Promise<Outcome> {
 /** A repository with the sources that a game needs, and none else to compile. */
 async function smallRepository(): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), "game-"));
-  for (const shared of [
-    "node_modules",
-    "compiler",
-    "protocol",
-    "tasks",
-    "deploy",
-    "relayer",
-    "devnet",
-    "scripts",
-    "sdk",
-    "studio",
-  ]) {
+  for (const shared of ["node_modules", "deploy", "protocol", "relayer", "runtime", "sdk", "tasks", "tools"]) {
     await symlink(join(REPOSITORY, shared), join(folder, shared));
   }
   for (const file of ["hardhat.config.ts", "tsconfig.json", "package.json"]) {

@@ -3,7 +3,7 @@ import { JobThread } from "../../../../runtime/threads/jobThread";
 
 /** Moves committed writes from a database's write-ahead log to its file, in a thread that starts on demand. */
 export class Checkpoints {
-  private readonly thread = new JobThread<CheckpointJobs>("checkpointThread.ts");
+  private readonly thread = new JobThread<CheckpointJobs>(require.resolve("./checkpointThread"));
   private latest: Promise<unknown> = Promise.resolve();
 
   checkpoint(path: string): Promise<void> {

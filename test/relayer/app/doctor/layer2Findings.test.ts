@@ -64,7 +64,7 @@ describe("relayer doctor about a rollup", () => {
     const keys = { prompt: undefined, warn: () => undefined };
     const all = await diagnose(parseConfig(stringify(config), directory), keys, new AbortController().signal);
     return (check: string): Finding => {
-      const found = all.filter((each) => /rollup|sequencer|tools/snapshots/.test(each.subject) && each.check === check);
+      const found = all.filter((each) => /rollup|sequencer|snapshots/.test(each.subject) && each.check === check);
       expect(found, check).to.have.length(1);
       return found[0] as Finding;
     };

@@ -10,7 +10,7 @@ const outcomeOf = (asked: Promise<unknown>): Promise<unknown> => asked.catch((er
 describe("a thread that does jobs", () => {
   let thread: JobThread<EndingJobs>;
 
-  beforeEach(() => (thread = new JobThread("../../test/relayer/rollup/endingThread.ts")));
+  beforeEach(() => (thread = new JobThread(require.resolve("./endingThread"))));
   afterEach(() => thread.close());
 
   it("rejects a job that fails, and does those behind it", async () => {

@@ -1,0 +1,34 @@
+import type { Command } from "commander";
+import { RelayerError } from "./errors";
+import { runUntilStopped, type Started } from "./lifecycle";
+import type { Log } from "./log/log";
+import { standardOutput, type LogOutput } from "./log/logOutput";
+
+/** Longest time for a shutdown. */
+const DRAIN_MS = 15_000;
+
+/** Starts a server with its log on standard output, and runs it until a signal or an error. Returns the exit code. */
+export async function serve(
+  options: { readonly operator: string; readonly level: string },
+  start: (log: Log, output: LogOutput) => Promise<Started>,
+): Promise<number> {
+  const { createLog } = await import("./log/log");
+  const output = standardOutput();
+  const log = createLog(options, output);
+  output.onRead((dropped) => log.warn({ dropped }, "log lines dropped: nothing reads the log"));
+  try {
+    const { parts, closables } = await start(log, output);
+    return await runUntilStopped(parts, closables, { log, drainMs: DRAIN_MS, signals: process });
+  } finally {
+    await output.close();
+  }
+}
+
+/** Runs this process's command line. A known error is printed by its code and remedy, any other with its stack. */
+export function runCommand(program: Command): void {
+  program.parseAsync(process.argv).catch((error: unknown) => {
+    const known = error instanceof RelayerError;
+    process.stderr.write(`${known ? `${error.code}: ${error.message}` : String((error as Error).stack ?? error)}\n`);
+    process.exitCode = 1;
+  });
+}
