@@ -1,6 +1,7 @@
 import { once } from "node:events";
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
+import { text } from "node:stream/consumers";
 import { setTimeout as delay } from "node:timers/promises";
 import { toQuantity } from "ethers";
 import { BlockTranslator } from "./blockTranslator";
@@ -117,9 +118,7 @@ export class BscEndpoint {
 
   private async handle(request: IncomingMessage, response: ServerResponse): Promise<void> {
     try {
-      const chunks: Buffer[] = [];
-      for await (const chunk of request) chunks.push(chunk as Buffer);
-      const body = Buffer.concat(chunks).toString("utf8");
+      const body = await text(request);
       const asked = JSON.parse(body) as Call | readonly Call[];
       const answer = Array.isArray(asked)
         ? `[${(await Promise.all((asked as readonly Call[]).map((call) => this.answer(call)))).join(",")}]`

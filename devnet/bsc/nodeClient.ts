@@ -1,4 +1,5 @@
 import { Agent, request } from "node:http";
+import { text } from "node:stream/consumers";
 
 interface Answer {
   readonly id: number;
@@ -22,10 +23,7 @@ export class NodeClient {
     return new Promise((resolve, reject) => {
       const headers = { "content-type": "application/json", "content-length": Buffer.byteLength(body) };
       const sent = request(this.url, { method: "POST", agent: this.agent, headers, signal }, (response) => {
-        const chunks: Buffer[] = [];
-        response.on("data", (chunk: Buffer) => chunks.push(chunk));
-        response.on("end", () => resolve(Buffer.concat(chunks).toString("utf8")));
-        response.on("error", reject);
+        resolve(text(response));
       });
       sent.on("error", reject);
       sent.end(body);

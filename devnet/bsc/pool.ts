@@ -1,9 +1,9 @@
 import { RLP, type NestedUint8Array } from "@ethereumjs/rlp";
 import { Transaction, keccak256, toQuantity, type TransactionLike } from "ethers";
+import { LRUCache } from "lru-cache";
 import { bytesToHex, hexToBytes } from "../../protocol/hex";
 import { nodeSignatures } from "../../sdk/keys/nativeSignatures";
 import { BlobQueue } from "./blobQueue";
-import { LruCache } from "../../runtime/lruCache";
 import type { NodeClient } from "./nodeClient";
 import { RpcFailure } from "./rpcFailure";
 
@@ -53,7 +53,7 @@ const BLOB_RAISE = 100n;
 export class Pool {
   readonly blobs: BlobQueue;
   /** Commitments and proofs of blobs by the hash of their transaction: the node keeps neither. */
-  readonly proofs = new LruCache<string, BlobProofs>(KEPT_PROOFS);
+  readonly proofs = new LRUCache<string, BlobProofs>({ max: KEPT_PROOFS });
 
   constructor(
     private readonly node: NodeClient,
@@ -157,7 +157,7 @@ interface Signed {
 }
 
 /** By their text: senders repeat a transaction until it is mined, at each endpoint, and parsing takes milliseconds. */
-const parsed = new LruCache<string, Signed>(KEPT);
+const parsed = new LRUCache<string, Signed>({ max: KEPT });
 
 function parse(raw: string): Signed | undefined {
   try {

@@ -1,4 +1,4 @@
-import { LruCache } from "../lruCache";
+import { LRUCache } from "lru-cache";
 import type { Clock } from "../ports";
 
 /** Most keys in memory; the least recently used one is dropped first. */
@@ -6,7 +6,7 @@ const MAX_KEYS = 10_000;
 
 /** Token bucket per key: `perSecond` actions a second, up to `burst` at once. */
 export class RateLimit {
-  private readonly buckets = new LruCache<string, { left: number; at: number }>(MAX_KEYS);
+  private readonly buckets = new LRUCache<string, { left: number; at: number }>({ max: MAX_KEYS });
 
   constructor(
     private readonly perSecond: number,

@@ -2,17 +2,7 @@ import { existsSync, mkdirSync } from "node:fs";
 import { dirname } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
-import {
-  type CompiledQuery,
-  Kysely,
-  SqliteAdapter,
-  SqliteIntrospector,
-  SqliteQueryCompiler,
-  type DatabaseConnection,
-  type Dialect,
-  type Driver,
-  type QueryResult,
-} from "kysely";
+import { Kysely, SqliteDialect, SqliteDriver, type SqliteDatabase } from "kysely";
 import LibsqlDatabase from "libsql";
 import { isBusy } from "../files/fileLock";
 import { requireUsable } from "../files/unusableFile";
@@ -23,49 +13,14 @@ const BUSY_TIMEOUT_MS = 50;
 /** Attempts to begin a transaction while another connection writes, 5 ms apart in addition to the busy timeout. */
 const BEGIN_ATTEMPTS = 500;
 
-class SqliteConnection implements DatabaseConnection {
-  constructor(private readonly database: LibsqlDatabase.Database) {}
-
-  executeQuery<R>({ sql, parameters }: CompiledQuery): Promise<QueryResult<R>> {
-    const statement = this.database.prepare(sql);
-    if (statement.reader) return Promise.resolve({ rows: statement.all([...parameters]) as R[] });
-    const { changes } = statement.run([...parameters]);
-    return Promise.resolve({ rows: [], numAffectedRows: BigInt(changes) });
-  }
-
-  // eslint-disable-next-line require-yield
-  async *streamQuery<R>(): AsyncIterableIterator<QueryResult<R>> {
-    throw new Error("the SQLite store does not stream");
-  }
-}
-
-/** Driver with one connection, used by one caller at a time in order. Transactions take the write lock at once. */
-class SqliteDriver implements Driver {
-  private readonly connection: SqliteConnection;
-  private tail: Promise<void> = Promise.resolve();
-  private release: () => void = () => undefined;
-
+/** Kysely's driver, with transactions that take the write lock at once. */
+class ImmediateDriver extends SqliteDriver {
   constructor(private readonly database: LibsqlDatabase.Database) {
-    this.connection = new SqliteConnection(database);
-  }
-
-  async init(): Promise<void> {}
-
-  async acquireConnection(): Promise<DatabaseConnection> {
-    const before = this.tail;
-    let release: () => void = () => undefined;
-    this.tail = new Promise((resolve) => (release = resolve));
-    await before;
-    this.release = release;
-    return this.connection;
-  }
-
-  async releaseConnection(): Promise<void> {
-    this.release();
+    super({ database: database as SqliteDatabase });
   }
 
   // Not as prepared statements: a rejected one keeps its snapshot until it is garbage-collected.
-  async beginTransaction(): Promise<void> {
+  override async beginTransaction(): Promise<void> {
     for (let attempt = 1; ; attempt++) {
       try {
         this.database.exec("begin immediate");
@@ -77,26 +32,13 @@ class SqliteDriver implements Driver {
     }
   }
 
-  async commitTransaction(): Promise<void> {
+  override async commitTransaction(): Promise<void> {
     this.database.exec("commit");
   }
 
-  async rollbackTransaction(): Promise<void> {
+  override async rollbackTransaction(): Promise<void> {
     this.database.exec("rollback");
   }
-
-  async destroy(): Promise<void> {
-    this.database.close();
-  }
-}
-
-class SqliteDialect implements Dialect {
-  constructor(private readonly database: LibsqlDatabase.Database) {}
-
-  createDriver = (): Driver => new SqliteDriver(this.database);
-  createQueryCompiler = (): SqliteQueryCompiler => new SqliteQueryCompiler();
-  createAdapter = (): SqliteAdapter => new SqliteAdapter();
-  createIntrospector = (db: Kysely<unknown>): SqliteIntrospector => new SqliteIntrospector(db);
 }
 
 /** A SQLite database file and its companions while it is open. */
@@ -120,6 +62,8 @@ export function readSqlite<Tables>(path: string): SqlEngine<Tables> {
 
 function engineOf<Tables>(database: LibsqlDatabase.Database): SqlEngine<Tables> {
   database.defaultSafeIntegers(true);
-  const db = new Kysely<Tables>({ dialect: new SqliteDialect(database) });
+  const dialect = new SqliteDialect({ database: database as SqliteDatabase });
+  dialect.createDriver = () => new ImmediateDriver(database);
+  const db = new Kysely<Tables>({ dialect });
   return { kind: "sqlite", db, close: () => db.destroy() };
 }

@@ -46,4 +46,16 @@ describe("The documents", () => {
     }
     expect(gone).to.deep.equal([]);
   });
+
+  it("name no source by a path from the top that leads nowhere", async () => {
+    const paths = await projectFiles();
+    const tops = new Set(paths.filter((path) => path.includes("/")).map((path) => path.split("/")[0]));
+    const gone: string[] = [];
+    for (const document of (await documents()).filter((path) => path !== "CHANGELOG.md")) {
+      for (const [, path = ""] of (await readFile(document, "utf8")).matchAll(/`(\w+\/[\w/]+(?:\.test)?\.(?:ts|sol))`/g)) {
+        if (tops.has(path.split("/")[0]) && !paths.some((each) => each.endsWith(path))) gone.push(`${document}: ${path}`);
+      }
+    }
+    expect(gone).to.deep.equal([]);
+  });
 });

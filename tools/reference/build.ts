@@ -1,14 +1,10 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import type { JsonFragment } from "ethers";
+import type { ContractDefinition, EnumDefinition, StructDefinition } from "solidity-ast";
+import type { SolcOutput } from "solidity-ast/solc";
+import { astDereferencer, findAll, type ASTDereferencer } from "solidity-ast/utils";
 import { loadSolc } from "../compiler/solc";
-import { nodesOf, textOf, walk, type AstNode } from "./ast";
-
-/** The compiler's syntax trees: nodes by id, and the file of each definition. */
-export interface Build {
-  readonly byId: ReadonlyMap<number, AstNode>;
-  readonly sourceOf: ReadonlyMap<number, string>;
-}
 
 /** A contract or interface of this repository. */
 export interface Compiled {
@@ -17,32 +13,35 @@ export interface Compiled {
   readonly abi: readonly JsonFragment[];
   /** False for interfaces, abstract contracts, and libraries with only internal functions. */
   readonly isDeployed: boolean;
-  readonly node: AstNode;
-  readonly build: Build;
+  readonly node: ContractDefinition;
+  /** The contract itself and its bases, the most derived one first. */
+  readonly bases: readonly ContractDefinition[];
+  /** Finds any node of the build by its id. */
+  readonly deref: ASTDereferencer;
 }
 
-interface Output {
+export interface Build {
+  readonly contracts: readonly Compiled[];
+  readonly types: readonly (StructDefinition | EnumDefinition)[];
+}
+
+interface Output extends SolcOutput {
   readonly errors?: readonly { readonly severity: string; readonly formattedMessage: string }[];
-  readonly sources: Readonly<Record<string, { readonly ast: AstNode }>>;
   readonly contracts: Readonly<Record<string, Readonly<Record<string, { readonly abi: readonly JsonFragment[] }>>>>;
 }
 
 const IS_TEST_ONLY = /^contracts\/(mocks|games)\//;
-const DEFINITIONS: readonly string[] = ["ContractDefinition", "StructDefinition", "EnumDefinition"];
 
-function sourcesOf(root: string): Record<string, { content: string }> {
-  const files = readdirSync(join(root, "contracts"), { recursive: true, encoding: "utf8" })
-    .map((file) => `contracts/${file.replaceAll("\\", "/")}`)
-    .filter((file) => file.endsWith(".sol") && !IS_TEST_ONLY.test(file))
-    .sort();
-  return Object.fromEntries(files.map((file) => [file, { content: readFileSync(join(root, file), "utf8") }]));
-}
+export const isOurs = (source: string): boolean => source.startsWith("contracts/");
 
 /** Compiles to syntax trees and ABIs only, which takes seconds and needs no earlier build. */
 function outputOf(root: string): Output {
+  const files = readdirSync(join(root, "contracts"), { recursive: true, encoding: "utf8" })
+    .map((file) => `contracts/${file.replaceAll("\\", "/")}`)
+    .filter((file) => file.endsWith(".sol") && !IS_TEST_ONLY.test(file));
   const input = {
     language: "Solidity",
-    sources: sourcesOf(root),
+    sources: Object.fromEntries(files.map((file) => [file, { content: readFileSync(join(root, file), "utf8") }])),
     settings: { evmVersion: "cancun", outputSelection: { "*": { "": ["ast"], "*": ["abi"] } } },
   };
   const output = JSON.parse(
@@ -55,33 +54,24 @@ function outputOf(root: string): Output {
   return output;
 }
 
-function buildOf(output: Output): Build {
-  const byId = new Map<number, AstNode>();
-  const sourceOf = new Map<number, string>();
-  for (const [source, { ast }] of Object.entries(output.sources)) {
-    for (const node of walk(ast)) {
-      byId.set(node.id, node);
-      if (DEFINITIONS.includes(node.nodeType)) sourceOf.set(node.id, source);
-    }
-  }
-  return { byId, sourceOf };
-}
-
-/** Returns all contracts and interfaces except test contracts and the developers' own games in `contracts/games`. */
-export function compiledContracts(root: string): readonly Compiled[] {
+/** Returns all definitions, by name, except those of tests and of the developers' own games in `contracts/games`. */
+export function buildOf(root: string): Build {
   const output = outputOf(root);
-  const build = buildOf(output);
-  const ours = Object.entries(output.sources).filter(([source]) => source.startsWith("contracts/"));
-  const all = ours.flatMap(([source, { ast }]) =>
-    nodesOf(ast, "nodes")
-      .filter(({ nodeType }) => nodeType === "ContractDefinition")
-      .map((node): Compiled => {
-        const name = textOf(node, "name");
-        const abi = output.contracts[source]?.[name]?.abi ?? [];
-        const isWhole = textOf(node, "contractKind") !== "interface" && node.abstract === false;
-        const isDeployed = isWhole && abi.some(({ type }) => type === "function");
-        return { name, source, abi, isDeployed, node, build };
-      }),
+  const deref = astDereferencer(output);
+  const units = Object.values(output.sources).flatMap(({ ast }) => (isOurs(ast.absolutePath) ? [ast] : []));
+  const contracts = units.flatMap((unit) =>
+    Array.from(findAll("ContractDefinition", unit), (node): Compiled => {
+      const [name, source] = [node.name, unit.absolutePath];
+      const abi = output.contracts[source]?.[name]?.abi ?? [];
+      const isWhole = node.contractKind !== "interface" && !node.abstract;
+      const isDeployed = isWhole && abi.some(({ type }) => type === "function");
+      const bases = node.linearizedBaseContracts.map(deref("ContractDefinition"));
+      return { name, source, abi, isDeployed, node, bases, deref };
+    }),
   );
-  return all.sort((a, b) => (a.name < b.name ? -1 : 1));
+  const types = units.flatMap((unit) => [...findAll(["StructDefinition", "EnumDefinition"], unit)]);
+  return {
+    contracts: contracts.sort((a, b) => (a.name < b.name ? -1 : 1)),
+    types: types.sort((a, b) => (a.canonicalName < b.canonicalName ? -1 : 1)),
+  };
 }

@@ -1,4 +1,4 @@
-import { nodeOf, textOf, type AstNode } from "./ast";
+import type { Node } from "solidity-ast/node";
 
 /** The parsed comment of a definition. */
 export interface Natspec {
@@ -9,8 +9,6 @@ export interface Natspec {
   /** Texts of `@return` in order; a named value begins with its name. */
   readonly returns: readonly string[];
 }
-
-const NOTHING: Natspec = { title: "", text: [], params: new Map(), returns: [] };
 
 /** Splits a comment into tags and texts; a beginning without a tag is a notice. */
 function tagged(comment: string): readonly (readonly [string, string])[] {
@@ -24,10 +22,9 @@ function tagged(comment: string): readonly (readonly [string, string])[] {
   return entries.map(([tag, text]) => [tag, text.join(" ").trim()] as const).filter(([, text]) => text !== "");
 }
 
-export function natspecOf(node: AstNode): Natspec {
-  const documentation = nodeOf(node, "documentation");
-  if (documentation === undefined) return NOTHING;
-  const tags = tagged(textOf(documentation, "text"));
+export function natspecOf(node: Node | undefined): Natspec {
+  const comment = node !== undefined && "documentation" in node ? node.documentation : undefined;
+  const tags = tagged((typeof comment === "string" ? comment : comment?.text) ?? "");
   const all = (tag: string): readonly string[] => tags.filter(([name]) => name === tag).map(([, text]) => text);
   return {
     title: all("title").join(" "),

@@ -1,9 +1,8 @@
-import { numbersOf, textOf, type AstNode } from "./ast";
-import { compiledContracts, type Compiled } from "./build";
+import { buildOf, type Compiled } from "./build";
 import { callersOf } from "./callers";
-import { sectionOf, type Unexplained } from "./contractSection";
-import { capital } from "./text";
-import { typeSection } from "./types";
+import { ContractSection, type Unexplained } from "./contractSection";
+import { capital, headed, table } from "./text";
+import { typeSection, typesIn } from "./types";
 
 export interface Reference {
   /** Texts by file name in `docs/reference`. */
@@ -14,71 +13,42 @@ export interface Reference {
 const NOTICE = "Written by `npm run docs` from the sources; `test/docs/reference.test.ts` holds it to them.";
 
 const moduleOf = ({ source }: Compiled): string => source.split("/")[1] ?? "";
-
-/** Returns the contracts that implement an interface. */
-function implementations(contract: Compiled, all: readonly Compiled[]): readonly Compiled[] {
-  return all.filter(
-    (other) =>
-      other.isDeployed &&
-      numbersOf(other.node, "linearizedBaseContracts").some((id) => {
-        const base = other.build.byId.get(id);
-        return (
-          base !== undefined &&
-          textOf(base, "name") === contract.name &&
-          other.build.sourceOf.get(id) === contract.source
-        );
-      }),
-  );
-}
+const pageOf = (blocks: readonly string[]): string => `${blocks.join("\n\n")}\n`;
 
 /**
  * True if a contract gets its own section. An interface with a single implementation is described with that contract.
  */
-function isShown(contract: Compiled, all: readonly Compiled[]): boolean {
-  if (contract.isDeployed) return true;
-  if (textOf(contract.node, "contractKind") !== "interface") return false;
-  return implementations(contract, all).length !== 1;
+function isShown({ isDeployed, node }: Compiled, _index: number, all: readonly Compiled[]): boolean {
+  const implementations = all.filter((other) => other.isDeployed && other.bases.includes(node));
+  return isDeployed || (node.contractKind === "interface" && implementations.length !== 1);
 }
 
 export function referenceOf(root: string, threatModel: string): Reference {
   const callers = callersOf(threatModel);
-  const all = compiledContracts(root);
-  const shown = all.filter((contract) => isShown(contract, all));
-  const modules = [...new Set(shown.map(moduleOf))].sort();
+  const { contracts, types } = buildOf(root);
+  const shown = contracts.filter(isShown);
   const pages = new Map<string, string>();
   const unexplained: Unexplained[] = [];
-  const index = ["# Reference", "", NOTICE, "", "| module | deployed | interfaces |", "| --- | --- | --- |"];
+  const index: string[][] = [];
 
-  for (const module of modules) {
-    const contracts = shown.filter((contract) => moduleOf(contract) === module);
-    const ordered = [...contracts.filter((each) => !each.isDeployed), ...contracts.filter((each) => each.isDeployed)];
-    const sections = ordered.map((contract) => sectionOf(contract, callers));
+  for (const module of [...new Set(shown.map(moduleOf))].sort()) {
+    const interfaces = shown.filter((contract) => moduleOf(contract) === module && !contract.isDeployed);
+    const deployed = shown.filter((contract) => moduleOf(contract) === module && contract.isDeployed);
+    const sections = [...interfaces, ...deployed].map((contract) => new ContractSection(contract, callers));
+    const abi = [...interfaces, ...deployed].flatMap((contract) => contract.abi);
+    const named = typesIn(abi.flatMap(({ inputs = [], outputs = [] }) => [...inputs, ...outputs]));
+    const blocks = [
+      `# ${capital(module)}`,
+      `${NOTICE} What the module is for: [README](../../contracts/${module}/README.md).`,
+      ...sections.flatMap((section) => section.render()),
+      ...headed("## Types", types.filter(({ canonicalName }) => named.includes(canonicalName)).flatMap(typeSection)),
+    ];
+    pages.set(`${module}.md`, pageOf(blocks));
     unexplained.push(...sections.flatMap((section) => section.unexplained));
-    const types = new Map<string, AstNode>();
-    for (const node of sections.flatMap((section) => section.types)) types.set(textOf(node, "canonicalName"), node);
-    const sorted = [...types.values()].sort((a, b) =>
-      textOf(a, "canonicalName") < textOf(b, "canonicalName") ? -1 : 1,
-    );
-    const anchors = (deployed: boolean): string =>
-      ordered
-        .filter((contract) => contract.isDeployed === deployed)
-        .map(
-          ({ name }) => `[${name}](${module}.md#${deployed ? name.toLowerCase() : `${name.toLowerCase()}-interface`})`,
-        )
-        .join(", ");
-    index.push(`| [${module}](${module}.md) | ${anchors(true)} | ${anchors(false)} |`);
-    pages.set(
-      `${module}.md`,
-      [
-        `# ${capital(module)}`,
-        "",
-        `${NOTICE} What the module is for: [README](../../contracts/${module}/README.md).`,
-        "",
-        ...sections.map(({ markdown }) => markdown),
-        ...(sorted.length === 0 ? [] : ["## Types", "", ...sorted.map(typeSection)]),
-      ].join("\n"),
-    );
+    const links = (listed: readonly Compiled[], suffix: string): string =>
+      listed.map(({ name }) => `[${name}](${module}.md#${name.toLowerCase()}${suffix})`).join(", ");
+    index.push([`[${module}](${module}.md)`, links(deployed, ""), links(interfaces, "-interface")]);
   }
-  pages.set("README.md", `${index.join("\n")}\n`);
+  pages.set("README.md", pageOf(["# Reference", NOTICE, ...table(["module", "deployed", "interfaces"], index)]));
   return { pages, unexplained };
 }

@@ -1,9 +1,9 @@
 import { hexlify } from "ethers";
+import { LRUCache } from "lru-cache";
 import { batchHash, claimedState } from "../../../protocol/layer2/batches/batch";
 import { decodeBlobs } from "../../../protocol/layer2/batches/blobs";
 import type { LedgerCrypto } from "../../../protocol/layer2/crypto";
 import { versionedHash } from "../../../protocol/layer2/batches/versionedHash";
-import { LruCache } from "../../../runtime/lruCache";
 import type { BlobReader, BodyReader, ChainReader, ServedBlob } from "../../../runtime/ports";
 import type { BlobProver } from "../kzg/blobProver";
 import { logsOfPostings, type Posting } from "../contract/postings";
@@ -25,11 +25,11 @@ const LONG_WAY = 3;
  * latest one. Data from endpoints must match the hash that layer 1 stores.
  */
 export class BatchReader {
-  private readonly kept = new Map<string, Posting>();
-  private keptBytes = 0;
+  /** Found batches. The last ones found are executed first, so the oldest are evicted. */
+  private readonly kept: LRUCache<string, Posting>;
   private readonly postings: PostingReader;
   /** Parents of found batches, so that an interrupted search continues where it stopped. */
-  private readonly parents = new LruCache<string, BatchPlace>(KNOWN_PARENTS);
+  private readonly parents = new LRUCache<string, BatchPlace>({ max: KNOWN_PARENTS });
 
   constructor(
     private readonly rollup: string,
@@ -38,8 +38,9 @@ export class BatchReader {
       readonly crypto: LedgerCrypto;
       readonly prover: Pick<BlobProver, "commit" | "verify">;
     },
-    private readonly keptLimit = KEPT_BYTES,
+    keptLimit = KEPT_BYTES,
   ) {
+    this.kept = new LRUCache({ maxSize: keptLimit, sizeCalculation: sizeOf });
     this.postings = new PostingReader(rollup, deps);
   }
 
@@ -67,7 +68,7 @@ export class BatchReader {
 
   private async parentOf(place: BatchPlace, signal: AbortSignal): Promise<BatchPlace> {
     const posting = await this.postings.find(place, signal);
-    this.keep(place.hash, posting);
+    this.kept.set(place.hash, posting);
     const { number, parent } = posting.batch;
     const before = { number: number - 1n, hash: hexlify(parent), blockNumber: posting.parentBlock };
     this.parents.set(place.hash, before);
@@ -78,7 +79,7 @@ export class BatchReader {
   async read(place: BatchPlace, signal: AbortSignal): Promise<PostedBatch> {
     const { hash } = place;
     const kept = this.kept.get(hash);
-    if (kept !== undefined) this.forget(hash, kept);
+    this.kept.delete(hash);
     const { batch, segments, blobs } = kept ?? (await this.postings.find(place, signal));
     return blobs === undefined ? { batch, hash, segments } : this.fromBlobs({ batch, hash }, blobs, signal);
   }
@@ -124,23 +125,9 @@ export class BatchReader {
     if (served.commitment === undefined) return versionedHash(await prover.commit(served.blob)) === hash;
     return versionedHash(served.commitment) === hash && prover.verify(served);
   }
-
-  /** Caches a found batch. The last ones found are executed first, so the oldest are evicted. */
-  private keep(hash: string, posting: Posting): void {
-    this.forget(hash, posting);
-    this.kept.set(hash, posting);
-    this.keptBytes += sizeOf(posting);
-    for (const [oldest, each] of this.kept) {
-      if (this.keptBytes <= this.keptLimit) return;
-      this.forget(oldest, each);
-    }
-  }
-
-  private forget(hash: string, posting: Posting): void {
-    if (this.kept.delete(hash)) this.keptBytes -= sizeOf(posting);
-  }
 }
 
+/** Bytes of a posting's segments; at least one, as the cache requires. */
 function sizeOf({ segments }: Posting): number {
-  return segments.reduce((sum, { body }) => sum + body.length, 0);
+  return segments.reduce((sum, { body }) => sum + body.length, 0) || 1;
 }

@@ -1,4 +1,4 @@
-import { LruCache } from "../../../runtime/lruCache";
+import { LRUCache } from "lru-cache";
 import type { BodyReader, ChainReader } from "../../../runtime/ports";
 import type { LedgerCrypto } from "../../../protocol/layer2/crypto";
 import { logsOfPostings, postingOf, postingsIn, type Posting } from "../contract/postings";
@@ -23,7 +23,7 @@ const SEARCHED_BLOCKS = 5_000n;
  * are read if an endpoint has logs.
  */
 export class PostingReader {
-  private readonly blocks = new LruCache<bigint, readonly Posting[]>(KEPT_BLOCKS);
+  private readonly blocks = new LRUCache<bigint, readonly Posting[]>({ max: KEPT_BLOCKS });
   /** Earlier blocks with batches according to an endpoint, descending. */
   private earlier: readonly bigint[] = [];
   /** Blocks to search at once: fewer after an answer for fewer. */

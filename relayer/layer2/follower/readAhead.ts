@@ -1,5 +1,5 @@
+import { LRUCache } from "lru-cache";
 import { linkAbort } from "../../../runtime/async/abort";
-import { LruCache } from "../../../runtime/lruCache";
 import type { VerifiedBlock } from "../../../runtime/ports";
 import type { BatchReader } from "./batchReader";
 import type { BatchPlace } from "./postingReader";
@@ -34,7 +34,7 @@ export async function* readAhead(
 ): AsyncGenerator<ReadyBatch, void, undefined> {
   const { controller, unlink } = linkAbort(signal);
   const until = controller.signal;
-  const halts = new LruCache<bigint, Promise<Halt>>(AHEAD);
+  const halts = new LRUCache<bigint, Promise<Halt>>({ max: AHEAD });
   const haltAt = (time: bigint): Promise<Halt> => {
     const halt = halts.get(time) ?? view.movesHalt(time, block, until);
     halts.set(time, halt);

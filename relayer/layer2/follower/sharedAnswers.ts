@@ -1,7 +1,7 @@
+import { LRUCache } from "lru-cache";
 import { bytesToHex } from "../../../protocol/hex";
 import type { RulesAnswer, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
 import type { RulesAnswers } from "../../../sdk/rules/rulesAnswers";
-import { LruCache } from "../../../runtime/lruCache";
 
 /** Least `callGas` of a game whose answers are kept: a lighter call takes hardly longer than looking it up. */
 const HEAVY_GAS = 100_000;
@@ -19,7 +19,7 @@ export interface SharedAnswers {
  * a posted batch runs them again. Rules are pure, and an answer is reused only for the same call: results do not change.
  */
 export function sharedAnswers(rules: RulesAnswers): SharedAnswers {
-  const kept = new LruCache<string, RulesAnswer>(KEPT);
+  const kept = new LRUCache<string, NonNullable<RulesAnswer>>({ max: KEPT });
   return {
     ofSequencer: {
       answer: async (call, meter) => {

@@ -1,4 +1,5 @@
 import { hexlify } from "ethers";
+import { LRUCache } from "lru-cache";
 import type { RollupTarget } from "../../../protocol/layer2/batches/certificate";
 import { hexToBytes } from "../../../protocol/hex";
 import { decodeEntry } from "../../../protocol/layer2/transactions/entries";
@@ -7,7 +8,6 @@ import type { RulesEvm } from "../../../sdk/rules/engine/rulesEvm";
 import { EvmRules, createRulesEvm } from "../../../sdk/rules/evmRules";
 import { requirePure, type CodeSource } from "../../../sdk/rules/ruleBook";
 import type { Rules } from "../../../sdk/rules/rules";
-import { LruCache } from "../../../runtime/lruCache";
 import type { Layer2Store } from "../layer2Store";
 import type { RulesSource } from "../../../sdk/rules/rulesAnswers";
 import { Turns } from "../../../runtime/async/turns";
@@ -24,7 +24,7 @@ const LEAVES_IN_TURN = 1_024;
  * call for its gas, which does not pay for a request.
  */
 export class StoredRules implements RulesSource {
-  private readonly codes = new LruCache<string, Uint8Array>(CACHED);
+  private readonly codes = new LRUCache<string, Uint8Array>({ max: CACHED });
   private evm: Promise<RulesEvm> | undefined;
 
   constructor(

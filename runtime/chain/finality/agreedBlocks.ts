@@ -1,5 +1,5 @@
+import { LRUCache } from "lru-cache";
 import { RelayerError } from "../../errors";
-import { LruCache } from "../../lruCache";
 import type { Agreement } from "../endpoints/agreement";
 import type { VerifiedHeader } from "./verifyHeader";
 import { endpointHeader } from "./endpointHeader";
@@ -18,7 +18,7 @@ interface Head {
 
 /** Final blocks according to a quorum of endpoints, for chains whose finality cannot be verified. */
 export class AgreedBlocks implements FinalBlocks {
-  private readonly blocks: LruCache<bigint, VerifiedHeader>;
+  private readonly blocks: LRUCache<bigint, VerifiedHeader>;
   private readonly heads = new Map<Endpoint, Head>();
   private readonly asked = new Map<Endpoint, Promise<Head>>();
   private last: VerifiedHeader | undefined;
@@ -28,7 +28,7 @@ export class AgreedBlocks implements FinalBlocks {
     private readonly finality: Finality,
     cachedBlocks: number,
   ) {
-    this.blocks = new LruCache(cachedBlocks);
+    this.blocks = new LRUCache({ max: cachedBlocks });
   }
 
   async newest(signal: AbortSignal): Promise<VerifiedHeader> {

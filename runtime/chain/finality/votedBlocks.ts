@@ -1,10 +1,10 @@
 import { keccak256 } from "ethers";
+import { LRUCache } from "lru-cache";
 import type { RpcHeader } from "../../../protocol/proofs/blockHeader";
 import { BSC_RULES, BscFinality } from "../../../protocol/bsc/finality";
 import { FinalityError } from "../../../protocol/bsc/finalityError";
 import type { Checkpoint } from "../../../protocol/bsc/extraData";
 import { RelayerError } from "../../errors";
-import { LruCache } from "../../lruCache";
 import type { Clock } from "../../ports";
 import { changedBlock } from "./agreedBlocks";
 import { endpointsFailed, type Agreement } from "../endpoints/agreement";
@@ -58,8 +58,8 @@ const PROVES_NOTHING: ReadonlySet<string> = new Set(["NO_VOTES", "NOT_ADJACENT"]
  * blocks but not forge any: one honest endpoint is enough.
  */
 export class VotedBlocks implements FinalBlocks {
-  private readonly blocks: LruCache<bigint, VerifiedHeader>;
-  private readonly votes = new LruCache<string, Checkpoint>(KEPT_VOTES);
+  private readonly blocks: LRUCache<bigint, VerifiedHeader>;
+  private readonly votes = new LRUCache<string, Checkpoint>({ max: KEPT_VOTES });
   private readonly heads = new Map<Endpoint, Promise<void>>();
   private followed: BscFinality | undefined;
   /** The last followed epoch header. */
@@ -71,7 +71,7 @@ export class VotedBlocks implements FinalBlocks {
     private readonly options: VotesOptions,
     cachedBlocks: number,
   ) {
-    this.blocks = new LruCache(cachedBlocks);
+    this.blocks = new LRUCache({ max: cachedBlocks });
   }
 
   async newest(signal: AbortSignal): Promise<VerifiedHeader> {

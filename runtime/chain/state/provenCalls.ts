@@ -3,8 +3,8 @@ import { createEVM, type EVMRunCallOpts } from "@ethereumjs/evm";
 import { SimpleStateManager } from "@ethereumjs/statemanager";
 import { Account, Address, bytesToHex, createAddressFromString, createZeroAddress, hexToBytes } from "@ethereumjs/util";
 import { getBytes, hexlify, toBeHex } from "ethers";
+import { LRUCache } from "lru-cache";
 import { ContractRevert } from "../../errors";
-import { LruCache } from "../../lruCache";
 import type { VerifiedBlock } from "../../ports";
 import type { ProvenAccount } from "../../../protocol/proofs/accountProof";
 import type { StateProofs } from "./stateProofs";
@@ -137,8 +137,8 @@ function blockOf({ number, timestamp }: VerifiedBlock, onSeen: () => void): Bloc
 /** Executes view functions locally over proven state, without trust in any endpoint. */
 export class ProvenCalls {
   /** Slots that the last call of each function read; the next call reads mostly the same. */
-  private readonly slots = new LruCache<string, Slots>(KEPT_FUNCTIONS);
-  private readonly answers = new LruCache<string, KnownAnswer>(KEPT_ANSWERS);
+  private readonly slots = new LRUCache<string, Slots>({ max: KEPT_FUNCTIONS });
+  private readonly answers = new LRUCache<string, KnownAnswer>({ max: KEPT_ANSWERS });
   private readonly common: Common;
 
   constructor(

@@ -1,8 +1,8 @@
 import { keccak256 } from "ethers";
+import { LRUCache } from "lru-cache";
 import { EMPTY_CODE_HASH, type ProvenAccount } from "../../../protocol/proofs/accountProof";
 import { hexToBytes } from "../../../protocol/hex";
 import { RelayerError } from "../../errors";
-import { LruCache } from "../../lruCache";
 import type { VerifiedBlock } from "../../ports";
 import { endpointsFailed } from "../endpoints/agreement";
 import type { Endpoint, EndpointPool } from "../endpoints/endpointPool";
@@ -15,7 +15,7 @@ const KEPT_CODES = 64;
 
 /** State reads that are proven (EIP-1186), so any endpoint may answer them. */
 export class StateProofs {
-  private readonly codes = new LruCache<string, Uint8Array>(KEPT_CODES);
+  private readonly codes = new LRUCache<string, Uint8Array>({ max: KEPT_CODES });
 
   constructor(
     private readonly chainId: bigint,

@@ -1,6 +1,7 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
+import { json } from "node:stream/consumers";
 import type { LocalNode } from "../../../devnet/nodes/nodes";
 import { generator } from "../random";
 
@@ -45,9 +46,7 @@ export async function startBalancedNodes(node: LocalNode, blocks: number): Promi
   };
   const server = createServer({ keepAliveTimeout: 0 }, (request, response) => {
     void (async () => {
-      const chunks: Buffer[] = [];
-      for await (const chunk of request) chunks.push(chunk as Buffer);
-      const question = JSON.parse(Buffer.concat(chunks).toString()) as Question;
+      const question = (await json(request)) as Question;
       const outcome = await answer(question).then(
         (result) => ({ result }),
         (error: unknown) => ({ error: { code: -32_000, message: (error as Error).message } }),

@@ -1,6 +1,7 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
+import { json } from "node:stream/consumers";
 
 /** Starts a JSON-RPC endpoint with a fixed answer per method. */
 export async function startCannedEndpoint(
@@ -9,9 +10,7 @@ export async function startCannedEndpoint(
 ): Promise<{ readonly url: string; stop(): Promise<void> }> {
   const server = createServer((request, response) => {
     void (async () => {
-      const chunks: Buffer[] = [];
-      for await (const chunk of request) chunks.push(chunk as Buffer);
-      const { id, method } = JSON.parse(Buffer.concat(chunks).toString()) as { id: unknown; method: string };
+      const { id, method } = (await json(request)) as { id: unknown; method: string };
       onAsked(method);
       response.writeHead(200, { "content-type": "application/json" });
       response.end(JSON.stringify({ jsonrpc: "2.0", id, result: answers[method] }));

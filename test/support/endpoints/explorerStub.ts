@@ -1,6 +1,7 @@
 import { once } from "node:events";
-import { createServer, type IncomingMessage } from "node:http";
+import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
+import { text } from "node:stream/consumers";
 
 /** Parameters of a received call, from query and form; the form takes precedence. */
 export type ExplorerCall = Readonly<Record<string, string>>;
@@ -60,7 +61,7 @@ export async function startExplorerStub({ apiKey, chainId, answer }: ExplorerBeh
   };
 
   const server = createServer({ keepAliveTimeout: 0 }, (request, response) => {
-    void bodyOf(request).then((body) => {
+    void text(request).then((body) => {
       const { searchParams } = new URL(request.url ?? "", "http://127.0.0.1");
       const call = { ...Object.fromEntries(searchParams), ...Object.fromEntries(new URLSearchParams(body)) };
       calls.push(call);
@@ -80,10 +81,4 @@ export async function startExplorerStub({ apiKey, chainId, answer }: ExplorerBeh
       await once(server, "close");
     },
   };
-}
-
-async function bodyOf(request: IncomingMessage): Promise<string> {
-  const chunks: Buffer[] = [];
-  for await (const chunk of request) chunks.push(chunk as Buffer);
-  return Buffer.concat(chunks).toString("utf8");
 }

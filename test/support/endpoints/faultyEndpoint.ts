@@ -1,6 +1,7 @@
 import { once, setMaxListeners } from "node:events";
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
+import { text } from "node:stream/consumers";
 import { setTimeout as delay } from "node:timers/promises";
 import { Transaction, keccak256, toUtf8Bytes } from "ethers";
 import { NodeClient } from "../../../devnet/bsc/nodeClient";
@@ -153,9 +154,7 @@ export class FaultyEndpoint {
     const gone = new AbortController();
     response.once("close", () => gone.abort());
     try {
-      const chunks: Buffer[] = [];
-      for await (const chunk of request) chunks.push(chunk as Buffer);
-      const body = Buffer.concat(chunks).toString();
+      const body = await text(request);
       const call = JSON.parse(body) as { id: unknown; method: string; params?: Params };
       this.calls.set(call.method, this.count(call.method) + 1);
       if (this.faults.length === 0) {

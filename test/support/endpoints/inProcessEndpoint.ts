@@ -1,6 +1,7 @@
 import { once } from "node:events";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
+import { json } from "node:stream/consumers";
 import { network } from "hardhat";
 
 interface Asked {
@@ -33,9 +34,7 @@ export async function startInProcessEndpoint(change: Change = (_, result) => res
 }
 
 async function answer(request: IncomingMessage, response: ServerResponse, change: Change): Promise<void> {
-  const chunks: Buffer[] = [];
-  for await (const chunk of request) chunks.push(chunk as Buffer);
-  const { id, method, params } = JSON.parse(Buffer.concat(chunks).toString()) as Asked;
+  const { id, method, params } = (await json(request)) as Asked;
   const outcome = await network.provider
     .send(method, [...params])
     .then((result: unknown) => ({ result: change(method, result) }))

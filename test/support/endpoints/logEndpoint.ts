@@ -2,6 +2,7 @@ import { once } from "node:events";
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import { Readable } from "node:stream";
+import { json } from "node:stream/consumers";
 import { pipeline } from "node:stream/promises";
 import { toQuantity } from "ethers";
 import type { ChainLog } from "../../../runtime/ports";
@@ -52,9 +53,7 @@ export class LogEndpoint {
   }
 
   private async handle(request: IncomingMessage, response: ServerResponse): Promise<void> {
-    const chunks: Buffer[] = [];
-    for await (const chunk of request) chunks.push(chunk as Buffer);
-    const { id, method, params } = JSON.parse(Buffer.concat(chunks).toString()) as {
+    const { id, method, params } = (await json(request)) as {
       readonly id: number;
       readonly method: string;
       readonly params: readonly [{ readonly fromBlock: string; readonly toBlock: string }];

@@ -1,6 +1,7 @@
 import { once } from "node:events";
-import { createServer, type IncomingMessage } from "node:http";
+import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
+import { text } from "node:stream/consumers";
 import type { TransactionLike, TypedDataDomain, TypedDataField, Wallet } from "ethers";
 
 export interface SignerStub {
@@ -58,7 +59,7 @@ export async function startSignerStub(
     return { result: dialect === "clef" ? { raw, tx: {} } : raw };
   };
   const server = createServer({ keepAliveTimeout: 0 }, (request, response) => {
-    void bodyOf(request)
+    void text(request)
       .then(async (body) => {
         const asked = JSON.parse(body) as Asked;
         return JSON.stringify({ jsonrpc: "2.0", id: asked.id, ...((await answer(asked)) as object) });
@@ -80,10 +81,4 @@ export async function startSignerStub(
 function signTypedData(wallet: Wallet, { domain, types, message }: TypedData): Promise<string> {
   const { EIP712Domain: _, ...own } = types;
   return wallet.signTypedData(domain, own, message);
-}
-
-async function bodyOf(request: IncomingMessage): Promise<string> {
-  const chunks: Buffer[] = [];
-  for await (const chunk of request) chunks.push(chunk as Buffer);
-  return Buffer.concat(chunks).toString("utf8");
 }

@@ -1,7 +1,7 @@
+import { LRUCache } from "lru-cache";
 import type { RollupTarget } from "../../../../protocol/layer2/batches/certificate";
 import type { LedgerCrypto } from "../../../../protocol/layer2/crypto";
 import { Ledger, PAGE_SETS } from "../../../../protocol/layer2/ledger/ledger";
-import { LruCache } from "../../../../runtime/lruCache";
 import type { Clock } from "../../../../runtime/ports";
 import { Checkpoints } from "./checkpoints";
 import { damagedState } from "./damagedState";
@@ -111,7 +111,7 @@ function standAt(ledger: Ledger, { batch }: KnownBatch): void {
 }
 
 class FileJournal implements Journal {
-  private readonly recent = new LruCache<bigint, KnownBatch>(BATCHES_IN_MEMORY);
+  private readonly recent = new LRUCache<bigint, KnownBatch>({ max: BATCHES_IN_MEMORY });
   private dueAt: number;
 
   constructor(

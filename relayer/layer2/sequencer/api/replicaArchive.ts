@@ -1,9 +1,9 @@
 import { getBytes } from "ethers";
+import { LRUCache } from "lru-cache";
 import type { PostedSegment } from "../../../../protocol/layer2/batches/batch";
 import { rootOf } from "../../../../protocol/layer2/ledger/tree";
 import type { LedgerCrypto } from "../../../../protocol/layer2/crypto";
 import { HttpError } from "../../../../runtime/http/httpError";
-import { LruCache } from "../../../../runtime/lruCache";
 import type { Clock } from "../../../../runtime/ports";
 import { RateLimit } from "../../../../runtime/http/rateLimit";
 import type { ChainArchive, LeafProof } from "./batchRoutes";
@@ -30,7 +30,7 @@ const CERTIFIED_WITHIN = 64;
 export class ReplicaArchive implements ChainArchive {
   /** Number of batches checked so far, counted from the newest one. */
   private checked = 0;
-  private readonly read = new LruCache<string, Promise<readonly PostedSegment[]>>(KEPT);
+  private readonly read = new LRUCache<string, Promise<readonly PostedSegment[]>>({ max: KEPT });
   private readonly rate: RateLimit;
 
   constructor(

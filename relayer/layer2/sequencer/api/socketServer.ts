@@ -1,6 +1,7 @@
 import type { Server } from "node:http";
+import proxyAddr from "@fastify/proxy-addr";
 import { WebSocket, WebSocketServer } from "ws";
-import { addressBehind, clientAddress } from "../../../../runtime/http/clientAddress";
+import { clientAddress } from "../../../../runtime/http/clientAddress";
 import { MAX_REQUEST_BYTES } from "./requestMessages";
 
 export const SOCKET_PATH = "/rollup/ws";
@@ -45,11 +46,13 @@ export class SocketServer {
     proxies: readonly string[],
     private readonly handler: SocketHandler,
   ) {
+    const isProxy = proxyAddr.compile([...proxies]);
     server.on("upgrade", (request, socket, head) => {
       // Not parsed as a URL: an invalid one would throw outside of any handler.
       const [path] = (request.url ?? "/").split("?", 1);
       if (path !== SOCKET_PATH) return socket.destroy();
-      const source = clientAddress(addressBehind(proxies, request));
+      // As `request.ip` of a route, which an upgrade never reaches. A socket that is closed already has no address.
+      const source = clientAddress(proxyAddr(request, isProxy) ?? "unknown");
       this.upgrades.handleUpgrade(request, socket, head, (opened) => this.add(opened, source));
     });
   }

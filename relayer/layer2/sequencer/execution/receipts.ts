@@ -1,5 +1,5 @@
+import { LRUCache } from "lru-cache";
 import type { TransactionKind } from "../../../../protocol/layer2/transactions/transactions";
-import { LruCache } from "../../../../runtime/lruCache";
 import type { Place } from "./engine";
 import type { RefusedTransaction } from "../intake/refusals";
 
@@ -23,10 +23,11 @@ export const hashKey = (hash: Uint8Array): string =>
 
 /** Cache of the receipts that were made or read last. */
 export class Receipts {
-  private readonly byHash: LruCache<string, Receipt>;
+  private readonly byHash: LRUCache<string, Receipt>;
 
   constructor(capacity: number) {
-    this.byHash = new LruCache(capacity);
+    // `max` would allocate the whole capacity at once, which may be millions.
+    this.byHash = new LRUCache({ maxSize: capacity, sizeCalculation: () => 1 });
   }
 
   get(hash: Uint8Array): Receipt | undefined {

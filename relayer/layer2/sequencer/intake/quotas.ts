@@ -1,6 +1,6 @@
+import { LRUCache } from "lru-cache";
 import { METER, SEGMENT_METER } from "../../../../protocol/layer2/batches/meter";
 import type { TransactionKind } from "../../../../protocol/layer2/transactions/transactions";
-import { LruCache } from "../../../../runtime/lruCache";
 import type { Clock } from "../../../../runtime/ports";
 import { WORK_RATES } from "../../../../protocol/layer2/batches/workClock";
 
@@ -68,7 +68,7 @@ export interface Payment {
 
 /** Rate limits of submissions: by stake, by a game's sponsor, or free by network address and deposit. */
 export class Quotas {
-  private readonly buckets = new LruCache<string, Bucket>(MAX_BUCKETS);
+  private readonly buckets = new LRUCache<string, Bucket>({ max: MAX_BUCKETS });
 
   constructor(
     private readonly terms: QuotaTerms,

@@ -1,7 +1,7 @@
 import { hexlify } from "ethers";
+import { LRUCache } from "lru-cache";
 import { COS_STAKING } from "../../../../protocol/abi/cosStaking";
 import { contractAnswer } from "../../../../runtime/chain/contractAnswer";
-import { LruCache } from "../../../../runtime/lruCache";
 import type { ChainReader, Clock } from "../../../../runtime/ports";
 import { addressKey } from "../execution/ownerIndex";
 import type { StakeSource } from "../sequencerPorts";
@@ -23,7 +23,7 @@ interface Known {
  * its last stake; one that was never read has none.
  */
 export class ChainStakes implements StakeSource {
-  private readonly known = new LruCache<string, Known>(MAX_OWNERS);
+  private readonly known = new LRUCache<string, Known>({ max: MAX_OWNERS });
   private readonly asked = new Map<string, Promise<bigint>>();
 
   constructor(

@@ -103,7 +103,7 @@ describe("BatchReader", () => {
   it("goes on where its way back was interrupted, however little data it keeps", async () => {
     const chain = new Chain((number) => number);
     chain.fails = true;
-    const batches = new BatchReader(CONTRACT, { reader: chain, crypto, prover }, 0);
+    const batches = new BatchReader(CONTRACT, { reader: chain, crypto, prover }, 1);
     const path = () => batches.pathTo(chain.latest, toTheFirst, signal);
     let found: Awaited<ReturnType<typeof path>> | undefined;
     for (let tries = 0; tries < 50 && found === undefined; tries++) found = await path().catch(() => undefined);
@@ -113,7 +113,7 @@ describe("BatchReader", () => {
 
   it("asks for a block once, however many batches it has, and however little data is kept", async () => {
     const chain = new Chain((number) => (number + 9n) / 10n);
-    const batches = new BatchReader(CONTRACT, { reader: chain, crypto, prover }, 0);
+    const batches = new BatchReader(CONTRACT, { reader: chain, crypto, prover }, 1);
     const { places } = await batches.pathTo(chain.latest, toTheFirst, signal);
     const read = [];
     for (const place of places) read.push(await batches.read(place, signal));
