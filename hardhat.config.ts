@@ -30,8 +30,8 @@ subtask(TASK_COMPILE_SOLIDITY_GET_SOLC_BUILD, async (args: { solcVersion: string
 });
 
 // solidity-coverage instruments the sources and would overwrite the main build: it gets folders of its own.
-const coverage = process.argv.includes("coverage");
-const buildRoot = coverage ? `${process.env.COVERAGE_FOLDER ?? ".coverage"}/` : "";
+const coverage = process.argv.includes("coverage") || process.env.SOLIDITY_COVERAGE === "true";
+const buildRoot = coverage ? ".coverage/" : "";
 
 interface CompilerMessages {
   readonly errors?: readonly { readonly errorCode?: string; readonly sourceLocation?: { readonly file: string } }[];

@@ -20,19 +20,25 @@ jobs:
   check:
     runs-on: ubuntu-24.04
     timeout-minutes: 120
+    strategy:
+      fail-fast: false
+      matrix:
+        # The oldest that package.json allows, and the long-term release.
+        node: ["20.19.0", "24"]
+    env:
+      # Random tests run all their operations, not a fifth of them.
+      DEEP: 1
     steps:
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
         with:
           persist-credentials: false
       - uses: actions/setup-node@6044e13b5dc448c55e2357c09f80417699197238 # v6.2.0
         with:
-          node-version: 20.19.0
+          node-version: ${{ matrix.node }}
           cache: npm
       - run: npm ci
       - run: npm run check
-        env:
-          # Random tests run all their operations, not a fifth of them.
-          DEEP: 1
+      - run: npm run test:e2e
 
   coverage:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'

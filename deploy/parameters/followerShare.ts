@@ -18,7 +18,7 @@ const COSTS = z.object({
 
 /**
  * Time that a follower needs, divided by the time that is charged for it, by part; undefined unless all are measured.
- * @param results Results of `npm run bench:rollup`.
+ * @param results Results of `npm run bench -- layer2`.
  */
 export function followerShares(rates: WorkRates, results: unknown): Readonly<Record<string, number>> | undefined {
   const { data: costs } = COSTS.safeParse(results);
@@ -38,7 +38,7 @@ export function requireFollowable(
 ): void {
   const shares = followerShares(rates, results);
   if (shares === undefined) {
-    throw new DeploymentError("cannot be checked: record a follower's costs with npm run bench:rollup", {
+    throw new DeploymentError("cannot be checked: record a follower's costs with npm run bench -- layer2", {
       key: "rates",
     });
   }

@@ -5,9 +5,10 @@ import { JsonRpcProvider, Wallet, getAddress, isAddress, parseEther, toQuantity 
 import { networkSettings } from "../../deploy/parameters/networkFile";
 import { startBscNode } from "../bsc/bscNode";
 import { writeEnvironment } from "../environmentFile";
+import { rehearseSafe } from "./rehearsalSafe";
 import { createSafe } from "./safe";
 
-const USAGE = "usage: npm run rehearsal -- [--port 8597] [--chain-id 97] [account …]";
+const USAGE = "usage: npm run rehearsal -- [--port 8597] [--chain-id 97] [account …], or -- safe [--days 2] batch.json";
 const TESTNET = 97;
 /** BSC's block time: 0.45 s. */
 const BLOCK_SECONDS = 0.45;
@@ -16,6 +17,7 @@ const OPERATORS = 5;
 
 /** A chain to rehearse a live deployment on: the id, gas rules and block time of BSC's testnet, a Safe, and funded accounts. */
 async function main(): Promise<void> {
+  if (process.argv[2] === "safe") return rehearseSafe(process.argv.slice(3));
   const { values, positionals: accounts } = parseArgs({
     options: { port: { type: "string" }, "chain-id": { type: "string", default: `${TESTNET}` } },
     allowPositionals: true,

@@ -2,12 +2,13 @@ import { parseArgs } from "node:util";
 import { JsonRpcProvider } from "ethers";
 import { executeBatch } from "./safe";
 
-const USAGE = "usage: npm run rehearsal:safe -- [--days 2] batch.json";
+const USAGE = "usage: npm run rehearsal -- safe [--days 2] batch.json";
 const DAY = 86_400;
 
 /** The owners of a rehearsal's Safe sign and execute a file of its Transaction Builder, some days later where that is asked for. */
-async function main(): Promise<void> {
+export async function rehearseSafe(args: string[]): Promise<void> {
   const { values, positionals } = parseArgs({
+    args,
     options: { days: { type: "string", default: "0" } },
     allowPositionals: true,
   });
@@ -24,8 +25,3 @@ async function main(): Promise<void> {
     provider.destroy();
   }
 }
-
-main().catch((error: unknown) => {
-  console.error((error as Error).message);
-  process.exitCode = 1;
-});

@@ -12,6 +12,7 @@ const workflowSchema = z.object({
     z.string(),
     z.object({
       "timeout-minutes": z.number(),
+      strategy: z.object({ matrix: z.object({ node: z.array(z.string()) }) }).optional(),
       steps: z.array(
         z.object({
           run: z.string().optional(),
@@ -36,7 +37,7 @@ async function workflows() {
 }
 
 describe("The workflows of hosted CI", () => {
-  it("run scripts that package.json has, `check` among them", async () => {
+  it("run scripts that package.json has, `check` and `test:e2e` among them", async () => {
     const { scripts } = packageSchema.parse(JSON.parse(await readFile("package.json", "utf8")));
     const steps = (await workflows()).flatMap(({ jobs }) => Object.values(jobs).flatMap((job) => job.steps));
     const commands = steps.flatMap(({ run }) => (run === undefined ? [] : [run]));
@@ -44,7 +45,7 @@ describe("The workflows of hosted CI", () => {
       Array.from(command.matchAll(/npm run ([\w:]+)/g), ([, name = ""]) => name),
     );
     expect(run.filter((name) => scripts[name] === undefined)).to.deep.equal([]);
-    expect(run).to.include("check");
+    expect(run).to.include.members(["check", "test:e2e"]);
     expect(commands.filter((command) => command !== "npm ci" && !/^npm run [\w:]+$/.test(command))).to.deep.equal([]);
   });
 
@@ -59,12 +60,10 @@ describe("The workflows of hosted CI", () => {
     }
   });
 
-  it("check on the oldest Node.js that package.json allows", async () => {
+  it("check on the oldest Node.js that package.json allows, and on the long-term release", async () => {
     const { engines } = packageSchema.parse(JSON.parse(await readFile("package.json", "utf8")));
-    const steps = (await workflows()).flatMap(({ jobs }) => Object.values(jobs).flatMap((job) => job.steps));
-    const versions = steps.flatMap((step) =>
-      step.with?.["node-version"] === undefined ? [] : [step.with["node-version"]],
-    );
-    expect(new Set(versions)).to.deep.equal(new Set([`${engines.node.replace(">=", "")}.0`]));
+    const [check] = (await workflows()).flatMap(({ jobs }) => jobs.check ?? []);
+    expect(check?.strategy?.matrix.node).to.deep.equal([`${engines.node.replace(">=", "")}.0`, "24"]);
+    expect(check?.steps.map((step) => step.with?.["node-version"])).to.include("${{ matrix.node }}");
   });
 });

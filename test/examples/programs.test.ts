@@ -6,7 +6,7 @@ import { endWithParent } from "../../devnet/endWithParent";
 
 const REPOSITORY = resolve(__dirname, "../..");
 
-/** Runs a program of `examples` as `npm run example:…` does after compiling; returns exit code and output. */
+/** Runs a program of `examples` as `npm run example -- …` does after compiling; returns exit code and output. */
 async function run(program: string): Promise<{ readonly code: number | null; readonly said: string }> {
   const args = [require.resolve("tsx/cli"), join("examples", program)];
   const child = spawn(process.execPath, args, {

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { byContract, byModule, percent, total } from "../../tools/coverage/figures";
 import { compared, gapsOf } from "../../tools/coverage/gaps";
-import { merged, type Coverage, type SourceCoverage } from "../../tools/coverage/istanbul";
+import type { Coverage, SourceCoverage } from "../../tools/coverage/istanbul";
 import { testsOf } from "../../tools/coverage/plan";
 import { documented, snapshotOf, tables } from "../../tools/coverage/snapshot";
 
@@ -32,18 +32,11 @@ const covered = (l: Record<string, number>, b: Record<string, number[]>): Source
   },
 });
 const some: Coverage = { [SOURCE]: covered({ 3: 2, 4: 0 }, { 1: [0, 2], 2: [0, 0], 3: [0, 0] }) };
-const others: Coverage = { [SOURCE]: covered({ 3: 1, 4: 1 }, { 1: [0, 1], 2: [1, 0], 3: [1, 0] }) };
+const more: Coverage = { [SOURCE]: covered({ 3: 3, 4: 1 }, { 1: [0, 3], 2: [1, 0], 3: [1, 0] }) };
 const where = { source: "module/Thing.sol", function: "act" };
 const IF = "if (a == 0 || a > 9) revert Wrong(a);";
 
 describe("coverage of the contracts", () => {
-  it("is what several processes have covered together, of the same sources only", () => {
-    const all = merged([some, others]);
-    expect(all[SOURCE]).to.deep.include({ l: { 3: 3, 4: 1 }, b: { 1: [0, 3], 2: [1, 0], 3: [1, 0] } });
-    expect(() => merged([some, {}])).to.throw(RangeError, SOURCE);
-    expect(() => merged([some, { [SOURCE]: covered({ 3: 1 }, {}) }])).to.throw(RangeError, SOURCE);
-  });
-
   it("names lines and ways that are missing by what stands there", () => {
     expect(gapsOf(some, () => TEXT)).to.deep.equal([
       { ...where, text: "b = a > 5 ? 1 : 2;" },
@@ -56,7 +49,7 @@ describe("coverage of the contracts", () => {
   });
 
   it("wants a reason for each gap, and a gap for each reason", () => {
-    const gaps = gapsOf(merged([some, others]), () => TEXT);
+    const gaps = gapsOf(more, () => TEXT);
     const known = { ...where, text: IF, way: "where it holds", reason: "nobody can" };
     const closed = { ...where, text: IF, way: "where this decides: a == 0", reason: "nobody could" };
     const { explained, unexplained, closed: found } = compared(gaps, [known, closed]);
@@ -65,7 +58,7 @@ describe("coverage of the contracts", () => {
   });
 
   it("is counted by module and in all, and never rounded up", () => {
-    const contracts = byContract(merged([some, others]));
+    const contracts = byContract(more);
     const figures = { lines: { covered: 2, all: 2 }, branches: { covered: 3, all: 6 } };
     expect([contracts, byModule(contracts)]).to.deep.equal([{ "module/Thing.sol": figures }, { module: figures }]);
     expect(total([figures, figures]).branches).to.deep.equal({ covered: 6, all: 12 });

@@ -1,11 +1,10 @@
 import { Store } from "../../relayer/store/store";
 import { catchUp } from "../../test/support/endpoints/catchUp";
+import { readArguments } from "../arguments";
 
 /**
  * Measures the catch-up of an operator that joins after months: it counts the requests to its endpoints, and computes
- * the time from a fixed latency, independent of this machine.
- *
- * npx tsx tools/bench/catchUp.ts [days]
+ * the time from a fixed latency, independent of this machine. `--days` sets how late it joins.
  */
 const BLOCKS_PER_DAY = 192_000n;
 const RANGES = [1_000, 5_000] as const;
@@ -15,7 +14,7 @@ const ANSWER_MS = 100;
 const REFUSAL = { milliseconds: 300, everyMs: 10_000 } as const;
 
 async function main(): Promise<void> {
-  const days = BigInt(process.argv[2] ?? 90);
+  const days = BigInt(readArguments({ days: 90 }).options.days);
   const shape = { blocks: days * BLOCKS_PER_DAY, every: 20_000n, messages: 1, payloadBytes: 100 };
   for (const range of RANGES) {
     const store = await Store.open({ sqlite: ":memory:" });

@@ -19,12 +19,15 @@ import {
   timeOf,
   transactionOf,
 } from "./index/generatedChains";
+import { readArguments } from "../arguments";
 
 /**
- * Entry point of `npm run bench:index`: `npm run site -- index` reads a million messages from two generated chains over
- * JSON-RPC into SQLite, and then answers requests for random ones over HTTP. With `MESSAGES` nothing is recorded.
+ * Entry point of `npm run bench -- index`: the index reads a million messages from two generated chains over
+ * JSON-RPC into SQLite, and then answers requests for random ones over HTTP. With another number of `--messages` nothing is
+ * recorded.
  */
-const MESSAGES = Number(process.env.MESSAGES ?? 1_000_000);
+const RECORDED = { messages: 1_000_000 };
+const MESSAGES = readArguments(RECORDED).options.messages;
 const BLOCKS = Math.ceil(MESSAGES / PER_BLOCK);
 const REQUESTS = 300;
 const LEAST_EVENTS_PER_SECOND = 2_000;
@@ -94,7 +97,7 @@ async function main(): Promise<void> {
     const results = await measure(index.url, began, folder);
     const text = `${JSON.stringify(results, null, 2)}\n`;
     process.stdout.write(text);
-    if (process.env.MESSAGES === undefined) writeFileSync(join(__dirname, "results/index.json"), text);
+    if (MESSAGES === RECORDED.messages) writeFileSync(join(__dirname, "results/index.json"), text);
     if (results.eventsPerSecond < LEAST_EVENTS_PER_SECOND || Math.max(...Object.values(results.p95Ms)) > MOST_P95_MS) {
       throw new Error(`wanted: ${LEAST_EVENTS_PER_SECOND} events a second, and a p95 of at most ${MOST_P95_MS} ms`);
     }

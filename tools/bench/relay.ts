@@ -18,6 +18,8 @@ const NETWORKS = [true, false, false, true] as const;
 const LOADS_OF_A_NETWORK = 3;
 const PER_TRANSACTION = 50;
 const LOW_LOAD_MESSAGES = 30;
+/** Only the first network's latency is recorded. On the others a few messages put the lane into use. */
+const WARM_UP_MESSAGES = 3;
 const BLOCK_SECONDS = 0.45;
 const GAS_LIMIT = 30_000n;
 const TIMEOUT_MS = 120_000;
@@ -105,12 +107,12 @@ interface Latency {
 }
 
 /** Measures latency with one message at a time. */
-async function measureLatency(network: LocalNetwork, recipient: string): Promise<Latency> {
+async function measureLatency(network: LocalNetwork, recipient: string, messages: number): Promise<Latency> {
   const { home, away } = network;
   const gateway = home.deployment.gateway;
   const inclusionMs = BLOCK_SECONDS * 1000;
   const samples: number[] = [];
-  for (let count = 0; count < LOW_LOAD_MESSAGES; count++) {
+  for (let count = 0; count < messages; count++) {
     const sent = await gateway.connect(home.account(ACCOUNTS.bob)).sendMessage(recipient, payload, attributes, {
       gasLimit: 300_000n,
     });
@@ -147,7 +149,7 @@ interface Measured {
 }
 
 /** Measures latency and throughput on a new network. */
-async function measure(checksVotes: boolean): Promise<Measured> {
+async function measure(checksVotes: boolean, singleMessages: number): Promise<Measured> {
   const network = await startLocalNetwork({
     directory: resolve(__dirname, "../../.data/bench"),
     operators: 4,
@@ -159,7 +161,7 @@ async function measure(checksVotes: boolean): Promise<Measured> {
   try {
     const target = await deployMock(network.away, "RecipientMock");
     const recipient = interoperableAddress(BigInt(network.away.node.chainId), await target.getAddress());
-    const latency = await measureLatency(network, recipient);
+    const latency = await measureLatency(network, recipient, singleMessages);
     console.log(`latency at low load: ${JSON.stringify(latency)}`);
     const loads: Load[] = [];
     for (let count = 0; count < LOADS_OF_A_NETWORK; count++) {
@@ -186,7 +188,10 @@ async function main(): Promise<void> {
   const measured: (Measured & { readonly checksVotes: boolean })[] = [];
   for (const checksVotes of NETWORKS) {
     console.log(checksVotes ? "votes are checked" : "endpoints are trusted");
-    measured.push({ checksVotes, ...(await measure(checksVotes)) });
+    measured.push({
+      checksVotes,
+      ...(await measure(checksVotes, measured.length === 0 ? LOW_LOAD_MESSAGES : WARM_UP_MESSAGES)),
+    });
   }
   const loadsOf = (checked: boolean): readonly Load[] =>
     measured.flatMap(({ checksVotes, loads }) => (checksVotes === checked ? loads : []));

@@ -25,8 +25,8 @@ import { Supervisor } from "./supervisor";
 
 /**
  * Entry point of `npm run chaos`: two chains, four relayers, a sequencer and traffic, disturbed by killed processes,
- * lying endpoints and reorgs. Afterwards all work is settled, and both chains are audited. MINUTES sets the duration,
- * SEED repeats a run.
+ * lying endpoints and reorgs. Afterwards all work is settled, and both chains are audited. `--minutes` sets the
+ * duration, `--seed` repeats a run.
  */
 const DIRECTORY = resolve(__dirname, "../../.data/chaos");
 const OPERATORS = 4;
@@ -51,9 +51,9 @@ const INTERRUPTED = 130;
 async function main(): Promise<void> {
   // The endpoints of all processes run here.
   await useFastKeccak();
-  const options = readOptions(process.env, process.argv.slice(2));
+  const options = readOptions(process.argv.slice(2));
   const { minutes, seed } = options;
-  say(`seed ${seed}, ${minutes} minutes: MINUTES=${minutes} SEED=${seed} npm run chaos repeats this run`);
+  say(`seed ${seed}, ${minutes} minutes: npm run chaos -- --minutes ${minutes} --seed ${seed} repeats this run`);
   const stopped = new AbortController();
   for (const name of ["SIGINT", "SIGTERM"] as const) process.once(name, () => stopped.abort());
   const passed = await run(options, stopped.signal).catch((error: unknown) => {

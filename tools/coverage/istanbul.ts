@@ -1,3 +1,7 @@
+import { mkdirSync, writeFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { dirname, join, resolve } from "node:path";
+
 /** The part of solidity-coverage's output for one source that is used here. */
 export interface SourceCoverage {
   readonly path: string;
@@ -37,40 +41,49 @@ interface Span {
 /** Coverage by source, with paths from the repository's root. */
 export type Coverage = Readonly<Record<string, SourceCoverage>>;
 
-type Hits = Readonly<Record<string, number>>;
-
-function sum(one: Hits, other: Hits): Hits {
-  return Object.fromEntries(Object.entries(one).map(([id, hits]) => [id, hits + (other[id] ?? 0)]));
+/** Instrumented text by absolute path, and the counters in it by id. */
+export interface Instrumented {
+  readonly sources: Readonly<Record<string, string>>;
+  readonly counters: Readonly<Record<string, { hits: number }>>;
 }
 
-/** Merges the coverage of several runs over the same sources. */
-export function merged(runs: readonly Coverage[]): Coverage {
-  const [first, ...others] = runs;
-  if (first === undefined) throw new RangeError("nothing to merge");
-  return others.reduce((all, run) => {
-    const differing = Object.keys({ ...all, ...run }).filter(
-      (source) => shape(all[source]) === undefined || shape(all[source]) !== shape(run[source]),
-    );
-    if (differing.length > 0) throw new RangeError(`not the same sources in all runs: ${differing.join(", ")}`);
-    return Object.fromEntries(
-      Object.entries(all).map(([source, one]) => {
-        const other = run[source] as SourceCoverage;
-        const b = Object.entries(one.b).map(([id, ways]) => [id, ways.map((n, way) => n + (other.b[id]?.[way] ?? 0))]);
-        return [
-          source,
-          {
-            ...one,
-            l: sum(one.l, other.l),
-            f: sum(one.f, other.f),
-            s: sum(one.s, other.s),
-            b: Object.fromEntries(b) as SourceCoverage["b"],
-          },
-        ];
-      }),
-    );
-  }, first);
+interface Source {
+  readonly canonicalPath: string;
+  readonly source: string;
 }
 
-function shape(source: SourceCoverage | undefined): string | undefined {
-  return source && JSON.stringify([Object.keys(source.l), source.branchMap]);
+/** The part of solidity-coverage's API that is used here; the package has no types. */
+interface Api {
+  /** Coverage by absolute path, after `report`. */
+  readonly coverage: { readonly data: Coverage };
+  instrument(sources: readonly Source[]): readonly Source[];
+  getInstrumentationData(): Instrumented["counters"];
+  setInstrumentationData(counters: Instrumented["counters"]): void;
+  attachToHardhatVM(provider: object): Promise<void>;
+  report(folder: string): Promise<void>;
+}
+
+const ROOT = resolve(__dirname, "../..");
+const load = createRequire(__filename);
+
+export const SETTINGS = load(join(ROOT, ".solcover.js")) as { readonly skipFiles: string[]; readonly mocha: object };
+/** File in which the processes of a run find the `Instrumented`. */
+export const INSTRUMENTED = join(ROOT, ".coverage/instrumented.json");
+
+export function createApi(): Api {
+  const Api = load("solidity-coverage/api") as new (options: object) => Api;
+  return new Api({ cwd: ROOT, istanbulReporter: ["html", "lcov"], silent: true });
+}
+
+/** Instruments the production contracts, and writes the result for the processes. */
+export function instrument(api: Api): Instrumented {
+  const { assembleFiles } = load("solidity-coverage/utils") as {
+    assembleFiles(config: object, skipFiles: string[]): { readonly targets: readonly Source[] };
+  };
+  const made = api.instrument(assembleFiles({ contractsDir: join(ROOT, "contracts") }, SETTINGS.skipFiles).targets);
+  const sources = Object.fromEntries(made.map(({ canonicalPath, source }) => [canonicalPath, source]));
+  const instrumented = { sources, counters: api.getInstrumentationData() };
+  mkdirSync(dirname(INSTRUMENTED), { recursive: true });
+  writeFileSync(INSTRUMENTED, JSON.stringify(instrumented));
+  return instrumented;
 }

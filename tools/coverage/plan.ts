@@ -4,6 +4,9 @@ import { join } from "node:path";
 /** Folders of `contracts` without production code. */
 const UNMEASURED: readonly string[] = ["mocks", "access"];
 
+/** Sources that only contracts of other modules run: a measurement of one module leaves them out. */
+export const SHARED: readonly string[] = ["token/Payouts.sol", "token/libraries/BoundedPayment.sol"];
+
 /** Lists the modules: the folders of production contracts. */
 export function modulesOf(root: string): readonly string[] {
   return readdirSync(join(root, "contracts")).filter(
@@ -11,20 +14,16 @@ export function modulesOf(root: string): readonly string[] {
   );
 }
 
-/**
- * Tests left out of the measurement: models, which repeat for minutes what other tests do once, and tests named
- * `process` or in `endToEnd`, which use nodes in other processes, where no line is counted. Tests of gas and size have
- * `[gas]` in their title and are skipped too.
- */
-const LEFT_OUT = /(model|process)\.test\.ts$|\/endToEnd\//i;
-
+/** Lists the modules' tests. The end-to-end tier is not measured: its models repeat what these tests do once. */
 export function testsOf(root: string): readonly string[] {
   return modulesOf(root)
-    .map((module) => `test/${module}`)
+    .map((module) => `test/contracts/${module}`)
     .filter((folder) => existsSync(join(root, folder)))
     .flatMap((folder) =>
-      readdirSync(join(root, folder), { recursive: true, encoding: "utf8" }).map((file) => `${folder}/${file}`),
+      readdirSync(join(root, folder), { recursive: true, encoding: "utf8" }).map(
+        (file) => `${folder}/${file.replaceAll("\\", "/")}`,
+      ),
     )
-    .filter((file) => file.endsWith(".test.ts") && !LEFT_OUT.test(file))
+    .filter((file) => file.endsWith(".test.ts"))
     .sort();
 }

@@ -4,7 +4,8 @@ import Mocha, { type Runner, type Suite, type Test } from "mocha";
 /** Progress messages of a run to the process that started it. */
 export type Progress =
   | { readonly kind: "file"; readonly file: string; readonly tests: number; readonly seconds: number }
-  | { readonly kind: "failure"; readonly title: string; readonly error: string };
+  | { readonly kind: "failure"; readonly title: string; readonly error: string }
+  | { readonly kind: "end"; readonly hits: Readonly<Record<string, number>>; readonly peakKilobytes: number };
 
 const ROOT = resolve(__dirname, "../..");
 

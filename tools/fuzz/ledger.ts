@@ -16,15 +16,15 @@ import { Random } from "../../test/support/random";
 import { DOMAIN } from "../../test/support/layer2/ledger";
 import { decodeLeaf } from "../../protocol/layer2/ledger/leaves";
 import { isFree } from "../../protocol/layer2/transition/sessions";
+import { readArguments } from "../arguments";
 
 /**
  * Differential fuzzing: executes generated segments in Solidity and in TypeScript, and compares state, results and
- * meter. `TRANSACTIONS` sets the number of transactions and entries (default 100,000). Ledgers have consecutive seeds,
- * and `SEED=n` begins with ledger n. A difference ends the run, which prints the smallest part of the segment that
+ * meter. `--transactions` sets the number of transactions and entries (default 100,000). Ledgers have consecutive seeds,
+ * and `--seed n` begins with ledger n. A difference ends the run, which prints the smallest part of the segment that
  * still shows it.
  */
-const TRANSACTIONS = Number(process.env.TRANSACTIONS ?? 100_000);
-const FIRST_SEED = Number(process.env.SEED ?? 1);
+const { transactions: TRANSACTIONS, seed: FIRST_SEED } = readArguments({ transactions: 100_000, seed: 1 }).options;
 /** Segments per ledger: few enough that most leaves named by transactions exist. */
 const SEGMENTS_PER_LEDGER = 60;
 const PROGRESS_MS = 5_000;
@@ -101,7 +101,7 @@ async function main(): Promise<void> {
         console.error(`seed ${seed}, segment ${number}: ${least.difference}`);
         console.error(`body ${hexlify(bodyOf(least.segment))}`);
         for (const entry of least.segment.entries) console.error(`entry ${hexlify(entry)}`);
-        console.error(`again: SEED=${seed} npm run fuzz:ledger`);
+        console.error(`again: npm run fuzz -- ledger --seed ${seed}`);
         process.exitCode = 1;
         return;
       }

@@ -3,14 +3,14 @@ import { HOSTILE_CODES } from "../../test/support/games/gameRules";
 import { Random } from "../../test/support/random";
 import { EvmComparison } from "../../test/support/rulesEvm/comparison";
 import { EDGE_PROGRAMS } from "../../test/support/rulesEvm/edgePrograms";
+import { readArguments } from "../arguments";
 
 /**
  * Differential fuzzing of the EVM for rules: random programs and changed sample games in the SDK's two EVMs and in the
- * chain's, with the same result, output and gas. `RUNS` sets the number of calls (default 100,000). Every 1,000 calls have
- * a seed of their own, and `SEED=n` begins with seed n. A difference ends the run, which prints the call.
+ * chain's, with the same result, output and gas. `--runs` sets the number of calls (default 100,000). Every 1,000 calls have
+ * a seed of their own, and `--seed n` begins with seed n. A difference ends the run, which prints the call.
  */
-const RUNS = Number(process.env.RUNS ?? 100_000);
-const FIRST_SEED = Number(process.env.SEED ?? 1);
+const { runs: RUNS, seed: FIRST_SEED } = readArguments({ runs: 100_000, seed: 1 }).options;
 const RUNS_PER_SEED = 1_000;
 const CALL_GAS = 1_000_000;
 const PROGRESS_MS = 5_000;
@@ -28,7 +28,7 @@ async function main(): Promise<void> {
     try {
       while (comparison.runs < last) await comparison.compareRandom(random);
     } catch (error) {
-      console.error(`again: SEED=${seed} npm run fuzz:rules`);
+      console.error(`again: npm run fuzz -- rules --seed ${seed}`);
       throw error;
     }
     if (performance.now() - shown < PROGRESS_MS) continue;

@@ -9,19 +9,15 @@ import { compile } from "./compiler";
 import { EQUIVALENT } from "./equivalent";
 import { mutantsOf, type Mutant } from "./operators";
 import { TARGETS, type Target } from "./targets";
+import { readArguments } from "../arguments";
 
 /**
  * Mutation testing of the contracts that hold value: for each mutant, a test must fail. Mutants exist only in this
- * process; only the report is written. `MUTANTS` sets their number per module (default 120, or `all`): those made by
- * hand first, then others in an order determined by `SEED`. `MODULE` tests one module and leaves the others' results in
- * the report. `AFTER=n` continues after n mutants and adds to the report. `AGAIN=1` tests the report's survivors again.
+ * process; only the report is written. `README.md` explains the arguments.
  */
-const COUNT = process.env.MUTANTS === "all" ? Number.MAX_SAFE_INTEGER : Number(process.env.MUTANTS ?? 120);
-const SEED = Number(process.env.SEED ?? 1);
-const AFTER = Number(process.env.AFTER ?? 0);
-const AGAIN = process.env.AGAIN === "1";
-const MODULES =
-  process.env.MODULE === undefined ? [...new Set(TARGETS.map(({ module }) => module))] : [process.env.MODULE];
+const MODULES = [...new Set(TARGETS.map(({ module }) => module))];
+const { subjects, options } = readArguments({ mutants: 120, seed: 1, after: 0, again: false }, MODULES);
+const { mutants: COUNT, seed: SEED, after: AFTER, again: AGAIN } = options;
 /** Timeout of a test, long enough that a slow machine does not kill a mutant. */
 const TIMEOUT = 1_800_000;
 const ROOT = resolve(__dirname, "../..");
@@ -233,7 +229,7 @@ function reports(): Readonly<Record<string, ModuleReport>> {
 async function main(): Promise<void> {
   // Without one step of the optimizer, contracts may exceed the size limit.
   Object.assign(network.config, { allowUnlimitedContractSize: true });
-  for (const module of MODULES) await tryModule(module);
+  for (const module of subjects.length > 0 ? subjects : MODULES) await tryModule(module);
 }
 
 if (require.main === module) {

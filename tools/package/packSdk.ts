@@ -1,4 +1,4 @@
-import { execFileSync } from "node:child_process";
+import { execSync } from "node:child_process";
 import { cpSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join, parse, resolve } from "node:path";
 import { build } from "esbuild";
@@ -49,7 +49,8 @@ async function main(): Promise<void> {
   }
   const names = entries.map((entry) => parse(entry).name);
   writeFileSync(join(OUT, "package.json"), `${JSON.stringify(manifest(names, imported), null, 2)}\n`);
-  const tarball = execFileSync("npm", ["pack", "--silent"], { cwd: OUT, encoding: "utf8" }).trim();
+  // By a shell, since npm is a batch file on Windows.
+  const tarball = execSync("npm pack --silent", { cwd: OUT, encoding: "utf8" }).trim();
   console.log(join(OUT, tarball));
 }
 
@@ -91,7 +92,10 @@ function declare(entries: readonly string[]): void {
   );
   const program = ts.createProgram(entries, { ...options, rootDir: ROOT, outDir: join(OUT, "types") });
   const declarations = new Map<string, string>();
-  const { emitSkipped, diagnostics } = program.emit(undefined, (path, text) => void declarations.set(path, text));
+  const { emitSkipped, diagnostics } = program.emit(
+    undefined,
+    (path, text) => void declarations.set(resolve(path), text),
+  );
   const errors = [...ts.getPreEmitDiagnostics(program), ...diagnostics];
   if (emitSkipped || errors.length > 0) {
     const host = {

@@ -24,7 +24,7 @@ import { Random } from "../../test/support/random";
 
 /**
  * Writes `test/vectors/ledger`: transactions, leaves, trees, entries and segments of the ledger as TypeScript encodes
- * them; tests in both languages read them. After a change of a format, run `npm run vectors:ledger` and review the
+ * them; tests in both languages read them. After a change of a format, run `npm run snapshot -- vectors` and review the
  * diff.
  */
 const FOLDER = resolve(__dirname, "../../test/vectors/ledger");
@@ -41,7 +41,11 @@ function readable(value: unknown): unknown {
 }
 
 function write(name: string, content: unknown): void {
-  writeFileSync(join(FOLDER, `${name}.json`), `${JSON.stringify(readable(content), null, 2)}\n`);
+  const [file, text] = [join(FOLDER, `${name}.json`), `${JSON.stringify(readable(content), null, 2)}\n`];
+  if (!process.argv.includes("--check")) return writeFileSync(file, text);
+  if (readFileSync(file, "utf8") === text) return;
+  console.log(`${file} differs`);
+  process.exitCode = 1;
 }
 
 /** Returns an arbitrary context for a transaction kind. */

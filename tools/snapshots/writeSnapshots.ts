@@ -3,16 +3,19 @@ import { dirname, join, relative, resolve } from "node:path";
 import type { JsonFragment } from "ethers";
 import { artifacts } from "hardhat";
 import type { BuildInfo } from "hardhat/types";
+import { readArguments } from "../arguments";
+import { runNode } from "../commands";
 import { snapshotAbi } from "./abiModules";
 import { differences } from "./differences";
+import { snapshotGas } from "./gas";
 import { snapshotPacked } from "./packed";
 import { snapshotRulesEvm } from "./rulesEvm";
 import { layoutOf, sizeOf, type Compiled } from "./views";
 
 /**
  * Writes the production contracts' sizes and storage layouts into `snapshots/` and their ABIs into `protocol/abi`, whose
- * diffs reviewers read, packs the build for `npm start`, and compiles the SDK's EVM for rules. With `CHECK=1` it writes
- * nothing, prints the differences and exits with 1. `ONLY=size` updates one of them.
+ * diffs reviewers read, packs the build for `npm start`, compiles the SDK's EVM for rules, and records gas. Subjects in
+ * the arguments choose among these. With `--check` it writes nothing, prints the differences and exits with 1.
  */
 const VIEWS = { size: sizeOf, layout: layoutOf } as const;
 const FOLDER = resolve(__dirname, ".");
@@ -27,8 +30,12 @@ const SUBJECTS: Readonly<Record<string, Snapshot>> = {
   layout: async (check, contracts) => snapshotView("layout", await contracts(), check),
   abi: async (check, contracts) => snapshotAbi(await contracts(), check),
   packed: snapshotPacked,
-  rulesEvm: snapshotRulesEvm,
+  "rules-evm": snapshotRulesEvm,
+  gas: snapshotGas,
+  vectors: snapshotVectors,
 };
+/** Vectors hold the formats still: they are written only when they are named. */
+const USUAL = Object.keys(SUBJECTS).filter((subject) => subject !== "vectors");
 
 /** Returns a reader of the compiler's output that parses each file once: one file has nearly all contracts. */
 function buildInfos(): (qualified: string) => BuildInfo {
@@ -65,13 +72,10 @@ async function production(): Promise<readonly Compiled[]> {
 
 type View = keyof typeof VIEWS;
 
-/** Returns the subject named by `ONLY`, else all. */
-function asked(): readonly Snapshot[] {
-  const { ONLY } = process.env;
-  if (ONLY === undefined) return Object.values(SUBJECTS);
-  const named = SUBJECTS[ONLY];
-  if (named === undefined) throw new RangeError(`ONLY names ${ONLY}: there are ${Object.keys(SUBJECTS).join(", ")}`);
-  return [named];
+async function snapshotVectors(check: boolean): Promise<boolean> {
+  const status = await runNode(["--import", "tsx", "tools/snapshots/ledgerVectors.ts", ...(check ? ["--check"] : [])]);
+  if (status !== 0 && !check) throw new Error("the vectors could not be written");
+  return status === 0;
 }
 
 /** Updates or checks a view; returns true if it was unchanged. */
@@ -91,15 +95,18 @@ function snapshotView(view: View, contracts: readonly Compiled[], check: boolean
 }
 
 async function main(): Promise<void> {
-  const check = process.env.CHECK === "1";
+  const { subjects, options } = readArguments({ check: false }, Object.keys(SUBJECTS));
+  const { check } = options;
   let compiled: ReturnType<Contracts> | undefined;
   const contracts: Contracts = () => (compiled ??= production());
   const same: boolean[] = [];
-  for (const snapshot of asked()) same.push(await snapshot(check, contracts));
+  for (const name of subjects.length > 0 ? subjects : USUAL)
+    same.push(await (SUBJECTS[name] as Snapshot)(check, contracts));
   if (!check || !same.includes(false)) return;
   process.exitCode = 1;
+  const command = ["npm run snapshot", ...(subjects.length > 0 ? ["--", ...subjects] : [])].join(" ");
   console.error(
-    "The build differs from the snapshots. If that is intended, run npm run snapshot, and give the reason in the commit.",
+    `The build differs from the snapshots. If that is intended, run ${command}, and give the reason in the commit.`,
   );
 }
 

@@ -40,7 +40,7 @@ describe("the ledger in Solidity and in TypeScript", () => {
     expect(seen.get(RESULT.Applied)).to.be.greaterThan(count / 5);
   });
 
-  // Found by `npm run fuzz:ledger`: TypeScript accepted the zero address as the owner.
+  // Found by `npm run fuzz -- ledger`: TypeScript accepted the zero address as the owner.
   it("lets nobody act for an account of the zero address, not even a forced transaction in its name", async () => {
     const twins = await loadFixture(Twins.deploy);
     const ledger = new Ledger(crypto);

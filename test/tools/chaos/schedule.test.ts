@@ -93,15 +93,15 @@ describe("the schedule of a chaos run", () => {
 
 describe("the options of a chaos run", () => {
   it("are two minutes and a drawn seed where nothing is said", () => {
-    const { minutes, seed } = readOptions({}, []);
+    const { minutes, seed } = readOptions([]);
     expect(minutes).to.equal(2);
     expect(seed).to.satisfy(Number.isInteger);
-    expect(readOptions({ MINUTES: "0.5", SEED: "12" }, [])).to.deep.equal({ minutes: 0.5, seed: 12 });
+    expect(readOptions(["--minutes", "0.5", "--seed", "12"])).to.deep.equal({ minutes: 0.5, seed: 12 });
   });
 
   it("are refused where they are no numbers in range, or others", () => {
-    for (const MINUTES of ["0", "-1", "ten", "100000"]) expect(() => readOptions({ MINUTES }, [])).to.throw(Error);
-    for (const SEED of ["1.5", "0x1", "4294967296"]) expect(() => readOptions({ SEED }, [])).to.throw(Error);
-    expect(() => readOptions({}, ["--minutes"])).to.throw(Error);
+    for (const text of ["0", "-1", "ten", "100000"]) expect(() => readOptions([`--minutes=${text}`])).to.throw(Error);
+    for (const text of ["1.5", "0x1", "4294967296"]) expect(() => readOptions([`--seed=${text}`])).to.throw(Error);
+    expect(() => readOptions(["--hours"])).to.throw(Error);
   });
 });

@@ -31,7 +31,8 @@ export async function tokenGas(): Promise<EconomyGas> {
       entries[at + offset] = { account: address, amount: AMOUNT };
     }
     const { root, proofs, total } = airdropTree(entries);
-    const start = BigInt(await time.latest()) + 10n;
+    // The next block also has the seconds in which the tree was built.
+    const start = BigInt(await time.latest()) + 3_600n;
     await airdrop.connect(treasurer).openRound(root, total, start, start + 30n * DAY);
     await time.increaseTo(start);
     const proof = (offset: number): string[] => [...(proofs[at + offset] ?? [])];

@@ -2,9 +2,9 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { parseEther, toQuantity, type Wallet } from "ethers";
-import { COS_TOKEN } from "../../../protocol/abi/cosToken";
+import { JsonRpcSigner, parseEther, toQuantity, type Wallet } from "ethers";
 import { ASSET, RollupClient } from "../../../sdk/layer2/rollupClient";
+import { AMPLE_GAS } from "../../../devnet/economy";
 import { ACCOUNTS, startLocalNetwork, type LocalNetwork } from "../../../devnet/network";
 import { Burners } from "../../chaos/actors/burners";
 import { TRANSFERS, transferTimes, type Payer } from "./payer";
@@ -57,17 +57,14 @@ async function staker({ home, sequencer }: LocalNetwork): Promise<Payer> {
   }
   const payer = home.account(ACCOUNTS.bob);
   const owner = payer.signer as Wallet;
-  const [cos, ecosystem, staking] = await Promise.all(
-    [token.cos, token.ecosystemVault, cosStaking].map((c) => c.getAddress()),
-  );
+  const ecosystem = await token.ecosystemVault.getAddress();
   // COS leave the vault by a vote only: this node lets anybody send for it.
   await home.node.rpc("anvil_impersonateAccount", [ecosystem]);
   await home.node.rpc("anvil_setBalance", [ecosystem, toQuantity(FUNDS)]);
-  const data = COS_TOKEN.encodeFunctionData("transfer", [owner.address, STAKE]);
-  const hash = await home.node.rpc<string>("eth_sendTransaction", [{ from: ecosystem, to: cos, data }]);
-  await home.provider.waitForTransaction(hash);
-  await (await token.cos.connect(payer).approve(staking as string, STAKE)).wait();
-  await (await cosStaking.connect(payer).pledge(0, STAKE, 0)).wait();
+  const vault = new JsonRpcSigner(home.provider, ecosystem);
+  await (await token.cos.connect(vault).transfer(owner.address, STAKE, AMPLE_GAS)).wait();
+  await (await token.cos.connect(payer).approve(cosStaking, STAKE)).wait();
+  await (await cosStaking.connect(payer).pledge(0, STAKE, 0, AMPLE_GAS)).wait();
 
   const domain = { chainId: BigInt(home.node.chainId), rollup: await contracts.rollup.getAddress() };
   const client = new RollupClient({ ...domain, vault: await contracts.vault.getAddress() }, home.provider);

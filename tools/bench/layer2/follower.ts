@@ -24,7 +24,7 @@ import { IN_SEGMENT, contextOf, makeAccounts, openAccounts, transferSegments } f
 const ACCOUNTS = 1_000_000;
 const SENDERS = 2_000;
 const WINDOWS = 10;
-const WINDOW_SECONDS = Number(process.env.WINDOW_SECONDS ?? 60);
+const WINDOW_SECONDS = 60;
 /** Segments of six blobs. */
 const SEGMENTS = 384;
 const BATCH_MICROS = LIVE_RATES.batchMicros + 6n * LIVE_RATES.blobMicros + BigInt(SEGMENTS) * LIVE_RATES.segmentMicros;

@@ -7,6 +7,7 @@ import {
   JsonRpcProvider,
   Transaction,
   concat,
+  keccak256,
   getCreateAddress,
   toBeHex,
 } from "ethers";
@@ -106,7 +107,10 @@ async function measure(node: LocalNode, mines: boolean): Promise<number> {
     await mine();
   }
   const seconds = Number(process.hrtime.bigint() - began) / 1e9;
+  // The second account has tokens only if the set-up succeeded.
+  const receipt = await provider.getTransactionReceipt(keccak256(transfers[1] as string));
   provider.destroy();
+  if (receipt?.status !== 1) throw new Error("a transfer failed: the rate would be that of reverts");
   return Math.round(transfers.length / seconds);
 }
 

@@ -18,7 +18,7 @@ import { blobCall, calldataCall } from "./postingCall";
 import type { Sidecars } from "./sidecars";
 
 /**
- * Gas of `postBlobs`: 68,000 (`npm run bench:rollup`), independent of the batch. Not estimated, because some nodes
+ * Gas of `postBlobs`: 68,000 (`npm run bench -- layer2`), independent of the batch. Not estimated, because some nodes
  * reject estimates with blobs.
  */
 const BLOB_POST_GAS = 68_000n;

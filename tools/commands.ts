@@ -1,0 +1,59 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { resolve } from "node:path";
+import { compileContracts } from "../devnet/compileContracts";
+
+// Entry point of `npm run bench`, `fuzz` and `example`: compiles the contracts, and runs the subject's program.
+
+const PLAIN = ["--import", "tsx"];
+/** For programs on Hardhat's chain. Hardhat loads TypeScript itself. */
+const HARDHAT = ["--require", "hardhat/register"];
+
+/** Node's arguments, by command and subject. */
+export const COMMANDS = {
+  bench: {
+    gas: [...HARDHAT, "tools/bench/gas.ts"],
+    economy: [...HARDHAT, "tools/bench/economy.ts"],
+    game: [...HARDHAT, "tools/bench/game.ts"],
+    channel: [...PLAIN, "tools/bench/channel.ts"],
+    layer2: [...HARDHAT, "tools/bench/layer2.ts"],
+    relay: [...PLAIN, "tools/bench/relay.ts"],
+    "catch-up": [...PLAIN, "tools/bench/catchUp.ts"],
+    index: [...PLAIN, "tools/bench/index.ts"],
+  },
+  fuzz: {
+    ledger: [...HARDHAT, "tools/fuzz/ledger.ts"],
+    rules: [...HARDHAT, "tools/fuzz/rules.ts"],
+  },
+  example: {
+    channel: [...PLAIN, "examples/channel.ts"],
+    layer2: [...PLAIN, "examples/layer2.ts"],
+    onchain: [...PLAIN, "examples/onchain.ts"],
+  },
+} as const;
+
+/** Runs Node in the repository's root; returns its exit code. */
+export async function runNode(args: readonly string[], output: "inherit" | "ignore" = "inherit"): Promise<number> {
+  const child = spawn(process.execPath, args, { cwd: resolve(__dirname, ".."), stdio: ["ignore", output, "inherit"] });
+  return ((await once(child, "exit")) as [number | null])[0] ?? 1;
+}
+
+async function main(): Promise<number> {
+  const [command, subject, ...args] = process.argv.slice(2);
+  const programs = Object.entries<readonly string[]>(COMMANDS[command as keyof typeof COMMANDS]);
+  const program = programs.find(([name]) => name === subject)?.[1];
+  if (program === undefined)
+    throw new Error(`usage: npm run ${command} -- ${programs.map(([name]) => name).join("|")}`);
+  await compileContracts();
+  return runNode([...program, ...args]);
+}
+
+if (require.main === module) {
+  main().then(
+    (code) => (process.exitCode = code),
+    (error: unknown) => {
+      console.error((error as Error).message);
+      process.exitCode = 1;
+    },
+  );
+}
