@@ -12,8 +12,15 @@ import { version as solcVersion } from "solc/package.json";
 import "tsx/cjs";
 import "./tools/compiler/jobs";
 import "./tools/compiler/progress";
-import { DEFAULT_SETTINGS, SOLC_VERSION, exceptionalSources, settingsOf, type CodeSettings } from "./tools/compiler/settings";
+import {
+  DEFAULT_SETTINGS,
+  SOLC_VERSION,
+  exceptionalSources,
+  settingsOf,
+  type CodeSettings,
+} from "./tools/compiler/settings";
 import "./tools/compiler/threads";
+import { testFilesIn } from "./tools/testFiles";
 import { isLocalChain } from "./deploy/parameters";
 import "./tasks";
 
@@ -52,12 +59,10 @@ if (!coverage) {
   );
 }
 
-// Hardhat would load every file below test/ as a test. The tests of the pages need a browser: npm run test:browser.
-subtask(TASK_TEST_GET_TEST_FILES, async (args: { testFiles: readonly string[] }, _hre, runSuper): Promise<string[]> => {
-  const files = (await runSuper(args)) as string[];
-  if (args.testFiles.length > 0) return files;
-  return files.filter((file) => file.endsWith(".test.ts") && !file.startsWith(`${__dirname}/test/e2e/browser/`));
-});
+// Hardhat would load every file below test/ as a test, and takes no folders.
+subtask(TASK_TEST_GET_TEST_FILES, async ({ testFiles }: { testFiles: readonly string[] }, { config }) =>
+  testFilesIn(testFiles.length > 0 ? testFiles : [config.paths.tests]),
+);
 
 /** A variable that is set to nothing, as in a copy of .env.example, counts as absent. */
 const given = (value: string | undefined): string | undefined => (value === "" ? undefined : value);
@@ -98,8 +103,14 @@ const workerModules = process.argv.includes("--parallel")
   ? ["hardhat/register", ...["beforeTests", "workerChain"].map((name) => `${__dirname}/test/support/${name}.ts`)]
   : [];
 
-// Workers get the options of this process. Tests make much short-lived garbage.
-if (workerModules.length > 0) process.execArgv.push("--max-semi-space-size=64");
+// Workers inherit both. Tests make much short-lived garbage, and the allocator of Hardhat's chain would return freed
+// memory after 10 ms, to have it cleared again for the next call.
+if (workerModules.length > 0) {
+  process.execArgv.push("--max-semi-space-size=64");
+  process.env.MIMALLOC_PURGE_DELAY ??= "2000";
+}
+
+const reportsGas = process.env.npm_lifecycle_event === "gas" || process.env.REPORT_GAS === "true";
 
 const config: HardhatUserConfig = {
   solidity: {
@@ -113,7 +124,7 @@ const config: HardhatUserConfig = {
   },
   // Types do not differ by what is measured.
   typechain: { outDir: "typechain-types", target: "ethers-v6", dontOverrideCompile: coverage },
-  gasReporter: { enabled: process.env.REPORT_GAS === "true", offline: true, excludeContracts: ["mocks/"] },
+  gasReporter: { enabled: reportsGas, offline: true, excludeContracts: ["mocks/"] },
   contractSizer: { strict: true, except: ["mocks/"] },
   // Three files at a time, each worker with a chain of its own: one of them often waits for other processes. The time
   // limit ends what hangs; it measures nothing.

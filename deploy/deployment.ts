@@ -16,7 +16,13 @@ import type { Fees } from "./transactions/gasPrice";
 import { expectedHolders } from "./roles/holders";
 import { validateParameters, type DeploymentParameters } from "./parameters";
 import { NO_FEES, type LaneParameters } from "./parameters/lanes";
-import { recordableArgs, type ContractRecord, type DeploymentRecord, type Origin, type Recorder } from "./record/record";
+import {
+  recordableArgs,
+  type ContractRecord,
+  type DeploymentRecord,
+  type Origin,
+  type Recorder,
+} from "./record/record";
 import { revertData } from "../protocol/revertData";
 import { ADMIN_ROLE, CONTRACT_ROLES, ROLES, type RoleDefinition } from "./roles/roles";
 import { awaitPending, sendAndWait, type Sending } from "./transactions/transactions";

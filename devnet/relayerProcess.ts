@@ -60,7 +60,11 @@ export async function startRelayerProcess(
     url,
     config,
     start: async () => {
-      running ??= await run(operator, [command === "run" ? "relayer/cli.ts" : "services/cli.ts", command, "--config", config], died);
+      running ??= await run(
+        operator,
+        [command === "run" ? "relayer/cli.ts" : "services/cli.ts", command, "--config", config],
+        died,
+      );
     },
     stop: () => end("SIGTERM"),
     kill: () => end("SIGKILL"),

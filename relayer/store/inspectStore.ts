@@ -5,6 +5,7 @@ import type { StoreLocation } from "../../runtime/sql/sqlEngine";
 import { requireUsable } from "../../runtime/files/unusableFile";
 import { requireVersion, storeVersion } from "./migrate";
 import { MIGRATIONS } from "./migrations";
+import type { StoreEngine } from "./schema";
 import { openPostgres } from "../../runtime/sql/postgres";
 import { readSqlite, sqliteFiles } from "../../runtime/sql/sqlite";
 
@@ -17,7 +18,8 @@ export async function inspectStore(location: StoreLocation): Promise<string> {
     for (const file of [...sqliteFiles(sqlite), `${sqlite}.lock`, dirname(sqlite)]) requireUsable("write", file);
     if (!existsSync(sqlite)) return "made by the relayer when it starts";
   }
-  const engine = "sqlite" in location ? readSqlite(location.sqlite) : openPostgres(location.postgres, () => undefined);
+  const engine: StoreEngine =
+    "sqlite" in location ? readSqlite(location.sqlite) : openPostgres(location.postgres, () => undefined);
   try {
     if (engine.kind === "postgres") {
       // Rolled back at once: it tests whether this user and server accept writes.

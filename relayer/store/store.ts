@@ -85,7 +85,7 @@ export class Store extends Repositories {
    */
   static async openReadOnly(location: StoreLocation): Promise<Store> {
     if ("sqlite" in location && !existsSync(location.sqlite)) return openFile(":memory:");
-    const engine =
+    const engine: StoreEngine =
       "sqlite" in location ? readSqlite(location.sqlite) : openPostgres(location.postgres, () => undefined);
     try {
       if ((await storeVersion(engine)) > 0) {

@@ -1,12 +1,5 @@
 import { RelayerError } from "../errors";
-import type {
-  Clock,
-  GasMarket,
-  GasPrices,
-  TransactionCall,
-  TransactionOutcome,
-  TransactionSender,
-} from "../ports";
+import type { Clock, GasMarket, GasPrices, TransactionCall, TransactionOutcome, TransactionSender } from "../ports";
 import { orAborted } from "../async/abort";
 import { AccountNonces } from "./nonces/accountNonces";
 import { EndpointPool, describeError, type EndpointPoolOptions } from "../chain/endpoints/endpointPool";

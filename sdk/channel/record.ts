@@ -3,7 +3,13 @@ import { initialState, type Channel, type ChannelVenue, type SignedState } from 
 import { SdkError } from "../errors";
 import { toText } from "../transport/messageText";
 import type { Proposal, RoundTerms, Step } from "./steps/step";
-import { closingSchema, proposalSchema, requestSchema, signedStateSchema, termsSchema } from "./messages/channelMessages";
+import {
+  closingSchema,
+  proposalSchema,
+  requestSchema,
+  signedStateSchema,
+  termsSchema,
+} from "./messages/channelMessages";
 
 /** Final balances, and the signatures collected so far, by participant. */
 export interface Closing {

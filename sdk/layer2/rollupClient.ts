@@ -1,7 +1,12 @@
 import { ZeroAddress, type Provider, type Signer, type TransactionReceipt } from "ethers";
 import { TOKEN_TRANSFER_ERRORS } from "../../protocol/token/tokenErrors";
 import { forcedBytes, needsContext } from "../../protocol/layer2/transactions/entries";
-import { TRANSACTIONS, contextHashOf, type Transaction, type LeafContext } from "../../protocol/layer2/transactions/transactions";
+import {
+  TRANSACTIONS,
+  contextHashOf,
+  type Transaction,
+  type LeafContext,
+} from "../../protocol/layer2/transactions/transactions";
 import { ContractClient } from "../chain/contractClient";
 import { ROLLUP } from "../../protocol/abi/rollup";
 import { ROLLUP_VAULT } from "../../protocol/abi/rollupVault";

@@ -7,10 +7,7 @@ import type { WebConfig } from "./webConfig";
 import { buildWeb } from "./webServer";
 
 /** Serves the pages. Throws CONFIG_INVALID if the port is taken. */
-export async function startWeb(
-  config: WebConfig,
-  log: Log,
-): Promise<Started> {
+export async function startWeb(config: WebConfig, log: Log): Promise<Started> {
   const { host, port } = config;
   const app = await buildWeb(config, systemClock, log);
   const address = await app.listen({ host, port }).catch((error: NodeJS.ErrnoException): never => {

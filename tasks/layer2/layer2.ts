@@ -150,7 +150,9 @@ export async function openAccount(
 export async function openBalance(account: LedgerAccount, asset: Asset, amount: bigint): Promise<LeafNamed<"Balance">> {
   const balance = await onLayer2(() => account.balance(asset.number));
   if (balance === undefined) {
-    throw new TaskError(`account ${account.index} has no balance of ${asset.name} on layer 2: layer2:deposit makes one`);
+    throw new TaskError(
+      `account ${account.index} has no balance of ${asset.name} on layer 2: layer2:deposit makes one`,
+    );
   }
   if (balance.amount < amount) {
     throw new TaskError(

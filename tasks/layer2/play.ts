@@ -2,7 +2,12 @@ import { resolve } from "node:path";
 import { getBytes } from "ethers";
 import { task } from "hardhat/config";
 import { connect } from "../../deploy/contracts";
-import { MAX_LIFE_SECONDS, MAX_PLAYERS, MIN_MOVES_IN_LIFE, MIN_MOVE_SECONDS } from "../../protocol/layer2/transition/sessions";
+import {
+  MAX_LIFE_SECONDS,
+  MAX_PLAYERS,
+  MIN_MOVES_IN_LIFE,
+  MIN_MOVE_SECONDS,
+} from "../../protocol/layer2/transition/sessions";
 import { payable, type LedgerAccount } from "../../sdk/layer2/ledgerAccount";
 import type { LedgerSession } from "../../sdk/layer2/sequencerApi";
 import type { Board, Position } from "../game/board";

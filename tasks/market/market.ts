@@ -1,6 +1,12 @@
 import { ZeroAddress } from "ethers";
 import { connect, type ContractTypes } from "../../deploy/contracts";
-import { SIDE, readOrderFile, type MarketOrder, type MarketVenue, type SignedOrder } from "../../protocol/game/marketOrder";
+import {
+  SIDE,
+  readOrderFile,
+  type MarketOrder,
+  type MarketVenue,
+  type SignedOrder,
+} from "../../protocol/game/marketOrder";
 import { readText } from "../airdrop/treeFile";
 import { requireApprovalAlone, type Payment } from "../transactions/allowance";
 import { parseAmount } from "../qsc/amount";

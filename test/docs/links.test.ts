@@ -52,8 +52,11 @@ describe("The documents", () => {
     const tops = new Set(paths.filter((path) => path.includes("/")).map((path) => path.split("/")[0]));
     const gone: string[] = [];
     for (const document of (await documents()).filter((path) => path !== "CHANGELOG.md")) {
-      for (const [, path = ""] of (await readFile(document, "utf8")).matchAll(/`(\w+\/[\w/]+(?:\.test)?\.(?:ts|sol))`/g)) {
-        if (tops.has(path.split("/")[0]) && !paths.some((each) => each.endsWith(path))) gone.push(`${document}: ${path}`);
+      for (const [, path = ""] of (await readFile(document, "utf8")).matchAll(
+        /`(\w+\/[\w/]+(?:\.test)?\.(?:ts|sol))`/g,
+      )) {
+        if (tops.has(path.split("/")[0]) && !paths.some((each) => each.endsWith(path)))
+          gone.push(`${document}: ${path}`);
       }
     }
     expect(gone).to.deep.equal([]);

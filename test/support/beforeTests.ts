@@ -2,8 +2,6 @@ import type { RootHookObject } from "mocha";
 import { existsSync, statfsSync } from "node:fs";
 import { inspect } from "node:util";
 import { useFastKeccak } from "../../runtime/fastKeccak";
-import { useQuickAssertions } from "./quickAssertions";
-import { useQuickEthers } from "./quickEthers";
 
 // Loaded by each process of a parallel test run. Tests also pass without it, but slower.
 
@@ -25,8 +23,5 @@ if (send !== undefined) {
     typeof value === "bigint" || value instanceof Map || value instanceof Set ? inspect(value) : value;
   process.send = (message: unknown): boolean => send(JSON.parse(JSON.stringify(message, asText)));
 }
-
-useQuickAssertions();
-useQuickEthers();
 
 export const mochaHooks: RootHookObject = { beforeAll: useFastKeccak };

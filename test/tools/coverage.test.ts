@@ -81,14 +81,14 @@ describe("coverage of the contracts", () => {
 
   it("is measured by the tests of contracts, not by models nor by processes", () => {
     const files = testsOf(".");
-    expect(files).to.include.members(["test/contracts/layer2/fraud.test.ts", "test/contracts/game/channels/close.test.ts"]);
+    expect(files).to.include.members([
+      "test/contracts/layer2/fraud.test.ts",
+      "test/contracts/game/channels/close.test.ts",
+    ]);
     for (const file of [
-      ...["test/contracts/layer2/RollupModel.test.ts", "test/relayer/layer2/adversary/process.test.ts"],
-      ...[
-        "test/e2e/layer2/deadSystem.test.ts",
-        "test/relayer/store/store.test.ts",
-        "test/support/layer2/rollup.ts",
-      ],
+      "test/e2e/models/layer2/Rollup.test.ts",
+      "test/relayer/store/store.test.ts",
+      "test/support/layer2/rollup.ts",
     ]) {
       expect(files).not.to.include(file);
     }

@@ -3,7 +3,13 @@ import { join } from "node:path";
 import { ethers } from "hardhat";
 import { concat, hexlify, parseEther, type ContractTransactionResponse } from "ethers";
 import { encodeDelivery } from "../../protocol/crosschain/delivery";
-import { REMOTE_CHAIN, onRemote, deployGateway, sendBurst, type GatewayFixture } from "../../test/support/contracts/crosschain";
+import {
+  REMOTE_CHAIN,
+  onRemote,
+  deployGateway,
+  sendBurst,
+  type GatewayFixture,
+} from "../../test/support/contracts/crosschain";
 import { lockboxRolesOf } from "../../test/support/contracts/lockbox";
 import { UNLIMITED, actors } from "../../test/support/contracts/qsc";
 import { deployCOS } from "../../test/support/contracts/token";

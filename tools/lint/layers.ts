@@ -33,9 +33,9 @@ export function layerViolation(file: string, specifier: string): string | undefi
 export const layersRule: Rule.RuleModule = {
   create: (context) => ({
     ":matches(ImportDeclaration, ImportExpression, ExportNamedDeclaration, ExportAllDeclaration) > Literal.source"(
-      node: Rule.Node & { readonly value: string },
+      node: Rule.Node,
     ) {
-      const message = layerViolation(context.filename, node.value);
+      const message = layerViolation(context.filename, node.type === "Literal" ? String(node.value) : "");
       if (message !== undefined) context.report({ node, message });
     },
   }),

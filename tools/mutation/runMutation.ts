@@ -58,7 +58,7 @@ async function firstFailure(codes: ReadonlyMap<string, string>, file: string): P
   const restore = replaceCode(codes);
   try {
     await reset();
-    return await run(join(ROOT, "test", file));
+    return await run(join(ROOT, file));
   } finally {
     restore();
   }

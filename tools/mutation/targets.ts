@@ -23,19 +23,19 @@ export const TARGETS: readonly Target[] = [
     module: "token",
     sources: ["token/Vault.sol"],
     contracts: { Vault: "token/Vault.sol" },
-    tests: ["test/contracts/token/Vault.test.ts", "test/contracts/token/VaultModel.test.ts"],
+    tests: ["test/contracts/token/Vault.test.ts", "test/e2e/models/token/Vault.test.ts"],
   },
   {
     module: "token",
     sources: ["token/Vesting.sol"],
     contracts: { Vesting: "token/Vesting.sol" },
-    tests: ["test/contracts/token/Vesting.test.ts", "test/contracts/token/VestingModel.test.ts"],
+    tests: ["test/contracts/token/Vesting.test.ts", "test/e2e/models/token/Vesting.test.ts"],
   },
   {
     module: "token",
     sources: ["token/MerkleAirdrop.sol"],
     contracts: { MerkleAirdrop: "token/MerkleAirdrop.sol" },
-    tests: ["test/contracts/token/MerkleAirdrop.test.ts", "test/contracts/token/MerkleAirdropModel.test.ts"],
+    tests: ["test/contracts/token/MerkleAirdrop.test.ts", "test/e2e/models/token/MerkleAirdrop.test.ts"],
   },
   {
     module: "token",
@@ -49,7 +49,7 @@ export const TARGETS: readonly Target[] = [
       ReleaseSchedule: "token/ReleaseSchedule.sol",
       IssuanceSchedule: "token/IssuanceSchedule.sol",
     },
-    tests: ["test/contracts/token/Emission.test.ts", "test/contracts/token/EmissionModel.test.ts"],
+    tests: ["test/contracts/token/Emission.test.ts", "test/e2e/models/token/Emission.test.ts"],
   },
   {
     module: "staking",
@@ -59,20 +59,20 @@ export const TARGETS: readonly Target[] = [
       "test/contracts/staking/NodeStaking.test.ts",
       "test/contracts/staking/nodeBonds.test.ts",
       "test/contracts/validators/authority.test.ts",
-      "test/contracts/staking/NodeStakingModel.test.ts",
+      "test/e2e/models/staking/NodeStaking.test.ts",
     ],
   },
   {
     module: "staking",
     sources: [...POOL, "staking/COSStaking.sol"],
     contracts: { COSStaking: "staking/COSStaking.sol" },
-    tests: ["test/contracts/staking/COSStaking.test.ts", "test/contracts/staking/COSStakingModel.test.ts"],
+    tests: ["test/contracts/staking/COSStaking.test.ts", "test/e2e/models/staking/COSStaking.test.ts"],
   },
   {
     module: "staking",
     sources: ["staking/RevenueSplitter.sol"],
     contracts: { RevenueSplitter: "staking/RevenueSplitter.sol" },
-    tests: ["test/contracts/staking/RevenueSplitter.test.ts", "test/contracts/staking/RevenueSplitterModel.test.ts"],
+    tests: ["test/contracts/staking/RevenueSplitter.test.ts", "test/e2e/models/staking/RevenueSplitter.test.ts"],
   },
   {
     module: "validators",
@@ -85,14 +85,18 @@ export const TARGETS: readonly Target[] = [
       "test/contracts/validators/delegation/slash.test.ts",
       "test/contracts/validators/delegation/hostileToken.test.ts",
       "test/contracts/validators/authority.test.ts",
-      "test/contracts/validators/delegation/model.test.ts",
+      "test/e2e/models/validators/delegation.test.ts",
     ],
   },
   {
     module: "qsc",
     sources: ["qsc/Lockbox.sol", "qsc/libraries/Permits.sol"],
     contracts: { Lockbox: "qsc/Lockbox.sol" },
-    tests: ["test/contracts/qsc/Lockbox.test.ts", "test/contracts/qsc/LockboxHostile.test.ts", "test/contracts/qsc/LockboxModel.test.ts"],
+    tests: [
+      "test/contracts/qsc/Lockbox.test.ts",
+      "test/contracts/qsc/LockboxHostile.test.ts",
+      "test/e2e/models/qsc/Lockbox.test.ts",
+    ],
   },
   {
     module: "validators",
@@ -107,7 +111,7 @@ export const TARGETS: readonly Target[] = [
     tests: [
       "test/contracts/validators/admission.test.ts",
       "test/contracts/validators/ValidatorRegistry.test.ts",
-      "test/contracts/validators/ValidatorRegistryModel.test.ts",
+      "test/e2e/models/validators/ValidatorRegistry.test.ts",
     ],
   },
   {
@@ -120,7 +124,7 @@ export const TARGETS: readonly Target[] = [
       "test/contracts/validators/status.test.ts",
       "test/contracts/validators/authority.test.ts",
       "test/contracts/validators/equivocation.test.ts",
-      "test/contracts/validators/ValidatorRegistryModel.test.ts",
+      "test/e2e/models/validators/ValidatorRegistry.test.ts",
     ],
   },
   {
@@ -149,7 +153,7 @@ export const TARGETS: readonly Target[] = [
       "test/contracts/game/assets/items.test.ts",
       "test/contracts/game/assets/mint.test.ts",
       "test/contracts/game/assets/equipment.test.ts",
-      "test/contracts/game/assets/model.test.ts",
+      "test/e2e/models/game/assets.test.ts",
     ],
   },
   {
@@ -160,7 +164,7 @@ export const TARGETS: readonly Target[] = [
       "test/contracts/game/market/orders.test.ts",
       "test/contracts/game/market/payments.test.ts",
       "test/contracts/game/market/attacks.test.ts",
-      "test/contracts/game/market/model.test.ts",
+      "test/e2e/models/game/market.test.ts",
     ],
   },
   {
@@ -179,7 +183,7 @@ export const TARGETS: readonly Target[] = [
     module: "game",
     sources: ["game/GameEngine.sol"],
     contracts: { GameEngine: "game/GameEngine.sol" },
-    tests: ["test/contracts/game/GameEngine.test.ts", "test/contracts/game/GameEngineModel.test.ts"],
+    tests: ["test/contracts/game/GameEngine.test.ts", "test/e2e/models/game/GameEngine.test.ts"],
   },
   {
     module: "game",
@@ -205,7 +209,7 @@ export const TARGETS: readonly Target[] = [
       "test/contracts/game/channels/payouts.test.ts",
       "test/contracts/game/channels/vectors.test.ts",
       "test/contracts/game/channels/attacks.test.ts",
-      "test/contracts/game/channels/model.test.ts",
+      "test/e2e/models/game/channels.test.ts",
     ],
   },
 ];

@@ -4,7 +4,13 @@ import { quorumProof, type QuorumProof } from "../../../protocol/crosschain/quor
 import { ContractRevert } from "../../../runtime/errors";
 import { gasLimitFor } from "../../../runtime/sender/fees/gasLimit";
 import { whileSending } from "../../../runtime/sender/whileSending";
-import type { AttestationPeer, ChainReader, Clock, RotationAttestation, TransactionSender } from "../../../runtime/ports";
+import type {
+  AttestationPeer,
+  ChainReader,
+  Clock,
+  RotationAttestation,
+  TransactionSender,
+} from "../../../runtime/ports";
 import type { Store } from "../../store/store";
 import { submitAttempt } from "../../store/submitAttempt";
 import { EPOCHS_BACK, type AuthorityEpochs } from "./authorityEpochs";

@@ -12,7 +12,10 @@ export class SignatureWorkers {
 
   static start(threads = availableParallelism()): SignatureWorkers {
     if (!Number.isInteger(threads) || threads < 1) throw new RangeError(`${threads} threads`);
-    const started = Array.from({ length: threads }, () => new JobThread<SignatureJobs>(require.resolve("./signatureThread")));
+    const started = Array.from(
+      { length: threads },
+      () => new JobThread<SignatureJobs>(require.resolve("./signatureThread")),
+    );
     for (const thread of started) thread.start();
     return new SignatureWorkers(started);
   }

@@ -1,6 +1,12 @@
 import { once, setMaxListeners } from "node:events";
 import { RelayerError } from "../../../runtime/errors";
-import type { GasMarket, GasPrices, TransactionCall, TransactionOutcome, TransactionSender } from "../../../runtime/ports";
+import type {
+  GasMarket,
+  GasPrices,
+  TransactionCall,
+  TransactionOutcome,
+  TransactionSender,
+} from "../../../runtime/ports";
 import type { ThreadLink } from "../../../runtime/threads/threadLink";
 import type { LeasedSender } from "../../../runtime/sender/leasedSender";
 

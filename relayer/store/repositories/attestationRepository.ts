@@ -2,7 +2,13 @@ import { getAddress } from "ethers";
 import { sql, type Kysely, type Transaction } from "kysely";
 import { headerPositions, rotationPosition, type SignedPosition } from "../../../protocol/crosschain/equivocation";
 import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
-import { headerDigest, rotationDigest, type Header, type Rotation, type Target } from "../../../protocol/crosschain/header";
+import {
+  headerDigest,
+  rotationDigest,
+  type Header,
+  type Rotation,
+  type Target,
+} from "../../../protocol/crosschain/header";
 import { RelayerError } from "../../../runtime/errors";
 import type { Attestation, AttestationSigner, RotationAttestation } from "../../../runtime/ports";
 import { atomically } from "../atomically";

@@ -12,7 +12,15 @@ import {
 } from "../../../protocol/crosschain/message";
 import type { Gateway, QSC } from "../../../typechain-types";
 import type {} from "../../../typechain-types/hardhat";
-import { DAY, LIMITS, MIN_SIGNERS, OVERLAP, ROTATION_DELAY, RemoteChain, signerWallets } from "../../support/contracts/crosschain";
+import {
+  DAY,
+  LIMITS,
+  MIN_SIGNERS,
+  OVERLAP,
+  ROTATION_DELAY,
+  RemoteChain,
+  signerWallets,
+} from "../../support/contracts/crosschain";
 
 const OTHER_CHAIN = 56n;
 const SUPPLY = 1_000n;

@@ -3,7 +3,13 @@ import { encodeDelivery } from "../../../protocol/crosschain/delivery";
 import { dataSlice, ZeroHash } from "ethers";
 import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { encodeMessage, messageLeaf } from "../../../protocol/crosschain/message";
-import { PAYLOAD, REMOTE_CHAIN, deployGatewayWithReceiver, load, type ReceiverFixture } from "../../support/contracts/crosschain";
+import {
+  PAYLOAD,
+  REMOTE_CHAIN,
+  deployGatewayWithReceiver,
+  load,
+  type ReceiverFixture,
+} from "../../support/contracts/crosschain";
 
 /** Message 1 failed, 2 failed and is reclaimable, 3 succeeded, 4 awaits delivery, 5 failed and has a deadline. */
 interface FailedFixture extends ReceiverFixture {

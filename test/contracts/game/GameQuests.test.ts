@@ -4,7 +4,14 @@ import { ethers } from "hardhat";
 import { ZeroAddress, type AddressLike, type Signer } from "ethers";
 import type { GameAssets, GameQuests, TicTacToe } from "../../../typechain-types";
 import { deploy } from "../../support/contracts/crosschain";
-import { RAKE_BPS, deployGames, play, scripted, type Deed, type GamesFixture } from "../../support/contracts/gamesFixture";
+import {
+  RAKE_BPS,
+  deployGames,
+  play,
+  scripted,
+  type Deed,
+  type GamesFixture,
+} from "../../support/contracts/gamesFixture";
 
 interface QuestFixture extends GamesFixture {
   readonly quests: GameQuests;

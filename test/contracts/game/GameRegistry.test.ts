@@ -2,7 +2,15 @@ import { loadFixture } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { ethers } from "hardhat";
 import { ZeroAddress } from "ethers";
-import { GUARDIAN_ROLE, RAKE_BPS, SHARES, PARAMETERS_ROLE, deed, deployGames, scripted } from "../../support/contracts/gamesFixture";
+import {
+  GUARDIAN_ROLE,
+  RAKE_BPS,
+  SHARES,
+  PARAMETERS_ROLE,
+  deed,
+  deployGames,
+  scripted,
+} from "../../support/contracts/gamesFixture";
 
 describe("GameRegistry", () => {
   describe("constructor", () => {

@@ -4,7 +4,16 @@ import { ethers } from "hardhat";
 import type { SessionLeaf } from "../../../protocol/layer2/ledger/leaves";
 import { scripted } from "../../support/contracts/gamesFixture";
 import { segmentOf } from "../../support/layer2/ledger";
-import { BNB_ASSET, Bank, GAME, bytesOf, deployVault, load, scriptedAnswer, somebody } from "../../support/layer2/vault";
+import {
+  BNB_ASSET,
+  Bank,
+  GAME,
+  bytesOf,
+  deployVault,
+  load,
+  scriptedAnswer,
+  somebody,
+} from "../../support/layer2/vault";
 
 const [alice, bob] = [somebody(0), somebody(1)];
 const [GAME_LEAF, SESSION] = [5, 6];

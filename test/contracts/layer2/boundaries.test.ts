@@ -6,9 +6,23 @@ import { encodeEntry } from "../../../protocol/layer2/transactions/entries";
 import { RUNNING, WAITING, type Leaf } from "../../../protocol/layer2/ledger/leaves";
 import { Ledger } from "../../../protocol/layer2/ledger/ledger";
 import { RESULT, type Result } from "../../../protocol/layer2/transition/result";
-import { SCOPE, encodeTransaction, placedAt, type Transaction } from "../../../protocol/layer2/transactions/transactions";
+import {
+  SCOPE,
+  encodeTransaction,
+  placedAt,
+  type Transaction,
+} from "../../../protocol/layer2/transactions/transactions";
 import { scripted } from "../../support/contracts/gamesFixture";
-import { TIME, contextOf, crypto, digests, leafContextIn, player, signInContext, forcedIn } from "../../support/layer2/ledger";
+import {
+  TIME,
+  contextOf,
+  crypto,
+  digests,
+  leafContextIn,
+  player,
+  signInContext,
+  forcedIn,
+} from "../../support/layer2/ledger";
 import { Twins } from "../../support/layer2/twins";
 import { verifierCall } from "./verifierCall";
 import { NO_HALT } from "../../../protocol/layer2/transition/gameClock";

@@ -3,7 +3,13 @@ import { expect } from "chai";
 import { MaxUint256, TypedDataEncoder, ZeroAddress, hexlify, keccak256 } from "ethers";
 import { ethers, network } from "hardhat";
 import { TRANSACTIONS, typedFields, type TransactionKind } from "../../../protocol/layer2/transactions/transactions";
-import { entryVectors, leafVectors, segmentVectors, transactionVectors, treeVectors } from "../../support/layer2/vectors";
+import {
+  entryVectors,
+  leafVectors,
+  segmentVectors,
+  transactionVectors,
+  treeVectors,
+} from "../../support/layer2/vectors";
 
 /** Encoding of a field in `LedgerLeaves`: its offset and its length. */
 const field = (offset: number, bytes: number): number => (offset << 8) | bytes;

@@ -2,7 +2,17 @@ import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { ZeroAddress, concat, id, toBeHex } from "ethers";
 import { ethers } from "hardhat";
-import { ADMIN_DELAY, HOME, LOCAL, REMOTE, STATUS, UNLIMITED, at, remoteParamsOf, sendIdOf } from "../../support/contracts/qsc";
+import {
+  ADMIN_DELAY,
+  HOME,
+  LOCAL,
+  REMOTE,
+  STATUS,
+  UNLIMITED,
+  at,
+  remoteParamsOf,
+  sendIdOf,
+} from "../../support/contracts/qsc";
 import { signPermit } from "../../support/contracts/behaviors/erc2612";
 import { HELD, deployCOSBridge, lockboxRolesOf, type Bridge } from "../../support/contracts/lockbox";
 import type { COSToken } from "../../../typechain-types";

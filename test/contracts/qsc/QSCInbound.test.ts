@@ -2,7 +2,17 @@ import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import fc from "fast-check";
 import { concat, id, toBeHex } from "ethers";
-import { ADMIN_DELAY, HOME, REMOTE, STATUS, SUPPLY, at, deployEnds, sendIdOf, type Ends } from "../../support/contracts/qsc";
+import {
+  ADMIN_DELAY,
+  HOME,
+  REMOTE,
+  STATUS,
+  SUPPLY,
+  at,
+  deployEnds,
+  sendIdOf,
+  type Ends,
+} from "../../support/contracts/qsc";
 import { operationCount } from "../../support/operationCount";
 
 const MAX_CAPACITY = 2n ** 96n - 1n;

@@ -3,7 +3,16 @@ import { expect } from "chai";
 import { ZeroAddress, ZeroHash } from "ethers";
 import { deploy, signerWallets } from "../../support/contracts/crosschain";
 import { BOND, LOCK } from "../../support/contracts/staking";
-import { DAY, DEPOSIT, OFFENCE, deployRegistry, messagesEvidence, now, register, setBond } from "../../support/contracts/validators";
+import {
+  DAY,
+  DEPOSIT,
+  OFFENCE,
+  deployRegistry,
+  messagesEvidence,
+  now,
+  register,
+  setBond,
+} from "../../support/contracts/validators";
 import type { Liveness } from "../../../typechain-types";
 
 /** Five registered operators and no epoch, connected as by a deployment. `admin` may call every restricted function. */

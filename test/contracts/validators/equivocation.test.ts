@@ -1,7 +1,13 @@
 import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { AbiCoder, ZeroAddress, ZeroHash, keccak256, type Wallet } from "ethers";
-import { headerDigest, rotationDigest, type Header, type Rotation, type Target } from "../../../protocol/crosschain/header";
+import {
+  headerDigest,
+  rotationDigest,
+  type Header,
+  type Rotation,
+  type Target,
+} from "../../../protocol/crosschain/header";
 import { sortSigners } from "../../../protocol/crosschain/quorum";
 import type { Slashing } from "../../../typechain-types";
 import { REMOTE_CHAIN, signRotation, signerWallets } from "../../support/contracts/crosschain";

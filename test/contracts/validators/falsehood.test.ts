@@ -2,8 +2,21 @@ import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { ZeroHash, concat, keccak256, type Wallet } from "ethers";
 import { encodeDelivery } from "../../../protocol/crosschain/delivery";
-import { encodeResult, extend, messageSeed, resultLeaf, resultSeed, type ResultRecord } from "../../../protocol/crosschain/hashChain";
-import { headerDigest, rotationDigest, type Header, type Rotation, type Target } from "../../../protocol/crosschain/header";
+import {
+  encodeResult,
+  extend,
+  messageSeed,
+  resultLeaf,
+  resultSeed,
+  type ResultRecord,
+} from "../../../protocol/crosschain/hashChain";
+import {
+  headerDigest,
+  rotationDigest,
+  type Header,
+  type Rotation,
+  type Target,
+} from "../../../protocol/crosschain/header";
 import { DEFAULT_GAS_LIMIT, messageLeaf, parseInteroperableAddress } from "../../../protocol/crosschain/message";
 import type { Gateway } from "../../../typechain-types";
 import { REMOTE_CHAIN, RemoteChain, sendBurst, signRotation, signerWallets } from "../../support/contracts/crosschain";

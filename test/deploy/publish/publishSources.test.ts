@@ -9,11 +9,21 @@ import type { Deployment } from "../../../deploy/deployment";
 import { DeploymentError } from "../../../deploy/deploymentError";
 import { tokenCreations, tokenCreationsIn, tokenSubject } from "../../../deploy/publish/createdTokens";
 import { Explorer } from "../../../deploy/publish/explorer";
-import { publishSources, subjectsOf, type PublishedSource, type SourceSubject } from "../../../deploy/publish/publishSources";
+import {
+  publishSources,
+  subjectsOf,
+  type PublishedSource,
+  type SourceSubject,
+} from "../../../deploy/publish/publishSources";
 import type { ContractRecord } from "../../../deploy/record/record";
 import { actors, paramsOf } from "../../support/contracts/qsc";
 import { deployBusiness, deployHome, testArtifacts } from "../../support/scenes/deployment";
-import { answerOf, startExplorerStub, type ExplorerBehaviour, type ExplorerStub } from "../../support/endpoints/explorerStub";
+import {
+  answerOf,
+  startExplorerStub,
+  type ExplorerBehaviour,
+  type ExplorerStub,
+} from "../../support/endpoints/explorerStub";
 
 const CHAIN = 97n;
 const KEY = "a key";

@@ -5,7 +5,13 @@ import type { Provider } from "ethers";
 import type { Deployment } from "../../../deploy/deployment";
 import { readRoleTable, type RoleRow } from "../../../deploy/roles/roleTable";
 import { GUARDIAN_ROLE, LANE_ADMIN_ROLE, ROLES } from "../../../deploy/roles/roles";
-import { deployBusiness, deployHome, deployUnfinishedHome, parts, testArtifacts } from "../../support/scenes/deployment";
+import {
+  deployBusiness,
+  deployHome,
+  deployUnfinishedHome,
+  parts,
+  testArtifacts,
+} from "../../support/scenes/deployment";
 
 const PUBLIC_ROLE = 2n ** 64n - 1n;
 

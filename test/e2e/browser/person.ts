@@ -19,7 +19,8 @@ export type Passkeys = "prf" | "plain" | "none";
 
 export async function startBrowser(): Promise<Browser> {
   const executablePath = findChromium();
-  if (executablePath === undefined) throw new Error("no Chromium: npm run test:browser says so");
+  if (executablePath === undefined)
+    throw new Error("no browser: install Chromium or Chrome, or name one in the variable CHROMIUM");
   // Chromium's sandbox does not work as root, as in containers.
   return chromium.launch({ executablePath, args: process.getuid?.() === 0 ? ["--no-sandbox"] : [] });
 }

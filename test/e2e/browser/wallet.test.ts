@@ -348,8 +348,10 @@ describe("A holder with an installed wallet", () => {
       );
       const scripts = [...new Set(loaded)].filter((file) => file.endsWith(".js") && !first?.includes(file));
       const kB =
-        scripts.reduce((sum, file) => sum + readFileSync(join(__dirname, "../../../web/dist", `${file}.gz`)).length, 0) /
-        1_024;
+        scripts.reduce(
+          (sum, file) => sum + readFileSync(join(__dirname, "../../../web/dist", `${file}.gz`)).length,
+          0,
+        ) / 1_024;
       const shift = await visitor.page.evaluate<number>(SHIFT);
       console.log(`      ${path}: ${kB.toFixed(1)} kB, layout shift ${shift.toFixed(3)}`);
       expect(kB, path).to.be.within(1, 45);

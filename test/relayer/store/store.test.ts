@@ -8,10 +8,16 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { messageSeed } from "../../../protocol/crosschain/hashChain";
-import { headerDigest, recoverSigner, type Header, type Rotation, type Target } from "../../../protocol/crosschain/header";
+import {
+  headerDigest,
+  recoverSigner,
+  type Header,
+  type Rotation,
+  type Target,
+} from "../../../protocol/crosschain/header";
 import type { TransactionAttempt, TransactionRequest } from "../../../runtime/sender/transactionStore";
 import { RelayerError } from "../../../runtime/errors";
-import type { StoreEngine } from "../../../relayer/store/schema";
+import type { Schema, StoreEngine } from "../../../relayer/store/schema";
 import { laneId } from "../../../relayer/store/repositories/laneRepository";
 import { migrate, storeVersion } from "../../../relayer/store/migrate";
 import { MIGRATIONS, type Migration } from "../../../relayer/store/migrations";
@@ -805,7 +811,7 @@ describe("Store", () => {
     });
 
     it("syncs every commit to the disk", async () => {
-      const engine = openSqlite(join(directory, "pragmas.sqlite"));
+      const engine = openSqlite<Schema>(join(directory, "pragmas.sqlite"));
       const read = async (pragma: string): Promise<unknown> =>
         Object.values((await sql.raw<Record<string, unknown>>(`pragma ${pragma}`).execute(engine.db)).rows[0] ?? {})[0];
       expect(await read("journal_mode")).to.equal("wal");
@@ -836,7 +842,7 @@ describe("Store", () => {
     it("tells a process of what another one has signed, also after it was cut off", async () => {
       const location = await freshLocation();
       const [one, other] = [await Store.open(location), await Store.open(location)];
-      const engine = openPostgres(location.postgres, () => undefined);
+      const engine = openPostgres<Schema>(location.postgres, () => undefined);
       try {
         let heard = 0;
         other.onAttested(() => heard++);
@@ -860,7 +866,7 @@ describe("Store", () => {
 
     it("outlives connections that break in the midst of a transaction", async () => {
       const broken: string[] = [];
-      const engine = openPostgres((await freshLocation()).postgres, ({ message }) => broken.push(message));
+      const engine = openPostgres<Schema>((await freshLocation()).postgres, ({ message }) => broken.push(message));
       const { db } = engine;
       try {
         const transaction = db.transaction().execute(async (tx) => {
@@ -881,8 +887,8 @@ describe("Store", () => {
 
     it("lets go of what a process that forgot its transaction has locked", async () => {
       const { postgres } = await freshLocation();
-      const paused = openPostgres(postgres, () => undefined, { idleTransactionMs: SHORT_MS });
-      const other = openPostgres(postgres, () => undefined);
+      const paused = openPostgres<Schema>(postgres, () => undefined, { idleTransactionMs: SHORT_MS });
+      const other = openPostgres<Schema>(postgres, () => undefined);
       try {
         await migrate(other);
         const insert = sql`insert into accounts (chain_id, sender) values (1, 'a')`;
@@ -907,7 +913,7 @@ describe("Store", () => {
 
     it("waits for another process's migration longer than for any answer", async () => {
       const location = await freshLocation();
-      const engine = openPostgres(location.postgres, () => undefined);
+      const engine = openPostgres<Schema>(location.postgres, () => undefined);
       try {
         const [first] = MIGRATIONS as readonly [Migration];
         const statements = [...first.statements, `select pg_sleep(${(2 * SHORT_MS) / 1_000})`];
@@ -928,7 +934,7 @@ describe("Store", () => {
     });
 
     it("gives up a server that does not answer, and the connection to it", async () => {
-      const engine = openPostgres((await freshLocation()).postgres, () => undefined, { answerMs: SHORT_MS });
+      const engine = openPostgres<Schema>((await freshLocation()).postgres, () => undefined, { answerMs: SHORT_MS });
       try {
         const asked = Array.from({ length: 20 }, () =>
           sql`select pg_sleep(60)`.execute(engine.db).catch(() => "given up"),

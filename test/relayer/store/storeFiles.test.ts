@@ -8,6 +8,7 @@ import { inspectStore } from "../../../relayer/store/inspectStore";
 import { migrate } from "../../../relayer/store/migrate";
 import { MIGRATIONS } from "../../../relayer/store/migrations";
 import { openSqlite } from "../../../runtime/sql/sqlite";
+import type { Schema } from "../../../relayer/store/schema";
 import { Store } from "../../../relayer/store/store";
 import { lockStore } from "../../../relayer/store/storeLock";
 import { temporaryFolder } from "../../support/temporaryFolder";
@@ -93,7 +94,7 @@ describe("the files of a SQLite store", () => {
     it("are not migrated", async () => {
       const folder = temporaryFolder("store-old-");
       const sqlite = join(folder, "relayer.sqlite");
-      const engine = openSqlite(sqlite);
+      const engine = openSqlite<Schema>(sqlite);
       await migrate(engine, MIGRATIONS.slice(0, 3));
       await engine.close();
       const before = readdirSync(folder).map((name) => [name, statSync(join(folder, name)).mtimeMs]);

@@ -11,13 +11,7 @@ import {
 } from "../../../protocol/game/channel";
 import { toJson } from "../../../runtime/json";
 import { ContractRevert, RelayerError } from "../../../runtime/errors";
-import type {
-  ChainReader,
-  LogPage,
-  StateReader,
-  TransactionOutcome,
-  TransactionSender,
-} from "../../../runtime/ports";
+import type { ChainReader, LogPage, StateReader, TransactionOutcome, TransactionSender } from "../../../runtime/ports";
 import { STATE_CHANNELS } from "../../../protocol/abi/stateChannels";
 import type { WatchtowerEvent } from "../../../relayer/watchtower/watchtowerEvents";
 

@@ -1,7 +1,13 @@
 import { loadFixture } from "@nomicfoundation/hardhat-network-helpers";
 import { ethers } from "hardhat";
 import { SigningKey, Wallet, concat, id, toBeHex, type BaseWallet, type Signer } from "ethers";
-import { messageId, encodeMessage, interoperableAddress, messageLeaf, type Message } from "../../../protocol/crosschain/message";
+import {
+  messageId,
+  encodeMessage,
+  interoperableAddress,
+  messageLeaf,
+  type Message,
+} from "../../../protocol/crosschain/message";
 import {
   extend,
   messageSeed,
@@ -10,7 +16,13 @@ import {
   type LaneEnds,
   type ResultRecord,
 } from "../../../protocol/crosschain/hashChain";
-import { headerDigest, rotationDigest, type Header, type Rotation, type Target } from "../../../protocol/crosschain/header";
+import {
+  headerDigest,
+  rotationDigest,
+  type Header,
+  type Rotation,
+  type Target,
+} from "../../../protocol/crosschain/header";
 import type { Delivery } from "../../../protocol/crosschain/delivery";
 import { quorumProof, sortSigners, type QuorumProof } from "../../../protocol/crosschain/quorum";
 import type { AccessManager, BurstSenderMock, Gateway, ReceiverMock } from "../../../typechain-types";

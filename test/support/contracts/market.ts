@@ -2,7 +2,13 @@ import type { HardhatEthersSigner } from "@nomicfoundation/hardhat-ethers/signer
 import { ethers } from "hardhat";
 import { MaxUint256, ZeroAddress, parseEther, type AddressLike } from "ethers";
 import type { GameRevenue, HostileERC20Mock, Marketplace, RevenueSplitter } from "../../../typechain-types";
-import { ORDER_TYPES, SIDE, marketDomain, type MarketOrder, type MarketVenue } from "../../../protocol/game/marketOrder";
+import {
+  ORDER_TYPES,
+  SIDE,
+  marketDomain,
+  type MarketOrder,
+  type MarketVenue,
+} from "../../../protocol/game/marketOrder";
 import { BNB, allowCredit, deploySplitter, type RevenueFixture } from "./revenue";
 import { defineItems, deployAssets, now, type AssetFixture, type Items, type Sent } from "./assets";
 

@@ -1,7 +1,13 @@
 import { setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { ethers } from "hardhat";
 import { MaxUint256, TypedDataEncoder, Wallet, ZeroHash, getAddress, id, parseEther, type Signer } from "ethers";
-import { headerDigest, rotationDigest, type Header, type Rotation, type Target } from "../../../protocol/crosschain/header";
+import {
+  headerDigest,
+  rotationDigest,
+  type Header,
+  type Rotation,
+  type Target,
+} from "../../../protocol/crosschain/header";
 import type {
   AccessManager,
   COSToken,

@@ -4,7 +4,11 @@ import { batchHash, calldataCommitment, claimedState, type Batch } from "../../.
 import { decodeEntry, encodeEntry } from "../../../protocol/layer2/transactions/entries";
 import { Ledger } from "../../../protocol/layer2/ledger/ledger";
 import type { RulesAnswer, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
-import { TransactionDigests, encodeTransaction, type Transaction } from "../../../protocol/layer2/transactions/transactions";
+import {
+  TransactionDigests,
+  encodeTransaction,
+  type Transaction,
+} from "../../../protocol/layer2/transactions/transactions";
 import { NO_KEY } from "../../../protocol/layer2/transition/transfers";
 import { createLedgerCrypto } from "../../../relayer/layer2/signatures/ledgerCrypto";
 import type { GasMeter } from "../../../sdk/rules/rules";
@@ -26,7 +30,13 @@ import type { Clock } from "../../../runtime/ports";
 import { systemClock } from "../../../runtime/systemClock";
 import { DOMAIN, crypto, digests, player, sign, type Seen } from "./ledger";
 import { temporaryFolder } from "../temporaryFolder";
-import { WORK_RATES, charged, isWithinClocks, type Work, type WorkTerms } from "../../../protocol/layer2/batches/workClock";
+import {
+  WORK_RATES,
+  charged,
+  isWithinClocks,
+  type Work,
+  type WorkTerms,
+} from "../../../protocol/layer2/batches/workClock";
 import { NO_HALT, type Halt } from "../../../protocol/layer2/transition/gameClock";
 
 export const SCOPE = `${DOMAIN.chainId}:${DOMAIN.verifyingContract}`;

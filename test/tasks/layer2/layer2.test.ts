@@ -130,7 +130,9 @@ describe("tasks of layer 2", () => {
     it("refuses what cannot be paid, in words", async () => {
       const to = await address(BOB);
       expect(await refused("layer2:transfer", ALICE, { amount: "1000", to })).to.contain("2.125");
-      expect(await refused("layer2:transfer", ALICE, { amount: "0.123456789012345678", to })).to.contain("too many digits");
+      expect(await refused("layer2:transfer", ALICE, { amount: "0.123456789012345678", to })).to.contain(
+        "too many digits",
+      );
       expect(await refused("layer2:transfer", ALICE, { amount: "1", to: "bob" })).to.contain("--to bob");
       expect(await refused("layer2:transfer", ALICE, { amount: "1", to: "0x12" })).to.contain("--to 0x12");
       expect(await refused("layer2:transfer", DAVE, { amount: "1", to })).to.contain("layer2:deposit");

@@ -275,8 +275,13 @@ describe("the audit of processes", () => {
   const QUIET: ProcessFacts = { deaths: [], errors: new Map(), open: [], suffered: new Map(), falseBatches: 0 };
 
   it("looks for messages that the relayer writes", () => {
-    const files = readdirSync("relayer", { recursive: true, encoding: "utf8" }).filter((file) => file.endsWith(".ts"));
-    const source = files.map((file) => readFileSync(`relayer/${file}`, "utf8")).join("\n");
+    const files = ["relayer", "runtime"].flatMap((top) =>
+      readdirSync(top, { recursive: true }).map((file) => `${top}/${file}`),
+    );
+    const source = files
+      .filter((file) => file.endsWith(".ts"))
+      .map((file) => readFileSync(file, "utf8"))
+      .join("\n");
     for (const message of Object.values(MESSAGES)) expect(source).to.contain(`"${message}"`);
   });
 

@@ -1,6 +1,13 @@
 import { expect } from "chai";
 import { readOptions } from "../../../tools/chaos/options";
-import { ENDPOINTS, MOST_UNDONE, nameOf, scheduleOf, type Disturbance, type Planned } from "../../../tools/chaos/schedule";
+import {
+  ENDPOINTS,
+  MOST_UNDONE,
+  nameOf,
+  scheduleOf,
+  type Disturbance,
+  type Planned,
+} from "../../../tools/chaos/schedule";
 
 type EndpointKind = Extract<Disturbance, { readonly faults: unknown }>["kind"];
 

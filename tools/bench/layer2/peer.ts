@@ -27,7 +27,8 @@ const GAS_PRICE = 2_000_000_000n;
 const TIMEOUT_MS = 600_000;
 const ERC20 = new Interface(["function transfer(address to,uint256 value) returns (bool)"]);
 /** OpenZeppelin's plain ERC-20 with an initial supply. */
-const MOCK = "../../../artifacts/contracts/mocks/OpenZeppelinERC20CrosschainMock.sol/OpenZeppelinERC20CrosschainMock.json";
+const MOCK =
+  "../../../artifacts/contracts/mocks/OpenZeppelinERC20CrosschainMock.sol/OpenZeppelinERC20CrosschainMock.json";
 
 export interface PeerRate {
   /** Name of the node. */

@@ -3,7 +3,11 @@ import { TypedDataEncoder, getBytes } from "ethers";
 import type { BatchContext } from "../../../protocol/layer2/transition/authority";
 import type { LedgerCrypto } from "../../../protocol/layer2/crypto";
 import { Ledger } from "../../../protocol/layer2/ledger/ledger";
-import { TransactionDigests, encodeTransaction, type Transaction } from "../../../protocol/layer2/transactions/transactions";
+import {
+  TransactionDigests,
+  encodeTransaction,
+  type Transaction,
+} from "../../../protocol/layer2/transactions/transactions";
 import type { KnownSigners } from "../../../relayer/layer2/signatures/knownSigners";
 import { createLedgerCrypto } from "../../../relayer/layer2/signatures/ledgerCrypto";
 import { NO_HALT } from "../../../protocol/layer2/transition/gameClock";

@@ -30,7 +30,7 @@ export interface Waiting {
   readonly results: number;
 }
 
-interface Side {
+interface LaneEnd {
   readonly chain: LocalChain;
   readonly actor: Actor;
   /** Contract that sends many messages in one transaction. */
@@ -45,8 +45,8 @@ export class LaneFiller {
   most: Waiting = { messages: 0, results: 0 };
 
   private constructor(
-    private readonly home: Side,
-    private readonly away: Side,
+    private readonly home: LaneEnd,
+    private readonly away: LaneEnd,
     private readonly endpoints: Endpoints,
     private readonly stranger: Stranger,
   ) {}
@@ -57,7 +57,7 @@ export class LaneFiller {
     endpoints: Endpoints,
     stranger: Stranger,
   ): Promise<LaneFiller> {
-    const sideOf = async (chain: LocalChain, actor: Actor): Promise<Side> => {
+    const sideOf = async (chain: LocalChain, actor: Actor): Promise<LaneEnd> => {
       const [burst, recipient] = [await deployMock(chain, "BurstSenderMock"), await deployMock(chain, "RecipientMock")];
       return { chain, actor, burst, recipient: await recipient.getAddress() };
     };
@@ -107,7 +107,7 @@ export class LaneFiller {
   /**
    * Sends until the outbox is full, beginning with the longest payload, whose delivery then contains all later leaves.
    */
-  private async pack(from: Side, to: Side, signal: AbortSignal): Promise<void> {
+  private async pack(from: LaneEnd, to: LaneEnd, signal: AbortSignal): Promise<void> {
     const payload = `0x${"ff".repeat(Number(LOCAL_LANE_LIMITS.maxBytes))}`;
     if ((await this.freePlaces(from, to)) > BURST) await this.send(from, to, 1, signal, payload);
     for (;;) {
@@ -124,7 +124,7 @@ export class LaneFiller {
     signal.throwIfAborted();
   }
 
-  private async send(from: Side, to: Side, count: number, signal: AbortSignal, payload = "0x"): Promise<void> {
+  private async send(from: LaneEnd, to: LaneEnd, count: number, signal: AbortSignal, payload = "0x"): Promise<void> {
     const recipient = interoperableAddress(BigInt(to.chain.node.chainId), to.recipient);
     const attributes = [ATTRIBUTES.encodeFunctionData("gasLimit", [CHEAP_GAS])];
     const gateway = await from.chain.deployment.gateway.getAddress();
@@ -138,7 +138,7 @@ export class LaneFiller {
   }
 
   /** Returns the number of messages that the lane still accepts. */
-  private async freePlaces(from: Side, to: Side): Promise<number> {
+  private async freePlaces(from: LaneEnd, to: LaneEnd): Promise<number> {
     const { gateway } = from.chain.deployment;
     const { outSeq, ackSeq } = await gateway.laneState(to.chain.node.chainId);
     return Number((await gateway.MAX_IN_FLIGHT()) - (outSeq - ackSeq));

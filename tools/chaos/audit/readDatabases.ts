@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { RelayerProcess } from "../../../devnet/relayerProcess";
 import { openSqlite } from "../../../runtime/sql/sqlite";
+import type { Schema } from "../../../relayer/store/schema";
 import type { SignedHeader, SignedRow } from "./signatures";
 
 /** Reads signatures and unsettled transactions from all databases. */
@@ -18,7 +19,7 @@ export async function readDatabases(processes: readonly RelayerProcess[]): Promi
       .map((file) => join(directory, file))
       .find((file) => existsSync(file));
     if (path === undefined) continue;
-    const engine = openSqlite(path);
+    const engine = openSqlite<Schema>(path);
     try {
       const { db } = engine;
       for (const { signer, scope, kind, key, content } of await db.selectFrom("signed").selectAll().execute()) {

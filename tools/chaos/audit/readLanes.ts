@@ -1,6 +1,11 @@
 import { decodeDelivery } from "../../../protocol/crosschain/delivery";
 import { extend, messageSeed, resultLeaf, resultSeed } from "../../../protocol/crosschain/hashChain";
-import { decodeMessage, messageIdSeq, messageLeaf, parseInteroperableAddress } from "../../../protocol/crosschain/message";
+import {
+  decodeMessage,
+  messageIdSeq,
+  messageLeaf,
+  parseInteroperableAddress,
+} from "../../../protocol/crosschain/message";
 import { opposite } from "../../../relayer/cassini/lane";
 import type { LocalChain, LocalNetwork } from "../../../devnet/network";
 import type { LinkedToken } from "../../../devnet/tokens";

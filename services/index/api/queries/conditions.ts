@@ -1,4 +1,11 @@
-import type { Condition, IndexedBatch, IndexedChain, IndexedLane, Roles, Supply } from "../../../../protocol/api/indexApi";
+import type {
+  Condition,
+  IndexedBatch,
+  IndexedChain,
+  IndexedLane,
+  Roles,
+  Supply,
+} from "../../../../protocol/api/indexApi";
 import { LEAST_SIGNERS, countActive, type Facts } from "../../facts";
 
 const MINUTE = 60;

@@ -3,13 +3,24 @@ import { GATEWAY } from "../../../../protocol/abi/gateway";
 import { LOCKBOX } from "../../../../protocol/abi/lockbox";
 import { QSC } from "../../../../protocol/abi/qsc";
 import { CONTRACT_ERRORS } from "../../../../protocol/contractErrors/all";
-import type { DeliveryCall, Diagnosis, IndexedMessage, SignedHeader, WholeMessage } from "../../../../protocol/api/indexApi";
+import type {
+  DeliveryCall,
+  Diagnosis,
+  IndexedMessage,
+  SignedHeader,
+  WholeMessage,
+} from "../../../../protocol/api/indexApi";
 import { headerOf, packMessage, recordOf } from "../../../../protocol/api/indexedMessage";
 import { interoperableAddress } from "../../../../protocol/crosschain/message";
 import { quorumProof } from "../../../../protocol/crosschain/quorum";
 import { ContractRevert } from "../../../../runtime/errors";
 import { HttpError } from "../../../../runtime/http/httpError";
-import { DEFAULT_LIMITS, batchesOf, deliveryOf, type Backlog } from "../../../../relayer/cassini/deliverer/deliveryPlan";
+import {
+  DEFAULT_LIMITS,
+  batchesOf,
+  deliveryOf,
+  type Backlog,
+} from "../../../../relayer/cassini/deliverer/deliveryPlan";
 import { toQuantity } from "../../../../runtime/chain/endpoints/quantity";
 import { laneId } from "../../facts";
 import { leavesOf, resultsOf } from "./messages";

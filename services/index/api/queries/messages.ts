@@ -1,4 +1,10 @@
-import type { IndexedDelivery, IndexedLane, IndexedMessage, Page, WholeMessage } from "../../../../protocol/api/indexApi";
+import type {
+  IndexedDelivery,
+  IndexedLane,
+  IndexedMessage,
+  Page,
+  WholeMessage,
+} from "../../../../protocol/api/indexApi";
 import { hasFailed, partsOfId } from "../../../../protocol/api/indexedMessage";
 import { laneId, sortable, type LaneEnd } from "../../facts";
 import type { IndexStore } from "../../indexStore";

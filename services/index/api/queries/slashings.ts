@@ -2,7 +2,13 @@ import { ZeroHash, concat, keccak256, type Result } from "ethers";
 import { CERTIFICATE_SLASHING } from "../../../../protocol/abi/certificateSlashing";
 import { SLASHING } from "../../../../protocol/abi/slashing";
 import { certificateDigest } from "../../../../protocol/layer2/batches/certificate";
-import { headerDigest, rotationDigest, type Header, type Rotation, type Target } from "../../../../protocol/crosschain/header";
+import {
+  headerDigest,
+  rotationDigest,
+  type Header,
+  type Rotation,
+  type Target,
+} from "../../../../protocol/crosschain/header";
 import type { IndexedEvent, IndexedSlashing, Statements } from "../../../../protocol/api/indexApi";
 import { jsonOf } from "../../../../relayer/layer2/sequencer/api/leafJson";
 import type { IndexStore } from "../../indexStore";

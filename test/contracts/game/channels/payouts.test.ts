@@ -2,7 +2,12 @@ import { loadFixture, setBalance } from "@nomicfoundation/hardhat-network-helper
 import { expect } from "chai";
 import { ZeroAddress, toBeHex } from "ethers";
 import { CHANNEL_BNB, type Channel } from "../../../../protocol/game/channel";
-import type { ChannelLibrariesMock, ChannelPartyMock, PuppetGameMock, SilentTokenMock } from "../../../../typechain-types";
+import type {
+  ChannelLibrariesMock,
+  ChannelPartyMock,
+  PuppetGameMock,
+  SilentTokenMock,
+} from "../../../../typechain-types";
 import {
   Bout,
   DEPOSIT,

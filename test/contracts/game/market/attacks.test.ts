@@ -6,7 +6,17 @@ import type { QSC } from "../../../../typechain-types";
 import { SIDE } from "../../../../protocol/game/marketOrder";
 import { paramsOf, actors as tokenActors } from "../../../support/contracts/qsc";
 import { GAME, OTHER_GAME, idOf, params } from "../../../support/contracts/assets";
-import { BNB, PRICE, deployMarket, divided, fill, held, orderOf, sign, type MarketFixture } from "../../../support/contracts/market";
+import {
+  BNB,
+  PRICE,
+  deployMarket,
+  divided,
+  fill,
+  held,
+  orderOf,
+  sign,
+  type MarketFixture,
+} from "../../../support/contracts/market";
 
 const TOKENS = parseEther("1000");
 

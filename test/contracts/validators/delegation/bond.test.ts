@@ -3,7 +3,16 @@ import { expect } from "chai";
 import { ethers, network } from "hardhat";
 import { ZeroAddress } from "ethers";
 import { signPermit } from "../../../support/contracts/behaviors/erc2612";
-import { DAY, UNBONDING, actions, at, cos, deployDelegation, now, type Account } from "../../../support/contracts/delegation";
+import {
+  DAY,
+  UNBONDING,
+  actions,
+  at,
+  cos,
+  deployDelegation,
+  now,
+  type Account,
+} from "../../../support/contracts/delegation";
 
 async function deployed() {
   const fixture = await deployDelegation();

@@ -1,6 +1,14 @@
 import { loadFixture } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
-import { UNBONDING, actions, at, cos, deployDelegation, now, type Account } from "../../../support/contracts/delegation";
+import {
+  UNBONDING,
+  actions,
+  at,
+  cos,
+  deployDelegation,
+  now,
+  type Account,
+} from "../../../support/contracts/delegation";
 
 async function bonded() {
   const fixture = await deployDelegation();

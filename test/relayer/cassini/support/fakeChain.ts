@@ -1,7 +1,20 @@
 import { id, toBeHex } from "ethers";
 import { decodeDelivery, type Delivery } from "../../../../protocol/crosschain/delivery";
-import { extend, extendAll, messageSeed, resultLeaf, resultSeed, type LaneEnds } from "../../../../protocol/crosschain/hashChain";
-import { headerDigest, recoverSigner, rotationDigest, type Header, type Rotation } from "../../../../protocol/crosschain/header";
+import {
+  extend,
+  extendAll,
+  messageSeed,
+  resultLeaf,
+  resultSeed,
+  type LaneEnds,
+} from "../../../../protocol/crosschain/hashChain";
+import {
+  headerDigest,
+  recoverSigner,
+  rotationDigest,
+  type Header,
+  type Rotation,
+} from "../../../../protocol/crosschain/header";
 import type { LaneState, ProvenLane } from "../../../../protocol/crosschain/laneStorage";
 import {
   decodeMessage,

@@ -1,7 +1,13 @@
 import { keccak256, toBeHex } from "ethers";
 import { extend, messageSeed, resultSeed, type LaneEnds } from "../../../../protocol/crosschain/hashChain";
 import type { ProvenLane } from "../../../../protocol/crosschain/laneStorage";
-import { interoperableAddress, encodeMessage, gatewayTag, messageId, type Message } from "../../../../protocol/crosschain/message";
+import {
+  interoperableAddress,
+  encodeMessage,
+  gatewayTag,
+  messageId,
+  type Message,
+} from "../../../../protocol/crosschain/message";
 import type { ChainLog, VerifiedBlock } from "../../../../runtime/ports";
 import { opposite } from "../../../../relayer/cassini/lane";
 import { ATTRIBUTES } from "../../../../protocol/crosschain/messageAttributes";

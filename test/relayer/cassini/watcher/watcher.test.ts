@@ -248,7 +248,13 @@ describe("Watcher with little memory", () => {
   it("reads a lane whose logs do not fit into its memory", async () => {
     const child = spawn(
       process.execPath,
-      ["--max-old-space-size=90", "--import", "tsx", join(__dirname, "../support/catchUpChild.ts"), join(folder, "store")],
+      [
+        "--max-old-space-size=90",
+        "--import",
+        "tsx",
+        join(__dirname, "../support/catchUpChild.ts"),
+        join(folder, "store"),
+      ],
       { stdio: ["ignore", "pipe", "ignore"] },
     );
     const output: Buffer[] = [];

@@ -7,7 +7,11 @@ import { batchHash, type Batch } from "../../../../../protocol/layer2/batches/ba
 import { Ledger } from "../../../../../protocol/layer2/ledger/ledger";
 import { RelayerError } from "../../../../../runtime/errors";
 import { firstBatch } from "../../../../../relayer/layer2/contract/rollupCalls";
-import { readSnapshot, writeSnapshot, type SnapshotHeader } from "../../../../../relayer/layer2/follower/snapshots/snapshot";
+import {
+  readSnapshot,
+  writeSnapshot,
+  type SnapshotHeader,
+} from "../../../../../relayer/layer2/follower/snapshots/snapshot";
 import { crypto, player } from "../../../../support/layer2/ledger";
 
 const ROLLUP = { chainId: 31_337n, rollup: `0x${"ab".repeat(20)}` };

@@ -1,0 +1,32 @@
+import { resolve } from "node:path";
+import { expect } from "chai";
+import { startLocalNetwork, type LocalNetwork } from "../../../devnet/network";
+import { temporaryFolder } from "../../support/temporaryFolder";
+import { Terminal } from "../../support/processes/terminal";
+import { commandsUnder } from "../../docs/markdown";
+
+const DOCUMENT = "docs/bridge.md";
+
+describe("the commands of docs/bridge.md for one's own machine", () => {
+  let network: LocalNetwork;
+  before(async () => {
+    network = await startLocalNetwork({
+      directory: temporaryFolder("bridge-"),
+      operators: 4,
+      blockTime: 0.45,
+      pollMs: 1_500,
+      onProgress: () => undefined,
+    });
+  });
+  after(() => network?.stop());
+
+  it("bring COS to the other chain, and a part of it back", async () => {
+    const [environment, ...others] = await commandsUnder(DOCUMENT, "On your machine");
+    expect(environment).to.match(/^\. \.data\/local\/environment\.sh( |$)/);
+    const user = new Terminal(resolve(), [`. ${network.environment}`, ...others].join("\n"));
+    const [code] = await user.ended;
+    expect(code, user.output).to.equal(0);
+    expect(user.output.match(/^ {2}arrived$/gm)).to.have.lengthOf(2);
+    expect(user.output).to.contain("Move 100.0 COS to").and.contain("Move 40.0 COS to");
+  });
+});

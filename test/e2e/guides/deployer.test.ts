@@ -1,0 +1,44 @@
+import { mkdtemp, readdir, rm, symlink } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+import { expect } from "chai";
+import { Terminal } from "../../support/processes/terminal";
+import { commandsUnder } from "../../docs/markdown";
+
+const REPOSITORY = resolve(__dirname, "../../..");
+const MOST_COMMANDS = 10;
+
+describe("The commands of docs/deployer.md", () => {
+  /** Has everything of this checkout but what was made in it. */
+  let folder: string;
+  beforeEach(async () => {
+    folder = await mkdtemp(join(tmpdir(), "clone-"));
+    for (const name of await readdir(REPOSITORY)) {
+      if (name !== ".data") await symlink(join(REPOSITORY, name), join(folder, name));
+    }
+  });
+  afterEach(() => rm(folder, { recursive: true }));
+
+  it("lead from a clone to a deployment that is verified and under a Safe, which has decided something", async () => {
+    const commands = await commandsUnder("docs/deployer.md", "Rehearse");
+    expect(commands).to.have.length.at.most(MOST_COMMANDS);
+    // By the first one this test has its modules.
+    const [install, rehearsal, ...others] = commands;
+    expect(install).to.match(/^npm ci( |$)/);
+    const chain = new Terminal(folder, rehearsal ?? "");
+    try {
+      await chain.says("in another terminal: ");
+      const user = new Terminal(folder, others.join("\n"));
+      const [code] = await user.ended;
+      expect(code, user.output).to.equal(0);
+      const [, safe] = /a Safe: (0x\w{40})/.exec(chain.output) ?? [];
+      expect(user.output).to.contain("none differs");
+      const holder = `the multisig ${safe} (PARAMETERS, delay 172800 s)`;
+      expect(user.output).to.contain(`${holder} can schedule now`).and.contain(`${holder} can execute from`);
+      expect(user.output).to.contain(`Marketplace.setFee(bps 300)\n  scheduled by multisig ${safe}`);
+      expect(user.output.match(/^executed batch\.json/gm)).to.have.lengthOf(2);
+    } finally {
+      await chain.interrupt();
+    }
+  });
+});

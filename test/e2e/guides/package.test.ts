@@ -1,0 +1,97 @@
+import { copyFileSync, mkdirSync, readFileSync, readdirSync, statSync, writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { expect } from "chai";
+import { lastPacked } from "../../../deploy/build/packedArtifacts";
+import { createGame, openStudio, run, type Studio } from "../../support/processes/studio";
+
+const ROOT = resolve(__dirname, "../../..");
+const MOST_BYTES = 150_000;
+
+/** Compiler options of Vite's template `vanilla-ts`; the package's own types are checked, too. */
+const TEMPLATE = {
+  compilerOptions: {
+    target: "es2023",
+    module: "esnext",
+    lib: ["ES2023", "DOM", "DOM.Iterable"],
+    types: [],
+    moduleResolution: "bundler",
+    verbatimModuleSyntax: true,
+    moduleDetection: "force",
+    noEmit: true,
+    strict: true,
+    noUnusedLocals: true,
+    noUnusedParameters: true,
+    erasableSyntaxOnly: true,
+    noFallthroughCasesInSwitch: true,
+  },
+  files: ["page.ts"],
+};
+
+describe("The SDK's package", () => {
+  let studio: Studio;
+  let folder: string;
+
+  before(() => {
+    studio = openStudio();
+    ({ folder } = studio);
+  });
+
+  it("is small", () => {
+    expect(statSync(studio.tarball).size).to.be.below(MOST_BYTES);
+  });
+
+  it("needs no other packages than those that its design gives a reason for", () => {
+    const manifest = JSON.parse(readFileSync(join(folder, "node_modules/cos-gamenet/package.json"), "utf8")) as {
+      readonly dependencies: object;
+    };
+    const [, section = ""] = readFileSync(join(ROOT, "sdk/DESIGN.md"), "utf8").split("\n## The package\n");
+    const cells = Array.from(section.matchAll(/^\| (`[^|]+)\|/gm), ([, cell = ""]) => cell);
+    const named = cells.flatMap((cell) => Array.from(cell.matchAll(/`([^`]+)`/g), ([, name]) => name));
+    expect(Object.keys(manifest.dependencies)).to.have.members(named);
+  });
+
+  it("plays a game by its bytecode in plain Node", async () => {
+    const { deployedBytecode = "" } = await (await lastPacked())("TicTacToe");
+    writeFileSync(join(folder, "rules.txt"), deployedBytecode);
+    copyFileSync(join(__dirname, "package/game.mjs"), join(folder, "game.mjs"));
+    expect(JSON.parse(run(folder, process.execPath, "game.mjs"))).to.deep.equal({
+      shareBps: ["10000", "0"],
+      isSdkError: true,
+      code: "RULES_MISSING",
+    });
+  });
+
+  it("has types for a page in the settings of Vite's template, and bundles", () => {
+    copyFileSync(join(__dirname, "package/page.ts"), join(folder, "page.ts"));
+    writeFileSync(join(folder, "tsconfig.json"), JSON.stringify(TEMPLATE));
+    writeFileSync(join(folder, "index.html"), '<!doctype html><body><script type="module" src="/page.ts"></script>');
+    const bin = join(ROOT, "node_modules/.bin");
+    expect(run(folder, join(bin, "tsc"))).to.equal("");
+    run(folder, join(bin, "vite"), "build", "--logLevel", "error");
+    expect(readFileSync(join(folder, "dist/index.html"), "utf8")).to.include("/assets/");
+  });
+
+  it("brings the interface that rules implement", () => {
+    const contracts = join(folder, "node_modules/cos-gamenet/contracts");
+    for (const file of ["game/IGame.sol", "game/libraries/GameErrors.sol"]) {
+      expect(readFileSync(join(contracts, file), "utf8")).to.equal(readFileSync(join(ROOT, "contracts", file), "utf8"));
+    }
+  });
+
+  it("creates a game whose rules are tested and admitted, and whose page is built, as it is", () => {
+    const game = createGame(studio, "connect-four");
+    expect(run(game, "npm", "test"))
+      .to.contain("fail 0")
+      .and.contain("ConnectFour");
+    expect(run(game, "npm", "run", "check")).to.contain("build/ConnectFour.json is admitted");
+    run(game, "npm", "run", "build");
+    expect(readFileSync(join(game, "dist/index.html"), "utf8")).to.include("<title>ConnectFour</title>");
+  });
+
+  it("writes no game over another, and none with a name that npm refuses", () => {
+    const command = join(folder, "node_modules/.bin/cos-gamenet");
+    mkdirSync(join(folder, "taken"));
+    for (const name of ["taken", "My Game"]) expect(() => run(folder, command, "create", name), name).to.throw();
+    expect(readdirSync(join(folder, "taken"))).to.deep.equal([]);
+  });
+});

@@ -1,0 +1,132 @@
+import { expect } from "chai";
+import { SdkError } from "../../../../sdk/errors";
+import { memoryTransports } from "../../../../sdk/transport/memoryTransport";
+import { PeerLink } from "../../../../sdk/transport/peerLink";
+import type { Transport } from "../../../../sdk/transport/transport";
+import { heapOf, take } from "../../../support/games/countdown";
+import { DEPOSIT, channelOf, join, type Party } from "../../../support/games/channelPlayers";
+
+/** Lost messages are repeated quickly here. */
+const REPEAT_MS = 2;
+const PLAYERS = 3;
+const ROUNDS = 1_000;
+/** One message of so many is lost, and one call of so many is given up at once. */
+const LOST_OF = 12;
+const GIVEN_UP_OF = 10;
+/** Setups by order of moves. A second byte lets anyone move. */
+const SETUPS = ["0x02", "0x0201"] as const;
+
+type Client = Party["client"];
+
+/** Deterministic pseudo-random numbers from 0 to `below - 1`. */
+function numbers(seed: number): (below: number) => number {
+  let state = seed;
+  return (below) => {
+    state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
+    return Math.floor((state / 2 ** 32) * below);
+  };
+}
+
+/** Leaves out the texts that `isLost` names. */
+function losing(transport: Transport, isLost: (text: string) => boolean): Transport {
+  return {
+    send: (text) => {
+      if (!isLost(text)) transport.send(text);
+    },
+    onText: (listener) => transport.onText(listener),
+    onOpen: (listener) => transport.onOpen(listener),
+    close: () => transport.close(),
+  };
+}
+
+/** Seats three at a table whose messages may get lost; `isLost` also gets the sender. */
+async function lossyTable(isLost: (text: string, sender: number) => boolean): Promise<readonly Party[]> {
+  const channel = channelOf(PLAYERS);
+  const links = Array.from({ length: PLAYERS }, () => new Map<number, PeerLink>());
+  for (const [one, other] of [
+    [0, 1],
+    [0, 2],
+    [1, 2],
+  ] as const) {
+    const ends = memoryTransports();
+    links[one]?.set(other, new PeerLink(losing(ends[0], (text) => isLost(text, one))));
+    links[other]?.set(one, new PeerLink(losing(ends[1], (text) => isLost(text, other))));
+  }
+  return Promise.all(links.map((peers, me) => join(channel, me, peers, { repeatMs: REPEAT_MS })));
+}
+
+/** Resolves when all have the same state, to which the condition applies. */
+async function agreed(clients: readonly Client[], isMet: (client: Client) => boolean): Promise<void> {
+  while (!clients.every((client) => client.state.version === clients[0]?.state.version && isMet(client))) {
+    await new Promise((resolve) => setImmediate(resolve));
+  }
+}
+
+async function codeOf(work: Promise<unknown>): Promise<string> {
+  try {
+    await work;
+  } catch (error) {
+    if (error instanceof SdkError) return error.code;
+    throw error;
+  }
+  return "done";
+}
+
+describe("ChannelClient: three over a network that loses messages", () => {
+  it("has a move in the agreed state when it is done, also if the state is learnt from a peer", async () => {
+    let lost = 0;
+    let isLossy = false;
+    // The second participant's signature does not reach the others, so the third learns the state by a record.
+    const parties = await lossyTable((text, sender) => {
+      const isLost = isLossy && sender === 1 && lost === 0 && text.includes('"signed"');
+      if (isLost) lost += 1;
+      return isLost;
+    });
+    const clients = parties.map(({ client }) => client);
+    const [zero, one, two] = clients as [Client, Client, Client];
+    await zero.begin({ stake: 10n, setup: "0x0901" });
+    await agreed(clients, ({ state }) => state.version === 1n);
+    isLossy = true;
+    const first = zero.play(take(1));
+    await two.play(take(3));
+    expect(heapOf(two.state.gameState)).to.equal(5);
+    await first;
+    await one.play(take(1));
+    await agreed(clients, ({ state }) => state.version === 4n);
+    expect([lost, heapOf(zero.state.gameState)]).to.deep.equal([1, 4]);
+  });
+
+  it(`plays ${ROUNDS} rounds, of which some are given up, and never stands still`, async () => {
+    const random = numbers(7);
+    const parties = await lossyTable(() => random(LOST_OF) === 0);
+    const clients = parties.map(({ client }) => client);
+    const anyone = (): Client => clients[random(PLAYERS)] as Client;
+    /** Calls until it is done; sometimes the caller gives up, and reads the state again. */
+    const insist = async (isOpen: () => boolean, call: (signal: AbortSignal) => Promise<void>): Promise<void> => {
+      while (isOpen()) {
+        const given = new AbortController();
+        const called = codeOf(call(given.signal));
+        if (random(GIVEN_UP_OF) === 0) setTimeout(() => given.abort(), random(3));
+        await called;
+        await agreed(clients, () => true);
+      }
+    };
+    for (let round = 0; round < ROUNDS; round++) {
+      const setup = SETUPS[round % 2] as string;
+      const isIdle = (): boolean => clients[0]?.state.gameState === "0x";
+      await insist(isIdle, (signal) => anyone().begin({ stake: 1n, setup }, signal));
+      const isRunning = (): boolean => heapOf((clients[0] as Client).state.gameState) > 0;
+      await insist(isRunning, (signal) => anyone().play(take(1), signal));
+      await insist(
+        () => !isIdle(),
+        (signal) => anyone().settle(signal),
+      );
+    }
+    const balances = clients[0]?.state.balances ?? [];
+    expect(balances.reduce((sum, each) => sum + each, 0n)).to.equal(BigInt(PLAYERS) * DEPOSIT);
+    const closed = await Promise.all(clients.map((client) => client.close()));
+    expect(closed.map(({ balances: paid }) => paid)).to.deep.equal(clients.map(() => balances));
+    const voided = parties[0]?.events.filter((event) => event.kind === "agreed" && event.step?.kind === "void");
+    expect(voided?.length, "states that somebody no longer wanted").to.be.greaterThan(0);
+  });
+});

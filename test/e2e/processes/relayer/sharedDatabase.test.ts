@@ -1,0 +1,340 @@
+import { expect } from "chai";
+import { getAddress, parseEther } from "ethers";
+import { artifacts } from "hardhat";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import { inspect } from "node:util";
+import { buildArtifacts } from "../../../../deploy/contracts";
+import { interoperableAddress } from "../../../../protocol/crosschain/message";
+import { HttpPeer } from "../../../../relayer/cassini/attestor/httpPeer";
+import { loadConfig } from "../../../../relayer/app/loadConfig";
+import type { RelayerConfig } from "../../../../relayer/config/config";
+import { RelayerError } from "../../../../runtime/errors";
+import { createLog } from "../../../../runtime/log/log";
+import type { Attestation } from "../../../../runtime/ports";
+import { startRelayer } from "../../../../relayer/app/startRelayer";
+import { openPostgres } from "../../../../runtime/sql/postgres";
+import type { Schema } from "../../../../relayer/store/schema";
+import { ACCOUNTS, startLocalNetwork, type LocalChain, type LocalNetwork } from "../../../../devnet/network";
+import type { RelayerProcess } from "../../../../devnet/relayerProcess";
+import { createLinkedToken, type LinkedToken } from "../../../../devnet/tokens";
+import { startPostgres, type LocalPostgres } from "../../../support/store/postgres";
+import { Random } from "../../../support/random";
+import { temporaryFolder } from "../../../support/temporaryFolder";
+import { until } from "../../../support/scenes/operators";
+
+const GAS_LIMIT = 500_000n;
+/** Time limit of a wait; generous, for a busy machine. */
+const PATIENCE_MS = 240_000;
+/** Longest time that a request waits for its answer. */
+const WAIT_MS = 20_000;
+
+/** A transaction that an operator's account sent to a chain. */
+interface Sent {
+  readonly hash: string;
+  readonly nonce: number;
+}
+
+describe("two relayers of one operator and a process that only answers, over one PostgreSQL database", function () {
+  this.timeout(3 * PATIENCE_MS);
+  const { signal } = new AbortController();
+  const random = new Random(1);
+  let directory: string;
+  let server: LocalPostgres;
+  let database: string;
+  let network: LocalNetwork;
+  let gold: LinkedToken;
+  let one: RelayerProcess;
+  let two: RelayerProcess;
+  let answering: RelayerProcess;
+
+  before(async () => {
+    directory = mkdtempSync(join(tmpdir(), "shared-"));
+    server = await startPostgres();
+    database = await server.createDatabase("relayers");
+    network = await startLocalNetwork({
+      directory,
+      operators: 4,
+      blockTime: 0.2,
+      pollMs: 600,
+      // Signatures are compared with the state of their block, however old.
+      keptStates: 1_000_000,
+      postgres: database,
+      artifacts: buildArtifacts(resolve((await artifacts.getBuildInfoPaths())[0] ?? "", "../..")),
+      onProgress: () => undefined,
+    });
+    one = network.relayers[0] as RelayerProcess;
+    two = network.second as RelayerProcess;
+    answering = network.answering as RelayerProcess;
+    // Without it the operator's own signatures are needed for a quorum.
+    await network.relayers[3]?.stop();
+    gold = await createLinkedToken(network, "GOLD", "Game Gold");
+  });
+
+  after(async () => {
+    await network?.stop();
+    await server?.stop();
+    rmSync(directory, { recursive: true, force: true });
+  });
+
+  const other = (chain: LocalChain): LocalChain => (chain === network.home ? network.away : network.home);
+  const both = (): readonly LocalChain[] => [network.home, network.away];
+  const tokenOn = (chain: LocalChain) => (chain === network.home ? gold.home : gold.away);
+  const holderOn = (chain: LocalChain) => chain.account(chain === network.home ? ACCOUNTS.alice : ACCOUNTS.bob);
+  const patiently = (condition: () => Promise<boolean>, explain: () => string): Promise<void> =>
+    until(condition, explain, PATIENCE_MS);
+
+  async function lane(chain: LocalChain) {
+    return chain.deployment.gateway.laneState(other(chain).node.chainId);
+  }
+
+  async function send(chain: LocalChain, count: number): Promise<void> {
+    const recipient = interoperableAddress(
+      BigInt(other(chain).node.chainId),
+      await holderOn(other(chain)).getAddress(),
+    );
+    for (let index = 0; index < count; index++) {
+      await tokenOn(chain).connect(holderOn(chain)).qcpExchange(recipient, parseEther("1"), { gasLimit: GAS_LIMIT });
+    }
+  }
+
+  async function sendBothWays(count: number): Promise<void> {
+    await Promise.all(both().map((chain) => send(chain, count)));
+  }
+
+  async function untilSettled(): Promise<void> {
+    let seen: unknown;
+    await patiently(
+      async () => {
+        const [home, away] = await Promise.all(both().map((chain) => lane(chain)));
+        if (home === undefined || away === undefined) return false;
+        seen = [home, away].map(({ outSeq, inSeq, ackSeq }) => `${outSeq} ${inSeq} ${ackSeq}`);
+        const through = (from: typeof home, to: typeof home): boolean =>
+          from.outSeq > 0n && to.inSeq === from.outSeq && from.ackSeq === from.outSeq;
+        return through(home, away) && through(away, home);
+      },
+      () => `out, in, ack at home and away: ${String(seen)}`,
+    );
+  }
+
+  /** Number of the two chains' accounts from which a process sends. */
+  async function sendsOn({ url }: RelayerProcess): Promise<number> {
+    const text = await fetch(`${url}/metrics`).then(
+      (response) => response.text(),
+      () => "",
+    );
+    return text.split("\n").filter((line) => /^relayer_sending\{.*\} 1$/.test(line)).length;
+  }
+
+  const untilSends = (relayer: RelayerProcess): Promise<void> =>
+    patiently(
+      async () => (await sendsOn(relayer)) === both().length,
+      () => `${relayer.name} does not send, ${lastWords(relayer)}`,
+    );
+
+  const lastWords = ({ directory, isRunning }: RelayerProcess): string =>
+    `${isRunning() ? "runs" : "has ended"}: ${readFileSync(join(directory, "relayer.log"), "utf8").slice(-4_000)}`;
+
+  const isReady = ({ url }: RelayerProcess): Promise<boolean> =>
+    fetch(`${url}/ready`).then(
+      ({ ok }) => ok,
+      () => false,
+    );
+
+  /** Everything that the operator has signed of the lane from `source`, from the process that signs nothing itself. */
+  async function answered(source: LocalChain, after = 0n, waitMs = 0): Promise<readonly Attestation[]> {
+    const ends = { source: BigInt(source.node.chainId), target: BigInt(other(source).node.chainId) };
+    const peer = new HttpPeer(answering.url);
+    const found: Attestation[] = [];
+    for (;;) {
+      const from = found.at(-1)?.header.sourceBlock ?? after;
+      const page = await peer.attestations({ ...ends, after: from, waitMs: found.length === 0 ? waitMs : 0 }, signal);
+      if (page.length === 0) return found;
+      found.push(...page);
+    }
+  }
+
+  /** Transactions of an account on a chain, in the order of its blocks. */
+  async function sentBy(account: string, { provider }: LocalChain): Promise<readonly Sent[]> {
+    const sent: Sent[] = [];
+    const head = await provider.getBlockNumber();
+    for (let number = 0; number <= head; number++) {
+      const block = await provider.getBlock(number, true);
+      for (const { hash, nonce, from } of block?.prefetchedTransactions ?? []) {
+        if (from === account) sent.push({ hash, nonce });
+      }
+    }
+    return sent;
+  }
+
+  it("sign and send everything once while either is killed, paused and left without its database", async () => {
+    // Bob learns of these only through deliveries.
+    await send(network.home, 12);
+    await patiently(
+      async () => (await lane(network.away)).inSeq === 12n,
+      () => "nothing arrived",
+    );
+    const idle = await Promise.all([one, two].map((relayer) => sendsOn(relayer)));
+    expect(idle.reduce((sum, each) => sum + each)).to.equal(both().length);
+
+    // Messages throughout, with the faults in between.
+    const faults: readonly (() => Promise<void>)[] = [
+      async () => {
+        // The remaining process sends for both.
+        await one.kill();
+        await untilSends(two);
+        await sendBothWays(1);
+        await one.start();
+      },
+      async () => {
+        // Replaced while it is paused, at an arbitrary point.
+        two.signal("SIGSTOP");
+        await untilSends(one);
+        await sendBothWays(1);
+        await delay(random.below(500));
+        two.signal("SIGCONT");
+        await patiently(
+          async () => (await sendsOn(two)) === 0,
+          () => "one that was replaced believes that it sends",
+        );
+      },
+      async () => {
+        // Both, one after the other.
+        await two.kill();
+        await sendBothWays(1);
+        await delay(random.below(500));
+        await one.kill();
+        await Promise.all([one.start(), two.start()]);
+      },
+      () =>
+        server.restart(async () => {
+          await patiently(
+            async () => !(await Promise.all([one, two, answering].map(isReady))).some(Boolean),
+            () => "one is ready without a database",
+          );
+          await sendBothWays(1);
+        }),
+    ];
+    for (const fault of faults) {
+      await sendBothWays(2);
+      await delay(random.below(700));
+      await fault();
+      await sendBothWays(1);
+    }
+    await patiently(
+      async () => (await Promise.all([one, two, answering].map(isReady))).every(Boolean),
+      () => "one does not come back to its database",
+    );
+    await untilSettled();
+    for (const source of both()) await expectEachOnce(source);
+    await expectNothingSentTwice();
+  });
+
+  /** Expects that every exchange arrived once, in order. */
+  async function expectEachOnce(source: LocalChain): Promise<void> {
+    const target = other(source);
+    const { gateway } = target.deployment;
+    const sent = await tokenOn(source).queryFilter(tokenOn(source).filters.Exchanged());
+    const received = await tokenOn(target).queryFilter(tokenOn(target).filters.ExchangeReceived());
+    expect(received.map(({ args }) => args.receiveId)).to.deep.equal(sent.map(({ args }) => args.sendId));
+    const batches = (await gateway.queryFilter(gateway.filters.BatchDelivered())).map(({ args }) => args);
+    const delivered = batches.flatMap(({ first, last }) =>
+      Array.from({ length: Number(last - first) + 1 }, (_, index) => Number(first) + index),
+    );
+    expect(delivered).to.deep.equal(sent.map((_, index) => index + 1));
+  }
+
+  /** Checks on the chains that no nonce is missing, the store knows each transaction, and no two deliver the same. */
+  async function expectNothingSentTwice(): Promise<void> {
+    const engine = openPostgres<Schema>(database, () => undefined);
+    try {
+      let open: readonly unknown[] = [];
+      await patiently(
+        async () => {
+          open = await engine.db
+            .selectFrom("transactions")
+            .select(["chain_id", "key", "nonce", "status"])
+            .where("status", "in", ["reserved", "pending"])
+            .execute();
+          return open.length === 0;
+        },
+        () => `transactions are left open: ${inspect(open)}; ${lastWords(two)}`,
+      );
+      const rows = await engine.db.selectFrom("transactions").selectAll().execute();
+      for (const target of both()) {
+        const chainId = BigInt(target.node.chainId);
+        const own = rows.filter((row) => row.chain_id === chainId);
+        const sent = await sentBy(getAddress(own[0]?.sender ?? ""), target);
+        expect(sent.map(({ nonce }) => nonce)).to.deep.equal(sent.map((_, index) => index));
+        const hashes = own.flatMap((row) => row.mined_hash ?? []);
+        expect(sent.map(({ hash }) => hash)).to.have.members(hashes);
+
+        const deliveries = await engine.db
+          .selectFrom("deliveries")
+          .innerJoin("lanes", "lanes.id", "deliveries.lane")
+          .selectAll("deliveries")
+          .where("lanes.target_chain_id", "=", chainId)
+          .where("transaction_hash", "is not", null)
+          .execute();
+        expect(deliveries.length, target.name).to.be.greaterThan(0);
+        expect(hashes).to.include.members(deliveries.map(({ transaction_hash: hash }) => hash));
+        const states = deliveries.map((row) => `${row.in_seq}:${row.ack_seq}`);
+        expect(states).to.deep.equal([...new Set(states)]);
+        // A delivery that reverts because another operator was faster.
+        const brought = deliveries
+          .filter(({ status }) => status === "delivered")
+          .flatMap(({ first, last }) =>
+            Array.from({ length: Number(last - first) + 1 }, (_, index) => Number(first) + index),
+          );
+        expect(brought).to.have.lengthOf(new Set(brought).size);
+      }
+    } finally {
+      await engine.close();
+    }
+  }
+
+  it("are answered for by a process that signs nothing and asks no chain", async () => {
+    for (const source of both()) {
+      const signed = await answered(source);
+      expect(signed.length).to.be.greaterThan(0);
+      const blocks = signed.map(({ header }) => header.sourceBlock);
+      expect(blocks).to.deep.equal([...new Set(blocks)]);
+      for (const { header } of signed) {
+        const chainId = other(source).node.chainId;
+        const { gateway } = source.deployment;
+        const state = await gateway.laneState(chainId, { blockTag: Number(header.sourceBlock) });
+        expect([header.toSeq, header.acc, header.ackSeq, header.resAcc]).to.deep.equal([
+          state.outSeq,
+          state.outAcc,
+          state.inSeq,
+          state.resAcc,
+        ]);
+      }
+      // A waiting request gets the signature that another process writes meanwhile.
+      const last = blocks.at(-1) as bigint;
+      const waiting = answered(source, last, WAIT_MS);
+      await send(source, 1);
+      expect((await waiting).map(({ header }) => header.sourceBlock > last)).to.include(true);
+    }
+    await untilSettled();
+  });
+
+  it("refuse a second relayer on a SQLite file, and one on a port that is in use", async () => {
+    const config = loadConfig(network.relayers[1]?.config ?? "", {});
+    const log = createLog({ operator: config.operator, level: "silent" }, process.stdout);
+    const refusal = (changed: RelayerConfig): Promise<unknown> =>
+      startRelayer(changed, log, undefined).then(
+        () => undefined,
+        (thrown: unknown) => thrown,
+      );
+    expect(await refusal(config))
+      .to.be.instanceOf(RelayerError)
+      .with.property("code", "STORE_LOCKED");
+    const store = { sqlite: join(temporaryFolder("relayer-"), "relayer.sqlite") };
+    const inUse = await refusal({ ...config, store });
+    expect(inUse).to.be.instanceOf(RelayerError).with.property("code", "CONFIG_INVALID");
+    expect((inUse as Error).message).to.contain(`:${config.api.port} is in use`);
+  });
+});

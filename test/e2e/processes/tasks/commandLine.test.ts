@@ -1,0 +1,90 @@
+import { readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { expect } from "chai";
+import { Wallet, id, toQuantity, parseEther } from "ethers";
+import type { DeploymentRecord } from "../../../../deploy/record/record";
+import { startAnvil, type LocalNode } from "../../../../devnet/nodes/nodes";
+import { hardhat } from "../../../support/processes/commandLine";
+import { temporaryFolder } from "../../../support/temporaryFolder";
+import { recordFile } from "../../../tasks/support";
+
+const account = (name: string): string => new Wallet(id(name)).address;
+
+describe("npx hardhat", () => {
+  let node: LocalNode;
+  afterEach(() => node.stop());
+
+  it("deploys on a local node, does nothing twice, and reads the state back", async () => {
+    node = await startAnvil({ chainId: 31_337 });
+    const environment = { LOCALHOST_RPC: node.url };
+    const common = ["--network", "localhost", "--deployment", await recordFile()];
+
+    const silent = await hardhat(["qcp:status", ...common], { LOCALHOST_RPC: "http://127.0.0.1:1" });
+    expect(silent.code, silent.output).to.equal(1);
+    expect(silent.output).to.contain("npx hardhat node");
+
+    const first = await hardhat(["deploy", "--no-compile", ...common], environment);
+    expect(first.code, first.output).to.equal(0);
+    expect(first.output).to.match(/Gateway\s+0x[0-9a-fA-F]{40}/);
+    const [, announced, paid] = /at most \d+ gas: ([\d.]+) coins[^]* ([\d.]+) coins paid/.exec(first.output) ?? [];
+    expect(Number(paid)).to.be.above(0).and.at.most(Number(announced));
+
+    const second = await hardhat(["deploy", "--no-compile", ...common], environment);
+    expect(second.code, second.output).to.equal(0);
+    expect(second.output).to.contain("create Gateway: done before").and.not.contain(" gas, ");
+
+    const state = await hardhat(["verify:state", "--no-compile", ...common], environment);
+    expect(state.code, state.output).to.equal(0);
+    expect(state.output).to.contain("none differs");
+
+    const folder = temporaryFolder("airdrop-");
+    const [list, tree] = [join(folder, "list.csv"), join(folder, "tree.json")];
+    await writeFile(list, `${account("somebody")},1\n`);
+    const built = await hardhat(["airdrop:build", "--csv", list, "--out", tree], environment);
+    expect(built.code, built.output).to.equal(0);
+    // From here on only blocks pass the time: the round ends within the multisig's delay, however long a command takes.
+    await node.rpc("anvil_setBlockTimestampInterval", [1]);
+    const { timestamp } = await node.rpc<{ timestamp: string }>("eth_getBlockByNumber", ["latest", false]);
+    const round = ["--tree", tree, "--from", "1", "--start", "1", "--end", `${Number(timestamp) + 50}`];
+    const early = await hardhat(["airdrop:open", ...common, ...round], environment);
+    expect(early.code, early.output).to.equal(1);
+    expect(early.output).to.contain("when it could be executed, this fails: Invalid window");
+    // Nor is the vault's approval scheduled, which the opening needs.
+    const pending = await hardhat(["role:pending", ...common], environment);
+    expect(pending.output).to.contain("nothing is scheduled");
+  });
+
+  it("asks on a live network, refuses without an answer, and deploys with --yes", async () => {
+    node = await startAnvil({ chainId: 5_611, blockTime: 0.1 });
+    const deployer = new Wallet(id("a deployer of one's own"));
+    await node.rpc("anvil_setBalance", [deployer.address, toQuantity(parseEther("10"))]);
+    const { timestamp } = await node.rpc<{ timestamp: string }>("eth_getBlockByNumber", ["latest", false]);
+    const environment = {
+      CUSTOM_RPC: node.url,
+      CUSTOM_CHAIN_ID: "5611",
+      DEPLOYER_KEY: deployer.privateKey,
+      MULTISIG: account("multisig"),
+      PLAIN_MULTISIG: "true",
+      GUARDIAN: account("guardian"),
+      GENESIS_EPOCH: "1",
+      GENESIS_VALID_UNTIL: `${Number(timestamp) + 500_000}`,
+      GENESIS_SIGNERS: ["a", "b", "c", "d"].map(account).join(","),
+      LANES: `97:${account("gateway")}`,
+    };
+    const file = await recordFile();
+    const args = ["deploy", "--no-compile", "--network", "custom", "--deployment", file];
+
+    const unasked = await hardhat(args, environment);
+    expect(unasked.code).to.equal(1);
+    expect(unasked.output.split("add --yes to go on")).to.have.lengthOf(2);
+    expect(unasked.output).not.to.match(/^ +at /m);
+
+    const done = await hardhat([...args, "--yes"], environment);
+    expect(done.code, done.output).to.equal(0);
+    const record = JSON.parse(await readFile(file, "utf8")) as DeploymentRecord;
+    expect(record.handedOver).to.equal(true);
+    expect(record.lanes.map(({ chainId }) => chainId)).to.deep.equal(["97"]);
+    const nothing = await hardhat(args, environment);
+    expect(nothing.code, nothing.output).to.equal(0);
+  });
+});

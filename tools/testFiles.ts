@@ -1,0 +1,18 @@
+import { existsSync, readdirSync, statSync } from "node:fs";
+import { join, resolve, sep } from "node:path";
+
+/**
+ * Returns the absolute paths of the test files among `paths` and below them, sorted. The folder decides the tier: a
+ * search never descends into a folder `e2e`, so its tests run only if it, or something in it, is named.
+ */
+export function testFilesIn(paths: readonly string[]): string[] {
+  return paths.flatMap((given) => {
+    const path = resolve(given);
+    if (!existsSync(path)) throw new Error(`${given} does not exist: name a test file or a folder of tests`);
+    if (!statSync(path).isDirectory()) return [path];
+    return readdirSync(path, { recursive: true, encoding: "utf8" })
+      .filter((file) => file.endsWith(".test.ts") && !file.split(sep).includes("e2e"))
+      .sort()
+      .map((file) => join(path, file));
+  });
+}
