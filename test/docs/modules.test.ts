@@ -1,10 +1,14 @@
 import { existsSync, readFileSync, readdirSync } from "node:fs";
+import { dirname } from "node:path";
 import { expect } from "chai";
-import { documents } from "./markdown";
+import { documents, projectFiles } from "./markdown";
 
 const SCREEN_LINES = 50;
 /** Limit of the repository's own README, which has pictures and figures too. */
 const FRONT_PAGE_WORDS = 1_000;
+
+/** A folder with more sources is a corridor: it hides its parts. */
+const CORRIDOR_FILES = 25;
 
 const foldersIn = (parent: string, except: readonly string[]): readonly string[] =>
   readdirSync(parent, { withFileTypes: true })
@@ -23,6 +27,14 @@ describe("The modules", () => {
     ];
     const wanted = modules.flatMap((module) => [`${module}/README.md`, `${module}/DESIGN.md`]);
     expect(wanted.filter((path) => !existsSync(path))).to.deep.equal([]);
+  });
+
+  it("keep at most a tenth of the sources in corridors", async () => {
+    const isSource = (path: string): boolean =>
+      /\.(tsx?|sol)$/.test(path) && !/^(test|protocol\/abi|contracts\/mocks)\//.test(path);
+    const folders = (await projectFiles()).filter(isSource).map((path) => dirname(path));
+    const inCorridors = folders.filter((folder) => folders.filter((each) => each === folder).length > CORRIDOR_FILES);
+    expect(inCorridors.length / folders.length, [...new Set(inCorridors)].join()).to.be.at.most(0.1);
   });
 
   it("have READMEs of one screen", async () => {

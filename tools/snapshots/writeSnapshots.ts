@@ -13,7 +13,7 @@ import { snapshotRulesEvm } from "./rulesEvm";
 import { layoutOf, sizeOf, type Compiled } from "./views";
 
 /**
- * Writes the production contracts' sizes and storage layouts into `snapshots/` and their ABIs into `protocol/abi`, whose
+ * Writes the production contracts' sizes and storage layouts into this folder and their ABIs into `protocol/abi`, whose
  * diffs reviewers read, packs the build for `npm start`, compiles the SDK's EVM for rules, and records gas. Subjects in
  * the arguments choose among these. With `--check` it writes nothing, prints the differences and exits with 1.
  */
