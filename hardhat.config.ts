@@ -107,7 +107,7 @@ const workerModules = process.argv.includes("--parallel")
 // memory after 10 ms, to have it cleared again for the next call.
 if (workerModules.length > 0) {
   process.execArgv.push("--max-semi-space-size=64");
-  process.env.MIMALLOC_PURGE_DELAY ??= "2000";
+  Object.assign(process.env, { MIMALLOC_PURGE_DELAY: "2000" });
 }
 
 const reportsGas = process.env.npm_lifecycle_event === "gas" || process.env.REPORT_GAS === "true";

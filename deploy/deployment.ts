@@ -1,4 +1,4 @@
-import { concat, keccak256, type Provider, type Signer, type TransactionReceipt } from "ethers";
+import { keccak256, type Provider, type Signer, type TransactionReceipt } from "ethers";
 import { BalancedSigner } from "./transactions/balancedEndpoint";
 import {
   buildArtifacts,
@@ -8,7 +8,7 @@ import {
   type ContractName,
   type ContractTypes,
 } from "./contracts";
-import { create2Address, create2Call, ensureCreate2Proxy, saltOf } from "./transactions/create2";
+import { create2Address, create2Call, ensureCreate2Proxy, saltOf, joinHex } from "./transactions/create2";
 import { creationsOf, type Creation } from "./creations";
 import { DeploymentError } from "./deploymentError";
 import { connectContracts, type DeployedContracts } from "./record/deployedContracts";
@@ -508,7 +508,7 @@ class Run {
 
   private async initCode(name: ContractName, args: readonly unknown[]): Promise<string> {
     const { abi, bytecode } = await this.artifacts(name);
-    return concat([bytecode, interfaceOf(abi).encodeDeploy(args)]);
+    return joinHex(bytecode, interfaceOf(abi).encodeDeploy(args));
   }
 
   private async plan(creations: readonly Creation[]): Promise<DeploymentPlan> {

@@ -1,4 +1,4 @@
-import { concat, dataLength, formatEther, formatUnits, isError, type Provider } from "ethers";
+import { dataLength, formatEther, formatUnits, isError, type Provider } from "ethers";
 import { MAX_TRANSACTION_GAS } from "../protocol/chains";
 import {
   buildArtifacts,
@@ -8,7 +8,7 @@ import {
   type ContractArtifact,
   type ContractName,
 } from "./contracts";
-import { CREATE2_PROXY, create2Address, saltOf } from "./transactions/create2";
+import { CREATE2_PROXY, create2Address, saltOf, joinHex } from "./transactions/create2";
 import { creationGasOf } from "./transactions/creationGas";
 import { creationsOf } from "./creations";
 import { DeploymentError } from "./deploymentError";
@@ -73,7 +73,7 @@ export async function preflight(options: PreflightOptions): Promise<Preflight> {
   let [gas, expectedGas] = [0n, 0n];
   for (const { name, args } of creationsOf(parameters, deployer, artifacts)) {
     const artifact = await artifacts(name);
-    const initCode = concat([artifact.bytecode, encodeArguments(name, artifact, await args(addresses))]);
+    const initCode = joinHex(artifact.bytecode, encodeArguments(name, artifact, await args(addresses)));
     const address = create2Address(saltOf(parameters.salt, deployer, name), initCode);
     addresses[name] = address;
     if ((await provider.getCode(address)) !== "0x") {

@@ -5,6 +5,8 @@ import { build, type Plugin } from "vite";
 import { buildArtifacts, type ArtifactSource } from "../deploy/contracts";
 import { lastPacked, presentArtifacts } from "../deploy/build/packedArtifacts";
 
+/** Passed to `deploy`: its modules do not know their folder when an ES module imports them. */
+const REPOSITORY = join(import.meta.dirname, "..");
 const DIST = join(import.meta.dirname, "dist");
 /** Build folder of this process: others may serve or build the same pages meanwhile. */
 const DRAFT = `${DIST}.${process.pid}`;
@@ -62,7 +64,7 @@ function compress(): void {
 
 // Never compiles contracts, so that the pages appear at once: takes the packed build, or the last compilation if that
 // is stale.
-const packed = await lastPacked();
+const packed = await lastPacked(REPOSITORY);
 const built = buildArtifacts();
 await buildPages(
   await presentArtifacts(

@@ -1,6 +1,6 @@
-import { ZeroHash, concat } from "ethers";
+import { ZeroHash } from "ethers";
 import { interfaceOf, type ArtifactSource } from "../contracts";
-import { create2Address, create2Call } from "../transactions/create2";
+import { create2Address, create2Call, joinHex } from "../transactions/create2";
 import type { LockboxRecord } from "./record";
 
 /** Constructor arguments of a lockbox: see `ILockbox`. Amounts are in the token's smallest unit. */
@@ -37,7 +37,7 @@ export async function planLockbox(
 ): Promise<LockboxPlan> {
   const { abi, bytecode } = await artifacts("Lockbox");
   const args = [token, gateway, roles, links];
-  const initCode = concat([bytecode, interfaceOf(abi).encodeDeploy(args)]);
+  const initCode = joinHex(bytecode, interfaceOf(abi).encodeDeploy(args));
   return { address: create2Address(LOCKBOX_SALT, initCode), args, initCode, call: create2Call(LOCKBOX_SALT, initCode) };
 }
 

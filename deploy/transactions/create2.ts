@@ -8,6 +8,7 @@ import {
   type Provider,
   type Signer,
 } from "ethers";
+import { hexToBytes } from "../../protocol/hex";
 import { DeploymentError } from "../deploymentError";
 
 /**
@@ -30,12 +31,15 @@ export function saltOf(deployment: string, deployer: string, name: string): stri
   return keccak256(concat([deployment, deployer, toUtf8Bytes(name)]));
 }
 
+/** Joins two hex strings. ethers' `concat` would decode and encode a contract's whole code for that. */
+export const joinHex = (first: string, second: string): string => first + second.slice(2);
+
 export function create2Address(salt: string, initCode: string): string {
-  return getCreate2Address(CREATE2_PROXY, salt, keccak256(initCode));
+  return getCreate2Address(CREATE2_PROXY, salt, keccak256(hexToBytes(initCode)));
 }
 
 export function create2Call(salt: string, initCode: string): { readonly to: string; readonly data: string } {
-  return { to: CREATE2_PROXY, data: concat([salt, initCode]) };
+  return { to: CREATE2_PROXY, data: joinHex(salt, initCode) };
 }
 
 /** Makes sure that the chain has the proxy; a local one gets it. */

@@ -1,7 +1,7 @@
-import { ZeroAddress, concat, keccak256, type Provider } from "ethers";
+import { ZeroAddress, keccak256, type Provider } from "ethers";
 import { isCodeOf, type CompilationSource } from "../build/compilation";
 import { interfaceOf, type ArtifactSource, type ContractName } from "../contracts";
-import { create2Address, saltOf } from "../transactions/create2";
+import { create2Address, saltOf, joinHex } from "../transactions/create2";
 import { creationsOf } from "../creations";
 import { finding, type Finding } from "../finding";
 import { LOCKBOX_SALT, lockboxName } from "../record/lockboxes";
@@ -78,7 +78,7 @@ async function compareAddress(
   { subject, name, contract, salt }: Created,
 ): Promise<Finding> {
   const { abi, bytecode } = await artifacts(name);
-  const initCode = concat([bytecode, interfaceOf(abi).encodeDeploy([...contract.args])]);
+  const initCode = joinHex(bytecode, interfaceOf(abi).encodeDeploy([...contract.args]));
   return finding(`${subject} address`, create2Address(salt, initCode), contract.address);
 }
 

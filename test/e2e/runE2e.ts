@@ -12,7 +12,7 @@ const HARDHAT = require.resolve("hardhat/internal/cli/bootstrap.js");
 const PARALLEL = [HARDHAT, "test", "--parallel", "--no-compile"];
 /** One process and one network, in the order of the files' names: the last ones change its fees and clocks. */
 const SERIAL = [
-  ...[require.resolve("mocha/bin/mocha.js"), "--timeout", "300000"],
+  ...[require.resolve("mocha/bin/mocha.js"), "--timeout", "300000", "--exit"],
   ...["--require", "tsx/cjs", "--require", require.resolve("./browser/playground")],
 ];
 

@@ -26,7 +26,7 @@ describe("A created game, with the packed SDK", () => {
     writeFileSync(join(game, "keys.html"), KEYS_PAGE);
     const PATH = [join(game, "node_modules/.bin"), process.env.PATH].join(delimiter);
     const env = { ...process.env, PATH, BROWSER: "none", NO_COLOR: "1" };
-    const args = ["--import", "tsx", "tools/start.ts"];
+    const args = ["--import", "tsx", "scripts/start.ts"];
     server = spawn(process.execPath, args, { cwd: game, env, stdio: ["ignore", "pipe", "inherit"] });
     browser = await startBrowser();
     page = await browser.newPage();

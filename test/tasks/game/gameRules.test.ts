@@ -1,7 +1,3 @@
-import { spawn } from "node:child_process";
-import { cp, mkdir, mkdtemp, readFile, rm, symlink } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { dirname, join, resolve } from "node:path";
 import { setCode } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { concat, dataLength, toBeHex } from "ethers";
@@ -12,48 +8,11 @@ import { likelyCause, metadataOffset } from "../../../protocol/game/purityCause"
 import { refusal } from "../support";
 import { deployFurnace } from "../../support/games/furnace";
 
-const REPOSITORY = resolve(__dirname, "../../..");
-const CLI = join(dirname(require.resolve("hardhat/package.json")), "internal/cli/cli.js");
 const CODE_AT = "0x0000000000000000000000000000000000001003";
 /** Metadata that the compiler appends: a map of its version, and two bytes of length. */
 const METADATA = "0xa164736f6c634300081e000a";
 
 const check = (rules: string): Promise<unknown> => hre.run("game:check", { rules, noCompile: true, quiet: true });
-
-interface Outcome {
-  readonly code: number | null;
-  readonly output: string;
-}
-
-/** `npx hardhat …` in a folder. */
-function hardhat(folder: string, args: readonly string[]): Promise<Outcome> {
-  const env: NodeJS.ProcessEnv = { ...process.env, HARDHAT_DISABLE_TELEMETRY_PROMPT: "true" };
-  for (const key of Object.keys(env)) if (/^HARDHAT_(NETWORK|CONFIG|VERBOSE)$/.test(key)) delete env[key];
-  return new Promise((done, failed) => {
-    const child = spawn(process.execPath, [CLI, ...args], { cwd: folder, env, stdio: ["ignore", "pipe", "pipe"] });
-    let output = "";
-    child.stdout.on("data", (data: Buffer) => (output += data.toString()));
-    child.stderr.on("data", (data: Buffer) => (output += data.toString()));
-    child.on("error", failed);
-    child.on("close", (code) => done({ code, output }));
-  });
-}
-
-/** A repository with the sources that a game needs, and none else to compile. */
-async function smallRepository(): Promise<string> {
-  const folder = await mkdtemp(join(tmpdir(), "game-"));
-  for (const shared of ["node_modules", "deploy", "protocol", "relayer", "runtime", "sdk", "tasks", "tools"]) {
-    await symlink(join(REPOSITORY, shared), join(folder, shared));
-  }
-  for (const file of ["hardhat.config.ts", "tsconfig.json", "package.json"]) {
-    await cp(join(REPOSITORY, file), join(folder, file));
-  }
-  await mkdir(join(folder, "contracts/game/libraries"), { recursive: true });
-  for (const file of ["IGame.sol", "libraries/GameErrors.sol"]) {
-    await cp(join(REPOSITORY, "contracts/game", file), join(folder, "contracts/game", file));
-  }
-  return folder;
-}
 
 describe("game:check [gas]", () => {
   it("admits a game of the build by its name, and on the network by its address", async () => {
@@ -138,31 +97,5 @@ describe("game:new", () => {
       expect(await refusal(scaffold(name)), name).to.contain("--name");
     }
     expect(await refusal(scaffold("TicTacToe"))).to.contain("TicTacToe");
-  });
-
-  it("writes a game that compiles, passes its test and is admitted as it is, and never writes over one [gas]", async () => {
-    const folder = await smallRepository();
-    try {
-      const written = await hardhat(folder, ["game:new", "--name", "ConnectFour"]);
-      expect(written.code, written.output).to.equal(0);
-      expect(written.output).to.contain("contracts/games/ConnectFour.sol");
-
-      const tested = await hardhat(folder, ["test", "test/games/ConnectFour.test.ts"]);
-      expect(tested.code, tested.output).to.equal(0);
-      expect(tested.output).to.contain("7 passing");
-
-      const checked = await hardhat(folder, ["game:check", "--rules", "ConnectFour", "--no-compile"]);
-      expect(checked.code, checked.output).to.equal(0);
-      expect(checked.output).to.contain("ConnectFour is admitted");
-
-      const before = await readFile(join(folder, "contracts/games/ConnectFour.sol"), "utf8");
-      await rm(join(folder, "artifacts"), { recursive: true });
-      const again = await hardhat(folder, ["game:new", "--name", "ConnectFour"]);
-      expect(again.code).to.equal(1);
-      expect(again.output).to.contain("nothing was written");
-      expect(await readFile(join(folder, "contracts/games/ConnectFour.sol"), "utf8")).to.equal(before);
-    } finally {
-      await rm(folder, { recursive: true, force: true });
-    }
   });
 });

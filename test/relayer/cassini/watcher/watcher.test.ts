@@ -1,7 +1,4 @@
 import { expect } from "chai";
-import { spawn } from "node:child_process";
-import { once } from "node:events";
-import { join } from "node:path";
 import type { ChainLog, LogPage, VerifiedBlock } from "../../../../runtime/ports";
 import type { CassiniEvent } from "../../../../relayer/cassini/cassiniEvents";
 import { SharedLogs } from "../../../../relayer/cassini/watcher/sharedLogs";
@@ -242,26 +239,6 @@ describe("Watcher of a chain that makes several headers final at once", () => {
       expect(header?.header.toSeq).to.equal(seq);
     });
   }
-});
-
-describe("Watcher with little memory", () => {
-  it("reads a lane whose logs do not fit into its memory", async () => {
-    const child = spawn(
-      process.execPath,
-      [
-        "--max-old-space-size=90",
-        "--import",
-        "tsx",
-        join(__dirname, "../support/catchUpChild.ts"),
-        join(folder, "store"),
-      ],
-      { stdio: ["ignore", "pipe", "ignore"] },
-    );
-    const output: Buffer[] = [];
-    child.stdout.on("data", (chunk: Buffer) => output.push(chunk));
-    await once(child, "close");
-    expect(Buffer.concat(output).toString()).to.equal("800 messages");
-  });
 });
 
 describe("SharedLogs", () => {

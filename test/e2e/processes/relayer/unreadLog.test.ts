@@ -4,11 +4,11 @@ import { once } from "node:events";
 import { closeSync, constants, openSync, writeFileSync, writeSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { stringify } from "yaml";
-import { freePort } from "../../../devnet/nodes/nodes";
-import { temporaryFolder } from "../../support/temporaryFolder";
-import { until } from "../../support/scenes/operators";
+import { freePort } from "../../../../devnet/nodes/nodes";
+import { temporaryFolder } from "../../../support/temporaryFolder";
+import { until } from "../../../support/scenes/operators";
 
-const REPOSITORY = resolve(__dirname, "../../..");
+const REPOSITORY = resolve(__dirname, "../../../..");
 const GATEWAY = `0x${"a1".repeat(20)}`;
 
 /** The write end of a full pipe without a reader. */
@@ -32,10 +32,14 @@ const started: ChildProcess[] = [];
 /** A process of the command line whose log is not read, and its standard error. */
 function startUnread(folder: string, args: readonly string[]) {
   const pipe = fullPipe(folder);
-  const child = spawn(process.execPath, ["--import", "tsx", "relayer/cli.ts", ...args], {
-    cwd: REPOSITORY,
-    stdio: ["ignore", pipe, "pipe"],
-  });
+  const child = spawn(
+    process.execPath,
+    ["--import", "tsx", args[0] === "web" ? "services/cli.ts" : "relayer/cli.ts", ...args],
+    {
+      cwd: REPOSITORY,
+      stdio: ["ignore", pipe, "pipe"],
+    },
+  );
   closeSync(pipe);
   started.push(child);
   let errors = "";
@@ -70,7 +74,7 @@ describe("a log that nothing reads", () => {
     }),
   };
   for (const [command, configOf] of Object.entries(commands)) {
-    it(`lets \`relayer ${command}\` answer, and end by SIGTERM`, async () => {
+    it(`lets \`${command}\` answer, and end by SIGTERM`, async () => {
       const folder = temporaryFolder("log-unread-");
       const port = await freePort();
       const config = join(folder, "config.yaml");

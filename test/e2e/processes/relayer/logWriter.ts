@@ -1,5 +1,5 @@
-import { createLog } from "../../../runtime/log/log";
-import { standardOutput } from "../../../runtime/log/logOutput";
+import { createLog } from "../../../../runtime/log/log";
+import { standardOutput } from "../../../../runtime/log/logOutput";
 
 /** Writes `lines` lines at once to a log, reports that on standard error, and runs until its input ends. */
 async function main(lines: number): Promise<void> {

@@ -1,0 +1,25 @@
+import { expect } from "chai";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { join } from "node:path";
+import { temporaryFolder } from "../../../support/temporaryFolder";
+
+describe("Watcher with little memory", () => {
+  it("reads a lane whose logs do not fit into its memory", async () => {
+    const child = spawn(
+      process.execPath,
+      [
+        "--max-old-space-size=90",
+        "--import",
+        "tsx",
+        join(__dirname, "catchUpChild.ts"),
+        join(temporaryFolder("catch-up-"), "store"),
+      ],
+      { stdio: ["ignore", "pipe", "ignore"] },
+    );
+    const output: Buffer[] = [];
+    child.stdout.on("data", (chunk: Buffer) => output.push(chunk));
+    await once(child, "close");
+    expect(Buffer.concat(output).toString()).to.equal("800 messages");
+  });
+});

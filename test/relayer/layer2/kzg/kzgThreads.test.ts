@@ -1,0 +1,25 @@
+import { expect } from "chai";
+import { BLOB_BYTES, encodeBlobs, openBlobSegment } from "../../../../protocol/layer2/batches/blobs";
+import { createKzg, type BlobKzg } from "../../../../relayer/layer2/kzg/kzg";
+import { KzgThreads } from "../../../../relayer/layer2/kzg/kzgThreads";
+
+const outcomeOf = (asked: Promise<unknown>): Promise<unknown> => asked.catch((error: Error) => error.name);
+
+describe("KZG in threads", () => {
+  const threads = new KzgThreads(1);
+  const [blob] = encodeBlobs([{ body: Uint8Array.of(1, 2, 3), claimed: new Uint8Array(32).fill(4) }]) as [Uint8Array];
+  let kzg: BlobKzg;
+
+  before(() => (kzg = createKzg()));
+  after(() => threads.close());
+
+  it("goes on after bytes that are no blob", async () => {
+    const noElements = new Uint8Array(BLOB_BYTES).fill(255);
+    expect(await outcomeOf(threads.commit(noElements))).to.be.a("string");
+    expect(await threads.commit(blob)).to.deep.equal(kzg.blobToKzgCommitment(blob));
+  });
+
+  it("shows a segment as it is shown without them", async () => {
+    expect(await threads.open([blob], 0)).to.deep.equal(openBlobSegment(kzg, [blob], 0));
+  });
+});
