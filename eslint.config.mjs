@@ -24,7 +24,7 @@ export default tseslint.config(
     },
   },
   {
-    files: ["**/*.{ts,tsx,mts}"],
+    files: ["**/*.{ts,tsx}"],
     ignores: ["test/**", "examples/**", "tools/{bench,chaos,fuzz,mutation}/**"],
     rules: { "max-lines-per-function": ["error", 70] },
   },

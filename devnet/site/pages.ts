@@ -86,7 +86,7 @@ export async function startPages(directory: string, ports: PagesPorts, port = PO
 }
 
 async function buildPages(): Promise<void> {
-  const child = spawn(process.execPath, ["--import", "tsx", "web/build.mts"], { cwd: REPOSITORY, stdio: "inherit" });
+  const child = spawn(process.execPath, ["--import", "tsx", "web/build.ts"], { cwd: REPOSITORY, stdio: "inherit" });
   const [code] = (await once(child, "exit")) as [number | null];
   if (code !== 0) throw new Error("the pages cannot be built: see above");
 }

@@ -1,4 +1,4 @@
-/** Deployed bytecode of the sample games, inserted by `build.mts`. */
+/** Deployed bytecode of the sample games, inserted by `build.ts`. */
 declare module "virtual:sample-rules" {
   export const codes: Readonly<Record<"TicTacToe" | "RockPaperScissors" | "LiarsDice", string>>;
 }

@@ -4,14 +4,12 @@ import type { CassiniEvent } from "../../../../relayer/cassini/cassiniEvents";
 import { SharedLogs } from "../../../../relayer/cassini/watcher/sharedLogs";
 import { Watcher } from "../../../../relayer/cassini/watcher/watcher";
 import { Store } from "../../../../relayer/store/store";
-import { temporaryFolder } from "../../../support/temporaryFolder";
 import { LANE, catchUp } from "../../../support/endpoints/catchUp";
 import { FakeChain } from "../support/fakeChain";
 import { LongLane } from "../support/longLane";
 import { epochOf } from "../../../support/scenes/operators";
 
 const { signal } = new AbortController();
-const folder = temporaryFolder("catch-up-");
 const RANGE = 100n;
 const SHAPE = { blocks: 10_000n, every: 150n, messages: 2, payloadBytes: 8 };
 

@@ -1,13 +1,11 @@
 import { existsSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { brotliCompressSync, gzipSync } from "node:zlib";
-import { build, type Plugin } from "vite";
+import type { Plugin } from "vite";
 import { buildArtifacts, type ArtifactSource } from "../deploy/contracts";
 import { lastPacked, presentArtifacts } from "../deploy/build/packedArtifacts";
 
-/** Passed to `deploy`: its modules do not know their folder when an ES module imports them. */
-const REPOSITORY = join(import.meta.dirname, "..");
-const DIST = join(import.meta.dirname, "dist");
+const DIST = join(__dirname, "dist");
 /** Build folder of this process: others may serve or build the same pages meanwhile. */
 const DRAFT = `${DIST}.${process.pid}`;
 const RULES = "virtual:sample-rules";
@@ -15,9 +13,11 @@ const TEXTS = /\.(js|css|html|svg)$/;
 
 /** Builds the pages into `web/dist`; the sample games' rules come from `artifacts`. */
 async function buildPages(artifacts: ArtifactSource): Promise<void> {
+  // Vite is an ES module. This file is none: the modules of `deploy` would not know their folder.
+  const { build } = await import("vite");
   await build({
     configFile: false,
-    root: import.meta.dirname,
+    root: __dirname,
     logLevel: "warn",
     plugins: [sampleRules(artifacts)],
     oxc: { jsx: { runtime: "automatic", importSource: "preact" } },
@@ -62,13 +62,20 @@ function compress(): void {
   }
 }
 
-// Never compiles contracts, so that the pages appear at once: takes the packed build, or the last compilation if that
-// is stale.
-const packed = await lastPacked(REPOSITORY);
-const built = buildArtifacts();
-await buildPages(
-  await presentArtifacts(
-    (name) => built(name).catch(() => packed(name)),
-    async () => undefined,
-  ),
-);
+async function main(): Promise<void> {
+  // Never compiles contracts, so that the pages appear at once: takes the packed build, or the last compilation if that
+  // is stale.
+  const packed = await lastPacked();
+  const built = buildArtifacts();
+  await buildPages(
+    await presentArtifacts(
+      (name) => built(name).catch(() => packed(name)),
+      async () => undefined,
+    ),
+  );
+}
+
+main().catch((error: unknown) => {
+  console.error(error);
+  process.exitCode = 1;
+});
