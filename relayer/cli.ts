@@ -110,7 +110,7 @@ const keyPath = (value: string): string => {
   return value;
 };
 
-function keysCommand(exit: (code: number) => void): Command {
+function keysCommand(): Command {
   const keys = new Command("keys").description("make, import and name encrypted keystores");
   const write = (command: Command, keyOf: (options: KeyCommandOptions) => Promise<string>): Command =>
     command
@@ -120,7 +120,6 @@ function keysCommand(exit: (code: number) => void): Command {
       .action(async (path: string, options: KeyCommandOptions) => {
         const password = await newPassword(options.passwordFile);
         out(await writeKeystore(path, await keyOf(options), password, { light: options.light === true }));
-        exit(0);
       });
   keys.addCommand(
     write(new Command("new").description("write a new random key"), async () => hexlify(randomBytes(32))),
@@ -139,34 +138,30 @@ function keysCommand(exit: (code: number) => void): Command {
       .argument("<path>")
       .action(async (path: string) => {
         out(await keystoreAddress(path));
-        exit(0);
       }),
   );
   return keys;
 }
 
-/** Builds the command line; `exit` receives the exit code. */
-function buildCli(exit: (code: number) => void): Command {
-  const program = new Command("relayer").description("Relays messages between chains by a quorum of signatures.");
-  withConfig(program.command("run").description("run the configured roles")).action(
-    async (options: { readonly config: string }) => exit(await run(configOf(options))),
-  );
-  withConfig(program.command("doctor").description("check everything that a relayer depends on")).action(
-    async (options: { readonly config: string }) => exit(await doctor(configOf(options))),
-  );
-  withConfig(
-    program.command("status").description("show lanes, signers, balances, batches, and what needs you"),
-  ).action(async (options: { readonly config: string }) => exit(await status(configOf(options))));
-  withConfig(
-    program
-      .command("inspect")
-      .description("show everything that is known of a message")
-      .argument("<words...>", "message id, or: source chain, target chain, sequence"),
-  ).action(async (words: readonly string[], options: { readonly config: string }) =>
-    exit(await inspect(configOf(options), words)),
-  );
-  program.addCommand(keysCommand(exit));
-  return program;
-}
+const exit = (code: number): void => void (process.exitCode = code);
 
-runCommand(buildCli((code) => void (process.exitCode = code)));
+const program = new Command("relayer").description("Relays messages between chains by a quorum of signatures.");
+withConfig(program.command("run").description("run the configured roles")).action(
+  async (options: { readonly config: string }) => exit(await run(configOf(options))),
+);
+withConfig(program.command("doctor").description("check everything that a relayer depends on")).action(
+  async (options: { readonly config: string }) => exit(await doctor(configOf(options))),
+);
+withConfig(program.command("status").description("show lanes, signers, balances, batches, and what needs you")).action(
+  async (options: { readonly config: string }) => exit(await status(configOf(options))),
+);
+withConfig(
+  program
+    .command("inspect")
+    .description("show everything that is known of a message")
+    .argument("<words...>", "message id, or: source chain, target chain, sequence"),
+).action(async (words: readonly string[], options: { readonly config: string }) =>
+  exit(await inspect(configOf(options), words)),
+);
+program.addCommand(keysCommand());
+runCommand(program);

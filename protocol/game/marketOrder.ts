@@ -2,7 +2,6 @@ import { TypedDataEncoder, getAddress, isHexString, type TypedDataDomain } from 
 
 /** Order sides, numbered as in the contract's `Side`. */
 export const SIDE = { ask: 0, bid: 1 } as const;
-export type SideName = keyof typeof SIDE;
 
 /** An order as its maker signs it, documented in `contracts/game/IMarketplace.sol`. */
 export interface MarketOrder {

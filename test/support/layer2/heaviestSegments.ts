@@ -360,11 +360,6 @@ export function meterOfPart(part: Part): number {
   return meterOf(decodeEntry(new Maker(new Random(1), DOMAIN).entry(part)) as Entry);
 }
 
-/** Maximum number of a part in a segment. */
-export function mostOf(part: Part): number {
-  return Math.min(MAX_IN_SEGMENT, Math.floor(SEGMENT_METER / meterOfPart(part)));
-}
-
 /**
  * A segment of these parts, each the heaviest of its kind, over different leaves of a full tree. Entries come first.
  * @param free Number of unused indices; by default more than needed.
