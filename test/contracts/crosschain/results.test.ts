@@ -69,7 +69,6 @@ describe("Outbox results", () => {
   const misplaced: Readonly<Record<string, readonly [bigint, bigint]>> = {
     "leaves a gap": [2n, 4n],
     "starts at 0": [0n, 4n],
-    "ends before it starts": [3n, 2n],
     "goes beyond the header": [1n, 6n],
   };
   for (const [fault, [first, last]] of Object.entries(misplaced)) {
@@ -85,6 +84,16 @@ describe("Outbox results", () => {
         .withArgs(first, last, 1n);
     });
   }
+
+  it("reverts when a record ends before it starts", async () => {
+    const { gateway, remote, wallets } = await load(ten);
+    remote.deliverBatch(4n);
+    remote.record({ first: 5n, last: 4n, failures: 0n, payout: PAYOUT });
+    const header = remote.header({ ackSeq: 5n });
+    await expect(gateway.deliver(encodeDelivery(remote.delivery(wallets, { header, resultsFrom: 0 }))))
+      .to.be.revertedWithCustomError(gateway, "ResultOutOfOrder")
+      .withArgs(5n, 4n, 5n);
+  });
 
   it("reverts when a later record overlaps the one before", async () => {
     const { gateway, remote, wallets } = await load(ten);

@@ -2,7 +2,7 @@ import { loadFixture } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { getBytes, hexlify } from "ethers";
 import { ethers } from "hardhat";
-import { encodeEntry } from "../../../protocol/layer2/transactions/entries";
+import { encodeEntry, forcedBytes } from "../../../protocol/layer2/transactions/entries";
 import { RUNNING, WAITING, type Leaf } from "../../../protocol/layer2/ledger/leaves";
 import { Ledger } from "../../../protocol/layer2/ledger/ledger";
 import { RESULT, type Result } from "../../../protocol/layer2/transition/result";
@@ -187,6 +187,7 @@ describe("boundaries of the ledger, in Solidity and in TypeScript", () => {
     const scene = await Scene.open();
     const [alice] = [[owner(ALICE)]];
     await scene.expectAll([
+      [{ kind: "Transfer", from: 2, to: 3, amount: 1n }, alice, WrongLeaf],
       [{ kind: "Transfer", from: 2, to: 4, amount: 0n }, alice, WrongAmount],
       [{ kind: "Transfer", from: 2, to: 4, amount: FUNDS + 1n }, alice, WrongAmount],
       [{ kind: "Transfer", from: 2, to: 6, amount: 1n }, alice, Overflow],
@@ -238,6 +239,7 @@ describe("boundaries of the ledger, in Solidity and in TypeScript", () => {
     await scene.expectAll([
       [revoke, [owner(ALICE)], WrongTerms],
       [{ ...revoke, account: 2 }, [owner(ALICE)], WrongLeaf],
+      [{ ...grant, key: new Uint8Array(20) }, [owner(ALICE)], WrongTerms],
       [{ ...grant, account: 2 }, [owner(ALICE)], WrongLeaf],
       [grant, [owner(ALICE)], Applied],
       [revoke, [{ who: BOB, account: 1 }], NotAuthorized],
@@ -259,6 +261,7 @@ describe("boundaries of the ledger, in Solidity and in TypeScript", () => {
     };
     const alice = [owner(ALICE)];
     await scene.expectAll([
+      [{ kind: "ItemTransfer", item: SWORDS, to: 4, into: 0, amount: 1n }, alice, WrongLeaf],
       [give(2, 1n), alice, WrongLeaf],
       [give(SWORDS, 1n), alice, WrongLeaf],
       [give(CAROLS_SWORDS, 1n), alice, WrongLeaf],
@@ -276,6 +279,20 @@ describe("boundaries of the ledger, in Solidity and in TypeScript", () => {
     expect(scene.ledger.committedLeaf(SWORDS)).to.equal(undefined);
     expect(scene.leaf(NEXT, "Item")).to.deep.include({ account: 3, amount: 4n });
     expect(scene.leaf(MANY_SWORDS, "Item").amount).to.equal((1n << 64n) - 1n);
+  });
+
+  it("mints into an account, for the holder of the allowance, neither nothing nor more than is allowed", async () => {
+    const scene = await Scene.open();
+    const mint = { kind: "ItemMint", allowance: ALLOWANCE, to: 3, amount: 20n } as const;
+    const alice = [owner(ALICE)];
+    await scene.expectAll([
+      [{ ...mint, to: 4 }, alice, WrongLeaf],
+      [{ ...mint, amount: 0n }, alice, WrongAmount],
+      [{ ...mint, amount: 21n }, alice, WrongAmount],
+      [mint, [{ who: BOB, account: 1 }], NotAuthorized],
+      [mint, alice, Applied],
+    ]);
+    expect(scene.leaf(NEXT, "Item")).to.deep.include({ account: 3, id: 7n, amount: 20n });
   });
 
   it("swaps an item for a price that both have signed, between two accounts, or does nothing", async () => {
@@ -333,6 +350,7 @@ describe("boundaries of the ledger, in Solidity and in TypeScript", () => {
     const join: Transaction = { kind: "SessionJoin", item: 0, session, balance: 4 };
     const leave = (seat: number): Transaction => ({ kind: "SessionLeave", session, player: seat });
     await scene.expectAll([
+      [{ kind: "SessionJoin", item: 0, session, balance: 3 }, [owner(BOB)], WrongLeaf],
       [join, [{ who: ALICE, account: 3 }], NotAuthorized],
       [join, [owner(BOB)], Applied],
       [leave(2), [owner(CAROL)], WrongPhase],
@@ -551,6 +569,16 @@ describe("the clocks of sessions, in Solidity and in TypeScript", () => {
     expect(await scene.do({ kind: "SessionTimeout", session: missed })).to.equal(Applied);
   });
 
+  it("ends no session by a time-out during a halt, even if its deadline has passed before", async () => {
+    const scene = await Scene.open();
+    const timeout = { kind: "SessionTimeout", session: await scene.openSession() } as const;
+    scene.halt = { from: DEADLINE + 1n, to: DEADLINE + DAYS_3, before: 0n };
+    scene.time = scene.halt.to - 1n;
+    expect(await scene.do(timeout)).to.equal(WrongTime);
+    scene.time += 1n;
+    expect(await scene.do(timeout)).to.equal(Applied);
+  });
+
   it("takes a move in a halt that was forced before it, and starts the next turn at its end", async () => {
     const scene = await Scene.open();
     const session = await scene.openSession();
@@ -639,6 +667,7 @@ describe("items in play and on offer, in Solidity and in TypeScript", () => {
     await scene.expectAll([
       [buy, bob, WrongTerms],
       [offer, bob, NotAuthorized],
+      [{ ...offer, item: ALLOWANCE }, alice, WrongLeaf],
       [{ ...offer, receive: 4 }, alice, WrongLeaf],
       [{ ...offer, amount: 11n }, alice, WrongAmount],
       [{ ...offer, price: 0n }, alice, WrongAmount],
@@ -656,6 +685,13 @@ describe("items in play and on offer, in Solidity and in TypeScript", () => {
     expect(await scene.run([], { entries: [inTime, inTime] })).to.deep.equal([Applied, WrongTerms]);
     expect([scene.amount(ALICE), scene.amount(BOB)]).to.deep.equal([FUNDS + 50n, FUNDS - 50n]);
     expect(scene.leaf(NEXT + 1, "Item")).to.deep.equal({ kind: "Item", account: 3, id: 7n, amount: 3n });
+  });
+
+  it("takes a forced offer whose sender names no context", async () => {
+    const scene = await Scene.open();
+    const entry: Queued = { kind: "Forced", queuedAt: TIME, sender: player(ALICE).address, body: forcedBytes(offer) };
+    expect(await scene.run([], { entries: [entry] })).to.deep.equal([Applied]);
+    expect(await scene.do(buy, ...bob)).to.equal(Applied);
   });
 
   it("ends an offer when its seller says so, or any piece leaves", async () => {

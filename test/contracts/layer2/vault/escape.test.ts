@@ -208,6 +208,14 @@ describe("RollupVault: refunds", () => {
     await expect(bank.refund(2, entries[2]!)).to.be.revertedWithCustomError(rollup, "RollupIsNotFrozen");
   });
 
+  it("give back the very first entry, where no batch was ever posted", async () => {
+    const fixture = await deployVault();
+    const bankOf = new Bank(fixture);
+    await bankOf.deposit(BNB_ASSET, 300n, alice.address);
+    await bankOf.freeze();
+    await expect(fixture.bank.refund(0, bankOf.layer2.entries[0]!)).to.changeEtherBalance(alice.address, 300);
+  });
+
   it("revert for an entry that is part of the frozen state", async () => {
     const { bank, entries } = await load(waitingForEver);
     for (const number of [0, 1]) {
