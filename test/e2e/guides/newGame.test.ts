@@ -1,30 +1,10 @@
-import { spawn } from "node:child_process";
 import { cp, mkdir, mkdtemp, readFile, rm, symlink } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { dirname, join, resolve } from "node:path";
+import { join, resolve } from "node:path";
 import { expect } from "chai";
+import { hardhat } from "../../support/processes/commandLine";
 
-const REPOSITORY = resolve(__dirname, "../../..");
-const CLI = join(dirname(require.resolve("hardhat/package.json")), "internal/cli/cli.js");
-
-interface Outcome {
-  readonly code: number | null;
-  readonly output: string;
-}
-
-/** `npx hardhat …` in a folder. */
-function hardhat(folder: string, args: readonly string[]): Promise<Outcome> {
-  const env: NodeJS.ProcessEnv = { ...process.env, HARDHAT_DISABLE_TELEMETRY_PROMPT: "true" };
-  for (const key of Object.keys(env)) if (/^HARDHAT_(NETWORK|CONFIG|VERBOSE)$/.test(key)) delete env[key];
-  return new Promise((done, failed) => {
-    const child = spawn(process.execPath, [CLI, ...args], { cwd: folder, env, stdio: ["ignore", "pipe", "pipe"] });
-    let output = "";
-    child.stdout.on("data", (data: Buffer) => (output += data.toString()));
-    child.stderr.on("data", (data: Buffer) => (output += data.toString()));
-    child.on("error", failed);
-    child.on("close", (code) => done({ code, output }));
-  });
-}
+const REPOSITORY = resolve(__"../../..");
 
 /** A repository with the sources that a game needs, and none else to compile. */
 async function smallRepository(): Promise<string> {
@@ -45,22 +25,23 @@ async function smallRepository(): Promise<string> {
 describe("game:new", () => {
   it("writes a game that compiles, passes its test and is admitted as it is, and never writes over one", async () => {
     const folder = await smallRepository();
+    const inFolder = (args: readonly string[]) => hardhat(args, {}, undefined, folder);
     try {
-      const written = await hardhat(folder, ["game:new", "--name", "ConnectFour"]);
+      const written = await inFolder(["game:new", "--name", "ConnectFour"]);
       expect(written.code, written.output).to.equal(0);
       expect(written.output).to.contain("contracts/games/ConnectFour.sol");
 
-      const tested = await hardhat(folder, ["test", "test/games/ConnectFour.test.ts"]);
+      const tested = await inFolder(["test", "test/games/ConnectFour.test.ts"]);
       expect(tested.code, tested.output).to.equal(0);
       expect(tested.output).to.contain("7 passing");
 
-      const checked = await hardhat(folder, ["game:check", "--rules", "ConnectFour", "--no-compile"]);
+      const checked = await inFolder(["game:check", "--rules", "ConnectFour", "--no-compile"]);
       expect(checked.code, checked.output).to.equal(0);
       expect(checked.output).to.contain("ConnectFour is admitted");
 
       const before = await readFile(join(folder, "contracts/games/ConnectFour.sol"), "utf8");
       await rm(join(folder, "artifacts"), { recursive: true });
-      const again = await hardhat(folder, ["game:new", "--name", "ConnectFour"]);
+      const again = await inFolder(["game:new", "--name", "ConnectFour"]);
       expect(again.code).to.equal(1);
       expect(again.output).to.contain("nothing was written");
       expect(await readFile(join(folder, "contracts/games/ConnectFour.sol"), "utf8")).to.equal(before);

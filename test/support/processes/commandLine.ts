@@ -21,10 +21,11 @@ export function hardhat(
   args: readonly string[],
   environment: Readonly<Record<string, string>>,
   killAt?: string,
+  cwd = REPOSITORY,
 ): Promise<Outcome> {
   const env = { ...plainEnvironment(), ...environment };
   return new Promise((done, failed) => {
-    const child = spawn(process.execPath, [CLI, ...args], { cwd: REPOSITORY, env, stdio: ["ignore", "pipe", "pipe"] });
+    const child = spawn(process.execPath, [CLI, ...args], { cwd, env, stdio: ["ignore", "pipe", "pipe"] });
     let output = "";
     const hear = (data: Buffer): void => {
       output += data.toString();
