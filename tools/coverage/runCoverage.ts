@@ -24,7 +24,7 @@ const DOCUMENT = join(ROOT, "docs/COVERAGE.md");
 /** A process ends after a few files, and with it what their tests and the chain have kept. */
 const FILES_PER_PROCESS = 4;
 /** Each step of the EVM becomes a short-lived object. */
-const NODE_ARGUMENTS = ["--require", "hardhat/register", "--max-semi-space-size=64", "--expose-gc"];
+const NODE_ARGUMENTS = ["--require", "hardhat/register", "--max-semi-space-size=64"];
 /** The allocator of Hardhat's chain would return freed memory after 10 ms, and have it cleared again for the next call. */
 const ENVIRONMENT = { MIMALLOC_PURGE_DELAY: "2000", ...process.env, SOLIDITY_COVERAGE: "true" };
 

@@ -45,14 +45,6 @@ async function emitStepsAtOnce(): Promise<void> {
   provider._node._vm.evm.events = new EventEmitter();
 }
 
-const COLLECT_EVERY_MS = 2_000;
-const COLLECT_ABOVE_BYTES = 1_500_000_000;
-
-/** Traces of transactions lie outside the heap, so V8 sees no reason to collect the small objects that hold them. */
-function freeTraces(): void {
-  if (process.memoryUsage.rss() > COLLECT_ABOVE_BYTES) gc?.();
-}
-
 /** Returns the hits by counter. */
 async function measure({ counters }: Instrumented, testFiles: readonly string[]): Promise<Record<string, number>> {
   const api = createApi();
@@ -60,7 +52,6 @@ async function measure({ counters }: Instrumented, testFiles: readonly string[])
   await emitStepsAtOnce();
   await api.attachToHardhatVM(hre.network.provider);
   Object.assign(hre.config.mocha, SETTINGS.mocha, { reporter: FileReporter });
-  setInterval(freeTraces, COLLECT_EVERY_MS);
   await hre.run(TASK_TEST, { testFiles, noCompile: true });
   return Object.fromEntries(Object.entries(api.getInstrumentationData()).map(([id, { hits }]) => [id, hits]));
 }

@@ -4,7 +4,7 @@ import { join, resolve } from "node:path";
 import { expect } from "chai";
 import { hardhat } from "../../support/processes/commandLine";
 
-const REPOSITORY = resolve(__"../../..");
+const REPOSITORY = resolve(__dirname, "../../..");
 
 /** A repository with the sources that a game needs, and none else to compile. */
 async function smallRepository(): Promise<string> {
