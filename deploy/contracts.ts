@@ -29,6 +29,7 @@ import type {
   Rollup,
   RollupVault,
   RollupVerifier,
+  SessionExecutor,
   Slashing,
   StateChannels,
   TicTacToe,
@@ -70,6 +71,7 @@ export interface ContractTypes {
   TicTacToe: TicTacToe;
   RockPaperScissors: RockPaperScissors;
   LiarsDice: LiarsDice;
+  SessionExecutor: SessionExecutor;
   RollupVerifier: RollupVerifier;
   CalldataSegments: CalldataSegments;
   BlobSegments: BlobSegments;
@@ -111,6 +113,7 @@ const SOURCES: Readonly<Record<ContractName, string>> = {
   TicTacToe: "contracts/game/samples/TicTacToe.sol",
   RockPaperScissors: "contracts/game/samples/RockPaperScissors.sol",
   LiarsDice: "contracts/game/samples/LiarsDice.sol",
+  SessionExecutor: "contracts/layer2/SessionExecutor.sol",
   RollupVerifier: "contracts/layer2/RollupVerifier.sol",
   CalldataSegments: "contracts/layer2/CalldataSegments.sol",
   BlobSegments: "contracts/layer2/BlobSegments.sol",

@@ -94,10 +94,11 @@ function rollupCreations({
   openSeconds,
   rates,
   repaid,
-  weiPerBatch,
+  repaymentBps,
 }: RollupParameters): readonly Creation[] {
   return [
-    { name: "RollupVerifier", args: () => Promise.resolve([]) },
+    { name: "SessionExecutor", args: () => Promise.resolve([]) },
+    { name: "RollupVerifier", args: ({ SessionExecutor }) => Promise.resolve([SessionExecutor]) },
     { name: "CalldataSegments", args: () => Promise.resolve([]) },
     { name: "BlobSegments", args: () => Promise.resolve([]) },
     {
@@ -109,9 +110,9 @@ function rollupCreations({
     },
     {
       name: "RollupVault",
-      args: ({ AccessManager, Rollup, GameAssets, GameRevenue, COSToken }) => {
-        const params = { rollup: Rollup, assets: GameAssets, revenue: GameRevenue, cos: COSToken, repaid, weiPerBatch };
-        return Promise.resolve([AccessManager, params]);
+      args: ({ AccessManager, Rollup, GameAssets, GameRevenue, Marketplace, COSToken }) => {
+        const games = { assets: GameAssets, revenue: GameRevenue, marketplace: Marketplace };
+        return Promise.resolve([AccessManager, { rollup: Rollup, ...games, cos: COSToken, repaid, repaymentBps }]);
       },
     },
     {

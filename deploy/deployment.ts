@@ -230,7 +230,8 @@ class Run {
       }
       const rules = this.record.contracts[name]?.address ?? "";
       const uri = `data:application/json,${encodeURIComponent(JSON.stringify({ name }))}`;
-      const data = registry.interface.encodeFunctionData("registerGame", [rules, 0, SAMPLE_CALL_GAS[name], uri]);
+      const gas = SAMPLE_CALL_GAS[name];
+      const data = registry.interface.encodeFunctionData("registerGame", [rules, 0, gas, uri, index + 1]);
       await this.send(step, { to: await registry.getAddress(), data });
     }
   }

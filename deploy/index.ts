@@ -24,6 +24,7 @@ import { CertificateSlashing__factory } from "../typechain-types/factories/contr
 import { Rollup__factory } from "../typechain-types/factories/contracts/layer2/Rollup__factory";
 import { RollupVault__factory } from "../typechain-types/factories/contracts/layer2/RollupVault__factory";
 import { RollupVerifier__factory } from "../typechain-types/factories/contracts/layer2/RollupVerifier__factory";
+import { SessionExecutor__factory } from "../typechain-types/factories/contracts/layer2/SessionExecutor__factory";
 import { COSStaking__factory } from "../typechain-types/factories/contracts/staking/COSStaking__factory";
 import { NodeStaking__factory } from "../typechain-types/factories/contracts/staking/NodeStaking__factory";
 import { RevenueSplitter__factory } from "../typechain-types/factories/contracts/staking/RevenueSplitter__factory";
@@ -63,6 +64,7 @@ export const abis = {
   TicTacToe: TicTacToe__factory.abi,
   RockPaperScissors: RockPaperScissors__factory.abi,
   LiarsDice: LiarsDice__factory.abi,
+  SessionExecutor: SessionExecutor__factory.abi,
   RollupVerifier: RollupVerifier__factory.abi,
   CalldataSegments: CalldataSegments__factory.abi,
   BlobSegments: BlobSegments__factory.abi,

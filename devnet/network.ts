@@ -57,7 +57,10 @@ export interface LocalChains {
 
 /** Both chains before any relayer runs. Each transaction is mined at once. */
 export interface DeployedNetwork extends LocalChains {
-  /** Starts the relayers, and the sequencer if requested. From then on blocks are mined on a timer only. */
+  /**
+   * Starts the relayers, and the sequencer if requested: layer 2 takes no deposit or listing before. From then on blocks
+   * are mined on a timer only.
+   */
   start(): Promise<LocalNetwork>;
   stop(): Promise<void>;
 }
@@ -82,6 +85,8 @@ export interface LocalNetworkOptions {
   readonly blockTime: number;
   /** Set to run a sequencer; the operators certify its batches, and the first one challenges them. Default false. */
   readonly layer2?: boolean;
+  /** Games whose players the sequencer sponsors. Default none. */
+  readonly sponsored?: readonly number[];
   /** Blocks behind the home chain's head with available state. Default 128, as on BSC. */
   readonly keptStates?: number;
   /** Number of operators that challenge batches. Default 1. */
@@ -218,7 +223,7 @@ async function startProcesses(
   };
   const startLayer2 = async (): Promise<RelayerProcess> => {
     const sequencer = await kept(startSequencer(options, home, operators));
-    await takesTransactions(sequencer.url);
+    await launched(sequencer.url, home);
     onProgress(
       `layer 2: sequencer ${sequencer.url}; the relayers certify its batches, and the first one challenges them`,
     );
@@ -413,7 +418,7 @@ async function startSequencer(
   home: LocalChain,
   operators: readonly LocalOperator[],
 ): Promise<RelayerProcess> {
-  const { directory, ports, preload } = options;
+  const { directory, ports, preload, sponsored = [] } = options;
   const port = ports?.sequencer ?? (await freePort());
   const folder = join(directory, "sequencer");
   mkdirSync(folder, { recursive: true });
@@ -423,6 +428,7 @@ async function startSequencer(
     chain: await chainFile("sequencer", home, options),
     rollup: rollupFile(home, options),
     staking: await cosStaking.getAddress(),
+    sponsored,
     privateKey: (home.account(ACCOUNTS.sequencer).signer as Wallet).privateKey,
     port,
     peers: operators.map(({ url }) => url),
@@ -447,12 +453,11 @@ function environmentOf(
   };
 }
 
-/** Waits until the sequencer accepts transactions: it listens before it has synchronised with layer 1. */
-async function takesTransactions(url: string): Promise<void> {
+/** Waits until the sequencer has posted its first batch, and accepts transactions. */
+async function launched(url: string, { deployment }: LocalChain): Promise<void> {
   const deadline = performance.now() + SEQUENCER_START_MS;
-  while (!(await fetch(`${url}/ready`)).ok) {
-    if (performance.now() > deadline)
-      throw new Error(`the sequencer at ${url} accepts no transactions yet: see ${url}/ready`);
+  while (!(await fetch(`${url}/ready`)).ok || (await deployment.rollup?.rollup.head())?.number === 0n) {
+    if (performance.now() > deadline) throw new Error(`the sequencer has not launched layer 2: see ${url}/ready`);
     await delay(SEQUENCER_LOOK_MS);
   }
 }

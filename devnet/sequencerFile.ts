@@ -4,19 +4,29 @@ export interface SequencerFileOptions {
   readonly rollup: Record<string, unknown>;
   /** `COSStaking`: whoever stakes may send more. */
   readonly staking: string;
+  /** Games whose players the site sponsors. */
+  readonly sponsored: readonly number[];
   readonly privateKey: string;
   readonly port: number;
   readonly peers: readonly string[];
 }
 
 /** Returns a sequencer's configuration with short batches. */
-export function sequencerFile({ chain, rollup, staking, privateKey, port, peers }: SequencerFileOptions): object {
+export function sequencerFile({
+  chain,
+  rollup,
+  staking,
+  sponsored,
+  privateKey,
+  port,
+  peers,
+}: SequencerFileOptions): object {
   return {
     operator: "sequencer",
     roles: { sequencer: true },
     send: true,
     chains: [chain],
-    rollup: { ...rollup, sequencer: { directory: "log", staking, batch: { ageMs: 5_000 }, quotas: { free: 100 } } },
+    rollup: { ...rollup, sequencer: { directory: "log", staking, batch: { ageMs: 5_000 }, quotas: { sponsored } } },
     sender: { privateKey },
     store: { sqlite: "sequencer.sqlite" },
     api: { host: "127.0.0.1", port, publicEndpoint: `http://127.0.0.1:${port}`, proxies: ["127.0.0.1"] },

@@ -24,6 +24,7 @@ const GAME_ID = 1n;
 const OPERATORS = 4;
 const EVERY_MS = 200;
 const DAY_SECONDS = 86_400;
+const START_SECONDS = 600n;
 const NAMES = ["Alice", "Bob"] as const;
 /** Player and cell of each move: Alice takes the left column. */
 const MOVES = [
@@ -51,6 +52,7 @@ async function main(): Promise<boolean> {
     operators: OPERATORS,
     blockTime: 0.45,
     layer2: true,
+    sponsored: [Number(GAME_ID)],
     onProgress: console.log,
   });
   try {
@@ -73,14 +75,14 @@ async function play({ home, sequencer }: LocalNetwork): Promise<boolean> {
   const wallets = NAMES.map(() => Wallet.createRandom());
   for (const { address } of wallets) await layer1.deposit(studio, ASSET.BNB, DEPOSIT, address);
   const game = await seen(async () => (await layer2.games()).find(({ gameId }) => gameId === GAME_ID));
-  const players = await Promise.all(
-    wallets.map((wallet, i) => enter(NAMES[i] as string, wallet, venue, layer2, game.index)),
-  );
+  const players = await Promise.all(wallets.map((wallet, i) => enter(NAMES[i] as string, wallet, venue, layer2)));
   const [alice, bob] = players as [Player, Player];
 
   const terms = { players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() };
-  const { session } = await alice.keyed.openSession(alice.balance, { ...terms, game, stake: STAKE });
-  await bob.keyed.joinSession(session, bob.balance);
+  // Only Bob may take the other seat, and only within ten minutes.
+  const seats = { guests: [bob.wallet.address], startBy: (await layer1.time()) + START_SECONDS };
+  const { session } = await alice.keyed.openSession(alice.balance, { ...terms, ...seats, game, stake: STAKE });
+  await bob.keyed.joinSession(session, bob.balance, session.startBy);
   console.log(
     `Alice and Bob play session ${session.index} for ${formatEther(STAKE)} BNB each, with keys that have no coins.`,
   );
@@ -98,32 +100,38 @@ async function play({ home, sequencer }: LocalNetwork): Promise<boolean> {
   const purse = await alice.owner.balance(ASSET.BNB);
   const won = purse?.amount ?? 0n;
   console.log(`Alice has ${formatEther(won)} BNB on layer 2, and withdraws it.`);
-  const left = await alice.owner.withdraw(alice.balance, won);
+  const left = await alice.owner.withdraw({ index: alice.balance, asset: ASSET.BNB }, won);
   for (const status of ["posted", "certified", "final"] as const) {
     await alice.owner.reached(left.hash, status, EVERY_MS, AbortSignal.timeout(180_000));
     console.log(`  ${status}`);
   }
-  const exit = await seen(() => layer2.proof(left.leaves[0] as number, "final"));
+  const exit = await seen(() => layer2.proof(left.exit.index, "final"));
   await layer1.claimExit(studio, exit);
   const paid = await home.provider.getBalance(alice.wallet.address);
   console.log(`Alice has ${formatEther(paid)} BNB on layer 1; she never paid for gas.`);
   return stolen === "WRONG_SCOPE" && won === paid && paid > DEPOSIT && paid <= DEPOSIT + STAKE;
 }
 
-/** Waits for the deposit, and grants a session key for this game alone. */
+/** Waits for the deposit, and grants a session key for this game alone, with a budget of one stake. */
 async function enter(
   name: string,
   wallet: Wallet | ReturnType<typeof Wallet.createRandom>,
   venue: { readonly chainId: bigint; readonly rollup: string },
   layer2: SequencerApi,
-  game: number,
 ): Promise<Player> {
   const signer = await walletSigner(wallet, venue);
   const owner = await seen(async () => (await LedgerAccount.of(layer2, signer))[0]);
   const { index: balance } = await seen(() => owner.balance(ASSET.BNB));
   const secret = Wallet.createRandom();
   const expiry = BigInt(Math.floor(Date.now() / 1_000) + DAY_SECONDS);
-  await owner.grantKey({ key: secret.address, expiry, scope: SCOPE.Games, game });
+  await owner.grantKey({
+    key: secret.address,
+    expiry,
+    scope: SCOPE.Games,
+    gameId: GAME_ID,
+    budget: STAKE,
+    asset: ASSET.BNB,
+  });
   const key = keySigner(nobleSignatures.keyOf(secret.privateKey), venue);
   return { name, wallet, owner, keyed: new LedgerAccount(layer2, owner.index, key), balance };
 }

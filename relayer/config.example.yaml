@@ -136,16 +136,18 @@ lanes:
 #     batch: { transactions: 4096, bytes: 400000, blobs: 3, entries: 512, ageMs: 15000 }
 #     # Limits of transactions that wait for execution.
 #     mempool: { transactions: 20000, bytes: 8388608 }
-#     # Quotas in transfers a second, each about 0.1 ms of the executing thread; a game's move counts as three, and one more for each
-#     # 2,100 of its callGas. Free ones are for each network address, and for all accounts that one deposit led to; with 0, nobody
-#     # can settle games here either. An owner has perStakedCos for each staked COS, up to most. Unused transfers of the last
-#     # burstSeconds add up. All players of a game share its sponsor's quota.
+#     # Quotas, in parts of layer 1's work clock. While less than half of it is used, and posting takes less than dailyGas a day,
+#     # only these limits of each signer and network address bind; beyond that, staked COS decides. Unused time of the last
+#     # burstSeconds adds up. Sponsored games, by their numbers, share a quarter of the clock.
 #     quotas:
-#       free: 2
-#       perStakedCos: 0.01
-#       most: 200
-#       burstSeconds: 30
-#       sponsored: [{ gameId: 1, transfersPerSecond: 500 }]
+#       signerPercent: 2
+#       addressPercent: 25
+#       burstSeconds: 10
+#       dailyGas: 10000000000
+#       sponsored: [1]
+#     # Highest stake of a table with less than an hour for a move, whose players trust this sequencer with it: in whole tokens
+#     # of 18 decimals, by asset (0 is BNB). In other assets such tables have no stake.
+#     fastStakes: [{ asset: 0, stake: 0.01 }]
 #     # Transactions a second of one network address (of a /64 with IPv6), checked before everything else.
 #     perAddress: 500
 #     # Threads that recover signatures.
@@ -159,7 +161,7 @@ lanes:
 #     mostUnposted: 64
 #     # Bytes of the log between two checkpoints: at a checkpoint transactions wait until the whole state is written.
 #     checkpointBytes: 256000000
-#     # Set this once after another sequencer has posted: this one continues from the chain, and keeps its acknowledged transactions.
+#     # Set this once after another process has posted with this key: this one continues from the chain, and keeps its acknowledged transactions.
 #     takeOver: false
 
 # Key that signs attestations (relayer keys new). Without a password file the relayer asks at the terminal.

@@ -98,17 +98,18 @@ export const SDK_ERRORS = {
     "a forced transaction does not say what its leaves must be",
     "pass their whole context, such as `sessionContext(session)`",
   ],
-  TWO_SIGNATURES: [
-    "both parties sign this transaction",
-    "have both signers sign it (`signOnly`) and submit it yourself",
+  NOT_A_SIGNER: [
+    "the signer is neither the account's owner nor one of its session keys",
+    "let the owner grant the key, or sign as the owner",
   ],
+  NO_FREE_SLOT: ["the account has four session keys", "name the `slot` of the one to replace"],
   TRANSACTION_LOST: [
     "the batch was rolled back, and the transaction is no longer valid",
     "sign it again with the same LedgerAccount",
   ],
-  SIGNED_BEFORE: [
-    "an identical transaction was signed before and not acknowledged, and its nonce is used: it may have been executed",
-    "check the receipt of `hash` and the account's balance; call again if it was not executed",
+  NONCE_MOVED: [
+    "an earlier transaction was refused or not answered, but its nonce is used: it may have been executed",
+    "check the account's balance and tables before you call again",
   ],
   NONCE_WENT_BACK: [
     "the account already signed for later nonces, and those transactions can still be executed",

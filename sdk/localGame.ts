@@ -68,6 +68,7 @@ export async function deployLocally(
     rakeBps,
     callGas,
     "local",
+    1n,
   ]);
   return { chainId: Number((await provider.getNetwork()).chainId), contracts: deployed };
 }

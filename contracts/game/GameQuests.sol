@@ -57,6 +57,8 @@ contract GameQuests is IGameQuests {
     mapping(uint256 questId => mapping(address account => bool)) public hasClaimed;
     mapping(uint256 questId => Quest) private _quests;
     mapping(uint256 opening => mapping(address account => Layer2Result)) private _layer2Results;
+    /// @dev An account of layer 2 can change its owner, but a seat counts for one.
+    mapping(uint256 opening => mapping(uint256 seat => address)) private _layer2Seats;
 
     modifier onlyAuthorized(uint256 gameId) {
         if (!REGISTRY.speaksFor(gameId, msg.sender)) revert IGameAssets.NotAuthorizedForGame(gameId, msg.sender);
@@ -89,6 +91,7 @@ contract GameQuests is IGameQuests {
     function recordLayer2Session(Layer2Seat calldata proof) external returns (uint256 sessionId) {
         (bytes memory session, bytes memory game, address account) = _open(proof);
         sessionId = session.get(LedgerLeaves.OPENING);
+        _takeSeat(sessionId, proof.seat, account);
         Rules rules = GameCall.rulesOf(
             IGame(address(uint160(game.get(LedgerLeaves.RULES)))),
             game.get(LedgerLeaves.CALL_GAS)
@@ -126,25 +129,25 @@ contract GameQuests is IGameQuests {
     }
 
     /// @inheritdoc IGameQuests
-    function claimQuest(uint256 questId, uint256[] calldata sessionIds) external {
+    function claimQuest(uint256 questId, address account, uint256[] calldata sessionIds) external {
         // Check
         Quest storage quest = _known(questId);
         QuestTerms memory terms = quest.terms;
         if (block.timestamp > terms.until) revert QuestEndPassed(terms.until, block.timestamp);
-        if (hasClaimed[questId][msg.sender]) revert QuestClaimedAlready(questId, msg.sender);
+        if (hasClaimed[questId][account]) revert QuestClaimedAlready(questId, account);
         if (quest.claimed == terms.claims) revert QuestExhausted(questId);
         // Otherwise a dismissed operator or a former developer could keep minting through its quests.
         if (!REGISTRY.speaksFor(terms.gameId, quest.definer)) revert QuestDefinerGone(questId, quest.definer);
-        _requireSessions(terms, quest.since, sessionIds);
-        _requireAchievements(terms, quest.since);
+        _requireSessions(account, terms, quest.since, sessionIds);
+        _requireAchievements(account, terms, quest.since);
 
         // Effect
-        hasClaimed[questId][msg.sender] = true;
+        hasClaimed[questId][account] = true;
         ++quest.claimed;
-        emit QuestClaimed(questId, msg.sender, terms.item, terms.amount);
+        emit QuestClaimed(questId, account, terms.item, terms.amount);
 
         // Interaction
-        ASSETS.mint(msg.sender, terms.item, terms.amount);
+        ASSETS.mint(account, terms.item, terms.amount);
     }
 
     /// @inheritdoc IGameQuests
@@ -164,6 +167,12 @@ contract GameQuests is IGameQuests {
             if (bits & 1 != 0 && earnedAt[gameId][account][bit] < timestamp) earnedAt[gameId][account][bit] = timestamp;
             bits >>= 1;
         }
+    }
+
+    function _takeSeat(uint256 sessionId, uint256 seat, address account) private {
+        address recorded = _layer2Seats[sessionId][seat];
+        if (recorded != address(0) && recorded != account) revert SessionNotCounted(sessionId, account);
+        _layer2Seats[sessionId][seat] = account;
     }
 
     /// @dev Verifies the leaves of a seat on layer 2.
@@ -195,7 +204,7 @@ contract GameQuests is IGameQuests {
         return abi.decode(answer, (uint256[]))[seat];
     }
 
-    function _requireSessions(QuestTerms memory terms, uint256 since, uint256[] calldata sessionIds) private view {
+    function _requireSessions(address account, QuestTerms memory terms, uint256 since, uint256[] calldata sessionIds) private view {
         if (sessionIds.length > MAX_SESSIONS) revert QuestTooLong(sessionIds.length, MAX_SESSIONS);
         uint256 won = 0;
         uint256 previous = 0;
@@ -203,19 +212,19 @@ contract GameQuests is IGameQuests {
             uint256 sessionId = sessionIds[i];
             if (sessionId <= previous) revert SessionsNotAscending(sessionId, previous);
             previous = sessionId;
-            if (_hasWon(sessionId, terms.gameId, since)) ++won;
+            if (_hasWon(account, sessionId, terms.gameId, since)) ++won;
         }
         if (sessionIds.length < terms.played || won < terms.won) revert QuestNotFulfilled(sessionIds.length, won);
     }
 
-    /// @dev True if the caller got more than an equal share in the session; reverts if the session does not count.
-    function _hasWon(uint256 sessionId, uint256 gameId, uint256 since) private view returns (bool) {
-        Layer2Result memory result = _layer2Results[sessionId][msg.sender];
+    /// @dev True if the account got more than an equal share in the session; reverts if the session does not count.
+    function _hasWon(address account, uint256 sessionId, uint256 gameId, uint256 since) private view returns (bool) {
+        Layer2Result memory result = _layer2Results[sessionId][account];
         if (result.gameId == gameId && result.endedAt >= since) return result.hasWon;
         Session memory session = ENGINE.sessionOf(sessionId);
-        (bool joined, uint256 seat) = ENGINE.seatOf(sessionId, msg.sender);
+        (bool joined, uint256 seat) = ENGINE.seatOf(sessionId, account);
         bool counts = joined && session.phase == Phase.Settled && session.gameId == gameId && session.endedAt >= since;
-        if (!counts) revert SessionNotCounted(sessionId, msg.sender);
+        if (!counts) revert SessionNotCounted(sessionId, account);
         Rules rules = GameCall.rulesOf(session.rules, session.callGas);
         return _isWinner(rules, ENGINE.stateOf(sessionId), session.players, seat);
     }
@@ -226,10 +235,10 @@ contract GameQuests is IGameQuests {
         return shareBps[seat] * players > BPS;
     }
 
-    function _requireAchievements(QuestTerms memory terms, uint256 since) private view {
+    function _requireAchievements(address account, QuestTerms memory terms, uint256 since) private view {
         uint256 bits = terms.achievements;
         for (uint256 bit = 0; bits != 0; ++bit) {
-            uint256 earned = earnedAt[terms.gameId][msg.sender][bit];
+            uint256 earned = earnedAt[terms.gameId][account][bit];
             if (bits & 1 != 0 && earned < since) revert AchievementMissing(bit, earned, since);
             bits >>= 1;
         }

@@ -54,9 +54,11 @@ contract GameRegistry is IGameRegistry, AccessManaged {
         IGame rules,
         uint16 rakeBps,
         uint32 callGas,
-        string calldata uri
+        string calldata uri,
+        uint256 expectedId
     ) external returns (uint256 gameId) {
         // Check
+        if (expectedId != 0 && expectedId != gameCount + 1) revert OtherGameId(gameCount + 1, expectedId);
         if (rakeBps > MAX_RAKE_BPS) revert RakeTooHigh(rakeBps, MAX_RAKE_BPS);
         if (callGas < GameCall.MIN_GAS || callGas > GameCall.MAX_GAS) {
             revert CallGasOutOfRange(callGas, GameCall.MIN_GAS, GameCall.MAX_GAS);

@@ -76,7 +76,7 @@ interface IGameQuests {
     function recordAchievements(uint256 sessionId, address account) external returns (uint256 bits);
 
     /// @notice Records a finished session of layer 2 for the owner of one of its seats, with its achievements. Anyone
-    /// may call. Reverts unless the batch is final and has these leaves.
+    /// may call. Reverts unless the batch is final and has these leaves, and if the seat was recorded for another owner.
     /// @return sessionId The session's opening, by which `claimQuest` counts it.
     function recordLayer2Session(Layer2Seat calldata proof) external returns (uint256 sessionId);
 
@@ -87,10 +87,10 @@ interface IGameQuests {
     /// only; not for a retired game.
     function defineQuest(QuestTerms calldata terms) external returns (uint256 questId);
 
-    /// @notice Mints the reward to the caller, once. Reverts if the item cannot be minted, or if the definer of the
-    /// quest is no longer the game's developer or operator.
-    /// @param sessionIds The caller's sessions since the quest was defined, ascending; at most `MAX_SESSIONS`.
-    function claimQuest(uint256 questId, uint256[] calldata sessionIds) external;
+    /// @notice Mints the reward to `account`, once. Anyone may call. Reverts if the item cannot be minted, or if the
+    /// definer of the quest is no longer the game's developer or operator.
+    /// @param sessionIds The account's sessions since the quest was defined, ascending; at most `MAX_SESSIONS`.
+    function claimQuest(uint256 questId, address account, uint256[] calldata sessionIds) external;
 
     /// @notice All achievements of `account` in a game.
     function achievementsOf(uint256 gameId, address account) external view returns (uint256 bits);

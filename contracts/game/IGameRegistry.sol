@@ -44,6 +44,8 @@ interface IGameRegistry {
     event DeveloperChanged(uint256 indexed gameId, address indexed developer);
 
     error UnknownGame(uint256 gameId);
+    /// @dev Another game was registered first.
+    error OtherGameId(uint256 gameId, uint256 expected);
     error GameIsRetired(uint256 gameId);
     error NotDeveloper(address caller, address developer);
     error NotOfferedDeveloper(address caller, address offered);
@@ -62,11 +64,14 @@ interface IGameRegistry {
     /// @param callGas Gas of each call of the rules, 10,000 to 1,000,000. A call that needs more fails; layer 2 charges
     /// all of it, whatever a call uses.
     /// @param uri URI of the game's description: metadata JSON as in ERC-1155.
+    /// @param expectedId Number that the game must get (`gameCount` + 1), for rules that know their items by it; 0 for
+    /// any.
     function registerGame(
         IGame rules,
         uint16 rakeBps,
         uint32 callGas,
-        string calldata uri
+        string calldata uri,
+        uint256 expectedId
     ) external returns (uint256 gameId);
 
     /// @notice Calls a function of the game's rules without value, and returns its raw result.

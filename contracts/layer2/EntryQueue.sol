@@ -2,40 +2,72 @@
 pragma solidity 0.8.30;
 
 import {AccessManaged} from "@openzeppelin/contracts/access/manager/AccessManaged.sol";
-import {Head, IRollup} from "./IRollup.sol";
+import {Address} from "@openzeppelin/contracts/utils/Address.sol";
+import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
+import {GameCall} from "../game/libraries/GameCall.sol";
+import {Head, IRollup, WorkRates} from "./IRollup.sol";
 import {LedgerMeter} from "./libraries/LedgerMeter.sol";
 import {LedgerQueue} from "./libraries/LedgerQueue.sol";
+import {LedgerTransaction} from "./libraries/LedgerTransaction.sol";
 import {QueuedEntry, nextQueueHash} from "./types/Batch.sol";
 
 /// @title The forced queue, whose entries every batch must consume in time
-/// @notice The vault queues deposits; anyone can queue transactions.
+/// @notice The vault queues deposits; anyone can queue transactions. The queue's clock says when half of the work
+/// clock has time for an entry: its backlog sets the price, and an entry's age counts from there.
 abstract contract EntryQueue is IRollup, AccessManaged {
     /// @notice Maximum length of a forced transaction; every valid one is shorter.
     uint256 public constant MAX_FORCED_BYTES = 512;
-    /// @notice Highest price per unit of the meter, so that the queue stays affordable: the most expensive entry costs
-    /// less than 0.003 BNB.
+    /// @notice Highest `entryPrice`, so that no role can make the queue dear.
     uint256 public constant MAX_ENTRY_PRICE = 1 gwei;
+    /// @notice Price per unit of the meter at a long backlog.
+    uint256 public constant PEAK_ENTRY_PRICE = 10 gwei;
+    /// @notice Maximum number of old entries that a batch must consume.
+    uint256 public constant MAX_FORCED = 128;
+    /// @dev Receives burned bonds and prices.
+    address internal constant BURNED = 0x000000000000000000000000000000000000dEaD;
+    uint256 private constant MICROS = 1e6;
+    /// @dev Backlog that changes neither price nor age.
+    uint256 private constant FREE_BACKLOG_MICROS = 1 minutes * MICROS;
+    /// @dev Further backlog over which the price rises to its peak.
+    uint256 private constant RISING_MICROS = 10 minutes * MICROS;
+    /// @dev Time that each entry is given beyond its work, for a sequencer that cannot post in every block.
+    uint256 private constant SPARE_MICROS = 20_000;
+
+    /// @dev Time of the queue's clock for an entry, and for each call of rules that it may make.
+    uint256 private immutable _ENTRY_MICROS;
+    uint256 private immutable _CALL_MICROS;
 
     /// @dev `queueLength` is maintained here, the other fields by `Rollup`.
     Head internal _head;
     /// @inheritdoc IRollup
     address public vault;
     /// @inheritdoc IRollup
+    uint64 public queueUntil;
+    /// @inheritdoc IRollup
     uint256 public entryPrice;
     mapping(uint256 number => QueuedEntry) private _entries;
+    /// @inheritdoc IRollup
+    mapping(uint256 number => uint256) public delayOf;
+
+    constructor(WorkRates memory rates) {
+        uint256 batch = uint256(rates.batchMicros) + rates.blobMicros;
+        _ENTRY_MICROS = SPARE_MICROS + 2 * (rates.segmentMicros + batch / MAX_FORCED);
+        // `WorkClock` refuses a rate of zero.
+        _CALL_MICROS = (2 * GameCall.MAX_GAS) / Math.max(rates.gasPerMicro, 1);
+    }
 
     /// @inheritdoc IRollup
     function force(bytes calldata transaction) external payable returns (uint64 number) {
         if (transaction.length > MAX_FORCED_BYTES) revert EntryTooLong(transaction.length, MAX_FORCED_BYTES);
-        _requireFee(forcePrice(transaction));
-        return _enqueue(abi.encodePacked(uint64(block.timestamp), uint8(LedgerQueue.FORCED), msg.sender, transaction));
+        uint256 kind = _kindOf(transaction);
+        bytes memory entry = abi.encodePacked(uint64(block.timestamp), uint8(LedgerQueue.FORCED), msg.sender, transaction);
+        return _enqueue(entry, LedgerMeter.ofForced(kind), LedgerMeter.callsOf(kind));
     }
 
     /// @inheritdoc IRollup
     function enqueue(bytes calldata entry) external payable returns (uint64 number) {
         if (msg.sender != vault) revert NotTheVault(msg.sender);
-        _requireFee(depositPrice());
-        return _enqueue(abi.encodePacked(uint64(block.timestamp), entry));
+        return _enqueue(abi.encodePacked(uint64(block.timestamp), entry), LedgerMeter.ofDeposit(), 0);
     }
 
     /// @inheritdoc IRollup
@@ -59,13 +91,13 @@ abstract contract EntryQueue is IRollup, AccessManaged {
     }
 
     /// @inheritdoc IRollup
-    function depositPrice() public view returns (uint256) {
-        return LedgerMeter.ofDeposit() * entryPrice;
+    function depositPrice() external view returns (uint256) {
+        return LedgerMeter.ofDeposit() * _priceAt(_backlog());
     }
 
     /// @inheritdoc IRollup
-    function forcePrice(bytes calldata transaction) public view returns (uint256) {
-        return LedgerMeter.ofForced(transaction.length == 0 ? 0 : uint8(transaction[0])) * entryPrice;
+    function forcePrice(bytes calldata transaction) external view returns (uint256) {
+        return LedgerMeter.ofForced(_kindOf(transaction)) * _priceAt(_backlog());
     }
 
     function _queuedAt(uint256 number) internal view returns (uint256) {
@@ -85,14 +117,40 @@ abstract contract EntryQueue is IRollup, AccessManaged {
         return nextQueueHash(number == 0 ? bytes27(0) : _entries[number - 1].queueHash, entryHash);
     }
 
-    function _requireFee(uint256 fee) private view {
-        if (msg.value != fee) revert WrongEntryFee(msg.value, fee);
+    /// @dev Microseconds by which the queue's clock is ahead.
+    function _backlog() private view returns (uint256) {
+        return Math.saturatingSub(queueUntil, block.timestamp * MICROS);
     }
 
-    function _enqueue(bytes memory entry) private returns (uint64 number) {
+    /// @dev Wei per unit of the meter.
+    function _priceAt(uint256 backlog) private view returns (uint256) {
+        uint256 risen = Math.min(Math.saturatingSub(backlog, FREE_BACKLOG_MICROS), RISING_MICROS);
+        return entryPrice + ((PEAK_ENTRY_PRICE - entryPrice) * risen) / RISING_MICROS;
+    }
+
+    function _kindOf(bytes calldata transaction) private pure returns (uint256) {
+        return transaction.length == 0 ? 0 : uint8(transaction[0]) % LedgerTransaction.TYPES;
+    }
+
+    function _enqueue(bytes memory entry, uint256 meter, uint256 calls) private returns (uint64 number) {
+        // Check
         if (_head.frozen) revert RollupIsFrozen();
+        // If the first batch is rolled back, entries may be waiting: the rollup stays launched then.
+        if (_head.number == 0 && _head.queueLength == 0) revert RollupNotLaunched();
+        uint256 backlog = _backlog();
+        uint256 price = meter * _priceAt(backlog);
+        if (msg.value < price) revert WrongEntryFee(msg.value, price);
+
+        // Effect
         number = _head.queueLength++;
         _entries[number] = QueuedEntry(_queueHashWith(number, keccak256(entry)), uint40(block.timestamp));
+        if (backlog > FREE_BACKLOG_MICROS) delayOf[number] = backlog / MICROS;
+        queueUntil = uint64(block.timestamp * MICROS + backlog + _ENTRY_MICROS + calls * _CALL_MICROS);
         emit EntryQueued(number, entry);
+
+        // Interaction: the role that receives the lowest price must not get back what it pays for a flood.
+        uint256 burned = price - meter * entryPrice;
+        if (burned != 0) Address.sendValue(payable(BURNED), burned);
+        if (msg.value != price) Address.sendValue(payable(msg.sender), msg.value - price);
     }
 }

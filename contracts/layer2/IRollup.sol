@@ -78,11 +78,13 @@ struct WorkRates {
 /// @param nextLeaf `nextLeaf` of the latest batch's state.
 /// @param busyUntil The work clock, in Unix microseconds. It never falls.
 /// @param grownUntil The growth clock, in Unix milliseconds. A rollback resets it.
+/// @param postingGwei A lower bound of what all batches have cost their posters, in gwei.
 struct Work {
     uint64 gas;
     uint32 nextLeaf;
-    uint64 busyUntil;
-    uint64 grownUntil;
+    uint56 busyUntil;
+    uint48 grownUntil;
+    uint56 postingGwei;
 }
 
 /// @notice Parameters of a rollup, fixed at deployment.
@@ -129,6 +131,8 @@ interface IRollup is IPayouts {
 
     error RollupIsFrozen();
     error RollupIsNotFrozen();
+    /// @dev No sequencer has posted the first batch yet.
+    error RollupNotLaunched();
     /// @dev A batch must build on the latest one.
     error NotOnTheLatest(bytes32 parent, bytes32 latest);
     error WrongParentBlock(uint64 given, uint64 expected);
@@ -177,6 +181,7 @@ interface IRollup is IPayouts {
     /// @dev The segment leads to the claimed state.
     error BatchIsTrue(uint64 number, uint256 segment);
     error EntryTooLong(uint256 length, uint256 max);
+    /// @dev The value of the call is below the price of the entry.
     error WrongEntryFee(uint256 value, uint256 fee);
     error EntryPriceTooHigh(uint256 weiPerGas, uint256 most);
     error FreezeTooEarly(uint256 at);
@@ -217,18 +222,19 @@ interface IRollup is IPayouts {
     /// @notice Pays the caller's bond to `to`, a challenge window after `announceLeaving`.
     function withdrawBond(address payable to) external;
 
-    /// @notice Queues a transaction without signatures; the caller counts as its signer. At most `MAX_FORCED_BYTES`.
-    /// The value of the call must be `forcePrice(transaction)`. Eight more bytes at the end limit its validity to
-    /// account nonces up to that number, and use them all up: this prevents a second execution if the caller has signed
-    /// the same transaction before.
+    /// @notice Queues a transaction of at most `MAX_FORCED_BYTES`. Anyone may call, once the first batch is posted. The
+    /// value of the call must be at least `forcePrice(transaction)`; the rest returns to the caller.
+    /// @param transaction With its signature, or without one: then the caller counts as its signer, and may add the
+    /// hash of its context and a last nonce (`DESIGN.md`). That nonce prevents a second execution if the caller has
+    /// signed the same transaction before.
     function force(bytes calldata transaction) external payable returns (uint64 number);
 
-    /// @notice Queues an entry of the vault; the value of the call must be `depositPrice()`. Vault only.
+    /// @notice Queues an entry of the vault; the value of the call must be at least `depositPrice()`. Vault only.
     /// @param entry Entry without `queuedAt`.
     function enqueue(bytes calldata entry) external payable returns (uint64 number);
 
     /// @notice Ends posting permanently, if posting was open for a whole challenge window and no batch was posted, or
-    /// the queue was not served. Anyone may call. Rolls back all batches that are not final.
+    /// the queue was not served; never before the first batch. Anyone may call. Rolls back all batches that are not final.
     /// @param last The last final batch.
     /// @param next The batch after it; ignored if `last` is the latest.
     function freeze(Batch calldata last, Batch calldata next) external;
@@ -236,16 +242,16 @@ interface IRollup is IPayouts {
     /// @notice Admits or dismisses a sequencer. Role ROLLUP_ADMIN.
     function setSequencer(address sequencer, bool admitted) external;
 
-    /// @notice Sets the price of entries, in wei per unit of the meter; at most `MAX_ENTRY_PRICE`. Role ROLLUP_ADMIN.
+    /// @notice Sets the lowest price of entries, in wei per unit of the meter; at most `MAX_ENTRY_PRICE`. Role ROLLUP_ADMIN.
     function setEntryPrice(uint256 weiPerGas) external;
 
     /// @notice Stops calls of rules by transactions whose clock is in [from, to), and the deadlines of sessions, for a
     /// hard fork that reprices instructions of rules. Transactions that were forced before `from` still call rules.
     /// `from` must be at least a challenge window and a day ahead, and a day after the end of the previous halt. A halt
-    /// lasts at most 30 days. Role PARAMETERS.
+    /// lasts at most 30 days. Role ROLLUP_ADMIN.
     function setMovesHalt(uint64 from, uint64 to) external;
 
-    /// @notice Pays the collected prices of entries to `to`. Role ROLLUP_ADMIN.
+    /// @notice Pays what entries have paid at the lowest price to `to`. Role ROLLUP_ADMIN.
     function withdrawEntryFees(address payable to) external;
 
     /// @notice Sets the vault, once: only the vault can queue deposits. Role ADMIN, at deployment.
@@ -283,10 +289,10 @@ interface IRollup is IPayouts {
     /// `MAX_CLOCK_LAG` after it. All zero if there is none.
     function movesHaltAt(uint64 time) external view returns (Halt memory);
 
-    /// @notice Price in wei to queue a deposit.
+    /// @notice Price in wei to queue an entry of the vault now; it rises with the queue's backlog.
     function depositPrice() external view returns (uint256);
 
-    /// @notice Price in wei to force this transaction.
+    /// @notice Price in wei to force this transaction now.
     function forcePrice(bytes calldata transaction) external view returns (uint256);
 
     /// @notice EIP-712 digest of a certificate.
@@ -298,8 +304,14 @@ interface IRollup is IPayouts {
     /// @notice Block in which the commitment was first made; 0 if never.
     function committedAt(bytes32 commitment) external view returns (uint256);
 
-    /// @notice Price of entries, in wei per unit of the meter.
+    /// @notice Price of entries without a backlog, in wei per unit of the meter.
     function entryPrice() external view returns (uint256);
+
+    /// @notice The queue's clock: Unix microseconds at which half of the work clock has had time for all entries.
+    function queueUntil() external view returns (uint64);
+
+    /// @notice Seconds of backlog before an entry, which do not count for its age; 0 if there was at most a minute.
+    function delayOf(uint256 number) external view returns (uint256);
 
     /// @notice Contract that queues deposits; zero until it is set.
     function vault() external view returns (address);

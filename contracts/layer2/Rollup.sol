@@ -27,16 +27,12 @@ contract Rollup is IRollup, EntryQueue, PosterBonds, WorkClock, EIP712 {
     uint256 public constant MAX_CLOCK_LAG = 15 minutes;
     /// @notice Age at which batches must consume an entry.
     uint256 public constant FORCED_AFTER = 1 hours;
-    /// @notice Maximum number of old entries that a batch must consume.
-    uint256 public constant MAX_FORCED = 128;
     /// @notice Segments per blob: each takes a slot of 64 field elements.
     uint256 public constant SEGMENTS_PER_BLOB = 64;
     /// @notice Minimum number of blocks between a commitment and its proof.
     uint256 public constant PROOF_DELAY_BLOCKS = 2;
     /// @notice Notice of a halt beyond the challenge window, so that it is known before the batches that it applies to.
     uint256 public constant HALT_NOTICE = 1 days;
-    /// @dev Receives burned bonds.
-    address private constant BURNED = 0x000000000000000000000000000000000000dEaD;
 
     /// @inheritdoc IRollup
     uint256 public immutable OPEN_SECONDS;
@@ -67,6 +63,7 @@ contract Rollup is IRollup, EntryQueue, PosterBonds, WorkClock, EIP712 {
         RollupParams memory params
     )
         AccessManaged(authority)
+        EntryQueue(params.rates)
         PosterBonds(params.bond, params.challengeSeconds)
         WorkClock(params.rates, params.challengeSeconds)
         EIP712("COS GameNet", "1")
@@ -142,7 +139,8 @@ contract Rollup is IRollup, EntryQueue, PosterBonds, WorkClock, EIP712 {
         isProvenFalse[batchHash] = true;
         (uint256 reward, uint256 burned) = _takeBond(batch.poster, proof.prover);
         // Uses the parent's clock: a poster who is rolled back every day must not delay a freeze.
-        bool overdue = block.timestamp >= proof.parent.postedAt + OPEN_SECONDS + CHALLENGE_SECONDS;
+        uint256 since = _servedAt(proof.parent.number, proof.parent.postedAt);
+        bool overdue = since != 0 && block.timestamp >= since + OPEN_SECONDS + CHALLENGE_SECONDS;
         _setLatest(proof.parent, _head.queueLength, overdue);
         _countFrom(proof.parent.state);
         emit FraudProven(batch.number, batchHash, batch.poster, proof.prover, reward);
@@ -259,15 +257,22 @@ contract Rollup is IRollup, EntryQueue, PosterBonds, WorkClock, EIP712 {
         if (queueTime < least) revert QueueTimeTooEarly(queueTime, least);
     }
 
-    /// @dev Time from which every bonded account may post: `OPEN_SECONDS` after the latest batch or the first
-    /// unconsumed entry, whichever is earlier.
+    /// @dev Time from which every bonded account may post: `OPEN_SECONDS` after the latest batch or the time at
+    /// which the queue's clock reached the first unconsumed entry, whichever is earlier. Reverts before the launch.
     function _openAt(Head memory latest) private view returns (uint256 since) {
-        since = latest.postedAt;
+        since = _servedAt(latest.number, latest.postedAt);
+        if (since == 0) revert RollupNotLaunched();
         if (latest.queue != latest.queueLength) {
-            uint256 queuedAt = _queuedAt(latest.queue);
-            if (queuedAt < since) since = queuedAt;
+            uint256 reachedAt = _queuedAt(latest.queue) + delayOf[latest.queue];
+            if (reachedAt < since) since = reachedAt;
         }
         since += OPEN_SECONDS;
+    }
+
+    /// @dev Time from which a missing batch counts. The deployment starts no clock: if the first batch is rolled back,
+    /// the first entry does. Zero before the launch.
+    function _servedAt(uint256 number, uint256 postedAt) private view returns (uint256) {
+        return number == 0 ? _queuedAt(0) : postedAt;
     }
 
     function _append(

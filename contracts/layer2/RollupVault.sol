@@ -6,12 +6,15 @@ import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
 import {IERC1155Receiver} from "@openzeppelin/contracts/token/ERC1155/IERC1155Receiver.sol";
 import {IERC165} from "@openzeppelin/contracts/utils/introspection/IERC165.sol";
+import {Address} from "@openzeppelin/contracts/utils/Address.sol";
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {BitMaps} from "@openzeppelin/contracts/utils/structs/BitMaps.sol";
 import {IGame} from "../game/IGame.sol";
 import {IGameAssets} from "../game/IGameAssets.sol";
 import {Game, IGameRegistry} from "../game/IGameRegistry.sol";
 import {IGameRevenue} from "../game/IGameRevenue.sol";
+import {IMarketplace} from "../game/IMarketplace.sol";
+import {AssetId} from "../game/libraries/AssetId.sol";
 import {IRevenueSplitter} from "../staking/IRevenueSplitter.sol";
 import {Payouts} from "../token/Payouts.sol";
 import {Head, IRollup} from "./IRollup.sol";
@@ -33,16 +36,21 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
     using SafeERC20 for IERC20;
     using VaultEntry for bytes;
 
-    /// @dev Repayment of posting costs from fees in BNB.
     struct Repayment {
         address receiver;
-        uint64 counted;
-        uint128 weiPerBatch;
-        uint128 unrepaid;
+        uint16 shareBps;
+        uint128 reserve;
+        uint128 repaid;
+    }
+
+    struct Advance {
+        address payer;
+        bool claimed;
     }
 
     /// @inheritdoc IRollupVault
-    uint256 public constant MAX_WEI_PER_BATCH = 0.1 ether;
+    uint256 public constant MAX_REPAYMENT_BPS = 2_000;
+    uint256 private constant BPS = 10_000;
     uint32 private constant BNB_ASSET = 0;
     /// @dev Listings that are possible at once; each second adds one. Every follower fetches the code of each.
     uint256 private constant MAX_SAVED_LISTINGS = 16;
@@ -53,6 +61,8 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
     IGameAssets public immutable ASSETS;
     /// @inheritdoc IRollupVault
     IGameRevenue public immutable REVENUE;
+    /// @inheritdoc IRollupVault
+    IMarketplace public immutable MARKETPLACE;
     IGameRegistry private immutable _REGISTRY;
     IRevenueSplitter private immutable _SPLITTER;
 
@@ -62,10 +72,17 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
     mapping(uint256 id => uint256) public heldItemsOf;
     /// @inheritdoc IRollupVault
     mapping(address owner => mapping(uint256 id => uint256)) public owedItems;
+    /// @inheritdoc IRollupVault
+    mapping(bytes32 exitHash => Advance) public advanceOf;
+    /// @inheritdoc IRollupVault
+    mapping(uint256 id => mapping(uint32 asset => bool)) public isListed;
+    /// @inheritdoc IRollupVault
+    Repayment public postingRepayment;
     address[] private _tokens;
     BitMaps.BitMap private _claimed;
     BitMaps.BitMap private _refunded;
-    Repayment private _repayment;
+    /// @dev Leaves of markets whose royalties are paid; their fees may still wait.
+    BitMaps.BitMap private _royaltiesPaid;
     /// @dev Unix seconds up to which listings have used layer 1's time.
     uint256 private _listedUntil;
 
@@ -73,11 +90,12 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
         ROLLUP = params.rollup;
         ASSETS = params.assets;
         REVENUE = params.revenue;
+        MARKETPLACE = params.marketplace;
         _REGISTRY = params.revenue.REGISTRY();
         _SPLITTER = params.revenue.SPLITTER();
         _addAsset(BNB);
         _list(params.cos);
-        _setRepayment(params.repaid, params.weiPerBatch);
+        _setRepayment(params.repaid, params.repaymentBps);
     }
 
     /// @inheritdoc IRollupVault
@@ -94,7 +112,6 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
     ) external payable nonReentrant returns (uint64 entry) {
         // Check
         address token = tokenOf(asset);
-        uint256 price = _requirePayment(token == BNB ? amount : 0);
         _requireDeposit(amount, to);
         uint256 total = heldOf[asset] + amount;
         if (total > type(uint128).max) revert DepositTooLarge(total, type(uint128).max);
@@ -104,7 +121,7 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
 
         // Interaction
         if (token != BNB) _pull(IERC20(token), amount);
-        entry = ROLLUP.enqueue{value: price}(VaultEntry.ofAsset(to, balance, asset, amount));
+        entry = _enqueue(VaultEntry.ofAsset(to, balance, asset, amount), token == BNB ? amount : 0);
         emit Deposited(entry, msg.sender, to, asset, amount);
     }
 
@@ -133,55 +150,100 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
     /// @inheritdoc IRollupVault
     function listGame(uint256 gameId, uint32 asset) external payable nonReentrant returns (uint64 entry) {
         // Check
-        address token = tokenOf(asset);
-        uint256 price = _requirePayment(0);
         (IGame rules, ) = _REGISTRY.rulesForNew(gameId);
         Game memory game = _REGISTRY.gameOf(gameId);
-        if (game.rakeBps != 0 && !_SPLITTER.isTokenAllowed(token)) revert IRevenueSplitter.TokenNotAllowed(token);
+        _requireEarnable(asset, game.rakeBps);
+        if (isListed[gameId][asset]) revert ListedAlready(gameId, asset);
         uint256 listedUntil = Math.max(_listedUntil, block.timestamp - MAX_SAVED_LISTINGS) + 1;
         if (listedUntil > block.timestamp) revert ListingTooEarly(listedUntil);
 
         // Effect
+        isListed[gameId][asset] = true;
         _listedUntil = listedUntil;
 
         // Interaction: the cast is safe, because the registry numbers games in 64 bits.
-        entry = ROLLUP.enqueue{value: price}(
-            VaultEntry.ofGame(uint64(gameId), address(rules), asset, game.rakeBps, game.callGas)
-        );
+        entry = _enqueue(VaultEntry.ofGame(uint64(gameId), address(rules), asset, game.rakeBps, game.callGas), 0);
         emit GameListed(entry, gameId, asset);
+    }
+
+    /// @inheritdoc IRollupVault
+    function closeGame(uint256 gameId, uint32 game) external payable nonReentrant returns (uint64 entry) {
+        if (!_REGISTRY.gameOf(gameId).retired) revert GameNotRetired(gameId);
+        entry = _enqueue(VaultEntry.ofClosing(game, uint64(gameId)), 0);
+        emit GameClosed(entry, gameId, game);
+    }
+
+    /// @inheritdoc IRollupVault
+    function listItem(uint256 id, uint32 asset, uint32 market) external payable nonReentrant returns (uint64 entry) {
+        // Check
+        uint256 itemId = AssetId.itemOf(id);
+        // Reverts for an item that is not defined, whose royalty would read as zero.
+        ASSETS.supplyOf(itemId);
+        (, uint256 royaltyBps) = ASSETS.royaltyInfo(itemId, BPS);
+        uint16 feeBps = MARKETPLACE.feeBps();
+        _requireEarnable(asset, feeBps);
+        if (!isListed[itemId][asset]) market = 0;
+        else if (market == 0) revert ListedAlready(itemId, asset);
+
+        // Effect
+        isListed[itemId][asset] = true;
+
+        // Interaction
+        entry = _enqueue(VaultEntry.ofMarket(market, itemId, asset, uint16(royaltyBps), feeBps), 0);
+        emit ItemListed(entry, itemId, asset, uint16(royaltyBps), feeBps);
+    }
+
+    /// @inheritdoc IRollupVault
+    function advanceExit(bytes calldata exit) external payable nonReentrant {
+        // Check
+        bytes memory leaf = exit;
+        if (leaf.length != LedgerLeaves.EXIT_BYTES || leaf.get(LedgerLeaves.KIND) != LedgerLeaves.EXIT) revert NotAnExit();
+        bytes32 exitHash = keccak256(leaf);
+        Advance storage advance = advanceOf[exitHash];
+        if (advance.claimed || advance.payer != address(0)) revert ExitPaid(exitHash);
+        address token = tokenOf(uint32(leaf.get(LedgerLeaves.EXIT_ASSET)));
+        uint256 amount = Math.saturatingSub(leaf.get(LedgerLeaves.EXIT_AMOUNT), leaf.get(LedgerLeaves.EXIT_FEE));
+        uint256 value = token == BNB ? amount : 0;
+        if (msg.value != value) revert WrongAdvance(msg.value, value);
+
+        // Effect
+        advance.payer = msg.sender;
+        address receiver = address(uint160(leaf.get(LedgerLeaves.EXIT_RECEIVER)));
+        emit ExitAdvanced(exitHash, msg.sender, receiver, amount);
+
+        // Interaction
+        if (token != BNB) _pull(IERC20(token), amount);
+        _payOrOwe(receiver, token, amount);
     }
 
     /// @inheritdoc IRollupVault
     function claimExit(Batch calldata batch, LeafProof calldata exit) external nonReentrant {
         (bytes memory leaf, uint256 kind) = exit.open(ROLLUP.finalState(batch).root);
-        address owner = address(uint160(leaf.get(LedgerLeaves.OWNER)));
+        if (kind != LedgerLeaves.EXIT && kind != LedgerLeaves.ITEM_EXIT) revert WrongLeafKind(exit.index, kind);
+        _claim(exit.index);
         if (kind == LedgerLeaves.EXIT) {
-            _claim(exit.index);
-            _payLeaf(exit.index, owner, leaf.get(LedgerLeaves.EXIT_ASSET), leaf.get(LedgerLeaves.EXIT_AMOUNT));
-        } else if (kind == LedgerLeaves.ITEM_EXIT) {
-            _claim(exit.index);
-            _payItemLeaf(exit.index, owner, leaf.get(LedgerLeaves.EXIT_ITEM), leaf.get(LedgerLeaves.EXIT_ITEM_AMOUNT));
+            Advance storage advance = advanceOf[keccak256(leaf)];
+            advance.claimed = true;
+            address to = advance.payer;
+            if (to == address(0)) to = address(uint160(leaf.get(LedgerLeaves.EXIT_RECEIVER)));
+            _payLeaf(exit.index, to, leaf.get(LedgerLeaves.EXIT_ASSET), leaf.get(LedgerLeaves.EXIT_AMOUNT));
         } else {
-            revert WrongLeafKind(exit.index, kind);
+            address to = address(uint160(leaf.get(LedgerLeaves.EXIT_ITEM_RECEIVER)));
+            _payItemLeaf(exit.index, to, leaf.get(LedgerLeaves.EXIT_ITEM), leaf.get(LedgerLeaves.EXIT_ITEM_AMOUNT));
         }
     }
 
     /// @inheritdoc IRollupVault
     function claimFees(Batch calldata batch, LeafProof calldata exit) external nonReentrant {
         (bytes memory leaf, uint256 kind) = exit.open(ROLLUP.finalState(batch).root);
-        uint256 gameId = leaf.get(LedgerLeaves.GAME_ID);
-        if (kind == LedgerLeaves.FEE_EXIT) {
-            _claim(exit.index);
-            uint256 amount = leaf.get(LedgerLeaves.FEE_EXIT_AMOUNT);
-            _passOn(exit.index, batch.number, gameId, uint32(leaf.get(LedgerLeaves.FEE_EXIT_ASSET)), amount);
-        } else if (kind == LedgerLeaves.GAME) {
-            _requireFrozen(batch);
-            _claim(exit.index);
-            uint256 fees = leaf.get(LedgerLeaves.FEES);
-            _passOn(exit.index, batch.number, gameId, uint32(leaf.get(LedgerLeaves.GAME_ASSET)), fees);
-        } else {
-            revert WrongLeafKind(exit.index, kind);
-        }
+        if (kind == LedgerLeaves.GAME || kind == LedgerLeaves.MARKET) _requireFrozen(batch);
+        else if (kind != LedgerLeaves.FEE_EXIT && kind != LedgerLeaves.MARKET_EXIT) revert WrongLeafKind(exit.index, kind);
+        _claim(exit.index);
+        if (kind == LedgerLeaves.MARKET || kind == LedgerLeaves.MARKET_EXIT) return _payMarket(exit.index, leaf);
+        (uint256 asset, uint256 fees) = kind == LedgerLeaves.GAME
+            ? (LedgerLeaves.GAME_ASSET, LedgerLeaves.FEES)
+            : (LedgerLeaves.FEE_EXIT_ASSET, LedgerLeaves.FEE_EXIT_AMOUNT);
+        _passOn(exit.index, leaf.get(LedgerLeaves.GAME_ID), uint32(leaf.get(asset)), leaf.get(fees));
     }
 
     /// @inheritdoc IRollupVault
@@ -277,8 +339,8 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
     }
 
     /// @inheritdoc IRollupVault
-    function setPostingRepayment(address receiver, uint256 weiPerBatch) external restricted {
-        _setRepayment(receiver, weiPerBatch);
+    function setPostingRepayment(address receiver, uint16 shareBps) external restricted {
+        _setRepayment(receiver, shareBps);
     }
 
     /// @notice Accepts the games' assets only while the vault itself transfers them; anything else sent here would be
@@ -320,16 +382,6 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
         return uint32(_tokens.length);
     }
 
-    /// @inheritdoc IRollupVault
-    function postingRepayment()
-        external
-        view
-        returns (address receiver, uint256 weiPerBatch, uint256 unrepaid, uint64 countedBatch)
-    {
-        Repayment memory repayment = _repayment;
-        return (repayment.receiver, repayment.weiPerBatch, repayment.unrepaid, repayment.counted);
-    }
-
     /// @notice ERC-165: a receiver of ERC-1155.
     function supportsInterface(bytes4 interfaceId) external pure returns (bool) {
         return interfaceId == type(IERC1155Receiver).interfaceId || interfaceId == type(IERC165).interfaceId;
@@ -359,13 +411,11 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
         emit AssetListed(asset, token);
     }
 
-    function _setRepayment(address receiver, uint256 weiPerBatch) private {
-        if (weiPerBatch > MAX_WEI_PER_BATCH) revert RepaymentTooHigh(weiPerBatch, MAX_WEI_PER_BATCH);
-        if (receiver == address(0) && weiPerBatch != 0) revert RepaymentReceiverMissing(weiPerBatch);
-        (_repayment.receiver, _repayment.weiPerBatch) = (receiver, uint128(weiPerBatch));
-        // The rest could not be paid to anyone.
-        if (receiver == address(0)) _repayment.unrepaid = 0;
-        emit PostingRepaymentSet(receiver, weiPerBatch);
+    function _setRepayment(address receiver, uint16 shareBps) private {
+        if (shareBps > MAX_REPAYMENT_BPS) revert RepaymentTooHigh(shareBps, MAX_REPAYMENT_BPS);
+        if (receiver == address(0)) revert ZeroReceiver();
+        (postingRepayment.receiver, postingRepayment.shareBps) = (receiver, shareBps);
+        emit PostingRepaymentSet(receiver, shareBps);
     }
 
     function _depositItems(
@@ -376,7 +426,6 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
         uint32 account
     ) private returns (uint64 entry) {
         // Check
-        uint256 price = _requirePayment(0);
         _requireDeposit(amount, to);
         uint256 total = heldItemsOf[id] + amount;
         if (total > type(uint64).max) revert DepositTooLarge(total, type(uint64).max);
@@ -386,7 +435,7 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
 
         // Interaction
         ASSETS.safeTransferFrom(msg.sender, address(this), id, amount, "");
-        return ROLLUP.enqueue{value: price}(VaultEntry.ofItems(kind, to, account, id, amount));
+        return _enqueue(VaultEntry.ofItems(kind, to, account, id, amount), 0);
     }
 
     /// @dev Takes exactly `amount`, or reverts.
@@ -427,14 +476,32 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
         emit ItemsOwed(to, id, amount);
     }
 
-    /// @dev Passes on a game's fees: those in BNB repay posting costs first.
-    function _passOn(uint32 index, uint64 batch, uint256 gameId, uint32 asset, uint256 amount) private {
-        uint256 repaid = asset == BNB_ASSET ? _repay(batch, amount) : 0;
-        emit FeesClaimed(index, gameId, asset, amount, repaid);
-        _pay(_repayment.receiver, asset, repaid);
-        uint256 rest = amount - repaid;
+    /// @dev Pays a market's royalties to the item's receiver, or with the fees if it has none any more. If the splitter
+    /// does not take the fees now, the royalties are paid alone, and the leaf can be claimed again.
+    function _payMarket(uint32 index, bytes memory market) private {
+        uint256 itemId = market.get(LedgerLeaves.MARKET_ITEM);
+        uint32 asset = uint32(market.get(LedgerLeaves.MARKET_ASSET));
+        uint256 royalties = _royaltiesPaid.get(index) ? 0 : market.get(LedgerLeaves.ROYALTIES);
+        uint256 fees = market.get(LedgerLeaves.MARKET_FEES);
+        (address receiver, ) = ASSETS.royaltyInfo(itemId, 0);
+        if (receiver == address(0)) {
+            fees += royalties;
+        } else if (royalties != 0) {
+            _royaltiesPaid.set(index);
+            _payLeaf(index, receiver, asset, royalties);
+            if (fees != 0 && !_SPLITTER.isTokenAllowed(tokenOf(asset))) return _claimed.unset(index);
+        }
+        _passOn(index, AssetId.gameOf(itemId), asset, fees);
+    }
+
+    /// @dev Passes on a game's fees, less the share of those in BNB that is kept for posting.
+    function _passOn(uint32 index, uint256 gameId, uint32 asset, uint256 amount) private {
+        uint256 kept = asset == BNB_ASSET ? (amount * postingRepayment.shareBps) / BPS : 0;
+        emit FeesClaimed(index, gameId, asset, amount, kept);
+        heldOf[asset] -= amount;
+        if (asset == BNB_ASSET) _repay(kept);
+        uint256 rest = amount - kept;
         if (rest == 0) return;
-        heldOf[asset] -= rest;
         address token = tokenOf(asset);
         if (token == BNB) {
             REVENUE.credit{value: rest}(gameId, token, rest);
@@ -444,23 +511,29 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
         }
     }
 
-    /// @dev Part of `amount` that repays posting costs. `batch` is final, and so are all before it.
-    function _repay(uint64 batch, uint256 amount) private returns (uint256 repaid) {
-        Repayment memory repayment = _repayment;
-        uint256 unrepaid = repayment.unrepaid;
-        if (batch > repayment.counted) {
-            unrepaid += uint256(batch - repayment.counted) * repayment.weiPerBatch;
-            _repayment.counted = batch;
-        }
-        repaid = Math.min(amount, unrepaid);
-        // No overflow: at most 2^64 batches at 2^57 wei each.
-        _repayment.unrepaid = uint128(unrepaid - repaid);
+    /// @dev Adds to the reserve, and repays from it what posting has cost.
+    function _repay(uint256 kept) private {
+        Repayment storage repayment = postingRepayment;
+        uint256 reserve = repayment.reserve + kept;
+        uint256 amount = Math.min(reserve, uint256(ROLLUP.work().postingGwei) * 1 gwei - repayment.repaid);
+        // No overflow: all BNB together is far below 2^128 wei.
+        (repayment.reserve, repayment.repaid) = (uint128(reserve - amount), uint128(repayment.repaid + amount));
+        emit PostingRepaid(repayment.receiver, amount);
+        _payOrOwe(repayment.receiver, BNB, amount);
     }
 
-    /// @dev Requires the price of an entry plus `amount` as the value of the call; returns that price.
-    function _requirePayment(uint256 amount) private view returns (uint256 price) {
-        price = ROLLUP.depositPrice();
-        if (msg.value != price + amount) revert WrongDepositPayment(msg.value, price + amount);
+    /// @dev Queues an entry from the value of the call, of which `kept` stays here; the rest returns to the caller.
+    function _enqueue(bytes memory entry, uint256 kept) private returns (uint64 number) {
+        uint256 price = ROLLUP.depositPrice();
+        if (msg.value < price + kept) revert WrongDepositPayment(msg.value, price + kept);
+        number = ROLLUP.enqueue{value: price}(entry);
+        if (msg.value != price + kept) Address.sendValue(payable(msg.sender), msg.value - price - kept);
+    }
+
+    /// @dev Requires a listed asset, in which the splitter takes revenue unless there is none.
+    function _requireEarnable(uint32 asset, uint256 bps) private view {
+        address token = tokenOf(asset);
+        if (bps != 0 && !_SPLITTER.isTokenAllowed(token)) revert IRevenueSplitter.TokenNotAllowed(token);
     }
 
     function _requireFrozen(Batch calldata batch) private view {

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.30;
 
-import {BatchContext} from "./libraries/LedgerAuthority.sol";
+import {SessionExecutor} from "./SessionExecutor.sol";
+import {BatchContext, Step} from "./libraries/LedgerAuthority.sol";
 import {LedgerExecutor} from "./libraries/LedgerExecutor.sol";
 import {LedgerLeaves, Leaves} from "./libraries/LedgerLeaves.sol";
 import {LedgerTree} from "./libraries/LedgerTree.sol";
@@ -25,7 +26,14 @@ struct Witness {
 contract RollupVerifier {
     using LedgerLeaves for Leaves;
 
+    /// @notice Contract that executes the transactions of sessions.
+    SessionExecutor public immutable SESSIONS;
+
     error WrongRoot(bytes32 given, bytes32 expected);
+
+    constructor(SessionExecutor sessions) {
+        SESSIONS = sessions;
+    }
 
     /// @notice State after `body` was executed from `state`. Source: COS paper (rollup).
     /// @return stateAfter The new state.
@@ -36,23 +44,27 @@ contract RollupVerifier {
         bytes calldata body,
         Witness calldata witness
     ) external view returns (LedgerState memory stateAfter, uint256[] memory results) {
-        Leaves memory leaves = Leaves(witness.indices, witness.leaves, state.nextLeaf, state.gas);
-        leaves.requireAscending();
-        bytes32[] memory before = _hashes(leaves.leaves);
-        uint256 queue;
-        (queue, results) = LedgerExecutor.execute(leaves, context, body, witness.entries, state.queue);
-        bytes32 root = state.root;
-        if (leaves.indices.length != 0) {
-            (bytes32 given, bytes32 current) = LedgerTree.roots(
-                witness.indices,
-                before,
-                _hashes(leaves.leaves),
-                witness.siblings
-            );
-            if (given != root) revert WrongRoot(given, root);
-            root = current;
-        }
-        stateAfter = LedgerState(root, uint32(leaves.next), uint64(queue), uint64(leaves.gas));
+        Step memory step;
+        (step.context, step.queue) = (context, state.queue);
+        step.leaves = Leaves(witness.indices, witness.leaves, state.nextLeaf, state.gas);
+        step.leaves.requireAscending();
+        bytes32[] memory before = _hashes(step.leaves.leaves);
+        results = LedgerExecutor.execute(step, SESSIONS, body, witness.entries);
+        bytes32 root = _rootAfter(state.root, before, step.leaves, witness.siblings);
+        stateAfter = LedgerState(root, uint32(step.leaves.next), uint64(step.queue), uint64(step.leaves.gas));
+    }
+
+    /// @dev Reverts unless the leaves had the hashes `before` in the tree with this root.
+    function _rootAfter(
+        bytes32 root,
+        bytes32[] memory before,
+        Leaves memory leaves,
+        bytes32[] calldata siblings
+    ) private pure returns (bytes32) {
+        if (before.length == 0) return root;
+        (bytes32 given, bytes32 current) = LedgerTree.roots(leaves.indices, before, _hashes(leaves.leaves), siblings);
+        if (given != root) revert WrongRoot(given, root);
+        return current;
     }
 
     function _hashes(bytes[] memory leaves) private pure returns (bytes32[] memory hashes) {

@@ -15,6 +15,13 @@ abstract contract WorkClock is IRollup {
     uint256 private constant MAX_SAVED_GROWTH = 7 days;
     /// @dev No entry creates more, so deposits and forced exits never wait for the growth clock.
     uint256 private constant FREE_LEAVES_PER_ENTRY = 2;
+    /// @dev Lower bounds of the gas of posting: of any batch, also one that overwrites the hash of another after a
+    /// rollback, and by its calldata (EIP-7623).
+    uint256 private constant MIN_POSTING_GAS = 45_000;
+    uint256 private constant TRANSACTION_GAS = 21_000;
+    uint256 private constant MIN_GAS_PER_BYTE = 10;
+    /// @dev Highest gas price that counts as a cost of posting.
+    uint256 private constant MAX_GAS_PRICE = 10 gwei;
     uint256 private constant MICROS = 1e6;
     uint256 private constant MILLIS = 1e3;
 
@@ -67,7 +74,15 @@ abstract contract WorkClock is IRollup {
                 Math.saturatingSub(nextLeaf - before.nextLeaf, FREE_LEAVES_PER_ENTRY * entries) * _LEAF_MILLIS;
             if (grownUntil > most) revert TooManyLeaves(grownUntil, most);
 
-            _work = Work(gas, nextLeaf, uint64(busyUntil), uint64(grownUntil));
+            _work = Work(gas, nextLeaf, uint56(busyUntil), uint48(grownUntil), before.postingGwei + _postingGwei());
+        }
+    }
+
+    /// @dev A lower bound of what this transaction costs its sender.
+    function _postingGwei() private view returns (uint56) {
+        unchecked {
+            uint256 gas = Math.max(MIN_POSTING_GAS, TRANSACTION_GAS + MIN_GAS_PER_BYTE * msg.data.length);
+            return uint56((gas * Math.min(tx.gasprice, MAX_GAS_PRICE)) / 1 gwei);
         }
     }
 

@@ -12,16 +12,16 @@ contract LedgerFormatsMock {
 
     /// @notice A transaction without signatures: its kind, its fields (hashes of fields of bytes), and its digest.
     /// @param leafContext Context of its leaves, as in `LedgerLeafContext`.
-    /// @param signerAccount The signing account: its leaf, its owner, its nonce.
+    /// @param signerAccount The signing account: its leaf, its owner, the slot, the nonce.
     function transaction(
         bytes calldata data,
         uint256[] calldata leafContext,
-        uint256[3] calldata signerAccount,
+        uint256[4] calldata signerAccount,
         bytes32 separator
     ) external pure returns (bool ok, uint256 kind, uint256[] memory values, bytes32 digest) {
         LedgerTx memory read;
         uint256 end;
-        (ok, read, end) = LedgerTransaction.read(data, 0, false);
+        (ok, read, end) = LedgerTransaction.read(data, 0);
         ok = ok && end == data.length;
         if (!ok) return (ok, kind, values, digest);
         (kind, values) = (read.kind, new uint256[](read.count));

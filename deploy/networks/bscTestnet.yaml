@@ -73,10 +73,10 @@ SEQUENCER: ""
 SEQUENCER_BOND: 100
 # Days in which a batch may be proven false.
 CHALLENGE_DAYS: 7
-# Wei per unit of gas that the proof of a deposit or a forced transaction may cost.
+# Wei per unit of gas that the proof of a deposit or a forced transaction may cost, while the queue is short.
 ENTRY_PRICE: 100000000
-# Wei of games' fees that a batch has cost to post.
-POSTING_REPAYMENT: 330000000000000
+# Basis points of games' fees in BNB that repay posting, up to its cost.
+POSTING_REPAYMENT_BPS: 500
 # Receives that. Empty: the sequencer, or the multisig.
 POSTING_RECEIVER: ""
 

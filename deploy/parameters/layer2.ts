@@ -15,14 +15,14 @@ export interface RollupParameters {
   readonly openSeconds: bigint;
   /** Time of layer 1 that batches are charged for the work of followers. */
   readonly rates: WorkRates;
-  /** Wei that an entry of the queue pays for each unit of gas that its proof may cost. */
+  /** Wei that an entry of a short queue pays for each unit of gas that its proof may cost. */
   readonly entryPrice: bigint;
   /** May post at any time, once it has paid its bond. */
   readonly sequencer: string | undefined;
   /** Receives what posting has cost, of the games' fees in BNB. */
   readonly repaid: string;
-  /** That cost of a batch, in wei. */
-  readonly weiPerBatch: bigint;
+  /** Share of the games' fees in BNB that is kept to repay it, in basis points. */
+  readonly repaymentBps: bigint;
 }
 
 type Values = Omit<RollupParameters, "sequencer" | "repaid">;
@@ -39,8 +39,7 @@ const LIVE_ROLLUP: Values = {
   rates: LIVE_RATES,
   // Twice BSC's least gas price: whoever fills the queue pays for what it makes others do.
   entryPrice: 100_000_000n,
-  // A batch of 1,024 transactions in calldata takes about 3,300,000 gas, at that price.
-  weiPerBatch: 330_000_000_000_000n,
+  repaymentBps: 500n,
 };
 
 /** As on a live network, but for a window that one can wait for, and the default rates. */
@@ -49,8 +48,8 @@ const LOCAL_ROLLUP: Values = { ...LIVE_ROLLUP, challengeSeconds: MINUTE, rates: 
 /** More is wei or seconds, or a slip. */
 const [MAX_BOND, MAX_CHALLENGE_SECONDS] = [parseEther("10000"), 30n * DAY];
 
-/** `RollupVault.MAX_WEI_PER_BATCH` and `EntryQueue.MAX_ENTRY_PRICE`. */
-const [MAX_WEI_PER_BATCH, MAX_ENTRY_PRICE] = [parseEther("0.1"), 1_000_000_000n];
+/** `RollupVault.MAX_REPAYMENT_BPS` and `EntryQueue.MAX_ENTRY_PRICE`. */
+const [MAX_REPAYMENT_BPS, MAX_ENTRY_PRICE] = [2_000n, 1_000_000_000n];
 
 export function localRollup(multisig: string, sequencer: string | undefined): RollupParameters {
   return { ...LOCAL_ROLLUP, sequencer, repaid: sequencer ?? multisig };
@@ -66,7 +65,7 @@ export function readRollup(read: EnvironmentReader, multisig: string): RollupPar
     entryPrice: read.integer("ENTRY_PRICE", LIVE_ROLLUP.entryPrice),
     sequencer,
     repaid: readAccount(read, "POSTING_RECEIVER", sequencer ?? multisig),
-    weiPerBatch: read.integer("POSTING_REPAYMENT", LIVE_ROLLUP.weiPerBatch),
+    repaymentBps: read.integer("POSTING_REPAYMENT_BPS", LIVE_ROLLUP.repaymentBps),
   };
 }
 
@@ -75,7 +74,7 @@ export function validateRollup(rollup: RollupParameters, accounts: AccountRules)
   const refuse = (key: string, message: string): never => {
     throw new DeploymentError(message, { key });
   };
-  const { bond, challengeSeconds, entryPrice, sequencer, repaid, weiPerBatch } = rollup;
+  const { bond, challengeSeconds, entryPrice, sequencer, repaid, repaymentBps } = rollup;
   if (bond === 0n) refuse("SEQUENCER_BOND", "is 0: a false batch would cost nothing");
   if (bond > MAX_BOND) {
     refuse("SEQUENCER_BOND", `is ${bond / parseEther("1")}: give whole BNB, at most ${MAX_BOND / parseEther("1")}`);
@@ -85,8 +84,8 @@ export function validateRollup(rollup: RollupParameters, accounts: AccountRules)
   }
   if (challengeSeconds === 0n) refuse("CHALLENGE_DAYS", "is 0: nobody could prove a batch false");
   if (entryPrice > MAX_ENTRY_PRICE) refuse("ENTRY_PRICE", `is ${entryPrice} wei: at most ${MAX_ENTRY_PRICE}`);
-  if (weiPerBatch > MAX_WEI_PER_BATCH) {
-    refuse("POSTING_REPAYMENT", `is ${weiPerBatch} wei: at most ${MAX_WEI_PER_BATCH}`);
+  if (repaymentBps > MAX_REPAYMENT_BPS) {
+    refuse("POSTING_REPAYMENT_BPS", `is ${repaymentBps}: give basis points, at most ${MAX_REPAYMENT_BPS}`);
   }
   if (sequencer !== undefined) accounts.require("SEQUENCER", sequencer);
   accounts.require("POSTING_RECEIVER", repaid);

@@ -59,9 +59,9 @@ const DECIDES: Readonly<Partial<Record<ContractName, Readonly<Record<string, Dec
     EntryPriceSet: ({ weiPerGas }) => ({ "Rollup entry price": weiPerGas }),
   },
   RollupVault: {
-    PostingRepaymentSet: ({ receiver, weiPerBatch }) => ({
+    PostingRepaymentSet: ({ receiver, shareBps }) => ({
       "RollupVault repays": receiver,
-      "RollupVault repays for a batch": weiPerBatch,
+      "RollupVault share for posting": shareBps,
     }),
   },
   EcosystemVault: {

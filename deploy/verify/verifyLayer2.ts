@@ -11,17 +11,18 @@ export async function verifyLayer2(
   provider: Provider,
 ): Promise<readonly Finding[]> {
   if (contracts === undefined || parameters.rollup === undefined) return [];
-  const { rollup, vault, certificateSlashing } = contracts;
-  const { bond, challengeSeconds, openSeconds, entryPrice, sequencer, repaid, weiPerBatch } = parameters.rollup;
+  const { rollup, vault, verifier, certificateSlashing } = contracts;
+  const { bond, challengeSeconds, openSeconds, entryPrice, sequencer, repaid, repaymentBps } = parameters.rollup;
   const { Gateway, RollupVerifier, CalldataSegments, BlobSegments, Rollup, RollupVault } = record.contracts;
-  const { COSToken, GameAssets, GameRevenue, ValidatorRegistry } = record.contracts;
+  const { COSToken, GameAssets, GameRevenue, Marketplace, SessionExecutor, ValidatorRegistry } = record.contracts;
   const manager = await accessManager.getAddress();
-  const [receiver, perBatch] = await vault.postingRepayment();
+  const [receiver, shareBps] = await vault.postingRepayment();
   const rates = await rollup.workRates();
   return [
     finding("Rollup authority", manager, await rollup.authority()),
     finding("Rollup GATEWAY", Gateway?.address, await rollup.GATEWAY()),
     finding("Rollup VERIFIER", RollupVerifier?.address, await rollup.VERIFIER()),
+    finding("RollupVerifier SESSIONS", SessionExecutor?.address, await verifier.SESSIONS()),
     finding("Rollup CALLDATA_SEGMENTS", CalldataSegments?.address, await rollup.CALLDATA_SEGMENTS()),
     finding("Rollup BLOB_SEGMENTS", BlobSegments?.address, await rollup.BLOB_SEGMENTS()),
     finding("Rollup BOND", bond, await rollup.BOND()),
@@ -41,9 +42,10 @@ export async function verifyLayer2(
     finding("RollupVault ROLLUP", Rollup?.address, await vault.ROLLUP()),
     finding("RollupVault ASSETS", GameAssets?.address, await vault.ASSETS()),
     finding("RollupVault REVENUE", GameRevenue?.address, await vault.REVENUE()),
+    finding("RollupVault MARKETPLACE", Marketplace?.address, await vault.MARKETPLACE()),
     finding("RollupVault asset 1", COSToken?.address, await vault.tokenOf(1)),
     finding("RollupVault repays", repaid, receiver),
-    finding("RollupVault repays for a batch", weiPerBatch, perBatch),
+    finding("RollupVault share for posting", repaymentBps, shareBps),
     finding("CertificateSlashing ROLLUP", Rollup?.address, await certificateSlashing.ROLLUP()),
     finding("CertificateSlashing REGISTRY", ValidatorRegistry?.address, await certificateSlashing.REGISTRY()),
   ];

@@ -4,7 +4,7 @@ import { ASSET, RollupClient } from "../../sdk/layer2/rollupClient";
 import { describeHolders } from "./describeHolders";
 import { fillFaucet, giveTestCoins } from "./faucet";
 import { startLocalIndex } from "./localIndex";
-import { ACCOUNTS, deployLocalNetwork, type DeployedNetwork, type LocalNetwork } from "../network";
+import { ACCOUNTS, deployLocalNetwork, type LocalNetwork } from "../network";
 import { freePort } from "../nodes/nodes";
 import { startPages, type Pages } from "./pages";
 import { passTime } from "./passTime";
@@ -62,13 +62,14 @@ export async function startPlayground(options: PlaygroundOptions): Promise<Playg
       operators: OPERATORS,
       blockTime: BLOCK_TIME_SECONDS,
       layer2: true,
+      sponsored: Object.values(GAMES),
       isFunded: true,
       ...(challengeSeconds !== undefined && { challengeSeconds }),
       ...(pollMs !== undefined && { pollMs }),
     });
     stops.push(() => deployed.stop());
     const purse = Wallet.createRandom();
-    const [tokens] = await Promise.all([createLocalTokens(deployed), bringGames(deployed, purse)]);
+    const tokens = await createLocalTokens(deployed);
     await fillFaucet(deployed, tokens);
     onProgress(
       "tokens: COS and GOLD on both chains; FROST, whose counterpart away is paused, so that an exchange fails there",
@@ -76,8 +77,11 @@ export async function startPlayground(options: PlaygroundOptions): Promise<Playg
     pages.done("the contracts");
     const network = await deployed.start();
     const lockboxes = [await tokens.cos.lockbox.getAddress()];
+    const bringing = bringGames(network, purse);
+    bringing.catch(() => undefined);
     const index = await startLocalIndex(network, { directory, port: ports.index, lockboxes });
     stops.push(() => index.stop());
+    await bringing;
     pages.done("relayers and game server");
     const description = { ...(await describe(network)), holders: describeHolders(network, tokens), secondsAhead: 0 };
     const paying = await startSponsor(network, purse, sponsor, {
@@ -98,8 +102,8 @@ export async function startPlayground(options: PlaygroundOptions): Promise<Playg
   }
 }
 
-/** Queues the sample games and the sponsor's coins for layer 2, which consumes them at its start. */
-async function bringGames({ home }: DeployedNetwork, purse: HDNodeWallet): Promise<void> {
+/** Queues the sample games and the sponsor's coins for layer 2. The deposit is last: once it is credited, all is there. */
+async function bringGames({ home }: LocalNetwork, purse: HDNodeWallet): Promise<void> {
   const { rollup } = home.deployment;
   if (rollup === undefined) throw new Error("the home chain has no rollup");
   const venue = { rollup: await rollup.rollup.getAddress(), vault: await rollup.vault.getAddress() };

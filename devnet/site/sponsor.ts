@@ -1,24 +1,17 @@
 import { setTimeout as delay } from "node:timers/promises";
-import {
-  Transaction,
-  getAddress,
-  isAddress,
-  isHexString,
-  parseEther,
-  type BaseWallet,
-  type Provider,
-  type Signer,
-} from "ethers";
+import { isAddress, parseEther, type BaseWallet, type Signer } from "ethers";
 import fastify, { type FastifyInstance } from "fastify";
 import { z } from "zod";
-import { HttpError, answerErrors, notFound, parseRequest } from "../../runtime/http/httpError";
+import { HttpError, answerErrors, parseRequest } from "../../runtime/http/httpError";
 import { isLocalChain } from "../../protocol/chains";
 import { SdkError } from "../../sdk/errors";
+import { exitBytes, type Exit } from "../../sdk/layer2/exit";
 import { LedgerAccount } from "../../sdk/layer2/ledgerAccount";
 import type { LedgerVenue } from "../../sdk/layer2/ledgerDomain";
 import { ASSET, RollupClient } from "../../sdk/layer2/rollupClient";
 import { SequencerApi, type LeafNamed } from "../../sdk/layer2/sequencerApi";
 import { walletSigner } from "../../sdk/layer2/ledgerSigner";
+import { exitFee } from "../../web/src/coins";
 import { controlRoutes, type Controls } from "./controlRoutes";
 import { ACCOUNTS, type LocalNetwork } from "../network";
 
@@ -29,39 +22,9 @@ const ENOUGH = parseEther("0.1");
 const POLL_MS = 250;
 
 const address = z.string().refine((value) => isAddress(value), "give an address");
-const coinsBody = z.strictObject({ address });
-const claimBody = z.strictObject({
-  leaf: z.int().positive(),
-  passOn: z
-    .string()
-    .max(2_000)
-    .refine((value) => isHexString(value), "give a signed transaction")
-    .optional(),
-});
-const leafParams = z.strictObject({
-  leaf: z
-    .string()
-    .regex(/^\d{1,10}$/)
-    .transform(Number),
-});
+const playerBody = z.strictObject({ address });
 
-/** An exit to be paid. */
-interface Claim {
-  readonly leaf: number;
-  readonly owner: string;
-  /** Final receiver of the coins. */
-  to: string;
-  /** The owner's signed payment that forwards the coins. */
-  passOn: string | undefined;
-  /** Unix seconds from which it can be paid; undefined before its batch is on layer 1. */
-  finalAt?: number;
-  /** Hash of the payment once it was sent. */
-  sent?: string;
-  /** The same once it is in a block. */
-  transaction?: string;
-}
-
-/** Gives players test coins and pays for their exits, as a studio would, on a local network. */
+/** Gives players test coins and advances their exits, as a studio would, on a local network. */
 export interface Sponsor {
   stop(): Promise<void>;
 }
@@ -79,21 +42,21 @@ export async function startSponsor(
   if (!isLocalChain(BigInt(home.node.chainId))) throw new Error("the sponsor is for local networks only");
   const venue = { chainId: BigInt(home.node.chainId), rollup: await contracts.rollup.getAddress() };
   const api = new SequencerApi(sequencer.url, fetch);
-  const claims = new Claims({
-    ...{ api, provider: home.provider, payer: home.account(ACCOUNTS.sponsor) },
-    client: new RollupClient({ ...venue, vault: await contracts.vault.getAddress() }, home.provider),
-    challengeSeconds: Number(await contracts.rollup.CHALLENGE_SECONDS()),
-  });
+  const client = new RollupClient({ ...venue, vault: await contracts.vault.getAddress() }, home.provider);
+  const exits = new Exits(api, client, home.account(ACCOUNTS.sponsor));
 
   const app = fastify({ bodyLimit: 8_192, forceCloseConnections: true });
   answerErrors(app, console);
   coinRoutes(app, api, await arrived(api, purse, venue));
-  claimRoutes(app, claims);
+  app.post("/sponsor/exits", async (request) => {
+    await answered(exits.addAllOf(parseRequest(playerBody, request.body).address));
+    return {};
+  });
   controlRoutes(app, controls);
   await app.listen({ host: "127.0.0.1", port });
 
   const stopped = new AbortController();
-  const working = claims.payUntil(stopped.signal);
+  const working = exits.payUntil(stopped.signal);
   return {
     async stop() {
       stopped.abort();
@@ -112,7 +75,7 @@ interface Purse {
 
 function coinRoutes(app: FastifyInstance, api: SequencerApi, { account, balance }: Purse): void {
   app.post("/sponsor/coins", async (request) => {
-    const receiver = parseRequest(coinsBody, request.body).address;
+    const receiver = parseRequest(playerBody, request.body).address;
     const accounts = await answered(api.accountsOf(receiver.toLowerCase()));
     const [held] = accounts.flatMap(({ balances }) => balances.filter(isCoins)).sort(byAmount);
     if (held === undefined) await answered(account.transferToNew(balance, receiver, GIFT, ASSET.BNB));
@@ -132,94 +95,40 @@ async function answered<Result>(asked: Promise<Result>): Promise<Result> {
   }
 }
 
-function claimRoutes(app: FastifyInstance, claims: Claims): void {
-  app.post("/sponsor/claims", async (request) => {
-    const { leaf, passOn } = parseRequest(claimBody, request.body);
-    await claims.add(leaf, passOn);
-    return { claimed: leaf };
-  });
-  app.get("/sponsor/claims/:leaf", async (request) => {
-    const claim = claims.get(parseRequest(leafParams, request.params).leaf);
-    if (claim === undefined) throw notFound("UNKNOWN_CLAIM", "there is no claim for this exit");
-    const { to, finalAt, transaction } = claim;
-    return { to, finalAt, transaction };
-  });
-}
-
-/** Exits that the sponsor pays for. */
-class Claims {
-  private readonly claims = new Map<number, Claim>();
+/** Exits that the sponsor pays at once if they have its fee, and claims once they are final. */
+class Exits {
+  /** Unclaimed exits by their bytes, which a rollback does not change. */
+  private readonly open = new Map<string, Exit>();
 
   constructor(
-    private readonly deps: {
-      readonly api: SequencerApi;
-      readonly client: RollupClient;
-      readonly provider: Provider;
-      readonly payer: Signer;
-      readonly challengeSeconds: number;
-    },
+    private readonly api: SequencerApi,
+    private readonly client: RollupClient,
+    private readonly payer: Signer,
   ) {}
 
-  get(leaf: number): Claim | undefined {
-    return this.claims.get(leaf);
+  /** Adds an owner's exits of coins. Anyone may ask for that: an exit names its receiver. */
+  async addAllOf(owner: string): Promise<void> {
+    for (const exit of await this.api.exitsOf(owner.toLowerCase())) {
+      if (exit.kind === "Exit" && exit.asset === ASSET.BNB) this.open.set(exitBytes(exit), exit);
+    }
   }
 
-  /** Adds an exit. Anyone may request its payment; only the owner can set the receiver, and only once. */
-  async add(leaf: number, passOn: string | undefined): Promise<void> {
-    const exit = await this.deps.api.leaf(leaf);
-    if (exit?.kind !== "Exit") throw notFound("NO_EXIT", "this leaf is no exit");
-    const known = this.claims.get(leaf);
-    const to = passOn === undefined ? getAddress(exit.owner) : await this.receiverOf(passOn, exit.owner);
-    if (known === undefined) this.claims.set(leaf, { leaf, owner: getAddress(exit.owner), to, passOn });
-    else if (known.passOn === undefined && passOn !== undefined) Object.assign(known, { to, passOn });
-  }
-
-  /** Pays exits as they become final, until `signal` aborts. */
+  /** Advances and claims exits until `signal` aborts. */
   async payUntil(signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
-      for (const claim of this.claims.values()) {
-        // Retried at the next poll, for instance while the sequencer restarts.
-        if (claim.transaction === undefined) await this.pay(claim).catch(() => undefined);
-      }
+      // Retried at the next poll, for instance while the sequencer restarts.
+      for (const [bytes, exit] of this.open) await this.pay(bytes, exit).catch(() => undefined);
       await delay(POLL_MS, undefined, { signal }).catch(() => undefined);
     }
   }
 
-  /**
-   * Returns the receiver of a forwarding payment; throws if the exit's owner has not signed it, or it was already sent.
-   */
-  private async receiverOf(passOn: string, owner: string): Promise<string> {
-    const { from, to, nonce } = Transaction.from(passOn);
-    const isNew = nonce >= (await this.deps.provider.getTransactionCount(owner));
-    if (from?.toLowerCase() === owner && to !== null && isNew) return to;
-    throw new HttpError(
-      400,
-      "BAD_REQUEST",
-      "passOn: the exit's owner has not signed this payment, or it was sent already",
-    );
-  }
-
-  /** Pays an exit, and sees in a later round that it is paid: no claim waits for the payment of another one. */
-  private async pay(claim: Claim): Promise<void> {
-    if (claim.sent === undefined) return this.send(claim);
-    const receipt = await this.deps.provider.getTransactionReceipt(claim.sent);
-    if (receipt !== null) claim.transaction = claim.sent;
-  }
-
-  /** Sends the payment of an exit that is final, and forwards the coins if the owner has signed for it. */
-  private async send(claim: Claim): Promise<void> {
-    const { api, client, provider, payer, challengeSeconds } = this.deps;
-    if (claim.finalAt === undefined) {
-      const posted = await api.proof(claim.leaf, "posted");
-      if (posted !== undefined) claim.finalAt = Number(posted.batch.postedAt) + challengeSeconds;
-    }
-    const evidence = await api.proof(claim.leaf, "final");
-    if (evidence === undefined) return;
-    const { hash } = await client.claimExit(payer, evidence);
-    const passed = claim.passOn && (await provider.broadcastTransaction(claim.passOn).catch(() => undefined));
-    // Without a forwarding payment the owner keeps the coins.
-    if (!passed) claim.to = claim.owner;
-    claim.sent = passed ? passed.hash : hash;
+  private async pay(bytes: string, exit: Exit): Promise<void> {
+    const { payer, claimed } = await this.client.advanceOf(exit);
+    if (claimed) return void this.open.delete(bytes);
+    const final = await this.api.proof(exit.index, "final");
+    if (final?.leaf === bytes) await this.client.claimExit(this.payer, final);
+    // On the word of its own sequencer. A sponsor that does not trust it would execute the exit's batch first.
+    else if (payer === undefined && exit.fee >= exitFee(exit.amount)) await this.client.advanceExit(this.payer, exit);
   }
 }
 

@@ -2,7 +2,8 @@ import { Wallet } from "ethers";
 import { simpleTicTacToe } from "../../sdk/games/simplePlayers";
 import { ticTacToe, type TicTacToeView } from "../../sdk/games/ticTacToe";
 import { enter, type Guest, type KeyStore } from "../../web/src/play/guest";
-import { STAKE, findTable, keepTable, openTable } from "../../web/src/play/match";
+import { STAKE } from "../../web/src/coins";
+import { findTable, keepTable, openTable } from "../../web/src/play/match";
 import { ask, type ReadyNetwork, type Server } from "../../web/src/play/network";
 import { Table, type TableView } from "../../web/src/play/table";
 import type { SessionId } from "../../sdk/layer2/terms";
@@ -17,8 +18,8 @@ export async function playAsGuests(origin: string): Promise<void> {
   const server: Server = { origin, fetcher: fetch };
   const network = await ask<ReadyNetwork>(server, "/network");
   const guests = [await enterAnew(server, network), await enterAnew(server, network)] as const;
-  const session = await openTable(network, guests[0], "TicTacToe");
-  await keepTable(server, guests[0], session, "TicTacToe", false);
+  const session = await openTable(server, network, guests[0], "TicTacToe");
+  await keepTable(server, session, "TicTacToe");
   const found = await findTable(server, network, guests[1], "TicTacToe");
   if (found?.opening !== session.opening)
     throw new Error(`the lobby leads to ${found?.index ?? "no table"}, not to ${session.index}`);

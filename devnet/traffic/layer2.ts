@@ -26,6 +26,7 @@ const TIC_TAC_TOE = 1n;
 const DEPOSIT = parseEther("1");
 const STAKE = parseEther("0.25");
 const EXIT = parseEther("0.4");
+const START_SECONDS = 600n;
 const TERMS = { players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() };
 /** Moves of a game that the first player wins with the upper row. */
 const MOVES: readonly (readonly [player: 0 | 1, cell: number])[] = [
@@ -92,15 +93,16 @@ async function play(network: LocalNetwork, say: (line: string) => void, deadline
     return receipt;
   };
   const game = await gameOf(api, deadline);
-  const { session } = await keep(first.account.openSession(first.balance, { game, stake: STAKE, ...TERMS }));
-  await keep(second.account.joinSession(session, second.balance));
+  const startBy = (await client.time()) + START_SECONDS;
+  const { session } = await keep(first.account.openSession(first.balance, { game, stake: STAKE, startBy, ...TERMS }));
+  await keep(second.account.joinSession(session, second.balance, startBy));
   for (const [player, cell] of MOVES) {
     await keep((players[player] as Player).account.play(session, player, Uint8Array.of(cell)));
   }
   await keep(first.account.settle(session));
   receipts.push(...(await payAtOnce(api, first, second.balance)));
-  const exit = await keep(first.account.withdraw(first.balance, EXIT));
-  const leaf = exit.leaves[0] as number;
+  const exit = await keep(first.account.withdraw({ index: first.balance, asset: ASSET.BNB }, EXIT));
+  const leaf = exit.exit.index;
   say(`layer 2: ${receipts.length} transactions without gas: a game, then payments; ${formatEther(EXIT)} BNB leave`);
 
   await first.account.reached(exit.hash, "certified", POLL_MS, deadline);

@@ -31,7 +31,7 @@ export const GAME_QUESTS = new Interface([
   "function REGISTRY() view returns (address)",
   "function ROLLUP() view returns (address)",
   "function achievementsOf(uint256 gameId, address account) view returns (uint256)",
-  "function claimQuest(uint256 questId, uint256[] sessionIds)",
+  "function claimQuest(uint256 questId, address account, uint256[] sessionIds)",
   "function defineQuest((uint64 gameId, uint40 until, uint16 played, uint16 won, uint32 claims, uint256 achievements, uint256 item, uint128 amount) terms) returns (uint256 questId)",
   "function earnedAt(uint256 gameId, address account, uint256 bit) view returns (uint256)",
   "function grantAchievements(uint256 gameId, address account, uint256 bits)",

@@ -1,4 +1,5 @@
 import { dirname, resolve } from "node:path";
+import { parseEther } from "ethers";
 import type { z } from "zod";
 import { isBsc, isLocalChain, leastGasPrice } from "../../protocol/chains";
 import type { LaneEnds } from "../../protocol/crosschain/hashChain";
@@ -109,17 +110,16 @@ function rollupOf(
   };
 }
 
-function sequencerOf(given: z.output<typeof sequencerSchema>, directory: string): SequencerConfig {
+/** The sequencer's part of a configuration, with paths from `directory`. */
+export function sequencerOf(given: z.output<typeof sequencerSchema>, directory: string): SequencerConfig {
   const { batch, quotas } = given;
   return {
     ...given,
     directory: resolve(directory, given.directory),
     staking: given.staking?.toLowerCase(),
     batch: { ...batch, bytes: batch.bytes },
-    quotas: {
-      ...quotas,
-      sponsored: new Map(quotas.sponsored.map((each) => [BigInt(each.gameId), each.transfersPerSecond])),
-    },
+    quotas: { ...quotas, sponsored: new Set(quotas.sponsored.map(BigInt)) },
+    fastStakes: new Map(given.fastStakes.map(({ asset, stake }) => [asset, parseEther(stake.toFixed(9))])),
   };
 }
 

@@ -56,12 +56,14 @@ export interface SequencerConfig {
   };
   readonly mempool: { readonly transactions: number; readonly bytes: number };
   readonly quotas: {
-    readonly free: number;
-    readonly perStakedCos: number;
-    readonly most: number;
+    readonly signerPercent: number;
+    readonly addressPercent: number;
     readonly burstSeconds: number;
-    readonly sponsored: ReadonlyMap<bigint, number>;
+    readonly dailyGas: number;
+    readonly sponsored: ReadonlySet<bigint>;
   };
+  /** Highest stake of a fast table by asset, in its smallest units. */
+  readonly fastStakes: ReadonlyMap<number, bigint>;
   /** Transactions per second from one network address. */
   readonly perAddress: number;
   readonly threads: number;

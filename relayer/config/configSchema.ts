@@ -119,7 +119,7 @@ const chain = z
 const whole = (least: number, most: number): z.ZodInt =>
   z.int("give a whole number").min(least, `give at least ${least}`).max(most, `give at most ${most}`);
 
-const perSecond = z.number("give transfers a second").nonnegative("give at least 0");
+const percent = z.number("give a percentage of the work clock").positive("give more than 0");
 
 export const sequencerSchema = z.strictObject({
   directory: z.string().min(1).default("data/sequencer"),
@@ -142,15 +142,21 @@ export const sequencerSchema = z.strictObject({
     .prefault({}),
   quotas: z
     .strictObject({
-      free: perSecond.default(2),
-      perStakedCos: perSecond.default(0.01),
-      most: perSecond.default(200),
-      burstSeconds: z.number("give seconds").min(1, "give at least 1").default(30),
-      sponsored: z
-        .array(z.strictObject({ gameId: whole(1, Number.MAX_SAFE_INTEGER), transfersPerSecond: perSecond }))
-        .default([]),
+      signerPercent: percent.default(2),
+      addressPercent: percent.default(25),
+      burstSeconds: z.number("give seconds").min(1, "give at least 1").default(10),
+      dailyGas: whole(1, Number.MAX_SAFE_INTEGER).default(10_000_000_000),
+      sponsored: z.array(whole(1, Number.MAX_SAFE_INTEGER)).default([]),
     })
     .prefault({}),
+  fastStakes: z
+    .array(
+      z.strictObject({
+        asset: whole(0, 2 ** 32 - 1),
+        stake: z.number("give whole tokens").nonnegative("give at least 0").max(1e15),
+      }),
+    )
+    .default([{ asset: 0, stake: 0.01 }]),
   perAddress: whole(1, 1_000_000).default(500),
   threads: whole(1, 64).default(2),
   kzgThreads: whole(1, 16).default(1),

@@ -2,9 +2,10 @@
 export { SCOPE } from "../../protocol/layer2/transactions/transactions";
 export type { LeafContext, Transaction } from "../../protocol/layer2/transactions/transactions";
 export { Layer2 } from "../layer2/layer2";
-export type { Exit } from "../layer2/layer2";
+export type { Exit } from "../layer2/exit";
+export type { Loan } from "../../protocol/layer2/loan";
 export { LedgerAccount, payable } from "../layer2/ledgerAccount";
-export type { KeyGrant, LedgerSessionTerms } from "../layer2/ledgerAccount";
+export type { KeyGrant, LedgerSessionTerms, OfferTerms } from "../layer2/ledgerAccount";
 export type { LedgerVenue } from "../layer2/ledgerDomain";
 export { keySigner, walletSigner } from "../layer2/ledgerSigner";
 export type { LedgerSigner } from "../layer2/ledgerSigner";
@@ -14,4 +15,4 @@ export type { LeafEvidence, LedgerLeaf, LedgerSession, Receipt, ReceiptStatus } 
 export { questEvidence } from "../layer2/questEvidence";
 export type { QuestEvidence } from "../layer2/questEvidence";
 export { sessionContext } from "../layer2/terms";
-export type { AccountId, BalanceId, GameTerms, ItemId, SessionId, ShownSession } from "../layer2/terms";
+export type { AccountId, BalanceId, GameTerms, ItemId, MarketId, SessionId, ShownSession } from "../layer2/terms";

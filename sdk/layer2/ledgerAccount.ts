@@ -1,21 +1,24 @@
-import { concat, getBytes, hexlify, keccak256 } from "ethers";
-import type { Leaf, Offer } from "../../protocol/layer2/ledger/leaves";
+import { ZeroAddress, concat, getBytes, hexlify, keccak256 } from "ethers";
+import type { Leaf, LeafOf, SessionLeaf } from "../../protocol/layer2/ledger/leaves";
+import { leftSeat } from "../../protocol/layer2/transactions/signing";
 import {
-  encodeTransaction,
+  MAX_KEYS,
   TRANSACTIONS,
+  encodeSigned,
   type LeafContext,
   type SignerAccount,
   type Transaction,
 } from "../../protocol/layer2/transactions/transactions";
+import { openingOf } from "../../protocol/layer2/transition/seats";
 import { floorAmount } from "../../protocol/layer2/wireFormat";
 import { pause } from "../chain/pause";
 import { SdkError } from "../errors";
 import { Turns } from "../turns";
+import type { Exit } from "./exit";
 import { leafContextFor } from "./leafContextFor";
-import type { SequencerApi, Receipt, ReceiptStatus, LeafNamed, LeafPage } from "./sequencerApi";
-import type { LedgerSigner } from "./ledgerSigner";
-import { openingOf } from "../../protocol/layer2/transition/sessions";
 import { hashing } from "./ledgerDomain";
+import type { LedgerSigner } from "./ledgerSigner";
+import type { SequencerApi, Receipt, ReceiptStatus, LeafNamed, LeafPage, LedgerSession } from "./sequencerApi";
 import {
   NO_ITEM,
   gameContext,
@@ -24,6 +27,7 @@ import {
   type BalanceId,
   type GameTerms,
   type ItemId,
+  type MarketId,
   type SessionId,
   type ShownSession,
 } from "./terms";
@@ -34,28 +38,52 @@ export interface LedgerSessionTerms {
   /** Stake of each player, in the asset's units; at most 35 bits of digits (`payable`). */
   readonly stake: bigint;
   readonly players: number;
+  /** From 60. Below an hour the table is fast: its players trust the sequencer with this stake. */
   readonly moveSeconds: number;
   readonly lifeSeconds: number;
   /** Options of the game. */
   readonly setup: Uint8Array;
+  /** Last Unix second in which it can start, at most a day ahead (`Layer2.after`). Be there until then. */
+  readonly startBy: bigint;
+  /** The owner that may take each other seat; default: anyone. */
+  readonly guests?: readonly string[];
   /** The item that the opener shows. With one, all players may show one, and the rules must implement `IGameItems`. */
   readonly item?: ItemId;
+  /** True: the others may show an item, even if the opener shows none. */
+  readonly allowsItems?: boolean;
 }
 
-/** A session key's rights: `SCOPE` bits of `protocol/layer2/transactions/transactions`. */
+/** A session key's rights. */
 export interface KeyGrant {
   readonly key: string;
-  /** Unix seconds on the clock of layer 2: the first second in which the key is invalid. */
+  /** Unix seconds: the first second in which it takes no seat and spends nothing. It still plays at its seats. */
   readonly expiry: bigint;
+  /** `SCOPE` bits. A key for one game cannot have `Items`. */
   readonly scope: number;
-  /** Leaf of the only game that the key may play; 0 for any game. */
-  readonly game: number;
+  /** The only game that the key may play; 0 for any game. */
+  readonly gameId: bigint;
+  /** Sum of all that it may stake or spend, in `asset`. Winnings do not refill it. */
+  readonly budget: bigint;
+  readonly asset: number;
+  /** Slot from 1 to 4 whose key it replaces. Default: its own, else one without a key. */
+  readonly slot?: number;
 }
 
-/** A signed transaction and the nonce that it is valid for. */
-interface SignedFor {
-  readonly hash: string;
-  readonly nonce: bigint;
+/** Pieces of an item for sale. */
+export interface OfferTerms {
+  /** 0 only ends an earlier offer. */
+  readonly amount: bigint;
+  /** Price of one piece, of which royalty and fee are deducted. */
+  readonly price: bigint;
+  /** Last Unix second in which it can be bought. */
+  readonly until: bigint;
+  /** The only owner that may buy; default: anyone. */
+  readonly buyer?: string;
+}
+
+/** The signer of a transaction, with its slot. */
+interface SignedAs extends SignerAccount {
+  readonly slot: number;
 }
 
 const ORDER: readonly ReceiptStatus[] = ["pending", "included", "posted", "certified", "final"];
@@ -73,10 +101,10 @@ export class LedgerAccount {
   private readonly queue = new Turns();
   /** Cache of leaves, as they were at their first use. */
   private readonly known = new Map<number, Leaf | undefined>();
-  /** The highest nonce used in a signature. */
-  private signed = -1n;
-  /** Signed transactions without an acknowledgement, by their bytes without the signature and their session. */
-  private readonly open = new Map<string, SignedFor>();
+  /** The highest nonce of the account that was used in a signature, and its slot. */
+  private highest: SignedAs | undefined;
+  /** The last signed transaction without an acknowledgement, by the seat or the account whose nonce it has. */
+  private readonly open = new Map<string, SignedAs & { readonly hash: string }>();
 
   /** @param index Leaf of the account. */
   constructor(
@@ -86,15 +114,15 @@ export class LedgerAccount {
   ) {}
 
   /**
-   * Returns the accounts that `signer` owns or has a session key for, those that have signed something first; empty
-   * before the first deposit. There may be more, which strangers have opened for the owner (`SequencerApi.leavesOf`).
+   * Returns the accounts that `signer` owns or has a session key for, in the order of `SequencerApi.accountsOf`;
+   * empty before the first deposit.
    * @param owner Returns only this address's accounts. Set it for a session key: strangers can grant your key access to
    * their own accounts, and anything won there is theirs.
    */
   static async of(sequencer: SequencerApi, signer: LedgerSigner, owner?: string): Promise<readonly LedgerAccount[]> {
     const address = signer.address.toLowerCase();
     const owned = await sequencer.accountsOf(owner?.toLowerCase() ?? address);
-    const signable = owned.filter((leaf) => leaf.owner === address || (leaf.keyExpiry !== 0n && leaf.key === address));
+    const signable = owned.filter((leaf) => leaf.owner === address || leaf.keys.some((key) => key.address === address));
     const keyed = owner === undefined ? (await sequencer.accountsOfKey(address)).leaves : [];
     const accounts = new Set([...signable, ...keyed].map(({ index }) => index));
     return [...accounts].map((index) => new LedgerAccount(sequencer, index, signer));
@@ -138,11 +166,26 @@ export class LedgerAccount {
   }
 
   /**
-   * Withdraws an amount to layer 1; owner only. The receipt's leaf is the exit, which is paid once its batch is final
-   * (`RollupClient.claimExit`).
+   * Withdraws an amount to layer 1; owner only. The exit is paid once its batch is final (`Layer2.paid`).
+   * @param receiver Default: the owner.
+   * @param fee Part of the amount for whoever pays the receiver at once.
    */
-  withdraw(from: number, amount: bigint): Promise<Receipt> {
-    return this.send({ kind: "Withdraw", from, amount });
+  async withdraw(
+    from: BalanceId,
+    amount: bigint,
+    receiver = this.signer.address,
+    fee = 0n,
+  ): Promise<Receipt & { readonly exit: Exit }> {
+    const { asset } = from;
+    const withdrawal = { kind: "Withdraw", from: from.index, amount, receiver: getBytes(receiver), fee } as const;
+    const { receipt, index, signedAs } = await this.create(withdrawal, { asset });
+    const terms = { owner: hexlify(signedAs.owner), asset, amount, receiver: receiver.toLowerCase(), fee };
+    return { ...receipt, exit: { index, kind: "Exit", ...terms, account: this.index, nonce: signedAs.nonce } };
+  }
+
+  /** Gives the account, with all that it holds, to another address; owner only. Its session keys end. */
+  async changeOwner(to: string): Promise<Receipt> {
+    return this.send({ kind: "ChangeOwner", account: this.index, to: getBytes(to) });
   }
 
   /** Mints items from an allowance to an account. */
@@ -160,71 +203,111 @@ export class LedgerAccount {
   }
 
   /** Withdraws items to layer 1; owner only. The exit is paid as in `withdraw`. */
-  withdrawItem({ index: item, id }: ItemId, amount: bigint): Promise<Receipt> {
-    return this.send({ kind: "ItemWithdraw", item, amount }, { id });
+  async withdrawItem({ index: item, id }: ItemId, amount: bigint, receiver = this.signer.address): Promise<Receipt> {
+    return this.send({ kind: "ItemWithdraw", item, amount, receiver: getBytes(receiver) }, { id });
   }
 
   /**
-   * Offers `amount` pieces of an item for `price` in all, until a Unix second, in place of an earlier offer. An amount
-   * of 0 only ends that one.
-   * @param receive Balance of this account that gets the price.
+   * Offers pieces of an item, in place of an earlier offer. Buyers may take any number of them.
+   * @param market The item's market in the asset of the price (`SequencerApi.marketsOf`, `RollupClient.listItem`).
+   * @param receive Leaf of this account's balance in that asset.
    */
-  async offerItem(
-    item: ItemId,
-    receive: BalanceId,
-    { amount, price, until }: Omit<Offer, "receive">,
-  ): Promise<Receipt> {
-    const offer = { amount, receive: receive.index, price: exact(price), until };
-    return this.send({ kind: "ItemOffer", item: item.index, ...offer }, { id: item.id, asset: receive.asset });
+  async offerItem(item: ItemId, market: MarketId, receive: number, terms: OfferTerms): Promise<Receipt> {
+    const { amount, price, until, buyer = ZeroAddress } = terms;
+    const offer = { amount, receive, market: market.index, price: exact(price), until, buyer: getBytes(buyer) };
+    const { asset, feeBps } = market;
+    return this.send({ kind: "ItemOffer", item: item.index, ...offer }, { id: item.id, asset, feeBps });
   }
 
-  /** Buys an item on the terms of its offer, without the seller. @param into As in `transferItem`. */
-  buyItem(item: ItemId, { amount, receive, price }: Offer, pay: BalanceId, into = 0): Promise<Receipt> {
-    const sale = { item: item.index, into, amount, pay: pay.index, receive, price };
+  /**
+   * Buys pieces of an offer at its price for each, without the seller.
+   * @param terms `validUntil` is the last Unix second in which the purchase may be executed (`Layer2.after`).
+   * @param into As in `transferItem`.
+   */
+  async buyItem(
+    item: ItemId,
+    { amount, price, validUntil }: { readonly amount: bigint; readonly price: bigint; readonly validUntil: bigint },
+    pay: BalanceId,
+    into = 0,
+  ): Promise<Receipt> {
+    const sale = { item: item.index, into, amount, pay: pay.index, price: exact(price), validUntil };
     return this.send({ kind: "ItemBuy", ...sale }, { id: item.id, asset: pay.asset });
   }
 
-  /** Grants a session key; owner only. An account has one key, and a new one replaces it. */
-  grantKey({ key, expiry, scope, game }: KeyGrant): Promise<Receipt> {
-    return this.send({ kind: "GrantKey", account: this.index, key: getBytes(key), expiry, scope, game });
+  /** Grants a session key, or gives it new rights and a new budget; owner only. Throws NO_FREE_SLOT for a fifth. */
+  async grantKey({ key, slot: named, ...rights }: KeyGrant): Promise<Receipt> {
+    const grant = { kind: "GrantKey", account: this.index, key: getBytes(key), ...rights } as const;
+    return this.sendWithSlot((account) => ({ ...grant, slot: named ?? slotFor(account, key) }));
   }
 
-  /** Revokes the session key; callable by the owner and by the key itself. */
-  revokeKey(): Promise<Receipt> {
-    return this.send({ kind: "RevokeKey", account: this.index });
+  /** Revokes a session key; callable by the owner and by the key itself. Throws NOT_A_SIGNER if the account lacks it. */
+  async revokeKey(key: string): Promise<Receipt> {
+    return this.sendWithSlot((account) => ({ kind: "RevokeKey", account: this.index, slot: slotOf(account, key) }));
   }
 
   /** Opens a session and takes its first seat. The receipt's `session` is what the other players join. */
   async openSession(balance: number, terms: LedgerSessionTerms): Promise<Receipt & { readonly session: ShownSession }> {
-    const { game, players, setup, item = NO_ITEM } = terms;
-    const common = { stake: exact(terms.stake), moveSeconds: terms.moveSeconds, lifeSeconds: terms.lifeSeconds };
-    const { receipt, signerAccount } = await this.submit(
-      { kind: "SessionOpen", balance, game: game.index, players, setup, item: item.index, ...common },
+    const { game, players, setup, moveSeconds, lifeSeconds, startBy, guests = [], item = NO_ITEM } = terms;
+    const common = { stake: exact(terms.stake), moveSeconds, lifeSeconds, startBy };
+    const items = item.index !== 0 || terms.allowsItems === true ? [item.id] : [];
+    const seats = { players, item: item.index, allowsItems: items.length, guests: getBytes(concat(guests)) };
+    const { receipt, index, signedAs } = await this.create(
+      { kind: "SessionOpen", balance, game: game.index, setup, ...common, ...seats },
       { ...gameContext(game), id: item.id },
     );
-    const [index] = receipt.leaves;
-    if (index === undefined) throw new SdkError("SEQUENCER_FAILED", { context: { ...receipt } });
-    const opening = openingOf(signerAccount as SignerAccount, setup, hashing);
-    const items = item.index === 0 ? [] : [item.id];
-    return { ...receipt, session: { index, opening, game, seats: players, state: hexlify(setup), items, ...common } };
+    const opening = openingOf(signedAs, signedAs.slot, setup, hashing);
+    const session = { index, opening, game, seats: players, guests, state: hexlify(setup), items, ...common };
+    return { ...receipt, session };
   }
 
-  /** Takes a seat on exactly the terms that were shown to the player. @param item The item that the player shows. */
-  async joinSession(session: ShownSession, balance: number, item = NO_ITEM): Promise<Receipt> {
+  /**
+   * Takes a seat on exactly the terms that were shown to the player.
+   * @param validUntil Last Unix second in which the seat may be taken (`Layer2.after`). If others are still missing,
+   * the session can start until its `startBy`.
+   * @param item The item that the player shows.
+   */
+  async joinSession(session: ShownSession, balance: number, validUntil: bigint, item = NO_ITEM): Promise<Receipt> {
     return this.send(
-      { kind: "SessionJoin", session: session.index, balance, item: item.index },
+      { kind: "SessionJoin", session: session.index, balance, item: item.index, validUntil },
       sessionContext(session, item),
     );
   }
 
-  /** Gives the seat back while the session waits for players. */
-  leaveSession({ index: session, opening }: SessionId, player: number): Promise<Receipt> {
-    return this.send({ kind: "SessionLeave", session, player }, { opening });
+  /** Gives back the seat of a balance while the session waits for players. */
+  leaveSession({ index: session, opening }: SessionId, balance: number): Promise<Receipt> {
+    return this.send({ kind: "SessionLeave", session, balance }, { opening });
+  }
+
+  /** Lets a session key play at a seat, at the expense of its budget; owner only. Without a key only the owner plays. */
+  async giveSeat({ index: session, opening }: SessionId, player: number, key?: string): Promise<Receipt> {
+    const seat = { kind: "GiveSeat", session, player } as const;
+    return this.sendWithSlot((account) => ({ ...seat, slot: key === undefined ? 0 : slotOf(account, key) }), {
+      opening,
+    });
   }
 
   /** Makes a move, which costs nothing. The sequencer refuses illegal moves. */
   play({ index: session, opening }: SessionId, player: number, move: Uint8Array): Promise<Receipt> {
     return this.send({ kind: "SessionMove", session, player, move }, { opening });
+  }
+
+  /**
+   * Signs a move without the sequencer, for `RollupClient.forceSigned`.
+   * @param session The session as it was last seen, after this player's last move.
+   */
+  async signMove(session: LedgerSession, player: number, move: Uint8Array): Promise<Uint8Array> {
+    const seat = session.players[player];
+    const address = this.signer.address.toLowerCase();
+    if (seat === undefined || (seat.owner !== address && (seat.key !== address || seat.slot === 0))) {
+      throw new SdkError("NOT_A_SIGNER", { context: { address, player } });
+    }
+    const signedAs = {
+      holder: seat.account,
+      owner: getBytes(seat.owner),
+      nonce: seat.nonce,
+      slot: seat.owner === address ? 0 : seat.slot,
+    };
+    return this.sign({ kind: "SessionMove", session: session.index, player, move }, sessionContext(session), signedAs);
   }
 
   /** Lets the rules decide after a player has missed the deadline for a move; the sequencer does it by itself, too. */
@@ -252,100 +335,131 @@ export class LedgerAccount {
   }
 
   /**
-   * Signs a transaction for the account's next nonce and submits it. Throws LEDGER_REFUSED with the sequencer's code
-   * and remedy, or SEQUENCER_SILENT without an answer; both contain the transaction's `hash` and `nonce`, and it may
-   * only be forced with that nonce. Throws SIGNED_BEFORE once if an identical transaction was sent before and may have
-   * been executed, and NONCE_WENT_BACK if a transaction signed for a later nonce may still be executed.
+   * Signs a transaction for the next nonce and submits it. Throws LEDGER_REFUSED with the sequencer's code and remedy,
+   * or SEQUENCER_SILENT without an answer; both contain its `hash`, its `nonce` and the `signed` bytes, which anyone can
+   * force. A refusal is not believed: the next transaction is signed for the same nonce, so that only one of them is
+   * executed, and throws NONCE_MOVED once if that nonce is used. Throws NONCE_WENT_BACK if a transaction signed for a
+   * later nonce may still be executed.
    * @param expected Expected content of the named leaves: throws OTHER_TERMS if it differs.
    */
   async send(transaction: Transaction, expected: LeafContext = {}): Promise<Receipt> {
-    return (await this.submit(transaction, expected)).receipt;
-  }
-
-  private submit(
-    transaction: Transaction,
-    expected: LeafContext,
-  ): Promise<{ readonly receipt: Receipt; readonly signerAccount: SignerAccount | undefined }> {
-    return this.queue.next(async () => {
-      const { signatures } = TRANSACTIONS[transaction.kind];
-      if (signatures > 1) throw new SdkError("TWO_SIGNATURES", { context: { kind: transaction.kind } });
-      const body = hexlify(encodeTransaction(transaction));
-      // The same bytes are another transaction in a later session at this leaf.
-      const key = `${body} ${String(expected.opening)}`;
-      const signerAccount = signatures === 0 ? undefined : await this.signerAccount(key);
-      const signature =
-        signerAccount === undefined
-          ? new Uint8Array()
-          : await this.signer.sign(transaction, await this.leafContext(transaction, expected), signerAccount);
-      const signed = getBytes(concat([body, signature]));
-      const named = { hash: keccak256(signed), nonce: signerAccount?.nonce };
-      if (signerAccount !== undefined) {
-        this.signed = signerAccount.nonce;
-        this.open.set(key, { hash: named.hash, nonce: signerAccount.nonce });
-      }
-      const [result] = await this.sequencer.submit([signed]).catch((cause: unknown) => {
-        if (cause instanceof SdkError) {
-          throw new SdkError(cause.code, { context: { ...cause.context, ...named }, cause });
-        }
-        throw cause;
-      });
-      if (result === undefined || !("status" in result)) {
-        // The cached leaves may have changed.
-        this.known.clear();
-        throw new SdkError("LEDGER_REFUSED", { context: { kind: transaction.kind, ...result, ...named } });
-      }
-      // Only one transaction per nonce is executed.
-      for (const [other, { nonce }] of this.open) if (nonce === signerAccount?.nonce) this.open.delete(other);
-      return { receipt: result, signerAccount };
-    });
+    return (await this.queue.next(() => this.submit(transaction, expected))).receipt;
   }
 
   /**
-   * Signs a transaction for the account's next nonce without submitting it, so that another party can. It has no effect
-   * once another transaction has used that nonce. Throws the errors of `send`.
+   * Signs a transaction for the next nonce without submitting it, so that another party can submit or force it. It has
+   * no effect once another transaction has used that nonce; that of a move or a leave is its seat's. Throws
+   * NONCE_MOVED and NONCE_WENT_BACK as `send` does.
    */
   signOnly(transaction: Transaction, expected: LeafContext = {}): Promise<Uint8Array> {
-    return this.queue.next(async () => {
-      const account = await this.sequencer.stateOf(this.index);
-      if (account?.kind !== "Account") {
-        throw new SdkError("UNKNOWN_LEDGER_ACCOUNT", { context: { account: this.index } });
-      }
-      const signerAccount = { holder: this.index, owner: account.owner, nonce: await this.sequencer.nonce(this.index) };
-      const signature = await this.signer.sign(
-        transaction,
-        await this.leafContext(transaction, expected),
-        signerAccount,
-      );
-      return Uint8Array.from([...encodeTransaction(transaction), ...signature]);
-    });
+    return this.queue.next(async () => (await this.signNext(transaction, expected)).signed);
   }
 
-  /**
-   * Returns leaf, owner and next nonce of the account, for a transaction by its key in `open`. Throws SIGNED_BEFORE and
-   * NONCE_WENT_BACK.
-   */
-  private async signerAccount(key: string): Promise<SignerAccount> {
-    const account = this.known.get(this.index) ?? (await this.sequencer.stateOf(this.index));
-    if (account?.kind !== "Account") {
-      throw new SdkError("UNKNOWN_LEDGER_ACCOUNT", { context: { account: this.index } });
+  /** Sends a transaction that names a slot, which is looked up after all earlier calls: they may fill or empty it. */
+  private sendWithSlot(
+    build: (account: LeafOf<"Account">) => Transaction,
+    expected: LeafContext = {},
+  ): Promise<Receipt> {
+    return this.queue.next(async () => (await this.submit(build(await this.account()), expected)).receipt);
+  }
+
+  /** Submits a transaction that creates a leaf. */
+  private async create(transaction: Transaction, expected: LeafContext) {
+    const { receipt, signedAs } = await this.queue.next(() => this.submit(transaction, expected));
+    const [index] = receipt.leaves;
+    if (index === undefined || signedAs === undefined)
+      throw new SdkError("SEQUENCER_FAILED", { context: { ...receipt } });
+    return { receipt, index, signedAs };
+  }
+
+  /** Signs and submits; only within a turn of the queue. */
+  private async submit(
+    transaction: Transaction,
+    expected: LeafContext,
+  ): Promise<{ readonly receipt: Receipt; readonly signedAs?: SignedAs }> {
+    if (!TRANSACTIONS[transaction.kind].signed) {
+      return { receipt: await this.deliver(transaction, encodeSigned({ transaction, signature: undefined })) };
     }
+    const { signed, signedAs, counter } = await this.signNext(transaction, expected);
+    this.open.set(counter, { ...signedAs, hash: keccak256(signed) });
+    const receipt = await this.deliver(transaction, signed, signedAs.nonce);
+    this.open.delete(counter);
+    if (transaction.kind === "ChangeOwner") this.known.clear();
+    return { receipt, signedAs };
+  }
+
+  private async signNext(transaction: Transaction, expected: LeafContext) {
+    const leafContext = await this.leafContext(transaction, expected);
+    const signedAs = await this.nextSigner(transaction);
+    const counter = counterOf(transaction, leafContext);
+    this.requireSafe(counter, signedAs);
+    const signed = await this.sign(transaction, leafContext, signedAs);
+    if (counter === ACCOUNT) this.highest = signedAs;
+    return { signed, signedAs, counter };
+  }
+
+  /** Throws unless a signature for this nonce excludes all earlier ones that are not acknowledged. */
+  private requireSafe(counter: string, { slot, nonce }: SignedAs): void {
+    const { highest } = this;
+    if (counter === ACCOUNT && highest?.slot === slot && nonce < highest.nonce) {
+      throw new SdkError("NONCE_WENT_BACK", { context: { nonce, signed: highest.nonce } });
+    }
+    const before = this.open.get(counter);
+    if (before === undefined || (before.slot === slot && before.nonce === nonce)) return;
+    this.open.delete(counter);
+    throw new SdkError("NONCE_MOVED", { context: { hash: before.hash, nonce: before.nonce } });
+  }
+
+  private async deliver({ kind }: Transaction, signed: Uint8Array, nonce?: bigint): Promise<Receipt> {
+    const named = { hash: keccak256(signed), nonce, signed: hexlify(signed) };
+    const [result] = await this.sequencer.submit([signed]).catch((cause: unknown) => {
+      if (cause instanceof SdkError) throw new SdkError(cause.code, { context: { ...cause.context, ...named }, cause });
+      throw cause;
+    });
+    if (result !== undefined && "status" in result) return result;
+    // The cached leaves may have changed.
+    this.known.clear();
+    throw new SdkError("LEDGER_REFUSED", { context: { kind, ...result, ...named } });
+  }
+
+  private async sign(
+    unsigned: Transaction,
+    leafContext: LeafContext,
+    { slot, ...account }: SignedAs,
+  ): Promise<Uint8Array> {
+    const transaction = { ...unsigned, signerSlot: slot };
+    return encodeSigned({ transaction, signature: await this.signer.sign(transaction, leafContext, account) });
+  }
+
+  /** Returns the signer with its next nonce. The session of a move or a leave must have been read just before. */
+  private async nextSigner(transaction: Transaction): Promise<SignedAs> {
+    const { address } = this.signer;
+    const cached = this.known.get(this.index);
+    const account =
+      cached?.kind === "Account" && signerSlot(cached, address) !== undefined ? cached : await this.account();
+    const slot = signerSlot(account, address);
+    if (slot === undefined) throw new SdkError("NOT_A_SIGNER", { context: { address, account: this.index } });
+    const signer = { holder: this.index, owner: account.owner, slot };
+    if (transaction.kind !== "SessionMove" && transaction.kind !== "SessionLeave") {
+      return { ...signer, nonce: await this.sequencer.nonce(this.index, slot) };
+    }
+    const session = this.known.get(transaction.session) as SessionLeaf;
+    const seat =
+      session.seats[transaction.kind === "SessionMove" ? transaction.player : leftSeat(session, transaction)];
+    return { ...signer, nonce: seat?.nonce ?? 0n };
+  }
+
+  /** Reads the account anew. */
+  private async account(): Promise<LeafOf<"Account">> {
+    const account = await this.sequencer.stateOf(this.index);
+    if (account?.kind !== "Account") throw new SdkError("UNKNOWN_LEDGER_ACCOUNT", { context: { account: this.index } });
     this.known.set(this.index, account);
-    const nonce = await this.sequencer.nonce(this.index);
-    if (nonce < this.signed) throw new SdkError("NONCE_WENT_BACK", { context: { nonce, signed: this.signed } });
-    const before = this.open.get(key);
-    if (before !== undefined && before.nonce < nonce) {
-      this.open.delete(key);
-      throw new SdkError("SIGNED_BEFORE", { context: { ...before } });
-    }
-    return { holder: this.index, owner: account.owner, nonce };
+    return account;
   }
 
   private async leafContext(transaction: Transaction, expected: LeafContext): Promise<LeafContext> {
-    // A cached session may have made way for another one, and a cached item may have another holder.
-    if ("session" in transaction) {
-      const cached = this.known.get(transaction.session);
-      if (cached?.kind !== "Session" || cached.opening !== expected.opening) this.known.delete(transaction.session);
-    }
+    // A session's seats change, and a cached item may have another holder.
+    if ("session" in transaction) this.known.delete(transaction.session);
     if (transaction.kind === "ItemBuy") this.known.delete(transaction.item);
     for (let isFresh = false; ; isFresh = true) {
       const leafContext = await leafContextFor(this.sequencer, transaction, this.known);
@@ -358,6 +472,39 @@ export class LedgerAccount {
       });
     }
   }
+}
+
+const ACCOUNT = "account";
+
+/** Names the nonce that a transaction uses: its seat's, or its signer's in the account. */
+function counterOf(transaction: Transaction, { opening }: LeafContext): string {
+  if (transaction.kind === "SessionMove") return `${String(opening)} seat ${transaction.player}`;
+  return transaction.kind === "SessionLeave" ? `${String(opening)} balance ${transaction.balance}` : ACCOUNT;
+}
+
+/** Slot from 1 of a key; 0 if the account does not have it. */
+function keySlot({ keys }: LeafOf<"Account">, key: string): number {
+  return keys.findIndex(({ address }) => hexlify(address) === key.toLowerCase()) + 1;
+}
+
+/** Slot of a signer: 0 for the owner; undefined for a stranger. */
+function signerSlot(account: LeafOf<"Account">, address: string): number | undefined {
+  return hexlify(account.owner) === address.toLowerCase() ? 0 : keySlot(account, address) || undefined;
+}
+
+/** Slot of a key that the account must have. */
+function slotOf(account: LeafOf<"Account">, key: string): number {
+  const slot = keySlot(account, key);
+  if (slot === 0) throw new SdkError("NOT_A_SIGNER", { context: { key } });
+  return slot;
+}
+
+/** Slot for a grant that ends no other key: an expired one may still play at its seats. */
+function slotFor(account: LeafOf<"Account">, key: string): number {
+  const slot = keySlot(account, key) || keySlot(account, ZeroAddress) || account.keys.length + 1;
+  if (slot > MAX_KEYS)
+    throw new SdkError("NO_FREE_SLOT", { context: { keys: account.keys.map(({ address }) => hexlify(address)) } });
+  return slot;
 }
 
 /** Compares two values of a field; bytes by content. */

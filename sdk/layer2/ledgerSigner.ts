@@ -35,9 +35,9 @@ export async function walletSigner(
 ): Promise<LedgerSigner> {
   return {
     address: await wallet.getAddress(),
-    async sign({ kind, ...fields }, leafContext, signerAccount) {
+    async sign({ kind, signerSlot = 0, ...fields }, leafContext, signerAccount) {
       const types = { [kind]: typedFields(kind).map(({ name, type }) => ({ name, type })) };
-      const named = Object.entries({ ...fields, ...leafContext, ...signerAccount }).map(([name, value]) => {
+      const named = Object.entries({ ...fields, ...leafContext, ...signerAccount, signerSlot }).map(([name, value]) => {
         return [name, value instanceof Uint8Array ? hexlify(value) : value] as const;
       });
       const signed = await wallet.signTypedData(ledgerDomain(venue), types, Object.fromEntries(named));

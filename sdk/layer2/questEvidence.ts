@@ -24,7 +24,7 @@ export async function questEvidence(
   seat: number,
 ): Promise<QuestEvidence | undefined> {
   const found = await sequencer.finished(id);
-  const held = found && (await sequencer.leaf(found.balances[seat] ?? 0));
+  const held = found && (await sequencer.leaf(found.seats[seat]?.balance ?? 0));
   if (found === undefined || held?.kind !== "Balance") return undefined;
   const proofs = await Promise.all(
     [id.index, found.game, held.index, held.account].map((index) => sequencer.proof(index, "posted")),

@@ -1,4 +1,4 @@
-import { ZeroAddress, type Provider, type Signer, type TransactionReceipt } from "ethers";
+import { ZeroAddress, keccak256, type Provider, type Signer, type TransactionReceipt } from "ethers";
 import { TOKEN_TRANSFER_ERRORS } from "../../protocol/token/tokenErrors";
 import { forcedBytes, needsContext } from "../../protocol/layer2/transactions/entries";
 import {
@@ -12,10 +12,14 @@ import { ROLLUP } from "../../protocol/abi/rollup";
 import { ROLLUP_VAULT } from "../../protocol/abi/rollupVault";
 import { SdkError } from "../errors";
 import type { LeafEvidence } from "./sequencerApi";
+import { exitBytes, type Exit } from "./exit";
 import { hashing } from "./ledgerDomain";
 
 /** Asset numbers on layer 2. */
 export const ASSET = { BNB: 0, COS: 1 } as const;
+
+/** Multiple of an entry's price that is sent: the price may rise meanwhile, and an overpayment returns. */
+export const PRICE_MARGIN = 2n;
 
 /**
  * Client of layer 2's contracts on layer 1: deposits, forced transactions and payouts. The given signer pays for each
@@ -60,18 +64,43 @@ export class RollupClient {
     return entryOf(receipt, "AllowanceDeposited");
   }
 
-  /** Lists a registered game on layer 2, to be played in one asset. */
+  /** Lists a registered game on layer 2, to be played in one asset; once. */
   async listGame(sender: Signer, gameId: bigint, asset: number): Promise<bigint> {
     const receipt = await this.vault.write(sender, "listGame", [gameId, asset], await this.price("depositPrice", []));
     return entryOf(receipt, "GameListed");
   }
 
+  /** Ends new stakes in a game that the registry has retired. @param game Its leaf, in one asset. */
+  async closeGame(sender: Signer, gameId: bigint, game: number): Promise<bigint> {
+    const receipt = await this.vault.write(sender, "closeGame", [gameId, game], await this.price("depositPrice", []));
+    return entryOf(receipt, "GameClosed");
+  }
+
   /**
-   * Queues a transaction of `owner` on layer 1, which the sequencer must execute. It needs no signature on layer 2.
+   * Opens the market of an item in an asset, with its royalty and the marketplace's fee.
+   * @param market Leaf of that market if it exists: both are renewed.
+   */
+  async listItem(sender: Signer, id: bigint, asset: number, market = 0): Promise<bigint> {
+    const receipt = await this.vault.write(
+      sender,
+      "listItem",
+      [id, asset, market],
+      await this.price("depositPrice", []),
+    );
+    return entryOf(receipt, "ItemListed");
+  }
+
+  /** Queues a signed transaction on layer 1, which the sequencer must execute. Anyone can do that for its signer. */
+  async forceSigned(sender: Signer, signed: Uint8Array): Promise<TransactionReceipt> {
+    return this.rollup.write(sender, "force", [signed], await this.price("forcePrice", [signed]));
+  }
+
+  /**
+   * Like `forceSigned`, without a signature: `owner` sends it itself, and may be a contract.
    * @param nonce The nonce of an earlier signature for the same transaction: then only one of the two is executed.
    * Signatures for earlier nonces that are not executed yet become void.
    * @param expected The whole context of the named leaves: the transaction has no effect if it differs. Required for
-   * joining, leaving and moving (`sessionContext`): throws CONTEXT_MISSING without it.
+   * joining, leaving, moving and giving a seat (`sessionContext`): throws CONTEXT_MISSING without it.
    */
   async force(
     owner: Signer,
@@ -85,15 +114,40 @@ export class RollupClient {
       throw new SdkError("CONTEXT_MISSING", { context: { kind, missing } });
     }
     const bytes = forcedBytes(transaction, nonce, expected && contextHashOf(hashing, kind, expected));
-    return this.rollup.write(owner, "force", [bytes], await this.price("forcePrice", [bytes]));
+    return this.forceSigned(owner, bytes);
   }
 
-  /** Pays an exit of a final batch to its owner. Callable by anyone. */
+  /**
+   * Pays an exit's receiver at once, less its fee; the vault pays `payer` the whole amount when it is final. A token must
+   * be approved for the vault first. If the exit never becomes final, the payer loses the payment.
+   */
+  async advanceExit(payer: Signer, exit: Exit): Promise<TransactionReceipt> {
+    const [token] = await this.vault.read("tokenOf", [exit.asset]);
+    return this.vault.write(
+      payer,
+      "advanceExit",
+      [exitBytes(exit)],
+      token === ZeroAddress ? exit.amount - exit.fee : 0n,
+    );
+  }
+
+  /** Returns who has advanced an exit, if anyone has, and whether the vault has paid it. */
+  async advanceOf(exit: Exit): Promise<{ readonly payer: string | undefined; readonly claimed: boolean }> {
+    const [payer, claimed] = (await this.vault.read("advanceOf", [keccak256(exitBytes(exit))])) as [string, boolean];
+    return { payer: payer === ZeroAddress ? undefined : payer, claimed };
+  }
+
+  /** Unix seconds of layer 1's latest block. */
+  time(): Promise<bigint> {
+    return this.rollup.time();
+  }
+
+  /** Pays an exit of a final batch to its receiver, or to the account that advanced it. Callable by anyone. */
   claimExit(sender: Signer, exit: LeafEvidence): Promise<TransactionReceipt> {
     return this.vault.write(sender, "claimExit", [exit.batch, proofOf(exit)]);
   }
 
-  /** Pays a game's fees to those who share its revenue. Callable by anyone. */
+  /** Pays the collected earnings of a game or a market to those who share them. Callable by anyone. */
   claimFees(sender: Signer, exit: LeafEvidence): Promise<TransactionReceipt> {
     return this.vault.write(sender, "claimFees", [exit.batch, proofOf(exit)]);
   }
@@ -142,7 +196,7 @@ export class RollupClient {
   }
 
   private async price(method: "depositPrice" | "forcePrice", args: readonly unknown[]): Promise<bigint> {
-    return (await this.rollup.read(method, args))[0] as bigint;
+    return PRICE_MARGIN * ((await this.rollup.read(method, args))[0] as bigint);
   }
 }
 

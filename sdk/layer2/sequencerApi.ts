@@ -1,7 +1,9 @@
-import { getBytes, hexlify } from "ethers";
+import { getBytes, hexlify, keccak256 } from "ethers";
 import * as z from "zod";
 import { isHexBytes } from "../../protocol/hex";
 import { decodeLeaf, type Leaf } from "../../protocol/layer2/ledger/leaves";
+import type { Loan } from "../../protocol/layer2/loan";
+import { itemOf } from "../../protocol/game/assetId";
 import { SdkError } from "../errors";
 import { firstWords, request, type Answer, type Fetch } from "../transport/fetch";
 import type { SessionId } from "./terms";
@@ -16,16 +18,17 @@ const hex = z
   .refine(isHexBytes);
 const index = z.number().int().nonnegative();
 
-const ACCOUNT = z.object({
-  index,
-  kind: z.literal("Account"),
-  owner: hex,
+/** A key slot; without a key its `expiry` is 0. */
+const KEY = z.object({
+  address: hex,
+  expiry: whole,
+  scope: index,
+  gameId: whole,
+  asset: index,
+  budget: whole,
   nonce: whole,
-  key: hex,
-  keyExpiry: whole,
-  keyScope: index,
-  keyGame: index,
 });
+const ACCOUNT = z.object({ index, kind: z.literal("Account"), owner: hex, nonce: whole, keys: z.array(KEY) });
 const BALANCE = z.object({ index, kind: z.literal("Balance"), account: index, asset: index, amount: whole });
 const GAME = z.object({
   index,
@@ -36,8 +39,28 @@ const GAME = z.object({
   rakeBps: index,
   callGas: index,
   fees: whole,
+  retired: index,
 });
-const OFFER = z.object({ amount: whole, receive: index, price: whole, until: whole });
+const OFFER = z.object({
+  amount: whole,
+  receive: index,
+  market: index,
+  feeBps: index,
+  price: whole,
+  until: whole,
+  buyer: hex,
+  signer: hex,
+});
+const MARKET = z.object({
+  index,
+  kind: z.literal("Market"),
+  id: whole,
+  asset: index,
+  royaltyBps: index,
+  feeBps: index,
+  royalties: whole,
+  fees: whole,
+});
 
 const LEAF = z.discriminatedUnion("kind", [
   ACCOUNT,
@@ -51,11 +74,23 @@ const LEAF = z.discriminatedUnion("kind", [
     kind: z.literal("FinishedSession"),
     opening: whole,
     game: index,
-    balances: z.array(index),
+    seats: z.array(z.object({ balance: index })),
     state: hex,
   }),
-  z.object({ index, kind: z.literal("Exit"), owner: hex, asset: index, amount: whole }),
-  z.object({ index, kind: z.literal("ItemExit"), owner: hex, id: whole, amount: whole }),
+  z.object({
+    index,
+    kind: z.literal("Exit"),
+    owner: hex,
+    asset: index,
+    amount: whole,
+    receiver: hex,
+    fee: whole,
+    account: index,
+    nonce: whole,
+  }),
+  z.object({ index, kind: z.literal("ItemExit"), owner: hex, id: whole, amount: whole, receiver: hex }),
+  MARKET,
+  MARKET.extend({ kind: z.literal("MarketExit") }),
   z.object({ index, kind: z.literal("FeeExit"), gameId: whole, asset: index, amount: whole }),
 ]);
 
@@ -63,7 +98,9 @@ const LEAF = z.discriminatedUnion("kind", [
 export type LedgerLeaf = z.infer<typeof LEAF>;
 export type LeafNamed<Kind extends LedgerLeaf["kind"]> = Extract<LedgerLeaf, { kind: Kind }>;
 
-const HOLDER = ACCOUNT.extend({ balances: z.array(BALANCE) });
+const HOLDER = ACCOUNT.extend({ balances: z.array(BALANCE) }).refine(({ index, balances }) =>
+  balances.every(({ account }) => account === index),
+);
 /** An account with its balances. */
 export type LedgerHolder = z.infer<typeof HOLDER>;
 
@@ -107,11 +144,19 @@ const SESSION = z.object({
   lifeSeconds: index,
   deadline: whole,
   endsBy: whole,
+  startBy: whole,
+  extensions: index,
+  guests: z.array(hex),
   state: hex,
   items: z.array(whole),
-  players: z.array(z.object({ player: index, balance: index, account: index, owner: hex, key: hex })),
+  players: z.array(
+    z.object({ player: index, balance: index, account: index, owner: hex, key: hex, slot: index, nonce: whole }),
+  ),
 });
-/** A session on layer 2 with its players and the game's state. Deadlines are Unix seconds. */
+/**
+ * A session on layer 2 with its players and the game's state. Deadlines are Unix seconds. A player's `key` may move
+ * beside its owner, from this `slot` (0: no key may), and its next move has this `nonce`.
+ */
 export type LedgerSession = z.infer<typeof SESSION>;
 
 const BATCH = z.object({
@@ -138,6 +183,8 @@ const INFO = z.object({
   chainId: whole,
   rollup: hex,
   mode: z.enum(["calldata", "blobs", "cheapest"]),
+  /** Highest stake of a fast table, by asset; 0 in any other. */
+  fastStakes: z.array(z.object({ asset: index, stake: whole })),
   pending: z.object({ batch: whole, time: whole.optional(), nextLeaf: index, queue: whole, transactions: index }),
   sealed: whole,
   posted: whole,
@@ -151,6 +198,7 @@ const FAILURE = z.object({ error: z.string(), message: z.string() });
 
 /**
  * Client of a sequencer's HTTP interface. Its answers are not proofs: money depends on signatures and on layer 1 alone.
+ * An answer about another leaf, owner or transaction than was asked for throws SEQUENCER_FAILED.
  */
 export class SequencerApi {
   /** @param endpoint URL such as `https://layer2.example`. */
@@ -168,68 +216,80 @@ export class SequencerApi {
     const body = JSON.stringify({ transactions: transactions.map((bytes) => hexlify(bytes)) });
     const { results } = await this.ask("POST", "/rollup/transactions", RESULTS, body);
     if (results.length !== transactions.length) throw new SdkError("SEQUENCER_FAILED", { context: { results } });
-    return results;
+    return results.map((result, i) => about(result, { hash: keccak256(transactions[i] as Uint8Array) }));
+  }
+
+  /** Lends a part of a staker's quota; `Layer2.lend` signs it. */
+  async lend({ borrower, gameId, shareBps, until }: Loan, signature: string): Promise<void> {
+    const body = JSON.stringify({ borrower, gameId: gameId.toString(), shareBps, until: until.toString(), signature });
+    await this.ask("POST", "/rollup/loans", z.object({ lender: hex }), body);
   }
 
   /** Returns a transaction's receipt; undefined if the sequencer does not know it. */
-  receipt(hash: string): Promise<Receipt | undefined> {
-    return this.find(`/rollup/transactions/${hash}`, RECEIPT);
+  async receipt(hash: string): Promise<Receipt | undefined> {
+    return about(await this.find(`/rollup/transactions/${hash}`, RECEIPT), { hash: hash.toLowerCase() });
   }
 
   /** Returns a leaf; undefined if it is empty. */
-  leaf(leaf: number): Promise<LedgerLeaf | undefined> {
-    return this.find(`/rollup/leaves/${leaf}`, LEAF);
+  async leaf(leaf: number): Promise<LedgerLeaf | undefined> {
+    return about(await this.find(`/rollup/leaves/${leaf}`, LEAF), { index: leaf });
   }
 
   /** Returns a leaf in the ledger's own form; undefined if it is empty. */
   async stateOf(leaf: number): Promise<Leaf | undefined> {
-    const found = await this.find(`/rollup/leaves/${leaf}`, z.object({ bytes: hex }));
+    const found = about(await this.find(`/rollup/leaves/${leaf}`, z.object({ index, bytes: hex })), { index: leaf });
     return found && decodeLeaf(getBytes(found.bytes));
   }
 
-  /** Returns the account's next nonce. */
-  async nonce(account: number): Promise<bigint> {
-    const { nonce } = await this.get(`/rollup/accounts/${account}/nonce`, z.object({ nonce: whole }));
-    return nonce;
+  /** Returns the next nonce of an account's owner, or of the key in a slot. */
+  async nonce(account: number, slot = 0): Promise<bigint> {
+    const form = z.object({ account: index, slot: index, nonce: whole });
+    return about(await this.get(`/rollup/accounts/${account}/nonce?slot=${slot}`, form), { account, slot }).nonce;
   }
 
   /** Returns an account with its balances; undefined if the leaf is none. */
-  account(account: number): Promise<LedgerHolder | undefined> {
-    return this.find(`/rollup/accounts/${account}`, HOLDER);
+  async account(account: number): Promise<LedgerHolder | undefined> {
+    return about(await this.find(`/rollup/accounts/${account}`, HOLDER), { index: account });
   }
 
   /**
-   * Returns an owner's accounts with their balances, at most 16: first those that have signed something, then the oldest
-   * ones. Strangers can open any number of accounts for an address, but not sign with them.
+   * Returns an owner's accounts with their balances: those with a session key, the richest in each asset, then the
+   * oldest. Strangers can open any number for an address, but hide one only by giving it more than that one holds.
    */
   async accountsOf(owner: string): Promise<readonly LedgerHolder[]> {
     const { accounts } = await this.get(`/rollup/owners/${owner}/accounts`, z.object({ accounts: z.array(HOLDER) }));
-    return accounts;
+    return accounts.map((account) => about(account, { owner: owner.toLowerCase() }));
   }
 
   /**
-   * Returns some of an owner's leaves, oldest first: accounts, balances, items, allowances and exits. Strangers can add
-   * any number.
+   * Returns some of all accounts of an owner, oldest first.
    * @param after Cursor: `next` of the page before.
    */
-  leavesOf(owner: string, after = 0): Promise<LeafPage> {
-    return this.get(`/rollup/owners/${owner}?after=${after}`, PAGE);
+  allAccountsOf(owner: string, after = 0): Promise<LeafPage> {
+    return this.page(`/rollup/owners/${owner}?after=${after}`, { owner: owner.toLowerCase() });
   }
 
-  /** Returns all withdrawals of an owner, oldest first. */
-  async exitsOf(owner: string): Promise<readonly LedgerLeaf[]> {
+  /** Returns all withdrawals that an owner has made, oldest first. */
+  async exitsOf(owner: string): Promise<readonly LeafNamed<"Exit" | "ItemExit">[]> {
     const found: LedgerLeaf[] = [];
     for (let after: number | undefined = 0; after !== undefined;) {
-      const { leaves, next }: LeafPage = await this.get(`/rollup/owners/${owner}?kind=Exit&after=${after}`, PAGE);
+      const { leaves, next }: LeafPage = await this.get(`/rollup/owners/${owner}/exits?after=${after}`, PAGE);
       found.push(...leaves);
       after = further(after, next);
     }
-    return found;
+    const exits = found.filter((leaf) => leaf.kind === "Exit" || leaf.kind === "ItemExit");
+    return exits.map((exit) => about(exit, { owner: owner.toLowerCase() }));
+  }
+
+  /** Returns the markets of an item, or of any of its pieces: one for each asset in which it is listed. */
+  async marketsOf(id: bigint): Promise<readonly LeafNamed<"Market">[]> {
+    const { markets } = await this.get(`/rollup/markets?id=${id}`, z.object({ markets: z.array(MARKET) }));
+    return markets.map((market) => about(market, { id: itemOf(id) }));
   }
 
   /** Returns some of an account's items and allowances, oldest first. Strangers can give it any number. */
   itemsOf(account: number, after = 0): Promise<LeafPage> {
-    return this.get(`/rollup/accounts/${account}/items?after=${after}`, PAGE);
+    return this.page(`/rollup/accounts/${account}/items?after=${after}`, { account });
   }
 
   /** Returns some of the accounts that have granted a session key, oldest first. Strangers can grant it, too. */
@@ -239,7 +299,7 @@ export class SequencerApi {
 
   /** Returns some of the items of one id that have an offer, expired or not, oldest leaf first. */
   offersOf(id: bigint, after = 0): Promise<LeafPage> {
-    return this.get(`/rollup/offers?id=${id}&after=${after}`, PAGE);
+    return this.page(`/rollup/offers?id=${id}&after=${after}`, { id });
   }
 
   /**
@@ -247,7 +307,8 @@ export class SequencerApi {
    * @param session Its identity, or a leaf for whichever session is there now.
    */
   async session(session: SessionId | number): Promise<LedgerSession | undefined> {
-    if (typeof session === "number") return this.find(`/rollup/sessions/${session}`, SESSION);
+    if (typeof session === "number")
+      return about(await this.find(`/rollup/sessions/${session}`, SESSION), { index: session });
     const found = await this.session(session.index);
     return found?.opening === session.opening ? found : undefined;
   }
@@ -258,13 +319,13 @@ export class SequencerApi {
     return found?.kind === "FinishedSession" && found.opening === opening ? found : undefined;
   }
 
-  /** Returns the sessions in which an owner's accounts have a seat. */
-  async sessionsOf(owner: string): Promise<readonly number[]> {
+  /** Returns the sessions in which an account has a seat. */
+  async sessionsOf(account: number): Promise<readonly number[]> {
     const found: number[] = [];
     for (let after: number | undefined = 0; after !== undefined;) {
       const page = z.object({ sessions: z.array(index), next: index.optional() });
       const { sessions, next }: z.infer<typeof page> = await this.get(
-        `/rollup/sessions?owner=${owner}&after=${after}`,
+        `/rollup/accounts/${account}/sessions?after=${after}`,
         page,
       );
       found.push(...sessions);
@@ -282,8 +343,14 @@ export class SequencerApi {
    * Returns the proof of a leaf in the newest posted or newest final batch; undefined if that batch does not contain
    * it.
    */
-  proof(leaf: number, at: "posted" | "final"): Promise<LeafEvidence | undefined> {
-    return this.find(`/rollup/proofs/${leaf}?at=${at}`, PROOF);
+  async proof(leaf: number, at: "posted" | "final"): Promise<LeafEvidence | undefined> {
+    return about(await this.find(`/rollup/proofs/${leaf}?at=${at}`, PROOF), { index: leaf });
+  }
+
+  private async page(path: string, asked: Partial<LedgerLeaf>): Promise<LeafPage> {
+    const page = await this.get(path, PAGE);
+    for (const leaf of page.leaves) about(leaf, asked);
+    return page;
   }
 
   private async get<Value>(path: string, form: z.ZodType<Value>): Promise<Value> {
@@ -312,6 +379,13 @@ export class SequencerApi {
       throw new SdkError("SEQUENCER_SILENT", { context: { endpoint: this.endpoint, path }, cause });
     }
   }
+}
+
+/** Returns an answer; throws SEQUENCER_FAILED unless it has the values that were asked for. */
+function about<Value extends object | undefined>(answer: Value, asked: Partial<NonNullable<Value>>): Value {
+  const isOther = ([name, value]: [string, unknown]): boolean => (answer as Record<string, unknown>)[name] !== value;
+  if (answer === undefined || !Object.entries(asked).some(isOther)) return answer;
+  throw new SdkError("SEQUENCER_FAILED", { context: { asked, answer } });
 }
 
 /** Returns the next cursor; undefined at the end, and if a sequencer would go round in circles. */

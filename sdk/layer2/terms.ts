@@ -1,4 +1,4 @@
-import { getBytes } from "ethers";
+import { concat, getBytes } from "ethers";
 import { itemWords } from "../../protocol/layer2/transactions/leafContext";
 import type { LeafContext } from "../../protocol/layer2/transactions/transactions";
 
@@ -26,6 +26,10 @@ export interface ShownSession extends SessionId {
   readonly seats: number;
   readonly moveSeconds: number;
   readonly lifeSeconds: number;
+  /** Last Unix second in which it can start. */
+  readonly startBy: bigint;
+  /** Owners that may sit down while it waits; empty if anyone may. */
+  readonly guests: readonly string[];
   /** The setup while the session waits, in hex. */
   readonly state: string;
   /** Ids of the items that the waiting players have shown; empty if it is played without items. */
@@ -46,6 +50,11 @@ export interface BalanceId {
   readonly asset: number;
 }
 
+/** The leaf of an item's market in an asset, and the fee that it must have; those of `SequencerApi.marketsOf` fit. */
+export interface MarketId extends BalanceId {
+  readonly feeBps: number;
+}
+
 /** The leaf of an account, and the address that must own it. */
 export interface AccountId {
   readonly index: number;
@@ -58,7 +67,13 @@ export function gameContext({ gameId, rules, rakeBps, asset }: GameTerms): LeafC
 
 /** Context of a player's transactions in a session, as `RollupClient.force` takes it. @param item Shown on joining. */
 export function sessionContext(session: ShownSession, item = NO_ITEM): LeafContext {
-  const { game, stake, seats, moveSeconds, lifeSeconds, opening, state, items } = session;
-  const joining = { setup: getBytes(state), items: itemWords(items), id: item.id };
+  const { game, stake, seats, moveSeconds, lifeSeconds, opening, startBy, guests, state, items } = session;
+  const joining = {
+    startBy,
+    guests: getBytes(concat(guests)),
+    setup: getBytes(state),
+    items: itemWords(items),
+    id: item.id,
+  };
   return { ...gameContext(game), stake, players: seats, moveSeconds, lifeSeconds, opening, ...joining };
 }

@@ -1,5 +1,4 @@
 import type { FastifyInstance } from "fastify";
-import { isHexString } from "ethers";
 import { z } from "zod";
 import { clientAddress } from "../../runtime/http/clientAddress";
 import { HttpError, parseRequest } from "../../runtime/http/httpError";
@@ -7,15 +6,9 @@ import type { Clock } from "../../runtime/ports";
 
 /** Time for which a table is listed after its player's last heartbeat. */
 const SHOWN_MS = 15_000;
-/**
- * Time after which a silent player's seat is given back: browsers throttle hidden pages to one request a minute, and an
- * invitation takes time to send.
- */
-const AWAY_MS = { open: 180_000, invited: 600_000 } as const;
 const MAX_TABLES = 5_000;
 const MAX_OF_ADDRESS = 32;
 const MAX_SHOWN = 20;
-const SWEEP_MS = 1_000;
 
 const game = z.string().regex(/^[A-Za-z0-9]{1,32}$/, "give the name of a game");
 const offer = z.strictObject({
@@ -24,47 +17,30 @@ const offer = z.strictObject({
     .int()
     .positive()
     .max(2 ** 32 - 1),
-  isPrivate: z.boolean().default(false),
-  /** Signed `SessionLeave`. */
-  leave: z
-    .string()
-    .max(400)
-    .refine((value) => isHexString(value), "give a signed transaction")
-    .optional(),
 });
 const query = z.strictObject({ game });
 
 type Offer = z.output<typeof offer>;
 
 interface WaitingTable extends Offer {
-  readonly address: string;
-  /** Name under which the address is limited (`clientAddress`). */
+  /** Name under which its network address is limited (`clientAddress`). */
   readonly client: string;
   readonly seenAt: number;
 }
 
-/**
- * Waiting tables. Unverified: a joining player checks on layer 2 that the seat is free, and only the waiting player's
- * own signature gives a seat back.
- */
+/** Waiting tables. Unverified: a joining player checks on layer 2 that the seat is free. */
 export class Lobby {
-  /**
-   * Tables by session and signature, least recently seen first. The signature is known to the player alone and stays
-   * the same across network addresses, so others cannot refresh or replace the table.
-   */
+  /** Tables by session and client, so that others cannot replace one; least recently seen first. */
   private readonly tables = new Map<string, WaitingTable>();
 
-  /** @param giveBack Submits the signed `SessionLeave` of a player who has gone, on behalf of its network address. */
-  constructor(
-    private readonly clock: Pick<Clock, "monotonic">,
-    private readonly giveBack: (leave: string, address: string) => Promise<void>,
-  ) {}
+  constructor(private readonly clock: Pick<Clock, "monotonic">) {}
 
   /** Records a heartbeat of a waiting player. Throws LOBBY_FULL beyond the limits per address and in total. */
   keep(table: Offer, address: string): void {
+    this.forgetSilent();
     const client = clientAddress(address);
-    const key = `${table.session} ${table.leave ?? client}`;
-    if (!this.tables.has(key)) {
+    const key = `${table.session} ${client}`;
+    if (!this.tables.delete(key)) {
       const own = [...this.tables.values()].filter((each) => each.client === client);
       if (own.length >= MAX_OF_ADDRESS || this.tables.size >= MAX_TABLES) {
         throw new HttpError(
@@ -74,27 +50,29 @@ export class Lobby {
         );
       }
     }
-    this.tables.delete(key);
-    this.tables.set(key, { ...table, address, client, seenAt: this.clock.monotonic() });
+    this.tables.set(key, { ...table, client, seenAt: this.clock.monotonic() });
   }
 
-  /** Sessions open to any opponent, most recently seen first. */
+  /** Waiting sessions, most recently seen first; no address has a second one before each has its first. */
   open(name: string): readonly number[] {
-    const since = this.clock.monotonic() - SHOWN_MS;
-    const found = [...this.tables.values()]
-      .filter((table) => table.game === name && !table.isPrivate && table.seenAt > since)
-      .map(({ session }) => session);
-    return [...new Set(found.reverse())].slice(0, MAX_SHOWN);
+    this.forgetSilent();
+    const counts = new Map<string, number>();
+    const ranked = [...this.tables.values()]
+      .filter((table) => table.game === name)
+      .reverse()
+      .map(({ session, client }) => {
+        const rank = counts.get(client) ?? 0;
+        counts.set(client, rank + 1);
+        return { session, rank };
+      });
+    return [...new Set(ranked.sort((a, b) => a.rank - b.rank).map(({ session }) => session))].slice(0, MAX_SHOWN);
   }
 
-  /** Gives back the seats of players who have gone. */
-  async sweep(): Promise<void> {
-    const gone = [...this.tables].filter(([, { isPrivate, seenAt }]) => {
-      return this.clock.monotonic() >= seenAt + (isPrivate ? AWAY_MS.invited : AWAY_MS.open);
-    });
-    // Remove all before the first await: the next sweep runs in a second.
-    for (const [key] of gone) this.tables.delete(key);
-    for (const [, { leave, address }] of gone) if (leave !== undefined) await this.giveBack(leave, address);
+  private forgetSilent(): void {
+    for (const [key, { seenAt }] of this.tables) {
+      if (seenAt + SHOWN_MS > this.clock.monotonic()) return;
+      this.tables.delete(key);
+    }
   }
 }
 
@@ -105,6 +83,4 @@ export function addLobbyRoutes(app: FastifyInstance, lobby: Lobby): void {
     lobby.keep(table, request.ip);
     return { kept: table.session };
   });
-  const timer = setInterval(() => void lobby.sweep(), SWEEP_MS);
-  app.addHook("onClose", async () => clearInterval(timer));
 }

@@ -98,7 +98,7 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
 
   app.get("/health", async () => ({ alive: true }));
   app.get("/network", async (_request, reply) => reply.header("cache-control", "no-store").send(network.current()));
-  addLobbyRoutes(app, new Lobby(clock, (leave, address) => submit(sequencer, leave, address, log)));
+  addLobbyRoutes(app, new Lobby(clock));
   const chains = { rate: new RateLimit(config.callsPerSecond, BURST_SECONDS * config.callsPerSecond, clock), log };
   addChainProxy(app, "/rpc", endpoint, chains);
   for (const [chainId, url] of Object.entries(config.otherChains)) addChainProxy(app, `/rpc/${chainId}`, url, chains);
@@ -109,16 +109,6 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
     for (const prefix of ["/api", "/openapi.json"]) await passOn(app, prefix, config.index);
   }
   return app;
-}
-
-/** Submits a player's signed transaction to the sequencer, at the expense of its address. An outdated one has no effect. */
-async function submit(sequencer: string, transaction: string, address: string, log: Log): Promise<void> {
-  const body = JSON.stringify({ transactions: [transaction] });
-  const headers = { "content-type": "application/json", "x-forwarded-for": address };
-  const signal = AbortSignal.timeout(REQUEST_MS);
-  await fetch(`${sequencer}/rollup/transactions`, { method: "POST", headers, body, signal }).catch((error: unknown) =>
-    log.warn({ error }, "seat not given back"),
-  );
 }
 
 /** Proxies everything below a path to another server, with the client's address. */

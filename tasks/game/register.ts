@@ -16,6 +16,7 @@ interface RegisterArgs extends BuildArgs {
   readonly rake: string;
   readonly callGas: string;
   readonly uri: string;
+  readonly expect?: string;
 }
 
 export interface RegisteredGame {
@@ -30,6 +31,7 @@ withCommonParams(task("game:register", "Registers a game; who sends becomes its 
   .addOptionalParam("contract", "Name of a compiled contract, to deploy and register")
   .addOptionalParam("rake", "Percent of each pot that is the game's revenue, for good; at most 10", "0")
   .addOptionalParam("uri", "Where its description is", "")
+  .addOptionalParam("expect", "Number that it must get, if its rules know their items by it; default: the next one")
   .addFlag("noCompile", "Use the build as it is")
   .setAction(async (args: RegisterArgs, hre): Promise<RegisteredGame> => {
     if ((args.rules === undefined) === (args.contract === undefined)) {
@@ -40,9 +42,13 @@ withCommonParams(task("game:register", "Registers a game; who sends becomes its 
     const { registry } = await openGames(session);
     const rakeBps = parseBps("rake", args.rake, await registry.MAX_RAKE_BPS());
     const callGas = parseCallGas(args.callGas);
+    const next = (await registry.gameCount()) + 1n;
+    if (args.expect !== undefined && args.expect !== String(next)) {
+      throw new TaskError(`--expect is ${args.expect}, but the next game gets the number ${next}`);
+    }
     const rules = await rulesOf(session, args);
     const what = `Register the game at ${rules}, with a rake of ${args.rake} % and ${callGas} gas a call`;
-    const data = registry.interface.encodeFunctionData("registerGame", [rules, rakeBps, callGas, args.uri]);
+    const data = registry.interface.encodeFunctionData("registerGame", [rules, rakeBps, callGas, args.uri, next]);
     const to = await registry.getAddress();
     const receipt = await submit(session, what, { to, data });
     const event = receipt.logs

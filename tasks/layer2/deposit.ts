@@ -1,12 +1,9 @@
-import { setTimeout as delay } from "node:timers/promises";
 import { ZeroAddress } from "ethers";
 import { task } from "hardhat/config";
-import type { SequencerApi } from "../../sdk/layer2/sequencerApi";
 import { allowPayment } from "../transactions/allowance";
 import { openSession, type Session } from "../session";
 import { parseAccount, parseWhole } from "../parseValues";
 import { withCommonParams } from "../taskParams";
-import { submit } from "../transactions/submit";
 import {
   balancesIn,
   openAccounts,
@@ -16,11 +13,11 @@ import {
   type Asset,
   type Layer2,
   type SequencerArgs,
-  vaultEvent,
   withAsset,
   withSequencer,
 } from "./layer2";
 import { onLayer2 } from "./onLayer2";
+import { arrival, enqueue, vaultCall } from "./queue";
 
 interface DepositArgs extends SequencerArgs {
   readonly asset: string;
@@ -35,8 +32,6 @@ export interface Deposit {
   readonly balance: number | undefined;
 }
 
-const POLL_MS = 500;
-
 withAsset(
   withSequencer(
     withCommonParams(task("layer2:deposit", "Sends BNB or a token to layer 2, where it costs nothing to move")),
@@ -49,7 +44,6 @@ withAsset(
     const session = await openSession(hre, args);
     const layer2 = await openLayer2(session, args);
     const { contracts, sequencer } = layer2;
-    const { rollup, vault } = contracts;
     const asset = await openAsset(session, contracts, args.asset);
     const amount = parsePayment(asset, args.amount);
     const wait = parseWhole("wait", args.wait);
@@ -57,24 +51,23 @@ withAsset(
     const to = args.to === undefined ? own : parseAccount("to", args.to);
 
     const [known] = balancesIn(await onLayer2(() => sequencer.accountsOf(to.toLowerCase())), asset.number);
-    const target = await vault.getAddress();
     const into = known?.index ?? (to === own ? await openOwnBalance(session, layer2, asset) : 0);
-    const price = await rollup.depositPrice();
-    const value = price + (asset.address === ZeroAddress ? amount : 0n);
-    const data = vault.interface.encodeFunctionData("deposit", [asset.number, amount, to, into]);
-    const call = { to: target, data, value };
+    const data = contracts.vault.interface.encodeFunctionData("deposit", [asset.number, amount, to, into]);
+    const call = await vaultCall(contracts, data, asset.address === ZeroAddress ? amount : 0n);
     const { address: token, show } = asset;
-    await allowPayment(session, { token, amount, show, payee: target, name: "the vault" }, call);
-    const receipt = await submit(session, `Deposit ${asset.show(amount)} to ${to} on layer 2`, call);
-    const entry = vaultEvent(vault, receipt, "Deposited").args.entry as bigint;
-    session.say(`  entry ${entry} of the queue`);
+    await allowPayment(session, { token, amount, show, payee: call.to, name: "the vault" }, call);
+    const entry = await enqueue(session, contracts, `Deposit ${asset.show(amount)} to ${to} on layer 2`, call);
     const arrived = await arrival(session, sequencer, entry, Number(wait));
     if (!arrived) {
-      session.say("  it has not arrived yet: it will with one of the next batches, after an hour at the latest");
+      session.say("  it has not arrived yet: it will with one of the next batches; layer2:status shows the queue");
       return { entry, balance: undefined };
     }
-    const balance = balancesIn(await onLayer2(() => sequencer.accountsOf(to.toLowerCase())), asset.number).at(-1);
-    if (balance !== undefined) session.say(`  balance ${balance.index} on layer 2 has ${asset.show(balance.amount)}`);
+    const balance = await onLayer2(async () =>
+      into === 0
+        ? balancesIn(await sequencer.accountsOf(to.toLowerCase()), asset.number).find((each) => each.amount >= amount)
+        : sequencer.leaf(into),
+    );
+    if (balance?.kind === "Balance") session.say(`  balance ${balance.index} on layer 2 has ${show(balance.amount)}`);
     return { entry, balance: balance?.index };
   });
 
@@ -84,14 +77,4 @@ async function openOwnBalance(session: Session, layer2: Layer2, asset: Asset): P
   if (account === undefined) return 0;
   const { leaves } = await onLayer2(() => account.openBalance(asset.number));
   return leaves[0] ?? 0;
-}
-
-async function arrival(session: Session, sequencer: SequencerApi, entry: bigint, seconds: number): Promise<boolean> {
-  if (seconds > 0) session.say("  waiting until layer 2 has it");
-  for (const end = performance.now() + 1_000 * seconds; ;) {
-    const { pending } = await onLayer2(() => sequencer.info());
-    if (pending.queue > entry) return true;
-    if (performance.now() >= end) return false;
-    await delay(POLL_MS);
-  }
 }

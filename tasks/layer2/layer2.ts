@@ -1,9 +1,8 @@
-import type { LogDescription, TransactionReceipt } from "ethers";
 import type { ConfigurableTaskDefinition } from "hardhat/types";
 import type { RollupContracts } from "../../deploy/record/deployedContracts";
-import { LedgerAccount } from "../../sdk/layer2/ledgerAccount";
+import { LedgerAccount, payable } from "../../sdk/layer2/ledgerAccount";
 import { SequencerApi, type LeafNamed, type LedgerHolder } from "../../sdk/layer2/sequencerApi";
-import { walletSigner } from "../../sdk/layer2/ledgerSigner";
+import { walletSigner, type LedgerSigner } from "../../sdk/layer2/ledgerSigner";
 import { openStakeToken, type StakeToken } from "../game/openGames";
 import { TaskError } from "../taskError";
 import { openDeployment } from "../openDeployment";
@@ -30,10 +29,14 @@ export interface Asset extends StakeToken {
   readonly name: string;
 }
 
-/** Parameters of every task that spends an account's balance on layer 2. */
-export interface SpendingArgs extends SequencerArgs {
-  readonly asset: string;
+/** Parameters of every task that signs for an account on layer 2. */
+export interface AccountArgs extends SequencerArgs {
   readonly account?: string;
+}
+
+/** Parameters of every task that spends an account's balance on layer 2. */
+export interface SpendingArgs extends AccountArgs {
+  readonly asset: string;
 }
 
 /** An amount of an asset, and the balance that it comes from. */
@@ -56,7 +59,12 @@ export function withAsset(definition: ConfigurableTaskDefinition): ConfigurableT
 
 /** Adds the parameters of {@link SpendingArgs} to a task. */
 export function withSpending(definition: ConfigurableTaskDefinition): ConfigurableTaskDefinition {
-  return withAsset(withSequencer(definition)).addOptionalParam(
+  return withAsset(withAccount(definition));
+}
+
+/** Adds the parameters of {@link AccountArgs} to a task. */
+export function withAccount(definition: ConfigurableTaskDefinition): ConfigurableTaskDefinition {
+  return withSequencer(definition).addOptionalParam(
     "account",
     "Which of the sender's accounts on layer 2, where it has several",
   );
@@ -109,41 +117,61 @@ export async function assetOf(session: Session, { vault }: RollupContracts, numb
   return { ...(await openStakeToken(session, name)), number, name };
 }
 
-/** The accounts that the task's signer owns; with `keyed` also those that others have granted it a key of. */
-export async function openAccounts(
-  session: Session,
-  { contracts, sequencer }: Layer2,
-  keyed = false,
-): Promise<readonly LedgerAccount[]> {
+/** Signs with the task's account for this rollup. */
+async function signerOf(session: Session, { contracts }: Layer2): Promise<LedgerSigner> {
   const venue = { chainId: session.chainId, rollup: await contracts.rollup.getAddress() };
-  const signer = await walletSigner(await session.signer(), venue);
-  return onLayer2(() => LedgerAccount.of(sequencer, signer, keyed ? undefined : signer.address));
+  return walletSigner(await session.signer(), venue);
 }
 
-/** The account of the task's signer that has this asset; with several, the one that is named. */
+/** The accounts that the task's signer owns, as `SequencerApi.accountsOf` chooses them. */
+export async function openAccounts(session: Session, layer2: Layer2): Promise<readonly LedgerAccount[]> {
+  const signer = await signerOf(session, layer2);
+  return onLayer2(() => LedgerAccount.of(layer2.sequencer, signer, signer.address));
+}
+
+/**
+ * The account that is named, or the only one of the task's signer with a balance in `asset`; without an asset, its only
+ * account. Another owner's account must be named: anybody can grant a key of theirs to this address.
+ */
 export async function openAccount(
   session: Session,
   layer2: Layer2,
-  asset: number,
+  asset: number | undefined,
   chosen: string | undefined,
 ): Promise<LedgerAccount> {
-  const { address } = await session.signer();
-  // Another's account only where it is named: anybody can grant a key of theirs to this address.
-  const accounts = await openAccounts(session, layer2, chosen !== undefined);
+  if (chosen !== undefined) return namedAccount(session, layer2, chosen);
+  const accounts = await openAccounts(session, layer2);
   const [first] = accounts;
   if (first === undefined) {
+    const { address } = await session.signer();
     throw new TaskError(`${address} has no account on layer 2: it gets one with its first layer2:deposit`);
   }
-  if (chosen !== undefined) {
-    const wanted = Number(parseWhole("account", chosen));
-    const account = accounts.find(({ index }) => index === wanted);
-    if (account === undefined) throw new TaskError(`--account ${chosen}: not of ${address}`);
-    return account;
+  const having: LedgerAccount[] = [];
+  for (const account of accounts) {
+    if (asset === undefined || (await onLayer2(() => account.balance(asset))) !== undefined) having.push(account);
   }
-  const balances = await onLayer2(() => Promise.all(accounts.map((account) => account.balance(asset))));
-  const having = accounts.filter((_, i) => balances[i] !== undefined);
-  if (having.length > 1) throw new TaskError(`name one by --account: ${having.map(({ index }) => index).join(", ")}`);
+  if (having.length > 1) {
+    const some = having.map(({ index }) => index).join(", ");
+    throw new TaskError(`name one by --account: ${some}; layer2:accounts shows all with their balances`);
+  }
   return having[0] ?? first;
+}
+
+/** Reads an account by its leaf, so that no list can hide it. */
+async function namedAccount(session: Session, layer2: Layer2, chosen: string): Promise<LedgerAccount> {
+  const signer = await signerOf(session, layer2);
+  const address = signer.address.toLowerCase();
+  const index = parseLeaf("account", chosen);
+  const leaf = await onLayer2(() => layer2.sequencer.leaf(index));
+  if (leaf?.kind !== "Account" || (leaf.owner !== address && !leaf.keys.some((key) => key.address === address))) {
+    throw new TaskError(`--account ${chosen}: not of ${signer.address}`);
+  }
+  return new LedgerAccount(layer2.sequencer, index, signer);
+}
+
+/** Returns the Unix second that a parameter's seconds are ahead on layer 1. */
+export async function timeAfter(session: Session, key: string, seconds: string): Promise<bigint> {
+  return (await session.time()) + parseWhole(key, seconds);
 }
 
 /** The account's balance in an asset, of which it is about to spend. */
@@ -176,16 +204,11 @@ export async function openSpending(
   return { account, asset, amount, from };
 }
 
-/** Finds an event of the vault in a transaction's receipt; refuses where there is none. */
-export function vaultEvent(
-  { interface: contract, target }: RollupContracts["vault"],
-  { hash, logs }: TransactionReceipt,
-  name: string,
-): LogDescription {
-  const own = logs.filter(({ address }) => address === target);
-  const found = own.map((log) => contract.parseLog(log)).find((parsed) => parsed?.name === name);
-  if (found == null) throw new TaskError(`the transaction ${hash} did nothing on layer 2: look at it`);
-  return found;
+/** An amount that a stake or a price can carry. */
+export function parsePayable(asset: Asset, key: string, text: string): bigint {
+  const amount = asset.parse(key, text);
+  if (payable(amount) === amount) return amount;
+  throw new TaskError(`--${key} ${text}: too many digits for a ${key}; ${asset.show(payable(amount))} goes`);
 }
 
 /** An amount above zero. */

@@ -2,8 +2,8 @@ import { task } from "hardhat/config";
 import { parseNumber } from "../game/openGames";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { submit } from "../transactions/submit";
-import { openAsset, openRollup, vaultEvent, withAsset } from "./layer2";
+import { openAsset, openRollup, withAsset } from "./layer2";
+import { enqueue, vaultCall } from "./queue";
 
 interface ListGameArgs extends CommonArgs {
   readonly game: string;
@@ -15,18 +15,9 @@ withAsset(withCommonParams(task("layer2:list-game", "Brings a registered game to
   .setAction(async (args: ListGameArgs, hre): Promise<bigint> => {
     const session = await openSession(hre, args);
     const contracts = await openRollup(session);
-    const { rollup, vault } = contracts;
     const gameId = parseNumber("game", args.game);
     const asset = await openAsset(session, contracts, args.asset);
-    const to = await vault.getAddress();
-    const data = vault.interface.encodeFunctionData("listGame", [gameId, asset.number]);
-    const value = await rollup.depositPrice();
-    const receipt = await submit(session, `Bring game ${gameId} to layer 2, played in ${args.asset}`, {
-      to,
-      data,
-      value,
-    });
-    const entry = vaultEvent(vault, receipt, "GameListed").args.entry as bigint;
-    session.say(`  entry ${entry} of the queue: the next batch takes it`);
-    return entry;
+    const data = contracts.vault.interface.encodeFunctionData("listGame", [gameId, asset.number]);
+    const what = `Bring game ${gameId} to layer 2, played in ${args.asset}`;
+    return enqueue(session, contracts, what, await vaultCall(contracts, data));
   });

@@ -7,6 +7,8 @@ interface Told {
   readonly message?: string;
   readonly endpoint?: string;
   readonly hash?: string;
+  readonly signed?: string;
+  readonly nonce?: bigint;
 }
 
 /** Runs `action`; what layer 2 refuses ends the task in words. */
@@ -15,8 +17,15 @@ export async function onLayer2<Result>(action: () => Promise<Result>): Promise<R
     return await action();
   } catch (error) {
     if (!(error instanceof SdkError)) throw error;
-    throw new TaskError(inWords(error), error);
+    throw new TaskError(inWords(error) + howToForce(error), error);
   }
+}
+
+/** Offers the way around a sequencer that has not answered a signed transaction. */
+function howToForce({ code, context }: SdkError): string {
+  const { signed, nonce } = context as Told;
+  if (code !== "SEQUENCER_SILENT" || signed === undefined || nonce === undefined) return "";
+  return `. To have it executed once in any case: layer2:force --signed ${signed}`;
 }
 
 function inWords(refusal: SdkError): string {

@@ -1,20 +1,15 @@
 import { resolve } from "node:path";
-import { getBytes } from "ethers";
+import { getBytes, hexlify } from "ethers";
 import { task } from "hardhat/config";
 import { connect } from "../../deploy/contracts";
-import {
-  MAX_LIFE_SECONDS,
-  MAX_PLAYERS,
-  MIN_MOVES_IN_LIFE,
-  MIN_MOVE_SECONDS,
-} from "../../protocol/layer2/transition/sessions";
-import { payable, type LedgerAccount } from "../../sdk/layer2/ledgerAccount";
+import { PROTECTED_MOVE_SECONDS } from "../../protocol/layer2/transition/turns";
+import type { LedgerAccount } from "../../sdk/layer2/ledgerAccount";
 import type { LedgerSession } from "../../sdk/layer2/sequencerApi";
 import type { Board, Position } from "../game/board";
 import { boardOf } from "../game/boards";
-import { parseNumber } from "../game/openGames";
 import { playInTerminal, type Seat, type SeatView } from "../game/terminal";
 import { timeInWords } from "../explain";
+import { parseAccount } from "../parseValues";
 import { TaskError } from "../taskError";
 import { openSession, type Session } from "../session";
 import { withCommonParams } from "../taskParams";
@@ -25,24 +20,20 @@ import {
   openBalance,
   openLayer2,
   parseLeaf,
+  parsePayable,
+  timeAfter,
   type Asset,
   type Layer2,
   withSpending,
-  type SpendingArgs,
 } from "./layer2";
 import { onLayer2 } from "./onLayer2";
-import { NO_ITEM, type ItemId, type GameTerms } from "../../sdk/layer2/terms";
-import { heldItem } from "./heldItem";
+import { acceptPace, gameInWords, openTable, shownItem, type TableArgs } from "./openTable";
 
-interface PlayArgs extends SpendingArgs {
-  readonly game?: string;
+interface PlayArgs extends TableArgs {
   readonly session?: string;
-  readonly stake: string;
-  readonly players: string;
-  readonly moveTime: string;
-  readonly life?: string;
-  readonly setup: string;
-  readonly item?: string;
+  readonly validFor: string;
+  readonly giveSeat?: string;
+  readonly sign?: boolean;
   readonly move?: string;
   readonly leave?: boolean;
   readonly expire?: boolean;
@@ -53,6 +44,8 @@ interface PlayArgs extends SpendingArgs {
 export interface LedgerTable extends SeatView {
   readonly session: number;
   readonly phase: "waiting" | "playing" | "over";
+  /** The move of `--sign`, in hex. */
+  readonly signed?: string;
 }
 
 withSpending(withCommonParams(task("layer2:play", "Plays a session on layer 2, where moves cost nothing")))
@@ -60,11 +53,18 @@ withSpending(withCommonParams(task("layer2:play", "Plays a session on layer 2, w
   .addOptionalParam("session", "Number of the session, to join it or go on with it")
   .addOptionalParam("stake", "Stake of each player, where a session is opened or joined", "0")
   .addOptionalParam("players", "How many play", "2")
-  .addOptionalParam("moveTime", "Seconds for a move", `${MIN_MOVE_SECONDS}`)
+  .addOptionalParam("moveTime", "Seconds for a move; below an hour the table is fast", `${PROTECTED_MOVE_SECONDS}`)
+  .addFlag("fast", "Open or join a fast table, and so trust the sequencer with this stake")
+  .addOptionalParam("startIn", "Seconds in which a new session must start, at most a day", "3600")
+  .addOptionalParam("guests", "The owners that may take the other seats, with commas; default: anyone")
+  .addOptionalParam("validFor", "Seconds in which a join may be executed", "600")
+  .addFlag("allowItems", "Let the others show an item, even without --item")
   .addOptionalParam("life", "Seconds after which the session ends, whatever happens; default: a hundred moves' time")
   .addOptionalParam("setup", "The game's own options, in hex", "0x")
   .addOptionalParam("item", "Id of an item of yours to show, where a session is opened or joined")
   .addOptionalParam("move", "Make this move, and no other")
+  .addFlag("sign", "Only sign the move, so that anybody can send it by layer2:force")
+  .addOptionalParam("giveSeat", "Let this session key play your seat; `none`: only the owner")
   .addFlag("leave", "Give the seat back before the start")
   .addFlag("expire", "Have a missed deadline decided")
   .addFlag("show", "Only show the session")
@@ -74,108 +74,48 @@ withSpending(withCommonParams(task("layer2:play", "Plays a session on layer 2, w
     if ((args.game === undefined) === (args.session === undefined)) {
       throw new TaskError("name --game to open a session of it, or --session to join one or go on with it");
     }
-    const given = args.session === undefined ? undefined : parseLeaf("session", args.session);
+    if (args.sign === true && args.move === undefined) throw new TaskError("--sign needs the --move to sign");
+    const given = args.session === undefined ? undefined : await sessionAt(layer2, parseLeaf("session", args.session));
     const asset =
       given === undefined
         ? await openAsset(session, layer2.contracts, args.asset)
-        : await assetPlayed(session, layer2, given);
-    const account = await openAccount(session, layer2, asset.number, args.account);
-    const index = given ?? (await open(session, layer2, account, asset, args));
-    const player = await LedgerPlayer.sit(session, layer2, account, index);
-    const plays = args.show !== true && args.leave !== true && args.expire !== true;
-    if (plays && args.session !== undefined) await player.join(args.stake, await shownItem(account, args));
+        : await assetOf(session, layer2.contracts, given.game.asset);
+    const own = (await session.signer()).address.toLowerCase();
+    const seated = given?.players.find(({ owner }) => owner === own)?.account.toString();
+    const account = await openAccount(session, layer2, asset.number, args.account ?? seated);
+    const found = given ?? (await sessionAt(layer2, await openTable(session, layer2, account, asset, args)));
+    const player = new LedgerPlayer(session, layer2, account, found, asset, await boardOf(session, found.game.rules));
+    const plays = args.show !== true && args.leave !== true && args.expire !== true && args.giveSeat === undefined;
+    if (plays && given !== undefined) await player.join(args);
     if (args.leave === true) await player.leave();
     else if (args.expire === true) await player.expire();
+    else if (args.giveSeat !== undefined) await player.giveSeat(args.giveSeat);
+    else if (args.move !== undefined && args.sign === true) return player.sign(args.move, `--move ${args.move}: `);
     else if (args.move !== undefined) await player.move(args.move, `--move ${args.move}: `);
     else if (plays && process.stdin.isTTY && args.quiet !== true) return playInTerminal(player, session);
     return player.show();
   });
 
-/** The asset that is staked in a session; refuses where there is no such session. */
-async function assetPlayed(session: Session, { contracts, sequencer }: Layer2, index: number): Promise<Asset> {
+async function sessionAt({ sequencer }: Layer2, index: number): Promise<LedgerSession> {
   const found = await onLayer2(() => sequencer.session(index));
   if (found === undefined) throw new TaskError(`--session ${index}: there is none, or it is over`);
-  return assetOf(session, contracts, found.game.asset);
-}
-
-async function open(
-  session: Session,
-  layer2: Layer2,
-  account: LedgerAccount,
-  asset: Asset,
-  args: PlayArgs,
-): Promise<number> {
-  const gameId = parseNumber("game", args.game ?? "");
-  const games = await onLayer2(() => layer2.sequencer.games());
-  const game = games.find((leaf) => leaf.gameId === gameId && leaf.asset === asset.number);
-  if (game === undefined) {
-    throw new TaskError(`--game ${gameId} is not on layer 2 in ${args.asset}: layer2:list-game brings it there`);
-  }
-  const stake = parseStake(asset, args.stake);
-  const { index: balance } = await openBalance(account, asset, stake);
-  const { moveSeconds, lifeSeconds } = parseTimes(args);
-  const players = Number(parseNumber("players", args.players));
-  if (players < 2 || players > MAX_PLAYERS) throw new TaskError(`--players ${players}: 2 to ${MAX_PLAYERS} play`);
-  if (!/^0x([0-9a-fA-F]{2}){0,255}$/.test(args.setup)) throw new TaskError(`--setup ${args.setup}: not bytes in hex`);
-  const item = await shownItem(account, args);
-  await session.confirm(`Open a session of ${gameInWords(game)} on layer 2, with a stake of ${asset.show(stake)} each`);
-  const terms = { game, stake, players, moveSeconds, lifeSeconds, setup: getBytes(args.setup), item };
-  const { index } = (await onLayer2(() => account.openSession(balance, terms))).session;
-  session.say(`  session ${index}. Whoever is to play with you joins, from an account of their own, by`);
-  session.say(`  npx hardhat layer2:play --network ${session.network} --session ${index} --stake ${args.stake}`);
-  return index;
-}
-
-const gameInWords = ({ gameId, rules, rakeBps }: GameTerms): string =>
-  `game ${gameId} (rules ${rules}, rake ${rakeBps / 100} %)`;
-
-async function shownItem(account: LedgerAccount, { item }: PlayArgs): Promise<ItemId> {
-  return item === undefined ? NO_ITEM : heldItem(account, item, 1n);
-}
-
-function parseTimes(args: PlayArgs): { readonly moveSeconds: number; readonly lifeSeconds: number } {
-  const moveSeconds = Number(parseNumber("moveTime", args.moveTime));
-  if (moveSeconds < MIN_MOVE_SECONDS) {
-    throw new TaskError(`--move-time ${moveSeconds}: layer 2 asks for ${MIN_MOVE_SECONDS} s at least`);
-  }
-  const least = MIN_MOVES_IN_LIFE * moveSeconds;
-  const lifeSeconds = args.life === undefined ? least : Number(parseNumber("life", args.life));
-  if (lifeSeconds < least || lifeSeconds > MAX_LIFE_SECONDS) {
-    const given = args.life === undefined ? `--move-time ${moveSeconds}` : `--life ${lifeSeconds}`;
-    throw new TaskError(`${given}: a session lives for ${MIN_MOVES_IN_LIFE} moves' time to ${MAX_LIFE_SECONDS} s`);
-  }
-  return { moveSeconds, lifeSeconds };
-}
-
-function parseStake(asset: Asset, text: string): bigint {
-  const stake = asset.parse("stake", text);
-  if (payable(stake) === stake) return stake;
-  throw new TaskError(`--stake ${text}: too many digits for a stake; ${asset.show(payable(stake))} goes`);
+  return found;
 }
 
 /** One account at one session of layer 2. */
 class LedgerPlayer implements Seat<LedgerTable> {
-  /** The session as it was last seen: it may be gone by now. */
-  private last: LedgerSession;
+  private readonly index: number;
 
-  private constructor(
+  constructor(
     private readonly session: Session,
     private readonly layer2: Layer2,
     private readonly account: LedgerAccount,
-    private readonly index: number,
-    found: LedgerSession,
+    /** The session as it was last seen: it may be gone by now. */
+    private last: LedgerSession,
     private readonly asset: Asset,
     private readonly board: Board,
   ) {
-    this.last = found;
-  }
-
-  static async sit(session: Session, layer2: Layer2, account: LedgerAccount, index: number): Promise<LedgerPlayer> {
-    const found = await onLayer2(() => layer2.sequencer.session(index));
-    if (found === undefined) throw new TaskError(`--session ${index}: there is none, or it is over`);
-    const { rules, asset } = found.game;
-    const shown = await assetOf(session, layer2.contracts, asset);
-    return new LedgerPlayer(session, layer2, account, index, found, shown, await boardOf(session, rules));
+    this.index = last.index;
   }
 
   async table(): Promise<LedgerTable> {
@@ -195,7 +135,9 @@ class LedgerPlayer implements Seat<LedgerTable> {
     const { say } = this.session;
     say(`Session ${this.index} on layer 2, ${table.phase}, stake ${this.asset.show(this.last.stake)} each`);
     if (table.phase === "waiting") {
-      say(`  ${table.accounts.length} of ${this.last.seats} seats are taken`);
+      say(
+        `  ${table.accounts.length} of ${this.last.seats} seats are taken; it can start until ${timeInWords(this.last.startBy)}`,
+      );
       return table;
     }
     if (this.last.phase === "waiting") {
@@ -216,26 +158,48 @@ class LedgerPlayer implements Seat<LedgerTable> {
     return table;
   }
 
-  async join(stake: string, item: ItemId): Promise<void> {
+  async join(args: PlayArgs): Promise<void> {
     const { phase, seat } = await this.table();
     if (phase !== "waiting" || seat !== undefined) return;
-    const amount = parseStake(this.asset, stake);
-    if (amount !== this.last.stake) {
-      throw new TaskError(`--stake ${stake}: this session is for ${this.asset.show(this.last.stake)} each: name that`);
+    const { stake, game, guests, moveSeconds, startBy } = this.last;
+    if (parsePayable(this.asset, "stake", args.stake) !== stake) {
+      throw new TaskError(`--stake ${args.stake}: this session is for ${this.asset.show(stake)} each: name that`);
     }
-    const { index: balance } = await openBalance(this.account, this.asset, amount);
+    const { owner = "" } = (await onLayer2(() => this.layer2.sequencer.account(this.account.index))) ?? {};
+    if (guests.length > 0 && !guests.includes(owner)) {
+      throw new TaskError(`--session ${this.index}: its seats are kept for ${guests.join(", ")}`);
+    }
+    acceptPace(moveSeconds, args);
+    const item = await shownItem(this.account, args);
+    const { index: balance } = await openBalance(this.account, this.asset, stake);
     await this.session.confirm(
-      `Join session ${this.index} of ${gameInWords(this.last.game)} on layer 2 with ${this.asset.show(amount)}`,
+      `Join session ${this.index} of ${gameInWords(game)} on layer 2 with ${this.asset.show(stake)}. ` +
+        `A move has ${moveSeconds} s, and it can start until ${timeInWords(startBy)}`,
     );
-    await onLayer2(() => this.account.joinSession(this.last, balance, item));
+    const validUntil = await timeAfter(this.session, "valid-for", args.validFor);
+    await onLayer2(() => this.account.joinSession(this.last, balance, validUntil, item));
   }
 
   async leave(): Promise<void> {
-    await onLayer2(async () => this.account.leaveSession(this.last, await this.seat()));
+    const balance = this.last.players[await this.seat()]?.balance ?? 0;
+    await onLayer2(() => this.account.leaveSession(this.last, balance));
+  }
+
+  /** @param to Address of one of the account's keys, or `none`. */
+  async giveSeat(to: string): Promise<void> {
+    const key = to === "none" ? undefined : parseAccount("give-seat", to);
+    const seat = await this.seat();
+    await this.session.confirm(
+      key === undefined
+        ? `Let only the owner play seat ${seat}`
+        : `Let ${key} play seat ${seat}, for ${this.asset.show(this.last.stake)} of its budget`,
+    );
+    await onLayer2(() => this.account.giveSeat(this.last, seat, key));
   }
 
   async expire(): Promise<void> {
-    const { deadline } = await this.table();
+    const table = await this.table();
+    const deadline = table.phase === "waiting" ? this.last.startBy : table.deadline;
     if (deadline >= (await this.session.time())) {
       throw new TaskError(`--expire: the deadline is ${timeInWords(deadline)}, until then nothing is decided`);
     }
@@ -251,6 +215,23 @@ class LedgerPlayer implements Seat<LedgerTable> {
    * @param where Stands before what is wrong with the text.
    */
   async move(text: string, where = ""): Promise<void> {
+    const move = await this.parseMove(text, where);
+    await onLayer2(async () => this.account.play(this.last, await this.seat(), move));
+    this.session.say(`  moved ${text.trim()}`);
+    const { state } = await this.table();
+    if (await this.isOver(state)) await onLayer2(() => this.account.settle(this.last));
+  }
+
+  /** Signs a move without sending it. */
+  async sign(text: string, where: string): Promise<LedgerTable> {
+    const move = await this.parseMove(text, where);
+    const signed = hexlify(await onLayer2(async () => this.account.signMove(this.last, await this.seat(), move)));
+    this.session.say(`  signed, not sent. Anybody can force it; do that before ${timeInWords(this.last.deadline)}:`);
+    this.session.say(`  npx hardhat layer2:force --network ${this.session.network} --signed ${signed}`);
+    return { ...(await this.table()), signed };
+  }
+
+  private async parseMove(text: string, where: string): Promise<Uint8Array> {
     const table = await this.table();
     if (table.phase === "waiting") throw new TaskError(`${where}the session waits for players still`);
     if (table.turn !== "anyone" && table.turn !== table.seat) {
@@ -260,10 +241,7 @@ class LedgerPlayer implements Seat<LedgerTable> {
     const move = await this.board.move(text.trim(), position).catch((cause: Error) => {
       throw new TaskError(`${where}${cause.message}`, cause);
     });
-    await onLayer2(async () => this.account.play(this.last, await this.seat(), getBytes(move)));
-    this.session.say(`  moved ${text.trim()}`);
-    const { state } = await this.table();
-    if (await this.isOver(state)) await onLayer2(() => this.account.settle(this.last));
+    return getBytes(move);
   }
 
   /** Nothing waits: what layer 2 pays is in the balance. */

@@ -1,13 +1,25 @@
+import { ZeroAddress, getBytes } from "ethers";
 import { task } from "hardhat/config";
 import type { ConfigurableTaskDefinition, HardhatRuntimeEnvironment } from "hardhat/types";
+import { isOpen } from "../../protocol/layer2/transition/items";
 import type { Receipt } from "../../sdk/layer2/sequencerApi";
 import { timeInWords } from "../explain";
-import { parseWhole } from "../parseValues";
+import { parseAccount, parseWhole } from "../parseValues";
 import { TaskError } from "../taskError";
 import { openSession } from "../session";
 import { withCommonParams } from "../taskParams";
-import { findItem, heldItem } from "./heldItem";
-import { openAccount, openAsset, openBalance, openLayer2, withSpending, type SpendingArgs } from "./layer2";
+import { heldItem, itemsIn } from "./heldItem";
+import {
+  openAccount,
+  openAsset,
+  openBalance,
+  openLayer2,
+  parsePayable,
+  timeAfter,
+  withSpending,
+  type SpendingArgs,
+} from "./layer2";
+import { listItem, marketOf, sharesInWords } from "./market";
 import { onLayer2 } from "./onLayer2";
 
 interface SaleArgs extends SpendingArgs {
@@ -19,7 +31,7 @@ interface SaleArgs extends SpendingArgs {
 function saleTask(name: string, description: string): ConfigurableTaskDefinition {
   return withSpending(withCommonParams(task(name, description)))
     .addParam("item", "Id of the item")
-    .addParam("price", "Price of all pieces together, such as 0.25")
+    .addOptionalParam("price", "Price of one piece, such as 0.25", "0")
     .addOptionalParam("amount", "How many pieces", "1");
 }
 
@@ -28,47 +40,72 @@ async function openSale(hre: HardhatRuntimeEnvironment, args: SaleArgs) {
   const layer2 = await openLayer2(session, args);
   const asset = await openAsset(session, layer2.contracts, args.asset);
   const account = await openAccount(session, layer2, asset.number, args.account);
-  const [amount, price] = [parseWhole("amount", args.amount), asset.parse("price", args.price)];
-  return { session, sequencer: layer2.sequencer, asset, account, amount, price };
+  return { session, layer2, asset, account, amount: parseWhole("amount", args.amount) };
 }
 
-saleTask("layer2:offer", "Offers an item on layer 2 to anyone; --amount 0 ends the offer")
+type Sale = Awaited<ReturnType<typeof openSale>>;
+
+saleTask(
+  "layer2:offer",
+  "Offers pieces of an item on layer 2, and opens its market if needed; --amount 0 ends the offer",
+)
   .addOptionalParam("seconds", "How long the offer stands", "604800")
-  .setAction(async (args: SaleArgs & { readonly seconds: string }, hre): Promise<Receipt> => {
-    const { session, asset, account, amount, price } = await openSale(hre, args);
+  .addOptionalParam("buyer", "The only owner that may buy; default: anyone")
+  .setAction(async (args: SaleArgs & { readonly seconds: string; readonly buyer?: string }, hre): Promise<Receipt> => {
+    const { session, layer2, asset, account, amount } = await openSale(hre, args);
+    const price = parsePayable(asset, "price", args.price);
+    if (amount > 0n && price === 0n) throw new TaskError("name a --price above nothing");
+    const buyer = args.buyer === undefined ? ZeroAddress : parseAccount("buyer", args.buyer);
+    const until = await timeAfter(session, "seconds", args.seconds);
     const item = await heldItem(account, args.item, amount);
     const receive = await openBalance(account, asset, 0n);
-    const until = (await session.time()) + parseWhole("seconds", args.seconds);
+    const market = (await marketOf(layer2, item.id, asset)) ?? (await listItem(session, layer2, item.id, asset));
     await session.confirm(
       amount === 0n
         ? `End the offer of item ${item.id}`
-        : `Offer ${amount} of item ${item.id} for ${asset.show(price)} until ${timeInWords(until)}`,
+        : `Offer ${amount} of item ${item.id} to ${args.buyer ?? "anyone"} for ${asset.show(price)} each ` +
+            `(less ${sharesInWords(market)}), until ${timeInWords(until)}`,
     );
-    const receipt = await onLayer2(() => account.offerItem(item, receive, { amount, price, until }));
+    const receipt = await onLayer2(() =>
+      account.offerItem(item, market, receive.index, { amount, price, until, buyer }),
+    );
     session.say(`  done, in batch ${receipt.batch}: ${receipt.hash}`);
     return receipt;
   });
 
-saleTask("layer2:buy", "Buys an item on layer 2 that is offered for at most a price").setAction(
-  async (args: SaleArgs, hre): Promise<Receipt> => {
-    const { session, sequencer, asset, account, amount, price } = await openSale(hre, args);
-    const [id, now] = [parseWhole("item", args.item), await session.time()];
-    const item = await findItem(
-      (after) => sequencer.offersOf(id, after),
-      async ({ offer, account: seller }) => {
-        if (offer?.amount !== amount || offer.price > price || offer.until < now || seller === account.index)
-          return false;
-        const receive = await onLayer2(() => sequencer.leaf(offer.receive));
-        return receive?.kind === "Balance" && receive.asset === asset.number;
-      },
-    );
-    if (item?.offer === undefined)
-      throw new TaskError(`--item ${id}: nobody offers ${amount} of it for ${asset.show(price)} or less`);
-    const { index, offer } = item;
-    const pay = await openBalance(account, asset, offer.price);
-    await session.confirm(`Buy ${amount} of item ${id} for ${asset.show(offer.price)} on layer 2`);
-    const receipt = await onLayer2(() => account.buyItem({ index, id }, offer, pay));
+saleTask("layer2:buy", "Buys pieces of an item on layer 2, from the cheapest offer up to a price")
+  .addOptionalParam("validFor", "Seconds in which the purchase may be executed", "600")
+  .setAction(async (args: SaleArgs & { readonly validFor: string }, hre): Promise<Receipt> => {
+    const sale = await openSale(hre, args);
+    const { session, asset, account, amount } = sale;
+    const [id, most] = [parseWhole("item", args.item), asset.parse("price", args.price)];
+    if (amount === 0n) throw new TaskError("--amount 0: more than nothing");
+    const found = await cheapest(sale, id, most);
+    if (found === undefined) {
+      throw new TaskError(`--item ${id}: nobody offers ${amount} of it for ${asset.show(most)} each or less`);
+    }
+    const { index, price } = found;
+    const pay = await openBalance(account, asset, amount * price);
+    await session.confirm(`Buy ${amount} of item ${id} for ${asset.show(amount * price)} in all on layer 2`);
+    const validUntil = await timeAfter(session, "valid-for", args.validFor);
+    const receipt = await onLayer2(() => account.buyItem({ index, id }, { amount, price, validUntil }, pay));
     session.say(`  bought, in batch ${receipt.batch}: ${receipt.hash}`);
     return receipt;
-  },
-);
+  });
+
+/** Returns the leaf and price of the cheapest offer that this account can buy from. */
+async function cheapest({ session, layer2, asset, account, amount }: Sale, id: bigint, most: bigint) {
+  const { sequencer } = layer2;
+  const [market, now] = [await marketOf(layer2, id, asset), await session.time()];
+  const own = await onLayer2(() => sequencer.account(account.index));
+  let best: { readonly index: number; readonly price: bigint } | undefined;
+  for await (const { index, offer, account: seller } of itemsIn((after) => sequencer.offersOf(id, after))) {
+    if (offer === undefined || offer.market !== market?.index || offer.feeBps < market.feeBps) continue;
+    if (offer.amount < amount || offer.price > (best === undefined ? most : best.price - 1n)) continue;
+    if (seller === account.index || (offer.buyer !== ZeroAddress && offer.buyer !== own?.owner)) continue;
+    const holder = await onLayer2(() => sequencer.stateOf(seller));
+    const terms = { ...offer, buyer: getBytes(offer.buyer), signer: getBytes(offer.signer) };
+    if (holder?.kind === "Account" && isOpen(terms, holder, now)) best = { index, price: offer.price };
+  }
+  return best;
+}

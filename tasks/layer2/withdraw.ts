@@ -1,6 +1,8 @@
-import { getAddress } from "ethers";
+import { ZeroAddress, getAddress, keccak256 } from "ethers";
 import { task } from "hardhat/config";
+import { exitBytes } from "../../sdk/layer2/exit";
 import type { SequencerApi } from "../../sdk/layer2/sequencerApi";
+import { parseAccount } from "../parseValues";
 import { TaskError } from "../taskError";
 import { openSession, type Session } from "../session";
 import { withCommonParams } from "../taskParams";
@@ -10,6 +12,8 @@ import { onLayer2 } from "./onLayer2";
 
 interface WithdrawArgs extends SpendingArgs {
   readonly amount?: string;
+  readonly to?: string;
+  readonly fee: string;
   readonly claim?: string;
 }
 
@@ -24,6 +28,8 @@ withSpending(
   ),
 )
   .addOptionalParam("amount", "How much leaves layer 2, such as 1.5")
+  .addOptionalParam("to", "Its receiver on layer 1; default: the account that sends")
+  .addOptionalParam("fee", "Part of the amount for whoever pays the receiver at once (layer2:advance)", "0")
   .addOptionalParam("claim", "Pay this exit here: its leaf, or `all` that are final")
   .setAction(async (args: WithdrawArgs, hre): Promise<Withdrawn> => {
     const session = await openSession(hre, args);
@@ -36,15 +42,20 @@ withSpending(
 
 async function leave(session: Session, layer2: Layer2, args: WithdrawArgs): Promise<Withdrawn> {
   const { account, asset, amount, from } = await openSpending(session, layer2, args, args.amount ?? "");
-  await session.confirm(`Take ${asset.show(amount)} off layer 2`);
-  const receipt = await onLayer2(() => account.withdraw(from, amount));
-  const [exit] = receipt.leaves;
-  if (exit === undefined) throw new TaskError(`the sequencer names no exit of ${receipt.hash}: see its receipt`);
+  const receiver = args.to === undefined ? (await session.signer()).address : parseAccount("to", args.to);
+  const fee = asset.parse("fee", args.fee);
+  if (fee >= amount) throw new TaskError(`--fee ${args.fee}: it is a part of the amount, so less than that`);
+  const advance = fee === 0n ? "" : `; whoever pays at once keeps ${asset.show(fee)} of it`;
+  await session.confirm(`Take ${asset.show(amount)} off layer 2, to ${receiver}${advance}`);
+  const receipt = await onLayer2(() => account.withdraw({ index: from, asset: asset.number }, amount, receiver, fee));
+  const exit = receipt.exit.index;
   const window = await layer2.contracts.rollup.CHALLENGE_SECONDS();
   session.say(
     `  exit ${exit}, in batch ${receipt.batch}: final ${window} s after that batch is posted. Then it is paid by`,
   );
   session.say(`  npx hardhat layer2:withdraw --network ${session.network} --claim ${exit}`);
+  if (fee > 0n)
+    session.say(`  Anybody can pay it sooner: npx hardhat layer2:advance --network ${session.network} --exit ${exit}`);
   return { exits: [exit] };
 }
 
@@ -89,7 +100,10 @@ async function inWordsOf(
   exit: number,
 ): Promise<string> {
   const leaf = await onLayer2(() => sequencer.leaf(exit));
-  if (leaf?.kind === "ItemExit") return `exit ${exit}, ${leaf.amount} of item ${leaf.id} to ${getAddress(leaf.owner)}`;
+  if (leaf?.kind === "ItemExit")
+    return `exit ${exit}, ${leaf.amount} of item ${leaf.id} to ${getAddress(leaf.receiver)}`;
   if (leaf?.kind !== "Exit") throw new TaskError(`--claim ${exit}: leaf ${exit} of layer 2 is no exit`);
-  return `exit ${exit}, ${(await assetOf(session, contracts, leaf.asset)).show(leaf.amount)} to ${getAddress(leaf.owner)}`;
+  const { payer } = await contracts.vault.advanceOf(keccak256(exitBytes(leaf)));
+  const to = payer === ZeroAddress ? getAddress(leaf.receiver) : `${payer}, who advanced it`;
+  return `exit ${exit}, ${(await assetOf(session, contracts, leaf.asset)).show(leaf.amount)} to ${to}`;
 }

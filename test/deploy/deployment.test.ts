@@ -122,6 +122,7 @@ describe("deployment", () => {
       "TicTacToe",
       "RockPaperScissors",
       "LiarsDice",
+      "SessionExecutor",
       "RollupVerifier",
       "CalldataSegments",
       "BlobSegments",

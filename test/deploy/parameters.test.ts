@@ -142,21 +142,23 @@ describe("deployment parameters of a live network", () => {
       entryPrice: 100_000_000n,
       sequencer: undefined,
       repaid: HOME.MULTISIG,
-      weiPerBatch: 330_000_000_000_000n,
+      repaymentBps: 500n,
     };
     expect(parameters({}).rollup).to.deep.equal(usual);
     const sequencer = account("sequencer");
     expect(parameters({ SEQUENCER: sequencer }).rollup).to.deep.equal({ ...usual, sequencer, repaid: sequencer });
     const change = { SEQUENCER: sequencer, SEQUENCER_BOND: "5", CHALLENGE_DAYS: "10", ENTRY_PRICE: "7" };
-    expect(parameters({ ...change, POSTING_REPAYMENT: "8", POSTING_RECEIVER: HOME.ADVISORS }).rollup).to.deep.equal({
-      ...usual,
-      bond: 5n * 10n ** 18n,
-      challengeSeconds: 10n * 86_400n,
-      entryPrice: 7n,
-      sequencer,
-      repaid: HOME.ADVISORS,
-      weiPerBatch: 8n,
-    });
+    expect(parameters({ ...change, POSTING_REPAYMENT_BPS: "8", POSTING_RECEIVER: HOME.ADVISORS }).rollup).to.deep.equal(
+      {
+        ...usual,
+        bond: 5n * 10n ** 18n,
+        challengeSeconds: 10n * 86_400n,
+        entryPrice: 7n,
+        sequencer,
+        repaid: HOME.ADVISORS,
+        repaymentBps: 8n,
+      },
+    );
     expect(parameters({}, "custom").rollup).to.equal(undefined);
   });
 
@@ -247,7 +249,7 @@ describe("deployment parameters of a live network", () => {
     ["no bond of a sequencer", "SEQUENCER_BOND", { SEQUENCER_BOND: "0" }],
     ["no time to prove a batch false", "CHALLENGE_DAYS", { CHALLENGE_DAYS: "0" }],
     ["entries that nobody could pay", "ENTRY_PRICE", { ENTRY_PRICE: "1000000001" }],
-    ["a repayment beyond what posting costs", "POSTING_REPAYMENT", { POSTING_REPAYMENT: "100000000000000001" }],
+    ["a repayment beyond a fifth of the fees", "POSTING_REPAYMENT_BPS", { POSTING_REPAYMENT_BPS: "2001" }],
     ["the deployer as sequencer", "SEQUENCER", { SEQUENCER: DEPLOYER }],
     ["a well-known sequencer", "SEQUENCER", { SEQUENCER: DEV }],
     ["the deployer as receiver of the repayment", "POSTING_RECEIVER", { POSTING_RECEIVER: DEPLOYER }],

@@ -408,7 +408,7 @@ describe("Proofs in the browser", () => {
     it("find the segment with a false state, and refuse the batch once layer 1 has dropped it", async () => {
       const { layer2 } = scene;
       const { rollup, prover, other } = layer2.fixture;
-      const lie = await layer2.post(Layer2.lie(await layer2.draft([pay(1n, 2n), pay(1n, 3n)]), 1));
+      const lie = await layer2.post(Layer2.lie(await layer2.draft([pay(1n, 1n), pay(1n, 2n)]), 1));
       expect(await replay(lie.hash)).to.deep.equal({ kind: "false batch", segment: 1 });
       await commit(layer2.fixture, lie, 1);
       await mined(rollup.proveFraud(layer2.proofOf(lie, 1, await prover.getAddress())));
@@ -427,7 +427,7 @@ describe("Proofs in the browser", () => {
         kzg = createKzg();
         poster = HDNodeWallet.fromPhrase(PHRASE, "", "m/44'/60'/0'/0/2").connect(home.provider);
         const idle = Array.from({ length: SLOTS_PER_BLOB - 1 }, () => Uint8Array.of(0));
-        const draft = await layer2.draft([pay(2n, 2n), ...idle, pay(3n, 3n)]);
+        const draft = await layer2.draft([pay(2n, 1n), ...idle, pay(3n, 2n)]);
         const blobs = encodeBlobs(draft.segments);
         // A poster may fill bytes that belong to no segment: the highest of an element, and those after a body.
         for (const at of [0, BLOB_BYTES - 1]) blobs[0]![at] = 7;

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { hexlify } from "ethers";
+import { hexlify, keccak256 } from "ethers";
 import type { RulesAnswer, RulesCall } from "../../protocol/layer2/transition/rulesCall";
 import { ticTacToe, type TicTacToeView } from "../../sdk/games/ticTacToe";
 import { SequencerApi } from "../../sdk/layer2/sequencerApi";
@@ -8,7 +8,7 @@ import { walletSigner } from "../../sdk/layer2/ledgerSigner";
 import type { Fetch } from "../../sdk/transport/fetch";
 import type { Guest } from "../../web/src/play/guest";
 import { Table, type TableView } from "../../web/src/play/table";
-import { accountOf, balanceOf } from "../support/layer2/sequencer";
+import { accountOf, balanceOf, now } from "../support/layer2/sequencer";
 import { VENUE, walletOf, withScene, type Scene } from "../support/scenes/layer2Scene";
 import { memorySecrets } from "../support/games/boardGames";
 import type { SessionId } from "../../sdk/layer2/terms";
@@ -43,12 +43,25 @@ describe("A seat at a table of the pages", () => {
       address: signer.address,
       api: own,
       account: new LedgerAccount(own, accountOf(0), signer),
-      balance: balanceOf(0),
+      ...{ balance: balanceOf(0), key: signer.address.toLowerCase(), budget: FUNDS },
     };
-    const bob = { address: walletOf(1).address, api, account: await account(1), balance: balanceOf(1) };
+    const { address } = walletOf(1);
+    const bob = {
+      address,
+      api,
+      account: await account(1),
+      balance: balanceOf(1),
+      key: address.toLowerCase(),
+      budget: FUNDS,
+    };
     const terms = { players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() };
-    const { session } = await ada.account.openSession(ada.balance, { ...terms, game, stake: STAKE });
-    await bob.account.joinSession(session, bob.balance);
+    const { session } = await ada.account.openSession(ada.balance, {
+      ...terms,
+      game,
+      stake: STAKE,
+      startBy: now() + 600n,
+    });
+    await bob.account.joinSession(session, bob.balance, now() + 600n);
     return [ada, bob, session];
   }
 
@@ -67,7 +80,7 @@ describe("A seat at a table of the pages", () => {
         loses = false;
         throw new TypeError("the line broke");
       };
-      const [ada, , session] = await seat(scene, lossy);
+      const [ada, bob, session] = await seat(scene, lossy);
       const views: TableView<TicTacToeView>[] = [];
       const table = new Table(ada, session, ticTacToe, memorySecrets(), (view) => views.push(view));
       const closed = new AbortController();
@@ -77,12 +90,42 @@ describe("A seat at a table of the pages", () => {
       submitted.length = 0;
       table.choose(4);
       await until(() => table.view.game?.cells[4] === 0);
-      closed.abort();
-      await following;
       expect(submitted).to.have.length(1);
       const since = views.slice(views.findIndex(({ isSending }) => isSending));
       const free = since.filter(({ game, isSending }) => !isSending && game?.cells[4] === undefined);
       expect(free).to.deep.equal([]);
+      // The next choice is not mistaken for the one whose answer was lost.
+      await bob.account.play(session, 1, Uint8Array.of(0));
+      table.choose(8);
+      await until(() => table.view.game?.cells[8] === 0);
+      closed.abort();
+      await following;
+    }));
+
+  it("says why a refused move waits, and sends it again", () =>
+    withScene(rules, FUNDS, async (scene) => {
+      let refuses = false;
+      const limiting: Fetch = async (url, init) => {
+        if (init.method !== "POST" || !refuses) return fetch(url, init);
+        const { transactions } = JSON.parse(init.body ?? "") as { transactions: string[] };
+        return Response.json({
+          results: transactions.map((each) => ({ hash: keccak256(each), error: "RATE_LIMITED", message: "" })),
+        });
+      };
+      const [ada, , session] = await seat(scene, limiting);
+      const table = new Table(ada, session, ticTacToe, memorySecrets(), () => undefined);
+      const closed = new AbortController();
+      const following = table.follow(closed.signal);
+      refuses = true;
+      table.choose(4);
+      await until(() => table.view.delay !== undefined);
+      expect(table.view).to.include({ delay: "RATE_LIMITED", isSending: true, refusal: undefined });
+      refuses = false;
+      table.poll();
+      await until(() => table.view.game?.cells[4] === 0);
+      closed.abort();
+      await following;
+      expect(table.view.delay).to.equal(undefined);
     }));
 
   it("has the pot paid when its player leaves with the last move", () =>

@@ -11,6 +11,8 @@ import { Actor } from "./actors/actor";
 import { auditAll } from "./audit/all";
 import { Burners } from "./actors/burners";
 import { Disturber } from "./actors/disturber";
+import { Duelists } from "./actors/duelists";
+import { Flooder } from "./actors/flooder";
 import { Endpoints } from "./endpoints";
 import { Forger } from "./actors/forger";
 import { Gamers } from "./actors/gamers";
@@ -45,6 +47,8 @@ const RECLAIMER = 8;
 const FORGER = 9;
 const FILLER = 14;
 const STRANGER = 15;
+const FLOODER = 16;
+const FORCER = 17;
 /** Exit code after Ctrl-C. */
 const INTERRUPTED = 130;
 
@@ -97,6 +101,12 @@ async function run(options: ChaosOptions, signal: AbortSignal): Promise<boolean>
     const journal = new Journal(join(DIRECTORY, "acknowledged.jsonl"));
     const gamers = await Gamers.start(network, journal, actorOf(home, PAYER), seed, signal);
     const burners = await Burners.start(network, "one", seed, signal);
+    const duelists = await Duelists.start(network, gamers.game, actorOf(home, FORCER));
+    const flooder = new Flooder(
+      actorOf(home, FLOODER),
+      home.deployment.record.contracts.Rollup?.address ?? "",
+      burners.session,
+    );
     const actors = {
       home: actorOf(home, ACCOUNTS.alice),
       away: actorOf(away, ACCOUNTS.bob),
@@ -108,7 +118,7 @@ async function run(options: ChaosOptions, signal: AbortSignal): Promise<boolean>
     const fillers = { home: actorOf(home, FILLER), away: actorOf(away, FILLER) };
     const stranger = new Stranger(actorOf(home, STRANGER), relayers);
     const filler = await LaneFiller.prepare(network, fillers, endpoints, stranger);
-    const disturber = new Disturber(network, endpoints, supervisor, forger, filler);
+    const disturber = new Disturber(network, endpoints, supervisor, forger, filler, flooder);
     await disturber.calm();
     const schedule = scheduleOf(seed, minutes * MINUTE_MS, {
       relayers: relayers.map(({ name }) => name),
@@ -125,7 +135,12 @@ async function run(options: ChaosOptions, signal: AbortSignal): Promise<boolean>
     const busy = AbortSignal.any([traffic, quiet.signal]);
     // Every player waits on it.
     setMaxListeners(0, busy);
-    const talking = Promise.all([messenger.run(busy), gamers.run(busy), burners.run(busy)]);
+    const talking = Promise.all([
+      messenger.run(busy),
+      gamers.run(busy),
+      burners.run(busy),
+      duelists.run(busy, traffic),
+    ]);
     const telling = tell({ network, messenger, journal, disturber, forger }, traffic);
     await disturber.run(schedule, minutes * MINUTE_MS, signal);
     say("disturbances ended; waiting until everything is settled");
@@ -148,6 +163,7 @@ async function run(options: ChaosOptions, signal: AbortSignal): Promise<boolean>
       receivers,
       acknowledged: journal.acknowledged.map(({ hash }) => hash),
       forger: forger.address,
+      tables: duelists.tables,
       deaths: supervisor.deaths,
       suffered: disturber.suffered,
       processes: supervisor.processes,
@@ -174,6 +190,8 @@ async function run(options: ChaosOptions, signal: AbortSignal): Promise<boolean>
       ...audit.summary,
       refusals: { layer1: messenger.refused, ...Object.fromEntries(gamers.refusals) },
       burners: Object.fromEntries(burners.moves),
+      duelists: duelists.summary,
+      flooded: flooder.queued,
       problems: problems.length,
     };
     process.stdout.write(`${JSON.stringify(summary)}\n`);

@@ -13,6 +13,10 @@ export type PlannedFault = Fault | { readonly kind: "invention" };
 export type Disturbance =
   /** Kills a process and restarts it; `early`: even before it is ready after the last restart. */
   | { readonly kind: "kill"; readonly victim: string; readonly downMs: number; readonly early: boolean }
+  /** Kills the sequencer for longer than a turn of a fast table. */
+  | { readonly kind: "outage"; readonly victim: string; readonly downMs: number }
+  /** Floods layer 2's queue with forced transactions. */
+  | { readonly kind: "flood" }
   /** Crashes layer 2's thread of a process. */
   | { readonly kind: "threadCrash"; readonly victim: string }
   /** Pauses a process (SIGSTOP) and resumes it. */
@@ -62,6 +66,8 @@ const SLOWEST_MS = 3_000;
 /** Earliest time of a false batch: its poster must be admitted first. */
 const FIRST_FALSE_BATCH_MS = 100_000;
 const FIRST_FULL_LANES_MS = 20_000;
+const FIRST_OUTAGE_MS = 15_000;
+const FIRST_FLOOD_MS = 40_000;
 const LONGEST_LAG = 4;
 export const MOST_UNDONE = 4;
 /** Longest delay of a receipt in blocks, which are seconds: longer than a sender waits before it checks its nonce. */
@@ -135,7 +141,18 @@ interface Track {
 const between = (random: Random, least: number, most: number): number => least + random.below(most - least + 1);
 
 function tracksOf(cast: Cast): readonly Track[] {
-  return [...processTracks(cast), ...chainTracks(), ...endpointTracks(cast), threadTrack(cast)];
+  return [...processTracks(cast), ...chainTracks(), ...endpointTracks(cast), threadTrack(cast), ...layer2Tracks(cast)];
+}
+
+function layer2Tracks({ sequencer: victim }: Cast): readonly Track[] {
+  return [
+    {
+      everyMs: [200_000, 280_000],
+      fromMs: FIRST_OUTAGE_MS,
+      draw: (random) => ({ kind: "outage", victim, downMs: between(random, 70_000, 90_000) }),
+    },
+    { everyMs: [130_000, 220_000], fromMs: FIRST_FLOOD_MS, draw: () => ({ kind: "flood" }) },
+  ];
 }
 
 function threadTrack({ relayers, sequencer }: Cast): Track {
@@ -308,6 +325,7 @@ export function nameOf(disturbance: Disturbance): string {
     case "kill":
     case "halt":
     case "threadCrash":
+    case "outage":
       return `${disturbance.kind} ${disturbance.victim}`;
     case "clockStep":
       return `clock ${Math.round(disturbance.byMs / 1_000)} s ${disturbance.victim}`;
@@ -322,6 +340,8 @@ export function nameOf(disturbance: Disturbance): string {
       return `${disturbance.kind} ${disturbance.chain}`;
     case "falseBatch":
       return "false batch";
+    case "flood":
+      return "flooded queue";
     case "fullLanes":
       return "full lanes";
     default:

@@ -27,8 +27,9 @@ const GAME_FOLDERS: readonly string[] = ["contracts/game/samples", "contracts/ga
 const EXCEPTIONS: Readonly<Record<string, CodeSettings>> = {
   // With 1,000 runs the code would exceed the size limit, to save a few units of gas.
   "contracts/crosschain/Gateway.sol": optimizedFor(800),
-  // Optimised for gas: posting is paid by every transaction of layer 2, and the code is below the size limit.
-  "contracts/layer2/Rollup.sol": optimizedFor(2_000),
+  // Optimised for size: with more runs they come within 1,000 bytes of the limit.
+  "contracts/layer2/Rollup.sol": optimizedFor(200),
+  "contracts/layer2/RollupVault.sol": optimizedFor(200),
   "contracts/mocks/FurnaceGameMock.sol": GAME_SETTINGS,
   "contracts/mocks/PuppetGameMock.sol": GAME_SETTINGS,
   "contracts/mocks/ScriptedGameMock.sol": GAME_SETTINGS,

@@ -1,5 +1,5 @@
 import { TypedDataEncoder, getBytes, hexlify } from "ethers";
-import { Ledger, type Undo } from "../../protocol/layer2/ledger/ledger";
+import { Ledger } from "../../protocol/layer2/ledger/ledger";
 import { RESULT } from "../../protocol/layer2/transition/result";
 import {
   TransactionDigests,
@@ -14,15 +14,14 @@ import { bodyOf } from "../../test/support/layer2/segmentBody";
 import { Twins } from "../../test/support/layer2/twins";
 import { Random } from "../../test/support/random";
 import { DOMAIN } from "../../test/support/layer2/ledger";
-import { decodeLeaf } from "../../protocol/layer2/ledger/leaves";
-import { isFree } from "../../protocol/layer2/transition/sessions";
+import { VARIANT_NAMES } from "../../test/support/layer2/variants";
 import { readArguments } from "../arguments";
 
 /**
  * Differential fuzzing: executes generated segments in Solidity and in TypeScript, and compares state, results and
  * meter. `--transactions` sets the number of transactions and entries (default 100,000). Ledgers have consecutive seeds,
  * and `--seed n` begins with ledger n. A difference ends the run, which prints the smallest part of the segment that
- * still shows it.
+ * still shows it. The run also fails if a kind or variant was never applied.
  */
 const { transactions: TRANSACTIONS, seed: FIRST_SEED } = readArguments({ transactions: 100_000, seed: 1 }).options;
 /** Segments per ledger: few enough that most leaves named by transactions exist. */
@@ -63,10 +62,14 @@ async function smallest(
   return { segment: least, difference };
 }
 
-/** Number of sessions that a segment has opened in leaves that were used before. */
-function reopenedBy({ leaves, nextLeaf }: Undo, ledger: Ledger): number {
-  const freed = [...leaves].filter(([index, bytes]) => index < nextLeaf && isFree(bytes && decodeLeaf(bytes)));
-  return freed.filter(([index]) => ledger.committedLeaf(index)?.kind === "Session").length;
+/** Prints the counts, and fails if a kind or variant was never applied. */
+function report(results: ReadonlyMap<number, number>, applied: ReadonlyMap<string, number>): void {
+  for (const [name, value] of Object.entries(RESULT)) console.log(`${name}: ${results.get(value) ?? 0}`);
+  for (const name of VARIANT_NAMES) console.log(`applied, ${name}: ${applied.get(name) ?? 0}`);
+  const missing = VARIANT_NAMES.filter((name) => !applied.has(name));
+  if (missing.length === 0) return;
+  console.error(`never applied: ${missing.join(", ")}. Run more transactions, or improve the generator.`);
+  process.exitCode = 1;
 }
 
 async function main(): Promise<void> {
@@ -83,8 +86,8 @@ async function main(): Promise<void> {
     getBytes(keys[player]!.sign(hexlify(common.digests.digest(transaction, leafContext, signerAccount))) as string);
 
   const results = new Map<number, number>();
+  const applied = new Map<string, number>();
   let executed = 0;
-  let reopened = 0;
   let shown = performance.now();
   let seed = FIRST_SEED;
   const show = (): void => console.log(`${executed} of ${TRANSACTIONS} transactions and entries, seed ${seed}`);
@@ -106,7 +109,7 @@ async function main(): Promise<void> {
         return;
       }
       for (const result of compared.results) results.set(result, (results.get(result) ?? 0) + 1);
-      reopened += reopenedBy(compared.undo, ledger);
+      for (const name of compared.applied) applied.set(name, (applied.get(name) ?? 0) + 1);
       executed += compared.results.length;
       if (performance.now() - shown > PROGRESS_MS) {
         shown = performance.now();
@@ -115,8 +118,7 @@ async function main(): Promise<void> {
     }
   }
   show();
-  console.log(`sessions in reused leaves: ${reopened}`);
-  for (const [name, value] of Object.entries(RESULT)) console.log(`${name}: ${results.get(value) ?? 0}`);
+  report(results, applied);
 }
 
 main().catch((error: unknown) => {

@@ -1,8 +1,8 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { getBytes, hexlify } from "ethers";
-import { decodeEntry } from "../../protocol/layer2/transactions/entries";
-import { encodeLeaf, type Leaf } from "../../protocol/layer2/ledger/leaves";
+import { decodeEntry, type Entry } from "../../protocol/layer2/transactions/entries";
+import { FREE_SEAT, encodeLeaf, type Leaf } from "../../protocol/layer2/ledger/leaves";
 import { Ledger } from "../../protocol/layer2/ledger/ledger";
 import type { RulesAnswer, RulesCall } from "../../protocol/layer2/transition/rulesCall";
 import {
@@ -29,7 +29,7 @@ import { Random } from "../../test/support/random";
  */
 const FOLDER = resolve(__dirname, "../../test/vectors/ledger");
 const RULES = getBytes("0x00000000000000000000000000000000000a11ce");
-const SEGMENTS = 12;
+const SEGMENTS = 20;
 
 /** Converts bytes to 0x hex and bigints to decimal strings. */
 function readable(value: unknown): unknown {
@@ -55,6 +55,7 @@ function someLeafContext(kind: TransactionKind): LeafContext {
     ...{ gameId: 9n, rules: RULES, rakeBps: 250, stake: (1n << 127n) + 1n },
     ...{ players: 3, moveSeconds: 7_200, lifeSeconds: 720_000, setup: Uint8Array.of(5, 0, 5) },
     ...{ opening: (1n << 254n) + 5n, seller: player(6).address, items: new Uint8Array(64).fill(3) },
+    ...{ feeBps: 125, startBy: 1_800_000_600n, guests: player(5).address },
   };
   return Object.fromEntries(
     Object.keys(TRANSACTIONS[kind].leafContext).map((name) => [name, some[name]]),
@@ -64,17 +65,17 @@ function someLeafContext(kind: TransactionKind): LeafContext {
 function transactions(): readonly unknown[] {
   const [key, to] = [player(3).address, player(4).address];
   const all: { readonly [Kind in TransactionKind]: Omit<Extract<Transaction, { kind: Kind }>, "kind"> } = {
-    Transfer: { from: 2, to: 4_294_967_295, amount: 1_230_000_000_000_000_000n },
+    Transfer: { signerSlot: 4, from: 2, to: 4_294_967_295, amount: 1_230_000_000_000_000_000n },
     TransferToNew: { from: 7, to, amount: 34_359_738_367n * 10n ** 27n },
     OpenBalance: { account: 1, asset: 65_536 },
-    Withdraw: { from: 2, amount: (1n << 128n) - 1n },
+    Withdraw: { from: 2, amount: (1n << 128n) - 1n, receiver: to, fee: 10n ** 15n },
     ItemMint: { allowance: 9, to: 1, amount: (1n << 64n) - 1n },
     ItemTransfer: { item: 10, to: 3, into: 0, amount: 1n },
     ItemBurn: { item: 10, amount: 12_345_678_901n },
-    ItemSwap: { item: 10, into: 11, amount: 2n, pay: 4, receive: 2, price: 5n },
-    ItemWithdraw: { item: 10, amount: 3n },
-    GrantKey: { account: 1, key, expiry: 1_800_000_000n, scope: 7, game: 5 },
-    RevokeKey: { account: 1 },
+    ChangeOwner: { account: 1, to },
+    ItemWithdraw: { item: 10, amount: 3n, receiver: to },
+    GrantKey: { account: 1, slot: 2, key, expiry: 1_800_000_000n, scope: 5, gameId: 9n, asset: 3, budget: 10n ** 18n },
+    RevokeKey: { signerSlot: 2, account: 1, slot: 2 },
     SessionOpen: {
       balance: 2,
       game: 5,
@@ -84,15 +85,19 @@ function transactions(): readonly unknown[] {
       lifeSeconds: 7_776_000,
       setup: Uint8Array.from({ length: 255 }, (_, i) => i),
       item: 10,
+      allowsItems: 1,
+      startBy: 1_800_000_600n,
+      guests: new Uint8Array(140).fill(7),
     },
-    SessionJoin: { session: 6, balance: 4, item: 0 },
-    SessionLeave: { session: 6, player: 1 },
-    SessionMove: { session: 6, player: 0, move: new Uint8Array() },
+    SessionJoin: { session: 6, balance: 4, item: 0, validUntil: 1_800_000_060n },
+    SessionLeave: { session: 6, balance: 4 },
+    SessionMove: { signerSlot: 1, session: 6, player: 0, move: new Uint8Array() },
     SessionTimeout: { session: 6 },
     SessionSettle: { session: 4_294_967_295 },
-    CollectFees: { game: 5 },
-    ItemOffer: { item: 10, amount: 2n, receive: 2, price: 10n ** 18n, until: 1_800_000_000n },
-    ItemBuy: { item: 10, into: 0, amount: 2n, pay: 4, receive: 2, price: 10n ** 18n },
+    CollectFees: { leaf: 5 },
+    ItemOffer: { item: 10, amount: 2n, receive: 2, market: 12, price: 10n ** 18n, until: 1_800_000_000n, buyer: to },
+    ItemBuy: { item: 10, into: 0, amount: 2n, pay: 4, price: 10n ** 18n, validUntil: 1_800_000_060n },
+    GiveSeat: { session: 6, player: 1, slot: 3 },
   };
   return Object.entries(all).map(([kind, fields], number) => {
     const transaction = { kind, ...fields } as Transaction;
@@ -100,7 +105,7 @@ function transactions(): readonly unknown[] {
     const signerAccount = { holder: 4_294_967_294 - number, owner: player(7).address, nonce };
     const bytes = encodeTransaction(transaction);
     // Transactions without signatures have no digest.
-    const signed = TRANSACTIONS[transaction.kind].signatures > 0;
+    const { signed } = TRANSACTIONS[transaction.kind];
     const leafContext = someLeafContext(transaction.kind);
     return {
       transaction,
@@ -111,40 +116,36 @@ function transactions(): readonly unknown[] {
 }
 
 function leaves(): readonly unknown[] {
-  const owner = player(0).address;
+  const [owner, address, receiver] = [player(0).address, player(1).address, player(2).address];
+  const key = { address, expiry: 1_900_000_000n, scope: 5, gameId: 9n, asset: 3, budget: 10n ** 18n, nonce: 8n };
+  const offer = { amount: 2n, receive: 2, market: 12, feeBps: 250, price: 9n, until: 1_800_000_000n };
+  const market = { id: 1n << 200n, asset: 1, royaltyBps: 1_000, feeBps: 250, royalties: 40n, fees: 10n };
+  const seat = { balance: 2, key: address, guest: 0, nonce: 7n };
+  const session = {
+    ...{ game: 5, stake: 10n ** 18n, players: 3, joined: 2, phase: 0, moveSeconds: 7_200, lifeSeconds: 720_000 },
+    ...{ deadline: 0n, endsBy: 0n, opening: (1n << 255n) + 6n, startBy: 1_800_000_600n, extensions: 0 },
+    seats: [seat, { ...seat, balance: 4, guest: 2 }, FREE_SEAT],
+    ...{ state: Uint8Array.of(1, 2, 3), guests: Uint8Array.of(...owner, ...receiver), items: [1n << 200n, 0n] },
+  };
+  const finished = {
+    ...{ players: 2, phase: 1, deadline: 1_800_007_200n, endsBy: 1_800_000_900n, extensions: 3 },
+    ...{ seats: session.seats.slice(0, 2), guests: new Uint8Array(), items: [] },
+  };
   const all: readonly Leaf[] = [
-    { kind: "Account", owner, nonce: 5n, key: player(1).address, keyExpiry: 1_900_000_000n, keyScope: 5, keyGame: 9 },
+    { kind: "Account", owner, nonce: 0n, keys: [] },
+    { kind: "Account", owner, nonce: 5n, keys: [key, { ...key, address: receiver, scope: 2, gameId: 0n }] },
     { kind: "Balance", account: 1, asset: 70_000, amount: (1n << 128n) - 1n },
     { kind: "Item", account: 1, id: (1n << 256n) - 2n, amount: 1n },
-    {
-      kind: "Item",
-      account: 1,
-      id: 3n,
-      amount: 5n,
-      offer: { amount: 2n, receive: 2, price: 9n, until: 1_800_000_000n },
-    },
+    { kind: "Item", account: 1, id: 3n, amount: 5n, offer: { ...offer, buyer: receiver, signer: address } },
     { kind: "Allowance", account: 4_000_000_000, id: 3n, amount: (1n << 64n) - 1n },
-    { kind: "Game", gameId: 12n, rules: RULES, asset: 1, rakeBps: 1_000, callGas: 1_000_000, fees: 77n },
-    {
-      kind: "Session",
-      game: 5,
-      stake: 10n ** 18n,
-      players: 3,
-      joined: 2,
-      phase: 0,
-      moveSeconds: 7_200,
-      lifeSeconds: 720_000,
-      deadline: 0n,
-      endsBy: 0n,
-      opening: (1n << 255n) + 6n,
-      balances: [2, 4, 0],
-      moveNonces: [0n, 0n, 0n],
-      state: Uint8Array.of(1, 2, 3),
-      items: [1n << 200n, 0n],
-    },
-    { kind: "Exit", owner, asset: 0, amount: 10n ** 20n },
-    { kind: "ItemExit", owner, id: 1n << 200n, amount: 9n },
+    { kind: "Game", gameId: 12n, rules: RULES, asset: 1, rakeBps: 1_000, callGas: 1_000_000, fees: 77n, retired: 1 },
+    { kind: "Session", ...session },
+    { kind: "Exit", owner, asset: 0, amount: 10n ** 20n, receiver, fee: 10n ** 15n, account: 1, nonce: 4n },
+    { kind: "ItemExit", owner, id: 1n << 200n, amount: 9n, receiver },
     { kind: "FeeExit", gameId: 12n, asset: 1, amount: 10n },
+    { kind: "FinishedSession", ...session, ...finished },
+    { kind: "Market", ...market },
+    { kind: "MarketExit", ...market },
   ];
   return all.map((leaf) => ({ leaf, bytes: encodeLeaf(leaf), hash: crypto.keccak256(encodeLeaf(leaf)) }));
 }
@@ -222,9 +223,14 @@ async function segments(): Promise<unknown> {
   return { rules: { address: RULES, code: deployedBytecode }, segments: vectors };
 }
 
-/** Returns the entries that the segments consume: all kinds, and malformed ones. */
+/** Returns two of each form of the entries that the segments consume: of all kinds, forced in each way, and malformed. */
 function entries(made: readonly Uint8Array[]): readonly unknown[] {
-  return made.map((bytes) => ({ bytes, entry: decodeEntry(bytes), entryHash: crypto.keccak256(bytes) }));
+  const all = made.map((bytes) => ({ bytes, entry: decodeEntry(bytes) as Entry, entryHash: crypto.keccak256(bytes) }));
+  const forms = all.map(({ entry }) => {
+    const fields = Object.entries(entry).flatMap(([name, value]) => (value === undefined ? [] : [name]));
+    return [entry.kind, ...fields].join();
+  });
+  return all.filter((_, at) => forms.slice(0, at).filter((form) => form === forms[at]).length < 2);
 }
 
 async function main(): Promise<void> {
@@ -234,7 +240,7 @@ async function main(): Promise<void> {
   write("trees", trees());
   const made = (await segments()) as { readonly segments: readonly { witness: { entries: readonly Uint8Array[] } }[] };
   write("segments", made);
-  write("entries", entries(made.segments.flatMap(({ witness }) => witness.entries).slice(0, 24)));
+  write("entries", entries(made.segments.flatMap(({ witness }) => witness.entries)));
 }
 
 main().catch((error: unknown) => {

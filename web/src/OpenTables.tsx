@@ -5,6 +5,11 @@ import { ask } from "./play/network";
 
 const POLL_MS = 5_000;
 
+interface Account {
+  readonly index: number;
+  readonly keys: readonly { readonly expiry: string }[];
+}
+
 /** Links to the tables at which this browser's player has a seat, to return to after closing the tab. */
 export function OpenTables() {
   const tables = useSignal<readonly number[]>([]);
@@ -13,11 +18,16 @@ export function OpenTables() {
     const owner = rememberedAddress();
     if (!isReady || owner === undefined) return;
     const poll = async (): Promise<void> => {
-      const { sessions } = await ask<{ readonly sessions: readonly number[] }>(
+      const { accounts } = await ask<{ readonly accounts: readonly Account[] }>(
         server,
-        `/rollup/sessions?owner=${owner}`,
+        `/rollup/owners/${owner}/accounts`,
       );
-      tables.value = sessions;
+      // Accounts that strangers have opened for the player have no key.
+      const played = accounts.filter(({ keys }) => keys.some(({ expiry }) => expiry !== "0"));
+      const pages = played.map(({ index }) =>
+        ask<{ readonly sessions: readonly number[] }>(server, `/rollup/accounts/${index}/sessions`),
+      );
+      tables.value = (await Promise.all(pages)).flatMap(({ sessions }) => sessions);
     };
     const tryPoll = (): void => void poll().catch(() => undefined);
     tryPoll();
@@ -40,5 +50,5 @@ export function OpenTables() {
 /** Reads the player's address without loading the code for keys. */
 function rememberedAddress(): string | undefined {
   const text = localStorage.getItem("player");
-  return text === null ? undefined : (JSON.parse(text) as { readonly address: string }).address;
+  return text === null ? undefined : (JSON.parse(text) as { readonly address: string }).address.toLowerCase();
 }

@@ -3,10 +3,20 @@ import type { Secrets } from "../../sdk/games/gameBoard";
 import { hasPasskeys } from "./keys/passkey";
 import { forgetPlayer, newBrowserPlayer, newPasskeyPlayer, rememberedPlayer, type PagePlayer } from "./keys/owner";
 import { ProtectedStore } from "./keys/protectedStore";
-import { coins } from "./coins";
+import { STAKE, coins } from "./coins";
 import { network, readyNetwork, server } from "./networkState";
-import { askForCoins, coinsOf, enter, leaveBrowser, returning, type Guest } from "./play/guest";
-import { STAKE } from "./play/match";
+import type { SessionId } from "../../sdk/layer2/terms";
+import {
+  apiOf,
+  askForCoins,
+  balancesOf,
+  enter,
+  leaveBrowser,
+  returning,
+  tablesOf,
+  takeOverSeat,
+  type Guest,
+} from "./play/guest";
 import { ServerError, type ReadyNetwork } from "./play/network";
 
 export const store = new ProtectedStore();
@@ -38,12 +48,19 @@ export async function becomePlayer({ withPasskey = true } = {}): Promise<Guest> 
   player.value ??=
     (withPasskey && hasPasskeys() ? await newPasskeyPlayer(store) : undefined) ?? (await newBrowserPlayer(store));
   const guest = await enter(server, ready, player.value, store);
+  const [richest] = await balancesOf(guest);
+  if ((richest?.amount ?? 0n) < STAKE && ready.testCoins) await askForCoins(server, guest.address);
   await refreshPurse(guest);
-  if ((purse.value ?? 0n) < STAKE && ready.testCoins) {
-    await askForCoins(server, guest.address);
-    await refreshPurse(guest);
-  }
   return guest;
+}
+
+/** Lets this browser play at the player's seat, in the place of another device. */
+export async function playOnHere(session: SessionId): Promise<void> {
+  const owner = player.value;
+  const found = await apiOf(server).session(session);
+  const seat = found?.players.find((each) => each.owner === owner?.address.toLowerCase());
+  if (owner === undefined || seat === undefined) throw new ServerError("UNKNOWN_LEAF");
+  await takeOverSeat(server, requireNetwork(), owner, store, session, seat);
 }
 
 /** Name of this network's coins. */
@@ -52,9 +69,9 @@ export const unit = (): string => (network.value?.state === "ready" && !network.
 /** Formats an amount with the name of this network's coins. */
 export const money = (wei: bigint): string => `${coins(wei)} ${unit()}`;
 
-/** Returns the player by the session key in this browser, without a prompt; undefined if there is none. */
-export async function knownGuest(): Promise<Guest | undefined> {
-  const known = player.value && (await returning(server, requireNetwork(), player.value.address, store));
+/** Returns the player by the session key in this browser, without a prompt; undefined if there is none. @param account As in `returning`. */
+export async function knownGuest(account?: number): Promise<Guest | undefined> {
+  const known = player.value && (await returning(server, requireNetwork(), player.value.address, store, account));
   if (known !== undefined) await refreshPurse(known);
   return known;
 }
@@ -65,7 +82,7 @@ export async function knownGuest(): Promise<Guest | undefined> {
  */
 export async function forgetGuest(): Promise<void> {
   const known = await knownGuest();
-  if (known !== undefined && (await known.api.sessionsOf(known.address.toLowerCase())).length > 0) {
+  if (known !== undefined && (await tablesOf(known)).length > 0) {
     throw new ServerError("STILL_SEATED");
   }
   await leaveBrowser(requireNetwork(), known, store);
@@ -75,5 +92,5 @@ export async function forgetGuest(): Promise<void> {
 }
 
 export async function refreshPurse(guest: Guest): Promise<void> {
-  purse.value = await coinsOf(guest);
+  purse.value = (await balancesOf(guest)).reduce((sum, { amount }) => sum + amount, 0n);
 }

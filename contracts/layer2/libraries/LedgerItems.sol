@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.30;
 
-import {LedgerAuthority, Step} from "./LedgerAuthority.sol";
+import {AssetId} from "../../game/libraries/AssetId.sol";
+import {KeyRight, LedgerAuthority, Step} from "./LedgerAuthority.sol";
 import {LedgerLeaves, Leaves} from "./LedgerLeaves.sol";
 import {LedgerResult} from "./LedgerResult.sol";
-import {LedgerTransaction} from "./LedgerTransaction.sol";
 
 /// @title Items on the ledger
 /// @notice Twin of `protocol/layer2/transition/items.ts`.
@@ -13,38 +13,31 @@ library LedgerItems {
     using LedgerLeaves for Leaves;
     using LedgerLeaves for bytes;
 
-    function mint(Step memory step) internal pure returns (uint256) {
-        uint256[8] memory v = step.transaction.values;
+    uint256 private constant BPS = 10_000;
+
+    function mint(Step memory step) internal pure returns (uint256 result) {
+        uint256[11] memory v = step.transaction.values;
         (bool isAllowance, bytes memory allowance) = step.leaves.ofKind(v[0], LedgerLeaves.ALLOWANCE);
         (bool isTo, ) = step.leaves.ofKind(v[1], LedgerLeaves.ACCOUNT);
         if (!isAllowance || !isTo) return LedgerResult.WRONG_LEAF;
-        bytes memory account = step.leaves.at(allowance.get(LedgerLeaves.HOLDER));
         (uint256 amount, uint256 available) = (v[2], allowance.get(LedgerLeaves.ITEM_AMOUNT));
         if (amount == 0 || amount > available) return LedgerResult.WRONG_AMOUNT;
         if (!step.leaves.hasRoom(1)) return LedgerResult.TREE_FULL;
-        if (!step.mayAct(allowance.get(LedgerLeaves.HOLDER), 0, LedgerAuthority.ITEMS, 0))
-            return LedgerResult.NOT_AUTHORIZED;
+        result = step.authorize(allowance.get(LedgerLeaves.HOLDER), LedgerAuthority.ITEMS);
+        if (result != LedgerResult.APPLIED) return result;
 
-        step.advance(account);
         allowance.set(LedgerLeaves.ITEM_AMOUNT, available - amount);
         step.leaves.append(LedgerLeaves.item(LedgerLeaves.ITEM, v[1], allowance.get(LedgerLeaves.ITEM_ID), amount));
-        return LedgerResult.APPLIED;
     }
 
-    function transfer(Step memory step) internal pure returns (uint256) {
-        uint256[8] memory v = step.transaction.values;
+    function transfer(Step memory step) internal pure returns (uint256 result) {
+        uint256[11] memory v = step.transaction.values;
         (bool isItem, bytes memory item) = step.leaves.ofKind(v[0], LedgerLeaves.ITEM);
         (bool isTo, ) = step.leaves.ofKind(v[1], LedgerLeaves.ACCOUNT);
         if (!isItem || !isTo) return LedgerResult.WRONG_LEAF;
-        bytes memory account = step.leaves.at(item.get(LedgerLeaves.HOLDER));
-        uint256 refusal = _refuseMove(step.leaves, item, v[0], v[1], v[2], v[3]);
-        if (refusal != LedgerResult.APPLIED) return refusal;
-        if (!step.mayAct(item.get(LedgerLeaves.HOLDER), 0, LedgerAuthority.ITEMS, 0))
-            return LedgerResult.NOT_AUTHORIZED;
-
-        step.advance(account);
-        _move(step.leaves, item, v[0], v[1], v[2], v[3]);
-        return LedgerResult.APPLIED;
+        result = _refuseMove(step.leaves, item, v[0], v[1], v[2], v[3]);
+        if (result == LedgerResult.APPLIED) result = step.authorize(item.get(LedgerLeaves.HOLDER), LedgerAuthority.ITEMS);
+        if (result == LedgerResult.APPLIED) _move(step.leaves, item, v[0], v[1], v[2], v[3]);
     }
 
     function burn(Step memory step) internal pure returns (uint256) {
@@ -55,100 +48,113 @@ library LedgerItems {
         return _remove(step, LedgerAuthority.OWNER_ONLY, true);
     }
 
-    /// @dev Offers pieces of an item to anyone, in place of an earlier offer. An amount of 0 only ends that one.
-    function offer(Step memory step) internal pure returns (uint256) {
-        uint256[8] memory v = step.transaction.values;
+    /// @dev Offers pieces of an item, in place of an earlier offer. An amount of 0 only ends that one.
+    function offer(Step memory step) internal pure returns (uint256 result) {
+        uint256[11] memory v = step.transaction.values;
         (bool isItem, bytes memory item) = step.leaves.ofKind(v[0], LedgerLeaves.ITEM);
         (bool isReceive, bytes memory receiving) = step.leaves.ofKind(v[2], LedgerLeaves.BALANCE);
-        if (!isItem || !isReceive) return LedgerResult.WRONG_LEAF;
-        uint256 seller = item.get(LedgerLeaves.HOLDER);
-        if (receiving.get(LedgerLeaves.HOLDER) != seller) return LedgerResult.WRONG_LEAF;
-        if (v[1] > item.get(LedgerLeaves.ITEM_AMOUNT) || (v[1] != 0 && v[3] == 0)) return LedgerResult.WRONG_AMOUNT;
-        if (!step.mayAct(seller, 0, LedgerAuthority.ITEMS, 0)) return LedgerResult.NOT_AUTHORIZED;
-
-        step.advance(step.leaves.at(seller));
-        item = _withoutOffer(item);
-        if (v[1] != 0) item = abi.encodePacked(item, uint64(v[1]), uint32(v[2]), uint128(v[3]), uint64(v[4]));
-        step.leaves.put(v[0], item);
-        return LedgerResult.APPLIED;
+        (bool isMarket, bytes memory market) = step.leaves.ofKind(v[3], LedgerLeaves.MARKET);
+        if (
+            !isItem ||
+            !isReceive ||
+            !isMarket ||
+            receiving.get(LedgerLeaves.HOLDER) != item.get(LedgerLeaves.HOLDER) ||
+            market.get(LedgerLeaves.MARKET_ITEM) != AssetId.itemOf(item.get(LedgerLeaves.ITEM_ID)) ||
+            market.get(LedgerLeaves.MARKET_ASSET) != receiving.get(LedgerLeaves.ASSET)
+        ) return LedgerResult.WRONG_LEAF;
+        if (v[1] > item.get(LedgerLeaves.ITEM_AMOUNT) || (v[1] != 0 && v[4] == 0)) return LedgerResult.WRONG_AMOUNT;
+        result = step.authorize(item.get(LedgerLeaves.HOLDER), LedgerAuthority.ITEMS);
+        if (result == LedgerResult.APPLIED) step.leaves.put(v[0], _offered(step, item, market));
     }
 
-    /// @dev Exchanges an item for a price, atomically. For `ItemSwap` the seller signs first, then the buyer; for
-    /// `ItemBuy` the item's offer replaces the seller's signature.
-    function swap(Step memory step) internal pure returns (uint256) {
-        uint256[8] memory v = step.transaction.values;
+    /// @dev Buys pieces of an offer. The market keeps royalty and fee, and the seller gets the rest.
+    function buy(Step memory step) internal pure returns (uint256 result) {
+        uint256[11] memory v = step.transaction.values;
         (bool isItem, bytes memory item) = step.leaves.ofKind(v[0], LedgerLeaves.ITEM);
         (bool isPay, bytes memory pay) = step.leaves.ofKind(v[3], LedgerLeaves.BALANCE);
-        (bool isReceive, bytes memory receiving) = step.leaves.ofKind(v[4], LedgerLeaves.BALANCE);
-        if (!isItem || !isPay || !isReceive) return LedgerResult.WRONG_LEAF;
+        if (!isItem || !isPay) return LedgerResult.WRONG_LEAF;
         uint256 buyer = pay.get(LedgerLeaves.HOLDER);
         if (item.get(LedgerLeaves.HOLDER) == buyer) return LedgerResult.WRONG_LEAF;
-        if (receiving.get(LedgerLeaves.HOLDER) != item.get(LedgerLeaves.HOLDER)) return LedgerResult.WRONG_LEAF;
-        if (receiving.get(LedgerLeaves.ASSET) != pay.get(LedgerLeaves.ASSET)) return LedgerResult.WRONG_LEAF;
-        uint256 refusal = _refuseMove(step.leaves, item, v[0], buyer, v[1], v[2]);
-        if (refusal == LedgerResult.APPLIED) refusal = _exchange(step, item, pay, receiving);
-        if (refusal == LedgerResult.APPLIED) _move(step.leaves, item, v[0], buyer, v[1], v[2]);
-        return refusal;
+        result = _refuseMove(step.leaves, item, v[0], buyer, v[1], v[2]);
+        if (result == LedgerResult.APPLIED) result = _pay(step, item, pay);
+        if (result != LedgerResult.APPLIED) return result;
+
+        uint256 left = item.get(LedgerLeaves.OFFER_AMOUNT) - v[2];
+        _move(step.leaves, item, v[0], buyer, v[1], v[2]);
+        // `_move` has lowered the amount in `item`, and stored it without its offer.
+        item.set(LedgerLeaves.OFFER_AMOUNT, left);
+        if (left != 0) step.leaves.put(v[0], item);
     }
 
-    /// @dev Pays the price of a swap; the item is moved afterwards if this was applied.
-    function _exchange(
-        Step memory step,
-        bytes memory item,
-        bytes memory pay,
-        bytes memory receiving
-    ) private pure returns (uint256) {
-        uint256 price = step.transaction.values[5];
-        uint256 available = pay.get(LedgerLeaves.AMOUNT);
-        if (price == 0 || price > available) return LedgerResult.WRONG_AMOUNT;
-        uint256 sum = receiving.get(LedgerLeaves.AMOUNT) + price;
-        if (sum > type(uint128).max) return LedgerResult.OVERFLOW;
-        bool isSwap = step.transaction.kind == LedgerTransaction.ITEM_SWAP;
-        if (isSwap) {
-            if (!step.mayAct(item.get(LedgerLeaves.HOLDER), 0, LedgerAuthority.ITEMS, 0))
-                return LedgerResult.NOT_AUTHORIZED;
-        } else {
-            if (!_isOffered(item, step.transaction.values)) return LedgerResult.WRONG_TERMS;
-            if (step.clock > item.get(LedgerLeaves.OFFER_UNTIL)) return LedgerResult.WRONG_TIME;
+    /// @dev Checks a purchase against the offer, and pays its price.
+    function _pay(Step memory step, bytes memory item, bytes memory pay) private pure returns (uint256 result) {
+        uint256[11] memory v = step.transaction.values;
+        if (item.length == LedgerLeaves.ITEM_BYTES) return LedgerResult.WRONG_TERMS;
+        if (item.get(LedgerLeaves.OFFER_PRICE) != v[4] || v[2] > item.get(LedgerLeaves.OFFER_AMOUNT)) {
+            return LedgerResult.WRONG_TERMS;
         }
-        if (!step.mayAct(pay.get(LedgerLeaves.HOLDER), isSwap ? 1 : 0, LedgerAuthority.TRANSFERS, 0))
-            return LedgerResult.NOT_AUTHORIZED;
+        bytes memory market = step.leaves.at(item.get(LedgerLeaves.OFFER_MARKET));
+        if (market.get(LedgerLeaves.MARKET_ASSET) != pay.get(LedgerLeaves.ASSET)) return LedgerResult.WRONG_LEAF;
+        uint256 buyer = item.get(LedgerLeaves.OFFER_BUYER);
+        if (
+            (buyer != 0 && buyer != step.leaves.at(pay.get(LedgerLeaves.HOLDER)).get(LedgerLeaves.OWNER)) ||
+            market.get(LedgerLeaves.FEE_BPS) > item.get(LedgerLeaves.OFFER_FEE_BPS)
+        ) return LedgerResult.WRONG_TERMS;
+        if (step.context.time > v[5] || !_isOpen(step, item)) return LedgerResult.WRONG_TIME;
+        uint256 total = v[2] * v[4];
+        if (total > pay.get(LedgerLeaves.AMOUNT)) return LedgerResult.WRONG_AMOUNT;
+        result = step.spend(pay, total, LedgerAuthority.TRANSFERS, 0);
+        if (result != LedgerResult.APPLIED) return result;
 
-        if (isSwap) step.advance(step.leaves.at(item.get(LedgerLeaves.HOLDER)));
-        step.advance(step.leaves.at(pay.get(LedgerLeaves.HOLDER)));
-        pay.set(LedgerLeaves.AMOUNT, available - price);
-        receiving.set(LedgerLeaves.AMOUNT, sum);
-        return LedgerResult.APPLIED;
+        uint256 royalty = (total * market.get(LedgerLeaves.ROYALTY_BPS)) / BPS;
+        uint256 fee = (total * market.get(LedgerLeaves.FEE_BPS)) / BPS;
+        market.add(LedgerLeaves.ROYALTIES, royalty);
+        market.add(LedgerLeaves.MARKET_FEES, fee);
+        step.leaves.at(item.get(LedgerLeaves.OFFER_RECEIVE)).add(LedgerLeaves.AMOUNT, total - royalty - fee);
     }
 
-    /// @dev True if the item is offered on the terms in the fields of an `ItemBuy`.
-    function _isOffered(bytes memory item, uint256[8] memory v) private pure returns (bool) {
-        if (item.length == LedgerLeaves.ITEM_BYTES || item.get(LedgerLeaves.OFFER_AMOUNT) != v[2]) return false;
-        return item.get(LedgerLeaves.OFFER_RECEIVE) == v[4] && item.get(LedgerLeaves.OFFER_PRICE) == v[5];
+    /// @dev True if an item's offer has not ended by the batch's clock, by itself or with the rights of its signer.
+    function _isOpen(Step memory step, bytes memory item) private pure returns (bool) {
+        bytes memory account = step.leaves.at(item.get(LedgerLeaves.HOLDER));
+        uint256 time = step.context.time;
+        if (time > item.get(LedgerLeaves.OFFER_UNTIL)) return false;
+        KeyRight memory right = KeyRight(LedgerAuthority.ITEMS, 0, 0, 0);
+        for (uint256 slot = 0; slot <= account.slots(); ++slot) {
+            if (LedgerAuthority.signerIn(account, slot) != item.get(LedgerLeaves.OFFER_SIGNER)) continue;
+            if (slot == 0 || LedgerAuthority.refusalOf(account, slot, right, time) == LedgerResult.APPLIED) return true;
+        }
+        return false;
     }
 
-    /// @dev An offer ends when any piece leaves its leaf or its holder.
+    /// @dev The item with the offer of an `ItemOffer`.
+    function _offered(Step memory step, bytes memory item, bytes memory market) private pure returns (bytes memory) {
+        uint256[11] memory v = step.transaction.values;
+        uint256 signer = LedgerAuthority.signerIn(step.leaves.at(item.get(LedgerLeaves.HOLDER)), step.transaction.slot);
+        item = _withoutOffer(item);
+        if (v[1] == 0) return item;
+        item = abi.encodePacked(item, uint64(v[1]), uint32(v[2]), uint32(v[3]), uint16(market.get(LedgerLeaves.FEE_BPS)));
+        return abi.encodePacked(item, uint128(v[4]), uint64(v[5]), uint160(v[6]), uint160(signer));
+    }
+
     function _withoutOffer(bytes memory item) private pure returns (bytes memory) {
         return item.slice(0, LedgerLeaves.ITEM_BYTES);
     }
 
-    function _remove(Step memory step, uint256 scope, bool exits) private pure returns (uint256) {
-        uint256[8] memory v = step.transaction.values;
+    function _remove(Step memory step, uint256 scope, bool exits) private pure returns (uint256 result) {
+        uint256[11] memory v = step.transaction.values;
         (bool isItem, bytes memory item) = step.leaves.ofKind(v[0], LedgerLeaves.ITEM);
         if (!isItem) return LedgerResult.WRONG_LEAF;
-        bytes memory account = step.leaves.at(item.get(LedgerLeaves.HOLDER));
         if (v[1] == 0 || v[1] > item.get(LedgerLeaves.ITEM_AMOUNT)) return LedgerResult.WRONG_AMOUNT;
+        if (exits && v[2] == 0) return LedgerResult.WRONG_TERMS;
         if (exits && !step.leaves.hasRoom(1)) return LedgerResult.TREE_FULL;
-        if (!step.mayAct(item.get(LedgerLeaves.HOLDER), 0, scope, 0)) return LedgerResult.NOT_AUTHORIZED;
+        result = step.authorize(item.get(LedgerLeaves.HOLDER), scope);
+        if (result != LedgerResult.APPLIED) return result;
 
-        step.advance(account);
         _take(step.leaves, item, v[0], v[1]);
-        if (!exits) return LedgerResult.APPLIED;
-        uint160 owner = uint160(account.get(LedgerLeaves.OWNER));
-        step.leaves.append(
-            abi.encodePacked(uint8(LedgerLeaves.ITEM_EXIT), owner, item.get(LedgerLeaves.ITEM_ID), uint64(v[1]))
-        );
-        return LedgerResult.APPLIED;
+        if (!exits) return result;
+        uint160 owner = uint160(step.leaves.at(item.get(LedgerLeaves.HOLDER)).get(LedgerLeaves.OWNER));
+        uint256 id = item.get(LedgerLeaves.ITEM_ID);
+        step.leaves.append(abi.encodePacked(uint8(LedgerLeaves.ITEM_EXIT), owner, id, uint64(v[1]), uint160(v[2])));
     }
 
     /// @param into The receiver's item leaf that gets the amount, or 0.

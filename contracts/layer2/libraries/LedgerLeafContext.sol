@@ -18,7 +18,7 @@ library LedgerLeafContext {
         LedgerTx memory transaction
     ) internal pure returns (bytes memory leafContext) {
         uint256 kind = transaction.kind;
-        uint256[8] memory v = transaction.values;
+        uint256[11] memory v = transaction.values;
         if (kind == LedgerTransaction.TRANSFER) {
             bytes memory to = leaves.at(v[1]);
             return _two(_ownerOf(leaves, to.get(LedgerLeaves.HOLDER)), to.get(LedgerLeaves.ASSET));
@@ -33,19 +33,23 @@ library LedgerLeafContext {
         if (kind == LedgerTransaction.ITEM_BURN || kind == LedgerTransaction.ITEM_WITHDRAW) {
             return _one(idOf(leaves, v[0]));
         }
-        if (kind == LedgerTransaction.ITEM_SWAP || kind == LedgerTransaction.ITEM_BUY) {
+        if (kind == LedgerTransaction.ITEM_BUY) {
             uint256 seller = _ownerOf(leaves, leaves.at(v[0]).get(LedgerLeaves.HOLDER));
             return _and(_two(idOf(leaves, v[0]), leaves.at(v[3]).get(LedgerLeaves.ASSET)), seller);
         }
-        if (kind == LedgerTransaction.ITEM_OFFER)
-            return _two(idOf(leaves, v[0]), leaves.at(v[2]).get(LedgerLeaves.ASSET));
+        if (kind == LedgerTransaction.ITEM_OFFER) {
+            bytes memory market = leaves.at(v[3]);
+            return _and(_two(idOf(leaves, v[0]), market.get(LedgerLeaves.MARKET_ASSET)), market.get(LedgerLeaves.FEE_BPS));
+        }
         if (kind == LedgerTransaction.SESSION_OPEN) return _and(_terms(leaves.at(v[1])), idOf(leaves, v[7]));
         if (kind == LedgerTransaction.SESSION_JOIN) {
             bytes memory session = leaves.at(v[0]);
-            leafContext = _and(_session(leaves, session), uint256(keccak256(session.stateOf())));
+            leafContext = _and(_session(leaves, session), session.get(LedgerLeaves.START_BY));
+            leafContext = _and(leafContext, uint256(keccak256(session.guestsOf())));
+            leafContext = _and(leafContext, uint256(keccak256(session.stateOf())));
             return _and(_and(leafContext, uint256(keccak256(session.itemsOf()))), idOf(leaves, v[2]));
         }
-        if (kind == LedgerTransaction.SESSION_LEAVE) {
+        if (kind == LedgerTransaction.SESSION_LEAVE || kind == LedgerTransaction.GIVE_SEAT) {
             return _one(leaves.at(v[0]).get(LedgerLeaves.OPENING));
         }
         // The other transactions name only their signer's own account.

@@ -28,6 +28,10 @@ library LedgerLeaves {
     uint256 internal constant FEE_EXIT = 9;
     /// @notice A session that was paid by its outcome. It has the fields of a session, and holds nothing.
     uint256 internal constant FINISHED_SESSION = 10;
+    /// @notice Terms and earnings of the sales of one item in one asset.
+    uint256 internal constant MARKET = 11;
+    /// @notice Collected earnings of a market, with its fields.
+    uint256 internal constant MARKET_EXIT = 12;
 
     /// @notice Maximum number of leaves, so that the first unused index fits into 32 bits too.
     uint256 internal constant CAPACITY = (1 << 32) - 1;
@@ -40,10 +44,16 @@ library LedgerLeaves {
 
     uint256 internal constant OWNER = (1 << 8) | 20;
     uint256 internal constant NONCE = (21 << 8) | 8;
+    uint256 private constant ACCOUNT_BYTES = 29;
+    /// @notice Fields of the key in slot 1; `ofKey` moves them to another slot.
     uint256 internal constant KEY = (29 << 8) | 20;
     uint256 internal constant KEY_EXPIRY = (49 << 8) | 8;
     uint256 internal constant KEY_SCOPE = (57 << 8) | 1;
-    uint256 internal constant KEY_GAME = (58 << 8) | 4;
+    uint256 internal constant KEY_GAME = (58 << 8) | 8;
+    uint256 internal constant KEY_ASSET = (66 << 8) | 4;
+    uint256 internal constant KEY_BUDGET = (70 << 8) | 16;
+    uint256 internal constant KEY_NONCE = (86 << 8) | 8;
+    uint256 internal constant KEY_BYTES = 65;
 
     /// @notice Fields of balances, items and allowances.
     uint256 internal constant HOLDER = (1 << 8) | 4;
@@ -56,8 +66,19 @@ library LedgerLeaves {
     uint256 internal constant ITEM_BYTES = 45;
     uint256 internal constant OFFER_AMOUNT = (45 << 8) | 8;
     uint256 internal constant OFFER_RECEIVE = (53 << 8) | 4;
-    uint256 internal constant OFFER_PRICE = (57 << 8) | 16;
-    uint256 internal constant OFFER_UNTIL = (73 << 8) | 8;
+    uint256 internal constant OFFER_MARKET = (57 << 8) | 4;
+    uint256 internal constant OFFER_FEE_BPS = (61 << 8) | 2;
+    uint256 internal constant OFFER_PRICE = (63 << 8) | 16;
+    uint256 internal constant OFFER_UNTIL = (79 << 8) | 8;
+    uint256 internal constant OFFER_BUYER = (87 << 8) | 20;
+    uint256 internal constant OFFER_SIGNER = (107 << 8) | 20;
+
+    uint256 internal constant MARKET_ITEM = (1 << 8) | 32;
+    uint256 internal constant MARKET_ASSET = (33 << 8) | 4;
+    uint256 internal constant ROYALTY_BPS = (37 << 8) | 2;
+    uint256 internal constant FEE_BPS = (39 << 8) | 2;
+    uint256 internal constant ROYALTIES = (41 << 8) | 16;
+    uint256 internal constant MARKET_FEES = (57 << 8) | 16;
 
     uint256 internal constant GAME_ID = (1 << 8) | 8;
     uint256 internal constant RULES = (9 << 8) | 20;
@@ -65,12 +86,17 @@ library LedgerLeaves {
     uint256 internal constant RAKE_BPS = (33 << 8) | 2;
     uint256 internal constant CALL_GAS = (35 << 8) | 4;
     uint256 internal constant FEES = (39 << 8) | 16;
+    uint256 internal constant RETIRED = (55 << 8) | 1;
 
-    /// @notice Fields of exits, which have their owner at the same offset as accounts.
+    /// @notice Fields of exits and of exits of items.
     uint256 internal constant EXIT_ASSET = (21 << 8) | 4;
     uint256 internal constant EXIT_AMOUNT = (25 << 8) | 16;
+    uint256 internal constant EXIT_RECEIVER = (41 << 8) | 20;
+    uint256 internal constant EXIT_FEE = (61 << 8) | 16;
+    uint256 internal constant EXIT_BYTES = 89;
     uint256 internal constant EXIT_ITEM = (21 << 8) | 32;
     uint256 internal constant EXIT_ITEM_AMOUNT = (53 << 8) | 8;
+    uint256 internal constant EXIT_ITEM_RECEIVER = (61 << 8) | 20;
     /// @notice Fields of fee exits, which have the game's number at the same offset as games.
     uint256 internal constant FEE_EXIT_ASSET = (9 << 8) | 4;
     uint256 internal constant FEE_EXIT_AMOUNT = (13 << 8) | 16;
@@ -84,12 +110,20 @@ library LedgerLeaves {
     uint256 internal constant LIFE_SECONDS = (28 << 8) | 4;
     uint256 internal constant DEADLINE = (32 << 8) | 8;
     uint256 internal constant ENDS_BY = (40 << 8) | 8;
-    /// @notice Hash of the opening account's leaf, its owner, its nonce and the setup.
+    /// @notice Hash of the opener, its nonce and the setup.
     uint256 internal constant OPENING = (48 << 8) | 32;
-    uint256 private constant SEATS_OFFSET = 80;
-    /// @notice A seat has the index of a balance, and a nonce.
-    uint256 internal constant SEAT_BYTES = 12;
-    uint256 internal constant INDEX_BYTES = 4;
+    uint256 internal constant START_BY = (80 << 8) | 8;
+    uint256 internal constant EXTENSIONS = (88 << 8) | 1;
+    uint256 internal constant SEATS_OFFSET = 89;
+    /// @notice Fields of seat 0; `ofSeat` moves them to another seat.
+    uint256 internal constant SEAT_BALANCE = (89 << 8) | 4;
+    uint256 internal constant SEAT_KEY = (93 << 8) | 20;
+    uint256 internal constant SEAT_GUEST = (113 << 8) | 1;
+    uint256 internal constant SEAT_NONCE = (114 << 8) | 8;
+    uint256 internal constant SEAT_BYTES = 33;
+    /// @notice Phases of a session.
+    uint256 internal constant WAITING = 0;
+    uint256 internal constant RUNNING = 1;
 
     error LeafMissing(uint256 index);
     error LeavesNotAscending(uint256 index);
@@ -146,31 +180,48 @@ library LedgerLeaves {
         _set(leaf, field >> SIZE_BITS, field & SIZE_MASK, value);
     }
 
+    /// @notice Adds to an amount. It cannot overflow: the total of an asset is below 2^128.
+    function add(bytes memory leaf, uint256 field, uint256 amount) internal pure {
+        set(leaf, field, uint128(get(leaf, field) + amount));
+    }
+
+    /// @notice Number of an account's key slots, which count from 1.
+    function slots(bytes memory leaf) internal pure returns (uint256) {
+        return (leaf.length - ACCOUNT_BYTES) / KEY_BYTES;
+    }
+
+    /// @notice A field of the key in a slot.
+    function ofKey(uint256 slot, uint256 field) internal pure returns (uint256) {
+        return field + ((KEY_BYTES * (slot - 1)) << SIZE_BITS);
+    }
+
+    /// @notice A field of a player's seat.
+    function ofSeat(uint256 player, uint256 field) internal pure returns (uint256) {
+        return field + ((SEAT_BYTES * player) << SIZE_BITS);
+    }
+
     /// @notice Leaf of the balance that a player plays with; 0 if the seat is empty.
     function seat(bytes memory session, uint256 player) internal pure returns (uint256) {
-        return _get(session, SEATS_OFFSET + SEAT_BYTES * player, INDEX_BYTES);
-    }
-
-    function setSeat(bytes memory session, uint256 player, uint256 index) internal pure {
-        _set(session, SEATS_OFFSET + SEAT_BYTES * player, INDEX_BYTES, index);
-    }
-
-    /// @notice Field of a seat with the nonce after that of its latest move.
-    function moveNonceOf(uint256 player) internal pure returns (uint256 field) {
-        return ((SEATS_OFFSET + SEAT_BYTES * player + INDEX_BYTES) << SIZE_BITS) | (SEAT_BYTES - INDEX_BYTES);
+        return get(session, ofSeat(player, SEAT_BALANCE));
     }
 
     /// @notice State of a session's game; its setup while the session waits for players.
     function stateOf(bytes memory session) internal pure returns (bytes memory state) {
-        uint256 offset = SEATS_OFFSET + SEAT_BYTES * get(session, PLAYERS);
+        uint256 offset = _afterSeats(session);
         return slice(session, offset + 2, _get(session, offset, 2));
+    }
+
+    /// @notice Owners that may sit down at a waiting session, 20 bytes each; none if anyone may.
+    function guestsOf(bytes memory session) internal pure returns (bytes memory) {
+        uint256 offset = _afterState(session);
+        return slice(session, offset + 1, _get(session, offset, 1));
     }
 
     /// @notice Ids of the items that the players of a waiting session have shown, a word each; none if it is played
     /// without items.
     function itemsOf(bytes memory session) internal pure returns (bytes memory) {
-        uint256 offset = SEATS_OFFSET + SEAT_BYTES * get(session, PLAYERS);
-        offset += 2 + _get(session, offset, 2);
+        uint256 offset = _afterState(session);
+        offset += 1 + _get(session, offset, 1);
         return slice(session, offset, session.length - offset);
     }
 
@@ -182,14 +233,13 @@ library LedgerLeaves {
         }
     }
 
-    /// @notice Copy of the session with another game state, and without items.
+    /// @notice Copy of the session with another game state, and without guests and items.
     function withState(bytes memory session, bytes memory state) internal pure returns (bytes memory) {
-        uint256 head = SEATS_OFFSET + SEAT_BYTES * get(session, PLAYERS);
-        return abi.encodePacked(slice(session, 0, head), uint16(state.length), state);
+        return abi.encodePacked(slice(session, 0, _afterSeats(session)), uint16(state.length), state, uint8(0));
     }
 
     function account(address owner) internal pure returns (bytes memory) {
-        return abi.encodePacked(uint8(ACCOUNT), owner, new bytes(41));
+        return abi.encodePacked(uint8(ACCOUNT), owner, uint64(0));
     }
 
     function balance(uint256 holder, uint256 asset, uint256 amount) internal pure returns (bytes memory) {
@@ -199,6 +249,15 @@ library LedgerLeaves {
     /// @param kind `ITEM` or `ALLOWANCE`.
     function item(uint256 kind, uint256 holder, uint256 id, uint256 amount) internal pure returns (bytes memory) {
         return abi.encodePacked(uint8(kind), uint32(holder), id, uint64(amount));
+    }
+
+    function _afterSeats(bytes memory session) private pure returns (uint256) {
+        return SEATS_OFFSET + SEAT_BYTES * get(session, PLAYERS);
+    }
+
+    function _afterState(bytes memory session) private pure returns (uint256 offset) {
+        offset = _afterSeats(session);
+        offset += 2 + _get(session, offset, 2);
     }
 
     function _slot(Leaves memory self, uint256 index) private pure returns (uint256) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.30;
 
+import {CompactSignature} from "../../crosschain/libraries/CompactSignature.sol";
 import {LedgerAuthority} from "./LedgerAuthority.sol";
 import {LedgerLeaves, Leaves} from "./LedgerLeaves.sol";
 import {LedgerResult} from "./LedgerResult.sol";
@@ -18,6 +19,8 @@ library LedgerQueue {
     uint256 internal constant FORCED = 3;
     uint256 internal constant LIST_GAME = 4;
     uint256 internal constant ALLOW = 5;
+    uint256 internal constant LIST_ITEM = 6;
+    uint256 internal constant CLOSE_GAME = 7;
 
     /// @dev Fields are encoded as in `LedgerLeaves`: offset and length.
     uint256 private constant QUEUED_AT = (0 << 8) | 8;
@@ -32,6 +35,16 @@ library LedgerQueue {
     uint256 private constant DEPOSIT_AMOUNT = (37 << 8) | 16;
     uint256 private constant DEPOSIT_ID = (33 << 8) | 32;
     uint256 private constant DEPOSIT_ITEMS = (65 << 8) | 8;
+    /// @dev The market that a listing renews, or the game that is closed.
+    uint256 private constant LEAF = (9 << 8) | 4;
+    uint256 private constant CLOSED_GAME = (13 << 8) | 8;
+    uint256 private constant LISTED_ID = (13 << 8) | 32;
+    uint256 private constant LISTED_ASSET = (45 << 8) | 4;
+    uint256 private constant LISTED_ROYALTY_BPS = (49 << 8) | 2;
+    uint256 private constant LISTED_FEE_BPS = (51 << 8) | 2;
+    /// @dev Offset of the fields that a listing has in common with its leaf.
+    uint256 private constant GAME_OFFSET = 9;
+    uint256 private constant MARKET_OFFSET = 13;
 
     function kindOf(bytes memory entry) internal pure returns (uint256) {
         return entry.get(KIND);
@@ -41,15 +54,19 @@ library LedgerQueue {
         return entry.get(QUEUED_AT);
     }
 
-    /// @notice Decodes a forced entry; `ok` is false unless its bytes are exactly one transaction, with or without the
-    /// hash of its context and a nonce after it.
+    /// @notice Decodes a forced entry; `ok` is false unless its bytes are exactly one transaction: with its signature,
+    /// or with or without the hash of its context and a nonce.
     /// @dev `lastNonce` is that nonce, or `LedgerAuthority.ANY_NONCE` if there is none.
     function forced(
         bytes memory entry
     ) internal pure returns (bool ok, LedgerTx memory transaction, address sender, uint256 lastNonce) {
         uint256 end;
-        (ok, transaction, end) = LedgerTransaction.read(entry, FORCED_OFFSET, false);
+        (ok, transaction, end) = LedgerTransaction.read(entry, FORCED_OFFSET);
         lastNonce = LedgerAuthority.ANY_NONCE;
+        if (ok && end + CompactSignature.BYTES == entry.length && LedgerTransaction.isSigned(transaction.kind)) {
+            transaction.signature = entry.slice(end, CompactSignature.BYTES);
+            end = entry.length;
+        }
         if (ok && end + HASH_BYTES <= entry.length) {
             transaction.contextHash = bytes32(entry.get((end << 8) | HASH_BYTES));
             end += HASH_BYTES;
@@ -65,7 +82,9 @@ library LedgerQueue {
     function consume(Leaves memory leaves, bytes memory entry) internal pure returns (uint256) {
         uint256 kind = kindOf(entry);
         if (kind == DEPOSIT) return _deposit(leaves, entry);
-        if (kind == LIST_GAME) return _list(leaves, entry);
+        if (kind == LIST_GAME) return _list(leaves, LedgerLeaves.GAME, entry, GAME_OFFSET, 17);
+        if (kind == LIST_ITEM) return _listItem(leaves, entry);
+        if (kind == CLOSE_GAME) return _closeGame(leaves, entry);
         return _depositItem(leaves, entry, kind == ALLOW ? LedgerLeaves.ALLOWANCE : LedgerLeaves.ITEM);
     }
 
@@ -95,15 +114,34 @@ library LedgerQueue {
         return LedgerResult.APPLIED;
     }
 
-    /// @dev The entry has the fields of the new leaf in the same order, except for the game's fees.
-    function _list(Leaves memory leaves, bytes memory entry) private pure returns (uint256) {
+    /// @dev Opens the market of an item in an asset, or renews its royalty and fee.
+    function _listItem(Leaves memory leaves, bytes memory entry) private pure returns (uint256) {
+        if (entry.get(LEAF) == 0) return _list(leaves, LedgerLeaves.MARKET, entry, MARKET_OFFSET, 32);
+        (bool isMarket, bytes memory market) = leaves.ofKind(entry.get(LEAF), LedgerLeaves.MARKET);
+        if (!isMarket || market.get(LedgerLeaves.MARKET_ITEM) != entry.get(LISTED_ID)) return LedgerResult.WRONG_LEAF;
+        if (market.get(LedgerLeaves.MARKET_ASSET) != entry.get(LISTED_ASSET)) return LedgerResult.WRONG_LEAF;
+        market.set(LedgerLeaves.ROYALTY_BPS, entry.get(LISTED_ROYALTY_BPS));
+        market.set(LedgerLeaves.FEE_BPS, entry.get(LISTED_FEE_BPS));
+        return LedgerResult.APPLIED;
+    }
+
+    function _closeGame(Leaves memory leaves, bytes memory entry) private pure returns (uint256) {
+        (bool isGame, bytes memory game) = leaves.ofKind(entry.get(LEAF), LedgerLeaves.GAME);
+        if (!isGame || game.get(LedgerLeaves.GAME_ID) != entry.get(CLOSED_GAME)) return LedgerResult.WRONG_LEAF;
+        game.set(LedgerLeaves.RETIRED, 1);
+        return LedgerResult.APPLIED;
+    }
+
+    /// @dev Appends a leaf with the entry's fields from `offset` on, and `zeros` bytes for its other fields.
+    function _list(
+        Leaves memory leaves,
+        uint256 kind,
+        bytes memory entry,
+        uint256 offset,
+        uint256 zeros
+    ) private pure returns (uint256) {
         if (!leaves.hasRoom(1)) return LedgerResult.TREE_FULL;
-        bytes memory leaf = new bytes(55);
-        leaf[0] = bytes1(uint8(LedgerLeaves.GAME));
-        assembly ("memory-safe") {
-            mcopy(add(leaf, 33), add(entry, 41), 38)
-        }
-        leaves.append(leaf);
+        leaves.append(abi.encodePacked(uint8(kind), entry.slice(offset, entry.length - offset), new bytes(zeros)));
         return LedgerResult.APPLIED;
     }
 

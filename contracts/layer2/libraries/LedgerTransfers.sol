@@ -5,110 +5,81 @@ import {LedgerAuthority, Step} from "./LedgerAuthority.sol";
 import {LedgerLeaves, Leaves} from "./LedgerLeaves.sol";
 import {LedgerResult} from "./LedgerResult.sol";
 
-/// @title Balances and session keys on the ledger
-/// @notice Twin of `protocol/layer2/transition/transfers.ts` and `sessionKeys.ts`.
+/// @title Balances and exits on the ledger
+/// @notice Twin of `protocol/layer2/transition/transfers.ts`.
 library LedgerTransfers {
     using LedgerAuthority for Step;
     using LedgerLeaves for Leaves;
     using LedgerLeaves for bytes;
 
-    function transfer(Step memory step) internal pure returns (uint256) {
-        uint256[8] memory v = step.transaction.values;
+    function transfer(Step memory step) internal pure returns (uint256 result) {
+        uint256[11] memory v = step.transaction.values;
         (bool isFrom, bytes memory from) = step.leaves.ofKind(v[0], LedgerLeaves.BALANCE);
         (bool isTo, bytes memory to) = step.leaves.ofKind(v[1], LedgerLeaves.BALANCE);
         if (!isFrom || !isTo || v[0] == v[1]) return LedgerResult.WRONG_LEAF;
         if (from.get(LedgerLeaves.ASSET) != to.get(LedgerLeaves.ASSET)) return LedgerResult.WRONG_LEAF;
-        bytes memory account = step.leaves.at(from.get(LedgerLeaves.HOLDER));
-        (uint256 amount, uint256 available) = (v[2], from.get(LedgerLeaves.AMOUNT));
-        if (amount == 0 || amount > available) return LedgerResult.WRONG_AMOUNT;
-        uint256 sum = to.get(LedgerLeaves.AMOUNT) + amount;
-        if (sum > type(uint128).max) return LedgerResult.OVERFLOW;
-        if (!step.mayAct(from.get(LedgerLeaves.HOLDER), 0, LedgerAuthority.TRANSFERS, 0))
-            return LedgerResult.NOT_AUTHORIZED;
-
-        step.advance(account);
-        from.set(LedgerLeaves.AMOUNT, available - amount);
-        to.set(LedgerLeaves.AMOUNT, sum);
-        return LedgerResult.APPLIED;
+        uint256 amount = v[2];
+        if (amount == 0 || amount > from.get(LedgerLeaves.AMOUNT)) return LedgerResult.WRONG_AMOUNT;
+        if (to.get(LedgerLeaves.AMOUNT) + amount > type(uint128).max) return LedgerResult.OVERFLOW;
+        result = step.spend(from, amount, LedgerAuthority.TRANSFERS, 0);
+        if (result == LedgerResult.APPLIED) to.add(LedgerLeaves.AMOUNT, amount);
     }
 
-    function transferToNew(Step memory step) internal pure returns (uint256) {
-        uint256[8] memory v = step.transaction.values;
+    function transferToNew(Step memory step) internal pure returns (uint256 result) {
+        uint256[11] memory v = step.transaction.values;
         (bool isFrom, bytes memory from) = step.leaves.ofKind(v[0], LedgerLeaves.BALANCE);
         if (!isFrom) return LedgerResult.WRONG_LEAF;
-        bytes memory account = step.leaves.at(from.get(LedgerLeaves.HOLDER));
-        (uint256 amount, uint256 available) = (v[2], from.get(LedgerLeaves.AMOUNT));
-        if (amount == 0 || amount > available) return LedgerResult.WRONG_AMOUNT;
+        uint256 amount = v[2];
+        if (amount == 0 || amount > from.get(LedgerLeaves.AMOUNT)) return LedgerResult.WRONG_AMOUNT;
         if (!step.leaves.hasRoom(2)) return LedgerResult.TREE_FULL;
-        if (!step.mayAct(from.get(LedgerLeaves.HOLDER), 0, LedgerAuthority.TRANSFERS, 0))
-            return LedgerResult.NOT_AUTHORIZED;
+        result = step.spend(from, amount, LedgerAuthority.TRANSFERS, 0);
+        if (result != LedgerResult.APPLIED) return result;
 
-        step.advance(account);
-        from.set(LedgerLeaves.AMOUNT, available - amount);
         openAccount(step.leaves, address(uint160(v[1])), from.get(LedgerLeaves.ASSET), amount);
-        return LedgerResult.APPLIED;
     }
 
-    function openBalance(Step memory step) internal pure returns (uint256) {
-        uint256[8] memory v = step.transaction.values;
-        (bool isAccount, bytes memory account) = step.leaves.ofKind(v[0], LedgerLeaves.ACCOUNT);
+    function openBalance(Step memory step) internal pure returns (uint256 result) {
+        uint256[11] memory v = step.transaction.values;
+        (bool isAccount, ) = step.leaves.ofKind(v[0], LedgerLeaves.ACCOUNT);
         if (!isAccount) return LedgerResult.WRONG_LEAF;
         if (!step.leaves.hasRoom(1)) return LedgerResult.TREE_FULL;
-        if (!step.mayAct(v[0], 0, LedgerAuthority.ALL_SCOPES, 0)) return LedgerResult.NOT_AUTHORIZED;
-
-        step.advance(account);
-        step.leaves.append(LedgerLeaves.balance(v[0], v[1], 0));
-        return LedgerResult.APPLIED;
+        result = step.authorize(v[0], LedgerAuthority.ALL_SCOPES);
+        if (result == LedgerResult.APPLIED) step.leaves.append(LedgerLeaves.balance(v[0], v[1], 0));
     }
 
-    function withdraw(Step memory step) internal pure returns (uint256) {
-        uint256[8] memory v = step.transaction.values;
+    function withdraw(Step memory step) internal pure returns (uint256 result) {
+        uint256[11] memory v = step.transaction.values;
         (bool isFrom, bytes memory from) = step.leaves.ofKind(v[0], LedgerLeaves.BALANCE);
         if (!isFrom) return LedgerResult.WRONG_LEAF;
-        bytes memory account = step.leaves.at(from.get(LedgerLeaves.HOLDER));
-        (uint256 amount, uint256 available) = (v[1], from.get(LedgerLeaves.AMOUNT));
-        if (amount == 0 || amount > available) return LedgerResult.WRONG_AMOUNT;
+        (uint256 amount, uint256 receiver, uint256 fee) = (v[1], v[2], v[3]);
+        if (amount == 0 || amount > from.get(LedgerLeaves.AMOUNT)) return LedgerResult.WRONG_AMOUNT;
+        if (fee >= amount || receiver == 0) return LedgerResult.WRONG_TERMS;
         if (!step.leaves.hasRoom(1)) return LedgerResult.TREE_FULL;
-        if (!step.mayAct(from.get(LedgerLeaves.HOLDER), 0, LedgerAuthority.OWNER_ONLY, 0))
-            return LedgerResult.NOT_AUTHORIZED;
-
-        step.advance(account);
-        from.set(LedgerLeaves.AMOUNT, available - amount);
-        step.leaves.append(
-            abi.encodePacked(
-                uint8(LedgerLeaves.EXIT),
-                uint160(account.get(LedgerLeaves.OWNER)),
-                uint32(from.get(LedgerLeaves.ASSET)),
-                uint128(amount)
-            )
-        );
-        return LedgerResult.APPLIED;
+        bytes memory exit = _exitOf(step.leaves, from, v);
+        result = step.spend(from, amount, LedgerAuthority.OWNER_ONLY, 0);
+        if (result == LedgerResult.APPLIED) step.leaves.append(exit);
     }
 
-    function grantKey(Step memory step) internal pure returns (uint256) {
-        uint256[8] memory v = step.transaction.values;
-        (bool isAccount, bytes memory account) = step.leaves.ofKind(v[0], LedgerLeaves.ACCOUNT);
-        if (!isAccount) return LedgerResult.WRONG_LEAF;
-        if (v[2] <= step.clock || v[3] == 0 || v[3] > LedgerAuthority.ALL_SCOPES || v[1] == 0) {
-            return LedgerResult.WRONG_TERMS;
+    /// @dev Moves the earnings of a game or a market to an exit.
+    function collectFees(Step memory step) internal pure returns (uint256) {
+        bytes memory leaf = step.leaves.at(step.transaction.values[0]);
+        uint256 kind = leaf.length == 0 ? 0 : leaf.get(LedgerLeaves.KIND);
+        if (kind != LedgerLeaves.GAME && kind != LedgerLeaves.MARKET) return LedgerResult.WRONG_LEAF;
+        uint256 earned = kind == LedgerLeaves.GAME
+            ? leaf.get(LedgerLeaves.FEES)
+            : leaf.get(LedgerLeaves.ROYALTIES) + leaf.get(LedgerLeaves.MARKET_FEES);
+        if (earned == 0) return LedgerResult.WRONG_AMOUNT;
+        if (!step.leaves.hasRoom(1)) return LedgerResult.TREE_FULL;
+
+        if (kind == LedgerLeaves.GAME) {
+            (uint64 gameId, uint32 asset) = (uint64(leaf.get(LedgerLeaves.GAME_ID)), uint32(leaf.get(LedgerLeaves.GAME_ASSET)));
+            step.leaves.append(abi.encodePacked(uint8(LedgerLeaves.FEE_EXIT), gameId, asset, uint128(earned)));
+            leaf.set(LedgerLeaves.FEES, 0);
+        } else {
+            step.leaves.append(abi.encodePacked(uint8(LedgerLeaves.MARKET_EXIT), leaf.slice(1, leaf.length - 1)));
+            leaf.set(LedgerLeaves.ROYALTIES, 0);
+            leaf.set(LedgerLeaves.MARKET_FEES, 0);
         }
-        if (!step.mayAct(v[0], 0, LedgerAuthority.OWNER_ONLY, 0)) return LedgerResult.NOT_AUTHORIZED;
-
-        step.advance(account);
-        _setKey(account, v[1], v[2], v[3], v[4]);
-        return LedgerResult.APPLIED;
-    }
-
-    function revokeKey(Step memory step) internal pure returns (uint256) {
-        (bool isAccount, bytes memory account) = step.leaves.ofKind(step.transaction.values[0], LedgerLeaves.ACCOUNT);
-        if (!isAccount) return LedgerResult.WRONG_LEAF;
-        if (account.get(LedgerLeaves.KEY_EXPIRY) == 0) return LedgerResult.WRONG_TERMS;
-        uint256 who = uint160(step.signerOf(0, step.transaction.values[0]));
-        bool known = who == account.get(LedgerLeaves.OWNER) || who == account.get(LedgerLeaves.KEY);
-        if (who == 0 || !known) return LedgerResult.NOT_AUTHORIZED;
-
-        step.advance(account);
-        _setKey(account, 0, 0, 0, 0);
         return LedgerResult.APPLIED;
     }
 
@@ -118,10 +89,17 @@ library LedgerTransfers {
         leaves.append(LedgerLeaves.balance(index, asset, amount));
     }
 
-    function _setKey(bytes memory account, uint256 key, uint256 expiry, uint256 scope, uint256 game) private pure {
-        account.set(LedgerLeaves.KEY, key);
-        account.set(LedgerLeaves.KEY_EXPIRY, expiry);
-        account.set(LedgerLeaves.KEY_SCOPE, scope);
-        account.set(LedgerLeaves.KEY_GAME, game);
+    /// @dev The exit of a withdrawal with the fields `v`, before it uses up its nonce.
+    function _exitOf(Leaves memory leaves, bytes memory from, uint256[11] memory v) private pure returns (bytes memory) {
+        uint256 holder = from.get(LedgerLeaves.HOLDER);
+        bytes memory account = leaves.at(holder);
+        bytes memory head = abi.encodePacked(
+            uint8(LedgerLeaves.EXIT),
+            uint160(account.get(LedgerLeaves.OWNER)),
+            uint32(from.get(LedgerLeaves.ASSET)),
+            uint128(v[1])
+        );
+        uint64 nonce = uint64(account.get(LedgerLeaves.NONCE));
+        return abi.encodePacked(head, uint160(v[2]), uint128(v[3]), uint32(holder), nonce);
     }
 }

@@ -9,7 +9,6 @@ import {LedgerLeaves} from "./LedgerLeaves.sol";
 library SessionEnd {
     using LedgerLeaves for bytes;
 
-    uint256 private constant RUNNING = 1;
     uint256 private constant BPS = 10_000;
 
     /// @notice Amount of each player who joined. If the game is over, its outcome divides the stakes, and the last
@@ -17,7 +16,7 @@ library SessionEnd {
     function partsOf(bytes memory session, bytes memory game) internal view returns (uint256[] memory parts) {
         uint256 players = session.get(LedgerLeaves.JOINED);
         uint256 stake = session.get(LedgerLeaves.STAKE);
-        if (session.get(LedgerLeaves.PHASE) == RUNNING) {
+        if (session.get(LedgerLeaves.PHASE) == LedgerLeaves.RUNNING) {
             IGame code = IGame(address(uint160(game.get(LedgerLeaves.RULES))));
             Rules rules = GameCall.rulesOf(code, game.get(LedgerLeaves.CALL_GAS));
             (bool ok, bool over, uint256[] memory shares) = GameCall.outcome(rules, session.stateOf(), players);

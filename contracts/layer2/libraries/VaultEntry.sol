@@ -42,6 +42,20 @@ library VaultEntry {
         return abi.encodePacked(uint8(LedgerQueue.LIST_GAME), gameId, rules, asset, rakeBps, callGas);
     }
 
+    function ofClosing(uint32 game, uint64 gameId) internal pure returns (bytes memory) {
+        return abi.encodePacked(uint8(LedgerQueue.CLOSE_GAME), game, gameId);
+    }
+
+    function ofMarket(
+        uint32 market,
+        uint256 itemId,
+        uint32 asset,
+        uint16 royaltyBps,
+        uint16 feeBps
+    ) internal pure returns (bytes memory) {
+        return abi.encodePacked(uint8(LedgerQueue.LIST_ITEM), market, itemId, asset, royaltyBps, feeBps);
+    }
+
     function isAsset(bytes memory entry) internal pure returns (bool) {
         return entry.get(KIND) == LedgerQueue.DEPOSIT;
     }

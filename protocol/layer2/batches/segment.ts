@@ -57,8 +57,8 @@ export function* executeSegment(
   for (;;) {
     const signed = readSigned(reader);
     if (signed === undefined || !admits(METER[signed.transaction.kind])) return { entries, transactions, queue };
-    const { transaction, signatures, at } = signed;
-    const step = { view, transaction, authority: { signatures }, at, clock: context.time, queue, context };
+    const { transaction, signature, at } = signed;
+    const step = { view, transaction, signature, at, clock: context.time, queue, context };
     const result = yield* applyTransaction(step);
     transactions.push(result);
     observe?.({ signed, result });

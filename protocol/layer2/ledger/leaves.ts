@@ -1,21 +1,49 @@
 import { WireReader, WireWriter, type Fields, type Values } from "../wireFormat";
 
+/** Terms and earnings of the sales of one item in one asset. */
+const MARKET = {
+  id: "u256",
+  asset: "u32",
+  royaltyBps: "u16",
+  feeBps: "u16",
+  royalties: "u128",
+  fees: "u128",
+} as const satisfies Fields;
+
 /** A leaf's fields after its type byte; contracts/layer2/DESIGN.md explains each. */
 const LEAVES = {
-  Account: {
-    type: 1,
-    fields: { owner: "address", nonce: "u64", key: "address", keyExpiry: "u64", keyScope: "u8", keyGame: "u32" },
-  },
+  Account: { type: 1, fields: { owner: "address", nonce: "u64" } },
   Balance: { type: 2, fields: { account: "u32", asset: "u32", amount: "u128" } },
   Item: { type: 3, fields: { account: "u32", id: "u256", amount: "u64" } },
   Allowance: { type: 4, fields: { account: "u32", id: "u256", amount: "u64" } },
   Game: {
     type: 5,
-    fields: { gameId: "u64", rules: "address", asset: "u32", rakeBps: "u16", callGas: "u32", fees: "u128" },
+    fields: {
+      gameId: "u64",
+      rules: "address",
+      asset: "u32",
+      rakeBps: "u16",
+      callGas: "u32",
+      fees: "u128",
+      retired: "u8",
+    },
   },
-  Exit: { type: 7, fields: { owner: "address", asset: "u32", amount: "u128" } },
-  ItemExit: { type: 8, fields: { owner: "address", id: "u256", amount: "u64" } },
+  Exit: {
+    type: 7,
+    fields: {
+      owner: "address",
+      asset: "u32",
+      amount: "u128",
+      receiver: "address",
+      fee: "u128",
+      account: "u32",
+      nonce: "u64",
+    },
+  },
+  ItemExit: { type: 8, fields: { owner: "address", id: "u256", amount: "u64", receiver: "address" } },
   FeeExit: { type: 9, fields: { gameId: "u64", asset: "u32", amount: "u128" } },
+  Market: { type: 11, fields: MARKET },
+  MarketExit: { type: 12, fields: MARKET },
 } as const satisfies Record<string, { readonly type: number; readonly fields: Fields }>;
 
 type FlatLeaves = typeof LEAVES;
@@ -34,11 +62,43 @@ const SESSION_HEAD = {
   /** On the game clock, as is `endsBy`. */
   deadline: "u64",
   endsBy: "u64",
-  /** Hash of the opener's account, its owner, its nonce and the setup: no two sessions have the same. */
+  /** Hash of the opener, its nonce and the setup: no two sessions have the same. */
   opening: "u256",
+  /** Last Unix second in which it can start. */
+  startBy: "u64",
+  /** Number of times that the present turn was given again. */
+  extensions: "u8",
 } as const satisfies Fields;
 
-const SEAT = { balance: "u32", nonce: "u64" } as const satisfies Fields;
+const SEAT = {
+  /** Leaf of the player's balance; 0 for a free seat. */
+  balance: "u32",
+  /** Session key that may play here beside the owner; zero for none. */
+  key: "address",
+  /** Position from 1 of the guest that it was admitted as; 0 for none. */
+  guest: "u8",
+  /** Nonce of its next move or leave. */
+  nonce: "u64",
+} as const satisfies Fields;
+export type Seat = Values<typeof SEAT>;
+
+/** A slot of an account. Without a key all but its nonce is zero. */
+const KEY = {
+  address: "address",
+  expiry: "u64",
+  scope: "u8",
+  /** The only game that it may play; 0 for any. */
+  gameId: "u64",
+  asset: "u32",
+  /** Amount of `asset` that it may still stake or spend. */
+  budget: "u128",
+  nonce: "u64",
+} as const satisfies Fields;
+const KEY_BYTES = 65;
+export type SessionKey = Values<typeof KEY>;
+
+export const NO_ADDRESS: Uint8Array = new Uint8Array(20);
+export const FREE_SEAT: Seat = { balance: 0, key: NO_ADDRESS, guest: 0, nonce: 0n };
 
 /** Phases of a session. */
 export const WAITING = 0;
@@ -46,12 +106,11 @@ export const RUNNING = 1;
 
 export interface SessionLeaf extends Values<typeof SESSION_HEAD> {
   readonly kind: "Session";
-  /** Leaf of each player's balance; 0 for a free seat. */
-  readonly balances: readonly number[];
-  /** For each seat, the nonce after that of its latest move. */
-  readonly moveNonces: readonly bigint[];
+  readonly seats: readonly Seat[];
   /** Game state; the setup while the session waits for players. */
   readonly state: Uint8Array;
+  /** Owners that may sit down, 20 bytes each; empty once it runs, and if anyone may. */
+  readonly guests: Uint8Array;
   /** Id of the item that each player has shown, 0 for none; empty once it runs, and if it is played without items. */
   readonly items: readonly bigint[];
 }
@@ -61,13 +120,29 @@ export interface FinishedSessionLeaf extends Omit<SessionLeaf, "kind"> {
   readonly kind: "FinishedSession";
 }
 
-/** Fields behind those of an item that is for sale: `amount` pieces for `price`, paid to the balance `receive`. */
-const OFFER = { amount: "u64", receive: "u32", price: "u128", until: "u64" } as const satisfies Fields;
+/** Fields behind those of an item that is for sale. */
+const OFFER = {
+  /** Pieces that are left. */
+  amount: "u64",
+  /** Balance that is paid. */
+  receive: "u32",
+  market: "u32",
+  /** Highest fee of the market that the seller accepts. */
+  feeBps: "u16",
+  /** Price of one piece. */
+  price: "u128",
+  until: "u64",
+  /** The only owner that may buy; zero for any. */
+  buyer: "address",
+  /** The owner or the session key that made it. */
+  signer: "address",
+} as const satisfies Fields;
 export type Offer = Values<typeof OFFER>;
 
 export type LeafOf<Kind extends FlatKind | "Session" | "FinishedSession"> = Kind extends FlatKind
   ? { readonly kind: Kind } & Values<FlatLeaves[Kind]["fields"]> &
-      (Kind extends "Item" ? { readonly offer?: Offer } : unknown)
+      (Kind extends "Item" ? { readonly offer?: Offer } : unknown) &
+      (Kind extends "Account" ? { readonly keys: readonly SessionKey[] } : unknown)
   : Extract<SessionLeaf | FinishedSessionLeaf, { readonly kind: Kind }>;
 
 export type Leaf = { [Kind in FlatKind]: LeafOf<Kind> }[FlatKind] | SessionLeaf | FinishedSessionLeaf;
@@ -83,14 +158,15 @@ export function encodeLeaf(leaf: Leaf): Uint8Array {
   writer.clear();
   if (leaf.kind === "Session" || leaf.kind === "FinishedSession") {
     writer.write("u8", leaf.kind === "Session" ? SESSION_TYPE : FINISHED_SESSION_TYPE).writeAll(SESSION_HEAD, leaf);
-    leaf.balances.forEach((balance, seat) => writer.writeAll(SEAT, { balance, nonce: leaf.moveNonces[seat] ?? 0n }));
-    writer.write("bytes16", leaf.state);
+    for (const seat of leaf.seats) writer.writeAll(SEAT, seat);
+    writer.write("bytes16", leaf.state).write("bytes8", leaf.guests);
     for (const id of leaf.items) writer.write("u256", id);
     return writer.bytes();
   }
   const { type, fields } = LEAVES[leaf.kind];
   writer.write("u8", type).writeAll(fields as Fields, leaf as unknown as Values<Fields>);
   if (leaf.kind === "Item" && leaf.offer !== undefined) writer.writeAll(OFFER, leaf.offer);
+  if (leaf.kind === "Account") for (const key of leaf.keys) writer.writeAll(KEY, key);
   return writer.bytes();
 }
 
@@ -106,6 +182,10 @@ export function decodeLeaf(bytes: Uint8Array): Leaf | undefined {
 
 function readFlat(reader: WireReader, kind: FlatKind): Leaf | undefined {
   const leaf = reader.readInto({ kind }, LEAVES[kind].fields as Fields) as Leaf | undefined;
+  if (leaf?.kind === "Account") {
+    const keys = readList(reader, KEY, Math.ceil(reader.left / KEY_BYTES));
+    return keys && { kind: "Account", owner: leaf.owner, nonce: leaf.nonce, keys };
+  }
   if (leaf?.kind !== "Item" || reader.left === 0) return leaf;
   const offer = reader.readAll(OFFER);
   return offer && { ...leaf, offer };
@@ -115,16 +195,19 @@ function readSession(reader: WireReader, type: number): Leaf | undefined {
   if (type !== SESSION_TYPE && type !== FINISHED_SESSION_TYPE) return undefined;
   const head = reader.readAll(SESSION_HEAD);
   if (head === undefined) return undefined;
-  const balances: number[] = [];
-  const moveNonces: bigint[] = [];
-  for (let i = 0; i < head.players; i++) {
-    const seat = reader.readAll(SEAT);
-    if (seat === undefined) return undefined;
-    balances.push(seat.balance);
-    moveNonces.push(seat.nonce);
-  }
-  const state = reader.read("bytes16") as Uint8Array | undefined;
-  if (state === undefined) return undefined;
+  const seats = readList(reader, SEAT, head.players);
+  const tail = reader.readAll({ state: "bytes16", guests: "bytes8" });
+  if (seats === undefined || tail === undefined) return undefined;
   const items = Array.from({ length: Math.floor(reader.left / 32) }, () => reader.read("u256") as bigint);
-  return { kind: type === SESSION_TYPE ? "Session" : "FinishedSession", ...head, balances, moveNonces, state, items };
+  return { kind: type === SESSION_TYPE ? "Session" : "FinishedSession", ...head, seats, ...tail, items };
+}
+
+function readList<F extends Fields>(reader: WireReader, fields: F, length: number): Values<F>[] | undefined {
+  const list: Values<F>[] = [];
+  while (list.length < length) {
+    const next = reader.readAll(fields);
+    if (next === undefined) return undefined;
+    list.push(next);
+  }
+  return list;
 }

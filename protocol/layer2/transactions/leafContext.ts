@@ -2,7 +2,8 @@ import type { Leaf, LeafKind, LeafOf, SessionLeaf } from "../ledger/leaves";
 import type { LeafContext, Transaction } from "./transactions";
 import { WireWriter } from "../wireFormat";
 
-interface Leaves {
+/** Read access to a state. */
+export interface Leaves {
   /** Undefined for an empty leaf. */
   leaf(index: number): Leaf | undefined;
 }
@@ -48,9 +49,10 @@ function read(transaction: Transaction, leaf: Read): LeafContext {
     case "ItemBurn":
     case "ItemWithdraw":
       return { id: leaf(transaction.item, "Item").id };
-    case "ItemOffer":
-      return { id: leaf(transaction.item, "Item").id, asset: leaf(transaction.receive, "Balance").asset };
-    case "ItemSwap":
+    case "ItemOffer": {
+      const { asset, feeBps } = leaf(transaction.market, "Market");
+      return { id: leaf(transaction.item, "Item").id, asset, feeBps };
+    }
     case "ItemBuy": {
       const { id, account } = leaf(transaction.item, "Item");
       return { id, asset: leaf(transaction.pay, "Balance").asset, seller: leaf(account, "Account").owner };
@@ -61,12 +63,15 @@ function read(transaction: Transaction, leaf: Read): LeafContext {
       const session: SessionLeaf = leaf(transaction.session, "Session");
       return {
         ...sessionOf(session, leaf(session.game, "Game")),
+        startBy: session.startBy,
+        guests: session.guests,
         setup: session.state,
         items: itemWords(session.items),
         id: shownId(transaction.item, leaf),
       };
     }
-    case "SessionLeave": {
+    case "SessionLeave":
+    case "GiveSeat": {
       const { opening } = leaf(transaction.session, "Session");
       return { opening };
     }
@@ -75,6 +80,7 @@ function read(transaction: Transaction, leaf: Read): LeafContext {
       return sessionOf(session, leaf(session.game, "Game"));
     }
     case "OpenBalance":
+    case "ChangeOwner":
     case "GrantKey":
     case "RevokeKey":
     case "SessionTimeout":

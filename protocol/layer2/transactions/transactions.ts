@@ -3,17 +3,19 @@ import { WireReader, WireWriter, type Fields, type Value, type Values, type Wire
 
 /** Scopes of a session key. */
 export const SCOPE = { Transfers: 1, Items: 2, Games: 4 } as const;
+/** Session keys that an account can have at once, in the slots from 1. */
+export const MAX_KEYS = 4;
 
 interface Definition {
   readonly type: number;
   readonly fields: Fields;
   /** Context of the named leaves: signed with the fields, but not part of the data. */
   readonly leafContext: Fields;
-  readonly signatures: 0 | 1 | 2;
+  readonly signed: boolean;
 }
 
 const GAME = { gameId: "u64", rules: "address", rakeBps: "u16", asset: "u32" } as const;
-/** Hash of the opener's account, its owner, its nonce and the setup. */
+/** Hash of the opener, its nonce and the setup. */
 const OPENING = { opening: "u256" } as const;
 /** Identity and terms of a session. */
 const SESSION = {
@@ -25,52 +27,66 @@ const SESSION = {
   ...OPENING,
 } as const;
 
-const SALE = {
-  fields: { item: "u32", into: "u32", amount: "u64", pay: "u32", receive: "u32", price: "f40" },
-  leafContext: { id: "u256", asset: "u32", seller: "address" },
-} as const;
-
 /** Transaction types: fields in the order of the data and of the signed struct. */
 export const TRANSACTIONS = {
   Transfer: {
     type: 1,
-    signatures: 1,
+    signed: true,
     fields: { from: "u32", to: "u32", amount: "f40" },
     leafContext: { receiver: "address", asset: "u32" },
   },
   TransferToNew: {
     type: 2,
-    signatures: 1,
+    signed: true,
     fields: { from: "u32", to: "address", amount: "f40" },
     leafContext: { asset: "u32" },
   },
-  OpenBalance: { type: 3, signatures: 1, fields: { account: "u32", asset: "u32" }, leafContext: {} },
-  Withdraw: { type: 4, signatures: 1, fields: { from: "u32", amount: "u128" }, leafContext: { asset: "u32" } },
+  OpenBalance: { type: 3, signed: true, fields: { account: "u32", asset: "u32" }, leafContext: {} },
+  Withdraw: {
+    type: 4,
+    signed: true,
+    fields: { from: "u32", amount: "u128", receiver: "address", fee: "u128" },
+    leafContext: { asset: "u32" },
+  },
   ItemMint: {
     type: 5,
-    signatures: 1,
+    signed: true,
     fields: { allowance: "u32", to: "u32", amount: "u64" },
     leafContext: { id: "u256", receiver: "address" },
   },
   ItemTransfer: {
     type: 6,
-    signatures: 1,
+    signed: true,
     fields: { item: "u32", to: "u32", into: "u32", amount: "u64" },
     leafContext: { id: "u256", receiver: "address" },
   },
-  ItemBurn: { type: 7, signatures: 1, fields: { item: "u32", amount: "u64" }, leafContext: { id: "u256" } },
-  ItemSwap: { type: 8, signatures: 2, ...SALE },
-  ItemWithdraw: { type: 9, signatures: 1, fields: { item: "u32", amount: "u64" }, leafContext: { id: "u256" } },
+  ItemBurn: { type: 7, signed: true, fields: { item: "u32", amount: "u64" }, leafContext: { id: "u256" } },
+  ChangeOwner: { type: 8, signed: true, fields: { account: "u32", to: "address" }, leafContext: {} },
+  ItemWithdraw: {
+    type: 9,
+    signed: true,
+    fields: { item: "u32", amount: "u64", receiver: "address" },
+    leafContext: { id: "u256" },
+  },
   GrantKey: {
     type: 10,
-    signatures: 1,
-    fields: { account: "u32", key: "address", expiry: "u64", scope: "u8", game: "u32" },
+    signed: true,
+    fields: {
+      account: "u32",
+      slot: "u8",
+      key: "address",
+      expiry: "u64",
+      scope: "u8",
+      gameId: "u64",
+      asset: "u32",
+      budget: "u128",
+    },
     leafContext: {},
   },
-  RevokeKey: { type: 11, signatures: 1, fields: { account: "u32" }, leafContext: {} },
+  RevokeKey: { type: 11, signed: true, fields: { account: "u32", slot: "u8" }, leafContext: {} },
   SessionOpen: {
     type: 12,
-    signatures: 1,
+    signed: true,
     fields: {
       balance: "u32",
       game: "u32",
@@ -80,58 +96,71 @@ export const TRANSACTIONS = {
       lifeSeconds: "u32",
       setup: "bytes8",
       item: "u32",
+      allowsItems: "u8",
+      startBy: "u64",
+      guests: "bytes8",
     },
     leafContext: { ...GAME, id: "u256" },
   },
   SessionJoin: {
     type: 13,
-    signatures: 1,
-    fields: { session: "u32", balance: "u32", item: "u32" },
-    leafContext: { ...SESSION, setup: "bytes8", items: "bytes8", id: "u256" },
+    signed: true,
+    fields: { session: "u32", balance: "u32", item: "u32", validUntil: "u64" },
+    leafContext: { ...SESSION, startBy: "u64", guests: "bytes8", setup: "bytes8", items: "bytes8", id: "u256" },
   },
-  SessionLeave: { type: 14, signatures: 1, fields: { session: "u32", player: "u8" }, leafContext: OPENING },
+  SessionLeave: { type: 14, signed: true, fields: { session: "u32", balance: "u32" }, leafContext: OPENING },
   SessionMove: {
     type: 15,
-    signatures: 1,
+    signed: true,
     fields: { session: "u32", player: "u8", move: "bytes8" },
     leafContext: SESSION,
   },
-  SessionTimeout: { type: 16, signatures: 0, fields: { session: "u32" }, leafContext: {} },
-  SessionSettle: { type: 17, signatures: 0, fields: { session: "u32" }, leafContext: {} },
-  CollectFees: { type: 18, signatures: 0, fields: { game: "u32" }, leafContext: {} },
+  SessionTimeout: { type: 16, signed: false, fields: { session: "u32" }, leafContext: {} },
+  SessionSettle: { type: 17, signed: false, fields: { session: "u32" }, leafContext: {} },
+  CollectFees: { type: 18, signed: false, fields: { leaf: "u32" }, leafContext: {} },
   ItemOffer: {
     type: 19,
-    signatures: 1,
-    fields: { item: "u32", amount: "u64", receive: "u32", price: "f40", until: "u64" },
-    leafContext: { id: "u256", asset: "u32" },
+    signed: true,
+    fields: { item: "u32", amount: "u64", receive: "u32", market: "u32", price: "f40", until: "u64", buyer: "address" },
+    leafContext: { id: "u256", asset: "u32", feeBps: "u16" },
   },
-  ItemBuy: { type: 20, signatures: 1, ...SALE },
+  ItemBuy: {
+    type: 20,
+    signed: true,
+    fields: { item: "u32", into: "u32", amount: "u64", pay: "u32", price: "f40", validUntil: "u64" },
+    leafContext: { id: "u256", asset: "u32", seller: "address" },
+  },
+  GiveSeat: { type: 21, signed: true, fields: { session: "u32", player: "u8", slot: "u8" }, leafContext: OPENING },
 } as const satisfies Record<string, Definition>;
 
 type Definitions = typeof TRANSACTIONS;
 export type TransactionKind = keyof Definitions;
 
-export type TransactionOf<Kind extends TransactionKind> = { readonly kind: Kind } & Values<Definitions[Kind]["fields"]>;
+export type TransactionOf<Kind extends TransactionKind> = {
+  readonly kind: Kind;
+  /** Slot of the session key that signs; absent or 0 for the owner. */
+  readonly signerSlot?: number;
+} & Values<Definitions[Kind]["fields"]>;
 
 export type Transaction = { [Kind in TransactionKind]: TransactionOf<Kind> }[TransactionKind];
 
 /** Content of the leaves that a transaction names, signed with it; keys as in its `leafContext` in `TRANSACTIONS`. */
 export type LeafContext = Values<Fields>;
 
-/** The signing account: its leaf (`holder`), its owner, and its nonce, which each signature uses up. */
+/** The signing account: its leaf (`holder`), its owner, and the nonce that the signature uses up (`signingOf`). */
 export interface SignerAccount {
   readonly holder: number;
   readonly owner: Uint8Array;
   readonly nonce: bigint;
 }
 
-const SIGNER_ACCOUNT = { holder: "u32", owner: "address", nonce: "u64" } as const satisfies Fields;
+const SIGNER_ACCOUNT = { holder: "u32", owner: "address", signerSlot: "u8", nonce: "u64" } as const satisfies Fields;
 
 /** A transaction as encoded in a segment. */
 export interface SignedTransaction {
   readonly transaction: Transaction;
-  /** 64 bytes each. */
-  readonly signatures: readonly Uint8Array[];
+  /** 64 bytes; undefined for a kind that is not signed. */
+  readonly signature: Uint8Array | undefined;
   /** Leaf that the poster chose for a `SessionOpen`, in a prefix that nobody signs; absent for a new leaf. */
   readonly at?: number;
 }
@@ -140,7 +169,9 @@ const KINDS = new Map<number, TransactionKind>(
   (Object.keys(TRANSACTIONS) as TransactionKind[]).map((kind) => [TRANSACTIONS[kind].type, kind] as const),
 );
 
-const SIGNATURE_BYTES = 64;
+export const SIGNATURE_BYTES = 64;
+/** A first byte is `type + TYPES · signerSlot`. */
+const TYPES = 32;
 /** First byte of the prefix that names the leaf for a `SessionOpen`. */
 const AT = 128;
 export const AT_BYTES = 5;
@@ -153,19 +184,23 @@ export function placedAt(at: number, signed: Uint8Array): Uint8Array {
 export function encodeTransaction(transaction: Transaction): Uint8Array {
   const { type, fields } = TRANSACTIONS[transaction.kind];
   return new WireWriter()
-    .write("u8", type)
+    .write("u8", type + TYPES * (transaction.signerSlot ?? 0))
     .writeAll(fields as Fields, transaction as unknown as Values<Fields>)
     .bytes();
 }
 
-/** Reads the next transaction without signatures; undefined if unknown or truncated. */
+/** Reads the next transaction without its signature; undefined if unknown or truncated. */
 export function readTransaction(reader: WireReader): Transaction | undefined {
-  const kind = KINDS.get((reader.read("u8") as number | undefined) ?? 0);
+  const first = (reader.read("u8") as number | undefined) ?? 0;
+  const [kind, signerSlot] = [KINDS.get(first % TYPES), Math.floor(first / TYPES)];
   if (kind === undefined) return undefined;
-  return reader.readInto({ kind }, TRANSACTIONS[kind].fields as Fields) as Transaction | undefined;
+  const { fields, signed } = TRANSACTIONS[kind];
+  if (signerSlot > (signed ? MAX_KEYS : 0)) return undefined;
+  return reader.readInto(signerSlot === 0 ? { kind } : { kind, signerSlot }, fields as Fields) as
+    Transaction | undefined;
 }
 
-/** Reads the next transaction with its signatures; undefined if unknown or truncated. */
+/** Reads the next transaction with its signature; undefined if unknown or truncated. */
 export function readSigned(reader: WireReader): SignedTransaction | undefined {
   const start = reader.offset;
   const at = reader.read("u8") === AT ? (reader.read("u32") as number | undefined) : undefined;
@@ -173,13 +208,19 @@ export function readSigned(reader: WireReader): SignedTransaction | undefined {
   const transaction = readTransaction(reader);
   if (transaction === undefined) return undefined;
   if (at !== undefined && (at === 0 || transaction.kind !== "SessionOpen")) return undefined;
-  const signatures: Uint8Array[] = [];
-  for (let i = 0; i < TRANSACTIONS[transaction.kind].signatures; i++) {
-    const signature = reader.take(SIGNATURE_BYTES);
-    if (signature === undefined) return undefined;
-    signatures.push(signature);
-  }
-  return at === undefined ? { transaction, signatures } : { transaction, signatures, at };
+  const { signed } = TRANSACTIONS[transaction.kind];
+  const signature = signed ? reader.take(SIGNATURE_BYTES) : undefined;
+  if (signed && signature === undefined) return undefined;
+  return at === undefined ? { transaction, signature } : { transaction, signature, at };
+}
+
+/** Encodes a transaction as in a segment. */
+export function encodeSigned({ transaction, signature, at }: SignedTransaction): Uint8Array {
+  const head = encodeTransaction(transaction);
+  const bytes = new Uint8Array(head.length + (signature?.length ?? 0));
+  bytes.set(head);
+  if (signature !== undefined) bytes.set(signature, head.length);
+  return at === undefined ? bytes : placedAt(at, bytes);
 }
 
 const SOLIDITY: Readonly<Record<Wire, string>> = {
@@ -265,7 +306,8 @@ export class TransactionDigests {
     const end = putWords(this.crypto.keccak256, typed, typed.leafContext, leafContext, middle);
     view.setUint32(end + WORD - 4, holder);
     words.set(owner, end + 2 * WORD - owner.length);
-    putBig(view, end + 3 * WORD, nonce);
+    words[end + 3 * WORD - 1] = transaction.signerSlot ?? 0;
+    putBig(view, end + 4 * WORD, nonce);
     this.message.set(this.crypto.keccak256(words), 2 + WORD);
     return this.crypto.keccak256(this.message);
   }

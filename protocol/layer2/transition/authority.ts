@@ -1,10 +1,11 @@
-import type { LeafOf } from "../ledger/leaves";
+import { NO_ADDRESS, type LeafOf, type Seat, type SessionKey } from "../ledger/leaves";
 import { contextHashOf, type Transaction, type TransactionDigests } from "../transactions/transactions";
 import type { LedgerCrypto } from "../crypto";
 import { leafContextOf } from "../transactions/leafContext";
-import { leafOf, type LedgerView } from "../ledger/ledgerView";
+import type { LedgerView } from "../ledger/ledgerView";
 import type { Halt } from "./gameClock";
-import { needsContext } from "../transactions/entries";
+import { needsContext, type ForcedEntry } from "../transactions/entries";
+import { RESULT, type Result } from "./result";
 
 /** Values shared by all transactions of a batch. */
 export interface BatchContext {
@@ -20,25 +21,14 @@ export interface BatchContext {
   readonly crypto: LedgerCrypto;
 }
 
-/** Authorization of a transaction: signatures over its digest, or a sender authenticated by layer 1. */
-export type Authority =
-  | { readonly signatures: readonly Uint8Array[] }
-  | {
-      readonly sender: Uint8Array;
-      /**
-       * Last account nonce at which a forced transaction is valid; it uses up all nonces up to there. Undefined: valid
-       * at any nonce, uses none.
-       */
-      readonly lastNonce: bigint | undefined;
-      /** Hash of the leaves' context that the sender expects; undefined for any. */
-      readonly contextHash: Uint8Array | undefined;
-    };
-
 /** A transaction with all that decides whether it applies. Twin of `Step` in `LedgerAuthority.sol`. */
 export interface Step {
   readonly view: LedgerView;
   readonly transaction: Transaction;
-  readonly authority: Authority;
+  /** Undefined if it is not signed, or if the sender of its entry authorizes it. */
+  readonly signature: Uint8Array | undefined;
+  /** The entry of a forced transaction. */
+  readonly forced?: ForcedEntry;
   /** Leaf that the poster chose for a `SessionOpen`; undefined for a new one. */
   readonly at?: number | undefined;
   /** The batch's time, or the time at which a forced transaction was queued. */
@@ -48,40 +38,81 @@ export interface Step {
   readonly context: BatchContext;
 }
 
-/** Limit on the nonces that one forced transaction uses up, so that no account can run out of them. */
+/** Limit on the nonces that one forced transaction uses up, so that no signer can run out of them. */
 const MOST_NONCES = 2n ** 32n;
 
 type Account = LeafOf<"Account">;
 
-/**
- * Permission that a session key needs: a scope bit and, for games, the session's game. Undefined: only the owner may
- * sign.
- */
+/** Permission that a session key needs. */
 export interface KeyRight {
+  /** Scope bits, of which it needs one; 0 if only the owner may sign. */
   readonly scope: number;
-  readonly game?: number;
+  /** The game of a stake. */
+  readonly gameId?: bigint;
+  /** Amount that is staked or spent. */
+  readonly spends?: { readonly asset: number; readonly amount: bigint };
 }
 
-/** Returns the address that authorized a step for the account at leaf `holder`, by signature number `index`. */
-export function signerOf(step: Step, index: number, holder: number): Uint8Array | undefined {
-  const { view, transaction, authority, context } = step;
-  const account = leafOf(view, holder, "Account");
-  if (account === undefined) return undefined;
-  const { owner, nonce } = account;
-  if ("sender" in authority) {
-    const { sender, lastNonce = nonce } = authority;
-    // The zero address is never a valid signer, even for accounts that it owns.
-    const isKnown = sender.some((byte) => byte !== 0);
+export const OWNER_ONLY: KeyRight = { scope: 0 };
+
+/**
+ * Authorizes a step for the account at leaf `holder`, and writes the signer's new nonce and budget: it must be the last
+ * check. Returns `Applied`, or the reason why nothing was written.
+ */
+export function authorize(step: Step, holder: number, right: KeyRight): Result {
+  const account = step.view.leaf(holder) as Account;
+  const key = keyOf(step, account);
+  const nonce = nonceAfter(step, holder, (key ?? account).nonce);
+  if (nonce === undefined) return RESULT.NotAuthorized;
+  const signed = key && charged(key, right, step.clock);
+  if (typeof signed === "number") return signed;
+  const slot = step.transaction.signerSlot ?? 0;
+  step.view.put(holder, signed === undefined ? { ...account, nonce } : withKey(account, slot, { ...signed, nonce }));
+  return RESULT.Applied;
+}
+
+/** Returns a seat's nonce after a step; undefined unless its owner or its key has authorized the step. */
+export function authorizeAt(step: Step, holder: number, seat: Seat): bigint | undefined {
+  const key = keyOf(step, step.view.leaf(holder) as Account);
+  return key === undefined || same(key.address, seat.key) ? nonceAfter(step, holder, seat.nonce) : undefined;
+}
+
+/** Returns a key after it has used a right at `clock`, or the reason why it may not. */
+export function charged(key: SessionKey, { scope, gameId = 0n, spends }: KeyRight, clock: bigint): SessionKey | Result {
+  const isOtherGame = gameId !== 0n && key.gameId !== 0n && key.gameId !== gameId;
+  if (clock >= key.expiry || (key.scope & scope) === 0 || isOtherGame) return RESULT.NotAuthorized;
+  if (spends === undefined || spends.amount === 0n) return key;
+  if (spends.asset !== key.asset || spends.amount > key.budget) return RESULT.OverBudget;
+  return { ...key, budget: key.budget - spends.amount };
+}
+
+/** The key in a step's slot; undefined for the owner, and for a slot that the account does not have. */
+export function keyOf({ transaction: { signerSlot = 0 } }: Step, account: Account): SessionKey | undefined {
+  return signerSlot === 0 ? undefined : account.keys[signerSlot - 1];
+}
+
+/** The account with this key in a slot that it has, or in the next one. */
+export function withKey(account: Account, slot: number, key: SessionKey): Account {
+  return { ...account, keys: account.keys.toSpliced(slot - 1, 1, key) };
+}
+
+/** Returns the nonce that follows `nonce`; undefined unless the signer in the step's slot has authorized it for that. */
+export function nonceAfter(step: Step, holder: number, nonce: bigint): bigint | undefined {
+  const { view, transaction, signature, forced, context } = step;
+  const account = view.leaf(holder) as Account;
+  const { owner } = account;
+  const signer = (transaction.signerSlot ?? 0) === 0 ? owner : keyOf(step, account)?.address;
+  // The zero address never signs, even for accounts that it owns.
+  if (signer === undefined || same(signer, NO_ADDRESS)) return undefined;
+  if (signature === undefined) {
+    const { sender, contextHash, lastNonce = nonce } = forced as ForcedEntry;
     const holds = nonce <= lastNonce && lastNonce - nonce < MOST_NONCES;
-    return index === 0 && isKnown && holds && isExpected(step, authority.contextHash) ? sender : undefined;
+    return holds && same(sender, signer) && isExpected(step, contextHash) ? lastNonce + 1n : undefined;
   }
-  const signature = authority.signatures[index];
-  if (signature === undefined) return undefined;
   const leafContext = leafContextOf(view, transaction);
-  return (
-    leafContext &&
-    context.crypto.recover(context.digests.digest(transaction, leafContext, { holder, owner, nonce }), signature)
-  );
+  const digest = leafContext && context.digests.digest(transaction, leafContext, { holder, owner, nonce });
+  const recovered = digest && context.crypto.recover(digest, signature);
+  return recovered !== undefined && same(recovered, signer) ? nonce + 1n : undefined;
 }
 
 /** True if the leaves of a forced transaction have the context that its sender expects. */
@@ -91,33 +122,8 @@ function isExpected({ view, transaction, context }: Step, expected: Uint8Array |
   return leafContext !== undefined && same(expected, contextHashOf(context.crypto, transaction.kind, leafContext));
 }
 
-/** True if `address` may act for `account` at `clock`. */
-export function mayAct(account: Account, address: Uint8Array, clock: bigint, right: KeyRight | undefined): boolean {
-  if (same(account.owner, address)) return true;
-  if (right === undefined || clock >= account.keyExpiry || !same(account.key, address)) return false;
-  if ((account.keyScope & right.scope) === 0) return false;
-  return right.game === undefined || account.keyGame === 0 || account.keyGame === right.game;
-}
-
-/**
- * The account after an authorized transaction: a signature uses one nonce, a forced transaction all nonces up to its
- * last one.
- */
-export function advanced(account: Account, authority: Authority): Account {
-  const used = "sender" in authority ? authority.lastNonce : account.nonce;
-  return used === undefined ? account : { ...account, nonce: used + 1n };
-}
-
 export function same(a: Uint8Array, b: Uint8Array): boolean {
   if (a.length !== b.length) return false;
   for (let i = 0; i < a.length; i++) if (a[i] !== b[i]) return false;
   return true;
-}
-
-/** The account at leaf `holder` as it is after the transaction; undefined if the transaction is not authorized. */
-export function authorized(step: Step, holder: number, index: number, right?: KeyRight): Account | undefined {
-  const account = leafOf(step.view, holder, "Account");
-  const address = signerOf(step, index, holder);
-  if (account === undefined || address === undefined) return undefined;
-  return mayAct(account, address, step.clock, right) ? advanced(account, step.authority) : undefined;
 }

@@ -1,28 +1,28 @@
-import { authorized, type Step } from "./authority";
-import type { LeafOf } from "../ledger/leaves";
+import { OWNER_ONLY, authorize, keyOf, same, type Step } from "./authority";
+import { NO_ADDRESS, type LeafOf, type Offer } from "../ledger/leaves";
 import { RESULT, type Result } from "./result";
 import { SCOPE, type TransactionOf } from "../transactions/transactions";
-import { AMOUNT_LIMIT } from "./transfers";
+import { BPS, credit, plus, spend } from "./transfers";
 import { hasCapacity, leafOf, type LedgerView } from "../ledger/ledgerView";
+import { itemOf } from "../../game/assetId";
 
 const ITEM_LIMIT = 1n << 64n;
 const ITEMS = { scope: SCOPE.Items };
 
 type Item = LeafOf<"Item">;
+type Account = LeafOf<"Account">;
 
 export function mintItem(step: Step, transaction: TransactionOf<"ItemMint">): Result {
   const { view } = step;
   const allowance = leafOf(view, transaction.allowance, "Allowance");
-  const account = allowance && leafOf(view, allowance.account, "Account");
   const to = leafOf(view, transaction.to, "Account");
-  if (allowance === undefined || account === undefined || to === undefined) return RESULT.WrongLeaf;
+  if (allowance === undefined || to === undefined) return RESULT.WrongLeaf;
   const { amount } = transaction;
   if (amount === 0n || amount > allowance.amount) return RESULT.WrongAmount;
   if (!hasCapacity(view, 1)) return RESULT.TreeFull;
-  const after = authorized(step, allowance.account, 0, ITEMS);
-  if (after === undefined) return RESULT.NotAuthorized;
+  const result = authorize(step, allowance.account, ITEMS);
+  if (result !== RESULT.Applied) return result;
 
-  view.put(allowance.account, after);
   view.put(transaction.allowance, { ...allowance, amount: allowance.amount - amount });
   view.append({ kind: "Item", account: transaction.to, id: allowance.id, amount });
   return RESULT.Applied;
@@ -31,109 +31,103 @@ export function mintItem(step: Step, transaction: TransactionOf<"ItemMint">): Re
 export function transferItem(step: Step, transaction: TransactionOf<"ItemTransfer">): Result {
   const { view } = step;
   const item = leafOf(view, transaction.item, "Item");
-  const account = item && leafOf(view, item.account, "Account");
   const to = leafOf(view, transaction.to, "Account");
-  if (item === undefined || account === undefined || to === undefined) return RESULT.WrongLeaf;
+  if (item === undefined || to === undefined) return RESULT.WrongLeaf;
   const move = { ...transaction, account: transaction.to };
-  const result = checkMove(view, item, move);
-  if (result !== RESULT.Applied) return result;
-  const after = authorized(step, item.account, 0, ITEMS);
-  if (after === undefined) return RESULT.NotAuthorized;
-
-  view.put(item.account, after);
-  moveItem(view, item, move);
-  return RESULT.Applied;
+  const refusal = checkMove(view, item, move);
+  const result = refusal === RESULT.Applied ? authorize(step, item.account, ITEMS) : refusal;
+  if (result === RESULT.Applied) moveItem(view, item, move);
+  return result;
 }
 
 export function burnItem(step: Step, transaction: TransactionOf<"ItemBurn">): Result {
   const { view } = step;
   const item = leafOf(view, transaction.item, "Item");
-  const account = item && leafOf(view, item.account, "Account");
-  if (item === undefined || account === undefined) return RESULT.WrongLeaf;
+  if (item === undefined) return RESULT.WrongLeaf;
   const { amount } = transaction;
   if (amount === 0n || amount > item.amount) return RESULT.WrongAmount;
-  const after = authorized(step, item.account, 0, ITEMS);
-  if (after === undefined) return RESULT.NotAuthorized;
-
-  view.put(item.account, after);
-  takeItem(view, transaction.item, item, amount);
-  return RESULT.Applied;
+  const result = authorize(step, item.account, ITEMS);
+  if (result === RESULT.Applied) takeItem(view, transaction.item, item, amount);
+  return result;
 }
 
 export function withdrawItem(step: Step, transaction: TransactionOf<"ItemWithdraw">): Result {
   const { view } = step;
   const item = leafOf(view, transaction.item, "Item");
-  const account = item && leafOf(view, item.account, "Account");
-  if (item === undefined || account === undefined) return RESULT.WrongLeaf;
-  const { amount } = transaction;
+  if (item === undefined) return RESULT.WrongLeaf;
+  const { amount, receiver } = transaction;
   if (amount === 0n || amount > item.amount) return RESULT.WrongAmount;
+  if (same(receiver, NO_ADDRESS)) return RESULT.WrongTerms;
   if (!hasCapacity(view, 1)) return RESULT.TreeFull;
-  const after = authorized(step, item.account, 0);
-  if (after === undefined) return RESULT.NotAuthorized;
+  const result = authorize(step, item.account, OWNER_ONLY);
+  if (result !== RESULT.Applied) return result;
 
-  view.put(item.account, after);
   takeItem(view, transaction.item, item, amount);
-  view.append({ kind: "ItemExit", owner: account.owner, id: item.id, amount });
+  view.append({ kind: "ItemExit", owner: (view.leaf(item.account) as Account).owner, id: item.id, amount, receiver });
   return RESULT.Applied;
 }
 
-/** Offers pieces of an item to anyone, in place of an earlier offer. An amount of 0 only ends that one. */
+/** Offers pieces of an item, in place of an earlier offer. An amount of 0 only ends that one. */
 export function offerItem(step: Step, transaction: TransactionOf<"ItemOffer">): Result {
   const { view } = step;
-  const { amount, receive, price, until } = transaction;
+  const { amount, receive, price, until, buyer } = transaction;
   const item = leafOf(view, transaction.item, "Item");
   const receiving = leafOf(view, receive, "Balance");
+  const market = leafOf(view, transaction.market, "Market");
   if (item === undefined || receiving?.account !== item.account) return RESULT.WrongLeaf;
+  if (market?.id !== itemOf(item.id) || market.asset !== receiving.asset) return RESULT.WrongLeaf;
   if (amount > item.amount || (amount !== 0n && price === 0n)) return RESULT.WrongAmount;
-  const after = authorized(step, item.account, 0, ITEMS);
-  if (after === undefined) return RESULT.NotAuthorized;
+  const result = authorize(step, item.account, ITEMS);
+  if (result !== RESULT.Applied) return result;
 
-  view.put(item.account, after);
-  view.put(
-    transaction.item,
-    amount === 0n ? withoutOffer(item) : { ...item, offer: { amount, receive, price, until } },
-  );
+  const account = view.leaf(item.account) as Account;
+  const signer = keyOf(step, account)?.address ?? account.owner;
+  const offer = { amount, receive, market: transaction.market, feeBps: market.feeBps, price, until, buyer, signer };
+  view.put(transaction.item, amount === 0n ? withoutOffer(item) : { ...item, offer });
   return RESULT.Applied;
 }
 
-/**
- * Exchanges an item for a price, atomically. For `ItemSwap` the seller signs first, then the buyer; for `ItemBuy` the
- * item's offer replaces the seller's signature.
- */
-export function swapItem(step: Step, transaction: TransactionOf<"ItemSwap" | "ItemBuy">): Result {
+/** Buys pieces of an offer. The market keeps royalty and fee, and the seller gets the rest. */
+export function buyItem(step: Step, transaction: TransactionOf<"ItemBuy">): Result {
   const { view } = step;
+  const { amount, price } = transaction;
   const item = leafOf(view, transaction.item, "Item");
   const pay = leafOf(view, transaction.pay, "Balance");
-  const receive = leafOf(view, transaction.receive, "Balance");
-  if (item === undefined || pay === undefined || receive === undefined) return RESULT.WrongLeaf;
-  const seller = leafOf(view, item.account, "Account");
-  const buyer = leafOf(view, pay.account, "Account");
-  if (seller === undefined || buyer === undefined || item.account === pay.account) return RESULT.WrongLeaf;
-  if (receive.account !== item.account || receive.asset !== pay.asset) return RESULT.WrongLeaf;
+  if (item === undefined || pay === undefined || item.account === pay.account) return RESULT.WrongLeaf;
   const move = { ...transaction, account: pay.account };
-  const result = checkMove(view, item, move);
+  const refusal = checkMove(view, item, move);
+  if (refusal !== RESULT.Applied) return refusal;
+  const { offer } = item;
+  if (offer?.price !== price || amount > offer.amount) return RESULT.WrongTerms;
+  const market = view.leaf(offer.market) as LeafOf<"Market">;
+  if (market.asset !== pay.asset) return RESULT.WrongLeaf;
+  const { owner } = view.leaf(pay.account) as Account;
+  const isForOther = !same(offer.buyer, NO_ADDRESS) && !same(offer.buyer, owner);
+  if (isForOther || market.feeBps > offer.feeBps) return RESULT.WrongTerms;
+  const { time } = step.context;
+  if (time > transaction.validUntil || !isOpen(offer, view.leaf(item.account) as Account, time))
+    return RESULT.WrongTime;
+  const total = amount * price;
+  if (total > pay.amount) return RESULT.WrongAmount;
+  const result = spend(step, transaction.pay, total, { scope: SCOPE.Transfers });
   if (result !== RESULT.Applied) return result;
-  const { price } = transaction;
-  if (price === 0n || price > pay.amount) return RESULT.WrongAmount;
-  if (receive.amount + price >= AMOUNT_LIMIT) return RESULT.Overflow;
-  const isSwap = transaction.kind === "ItemSwap";
-  if (!isSwap) {
-    const { offer } = item;
-    if (offer?.amount !== transaction.amount || offer.receive !== transaction.receive || offer.price !== price) {
-      return RESULT.WrongTerms;
-    }
-    if (step.clock > offer.until) return RESULT.WrongTime;
-  }
-  const sold = isSwap ? authorized(step, item.account, 0, ITEMS) : seller;
-  const bought = sold && authorized(step, pay.account, isSwap ? 1 : 0, { scope: SCOPE.Transfers });
-  if (sold === undefined || bought === undefined) return RESULT.NotAuthorized;
 
-  view.put(item.account, sold);
-  view.put(pay.account, bought);
-  view.put(transaction.pay, { ...pay, amount: pay.amount - price });
-  view.put(transaction.receive, { ...receive, amount: receive.amount + price });
+  const [royalty, fee] = [(total * BigInt(market.royaltyBps)) / BPS, (total * BigInt(market.feeBps)) / BPS];
+  view.put(offer.market, { ...market, royalties: plus(market.royalties, royalty), fees: plus(market.fees, fee) });
+  credit(view, offer.receive, total - royalty - fee);
   moveItem(view, item, move);
+  if (amount === offer.amount) return RESULT.Applied;
+  const left = { ...offer, amount: offer.amount - amount };
+  view.put(transaction.item, { ...item, amount: item.amount - amount, offer: left });
   return RESULT.Applied;
+}
+
+/** True if an offer has not ended at `time`, by itself or with the rights of its signer. */
+export function isOpen({ until, signer }: Offer, { owner, keys }: Account, time: bigint): boolean {
+  const isAdmitted = keys.some(({ address, expiry, scope }) => {
+    return same(address, signer) && time < expiry && (scope & SCOPE.Items) !== 0;
+  });
+  return time <= until && (isAdmitted || same(owner, signer));
 }
 
 interface ItemMove {
@@ -173,7 +167,6 @@ function takeItem(view: LedgerView, index: number, item: Item, amount: bigint): 
   view.put(index, amount === item.amount ? undefined : { ...withoutOffer(item), amount: item.amount - amount });
 }
 
-/** An offer ends when any piece leaves its leaf or its holder. */
 function withoutOffer({ kind, account, id, amount }: Item): Item {
   return { kind, account, id, amount };
 }

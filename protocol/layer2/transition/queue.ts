@@ -2,7 +2,7 @@ import { same } from "./authority";
 import type { PlainEntryOf } from "../transactions/entries";
 import type { LeafOf } from "../ledger/leaves";
 import { RESULT, type Result } from "./result";
-import { AMOUNT_LIMIT, NO_KEY, openAccount } from "./transfers";
+import { AMOUNT_LIMIT, openAccount } from "./transfers";
 import { hasCapacity, leafOf, type LedgerView } from "../ledger/ledgerView";
 
 /** Credits the named balance if it belongs to the receiver and has this asset; otherwise opens a new account. */
@@ -25,7 +25,7 @@ export function depositItem(view: LedgerView, entry: PlainEntryOf<"ItemDeposit" 
   const { to, id, amount } = entry;
   const account = owns(view, entry.account, to)
     ? entry.account
-    : view.append({ kind: "Account", owner: to, nonce: 0n, ...NO_KEY });
+    : view.append({ kind: "Account", owner: to, nonce: 0n, keys: [] });
   view.append({ kind: entry.kind === "Allow" ? "Allowance" : "Item", account, id, amount });
   return RESULT.Applied;
 }
@@ -33,7 +33,29 @@ export function depositItem(view: LedgerView, entry: PlainEntryOf<"ItemDeposit" 
 export function listGame(view: LedgerView, entry: PlainEntryOf<"ListGame">): Result {
   if (!hasCapacity(view, 1)) return RESULT.TreeFull;
   const { gameId, rules, asset, rakeBps, callGas } = entry;
-  view.append({ kind: "Game", gameId, rules, asset, rakeBps, callGas, fees: 0n });
+  view.append({ kind: "Game", gameId, rules, asset, rakeBps, callGas, fees: 0n, retired: 0 });
+  return RESULT.Applied;
+}
+
+/** Ends new stakes in a game that layer 1 has retired. */
+export function closeGame(view: LedgerView, entry: PlainEntryOf<"CloseGame">): Result {
+  const game = leafOf(view, entry.game, "Game");
+  if (game?.gameId !== entry.gameId) return RESULT.WrongLeaf;
+  view.put(entry.game, { ...game, retired: 1 });
+  return RESULT.Applied;
+}
+
+/** Opens the market of an item in an asset, or renews its royalty and fee. */
+export function listItem(view: LedgerView, entry: PlainEntryOf<"ListItem">): Result {
+  const { id, asset, royaltyBps, feeBps } = entry;
+  if (entry.market === 0) {
+    if (!hasCapacity(view, 1)) return RESULT.TreeFull;
+    view.append({ kind: "Market", id, asset, royaltyBps, feeBps, royalties: 0n, fees: 0n });
+    return RESULT.Applied;
+  }
+  const market = leafOf(view, entry.market, "Market");
+  if (market?.id !== id || market.asset !== asset) return RESULT.WrongLeaf;
+  view.put(entry.market, { ...market, royaltyBps, feeBps });
   return RESULT.Applied;
 }
 

@@ -10,10 +10,10 @@ export const RESULT = {
   WrongAmount: 2,
   /** The sum would exceed the field. */
   Overflow: 3,
-  /** Not signed by the owner or a permitted session key for the account's current nonce. */
+  /** Not signed by the owner or a permitted session key for the current nonce. */
   NotAuthorized: 4,
   TreeFull: 5,
-  /** Terms of a session or key are out of range. */
+  /** Terms are out of range, or not those of the offer or the table. */
   WrongTerms: 6,
   /** The session is in another phase, or the player's seat does not exist. */
   WrongPhase: 7,
@@ -23,6 +23,10 @@ export const RESULT = {
   RulesRefused: 9,
   /** The bytes are not a transaction. */
   Malformed: 10,
+  /** The session key's budget is too small, or in another asset. */
+  OverBudget: 11,
+  /** The game takes no new stakes. */
+  GameRetired: 12,
 } as const;
 
 export type Result = (typeof RESULT)[keyof typeof RESULT];

@@ -1,12 +1,16 @@
-import { authorized, type Step } from "./authority";
+import { ALL_SCOPES } from "./accounts";
+import { OWNER_ONLY, authorize, same, type KeyRight, type Step } from "./authority";
 import { RESULT, type Result } from "./result";
 import { SCOPE, type TransactionOf } from "../transactions/transactions";
+import { NO_ADDRESS, type LeafOf } from "../ledger/leaves";
 import { hasCapacity, leafOf, type LedgerView } from "../ledger/ledgerView";
 
 /** Upper bound of all amounts: no asset's total reaches it. */
 export const AMOUNT_LIMIT = 1n << 128n;
+export const BPS = 10_000n;
 
-export const NO_KEY = { key: new Uint8Array(20), keyExpiry: 0n, keyScope: 0, keyGame: 0 } as const;
+/** Adds to an amount. It cannot overflow: the total of an asset stays below 2^128. */
+export const plus = (amount: bigint, more: bigint): bigint => (amount + more) % AMOUNT_LIMIT;
 
 export function transfer(step: Step, transaction: TransactionOf<"Transfer">): Result {
   const { view } = step;
@@ -15,70 +19,83 @@ export function transfer(step: Step, transaction: TransactionOf<"Transfer">): Re
   if (from === undefined || to === undefined || from.asset !== to.asset || transaction.from === transaction.to) {
     return RESULT.WrongLeaf;
   }
-  const account = leafOf(view, from.account, "Account");
-  if (account === undefined) return RESULT.WrongLeaf;
   const { amount } = transaction;
   if (amount === 0n || amount > from.amount) return RESULT.WrongAmount;
   if (to.amount + amount >= AMOUNT_LIMIT) return RESULT.Overflow;
-  const after = authorized(step, from.account, 0, { scope: SCOPE.Transfers });
-  if (after === undefined) return RESULT.NotAuthorized;
-
-  view.put(from.account, after);
-  view.put(transaction.from, { ...from, amount: from.amount - amount });
-  view.put(transaction.to, { ...to, amount: to.amount + amount });
-  return RESULT.Applied;
+  const result = spend(step, transaction.from, amount, { scope: SCOPE.Transfers });
+  if (result === RESULT.Applied) view.put(transaction.to, { ...to, amount: to.amount + amount });
+  return result;
 }
 
 export function transferToNew(step: Step, transaction: TransactionOf<"TransferToNew">): Result {
   const { view } = step;
   const from = leafOf(view, transaction.from, "Balance");
-  const account = from && leafOf(view, from.account, "Account");
-  if (from === undefined || account === undefined) return RESULT.WrongLeaf;
+  if (from === undefined) return RESULT.WrongLeaf;
   const { amount } = transaction;
   if (amount === 0n || amount > from.amount) return RESULT.WrongAmount;
   if (!hasCapacity(view, 2)) return RESULT.TreeFull;
-  const after = authorized(step, from.account, 0, { scope: SCOPE.Transfers });
-  if (after === undefined) return RESULT.NotAuthorized;
-
-  view.put(from.account, after);
-  view.put(transaction.from, { ...from, amount: from.amount - amount });
-  openAccount(view, transaction.to, from.asset, amount);
-  return RESULT.Applied;
+  const result = spend(step, transaction.from, amount, { scope: SCOPE.Transfers });
+  if (result === RESULT.Applied) openAccount(view, transaction.to, from.asset, amount);
+  return result;
 }
 
-export function openBalance(step: Step, transaction: TransactionOf<"OpenBalance">): Result {
+export function openBalance(step: Step, { account, asset }: TransactionOf<"OpenBalance">): Result {
   const { view } = step;
-  const account = leafOf(view, transaction.account, "Account");
-  if (account === undefined) return RESULT.WrongLeaf;
+  if (leafOf(view, account, "Account") === undefined) return RESULT.WrongLeaf;
   if (!hasCapacity(view, 1)) return RESULT.TreeFull;
-  const anyScope = SCOPE.Transfers | SCOPE.Items | SCOPE.Games;
-  const after = authorized(step, transaction.account, 0, { scope: anyScope });
-  if (after === undefined) return RESULT.NotAuthorized;
-
-  view.put(transaction.account, after);
-  view.append({ kind: "Balance", account: transaction.account, asset: transaction.asset, amount: 0n });
-  return RESULT.Applied;
+  const result = authorize(step, account, { scope: ALL_SCOPES });
+  if (result === RESULT.Applied) view.append({ kind: "Balance", account, asset, amount: 0n });
+  return result;
 }
 
 export function withdraw(step: Step, transaction: TransactionOf<"Withdraw">): Result {
   const { view } = step;
   const from = leafOf(view, transaction.from, "Balance");
-  const account = from && leafOf(view, from.account, "Account");
-  if (from === undefined || account === undefined) return RESULT.WrongLeaf;
-  const { amount } = transaction;
+  if (from === undefined) return RESULT.WrongLeaf;
+  const { amount, receiver, fee } = transaction;
   if (amount === 0n || amount > from.amount) return RESULT.WrongAmount;
+  if (fee >= amount || same(receiver, NO_ADDRESS)) return RESULT.WrongTerms;
   if (!hasCapacity(view, 1)) return RESULT.TreeFull;
-  const after = authorized(step, from.account, 0);
-  if (after === undefined) return RESULT.NotAuthorized;
+  const { account, asset } = from;
+  const { owner, nonce } = view.leaf(account) as LeafOf<"Account">;
+  const result = spend(step, transaction.from, amount, OWNER_ONLY);
+  if (result === RESULT.Applied) view.append({ kind: "Exit", owner, asset, amount, receiver, fee, account, nonce });
+  return result;
+}
 
-  view.put(from.account, after);
-  view.put(transaction.from, { ...from, amount: from.amount - amount });
-  view.append({ kind: "Exit", owner: account.owner, asset: from.asset, amount });
-  return RESULT.Applied;
+/** Authorizes a step for the account of a balance that has `amount`, and takes that from it and from a key's budget. */
+export function spend(step: Step, index: number, amount: bigint, right: Omit<KeyRight, "spends">): Result {
+  const balance = step.view.leaf(index) as LeafOf<"Balance">;
+  const result = authorize(step, balance.account, { ...right, spends: { asset: balance.asset, amount } });
+  if (result === RESULT.Applied) step.view.put(index, { ...balance, amount: balance.amount - amount });
+  return result;
+}
+
+/** Adds to the balance at `index`. */
+export function credit(view: LedgerView, index: number, amount: bigint): void {
+  const balance = view.leaf(index) as LeafOf<"Balance">;
+  view.put(index, { ...balance, amount: plus(balance.amount, amount) });
 }
 
 /** Opens an account of `owner` with one balance. The tree must have capacity for two leaves. */
 export function openAccount(view: LedgerView, owner: Uint8Array, asset: number, amount: bigint): void {
-  const account = view.append({ kind: "Account", owner, nonce: 0n, ...NO_KEY });
+  const account = view.append({ kind: "Account", owner, nonce: 0n, keys: [] });
   view.append({ kind: "Balance", account, asset, amount });
+}
+
+/** Moves the earnings of a game or a market to an exit. */
+export function collectFees(view: LedgerView, transaction: TransactionOf<"CollectFees">): Result {
+  const leaf = view.leaf(transaction.leaf);
+  if (leaf?.kind !== "Game" && leaf?.kind !== "Market") return RESULT.WrongLeaf;
+  if (leaf.fees === 0n && (leaf.kind === "Game" || leaf.royalties === 0n)) return RESULT.WrongAmount;
+  if (!hasCapacity(view, 1)) return RESULT.TreeFull;
+
+  if (leaf.kind === "Game") {
+    view.put(transaction.leaf, { ...leaf, fees: 0n });
+    view.append({ kind: "FeeExit", gameId: leaf.gameId, asset: leaf.asset, amount: leaf.fees });
+  } else {
+    view.put(transaction.leaf, { ...leaf, royalties: 0n, fees: 0n });
+    view.append({ ...leaf, kind: "MarketExit" });
+  }
+  return RESULT.Applied;
 }

@@ -1,12 +1,13 @@
 import type { BatchContext, Step } from "./authority";
 import type { Entry } from "../transactions/entries";
-import { burnItem, mintItem, offerItem, swapItem, transferItem, withdrawItem } from "./items";
-import { grantKey, revokeKey } from "./sessionKeys";
-import { deposit, depositItem, listGame } from "./queue";
+import { changeOwner, grantKey, revokeKey } from "./accounts";
+import { burnItem, buyItem, mintItem, offerItem, transferItem, withdrawItem } from "./items";
+import { closeGame, deposit, depositItem, listGame, listItem } from "./queue";
 import { RESULT, type Result } from "./result";
 import type { Asking } from "./rulesCall";
-import { collectFees, joinSession, leaveSession, openSession, playMove, settle, timeOut } from "./sessions";
-import { openBalance, transfer, transferToNew, withdraw } from "./transfers";
+import { giveSeat, joinSession, leaveSession, openSession } from "./seats";
+import { collectFees, openBalance, transfer, transferToNew, withdraw } from "./transfers";
+import { playMove, settle, timeOut } from "./turns";
 import type { LedgerView } from "../ledger/ledgerView";
 
 /** Applies one transaction. Total: it is applied completely or changes no leaf. */
@@ -29,11 +30,12 @@ export function* applyTransaction(step: Step): Asking<Result> {
       return burnItem(step, transaction);
     case "ItemOffer":
       return offerItem(step, transaction);
-    case "ItemSwap":
     case "ItemBuy":
-      return swapItem(step, transaction);
+      return buyItem(step, transaction);
     case "ItemWithdraw":
       return withdrawItem(step, transaction);
+    case "ChangeOwner":
+      return changeOwner(step, transaction);
     case "GrantKey":
       return grantKey(step, transaction);
     case "RevokeKey":
@@ -44,6 +46,8 @@ export function* applyTransaction(step: Step): Asking<Result> {
       return yield* joinSession(step, transaction);
     case "SessionLeave":
       return leaveSession(step, transaction);
+    case "GiveSeat":
+      return giveSeat(step, transaction);
     case "SessionMove":
       return yield* playMove(step, transaction);
     case "SessionTimeout":
@@ -65,11 +69,14 @@ export function* applyEntry(view: LedgerView, entry: Entry, queue: bigint, conte
       return depositItem(view, entry);
     case "ListGame":
       return listGame(view, entry);
+    case "CloseGame":
+      return closeGame(view, entry);
+    case "ListItem":
+      return listItem(view, entry);
     case "Forced": {
-      const { transaction, sender, lastNonce, contextHash, queuedAt } = entry;
+      const { transaction, signature, queuedAt: clock } = entry;
       if (transaction === undefined) return RESULT.Malformed;
-      const authority = { sender, lastNonce, contextHash };
-      return yield* applyTransaction({ view, transaction, authority, clock: queuedAt, queue, context });
+      return yield* applyTransaction({ view, transaction, signature, forced: entry, clock, queue, context });
     }
   }
 }

@@ -13,7 +13,10 @@ import { firstBatch, type PosterView, type RollupHead } from "../../layer2/contr
 import { ChainAccess } from "../chainAccess";
 import { addressOf, type KeySource } from "../../../runtime/config/keystore";
 import { PAY_BOND } from "../status/layer2Status";
+import { rollupService } from "../status/rollupService";
 import { fail, find, type Finding } from "./finding";
+
+const UNSERVED = "start a sequencer at once; a frozen rollup has ended (docs/OPERATING.md, RollupFrozen)";
 
 /** Returns the folder if this process can write to it or create it; throws otherwise. */
 const writableFolder = (folder: string): string => {
@@ -119,11 +122,15 @@ export function layer2Findings(config: RelayerConfig, signal: AbortSignal): Prom
         : fail("it was deployed in another block");
     }),
     find(subject, "has its latest batch in a block", "use an endpoint that serves bodies of blocks", async () => {
-      const { number, blockNumber, frozen } = (await view("head")) as RollupHead;
+      const { number, blockNumber } = (await view("head")) as RollupHead;
       const body = await wholeBody(ask, blockNumber);
       const isThere = number === 0n || body.calls.some(({ to }) => to === rollup.address);
       if (!isThere) fail(`block ${blockNumber} of the endpoint does not hold batch ${number}`);
-      return `batch ${number} in block ${blockNumber}${frozen ? ", frozen" : ""}`;
+      return `batch ${number} in block ${blockNumber}`;
+    }),
+    find(subject, "is served", UNSERVED, async () => {
+      const { state, words } = await rollupService(access, rollup.address, signal);
+      return state === "frozen" || state === "overdue" ? fail(words) : words;
     }),
     ...blobFindings(config, rollup, access, signal),
     ...(rollup.sequencer === undefined || config.sender === undefined

@@ -3,6 +3,7 @@ import type { ChainAccess } from "../chainAccess";
 import type { RelayerConfig, RollupConfig } from "../../config/config";
 import { isoTime } from "../../../runtime/isoTime";
 import type { OwnProcess } from "./ownProcess";
+import { rollupService } from "./rollupService";
 import { ROLLUP } from "../../../protocol/abi/rollup";
 import { type PosterView, type RollupHead } from "../../layer2/contract/rollupCalls";
 import type { Store } from "../../store/store";
@@ -38,14 +39,15 @@ export async function describeRollup(
     access.view(ROLLUP, rollup.address, name, args, signal) as Promise<Value>;
 
   const head = await view<RollupHead>("head");
-  const [window, open] = [await view<bigint>("CHALLENGE_SECONDS"), await view<bigint>("OPEN_SECONDS")];
+  const window = await view<bigint>("CHALLENGE_SECONDS");
+  const service = await rollupService(access, rollup.address, signal);
   const lines = [
     `${access.config.name} rollup: batch ${head.number} posted ${isoTime(head.postedAt)} in block ${head.blockNumber}, ` +
       `${await certifiedInWords(view, head.number)}, challengeable until ${isoTime(head.postedAt + window)}`,
-    `  queue ${head.queueLength}, waiting ${head.queueLength - head.queue}; ` +
-      (head.frozen ? "FROZEN" : `without another batch posting opens to everyone ${isoTime(head.postedAt + open)}`),
+    `  queue ${head.queueLength}, waiting ${head.queueLength - head.queue}; ${service.words}`,
   ];
   if (head.frozen) needs.push("layer 2 has ended: stop the roles that serve it (docs/OPERATING.md, RollupFrozen)");
+  if (service.state === "overdue") needs.push("layer 2 is overdue: a sequencer must post before it can be frozen");
   const progress = process.kind === "answering" ? process.progress : undefined;
   if (progress !== undefined) {
     lines.push(`  re-executed here up to ${progress.executed}, final up to ${progress.final}`);

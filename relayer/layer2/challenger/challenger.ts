@@ -13,6 +13,7 @@ import { ROLLUP } from "../../../protocol/abi/rollup";
 import { abiBatch, firstBatch } from "../contract/rollupCalls";
 import type { RollupAt, RollupConstants, RollupView } from "../contract/rollupView";
 import { sendOnce, type Sent } from "../contract/sendOnce";
+import { servedAt } from "../contract/servedAt";
 
 /** Reverts that mean that a proof is not needed any more. */
 const OVERTAKEN: ReadonlySet<string> = new Set(["NotCanonical", "RollupIsFrozen"]);
@@ -30,7 +31,7 @@ export class Challenger {
     private readonly deps: {
       readonly node: Pick<Follower, "fraud" | "at" | "isCurrent" | "replica">;
       readonly reader: Pick<ChainReader, "estimateGas">;
-      readonly view: Pick<RollupView, "reward" | "entry">;
+      readonly view: Pick<RollupView, "reward" | "entry" | "delay">;
       readonly sender: TransactionSender;
       readonly store: Layer2Store;
       readonly crypto: LedgerCrypto;
@@ -100,17 +101,15 @@ export class Challenger {
     this.deps.emit({ kind: "proof_refused", number: batch.batch.number, segment, reason });
   }
 
-  /** Freezes the rollup if no batch was posted for a whole window open to everyone, or if the queue was not served. */
+  /** Freezes a launched rollup if no batch was posted for a whole window open to everyone, or if the queue was not served. */
   private async freeze({ block, head }: RollupAt, signal: AbortSignal): Promise<void> {
     const { node, view, constants, emit } = this.deps;
     if (head.frozen) return;
-    const patience = constants.openSeconds + constants.challengeSeconds;
-    let since = head.postedAt;
-    if (head.queue < head.queueLength) {
-      const { queuedAt } = await view.entry(head.queue, block, signal);
-      if (queuedAt < since) since = queuedAt;
-    }
-    if (block.timestamp < since + patience) return;
+    const since = await servedAt(head, {
+      entryOf: (number) => view.entry(number, block, signal),
+      delayOf: (number) => view.delay(number, block, signal),
+    });
+    if (since === undefined || block.timestamp < since + constants.openSeconds + constants.challengeSeconds) return;
     const [last, next] = node.replica.batches;
     if (last === undefined) return;
     const ignored = firstBatch({ number: 0n, timestamp: 0n });

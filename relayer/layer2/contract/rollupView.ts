@@ -68,6 +68,11 @@ export class RollupView {
     return this.contract.read("entryOf", [number], block, signal);
   }
 
+  /** Seconds after which the queue's clock reached an entry. */
+  delay(number: bigint, block: VerifiedBlock, signal: AbortSignal): Promise<bigint> {
+    return this.contract.read("delayOf", [number], block, signal);
+  }
+
   async movesHalt(time: bigint, block: VerifiedBlock, signal: AbortSignal): Promise<Halt> {
     const { from, to, before } = await this.contract.read<Halt>("movesHaltAt", [time], block, signal);
     return { from, to, before };

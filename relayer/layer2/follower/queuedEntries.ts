@@ -7,7 +7,7 @@ import type { BlockBody, BlockCall } from "../../../runtime/ports";
 /** Functions whose queue entry follows from their arguments alone. */
 const QUEUEING = [
   ROLLUP.getFunction("force"),
-  ...["deposit", "depositItems", "depositAllowance"].map((name) => ROLLUP_VAULT.getFunction(name)),
+  ...["deposit", "depositItems", "depositAllowance", "closeGame"].map((name) => ROLLUP_VAULT.getFunction(name)),
 ] as readonly FunctionFragment[];
 
 type Arguments = readonly (string | bigint)[];
@@ -41,6 +41,9 @@ function entriesOf(name: string, args: Arguments, call: BlockCall, queuedAt: big
           amount: second,
         }),
       ];
+    case "closeGame":
+      // Any call's data can hold a larger number than the entry takes.
+      return [encodeEntry({ kind: "CloseGame", queuedAt, gameId: BigInt.asUintN(64, first), game: Number(second) })];
     default:
       return [
         encodeEntry({

@@ -21,7 +21,7 @@ import { hardLimits, workLimits } from "./batches/batchLimits";
 import { Poster } from "./posting/poster";
 import { Sequencer, type SequencerOptions } from "./sequencer";
 import { Sidecars } from "./posting/sidecars";
-import { ChainStakes, NO_STAKES } from "./intake/stakes";
+import { ChainStakes, NO_STAKES } from "./quotas/stakes";
 
 export interface SequencerRunDeps {
   readonly chainId: bigint;
@@ -71,7 +71,8 @@ export async function assembleSequencer(deps: SequencerRunDeps, signal: AbortSig
     ...{ crypto, digests, rules, clock, emit },
     signers: new KnownSigners(crypto),
     recovery: deps.recovery,
-    stakes: config.staking === undefined ? NO_STAKES : new ChainStakes(config.staking, reader, clock),
+    stakes:
+      config.staking === undefined ? NO_STAKES : new ChainStakes({ staking: config.staking, rollup }, reader, clock),
     chain: layer1,
     queue: layer1,
     states: new ChainStates(runner, crypto),
@@ -81,7 +82,12 @@ export async function assembleSequencer(deps: SequencerRunDeps, signal: AbortSig
   const rate = new SubmissionRate(config.perAddress, 4 * config.perAddress, clock);
   return {
     sequencer,
-    routes: (app) => addRollupRoutes(app, { chainId, rollup, mode: config.mode, sequencer, archive }, rate),
+    routes: (app) =>
+      addRollupRoutes(
+        app,
+        { chainId, rollup, mode: config.mode, fastStakes: config.fastStakes, sequencer, archive },
+        rate,
+      ),
     sockets: (send) => new Layer2Socket({ sequencer, rate, send }),
     work: async (until) => {
       const end = new AbortController();
@@ -142,9 +148,10 @@ async function requireBlobs(market: GasMarket, signal: AbortSignal): Promise<voi
   );
 }
 
-function optionsOf(
-  { config, chainId, rollup, pollMs }: SequencerRunDeps,
-  { openSeconds, challengeSeconds, rates }: RollupDomain,
+/** A sequencer's options, from its configuration and its rollup's constants. */
+export function optionsOf(
+  { config, chainId, rollup, pollMs }: Pick<SequencerRunDeps, "config" | "chainId" | "rollup" | "pollMs">,
+  { openSeconds, challengeSeconds, rates }: Pick<RollupDomain, "openSeconds" | "challengeSeconds" | "rates">,
 ): SequencerOptions {
   const { mode, batch, quotas } = config;
   const limits = hardLimits(mode, batch.blobs);
@@ -166,6 +173,7 @@ function optionsOf(
     work,
     mempool: config.mempool,
     quotas,
+    fastStakes: config.fastStakes,
     receipts: config.receipts,
     mostUnposted: config.mostUnposted,
     // Well before posting opens to everyone.

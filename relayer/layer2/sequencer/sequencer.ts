@@ -1,4 +1,5 @@
 import { mkdir } from "node:fs/promises";
+import { join } from "node:path";
 import { setImmediate } from "node:timers/promises";
 import type { Leaf } from "../../../protocol/layer2/ledger/leaves";
 import { RESULT } from "../../../protocol/layer2/transition/result";
@@ -7,7 +8,10 @@ import { Bell } from "../../../runtime/async/bell";
 import { isRetriable } from "../../../runtime/errors";
 import { repeat } from "../../../runtime/async/loop";
 import { RateLimit } from "../../../runtime/http/rateLimit";
-import { AccountOrigins } from "./intake/accountOrigins";
+import { MAX_FORCED } from "./batches/batchLimits";
+import { admitSeat } from "./intake/tablePolicy";
+import { Shares } from "./quotas/shares";
+import type { Priority } from "./batches/workBudget";
 import { RebaseNeeded } from "./batches/batcher";
 import { diagnose } from "./intake/diagnosis";
 import { lockDirectory } from "./recovery/directoryLock";
@@ -20,18 +24,20 @@ import type { OwnerIndex } from "./execution/ownerIndex";
 import { leafOf, nonceOf, receiptOf } from "./execution/pendingState";
 import type { SignatureRecovery } from "../signatures/signatureBatch";
 import type { StakeSource } from "./sequencerPorts";
-import { Quotas, type QuotaTerms } from "./intake/quotas";
+import { Quotas, type QuotaTerms } from "./quotas/quotas";
 import { Progress, Receipts, type Receipt } from "./execution/receipts";
 import { Recovery, type RecoveredState, type RecoveryDeps, type RecoveryOptions } from "./recovery/recovery";
 import { refused, type RefusedTransaction } from "./intake/refusals";
 import { writeState } from "./recovery/stateFile";
-import { NO_HALT, gameTime, isHalted, type Halt } from "../../../protocol/layer2/transition/gameClock";
+import { NO_HALT, isHalted, type Halt } from "../../../protocol/layer2/transition/gameClock";
 import { ROUND_MS } from "./execution/timeouts";
 import { hasCapacity } from "../../../protocol/layer2/ledger/ledgerView";
 
 export interface SequencerOptions extends RecoveryOptions {
   readonly mempool: MempoolLimits;
   readonly quotas: QuotaTerms;
+  /** Highest stake of a fast table, by asset; 0 in any other. */
+  readonly fastStakes: ReadonlyMap<number, bigint>;
   /** Receipts in memory. */
   readonly receipts: number;
   /** Unposted sealed batches at which nothing more is accepted. */
@@ -40,8 +46,6 @@ export interface SequencerOptions extends RecoveryOptions {
   readonly heartbeatSeconds: number;
   /** Bytes of log between two checkpoints. */
   readonly checkpointBytes: number;
-  /** Poll interval of layer 1. */
-  readonly pollMs: number;
 }
 
 export interface SequencerDeps extends RecoveryDeps {
@@ -77,6 +81,10 @@ const RECOVERIES_PER_SECOND = 50;
 const RECOVERIES_AT_ONCE = 100;
 /** Batches that wait for layer 1 from which the open one goes on growing: one is being posted, one is ready. */
 const BATCHES_AHEAD = 2;
+/** Part of `mostUnposted` that batches may fill which are sealed early for the queue. */
+const EARLY_SHARE = 1 / 4;
+/** Time for which such a batch takes transactions. */
+const EARLY_MS = 250;
 /** Chunks that may wait for the disk. */
 const MOST_CHUNKS = 16;
 
@@ -88,8 +96,8 @@ export class Sequencer {
   readonly progress = new Progress();
   readonly receipts: Receipts;
   readonly intake: Intake;
+  readonly shares: Shares;
   private readonly mempool: Mempool<Candidate>;
-  private readonly origins = new AccountOrigins();
   private readonly recovery: Recovery;
   private readonly listeners = new Set<(news: SequencerNews) => void>();
   private readonly searches: RateLimit;
@@ -108,16 +116,21 @@ export class Sequencer {
   ) {
     this.receipts = new Receipts(options.receipts);
     this.mempool = new Mempool<Candidate>(options.mempool);
-    const { receipts, progress, origins } = this;
-    this.recovery = new Recovery(options, deps, { receipts, progress, origins });
+    this.shares = new Shares(join(options.directory, "loans"), deps.stakes, deps.clock);
+    const { receipts, progress, shares } = this;
+    const quotas = new Quotas(options.quotas, deps.clock);
+    const emit: SequencerDeps["emit"] = (event) => {
+      if (event.kind === "posted") quotas.posted(event.gasUsed);
+      deps.emit(event);
+    };
+    this.recovery = new Recovery(options, { ...deps, emit }, { receipts, progress });
     this.searches = new RateLimit(SEARCHES_PER_SECOND, SEARCHES_AT_ONCE, deps.clock);
     this.intake = new Intake({
       ...deps,
       searches: this.searches,
       recoveries: new RateLimit(RECOVERIES_PER_SECOND, RECOVERIES_AT_ONCE, deps.clock),
-      quotas: new Quotas(options.quotas, deps.clock),
+      ...{ quotas, shares, rates: options.work.rates, sponsored: options.quotas.sponsored },
       mempool: this.mempool,
-      origins,
       pending: () => this.pending(),
       receiptOf: (hash) => this.receipts.get(hash),
       closed: () => this.isFull(),
@@ -178,6 +191,7 @@ export class Sequencer {
     await mkdir(directory, { recursive: true });
     const lock = lockDirectory(directory);
     try {
+      await this.shares.load();
       const isFatal = (error: unknown): boolean => !(error instanceof RebaseNeeded) && !isRetriable(error);
       await this.repeat("sequencer", (until) => this.runRecovered(until), isFatal, signal);
     } finally {
@@ -237,13 +251,13 @@ export class Sequencer {
   }
 
   private timeOut(recovered: RecoveredState, signal: AbortSignal): Promise<void> {
-    const { timeouts, engine, nextHeader } = recovered;
+    const { timeouts, engine, nextHeader, batcher } = recovered;
     const step = async (until: AbortSignal): Promise<void> => {
       // By a later clock than its batch's, a time-out would be refused, and keep that batch open.
       const header = engine.open?.header ?? nextHeader.known(...this.nextBatch(recovered));
-      if (header !== undefined && !isHalted(header.movesHalt, header.time)) {
-        const now = gameTime(header.movesHalt, header.queueTime);
-        await timeouts.round(now, (transaction) => orAborted(this.intake.submitOwn(transaction), until));
+      const isServing = !this.isFull() && batcher.budget.allowance(engine, "seat") !== undefined;
+      if (isServing && header !== undefined && !isHalted(header.movesHalt, header.time)) {
+        await timeouts.round(header, (transaction) => orAborted(this.intake.submitOwn(transaction), until));
       }
       await this.deps.clock.sleep(ROUND_MS, until);
     };
@@ -312,9 +326,10 @@ export class Sequencer {
     const { hash } = candidate;
     const busy: SubmissionResult = { hash, refused: refused("BUSY") };
     if (recovered.engine.open === undefined) return busy;
-    if (candidate.isOverdrawn()) return { hash, refused: refused("RATE_LIMITED") };
+    const priority = candidate.confirm();
+    if (priority === undefined) return { hash, refused: refused("RATE_LIMITED") };
     try {
-      return (await this.attempt("execution", () => this.executeOne(recovered, candidate, signal))) ?? busy;
+      return (await this.attempt("execution", () => this.executeOne(recovered, candidate, priority, signal))) ?? busy;
     } catch (error) {
       // The run ends here, but clients need an answer. What waits may follow on this transaction.
       this.refuse(candidate, busy.refused);
@@ -331,6 +346,10 @@ export class Sequencer {
 
   private refuse(candidate: Candidate, why: RefusedTransaction): void {
     this.deps.emit({ kind: "transaction_refused", code: why.code });
+    const { transaction } = candidate.signed;
+    if (why.code === "BUSY" && candidate.isReserved && transaction.kind === "SessionMove") {
+      this.recovered?.timeouts.refused(transaction.session);
+    }
     candidate.executed(false);
     candidate.settle({ hash: candidate.hash, refused: why });
   }
@@ -361,13 +380,24 @@ export class Sequencer {
   private async executeOne(
     recovered: RecoveredState,
     candidate: Candidate,
+    priority: Priority,
     signal: AbortSignal,
   ): Promise<SubmissionResult> {
-    const { assembler, engine } = recovered;
-    const { hash, signed } = candidate;
+    const { assembler, engine, reservations, timeouts } = recovered;
+    const { hash, signed, applicant } = candidate;
+    const { transaction } = signed;
+    const leaf = (index: number): Leaf | undefined => leafOf(engine, index);
     for (;;) {
-      const leavesLeft = recovered.batcher.budget.allowance(engine, candidate.favoured);
+      const { header } = engine.open as NonNullable<Engine["open"]>;
+      const leavesLeft = recovered.batcher.budget.allowance(engine, priority);
       if (leavesLeft === undefined) return { hash, refused: refused("BUSY") };
+      const isHeld = transaction.kind === "SessionTimeout" && !timeouts.allows(transaction.session, header);
+      const state = { leaf, clock: header.time, reservations };
+      const seat = isHeld ? refused("WRONG_TIME") : admitSeat(state, transaction, applicant, this.options.fastStakes);
+      if (seat !== undefined && "code" in seat) {
+        candidate.charge(0n, false);
+        return { hash, refused: seat };
+      }
       const nonce = nonceOf(engine, candidate);
       const execution = await assembler.add(recovered.freeLeaves.place(candidate), leavesLeft);
       if (execution === undefined) {
@@ -375,20 +405,18 @@ export class Sequencer {
         await this.begin(recovered, signal);
         continue;
       }
-      candidate.charge(execution.gas);
+      candidate.charge(execution.gas, execution.result === RESULT.Applied);
+      if (execution.result === RESULT.Applied) {
+        recovered.logged += candidate.bytes.length;
+        const session = seat && execution.changes.find(({ after }) => after?.kind === "Session");
+        if (seat !== undefined && session !== undefined) reservations.book(session.index, seat);
+        return { hash, receipt: receiptOf(candidate, execution, nonce) };
+      }
       if (execution.result === RESULT.TreeFull && hasCapacity(engine.ledger, leavesLeft + 1)) {
         return { hash, refused: refused("BUSY") };
       }
-      if (execution.result === RESULT.Applied) {
-        recovered.logged += candidate.bytes.length;
-        return { hash, receipt: receiptOf(candidate, execution, nonce) };
-      }
-      const clock = engine.open?.header.time ?? recovered.time;
-      const leaves = { leaf: (index: number) => leafOf(engine, index) };
-      return {
-        hash,
-        refused: diagnose(leaves, signed, execution.result, clock, { ...this.deps, searches: this.searches }),
-      };
+      const why = diagnose(state, signed, execution.result, header.time, { ...this.deps, searches: this.searches });
+      return { hash, refused: why };
     }
   }
 
@@ -406,15 +434,12 @@ export class Sequencer {
   /** Opens a batch if there is something for it; true if one is open. */
   private async openIfNeeded(recovered: RecoveredState, signal: AbortSignal): Promise<boolean> {
     const { engine } = recovered;
-    const { clock } = this.deps;
     // Entries wait too: the clock of a batch that is opened now would be too old when layer 1 has time for it.
-    if (recovered.batcher.budget.allowance(engine, true) === undefined) {
+    if (recovered.batcher.budget.allowance(engine, "seat") === undefined) {
       this.refuseWaiting();
       return false;
     }
-    const now = BigInt(Math.floor(clock.now() / 1_000));
-    const isSilent = now >= recovered.time + BigInt(this.options.heartbeatSeconds);
-    const isWanted = this.mempool.length > 0 || (isSilent && recovered.batcher.unposted === 0);
+    const isWanted = this.mempool.length > 0 || (this.isSilent(recovered) && recovered.batcher.unposted === 0);
     const entries = recovered.nextHeader.known(...this.nextBatch(recovered))?.entries ?? [];
     if (!isWanted && entries.length === 0) return false;
     await this.begin(recovered, signal);
@@ -423,11 +448,18 @@ export class Sequencer {
     return false;
   }
 
+  /** True if even an empty batch is due: the first one launches the rollup, and later ones keep posting closed. */
+  private isSilent({ engine, time }: RecoveredState): boolean {
+    const now = BigInt(Math.floor(this.deps.clock.now() / 1_000));
+    return engine.sealed === 0n || now >= time + BigInt(this.options.heartbeatSeconds);
+  }
+
   private async begin(recovered: RecoveredState, signal: AbortSignal): Promise<void> {
     const { assembler, nextHeader } = recovered;
     const next = this.nextBatch(recovered);
     await assembler.begin(nextHeader.known(...next) ?? (await nextHeader.read(...next, signal)));
     recovered.openedAt = this.deps.clock.monotonic();
+    recovered.holdMs = recovered.batcher.budget.holdMs(recovered.engine);
     this.opened.ring();
   }
 
@@ -441,24 +473,25 @@ export class Sequencer {
   }
 
   /** Time until the open batch is sealed, unless it is full before. */
-  private nextSealMs({ engine, batcher, openedAt }: RecoveredState): number {
+  private nextSealMs({ engine, batcher, openedAt, holdMs }: RecoveredState): number {
     const { ageMs, ageBehindMs, emptyAgeMs } = this.options.limits;
     const batch = engine.open;
     const isEmpty = batch === undefined || (batch.transactions === 0 && batch.header.entries.length === 0);
-    const most = isEmpty ? emptyAgeMs : batcher.unposted < BATCHES_AHEAD ? ageMs : ageBehindMs;
+    const usual = isEmpty ? emptyAgeMs : batcher.unposted < BATCHES_AHEAD ? ageMs : ageBehindMs;
+    // A batch with this many entries has probably left some.
+    const isFlooded = (batch?.header.entries.length ?? 0) >= MAX_FORCED;
+    const mayHurry = batcher.unposted < this.options.mostUnposted * EARLY_SHARE;
+    const most = isFlooded ? Math.max(holdMs, mayHurry ? Math.min(usual, EARLY_MS) : usual) : usual;
     return most - (this.deps.clock.monotonic() - openedAt);
   }
 
   private async seal(recovered: RecoveredState): Promise<void> {
     const { engine, assembler, batcher, log } = recovered;
     const batch = engine.open;
-    if (batch !== undefined && batch.transactions === 0 && batch.header.entries.length === 0) {
-      const now = BigInt(Math.floor(this.deps.clock.now() / 1_000));
+    if (batch?.transactions === 0 && batch.header.entries.length === 0 && !this.isSilent(recovered)) {
       // An empty batch is reopened later with a newer clock.
-      if (now < recovered.time + BigInt(this.options.heartbeatSeconds)) {
-        engine.abandon();
-        return this.opened.ring();
-      }
+      engine.abandon();
+      return this.opened.ring();
     }
     const sealed = assembler.seal();
     const { header, segments, transactions } = sealed;
@@ -481,10 +514,7 @@ export class Sequencer {
     const state = { ledger: engine.ledger, number, time: recovered.time };
     // Batches that may be rolled back need a checkpoint before them.
     const oldest = this.progress.final < batcher.posted ? this.progress.final : batcher.posted;
-    await log.checkpoint(number, oldest, async (path) => {
-      await writeState(path, state);
-      await this.origins.save(this.options.directory);
-    });
+    await log.checkpoint(number, oldest, (path) => writeState(path, state));
     recovered.logged = 0;
     this.deps.emit({
       kind: "checkpointed",
@@ -498,9 +528,7 @@ export class Sequencer {
   private pending() {
     const { recovered } = this;
     if (recovered === undefined) return undefined;
-    const now = BigInt(Math.floor(this.deps.clock.now() / 1_000));
-    const clock = recovered.engine.open?.header.time ?? (now > recovered.time ? now : recovered.time);
-    return { leaf: (index: number) => leafOf(recovered.engine, index), clock };
+    return { leaf: (index: number) => leafOf(recovered.engine, index), reservations: recovered.reservations };
   }
 
   private isFull(): boolean {

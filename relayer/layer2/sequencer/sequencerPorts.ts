@@ -60,6 +60,8 @@ export type PostingOutcome =
 
 /** The chain that batches are posted to. */
 export interface PostingChain {
+  /** Account that posts. */
+  readonly poster: Uint8Array;
   /** Latest batch according to a single endpoint. Never base an irreversible decision on it. */
   head(signal: AbortSignal): Promise<ChainHead>;
   /** Latest batch at the finalized block, according to a quorum. */
@@ -79,6 +81,8 @@ export interface PostingChain {
 export interface ChainState {
   readonly number: bigint;
   readonly time: bigint;
+  /** Account that posted it. */
+  readonly poster: Uint8Array;
   /** A copy; the caller may modify it. */
   readonly ledger: Ledger;
   /** Hashes of the states of batches since the last final one, lowercase hex. */
@@ -90,7 +94,12 @@ export interface StateSource {
   latest(signal: AbortSignal): Promise<ChainState>;
 }
 
-/** Source of stakes, in wei of COS. It never rejects. */
+/** Source of stakes and developers. Addresses are lowercase. No read rejects. */
 export interface StakeSource {
-  stakeOf(owner: Uint8Array): Promise<bigint>;
+  /** An owner's part of all staked COS, from 0 to 1, as last read; starts a read if that is old. */
+  shareOf(owner: string): number;
+  /** Like `shareOf`, after that read. */
+  readShare(owner: string): Promise<number>;
+  /** A game's developer, as last read; starts a read if that is old. */
+  developerOf(gameId: bigint): string | undefined;
 }

@@ -1,11 +1,7 @@
 import type { Ledger } from "../../../protocol/layer2/ledger/ledger";
 import { leafContextOf } from "../../../protocol/layer2/transactions/leafContext";
-import {
-  readSigned,
-  type SignerAccount,
-  type Transaction,
-  type TransactionDigests,
-} from "../../../protocol/layer2/transactions/transactions";
+import { signingOf } from "../../../protocol/layer2/transactions/signing";
+import { readSigned, type TransactionDigests } from "../../../protocol/layer2/transactions/transactions";
 import { WireReader } from "../../../protocol/layer2/wireFormat";
 import type { KnownSigners } from "./knownSigners";
 import type { SignatureItem, SignatureRecovery } from "./signatureBatch";
@@ -15,8 +11,8 @@ import type { SignatureItem, SignatureRecovery } from "./signatureBatch";
  * predicted as if every transaction were valid; after an invalid one, execution recovers the signers itself.
  */
 export class SignersAhead {
-  /** Predicted next nonces of accounts; the ledger's if absent. */
-  private readonly nonces = new Map<number, bigint>();
+  /** Predicted next nonces by counter; the ledger's if absent. */
+  private readonly nonces = new Map<string, bigint>();
 
   constructor(
     private readonly ledger: Ledger,
@@ -35,67 +31,17 @@ export class SignersAhead {
     // Skip the number of entries.
     const reader = new WireReader(body, 1);
     const items: SignatureItem[] = [];
+    const leaves = { leaf: (index: number) => this.ledger.committedLeaf(index) };
     for (let signed = readSigned(reader); signed !== undefined; signed = readSigned(reader)) {
-      const { transaction, signatures } = signed;
-      const leafContext = leafContextOf({ leaf: (index) => this.ledger.committedLeaf(index) }, transaction);
-      for (const [index, signature] of signatures.entries()) {
-        const holder = this.signingLeaf(transaction, index);
-        const signerAccount = holder === undefined ? undefined : this.signerAccount(holder);
-        if (signerAccount === undefined || leafContext === undefined) continue;
-        items.push({ digest: this.digests.digest(transaction, leafContext, signerAccount), signature });
-      }
+      const { transaction, signature } = signed;
+      const [signing, leafContext] = [signingOf(leaves, transaction), leafContextOf(leaves, transaction)];
+      if (signature === undefined || signing === undefined || leafContext === undefined) continue;
+      const { holder, owner, counter } = signing;
+      const predicted = this.nonces.get(counter) ?? 0n;
+      const nonce = predicted > signing.nonce ? predicted : signing.nonce;
+      this.nonces.set(counter, nonce + 1n);
+      items.push({ digest: this.digests.digest(transaction, leafContext, { holder, owner, nonce }), signature });
     }
     return items;
-  }
-
-  /** Returns the account at leaf `holder` with its next nonce. */
-  private signerAccount(holder: number): SignerAccount | undefined {
-    const leaf = this.ledger.committedLeaf(holder);
-    if (leaf?.kind !== "Account") return undefined;
-    const predicted = this.nonces.get(holder) ?? 0n;
-    const nonce = predicted > leaf.nonce ? predicted : leaf.nonce;
-    this.nonces.set(holder, nonce + 1n);
-    return { holder, owner: leaf.owner, nonce };
-  }
-
-  private signingLeaf(transaction: Transaction, index: number): number | undefined {
-    switch (transaction.kind) {
-      case "OpenBalance":
-      case "GrantKey":
-      case "RevokeKey":
-        return transaction.account;
-      case "Transfer":
-      case "TransferToNew":
-      case "Withdraw":
-        return this.holder(transaction.from);
-      case "SessionOpen":
-      case "SessionJoin":
-        return this.holder(transaction.balance);
-      case "ItemMint":
-        return this.holder(transaction.allowance);
-      case "ItemTransfer":
-      case "ItemOffer":
-      case "ItemBurn":
-      case "ItemWithdraw":
-        return this.holder(transaction.item);
-      case "ItemBuy":
-        return this.holder(transaction.pay);
-      case "ItemSwap":
-        return this.holder(index === 0 ? transaction.item : transaction.pay);
-      case "SessionLeave":
-      case "SessionMove": {
-        const session = this.ledger.committedLeaf(transaction.session);
-        return session?.kind === "Session" ? this.holder(session.balances[transaction.player] ?? 0) : undefined;
-      }
-      case "SessionTimeout":
-      case "SessionSettle":
-      case "CollectFees":
-        return undefined;
-    }
-  }
-
-  private holder(index: number): number | undefined {
-    const leaf = this.ledger.committedLeaf(index);
-    return leaf !== undefined && "account" in leaf ? leaf.account : undefined;
   }
 }

@@ -112,7 +112,10 @@ export const ROUTES: readonly Route[] = [
       address: address.optional(),
       subject: z
         .string()
-        .regex(/^(batch|game|item|leaf|session|table):(0x)?[0-9a-f]{1,78}$/, "give a kind and an id, such as leaf:7")
+        .regex(
+          /^(batch|exit|game|item|leaf|session|table):(0x)?[0-9a-f]{1,78}$/,
+          "give a kind and an id, such as leaf:7",
+        )
         .optional(),
       name: z
         .string()

@@ -70,7 +70,7 @@ const NAMING: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   GameRegistry: { gameId: "game" },
   Marketplace: { id: "item" },
   Rollup: { batchHash: "batch" },
-  RollupVault: { id: "item", leaf: "leaf" },
+  RollupVault: { id: "item", itemId: "item", leaf: "leaf", gameId: "game", exitHash: "exit" },
 };
 
 /** Lists the addresses and things that an event names. */

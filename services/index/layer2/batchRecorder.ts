@@ -122,7 +122,7 @@ async function execute(
     // A transaction has the hash of its receipt; an entry has none, and is named by its place.
     const parts =
       "signed" in step
-        ? [encodeTransaction(step.signed.transaction), ...step.signed.signatures]
+        ? [encodeTransaction(step.signed.transaction), step.signed.signature ?? "0x"]
         : [hash, toBeHex(position, 4)];
     const place = {
       key: eventKey(time, POSITION, block, position),

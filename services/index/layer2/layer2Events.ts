@@ -1,13 +1,15 @@
+import { keccak256 } from "ethers";
 import { bytesToHex, wordToHex } from "../../../protocol/hex";
 import type { BatchReplay } from "../../../protocol/layer2/batches/batchReplay";
-import type { Leaf } from "../../../protocol/layer2/ledger/leaves";
+import { encodeLeaf, type Leaf } from "../../../protocol/layer2/ledger/leaves";
+import { signingOf } from "../../../protocol/layer2/transactions/signing";
 import { RESULT } from "../../../protocol/layer2/transition/result";
 import type { ExecutedStep } from "../../../protocol/layer2/batches/segment";
 import { jsonOf } from "../../../relayer/layer2/sequencer/api/leafJson";
 
 const RESULT_NAMES = new Map<number, string>(Object.entries(RESULT).map(([name, value]) => [value, name]));
 
-/** Address that a leaf belongs to; undefined for games and sessions. */
+/** Address that a leaf belongs to; undefined for games, markets and sessions. */
 export function ownerOf(replay: BatchReplay, leaf: Leaf | undefined): string | undefined {
   if (leaf === undefined) return undefined;
   if ("owner" in leaf) return bytesToHex(leaf.owner);
@@ -17,7 +19,7 @@ export function ownerOf(replay: BatchReplay, leaf: Leaf | undefined): string | u
 export const fieldsOf = (value: object): Record<string, unknown> =>
   jsonOf({ ...value, kind: undefined }) as Record<string, unknown>;
 
-/** Describes the step that a replay has just executed: its fields, its result, and what it did to balances and sessions. */
+/** Describes the step that a replay has just executed: its fields, its result, its signer, and what it did to balances and sessions. */
 export function describeStep(replay: BatchReplay, step: ExecutedStep) {
   const given = "entry" in step ? step.entry : step.signed.transaction;
   const action = given.kind === "Forced" ? (given.transaction ?? given) : given;
@@ -25,7 +27,18 @@ export function describeStep(replay: BatchReplay, step: ExecutedStep) {
   const subjects: string[] = [];
   if (given.kind === "Forced") subjects.push((args.forcedBy = bytesToHex(given.sender)));
   const gains: object[] = [];
-  for (const [index, before] of replay.takeStep()) {
+  const touched = replay.takeStep();
+  const transaction =
+    "signed" in step ? step.signed.transaction : step.entry.kind === "Forced" && step.entry.transaction;
+  if (transaction && step.result === RESULT.Applied) {
+    const before = { leaf: (index: number) => (touched.has(index) ? touched.get(index) : replay.peek(index)) };
+    const signer = signingOf(before, transaction)?.address;
+    if (signer !== undefined) {
+      args.signerSlot = transaction.signerSlot ?? 0;
+      subjects.push((args.signer = bytesToHex(signer)));
+    }
+  }
+  for (const [index, before] of touched) {
     const after = replay.peek(index);
     const leaf = after ?? before;
     // Anybody can name anybody's leaves in a transaction that is refused.
@@ -33,19 +46,22 @@ export function describeStep(replay: BatchReplay, step: ExecutedStep) {
     const owner = ownerOf(replay, leaf);
     subjects.push(`leaf:${index}`, ...(owner === undefined ? [] : [owner]));
     if ("id" in leaf) subjects.push(`item:${leaf.id}`);
-    if (leaf.kind === "Exit" || leaf.kind === "ItemExit") args.exit = index;
+    if ("gameId" in leaf && !action.kind.startsWith("Session")) subjects.push(`game:${leaf.gameId}`);
+    if (leaf.kind.endsWith("Exit")) args.exit = index;
+    if ("receiver" in leaf) subjects.push(bytesToHex(leaf.receiver));
+    if (leaf.kind === "Exit") subjects.push(`exit:${(args.exitHash = keccak256(encodeLeaf(leaf)))}`);
     if (leaf.kind === "Balance") {
       const amount = leaf.amount - (before?.kind === "Balance" ? before.amount : 0n);
       if (amount !== 0n) gains.push({ owner, asset: leaf.asset, amount: `${amount}` });
     }
-    if ("opening" in leaf && action.kind.startsWith("Session")) {
+    if ("opening" in leaf && (action.kind.startsWith("Session") || action.kind === "GiveSeat")) {
       const game = replay.peek(leaf.game);
       const sessionId = wordToHex(leaf.opening);
       subjects.push(`session:${sessionId}`, ...(action.kind === "SessionOpen" ? [`table:${index}`] : []));
       Object.assign(args, {
         ...{ sessionId, session: index },
         gameId: game?.kind === "Game" ? `${game.gameId}` : undefined,
-        seats: leaf.balances.flatMap((balance) => ownerOf(replay, replay.peek(balance)) ?? []),
+        seats: leaf.seats.flatMap(({ balance }) => ownerOf(replay, replay.peek(balance)) ?? []),
         state: leaf.joined === leaf.players ? bytesToHex(leaf.state) : undefined,
       });
     }

@@ -1,6 +1,7 @@
 import { createRequire } from "node:module";
 import { task } from "hardhat/config";
 import type { RollupContracts } from "../../../deploy/record/deployedContracts";
+import { servedAt } from "../../../relayer/layer2/contract/servedAt";
 import { timeInWords } from "../../explain";
 import { openRollup } from "../layer2";
 import { TaskError } from "../../taskError";
@@ -32,7 +33,7 @@ withCommonParams(
   task("layer2:escape", "Pays what an account has on a layer 2 that nobody serves any more, from chain data alone"),
 )
   .addOptionalParam("account", "Whose leaves are paid, from whoever sends; default: those of the account that sends")
-  .addFlag("all", "Pay everybody, and the games' fees")
+  .addFlag("all", "Pay everybody, and the earnings of games and markets")
   .addOptionalParam("endpoints", ENDPOINTS_HELP)
   .addOptionalParam("node", NODE_HELP)
   .addFlag("dryRun", "Send nothing: only say what would be paid")
@@ -68,13 +69,10 @@ withCommonParams(
 
 /** Refuses while layer 2 is served, or may be served again. */
 async function requireEnd(session: Session, { rollup }: RollupContracts): Promise<void> {
-  const { frozen, postedAt, queue, queueLength } = await rollup.head();
-  if (frozen) return;
-  let since = postedAt;
-  if (queue < queueLength) {
-    const { queuedAt } = await rollup.entryOf(queue);
-    if (queuedAt < since) since = queuedAt;
-  }
+  const head = await rollup.head();
+  if (head.frozen) return;
+  const since = await servedAt(head, rollup);
+  if (since === undefined) throw new TaskError("layer 2 is not launched: it has taken no deposit yet");
   const from = since + (await rollup.OPEN_SECONDS()) + (await rollup.CHALLENGE_SECONDS());
   if ((await session.time()) >= from) return;
   throw new TaskError(

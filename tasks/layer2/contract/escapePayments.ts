@@ -1,9 +1,10 @@
-import { getAddress, hexlify } from "ethers";
+import { ZeroAddress, getAddress, getBytes, hexlify, keccak256 } from "ethers";
 import type { RollupContracts } from "../../../deploy/record/deployedContracts";
 import { decodeEntry } from "../../../protocol/layer2/transactions/entries";
 import { decodeLeaf, type Leaf, type LeafOf } from "../../../protocol/layer2/ledger/leaves";
 import type { ProvenLeaf, Replica } from "../../../relayer/layer2/follower/replica/replica";
 import { abiBatch, firstBatch } from "../../../relayer/layer2/contract/rollupCalls";
+import { earningsOf } from "../earnings";
 import { assetOf } from "../layer2";
 import { TaskError } from "../../taskError";
 import type { Session } from "../../session";
@@ -94,7 +95,7 @@ async function paymentOf(scene: Scene, index: number): Promise<Payment | undefin
       return { what: await pays(scene, content, account.content.owner), data };
     }
     case "Session": {
-      const seats = content.balances.slice(0, content.joined).map((seat) => named(scene, seat, "Balance"));
+      const seats = content.seats.slice(0, content.joined).map(({ balance }) => named(scene, balance, "Balance"));
       const accounts = seats.map(({ content: { account } }) => named(scene, account, "Account"));
       if (!accounts.some(({ content: { owner } }) => isOf(scene, owner))) return undefined;
       const game = named(scene, content.game, "Game");
@@ -103,18 +104,22 @@ async function paymentOf(scene: Scene, index: number): Promise<Payment | undefin
       return { what: `pay the ${content.joined} players of a session, as its rules say`, data };
     }
     case "Game":
-    case "FeeExit": {
-      const fees = content.kind === "Game" ? content.fees : content.amount;
-      if (fees === 0n || scene.owner !== undefined) return undefined;
+    case "FeeExit":
+    case "Market":
+    case "MarketExit": {
+      const { amount, earner } = earningsOf(content);
+      if (amount === 0n || scene.owner !== undefined) return undefined;
       const { show } = await assetOf(scene.session, contracts, content.asset);
       const data = abi.encodeFunctionData("claimFees", [batch, leaf] as never);
-      return { what: `pass on ${show(fees)} that game ${content.gameId} has earned`, data };
+      return { what: `pass on ${show(amount)} that ${earner} has earned`, data };
     }
     case "Exit":
     case "ItemExit": {
-      if (!isOf(scene, content.owner)) return undefined;
+      const advance = content.kind === "Exit" ? await contracts.vault.advanceOf(keccak256(found.leaf)) : undefined;
+      const paid = advance === undefined || advance.payer === ZeroAddress ? content.receiver : getBytes(advance.payer);
+      if (!isOf(scene, content.owner) && !isOf(scene, paid)) return undefined;
       const data = abi.encodeFunctionData("claimExit", [batch, leaf] as never);
-      return { what: await pays(scene, content, content.owner), data };
+      return { what: await pays(scene, content, paid), data };
     }
   }
 }
@@ -144,7 +149,7 @@ export async function refund(
   const refunded: bigint[] = [];
   for (const [number, bytes] of waiting) {
     const entry = decodeEntry(bytes);
-    if (entry === undefined || entry.kind === "Forced" || entry.kind === "ListGame") continue;
+    if (entry === undefined || !("to" in entry)) continue;
     const to = getAddress(hexlify(entry.to));
     if ((scene.owner !== undefined && scene.owner !== to) || (await vault.isRefunded(number))) continue;
     const what = `Entry ${number}: give back to ${to} what it brought`;

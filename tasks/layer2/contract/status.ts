@@ -3,6 +3,8 @@ import { task } from "hardhat/config";
 import { openRollup, sequencerUrl, type SequencerArgs } from "../layer2";
 import { onLayer2 } from "../onLayer2";
 import { SequencerApi } from "../../../sdk/layer2/sequencerApi";
+import { MICROS } from "../../../protocol/layer2/batches/workClock";
+import { servedAt } from "../../../relayer/layer2/contract/servedAt";
 import { timeInWords } from "../../explain";
 import { openSession } from "../../session";
 import { parseAccount } from "../../parseValues";
@@ -18,12 +20,16 @@ export interface RollupStatus {
   readonly postedAt: bigint;
   /** Entries of the queue that no batch has consumed. */
   readonly waiting: bigint;
-  /** Unix seconds from which any account with a bond may post, where no batch comes. */
-  readonly opensAt: bigint;
+  /** Unix seconds from which any account with a bond may post, where no batch comes; undefined before the launch. */
+  readonly opensAt: bigint | undefined;
+  /** Seconds by which the queue's clock is ahead. */
+  readonly backlog: bigint;
+  /** Wei that a deposit costs now. */
+  readonly price: bigint;
   readonly frozen: boolean;
 }
 
-withCommonParams(task("layer2:status", "Shows where layer 2 stands: batches, queue, posting, bonds"))
+withCommonParams(task("layer2:status", "Shows where layer 2 stands: launch, batches, queue, posting, bonds"))
   .addOptionalParam("sequencer", "URL of a sequencer to ask as well; default: SEQUENCER_URL, or none")
   .addOptionalParam("poster", "Show this account's bond; default: that of the account that sends")
   .setAction(async (args: StatusArgs, hre): Promise<RollupStatus> => {
@@ -31,17 +37,24 @@ withCommonParams(task("layer2:status", "Shows where layer 2 stands: batches, que
     const { rollup, vault } = await openRollup(session);
     const head = await rollup.head();
     const [window, open] = [await rollup.CHALLENGE_SECONDS(), await rollup.OPEN_SECONDS()];
-    const opensAt = head.postedAt + open;
+    const since = await servedAt(head, rollup);
+    const opensAt = since === undefined ? undefined : since + open;
+    const [ahead, price] = [(await rollup.queueUntil()) / MICROS - (await session.time()), await rollup.depositPrice()];
+    const backlog = ahead > 0n ? ahead : 0n;
     const waiting = head.queueLength - head.queue;
     const say = session.say;
 
     say(`Rollup ${await rollup.getAddress()}, vault ${await vault.getAddress()}`);
     if (head.frozen) say("  FROZEN: everyone leaves against the state of this batch");
-    say(`  latest batch ${head.number}, posted ${timeInWords(head.postedAt)} in block ${head.blockNumber}`);
-    say(`  final from ${timeInWords(head.postedAt + window)} on; its clock stands at ${timeInWords(head.time)}`);
-    say(`  queue: ${head.queueLength} entries, ${waiting} of them waiting`);
-    if (!head.frozen) say(`  without another batch, every bond may post from ${timeInWords(opensAt)} on`);
-    say(`  an entry costs ${formatEther(await rollup.depositPrice())} BNB`);
+    if (opensAt === undefined) {
+      say("  not launched: it waits for its sequencer's first batch, and takes no deposit or listing before");
+    } else {
+      say(`  latest batch ${head.number}, posted ${timeInWords(head.postedAt)} in block ${head.blockNumber}`);
+      say(`  final from ${timeInWords(head.postedAt + window)} on; its clock stands at ${timeInWords(head.time)}`);
+      if (!head.frozen) say(`  without another batch, every bond may post from ${timeInWords(opensAt)} on`);
+    }
+    say(`  queue: ${head.queueLength} entries, ${waiting} of them waiting; backlog ${backlog} s`);
+    say(`  an entry costs ${formatEther(price)} BNB; a backlog above a minute raises that`);
 
     const poster = args.poster === undefined ? (await session.signer()).address : parseAccount("poster", args.poster);
     const { bond, leavingAt, sequencer } = await rollup.posterOf(poster);
@@ -56,5 +69,5 @@ withCommonParams(task("layer2:status", "Shows where layer 2 stands: batches, que
       say(`  posted ${info.posted}, certified ${info.certified}, final ${info.final}; data in ${info.mode}`);
     }
     const { number, postedAt, frozen } = head;
-    return { number, postedAt, waiting, opensAt, frozen };
+    return { number, postedAt, waiting, opensAt, backlog, price, frozen };
   });

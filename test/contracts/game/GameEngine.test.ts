@@ -701,7 +701,7 @@ describe("GameEngine", () => {
     it("takes the rake that the game had when the session was created, whoever its developer is by now", async () => {
       const fixture = await loaded();
       const { engine, registry, rules, alice } = fixture;
-      await registry.registerGame(await rules.getAddress(), 1_000, 1_000_000, "");
+      await registry.registerGame(await rules.getAddress(), 1_000, 1_000_000, "", 0);
       await play(fixture, {}, 2n);
       await engine.connect(alice).playGame(1, scripted("finish", "nothing", [10_000, 0]));
       expect(await engine.owed(alice, BNB)).to.equal((POT * 9n) / 10n);

@@ -32,7 +32,7 @@ async function deployQuests(): Promise<QuestFixture> {
     await assets.getAddress(),
     ZeroAddress,
   ]);
-  await registry.connect(developer).registerGame(await rules.getAddress(), RAKE_BPS, 1_000_000, "");
+  await registry.connect(developer).registerGame(await rules.getAddress(), RAKE_BPS, 1_000_000, "", 0);
   const items: bigint[] = [];
   for (const gameId of [1n, 2n]) {
     await registry.connect(developer).setOperator(gameId, quests, true);
@@ -143,16 +143,33 @@ describe("GameQuests", () => {
     it("reverts for an unknown quest, and from the second after its end on", async () => {
       const fixture = await loaded();
       const { quests, alice } = fixture;
-      await expect(quests.connect(alice).claimQuest(1, []))
+      await expect(quests.connect(alice).claimQuest(1, alice, []))
         .to.be.revertedWithCustomError(quests, "UnknownQuest")
         .withArgs(1);
       await define(fixture);
       const sessionId = await settle(fixture);
       const { until } = (await quests.questOf(1)).terms;
       await time.setNextBlockTimestamp(until + 1n);
-      await expect(quests.connect(alice).claimQuest(1, [sessionId]))
+      await expect(quests.connect(alice).claimQuest(1, alice, [sessionId]))
         .to.be.revertedWithCustomError(quests, "QuestEndPassed")
         .withArgs(until, until + 1n);
+    });
+
+    it("may be made by anyone for a player, who gets the reward, once", async () => {
+      const fixture = await loaded();
+      const { quests, alice, players, assets, sword } = fixture;
+      await define(fixture);
+      const [sessionId, helper] = [await settle(fixture), players[5]!];
+      await expect(quests.connect(alice).claimQuest(1, helper, [sessionId]))
+        .to.be.revertedWithCustomError(quests, "SessionNotCounted")
+        .withArgs(sessionId, helper);
+      await expect(quests.connect(helper).claimQuest(1, alice, [sessionId]))
+        .to.emit(quests, "QuestClaimed")
+        .withArgs(1, alice, sword, 3);
+      expect(await assets.balanceOfBatch([alice, helper], [sword, sword])).to.deep.equal([3n, 0n]);
+      await expect(quests.connect(alice).claimQuest(1, alice, [sessionId]))
+        .to.be.revertedWithCustomError(quests, "QuestClaimedAlready")
+        .withArgs(1, alice);
     });
 
     it("may be made in the quest's last second", async () => {
@@ -161,7 +178,7 @@ describe("GameQuests", () => {
       await define(fixture);
       const sessionId = await settle(fixture);
       await time.setNextBlockTimestamp((await quests.questOf(1)).terms.until);
-      await quests.connect(alice).claimQuest(1, [sessionId]);
+      await quests.connect(alice).claimQuest(1, alice, [sessionId]);
       expect(await assets.balanceOf(alice, sword)).to.equal(3);
     });
 
@@ -170,11 +187,11 @@ describe("GameQuests", () => {
       const { quests, alice, bob, players, engine } = fixture;
       await define(fixture);
       const sessionId = await settle(fixture);
-      for (const player of [alice, bob]) await quests.connect(player).claimQuest(1, [sessionId]);
-      await expect(quests.connect(alice).claimQuest(1, [sessionId]))
+      for (const player of [alice, bob]) await quests.connect(player).claimQuest(1, player, [sessionId]);
+      await expect(quests.connect(alice).claimQuest(1, alice, [sessionId]))
         .to.be.revertedWithCustomError(quests, "QuestClaimedAlready")
         .withArgs(1, alice);
-      await expect(quests.connect(players[2]!).claimQuest(1, []))
+      await expect(quests.connect(players[2]!).claimQuest(1, players[2]!, []))
         .to.be.revertedWithCustomError(quests, "QuestExhausted")
         .withArgs(1);
       expect(await quests.hasClaimed(1, bob)).to.equal(true);
@@ -200,11 +217,11 @@ describe("GameQuests", () => {
         [999n, alice],
         [settled, players[2]!],
       ] as const) {
-        await expect(quests.connect(player).claimQuest(1, [sessionId]))
+        await expect(quests.connect(player).claimQuest(1, player, [sessionId]))
           .to.be.revertedWithCustomError(quests, "SessionNotCounted")
           .withArgs(sessionId, player);
       }
-      await quests.connect(alice).claimQuest(1, [settled]);
+      await quests.connect(alice).claimQuest(1, alice, [settled]);
     });
 
     it("counts what was settled and granted in the second of the quest's definition", async () => {
@@ -222,7 +239,7 @@ describe("GameQuests", () => {
       const { since } = await quests.questOf(1);
       expect((await engine.sessionOf(sessionId)).endedAt).to.equal(since);
       expect(await quests.earnedAt(1, alice, 0)).to.equal(since);
-      await quests.connect(alice).claimQuest(1, [sessionId]);
+      await quests.connect(alice).claimQuest(1, alice, [sessionId]);
     });
 
     it("counts no session twice", async () => {
@@ -235,14 +252,14 @@ describe("GameQuests", () => {
         [[second, first], first, second],
         [[0n], 0n, 0n],
       ] as const) {
-        await expect(quests.connect(alice).claimQuest(1, [...ids]))
+        await expect(quests.connect(alice).claimQuest(1, alice, [...ids]))
           .to.be.revertedWithCustomError(quests, "SessionsNotAscending")
           .withArgs(current, previous);
       }
-      await expect(quests.connect(alice).claimQuest(1, Array<bigint>(101).fill(first)))
+      await expect(quests.connect(alice).claimQuest(1, alice, Array<bigint>(101).fill(first)))
         .to.be.revertedWithCustomError(quests, "QuestTooLong")
         .withArgs(101, 100);
-      await quests.connect(alice).claimQuest(1, [first, second]);
+      await quests.connect(alice).claimQuest(1, alice, [first, second]);
     });
 
     it("reverts where too few were played or won: an equal share is no victory", async () => {
@@ -250,15 +267,15 @@ describe("GameQuests", () => {
       const { quests, alice, bob } = fixture;
       await define(fixture, { played: 2, won: 1 });
       const [draw, lost] = [await settle(fixture, [5_000, 5_000]), await settle(fixture)];
-      await expect(quests.connect(bob).claimQuest(1, [lost]))
+      await expect(quests.connect(bob).claimQuest(1, bob, [lost]))
         .to.be.revertedWithCustomError(quests, "QuestNotFulfilled")
         .withArgs(1, 1);
-      await expect(quests.connect(alice).claimQuest(1, [draw, lost]))
+      await expect(quests.connect(alice).claimQuest(1, alice, [draw, lost]))
         .to.be.revertedWithCustomError(quests, "QuestNotFulfilled")
         .withArgs(2, 0);
-      await quests.connect(bob).claimQuest(1, [draw, lost]);
+      await quests.connect(bob).claimQuest(1, bob, [draw, lost]);
       const won = await settle(fixture, [5_001, 4_999]);
-      await quests.connect(alice).claimQuest(1, [draw, won]);
+      await quests.connect(alice).claimQuest(1, alice, [draw, won]);
     });
 
     it("mints the reward to the player", async () => {
@@ -266,7 +283,7 @@ describe("GameQuests", () => {
       const { quests, assets, bob, sword } = fixture;
       await define(fixture, { won: 1 });
       const sessionId = await settle(fixture);
-      await expect(quests.connect(bob).claimQuest(1, [sessionId]))
+      await expect(quests.connect(bob).claimQuest(1, bob, [sessionId]))
         .to.emit(quests, "QuestClaimed")
         .withArgs(1, bob, sword, 3);
       expect(await assets.balanceOf(bob, sword)).to.equal(3);
@@ -278,7 +295,7 @@ describe("GameQuests", () => {
       await define(fixture);
       const sessionId = await settle(fixture);
       await registry.connect(developer).setOperator(1, quests, false);
-      await expect(quests.connect(alice).claimQuest(1, [sessionId]))
+      await expect(quests.connect(alice).claimQuest(1, alice, [sessionId]))
         .to.be.revertedWithCustomError(assets, "NotAuthorizedForGame")
         .withArgs(1, quests);
       expect(await quests.hasClaimed(1, alice)).to.equal(false);
@@ -291,11 +308,11 @@ describe("GameQuests", () => {
       await define(fixture, { played: 1 }, bob);
       const sessionId = await settle(fixture);
       await registry.connect(developer).setOperator(1, bob, false);
-      await expect(quests.connect(alice).claimQuest(1, [sessionId]))
+      await expect(quests.connect(alice).claimQuest(1, alice, [sessionId]))
         .to.be.revertedWithCustomError(quests, "QuestDefinerGone")
         .withArgs(1, bob);
       await registry.connect(developer).setOperator(1, bob, true);
-      await quests.connect(alice).claimQuest(1, [sessionId]);
+      await quests.connect(alice).claimQuest(1, alice, [sessionId]);
     });
 
     it("ends with the developer that defined it, though the next one admits this contract", async () => {
@@ -306,7 +323,7 @@ describe("GameQuests", () => {
       await registry.connect(developer).offerDeveloper(1, bob);
       await registry.connect(bob).acceptDeveloper(1);
       await registry.connect(bob).setOperator(1, quests, true);
-      await expect(quests.connect(alice).claimQuest(1, [sessionId]))
+      await expect(quests.connect(alice).claimQuest(1, alice, [sessionId]))
         .to.be.revertedWithCustomError(quests, "QuestDefinerGone")
         .withArgs(1, developer);
     });
@@ -318,16 +335,19 @@ describe("GameQuests", () => {
       const before = await quests.earnedAt(1, alice, 2);
       await define(fixture, { achievements: 6n });
       const { since } = await quests.questOf(1);
-      await expect(quests.connect(alice).claimQuest(1, []))
+      await expect(quests.connect(alice).claimQuest(1, alice, []))
         .to.be.revertedWithCustomError(quests, "AchievementMissing")
         .withArgs(1, 0, since);
       await quests.connect(developer).grantAchievements(1, alice, 2n);
-      await expect(quests.connect(alice).claimQuest(1, []))
+      await expect(quests.connect(alice).claimQuest(1, alice, []))
         .to.be.revertedWithCustomError(quests, "AchievementMissing")
         .withArgs(2, before, since);
       await quests.connect(developer).grantAchievements(1, alice, 4n);
-      await quests.connect(alice).claimQuest(1, []);
-      await expect(quests.connect(bob).claimQuest(1, [])).to.be.revertedWithCustomError(quests, "AchievementMissing");
+      await quests.connect(alice).claimQuest(1, alice, []);
+      await expect(quests.connect(bob).claimQuest(1, bob, [])).to.be.revertedWithCustomError(
+        quests,
+        "AchievementMissing",
+      );
     });
   });
 
@@ -400,7 +420,7 @@ describe("GameQuests", () => {
       const fixture = await loaded();
       const { quests, registry, engine, developer, alice, bob } = fixture;
       const plain = await deploy<TicTacToe>("TicTacToe");
-      await registry.connect(developer).registerGame(await plain.getAddress(), 0, 1_000_000, "");
+      await registry.connect(developer).registerGame(await plain.getAddress(), 0, 1_000_000, "", 0);
       const sessionId = await play(fixture, { stake: 0n }, 3n);
       const moves: readonly (readonly [Signer, string])[] = [
         [alice, "0x00"],

@@ -33,19 +33,19 @@ describe("GameRegistry", () => {
   describe("registerGame", () => {
     it("reverts for a rake above the highest", async () => {
       const { registry, rules } = await loadFixture(deployGames);
-      await expect(registry.registerGame(await rules.getAddress(), 1_001, 1_000_000, ""))
+      await expect(registry.registerGame(await rules.getAddress(), 1_001, 1_000_000, "", 0))
         .to.be.revertedWithCustomError(registry, "RakeTooHigh")
         .withArgs(1_001, 1_000);
-      await registry.registerGame(await rules.getAddress(), 1_000, 1_000_000, "");
+      await registry.registerGame(await rules.getAddress(), 1_000, 1_000_000, "", 0);
       expect(await registry.MAX_RAKE_BPS()).to.equal(1_000);
     });
 
     it("reverts for code that is not pure, and for none", async () => {
       const { registry, alice } = await loadFixture(deployGames);
-      await expect(registry.registerGame(alice, 0, 1_000_000, ""))
+      await expect(registry.registerGame(alice, 0, 1_000_000, "", 0))
         .to.be.revertedWithCustomError(registry, "NoCode")
         .withArgs(alice);
-      await expect(registry.registerGame(registry, 0, 1_000_000, "")).to.be.revertedWithCustomError(
+      await expect(registry.registerGame(registry, 0, 1_000_000, "", 0)).to.be.revertedWithCustomError(
         registry,
         "ImpureCode",
       );
@@ -55,7 +55,7 @@ describe("GameRegistry", () => {
     it("numbers games from 1 on, and tells all of them", async () => {
       const { registry, rules, developer, alice } = await loadFixture(deployGames);
       expect(await registry.gameCount()).to.equal(1);
-      const sent = registry.connect(alice).registerGame(await rules.getAddress(), 7, 1_000_000, "ipfs://two");
+      const sent = registry.connect(alice).registerGame(await rules.getAddress(), 7, 1_000_000, "ipfs://two", 0);
       await expect(sent).to.emit(registry, "MetadataSet").withArgs(2, "ipfs://two");
       const { rules: copy } = await registry.gameOf(2);
       await expect(sent).to.emit(registry, "GameRegistered").withArgs(2, alice, copy, 7, 1_000_000);
@@ -76,6 +76,15 @@ describe("GameRegistry", () => {
       expect(await registry.rulesForNew(2)).to.deep.equal([copy, (await registry.gameOf(2)).callGas]);
     });
 
+    it("reverts if the game would get another number than its developer expects", async () => {
+      const { registry, rules } = await loadFixture(deployGames);
+      const register = async (expected: number) =>
+        registry.registerGame(await rules.getAddress(), 0, 1_000_000, "", expected);
+      await expect(register(3)).to.be.revertedWithCustomError(registry, "OtherGameId").withArgs(2, 3);
+      await register(2);
+      await expect(register(2)).to.be.revertedWithCustomError(registry, "OtherGameId").withArgs(3, 2);
+    });
+
     it("runs a copy of the rules, with the same code at an address of its own", async () => {
       const { registry, rules } = await loadFixture(deployGames);
       const { rules: copy } = await registry.gameOf(1);
@@ -86,13 +95,14 @@ describe("GameRegistry", () => {
     it("cannot be made to give anybody another's number, whichever rules it registers", async () => {
       const { registry, rules, developer, alice } = await loadFixture(deployGames);
       // In the white paper the caller chooses the number; here the same rules become another game.
-      await registry.connect(alice).registerGame(await rules.getAddress(), 0, 1_000_000, "mine");
-      await registry.connect(alice).registerGame((await registry.gameOf(1)).rules, 0, 1_000_000, "mine");
+      await registry.connect(alice).registerGame(await rules.getAddress(), 0, 1_000_000, "mine", 0);
+      await registry.connect(alice).registerGame((await registry.gameOf(1)).rules, 0, 1_000_000, "mine", 0);
       expect(registry.interface.getFunction("registerGame").inputs.map(({ name }) => name)).to.deep.equal([
         "rules",
         "rakeBps",
         "callGas",
         "uri",
+        "expectedId",
       ]);
       const game = await registry.gameOf(1);
       expect(game.developer).to.equal(developer);
@@ -125,7 +135,7 @@ describe("GameRegistry", () => {
       await expect(registry.callGameFunction(1, "0x123456"))
         .to.be.revertedWithCustomError(registry, "NotAGameFunction")
         .withArgs("0x12345600");
-      await expect(registry.registerGame(await gold.getAddress(), 0, 1_000_000, "")).to.be.revertedWithCustomError(
+      await expect(registry.registerGame(await gold.getAddress(), 0, 1_000_000, "", 0)).to.be.revertedWithCustomError(
         registry,
         "ImpureCode",
       );
@@ -314,7 +324,7 @@ describe("GameRegistry", () => {
       await expect(registry.setShares(5_000, 4_000, 1_000))
         .to.emit(registry, "SharesSet")
         .withArgs(5_000, 4_000, 1_000);
-      await registry.connect(alice).registerGame(await rules.getAddress(), 0, 1_000_000, "");
+      await registry.connect(alice).registerGame(await rules.getAddress(), 0, 1_000_000, "", 0);
       const { developerBps, stakersBps, treasuryBps } = SHARES;
       const before = [await developer.getAddress(), developerBps, stakersBps, treasuryBps];
       expect(await registry.sharesOf(1)).to.deep.equal(before);

@@ -19,7 +19,7 @@ describe("GameRevenue", () => {
         .withArgs(alice);
       await registry.connect(developer).setOperator(1, alice, true);
       await revenue.connect(alice).credit(1, BNB, SALE, { value: SALE });
-      await registry.connect(alice).registerGame((await registry.gameOf(1)).rules, 0, 1_000_000, "");
+      await registry.connect(alice).registerGame((await registry.gameOf(1)).rules, 0, 1_000_000, "", 0);
       await expect(revenue.connect(developer).credit(2, BNB, SALE, { value: SALE }))
         .to.be.revertedWithCustomError(revenue, "AccessManagedUnauthorized")
         .withArgs(developer);

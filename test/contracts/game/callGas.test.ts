@@ -13,7 +13,7 @@ const ROUNDS = 5;
 describe("The gas that a game names for its calls", () => {
   it("is 10,000 to 1,000,000", async () => {
     const { registry, rules } = await loadFixture(deployGames);
-    const register = async (callGas: number) => registry.registerGame(await rules.getAddress(), 0, callGas, "");
+    const register = async (callGas: number) => registry.registerGame(await rules.getAddress(), 0, callGas, "", 0);
     for (const callGas of [9_999, 1_000_001]) {
       await expect(register(callGas))
         .to.be.revertedWithCustomError(registry, "CallGasOutOfRange")
@@ -27,8 +27,8 @@ describe("The gas that a game names for its calls", () => {
     const fixture = await loadFixture(deployGames);
     const { registry, engine, rules, alice, bob } = fixture;
     const { address, gas } = await deployFurnace(ROUNDS);
-    await registry.registerGame(address, 0, gas, "");
-    await registry.registerGame(address, 0, gas - 1, "");
+    await registry.registerGame(address, 0, gas, "", 0);
+    await registry.registerGame(address, 0, gas - 1, "", 0);
     const call = rules.interface.encodeFunctionData("outcome", ["0x00"]);
     await registry.callGameFunction(2, call);
     await expect(registry.callGameFunction(3, call))
@@ -56,7 +56,7 @@ describe("The gas that a game names for its calls", () => {
     it(`in a channel ${result}`, async () => {
       const fixture = await loadFixture(deployChannels);
       const { address, gas } = await deployFurnace(ROUNDS);
-      await fixture.registry.registerGame(address, 0, gas - missing, "");
+      await fixture.registry.registerGame(address, 0, gas - missing, "", 0);
       const { rules, callGas } = await fixture.registry.gameOf(2);
       const bout = await Bout.funded(fixture, { gameId: 2n, rules, callGas });
       const state = bout.state({ gameState: "0x01" });

@@ -3,7 +3,7 @@ import { expect } from "chai";
 import { ethers } from "hardhat";
 import type { SessionLeaf } from "../../../protocol/layer2/ledger/leaves";
 import { scripted } from "../../support/contracts/gamesFixture";
-import { segmentOf } from "../../support/layer2/ledger";
+import { NEVER, OPEN_TABLE, segmentOf } from "../../support/layer2/ledger";
 import {
   BNB_ASSET,
   Bank,
@@ -37,8 +37,8 @@ async function played() {
   await bankOf.post();
   const setup = bytesOf(scripted("finish", "nothing", [3, 9_997]));
   const table = { game: GAME_LEAF, stake: 100n, players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup };
-  await bankOf.post([alice.key, { kind: "SessionOpen", item: 0, balance: 2, ...table }, 0n]);
-  await bankOf.post([bob.key, { kind: "SessionJoin", item: 0, session: SESSION, balance: 4 }, 0n]);
+  await bankOf.post([alice.key, { kind: "SessionOpen", ...OPEN_TABLE, balance: 2, ...table }, 0n]);
+  await bankOf.post([bob.key, { kind: "SessionJoin", item: 0, session: SESSION, balance: 4, validUntil: NEVER }, 0n]);
   const { opening } = bankOf.ledger.committedLeaf(SESSION) as SessionLeaf;
   const seatOf = (seat: number) => ({
     ...{ batch: bankOf.layer2.latest.batch, seat, session: bankOf.proof(SESSION), game: bankOf.proof(GAME_LEAF) },
@@ -46,7 +46,7 @@ async function played() {
   });
   const running = seatOf(1);
   await bankOf.layer2.run([segmentOf(0, [{ kind: "SessionSettle", session: SESSION }])], { answer: scriptedAnswer });
-  return { ...fixture, bankOf, quests, terms, opening, running, lost: seatOf(0), won: seatOf(1) };
+  return { ...fixture, bankOf, quests, terms, opening, running, seatOf, lost: seatOf(0), won: seatOf(1) };
 }
 
 describe("a finished session of layer 2", () => {
@@ -55,24 +55,36 @@ describe("a finished session of layer 2", () => {
     await bankOf.finalize();
     const by = ({ key }: typeof bob) => quests.connect(new ethers.Wallet(key, ethers.provider));
     await quests.recordLayer2Session(lost);
-    await expect(by(alice).claimQuest(1, [opening]))
+    await expect(by(alice).claimQuest(1, alice.address, [opening]))
       .to.be.revertedWithCustomError(quests, "QuestNotFulfilled")
       .withArgs(1, 0);
-    await expect(by(bob).claimQuest(1, [opening]))
+    await expect(by(bob).claimQuest(1, bob.address, [opening]))
       .to.be.revertedWithCustomError(quests, "SessionNotCounted")
       .withArgs(opening, bob.address);
     await expect(quests.recordLayer2Session(won))
       .to.emit(quests, "AchievementsEarned")
       .withArgs(GAME, bob.address, 9_997, opening);
-    await expect(by(bob).claimQuest(1, [opening, opening]))
+    await expect(by(bob).claimQuest(1, bob.address, [opening, opening]))
       .to.be.revertedWithCustomError(quests, "SessionsNotAscending")
       .withArgs(opening, opening);
-    await by(bob).claimQuest(1, [opening]);
+    await by(bob).claimQuest(1, bob.address, [opening]);
     expect(await assets.balanceOf(bob.address, sword)).to.equal(3n);
     await quests.defineQuest(terms);
-    await expect(by(bob).claimQuest(2, [opening]))
+    await expect(by(bob).claimQuest(2, bob.address, [opening]))
       .to.be.revertedWithCustomError(quests, "SessionNotCounted")
       .withArgs(opening, bob.address);
+  });
+
+  it("counts a seat for one owner, though its account changes hands", async () => {
+    const { bankOf, quests, opening, seatOf, won } = await load(played);
+    const heir = somebody(2).address;
+    await bankOf.post([bob.key, { kind: "ChangeOwner", account: 3, to: bytesOf(heir) }, 1n]);
+    await bankOf.finalize();
+    await quests.recordLayer2Session(won);
+    await quests.recordLayer2Session(won);
+    await expect(quests.recordLayer2Session(seatOf(1)))
+      .to.be.revertedWithCustomError(quests, "SessionNotCounted")
+      .withArgs(opening, heir);
   });
 
   it("is not recorded before it is final, while it runs, or for another seat", async () => {

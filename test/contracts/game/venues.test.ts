@@ -7,7 +7,7 @@ import { RESULT } from "../../../protocol/layer2/transition/result";
 import type { RulesAnswer, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
 import type { Transaction } from "../../../protocol/layer2/transactions/transactions";
 import { DEED, PHASE, STAKE, deployGames, play, scripted } from "../../support/contracts/gamesFixture";
-import { TIME, crypto, player, run, segmentOf, sign } from "../../support/layer2/ledger";
+import { NEVER, OPEN_TABLE, TIME, crypto, player, run, segmentOf, sign } from "../../support/layer2/ledger";
 import { scriptedAnswer } from "../../support/layer2/vault";
 import { Bout, deployChannels } from "../../support/contracts/stateChannels";
 
@@ -21,7 +21,7 @@ const [WIN, UNLAWFUL] = [
 /** Engine and channels, each with the scripted rules as a game without rake. */
 async function venues() {
   const [games, channels] = [await deployGames(), await deployChannels()];
-  for (const { registry } of [games, channels]) await registry.registerGame(games.rules, 0, CALL_GAS, "");
+  for (const { registry } of [games, channels]) await registry.registerGame(games.rules, 0, CALL_GAS, "", 0);
   return { games, channels };
 }
 
@@ -78,7 +78,7 @@ function onLayer2(state: string, seconds: number): readonly bigint[] {
   run(ledger, segmentOf(3), entries);
   const open: Transaction = {
     kind: "SessionOpen",
-    item: 0,
+    ...OPEN_TABLE,
     balance: 2,
     game: 5,
     stake: STAKE,
@@ -86,7 +86,7 @@ function onLayer2(state: string, seconds: number): readonly bigint[] {
     ...TIMES,
     setup: getBytes(state),
   };
-  const join: Transaction = { kind: "SessionJoin", item: 0, session: 6, balance: 4 };
+  const join: Transaction = { kind: "SessionJoin", item: 0, session: 6, balance: 4, validUntil: NEVER };
   for (const [{ key }, transaction] of [
     [alice, open],
     [bob, join],
@@ -95,8 +95,14 @@ function onLayer2(state: string, seconds: number): readonly bigint[] {
     expect(run(ledger, segment, [], {}, answer).transactions).to.deep.equal([RESULT.Applied]);
   }
   const later = TIME + BigInt(seconds);
-  for (const kind of ["SessionTimeout", "SessionSettle"] as const) {
-    run(ledger, segmentOf(0, [{ kind, session: 6 }]), [], { time: later, queueTime: later }, answer);
+  const send = (kind: "SessionTimeout" | "SessionSettle", at: bigint) =>
+    run(ledger, segmentOf(0, [{ kind, session: 6 }]), [], { time: at, queueTime: at }, answer);
+  // So late a time-out gives an open turn again; the prompt one after that decides.
+  send("SessionTimeout", later);
+  const session = ledger.committedLeaf(6);
+  if (session?.kind === "Session") {
+    send("SessionTimeout", session.deadline + 1n);
+    send("SessionSettle", session.deadline + 1n);
   }
   return [2, 4].map((index) => ledger.leaf(index)).flatMap((leaf) => (leaf?.kind === "Balance" ? [leaf.amount] : []));
 }

@@ -223,9 +223,9 @@ describe("Rollup by blobs", () => {
     const receipt = (await (await rollup.connect(prover).proveFraud(proof)).wait())!;
     const logs = receipt.logs.map((log) => rollup.interface.parseLog(log)!);
     expect(logs.map(({ name, args }) => [name, ...args])).to.deep.equal([
-      ["FraudProven", 1n, posted.hash, await sequencer.getAddress(), await prover.getAddress(), PARAMS.bond / 2n],
+      ["FraudProven", 2n, posted.hash, await sequencer.getAddress(), await prover.getAddress(), PARAMS.bond / 2n],
     ]);
     expect(await rollup.isProvenFalse(posted.hash)).to.equal(true);
-    expect((await rollup.head()).number).to.equal(0n);
+    expect((await rollup.head()).number).to.equal(1n);
   });
 });

@@ -49,12 +49,12 @@ describe("proving fraud", () => {
       const proving = rollup.connect(stranger).proveFraud(layer2.proofOf(posted, at, await prover.getAddress()));
       await expect(proving)
         .to.emit(rollup, "FraudProven")
-        .withArgs(2, posted.hash, await sequencer.getAddress(), await prover.getAddress(), REWARD);
+        .withArgs(3, posted.hash, await sequencer.getAddress(), await prover.getAddress(), REWARD);
       await expect(proving).to.changeEtherBalances([rollup, BURNED, stranger], [-REWARD, REWARD, 0]);
-      const { batch } = layer2.batches[0]!;
+      const { batch } = layer2.batches[1]!;
       const head = await rollup.head();
-      expect([...head]).to.deep.equal([1n, batch.time, 2n, batch.postedAt, batch.blockNumber, 2n, false]);
-      expect(await rollup.batchHashOf(2)).to.equal(ZERO);
+      expect([...head]).to.deep.equal([2n, batch.time, 2n, batch.postedAt, batch.blockNumber, 2n, false]);
+      expect(await rollup.batchHashOf(3)).to.equal(ZERO);
       expect(await rollup.isProvenFalse(posted.hash)).to.equal(true);
       expect((await rollup.posterOf(sequencer)).bond).to.equal(0);
     });
@@ -83,7 +83,7 @@ describe("proving fraud", () => {
       await commit(played, posted, at);
       await expect(rollup.proveFraud(layer2.proofOf(posted, at, await prover.getAddress())))
         .to.be.revertedWithCustomError(rollup, "BatchIsTrue")
-        .withArgs(2, at);
+        .withArgs(3, at);
     }
   });
 
@@ -139,7 +139,7 @@ describe("proving fraud", () => {
     for (const change of [...changes, ...changes, ...changes]) {
       await expect(rollup.proveFraud.staticCall(change()), String(change)).to.be.reverted;
     }
-    expect((await rollup.head()).number).to.equal(2);
+    expect((await rollup.head()).number).to.equal(3);
   });
 
   it("names what does not fit: the state before, the parent, the segment, its bytes, the entries", async () => {
@@ -178,7 +178,7 @@ describe("proving fraud", () => {
   it("refuses the beginning, and a batch of another rollup", async () => {
     const played = await loadPlayed();
     const { rollup, beginning, layer2, prover, manager, gateway, wallets } = played;
-    const posted = layer2.batches[0]!;
+    const posted = layer2.batches[1]!;
     const begun = { ...posted, batch: beginning, hash: hashOf(beginning) };
     await commit(played, begun, 0);
     const proof = layer2.proofOf(posted, 0, await prover.getAddress());
@@ -255,26 +255,26 @@ describe("proving fraud", () => {
       const { hash } = await layer2.post(await layer2.draft([Uint8Array.of(0)]), other);
       above.push(hash);
     }
-    expect((await rollup.head()).number).to.equal(5);
+    expect((await rollup.head()).number).to.equal(6);
     await commit(played, posted, 2);
     await rollup.proveFraud(layer2.proofOf(posted, 2, await prover.getAddress()));
-    expect((await rollup.head()).number).to.equal(1);
+    expect((await rollup.head()).number).to.equal(2);
     expect((await rollup.posterOf(other)).bond).to.equal(PARAMS.bond);
     for (const hash of above) expect(await rollup.isProvenFalse(hash)).to.equal(false);
-    for (const number of [2, 3, 4, 5]) expect(await rollup.batchHashOf(number)).to.equal(ZERO);
+    for (const number of [3, 4, 5, 6]) expect(await rollup.batchHashOf(number)).to.equal(ZERO);
 
     // A batch that was rolled back is no longer canonical, and the true one takes its number.
     await expect(rollup.proveFraud(layer2.proofOf(posted, 2, await prover.getAddress())))
       .to.be.revertedWithCustomError(rollup, "NotCanonical")
-      .withArgs(2, posted.hash);
+      .withArgs(3, posted.hash);
     layer2.forgetFrom(posted);
     const honest = await layer2.post(await draftThree(layer2), other);
-    expect(await rollup.batchHashOf(2)).to.equal(honest.hash);
-    for (const number of [3, 4, 5]) expect(await rollup.batchHashOf(number)).to.equal(ZERO);
+    expect(await rollup.batchHashOf(3)).to.equal(honest.hash);
+    for (const number of [4, 5, 6]) expect(await rollup.batchHashOf(number)).to.equal(ZERO);
     await commit(played, honest, 2);
     await expect(rollup.proveFraud(layer2.proofOf(honest, 2, await prover.getAddress())))
       .to.be.revertedWithCustomError(rollup, "BatchIsTrue")
-      .withArgs(2, 2);
+      .withArgs(3, 2);
   });
 
   it("takes a bond once, and rolls back also where nothing of it is left", async () => {
@@ -290,7 +290,7 @@ describe("proving fraud", () => {
     await commit(played, second, 0);
     await expect(rollup.proveFraud(proof))
       .to.emit(rollup, "FraudProven")
-      .withArgs(3, second.hash, await sequencer.getAddress(), proverAddress, REWARD);
+      .withArgs(4, second.hash, await sequencer.getAddress(), proverAddress, REWARD);
     await expect(rollup.connect(sequencer).postBatch(await claimOn(layer2), IDLE))
       .to.be.revertedWithCustomError(rollup, "BondMissing")
       .withArgs(await sequencer.getAddress(), 0, PARAMS.bond);
@@ -298,9 +298,9 @@ describe("proving fraud", () => {
     await commit(played, first, 2);
     await expect(rollup.proveFraud(layer2.proofOf(first, 2, proverAddress)))
       .to.emit(rollup, "FraudProven")
-      .withArgs(2, first.hash, await sequencer.getAddress(), proverAddress, 0);
+      .withArgs(3, first.hash, await sequencer.getAddress(), proverAddress, 0);
     expect(await rollup.owed(prover, ZeroAddress)).to.equal(REWARD);
-    expect((await rollup.head()).number).to.equal(1);
+    expect((await rollup.head()).number).to.equal(2);
   });
 
   it("is possible until the last second of the window, and no more from then on", async () => {
@@ -312,7 +312,7 @@ describe("proving fraud", () => {
     const finalAt = posted.batch.postedAt + PARAMS.challengeSeconds;
     const snapshot = (await ethers.provider.send("evm_snapshot", [])) as string;
     await time.setNextBlockTimestamp(finalAt);
-    await expect(rollup.proveFraud(proof)).to.be.revertedWithCustomError(rollup, "BatchIsFinal").withArgs(2);
+    await expect(rollup.proveFraud(proof)).to.be.revertedWithCustomError(rollup, "BatchIsFinal").withArgs(3);
     await ethers.provider.send("evm_revert", [snapshot]);
     await time.setNextBlockTimestamp(finalAt - 1n);
     await expect(rollup.proveFraud(proof)).to.emit(rollup, "FraudProven");
@@ -346,7 +346,7 @@ describe("proving fraud", () => {
   it("does not let who is rolled back every day delay what is final, nor keep the rollup from its end", async () => {
     const played = await loadPlayed();
     const { rollup, layer2, prover, sequencer } = played;
-    const honest = layer2.batches[0]!;
+    const honest = layer2.batches[1]!;
     const { postedAt } = honest.batch;
     for (let day = 1n; ; day++) {
       await time.increaseTo(postedAt + day * DAY);
@@ -361,7 +361,7 @@ describe("proving fraud", () => {
         await expect(proving).not.to.emit(rollup, "RollupFrozen");
         continue;
       }
-      await expect(proving).to.emit(rollup, "RollupFrozen").withArgs(1, honest.hash);
+      await expect(proving).to.emit(rollup, "RollupFrozen").withArgs(2, honest.hash);
       break;
     }
     expect((await rollup.head()).frozen).to.equal(true);

@@ -15,8 +15,8 @@ describe("the end of a rollup", () => {
     await expect(rollup.connect(stranger).freeze(beginning, batch))
       .to.be.revertedWithCustomError(rollup, "NotTheLastFinal")
       .withArgs(0);
-    await expect(rollup.connect(stranger).freeze(batch, beginning)).to.emit(rollup, "RollupFrozen").withArgs(1, hash);
-    expect([...(await rollup.head())]).to.deep.equal([1n, batch.time, 2n, batch.postedAt, batch.blockNumber, 2n, true]);
+    await expect(rollup.connect(stranger).freeze(batch, beginning)).to.emit(rollup, "RollupFrozen").withArgs(2, hash);
+    expect([...(await rollup.head())]).to.deep.equal([2n, batch.time, 2n, batch.postedAt, batch.blockNumber, 2n, true]);
     expect((await rollup.finalState(batch)).root).to.equal(batch.state.root);
 
     await expect(rollup.freeze(batch, batch)).to.be.revertedWithCustomError(rollup, "RollupIsFrozen");
@@ -41,8 +41,8 @@ describe("the end of a rollup", () => {
     const { rollup, layer2 } = await loadPlayed();
     await time.increase(6n * DAY);
     const second = await layer2.run([Uint8Array.of(0)]);
-    await time.increaseTo(layer2.batches[0]!.batch.postedAt + 8n * DAY);
-    await expect(rollup.freeze(layer2.batches[0]!.batch, second.batch))
+    await time.increaseTo(layer2.batches[1]!.batch.postedAt + 8n * DAY);
+    await expect(rollup.freeze(layer2.batches[1]!.batch, second.batch))
       .to.be.revertedWithCustomError(rollup, "FreezeTooEarly")
       .withArgs(second.batch.postedAt + 8n * DAY);
   });
@@ -60,7 +60,7 @@ describe("the end of a rollup", () => {
     await expect(rollup.freeze(last.batch, last.batch))
       .to.be.revertedWithCustomError(rollup, "FreezeTooEarly")
       .withArgs(at);
-    await expect(rollup.freeze(last.batch, last.batch)).to.emit(rollup, "RollupFrozen").withArgs(2, last.hash);
+    await expect(rollup.freeze(last.batch, last.batch)).to.emit(rollup, "RollupFrozen").withArgs(3, last.hash);
     expect((await rollup.head()).queue).to.equal(130);
   });
 
@@ -76,25 +76,25 @@ describe("the end of a rollup", () => {
     await time.setNextBlockTimestamp(at);
     await expect(rollup.freeze(third.batch, third.batch))
       .to.be.revertedWithCustomError(rollup, "BatchNotFinal")
-      .withArgs(3, third.batch.postedAt + PARAMS.challengeSeconds);
+      .withArgs(4, third.batch.postedAt + PARAMS.challengeSeconds);
     await expect(rollup.freeze(first, second.batch))
       .to.be.revertedWithCustomError(rollup, "NotTheLastFinal")
-      .withArgs(1);
+      .withArgs(2);
     await expect(rollup.freeze(first, third.batch))
       .to.be.revertedWithCustomError(rollup, "NotTheLastFinal")
-      .withArgs(1);
+      .withArgs(2);
     const unknown = { ...third.batch, queueTime: 0n };
     await expect(rollup.freeze(second.batch, unknown)).to.be.revertedWithCustomError(rollup, "NotCanonical");
     await expect(rollup.freeze({ ...second.batch, time: 0n }, third.batch)).to.be.revertedWithCustomError(
       rollup,
       "NotCanonical",
     );
-    await expect(rollup.freeze(second.batch, third.batch)).to.emit(rollup, "RollupFrozen").withArgs(2, second.hash);
+    await expect(rollup.freeze(second.batch, third.batch)).to.emit(rollup, "RollupFrozen").withArgs(3, second.hash);
     const head = await rollup.head();
-    expect([head.number, head.queue, head.queueLength, head.frozen]).to.deep.equal([2n, 130n, 259n, true]);
+    expect([head.number, head.queue, head.queueLength, head.frozen]).to.deep.equal([3n, 130n, 259n, true]);
     await expect(rollup.finalState(third.batch))
       .to.be.revertedWithCustomError(rollup, "NotCanonical")
-      .withArgs(3, third.hash);
+      .withArgs(4, third.hash);
     expect((await rollup.finalState(first)).queue).to.equal(2);
   });
 });

@@ -1,7 +1,7 @@
 import { loadFixture } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { hexlify } from "ethers";
-import { ethers, network } from "hardhat";
+import { network } from "hardhat";
 import type { BatchContext } from "../../../protocol/layer2/transition/authority";
 import { decodeEntry, encodeEntry, type Entry } from "../../../protocol/layer2/transactions/entries";
 import type { LeafOf } from "../../../protocol/layer2/ledger/leaves";
@@ -14,29 +14,30 @@ import { Random } from "../../support/random";
 import { FullTree } from "./fullTree";
 import {
   HEAVY_RULES,
+  PLAIN_ENTRIES,
   TRANSACTION_KINDS,
   heavySegment,
   type HeavySegment,
   type Part,
 } from "../../support/layer2/heaviestSegments";
-import { verifierCall } from "./verifierCall";
+import { deployVerifier, verifierCall } from "./verifierCall";
 
 /** Number of new leaves for each kind that needs any. */
 const TAKES: Readonly<Partial<Record<Part, number>>> = {
-  ...{ Deposit: 2, ItemDeposit: 2, Allow: 2, ListGame: 1 },
+  ...{ Deposit: 2, ItemDeposit: 2, Allow: 2, ListGame: 1, ListItem: 1 },
   ...{ TransferToNew: 2, OpenBalance: 1, Withdraw: 1, ItemMint: 1, ItemWithdraw: 1, SessionOpen: 1, CollectFees: 1 },
 };
-const PARTS: readonly Part[] = ["Deposit", "ItemDeposit", "Allow", "ListGame", ...TRANSACTION_KINDS];
+const PARTS: readonly Part[] = [...PLAIN_ENTRIES, ...TRANSACTION_KINDS];
 
 const QUEUE = 7n;
 const FUNDS = 1_000n;
 const [ALICE, BOB] = [player(0), player(1)];
 
-async function deployVerifier() {
+async function deployHeavyRules() {
   for (const { address, code } of Object.values(HEAVY_RULES)) {
     await network.provider.send("hardhat_setCode", [hexlify(address), code]);
   }
-  const verifier = await ethers.deployContract("RollupVerifier");
+  const verifier = await deployVerifier();
 
   /** Results in Solidity, which must reach the same state as TypeScript. */
   const resultsOf = async ({ before, context, body, witness, after }: Omit<HeavySegment, "meter" | "result">) => {
@@ -54,8 +55,7 @@ async function deployVerifier() {
 /** A tree in which alice has an account. */
 function withAccount() {
   const tree = new FullTree(new Random(3));
-  const none = { key: new Uint8Array(20), keyExpiry: 0n, keyScope: 0, keyGame: 0 };
-  return { tree, account: tree.plant({ kind: "Account", owner: ALICE.address, nonce: 0n, ...none }) };
+  return { tree, account: tree.plant({ kind: "Account", owner: ALICE.address, nonce: 0n, keys: [] }) };
 }
 
 /** Executes this segment over a tree without free leaves. */
@@ -101,7 +101,7 @@ describe("a tree that is full", () => {
     const takes = TAKES[part] ?? 0;
     const title = takes === 0 ? "takes no room for" : `has no room for ${takes === 1 ? "the leaf" : "both leaves"} of`;
     it(`${title} ${part}, in Solidity and in TypeScript`, async () => {
-      const { resultsOf } = await loadFixture(deployVerifier);
+      const { resultsOf } = await loadFixture(deployHeavyRules);
       if (takes > 0) {
         const refused = heavySegment([part], 1, undefined, takes - 1);
         expect([...refused.result.entries, ...refused.result.transactions]).to.deep.equal([RESULT.TreeFull]);
@@ -117,7 +117,7 @@ describe("a tree that is full", () => {
   }
 
   it("consumes a deposit for whom it has no room, and does nothing: what that brought stays in the vault", async () => {
-    const { resultsOf } = await loadFixture(deployVerifier);
+    const { resultsOf } = await loadFixture(deployHeavyRules);
     const lost = deposit({ to: BOB.address, balance: 0, asset: 0, amount: 5n }, 0);
     expect(lost.results).to.deep.equal([RESULT.TreeFull]);
     expect(lost.after.queue).to.equal(QUEUE + 1n);
@@ -126,7 +126,7 @@ describe("a tree that is full", () => {
   });
 
   it("still takes a deposit to a balance that its receiver has", async () => {
-    const { resultsOf } = await loadFixture(deployVerifier);
+    const { resultsOf } = await loadFixture(deployHeavyRules);
     const kept = deposit({ to: ALICE.address, balance: 0, asset: 0, amount: 5n }, 1);
     expect(kept.results).to.deep.equal([RESULT.Applied]);
     expect(kept.amount).to.equal(FUNDS + 5n);
@@ -134,7 +134,7 @@ describe("a tree that is full", () => {
   });
 
   it("has no room for a part of an item, which needs a leaf, and takes none for the whole of it", async () => {
-    const { resultsOf } = await loadFixture(deployVerifier);
+    const { resultsOf } = await loadFixture(deployHeavyRules);
     const part = transferOfTen(9n);
     expect(part.results).to.deep.equal([RESULT.TreeFull]);
     expect(hexlify(part.after.root)).to.equal(hexlify(part.before.root));

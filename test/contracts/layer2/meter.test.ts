@@ -5,14 +5,17 @@ import { ethers, network } from "hardhat";
 import { BYTE, SEGMENT_METER, MAX_IN_SEGMENT } from "../../../protocol/layer2/batches/meter";
 import {
   HEAVY_RULES,
+  PLAIN_ENTRIES,
   TRANSACTION_KINDS,
   fill,
+  filled,
   heavySegment,
   meterOfPart,
   type HeavySegment,
   type Part,
 } from "../../support/layer2/heaviestSegments";
-import { verifierCall } from "./verifierCall";
+import { deployVerifier, verifierCall } from "./verifierCall";
+import { RESULT } from "../../../protocol/layer2/transition/result";
 import { TRANSACTIONS } from "../../../protocol/layer2/transactions/transactions";
 
 /** Gas of a proof in one transaction: the rest is for the contract that calls the verifier. */
@@ -20,19 +23,19 @@ const MAX_GAS = 9_500_000;
 /** Bytes of a proof: the transaction's limit is 100,000, of which 6,000 are reserved for a body. */
 const MAX_WITNESS_BYTES = 86_000;
 
-const ENTRIES: readonly Part[] = ["Deposit", "ItemDeposit", "Allow", "ListGame", "Malformed"];
 const PARTS: readonly Part[] = [
   ...TRANSACTION_KINDS,
   ...TRANSACTION_KINDS.map((kind): Part => `Forced${kind}`),
-  ...ENTRIES,
+  ...PLAIN_ENTRIES,
+  "Malformed",
 ];
 
-async function deployVerifier() {
+async function deployHeavyRules() {
   const [sender] = await ethers.getSigners();
   for (const { address, code } of Object.values(HEAVY_RULES)) {
     await network.provider.send("hardhat_setCode", [hexlify(address), code]);
   }
-  const verifier = await ethers.deployContract("RollupVerifier");
+  const verifier = await deployVerifier();
 
   /** Executes a segment in a transaction, and returns its cost. The verifier's result must equal TypeScript's. */
   const costOf = async (segment: HeavySegment): Promise<{ readonly gas: number; readonly bytes: number }> => {
@@ -54,17 +57,21 @@ async function deployVerifier() {
 
 describe("the meter of the ledger [gas]", () => {
   it("charges each kind at least its gas and its bytes, where every leaf has its own path in a full tree", async () => {
-    const { costOf, nothing } = await loadFixture(deployVerifier);
+    const { costOf, nothing } = await loadFixture(deployHeavyRules);
     for (const part of PARTS) {
-      const { gas, bytes } = await costOf(heavySegment([part]));
+      const segment = heavySegment([part]);
+      const { gas, bytes } = await costOf(segment);
+      const [result] = [...segment.result.entries, ...segment.result.transactions];
+      expect(result, part).to.equal(part === "Malformed" ? RESULT.Malformed : RESULT.Applied);
       expect(meterOfPart(part), `gas of ${part}`).to.be.at.least(gas - nothing.gas);
       expect(meterOfPart(part), `bytes of ${part}`).to.be.at.least(BYTE * (bytes - nothing.bytes));
     }
   });
 
   it("charges each kind at least its bytes where it is refused for naming the longest leaves", async () => {
-    const { costOf, nothing } = await loadFixture(deployVerifier);
+    const { costOf, nothing } = await loadFixture(deployHeavyRules);
     const cases: (readonly [Part, readonly string[]])[] = [["SessionOpen", ["at"]]];
+    for (const part of PLAIN_ENTRIES) cases.push([part, ["leaf"]]);
     for (const kind of TRANSACTION_KINDS) {
       const fields = Object.entries(TRANSACTIONS[kind].fields);
       const names = fields.filter(([name, wire]) => wire === "u32" && !name.endsWith("Seconds")).map(([name]) => name);
@@ -79,29 +86,40 @@ describe("the meter of the ledger [gas]", () => {
   });
 
   it("admits no segment with more than sixteen signatures, in any mix of kinds", () => {
-    for (const kind of TRANSACTION_KINDS) {
-      expect((MAX_IN_SEGMENT + 1) * meterOfPart(kind), kind).to.be.above(TRANSACTIONS[kind].signatures * SEGMENT_METER);
+    for (const kind of TRANSACTION_KINDS.filter((some) => TRANSACTIONS[some].signed)) {
+      expect((MAX_IN_SEGMENT + 1) * meterOfPart(kind), kind).to.be.above(SEGMENT_METER);
     }
   });
 
+  it("admits sixteen transfers, seven moves, and three of any kind", () => {
+    expect([fill("Transfer").length, fill("SessionMove").length]).to.deep.equal([16, 7]);
+    for (const part of PARTS) expect(fill(part).length, part).to.be.at.least(3);
+  });
+
   it("admits no segment whose proof does not fit in one transaction", async () => {
-    const { costOf } = await loadFixture(deployVerifier);
+    const { costOf } = await loadFixture(deployHeavyRules);
     const segments: readonly (readonly Part[])[] = [
       fill("SessionMove", "GrantKey"),
-      fill("SessionJoin", "GrantKey"),
       fill("ForcedSessionJoin", "CollectFees"),
       fill("SessionSettle", "OpenBalance"),
-      fill("ItemSwap", "Transfer", "RevokeKey"),
+      fill("ForcedSessionMove"),
+      fill("ForcedSessionLeave"),
+      fill("ForcedGiveSeat", "SessionLeave"),
       fill("ItemBuy", "ItemBurn"),
-      fill("ItemTransfer"),
-      fill("SessionOpen"),
       fill("ForcedSessionOpen"),
       fill("Deposit"),
       fill("SessionTimeout", "OpenBalance"),
       [...fill("SessionTimeout").slice(0, 2), ...fill("ItemTransfer").slice(0, 5)],
+      // Each call of `SessionExecutor` copies all leaves of the segment.
+      ...[4, 6].map((moves) => filled(fill("SessionMove").slice(0, moves), "GiveSeat", "SessionLeave", "CollectFees")),
+      ...[2, 3].map((ends) =>
+        filled(fill("SessionTimeout").slice(0, ends), "SessionJoin", "SessionLeave", "CollectFees"),
+      ),
     ];
-    for (const parts of segments) {
-      const segment = heavySegment(parts);
+    const refused = (["ForcedTransfer", "ForcedItemOffer"] as const).map((part) => fill(part));
+    for (const parts of [...segments, ...refused]) {
+      const long = refused.includes(parts) ? ["from", "to", "item", "receive", "market"] : [];
+      const segment = heavySegment(parts, 1, undefined, undefined, long);
       expect(segment.meter, parts.join()).to.be.at.most(SEGMENT_METER);
       const { gas, bytes } = await costOf(segment);
       expect(gas, parts.join()).to.be.at.most(MAX_GAS);

@@ -35,7 +35,7 @@ describe("posting", () => {
     const posting = await post(played, { time: at - 5n });
     const expected = {
       ...batch,
-      number: 2n,
+      number: 3n,
       parent: hash,
       time: at - 5n,
       queueTime: at - 5n,
@@ -45,9 +45,9 @@ describe("posting", () => {
       segments: 1,
       data: ethers.keccak256(ethers.keccak256(concat([await stateHash(played), ethers.keccak256("0x00")]))),
     };
-    await expect(posting).to.emit(rollup, "BatchPosted").withArgs(2, hashOf(expected));
-    expect(await rollup.batchHashOf(2)).to.equal(hashOf(expected));
-    expect([...(await rollup.head())]).to.deep.equal([2n, at - 5n, 2n, at, BigInt(posting.blockNumber!), 2n, false]);
+    await expect(posting).to.emit(rollup, "BatchPosted").withArgs(3, hashOf(expected));
+    expect(await rollup.batchHashOf(3)).to.equal(hashOf(expected));
+    expect([...(await rollup.head())]).to.deep.equal([3n, at - 5n, 2n, at, BigInt(posting.blockNumber!), 2n, false]);
   });
 
   it("refuses a contract, and an account that acts by code", async () => {
@@ -119,7 +119,7 @@ describe("posting", () => {
     const head = await rollup.head();
     expect([head.postedAt, head.queue]).to.deep.equal([now, 130n]);
     const next = {
-      parent: await rollup.batchHashOf(2),
+      parent: await rollup.batchHashOf(3),
       parentBlock: posting.blockNumber!,
       state: claim.state,
     };

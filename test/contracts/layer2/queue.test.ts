@@ -12,7 +12,7 @@ import { ENTRY_PRICE, bodyOf, loadPlayed } from "../../support/layer2/rollup";
 import { WORK_RATES } from "../../../protocol/layer2/batches/workClock";
 
 const GWEI = 10n ** 9n;
-const WITHDRAW = { kind: "Withdraw", from: 2, amount: 5n } as const;
+const WITHDRAW = { kind: "Withdraw", from: 2, amount: 5n, receiver: player(0).address, fee: 0n } as const;
 
 describe("the forced queue", () => {
   it("takes any transaction of its sender, for its price, and numbers it", async () => {
@@ -21,7 +21,7 @@ describe("the forced queue", () => {
     const bytes = encodeTransaction(WITHDRAW);
     const price = BigInt(METER.Withdraw) * ENTRY_PRICE;
     expect(await rollup.forcePrice(bytes)).to.equal(price);
-    for (const value of [price - 1n, price + 1n, 0n]) {
+    for (const value of [price - 1n, 0n]) {
       await expect(rollup.connect(stranger).force(bytes, { value }))
         .to.be.revertedWithCustomError(rollup, "WrongEntryFee")
         .withArgs(value, price);
@@ -41,10 +41,42 @@ describe("the forced queue", () => {
     const { rollup } = await loadPlayed();
     const malformed = await rollup.forcePrice("0x");
     expect(malformed).to.be.greaterThan(0);
-    for (const bytes of ["0x00", "0x15", "0xff1234"]) expect(await rollup.forcePrice(bytes)).to.equal(malformed);
+    for (const bytes of ["0x00", "0x16", "0xff1234"]) expect(await rollup.forcePrice(bytes)).to.equal(malformed);
     expect(await rollup.forcePrice("0x01")).to.equal(BigInt(METER.Transfer) * ENTRY_PRICE);
     expect(await rollup.forcePrice("0x0d")).to.equal(BigInt(METER.SessionJoin) * ENTRY_PRICE);
     expect(await rollup.forcePrice("0x12")).to.equal(BigInt(METER.CollectFees) * ENTRY_PRICE);
+  });
+
+  it("prices a transaction of a session key like its owner's", async () => {
+    const { rollup } = await loadPlayed();
+    const price = BigInt(METER.SessionMove) * ENTRY_PRICE;
+    for (const signerSlot of [0, 1, 2, 3, 4]) {
+      const bytes = encodeTransaction({
+        kind: "SessionMove",
+        signerSlot,
+        session: 6,
+        player: 0,
+        move: Uint8Array.of(),
+      });
+      expect(await rollup.forcePrice(bytes)).to.equal(price);
+      await expect(rollup.force(bytes, { value: price - 1n }))
+        .to.be.revertedWithCustomError(rollup, "WrongEntryFee")
+        .withArgs(price - 1n, price);
+    }
+  });
+
+  it("returns what is paid beyond the price, and takes nothing from a sender that refuses it", async () => {
+    const { rollup, stranger, vault } = await loadPlayed();
+    const price = await rollup.forcePrice("0x01");
+    const forcing = rollup.connect(stranger).force("0x01", { value: price + 7n });
+    await expect(forcing).to.changeEtherBalances([stranger, rollup], [-price, price]);
+    await vault.setRefuses(true);
+    const call = rollup.interface.encodeFunctionData("force", ["0x01"]);
+    await expect(vault.execute(rollup, call, { value: price + 1n })).to.be.revertedWithCustomError(
+      vault,
+      "CoinRefused",
+    );
+    await expect(vault.execute(rollup, call, { value: price })).to.emit(rollup, "EntryQueued");
   });
 
   it("takes 512 bytes and no more", async () => {
@@ -64,13 +96,13 @@ describe("the forced queue", () => {
     const to = ethers.getBytes(await owner.getAddress());
     await layer2.enqueue({ kind: "Deposit", queuedAt: 0n, to, balance: 0, asset: 0, amount: 50n });
     await layer2.run([bodyOf(layer2, 1)]);
-    const bytes = encodeTransaction({ kind: "Withdraw", from: 6, amount: 20n });
+    const bytes = encodeTransaction({ ...WITHDRAW, from: 6, amount: 20n });
     const call = rollup.interface.encodeFunctionData("force", [bytes]);
     const forcing = await owner.execute(rollup, call, { value: await rollup.forcePrice(bytes) });
     layer2.recordEntry(await forcing.wait());
     const { segments } = await layer2.draft([bodyOf(layer2, 1)]);
     expect(segments[0]!.results).to.deep.equal([RESULT.Applied]);
-    expect(layer2.ledger.leaf(7)).to.deep.equal({ kind: "Exit", owner: to, asset: 0, amount: 20n });
+    expect(layer2.ledger.leaf(7)).to.deep.include({ kind: "Exit", owner: to, asset: 0, amount: 20n, account: 5 });
   });
 
   it("takes deposits from the vault alone, for their price", async () => {
@@ -126,7 +158,7 @@ describe("the forced queue", () => {
       .to.be.revertedWithCustomError(rollup, "EntryPriceTooHigh")
       .withArgs(GWEI + 1n, GWEI);
     await expect(rollup.setEntryPrice(GWEI)).to.emit(rollup, "EntryPriceSet").withArgs(GWEI);
-    const prices = await Promise.all(Array.from({ length: 21 }, (_, kind) => rollup.forcePrice(toBeHex(kind, 1))));
+    const prices = await Promise.all(Array.from({ length: 22 }, (_, kind) => rollup.forcePrice(toBeHex(kind, 1))));
     for (const price of prices) expect(price).to.be.lessThan(3n * 10n ** 15n);
   });
 

@@ -10,20 +10,28 @@ import {
   transactionVectors,
   treeVectors,
 } from "../../support/layer2/vectors";
+import { deployVerifier } from "./verifierCall";
 
 /** Encoding of a field in `LedgerLeaves`: its offset and its length. */
 const field = (offset: number, bytes: number): number => (offset << 8) | bytes;
 
+const repeated = (sizes: readonly number[], times: number): number[] =>
+  Array<readonly number[]>(times).fill(sizes).flat();
+const SESSION = [4, 16, 1, 1, 1, 4, 4, 8, 8, 32, 8, 1, ...repeated([4, 20, 1, 8], 8)];
+const MARKET = [32, 4, 2, 2, 16, 16];
 const SIZES: Readonly<Record<string, readonly number[]>> = {
-  Account: [20, 8, 20, 8, 1, 4],
+  Account: [20, 8, ...repeated([20, 8, 1, 8, 4, 16, 8], 4)],
   Balance: [4, 4, 16],
-  Item: [4, 32, 8, 8, 4, 16, 8],
+  Item: [4, 32, 8, 8, 4, 4, 2, 16, 8, 20, 20],
   Allowance: [4, 32, 8],
-  Game: [8, 20, 4, 2, 4, 16],
-  Session: [4, 16, 1, 1, 1, 4, 4, 8, 8, 32],
-  Exit: [20, 4, 16],
-  ItemExit: [20, 32, 8],
+  Game: [8, 20, 4, 2, 4, 16, 1],
+  Session: SESSION,
+  Exit: [20, 4, 16, 20, 16, 4, 8],
+  ItemExit: [20, 32, 8, 20],
   FeeExit: [8, 4, 16],
+  FinishedSession: SESSION,
+  Market: MARKET,
+  MarketExit: MARKET,
 };
 
 async function deployFormats() {
@@ -32,7 +40,7 @@ async function deployFormats() {
   return {
     formats: await ethers.deployContract("LedgerFormatsMock"),
     tree: await ethers.deployContract("LedgerTreeMock"),
-    verifier: await ethers.deployContract("RollupVerifier"),
+    verifier: await deployVerifier(),
   };
 }
 
@@ -42,38 +50,45 @@ describe("the ledger's vectors in Solidity", () => {
     const { domain, transactions } = transactionVectors();
     expect(transactions).to.have.lengthOf(Object.keys(TRANSACTIONS).length);
     const word = ([name, value]: [string, string | number]): bigint =>
-      ["setup", "move", "items"].includes(name) ? BigInt(keccak256(value as string)) : BigInt(value);
+      ["setup", "move", "items", "guests"].includes(name) ? BigInt(keccak256(value as string)) : BigInt(value);
     for (const { transaction, bytes, leafContext = {}, signerAccount, digest } of transactions) {
-      const { kind, ...values } = transaction;
+      const { kind, signerSlot = 0, ...values } = transaction;
       const words = Object.entries(leafContext).map(word);
       const separator = TypedDataEncoder.hashDomain(domain);
       const { holder, owner, nonce } = signerAccount ?? { holder: 0, owner: ZeroAddress, nonce: "0" };
-      const [ok, type, fields, found] = await formats.transaction(bytes, words, [holder, owner, nonce], separator);
+      const [ok, type, fields, found] = await formats.transaction(
+        bytes,
+        words,
+        [holder, owner, signerSlot, nonce],
+        separator,
+      );
       expect([ok, Number(type)], kind).to.deep.equal([true, TRANSACTIONS[kind as TransactionKind].type]);
       const expected = Object.entries(values).map(word);
       expect([...fields], kind).to.deep.equal(expected);
       if (digest === undefined) continue;
       expect(found, kind).to.equal(digest);
       const types = { [kind]: [...typedFields(kind as TransactionKind)] };
-      expect(TypedDataEncoder.hash(domain, types, { ...values, ...leafContext, ...signerAccount }), kind).to.equal(
-        digest,
-      );
+      expect(
+        TypedDataEncoder.hash(domain, types, { ...values, ...leafContext, ...signerAccount, signerSlot }),
+        kind,
+      ).to.equal(digest);
     }
   });
 
   it("finds each leaf's fields where they are", async () => {
     const { formats } = await loadFixture(deployFormats);
     for (const { leaf, bytes, hash } of leafVectors()) {
-      const { kind, balances, state, offer, ...own } = leaf;
-      const fields = [...Object.values(own).filter((value) => !Array.isArray(value)), ...Object.values(offer ?? {})];
+      const { kind, keys = [], offer = {}, seats = [], state, ...own } = leaf;
+      const head = Object.entries(own).filter(([name]) => name !== "guests" && name !== "items");
+      const fields = [Object.fromEntries(head), ...keys, offer, ...seats].flatMap((part) => Object.values(part));
       let offset = 1;
       const places = SIZES[kind]!.slice(0, fields.length).map((size) => field((offset += size) - size, size));
       const values = await formats.leaf(bytes, places);
       expect([...values], kind).to.deep.equal(fields.map((value) => BigInt(value as string)));
       expect(keccak256(bytes), kind).to.equal(hash);
       if (kind !== "Session") continue;
-      const [seats, found] = await formats.session(bytes);
-      expect([seats.map(Number), found]).to.deep.equal([balances, state]);
+      const [balances, found] = await formats.session(bytes);
+      expect([balances.map(Number), found]).to.deep.equal([seats.map(({ balance }) => balance), state]);
     }
   });
 
@@ -89,7 +104,7 @@ describe("the ledger's vectors in Solidity", () => {
 
   it("reads each entry of the queue", async () => {
     const { formats } = await loadFixture(deployFormats);
-    const kinds = { Deposit: 1, ItemDeposit: 2, Forced: 3, ListGame: 4, Allow: 5 } as const;
+    const kinds = { Deposit: 1, ItemDeposit: 2, Forced: 3, ListGame: 4, Allow: 5, ListItem: 6, CloseGame: 7 } as const;
     const vectors = entryVectors();
     expect(new Set(vectors.map(({ entry }) => entry.kind)).size).to.equal(Object.keys(kinds).length);
     for (const { bytes, entry, entryHash } of vectors) {

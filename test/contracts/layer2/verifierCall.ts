@@ -1,9 +1,11 @@
 import { TypedDataEncoder, hexlify } from "ethers";
+import { ethers } from "hardhat";
 import type { BatchContext } from "../../../protocol/layer2/transition/authority";
 import type { Multiproof } from "../../../protocol/layer2/ledger/tree";
 import type {
   BatchContextStruct,
   LedgerStateStruct,
+  RollupVerifier,
   WitnessStruct,
 } from "../../../typechain-types/contracts/layer2/RollupVerifier";
 import { DOMAIN } from "../../support/layer2/ledger";
@@ -21,6 +23,10 @@ export interface VerifierWitness {
   readonly leaves: readonly Uint8Array[];
   readonly siblings: Multiproof;
   readonly entries: readonly Uint8Array[];
+}
+
+export async function deployVerifier(): Promise<RollupVerifier> {
+  return ethers.deployContract("RollupVerifier", [await ethers.deployContract("SessionExecutor")]);
 }
 
 /** Arguments of `RollupVerifier.execute`. */

@@ -1,11 +1,12 @@
 import { loadFixture, setBalance, takeSnapshot, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
-import { HDNodeWallet, Mnemonic } from "ethers";
+import { HDNodeWallet, Mnemonic, dataLength, type ContractTransactionResponse } from "ethers";
 import { ethers } from "hardhat";
 import { BLOB_BYTES } from "../../../protocol/layer2/batches/blobs";
 import { RESULT } from "../../../protocol/layer2/transition/result";
 import { encodeTransaction } from "../../../protocol/layer2/transactions/transactions";
 import { MICROS, MILLIS, charged, isWithinClocks } from "../../../protocol/layer2/batches/workClock";
+import type { Rollup } from "../../../typechain-types";
 import { deployFurnace } from "../../support/games/furnace";
 import { player, segmentOf } from "../../support/layer2/ledger";
 import { Random } from "../../support/random";
@@ -14,6 +15,7 @@ import { expectCaught } from "../../support/layer2/lies";
 import {
   DAY,
   HOUR,
+  IDLE,
   Layer2,
   PARAMS,
   blobTransaction,
@@ -30,6 +32,9 @@ const PHRASE = "test test test test test test test test test test test junk";
 /** Gas that fills an hour, in a batch of one segment. */
 const HOUR_OF_GAS = 71_997_965_000n;
 const WEEK_OF_LEAVES = 1_234_285;
+/** Commitment and proof of a blob of zeros: the point at infinity. */
+const INFINITY = `0xc0${"00".repeat(47)}`;
+const ZERO_BLOB = { data: new Uint8Array(BLOB_BYTES), commitment: INFINITY, proof: INFINITY };
 const ROLLBACKS = process.env.DEEP === "1" ? 1_000 : 20;
 
 async function deployIdle() {
@@ -111,21 +116,19 @@ describe("The work clock", () => {
 
   it("charges every blob, also those without a segment", async () => {
     const { rollup, wallet, layer2, now } = await idle();
-    // Commitment and proof of a blob of zeros are the point at infinity.
-    const infinity = `0xc0${"00".repeat(47)}`;
-    const blob = { data: new Uint8Array(BLOB_BYTES), commitment: infinity, proof: infinity };
     await time.setNextBlockTimestamp(now);
     await rollup
       .connect(wallet)
-      .postBlobs(await claimOn(layer2, { time: now }), 1, blobTransaction(Array<typeof blob>(6).fill(blob)));
+      .postBlobs(await claimOn(layer2, { time: now }), 1, blobTransaction(Array<typeof ZERO_BLOB>(6).fill(ZERO_BLOB)));
     expect((await rollup.work()).busyUntil).to.equal((now - HOUR) * MICROS + 161_750n);
   });
 
   it("admits 128 due timeouts of the heaviest game 13 seconds after it was drained, and no batch without them", async () => {
     const { rollup, stranger, layer2 } = await idle();
+    await layer2.launch();
     // All in one block, so that they are due in the same second.
     const timeout = encodeTransaction({ kind: "SessionTimeout", session: SESSION });
-    const options = { value: await rollup.forcePrice(timeout), gasLimit: 100_000 };
+    const options = { value: await rollup.forcePrice(timeout), gasLimit: 120_000 };
     await ethers.provider.send("evm_setAutomine", [false]);
     try {
       for (let i = 0; i < 128; i++) await rollup.connect(stranger).force(timeout, options);
@@ -154,7 +157,7 @@ describe("The work clock", () => {
     for (let i = 1n; i <= ROLLBACKS; i++) {
       await rollBack(layer2, await claim(layer2, (await layer2.now()) + 1n, { gas: 69_965_000n }));
       // Each is charged 3.6 seconds.
-      expect(await rollup.work()).to.deep.equal([0n, 1n, now * MICROS + i * 3_600_000n, 0n]);
+      expect((await rollup.work()).slice(0, 4)).to.deep.equal([0n, 1n, now * MICROS + i * 3_600_000n, 0n]);
     }
   });
 
@@ -183,13 +186,54 @@ describe("The work clock", () => {
       seen.add(isWithinClocks(after, now));
       if (isWithinClocks(after, now)) {
         await claim(layer2, now, more);
-        expect(await rollup.work()).to.deep.equal(Object.values(after));
+        expect((await rollup.work()).slice(0, 4)).to.deep.equal(Object.values(after));
       } else {
         const error = after.busyUntil > now * MICROS ? "TooMuchWork" : "TooManyLeaves";
         await expect(claim(layer2, now, more)).to.be.revertedWithCustomError(rollup, error);
       }
     }
     expect(seen.size).to.equal(2);
+  });
+});
+
+describe("The cost of posting", () => {
+  const GWEI = 10n ** 9n;
+
+  /** Wei that a posting is counted with; never more than its sender has paid. */
+  async function counted(rollup: Rollup, send: () => Promise<ContractTransactionResponse>): Promise<bigint> {
+    const before = (await rollup.work()).postingGwei;
+    const { fee } = (await (await send()).wait())!;
+    const cost = ((await rollup.work()).postingGwei - before) * GWEI;
+    expect(cost).to.be.at.most(fee);
+    return cost;
+  }
+
+  it("is never above the receipt's, by calldata and by blobs, also where a rollback makes a batch cheaper [gas]", async () => {
+    const { rollup, wallet, layer2 } = await idle();
+    const price = { maxFeePerGas: 2n * GWEI, maxPriorityFeePerGas: 2n * GWEI };
+    const zeros = `0x1770${"00".repeat(6_000)}`;
+    const poster = rollup.connect(wallet);
+    for (const isRolledBack of [false, true]) {
+      if (isRolledBack) await rollBack(layer2, await claim(layer2, (await layer2.now()) + 1n, { leaves: 1 }));
+      else await layer2.launch();
+      const next = await claimOn(layer2);
+      const bytes = BigInt(dataLength(rollup.interface.encodeFunctionData("postBatch", [next, zeros])));
+      const before = await takeSnapshot();
+      for (const [send, gas] of [
+        [() => poster.postBatch(next, IDLE, price), 45_000n],
+        [() => poster.postBatch(next, zeros, price), 21_000n + 10n * bytes],
+        [() => poster.postBlobs(next, 1, { ...blobTransaction([ZERO_BLOB]), ...price }), 45_000n],
+      ] as const) {
+        expect(await counted(rollup, send)).to.equal(gas * 2n * GWEI);
+        await before.restore();
+      }
+    }
+  });
+
+  it("counts a gas price up to 10 gwei: a poster who builds blocks pays any price to itself", async () => {
+    const { rollup, sequencer, layer2 } = await idle();
+    const send = async () => rollup.connect(sequencer).postBatch(await claimOn(layer2), IDLE, { gasPrice: 99n * GWEI });
+    expect(await counted(rollup, send)).to.equal(45_000n * 10n * GWEI);
   });
 });
 
@@ -200,6 +244,7 @@ describe("The growth clock", () => {
       expect(claim(layer2, at, more))
         .to.be.revertedWithCustomError(rollup, "TooManyLeaves")
         .withArgs(at * MILLIS + beyond, at * MILLIS);
+    await layer2.launch();
     await time.setNextBlockTimestamp(now - 1n);
     await layer2.deposit(0, 1n);
     await refuses(now, { leaves: WEEK_OF_LEAVES + 1 }, 140n);
@@ -237,9 +282,10 @@ describe("The gas in a state", () => {
     const layer2 = await running();
     expect(await cost(layer2, settling(1))).to.deep.equal([[RESULT.RulesRefused], 50_000n, 104_250n]);
     const move = { kind: "SessionMove", session: SESSION, player: 0, move: new Uint8Array() } as const;
-    const forged = bodyOf(layer2, 0, [player(7).key, move, 1n]);
+    const forged = bodyOf(layer2, 0, [player(7).key, move, 0n]);
     expect(await cost(layer2, forged)).to.deep.equal([[RESULT.NotAuthorized], 0n, 101_750n]);
-    await time.increase(3n * HOUR);
+    // Just after the deadline: a later time-out would give the turn again, by one call.
+    await time.increase(2n * HOUR + 60n);
     const timeout = segmentOf(0, [{ kind: "SessionTimeout", session: SESSION }]);
     expect(await cost(layer2, timeout)).to.deep.equal([[RESULT.Applied], 100_000n, 106_750n]);
   });

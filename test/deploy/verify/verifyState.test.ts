@@ -297,7 +297,7 @@ describe("verifyState", () => {
         entryPrice: 2n,
         sequencer: guardian,
         repaid: guardian,
-        weiPerBatch: 3n,
+        repaymentBps: 3n,
       },
     };
     const found = await differences(deployment, { parameters: changed });
@@ -312,7 +312,7 @@ describe("verifyState", () => {
       `sequencer ${guardian}`,
       `sequencer ${rollup.sequencer}`,
       "RollupVault repays",
-      "RollupVault repays for a batch",
+      "RollupVault share for posting",
     ]);
   });
 

@@ -82,7 +82,7 @@ describe("The explorer", () => {
     session = `${await engine.sessionCount()}`;
     await mined(engine.connect(other).joinGame(session));
     await mined(engine.connect(bob).playGame(session, "0x04", { gasLimit: 3_000_000 }));
-    await mined(registry.connect(bob).registerGame((await registry.gameOf(1)).rules, 0, 100_000, ""));
+    await mined(registry.connect(bob).registerGame((await registry.gameOf(1)).rules, 0, 100_000, "", 0));
     const params = {
       kind: 1,
       unique: false,

@@ -1,5 +1,6 @@
+import { setTimeout as delay } from "node:timers/promises";
 import { expect } from "chai";
-import { Wallet, getAddress, parseEther } from "ethers";
+import { Wallet, parseEther } from "ethers";
 import type { Browser, Page } from "playwright-core";
 import type { Playground } from "../../../devnet/site/playground";
 import { expectAccessible, picture } from "./audit";
@@ -8,10 +9,8 @@ import { newPerson, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
 import { follow, mark, playDice, showHand, sitDown } from "./table";
 
-/** Time limit for a payout: the local network's batches are final after a minute. */
+/** Time limit for a batch to become final. */
 const FINAL_MS = 150_000;
-/** Highest price of the forwarding payment: 21,000 gas at 10 gwei. */
-const PASSING_ON = 21_000n * 10n ** 10n;
 
 describe("Two people without a wallet", () => {
   let browser: Browser;
@@ -41,6 +40,7 @@ describe("Two people without a wallet", () => {
     await expectAccessible(ada.page);
     await bob.page.goto(link);
     await bob.page.getByRole("heading", { level: 1 }).waitFor();
+    await picture(bob.page, "invitation-phone");
     await expectAccessible(bob.page);
     await follow(bob.page, link);
     for (const [person, cell] of [
@@ -107,23 +107,26 @@ describe("Two people without a wallet", () => {
   });
 
   it("are paid out on the chain: to any address, and to their own", async () => {
-    const { provider } = local.network.home;
+    const { provider, deployment } = local.network.home;
     const anywhere = Wallet.createRandom().address;
     const amounts = [await cashOut(ada.page, anywhere), await cashOut(bob.page)];
     expect(amounts.reduce((sum, amount) => sum + amount, 0n)).to.equal(parseEther("2"));
     const own = await bob.page.locator("form code").innerText();
     for (const { page } of [ada, bob]) {
-      await page.getByText(/^Will be paid \S+ at \d/).waitFor();
+      await page.getByText("Paid", { exact: true }).waitFor();
       await expectAccessible(page);
     }
-    // Bob leaves during the game.
-    await bob.page.goto("about:blank");
-    await ada.page.getByText("Paid", { exact: true }).waitFor({ timeout: FINAL_MS });
-    const cost = (amounts[0] as bigint) - (await provider.getBalance(anywhere));
-    expect(cost > 0n && cost <= PASSING_ON, `${cost} wei`).to.equal(true);
-    await bob.page.goto(`${local.pages.url}/coins`);
-    await bob.page.getByText("Paid", { exact: true }).waitFor();
-    expect(await provider.getBalance(getAddress(own))).to.equal(amounts[1]);
+    await picture(bob.page, "coins-phone");
+    const received = await Promise.all([anywhere, own].map((address) => provider.getBalance(address)));
+    expect(received).to.deep.equal(amounts.map((amount) => (amount * 999n) / 1_000n));
+    // The sponsor collects each advance once it is final.
+    const vault = deployment.rollup?.vault;
+    for (const link of [ada, bob].map(({ page }) => page.getByRole("link", { name: /^Follow it/ }))) {
+      const leaf = (await link.getAttribute("href"))?.split("/").at(-1) ?? "";
+      const limit = AbortSignal.timeout(FINAL_MS);
+      while ((await vault?.isClaimed(leaf)) !== true) await delay(500, undefined, { signal: limit });
+    }
+    expect(await provider.getBalance(anywhere)).to.equal(received[0]);
   });
 
   it("find their key on paper, which any wallet imports", async () => {

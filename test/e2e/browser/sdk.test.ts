@@ -34,6 +34,7 @@ describe("The SDK in a page of a studio's own", () => {
     const options: StudioOptions = {
       ...{ tower, sequencer: sequencer?.url ?? "", chainId: home.node.chainId },
       rollup: (await home.deployment.rollup?.rollup.getAddress()) ?? "",
+      now: (await home.provider.getBlock("latest"))?.timestamp ?? 0,
       secrets: [secrets[0].privateKey, secrets[1].privateKey],
     };
     expect(await page.evaluate(`studio(${JSON.stringify(options)})`)).to.deep.equal({

@@ -13,12 +13,14 @@ export interface StudioOptions {
   readonly tower: string;
   readonly chainId: number;
   readonly rollup: string;
+  /** Unix seconds of layer 1. */
+  readonly now: number;
   /** Private keys of an owner with coins, and of a key for games. */
   readonly secrets: readonly [owner: string, game: string];
 }
 
 /** Runs in a studio's page: plays on layer 2 as the SDK's README shows, with the browser's own `fetch`. */
-async function studio({ sequencer, tower, chainId, rollup, secrets }: StudioOptions): Promise<object> {
+async function studio({ sequencer, tower, chainId, rollup, now, secrets }: StudioOptions): Promise<object> {
   const api = new SequencerApi(sequencer, fetch);
   const venue = { chainId: BigInt(chainId), rollup };
   const owner = keySigner(nobleSignatures.keyOf(secrets[0]), venue);
@@ -28,10 +30,10 @@ async function studio({ sequencer, tower, chainId, rollup, secrets }: StudioOpti
   if (mine === undefined || purse === undefined || game === undefined) throw new Error("nothing to play with");
 
   const key = nobleSignatures.keyOf(secrets[1]);
-  const expiry = BigInt(Math.floor(Date.now() / 1_000) + 3_600);
-  await mine.grantKey({ key: key.address, expiry, scope: SCOPE.Games, game: game.index });
+  const expiry = BigInt(now + 3_600);
+  await mine.grantKey({ key: key.address, expiry, scope: SCOPE.Games, gameId: game.gameId, asset: 0, budget: 1_000n });
   const [player] = await LedgerAccount.of(api, keySigner(key, venue), owner.address);
-  const times = { moveSeconds: 7_200, lifeSeconds: 720_000 };
+  const times = { moveSeconds: 7_200, lifeSeconds: 720_000, startBy: BigInt(now + 300) };
   const terms = { game, stake: 1_000n, players: 2, setup: new Uint8Array(), ...times };
   const opened = await player?.openSession(purse.index, terms);
   const session = await api.session(opened?.leaves[0] ?? 0);

@@ -1,6 +1,7 @@
 import { expect } from "chai";
 import type { Browser } from "playwright-core";
 import type { Playground } from "../../../devnet/site/playground";
+import { picture } from "./audit";
 import { newPerson, startBrowser, type Passkeys, type Person } from "./person";
 import { playground } from "./playground";
 import { follow, mark, showHand, sitDown } from "./table";
@@ -126,6 +127,35 @@ describe("A player in trouble", () => {
     await follow(bob.page, link);
     await mark(second, 4);
     await bob.page.getByText(/^Your move/).waitFor();
+  });
+
+  it("goes on with a running game on a second device, and takes the seat back", async () => {
+    const [ada, bob, second] = [await someone("none"), await someone(), await someone("none")];
+    const link = await sitDown(ada.page, "tic-tac-toe");
+    await picture(ada.page, "waiting-phone");
+    await follow(bob.page, link);
+    await mark(ada.page, 4);
+    await mark(bob.page, 0);
+    const coins = await ada.context.newPage();
+    await coins.goto("/coins");
+    await coins.getByRole("button", { name: "Show my twelve words" }).click();
+    await coins.locator(".word-list").waitFor();
+    await picture(coins, "cash-out-phone");
+    await second.page.goto("/coins");
+    await second.page
+      .getByLabel("Or type your twelve words")
+      .fill((await coins.locator(".word-list li").allInnerTexts()).join(" "));
+    await second.page.getByRole("button", { name: "Find my coins" }).click();
+    await second.page.getByRole("link", { name: /^go on at table/ }).click();
+    await second.page.getByRole("button", { name: "Play on here" }).click();
+    await mark(second.page, 8);
+    await mark(bob.page, 1);
+    await ada.page.getByText("You went on playing on another device.").waitFor();
+    await picture(ada.page, "elsewhere-phone");
+    await ada.page.getByRole("button", { name: "Play on here" }).click();
+    await second.page.getByText("You went on playing on another device.").waitFor();
+    await mark(ada.page, 2);
+    await bob.page.getByRole("button", { name: "Row 1, column 3: theirs" }).waitFor();
   });
 
   it("comes too late for an invitation, to a table that was left, and to one that never was", async () => {

@@ -87,7 +87,9 @@ describe("A holder with an installed wallet", () => {
     if (games === undefined || rollup === undefined) throw new Error("not the home chain");
     const studio = account(ACCOUNTS.bob);
     const assets = games.assets.connect(studio);
-    await mined(games.registry.connect(studio).registerGame(record.contracts.TicTacToe?.address ?? "", 0, 100_000, ""));
+    await mined(
+      games.registry.connect(studio).registerGame(record.contracts.TicTacToe?.address ?? "", 0, 100_000, "", 0),
+    );
     const game = await games.registry.gameCount();
     const item = { kind: 1, unique: false, bound: false, cap: 4, royaltyReceiver: ZeroAddress, royaltyBps: 0, uri: "" };
     const id = await assets.defineItem.staticCall(game, item);

@@ -51,6 +51,10 @@ const follow = (document: Document, change: Record<string, unknown>): void => {
   Object.assign(document, { roles: { certifier: true, challenger: true }, rollup, send: true, ...keys, ...change });
 };
 
+/** Changes a document that has everything a sequencer needs. */
+const sequence = (document: Document, sequencer: Record<string, unknown>): void =>
+  follow(document, { roles: { sequencer: true }, rollup: { chain: "left", address: OTHER, startBlock: 0, sequencer } });
+
 const parsed = (document: Document, environment = {}): RelayerConfig =>
   parseConfig(stringify(document), "/etc/relayer", environment);
 
@@ -86,6 +90,12 @@ describe("relayer configuration", () => {
       "rollup.sequencer.mode",
       (document) =>
         follow(document, { rollup: { chain: "left", address: OTHER, startBlock: 0, sequencer: { mode: "blob" } } }),
+    ],
+    ["rollup.sequencer.quotas.free", (document) => sequence(document, { quotas: { free: 2 } })],
+    ["rollup.sequencer.quotas.signerPercent", (document) => sequence(document, { quotas: { signerPercent: 0 } })],
+    [
+      "rollup.sequencer.fastStakes.0.stake",
+      (document) => sequence(document, { fastStakes: [{ asset: 0, stake: -1 }] }),
     ],
     ["rollup", (document) => follow(document, { rollup: undefined, roles: { challenger: true } })],
     ["rollup", (document) => follow(document, { rollup: undefined, roles: { certifier: true } })],
@@ -223,6 +233,23 @@ describe("relayer configuration", () => {
       payout: undefined,
       freeze: true,
     });
+  });
+
+  it("gives a sequencer default quotas, and takes stakes of fast tables in whole tokens", () => {
+    const sequencerOf = (given: Record<string, unknown>) => {
+      const document = minimal();
+      sequence(document, given);
+      return parsed(document).rollup?.sequencer;
+    };
+    expect(sequencerOf({})).to.deep.include({
+      quotas: { signerPercent: 2, addressPercent: 25, burstSeconds: 10, dailyGas: 1e10, sponsored: new Set() },
+      fastStakes: new Map([[0, 10n ** 16n]]),
+    });
+    const given = sequencerOf({ quotas: { sponsored: [3] }, fastStakes: [{ asset: 2, stake: 0.07 }] });
+    expect([given?.quotas.sponsored, given?.fastStakes]).to.deep.equal([
+      new Set([3n]),
+      new Map([[2, 7n * 10n ** 16n]]),
+    ]);
   });
 
   it("takes a watchtower that can send", () => {

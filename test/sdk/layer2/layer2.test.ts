@@ -5,9 +5,14 @@ import { ethers } from "hardhat";
 import type { Deployment } from "../../../deploy/deployment";
 import { pause } from "../../../sdk/chain/pause";
 import { SdkError } from "../../../sdk/errors";
-import type { LedgerAccount } from "../../../sdk/layer2/ledgerAccount";
-import { Layer2, type Exit } from "../../../sdk/layer2/layer2";
+import type { Exit } from "../../../sdk/layer2/exit";
+import { LedgerAccount } from "../../../sdk/layer2/ledgerAccount";
+import { walletSigner } from "../../../sdk/layer2/ledgerSigner";
+import { SCOPE } from "../../../protocol/layer2/transactions/transactions";
+import { until } from "../../support/layer2/sequencer";
+import { Layer2 } from "../../../sdk/layer2/layer2";
 import { ASSET } from "../../../sdk/layer2/rollupClient";
+import { SequencerApi } from "../../../sdk/layer2/sequencerApi";
 import type { Fetch } from "../../../sdk/transport/fetch";
 import { startLayer2, type RunningLayer2 } from "../../support/scenes/layer2";
 import { running } from "../../tasks/support";
@@ -29,8 +34,7 @@ describe("Layer2, with the contracts and a sequencer", () => {
     rollup = (await deployment.rollup?.rollup.getAddress()) ?? "";
     layer2 = await Layer2.connect(rollup, local.url, ethers.provider, fetch);
     payer = (await ethers.getSigners())[1] as Signer;
-    alice = Wallet.createRandom(ethers.provider);
-    await setBalance(alice.address, parseEther("10"));
+    alice = await funded();
   });
   after(() => local?.stop());
 
@@ -54,8 +58,8 @@ describe("Layer2, with the contracts and a sequencer", () => {
   it("adds later deposits to the account that is there", async () => {
     const again = await layer2.deposit(alice, ASSET.BNB, parseEther("0.5"), WAIT);
     expect(again.index).to.equal(account.index);
-    const { leaves } = await layer2.sequencer.leavesOf(alice.address.toLowerCase());
-    expect(leaves.map(({ kind }) => kind)).to.deep.equal(["Account", "Balance"]);
+    const accounts = await layer2.sequencer.accountsOf(alice.address.toLowerCase());
+    expect(accounts.map(({ balances }) => balances.length)).to.deep.equal([1]);
     expect(await account.balance(ASSET.BNB)).to.include({ amount: parseEther("2.5") });
   });
 
@@ -86,6 +90,120 @@ describe("Layer2, with the contracts and a sequencer", () => {
     const error = await layer2.claim(lost, payer, WAIT).catch((cause: unknown) => cause);
     expect(error).to.be.instanceOf(SdkError).and.to.have.property("code", "TRANSACTION_LOST");
   });
+
+  it("takes no other exit's proof for a payment, and finds an exit that a rollback has moved to another leaf", async () => {
+    const balance = (await account.balance(ASSET.BNB))!;
+    const { exit: other } = await account.withdraw(balance, 1n);
+    const { exit } = await account.withdraw(balance, 500n);
+    await passWindow(exit);
+    await until(async () => (await layer2.sequencer.proof(exit.index, "final")) !== undefined);
+    const had = await ethers.provider.getBalance(alice.address);
+
+    const deceived = await Layer2.connect(rollup, local.url, ethers.provider, fetch);
+    const page = new AbortController();
+    deceived.sequencer.proof = async (index) => {
+      page.abort();
+      return { ...(await layer2.sequencer.proof(other.index, "final"))!, index };
+    };
+    const outcome = await deceived.paid(exit, payer, page.signal).catch((cause: unknown) => cause);
+    expect(outcome).to.equal(page.signal.reason);
+    expect(await layer2.unpaid(alice.address)).to.deep.equal([other, exit]);
+
+    await layer2.paid({ ...exit, index: other.index }, payer, WAIT);
+    expect((await ethers.provider.getBalance(alice.address)) - had).to.equal(500n);
+
+    // Another account is faster with its claim.
+    const late = await Layer2.connect(rollup, local.url, ethers.provider, fetch);
+    late.sequencer.proof = async (index, at) => {
+      await layer2.claim(other, payer, WAIT);
+      return layer2.sequencer.proof(index, at);
+    };
+    await late.paid(other, payer, WAIT);
+    expect((await ethers.provider.getBalance(alice.address)) - had).to.equal(501n);
+  });
+
+  it("ends a withdrawal with a fee once it is advanced, and pays the advancer when it is final", async () => {
+    const [advancer, { address: receiver }] = [await funded(), Wallet.createRandom()];
+    const paid = layer2.withdraw(account, ASSET.BNB, 1_000n, payer, WAIT, { receiver, fee: 30n });
+    const exit = await nextExit();
+    await layer2.contracts.advanceExit(advancer, exit);
+    expect(await paid).to.deep.equal(exit);
+    expect(await layer2.contracts.advanceOf(exit)).to.deep.equal({ payer: advancer.address, claimed: false });
+    expect(await layer2.unpaid(alice.address)).to.deep.equal([]);
+
+    await passWindow(exit);
+    const had = await ethers.provider.getBalance(advancer.address);
+    await layer2.claim(exit, payer, WAIT);
+    expect((await ethers.provider.getBalance(advancer.address)) - had).to.equal(1_000n);
+    expect(await ethers.provider.getBalance(receiver)).to.equal(970n);
+  });
+
+  it("finds a first deposit behind the accounts of one wei that a stranger opens meanwhile", async () => {
+    const [bob, raced] = [await funded(), await Layer2.connect(rollup, local.url, ethers.provider, fetch)];
+    raced.contracts.deposit = async (...all) => {
+      for (let count = 0; count < 9; count++) await layer2.contracts.deposit(payer, ASSET.BNB, 1n, bob.address);
+      return layer2.contracts.deposit(...all);
+    };
+    const found = await raced.deposit(bob, ASSET.BNB, parseEther("1"), WAIT);
+    expect(await found.balance(ASSET.BNB)).to.include({ amount: parseEther("1") });
+    expect((await layer2.account(bob))?.index).to.equal(found.index);
+  });
+
+  it("deposits into no account that a stranger has filled with balances and handed over", async () => {
+    const [bob, stranger] = [await funded(), await funded()];
+    const gift = await layer2.deposit(stranger, ASSET.BNB, 1n, WAIT);
+    for (let count = 1; count < 16; count++) await gift.openBalance(ASSET.BNB);
+    await gift.changeOwner(bob.address);
+    expect(await layer2.account(bob)).to.equal(undefined);
+    expect((await layer2.deposit(bob, ASSET.BNB, 500n, WAIT)).index).not.to.equal(gift.index);
+  });
+
+  it("returns the account that is richest in the asset, not one with a wei of another", async () => {
+    const balances = (index: number, asset: number, amount: string) => ({
+      ...{ index, kind: "Account", owner: alice.address.toLowerCase(), nonce: "0", keys: [] },
+      balances: [{ index: index + 1, kind: "Balance", account: index, asset, amount }],
+    });
+    const text = JSON.stringify({ accounts: [balances(7, ASSET.BNB, "1"), balances(5, ASSET.COS, "1000")] });
+    const listing: Fetch = async (url, init) =>
+      url.endsWith("/accounts") ? { ok: true, status: 200, text: async () => text } : fetch(url, init);
+    const client = await Layer2.connect(rollup, local.url, ethers.provider, listing);
+    expect((await client.account(alice, ASSET.COS))?.index).to.equal(5);
+  });
+
+  it("lets a stranger force the move that a key has signed without the sequencer", async () => {
+    const { registry } = deployment.games!;
+    const terms = [await ethers.deployContract("TicTacToe"), 0, 100_000, "ipfs://game", 0] as const;
+    const gameId = await registry.connect(payer).registerGame.staticCall(...terms);
+    await registry.connect(payer).registerGame(...terms);
+    await layer2.contracts.listGame(payer, gameId, ASSET.BNB);
+    const bob = await layer2.deposit(await funded(), ASSET.BNB, 100n, WAIT);
+    const game = (await layer2.sequencer.games()).find((each) => each.gameId === gameId)!;
+    const [key, startBy] = [await walletSigner(Wallet.createRandom(), layer2.venue), await layer2.after(3_600)];
+    await account.grantKey({ key: key.address, expiry: startBy, scope: SCOPE.Games, gameId, asset: 0, budget: 100n });
+    const table = { game, stake: 100n, players: 2, moveSeconds: 3_600, lifeSeconds: 360_000, setup: new Uint8Array() };
+    const keyed = new LedgerAccount(layer2.sequencer, account.index, key);
+    const { session } = await keyed.openSession((await account.balance(ASSET.BNB))!.index, { ...table, startBy });
+    await bob.joinSession(session, (await bob.balance(ASSET.BNB))!.index, startBy);
+    const seen = (await layer2.sequencer.session(session))!;
+
+    const offline = new LedgerAccount(
+      new SequencerApi(local.url, () => Promise.reject(new Error("down"))),
+      account.index,
+      key,
+    );
+    const refused = await offline.signMove(seen, 1, Uint8Array.of(4)).catch((cause: unknown) => cause);
+    expect(refused).to.have.property("code", "NOT_A_SIGNER");
+    const { queue } = (await layer2.sequencer.info()).pending;
+    await layer2.contracts.forceSigned(payer, await offline.signMove(seen, 0, Uint8Array.of(4)));
+    await until(async () => (await layer2.sequencer.info()).pending.queue > queue);
+    expect(await layer2.sequencer.session(session)).to.include({ state: "0x000010" });
+  });
+
+  async function funded(): Promise<HDNodeWallet> {
+    const wallet = Wallet.createRandom(ethers.provider);
+    await setBalance(wallet.address, parseEther("10"));
+    return wallet;
+  }
 
   async function nextExit(): Promise<Exit> {
     for (;;) {

@@ -1,18 +1,28 @@
 import { expect } from "chai";
-import { Wallet, getAddress, hexlify } from "ethers";
+import { Wallet, ZeroAddress, getAddress, hexlify } from "ethers";
 import type { RulesAnswer, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
 import { SCOPE } from "../../../protocol/layer2/transactions/transactions";
 import { SdkError } from "../../../sdk/errors";
 import { nobleSignatures } from "../../../sdk/keys/nobleSignatures";
-import { LedgerAccount, payable } from "../../../sdk/layer2/ledgerAccount";
+import { LedgerAccount, payable, type LedgerSessionTerms } from "../../../sdk/layer2/ledgerAccount";
 import { SequencerApi } from "../../../sdk/layer2/sequencerApi";
 import type { Fetch } from "../../../sdk/transport/fetch";
 import { keySigner, walletSigner, type LedgerSigner } from "../../../sdk/layer2/ledgerSigner";
-import { player, zeros } from "../../support/layer2/ledger";
-import { accountOf, balanceOf } from "../../support/layer2/sequencer";
+import { NEVER, player, zeros } from "../../support/layer2/ledger";
+import { accountOf, balanceOf, now } from "../../support/layer2/sequencer";
 import { VENUE, walletOf, withScene, type Scene } from "../../support/scenes/layer2Scene";
 
-const TERMS = { players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() };
+/** Terms of a table for a stake. */
+const table = (game: Scene["game"], stake: bigint): LedgerSessionTerms => ({
+  game,
+  stake,
+  players: 2,
+  moveSeconds: 7_200,
+  lifeSeconds: 720_000,
+  setup: new Uint8Array(),
+  startBy: now() + 3_600n,
+});
+const RIGHTS = { expiry: NEVER, scope: SCOPE.Games, gameId: 1n, asset: 0, budget: 1_000n };
 const FUNDS = 1_000_000n;
 const TO_BOB = { receiver: walletOf(1).address, asset: 0 };
 
@@ -54,7 +64,8 @@ describe("LedgerAccount", () => {
       const stranger = Wallet.createRandom().address;
       const opened = await alice.transferToNew(balanceOf(0), stranger, 600n, 0);
       expect(opened.leaves).to.have.length(2);
-      expect((await api.leavesOf(stranger.toLowerCase())).leaves).to.have.length(2);
+      const [found] = await api.accountsOf(stranger.toLowerCase());
+      expect([found?.index, found?.balances[0]?.index]).to.deep.equal(opened.leaves);
       expect(await alice.balance(0)).to.include({ amount: FUNDS - 1_000n });
       const receiptNow = await alice.reached(receipt.hash, "posted", 20, AbortSignal.timeout(240_000));
       expect(["posted", "certified", "final"]).to.include(receiptNow.status);
@@ -75,13 +86,12 @@ describe("LedgerAccount", () => {
       const [alice, bob] = [await account(0), await account(1)];
       const secret = Wallet.createRandom();
       const key = keySigner(nobleSignatures.keyOf(secret.privateKey), VENUE);
-      const expiry = BigInt(Math.floor(Date.now() / 1_000) + 3_600);
-      await alice.grantKey({ key: secret.address, expiry, scope: SCOPE.Games, game: game.index });
+      await alice.grantKey({ key: secret.address, ...RIGHTS });
       const [keyed] = await LedgerAccount.of(api, key);
       expect(keyed?.index).to.equal(accountOf(0));
 
-      const { session } = await (keyed as LedgerAccount).openSession(balanceOf(0), { ...TERMS, game, stake: 1_000n });
-      await bob.joinSession(session, balanceOf(1));
+      const { session } = await (keyed as LedgerAccount).openSession(balanceOf(0), table(game, 1_000n));
+      await bob.joinSession(session, balanceOf(1), NEVER);
       expect(await api.session(session)).to.include({ phase: "running", seats: 2, state: "0x01" });
       const refused = await failure((keyed as LedgerAccount).play(session, 0, Uint8Array.of(7)));
       expect(refused.context).to.include({ error: "RULES_REFUSED" });
@@ -93,17 +103,16 @@ describe("LedgerAccount", () => {
       const beyond = await failure((keyed as LedgerAccount).transfer(balanceOf(0), balanceOf(1), 1n, TO_BOB));
       expect(beyond.code).to.equal("LEDGER_REFUSED");
       expect(beyond.context).to.include({ error: "WRONG_SCOPE" });
-      await (keyed as LedgerAccount).revokeKey();
+      await (keyed as LedgerAccount).revokeKey(secret.address);
       expect(await LedgerAccount.of(api, key)).to.deep.equal([]);
     }));
 
   it("tells a player's accounts from those that strangers have granted the same key", () =>
-    withSequencer(async ({ api, account, game }) => {
+    withSequencer(async ({ api, account }) => {
       const secret = Wallet.createRandom();
       const key = keySigner(nobleSignatures.keyOf(secret.privateKey), VENUE);
-      const expiry = BigInt(Math.floor(Date.now() / 1_000) + 3_600);
       for (const stranger of [0, 1, 2]) {
-        await (await account(stranger)).grantKey({ key: secret.address, expiry, scope: SCOPE.Games, game: game.index });
+        await (await account(stranger)).grantKey({ key: secret.address, ...RIGHTS });
       }
       const indices = async (owner?: string): Promise<readonly number[]> =>
         (await LedgerAccount.of(api, key, owner)).map(({ index }) => index);
@@ -112,12 +121,54 @@ describe("LedgerAccount", () => {
       expect(await indices(secret.address)).to.deep.equal([]);
     }));
 
+  it("gives each of four keys a slot, even if granted at once, and a fifth only one that is named or revoked", () =>
+    withSequencer(async ({ api, account }) => {
+      const alice = await account(0);
+      const [a, b, c, d, e, f] = [1, 2, 3, 4, 5, 6].map((number) => hexlify(player(10 + number).address));
+      const grant = (key = "", slot?: number) => alice.grantKey({ key, ...RIGHTS, ...(slot && { slot }) });
+      const keys = async () => (await api.account(alice.index))?.keys.map(({ address }) => address);
+      await Promise.all([a, b, c, d, b].map((key) => grant(key)));
+      expect((await failure(grant(e))).code).to.equal("NO_FREE_SLOT");
+      expect(await keys()).to.deep.equal([a, b, c, d]);
+      await grant(e, 3);
+      await alice.revokeKey(b!);
+      expect(await keys()).to.deep.equal([a, ZeroAddress, e, d]);
+      await grant(f);
+      expect(await keys()).to.deep.equal([a, f, e, d]);
+    }));
+
+  it("lets a key move at the owner's seat once it is given, at the expense of its budget", () =>
+    withSequencer(async ({ api, account, game }) => {
+      const [alice, bob, key] = [await account(0), await account(1), walletOf(9)];
+      const keyed = new LedgerAccount(api, alice.index, await walletSigner(key, VENUE));
+      await alice.grantKey({ key: key.address, ...RIGHTS });
+      const { session } = await alice.openSession(balanceOf(0), table(game, 400n));
+      await bob.joinSession(session, balanceOf(1), NEVER);
+      expect((await failure(keyed.play(session, 0, Uint8Array.of(1)))).code).to.equal("LEDGER_REFUSED");
+      await alice.giveSeat(session, 0, key.address);
+      await keyed.play(session, 0, Uint8Array.of(1));
+      expect(await api.session(session)).to.include({ state: "0x02" });
+      expect((await api.account(alice.index))?.keys[0]).to.include({ budget: 600n });
+    }));
+
+  it("hands the account to a new owner, without its keys", () =>
+    withSequencer(async ({ api, account }) => {
+      const [alice, heir] = [await account(0), await walletSigner(walletOf(9), VENUE)];
+      await alice.grantKey({ key: walletOf(8).address, ...RIGHTS });
+      await alice.changeOwner(heir.address);
+      expect((await failure(alice.transfer(balanceOf(0), balanceOf(1), 1n, TO_BOB))).code).to.equal("NOT_A_SIGNER");
+      expect(await LedgerAccount.of(api, await walletSigner(walletOf(8), VENUE))).to.deep.equal([]);
+      const [inherited] = await LedgerAccount.of(api, heir);
+      await inherited?.transfer(balanceOf(0), balanceOf(1), 5n, TO_BOB);
+      expect(await alice.balance(0)).to.include({ amount: FUNDS - 5n });
+    }));
+
   it("signs for somebody else to submit, the same bytes until the nonce is used", () =>
     withSequencer(async ({ api, game }) => {
       const signer = keySigner(nobleSignatures.keyOf(walletOf(0).privateKey), VENUE);
       const alice = new LedgerAccount(api, accountOf(0), signer);
-      const { session } = await alice.openSession(balanceOf(0), { ...TERMS, game, stake: 1_000n });
-      const leave = { kind: "SessionLeave", session: session.index, player: 0 } as const;
+      const { session } = await alice.openSession(balanceOf(0), table(game, 1_000n));
+      const leave = { kind: "SessionLeave", session: session.index, balance: balanceOf(0) } as const;
       const signed = await alice.signOnly(leave);
       expect(await alice.signOnly(leave)).to.deep.equal(signed);
       expect(await api.session(session)).to.include({ phase: "waiting" });
@@ -129,19 +180,22 @@ describe("LedgerAccount", () => {
   it("joins only at the stake that the player saw", () =>
     withSequencer(async ({ account, game }) => {
       const [alice, bob] = [await account(0), await account(1)];
-      const { session } = await alice.openSession(balanceOf(0), { ...TERMS, game, stake: 500n });
-      const error = await failure(bob.joinSession({ ...session, stake: 50n }, balanceOf(1)));
+      const { session } = await alice.openSession(balanceOf(0), table(game, 500n));
+      const error = await failure(bob.joinSession({ ...session, stake: 50n }, balanceOf(1), NEVER));
       expect(error.code).to.equal("OTHER_TERMS");
       expect(error.context).to.include({ found: 500n });
-      await alice.leaveSession(session, 0);
+      await alice.leaveSession(session, balanceOf(0));
       expect(await alice.balance(0)).to.include({ amount: FUNDS });
     }));
 
   it("leaves layer 2 with an exit of its own", () =>
     withSequencer(async ({ api, account }) => {
-      const receipt = await (await account(2)).withdraw(balanceOf(2), 123_457n);
-      const exit = await api.leaf(receipt.leaves[0] as number);
-      expect(exit).to.include({ kind: "Exit", owner: hexlify(player(2).address), amount: 123_457n });
+      const { exit } = await (
+        await account(2)
+      ).withdraw({ index: balanceOf(2), asset: 0 }, 123_457n, TO_BOB.receiver, 7n);
+      const [owner, receiver] = [2, 1].map((number) => hexlify(player(number).address));
+      expect(exit).to.include({ owner, receiver, amount: 123_457n, fee: 7n });
+      expect(await api.leaf(exit.index)).to.deep.equal(exit);
     }));
 
   it("refuses amounts that a transfer cannot carry, and says which can", () =>
@@ -174,7 +228,7 @@ describe("LedgerAccount", () => {
       expect(receipt?.nonce).to.equal(0n);
       expect(error.context.nonce).to.equal(0n);
       const again = await failure(alice.transfer(balanceOf(0), balanceOf(1), 9n, TO_BOB));
-      expect(again.code).to.equal("SIGNED_BEFORE");
+      expect(again.code).to.equal("NONCE_MOVED");
       expect(again.context).to.include({ hash: error.context.hash, nonce: 0n });
       expect(await (await account(1)).balance(0)).to.include({ amount: FUNDS + 9n });
       const wanted = await failure(alice.transfer(balanceOf(0), balanceOf(1), 9n, TO_BOB));

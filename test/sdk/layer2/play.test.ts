@@ -1,15 +1,26 @@
 import { expect } from "chai";
-import { hexlify, keccak256 } from "ethers";
+import { ZeroAddress, ZeroHash, hexlify, keccak256, type Provider } from "ethers";
 import type { RulesAnswer, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
 import { placedAt } from "../../../protocol/layer2/transactions/transactions";
 import { systemClock } from "../../../runtime/systemClock";
 import { KEPT_MS } from "../../../relayer/layer2/sequencer/execution/freeLeaves";
 import type { SdkError } from "../../../sdk/errors";
+import { Layer2 } from "../../../sdk/layer2/layer2";
+import { NO_STAKES } from "../../../relayer/layer2/sequencer/quotas/stakes";
 import type { LeafNamed } from "../../../sdk/layer2/sequencerApi";
-import { walletOf, withScene } from "../../support/scenes/layer2Scene";
-import { accountOf, balanceOf, player, until } from "../../support/layer2/sequencer";
+import { NEVER, OPEN_TABLE } from "../../support/layer2/ledger";
+import { VENUE, walletOf, withScene } from "../../support/scenes/layer2Scene";
+import { accountOf, balanceOf, now, player, until } from "../../support/layer2/sequencer";
 
-const TERMS = { stake: 100n, players: 2, moveSeconds: 3_600, lifeSeconds: 360_000, setup: new Uint8Array() };
+const TERMS = {
+  stake: 100n,
+  players: 2,
+  moveSeconds: 3_600,
+  lifeSeconds: 360_000,
+  setup: new Uint8Array(),
+  startBy: now() + 86_400n,
+};
+const ID = 7n << 128n;
 const FUNDS = 1_000n;
 
 /** Any move, and a missed deadline, end the game: player 1 has won. */
@@ -24,8 +35,9 @@ describe("play on layer 2, through the SDK and a sequencer", () => {
   it("signs for no other game, rules, rake, asset, item or receiver than the caller names", () =>
     withScene(rules, FUNDS, async ({ api, chain, account, game }) => {
       const [alice, bob] = [await account(0), await account(1)];
+      chain.enqueue({ kind: "ListItem", market: 0, id: ID, asset: 0, royaltyBps: 0, feeBps: 250 });
       for (const kind of ["ItemDeposit", "Allow"] as const) {
-        chain.enqueue({ kind, to: player(0).address, account: accountOf(0), id: 7n, amount: 5n });
+        chain.enqueue({ kind, to: player(0).address, account: accountOf(0), id: ID, amount: 5n });
       }
       await until(async () => (await alice.items()).leaves.length === 2);
       const [item, allowance] = (await alice.items()).leaves as [LeafNamed<"Item">, LeafNamed<"Allowance">];
@@ -36,9 +48,9 @@ describe("play on layer 2, through the SDK and a sequencer", () => {
         ...other,
       }));
       const calls = [
-        ...games.map((other) => bob.joinSession({ ...session, game: other }, balanceOf(1))),
+        ...games.map((other) => bob.joinSession({ ...session, game: other }, balanceOf(1), NEVER)),
         ...games.map((other) => bob.openSession(balanceOf(1), { ...TERMS, game: other })),
-        bob.joinSession({ ...session, items: [] }, balanceOf(1)),
+        bob.joinSession({ ...session, items: [] }, balanceOf(1), NEVER),
         alice.transfer(balanceOf(0), balanceOf(1), 1n, { receiver: stranger, asset: 0 }),
         alice.transfer(balanceOf(0), balanceOf(1), 1n, { receiver, asset: 1 }),
         alice.transferToNew(balanceOf(0), stranger, 1n, 1),
@@ -47,16 +59,17 @@ describe("play on layer 2, through the SDK and a sequencer", () => {
         alice.burnItem({ ...item, id: 8n }, 1n),
       ];
       expect(await Promise.all(calls.map(codeOf))).to.deep.equal(calls.map(() => "OTHER_TERMS"));
-      await bob.joinSession((await api.session(session))!, balanceOf(1));
+      await bob.joinSession((await api.session(session))!, balanceOf(1), NEVER);
 
-      await alice.offerItem(
-        item,
-        { index: balanceOf(0), asset: 0 },
-        { amount: 5n, price: 30n, until: chain.time + 600n },
+      const [market] = (await api.marketsOf(ID)) as [LeafNamed<"Market">];
+      const offer = { amount: 5n, price: 30n, until: NEVER };
+      expect(await codeOf(alice.offerItem(item, { ...market, feeBps: 0 }, balanceOf(0), offer))).to.equal(
+        "OTHER_TERMS",
       );
-      const [offered] = (await api.offersOf(7n)).leaves as [LeafNamed<"Item">];
-      await bob.buyItem(offered, offered.offer!, { index: balanceOf(1), asset: 0 });
-      expect((await api.offersOf(7n)).leaves).to.deep.equal([]);
+      await alice.offerItem(item, market, balanceOf(0), offer);
+      const [offered] = (await api.offersOf(ID)).leaves as [LeafNamed<"Item">];
+      await bob.buyItem(offered, { ...offered.offer!, validUntil: NEVER }, { index: balanceOf(1), asset: 0 });
+      expect((await api.offersOf(ID)).leaves).to.deep.equal([]);
       expect((await bob.items()).leaves).to.deep.equal([{ ...item, account: accountOf(1) }]);
       expect((await alice.items()).leaves).to.deep.equal([allowance]);
     }));
@@ -71,7 +84,7 @@ describe("play on layer 2, through the SDK and a sequencer", () => {
         const [alice, bob] = [await account(0), await account(1)];
         const open = () => alice.openSession(balanceOf(0), { ...TERMS, game });
         const { session: first } = await open();
-        await bob.joinSession(first, balanceOf(1));
+        await bob.joinSession(first, balanceOf(1), NEVER);
         await bob.play(first, 1, Uint8Array.of(1));
         await bob.settle(first);
         expect((await open()).session.index).to.equal(first.index + 1);
@@ -82,13 +95,13 @@ describe("play on layer 2, through the SDK and a sequencer", () => {
           kind: "SessionOpen",
           balance: balanceOf(0),
           game: game.index,
-          item: 0,
+          ...OPEN_TABLE,
           ...TERMS,
         });
         const { session: second, hash, batch } = await open();
         expect([second.index, hash]).to.deep.equal([first.index, keccak256(signed)]);
         expect([await api.session(first), await api.finished(first)]).to.deep.equal([undefined, undefined]);
-        await bob.joinSession(second, balanceOf(1));
+        await bob.joinSession(second, balanceOf(1), NEVER);
         expect(await codeOf(bob.play(first, 1, Uint8Array.of(1)))).to.equal("OTHER_TERMS");
         await bob.play(second, 1, Uint8Array.of(1));
         await until(() => chain.latest.batch.number >= batch);
@@ -99,16 +112,45 @@ describe("play on layer 2, through the SDK and a sequencer", () => {
     );
   });
 
+  it("lends a staker's quota, and that of nobody else", () => {
+    const stakes = { ...NO_STAKES, readShare: async (owner: string) => Number(owner === hexlify(player(0).address)) };
+    const provider = { call: async () => ZeroHash, getNetwork: async () => VENUE } as unknown as Provider;
+    return withScene(
+      rules,
+      FUNDS,
+      async ({ endpoint }) => {
+        const layer2 = await Layer2.connect(VENUE.rollup, endpoint, provider, fetch);
+        const loan = { borrower: ZeroAddress, gameId: 1n, shareBps: 6_000, until: now() + 3_600n };
+        const refusal = (sent: Promise<void>) => sent.catch(({ context }: SdkError) => context.error);
+        expect(await refusal(layer2.lend(walletOf(1), loan))).to.equal("LOAN_REFUSED");
+        await layer2.lend(walletOf(0), loan);
+        // Only 4,000 are left.
+        expect(await refusal(layer2.lend(walletOf(0), { ...loan, gameId: 2n }))).to.equal("LOAN_REFUSED");
+      },
+      { stakes },
+    );
+  });
+
   it("shows deadlines in Unix seconds after a halt, and pays the winner of a missed one who does nothing", () =>
     withScene(rules, FUNDS, async ({ api, chain, account, game }) => {
       const [alice, bob] = [await account(0), await account(1)];
       const { session } = await alice.openSession(balanceOf(0), { ...TERMS, game });
-      const { batch } = await bob.joinSession(session, balanceOf(1));
+      await bob.joinSession(session, balanceOf(1), NEVER);
       const { deadline } = (await api.session(session))!;
+      const startBy = deadline + 9_000n;
+      const { session: stale, batch } = await bob.openSession(balanceOf(1), { ...TERMS, game, startBy });
       await until(() => chain.latest.batch.number >= batch);
       chain.halt = { from: deadline - 1_000n, to: deadline + 9_000n, before: 0n };
       chain.ahead = 12_000n;
       await until(async () => (await api.session(session))?.deadline === deadline + 10_000n);
+      // The refund shows that the sequencer serves again, in time for the deadline.
+      chain.ahead = 12_602n;
+      await until(async () => (await api.session(stale)) === undefined);
+      // An open batch would be too old after the jump, and its recovery is an outage.
+      await until(async () => {
+        const { pending, posted } = await api.info();
+        return pending.time === undefined && posted === pending.batch - 1n;
+      });
       chain.ahead = 13_602n;
       await until(async () => (await api.finished(session)) !== undefined);
       expect(await bob.balance(0)).to.include({ amount: FUNDS + 100n });

@@ -31,7 +31,7 @@ interface Deployed {
 async function deployed(): Promise<Deployed> {
   const { engine, registry, developer, players, gold } = await deployGames();
   const rules = (await ethers.deployContract("TicTacToe")) as AddressLike;
-  await registry.connect(developer).registerGame(rules, 500n, 1_000_000, "ipfs://tic-tac-toe");
+  await registry.connect(developer).registerGame(rules, 500n, 1_000_000, "ipfs://tic-tac-toe", 0);
   const gameId = await registry.gameCount();
   const addresses = await Promise.all(players.slice(0, 3).map((player) => player.getAddress()));
   return { engine: await engine.getAddress(), gameId, gold: await gold.getAddress(), players: addresses };

@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { expect } from "chai";
-import { ZeroAddress, ZeroHash, concat, hexlify, toBeHex } from "ethers";
+import { ZeroAddress, ZeroHash, concat, hexlify, toBeHex, keccak256 } from "ethers";
 import { encodeDelivery } from "../../../protocol/crosschain/delivery";
 import { certificateDigest } from "../../../protocol/layer2/batches/certificate";
 import type * as api from "../../../protocol/api/indexApi";
@@ -18,7 +18,7 @@ import {
   type IndexScene,
   type SceneChain,
 } from "../../support/scenes/indexScene";
-import { player } from "../../support/layer2/ledger";
+import { NEVER, player } from "../../support/layer2/ledger";
 import { postPlayedBatches } from "../../support/layer2/playedBatch";
 import { startPostgres } from "../../support/store/postgres";
 import { Layer2, bodyOf, commit } from "../../support/layer2/rollup";
@@ -167,18 +167,18 @@ describe("The index", () => {
     const { rollup } = scene.layer2.fixture;
     const [, { hash, batch }] = await postPlayedBatches(scene.layer2);
     const digest = certificateDigest(
-      { batchHash: hash, number: 2n, epoch: 1n },
+      { batchHash: hash, number: 3n, epoch: 1n },
       { chainId: 31_337n, rollup: addressOf(rollup) },
     );
     const { signers, signatures } = proveQuorum(home.wallets, digest);
     await mined(rollup.certify(batch, 1, signers, signatures));
     await scene.settle();
-    expect(await index.until<api.IndexedBatch>("/batches/2", ({ execution }) => execution)).to.nested.include({
+    expect(await index.until<api.IndexedBatch>("/batches/3", ({ execution }) => execution)).to.nested.include({
       hash,
       status: "certified",
       "execution.transactions": 5,
     });
-    expect((await index.get<api.Certifiers>("/batches/2/certifiers")).signers).to.deep.equal(
+    expect((await index.get<api.Certifiers>("/batches/3/certifiers")).signers).to.deep.equal(
       home.wallets.slice(0, 3).map(({ address }) => address.toLowerCase()),
     );
     const rows = async (query: string) =>
@@ -192,7 +192,12 @@ describe("The index", () => {
       "Applied",
     ]);
     const owner = hexlify(player(2).address);
-    expect(all[4]?.args).to.deep.include({ exit: 7, gains: [{ owner, asset: 0, amount: "-30" }] });
+    expect(all[4]?.args).to.deep.include({
+      exit: 7,
+      signer: owner,
+      signerSlot: 0,
+      gains: [{ owner, asset: 0, amount: "-30" }],
+    });
     expect((await rows(`address=${owner}`)).map(({ name }) => name)).to.deep.equal([
       "Deposit",
       "SessionJoin",
@@ -210,7 +215,7 @@ describe("The index", () => {
   it("shows a false batch as false, keeps none of its transactions, and goes on after the proof", async () => {
     const { layer2 } = scene;
     const pay = (amount: bigint) =>
-      bodyOf(layer2, 0, [player(1).key, { kind: "Transfer", from: 2, to: 4, amount }, 2n]);
+      bodyOf(layer2, 0, [player(1).key, { kind: "Transfer", from: 2, to: 4, amount }, 1n]);
     const lie = await layer2.post(Layer2.lie(await layer2.draft([pay(9n)]), 0));
     await scene.settle();
     await condition("BATCH_FALSE");
@@ -225,10 +230,46 @@ describe("The index", () => {
     await index.until<api.IndexedLeaf>("/leaves/4", ({ fields }) => fields.amount === "61");
     const { rows } = await index.get<api.Page<api.IndexedBatch>>("/batches?limit=3");
     expect(rows.map(({ number, status }) => `${number} ${status}`)).to.deep.equal([
-      "3 posted",
-      "3 dropped",
-      "2 certified",
+      "4 posted",
+      "4 dropped",
+      "3 certified",
     ]);
+  });
+
+  it("shows keys and their transactions by slot, markets, closed games, and exits by their hash", async () => {
+    const { layer2 } = scene;
+    // The first sequencer has lost its bond.
+    const post = async (body: Uint8Array) => layer2.post(await layer2.draft([body]), layer2.fixture.other);
+    const key = player(7);
+    await layer2.enqueue({
+      kind: "ListItem",
+      queuedAt: 0n,
+      market: 0,
+      id: 1n << 128n,
+      asset: 0,
+      royaltyBps: 5,
+      feeBps: 2,
+    });
+    await layer2.enqueue({ kind: "CloseGame", queuedAt: 0n, game: 5, gameId: 1n });
+    const grant = { account: 1, slot: 1, key: key.address, expiry: NEVER, scope: 1, gameId: 0n, asset: 0, budget: 9n };
+    await post(bodyOf(layer2, 2, [player(1).key, { kind: "GrantKey", ...grant }, 2n]));
+    await post(bodyOf(layer2, 0, [key.key, { kind: "Transfer", from: 2, to: 4, amount: 4n, signerSlot: 1 }, 0n]));
+    await scene.settle();
+    const { rows } = await index.until<Events>(
+      `/events?address=${hexlify(key.address)}`,
+      (page) => page.rows.length > 0,
+    );
+    expect(rows[0]).to.nested.include({ name: "Transfer", "args.signerSlot": 1, "args.signer": hexlify(key.address) });
+    expect(await index.get("/leaves/1")).to.nested.include({ "fields.keys[0].budget": "5" });
+    expect(await index.get("/leaves/8")).to.nested.include({ kind: "Market", "fields.royaltyBps": 5 });
+    const exitHash = keccak256(layer2.ledger.bytes(7)!);
+    for (const [subject, name] of [
+      ["game:1", "CloseGame"],
+      [`item:${1n << 128n}`, "ListItem"],
+      [`exit:${exitHash}`, "Withdraw"],
+    ]) {
+      expect((await index.get<Events>(`/events?subject=${subject}`)).rows[0]?.name).to.equal(name);
+    }
   });
 
   it("finds each kind of thing by one search", async () => {

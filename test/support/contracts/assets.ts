@@ -70,8 +70,8 @@ export async function deployAssets(authority?: AccessManager): Promise<AssetFixt
     SHARES.treasury,
   ]);
   const rules = await deployPureCode();
-  await registry.connect(of.developer).registerGame(rules, 0, 1_000_000, "ipfs://game");
-  await registry.connect(of.rival).registerGame(rules, 0, 1_000_000, "ipfs://other");
+  await registry.connect(of.developer).registerGame(rules, 0, 1_000_000, "ipfs://game", 0);
+  await registry.connect(of.rival).registerGame(rules, 0, 1_000_000, "ipfs://other", 0);
   await registry.connect(of.developer).setOperator(GAME, of.operator, true);
   const assets = await ethers.deployContract("GameAssets", [registry]);
   return { ...of, manager, registry, assets };

@@ -95,7 +95,7 @@ export async function deployGames(): Promise<GamesFixture> {
   const rules = await deploy<ScriptedGameMock>("ScriptedGameMock");
   await registry
     .connect(developer)
-    .registerGame(rules as unknown as AddressLike, RAKE_BPS, 1_000_000, "ipfs://scripted");
+    .registerGame(rules as unknown as AddressLike, RAKE_BPS, 1_000_000, "ipfs://scripted", 0);
   for (const token of [gold, silver]) {
     for (const player of players) {
       await token.mint(player, 1n << 100n);

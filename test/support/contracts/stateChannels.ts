@@ -85,7 +85,7 @@ export async function deployChannels(): Promise<ChannelFixture> {
   const manager = await deployContract<AccessManager>("AccessManager", accounts[0]);
   const registry = await deployContract<GameRegistry>("GameRegistry", await manager.getAddress(), 7_000, 2_000, 1_000);
   const original = await deployContract<PuppetGameMock>("PuppetGameMock");
-  await registry.registerGame(await original.getAddress(), 0, 1_000_000, "ipfs://puppets");
+  await registry.registerGame(await original.getAddress(), 0, 1_000_000, "ipfs://puppets", 0);
   const rules = original.attach((await registry.gameOf(GAME)).rules) as PuppetGameMock;
   const channels = await deployContract<StateChannels>("StateChannels", await registry.getAddress());
   const { chainId } = await ethers.provider.getNetwork();

@@ -1,7 +1,7 @@
 import { getBytes } from "ethers";
 import { ethers } from "hardhat";
 import type { RulesAnswer, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
-import { player, segmentOf } from "./ledger";
+import { NEVER, OPEN_TABLE, player, segmentOf } from "./ledger";
 import { Layer2, PARAMS, bodyOf, deployRollupFrom } from "./rollup";
 
 /** Rates that the numbers in the tests of the clocks follow from. */
@@ -44,8 +44,8 @@ export async function furnaceScene(
   });
   await layer2.run([bodyOf(layer2, 3)]);
   const terms = { stake: 0n, players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() };
-  const open = { kind: "SessionOpen", item: 0, balance: 2, game: 5, ...terms } as const;
-  const join = { kind: "SessionJoin", item: 0, session: SESSION, balance: 4 } as const;
+  const open = { kind: "SessionOpen", ...OPEN_TABLE, balance: 2, game: 5, ...terms } as const;
+  const join = { kind: "SessionJoin", item: 0, session: SESSION, balance: 4, validUntil: NEVER } as const;
   await layer2.run([bodyOf(layer2, 0, [player(0).key, open, 0n], [player(1).key, join, 0n])], { answer });
   return layer2;
 }

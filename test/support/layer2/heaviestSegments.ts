@@ -1,20 +1,25 @@
 import { TypedDataEncoder, getBytes, id } from "ethers";
 import type { BatchContext } from "../../../protocol/layer2/transition/authority";
 import { decodeEntry, encodeEntry, type Entry } from "../../../protocol/layer2/transactions/entries";
-import { RUNNING, WAITING, type Leaf, type LeafOf } from "../../../protocol/layer2/ledger/leaves";
+import { FREE_SEAT, RUNNING, WAITING, type LeafOf } from "../../../protocol/layer2/ledger/leaves";
 import { MAX_IN_SEGMENT, METER, SEGMENT_METER, meterOf } from "../../../protocol/layer2/batches/meter";
 import type { RulesAnswer, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
 import { executeSegment, type SegmentResult } from "../../../protocol/layer2/batches/segment";
 import {
+  MAX_KEYS,
   TRANSACTIONS,
   TransactionDigests,
+  encodeSigned,
   placedAt,
   type Transaction,
   type TransactionKind,
+  type TransactionOf,
 } from "../../../protocol/layer2/transactions/transactions";
 import type { Multiproof } from "../../../protocol/layer2/ledger/tree";
 import { TREE_CAPACITY } from "../../../protocol/layer2/ledger/ledgerView";
-import { DOMAIN, TIME, contextOf, crypto, player, segmentOf, sign, forcedIn } from "./ledger";
+import { itemOf } from "../../../protocol/game/assetId";
+import { MAX_EXTENSIONS } from "../../../protocol/layer2/transition/turns";
+import { DOMAIN, OWNERS_KINDS, TIME, contextOf, crypto, player, sign } from "./ledger";
 import { FullTree, nonZero } from "../../contracts/layer2/fullTree";
 import { Random } from "../random";
 
@@ -45,7 +50,7 @@ export interface HeavySegment {
   readonly meter: number;
 }
 
-/** Possible content of a segment: a transaction with signatures, or an entry of the queue, forced or not. */
+/** Possible content of a segment: a transaction, or an entry of the queue, forced or not. */
 export type Part = TransactionKind | `Forced${TransactionKind}` | "Malformed" | PlainEntry;
 type PlainEntry = Exclude<Entry["kind"], "Forced">;
 
@@ -54,7 +59,13 @@ const STATE_BYTES = 1_024;
 const SETUP_BYTES = 255;
 /** More than 16 bits without zero bytes. */
 const ASSET = 0x11_22_33_44;
-const GAMES_SCOPE = 7;
+const LONG = 0x11_22_33_44_55_66_77_88n;
+const FAR = (1n << 64n) - 1n;
+const BPS = 0x0111;
+const ID = BigInt(`0x${"5a".repeat(32)}`);
+const PIECES = 0x11_22_33_44_55n;
+const CALL_GAS = 1_000_000;
+const STRANGER = new Uint8Array(20).fill(0x5a);
 const AMOUNT = (1n << 120n) + 0x11_22_33_44_55_66_77_88n;
 const PAID = 34_359_738_367n;
 const MOVE_SECONDS = 7_203;
@@ -99,10 +110,14 @@ function answerOf({ rules, call }: RulesCall): RulesAnswer {
 
 type Rules = keyof typeof HEAVY_RULES;
 
+/** Signs for every account, as its owner or as its last key. */
+const SIGNER = player(0);
+const GUESTS = Uint8Array.from(Array.from({ length: PLAYERS - 1 }, () => [...SIGNER.address]).flat());
+
 /** Creates parts, each with its own leaves. */
 class Maker {
   readonly tree: FullTree;
-  private readonly accounts = new Map<number, number>();
+  private readonly seen = { committedLeaf: (index: number) => this.tree.peek(index) };
 
   constructor(
     private readonly random: Random,
@@ -112,63 +127,40 @@ class Maker {
     this.tree = new FullTree(random);
   }
 
-  /** An account whose session key has every scope, so that the owner is compared first. */
-  account(owner = false): number {
-    const number = this.accounts.size % 20;
-    const { address } = player(number);
-    const index = this.tree.plant({
-      kind: "Account",
-      owner: owner ? address : nonZero(this.random, 20),
-      nonce: 0x11_22_33_44_55_66_77_88n,
-      key: owner ? nonZero(this.random, 20) : address,
-      keyExpiry: 0x7fff_ffff_ffff_ffffn,
-      keyScope: GAMES_SCOPE,
-      keyGame: 0,
-    });
-    this.accounts.set(index, number);
-    return index;
+  /** An account with four keys, of which only the last is valid: a search for the signer reads them all. */
+  private account(owner = SIGNER.address): number {
+    const key = { address: SIGNER.address, scope: 7, gameId: 0n, asset: ASSET, budget: AMOUNT, nonce: LONG };
+    const keys = [1n, 1n, 1n, FAR].map((expiry) => ({ ...key, expiry }));
+    return this.tree.plant({ kind: "Account", owner, nonce: LONG, keys });
   }
 
-  balance(account = this.account()): number {
+  private balance(account = this.account()): number {
     return this.tree.plant({ kind: "Balance", account, asset: ASSET, amount: AMOUNT });
   }
 
-  item(kind: "Item" | "Allowance" = "Item", account = this.account(), receive = ASSET): number {
-    const offer = { amount: 0x11_22_33_44_55n, receive, price: PAID, until: (1n << 64n) - 1n };
-    return this.tree.plant({
-      kind,
-      account,
-      id: this.id,
-      amount: 0x11_22_33_44_55_66_77n,
-      ...(kind === "Item" && { offer }),
-    });
+  /** An item that the last key of its account has offered to one buyer. */
+  private item(account = this.account(), receive = ASSET, market = ASSET): number {
+    const { address } = SIGNER;
+    const terms = { amount: 2n * PIECES, feeBps: BPS, price: PAID, until: FAR, buyer: address, signer: address };
+    return this.tree.plant({ kind: "Item", account, id: ID, amount: LONG, offer: { ...terms, receive, market } });
   }
 
-  private readonly id = BigInt(`0x${"5a".repeat(32)}`);
+  private market(): number {
+    const terms = { id: itemOf(ID), asset: ASSET, royaltyBps: BPS, feeBps: BPS };
+    return this.tree.plant({ kind: "Market", ...terms, royalties: AMOUNT, fees: AMOUNT });
+  }
 
-  game(rules: Rules): number {
-    const { address } = HEAVY_RULES[rules];
-    const game: LeafOf<"Game"> = {
-      kind: "Game",
-      gameId: 0x11_22_33_44_55_66_77_88n,
-      rules: address,
-      asset: ASSET,
-      rakeBps: 0x0111,
-      callGas: 1_000_000,
-      fees: AMOUNT,
-    };
-    return this.tree.plant(game);
+  private game(rules: Rules): number {
+    const terms = { gameId: LONG, rules: HEAVY_RULES[rules].address, asset: ASSET, rakeBps: BPS, callGas: CALL_GAS };
+    return this.tree.plant({ kind: "Game", ...terms, fees: AMOUNT, retired: 0 });
   }
 
   /** A session of eight players; while it waits, the last seat is free. */
-  session(
-    phase: typeof WAITING | typeof RUNNING,
-    rules: Rules,
-    deadline = TIME + 1_000n,
-  ): { index: number; balances: number[] } {
+  private session(phase: number, rules: Rules, deadline = TIME + 1_000n): { index: number; balances: number[] } {
     const balances = Array.from({ length: PLAYERS }, () => this.balance());
     const waiting = phase === WAITING;
-    const session: Leaf = {
+    const seats = balances.map((balance, guest) => ({ balance, key: SIGNER.address, guest, nonce: LONG }));
+    const index = this.tree.plant({
       kind: "Session",
       game: this.game(rules),
       stake: PAID,
@@ -180,168 +172,133 @@ class Maker {
       deadline: waiting ? 0n : deadline,
       endsBy: waiting ? 0n : TIME + 100_000n,
       opening: (1n << 256n) - 1n,
-      balances: waiting ? [...balances.slice(0, PLAYERS - 1), 0] : balances,
+      startBy: FAR,
+      extensions: waiting ? 0 : MAX_EXTENSIONS,
+      seats: waiting ? seats.with(-1, FREE_SEAT) : seats,
       state: nonZero(this.random, waiting ? SETUP_BYTES : STATE_BYTES),
-      moveNonces: Array<bigint>(PLAYERS).fill(waiting ? 0n : 0x11_22_33_44_55_66_77_88n),
-      items: Array<bigint>(waiting ? PLAYERS - 1 : 0).fill(this.id),
-    };
-    return { index: this.tree.plant(session), balances };
-  }
-
-  /** The heaviest transaction of a kind, with its signers. */
-  transaction(kind: TransactionKind): { readonly transaction: Transaction; readonly accounts: readonly number[] } {
-    const of = (balance: number): number => (this.tree.peek(balance) as LeafOf<"Balance">).account;
-    const one = (transaction: Transaction, ...leaves: number[]) => ({ transaction, accounts: leaves.map(of) });
-    const ownBalance = (): number => this.balance(this.account(true));
-    const move = nonZero(this.random, SETUP_BYTES);
-    switch (kind) {
-      case "Transfer": {
-        const from = this.balance();
-        return one({ kind, from, to: this.balance(), amount: PAID }, from);
-      }
-      case "TransferToNew": {
-        const from = this.balance();
-        return one({ kind, from, to: nonZero(this.random, 20), amount: PAID }, from);
-      }
-      case "OpenBalance": {
-        const account = this.account();
-        return { transaction: { kind, account, asset: ASSET }, accounts: [account] };
-      }
-      case "Withdraw": {
-        const from = ownBalance();
-        return one({ kind, from, amount: AMOUNT - 1n }, from);
-      }
-      case "ItemMint": {
-        const allowance = this.item("Allowance");
-        return one({ kind, allowance, to: this.account(), amount: 0x11_22_33_44_55n }, allowance);
-      }
-      case "ItemTransfer": {
-        const [item, to] = [this.item(), this.account()];
-        return one({ kind, item, to, into: this.item("Item", to), amount: 0x11_22_33_44_55n }, item);
-      }
-      case "ItemBurn": {
-        const item = this.item();
-        return one({ kind, item, amount: 0x11_22_33_44_55n }, item);
-      }
-      case "ItemOffer": {
-        const item = this.item();
-        return one({ kind, item, amount: 0x11_22n, receive: this.balance(of(item)), price: PAID, until: TIME }, item);
-      }
-      case "ItemSwap":
-      case "ItemBuy": {
-        const [receive, pay] = [this.balance(), this.balance()];
-        const [item, into] = [this.item("Item", of(receive), receive), this.item("Item", of(pay))];
-        const signers = kind === "ItemSwap" ? [item, pay] : [pay];
-        return one({ kind, item, into, amount: 0x11_22_33_44_55n, pay, receive, price: PAID }, ...signers);
-      }
-      case "ItemWithdraw": {
-        const item = this.item("Item", this.account(true));
-        return one({ kind, item, amount: 0x11_22_33_44_55n }, item);
-      }
-      case "GrantKey": {
-        const account = this.account(true);
-        const key = nonZero(this.random, 20);
-        const transaction: Transaction = { kind, account, key, expiry: (1n << 63n) - 1n, scope: 7, game: ASSET };
-        return { transaction, accounts: [account] };
-      }
-      case "RevokeKey": {
-        const account = this.account();
-        return { transaction: { kind, account }, accounts: [account] };
-      }
-      case "SessionOpen": {
-        const balance = this.balance();
-        const [moveSeconds, lifeSeconds] = [MOVE_SECONDS, LIFE_SECONDS];
-        const game = this.game("garbage");
-        return one(
-          {
-            kind,
-            balance,
-            game,
-            stake: PAID,
-            players: 8,
-            moveSeconds,
-            lifeSeconds,
-            setup: move,
-            item: this.item("Item", of(balance)),
-          },
-          balance,
-        );
-      }
-      case "SessionJoin": {
-        const { index, balances } = this.session(WAITING, "garbage");
-        const balance = balances[PLAYERS - 1] as number;
-        return one({ kind, session: index, balance, item: this.item("Item", of(balance)) }, balance);
-      }
-      case "SessionLeave": {
-        const { index, balances } = this.session(WAITING, "garbage");
-        return one({ kind, session: index, player: 0 }, balances[0] as number);
-      }
-      case "SessionMove": {
-        const { index, balances } = this.session(RUNNING, "state");
-        return one({ kind, session: index, player: 7, move }, balances[7] as number);
-      }
-      case "SessionTimeout": {
-        const { index } = this.session(RUNNING, "undecided", TIME - 1_000n);
-        return { transaction: { kind, session: index }, accounts: [] };
-      }
-      case "SessionSettle":
-        return { transaction: { kind, session: this.session(RUNNING, "outcome").index }, accounts: [] };
-      case "CollectFees":
-        return { transaction: { kind, game: this.game("state") }, accounts: [] };
-    }
-  }
-
-  /** The heaviest transaction of a kind, in which the fields of `long` name the longest leaves instead. */
-  private misnamed(kind: TransactionKind): ReturnType<Maker["transaction"]> {
-    const { transaction, accounts } = this.transaction(kind);
-    const others = this.long.map((name) => [name, this.session(RUNNING, "garbage").index] as const);
-    return { transaction: { ...transaction, ...Object.fromEntries(others) }, accounts };
-  }
-
-  signed(kind: TransactionKind): readonly [Transaction, ...Uint8Array[]] {
-    const { transaction, accounts } = this.misnamed(kind);
-    const signatures = accounts.map((account) => {
-      const { key } = player(this.accounts.get(account) as number);
-      const { nonce } = this.tree.peek(account) as LeafOf<"Account">;
-      return sign(key, transaction, nonce, { committedLeaf: (index) => this.tree.peek(index) }, this.domain);
+      guests: waiting ? GUESTS : new Uint8Array(),
+      items: Array<bigint>(waiting ? PLAYERS - 1 : 0).fill(ID),
     });
-    return [transaction, ...signatures];
+    return { index, balances };
   }
 
-  /** The heaviest entry of a kind. */
+  private holderOf(index: number): number {
+    return (this.tree.peek(index) as LeafOf<"Balance">).account;
+  }
+
+  /** The heaviest transaction of each kind, but for its signer. */
+  private readonly heaviest: { [Kind in TransactionKind]: () => Omit<TransactionOf<Kind>, "kind"> } = {
+    Transfer: () => ({ from: this.balance(), to: this.balance(), amount: PAID }),
+    TransferToNew: () => ({ from: this.balance(), to: STRANGER, amount: PAID }),
+    OpenBalance: () => ({ account: this.account(), asset: ASSET }),
+    Withdraw: () => ({ from: this.balance(), amount: AMOUNT - 1n, receiver: STRANGER, fee: AMOUNT - 2n }),
+    ItemMint: () => {
+      const allowance = this.tree.plant({ kind: "Allowance", account: this.account(), id: ID, amount: LONG });
+      return { allowance, to: this.account(), amount: PIECES };
+    },
+    ItemTransfer: () => {
+      const to = this.account();
+      return { item: this.item(), to, into: this.item(to), amount: PIECES };
+    },
+    ItemBurn: () => ({ item: this.item(), amount: PIECES }),
+    ChangeOwner: () => ({ account: this.account(), to: STRANGER }),
+    ItemWithdraw: () => ({ item: this.item(), amount: PIECES, receiver: STRANGER }),
+    GrantKey: () => {
+      const rights = { expiry: FAR, scope: 5, gameId: LONG, asset: ASSET, budget: AMOUNT };
+      return { account: this.account(), slot: MAX_KEYS, key: STRANGER, ...rights };
+    },
+    RevokeKey: () => ({ account: this.account(), slot: MAX_KEYS }),
+    SessionOpen: () => {
+      const balance = this.balance();
+      const terms = { stake: PAID, players: PLAYERS, moveSeconds: MOVE_SECONDS, lifeSeconds: LIFE_SECONDS };
+      const [setup, item] = [nonZero(this.random, SETUP_BYTES), this.item(this.holderOf(balance))];
+      return {
+        balance,
+        game: this.game("garbage"),
+        ...terms,
+        setup,
+        item,
+        allowsItems: 1,
+        startBy: FAR,
+        guests: GUESTS,
+      };
+    },
+    SessionJoin: () => {
+      const { index, balances } = this.session(WAITING, "garbage");
+      const balance = balances.at(-1) as number;
+      return { session: index, balance, item: this.item(this.holderOf(balance)), validUntil: FAR };
+    },
+    SessionLeave: () => {
+      const { index, balances } = this.session(WAITING, "garbage");
+      return { session: index, balance: balances.at(-2) as number };
+    },
+    SessionMove: () => {
+      const move = nonZero(this.random, SETUP_BYTES);
+      return { session: this.session(RUNNING, "state").index, player: PLAYERS - 1, move };
+    },
+    SessionTimeout: () => ({ session: this.session(RUNNING, "undecided", TIME - 1_000n).index }),
+    SessionSettle: () => ({ session: this.session(RUNNING, "outcome").index }),
+    CollectFees: () => ({ leaf: this.market() }),
+    ItemOffer: () => {
+      const receive = this.balance();
+      const terms = { amount: PIECES, price: PAID, until: FAR, buyer: STRANGER };
+      return { item: this.item(this.holderOf(receive)), receive, market: this.market(), ...terms };
+    },
+    ItemBuy: () => {
+      const [receive, pay] = [this.balance(this.account(STRANGER)), this.balance()];
+      const [item, into] = [this.item(this.holderOf(receive), receive, this.market()), this.item(this.holderOf(pay))];
+      return { item, into, amount: PIECES, pay, price: PAID, validUntil: FAR };
+    },
+    GiveSeat: () => ({ session: this.session(RUNNING, "state").index, player: PLAYERS - 1, slot: MAX_KEYS }),
+  };
+
+  /** The heaviest transaction of a kind with its signature; each field in `long` names a running session. */
+  signed(kind: TransactionKind): Uint8Array {
+    const { signed } = TRANSACTIONS[kind];
+    const fields = this.heaviest[kind]();
+    const misnamed = this.long.filter((name) => name in fields).map((name) => [name, this.longLeaf()] as const);
+    const signerSlot = signed && !OWNERS_KINDS.includes(kind) ? MAX_KEYS : 0;
+    const transaction = { kind, signerSlot, ...fields, ...Object.fromEntries(misnamed) } as Transaction;
+    const signature = signed ? sign(SIGNER.key, transaction, LONG, this.seen, this.domain) : undefined;
+    return encodeSigned({ transaction, signature });
+  }
+
+  longLeaf(): number {
+    return this.session(RUNNING, "garbage").index;
+  }
+
+  /** The heaviest entry of a kind. A forced transaction is heaviest with a signature. */
   entry(part: Exclude<Part, TransactionKind>): Uint8Array {
-    const queuedAt = TIME - 100n;
-    const to = nonZero(this.random, 20);
+    const [queuedAt, to] = [TIME - 100n, STRANGER];
+    const named = (leaf: number): number => (this.long.length === 0 ? leaf : this.longLeaf());
     switch (part) {
       case "Deposit":
         // Names another owner's balance: its account is read too, and then a new one opened.
-        return encodeEntry({ kind: part, queuedAt, to, balance: this.balance(), asset: ASSET, amount: AMOUNT });
+        return encodeEntry({ kind: part, queuedAt, to, balance: named(this.balance()), asset: ASSET, amount: AMOUNT });
       case "ItemDeposit":
       case "Allow":
-        return encodeEntry({ kind: part, queuedAt, to, account: this.account(), id: this.id, amount: 0x11_22_33_44n });
+        return encodeEntry({ kind: part, queuedAt, to, account: named(this.account()), id: ID, amount: PIECES });
       case "ListGame":
         return encodeEntry({
           kind: part,
           queuedAt,
-          gameId: 0x11_22_33_44n,
+          gameId: LONG,
           rules: to,
           asset: ASSET,
-          rakeBps: 0x0111,
-          callGas: 1_000_000,
+          rakeBps: BPS,
+          callGas: CALL_GAS,
         });
+      case "ListItem": {
+        const terms = { id: itemOf(ID), asset: ASSET, royaltyBps: BPS, feeBps: BPS };
+        return encodeEntry({ kind: part, queuedAt, market: named(0), ...terms });
+      }
+      case "CloseGame":
+        return encodeEntry({ kind: part, queuedAt, game: named(this.game("state")), gameId: LONG });
       case "Malformed":
-        return encodeEntry({ kind: "Forced", queuedAt, sender: to, body: nonZero(this.random, MAX_FORCED_BYTES) });
+        return encodeEntry({ kind: "Forced", queuedAt, sender: to, body: new Uint8Array(MAX_FORCED_BYTES).fill(255) });
       default: {
-        const { transaction, accounts } = this.misnamed(part.slice("Forced".length) as TransactionKind);
-        const account = accounts[0] === undefined ? undefined : (this.tree.peek(accounts[0]) as LeafOf<"Account">);
-        const signer = accounts[0] === undefined ? undefined : player(this.accounts.get(accounts[0]) as number);
-        const sender = account === undefined ? to : (signer?.address ?? to);
-        return encodeEntry({
-          kind: "Forced",
-          queuedAt,
-          sender,
-          body: forcedIn({ committedLeaf: (index) => this.tree.peek(index) }, transaction, account?.nonce),
-        });
+        const body = this.signed(part.slice("Forced".length) as TransactionKind);
+        return encodeEntry({ kind: "Forced", queuedAt, sender: to, body });
       }
     }
   }
@@ -350,6 +307,14 @@ class Maker {
 /** Maximum length of a transaction in layer 1's queue. */
 const MAX_FORCED_BYTES = 512;
 
+export const PLAIN_ENTRIES: readonly PlainEntry[] = [
+  "Deposit",
+  "ItemDeposit",
+  "Allow",
+  "ListGame",
+  "ListItem",
+  "CloseGame",
+];
 export const TRANSACTION_KINDS = Object.keys(TRANSACTIONS) as readonly TransactionKind[];
 
 const isTransaction = (part: Part): part is TransactionKind => part in TRANSACTIONS;
@@ -363,7 +328,7 @@ export function meterOfPart(part: Part): number {
 /**
  * A segment of these parts, each the heaviest of its kind, over different leaves of a full tree. Entries come first.
  * @param free Number of unused indices; by default more than needed.
- * @param long Fields that name a running session instead of their own leaf; `at` does so for a single `SessionOpen`.
+ * @param long Fields that name a running session instead of their own leaf; `at` does so for a `SessionOpen`.
  */
 export function heavySegment(
   parts: readonly Part[],
@@ -376,9 +341,8 @@ export function heavySegment(
   if (free !== undefined) maker.tree.nextLeaf = TREE_CAPACITY - free;
   const entries = parts.flatMap((part) => (isTransaction(part) ? [] : [maker.entry(part)]));
   const transactions = parts.flatMap((part) => (isTransaction(part) ? [maker.signed(part)] : []));
-  const plain = segmentOf(entries.length, ...transactions);
-  const at = long.includes("at") ? maker.session(RUNNING, "garbage").index : undefined;
-  const body = at === undefined ? plain : Uint8Array.of(0, ...placedAt(at, plain.subarray(1)));
+  const placed = transactions.map((signed) => (long.includes("at") ? placedAt(maker.longLeaf(), signed) : signed));
+  const body = Uint8Array.from([entries.length, ...placed.flatMap((signed) => [...signed])]);
   const { tree } = maker;
   const queue = 0x11_22_33_44n;
   const digests = new TransactionDigests(crypto, getBytes(TypedDataEncoder.hashDomain(domain)));
@@ -410,9 +374,14 @@ export function heaviestSegment(seed = 1, domain = DOMAIN): HeavySegment {
 
 /** The maximum number of `part`, then of the other parts that still fit. */
 export function fill(part: Part, ...then: readonly Part[]): readonly Part[] {
-  const parts: Part[] = [];
-  let meter = 0;
-  for (const next of [part, ...then]) {
+  return filled([], part, ...then);
+}
+
+/** These parts, then the maximum number of each of the others that still fits. */
+export function filled(first: readonly Part[], ...then: readonly Part[]): readonly Part[] {
+  const parts = [...first];
+  let meter = parts.reduce((sum, part) => sum + meterOfPart(part), 0);
+  for (const next of then) {
     const cost = meterOfPart(next);
     while (parts.length < MAX_IN_SEGMENT && meter + cost <= SEGMENT_METER) {
       parts.push(next);

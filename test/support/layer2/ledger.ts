@@ -3,7 +3,6 @@ import {
   Signature,
   SigningKey,
   TypedDataEncoder,
-  computeAddress,
   getBytes,
   hexlify,
   keccak256,
@@ -28,7 +27,8 @@ import {
   type TransactionKind,
 } from "../../../protocol/layer2/transactions/transactions";
 import type { Value, Wire } from "../../../protocol/layer2/wireFormat";
-import { requiredSigners, signerAccountOf } from "../../../relayer/layer2/sequencer/intake/requiredSigners";
+import { signingOf } from "../../../protocol/layer2/transactions/signing";
+import { NO_ADDRESS } from "../../../protocol/layer2/ledger/leaves";
 import { NO_HALT } from "../../../protocol/layer2/transition/gameClock";
 
 /** Half the order of secp256k1: an `s` above it is high, which ethers accepts and the ledger does not. */
@@ -83,14 +83,19 @@ export function zeros(kind: TransactionKind): LeafContext {
   return Object.fromEntries(Object.entries(TRANSACTIONS[kind].leafContext).map(([name, wire]) => [name, zero(wire)]));
 }
 
-/** The account that a key signs for: the one it belongs to, else the first required signer, else zeros. */
-export function signerAccountIn(seen: Seen, transaction: Transaction, key: SigningKey, nonce: bigint): SignerAccount {
-  const required = requiredSigners({ leaf: (index) => seen.committedLeaf(index) }, transaction) ?? [];
-  const address = computeAddress(key.publicKey).toLowerCase();
-  const own = required.find(({ account }) => hexlify(account.owner) === address);
-  const signer = own ?? required.find(({ account }) => hexlify(account.key) === address) ?? required[0];
-  return signer === undefined ? { holder: 0, owner: new Uint8Array(20), nonce } : signerAccountOf(signer, nonce);
+/** The account that must sign a transaction in `seen`; zeros if there is none. */
+export function signerAccountIn(seen: Seen, transaction: Transaction, nonce: bigint): SignerAccount {
+  const { holder = 0, owner = NO_ADDRESS } = signingOf({ leaf: (index) => seen.committedLeaf(index) }, transaction) ?? {};
+  return { holder, owner, nonce };
 }
+
+/** Kinds that no key may sign. */
+export const OWNERS_KINDS: readonly TransactionKind[] = ["Withdraw", "ItemWithdraw", "ChangeOwner", "GrantKey", "GiveSeat"];
+
+/** A Unix second that no test reaches. */
+export const NEVER = 1n << 40n;
+/** Fields of a `SessionOpen` that restrict nothing: no items, no guests, no end. */
+export const OPEN_TABLE = { item: 0, allowsItems: 0, startBy: NEVER, guests: new Uint8Array() } as const;
 
 /** Signs a transaction as a wallet that sees these leaves does, by ethers' typed data. */
 export function sign(
@@ -100,7 +105,7 @@ export function sign(
   seen: Seen,
   domain = DOMAIN,
 ): Uint8Array {
-  const signerAccount = signerAccountIn(seen, transaction, key, nonce);
+  const signerAccount = signerAccountIn(seen, transaction, nonce);
   return signInContext(key, transaction, leafContextIn(seen, transaction), signerAccount, domain);
 }
 
@@ -111,9 +116,9 @@ export function signInContext(
   signerAccount: SignerAccount,
   domain = DOMAIN,
 ): Uint8Array {
-  const { kind, ...values } = transaction;
+  const { kind, signerSlot = 0, ...values } = transaction;
   const readable = Object.fromEntries(
-    Object.entries({ ...values, ...leafContext, ...signerAccount }).map(([name, value]) => [
+    Object.entries({ ...values, ...leafContext, ...signerAccount, signerSlot }).map(([name, value]) => [
       name,
       value instanceof Uint8Array ? hexlify(value) : value,
     ]),

@@ -6,7 +6,7 @@ import type { Leaf, LeafKind } from "../../../protocol/layer2/ledger/leaves";
 import type { Ledger } from "../../../protocol/layer2/ledger/ledger";
 import type { RulesAnswer, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
 import type { Transaction } from "../../../protocol/layer2/transactions/transactions";
-import { player } from "./ledger";
+import { NEVER, OPEN_TABLE, player } from "./ledger";
 import {
   Layer2,
   PARAMS,
@@ -45,7 +45,7 @@ export function answerOf(call: RulesCall): RulesAnswer {
   return { state: Uint8Array.of(value >> 16, (value >> 8) & 255, value & 255) };
 }
 
-/** A rollup on which two players have funds and play a session of tic-tac-toe: two honest batches. */
+/** A rollup on which two players have funds and play a session of tic-tac-toe: three honest batches. */
 export interface Scene {
   readonly fixture: RollupFixture;
   readonly layer2: Layer2;
@@ -65,9 +65,9 @@ async function postScene() {
   const game = { gameId: 1n, rules: getBytes(rules), asset: 0, rakeBps: 100, callGas: 1_000_000 } as const;
   await layer2.enqueue({ kind: "ListGame", queuedAt: 0n, ...game });
   await layer2.post(await layer2.draft([bodyOf(layer2, 3)]));
-  const open = { kind: "SessionOpen", item: 0, balance: ALICE.balance, game: GAME, stake: STAKE, players: 2 } as const;
-  const terms = { moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() };
-  const join = { kind: "SessionJoin", item: 0, session: SESSION, balance: BOB.balance } as const;
+  const open = { kind: "SessionOpen", balance: ALICE.balance, game: GAME, stake: STAKE, players: 2 } as const;
+  const terms = { ...OPEN_TABLE, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() };
+  const join = { kind: "SessionJoin", item: 0, session: SESSION, balance: BOB.balance, validUntil: NEVER } as const;
   const { key: alice } = player(ALICE.number);
   const { key: bob } = player(BOB.number);
   const session = bodyOf(layer2, 0, [alice, { ...open, ...terms }, 0n], [bob, join, 0n]);
@@ -80,7 +80,7 @@ export async function openScene(): Promise<Scene> {
   const { fixture, entries, batches } = await loadFixture(postScene);
   const layer2 = new Layer2(fixture);
   layer2.entries.push(...entries.slice(0, 3));
-  for (const batch of batches.slice(0, 2)) {
+  for (const batch of batches.slice(0, 3)) {
     const { segments, time, queueTime } = batch;
     await layer2.draft(
       segments.map(({ body }) => body),

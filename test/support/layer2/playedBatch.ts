@@ -2,11 +2,11 @@ import { getBytes } from "ethers";
 import type { RulesAnswer } from "../../../protocol/layer2/transition/rulesCall";
 import type { TicTacToe } from "../../../typechain-types";
 import { deploy } from "../contracts/crosschain";
-import { player } from "./ledger";
+import { NEVER, OPEN_TABLE, player } from "./ledger";
 import { bodyOf, type Layer2, type PostedBatch } from "./rollup";
 
 /**
- * Posts two batches on an empty layer 2: deposits of 100 for players 1 and 2 with a game; then a session (leaf 6) with one
+ * Posts two batches after the empty first one: deposits of 100 for players 1 and 2 with a game; then a session (leaf 6) with one
  * move, a transfer that is refused, and an exit of 30 (leaf 7).
  */
 export async function postPlayedBatches(layer2: Layer2): Promise<readonly [PostedBatch, PostedBatch]> {
@@ -27,20 +27,27 @@ export async function postPlayedBatches(layer2: Layer2): Promise<readonly [Poste
   const answers: RulesAnswer[] = [started, await game.play(started, 0, "0x04")].map((state) => ({
     state: getBytes(state),
   }));
-  const terms = { stake: 10n, players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array(), item: 0 };
+  const terms = {
+    stake: 10n,
+    players: 2,
+    moveSeconds: 7_200,
+    lifeSeconds: 720_000,
+    setup: new Uint8Array(),
+    ...OPEN_TABLE,
+  };
   const bodies = [
     bodyOf(
       layer2,
       0,
       [one, { kind: "SessionOpen", balance: 2, game: 5, ...terms }, 0n],
-      [two, { kind: "SessionJoin", session: 6, balance: 4, item: 0 }, 0n],
-      [one, { kind: "SessionMove", session: 6, player: 0, move: Uint8Array.of(4) }, 1n],
+      [two, { kind: "SessionJoin", session: 6, balance: 4, item: 0, validUntil: NEVER }, 0n],
+      [one, { kind: "SessionMove", session: 6, player: 0, move: Uint8Array.of(4) }, 0n],
     ),
     bodyOf(
       layer2,
       0,
-      [one, { kind: "Transfer", from: 2, to: 4, amount: 1_000n }, 2n],
-      [two, { kind: "Withdraw", from: 4, amount: 30n }, 1n],
+      [one, { kind: "Transfer", from: 2, to: 4, amount: 1_000n }, 1n],
+      [two, { kind: "Withdraw", from: 4, amount: 30n, receiver: player(2).address, fee: 0n }, 1n],
     ),
   ];
   return [funded, await layer2.run(bodies, { answer: () => answers.shift() })];

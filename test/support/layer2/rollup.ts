@@ -37,6 +37,7 @@ import type {
   OperatorMock,
   Rollup,
   RollupVerifier,
+  SessionExecutor,
 } from "../../../typechain-types";
 import { deploy, deployGatewayFrom } from "../contracts/crosschain";
 import { crypto, leafContextIn, player, segmentOf, signerAccountIn, type Seen } from "./ledger";
@@ -113,18 +114,41 @@ export interface RollupFixture {
   readonly stranger: Signer;
   /** Batch number 0. */
   readonly beginning: BatchStruct;
+  /** The empty batch number 1, if the fixture is `launched`. */
+  readonly first?: PostedBatch;
   readonly digests: TransactionDigests;
   readonly domain: typeof DOMAIN & { readonly chainId: bigint; readonly verifyingContract: string };
 }
 
 const DOMAIN = { name: "COS GameNet", version: "1" } as const;
 const ZERO = ethers.ZeroHash;
+const EMPTY_STATE = { root: ZERO, nextLeaf: 1, queue: 0n, gas: 0n };
 
 export async function deployRollup(): Promise<RollupFixture> {
   return deployRollupFrom(await ethers.getSigners());
 }
 
-/** A rollup with two players' deposits in a first batch: Alice's balance is leaf 2, Bob's is leaf 4. */
+export async function deployVerifier(admin?: Signer): Promise<RollupVerifier> {
+  return deploy<RollupVerifier>("RollupVerifier", [await deploy<SessionExecutor>("SessionExecutor", [], admin)], admin);
+}
+
+/** Posts the empty first batch of any rollup, so that it takes entries. Pays the admitted sequencer's bond if needed. */
+export async function launch(contract: Rollup, sequencer: Signer): Promise<void> {
+  const rollup = contract.connect(sequencer);
+  if ((await rollup.posterOf(sequencer)).bond === 0n)
+    await (await rollup.payBond({ value: await rollup.BOND() })).wait();
+  const time = (await sequencer.provider!.getBlock("latest"))!.timestamp;
+  const [parent, { blockNumber }] = [await rollup.batchHashOf(0), await rollup.head()];
+  const claim = { parent, parentBlock: blockNumber, state: EMPTY_STATE, time, queueTime: time };
+  await (await rollup.postBatch(claim, IDLE)).wait();
+}
+
+/** Posts a fixture's empty first batch. Every `Layer2` of the result begins with it. */
+export async function launched<Fixture extends RollupFixture>(fixture: Fixture): Promise<Fixture> {
+  return { ...fixture, first: await new Layer2(fixture).run([segmentOf(0)]) };
+}
+
+/** A rollup with two players' deposits in batch 2: Alice's balance is leaf 2, Bob's is leaf 4. */
 export async function deployPlayed() {
   const fixture = await deployRollup();
   const layer2 = new Layer2(fixture);
@@ -144,6 +168,7 @@ export async function loadPlayed(): Promise<Played> {
 
 /**
  * A rollup with its gateway, a vault, an admitted sequencer and another bonded account, on the chain of these accounts.
+ * It has no batch yet: see `launched`, and `Layer2.launch`.
  * @param vaultFor Creates the vault; by default `vault` of the fixture, which makes any given call.
  */
 export async function deployRollupFrom(
@@ -155,7 +180,7 @@ export async function deployRollupFrom(
   const [admin, sequencer, other, prover, stranger] = accounts as [Signer, Signer, Signer, Signer, Signer];
   const provider = admin.provider!;
   const { manager, gateway, wallets } = home ?? (await deployGatewayFrom(admin));
-  const verifier = await deploy<RollupVerifier>("RollupVerifier", [], admin);
+  const verifier = await deployVerifier(admin);
   const calldataSegments = await deploy<CalldataSegments>("CalldataSegments", [], admin);
   const blobSegments = await deploy<BlobSegments>("BlobSegments", [], admin);
   const vault = await deploy<OperatorMock>("OperatorMock", [], admin);
@@ -183,7 +208,7 @@ export async function deployRollupFrom(
   const beginning = {
     number: 0n,
     parent: ZERO,
-    state: { root: ZERO, nextLeaf: 1, queue: 0n, gas: 0n },
+    state: EMPTY_STATE,
     time,
     queueTime: time,
     postedAt: time,
@@ -256,13 +281,22 @@ export class Layer2 {
   constructor(
     readonly fixture: RollupFixture,
     readonly ledger = new Ledger(crypto),
-  ) {}
+  ) {
+    if (fixture.first !== undefined) this.batches.push(fixture.first);
+  }
+
+  /** Posts an empty batch if the rollup has never had one. `enqueue` and `force` do so by themselves. */
+  async launch(): Promise<void> {
+    if (this.batches.length > 0) return;
+    const { number, queueLength } = await this.fixture.rollup.head();
+    if (number === 0n && queueLength === 0n) await this.run([segmentOf(0)]);
+  }
 
   /** An independent copy, made by executing everything again. */
   async copy(): Promise<Layer2> {
     const copy = new Layer2(this.fixture);
     copy.entries.push(...this.entries);
-    for (const posted of this.batches) {
+    for (const posted of this.batches.slice(copy.batches.length)) {
       const { segments } = await copy.draft(
         posted.segments.map(({ body }) => body),
         posted,
@@ -284,7 +318,7 @@ export class Layer2 {
   /** @param seen Leaves as the signer sees them. */
   sign(key: SigningKey, transaction: Transaction, nonce: bigint, seen: Seen = this.ledger): Uint8Array {
     const leafContext = leafContextIn(seen, transaction);
-    const signerAccount = signerAccountIn(seen, transaction, key, nonce);
+    const signerAccount = signerAccountIn(seen, transaction, nonce);
     return getBytes(
       key.sign(hexlify(this.fixture.digests.digest(transaction, leafContext, signerAccount))).compactSerialized,
     );
@@ -308,6 +342,7 @@ export class Layer2 {
 
   /** Queues an entry of the vault. */
   async enqueue(entry: Exclude<Entry, ForcedEntry>): Promise<bigint> {
+    await this.launch();
     const { rollup, vault } = this.fixture;
     const bytes = encodeEntry(entry).subarray(8);
     const call = rollup.interface.encodeFunctionData("enqueue", [bytes]);
@@ -321,6 +356,7 @@ export class Layer2 {
   }
 
   async force(sender: Signer, bytes: Uint8Array): Promise<bigint> {
+    await this.launch();
     const { rollup } = this.fixture;
     const transaction = await rollup.connect(sender).force(bytes, { value: await rollup.forcePrice(bytes) });
     return this.recordEntry(await transaction.wait());
@@ -575,8 +611,7 @@ export function bodyOf(
 ): Uint8Array {
   const signed: (readonly [Transaction, ...Uint8Array[]])[] = [];
   for (const [key, transaction, nonce] of transactions) {
-    const { signatures } = TRANSACTIONS[transaction.kind];
-    if (signatures === 0) signed.push([transaction]);
+    if (!TRANSACTIONS[transaction.kind].signed) signed.push([transaction]);
     else {
       const seen = layer2.isKnown(transaction) ? layer2.ledger : layer2.after(segmentOf(entries, ...signed));
       signed.push([transaction, layer2.sign(key, transaction, nonce, seen)]);

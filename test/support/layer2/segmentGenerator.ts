@@ -1,22 +1,30 @@
 import { getBytes, hexlify } from "ethers";
-import { encodeEntry, forcedBytes } from "../../../protocol/layer2/transactions/entries";
-import type { Leaf, LeafOf } from "../../../protocol/layer2/ledger/leaves";
+import { itemOf } from "../../../protocol/game/assetId";
+import { NO_ADDRESS, RUNNING, WAITING, type Leaf, type LeafOf } from "../../../protocol/layer2/ledger/leaves";
 import type { Ledger } from "../../../protocol/layer2/ledger/ledger";
+import { leafOf } from "../../../protocol/layer2/ledger/ledgerView";
+import { encodeEntry, forcedBytes } from "../../../protocol/layer2/transactions/entries";
+import { leafContextOf } from "../../../protocol/layer2/transactions/leafContext";
+import { signingOf } from "../../../protocol/layer2/transactions/signing";
 import {
+  MAX_KEYS,
   TRANSACTIONS,
-  encodeTransaction,
+  encodeSigned,
   placedAt,
   type LeafContext,
   type SignerAccount,
   type Transaction,
+  type TransactionKind,
   type TransactionOf,
 } from "../../../protocol/layer2/transactions/transactions";
+import { same } from "../../../protocol/layer2/transition/authority";
+import { NO_HALT, unixTime, type Halt } from "../../../protocol/layer2/transition/gameClock";
+import { isFree } from "../../../protocol/layer2/transition/seats";
+import { MAX_EXTENSIONS, PROMPT_SECONDS } from "../../../protocol/layer2/transition/turns";
 import { floorAmount } from "../../../protocol/layer2/wireFormat";
-import { TIME, leafContextIn, player, zeros, forcedIn } from "./ledger";
 import { SAMPLES } from "../games/gameRules";
 import type { Random } from "../random";
-import { NO_HALT, type Halt } from "../../../protocol/layer2/transition/gameClock";
-import { isFree } from "../../../protocol/layer2/transition/sessions";
+import { NEVER, OWNERS_KINDS, TIME, forcedIn, leafContextIn, player, zeros } from "./ledger";
 
 /** Six players, each of whom can sign for its own accounts. */
 export const PLAYERS = Array.from({ length: 6 }, (_, number) => player(number));
@@ -75,12 +83,23 @@ export interface GeneratedSegment {
   readonly leftBehind: number;
 }
 
+/** Kinds that are generated more often: sessions and sales take several steps to get anywhere. */
+const FAVOURED: readonly TransactionKind[] = [
+  ...(["SessionOpen", "SessionJoin", "SessionMove", "SessionMove", "GrantKey"] as const),
+  ...(["SessionOpen", "SessionJoin", "SessionJoin", "SessionMove", "ItemOffer", "ItemBuy"] as const),
+  ...(["GrantKey", "ItemOffer", "ItemBuy", "GiveSeat", "SessionMove", "SessionSettle"] as const),
+];
+const KINDS = Object.keys(TRANSACTIONS) as readonly TransactionKind[];
+
 /** Creates segments that are valid for a ledger more often than random ones would be, but not always. */
 export class SegmentGenerator {
   /** Clock of the current batch. */
   private time = TIME;
   private halt = NO_HALT;
-  private nonces = new Map<number, bigint>();
+  /** Next nonce of each counter that has signed in this segment. */
+  private nonces = new Map<string, bigint>();
+  /** A session in which nobody moves, and the number of late time-outs that it still gets. */
+  private stalled = { session: 0, timeOuts: 0 };
 
   constructor(
     private readonly random: Random,
@@ -93,22 +112,43 @@ export class SegmentGenerator {
   next(): GeneratedSegment {
     const { random } = this;
     this.nonces = new Map();
+    const timeOut = this.lateTimeOut();
     const young = this.ledger.nextLeaf < 40;
-    const entries = Array.from({ length: random.below(young ? 16 : random.pick([2, 4, 20])) }, () => this.entry());
-    const parts = Array.from({ length: random.below(random.below(10) === 0 ? 20 : 15) }, () => this.part());
+    const most = timeOut.length > 0 ? 2 : young ? 16 : random.pick([1, 2, 2, 4, 4, 20]);
+    const entries = Array.from({ length: random.below(most) }, () => this.entry());
+    const length = random.below(random.below(10) === 0 ? 20 : 15);
+    const parts = [...timeOut, ...Array.from({ length }, () => this.part())];
     const { time } = this;
     const segment = {
       wanted: random.below(12) === 0 ? random.below(256) : entries.length,
       entries,
       parts: random.below(10) === 0 ? this.spoilt(parts) : parts,
       time,
-      queueTime: time - BigInt(random.below(2)),
+      queueTime: time - random.pick([0n, 0n, 0n, 0n, 1n, 1n, 120n, 121n]),
       movesHalt: this.nextHalt(),
       leftBehind: entries.length === 0 ? 0 : random.pick([0, 0, 0, random.below(entries.length)]),
     };
     // The clock ends sessions: most of them should continue for a while.
-    this.time += BigInt(random.pick(random.below(5) === 0 ? [7_200, 7_201, 100_000, 1_000_000] : [0, 0, 1, 100]));
+    this.time += BigInt(random.pick(random.below(5) === 0 ? [3_600, 3_601, 7_201, 1_000_000] : [0, 0, 1, 60, 61]));
     return segment;
+  }
+
+  /** Now and then a series of outages: moves the clock behind a session's deadline, and returns its time-out. */
+  private lateTimeOut(): readonly Uint8Array[] {
+    const { random } = this;
+    if (this.stalled.timeOuts === 0 && random.below(12) === 0) {
+      this.stalled = { session: this.session(RUNNING), timeOuts: MAX_EXTENSIONS + 1 };
+    }
+    const { session, timeOuts } = this.stalled;
+    const leaf = this.leaf(session, "Session");
+    if (leaf?.phase !== RUNNING || timeOuts === 0) {
+      this.stalled = { session: 0, timeOuts: 0 };
+      return [];
+    }
+    this.stalled.timeOuts--;
+    const late = unixTime(this.halt, leaf.deadline) + PROMPT_SECONDS + random.pick([0n, 1n, 1n, 1n, 2_000n, 400_000n]);
+    if (late > this.time) this.time = late;
+    return [this.signed({ kind: "SessionTimeout", session })];
   }
 
   /** The latest halt; now and then a new one, which begins about now. */
@@ -143,9 +183,7 @@ export class SegmentGenerator {
 
   private part(): Uint8Array {
     const transaction = this.transaction();
-    const count = TRANSACTIONS[transaction.kind].signatures;
-    const signatures = Array.from({ length: count }, (_, index) => this.signature(transaction, index));
-    const signed = Uint8Array.from([encodeTransaction(transaction), ...signatures].flatMap((bytes) => [...bytes]));
+    const signed = this.signed(transaction);
     const isPlaced = this.random.below(transaction.kind === "SessionOpen" ? 2 : 300) === 0;
     const at = isPlaced ? this.free() : undefined;
     return at === undefined ? signed : placedAt(at, signed);
@@ -173,14 +211,7 @@ export class SegmentGenerator {
 
   private of(kind: Leaf["kind"]): number {
     if (this.random.below(12) === 0) return this.index();
-    // From a random index on: the first of its kind.
-    const leaves = this.ledger.nextLeaf - 1;
-    const from = this.random.below(Math.max(1, leaves));
-    for (let step = 0; step < leaves; step++) {
-      const index = 1 + ((from + step) % leaves);
-      if (this.ledger.leaf(index)?.kind === kind) return index;
-    }
-    return this.index();
+    return this.find((leaf) => leaf.kind === kind) ?? this.index();
   }
 
   private amount(): bigint {
@@ -201,15 +232,15 @@ export class SegmentGenerator {
     const { random } = this;
     const to = random.pick(PLAYERS).address;
     const queuedAt = this.time - BigInt(random.pick([-100, 0, 1, 50, 100, 8_000]));
-    const id = BigInt(1 + random.below(3));
-    switch (random.below(7)) {
+    const id = (BigInt(1 + random.below(2)) << 128n) + BigInt(random.below(2));
+    switch (random.below(this.ledger.nextLeaf < 60 ? 7 : 14)) {
       case 0:
       case 1: {
         const balance = random.below(2) === 0 ? 0 : this.of("Balance");
         // Two large amounts overflow a balance.
         const amount = random.below(3) === 0 ? 1n << 127n : this.amount() + 1_000n;
         const leaf = this.ledger.leaf(balance);
-        const asset = leaf?.kind === "Balance" ? leaf.asset : random.below(2);
+        const asset = leaf?.kind === "Balance" ? leaf.asset : this.asset();
         return encodeEntry({
           kind: "Deposit",
           queuedAt,
@@ -222,133 +253,193 @@ export class SegmentGenerator {
       case 2:
       case 3: {
         const kind = random.pick(["ItemDeposit", "Allow"] as const);
-        const account = random.below(2) === 0 ? 0 : this.of("Account");
+        const account = random.below(4) === 0 ? 0 : this.of("Account");
         return encodeEntry({ kind, queuedAt, to: this.owner(account, to), account, id, amount: this.items() });
       }
-      case 4: {
-        const rules = random.below(10) === 0 ? random.bytes(20) : random.pick(this.games).rules;
-        const asset = random.below(5) === 0 ? 1 : 0;
-        const rakeBps = random.below(1_001);
-        // With the least gas some calls of the sample games fail.
-        const callGas = [10_000, 25_001][rakeBps % 4] ?? 1_000_000;
-        return encodeEntry({
-          kind: "ListGame",
-          queuedAt,
-          gameId: id,
-          rules,
-          asset,
-          rakeBps,
-          callGas,
-        });
+      case 4:
+        return this.gameEntry(queuedAt);
+      case 5: {
+        const market = random.below(2) === 0 ? 0 : this.of("Market");
+        const renewed = random.below(5) === 0 ? undefined : this.leaf(market, "Market");
+        const terms = { id: renewed?.id ?? itemOf(id), asset: renewed?.asset ?? this.asset() };
+        const [royaltyBps, feeBps] = [random.below(1_001), random.pick([0, 250, 250, 1_000])];
+        return encodeEntry({ kind: "ListItem", queuedAt, market, ...terms, royaltyBps, feeBps });
       }
       default:
         return encodeEntry({ kind: "Forced", queuedAt, ...this.forced(to) });
     }
   }
 
-  /** Mostly the owner of an account, if the index is one. */
-  private owner(account: number | undefined, stranger: Uint8Array): Uint8Array {
-    return this.random.below(4) === 0 ? stranger : (this.account(account)?.owner ?? stranger);
+  private gameEntry(queuedAt: bigint): Uint8Array {
+    const { random } = this;
+    const gameId = BigInt(1 + random.below(3));
+    if (random.below(3) === 0) return encodeEntry({ kind: "CloseGame", queuedAt, game: this.of("Game"), gameId });
+    const rules = random.below(10) === 0 ? random.bytes(20) : random.pick(this.games).rules;
+    const rakeBps = random.below(1_001);
+    // With the least gas some calls of the sample games fail.
+    const callGas = [10_000, 25_001][rakeBps % 6] ?? 1_000_000;
+    return encodeEntry({ kind: "ListGame", queuedAt, gameId, rules, asset: this.asset(), rakeBps, callGas });
   }
 
-  /** A transaction without signatures, mostly with the right sender. */
+  private asset(): number {
+    return this.random.below(6) === 0 ? 1 : 0;
+  }
+
+  private address(): Uint8Array {
+    return this.random.below(12) === 0 ? NO_ADDRESS : this.random.pick(PLAYERS).address;
+  }
+
+  /** A last second: mostly far away, otherwise about now. */
+  private until(): bigint {
+    return this.random.below(4) === 0 ? this.time + this.random.pick([-1n, 0n, 1n, 60n, 7_200n]) : NEVER;
+  }
+
+  /** Mostly the owner of an account, if the index is one. */
+  private owner(account: number | undefined, stranger: Uint8Array): Uint8Array {
+    return this.random.below(4) === 0 ? stranger : (this.leaf(account, "Account")?.owner ?? stranger);
+  }
+
+  /** A transaction with its signature, or without one and mostly with the right sender. */
   private forced(stranger: Uint8Array): { readonly sender: Uint8Array; readonly body: Uint8Array } {
     const { random } = this;
-    if (random.below(8) === 0) return { sender: stranger, body: random.bytes(random.below(60)) };
+    if (random.below(10) === 0) return { sender: stranger, body: random.bytes(random.below(60)) };
     const transaction = this.transaction();
-    const account = this.account(this.accountOf(transaction, 0));
-    const nonce = (account?.nonce ?? 0n) + random.pick([0n, 0n, -1n, 1n, 5n, 2n ** 32n]);
+    if (random.below(3) === 0) return { sender: stranger, body: this.signed(transaction) };
+    const signing = signingOf(this.ledger, transaction);
+    const nonce = (signing?.nonce ?? 0n) + random.pick([0n, 0n, -1n, 1n, 5n, 2n ** 32n]);
     const lastNonce = random.below(3) === 0 && nonce >= 0n ? nonce : undefined;
     const bytes =
       random.below(3) === 0
         ? forcedBytes(transaction, lastNonce, random.pick([undefined, undefined, new Uint8Array(32), random.bytes(32)]))
         : forcedIn(this.ledger, transaction, lastNonce);
     const body = random.below(8) === 0 ? bytes.subarray(0, random.below(bytes.length)) : bytes;
-    return { sender: account === undefined || random.below(5) === 0 ? stranger : account.owner, body };
+    return { sender: random.below(5) === 0 ? stranger : (signing?.address ?? stranger), body };
   }
 
-  private transaction(): Transaction {
+  private readonly fields: { [Kind in TransactionKind]: () => Omit<TransactionOf<Kind>, "kind"> } = {
+    Transfer: () => ({ from: this.of("Balance"), to: this.of("Balance"), amount: this.small() }),
+    TransferToNew: () => ({ from: this.of("Balance"), to: this.address(), amount: this.small() }),
+    OpenBalance: () => ({ account: this.of("Account"), asset: this.random.below(3) }),
+    Withdraw: () => {
+      const amount = this.small();
+      const fee = this.random.pick([0n, 0n, amount / 2n, amount]);
+      return { from: this.of("Balance"), amount, receiver: this.address(), fee };
+    },
+    ItemMint: () => ({ allowance: this.of("Allowance"), to: this.of("Account"), amount: this.items() }),
+    ItemTransfer: () => {
+      const [item, to] = [this.of("Item"), this.of("Account")];
+      return { item, to, into: this.random.below(2) === 0 ? 0 : this.like(item, to), amount: this.share(item) };
+    },
+    ItemBurn: () => ({ item: this.of("Item"), amount: this.items() }),
+    ChangeOwner: () => ({
+      account: this.random.below(2) === 0 ? this.index() : this.of("Account"),
+      to: this.address(),
+    }),
+    ItemWithdraw: () => ({ item: this.of("Item"), amount: this.items(), receiver: this.address() }),
+    GrantKey: () => this.grant(),
+    RevokeKey: () => {
+      const account = this.of("Account");
+      return { account, slot: this.slot(account) };
+    },
+    SessionOpen: () => this.open(),
+    SessionJoin: () => this.join(),
+    SessionLeave: () => {
+      const session = this.session(WAITING);
+      const seat = this.leaf(session, "Session")?.seats[this.random.pick([0, 0, 1, 2])];
+      return { session, balance: seat?.balance ?? this.of("Balance") };
+    },
+    SessionMove: () => this.move(),
+    SessionTimeout: () => ({ session: this.session(this.random.pick([WAITING, RUNNING, RUNNING])) }),
+    SessionSettle: () => ({ session: this.session(RUNNING) }),
+    CollectFees: () => ({ leaf: this.mostly((leaf) => "fees" in leaf && leaf.fees > 0n, "Game") }),
+    ItemOffer: () => this.offer(),
+    ItemBuy: () => this.buy(),
+    GiveSeat: () => {
+      const [session, player] = [this.of("Session"), this.random.pick([0, 0, 1, 2])];
+      const seat = this.leaf(session, "Session")?.seats[player];
+      return { session, player, slot: this.slot(this.holder(seat?.balance ?? 0)) };
+    },
+  };
+
+  private transaction(retries = this.random.pick([0, 3, 3, 3])): Transaction {
     const { random } = this;
-    const make: readonly (() => Transaction)[] = [
-      () => ({ kind: "Transfer", from: this.of("Balance"), to: this.of("Balance"), amount: this.small() }),
-      () => {
-        const to = random.below(9) === 0 ? new Uint8Array(20) : random.pick(PLAYERS).address;
-        return { kind: "TransferToNew", from: this.of("Balance"), to, amount: this.small() };
-      },
-      () => ({ kind: "OpenBalance", account: this.of("Account"), asset: random.below(3) }),
-      () => ({ kind: "Withdraw", from: this.of("Balance"), amount: this.small() }),
-      () => ({ kind: "ItemMint", allowance: this.of("Allowance"), to: this.of("Account"), amount: this.items() }),
-      () => this.itemTransfer(),
-      () => ({ kind: "ItemBurn", item: this.of("Item"), amount: this.items() }),
-      () => this.swap(),
-      () => this.offer(),
-      () => this.buy(),
-      () => ({ kind: "ItemWithdraw", item: this.of("Item"), amount: this.items() }),
-      () => ({
-        kind: "GrantKey",
-        account: this.of("Account"),
-        key: random.below(9) === 0 ? new Uint8Array(20) : random.pick(PLAYERS).address,
-        expiry: this.time + random.pick([-1n, 0n, 1n, 1_000_000n, 1_000_000n]),
-        scope: random.below(9),
-        game: random.below(2) * this.of("Game"),
-      }),
-      () => ({ kind: "RevokeKey", account: this.of("Account") }),
-      () => this.open(),
-      () => this.open(),
-      () => this.join(),
-      () => this.join(),
-      () => this.join(),
-      () => this.move(),
-      () => this.move(),
-      () => this.move(),
-      () => this.move(),
-      () => ({ kind: "SessionTimeout", session: this.session(1) }),
-      () => ({ kind: "SessionSettle", session: this.session(1) }),
-      () => ({ kind: "SessionLeave", session: this.session(0), player: random.pick([0, 0, 1, 2]) }),
-      () => ({ kind: "CollectFees", game: this.of("Game") }),
-    ];
-    // The second half is about sessions, which take several steps to get anywhere.
-    return random.pick(random.below(3) === 0 ? make.slice(make.length / 2) : make)();
+    const kind = random.pick(random.below(2) === 0 ? FAVOURED : KINDS);
+    const transaction = { kind, ...this.fields[kind]() } as Transaction;
+    if (retries > 0 && this.isHopeless(transaction)) return this.transaction(retries - 1);
+    // Now and then a slot that no transaction may have.
+    if (random.below(200) === 0) return { ...transaction, signerSlot: random.below(8) };
+    const signing = signingOf(this.ledger, transaction);
+    if (signing === undefined || signing.account.keys.length === 0) return transaction;
+    if (random.below(OWNERS_KINDS.includes(kind) ? 10 : 2) !== 0) return transaction;
+    const { key = NO_ADDRESS } = signing.seat?.session.seats[signing.seat.player] ?? {};
+    const seated = 1 + signing.account.keys.findIndex(({ address }) => same(address, key));
+    return { ...transaction, signerSlot: seated === 0 ? this.slot(signing.holder) : seated };
   }
 
-  private itemTransfer(): Transaction {
+  /** True if a leaf that a transaction names has the wrong kind or phase, or no offer. */
+  private isHopeless(transaction: Transaction): boolean {
+    if (leafContextOf(this.ledger, transaction) === undefined) return true;
+    if (transaction.kind === "ItemBuy") return this.leaf(transaction.item, "Item")?.offer === undefined;
+    if (!("session" in transaction)) return false;
+    const phase = this.leaf(transaction.session, "Session")?.phase;
+    if (transaction.kind === "SessionJoin" || transaction.kind === "SessionLeave") return phase !== WAITING;
+    return transaction.kind === "SessionMove" || transaction.kind === "SessionSettle"
+      ? phase !== RUNNING
+      : phase === undefined;
+  }
+
+  /** Mostly a slot that an account has. */
+  private slot(account: number | undefined): number {
+    const slots = this.leaf(account, "Account")?.keys.length ?? 0;
+    return slots === 0 || this.random.below(10) === 0
+      ? this.random.below(slots === 0 ? 2 : MAX_KEYS + 1)
+      : 1 + this.random.below(slots);
+  }
+
+  private grant(): Omit<TransactionOf<"GrantKey">, "kind"> {
+    const { random } = this;
+    const account = this.holder(this.of("Balance")) ?? 0;
+    const next = 1 + (this.leaf(account, "Account")?.keys.length ?? 0);
+    return {
+      account,
+      slot: random.below(5) === 0 ? random.below(MAX_KEYS + 2) : next,
+      key: this.address(),
+      expiry: this.until(),
+      scope: random.below(3) === 0 ? random.below(9) : 7,
+      gameId: random.below(5) === 0 ? BigInt(1 + random.below(3)) : 0n,
+      asset: this.asset(),
+      budget: random.pick([0n, 3n, 100n, 10_000n, 10_000n, (1n << 128n) - 1n]),
+    };
+  }
+
+  private offer(): Omit<TransactionOf<"ItemOffer">, "kind"> {
+    const { random } = this;
     const item = this.of("Item");
-    const to = this.of("Account");
-    const into = this.random.below(2) === 0 ? 0 : this.like(item, to);
-    return { kind: "ItemTransfer", item, to, into, amount: this.share(item) };
-  }
-
-  /** An item in exchange for a balance of another account. */
-  private swap(): TransactionOf<"ItemSwap"> {
-    const item = this.of("Item");
-    const pay = this.of("Balance");
-    const seller = this.holder(item);
-    const receive = this.find((leaf) => leaf.kind === "Balance" && leaf.account === seller) ?? this.of("Balance");
-    const into = this.random.below(2) === 0 ? 0 : this.like(item, this.holder(pay) ?? 0);
-    return { kind: "ItemSwap", item, into, amount: this.share(item), pay, receive, price: this.small() };
-  }
-
-  private offer(): Transaction {
-    const { item, amount, receive, price } = this.swap();
-    const until = this.time + this.random.pick([0n, 100n, 10_000_000n, 10_000_000n]);
-    return { kind: "ItemOffer", item, amount, receive, price, until };
+    const { id = 0n, account } = this.leaf(item, "Item") ?? {};
+    const receive = this.mostly((leaf) => leaf.kind === "Balance" && leaf.account === account, "Balance");
+    const asset = this.leaf(receive, "Balance")?.asset;
+    const market = this.mostly(
+      (leaf) => leaf.kind === "Market" && leaf.id === itemOf(id) && leaf.asset === asset,
+      "Market",
+    );
+    const buyer = random.below(3) === 0 ? this.address() : NO_ADDRESS;
+    return { item, amount: this.share(item), receive, market, price: this.small(), until: this.until(), buyer };
   }
 
   /** Mostly on the terms of an offer. */
-  private buy(): Transaction {
-    const any = { ...this.swap(), kind: "ItemBuy" } as const;
-    const item = this.find((leaf) => leaf.kind === "Item" && leaf.offer !== undefined);
-    if (item === undefined) return any;
-    const { amount, receive, price } = (this.ledger.leaf(item) as LeafOf<"Item">).offer!;
-    const other = this.random.pick([
-      {},
-      {},
-      {},
-      { amount: 1n },
-      { price: 1n },
-      { into: this.like(item, this.holder(any.pay) ?? 0) },
-    ]);
-    return { ...any, item, into: 0, amount, receive, price, ...other };
+  private buy(): Omit<TransactionOf<"ItemBuy">, "kind"> {
+    const { random } = this;
+    const item = this.mostly((leaf) => leaf.kind === "Item" && leaf.offer !== undefined, "Item");
+    const { amount = 1n, price = 1n, market, buyer = NO_ADDRESS } = this.leaf(item, "Item")?.offer ?? {};
+    const pay = this.paying(this.leaf(market, "Market")?.asset, same(buyer, NO_ADDRESS) ? new Uint8Array() : buyer);
+    return {
+      item,
+      into: random.below(4) === 0 ? this.like(item, this.holder(pay) ?? 0) : 0,
+      amount: random.pick([amount, amount, 1n, 1n, this.items()]),
+      pay,
+      price: random.below(10) === 0 ? this.small() : price,
+      validUntil: this.until(),
+    };
   }
 
   /** All pieces of an item, or some. */
@@ -365,55 +456,67 @@ export class SegmentGenerator {
     return found ?? this.of("Item");
   }
 
-  private open(): Transaction {
+  private open(): Omit<TransactionOf<"SessionOpen">, "kind"> {
     const { random } = this;
     const game = this.of("Game");
     const rules = this.rulesOf(game);
-    const balance = this.playing(game);
+    const balance = this.paying(this.leaf(game, "Game")?.asset);
+    const players = random.below(6) === 0 ? random.pick([1, 2, 3, 3, 8, 9]) : (rules?.players ?? 2);
+    const moveSeconds = random.below(15) === 0 ? 59 : random.pick([60, 3_599, 3_600, 7_200]);
+    const guests = Array.from({ length: random.below(4) === 0 ? players - 1 : 0 }, () => [...this.address()]).flat();
     return {
-      kind: "SessionOpen",
-      item: this.shown(balance),
       balance,
       game,
       stake: random.below(8) === 0 ? this.amount() : BigInt(random.below(20)),
-      players: random.below(6) === 0 ? random.pick([1, 2, 3, 8, 9]) : (rules?.players ?? 2),
-      moveSeconds: random.pick([3_599, 3_600, 7_200, 7_200, 7_200]),
-      lifeSeconds: random.pick([719_999, 720_000, 720_000, 720_000, 7_776_000, 7_776_001]),
+      players,
+      moveSeconds,
+      lifeSeconds:
+        random.below(6) === 0 ? random.pick([100 * moveSeconds - 1, 7_776_000, 7_776_001]) : 100 * moveSeconds,
       setup: rules?.setup(random) ?? random.bytes(random.below(256)),
+      item: this.shown(balance),
+      allowsItems: random.below(6) === 0 ? random.pick([1, 255]) : 0,
+      startBy: this.until(),
+      guests: random.below(30) === 0 ? random.bytes(random.below(60)) : Uint8Array.from(guests),
     };
   }
 
-  private join(): Transaction {
-    const session = this.session(0);
-    const leaf = this.ledger.leaf(session);
-    const balance = this.playing(leaf?.kind === "Session" ? leaf.game : 0);
-    return { kind: "SessionJoin", session, balance, item: this.shown(balance) };
+  private join(): Omit<TransactionOf<"SessionJoin">, "kind"> {
+    const session = this.session(WAITING);
+    const { game, guests } = this.leaf(session, "Session") ?? {};
+    const balance = this.paying(this.leaf(game, "Game")?.asset, guests);
+    return { session, balance, item: this.shown(balance), validUntil: this.until() };
   }
 
-  /** Mostly a balance that can play a game, of an account that has not signed in this segment. */
-  private playing(game: number): number {
-    const terms = this.ledger.leaf(game);
-    const asset = terms?.kind === "Game" && this.random.below(10) !== 0 ? terms.asset : undefined;
-    const fits = (leaf: Leaf): boolean =>
-      leaf.kind === "Balance" && leaf.asset === asset && leaf.amount >= 20n && !this.nonces.has(leaf.account);
-    return this.find(fits) ?? this.of("Balance");
+  /** Mostly a balance with some of an asset, of one of these owners if there are any, who has not signed yet. */
+  private paying(asset: number | undefined, owners: Uint8Array = new Uint8Array()): number {
+    return this.mostly((leaf) => {
+      if (leaf.kind !== "Balance" || leaf.asset !== asset || leaf.amount < 20n) return false;
+      const { owner } = this.leaf(leaf.account, "Account") as LeafOf<"Account">;
+      return (
+        !this.nonces.has(`${leaf.account}/0`) &&
+        (owners.length === 0 || Buffer.from(owners).includes(Buffer.from(owner)))
+      );
+    }, "Balance");
   }
 
-  private move(): Transaction {
+  private move(): Omit<TransactionOf<"SessionMove">, "kind"> {
     const { random } = this;
-    const index = this.session(1);
-    const session = this.ledger.leaf(index);
-    const [seats, state, game] =
-      session?.kind === "Session" ? [session.players, session.state, session.game] : [3, new Uint8Array(), 0];
-    const seat = random.below(seats + (random.below(10) === 0 ? 1 : 0));
-    const move = this.rulesOf(game)?.move(random, seat, state) ?? random.bytes(random.below(256));
-    return { kind: "SessionMove", session: index, player: seat, move };
+    const session = this.session(RUNNING);
+    const { players = 3, state = new Uint8Array(), game = 0 } = this.leaf(session, "Session") ?? {};
+    const player = random.below(players + (random.below(10) === 0 ? 1 : 0));
+    const move = this.rulesOf(game)?.move(random, player, state) ?? random.bytes(random.below(256));
+    return { session, player, move };
   }
 
-  /** A session in this phase, if there is one. */
+  /** Mostly a session in this phase, other than the stalled one. */
   private session(phase: number): number {
-    const found = this.find((leaf) => leaf.kind === "Session" && leaf.phase === phase);
-    return found === undefined || this.random.below(10) === 0 ? this.of("Session") : found;
+    const stalled = this.leaf(this.stalled.session, "Session");
+    return this.mostly((leaf) => leaf.kind === "Session" && leaf.phase === phase && leaf !== stalled, "Session");
+  }
+
+  /** Mostly a matching leaf, if there is one; otherwise mostly one of this kind. */
+  private mostly(matches: (leaf: Leaf) => boolean, kind: Leaf["kind"]): number {
+    return (this.random.below(12) === 0 ? undefined : this.find(matches)) ?? this.of(kind);
   }
 
   private rulesOf(game: number): GeneratedGame | undefined {
@@ -421,8 +524,20 @@ export class SegmentGenerator {
     return this.games.find(({ rules }) => leaf?.kind === "Game" && hexlify(rules) === hexlify(leaf.rules));
   }
 
-  /** The first matching leaf, from a random index on. */
+  /** A matching leaf; often one for which a key can sign, because few accounts have keys. */
   private find(matches: (leaf: Leaf) => boolean): number | undefined {
+    const keyed = this.random.below(2) === 0 ? this.first((leaf) => matches(leaf) && this.hasKeys(leaf)) : undefined;
+    return keyed ?? this.first(matches);
+  }
+
+  private hasKeys(leaf: Leaf | undefined): boolean {
+    if (leaf?.kind === "Account") return leaf.keys.some(({ expiry }) => expiry > this.time);
+    if (leaf?.kind === "Session") return leaf.seats.some(({ balance }) => this.hasKeys(this.ledger.leaf(balance)));
+    return leaf !== undefined && "account" in leaf && this.hasKeys(this.ledger.leaf(leaf.account));
+  }
+
+  /** The first matching leaf, from a random index on. */
+  private first(matches: (leaf: Leaf) => boolean): number | undefined {
     const leaves = this.ledger.nextLeaf - 1;
     const from = this.random.below(Math.max(1, leaves));
     for (let step = 0; step < leaves; step++) {
@@ -433,50 +548,33 @@ export class SegmentGenerator {
     return undefined;
   }
 
-  private signature(transaction: Transaction, index: number): Uint8Array {
+  /** Bytes of a transaction, mostly with the right signature. */
+  private signed(transaction: Transaction): Uint8Array {
+    if (!TRANSACTIONS[transaction.kind].signed) return encodeSigned({ transaction, signature: undefined });
     const { random } = this;
-    const number = this.accountOf(transaction, index);
-    const account = this.account(number);
-    const keyed = account !== undefined && account.keyScope !== 0 && random.below(3) === 0;
-    const wanted = keyed ? account.key : account?.owner;
-    const known = PLAYERS.findIndex(({ address }) => wanted !== undefined && hexlify(address) === hexlify(wanted));
-    const who = known < 0 || random.below(10) === 0 ? random.below(PLAYERS.length) : known;
-    const nonce = this.nonces.get(number ?? 0) ?? account?.nonce ?? 0n;
-    // Later transactions of the account in this segment follow it, if it is applied.
-    if (number !== undefined) this.nonces.set(number, nonce + 1n);
+    const signing = signingOf(this.ledger, transaction);
+    const { holder = 0, owner = NO_ADDRESS, address = NO_ADDRESS, counter = "" } = signing ?? {};
+    const known = PLAYERS.findIndex((some) => same(some.address, address));
+    const who = known < 0 || random.below(20) === 0 ? random.below(PLAYERS.length) : known;
+    const nonce = this.nonces.get(counter) ?? signing?.nonce ?? 0n;
+    // Later transactions of the counter in this segment follow it, if it is applied.
+    this.nonces.set(counter, nonce + 1n);
     const leafContext = random.below(30) === 0 ? zeros(transaction.kind) : leafContextIn(this.ledger, transaction);
     const signature = this.sign(who, transaction, leafContext, {
-      holder: random.below(50) === 0 ? this.of("Account") : (number ?? 0),
-      owner: random.below(50) === 0 ? random.pick(PLAYERS).address : (account?.owner ?? new Uint8Array(20)),
+      holder: random.below(50) === 0 ? this.of("Account") : holder,
+      owner: random.below(50) === 0 ? random.pick(PLAYERS).address : owner,
       nonce: random.below(30) === 0 ? nonce + 1n : nonce,
     });
     if (random.below(30) === 0) signature[random.below(64)] = random.below(256);
-    return signature;
+    return encodeSigned({ transaction, signature });
   }
 
-  private account(index: number | undefined): LeafOf<"Account"> | undefined {
-    const leaf = index === undefined ? undefined : this.ledger.leaf(index);
-    return leaf?.kind === "Account" ? leaf : undefined;
+  private leaf<Kind extends Leaf["kind"]>(index: number | undefined, kind: Kind) {
+    return index === undefined ? undefined : leafOf(this.ledger, index, kind);
   }
 
   private holder(index: number): number | undefined {
     const leaf = this.ledger.leaf(index);
     return leaf !== undefined && "account" in leaf ? leaf.account : undefined;
-  }
-
-  /** The account of signature number `index`. */
-  private accountOf(transaction: Transaction, index: number): number | undefined {
-    if ("account" in transaction) return transaction.account;
-    if (transaction.kind === "ItemSwap" && index === 1) return this.holder(transaction.pay);
-    if ("from" in transaction) return this.holder(transaction.from);
-    if (transaction.kind === "ItemBuy") return this.holder(transaction.pay);
-    if ("balance" in transaction) return this.holder(transaction.balance);
-    if ("item" in transaction) return this.holder(transaction.item);
-    if ("allowance" in transaction) return this.holder(transaction.allowance);
-    if (transaction.kind === "SessionLeave" || transaction.kind === "SessionMove") {
-      const session = this.ledger.leaf(transaction.session);
-      return session?.kind === "Session" ? this.holder(session.balances[transaction.player] ?? 0) : undefined;
-    }
-    return undefined;
   }
 }

@@ -9,7 +9,6 @@ import {
   encodeTransaction,
   type Transaction,
 } from "../../../protocol/layer2/transactions/transactions";
-import { NO_KEY } from "../../../protocol/layer2/transition/transfers";
 import { createLedgerCrypto } from "../../../relayer/layer2/signatures/ledgerCrypto";
 import type { GasMeter } from "../../../sdk/rules/rules";
 import { KnownSigners } from "../../../relayer/layer2/signatures/knownSigners";
@@ -23,9 +22,11 @@ import type {
   QueueSource,
   SettledHead,
   SettledWork,
+  StakeSource,
   StateSource,
 } from "../../../relayer/layer2/sequencer/sequencerPorts";
 import { Sequencer, type SequencerOptions } from "../../../relayer/layer2/sequencer/sequencer";
+import { NO_STAKES } from "../../../relayer/layer2/sequencer/quotas/stakes";
 import type { Clock } from "../../../runtime/ports";
 import { systemClock } from "../../../runtime/systemClock";
 import { DOMAIN, crypto, digests, player, sign, type Seen } from "./ledger";
@@ -70,6 +71,8 @@ export class MemoryChain implements PostingChain, QueueSource {
   /** Its clocks after the latest batch. */
   clocks: Work = { gas: 0n, nextLeaf: 1n, busyUntil: 0n, grownUntil: 0n };
   terms = WORK;
+  /** Gas of each posted batch. */
+  gasUsed = 0n;
 
   constructor() {
     const batch: Batch = {
@@ -158,7 +161,7 @@ export class MemoryChain implements PostingChain, QueueSource {
       return { kind: "refused", error: "TooMuchWork", message: "too early" };
     }
     this.take(sealed, this.poster);
-    return { kind: "posted", transactionHash: "0x", gasUsed: 0n, blobs: 0 };
+    return { kind: "posted", transactionHash: "0x", gasUsed: this.gasUsed, blobs: 0 };
   }
 
   take(sealed: SealedBatch, poster: Uint8Array): void {
@@ -191,7 +194,8 @@ export const passedBy = ({ batches }: MemoryChain): ReadonlySet<string> =>
 export const statesOf = (chain: MemoryChain): StateSource => ({
   latest: async () => {
     if (chain.latest.batch.number !== 0n) throw new Error("this test begins with an empty chain");
-    return { number: 0n, time: chain.latest.batch.time, ledger: new Ledger(crypto), passed: passedBy(chain) };
+    const { time, poster } = chain.latest.batch;
+    return { number: 0n, time, poster, ledger: new Ledger(crypto), passed: passedBy(chain) };
   },
 });
 
@@ -208,7 +212,8 @@ export const OPTIONS: Omit<SequencerOptions, "directory"> = {
     emptyAgeMs: 100,
   },
   mempool: { transactions: 2_000, bytes: 1_000_000 },
-  quotas: { free: 10_000, perStakedCos: 1, most: 100_000, burstSeconds: 10, sponsored: new Map() },
+  quotas: { signerPercent: 100, addressPercent: 100, burstSeconds: 10, dailyGas: 1e10, sponsored: new Set() },
+  fastStakes: new Map([[0, 10n ** 16n]]),
   receipts: 10_000,
   mostUnposted: 16,
   heartbeatSeconds: 3_600,
@@ -232,15 +237,26 @@ export interface StartOptions extends Partial<Omit<SequencerOptions, "directory"
   /** Receives the events, also those before it has started. */
   readonly events?: SequencerEvent[];
   readonly send?: boolean;
-  readonly stakeOf?: (owner: Uint8Array) => bigint | Promise<bigint>;
-  readonly answer?: (call: RulesCall, meter: GasMeter) => RulesAnswer;
+  readonly stakes?: StakeSource;
+  readonly answer?: (call: RulesCall, meter: GasMeter) => RulesAnswer | Promise<RulesAnswer>;
   readonly states?: StateSource;
   readonly clock?: Clock;
+  /** Signatures are verified once this has resolved. */
+  readonly verifying?: () => Promise<void> | undefined;
+}
+
+/** Stakes that are known at once: the players' parts of all staked COS, and the player who develops every game. */
+export function stakesOf(shares: Readonly<Record<number, number>>, developer?: number): StakeSource {
+  const addressOf = (number: number): string => hexlify(player(number).address);
+  const known = new Map(Object.entries(shares).map(([number, share]) => [addressOf(Number(number)), share]));
+  const address = developer === undefined ? undefined : addressOf(developer);
+  const shareOf = (owner: string): number => known.get(owner) ?? 0;
+  return { shareOf, readShare: async (owner) => shareOf(owner), developerOf: () => address };
 }
 
 /** Starts a sequencer on a chain in memory. */
 export async function start(chain: MemoryChain, directory: string, options: StartOptions = {}): Promise<Running> {
-  const { send = true, stakeOf = () => 0n, answer = () => undefined, states, clock = systemClock, ...rest } = options;
+  const { send = true, stakes = NO_STAKES, answer = () => undefined, states, clock = systemClock, ...rest } = options;
   const native = await createLedgerCrypto();
   const { events = [] } = options;
   const sequencer = new Sequencer(
@@ -249,9 +265,14 @@ export async function start(chain: MemoryChain, directory: string, options: Star
       crypto: native,
       digests,
       signers: new KnownSigners(native),
-      recovery: { recover: async (items) => items.map(({ digest, signature }) => native.recover(digest, signature)) },
+      recovery: {
+        recover: async (items) => {
+          await options.verifying?.();
+          return items.map(({ digest, signature }) => native.recover(digest, signature));
+        },
+      },
       rules: { answer: async (call, meter) => answer(call, meter) },
-      stakes: { stakeOf: async (owner) => stakeOf(owner) },
+      stakes,
       queue: chain,
       chain,
       states: states ?? statesOf(chain),
@@ -280,7 +301,7 @@ export async function until(holds: () => boolean | Promise<boolean>): Promise<vo
 const FUNDED: Seen = {
   committedLeaf: (index) =>
     index % 2 === 1
-      ? { kind: "Account", owner: player((index - 1) / 2).address, nonce: 0n, ...NO_KEY }
+      ? { kind: "Account", owner: player((index - 1) / 2).address, nonce: 0n, keys: [] }
       : { kind: "Balance", account: index - 1, asset: 0, amount: 0n },
 };
 

@@ -10,12 +10,15 @@ import { EvmRules, createRulesEvm } from "../../../sdk/rules/evmRules";
 import type { RollupVerifier } from "../../../typechain-types";
 import { bodyOf } from "./segmentBody";
 import { sampleGame, scriptedGame, type GeneratedGame, type GeneratedSegment } from "./segmentGenerator";
-import { verifierCall } from "../../contracts/layer2/verifierCall";
+import { variantsOf } from "./variants";
+import { deployVerifier, verifierCall } from "../../contracts/layer2/verifierCall";
 
 /** Results of both implementations for a segment. */
 export interface Comparison {
   /** Results of each entry and transaction in TypeScript. */
   readonly results: readonly Result[];
+  /** Kinds and variants that were applied, as in `VARIANT_NAMES`. */
+  readonly applied: readonly string[];
   /** Description of a difference between them. */
   readonly difference: string | undefined;
   /** Reverts the segment. */
@@ -35,7 +38,7 @@ export class Twins {
   ) {}
 
   static async deploy(): Promise<Twins> {
-    const verifier = await ethers.deployContract("RollupVerifier");
+    const verifier = await deployVerifier();
     const evm = await createRulesEvm();
     const codes = new Map<string, Uint8Array>();
     const deployed = async (name: string): Promise<Uint8Array> => {
@@ -73,6 +76,7 @@ export class Twins {
     const entryAt = (number: bigint): Uint8Array => entries[Number(number - from)] as Uint8Array;
     const run = await runSegment(ledger, body, entryAt, context, this.answers);
     const { leaves, siblings } = ledger.witness();
+    const applied = variantsOf(body, run, context, (index) => ledger.committedLeaf(index));
     const undo = ledger.commit(run.queue);
     const after = ledger.state();
     const results = [...run.entries, ...run.transactions];
@@ -85,7 +89,12 @@ export class Twins {
     });
     const expected = describe(hexlify(after.root), after.nextLeaf, after.queue, after.gas, results);
     const found = await this.verify(call);
-    return { results, undo, difference: found === expected ? undefined : `TypeScript ${expected}; Solidity ${found}` };
+    return {
+      results,
+      applied,
+      undo,
+      difference: found === expected ? undefined : `TypeScript ${expected}; Solidity ${found}`,
+    };
   }
 
   private async verify(call: ReturnType<typeof verifierCall>): Promise<string> {

@@ -14,7 +14,7 @@ import { encodeLeaf, type Leaf } from "../../../protocol/layer2/ledger/leaves";
 import type { RulesAnswer, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
 import { rootOf } from "../../../protocol/layer2/ledger/tree";
 import { encodeTransaction, type Transaction } from "../../../protocol/layer2/transactions/transactions";
-import type { GameAssets, RollupVault } from "../../../typechain-types";
+import type { GameAssets, Marketplace, RollupVault } from "../../../typechain-types";
 import type { ItemParamsStruct } from "../../../typechain-types/contracts/game/GameAssets";
 import { deploy } from "../contracts/crosschain";
 import { DEED, deployGames, GAME_CREDITOR_ROLE, type GamesFixture } from "../contracts/gamesFixture";
@@ -26,6 +26,7 @@ import {
   bodyOf,
   commit,
   deployRollupFrom,
+  launched,
   type BatchStruct,
   type PostedBatch,
   type RollupFixture,
@@ -37,12 +38,14 @@ export const GOLD_ASSET = 1;
 export const SILVER_ASSET = 2;
 /** Game of scripted rules, with a rake of 5 %. */
 export const GAME = 1n;
-export const WEI_PER_BATCH = 1_000n;
+export const REPAYMENT_BPS = 500n;
+export const MARKET_FEE_BPS = 250n;
 export const REPAID = "0x5000000000000000000000000000000000000005";
 
 export interface VaultFixture extends RollupFixture {
   readonly games: GamesFixture;
   readonly assets: GameAssets;
+  readonly marketplace: Marketplace;
   readonly bank: RollupVault;
   /** Has BNB, gold, silver, swords and heroes, all approved. */
   readonly payer: Signer;
@@ -66,15 +69,16 @@ const params: ItemParamsStruct = {
   uri: "ipfs://item",
 };
 
-/** A vault over a real rollup, with the games' contracts. */
+/** A vault over a real rollup that has its empty first batch, with the games' contracts. */
 export async function deployVault(): Promise<VaultFixture> {
   const games = await deployGames();
   const { manager, registry, revenue, gold, silver, developer } = games;
   const assets = await deploy<GameAssets>("GameAssets", [await registry.getAddress()]);
+  const marketplace = await deploy<Marketplace>("Marketplace", [manager, assets, revenue, MARKET_FEE_BPS]);
   let bank: RollupVault | undefined;
   const accounts = await ethers.getSigners();
   const fixture = await deployRollupFrom(accounts, PARAMS, async (rollup) => {
-    const start = { rollup, assets, revenue, cos: gold, repaid: REPAID, weiPerBatch: WEI_PER_BATCH };
+    const start = { rollup, assets, revenue, marketplace, cos: gold, repaid: REPAID, repaymentBps: REPAYMENT_BPS };
     bank = await deploy<RollupVault>("RollupVault", [await manager.getAddress(), start]);
     return bank;
   });
@@ -95,7 +99,7 @@ export async function deployVault(): Promise<VaultFixture> {
   await assets.connect(payer).setApprovalForAll(bank, true);
   for (const token of [gold, silver]) await token.connect(payer).approve(bank, ethers.MaxUint256);
   const price = await fixture.rollup.depositPrice();
-  return { ...fixture, games, assets, bank, payer, sword, hero, medal, price };
+  return { ...(await launched(fixture)), games, assets, marketplace, bank, payer, sword, hero, medal, price };
 }
 
 /** Argument of `claimExit` and similar functions. */
@@ -192,6 +196,11 @@ export class Bank {
     return this.entryOf(bank.connect(payer).listGame(GAME, asset, { value: price }));
   }
 
+  async listItem(id: bigint, asset: number, market = 0): Promise<bigint> {
+    const { bank, payer, price } = this.fixture;
+    return this.entryOf(bank.connect(payer).listItem(id, asset, market, { value: price }));
+  }
+
   /** A forced transaction of a contract, which cannot sign. */
   async force(sender: Acting, transaction: Transaction): Promise<bigint> {
     const { rollup } = this.fixture;
@@ -263,6 +272,9 @@ export const somebody = (number: number): { key: SigningKey; address: string } =
   return { key, address: getAddress(hexlify(address)) };
 };
 
-export const withdraw = (from: number, amount: bigint): Transaction => ({ kind: "Withdraw", from, amount });
+/** A withdrawal, by default to player 0 and without a fee. */
+export function withdraw(from: number, amount: bigint, receiver = player(0).address, fee = 0n): Transaction {
+  return { kind: "Withdraw", from, amount, receiver, fee };
+}
 
 export const bytesOf = (data: BytesLike): Uint8Array => getBytes(data);

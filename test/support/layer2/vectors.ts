@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
+import type { Entry } from "../../../protocol/layer2/transactions/entries";
 import type { TransactionKind } from "../../../protocol/layer2/transactions/transactions";
 
 /** `test/vectors/ledger`, written by tools/snapshots/ledgerVectors.ts: bytes as 0x hex, large numbers as decimal strings. */
@@ -16,7 +17,13 @@ export interface TransactionVector {
 }
 
 export interface LeafVector {
-  readonly leaf: Fields & { readonly kind: string; readonly balances?: never; readonly state?: string };
+  readonly leaf: {
+    readonly kind: string;
+    readonly keys?: readonly Fields[];
+    readonly offer?: Fields;
+    readonly seats?: readonly Fields[];
+    readonly state?: string;
+  };
   readonly bytes: string;
   readonly hash: string;
 }
@@ -30,7 +37,7 @@ export interface TreeVector {
 export interface EntryVector {
   readonly bytes: string;
   readonly entry:
-    | { readonly kind: "Deposit" | "ItemDeposit" | "ListGame" | "Allow"; readonly queuedAt: string }
+    | { readonly kind: Exclude<Entry["kind"], "Forced">; readonly queuedAt: string }
     | {
         readonly kind: "Forced";
         readonly queuedAt: string;

@@ -30,7 +30,7 @@ const CHAIN_ID = 31_337n;
 const POLL_MS = 20;
 const GWEI = 10n ** 9n;
 
-/** A sequencer in this process, for a deployment on Hardhat's chain, using the chain's clock. */
+/** A sequencer in this process, for a deployment on Hardhat's chain, using the chain's clock. It has posted batch 1. */
 export interface RunningLayer2 {
   readonly url: string;
   /** Advances the clocks of chain and sequencer. */
@@ -38,7 +38,12 @@ export interface RunningLayer2 {
   stop(): Promise<void>;
 }
 
-export async function startLayer2({ rollup: contracts, gateway, record }: Deployment): Promise<RunningLayer2> {
+export async function startLayer2({
+  rollup: contracts,
+  gateway,
+  cosStaking,
+  record,
+}: Deployment): Promise<RunningLayer2> {
   if (contracts === undefined) throw new Error("not the home chain");
   const { sequencer: account } = await parts();
   await contracts.rollup.connect(account).payBond({ value: await contracts.rollup.BOND() });
@@ -74,7 +79,7 @@ export async function startLayer2({ rollup: contracts, gateway, record }: Deploy
     ...{ ...shared, rollup: target, crypto: await createLedgerCrypto(), provesFinal: true },
     gateway: (await gateway.getAddress()).toLowerCase(),
   });
-  const config = configOf(join(directory, "log"));
+  const config = { ...configOf(join(directory, "log")), staking: (await cosStaking?.getAddress())?.toLowerCase() };
   const sequencer = await assembleSequencer(
     { ...shared, chainId: CHAIN_ID, rollup, config, sender, runner },
     end.signal,
@@ -86,6 +91,7 @@ export async function startLayer2({ rollup: contracts, gateway, record }: Deploy
   await api.listen({ host: "127.0.0.1", port: 0 });
   const working = Promise.all([runner.run(end.signal), sequencer.work(end.signal)]);
   working.catch(() => undefined);
+  while ((await contracts.rollup.head()).number === 0n) await Promise.race([working, delay(POLL_MS)]);
   await untilTaking(sequencer.sequencer);
   return {
     url: `http://127.0.0.1:${(api.server.address() as AddressInfo).port}`,
@@ -119,10 +125,10 @@ const configOf = (directory: string) =>
   ({
     directory,
     mode: "calldata",
-    staking: undefined,
     batch: { transactions: 1_024, bytes: 120_000, blobs: 3, entries: 128, ageMs: 200 },
     mempool: { transactions: 1_000, bytes: 1_048_576 },
-    quotas: { free: 1_000, perStakedCos: 0, most: 1_000, burstSeconds: 10, sponsored: new Map<bigint, number>() },
+    quotas: { signerPercent: 2, addressPercent: 25, burstSeconds: 10, dailyGas: 1e10, sponsored: new Set<bigint>() },
+    fastStakes: new Map([[0, 10n ** 16n]]),
     perAddress: 10_000,
     threads: 1,
     kzgThreads: 1,

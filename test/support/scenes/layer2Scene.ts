@@ -50,6 +50,7 @@ export async function withScene(
       chainId: DOMAIN.chainId,
       rollup: DOMAIN.verifyingContract.toLowerCase(),
       mode: "calldata",
+      fastStakes: new Map([[0, 10n ** 16n]]),
       sequencer: running.sequencer,
     },
     rate,

@@ -54,7 +54,10 @@ describe("tasks of games", () => {
     });
     expect(first.gameId).to.equal(before + 1n);
     const contract = { contract: "TicTacToe", from: ALICE, noCompile: true };
-    const second = await run<RegisteredGame>(file, "game:register", { ...contract, callGas: "200000" });
+    const again = { ...contract, callGas: "200000" };
+    const taken = run(file, "game:register", { ...again, expect: String(first.gameId) });
+    expect(await refusal(taken)).to.contain(`the next game gets the number ${before + 2n}`);
+    const second = await run<RegisteredGame>(file, "game:register", { ...again, expect: String(before + 2n) });
     expect(second.gameId).to.equal(before + 2n);
     const game = await deployment.games?.registry.gameOf(first.gameId);
     const [, , , , , , , alice] = await ethers.getSigners();

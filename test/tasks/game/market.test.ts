@@ -38,7 +38,7 @@ async function withGame(): Promise<MarketTasks> {
   const { games } = fixture.deployment;
   if (games === undefined) throw new Error("not the home chain");
   const seller = (await ethers.getSigners())[Number(SELLER)]!;
-  await games.registry.connect(seller).registerGame(await deployPureCode(), 0, 1_000_000, "ipfs://game");
+  await games.registry.connect(seller).registerGame(await deployPureCode(), 0, 1_000_000, "ipfs://game", 0);
   const gameId = await games.registry.gameCount();
   const royalty = { royaltyReceiver: RECEIVER, royaltyBps: 500n };
   await games.assets.connect(seller).defineItem(gameId, params(royalty));

@@ -33,11 +33,11 @@ describe("layer2:challenge", () => {
     const { file, rollup } = await loadPosted();
     const [, , , , , , , prover] = await ethers.getSigners();
     const nonce = await prover!.getNonce();
-    const nothing = { trueUpTo: 1n, found: undefined, isProven: false, reward: 0n };
+    const nothing = { trueUpTo: 2n, found: undefined, isProven: false, reward: 0n };
     expect(await challenge(file)).to.deep.equal(nothing);
-    expect(await challenge(file, { batch: "1", dryRun: true })).to.deep.equal(nothing);
+    expect(await challenge(file, { batch: "2", dryRun: true })).to.deep.equal(nothing);
     expect(await prover!.getNonce()).to.equal(nonce);
-    expect((await rollup.head()).number).to.equal(1n);
+    expect((await rollup.head()).number).to.equal(2n);
   });
 
   it("proves a false batch, is paid half of its bond, and takes away what is built on it", async () => {
@@ -48,31 +48,31 @@ describe("layer2:challenge", () => {
     const half = (await rollup.BOND()) / 2n;
     const burned = await ethers.provider.getBalance(BURNED);
     const { found, lines, ...rest } = await recordingSay(() => challenge(file, { to: PAYOUT, quiet: false }));
-    expect(found).to.deep.equal({ number: 2n, hash: lie.hash, segment: 1 });
-    expect(rest).to.deep.equal({ trueUpTo: 1n, isProven: true, reward: half });
+    expect(found).to.deep.equal({ number: 3n, hash: lie.hash, segment: 1 });
+    expect(rest).to.deep.equal({ trueUpTo: 2n, isProven: true, reward: half });
     expect(await rollup.isProvenFalse(lie.hash)).to.equal(true);
-    expect((await rollup.head()).number).to.equal(1n);
+    expect((await rollup.head()).number).to.equal(2n);
     expect((await rollup.posterOf(sequencer)).bond).to.equal(0n);
     expect(await ethers.provider.getBalance(PAYOUT)).to.equal(half);
     expect((await ethers.provider.getBalance(BURNED)) - burned).to.equal(half);
     const told = lines.join("\n");
-    expect(told).to.contain("Batch 2 is FALSE: its segment 1 of 0 to 1").and.contain(lie.hash);
+    expect(told).to.contain("Batch 3 is FALSE: its segment 1 of 0 to 1").and.contain(lie.hash);
     expect(told)
       .to.contain(`${await sequencer.getAddress()} has lost its bond`)
       .and.contain(`BNB to ${PAYOUT}`);
 
-    expect(await challenge(file)).to.deep.equal({ trueUpTo: 1n, found: undefined, isProven: false, reward: 0n });
+    expect(await challenge(file)).to.deep.equal({ trueUpTo: 2n, found: undefined, isProven: false, reward: 0n });
   });
 
   it("only tells of a false batch in a dry run, without an account too", async () => {
     const { file, rollup, layer2 } = await loadPosted();
     const lie = await layer2.post(Layer2.lie(await layer2.draft([bodyOf(layer2, 0)]), 0));
     const block = await ethers.provider.getBlockNumber();
-    const expected = { number: 2n, hash: lie.hash, segment: 0 };
+    const expected = { number: 3n, hash: lie.hash, segment: 0 };
     const told = await challenge(file, { dryRun: true, from: ethers.ZeroAddress });
-    expect(told).to.deep.equal({ trueUpTo: 1n, found: expected, isProven: false, reward: 0n });
+    expect(told).to.deep.equal({ trueUpTo: 2n, found: expected, isProven: false, reward: 0n });
     // Below it nothing is false.
-    expect(await challenge(file, { batch: "1" })).to.include({ trueUpTo: 1n, found: undefined });
+    expect(await challenge(file, { batch: "2" })).to.include({ trueUpTo: 2n, found: undefined });
     expect(await ethers.provider.getBlockNumber()).to.equal(block);
     expect(await rollup.isProvenFalse(lie.hash)).to.equal(false);
   });
@@ -98,16 +98,16 @@ describe("layer2:challenge", () => {
     const window = await rollup.CHALLENGE_SECONDS();
     await time.increase(window);
     await layer2.post(await layer2.draft([bodyOf(layer2, 0)]));
-    expect(await refusal(challenge(file))).to.contain("batch 2 is false, and final");
+    expect(await refusal(challenge(file))).to.contain("batch 3 is false, and final");
     await time.increase(window);
     const nothing = { trueUpTo: undefined, found: undefined, isProven: false, reward: 0n };
     expect(await challenge(file)).to.deep.equal(nothing);
-    expect(await refusal(challenge(file, { batch: "3" }))).to.contain("--batch 3 is final since");
+    expect(await refusal(challenge(file, { batch: "4" }))).to.contain("--batch 4 is final since");
   });
 
   it("refuses a batch that is none, an account that is none, and endpoints that do not answer", async () => {
     const { file } = await loadPosted();
-    expect(await refusal(challenge(file, { batch: "2" }))).to.contain("--batch 2: the latest is batch 1");
+    expect(await refusal(challenge(file, { batch: "3" }))).to.contain("--batch 3: the latest is batch 2");
     expect(await refusal(challenge(file, { batch: "0" }))).to.contain("--batch 0");
     expect(await refusal(challenge(file, { batch: "one" }))).to.contain("--batch one: not a whole number");
     expect(await refusal(challenge(file, { from: "99" }))).to.contain("--from 99");
@@ -122,7 +122,7 @@ describe("layer2:challenge", () => {
     const { file } = await loadPosted();
     const silent = "http://127.0.0.1:1";
     const three = [endpoint.url, silent, `${endpoint.url}/another`].join(", ");
-    expect(await challenge(file, { endpoints: three })).to.include({ trueUpTo: 1n, isProven: false });
+    expect(await challenge(file, { endpoints: three })).to.include({ trueUpTo: 2n, isProven: false });
     const words = await refusal(challenge(file, { endpoints: `${endpoint.url},${silent},${endpoint.url}` }));
     expect(words).to.contain("ENDPOINT_UNAVAILABLE");
   });

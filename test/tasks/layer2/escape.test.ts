@@ -1,6 +1,6 @@
 import { loadFixture, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
-import { parseEther } from "ethers";
+import { getBytes, parseEther } from "ethers";
 import { ethers } from "hardhat";
 import { encodeTransaction } from "../../../protocol/layer2/transactions/transactions";
 import type { Escaped } from "../../../tasks/layer2/contract/escape";
@@ -11,7 +11,7 @@ import { parts } from "../../support/scenes/deployment";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
 import { postedLayer2, type PostedLayer2 } from "./postedLayer2";
 import { recordingSay, refusal, run } from "../support";
-import { forcedIn } from "../../support/layer2/ledger";
+import { NEVER, OPEN_TABLE, forcedIn } from "../../support/layer2/ledger";
 
 const STRANGER = "15";
 const OTHER = 14;
@@ -39,11 +39,23 @@ async function silent() {
   const terms = { players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() };
   await layer2.force(
     user,
-    encodeTransaction({ kind: "SessionOpen", item: 0, balance: 2, game: 5, stake: 200n, ...terms }),
+    encodeTransaction({ kind: "SessionOpen", ...OPEN_TABLE, balance: 2, game: 5, stake: 200n, ...terms }),
   );
   await layer2.run([bodyOf(layer2, 3)]);
-  await layer2.force(other, forcedIn(layer2.ledger, { kind: "SessionJoin", item: 0, session: 6, balance: 4 }));
-  await layer2.force(user, encodeTransaction({ kind: "Withdraw", from: 2, amount: 100n }));
+  await layer2.force(
+    other,
+    forcedIn(layer2.ledger, { kind: "SessionJoin", item: 0, session: 6, balance: 4, validUntil: NEVER }),
+  );
+  await layer2.force(
+    user,
+    encodeTransaction({
+      kind: "Withdraw",
+      from: 2,
+      amount: 100n,
+      receiver: getBytes(await user.getAddress()),
+      fee: 0n,
+    }),
+  );
   await layer2.run([bodyOf(layer2, 2)], { answer: answerOf });
   await deposit(70n, await user.getAddress());
   return { ...fixture, user: await user.getAddress(), other: other.address };
@@ -65,7 +77,7 @@ async function deadWithBelongings() {
   if (games === undefined || token === undefined) throw new Error("not the home chain");
   const { user } = await parts();
   const other = (await ethers.getSigners())[OTHER]!;
-  await games.registry.connect(other).registerGame(await deployPureCode(), 0, 1_000_000, "ipfs://game");
+  await games.registry.connect(other).registerGame(await deployPureCode(), 0, 1_000_000, "ipfs://game", 0);
   const gameId = await games.registry.gameCount();
   await games.assets.connect(other).defineItem(gameId, params());
   const potion = idOf("item", 1n, { gameId });
@@ -86,6 +98,34 @@ async function deadWithBelongings() {
   await layer2.run([bodyOf(layer2, 2)]);
   await bring(70n, 2n);
   return die({ ...fixture, user: await user.getAddress(), cos: token.cos, assets: games.assets, potion });
+}
+
+/** The user has bought an item of somebody else for 1,000, and a tenth of it is the royalty in the market at leaf 6. */
+async function deadWithMarket() {
+  const fixture = await postedLayer2();
+  const { rollup, vault, layer2 } = fixture;
+  const { registry, assets } = fixture.deployment.games!;
+  const { user } = await parts();
+  const seller = (await ethers.getSigners())[OTHER]!;
+  const royaltyReceiver = ethers.Wallet.createRandom().address;
+  await registry.connect(seller).registerGame(await deployPureCode(), 0, 1_000_000, "ipfs://game", 0);
+  const gameId = await registry.gameCount();
+  await assets.connect(seller).defineItem(gameId, params({ royaltyReceiver, royaltyBps: 1_000 }));
+  const id = idOf("item", 1n, { gameId });
+  await assets.connect(seller).mint(seller, id, 1);
+  await assets.connect(seller).setApprovalForAll(vault, true);
+  const [own, value] = [vault.connect(seller), await rollup.depositPrice()];
+  layer2.recordEntry(await (await own.deposit(0, 1n, seller, 0, { value: value + 1n })).wait());
+  layer2.recordEntry(await (await own.depositItems(id, 1n, seller, 3, { value })).wait());
+  layer2.recordEntry(await (await own.listItem(id, 0, 0, { value })).wait());
+  const [sale, buyer] = [{ item: 5, amount: 1n, price: 1_000n }, new Uint8Array(20)];
+  await layer2.force(
+    seller,
+    encodeTransaction({ kind: "ItemOffer", ...sale, receive: 4, market: 6, until: NEVER, buyer }),
+  );
+  await layer2.force(user, encodeTransaction({ kind: "ItemBuy", ...sale, into: 0, pay: 2, validUntil: NEVER }));
+  await layer2.run([bodyOf(layer2, 3), bodyOf(layer2, 2)]);
+  return die({ ...fixture, royaltyReceiver });
 }
 
 describe("layer2:escape", () => {
@@ -122,7 +162,7 @@ describe("layer2:escape", () => {
     const [userBefore, otherBefore] = await balances();
     expect(await escape(file, { account: user })).to.deep.equal({ leaves: [2, 6, 7], entries: [6n] });
     const head = await rollup.head();
-    expect([head.frozen, head.number]).to.deep.equal([true, 3n]);
+    expect([head.frozen, head.number]).to.deep.equal([true, 4n]);
     const [userAfter, otherThen] = await balances();
     expect(userAfter! - userBefore!).to.equal(700n + 200n + 100n + 70n);
     // A session is paid to both who sit in it.
@@ -137,6 +177,12 @@ describe("layer2:escape", () => {
     expect(otherAfter! - otherBefore!).to.equal(300n);
     expect(await vault.heldOf(0)).to.equal(0n);
     expect(await ethers.provider.getBalance(vault)).to.equal(0n);
+  });
+
+  it("pays the earnings of a market with everybody's leaves", async () => {
+    const { file, royaltyReceiver } = await loadFixture(deadWithMarket);
+    expect(await escape(file, { all: true })).to.deep.equal({ leaves: [4, 5, 6], entries: [] });
+    expect(await ethers.provider.getBalance(royaltyReceiver)).to.equal(100n);
   });
 
   it("pays tokens and items, and gives back those that layer 2 never took", async () => {

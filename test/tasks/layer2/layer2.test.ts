@@ -4,9 +4,9 @@ import { setTimeout as delay } from "node:timers/promises";
 import { expect } from "chai";
 import { ethers } from "hardhat";
 import { impersonateAccount, setBalance } from "@nomicfoundation/hardhat-network-helpers";
-import { ZeroAddress, parseEther, type Signer } from "ethers";
+import { Wallet, ZeroAddress, parseEther, type Signer } from "ethers";
 import type { Rollup, RollupVault } from "../../../typechain-types";
-import { SequencerApi, type LeafEvidence, type Receipt } from "../../../sdk/layer2/sequencerApi";
+import { SequencerApi, type LeafEvidence, type LedgerHolder, type Receipt } from "../../../sdk/layer2/sequencerApi";
 import type { Deposit } from "../../../tasks/layer2/deposit";
 import type { LedgerTable } from "../../../tasks/layer2/play";
 import type { Withdrawn } from "../../../tasks/layer2/withdraw";
@@ -19,7 +19,7 @@ import { RollupClient } from "../../../sdk/layer2/rollupClient";
 import { sessionContext } from "../../../sdk/layer2/terms";
 
 /** Accounts of the local network. */
-const [ALICE, BOB, CAROL, DAVE] = ["10", "11", "12", "13"] as const;
+const [ALICE, BOB, CAROL, DAVE, ERIN, STAKER] = ["10", "11", "12", "13", "14", "15"] as const;
 const TIC_TAC_TOE = "1";
 
 type Args = Readonly<Record<string, unknown>>;
@@ -30,6 +30,7 @@ describe("tasks of layer 2", () => {
   let api: SequencerApi;
   let rollup: Rollup;
   let vault: RollupVault;
+  let client: RollupClient;
   let accounts: readonly Signer[];
 
   before(async () => {
@@ -40,6 +41,7 @@ describe("tasks of layer 2", () => {
     if (contracts === undefined) throw new Error("not the home chain");
     rollup = await ethers.getContractAt("Rollup", await contracts.rollup.getAddress());
     vault = await ethers.getContractAt("RollupVault", await contracts.vault.getAddress());
+    client = new RollupClient({ rollup: await rollup.getAddress(), vault: await vault.getAddress() }, ethers.provider);
     accounts = await ethers.getSigners();
   });
   after(() => layer2?.stop());
@@ -48,6 +50,13 @@ describe("tasks of layer 2", () => {
   const ask = <Result>(name: string, from: string, args: Args = {}): Promise<Result> =>
     run<Result>(fixture.file, name, { from, sequencer: layer2.url, ...args });
   const refused = (name: string, from: string, args: Args = {}): Promise<string> => refusal(ask(name, from, args));
+  const holderOf = async (account: string): Promise<LedgerHolder> =>
+    (await api.accountsOf((await address(account)).toLowerCase()))[0]!;
+  const finalize = async (leaf: number): Promise<void> => {
+    await until(() => api.proof(leaf, "posted"));
+    await layer2.wait(await rollup.CHALLENGE_SECONDS());
+    await until(() => api.proof(leaf, "final"));
+  };
   const balanceOf = async (account: string, asset = 0): Promise<bigint> => {
     const accounts = await api.accountsOf((await address(account)).toLowerCase());
     return accounts
@@ -82,9 +91,8 @@ describe("tasks of layer 2", () => {
       await token.cos.connect(await ethers.getSigner(rich)).transfer(await address(ALICE), parseEther("5"));
       await ask("layer2:deposit", ALICE, { amount: "5", asset: "COS" });
       expect(await balanceOf(ALICE, 1)).to.equal(parseEther("5"));
-      const { leaves } = await api.leavesOf((await address(ALICE)).toLowerCase());
-      const kinds = leaves.map(({ kind }) => kind);
-      expect(kinds.sort()).to.deep.equal(["Account", "Balance", "Balance"]);
+      const owned = await ask<readonly LedgerHolder[]>("layer2:accounts", ALICE);
+      expect(owned.map(({ balances }) => balances.map(({ asset }) => asset))).to.deep.equal([[0, 1]]);
       expect(await token.cos.allowance(await address(ALICE), vault)).to.equal(0n);
       expect(await token.cos.balanceOf(vault)).to.equal(parseEther("5"));
     });
@@ -120,8 +128,7 @@ describe("tasks of layer 2", () => {
       expect(await balanceOf(BOB)).to.equal(before + parseEther("0.25"));
       await ask("layer2:transfer", ALICE, { amount: "0.125", to: await address(CAROL) });
       expect(await balanceOf(CAROL)).to.equal(parseEther("0.125"));
-      const [account, balance] = (await api.leavesOf((await address(CAROL)).toLowerCase())).leaves;
-      expect([account?.kind, balance?.kind]).to.deep.equal(["Account", "Balance"]);
+      const [balance] = (await holderOf(CAROL)).balances;
       const receipt = await ask<Receipt>("layer2:transfer", BOB, { amount: "0.125", to: `${balance?.index}` });
       expect(await balanceOf(CAROL)).to.equal(parseEther("0.25"));
       expect((await api.receipt(receipt.hash))?.error).to.equal(undefined);
@@ -185,6 +192,28 @@ describe("tasks of layer 2", () => {
       expect((await balanceOf(ALICE)) - before).to.equal(parseEther("0.5"));
     });
 
+    it("opens a fast table for a guest, with items allowed, and asks both to accept its risk", async () => {
+      const terms = { game: TIC_TAC_TOE, moveTime: "60", guests: await address(BOB), allowItems: true, startIn: "500" };
+      expect(await refused("layer2:play", ALICE, terms)).to.contain("--fast");
+      expect(await refused("layer2:play", ALICE, { ...terms, fast: true, stake: "0.5" })).to.contain("0.01 BNB");
+      const { session } = await ask<LedgerTable>("layer2:play", ALICE, { ...terms, fast: true });
+      const table = (await api.session(session))!;
+      expect(table).to.deep.include({ moveSeconds: 60, guests: opened(terms.guests), items: [0n] });
+      expect(table.startBy - (await client.time())).to.be.within(400n, 600n);
+      expect(await refusal(play(CAROL, session, { fast: true }))).to.contain("its seats are kept");
+      expect(await refusal(play(BOB, session, {}))).to.contain("--fast");
+    });
+
+    it("signs a move that somebody else forces", async () => {
+      const { session } = await ask<LedgerTable>("layer2:play", ALICE, { game: TIC_TAC_TOE });
+      await play(BOB, session, {});
+      const { signed, turn } = await play(ALICE, session, { move: "5", sign: true });
+      expect(turn).to.equal(0);
+      expect(await refusal(run(fixture.file, "layer2:force", { signed: `${signed}00` }))).to.contain("--signed");
+      await run(fixture.file, "layer2:force", { from: DAVE, signed });
+      await until(async () => (await play(BOB, session, { show: true })).turn === 1 || undefined);
+    });
+
     it("shows a session to whoever looks, without joining it", async () => {
       const { session } = await ask<LedgerTable>("layer2:play", ALICE, { game: TIC_TAC_TOE });
       const seen = await play(BOB, session, { show: true });
@@ -212,7 +241,7 @@ describe("tasks of layer 2", () => {
       expect(await refused("layer2:play", ALICE, { session: "0" })).to.contain("--session 0");
       expect(await refused("layer2:play", ALICE, { game: "1", stake: "0.123456789012345678" })).to.contain("--stake");
       expect(await refused("layer2:play", ALICE, { game: "1", setup: "stone" })).to.contain("--setup stone");
-      expect(await refused("layer2:play", ALICE, { game: "1", moveTime: "60" })).to.contain("--move-time 60");
+      expect(await refused("layer2:play", ALICE, { game: "1", moveTime: "59" })).to.contain("--move-time 59");
       expect(await refused("layer2:play", ALICE, { game: "1", life: "7200" })).to.contain("--life 7200");
       expect(await refused("layer2:play", ALICE, { game: "1", players: "9" })).to.contain("--players 9");
       expect(await refused("layer2:play", DAVE, { game: "1" })).to.contain("layer2:deposit");
@@ -221,37 +250,104 @@ describe("tasks of layer 2", () => {
     });
   });
 
+  describe("session keys and owners", () => {
+    it("grants a key a budget in a slot, gives it a seat, and revokes it", async () => {
+      const [key, account] = [await address(DAVE), `${(await holderOf(ALICE)).index}`];
+      const keyOf = async () => (await ask<readonly LedgerHolder[]>("layer2:accounts", ALICE))[0]?.keys[0];
+      expect(await refused("layer2:grant-key", ALICE, { key, scope: "all" })).to.contain("--scope all");
+      expect(await refused("layer2:grant-key", ALICE, { key, scope: "items", game: "1" })).to.contain("--scope items");
+      expect(await refused("layer2:grant-key", ALICE, { key, slot: "5" })).to.contain("--slot 5");
+      await ask("layer2:grant-key", ALICE, { key, budget: "0.003", game: TIC_TAC_TOE, slot: "1" });
+      await ask("layer2:play", DAVE, { account, game: TIC_TAC_TOE, stake: "0.002" });
+      expect(await refused("layer2:play", DAVE, { account, game: TIC_TAC_TOE, stake: "0.002" })).to.contain("BUDGET");
+      expect(await keyOf()).to.include({ address: key.toLowerCase(), gameId: 1n, budget: parseEther("0.001") });
+
+      const { session } = await ask<LedgerTable>("layer2:play", ALICE, { game: TIC_TAC_TOE, stake: "0.001" });
+      await ask("layer2:play", ALICE, { session: `${session}`, giveSeat: key });
+      expect((await api.session(session))?.players[0]).to.include({ key: key.toLowerCase(), slot: 1 });
+      await ask("layer2:revoke-key", ALICE, { key });
+      expect(await keyOf()).to.include({ address: ZeroAddress });
+      expect(await refused("layer2:revoke-key", ALICE, { key })).to.contain("no such key");
+    });
+
+    it("lists and uses an account that the accounts of strangers hide, and gives it to another owner", async () => {
+      const [owner, heir] = [await address(ERIN), Wallet.createRandom().address];
+      for (let count = 1n; count <= 40n; count++) await client.deposit(accounts[Number(BOB)]!, 0, count, owner);
+      const all = await until(async () => {
+        const found = await ask<readonly LedgerHolder[]>("layer2:accounts", ERIN);
+        return found.length === 40 ? found : undefined;
+      });
+      const { index } = all.at(-2)!;
+      expect(await refused("layer2:change-owner", ERIN, { to: heir })).to.contain("--account");
+      await ask("layer2:change-owner", ERIN, { to: heir, account: `${index}` });
+      expect(await api.account(index)).to.include({ owner: heir.toLowerCase() });
+    });
+
+    it("lends a staker's quota to a game", async () => {
+      const { token, cosStaking } = fixture.deployment;
+      const [rich, staker] = [
+        await ethers.getSigner(await token!.ecosystemVault.getAddress()),
+        accounts[Number(STAKER)]!,
+      ];
+      const stake = parseEther("100000");
+      await token!.cos.connect(rich).transfer(staker, stake);
+      await token!.cos.connect(staker).approve(cosStaking!, stake);
+      await cosStaking!.connect(staker).pledge(0, stake, 0);
+      expect(await refused("layer2:lend", STAKER, { percent: "10" })).to.contain("--to or --game");
+      const loan = await ask("layer2:lend", STAKER, { percent: "2.5", game: TIC_TAC_TOE });
+      expect(loan).to.include({ borrower: ZeroAddress, gameId: 1n, shareBps: 250 });
+    });
+  });
+
   describe("layer2:offer and layer2:buy", () => {
-    it("sells an item to a buyer who names at least its price, once", async () => {
+    const royaltyReceiver = Wallet.createRandom().address;
+    let item: string;
+
+    before(async () => {
       const { assets, registry } = fixture.deployment.games!;
       const developer = await ethers.getSigner((await registry.gameOf(TIC_TAC_TOE)).developer);
       const own = assets.connect(developer);
-      const params = {
-        kind: 1,
-        unique: false,
-        bound: false,
-        cap: 9n,
-        royaltyReceiver: ZeroAddress,
-        royaltyBps: 0,
-        uri: "",
-      };
+      const params = { kind: 1, unique: false, bound: false, cap: 9n, royaltyReceiver, royaltyBps: 1_000, uri: "" };
       const id = await own.defineItem.staticCall(TIC_TAC_TOE, params);
       await own.defineItem(TIC_TAC_TOE, params);
-      await own.mint(developer, id, 1n);
+      await own.mint(developer, id, 4n);
       await own.setApprovalForAll(vault, true);
-      const { index, owner } = (await api.accountsOf((await address(CAROL)).toLowerCase()))[0]!;
-      await vault.connect(developer).depositItems(id, 1n, owner, index, { value: await rollup.depositPrice() });
-      while ((await api.itemsOf(index)).leaves.length === 0) await delay(50);
+      const { index, owner } = await holderOf(CAROL);
+      await client.depositItems(developer, id, 4n, owner, index);
+      await until(async () => (await api.itemsOf(index)).leaves[0]);
+      item = `${id}`;
+    });
 
-      const [item, before] = [`${id}`, await balanceOf(CAROL)];
-      expect(await refused("layer2:offer", CAROL, { item, price: "0.125", amount: "2" })).to.contain("--item");
-      await ask("layer2:offer", CAROL, { item, price: "0.125" });
+    it("sells an item to a buyer who names at least its price, once", async () => {
+      const before = await balanceOf(CAROL);
+      expect(await refused("layer2:offer", CAROL, { item, price: "0.125", amount: "5" })).to.contain("--item");
+      await ask("layer2:offer", CAROL, { item, price: "0.125", amount: "3" });
       expect(await refused("layer2:buy", ALICE, { item, price: "0.1" })).to.contain("nobody offers");
       await ask("layer2:buy", ALICE, { item, price: "0.2" });
-      expect((await balanceOf(CAROL)) - before).to.equal(parseEther("0.125"));
+      await ask("layer2:buy", BOB, { item, price: "0.2", amount: "2" });
+      const { royalties, fees } = (await api.marketsOf(BigInt(item)))[0]!;
+      expect(royalties).to.equal(parseEther("0.0375"));
+      expect((await balanceOf(CAROL)) - before).to.equal(parseEther("0.375") - royalties - fees);
       expect(await refused("layer2:buy", ALICE, { item, price: "0.2" })).to.contain("nobody offers");
       const { session } = await ask<LedgerTable>("layer2:play", ALICE, { game: TIC_TAC_TOE, item });
-      expect((await api.session(session))?.items).to.deep.equal([id]);
+      expect((await api.session(session))?.items).to.deep.equal([BigInt(item)]);
+    });
+
+    it("renews a market, and sells only to a buyer whom the offer names", async () => {
+      const [market] = await api.marketsOf(BigInt(item));
+      expect(await ask("layer2:list-item", DAVE, { item })).to.deep.equal(market);
+      await ask("layer2:offer", CAROL, { item, price: "0.125", buyer: await address(BOB) });
+      expect(await refused("layer2:buy", ALICE, { item, price: "0.2" })).to.contain("nobody offers");
+      await ask("layer2:buy", BOB, { item, price: "0.2" });
+    });
+
+    it("collects a market's earnings, and pays them once they are final", async () => {
+      const exit = await ask<number>("layer2:collect", DAVE, { item });
+      expect(await refused("layer2:collect", DAVE, { item })).to.contain("nothing to collect");
+      expect(await refused("layer2:collect", DAVE, { claim: `${exit}` })).to.contain("not final");
+      await finalize(exit);
+      await ask("layer2:collect", DAVE, { claim: `${exit}` });
+      expect(await ethers.provider.getBalance(royaltyReceiver)).to.equal(parseEther("0.05"));
     });
   });
 
@@ -265,10 +361,8 @@ describe("tasks of layer 2", () => {
       expect(await refused("layer2:exit-proof", ALICE, { leaf: `${exit}` })).to.contain("final");
       expect(await ask<Withdrawn>("layer2:withdraw", ALICE, { claim: "all" })).to.deep.equal({ exits: [] });
 
-      await until(() => api.proof(exit as number, "posted"));
-      await layer2.wait(await rollup.CHALLENGE_SECONDS());
+      await finalize(exit as number);
       const out = join(temporaryFolder("exit-"), "exit.json");
-      await until(() => api.proof(exit as number, "final"));
       const proof = await ask<LeafEvidence>("layer2:exit-proof", DAVE, { leaf: `${exit}`, out });
       expect(proof.hash).to.equal(await rollup.batchHashOf(proof.batch.number));
       expect(JSON.parse(await readFile(out, "utf8"))).to.deep.include({ index: exit, hash: proof.hash });
@@ -280,15 +374,30 @@ describe("tasks of layer 2", () => {
       expect(await ask<Withdrawn>("layer2:withdraw", ALICE, { claim: "all" })).to.deep.equal({ exits: [] });
     });
 
+    it("withdraws to a receiver, whom somebody else pays at once for the fee", async () => {
+      const to = Wallet.createRandom().address;
+      expect(await refused("layer2:withdraw", ALICE, { amount: "0.1", fee: "0.1" })).to.contain("--fee 0.1");
+      const [exit = 0] = (await ask<Withdrawn>("layer2:withdraw", ALICE, { amount: "0.1", fee: "0.01", to })).exits;
+      await until(() => api.proof(exit, "posted"));
+      await ask("layer2:advance", DAVE, { exit: `${exit}` });
+      expect(await ethers.provider.getBalance(to)).to.equal(parseEther("0.09"));
+      await finalize(exit);
+      const before = await ethers.provider.getBalance(await address(DAVE));
+      await ask("layer2:withdraw", BOB, { claim: `${exit}` });
+      expect((await ethers.provider.getBalance(await address(DAVE))) - before).to.equal(parseEther("0.1"));
+    });
+
     it("takes a join and moves that the SDK forces, and shows the finished session to the quests", async () => {
       const { session } = await ask<LedgerTable>("layer2:play", ALICE, { game: TIC_TAC_TOE });
       const shown = (await api.session(session))!;
       const alice = accounts[Number(ALICE)]!;
-      const client = new RollupClient(
-        { rollup: await rollup.getAddress(), vault: await vault.getAddress() },
-        ethers.provider,
-      );
-      const join = { kind: "SessionJoin", session, balance: shown.players[0]!.balance, item: 0 } as const;
+      const join = {
+        kind: "SessionJoin",
+        session,
+        balance: shown.players[0]!.balance,
+        item: 0,
+        validUntil: shown.startBy,
+      } as const;
       expect(await client.force(alice, join).catch((error: unknown) => error)).to.include({ code: "CONTEXT_MISSING" });
       const moves = [0, 3, 1, 4, 2].map(
         (cell, i) => ({ kind: "SessionMove", session, player: i % 2, move: Uint8Array.of(cell) }) as const,
@@ -318,22 +427,44 @@ describe("tasks of layer 2", () => {
     it("shows where layer 2 stands, with its sequencer and without", async () => {
       const status = await ask<RollupStatus>("layer2:status", ALICE);
       const { number, postedAt } = await rollup.head();
-      expect(status).to.deep.include({ number, postedAt, waiting: 0n, frozen: false });
+      expect(status).to.deep.include({
+        number,
+        postedAt,
+        waiting: 0n,
+        backlog: 0n,
+        price: await rollup.depositPrice(),
+        frozen: false,
+      });
+      expect(await run((await running()).file, "layer2:status", {})).to.include({ number: 0n, opensAt: undefined });
       const alone = await run<RollupStatus>(fixture.file, "layer2:status", { poster: ZeroAddress });
       expect(alone.number).to.be.at.least(number);
       expect(await refused("layer2:status", ALICE, { poster: "me" })).to.contain("--poster me");
       expect(await refused("layer2:status", ALICE, { sequencer: "here" })).to.contain("--sequencer here");
     });
+  });
 
-    const PATIENCE_MS = 240_000;
-
-    /** Looks until there is something; the sequencer sees a moment later what layer 1 has. */
-    async function until<Result>(look: () => Promise<Result | undefined>): Promise<Result> {
-      for (const end = Date.now() + PATIENCE_MS; Date.now() < end; await delay(50)) {
-        const found = await look();
-        if (found !== undefined) return found;
-      }
-      throw new Error("it has not come");
-    }
+  describe("game:retire and layer2:close-game", () => {
+    it("closes a retired game on layer 2, at once where a sequencer is named", async () => {
+      const { developer } = await fixture.deployment.games!.registry.gameOf(TIC_TAC_TOE);
+      await ask("layer2:list-game", ALICE, { game: "2" });
+      expect(await run(fixture.file, "game:retire", { from: developer, game: "2" })).to.deep.equal([]);
+      await until(async () => (await api.games())[1]);
+      expect(await ask("layer2:close-game", DAVE, { game: "2" })).to.have.length(1);
+      expect(await ask("game:retire", developer, { game: TIC_TAC_TOE })).to.have.length(1);
+      await until(async () => (await api.games()).every(({ retired }) => retired === 1) || undefined);
+      expect(await refused("layer2:play", ALICE, { game: TIC_TAC_TOE })).to.contain("retired");
+      expect(await refused("layer2:close-game", DAVE, { game: "2" })).to.contain("--game 2");
+    });
   });
 });
+
+const PATIENCE_MS = 240_000;
+
+/** Looks until there is something; the sequencer sees a moment later what layer 1 has. */
+async function until<Result>(look: () => Promise<Result | undefined>): Promise<Result> {
+  for (const end = Date.now() + PATIENCE_MS; Date.now() < end; await delay(50)) {
+    const found = await look();
+    if (found !== undefined) return found;
+  }
+  throw new Error("it has not come");
+}

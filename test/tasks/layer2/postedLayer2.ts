@@ -13,7 +13,7 @@ export interface PostedLayer2 extends TasksFixture {
   readonly layer2: Layer2;
 }
 
-/** Layer 2 of a deployment, with a bonded sequencer and one honest batch that consumes a deposit. */
+/** Layer 2 of a deployment, with a bonded sequencer whose batch 2 consumes a deposit. */
 export async function postedLayer2(): Promise<PostedLayer2> {
   const fixture = await running();
   const { rollup: contracts, record } = fixture.deployment;
@@ -34,6 +34,7 @@ export async function postedLayer2(): Promise<PostedLayer2> {
   const digests = new TransactionDigests(crypto, getBytes(TypedDataEncoder.hashDomain(domain)));
   const layer2 = new Layer2({ rollup, admin: deployer, sequencer, beginning, digests } as never);
   const vault = await ethers.getContractAt("RollupVault", await contracts.vault.getAddress());
+  await layer2.launch();
   const deposit = await vault
     .connect(user)
     .deposit(0, 1_000n, await user.getAddress(), 0, { value: 1_000n + (await rollup.depositPrice()) });

@@ -3,7 +3,7 @@ import { expect } from "chai";
 import { hexlify, keccak256 } from "ethers";
 import type { Message } from "../../../protocol/crosschain/message";
 import { encodeTransaction, type Transaction } from "../../../protocol/layer2/transactions/transactions";
-import { RUNNING, type Leaf } from "../../../protocol/layer2/ledger/leaves";
+import { FREE_SEAT, RUNNING, type Leaf } from "../../../protocol/layer2/ledger/leaves";
 import { auditLane, type LaneFacts } from "../../../tools/chaos/audit/lane";
 import { auditLedger, type LedgerFacts } from "../../../tools/chaos/audit/ledger";
 import { MESSAGES, auditProcesses, type ProcessFacts } from "../../../tools/chaos/audit/processes";
@@ -137,6 +137,7 @@ const LEDGER: LedgerFacts = {
     { number: 1n, isTrue: true, transactions: [{ hash: "x", applied: true }] },
     { number: 2n, isTrue: true, transactions: [{ hash: "y", applied: true }] },
   ],
+  duels: [{ table: 6, batch: 2n, late: undefined }],
   differentLeaves: [],
   queueLength: 3n,
   queue: 3n,
@@ -179,6 +180,11 @@ describe("the audit of layer 2", () => {
     expect(ledger({ queue: 2n })).to.deep.equal(["2 of 3 entries were consumed"]);
   });
 
+  it("finds a stake that was lost by a player who moved in time", () => {
+    const lost = ledger({ duels: [{ table: 6, batch: 2n, late: 0 }] });
+    expect(lost).to.deep.equal(["player 0 moved in time, and lost table 6 in batch 2"]);
+  });
+
   it("finds money that is not there, or is nobody's", () => {
     expect(ledger({ inLeaves: 71n })).to.have.length(1);
     expect(ledger({ paidOut: 31n })).to.have.length(1);
@@ -210,6 +216,7 @@ describe("the audit of layer 2", () => {
       rakeBps: 0,
       callGas: 1_000_000,
       fees: 7n,
+      retired: 0,
     } as const;
     const times = {
       moveSeconds: 1,
@@ -217,10 +224,13 @@ describe("the audit of layer 2", () => {
       deadline: 0n,
       endsBy: 0n,
       items: [],
-      moveNonces: [0n, 0n],
+      startBy: 0n,
+      extensions: 0,
+      guests: new Uint8Array(),
       opening: 0n,
     };
-    const seats = { stake: 10n, players: 2, joined: 2, balances: [3, 4] };
+    const seats = { stake: 10n, players: 2, joined: 2, seats: [3, 4].map((balance) => ({ ...FREE_SEAT, balance })) };
+    const exit = { kind: "Exit", owner: nobody, asset: 0, receiver: nobody, fee: 0n, account: 5, nonce: 0n } as const;
     const session: Leaf = { kind: "Session", game: 1, phase: RUNNING, state: new Uint8Array(), ...times, ...seats };
     const leaves: readonly (Leaf | undefined)[] = [
       undefined,
@@ -228,8 +238,8 @@ describe("the audit of layer 2", () => {
       session,
       { kind: "Balance", account: 5, asset: 0, amount: 100n },
       { kind: "Balance", account: 5, asset: 1, amount: 1_000n },
-      { kind: "Exit", owner: nobody, asset: 0, amount: 3n },
-      { kind: "Exit", owner: nobody, asset: 0, amount: 4n },
+      { ...exit, amount: 3n },
+      { ...exit, amount: 4n },
       { kind: "FeeExit", gameId: 1n, asset: 0, amount: 2n },
     ];
     expect(bnbIn(leaves, new Set([6]))).to.equal(7n + 20n + 100n + 3n + 2n);

@@ -47,8 +47,8 @@ describe("the schedule of a chaos run", () => {
 
   it("has every kind of disturbance in ten minutes, against everybody", () => {
     const kinds = new Set(schedule.map(({ disturbance }) => disturbance.kind));
-    const ofProcesses = ["kill", "halt", "threadCrash", "clockStep"];
-    const ofChains = ["reorg", "noBlocks", "nodeHalts", "feeSpike", "dearPools", "falseBatch", "fullLanes"];
+    const ofProcesses = ["kill", "halt", "threadCrash", "clockStep", "outage"];
+    const ofChains = ["reorg", "noBlocks", "nodeHalts", "feeSpike", "dearPools", "falseBatch", "fullLanes", "flood"];
     const ofEndpoints = ["lie", "slow", "wrongNonce", "lowPrice", "refuse", "lateReceipts", "conspiracy"];
     expect([...kinds]).to.have.members([...ofProcesses, ...ofChains, ...ofEndpoints]);
     for (const kind of ["kill", "lie", "wrongNonce", "refuse", "conspiracy"] as const) {

@@ -5,6 +5,8 @@ import { ethers, network } from "hardhat";
 import { LOCAL_AIRDROP } from "../../../devnet/economy";
 import { belongingsOn } from "../../../web/src/holder/belongings";
 import { delegation } from "../../../web/src/holder/delegations";
+import { deposit, depositFee } from "../../../web/src/holder/layer2";
+import type { Token } from "../../../web/src/holder/site";
 import { belongingsOnLayer2 } from "../../../web/src/holder/layer2Belongings";
 import { moveAll } from "../../../web/src/holder/moveAll";
 import { owedOn } from "../../../web/src/holder/owed";
@@ -228,7 +230,7 @@ describe("A holder, by the pages' code", () => {
   it("moves tokens and items to a wallet, and the coins only once nothing else can need gas", async () => {
     const { assets, registry } = home.games;
     const { user } = await parts();
-    await registry.connect(user).registerGame(home.record.contracts.TicTacToe?.address ?? "", 0, 100_000, "");
+    await registry.connect(user).registerGame(home.record.contracts.TicTacToe?.address ?? "", 0, 100_000, "", 0);
     const item = {
       kind: 1,
       unique: false,
@@ -271,12 +273,19 @@ describe("A holder, by the pages' code", () => {
 
   it("sees an account of layer 2 that strangers' accounts have pushed out of the sequencer's short list", async () => {
     const owner = holder.address.toLowerCase();
-    const leaves = [
-      { index: 40, kind: "Account", owner, nonce: "0", key: ZeroAddress, keyExpiry: "0", keyScope: 0, keyGame: 0 },
-      { index: 41, kind: "Balance", account: 40, asset: 0, amount: "7" },
-    ];
-    scene.script.sequencer = { accounts: { accounts: [] }, [owner]: { leaves } };
+    const account = { index: 40, kind: "Account", owner, nonce: "0", keys: [] };
+    const balances = [{ index: 41, kind: "Balance", account: 40, asset: 0, amount: "7" }];
+    scene.script.sequencer = {
+      ...{ accounts: { accounts: [] }, [owner]: { leaves: [account] } },
+      ...{ 40: { ...account, balances }, items: { leaves: [] } },
+    };
     expect((await belongingsOnLayer2(scene.site, owner)).rows.map(({ amount }) => amount)).to.deep.equal([7n]);
+  });
+
+  it("is told that layer 2 has not started, and signs no deposit", async () => {
+    const { site } = scene;
+    const sent = deposit(holder, site.tokens[0] as Token, 1n, await depositFee(site));
+    expect(await sent.catch((error: unknown) => error)).to.include({ code: "RollupNotLaunched", isExplained: true });
   });
 
   it("cannot name a receiver that is mistyped, or that would keep what it gets", () => {

@@ -14,7 +14,7 @@ export async function sessionGas(): Promise<EconomyGas> {
   const rules = await deploy<TicTacToe>("TicTacToe");
   const gas: Record<string, number | Record<string, number>> = {};
   gas.registerGame = await gasOf(
-    registry.connect(developer).registerGame(await rules.getAddress(), 500, 1_000_000, "ipfs://game"),
+    registry.connect(developer).registerGame(await rules.getAddress(), 500, 1_000_000, "ipfs://game", 0),
   );
   gas.createGame = await gasOf(engine.connect(alice).createGame(2, terms(), { value: STAKE }));
   gas.joinGame = await gasOf(engine.connect(bob).joinGame(1, { value: STAKE }));

@@ -1,10 +1,25 @@
 import { setCode, time } from "@nomicfoundation/hardhat-network-helpers";
-import { AbiCoder, HDNodeWallet, JsonRpcProvider, Mnemonic, hexlify, randomBytes } from "ethers";
+import {
+  AbiCoder,
+  HDNodeWallet,
+  JsonRpcProvider,
+  Mnemonic,
+  ZeroAddress,
+  formatEther,
+  hexlify,
+  randomBytes,
+} from "ethers";
+import { ethers } from "hardhat";
+import { LIVE_RATES, localRollup } from "../../../deploy/parameters/layer2";
 import { stateHash, encodeSegments, type PostedSegment } from "../../../protocol/layer2/batches/batch";
 import { BLOB_OPENING_TYPE, encodeBlobs, openBlobSegment } from "../../../protocol/layer2/batches/blobs";
-import { NO_KEY } from "../../../protocol/layer2/transition/transfers";
+import { MICROS } from "../../../protocol/layer2/batches/workClock";
 import { Ledger } from "../../../protocol/layer2/ledger/ledger";
-import { encodeTransaction, type TransactionOf } from "../../../protocol/layer2/transactions/transactions";
+import {
+  TRANSACTIONS,
+  encodeTransaction,
+  type TransactionOf,
+} from "../../../protocol/layer2/transactions/transactions";
 import { createKzg, type BlobKzg } from "../../../relayer/layer2/kzg/kzg";
 import { createLedgerCrypto } from "../../../relayer/layer2/signatures/ledgerCrypto";
 import { startAnvil } from "../../../devnet/nodes/nodes";
@@ -12,6 +27,7 @@ import { TIME, crypto, player } from "../../../test/support/layer2/ledger";
 import { HEAVY_RULES, heaviestSegment } from "../../../test/support/layer2/heaviestSegments";
 import {
   DAY,
+  HOUR,
   Layer2,
   PARAMS,
   claimOn,
@@ -40,7 +56,33 @@ export async function contractGas(): Promise<Record<string, Curve | Record<strin
   const world = await millionLeaves();
   const blob = await blobGas(createKzg(), world);
   const proofGas = { ...(await calldataProofs(world)), heaviest: await heaviestProof() };
-  return { gasPerTx: { calldata: await calldataPerTx(), blob: blob.perTx }, proofGas, proofGasBlob: blob.proofs };
+  const gasPerTx = { calldata: await calldataPerTx(), blob: blob.perTx };
+  return { gasPerTx, proofGas, proofGasBlob: blob.proofs, queueBnb: await queuePrices() };
+}
+
+/**
+ * Prices of the queue in BNB, with the live rates and without gas. To hold the peak, a flood must add an hour to the
+ * queue's clock in each hour: it takes the type that does so most cheaply.
+ */
+async function queuePrices(): Promise<Curve> {
+  const layer2 = new Layer2(await deployRollupFrom(await ethers.getSigners(), { ...PARAMS, rates: LIVE_RATES }));
+  const { rollup, stranger } = layer2.fixture;
+  const [floor, peak] = [localRollup(ZeroAddress, undefined).entryPrice, await rollup.PEAK_ENTRY_PRICE()];
+  await rollup.setEntryPrice(floor);
+  const hours: bigint[] = [];
+  // Type 0 stands for bytes that are no transaction.
+  for (const type of [0, ...Object.values(TRANSACTIONS).map((definition) => definition.type)]) {
+    await layer2.force(stranger, Uint8Array.of(type));
+    const micros = (await rollup.queueUntil()) - (await layer2.now()) * MICROS;
+    hours.push((((await rollup.forcePrice(Uint8Array.of(type))) / floor) * peak * HOUR * MICROS) / micros);
+  }
+  const withdrawal = await rollup.forcePrice(Uint8Array.of(TRANSACTIONS.Withdraw.type));
+  const bnb = (wei: bigint): number => Number(formatEther(wei));
+  return {
+    withdrawalAtFloor: bnb(withdrawal),
+    withdrawalAtPeak: bnb((withdrawal / floor) * peak),
+    hourAtPeak: Math.floor(Math.min(...hours.map(bnb))),
+  };
 }
 
 /**
@@ -97,7 +139,7 @@ async function millionLeaves(): Promise<World> {
   for (let number = 0; number < LEAVES / 2; number++) {
     const mine = number % step === 1_234;
     const owner = mine ? player(balances.length).address : random.bytes(20);
-    const account = ledger.append({ kind: "Account", owner, nonce: BigInt(random.below(1_000)), ...NO_KEY });
+    const account = ledger.append({ kind: "Account", owner, nonce: BigInt(random.below(1_000)), keys: [] });
     const balance = ledger.append({
       kind: "Balance",
       account,

@@ -80,7 +80,7 @@ async function configOf(fixture: RollupFixture, endpoint: string, port: number, 
   const sequencer = {
     ...{ directory: "log", mode, perAddress: 1_000_000 },
     batch: { transactions: 8_192, blobs: 6, ageMs: 300 },
-    quotas: { free: 100_000, most: 100_000, burstSeconds: 10 },
+    quotas: { signerPercent: 1_000, addressPercent: 1_000, dailyGas: Number.MAX_SAFE_INTEGER },
   };
   return stringify({
     ...{ operator: "sequencer", roles: { sequencer: true }, send: true },

@@ -2,7 +2,7 @@ import { getBytes } from "ethers";
 import { buildArtifacts } from "../../../deploy/contracts";
 import { METER, SEGMENT_METER } from "../../../protocol/layer2/batches/meter";
 import { leafContextOf } from "../../../protocol/layer2/transactions/leafContext";
-import { RUNNING } from "../../../protocol/layer2/ledger/leaves";
+import { FREE_SEAT, RUNNING } from "../../../protocol/layer2/ledger/leaves";
 import { encodeTransaction, type Transaction } from "../../../protocol/layer2/transactions/transactions";
 import { BookAnswers } from "../../../sdk/rules/rulesAnswers";
 import { EvmRules, createRulesEvm } from "../../../sdk/rules/evmRules";
@@ -33,6 +33,7 @@ export async function makeMoves(sessions: number, senders: number): Promise<Move
     rakeBps: 0,
     callGas: 1_000_000,
     fees: 0n,
+    retired: 0,
   });
   const opened = Array.from({ length: sessions }, (_, session) =>
     ledger.append({
@@ -42,11 +43,13 @@ export async function makeMoves(sessions: number, senders: number): Promise<Move
         deadline: 2n * time,
         endsBy: 2n * time,
         items: [],
-        moveNonces: [0n, 0n],
+        startBy: time,
+        extensions: 0,
+        guests: new Uint8Array(),
         opening: BigInt(session),
         state,
       },
-      balances: [4 * session + 2, 4 * session + 4],
+      seats: [4 * session + 2, 4 * session + 4].map((balance) => ({ ...FREE_SEAT, balance })),
     }),
   );
   ledger.commit(0n);

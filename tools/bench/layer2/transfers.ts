@@ -38,15 +38,7 @@ export interface Load {
 export function openAccounts(ledger: Ledger, owners: readonly Uint8Array[], accounts: number): void {
   for (let i = 0; i < accounts; i++) {
     const owner = owners[i % owners.length] as Uint8Array;
-    const account = ledger.append({
-      kind: "Account",
-      owner,
-      nonce: 0n,
-      key: new Uint8Array(20),
-      keyExpiry: 0n,
-      keyScope: 0,
-      keyGame: 0,
-    });
+    const account = ledger.append({ kind: "Account", owner, nonce: 0n, keys: [] });
     ledger.append({ kind: "Balance", account, asset: 0, amount: AMOUNT });
     if (i % IN_SEGMENT === 0) ledger.commit(0n);
     // The tree remembers every change until its next root.

@@ -9,6 +9,9 @@ export interface Call {
   readonly gasLimit?: bigint;
 }
 
+/** More wei than an entry of layer 2's queue costs at any backlog; the rest returns. */
+export const AMPLE_PRICE = 10n ** 18n;
+
 const POLL_MS = 250;
 const PATIENCE_MS = 15_000;
 const GAS_LIMIT = 900_000n;

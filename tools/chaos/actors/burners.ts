@@ -26,6 +26,7 @@ const FUNDS = parseEther("1");
 /** Hashes of a move; about half of the moves need more gas than a call gets. */
 const MOST_HASHES = 8_000;
 const TERMS = { stake: 0n, players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() };
+const START_SECONDS = 3_600n;
 const START_MS = 120_000;
 const POLL_MS = 250;
 /** Least time between two moves of a player, so that refusals do not become a flood of requests. */
@@ -82,7 +83,7 @@ export class Burners {
 
     const furnace = await deployMock(home, "FurnaceGameMock");
     const registry = games.registry.connect(stranger);
-    await (await registry.registerGame(await furnace.getAddress(), 0, MAX_CALL_GAS, "ipfs://furnace")).wait();
+    await (await registry.registerGame(await furnace.getAddress(), 0, MAX_CALL_GAS, "ipfs://furnace", 0)).wait();
     const gameId = await registry.gameCount();
     await client.listGame(stranger, gameId, ASSET.BNB);
     type Opened = Pick<Burner, "api" | "signer" | "account"> & { readonly balance: number };
@@ -115,8 +116,9 @@ export class Burners {
     for (let table = 0; table < TABLES; table++) {
       const first = await open();
       const second = await open();
-      const { session } = await first.account.openSession(first.balance, { game, ...TERMS });
-      await second.account.joinSession(session, second.balance);
+      const startBy = (await client.time()) + START_SECONDS;
+      const { session } = await first.account.openSession(first.balance, { game, startBy, ...TERMS });
+      await second.account.joinSession(session, second.balance, startBy);
       for (const [player, { api: own, signer, account }] of [first, second].entries()) {
         burners.push({ api: own, signer, account, session, player });
       }

@@ -11,6 +11,7 @@ import type { Fault } from "../../../test/support/endpoints/faultyEndpoint";
 import { FAULT } from "../../../test/support/layer2/threadFaults";
 import { stepClock } from "../clocks";
 import type { Endpoints } from "../endpoints";
+import type { Flooder } from "./flooder";
 import type { Forger } from "./forger";
 import { Invention } from "../invention";
 import { laneBetween } from "../laneHistory";
@@ -63,6 +64,7 @@ export class Disturber {
     private readonly supervisor: Supervisor,
     private readonly forger: Forger,
     private readonly filler: LaneFiller,
+    private readonly flooder: Flooder,
   ) {}
 
   /** Returns the disturbances since the last call. */
@@ -112,6 +114,11 @@ export class Disturber {
       case "kill":
       case "halt":
         return this.bringDown(disturbance, wait, count, signal);
+      case "outage":
+        return this.keepDown(disturbance, wait, count, signal);
+      case "flood":
+        count();
+        return this.alone("queue", () => this.flooder.flood(signal));
       case "threadCrash":
         return this.crashThread(disturbance.victim, wait, count, signal);
       case "clockStep":
@@ -188,6 +195,22 @@ export class Disturber {
       if (!signal.aborted) await this.supervisor.start(process);
     });
     if (!alone) throw new Error(`${disturbance.victim} is being killed or started`);
+  }
+
+  /** Waits for the end of other disturbances of the process: outages are too rare to be skipped. */
+  private async keepDown(
+    { victim, downMs }: Extract<Disturbance, { readonly kind: "outage" }>,
+    wait: (ms: number) => Promise<void>,
+    count: () => void,
+    signal: AbortSignal,
+  ): Promise<void> {
+    const outage = async (process: RelayerProcess): Promise<void> => {
+      count();
+      if (process.isRunning()) await process.kill();
+      await wait(downMs);
+      if (!signal.aborted) await this.supervisor.start(process);
+    };
+    while (!signal.aborted && !(await this.supervisor.alone(victim, outage))) await wait(POLL_MS);
   }
 
   private async crashThread(

@@ -9,7 +9,7 @@ import { SequencerApi, type Receipt } from "../../../sdk/layer2/sequencerApi";
 import { walletSigner, type LedgerSigner } from "../../../sdk/layer2/ledgerSigner";
 import { Random } from "../../../test/support/random";
 import { ACCOUNTS, type LocalNetwork } from "../../../devnet/network";
-import type { Actor } from "./actor";
+import { AMPLE_PRICE, type Actor } from "./actor";
 import type { Journal } from "../journal";
 import type { GameTerms } from "../../../sdk/layer2/terms";
 
@@ -31,6 +31,8 @@ const MOVES: readonly (readonly [player: 0 | 1, cell: number])[] = [
   [0, 2],
 ];
 const TERMS = { players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() };
+/** Longer than any outage: a table that is executed again after its end would break a receipt. */
+const START_SECONDS = 3_600;
 const FUNDS = parseEther("5");
 const STAKE = parseEther("0.001");
 const TOP_UP = parseEther("0.01");
@@ -51,7 +53,8 @@ export class Gamers {
   /** Leaves of acknowledged exits. */
   readonly exits: number[] = [];
   private players: readonly Gamer[] = [];
-  private game!: GameTerms;
+  /** Tic-tac-toe in BNB. */
+  game!: GameTerms;
   private readonly client: RollupClient;
   private readonly api: SequencerApi;
 
@@ -136,8 +139,8 @@ export class Gamers {
     const action = random.below(20);
     if (action === 0) return this.payIn(me, signal);
     if (action === 1) {
-      const receipt = await this.keep("Withdraw", me.account.withdraw(me.balance, EXIT));
-      this.exits.push(receipt.leaves[0] as number);
+      const receipt = await this.keep("Withdraw", me.account.withdraw({ index: me.balance, asset: ASSET.BNB }, EXIT));
+      this.exits.push(receipt.exit.index);
       return;
     }
     if (action < 5) return this.play(me, other);
@@ -149,11 +152,12 @@ export class Gamers {
   }
 
   private async play(me: Gamer, other: Gamer): Promise<void> {
+    const startBy = BigInt(Math.floor(Date.now() / 1_000) + START_SECONDS);
     const { session } = await this.keep(
       "SessionOpen",
-      me.account.openSession(me.balance, { game: this.game, stake: STAKE, ...TERMS }),
+      me.account.openSession(me.balance, { game: this.game, stake: STAKE, startBy, ...TERMS }),
     );
-    await this.keep("SessionJoin", other.account.joinSession(session, other.balance));
+    await this.keep("SessionJoin", other.account.joinSession(session, other.balance, startBy));
     for (const [player, cell] of MOVES) {
       await this.keep("SessionMove", [me, other][player]!.account.play(session, player, Uint8Array.of(cell)));
     }
@@ -163,7 +167,7 @@ export class Gamers {
   private async payIn({ address, balance }: Gamer, signal: AbortSignal): Promise<void> {
     const { rollup: contracts } = this.network.home.deployment;
     if (contracts === undefined) return;
-    const value = TOP_UP + (await contracts.rollup.depositPrice());
+    const value = TOP_UP + AMPLE_PRICE;
     const data = contracts.vault.interface.encodeFunctionData("deposit", [ASSET.BNB, TOP_UP, address, balance]);
     await this.payer.send({ to: await contracts.vault.getAddress(), data, value }, signal);
   }

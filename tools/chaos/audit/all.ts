@@ -19,6 +19,8 @@ export interface AuditInputs {
   readonly acknowledged: readonly string[];
   /** Address of the forger, which posts false batches. */
   readonly forger: string;
+  /** Leaves of the duelists' tables. */
+  readonly tables: ReadonlySet<number>;
   readonly deaths: readonly Death[];
   readonly suffered: ProcessFacts["suffered"];
   readonly processes: readonly RelayerProcess[];
@@ -34,7 +36,7 @@ export interface Audit {
 export async function auditAll(inputs: AuditInputs): Promise<Audit> {
   const { network, tokens, receivers, acknowledged, forger, deaths, suffered, processes } = inputs;
   const { home, away } = network;
-  const ledger = await readLedger(network, acknowledged, forger);
+  const ledger = await readLedger(network, acknowledged, forger, inputs.tables);
   await Promise.all(processes.map((process) => process.stop()));
   const lanes = [await readLane(home, away, network, receivers), await readLane(away, home, network, receivers)];
   const tokenFacts = await Promise.all(tokens.map(({ token, created }) => readToken(token, created, network)));
@@ -64,6 +66,7 @@ export async function auditAll(inputs: AuditInputs): Promise<Audit> {
         batches: ledger.batches.length,
         forged: ledger.forged.length,
         provenFalse: ledger.provenFalse.length,
+        duels: ledger.duels.length,
         certificates: ledger.certified.length,
       },
     },

@@ -12,6 +12,8 @@ export interface LedgerFacts {
       readonly isUnsigned?: boolean;
     }[];
   }[];
+  /** Ends of the tables whose players all moved in time, with the player who lost by a time-out nevertheless. */
+  readonly duels: readonly { readonly table: number; readonly batch: bigint; readonly late: number | undefined }[];
   /** Leaves that differ between the sequencer and the re-execution. */
   readonly differentLeaves: readonly number[];
   /** Length of the queue, and the number of entries consumed by batches. */
@@ -49,6 +51,9 @@ export function auditLedger(facts: LedgerFacts): readonly string[] {
   for (const [hash, count] of times) if (count > 1) problems.push(`transaction ${hash} was posted ${count} times`);
   for (const hash of new Set(acknowledged)) {
     if (!times.has(hash)) problems.push(`transaction ${hash} was acknowledged and is in no batch`);
+  }
+  for (const { table, batch, late } of facts.duels) {
+    if (late !== undefined) problems.push(`player ${late} moved in time, and lost table ${table} in batch ${batch}`);
   }
   const leaves = facts.differentLeaves;
   if (leaves.length > 0)

@@ -1,13 +1,15 @@
 import { getBytes, hexlify, keccak256 } from "ethers";
-import { decodeLeaf, type Leaf } from "../../../protocol/layer2/ledger/leaves";
+import { decodeLeaf, encodeLeaf, type Leaf } from "../../../protocol/layer2/ledger/leaves";
 import { Ledger } from "../../../protocol/layer2/ledger/ledger";
 import { RESULT } from "../../../protocol/layer2/transition/result";
+import { MIN_MOVE_SECONDS } from "../../../protocol/layer2/transition/seats";
 import { TransactionDigests, readSigned, AT_BYTES } from "../../../protocol/layer2/transactions/transactions";
 import { WireReader } from "../../../protocol/layer2/wireFormat";
 import { createLedgerCrypto } from "../../../relayer/layer2/signatures/ledgerCrypto";
 import { MemoryJournal } from "../../../relayer/layer2/follower/replica/journal";
 import { Replica, type PostedBatch } from "../../../relayer/layer2/follower/replica/replica";
 import { calldataBatch, decodePosting, firstBatch } from "../../../relayer/layer2/contract/rollupCalls";
+import { ticTacToe } from "../../../sdk/games/ticTacToe";
 import { BookAnswers } from "../../../sdk/rules/rulesAnswers";
 import { ASSET } from "../../../sdk/layer2/rollupClient";
 import { RuleBook } from "../../../sdk/rules/ruleBook";
@@ -20,6 +22,7 @@ export async function readLedger(
   { home, sequencer }: LocalNetwork,
   acknowledged: readonly string[],
   forger: string,
+  tables: ReadonlySet<number>,
 ): Promise<LedgerFacts> {
   const { rollup: contracts, record } = home.deployment;
   if (contracts === undefined || sequencer === undefined) throw new Error("the local network has no layer 2");
@@ -42,6 +45,7 @@ export async function readLedger(
   );
 
   const batches: LedgerFacts["batches"][number][] = [];
+  const duels = new Map<bigint, LedgerFacts["duels"][number]>();
   const canonical: string[] = [];
   const { number: latest, queueLength } = await rollup.head();
   for (let number = 1n; number <= latest; number++) {
@@ -66,6 +70,14 @@ export async function readLedger(
       return hashesOf(body).map((one, index) => ({ ...one, applied: results[index] === RESULT.Applied }));
     });
     batches.push({ number, isTrue: true, transactions });
+    for (const table of tables) {
+      const leaf = ledger.committedLeaf(table);
+      if ((leaf?.kind !== "Session" && leaf?.kind !== "FinishedSession") || duels.has(leaf.opening)) continue;
+      if (leaf.moveSeconds !== MIN_MOVE_SECONDS || leaf.joined < leaf.players) continue;
+      const { late } = ticTacToe.read(leaf.state);
+      if (late !== undefined || leaf.kind === "FinishedSession")
+        duels.set(leaf.opening, { table, batch: number, late });
+    }
   }
 
   const leaves: (Leaf | undefined)[] = [];
@@ -89,6 +101,7 @@ export async function readLedger(
   return {
     acknowledged,
     batches,
+    duels: [...duels.values()],
     differentLeaves: await compare(new SequencerApi(sequencer.url, fetch), leaves),
     queueLength,
     queue: ledger.queue,
@@ -131,7 +144,7 @@ export function hashesOf(body: Uint8Array) {
     const signed = readSigned(reader);
     if (signed === undefined) return hashes;
     const bytes = body.subarray(signed.at === undefined ? from : from + AT_BYTES, reader.offset);
-    hashes.push({ hash: keccak256(bytes), isUnsigned: signed.signatures.length === 0 });
+    hashes.push({ hash: keccak256(bytes), isUnsigned: signed.signature === undefined });
   }
 }
 
@@ -147,6 +160,9 @@ export function bnbIn(leaves: readonly (Leaf | undefined)[], claimed: ReadonlySe
         return isBnb(leaf.asset) && !claimed.has(index) ? sum + leaf.amount : sum;
       case "Game":
         return isBnb(leaf.asset) ? sum + leaf.fees : sum;
+      case "Market":
+      case "MarketExit":
+        return isBnb(leaf.asset) && !claimed.has(index) ? sum + leaf.royalties + leaf.fees : sum;
       case "Session": {
         const game = leaves[leaf.game];
         return game?.kind === "Game" && isBnb(game.asset) ? sum + leaf.stake * BigInt(leaf.joined) : sum;
@@ -161,21 +177,8 @@ export function bnbIn(leaves: readonly (Leaf | undefined)[], claimed: ReadonlySe
 async function compare(api: SequencerApi, leaves: readonly (Leaf | undefined)[]): Promise<readonly number[]> {
   const different: number[] = [];
   for (const [index, leaf] of leaves.entries()) {
-    const told = await api.leaf(index);
-    if (told?.kind !== leaf?.kind) different.push(index);
-    else if (told?.kind === "FinishedSession" && leaf?.kind === "FinishedSession") {
-      // The API tells only these fields.
-      const [found, own] = [told, leaf].map(({ opening, game, balances, state }) =>
-        [opening, game, ...balances, hexlify(state)].join(),
-      );
-      if (found !== own) different.push(index);
-    } else if (leaf !== undefined && leaf.kind !== "Session") {
-      const found = told as unknown as Readonly<Record<string, unknown>>;
-      const same = Object.entries(leaf).every(([name, value]) =>
-        value instanceof Uint8Array ? found[name] === hexlify(value) : found[name] === value,
-      );
-      if (!same) different.push(index);
-    }
+    const [told, own] = [await api.stateOf(index), leaf].map((each) => each && hexlify(encodeLeaf(each)));
+    if (told !== own) different.push(index);
   }
   return different;
 }

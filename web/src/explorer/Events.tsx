@@ -16,7 +16,22 @@ const LINKS: Readonly<Record<string, Match["kind"]>> = {
   exit: "leaves",
   leaf: "leaves",
 };
-const LEAVES = ["from", "to", "account", "balance", "balances", "game", "item", "into", "pay", "receive", "allowance"];
+const LEAVES = [
+  "from",
+  "to",
+  "account",
+  "balance",
+  "balances",
+  "game",
+  "item",
+  "into",
+  "pay",
+  "receive",
+  "allowance",
+  "market",
+];
+/** Amounts in the `asset` that stands beside them. */
+const AMOUNTS = ["amount", "fee", "fees", "royalties", "budget"];
 /** Item ids have their game in the highest 64 bits. */
 const ITEM_DIGITS = 58;
 
@@ -34,7 +49,7 @@ export function Values({ of, chainId, isWhole = false }: ValuesProps) {
     if (typeof value === "object" && value !== null) return <Values of={value} chainId={chainId} isWhole={isWhole} />;
     const text = String(value);
     if (/^0x[0-9a-f]{40}$/.test(text)) return <Address id={text} chainId={chainId} />;
-    if (chainId === 0 && name === "amount" && "asset" in of) return assetOf(value, of.asset);
+    if (chainId === 0 && AMOUNTS.includes(name) && "asset" in of) return assetOf(value, of.asset);
     const isLeaf = typeof value === "number" && value > 0 && LEAVES.includes(name);
     const to = isLeaf ? "leaves" : name === "id" && text.length >= ITEM_DIGITS ? "items" : LINKS[name];
     if (to !== undefined) return <Link to={to} id={text} />;

@@ -162,10 +162,11 @@ export function LeafPage({ id }: WithId) {
             of={{
               Owner: owner && <Address id={owner} />,
               Content: <Values of={fields} chainId={0} isWhole />,
-              "Paid on layer 1": claimed ? (
+              "Claimed on layer 1": claimed ? (
                 <At place={claimed} />
               ) : (
-                kind.endsWith("Exit") && "not yet: anybody can claim it for its owner once its batch is final"
+                kind.endsWith("Exit") &&
+                `not yet: anybody can claim it once its batch is final${kind === "Exit" ? ". Its receiver may have been paid in advance" : ""}`
               ),
             }}
           />

@@ -16,7 +16,8 @@ export const mayHaveGone = (error: unknown): boolean =>
 /** Sentences for the errors that holders meet; the catalogue's remedies are for a command line. */
 const SENTENCES: Readonly<Record<string, string>> = {
   WrongFee: "The fee has changed since it was shown. Your tokens have not moved: look at the new fee, and send again.",
-  WrongDepositPayment: "The fee has changed since it was shown. Look at the new fee, and send again.",
+  WrongDepositPayment: "The fee has risen above the one that was shown. Look at the new fee, and send again.",
+  RollupNotLaunched: "Layer 2 has not started yet, and takes no deposits before its first batch. Nothing was sent.",
   ERC7943InsufficientUnfrozenBalance: "The token’s issuer has frozen this much of your balance. Ask the issuer.",
   EnforcedPause: "The token’s issuer has paused it.",
   InboundLimitExceeded: "That is more than may cross now. Send less, or wait: the limit refills steadily.",

@@ -1,15 +1,16 @@
-import { ZeroAddress } from "ethers";
+import { ZeroAddress, keccak256 } from "ethers";
 import { COS_TOKEN } from "../../../protocol/abi/cosToken";
 import { ROLLUP } from "../../../protocol/abi/rollup";
 import { ROLLUP_VAULT } from "../../../protocol/abi/rollupVault";
 import { SdkError } from "../../../sdk/errors";
-import type { LeafNamed, LedgerHolder, LedgerLeaf, SequencerApi } from "../../../sdk/layer2/sequencerApi";
+import { exitBytes } from "../../../sdk/layer2/exit";
+import type { LeafNamed, LedgerHolder, SequencerApi } from "../../../sdk/layer2/sequencerApi";
 import { LedgerAccount } from "../../../sdk/layer2/ledgerAccount";
 import { walletSigner } from "../../../sdk/layer2/ledgerSigner";
 import { apiOf, venueOf } from "../play/guest";
 import { Contract, isContract } from "./chain";
 import type { Found } from "./events";
-import { HolderError } from "./holderError";
+import { HolderError, Reverted } from "./holderError";
 import { itemName } from "./itemName";
 import { gather, type Position } from "./position";
 import type { Site, Token } from "./site";
@@ -21,35 +22,25 @@ import { signTyped } from "./wallet";
 export type Balance = LeafNamed<"Balance">;
 
 const vaultOf = (site: Site): Contract => site.contract("RollupVault", ROLLUP_VAULT, ROLLUP, COS_TOKEN);
-const sequencerOf = (site: Site): SequencerApi => apiOf(site.server);
+export const sequencerOf = (site: Site): SequencerApi => apiOf(site.server);
 
-/** Pages of an owner's leaves that are read; strangers can add any number. */
-const PAGES = 4;
+/** Most accounts that are read beside the sequencer's short list; strangers can open any number. */
+const FURTHER_ACCOUNTS = 32;
+/** Multiple of a deposit's price that is sent: the price may rise meanwhile, and an overpayment returns. */
+const PRICE_MARGIN = 2n;
 
-/** Returns an owner's oldest leaves, and the accounts among them after those that have signed something. */
-export async function leavesOf(
-  site: Site,
-  owner: string,
-): Promise<Found<LedgerLeaf> & { readonly accounts: readonly LedgerHolder[] }> {
-  const api = sequencerOf(site);
-  const known = await api.accountsOf(owner.toLowerCase());
-  const rows: LedgerLeaf[] = [];
-  let after: number | undefined = 0;
-  for (let count = 0; count < PAGES && after !== undefined; count++) {
-    const page = await api.leavesOf(owner.toLowerCase(), after);
-    rows.push(...page.leaves);
-    after = page.next;
-  }
-  const balances = rows.filter((leaf) => leaf.kind === "Balance");
-  const others = rows
-    .filter((leaf) => leaf.kind === "Account")
-    .filter((leaf) => known.every(({ index }) => index !== leaf.index))
-    .map((leaf) => ({ ...leaf, balances: balances.filter(({ account }) => account === leaf.index) }));
-  return { rows, accounts: [...known, ...others], isComplete: after === undefined };
+/** Returns an owner's accounts: those with a session key, the richest in each asset, then the oldest. */
+export async function findAccounts(site: Site, owner: string): Promise<Found<LedgerHolder>> {
+  const [api, address] = [sequencerOf(site), owner.toLowerCase()];
+  const [known, { leaves, next }] = await Promise.all([api.accountsOf(address), api.allAccountsOf(address)]);
+  const others = leaves.filter((leaf) => leaf.kind === "Account" && known.every(({ index }) => index !== leaf.index));
+  const read = await Promise.all(others.slice(0, FURTHER_ACCOUNTS).map(({ index }) => api.account(index)));
+  const rows = [...known, ...read.flatMap((account) => (account?.owner === address ? [account] : []))];
+  return { rows, isComplete: next === undefined && others.length <= FURTHER_ACCOUNTS };
 }
 
 export const accountsOf = async (site: Site, owner: string): Promise<readonly LedgerHolder[]> =>
-  (await leavesOf(site, owner)).accounts;
+  (await findAccounts(site, owner)).rows;
 
 /** Returns the balances in an asset, largest first: anybody can open further accounts for an address. */
 export const balancesIn = (accounts: readonly LedgerHolder[], asset: number | undefined): readonly Balance[] =>
@@ -84,12 +75,18 @@ export async function requireKey(site: Site, account: string): Promise<void> {
   throw new HolderError("NOT_A_RECEIVER", "That account is a contract, which cannot sign on layer 2.");
 }
 
-export const depositFee = (site: Site): Promise<bigint> =>
-  new Contract(site.home, site.network.rollup, ROLLUP).read("depositPrice");
+const rollupOf = ({ home, network }: Site): Contract => new Contract(home, network.rollup, ROLLUP);
 
-/** Deposits to the holder's own account. @param fee The fee that was shown. */
+/** Returns the most that a deposit costs beside gas, in wei. */
+export const depositFee = async (site: Site): Promise<bigint> =>
+  PRICE_MARGIN * (await rollupOf(site).read("depositPrice"));
+
+/** Deposits to the holder's own account. Throws `RollupNotLaunched`. @param fee The highest fee, as it was shown. */
 export async function deposit(holder: Holder, token: Token, amount: bigint, fee: bigint): Promise<void> {
   const { site, address } = holder;
+  // Before the sequencer is asked, which may not run yet, and before a token is approved.
+  const head = await rollupOf(site).read<Readonly<Record<"number" | "queueLength", bigint>>>("head");
+  if (head.number === 0n && head.queueLength === 0n) throw new Reverted("RollupNotLaunched");
   const asset = token.asset as number;
   const [accounts, held] = await Promise.all([
     accountsOf(site, address),
@@ -143,14 +140,14 @@ export async function inParts(
 /** Starts a withdrawal to the holder's address on the home chain. */
 export async function withdraw(holder: Holder, token: Token, amount: bigint): Promise<void> {
   await inParts(await takeFrom(holder, token, amount), token, async (part) =>
-    (await ledgerAccount(holder, part.account)).withdraw(part.index, part.amount),
+    (await ledgerAccount(holder, part.account)).withdraw(part, part.amount),
   );
 }
 
 /** Returns the holder's deposits that layer 2 has not credited, and the exits that layer 1 has not paid. */
 export async function inTransit(holder: Holder): Promise<readonly Position[]> {
   const { site, address, journal } = holder;
-  const [api, vault] = [sequencerOf(site), vaultOf(site)];
+  const api = sequencerOf(site);
   const [{ pending }, leaves] = await Promise.all([api.info(), api.exitsOf(address.toLowerCase())]);
   const deposits = journal.entries().flatMap(({ id, logs = [] }) => {
     const { args } = logs.map((log) => ROLLUP_VAULT.parseLog(log)).find((event) => event?.name === "Deposited") ?? {};
@@ -159,35 +156,47 @@ export async function inTransit(holder: Holder): Promise<readonly Position[]> {
     return [{ key: id, title, state: "Paid in. Layer 2 credits it with its next batch." }];
   });
   const exits = await gather(leaves, async (exit) => {
-    if (exit.kind !== "Exit" && exit.kind !== "ItemExit") return [];
-    if (site.finished.has(exit.index) || (await vault.read<boolean>("isClaimed", [exit.index]))) {
-      site.finished.add(exit.index);
-      return [];
-    }
+    if (await isPaid(site, exit)) return [];
     const amount =
       exit.kind === "Exit"
         ? amountText(exit.amount, unitOf(site, exit.asset))
         : `${exit.amount} × ${itemName(exit.id)}`;
-    return [
-      { key: `exit-${exit.index}`, title: `${amount} from Layer 2`, ...(await exitState(holder, exit.index, amount)) },
-    ];
+    return [{ key: `exit-${exit.index}`, title: `${amount} from Layer 2`, ...(await exitState(holder, exit, amount)) }];
   });
   return [...deposits, ...exits];
+}
+
+type AnyExit = LeafNamed<"Exit" | "ItemExit">;
+
+/** True if layer 1 has paid an exit's receiver, by a claim or by an advance. */
+async function isPaid(site: Site, exit: AnyExit): Promise<boolean> {
+  const id = exit.kind === "Exit" ? keccak256(exitBytes(exit)) : exit.index;
+  if (site.finished.has(id)) return true;
+  const vault = vaultOf(site);
+  const [payer, isClaimed] =
+    exit.kind === "Exit"
+      ? await vault.read<[string, boolean]>("advanceOf", [id])
+      : [ZeroAddress, await vault.read<boolean>("isClaimed", [id])];
+  if (isClaimed || payer !== ZeroAddress) site.finished.add(id);
+  return site.finished.has(id);
 }
 
 const unitOf = ({ tokens }: Site, asset: number): Unit =>
   tokens.find((token) => token.asset === asset) ?? { symbol: `units of asset ${asset}`, decimals: 0 };
 
 async function exitState(
-  { site, store }: Holder,
-  leaf: number,
+  { site, store, address }: Holder,
+  exit: AnyExit,
   amount: string,
 ): Promise<Omit<Position, "key" | "title">> {
   const api = sequencerOf(site);
+  const leaf = exit.index;
   const final = await api.proof(leaf, "final");
-  if (final !== undefined) {
+  // The vault pays what the proof's leaf says, whichever exit it is shown for.
+  if (final !== undefined && (exit.kind !== "Exit" || final.leaf === exitBytes(exit))) {
+    const receiver = exit.receiver === address.toLowerCase() ? "you" : exit.receiver;
     const action = { label: `Claim ${amount}`, call: vaultOf(site).call("claimExit", [final.batch, final]) };
-    return { state: "Final. Anybody can send the claim, and it always pays you.", action };
+    return { state: `Final. Anybody can send the claim, and it always pays ${receiver}.`, action };
   }
   // Proofs are of the newest batch: the first one seen gives the date.
   const key = `exit:${site.network.id}:${leaf}`;

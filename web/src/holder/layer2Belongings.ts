@@ -10,7 +10,8 @@ import {
   inParts,
   ledgerAccount,
   requireKey,
-  leavesOf,
+  findAccounts,
+  sequencerOf,
   takeFrom,
   totalOf,
   type Balance,
@@ -19,10 +20,13 @@ import type { Site, Token } from "./site";
 import type { Holder } from "./transact";
 
 const place = "Layer 2";
+/** Pages of an account's items that are read; strangers can add any number. */
+const PAGES = 4;
 
 /** Returns an account's coins, listed tokens and items on layer 2. */
 export async function belongingsOnLayer2(site: Site, account: string): Promise<Found<Belonging>> {
-  const { rows, accounts, isComplete } = await leavesOf(site, account);
+  const { rows: accounts, isComplete } = await findAccounts(site, account);
+  const held = await Promise.all(accounts.map(({ index }) => itemsOf(site, index)));
   const tokens = site.tokens
     .filter(({ asset }) => asset !== undefined)
     .map((token): Belonging => {
@@ -32,8 +36,19 @@ export async function belongingsOnLayer2(site: Site, account: string): Promise<F
         pay(holder, token, to, wanted === "all" ? amount : wanted);
       return { key: `asset-${asset}`, place, symbol, decimals, amount, free: amount, send };
     });
-  const items = rows.filter((leaf) => leaf.kind === "Item").filter(({ amount }) => amount > 0n);
-  return { rows: [...tokens, ...items.map(itemOf)], isComplete };
+  const items = held.flatMap(({ rows }) => rows).filter(({ amount }) => amount > 0n);
+  return { rows: [...tokens, ...items.map(itemOf)], isComplete: isComplete && held.every((each) => each.isComplete) };
+}
+
+async function itemsOf(site: Site, account: number): Promise<Found<LeafNamed<"Item">>> {
+  const rows: LeafNamed<"Item">[] = [];
+  let after: number | undefined = 0;
+  for (let count = 0; count < PAGES && after !== undefined; count++) {
+    const page = await sequencerOf(site).itemsOf(account, after);
+    rows.push(...page.leaves.filter((leaf) => leaf.kind === "Item"));
+    after = page.next;
+  }
+  return { rows, isComplete: after === undefined };
 }
 
 async function pay(holder: Holder, token: Token, receiver: string, amount: bigint): Promise<void> {

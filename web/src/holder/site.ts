@@ -26,7 +26,7 @@ export class Site {
   readonly tokens: readonly Token[];
   /** True if no chain can hold anything of value. */
   readonly isLocal: boolean;
-  /** Ids of messages and leaves of exits that were seen finished, and need no more polls. */
+  /** Ids of messages and exits that were seen finished, and need no more polls. */
   readonly finished = new Set<string | number>();
   private readonly constants = new Map<string, unknown>();
 

@@ -1,7 +1,7 @@
 import { useSignal, type Signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { OpenTables } from "../OpenTables";
-import { coins } from "../coins";
+import { coins, exitFee } from "../coins";
 import { knownPasskeyPlayer, playerOfWords, type PagePlayer } from "../keys/owner";
 import { hasPasskeys } from "../keys/passkey";
 import { network, server } from "../networkState";
@@ -92,7 +92,7 @@ function Purse() {
     if (known === undefined) return;
     const { payoutsOf } = await import("../play/payout");
     await refreshPurse(known);
-    payouts.value = await payoutsOf(server, known, store);
+    payouts.value = await payoutsOf(server, requireNetwork(), known);
   };
   const open = (find: () => Promise<Guest | undefined>): Promise<void> =>
     attempt.run(async () => {
@@ -104,7 +104,7 @@ function Purse() {
   useEffect(() => {
     void open(knownGuest);
     const timer = setInterval(() => {
-      const isDue = payouts.value.some(({ paid }) => paid === undefined);
+      const isDue = payouts.value.some(({ state }) => state === "waiting");
       // If the server does not answer, the last figures stay; the shell shows a notice.
       if (!document.hidden && isDue) void refresh().catch(() => undefined);
     }, POLL_MS);
@@ -115,7 +115,7 @@ function Purse() {
     attempt.run(async () => {
       const { cashOut: takeOut } = await import("../play/payout");
       const receiver = to.value.trim() === "" ? owner.address : to.value;
-      await takeOut(server, requireNetwork(), known, owner, store, receiver);
+      await takeOut(server, requireNetwork(), known, owner, receiver);
       to.value = "";
       await refresh();
     });
@@ -136,7 +136,7 @@ function Purse() {
           to={to}
           own={owner.address}
           isBusy={attempt.isBusy}
-          isEmpty={!amount}
+          amount={amount ?? 0n}
           submit={() => void cashOut(known, owner)}
         />
       )}
@@ -152,12 +152,12 @@ interface PayoutFormProps {
   /** The player's own address, for an empty field. */
   readonly own: string;
   readonly isBusy: boolean;
-  /** True if there is nothing to pay out. */
-  readonly isEmpty: boolean;
+  /** Wei to pay out. */
+  readonly amount: bigint;
   readonly submit: () => void;
 }
 
-function PayoutForm({ to, own, isBusy, isEmpty, submit }: PayoutFormProps) {
+function PayoutForm({ to, own, isBusy, amount, submit }: PayoutFormProps) {
   return (
     <form
       onSubmit={(event) => {
@@ -178,8 +178,9 @@ function PayoutForm({ to, own, isBusy, isEmpty, submit }: PayoutFormProps) {
       </label>
       <p class="muted">
         Leave it empty for <code>{own}</code>, which any wallet opens with your twelve words.
+        {amount > 0n && ` You get ${money(amount - exitFee(amount))}: being paid at once costs 0.1 %.`}
       </p>
-      <button class="primary" disabled={isBusy || isEmpty}>
+      <button class="primary" disabled={isBusy || amount === 0n}>
         {isBusy ? "One moment…" : "Cash out"}
       </button>
     </form>
@@ -192,10 +193,10 @@ function Payouts({ payouts }: { readonly payouts: readonly Payout[] }) {
       <h2>On their way, and paid</h2>
       <ul class="payouts">
         {payouts.map((payout) => (
-          <li key={payout.leaf} class={payout.paid === undefined ? "" : "paid"}>
+          <li key={payout.leaf} class={payout.state === "paid" ? "paid" : ""}>
             <strong>{money(payout.amount)}</strong>
-            <span>{whenOf(payout)}</span>
-            {payout.to !== undefined && <code>{payout.to}</code>}
+            <span>{PAYOUT_STATES[payout.state]}</span>
+            <code>{payout.to}</code>
             <a href={`/explorer/leaves/${payout.leaf}`}>Follow it in the explorer</a>
           </li>
         ))}
@@ -204,14 +205,11 @@ function Payouts({ payouts }: { readonly payouts: readonly Payout[] }) {
   );
 }
 
-function whenOf({ paid, finalAt }: Payout): string {
-  if (paid !== undefined) return "Paid";
-  if (finalAt === undefined) return "Being written to the blockchain; then the date stands here";
-  const date = new Date(finalAt);
-  const isToday = date.toDateString() === new Date().toDateString();
-  const time = date.toLocaleTimeString([], { hour: "2-digit", minute: "2-digit" });
-  return `Will be paid ${isToday ? "today" : date.toLocaleDateString()} at ${time}, also with this page closed`;
-}
+const PAYOUT_STATES: Readonly<Record<Payout["state"], string>> = {
+  waiting: "On its way, also with this page closed",
+  paid: "Paid",
+  refused: "This receiver has refused a payment, and must withdraw it from the vault",
+};
 
 function Words({ owner }: { readonly owner: PagePlayer }) {
   const words = useSignal<string | undefined>(undefined);

@@ -2,10 +2,11 @@ import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { OpenTables } from "../OpenTables";
 import { PracticeBoard } from "../boards/PracticeBoard";
+import { BUDGET, STAKE } from "../coins";
 import type { GamePageInfo } from "../games";
 import { network, server } from "../networkState";
-import { STAKE, findTable, leaveWaiting, openTable } from "../play/match";
-import { becomePlayer, money, requireNetwork } from "../player";
+import { findTable, leaveWaiting, openTable } from "../play/match";
+import { becomePlayer, knownGuest, money, requireNetwork } from "../player";
 import { rememberPrivate } from "../privateTables";
 import { go } from "../router";
 import { BrowserKeyNote } from "./BrowserKeyNote";
@@ -28,7 +29,7 @@ export function GamePage({ game }: { readonly game: GamePageInfo }) {
       // A player waits at one table at a time.
       await leaveWaiting(guest);
       const found = invites.value ? undefined : await findTable(server, ready, guest, game.name);
-      const table = found ?? (await openTable(ready, guest, game.name));
+      const table = found ?? (await openTable(server, ready, guest, game.name, invites.value ? "invited" : "open"));
       if (invites.value) rememberPrivate(table);
       go(`/table/${tableName(table)}`);
     });
@@ -67,12 +68,30 @@ export function GamePage({ game }: { readonly game: GamePageInfo }) {
   );
 }
 
-/** The price of a seat, and the prize. */
+/** The price of a seat, the prize, and what this browser may still stake. */
 export function Stakes() {
+  const isReady = network.value?.state === "ready";
   const isGiven = network.value?.state !== "ready" || network.value.testCoins;
+  const left = useSignal<bigint | undefined>(undefined);
+  useEffect(() => {
+    if (isReady)
+      void knownGuest().then(
+        (guest) => (left.value = guest?.budget),
+        () => undefined,
+      );
+  }, [isReady]);
   return (
-    <p>
-      {money(STAKE)} each, and the winner takes both.{isGiven && " You are given some to begin with."}
-    </p>
+    <>
+      <p>
+        {money(STAKE)} each, and the winner takes both.{isGiven && " You are given some to begin with."}
+      </p>
+      <p class="muted">{budgetOf(left.value)}</p>
+    </>
   );
+}
+
+function budgetOf(left: bigint | undefined): string {
+  if (left === undefined) return `By playing you allow this browser to stake ${money(BUDGET)} in all.`;
+  if (left >= STAKE) return `This browser may stake ${money(left)} more.`;
+  return `This browser’s budget is used up or has expired. By playing on you allow it another ${money(BUDGET)}.`;
 }

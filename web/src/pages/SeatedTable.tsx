@@ -6,8 +6,9 @@ import { GAME_PAGES } from "../games";
 import { isSilent, server } from "../networkState";
 import type { Guest } from "../play/guest";
 import { KEEP_EVERY_MS, keepTable } from "../play/match";
+import { chainSeconds, type GameName } from "../play/network";
 import { Table, type TableView } from "../play/table";
-import { becomePlayer, money, purse, refreshPurse, secrets } from "../player";
+import { money, playOnHere, purse, refreshPurse, requireNetwork, secrets } from "../player";
 import { isPrivate } from "../privateTables";
 import { sentenceOf } from "../words";
 import { BrowserKeyNote } from "./BrowserKeyNote";
@@ -29,12 +30,12 @@ export function SeatedTable<View, Choice>({ known, guest, session }: SeatedTable
   const chosen = useSignal<{ readonly choice: Choice } | undefined>(undefined);
   const info = GAME_PAGES.find(({ name }) => name === known.name) ?? GAME_PAGES[0];
   const isWaiting = now?.phase === "waiting";
-  useLobby({ known, guest, session }, isWaiting);
+  useLobby(known.name, session, isWaiting);
 
   if (now === undefined) return <p class="muted">Looking at the table…</p>;
   const { Board, board } = known;
   const { seat, game, refusal, silentSince } = now;
-  const isLockedOut = refusal === "FORGED" || refusal === "KEY_EXPIRED";
+  const isElsewhere = now.isElsewhere && (isWaiting || now.phase === "playing");
   return (
     <>
       <h1 class="small">{info.title}</h1>
@@ -44,22 +45,20 @@ export function SeatedTable<View, Choice>({ known, guest, session }: SeatedTable
           by itself.
         </p>
       )}
-      {refusal !== undefined && (
+      {isElsewhere && <PlayOn session={session} />}
+      {refusal !== undefined && !isElsewhere && (
         <p class="problem" role="alert">
           {sentenceOf(refusal)}
-          {isLockedOut && <PlayOn />}
         </p>
       )}
       <Problem error={attempt.error} />
-      {isWaiting && (
-        <Waiting known={known} session={session} stake={now.stake} leave={async () => table.current?.leave()} />
-      )}
+      {isWaiting && <Waiting known={known} session={session} view={now} leave={async () => table.current?.leave()} />}
       {game !== undefined && seat !== undefined && (
         <div class="board-space">
           <Board
             game={game}
             seat={seat}
-            canChoose={!now.isSending && board.choices(game, seat).length > 0}
+            canChoose={!now.isSending && !isElsewhere && board.choices(game, seat).length > 0}
             choose={(choice) => {
               chosen.value = { choice };
               table.current?.choose(choice);
@@ -69,6 +68,7 @@ export function SeatedTable<View, Choice>({ known, guest, session }: SeatedTable
           />
           <p class="turn" role="status">
             {now.phase === "playing" &&
+              !isElsewhere &&
               turnOf(now, board.choices(game, seat).length > 0, board.waitingFor(game).includes(seat))}
           </p>
         </div>
@@ -109,52 +109,84 @@ function useTable<View, Choice>({ known, guest, session }: SeatedTableProps<View
   return { table, now: view.value };
 }
 
-/** Keeps a table in the lobby while it waits for players. */
-function useLobby<View, Choice>({ known, guest, session }: SeatedTableProps<View, Choice>, isWaiting: boolean): void {
+/** Keeps a table in the lobby while it waits for any opponent. */
+function useLobby(game: GameName, session: SessionId, isWaiting: boolean): void {
   useEffect(() => {
-    if (!isWaiting) return;
+    if (!isWaiting || isPrivate(session)) return;
     // If the lobby is full, the table stays open: its link still works.
-    const keep = (): void =>
-      void keepTable(server, guest, session, known.name, isPrivate(session)).catch(() => undefined);
+    const keep = (): void => void keepTable(server, session, game).catch(() => undefined);
     keep();
     const timer = setInterval(keep, KEEP_EVERY_MS);
     return () => clearInterval(timer);
   }, [isWaiting]);
 }
 
-/** Grants this browser a new session key, after another device has replaced the old one. */
-function PlayOn() {
+/** Takes a seat back from another device. */
+function PlayOn({ session }: { readonly session: SessionId }) {
   const attempt = useAttempt();
-  const playOn = async (): Promise<void> => {
-    await becomePlayer();
-    location.reload();
-  };
   return (
     <>
-      <button onClick={() => void attempt.run(playOn)}>Play on here</button>
+      <p class="problem" role="alert">
+        You went on playing on another device.{" "}
+        <button
+          disabled={attempt.isBusy}
+          onClick={() => void attempt.run(() => playOnHere(session).then(() => location.reload()))}
+        >
+          Play on here
+        </button>
+      </p>
       <Problem error={attempt.error} />
     </>
   );
 }
 
-const timeOf = (milliseconds: number): string =>
-  new Date(milliseconds).toLocaleTimeString([], { hour: "2-digit", minute: "2-digit" });
+const DAY_MS = 86_400_000;
 
-function turnOf({ isSending, deadline }: TableView<unknown>, isYours: boolean, isDue: boolean): string {
+const fromNow = (milliseconds: number): number => milliseconds - 1_000 * chainSeconds(requireNetwork());
+
+/** Formats a time, with its date if it is half a day ahead: a turn that is given again can last a week. */
+const timeOf = (milliseconds: number): string =>
+  new Date(milliseconds).toLocaleString([], {
+    ...(fromNow(milliseconds) > DAY_MS / 2 && { month: "short", day: "numeric" }),
+    ...{ hour: "2-digit", minute: "2-digit" },
+  });
+
+/** Reasons why a move waits, by layer 2's code. */
+const DELAYS: Readonly<Record<string, string>> = {
+  RATE_LIMITED: "the game server limits how fast you may play",
+  BUSY: "the game server is busy",
+  WRONG_TIME: "games are halted, or this one has run out of time",
+};
+
+function turnOf(
+  { isSending, delay, deadline, isExtended }: TableView<unknown>,
+  isYours: boolean,
+  isDue: boolean,
+): string {
+  const isLate = fromNow(deadline) < 0;
+  const until = `${isExtended ? "with time given again, " : ""}until ${timeOf(deadline)}`;
+  if (delay !== undefined) {
+    const reason = DELAYS[delay] ?? "the game server has refused it";
+    return `Your move waits: ${reason}. Keep this page open: it tries again. Your turn ${isLate ? "is overdue" : `lasts until ${timeOf(deadline)}`}.`;
+  }
   if (isSending) return "Sending your move…";
-  if (isYours) return `Your move, until ${timeOf(deadline)}`;
+  if (isYours)
+    return isLate
+      ? "Your move, at once: it is overdue, and counts only until you are timed out"
+      : `Your move, ${until}`;
   // Moves without a choice are made by the page.
-  return isDue ? "One moment…" : `Their move, until ${timeOf(deadline)}`;
+  if (isDue) return "One moment…";
+  return isLate ? "Their move is overdue. It counts until they are timed out" : `Their move, ${until}`;
 }
 
 interface WaitingProps<View, Choice> {
   readonly known: KnownGame<View, Choice>;
   readonly session: SessionId;
-  readonly stake: bigint;
+  readonly view: TableView<View>;
   readonly leave: () => Promise<void>;
 }
 
-function Waiting<View, Choice>({ known, session, stake, leave }: WaitingProps<View, Choice>) {
+function Waiting<View, Choice>({ known, session, view: { stake, deadline }, leave }: WaitingProps<View, Choice>) {
   const attempt = useAttempt();
   const isCopied = useSignal(false);
   const link = `${location.origin}/table/${tableName(session)}`;
@@ -184,8 +216,8 @@ function Waiting<View, Choice>({ known, session, stake, leave }: WaitingProps<Vi
         </div>
         <Problem error={attempt.error} />
         <p class="muted" role="status">
-          The game begins by itself as soon as somebody sits down. From then on each move has an hour: whoever lets them
-          pass has lost.
+          The game begins as soon as somebody sits down, also if you are away. If nobody has by {timeOf(deadline)}, your
+          stake comes back. Each move has an hour: whoever lets it pass can be timed out, and loses.
         </p>
       </section>
       <section class="practice" aria-label="Practice">

@@ -4,10 +4,10 @@ import { useEffect, useRef } from "preact/hooks";
 import { withGame } from "../boards/knownGames";
 import { GAME_PAGES } from "../games";
 import { server } from "../networkState";
-import { apiOf, type Guest } from "../play/guest";
-import { gameAt, gameOf, hasSeat, isObstacle, joinTable, type Obstacle } from "../play/match";
+import { apiOf, playsAt, type Guest } from "../play/guest";
+import { gameAt, gameOf, isObstacle, joinTable, type Obstacle } from "../play/match";
 import { ServerError, type GameName } from "../play/network";
-import { becomePlayer, knownGuest, player, refreshPurse, requireNetwork } from "../player";
+import { becomePlayer, knownGuest, playOnHere, player, requireNetwork } from "../player";
 import { lockSeat, type SeatLock } from "../seatLock";
 import { inWords } from "../words";
 import { Stakes } from "./GamePage";
@@ -25,7 +25,7 @@ const LOOK_AGAIN_MS = 3_000;
 type Scene =
   | { readonly kind: "loading" }
   | { readonly kind: "invited"; readonly game: GameName; readonly session: ShownSession }
-  | { readonly kind: "locked" }
+  | { readonly kind: "locked"; readonly session: SessionId }
   | { readonly kind: "elsewhere"; readonly game: GameName; readonly guest: Guest; readonly session: SessionId }
   | { readonly kind: "seated"; readonly game: GameName; readonly guest: Guest; readonly session: SessionId }
   | { readonly kind: Obstacle }
@@ -38,9 +38,8 @@ export function TablePage({ name }: { readonly name: string }) {
   const sit = (session: ShownSession, withPasskey = true): Promise<void> =>
     attempt.run(async () => {
       const guest = await becomePlayer({ withPasskey });
-      if (!(await joinTable(guest, session))) throw new ServerError("WRONG_PHASE");
-      await refreshPurse(guest);
-      await refresh(guest);
+      if (!(await joinTable(server, guest, session))) throw new ServerError("WRONG_PHASE");
+      await refresh();
     });
 
   switch (now.kind) {
@@ -53,7 +52,7 @@ export function TablePage({ name }: { readonly name: string }) {
     case "invited":
       return <Invitation game={now.game} attempt={attempt} isArmed={isArmed} sit={(key) => sit(now.session, key)} />;
     case "locked":
-      return <Locked attempt={attempt} playOn={async () => refresh(await becomePlayer())} />;
+      return <Locked attempt={attempt} playOn={() => playOnHere(now.session).then(refresh)} />;
     case "failed":
       return <Closed title="This table does not open yet." why={`${now.why} This page tries again by itself.`} />;
     default: {
@@ -81,16 +80,16 @@ function useScene(name: string) {
   };
 
   /** Reads the table and decides what this player can do here. */
-  const refresh = async (known?: Guest): Promise<void> => {
+  const refresh = async (): Promise<void> => {
     const network = requireNetwork();
     const found = await apiOf(server).session(index);
     if (found === undefined || ![`${index}`, tableName(found)].includes(name))
       return void (scene.value = { kind: "gone" });
     const game = gameAt(network, found);
-    const isMine = found.players.some(({ owner }) => owner === player.value?.address.toLowerCase());
-    if (isMine && game !== undefined) {
-      const guest = known ?? (await knownGuest());
-      if (guest === undefined || !hasSeat(found, guest)) return void (scene.value = { kind: "locked" });
+    const own = found.players.find(({ owner }) => owner === player.value?.address.toLowerCase());
+    if (own !== undefined && game !== undefined) {
+      const guest = await knownGuest(own.account);
+      if (guest === undefined || !playsAt(guest, own)) return void (scene.value = { kind: "locked", session: found });
       return seat(guest, game, found);
     }
     const offered = gameOf(network, found);
@@ -144,7 +143,7 @@ interface InvitationProps {
 function Invitation({ game, attempt, isArmed, sit }: InvitationProps) {
   const title = GAME_PAGES.find(({ name }) => name === game)?.title ?? "";
   return (
-    <Notice title={`A seat at ${title.toLowerCase()} is kept for you.`}>
+    <Notice title={`A seat at ${title.toLowerCase()} is open.`}>
       <Stakes />
       <button class="primary" disabled={attempt.isBusy || !isArmed} onClick={() => void sit()}>
         {attempt.isBusy ? "One moment…" : "Take the seat"}
@@ -163,7 +162,10 @@ interface LockedProps {
 function Locked({ attempt, playOn }: LockedProps) {
   return (
     <Notice title="You sit at this table.">
-      <p>This browser has no key for it any more. A new one is made, and the game goes on.</p>
+      <p>
+        The seat is not with this browser. Move it here, and the game goes on. A choice that you made in secret can be
+        shown only where you made it.
+      </p>
       <button class="primary" disabled={attempt.isBusy} onClick={() => void attempt.run(playOn)}>
         Play on here
       </button>
@@ -187,7 +189,7 @@ const OBSTACLES: Readonly<Record<Obstacle, readonly [title: string, why: string]
   taken: ["This seat is taken.", "Two others play here already. Ask for a new link, or open a table yourself."],
   gone: [
     "This table is over.",
-    "The game ended, or whoever invited you has left. Coins that were on it are back with their players.",
+    "The game ended, or whoever invited you waits no longer. Coins that were on it are back with their players.",
   ],
   unusual: [
     "Do not sit down here.",

@@ -1,11 +1,14 @@
-import { hexlify } from "ethers";
-import { SCOPE } from "../../../protocol/layer2/transactions/transactions";
+import { ZeroAddress, hexlify } from "ethers";
+import { MAX_KEYS, SCOPE } from "../../../protocol/layer2/transactions/transactions";
 import { SdkError } from "../../../sdk/errors";
 import { nobleSignatures } from "../../../sdk/keys/nobleSignatures";
 import { LedgerAccount } from "../../../sdk/layer2/ledgerAccount";
 import type { LedgerVenue } from "../../../sdk/layer2/ledgerDomain";
-import { SequencerApi, type LeafNamed } from "../../../sdk/layer2/sequencerApi";
+import { SequencerApi, type LeafNamed, type LedgerHolder, type LedgerSession } from "../../../sdk/layer2/sequencerApi";
 import { keySigner, type LedgerSigner } from "../../../sdk/layer2/ledgerSigner";
+import type { SessionId } from "../../../sdk/layer2/terms";
+import { BUDGET, STAKE } from "../coins";
+import { after } from "./layer1";
 import { ServerError, ask, chainSeconds, type ReadyNetwork, type Server } from "./network";
 
 /** Asset number of BNB on layer 2. */
@@ -34,81 +37,123 @@ export interface Guest {
   readonly account: LedgerAccount;
   /** Leaf of the balance that pays the stakes. */
   readonly balance: number;
+  /** Address of the session key, in lower case. */
+  readonly key: string;
+  /** Wei that the key could still stake at the sign-in; 0 once it is about to expire. */
+  readonly budget: bigint;
 }
+
+export type Seat = LedgerSession["players"][number];
 
 interface KeptKey {
   readonly owner: string;
   readonly secret: string;
 }
 
+/** Clients by account and key. They are kept, because each remembers the signatures that were not acknowledged. */
+const clients = new WeakMap<KeyStore, Map<string, LedgerAccount>>();
+
 export const apiOf = ({ origin, fetcher }: Server): SequencerApi => new SequencerApi(origin, fetcher);
 
 export const venueOf = ({ chainId, rollup }: ReadyNetwork): LedgerVenue => ({ chainId: BigInt(chainId), rollup });
 
+export const signerOf = (network: ReadyNetwork, secret: string): LedgerSigner =>
+  keySigner(nobleSignatures.keyOf(secret), venueOf(network));
+
 /**
- * Signs a player in: requests test coins for an empty account, and grants a session key that can only play games. A
- * player who has a session key in this browser is not prompted for the passkey. Throws ServerError `NO_COINS` if this
- * network gives no coins.
+ * Signs a player in: requests test coins for one without an account, and grants a session key that can only play games,
+ * within `BUDGET`. The passkey is not asked for while this browser's key can pay a stake. Throws ServerError `NO_COINS`
+ * if this network gives no coins.
  */
 export async function enter(server: Server, network: ReadyNetwork, owner: Owner, keys: KeyStore): Promise<Guest> {
   const known = await returning(server, network, owner.address, keys);
-  if (known !== undefined) return known;
-  const [api, venue] = [apiOf(server), venueOf(network)];
-  const ownerKey = nobleSignatures.keyOf(await owner.unlock());
-  const account = await openedAccount(server, network, api, keySigner(ownerKey, venue));
-  const secret = hexlify(crypto.getRandomValues(new Uint8Array(32)));
-  const key = nobleSignatures.keyOf(secret);
-  const expiry = BigInt(chainSeconds(network) + KEY_DAYS * DAY_SECONDS);
-  // Stored before it is granted: a granted key that was lost would be useless.
-  await keys.put(nameOf(network), JSON.stringify({ owner: owner.address, secret } satisfies KeptKey));
-  await account.grantKey({ key: key.address, expiry, scope: SCOPE.Games, game: 0 });
-  const entered = await returning(server, network, owner.address, keys);
-  if (entered === undefined) throw new ServerError("KEY_NOT_GRANTED");
-  return entered;
+  if (known !== undefined && known.budget >= STAKE) return known;
+  const signer = signerOf(network, await owner.unlock());
+  const account = known?.account.index ?? (await openedAccount(server, network, owner.address));
+  return grant(server, network, keys, {
+    address: owner.address,
+    account: new LedgerAccount(apiOf(server), account, signer),
+  });
 }
 
-/** Returns the player by the session key in this browser; undefined if there is none or it is no longer valid. */
+/** Gives a seat of the owner to this browser's session key, at the expense of its budget. Asks for the passkey once. */
+export async function takeOverSeat(
+  server: Server,
+  network: ReadyNetwork,
+  owner: Owner,
+  keys: KeyStore,
+  session: SessionId,
+  seat: Pick<Seat, "account" | "player">,
+): Promise<void> {
+  const account = new LedgerAccount(apiOf(server), seat.account, signerOf(network, await owner.unlock()));
+  const known = await returning(server, network, owner.address, keys, seat.account);
+  const { key } =
+    known !== undefined && known.budget >= STAKE
+      ? known
+      : await grant(server, network, keys, { address: owner.address, account });
+  await account.giveSeat(session, seat.player, key);
+}
+
+/**
+ * Returns the player by the session key in this browser; undefined if the account does not have that key.
+ * @param account Leaf of the account. Default: one with this key that can pay a stake, else the richest, since
+ * strangers can open nearly empty accounts for an address.
+ */
 export async function returning(
   server: Server,
   network: ReadyNetwork,
   owner: string,
   keys: KeyStore,
+  account?: number,
 ): Promise<Guest | undefined> {
-  const kept = await keys.get(nameOf(network));
-  if (kept === undefined) return undefined;
-  const { owner: keptFor, secret } = JSON.parse(kept) as KeptKey;
-  if (keptFor !== owner) return undefined;
+  const signer = await keptSigner(network, owner, keys);
+  if (signer === undefined) return undefined;
   const api = apiOf(server);
-  const signer = keySigner(nobleSignatures.keyOf(secret), venueOf(network));
-  const now = BigInt(chainSeconds(network));
-  for (const account of await LedgerAccount.of(api, signer, owner)) {
-    const leaf = await api.leaf(account.index);
-    const balance = await account.balance(ASSET);
-    if (leaf?.kind !== "Account" || leaf.keyExpiry < now + BigInt(DAY_SECONDS) || balance === undefined) continue;
-    return { address: owner, api, account, balance: balance.index };
-  }
-  return undefined;
+  const accounts = await accountsByCoins(api, owner);
+  const chosen =
+    account === undefined
+      ? (accounts.find((each) => keyIn(each, signer) !== undefined && coinsIn(each) >= STAKE) ?? accounts[0])
+      : accounts.find(({ index }) => index === account);
+  if (chosen === undefined) return undefined;
+  const [key, balance] = [keyIn(chosen, signer), balanceIn(chosen)];
+  if (key === undefined || balance === undefined) return undefined;
+  const budget = key.expiry < chainSeconds(network) + DAY_SECONDS ? 0n : key.budget;
+  const [known, name] = [clients.get(keys) ?? new Map<string, LedgerAccount>(), `${chosen.index} ${key.address}`];
+  const client = known.get(name) ?? new LedgerAccount(api, chosen.index, signer);
+  clients.set(keys, known.set(name, client));
+  return { address: owner, api, account: client, balance: balance.index, key: key.address, budget };
 }
 
 /** Revokes the session key on layer 2 and deletes it from this browser. */
 export async function leaveBrowser(network: ReadyNetwork, guest: Guest | undefined, keys: KeyStore): Promise<void> {
-  await guest?.account.revokeKey();
+  await guest?.account.revokeKey(guest.key);
   await keys.remove(nameOf(network));
 }
 
-/** Returns the player's coins, in wei. */
-export async function coinsOf({ account }: Guest): Promise<bigint> {
-  return (await account.balance(ASSET))?.amount ?? 0n;
+/** Returns the player's balances of coins, largest first. */
+export async function balancesOf({ api, address }: Guest): Promise<readonly LeafNamed<"Balance">[]> {
+  return (await accountsByCoins(api, address)).flatMap((account) => balanceIn(account) ?? []);
+}
+
+/** True if the guest may move at a seat: it was taken by this browser's key, or given to it. */
+export const playsAt = ({ key }: Guest, seat: Seat): boolean =>
+  seat.owner === key || (seat.slot !== 0 && seat.key === key);
+
+/** Returns the sessions in which this browser plays. */
+export async function tablesOf(guest: Guest): Promise<readonly LedgerSession[]> {
+  const { api, account } = guest;
+  const sessions = await Promise.all((await api.sessionsOf(account.index)).map((index) => api.session(index)));
+  return sessions.flatMap((session) => (session?.players.some((seat) => playsAt(guest, seat)) ? [session] : []));
 }
 
 /** Pays out the player's finished games that no page has settled. */
-export async function collect({ api, account, address }: Guest): Promise<void> {
-  for (const index of await api.sessionsOf(address.toLowerCase())) {
-    // Refused while the game is running.
-    await account.settle({ index }).catch((error: unknown) => {
-      if (!(error instanceof SdkError) || error.code !== "LEDGER_REFUSED") throw error;
-    });
-  }
+export async function collect({ api, account }: Guest): Promise<void> {
+  // Refused while a game is running.
+  for (const index of await api.sessionsOf(account.index)) await account.settle({ index }).catch(ignoreRefusal);
+}
+
+export function ignoreRefusal(error: unknown): void {
+  if (!(error instanceof SdkError) || error.code !== "LEDGER_REFUSED") throw error;
 }
 
 /** Requests test coins; the server gives none to a player with enough. */
@@ -116,37 +161,69 @@ export async function askForCoins(server: Server, address: string): Promise<void
   await ask(server, "/sponsor/coins", { address });
 }
 
-async function openedAccount(
+/** Grants this browser's key a full budget. @param account The account, signed for by its owner at `address`. */
+async function grant(
   server: Server,
-  { testCoins }: ReadyNetwork,
-  api: SequencerApi,
-  signer: LedgerSigner,
-): Promise<LedgerAccount> {
-  const found = await ownAccount(api, signer.address);
-  if (found === undefined) {
-    if (!testCoins) throw new ServerError("NO_COINS");
-    await askForCoins(server, signer.address);
-  }
-  const account = found ?? (await ownAccount(api, signer.address));
-  if (account === undefined) throw new ServerError("NO_COINS");
-  return new LedgerAccount(api, account, signer);
+  network: ReadyNetwork,
+  keys: KeyStore,
+  { address, account }: Pick<Guest, "address" | "account">,
+): Promise<Guest> {
+  const accounts = await accountsByCoins(apiOf(server), address);
+  const kept = await keptSigner(network, address, keys);
+  // A key that is in use keeps its seats. One that was revoked is never granted again.
+  const signer =
+    kept !== undefined && accounts.some((each) => keyIn(each, kept)) ? kept : await newKey(network, address, keys);
+  const slots = accounts.find(({ index }) => index === account.index)?.keys ?? [];
+  const isFull =
+    slots.length === MAX_KEYS &&
+    slots.every((key) => ![ZeroAddress, signer.address.toLowerCase()].includes(key.address));
+  const [oldest] = slots.map(({ expiry }, i) => ({ expiry, slot: i + 1 })).sort((a, b) => Number(a.expiry - b.expiry));
+  await account.grantKey({
+    ...{ key: signer.address, expiry: await after(server, KEY_DAYS * DAY_SECONDS) },
+    ...{ scope: SCOPE.Games, gameId: 0n, asset: ASSET, budget: BUDGET },
+    ...(isFull && oldest !== undefined && { slot: oldest.slot }),
+  });
+  const entered = await returning(server, network, address, keys, account.index);
+  if (entered === undefined) throw new ServerError("KEY_NOT_GRANTED");
+  return entered;
 }
 
-/**
- * Returns the owner's account with a seat at a table, else the one with the most coins: strangers can open further,
- * nearly empty accounts for an address.
- */
-async function ownAccount(api: SequencerApi, address: string): Promise<number | undefined> {
-  const owner = address.toLowerCase();
-  const [accounts, sessions] = await Promise.all([api.accountsOf(owner), api.sessionsOf(owner)]);
-  const seated = sessions[0] === undefined ? undefined : await api.session(sessions[0]);
-  const [seat] = seated?.players.filter((player) => player.owner === owner) ?? [];
-  if (seat !== undefined) return seat.account;
-  const balances = accounts.flatMap((account) => account.balances).filter(({ asset }) => asset === ASSET);
-  return balances.reduce<LeafNamed<"Balance"> | undefined>(
-    (most, balance) => (most === undefined || balance.amount > most.amount ? balance : most),
-    undefined,
-  )?.account;
+async function keptSigner(network: ReadyNetwork, owner: string, keys: KeyStore): Promise<LedgerSigner | undefined> {
+  const text = await keys.get(nameOf(network));
+  const kept = text === undefined ? undefined : (JSON.parse(text) as KeptKey);
+  return kept?.owner === owner ? signerOf(network, kept.secret) : undefined;
 }
+
+/** Creates a key, and stores it before it is granted: a granted key that was lost would waste a slot. */
+async function newKey(network: ReadyNetwork, owner: string, keys: KeyStore): Promise<LedgerSigner> {
+  const secret = hexlify(crypto.getRandomValues(new Uint8Array(32)));
+  await keys.put(nameOf(network), JSON.stringify({ owner, secret } satisfies KeptKey));
+  return signerOf(network, secret);
+}
+
+/** Returns the leaf of the owner's richest account. */
+async function openedAccount(server: Server, { testCoins }: ReadyNetwork, owner: string): Promise<number> {
+  let [account] = await accountsByCoins(apiOf(server), owner);
+  if (account === undefined && testCoins) {
+    await askForCoins(server, owner);
+    [account] = await accountsByCoins(apiOf(server), owner);
+  }
+  if (account === undefined) throw new ServerError("NO_COINS");
+  return account.index;
+}
+
+/** Returns the owner's accounts with a balance of coins, richest first. */
+async function accountsByCoins(api: SequencerApi, owner: string): Promise<readonly LedgerHolder[]> {
+  const accounts = await api.accountsOf(owner.toLowerCase());
+  return accounts.filter(balanceIn).sort((a, b) => Number(coinsIn(b) - coinsIn(a)));
+}
+
+const balanceIn = ({ balances }: LedgerHolder): LeafNamed<"Balance"> | undefined =>
+  balances.find(({ asset }) => asset === ASSET);
+
+const coinsIn = (account: LedgerHolder): bigint => balanceIn(account)?.amount ?? 0n;
+
+const keyIn = ({ keys }: LedgerHolder, signer: LedgerSigner): LedgerHolder["keys"][number] | undefined =>
+  keys.find(({ address }) => address === signer.address.toLowerCase());
 
 const nameOf = ({ id }: ReadyNetwork): string => `game-key:${id}`;

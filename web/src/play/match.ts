@@ -1,17 +1,20 @@
-import { hexlify } from "ethers";
 import { SdkError } from "../../../sdk/errors";
 import type { LedgerSession } from "../../../sdk/layer2/sequencerApi";
-import type { Guest } from "./guest";
+import { STAKE } from "../coins";
+import { ignoreRefusal, tablesOf, type Guest } from "./guest";
+import { after } from "./layer1";
 import { ServerError, ask, type GameName, type ReadyNetwork, type Server } from "./network";
 import type { SessionId, ShownSession } from "../../../sdk/layer2/terms";
 
-/** Each player's stake, in wei. */
-export const STAKE = 10n ** 17n;
 /** Interval at which a waiting player renews the table in the lobby, where it expires after fifteen seconds. */
 export const KEEP_EVERY_MS = 5_000;
 
+/** Time for which a table waits for any opponent, and for a friend. Then the sequencer returns its stake. */
+const WAIT_SECONDS = { open: 300, invited: 900 } as const;
+/** Time for which a signed join is valid. */
+const JOIN_SECONDS = 120;
 const PLAYERS = 2;
-/** Time for a move: the shortest that layer 2 allows. */
+/** Time for a move: the shortest of a protected table. */
 const MOVE_SECONDS = 3_600;
 /**
  * Lifetime of a session: time for as many moves as the game can have, so that a losing player cannot run out the clock;
@@ -38,13 +41,13 @@ export function gameOf(network: ReadyNetwork, found: LedgerSession | undefined):
   const game = gameAt(network, found);
   if (game === undefined) return "unusual";
   if (found.phase !== "waiting") return "taken";
-  const { stake, seats, moveSeconds, lifeSeconds, state, items } = found;
+  const { stake, seats, moveSeconds, lifeSeconds, state, items, guests } = found;
   // The state of a waiting session is its setup.
   const isUsual = stake === STAKE && seats === PLAYERS && moveSeconds === MOVE_SECONDS && state === "0x";
-  return isUsual && items.length === 0 && lifeSeconds === LIFE_SECONDS[game] ? game : "unusual";
+  return isUsual && items.length + guests.length === 0 && lifeSeconds === LIFE_SECONDS[game] ? game : "unusual";
 }
 
-/** Joins a player who waits for any opponent. Resolves to the table; undefined if no player waits. */
+/** Joins a player who waits for any opponent. Resolves to the table; undefined if no player waits. Throws as `joinTable`. */
 export async function findTable(
   server: Server,
   network: ReadyNetwork,
@@ -52,24 +55,26 @@ export async function findTable(
   game: GameName,
 ): Promise<SessionId | undefined> {
   const { sessions } = await ask<{ readonly sessions: readonly number[] }>(server, `/lobby?game=${game}`);
+  const now = await after(server, 0);
   for (const session of sessions) {
     const found = await guest.api.session(session);
     if (found === undefined || gameOf(network, found) !== game || hasSeat(found, guest)) continue;
-    if (await joinTable(guest, found)) return found;
+    if (found.startBy > now && (await joinTable(server, guest, found))) return found;
   }
   return undefined;
 }
 
 /**
  * Joins a waiting table on the terms shown. Resolves to true if the guest has the seat, also if the answer to an
- * earlier attempt was lost; false if another player took it. Throws other errors.
+ * earlier attempt was lost; false if another player took it. Throws NONCE_MOVED if a join that was refused before has
+ * used its nonce: its stake may be at a table that the sequencer hides.
  */
-export async function joinTable(guest: Guest, session: ShownSession): Promise<boolean> {
+export async function joinTable(server: Server, guest: Guest, session: ShownSession): Promise<boolean> {
   try {
-    await guest.account.joinSession(session, guest.balance);
+    await guest.account.joinSession(session, guest.balance, await after(server, JOIN_SECONDS));
     return true;
   } catch (error) {
-    if (!(error instanceof SdkError)) throw error;
+    if (!(error instanceof SdkError) || error.code === "NONCE_MOVED") throw error;
     // The error may be misleading, so check who has the seat.
     const found = await guest.api.session(session);
     if (found?.phase === "waiting") throw error;
@@ -78,44 +83,39 @@ export async function joinTable(guest: Guest, session: ShownSession): Promise<bo
 }
 
 /** Opens a table and takes its first seat. Throws ServerError `NO_GAME` if the game is not listed on layer 2. */
-export async function openTable(network: ReadyNetwork, guest: Guest, game: GameName): Promise<SessionId> {
+export async function openTable(
+  server: Server,
+  network: ReadyNetwork,
+  guest: Guest,
+  game: GameName,
+  kind: keyof typeof WAIT_SECONDS = "open",
+): Promise<SessionId> {
   const gameId = BigInt(network.games[game] ?? 0);
   const leaf = (await guest.api.games()).find((each) => each.asset === 0 && each.gameId === gameId);
   if (leaf === undefined) throw new ServerError("NO_GAME");
-  const times = { moveSeconds: MOVE_SECONDS, lifeSeconds: LIFE_SECONDS[game] };
+  const times = {
+    moveSeconds: MOVE_SECONDS,
+    lifeSeconds: LIFE_SECONDS[game],
+    startBy: await after(server, WAIT_SECONDS[kind]),
+  };
   const terms = { game: leaf, stake: STAKE, players: PLAYERS, setup: new Uint8Array(), ...times };
   return (await guest.account.openSession(guest.balance, terms)).session;
 }
 
-/**
- * Renews a waiting table in the lobby, or (`isPrivate`) only for holders of its link. The server receives a signed
- * `SessionLeave`, so that it can free the seat after the player has gone and no opponent joins an absent player.
- */
-export async function keepTable(
-  server: Server,
-  guest: Guest,
-  { index: session, opening }: SessionId,
-  game: GameName,
-  isPrivate: boolean,
-): Promise<void> {
-  const leave = hexlify(await guest.account.signOnly({ kind: "SessionLeave", session, player: 0 }, { opening }));
-  await ask(server, "/lobby", { game, session, isPrivate, leave });
+/** Lists a waiting table in the lobby, or renews it there. */
+export async function keepTable(server: Server, { index: session }: SessionId, game: GameName): Promise<void> {
+  await ask(server, "/lobby", { game, session });
 }
 
-/** Leaves all tables at which the guest still waits for an opponent. */
+/** Leaves all tables at which this browser still waits for an opponent. */
 export async function leaveWaiting(guest: Guest): Promise<void> {
-  for (const session of await guest.api.sessionsOf(guest.address.toLowerCase())) {
-    const found = await guest.api.session(session);
-    const [seat] = found?.players.filter(({ account }) => account === guest.account.index) ?? [];
-    if (found?.phase !== "waiting" || seat === undefined) continue;
-    await guest.account.leaveSession(found, seat.player).catch((error: unknown) => {
-      // An opponent has just joined: the table now counts as open.
-      if (!(error instanceof SdkError) || error.code !== "LEDGER_REFUSED") throw error;
-    });
+  for (const found of await tablesOf(guest)) {
+    // Refused if an opponent has just joined: the table now counts as open.
+    if (found.phase === "waiting") await guest.account.leaveSession(found, guest.balance).catch(ignoreRefusal);
   }
 }
 
 /** True if the guest has a seat in the session. */
-export function hasSeat(found: LedgerSession | undefined, { account }: Pick<Guest, "account">): boolean {
-  return found?.players.some((player) => player.account === account.index) === true;
+function hasSeat(found: LedgerSession | undefined, { address }: Guest): boolean {
+  return found?.players.some(({ owner }) => owner === address.toLowerCase()) === true;
 }

@@ -89,9 +89,12 @@ export class Practice<View, Choice> {
       stake: 0n,
       isPaid: true,
       deadline: 0,
+      isExtended: false,
+      isElsewhere: false,
       isSending: false,
       silentSince: undefined,
       refusal: undefined,
+      delay: undefined,
     });
   }
 }

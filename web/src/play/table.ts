@@ -1,11 +1,13 @@
 import { getBytes } from "ethers";
 import { SdkError } from "../../../sdk/errors";
 import type { GameBoard, Secrets } from "../../../sdk/games/gameBoard";
-import type { Guest } from "./guest";
+import { ignoreRefusal, playsAt, type Guest } from "./guest";
 import type { SessionId } from "../../../sdk/layer2/terms";
 
 const POLL_MS = 500;
 const MOST_PAUSE_MS = 8_000;
+/** Refusals that pass: the move is sent again. */
+const DELAYS = ["NONCE_USED", "NONCE_AHEAD", "BUSY", "RATE_LIMITED", "WRONG_TIME"];
 
 /** A table as seen from one seat. */
 export interface TableView<View> {
@@ -20,19 +22,25 @@ export interface TableView<View> {
   readonly stake: bigint;
   /** True once the pot has been paid. */
   readonly isPaid: boolean;
-  /** Deadline of the next move, in Unix milliseconds. */
+  /** Deadline for an opponent to sit down, or for the next move, in Unix milliseconds. A move counts until a time-out. */
   readonly deadline: number;
+  /** True if the present turn was given again after its deadline. */
+  readonly isExtended: boolean;
+  /** True if the seat belongs to another session key than this browser's. */
+  readonly isElsewhere: boolean;
   /** True while this player's choice is being sent. */
   readonly isSending: boolean;
   /** Start of the server's silence, in Unix milliseconds; undefined while it answers. */
   readonly silentSince: number | undefined;
   /** Layer 2's code for the refusal of the last action. */
   readonly refusal: string | undefined;
+  /** Layer 2's code for the refusal of a move that is being sent again. */
+  readonly delay: string | undefined;
 }
 
 interface Wanted<Choice> {
   readonly choice: Choice;
-  /** Hash of its signed transaction, if no answer came. */
+  /** Hash of its signed transaction, if that was not acknowledged. */
   hash?: string;
 }
 
@@ -47,9 +55,12 @@ export class Table<View, Choice> {
     stake: 0n,
     isPaid: false,
     deadline: 0,
+    isExtended: false,
+    isElsewhere: false,
     isSending: false,
     silentSince: undefined,
     refusal: undefined,
+    delay: undefined,
   };
   private wanted: Wanted<Choice> | undefined;
   private isDue = false;
@@ -71,7 +82,8 @@ export class Table<View, Choice> {
       try {
         again = await this.step();
         failures = 0;
-        if (this.view.silentSince !== undefined) this.show({ silentSince: undefined });
+        if ((this.view.silentSince ?? this.view.delay) !== undefined)
+          this.show({ silentSince: undefined, delay: undefined });
       } catch (error) {
         failures++;
         this.explain(error);
@@ -96,8 +108,7 @@ export class Table<View, Choice> {
 
   /** Leaves a table without an opponent; the stake is returned. */
   async leave(): Promise<void> {
-    const { seat } = this.view;
-    if (seat !== undefined) await this.guest.account.leaveSession(this.session, seat);
+    await this.guest.account.leaveSession(this.session, this.guest.balance);
     this.wake();
   }
 
@@ -105,14 +116,19 @@ export class Table<View, Choice> {
   private async step(): Promise<boolean> {
     const found = await this.guest.api.session(this.session);
     if (found === undefined) return this.end();
-    const seat = found.players.find(({ account }) => account === this.guest.account.index)?.player;
+    const own = found.players.find(({ account }) => account === this.guest.account.index);
+    const seat = own?.player;
+    const isElsewhere = own !== undefined && !playsAt(this.guest, own);
+    if (isElsewhere) this.wanted = undefined;
     const common = {
       isSending: this.wanted !== undefined,
       seat,
       seats: found.seats,
       taken: found.players.length,
       stake: found.stake,
-      deadline: Number(found.deadline) * 1_000,
+      deadline: Number(found.phase === "waiting" ? found.startBy : found.deadline) * 1_000,
+      isExtended: found.extensions > 0,
+      isElsewhere,
     };
     if (found.phase === "waiting") {
       this.show({ phase: "waiting", ...common });
@@ -122,7 +138,7 @@ export class Table<View, Choice> {
     const isOver = this.board.result(game) !== undefined;
     this.show({ phase: isOver ? "over" : "playing", game, ...common });
     if (seat === undefined) return false;
-    return isOver ? this.settle() : this.move(game, seat);
+    return isOver ? this.settle() : !isElsewhere && this.move(game, seat);
   }
 
   private async move(game: View, seat: number): Promise<boolean> {
@@ -152,11 +168,14 @@ export class Table<View, Choice> {
     try {
       await this.guest.account.play(this.session, seat, move);
     } catch (error) {
-      if (error instanceof SdkError && this.wanted !== undefined) {
-        const { hash } = error.context;
-        if (error.code === "SIGNED_BEFORE") this.drop();
-        else if (error.code === "SEQUENCER_SILENT" && typeof hash === "string") this.wanted.hash = hash;
+      if (!(error instanceof SdkError)) throw error;
+      const { hash } = error.context;
+      if (error.code === "NONCE_MOVED") {
+        // A move without an acknowledgement was executed: this choice, or an earlier one.
+        if (hash === this.wanted?.hash) this.drop();
+        return true;
       }
+      if (this.wanted !== undefined && typeof hash === "string") this.wanted.hash = hash;
       throw error;
     }
     // Still shown as sent until the state contains the move.
@@ -190,11 +209,10 @@ export class Table<View, Choice> {
     if (!(error instanceof SdkError)) throw error;
     if (error.code === "LEDGER_REFUSED") {
       const refusal = String(error.context.error);
-      // Temporary refusals, which the next attempt resolves.
-      if (["NONCE_USED", "NONCE_AHEAD", "BUSY", "RATE_LIMITED"].includes(refusal)) return;
+      if (DELAYS.includes(refusal)) return this.show({ delay: refusal, silentSince: undefined });
       this.drop();
-      this.show({ refusal });
-    } else if (error.code === "SECRET_MISSING" || error.code === "NONCE_WENT_BACK") this.show({ refusal: error.code });
+      this.show({ refusal, delay: undefined });
+    } else if (error.code === "SECRET_MISSING") this.show({ refusal: error.code });
     else if (this.view.silentSince === undefined) this.show({ silentSince: Date.now() });
   }
 
@@ -223,7 +241,3 @@ export class Table<View, Choice> {
 }
 
 const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other);
-
-function ignoreRefusal(error: unknown): void {
-  if (!(error instanceof SdkError) || error.code !== "LEDGER_REFUSED") throw error;
-}

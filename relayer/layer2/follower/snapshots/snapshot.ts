@@ -2,9 +2,9 @@ import { createHash } from "node:crypto";
 import { open, rename } from "node:fs/promises";
 import { z } from "zod";
 import type { RollupTarget } from "../../../../protocol/layer2/batches/certificate";
-import { encodeLeaf } from "../../../../protocol/layer2/ledger/leaves";
+import { FREE_SEAT, encodeLeaf, type Seat } from "../../../../protocol/layer2/ledger/leaves";
 import type { Ledger } from "../../../../protocol/layer2/ledger/ledger";
-import { MAX_PLAYERS } from "../../../../protocol/layer2/transition/sessions";
+import { MAX_PLAYERS } from "../../../../protocol/layer2/transition/seats";
 import { MAX_STATE_BYTES } from "../../../../protocol/game/gameAnswer";
 import { toJson, uint64 } from "../../../../runtime/json";
 import { RelayerError } from "../../../../runtime/errors";
@@ -27,12 +27,12 @@ const WRITE_BYTES = 1_048_576;
 const LEAVES_AT_ONCE = 4_096;
 /** Most entries: more never wait for a batch. */
 const MAX_ENTRIES = 100_000;
-/** Longest leaf: a full session with the longest state. */
+/** Longest leaf: a full session with the longest state. Setup, guests and items of a waiting one are shorter. */
 const MAX_LEAF_BYTES = encodeLeaf({
   kind: "Session",
   ...{ game: 0, stake: 0n, players: MAX_PLAYERS, joined: 0, phase: 0, moveSeconds: 0, lifeSeconds: 0 },
-  ...{ deadline: 0n, endsBy: 0n, items: [], moveNonces: new Array<bigint>(MAX_PLAYERS).fill(0n), opening: 0n },
-  ...{ balances: new Array<number>(MAX_PLAYERS).fill(0) },
+  ...{ deadline: 0n, endsBy: 0n, items: [], opening: 0n, startBy: 0n, extensions: 0, guests: new Uint8Array() },
+  seats: new Array<Seat>(MAX_PLAYERS).fill(FREE_SEAT),
   state: new Uint8Array(MAX_STATE_BYTES),
 }).length;
 

@@ -1,5 +1,6 @@
 import { hexlify } from "ethers";
 import type { Leaf, LeafOf } from "../../../../protocol/layer2/ledger/leaves";
+import { same } from "../../../../protocol/layer2/transition/authority";
 import { RUNNING } from "../../../../protocol/layer2/ledger/leaves";
 import type { Change } from "../execution/draft";
 import type { SubmissionResult } from "../intake/intake";
@@ -51,8 +52,8 @@ export function resultJson(result: SubmissionResult, statusOf: (batch: bigint) =
 
 export const busyMessage = refused("BUSY").message;
 
-/** Most accounts in a list, and most balances of each: together as many leaves as a page has. */
-const MOST_LISTED = 16;
+/** Most accounts of each sort in a list (`OwnerIndex.mainAccountsOf`), and most balances of each. */
+const [MOST_ACCOUNTS, MOST_BALANCES] = [8, 16];
 
 /** JSON of an account with its first `limit` balances; undefined if there is none. Only its owner can open balances. */
 export function accountJson({ leaf, index }: PendingState, account: number, limit: number): JsonValue | undefined {
@@ -65,22 +66,20 @@ export function accountJson({ leaf, index }: PendingState, account: number, limi
   };
 }
 
-/**
- * JSON of an owner's accounts: first those that have signed something, which strangers cannot bring about, then the
- * oldest ones.
- */
+/** JSON of an owner's main accounts. */
 export function accountsJson(state: PendingState, owner: Uint8Array): readonly JsonValue[] {
-  const page = { after: 0, limit: MOST_LISTED };
-  const leaves = new Set([...state.index.signedAccountsOf(owner, page), ...state.index.leavesOf(owner, page)]);
-  const accounts = [...leaves].filter((each) => state.leaf(each)?.kind === "Account").slice(0, MOST_LISTED);
-  return accounts.map((account) => accountJson(state, account, MOST_LISTED) as JsonValue);
+  const accounts = state.index.mainAccountsOf(owner, MOST_ACCOUNTS);
+  return accounts.map((account) => accountJson(state, account, MOST_BALANCES) as JsonValue);
 }
 
 /** JSON of a session with its game and players, and its deadlines in Unix seconds; undefined if there is none. */
 export function sessionJson({ leaf, halt }: PendingState, index: number): JsonValue | undefined {
   const session = leaf(index);
   if (session?.kind !== "Session") return undefined;
-  const { stake, moveSeconds, lifeSeconds, opening, state, items, balances, players } = session;
+  const { stake, moveSeconds, lifeSeconds, opening, startBy, extensions, state, items, seats, players } = session;
+  const guests = Array.from({ length: session.guests.length / 20 }, (_, i) =>
+    session.guests.subarray(20 * i, 20 * (i + 1)),
+  );
   const [deadline, endsBy] = [session.deadline, session.endsBy].map((time) =>
     time === 0n ? 0n : unixTime(halt, time),
   );
@@ -90,13 +89,24 @@ export function sessionJson({ leaf, halt }: PendingState, index: number): JsonVa
     phase: PHASES[session.phase === RUNNING ? 1 : 0],
     game: leafJson(session.game, game),
     seats: players,
-    ...(jsonOf({ stake, moveSeconds, lifeSeconds, deadline, endsBy, opening, state, items }) as object),
-    players: balances.flatMap((balance, player): JsonValue[] => {
-      const held = balance === 0 ? undefined : leaf(balance);
-      const account = held?.kind === "Balance" ? leaf(held.account) : undefined;
-      if (held?.kind !== "Balance" || account?.kind !== "Account") return [];
-      const { owner, key } = account;
-      return [{ player, balance, account: held.account, owner: hexlify(owner), key: hexlify(key) }];
+    ...(jsonOf({
+      stake,
+      moveSeconds,
+      lifeSeconds,
+      deadline,
+      endsBy,
+      opening,
+      startBy,
+      extensions,
+      guests,
+      state,
+      items,
+    }) as object),
+    players: seats.slice(0, session.joined).map(({ balance, key, nonce }, player) => {
+      const { account } = leaf(balance) as LeafOf<"Balance">;
+      const { owner, keys } = leaf(account) as LeafOf<"Account">;
+      const slot = keys.findIndex(({ address, expiry }) => expiry !== 0n && same(address, key)) + 1;
+      return jsonOf({ player, balance, account, owner, key, slot, nonce });
     }),
   };
 }

@@ -1,9 +1,11 @@
 import type { FastifyInstance } from "fastify";
+import { rollupDomain } from "../../../../protocol/layer2/batches/certificate";
 import type { DataRoute } from "../../../config/config";
 import type { Sequencer } from "../sequencer";
 import { allowPages } from "./allowPages";
 import { batchRoutes, type ChainArchive } from "./batchRoutes";
 import { jsonOf } from "./leafJson";
+import { loanRoutes } from "./loanRoutes";
 import { stateOf, stateRoutes } from "./stateRoutes";
 import type { SubmissionRate } from "./submissionRate";
 import { transactionRoutes } from "./transactionRoutes";
@@ -12,7 +14,8 @@ export interface RollupApiDeps {
   readonly chainId: bigint;
   readonly rollup: string;
   readonly mode: DataRoute;
-  readonly sequencer: Pick<Sequencer, "intake" | "state" | "progress" | "receipts" | "batch">;
+  readonly fastStakes: ReadonlyMap<number, bigint>;
+  readonly sequencer: Pick<Sequencer, "intake" | "state" | "progress" | "receipts" | "batch" | "shares">;
   readonly archive?: ChainArchive;
 }
 
@@ -33,6 +36,7 @@ export function addRollupRoutes(api: FastifyInstance, deps: RollupApiDeps, rate:
       chainId: chainId.toString(),
       rollup,
       mode,
+      fastStakes: [...deps.fastStakes].map(([asset, stake]) => ({ asset, stake: stake.toString() })),
       pending: {
         batch: (engine.sealed + 1n).toString(),
         ...(open !== undefined && { time: open.header.time.toString() }),
@@ -45,6 +49,7 @@ export function addRollupRoutes(api: FastifyInstance, deps: RollupApiDeps, rate:
   });
 
   transactionRoutes(api, sequencer, rate);
+  loanRoutes(api, sequencer.shares, rollupDomain({ chainId, rollup }), rate);
   stateRoutes(api, sequencer);
   batchRoutes(api, sequencer, archive);
 }

@@ -130,12 +130,13 @@ export class Layer2Socket implements SocketHandler {
   private async answer(client: Client, text: string): Promise<JsonValue> {
     let id: string | number | null = null;
     try {
+      const { sequencer, rate } = this.deps;
+      const paid = rate.requireText(client.source, text);
       const given = JSON.parse(text) as { readonly id?: unknown };
       if (typeof given?.id === "string" || typeof given?.id === "number") id = given.id;
       const message = clientMessage.parse(given);
       if ("submit" in message) {
-        const { sequencer, rate } = this.deps;
-        rate.require(client.source, message.submit.length);
+        rate.require(client.source, message.submit.length - paid);
         const results = await sequencer.intake.submit(client.source, message.submit);
         return { id, results: results.map((result) => resultJson(result, this.statusOf)) };
       }

@@ -1,4 +1,5 @@
-import { getBytes, isAddress, isHexString } from "ethers";
+import { ZeroAddress, getBytes, isHexString } from "ethers";
+import { MAX_KEYS } from "../../../../protocol/layer2/transactions/transactions";
 import { z } from "zod";
 
 /** Most transactions per submission. */
@@ -17,7 +18,7 @@ const hex = z
 
 export const addressBytes = z
   .string()
-  .refine((value) => isAddress(value), "give a 20-byte address")
+  .refine((value) => isHexString(value, 20), "give a 20-byte address, 0x-prefixed")
   .transform((value) => getBytes(value.toLowerCase()));
 
 export const hash = z
@@ -44,20 +45,35 @@ export const indexParams = z.strictObject({ index: leafIndex });
 export const hashParams = z.strictObject({ hash });
 export const addressParams = z.strictObject({ address: addressBytes });
 export const page = z.strictObject({ after: leafIndex.default(0), limit: wholeNumber(PAGE).default(PAGE) });
-export const ownedQuery = page.extend({ kind: z.literal("Exit", "give Exit, or no kind").optional() });
-export const sessionsQuery = page.extend({ owner: addressBytes });
-export const offersQuery = page.extend({
-  id: z
-    .string()
-    .regex(/^[0-9]{1,78}$/, "give a decimal integer")
-    .transform((value) => BigInt(value)),
-});
+export const nonceQuery = z.strictObject({ slot: wholeNumber(MAX_KEYS).default(0) });
+const itemId = z
+  .string()
+  .regex(/^[0-9]{1,78}$/, "give a decimal integer")
+  .transform((value) => BigInt(value));
+export const offersQuery = page.extend({ id: itemId });
+export const marketsQuery = z.strictObject({ id: itemId });
 export const proofQuery = z.strictObject({ at: z.enum(["posted", "final"], "give posted or final").default("final") });
 
 const uint64 = z
   .string()
   .regex(/^(0|[1-9][0-9]{0,19})$/, "give a decimal integer")
   .transform((value) => BigInt(value));
+
+export const signedLoan = z
+  .strictObject({
+    borrower: z
+      .string()
+      .regex(/^0x[0-9a-fA-F]{40}$/, "give a 20-byte address, 0x-prefixed")
+      .toLowerCase(),
+    gameId: uint64,
+    shareBps: z.int("give basis points").min(1, "give at least 1").max(10_000, "give at most 10000"),
+    until: uint64,
+    signature: z.string().max(132, "give 64 or 65 bytes of hex"),
+  })
+  .refine(
+    ({ borrower, gameId }) => (borrower === ZeroAddress) !== (gameId === 0n),
+    "give either a borrower or a gameId, and zero for the other",
+  );
 
 export const batchParams = z.strictObject({ number: uint64 });
 export const segmentParams = z.strictObject({ number: uint64, segment: wholeNumber(65_535) });

@@ -1,12 +1,13 @@
 import type { FastifyInstance } from "fastify";
 import { hexlify } from "ethers";
 import { encodeLeaf, type Leaf } from "../../../../protocol/layer2/ledger/leaves";
+import { counterOf } from "../../../../protocol/layer2/transactions/signing";
 import { HttpError, notFound, parseRequest } from "../../../../runtime/http/httpError";
 import type { Sequencer } from "../sequencer";
 import type { Page } from "../execution/ownerIndex";
 import { accountJson, accountsJson, busyMessage, sessionJson } from "./apiJson";
 import { leafJson } from "./leafJson";
-import { PAGE, addressParams, indexParams, offersQuery, ownedQuery, page, sessionsQuery } from "./requestMessages";
+import { PAGE, addressParams, indexParams, marketsQuery, nonceQuery, offersQuery, page } from "./requestMessages";
 
 /** Returns the pending state; throws BUSY while the sequencer recovers it. */
 export function stateOf({ state }: Pick<Sequencer, "state">): NonNullable<Sequencer["state"]> {
@@ -42,7 +43,9 @@ export function stateRoutes(api: FastifyInstance, sequencer: Pick<Sequencer, "in
     const { index } = parseRequest(indexParams, request.params);
     const leaf = leafAt(index);
     if (leaf.kind !== "Account") throw notFound("NOT_AN_ACCOUNT", `leaf ${index} is no account but ${leaf.kind}`);
-    return { account: index, nonce: sequencer.intake.nextNonce(index, leaf.nonce).toString() };
+    const { slot } = parseRequest(nonceQuery, request.query);
+    const current = (slot === 0 ? leaf : leaf.keys[slot - 1])?.nonce ?? 0n;
+    return { account: index, slot, nonce: sequencer.intake.nextNonce(counterOf(index, slot), current).toString() };
   });
 
   api.get("/rollup/accounts/:index", async (request) => {
@@ -59,15 +62,25 @@ export function stateRoutes(api: FastifyInstance, sequencer: Pick<Sequencer, "in
     return session;
   });
 
-  api.get("/rollup/sessions", async (request) => {
-    const { owner, ...query } = parseRequest(sessionsQuery, request.query);
-    const { found, ...next } = pageOf(query, (part) => stateOf(sequencer).index.sessionsOf(owner, part));
+  api.get("/rollup/accounts/:index/sessions", async (request) => {
+    const { index } = parseRequest(indexParams, request.params);
+    const query = parseRequest(page, request.query);
+    const { found, ...next } = pageOf(query, (part) => stateOf(sequencer).index.sessionsOf(index, part));
     return { sessions: found, ...next };
   });
 
   api.get("/rollup/games", async () => ({
     games: stateOf(sequencer).index.games.map((index) => leafJson(index, leafAt(index))),
   }));
+
+  api.get("/rollup/markets", async (request) => {
+    const { id } = parseRequest(marketsQuery, request.query);
+    return {
+      markets: stateOf(sequencer)
+        .index.marketsOf(id)
+        .map((index) => leafJson(index, leafAt(index))),
+    };
+  });
 
   ownerRoutes(api, sequencer);
 }
@@ -93,10 +106,17 @@ function ownerRoutes(api: FastifyInstance, sequencer: Pick<Sequencer, "state">):
 
   api.get("/rollup/owners/:address", async (request) => {
     const { address } = parseRequest(addressParams, request.params);
-    const { kind, ...query } = parseRequest(ownedQuery, request.query);
-    const { index } = stateOf(sequencer);
-    const read = (part: Page) => (kind === "Exit" ? index.exitsOf(address, part) : index.leavesOf(address, part));
-    return { owner: hexlify(address), ...leafPage(query, read) };
+    const query = parseRequest(page, request.query);
+    return {
+      owner: hexlify(address),
+      ...leafPage(query, (part) => stateOf(sequencer).index.accountsOf(address, part)),
+    };
+  });
+
+  api.get("/rollup/owners/:address/exits", async (request) => {
+    const { address } = parseRequest(addressParams, request.params);
+    const query = parseRequest(page, request.query);
+    return { owner: hexlify(address), ...leafPage(query, (part) => stateOf(sequencer).index.exitsOf(address, part)) };
   });
 
   api.get("/rollup/owners/:address/accounts", async (request) => {

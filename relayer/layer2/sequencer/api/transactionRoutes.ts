@@ -1,5 +1,5 @@
 import type { FastifyInstance } from "fastify";
-import { TRANSACTIONS, readTransaction } from "../../../../protocol/layer2/transactions/transactions";
+import { readSigned } from "../../../../protocol/layer2/transactions/transactions";
 import { WireReader } from "../../../../protocol/layer2/wireFormat";
 import { clientAddress } from "../../../../runtime/http/clientAddress";
 import { HttpError, notFound, parseRequest } from "../../../../runtime/http/httpError";
@@ -45,10 +45,7 @@ function splitTransactions(bytes: Uint8Array): readonly Uint8Array[] {
   const found: Uint8Array[] = [];
   while (reader.left > 0) {
     const start = reader.offset;
-    const transaction = readTransaction(reader);
-    const signatures =
-      transaction === undefined ? undefined : reader.take(64 * TRANSACTIONS[transaction.kind].signatures);
-    if (signatures === undefined || found.length === MAX_SUBMITTED) {
+    if (readSigned(reader) === undefined || found.length === MAX_SUBMITTED) {
       const problem = found.length === MAX_SUBMITTED ? `more than ${MAX_SUBMITTED} transactions` : "no transaction";
       throw new HttpError(400, "BAD_REQUEST", `${problem} at byte ${start}: none was accepted`);
     }

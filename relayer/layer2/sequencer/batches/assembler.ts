@@ -41,8 +41,7 @@ export class Assembler {
   /** Executes a transaction in the open batch; undefined if the batch must be sealed first. */
   async add({ signed, bytes }: Prepared, mostLeaves?: number): Promise<Execution | undefined> {
     const { engine, limits } = this;
-    const bodyBytes = bytes.length - 64 * signed.signatures.length;
-    const fit = fitOf(engine, signed, bodyBytes, limits);
+    const fit = fitOf(engine, signed, bytes.length, limits);
     if (fit === "seal") return undefined;
     if (fit === "cut") {
       engine.cut();

@@ -2,7 +2,6 @@ import { MAX_SEGMENT_BODY, type PostedSegment } from "../../../../protocol/layer
 import { MAX_BLOB_BODY, SLOTS_PER_BLOB } from "../../../../protocol/layer2/batches/blobs";
 import { MAX_IN_SEGMENT, METER, SEGMENT_METER } from "../../../../protocol/layer2/batches/meter";
 import type { SignedTransaction } from "../../../../protocol/layer2/transactions/transactions";
-import { TRANSACTIONS } from "../../../../protocol/layer2/transactions/transactions";
 import type { DataRoute } from "../../../config/config";
 import type { Engine } from "../execution/engine";
 import { MICROS, savedMicros, type WorkTerms } from "../../../../protocol/layer2/batches/workClock";
@@ -40,7 +39,7 @@ const HEAVIEST_ENTRIES = Math.floor(SEGMENT_METER / Math.max(...Object.values(ME
 const HEAVIEST_ENTRY_GAS = BigInt(2 * MAX_CALL_GAS);
 const MOST_RULES_MICROS = 60n * MICROS;
 /** Old entries that layer 1 requires of a batch: `Rollup.MAX_FORCED`. */
-const MAX_FORCED = 128;
+export const MAX_FORCED = 128;
 
 type HardLimits = Pick<BatchLimits, "bytes" | "segments" | "segmentBytes" | "entries">;
 
@@ -87,14 +86,10 @@ export function fitsIn(route: Exclude<DataRoute, "cheapest">, segments: readonly
 /** Action needed before something can be added. */
 export type Fit = "fits" | "cut" | "seal";
 
-const signedBytes = (bodyBytes: number, { transaction }: SignedTransaction): number =>
-  bodyBytes + 64 * TRANSACTIONS[transaction.kind].signatures;
-
-/** Checks whether a transaction with a body of this length fits into the open segment and batch. */
-export function fitOf(engine: Engine, signed: SignedTransaction, bodyBytes: number, limits: BatchLimits): Fit {
+/** Checks whether a transaction of this length fits into the open segment and batch. */
+export function fitOf(engine: Engine, signed: SignedTransaction, bytes: number, limits: BatchLimits): Fit {
   const batch = engine.open;
   if (batch === undefined) return "seal";
-  const bytes = signedBytes(bodyBytes, signed);
   const { segment } = batch;
   if (batch.transactions >= limits.transactions || batch.gas > limits.gas) return "seal";
   if (batch.bytes + SEGMENT_OVERHEAD * (batch.segments + 2) + bytes + 1 > limits.bytes) return "seal";

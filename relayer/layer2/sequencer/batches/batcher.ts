@@ -102,7 +102,7 @@ export class Batcher {
     });
   }
 
-  /** Compares the latest batch on chain with the sealed ones; throws FOREIGN_BATCH if another one is in its place. */
+  /** Compares the latest batch on chain with the sealed ones; throws RebaseNeeded if another one is in its place. */
   private async compare(head: ChainHead, signal: AbortSignal): Promise<void> {
     const before = this.latest;
     if (head.number < this.latest) {
@@ -132,15 +132,15 @@ export class Batcher {
   }
 
   /**
-   * Error for a batch on chain that is not from this log. The operator is needed only if a quorum has a foreign batch
+   * Error for a batch on chain that is not from this log. It counts only if a quorum has it
    * in a final block: a single endpoint may lie, be behind, or show a block that a reorg removes.
    */
-  private async strange({ number }: ChainHead, signal: AbortSignal): Promise<RelayerError> {
+  private async strange({ number }: ChainHead, signal: AbortSignal): Promise<Error> {
     const settled = await this.chain.settled(signal);
     const own = this.sealed.get(settled.number);
     const isForeign =
       own === undefined ? settled.number > this.latest : !(await this.chain.isPosted(own, settled, signal));
-    return isForeign ? foreign(settled.number, settled.hash) : notFinal(number);
+    return isForeign ? new RebaseNeeded(`batch ${settled.number} is not from this log`) : notFinal(number);
   }
 
   /** Drops batches that no reorg can bring back. */
@@ -152,15 +152,6 @@ export class Batcher {
       this.known.delete(number);
     }
   }
-}
-
-export function foreign(number: bigint, hash: Uint8Array): RelayerError {
-  return new RelayerError(
-    "FOREIGN_BATCH",
-    `batch ${number} on layer 1 is not from this log: another sequencer posts, or this log is an old copy. Stop the other one, ` +
-      "then start with rollup.sequencer.takeOver: true, which continues from the chain and keeps the transactions acknowledged here",
-    { alert: true, context: { number, hash: hexlify(hash) } },
-  );
 }
 
 /** Retriable error for a foreign batch in a block that is not final. */

@@ -12,8 +12,13 @@ import type { Engine, SealedBatch } from "../execution/engine";
 import type { SettledWork } from "../sequencerPorts";
 import { entriesFor } from "./batchLimits";
 
-/** Time of both clocks that only stakers, sponsored games and the queue may use. */
-const RESERVED_SECONDS = 60n;
+/** A transaction's claim on the clocks: none, that of a stake or a sponsor, or that of a seat's reserved move. */
+export type Priority = "free" | "paid" | "seat";
+
+/** Seconds by which a transaction may run the work clock ahead. */
+const AHEAD_SECONDS: Readonly<Record<Priority, bigint>> = { free: 0n, paid: 60n, seat: 120n };
+/** Time of the growth clock that free transactions leave to the others. */
+const KEPT_GROWTH_SECONDS = 60n;
 
 /**
  * The sequencer's copy of layer 1's clocks: their values at a final block, plus all later batches of its own as if they
@@ -45,14 +50,26 @@ export class WorkBudget {
 
   /**
    * Returns the number of leaves that the next transaction may create; undefined if there is no time for any
-   * transaction. Only favoured work makes batches wait, and leaves never do.
+   * transaction of this priority. Free work never makes batches wait, and leaves never do.
    */
-  allowance({ ledger, open }: Engine, favoured: boolean): number | undefined {
+  allowance({ ledger, open }: Engine, priority: Priority): number | undefined {
     const load = loadOf(ledger, open?.header.entries.length ?? 0, (open?.segments ?? 0) + 1);
     const { busyUntil, grownUntil } = this.after(load);
-    const until = this.settled.now - (favoured ? 0n : RESERVED_SECONDS);
-    if (busyUntil > (until + RESERVED_SECONDS) * MICROS) return undefined;
+    const { now } = this.settled;
+    if (busyUntil > (now + AHEAD_SECONDS[priority]) * MICROS) return undefined;
+    const until = now - (priority === "free" ? KEPT_GROWTH_SECONDS : 0n);
     return Math.max(0, Number((until * MILLIS - grownUntil) / this.terms.rates.leafMillis));
+  }
+
+  /**
+   * Returns the milliseconds for which a batch that has just consumed its entries stays open while more wait: none if
+   * the work clock has time, else twice what they took. So the queue and the tables each have half of a busy clock.
+   */
+  holdMs(engine: Engine): number {
+    if (engine.open === undefined || this.allowance(engine, "free") !== undefined) return 0;
+    const { batchMicros, segmentMicros, gasPerMicro } = this.terms.rates;
+    const { segments, gas } = engine.open;
+    return Number((2n * (batchMicros + BigInt(segments + 1) * segmentMicros + gas / gasPerMicro)) / MILLIS);
   }
 
   /**

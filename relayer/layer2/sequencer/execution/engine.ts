@@ -7,8 +7,7 @@ import { METER, meterOf } from "../../../../protocol/layer2/batches/meter";
 import { RESULT, type Result } from "../../../../protocol/layer2/transition/result";
 import type { Asking, RulesAnswer, RulesCall } from "../../../../protocol/layer2/transition/rulesCall";
 import {
-  encodeTransaction,
-  placedAt,
+  encodeSigned,
   type SignedTransaction,
   type TransactionDigests,
 } from "../../../../protocol/layer2/transactions/transactions";
@@ -213,12 +212,12 @@ export class Engine {
   async execute(signed: SignedTransaction, mostLeaves = Infinity): Promise<Execution> {
     const batch = this.requireOpen();
     const { segment, header, context } = batch;
-    const { transaction, signatures } = signed;
+    const { transaction, signature } = signed;
     const draft = new Draft(this.ledger);
     const step = {
       view: draft,
       transaction,
-      authority: { signatures },
+      signature,
       at: signed.at,
       clock: header.time,
       queue: batch.queue,
@@ -324,17 +323,4 @@ function requireEntry(bytes: Uint8Array): NonNullable<ReturnType<typeof decodeEn
   const entry = decodeEntry(bytes);
   if (entry === undefined) throw new TypeError("malformed queue entry");
   return entry;
-}
-
-/** Encodes a transaction as in a segment. */
-export function encodeSigned({ transaction, signatures, at }: SignedTransaction): Uint8Array {
-  const head = encodeTransaction(transaction);
-  const bytes = new Uint8Array(head.length + signatures.reduce((sum, { length }) => sum + length, 0));
-  bytes.set(head, 0);
-  let offset = head.length;
-  for (const signature of signatures) {
-    bytes.set(signature, offset);
-    offset += signature.length;
-  }
-  return at === undefined ? bytes : placedAt(at, bytes);
 }

@@ -1,4 +1,4 @@
-import { isFree } from "../../../../protocol/layer2/transition/sessions";
+import { isFree } from "../../../../protocol/layer2/transition/seats";
 import { AT_BYTES, placedAt } from "../../../../protocol/layer2/transactions/transactions";
 import type { Clock } from "../../../../runtime/ports";
 import type { Prepared } from "../batches/assembler";

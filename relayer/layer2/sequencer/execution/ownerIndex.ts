@@ -1,5 +1,6 @@
 import { same } from "../../../../protocol/layer2/transition/authority";
-import type { Leaf } from "../../../../protocol/layer2/ledger/leaves";
+import { itemOf } from "../../../../protocol/game/assetId";
+import { NO_ADDRESS, type Leaf, type LeafOf, type SessionKey } from "../../../../protocol/layer2/ledger/leaves";
 import type { Change } from "./draft";
 
 /** Map key of an address. */
@@ -58,15 +59,23 @@ function lowerBound(list: readonly number[], index: number): number {
   return low;
 }
 
+/** Balances of an account that count for its rank: a change of its owner moves them all. */
+const RANKED: Page = { after: 0, limit: 16 };
+const MAX_MAGNITUDE = 128;
+
+/** Whole part of an amount's binary logarithm; -Infinity for zero. */
+const magnitudeOf = (amount: bigint): number => Math.floor(Math.log2(Number(amount)));
+
 /** True if a changed leaf stays in the lists that it is in: nearly always, so that transactions seldom search lists. */
 function isListedAlike(before: Leaf, after: Leaf): boolean {
+  if (before.kind === "Balance" && after.kind === "Balance")
+    return magnitudeOf(before.amount) === magnitudeOf(after.amount);
   if (before.kind === "Account" && after.kind === "Account") {
-    const [had, has] = [before.keyExpiry !== 0n, after.keyExpiry !== 0n];
-    return (before.nonce === 0n) === (after.nonce === 0n) && had === has && (!has || same(before.key, after.key));
+    const isSameKey = ({ address }: SessionKey, slot: number): boolean =>
+      same(address, before.keys[slot]?.address ?? NO_ADDRESS);
+    return same(before.owner, after.owner) && after.keys.every(isSameKey);
   }
-  if (before.kind === "Session" && after.kind === "Session") {
-    return before.balances.every((balance, seat) => balance === after.balances[seat]);
-  }
+  if (before.kind === "Session" && after.kind === "Session") return before.joined === after.joined;
   if (before.kind === "Item" && after.kind === "Item") {
     return before.account === after.account && (before.offer === undefined) === (after.offer === undefined);
   }
@@ -75,24 +84,30 @@ function isListedAlike(before: Leaf, after: Leaf): boolean {
 
 /** Reads the indexed state. */
 type ReadLeaf = (index: number) => Leaf | undefined;
+type Way = "add" | "remove";
 
 /**
- * Leaves by owner, account and key. The ledger itself only stores each leaf's account. Strangers can add to the leaves of
- * an owner, the items of an account and the accounts of a key, but to no other list of a player.
+ * Leaves by owner, account and key. The ledger itself only stores each leaf's account. Strangers can add to the accounts
+ * of an owner, the items of an account and the accounts of a key, but to no other list of a player.
  */
 export class OwnerIndex {
-  private readonly leaves = new Lists<string>();
-  /** Accounts that have signed something, by owner. */
-  private readonly signed = new Lists<string>();
+  private readonly accounts = new Lists<string>();
+  /** Accounts that have a session key, by owner. */
+  private readonly keyed = new Lists<string>();
+  /** Balances by owner, asset and magnitude. */
+  private readonly ranks = new Lists<string>();
+  /** Assets of which some balance has held anything. */
+  private readonly assets = new Set<number>();
   private readonly exits = new Lists<string>();
-  private readonly sessions = new Lists<string>();
   private readonly keys = new Lists<string>();
   /** By account. */
   private readonly balances = new Lists<number>();
+  private readonly sessions = new Lists<number>();
   /** Items and allowances by account. */
   private readonly items = new Lists<number>();
   /** Items with an offer, by id. */
   private readonly offers = new Lists<bigint>();
+  private readonly markets = new Lists<bigint>();
   private readonly gameLeaves = new Lists<"all">();
 
   /** @param leaf Reads the newest state, which has the changes already. */
@@ -103,13 +118,19 @@ export class OwnerIndex {
       if (before !== undefined && after !== undefined && isListedAlike(before, after)) continue;
       if (before !== undefined) this.link(index, before, "remove");
       if (after !== undefined) this.link(index, after, "add");
+      if (before?.kind !== "Account" || after?.kind !== "Account" || same(before.owner, after.owner)) continue;
+      for (const balance of this.balancesOf(index, RANKED)) {
+        this.rank(balance, this.leaf(balance) as LeafOf<"Balance">, before.owner, "remove");
+        this.rank(balance, this.leaf(balance) as LeafOf<"Balance">, after.owner, "add");
+      }
     }
   }
 
   /** Rebuilds the index from all leaves. @param visit Gets each of them, empty ones too. */
   rebuild(nextLeaf: number, visit?: (index: number, leaf: Leaf | undefined) => void): void {
-    const { leaves, signed, exits, sessions, keys, balances, items, offers, gameLeaves } = this;
-    for (const lists of [leaves, signed, exits, sessions, keys, balances, items, offers, gameLeaves]) lists.clear();
+    const { accounts, keyed, ranks, exits, sessions, keys, balances, items, offers, markets, gameLeaves } = this;
+    for (const lists of [accounts, keyed, ranks, exits, sessions, keys, balances, items, offers, markets, gameLeaves])
+      lists.clear();
     for (let index = 1; index < nextLeaf; index++) {
       const found = this.leaf(index);
       if (found !== undefined) this.link(index, found, "add");
@@ -121,26 +142,31 @@ export class OwnerIndex {
     return this.gameLeaves.page("all", { after: 0, limit: Infinity });
   }
 
-  /** Accounts of an owner and all that they hold, and exits. */
-  leavesOf(owner: Uint8Array, page: Page): readonly number[] {
-    return this.leaves.page(addressKey(owner), page);
+  accountsOf(owner: Uint8Array, page: Page): readonly number[] {
+    return this.accounts.page(addressKey(owner), page);
   }
 
-  /** Accounts of an owner that have signed something. */
-  signedAccountsOf(owner: Uint8Array, page: Page): readonly number[] {
-    return this.signed.page(addressKey(owner), page);
+  /**
+   * Accounts of an owner that matter, at most `limit` of each sort: those with a session key, which strangers cannot
+   * bring about; the richest in each asset, to within a factor of two; the oldest.
+   */
+  mainAccountsOf(owner: Uint8Array, limit: number): readonly number[] {
+    const first = { after: 0, limit };
+    const richest = [...this.assets].sort((a, b) => a - b).flatMap((asset) => this.richest(owner, asset, limit));
+    return [...new Set([...this.keyed.page(addressKey(owner), first), ...richest, ...this.accountsOf(owner, first)])];
   }
 
+  /** Withdrawals that an owner has made. */
   exitsOf(owner: Uint8Array, page: Page): readonly number[] {
     return this.exits.page(addressKey(owner), page);
   }
 
-  /** Sessions in which an owner's accounts have a seat. */
-  sessionsOf(owner: Uint8Array, page: Page): readonly number[] {
-    return this.sessions.page(addressKey(owner), page);
+  /** Sessions in which an account has a seat. */
+  sessionsOf(account: number, page: Page): readonly number[] {
+    return this.sessions.page(account, page);
   }
 
-  /** Accounts whose session key is `key`. */
+  /** Accounts that have the session key `key`. */
   accountsOfKey(key: Uint8Array, page: Page): readonly number[] {
     return this.keys.page(addressKey(key), page);
   }
@@ -159,45 +185,61 @@ export class OwnerIndex {
     return this.offers.page(id, page);
   }
 
-  private link(index: number, leaf: Leaf, way: "add" | "remove"): void {
+  /** Markets of an item or of one of its pieces: at most one for each asset. */
+  marketsOf(id: bigint): readonly number[] {
+    return this.markets.page(itemOf(id), { after: 0, limit: Infinity });
+  }
+
+  private richest(owner: Uint8Array, asset: number, limit: number): readonly number[] {
+    const found: number[] = [];
+    const key = addressKey(owner);
+    for (let magnitude = MAX_MAGNITUDE; magnitude >= 0 && found.length < limit; magnitude--) {
+      found.push(...this.ranks.page(`${key}${asset}/${magnitude}`, { after: 0, limit: limit - found.length }));
+    }
+    const balances = found.map((index) => this.leaf(index) as LeafOf<"Balance">);
+    return balances.sort((a, b) => Number(b.amount - a.amount)).map(({ account }) => account);
+  }
+
+  private link(index: number, leaf: Leaf, way: Way): void {
     switch (leaf.kind) {
       case "Account":
-        this.leaves[way](addressKey(leaf.owner), index);
-        if (leaf.nonce !== 0n) this.signed[way](addressKey(leaf.owner), index);
-        if (leaf.keyExpiry !== 0n) this.keys[way](addressKey(leaf.key), index);
+        this.accounts[way](addressKey(leaf.owner), index);
+        for (const { address } of leaf.keys.filter(({ expiry }) => expiry !== 0n)) {
+          this.keyed[way](addressKey(leaf.owner), index);
+          this.keys[way](addressKey(address), index);
+        }
         return;
       case "Exit":
       case "ItemExit":
-        this.leaves[way](addressKey(leaf.owner), index);
         return this.exits[way](addressKey(leaf.owner), index);
       case "Balance":
-        this.linkHolding(index, leaf.account, way);
-        return this.balances[way](leaf.account, index);
+        // A balance never leaves its account.
+        this.balances.add(leaf.account, index);
+        if (!this.balancesOf(leaf.account, RANKED).includes(index)) return;
+        return this.rank(index, leaf, (this.leaf(leaf.account) as LeafOf<"Account">).owner, way);
       case "Item":
       case "Allowance":
         if (leaf.kind === "Item" && leaf.offer !== undefined) this.offers[way](leaf.id, index);
-        this.linkHolding(index, leaf.account, way);
         return this.items[way](leaf.account, index);
       case "Session":
-        return this.linkSession(index, leaf.balances, way);
+        for (const { balance } of leaf.seats.slice(0, leaf.joined)) {
+          this.sessions[way]((this.leaf(balance) as LeafOf<"Balance">).account, index);
+        }
+        return;
       case "Game":
         return this.gameLeaves[way]("all", index);
+      case "Market":
+        return this.markets[way](leaf.id, index);
       case "FinishedSession":
       case "FeeExit":
+      case "MarketExit":
         return;
     }
   }
 
-  private linkHolding(index: number, account: number, way: "add" | "remove"): void {
-    const holder = this.leaf(account);
-    if (holder?.kind === "Account") this.leaves[way](addressKey(holder.owner), index);
-  }
-
-  private linkSession(index: number, balances: readonly number[], way: "add" | "remove"): void {
-    for (const seat of balances) {
-      const balance = seat === 0 ? undefined : this.leaf(seat);
-      const account = balance?.kind === "Balance" ? this.leaf(balance.account) : undefined;
-      if (account?.kind === "Account") this.sessions[way](addressKey(account.owner), index);
-    }
+  private rank(index: number, { asset, amount }: LeafOf<"Balance">, owner: Uint8Array, way: Way): void {
+    if (amount === 0n) return;
+    this.assets.add(asset);
+    this.ranks[way](`${addressKey(owner)}${asset}/${magnitudeOf(amount)}`, index);
   }
 }

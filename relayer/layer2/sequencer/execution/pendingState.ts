@@ -1,9 +1,9 @@
 import { decodeLeaf, type Leaf } from "../../../../protocol/layer2/ledger/leaves";
 import type { Prepared } from "../batches/assembler";
-import { requiredSigners } from "../intake/requiredSigners";
+import { signingOf } from "../../../../protocol/layer2/transactions/signing";
 import type { Engine, Execution } from "./engine";
 import type { Receipt } from "./receipts";
-import { isFree } from "../../../../protocol/layer2/transition/sessions";
+import { isFree } from "../../../../protocol/layer2/transition/seats";
 
 /** Returns a leaf of the pending state, open batch included. */
 export function leafOf(engine: Engine, index: number): Leaf | undefined {
@@ -18,12 +18,12 @@ export function leafOf(engine: Engine, index: number): Leaf | undefined {
 /** Nonce that a transaction would use if executed now; undefined without a signer. */
 export function nonceOf(engine: Engine, { signed }: Prepared): bigint | undefined {
   const leaves = { leaf: (index: number) => leafOf(engine, index) };
-  return requiredSigners(leaves, signed.transaction)?.[0]?.account.nonce;
+  return signingOf(leaves, signed.transaction)?.nonce;
 }
 
 /**
  * Receipt of an applied transaction.
- * @param nonce Account nonce before the execution.
+ * @param nonce Nonce before the execution.
  */
 export function receiptOf(
   { hash, signed }: Prepared,

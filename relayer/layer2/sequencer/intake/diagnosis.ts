@@ -1,24 +1,26 @@
-import { mayAct, same } from "../../../../protocol/layer2/transition/authority";
 import type { LedgerCrypto } from "../../../../protocol/layer2/crypto";
-import { leafContextOf } from "../../../../protocol/layer2/transactions/leafContext";
-import { RESULT, type Result } from "../../../../protocol/layer2/transition/result";
+import { leafContextOf, type Leaves } from "../../../../protocol/layer2/transactions/leafContext";
+import { signingOf, type Signing } from "../../../../protocol/layer2/transactions/signing";
 import type {
   LeafContext,
   SignedTransaction,
   Transaction,
   TransactionDigests,
 } from "../../../../protocol/layer2/transactions/transactions";
+import { same } from "../../../../protocol/layer2/transition/authority";
+import { RESULT, type Result } from "../../../../protocol/layer2/transition/result";
 import type { RateLimit } from "../../../../runtime/http/rateLimit";
-import { requiredSigners, signerAccountOf, type RequiredSigner, type Leaves } from "./requiredSigners";
 import { LEDGER_REFUSALS, refused, type RefusedTransaction } from "./refusals";
 
 /** Nonces tried on either side, to tell a wrong nonce from a forgery. */
 const NONCES_TRIED = 8n;
 
-/** The signed content: a transaction, and the context of its leaves in the current state. */
+/** A signed transaction with its signer and the context of its leaves in some state. */
 export interface SignedContent {
   readonly transaction: Transaction;
+  readonly signature: Uint8Array;
   readonly leafContext: LeafContext;
+  readonly signing: Signing;
 }
 
 export interface DiagnosisDeps {
@@ -28,82 +30,64 @@ export interface DiagnosisDeps {
   readonly searches: Pick<RateLimit, "allows">;
 }
 
-/** True for the account's owner or its session key, expired or not. */
-function signsFor({ account }: RequiredSigner, address: Uint8Array): boolean {
-  return same(account.owner, address) || (account.keyExpiry !== 0n && same(account.key, address));
+/** Undefined for a transaction without a signature, and if a leaf is missing. */
+export function contentOf(leaves: Leaves, { transaction, signature }: SignedTransaction): SignedContent | undefined {
+  const signing = signingOf(leaves, transaction);
+  const leafContext = signing && leafContextOf(leaves, transaction);
+  return signature && signing && leafContext && { transaction, signature, leafContext, signing };
 }
 
-/** True if `address` may sign this at `clock`. */
-function isAdmitted({ account, right, anyKey }: RequiredSigner, address: Uint8Array, clock: bigint): boolean {
-  return anyKey ? signsFor({ account, right, anyKey, index: 0 }, address) : mayAct(account, address, clock, right);
+export function digestOf(
+  { transaction, leafContext, signing }: SignedContent,
+  nonce: bigint,
+  digests: TransactionDigests,
+): Uint8Array {
+  return digests.digest(transaction, leafContext, { holder: signing.holder, owner: signing.owner, nonce });
+}
+
+/** True if `recovered` is the signer in the transaction's slot. */
+export function isSigner(
+  { signing: { address } }: SignedContent,
+  recovered: Uint8Array | undefined,
+): recovered is Uint8Array {
+  return address !== undefined && recovered !== undefined && same(address, recovered);
 }
 
 /**
- * Explains why a signature by `address` is invalid for an account with this next `nonce`; undefined if it is valid.
- * Telling a wrong nonce from a forgery takes many recoveries, so `deps.searches` limits it.
+ * Explains why a signature is not valid for the next `nonce`. Telling a wrong nonce from a forgery takes many recoveries,
+ * so `deps.searches` limits it.
  */
-export function refuseSignature(
-  signer: RequiredSigner,
-  content: SignedContent,
-  { signature, address }: { readonly signature: Uint8Array; readonly address: Uint8Array | undefined },
-  nonce: bigint,
-  clock: bigint,
-  deps: DiagnosisDeps,
-): RefusedTransaction | undefined {
-  if (address !== undefined && signsFor(signer, address)) {
-    if (isAdmitted(signer, address, clock)) return undefined;
-    return refused(clock >= signer.account.keyExpiry && signer.right !== undefined ? "KEY_EXPIRED" : "WRONG_SCOPE");
+export function refuseSignature(content: SignedContent, nonce: bigint, deps: DiagnosisDeps): RefusedTransaction {
+  const tried = deps.searches.allows("everybody") ? NONCES_TRIED : 0n;
+  for (let distance = 1n; distance <= tried; distance++) {
+    if (isSignedFor(content, nonce + distance, deps)) return refused("NONCE_AHEAD", nonce);
+    if (distance <= nonce && isSignedFor(content, nonce - distance, deps)) return refused("NONCE_USED", nonce);
   }
-  const signed = deps.searches.allows("everybody") ? otherNonce(signer, content, signature, nonce, deps) : undefined;
-  if (signed === undefined) return refused("FORGED", nonce);
-  return refused(signed < nonce ? "NONCE_USED" : "NONCE_AHEAD", nonce);
+  return refused("FORGED", nonce);
 }
 
-/** Finds another nonce near `nonce` for which the signature is valid. */
-function otherNonce(
-  signer: RequiredSigner,
-  { transaction, leafContext }: SignedContent,
-  signature: Uint8Array,
-  nonce: bigint,
-  { digests, crypto }: DiagnosisDeps,
-): bigint | undefined {
-  for (let distance = 1n; distance <= NONCES_TRIED; distance++) {
-    for (const candidate of [nonce + distance, nonce - distance]) {
-      if (candidate < 0n) continue;
-      const address = crypto.recover(
-        digests.digest(transaction, leafContext, signerAccountOf(signer, candidate)),
-        signature,
-      );
-      if (address !== undefined && signsFor(signer, address)) return candidate;
-    }
-  }
-  return undefined;
+function isSignedFor(content: SignedContent, nonce: bigint, { digests, crypto }: DiagnosisDeps): boolean {
+  return isSigner(content, crypto.recover(digestOf(content, nonce, digests), content.signature));
 }
 
 /** Explains why the ledger rejected a transaction, given the state in which it did. */
 export function diagnose(
   leaves: Leaves,
-  { transaction, signatures }: SignedTransaction,
+  signed: SignedTransaction,
   result: Exclude<Result, 0>,
   clock: bigint,
   deps: DiagnosisDeps,
 ): RefusedTransaction {
+  const { transaction } = signed;
   if (result === RESULT.WrongAmount) {
     const amounts = Object.entries(transaction).filter(([name]) => name === "amount" || name === "price");
     return refused(amounts.some(([, value]) => value === 0n) ? "WRONG_AMOUNT" : "UNDERFUNDED");
   }
   if (result !== RESULT.NotAuthorized) return refused(LEDGER_REFUSALS[result]);
-  const leafContext = leafContextOf(leaves, transaction);
-  if (leafContext === undefined) return refused("UNKNOWN_LEAF");
-  for (const [i, signer] of (requiredSigners(leaves, transaction) ?? []).entries()) {
-    const { nonce } = signer.account;
-    const signature = signatures[i] as Uint8Array;
-    const address = deps.crypto.recover(
-      deps.digests.digest(transaction, leafContext, signerAccountOf(signer, nonce)),
-      signature,
-    );
-    const why = refuseSignature(signer, { transaction, leafContext }, { signature, address }, nonce, clock, deps);
-    if (why !== undefined) return why;
-  }
-  return refused("FORGED");
+  const content = contentOf(leaves, signed);
+  if (content === undefined) return refused("UNKNOWN_LEAF");
+  const { account, nonce } = content.signing;
+  if (!isSignedFor(content, nonce, deps)) return refuseSignature(content, nonce, deps);
+  const key = account.keys[(transaction.signerSlot ?? 0) - 1];
+  return refused(key !== undefined && clock >= key.expiry ? "KEY_EXPIRED" : "WRONG_SCOPE");
 }

@@ -1,24 +1,28 @@
-import { same } from "../../../../protocol/layer2/transition/authority";
-import { leafContextOf } from "../../../../protocol/layer2/transactions/leafContext";
+import { hexlify } from "ethers";
+import type { WorkRates } from "../../../../protocol/layer2/batches/workClock";
+import { NO_ADDRESS } from "../../../../protocol/layer2/ledger/leaves";
+import type { Leaves } from "../../../../protocol/layer2/transactions/leafContext";
 import { readSigned, encodeTransaction, type Transaction } from "../../../../protocol/layer2/transactions/transactions";
+import { same } from "../../../../protocol/layer2/transition/authority";
 import { WireReader } from "../../../../protocol/layer2/wireFormat";
+import type { RateLimit } from "../../../../runtime/http/rateLimit";
 import type { KnownSigners } from "../../signatures/knownSigners";
 import type { SignatureItem, SignatureRecovery } from "../../signatures/signatureBatch";
-import type { RateLimit } from "../../../../runtime/http/rateLimit";
 import type { Prepared } from "../batches/assembler";
-import { requiredSigners, gameOf, signerAccountOf, type RequiredSigner, type Leaves } from "./requiredSigners";
-import { refuseSignature, type DiagnosisDeps, type SignedContent } from "./diagnosis";
-import type { StakeSource } from "../sequencerPorts";
-import type { Mempool, Waiting } from "./mempool";
-import { addressKey } from "../execution/ownerIndex";
-import type { AccountOrigins } from "./accountOrigins";
-import { unitsOf, unitsOfGas, type Payer, type Quotas } from "./quotas";
+import type { Priority } from "../batches/workBudget";
 import { hashKey, type Receipt } from "../execution/receipts";
+import { gasMicros, segmentMicros, unitsOf, unitsOfGas } from "../quotas/costs";
+import { priorityOf, type Payer, type Payment, type Quotas } from "../quotas/quotas";
+import { reservedEveryMs, type Applicant, type Reservations } from "../quotas/reservations";
+import type { Shares } from "../quotas/shares";
+import { contentOf, digestOf, isSigner, refuseSignature, type DiagnosisDeps, type SignedContent } from "./diagnosis";
+import type { Mempool, Waiting } from "./mempool";
 import { refused, type RefusedTransaction } from "./refusals";
+import { tableOf } from "./tablePolicy";
 
-/** Longest signed transaction: two signatures, or a setup or move of 255 bytes. */
-export const MAX_TRANSACTION_BYTES = 400;
-/** Most transactions whose signatures are being verified, over all sources. */
+/** Longest signed transaction: an opening with a setup of 255 bytes and seven guests has 497. */
+export const MAX_TRANSACTION_BYTES = 512;
+/** Most transactions whose signatures are being verified, over all sources; beyond it each source still has one. */
 const MAX_VERIFYING = 16_384;
 
 export type SubmissionResult = { readonly hash: Uint8Array | undefined } & (
@@ -27,56 +31,70 @@ export type SubmissionResult = { readonly hash: Uint8Array | undefined } & (
 
 /** An admitted transaction that waits for its execution. */
 export interface Candidate extends Prepared, Waiting {
-  /** True if its quotas owe so much that it must be rejected instead of executed. */
-  readonly isOverdrawn: () => boolean;
-  /** Charges the gas of its calls to rules. */
-  readonly charge: (gas: bigint) => void;
+  /** True for a seat's reserved move. */
+  readonly isReserved: boolean;
+  /** Party that a table which it opens or joins is reserved for. */
+  readonly applicant: Applicant;
+  /** Decides who pays, right before its execution; undefined if nobody can any more. */
+  readonly confirm: () => Priority | undefined;
+  /** Charges its execution, with the gas of its calls to rules. */
+  readonly charge: (gas: bigint, isApplied: boolean) => void;
   /** Called when it is part of the pending state (true) or was rejected: it waits no longer. */
   readonly executed: (isApplied: boolean) => void;
   readonly settle: (result: SubmissionResult) => void;
 }
 
+type Pending = Leaves & { readonly reservations: Reservations };
+
 export interface IntakeDeps extends DiagnosisDeps {
   readonly signers: KnownSigners;
   readonly recovery: SignatureRecovery;
-  readonly stakes: StakeSource;
+  readonly rates: WorkRates;
   readonly quotas: Quotas;
-  readonly origins: Pick<AccountOrigins, "nameOf">;
+  readonly shares: Pick<Shares, "ofOwner" | "ofGame">;
+  readonly sponsored: ReadonlySet<bigint>;
   readonly mempool: Mempool<Candidate>;
   /**
    * Limits recoveries in the executing thread, per source. They are needed if the nonce or leaves changed during
    * verification.
    */
   readonly recoveries: Pick<RateLimit, "allows">;
-  /** Pending state and clock for the next transaction; undefined while there is none. */
-  readonly pending: () => (Leaves & { readonly clock: bigint }) | undefined;
+  /** Pending state; undefined while there is none. */
+  readonly pending: () => Pending | undefined;
   readonly receiptOf: (hash: Uint8Array) => Receipt | undefined;
   /** True if nothing is accepted now. */
   readonly closed: () => boolean;
   readonly onWaiting: () => void;
 }
 
-interface Checked extends Prepared {
-  readonly source: string;
-  /** Digests that were predicted for its signatures, with the recovered signers. */
-  readonly guesses: readonly { readonly digest: Uint8Array; readonly address: Uint8Array | undefined }[];
+/** A signature with its predicted digest, and the source and counter that it counts for while it is verified. */
+interface Guess extends SignatureItem {
+  readonly key: string;
 }
 
-/** An account's transactions that wait for execution. */
+interface Checked extends Prepared {
+  readonly source: string;
+  /** The digest that was predicted for its signature, with the recovered signer. */
+  readonly guess: { readonly digest: Uint8Array; readonly address: Uint8Array | undefined } | undefined;
+}
+
+/** Transactions of one counter of nonces that wait for execution. */
 interface Queued {
   readonly count: number;
   /** Nonce after them. */
   readonly next: bigint;
-  /** The account's line in the mempool: its transactions stay in the order of their nonces, whoever pays for each. */
-  readonly place: Pick<Waiting, "line" | "favoured">;
+  /** Their line in the mempool: they stay in the order of their nonces, whoever pays for each. */
+  readonly place: Place;
 }
+
+type Place = Pick<Waiting, "line" | "favoured">;
 
 /**
  * Admits transactions. Checks everything that is known before execution, cheapest checks first. A transaction uses its
- * owner's quota only after its signature was verified, so other players cannot use it up.
+ * signer's quota only after its signature was verified, so other players cannot use it up.
  */
 export class Intake {
-  private readonly waiting = new Map<number, Queued>();
+  private readonly waiting = new Map<string, Queued>();
   private readonly verifying = new Map<string, bigint>();
   private readonly underway = new Map<string, Promise<SubmissionResult>>();
   private readonly lines = new Map<string, Promise<unknown>>();
@@ -84,9 +102,9 @@ export class Intake {
 
   constructor(private readonly deps: IntakeDeps) {}
 
-  /** Nonce that an account signs next, counting waiting transactions. */
-  nextNonce(account: number, current: bigint): bigint {
-    const next = this.waiting.get(account)?.next ?? 0n;
+  /** Nonce that is signed next for a counter (`Signing`), after its waiting transactions. */
+  nextNonce(counter: string, current: bigint): bigint {
+    const next = this.waiting.get(counter)?.next ?? 0n;
     return next > current ? next : current;
   }
 
@@ -103,9 +121,10 @@ export class Intake {
     if (closed()) return Promise.resolve({ hash, refused: refused("BUSY") });
     return new Promise((settle) => {
       const candidate: Candidate = {
-        ...{ signed: { transaction, signatures: [] }, bytes, hash, settle },
+        ...{ signed: { transaction, signature: undefined }, bytes, hash, settle, isReserved: false },
         ...{ line: "sequencer", favoured: true, units: unitsOf(transaction.kind), bytesHeld: bytes.length },
-        isOverdrawn: () => false,
+        applicant: { source: "sequencer", isSponsored: false, stakes: [] },
+        confirm: () => "paid",
         charge: (gas) => mempool.charge(candidate, unitsOfGas(gas)),
         executed: () => undefined,
       };
@@ -121,34 +140,25 @@ export class Intake {
     const { pending, closed } = this.deps;
     const state = pending();
     const read = transactions.map((bytes) => this.read(bytes));
-    if (state === undefined || closed() || this.checking + transactions.length > MAX_VERIFYING) {
+    const isAlone = transactions.length === 1 && !this.lines.has(source);
+    if (state === undefined || closed() || (this.checking + transactions.length > MAX_VERIFYING && !isAlone)) {
       return read.map(async (each) =>
         each instanceof Uint8Array ? malformed(each) : { hash: each.hash, refused: refused("BUSY") },
       );
     }
     this.checking += transactions.length;
-    const guesses = read.map((each) => (each instanceof Uint8Array ? [] : this.guess(source, each, state)));
-    const counted = guesses.flat();
-    const owners = counted.map(({ owner }) => owner);
-    const items = counted.map(({ item }) => item);
+    const guesses = read.map((each) => (each instanceof Uint8Array ? undefined : this.guess(source, each, state)));
+    const counted = guesses.filter((guess) => guess !== undefined);
     const before = this.lines.get(source) ?? Promise.resolve();
-    const working = Promise.all([
-      this.deps.recovery.recover(items),
-      Promise.all(distinct(owners).map((owner) => this.deps.stakes.stakeOf(owner))),
-      before.catch(() => undefined),
-    ]);
+    const working = Promise.all([this.deps.recovery.recover(counted), before.catch(() => undefined)]);
     this.lines.set(source, working);
     try {
-      const [addresses, stakes] = await working;
-      const stakeOf = new Map(distinct(owners).map((owner, i) => [addressKey(owner), stakes[i] as bigint]));
+      const [addresses] = await working;
       let used = 0;
       return read.map((each, i) => {
-        const own = (guesses[i] as readonly Guess[]).map(({ item }) => ({
-          digest: item.digest,
-          address: addresses[used++],
-        }));
         if (each instanceof Uint8Array) return Promise.resolve(malformed(each));
-        return this.admit({ ...each, source, guesses: own }, stakeOf);
+        const guess = guesses[i] && { digest: guesses[i].digest, address: addresses[used++] };
+        return this.admit({ ...each, source, guess });
       });
     } finally {
       if (this.lines.get(source) === working) this.lines.delete(source);
@@ -165,85 +175,90 @@ export class Intake {
     return { signed, bytes, hash: this.deps.crypto.keccak256(bytes) };
   }
 
-  private guess(source: string, { signed, hash }: Prepared, state: Leaves): readonly Guess[] {
-    if (signed.signatures.length > 0 && (this.deps.receiptOf(hash) !== undefined || this.underway.has(hashKey(hash))))
-      return [];
-    const required = requiredSigners(state, signed.transaction);
-    const leafContext = leafContextOf(state, signed.transaction);
-    if (required === undefined || leafContext === undefined) return [];
-    return required.map(({ index, account }, i) => {
-      const key = `${source}|${index}`;
-      const nonce = this.nextNonce(index, account.nonce) + (this.verifying.get(key) ?? 0n);
-      this.verifying.set(key, (this.verifying.get(key) ?? 0n) + 1n);
-      const digest = this.deps.digests.digest(
-        signed.transaction,
-        leafContext,
-        signerAccountOf({ index, account }, nonce),
-      );
-      return {
-        key,
-        owner: account.owner,
-        item: { digest, signature: signed.signatures[i] as Uint8Array },
-      };
-    });
+  private guess(source: string, { signed, hash }: Prepared, state: Leaves): Guess | undefined {
+    const content = this.known(hash) === undefined ? contentOf(state, signed) : undefined;
+    if (content === undefined) return undefined;
+    const { counter, nonce } = content.signing;
+    const key = `${source}|${counter}`;
+    const ahead = this.verifying.get(key) ?? 0n;
+    this.verifying.set(key, ahead + 1n);
+    const digest = digestOf(content, this.nextNonce(counter, nonce) + ahead, this.deps.digests);
+    return { key, digest, signature: content.signature };
   }
 
-  private admit(checked: Checked, stakeOf: ReadonlyMap<string, bigint>): Promise<SubmissionResult> {
-    const { hash, signed, bytes } = checked;
-    const { pending, receiptOf, mempool, quotas } = this.deps;
+  /** Result of a signed transaction that was submitted before: a client may repeat it after a lost answer. */
+  private known(hash: Uint8Array): Promise<SubmissionResult> | undefined {
+    const receipt = this.deps.receiptOf(hash);
+    if (receipt !== undefined && receipt.dropped === undefined) return Promise.resolve({ hash, receipt });
+    return this.underway.get(hashKey(hash));
+  }
+
+  private admit(checked: Checked): Promise<SubmissionResult> {
+    const { hash, signed, source } = checked;
+    const { pending, quotas, rates } = this.deps;
     const refuse = (why: RefusedTransaction): Promise<SubmissionResult> => Promise.resolve({ hash, refused: why });
-    const key = hashKey(hash);
-    if (signed.signatures.length > 0) {
-      // A client may submit again after a lost answer: each transaction has one receipt.
-      const receipt = receiptOf(hash);
-      if (receipt !== undefined && receipt.dropped === undefined) return Promise.resolve({ hash, receipt });
-      const underway = this.underway.get(key);
-      if (underway !== undefined) return underway;
-    }
+    const known = signed.signature && this.known(hash);
+    if (known !== undefined) return known;
     const state = pending();
     if (state === undefined) return refuse(refused("BUSY"));
-    const { transaction } = signed;
-    const required = requiredSigners(state, transaction);
-    const leafContext = leafContextOf(state, transaction);
-    if (required === undefined || leafContext === undefined) return refuse(refused("UNKNOWN_LEAF"));
-    for (const [i, signer] of required.entries()) {
-      const why = this.refuseSignature(signer, { transaction, leafContext }, i, checked, state.clock);
-      if (why !== undefined) return refuse(why);
-    }
+    const content = contentOf(state, signed);
+    if (content === undefined && signed.signature !== undefined) return refuse(refused("UNKNOWN_LEAF"));
+    const why = content && this.refuseSigner(content, checked);
+    if (why !== undefined) return refuse(why);
+    const payer = content === undefined ? { source } : this.payerOf(source, content, state);
+    const payment = quotas.take(payer, segmentMicros(rates, signed.transaction.kind));
+    return payment === undefined ? refuse(refused("RATE_LIMITED")) : this.accept(checked, content, payer, payment);
+  }
 
-    const payer = this.payerOf(checked, required[0], state, stakeOf);
-    const units = unitsOf(transaction.kind);
-    const payment = quotas.take(payer, units);
-    if (payment === undefined) return refuse(refused("RATE_LIMITED"));
-
-    const indices = required.map(({ index }) => index);
-    const place = indices.map((index) => this.waiting.get(index)?.place).find((each) => each !== undefined) ?? {
-      line: payment.by === "stake" ? `owner ${payer.signer?.owner}` : `client ${payer.source}`,
-      favoured: payment.by !== "free",
-    };
+  /** Puts a transaction into the mempool; resolves with its result. */
+  private accept(
+    checked: Checked,
+    content: SignedContent | undefined,
+    payer: Payer,
+    taken: Payment,
+  ): Promise<SubmissionResult> {
+    const { hash, signed, bytes } = checked;
+    const { mempool, quotas, rates, sponsored } = this.deps;
+    const { source, own = [], game } = payer;
+    const { kind } = signed.transaction;
+    const counter = content?.signing.counter;
+    const place = (counter === undefined ? undefined : this.waiting.get(counter)?.place) ?? placeOf(payer, taken);
+    const micros = segmentMicros(rates, kind);
+    let [payment, isCharged] = [taken, false];
     let resolve: (result: SubmissionResult) => void = () => undefined;
     const result = new Promise<SubmissionResult>((onResult) => (resolve = onResult));
     const candidate: Candidate = {
-      ...{ signed, bytes, hash, ...place, units, bytesHeld: bytes.length },
-      isOverdrawn: () => quotas.isOverdrawn(payment),
-      charge: (gas) => {
-        if (gas === 0n) return;
-        quotas.charge(payment, unitsOfGas(gas));
+      ...{ signed, bytes, hash, ...place, units: unitsOf(kind), bytesHeld: bytes.length },
+      isReserved: taken.by === "seat",
+      applicant: {
+        source,
+        isSponsored: game !== undefined && sponsored.has(game.id),
+        stakes: [...own, ...(game?.quotas ?? [])],
+      },
+      confirm: () => {
+        const confirmed = quotas.confirm(payer, payment, micros);
+        payment = confirmed ?? payment;
+        return confirmed && priorityOf(confirmed);
+      },
+      charge: (gas, isApplied) => {
+        isCharged = true;
+        quotas.settle(payment, micros, gasMicros(rates, gas), isApplied);
         mempool.charge(candidate, unitsOfGas(gas));
       },
       executed: (isApplied) => {
-        for (const index of indices) this.dequeue(index, isApplied);
+        if (!isCharged) quotas.release(payer, payment);
+        if (counter !== undefined) this.dequeue(counter, isApplied);
       },
       settle: (outcome) => {
-        this.underway.delete(key);
+        this.underway.delete(hashKey(hash));
         resolve(outcome);
       },
     };
-    for (const { index, account } of required) {
-      const next = this.nextNonce(index, account.nonce) + 1n;
-      this.waiting.set(index, { count: (this.waiting.get(index)?.count ?? 0) + 1, next, place });
+    if (content !== undefined && counter !== undefined) {
+      const next = this.nextNonce(counter, content.signing.nonce) + 1n;
+      this.waiting.set(counter, { count: (this.waiting.get(counter)?.count ?? 0) + 1, next, place });
+      this.underway.set(hashKey(hash), result);
     }
-    if (signed.signatures.length > 0) this.underway.set(key, result);
     this.enqueue(candidate);
     return result;
   }
@@ -256,71 +271,56 @@ export class Intake {
     this.deps.onWaiting();
   }
 
-  /** Removes one of an account's waiting transactions; a rejected one leaves its nonce to the next. */
-  private dequeue(account: number, isApplied: boolean): void {
-    const { count, next, place } = this.waiting.get(account) as Queued;
-    if (count === 1) this.waiting.delete(account);
-    else this.waiting.set(account, { count: count - 1, next: isApplied ? next : next - 1n, place });
+  /** Removes one of a counter's waiting transactions; a rejected one leaves its nonce to the next. */
+  private dequeue(counter: string, isApplied: boolean): void {
+    const { count, next, place } = this.waiting.get(counter) as Queued;
+    if (count === 1) this.waiting.delete(counter);
+    else this.waiting.set(counter, { count: count - 1, next: isApplied ? next : next - 1n, place });
   }
 
-  /** Returns the parties whose quotas a transaction may use. Without a signer, a game's sponsor does not pay either. */
-  private payerOf(
-    { source, signed }: Checked,
-    signer: RequiredSigner | undefined,
-    state: Leaves,
-    stakeOf: ReadonlyMap<string, bigint>,
-  ): Payer {
-    if (signer === undefined) return { source, signer };
-    const gameLeaf = gameOf(state, signed.transaction);
-    const game = gameLeaf === undefined ? undefined : state.leaf(gameLeaf);
-    const owner = addressKey(signer.account.owner);
+  /** Returns the parties whose quotas a signed transaction may use. */
+  private payerOf(source: string, { transaction, signing }: SignedContent, state: Pending): Payer {
+    const { shares } = this.deps;
+    const table = tableOf(state, transaction);
+    const game = table && state.leaf(table.game);
+    const isReserved = transaction.kind === "SessionMove" && state.reservations.has(transaction.session);
     return {
       source,
-      signer: {
-        owner,
-        stake: stakeOf.get(owner) ?? 0n,
-        origin: this.deps.origins.nameOf(signer.index),
-        gameId: game?.kind === "Game" ? game.gameId : undefined,
-      },
+      signer: `${signing.holder}/${transaction.signerSlot ?? 0}`,
+      own: shares.ofOwner(hexlify(signing.owner)),
+      game: game?.kind === "Game" ? { id: game.gameId, quotas: shares.ofGame(game.gameId) } : undefined,
+      seat: isReserved && table !== undefined ? { key: signing.counter, everyMs: reservedEveryMs(table) } : undefined,
     };
   }
 
-  /** Checks signature number `index` for the account's next nonce; caches the signer for the execution. */
-  private refuseSignature(
-    signer: RequiredSigner,
-    content: SignedContent,
-    index: number,
-    { signed, guesses, source }: Checked,
-    clock: bigint,
-  ): RefusedTransaction | undefined {
+  /** Checks the signature for the next nonce; caches the signer for the execution. */
+  private refuseSigner(content: SignedContent, { guess, source }: Checked): RefusedTransaction | undefined {
     const { digests, crypto, signers, recoveries } = this.deps;
-    const signature = signed.signatures[index] as Uint8Array;
-    const guess = guesses[index];
-    const nonce = this.nextNonce(signer.index, signer.account.nonce);
-    const digest = digests.digest(content.transaction, content.leafContext, signerAccountOf(signer, nonce));
+    const { transaction, signature, signing } = content;
+    const nonce = this.nextNonce(signing.counter, signing.nonce);
+    const digest = digestOf(content, nonce, digests);
     // The nonce or the leaves may have changed since: the predicted digest is useless then.
     const isGuessed = guess !== undefined && same(guess.digest, digest);
     if (!isGuessed && !recoveries.allows(source)) return refused("BUSY");
     const address = isGuessed ? guess.address : crypto.recover(digest, signature);
-    const why = refuseSignature(signer, content, { signature, address }, nonce, clock, this.deps);
-    if (why !== undefined || address === undefined) return why;
+    if (!isSigner(content, address)) return refuseSignature(content, nonce, this.deps);
+    // Another key of the account must not use up the seat's nonce or its reserved move.
+    const { seat } = signing;
+    const isStranger = seat !== undefined && !same(address, seat.session.seats[seat.player]?.key ?? NO_ADDRESS);
+    if (isStranger && transaction.signerSlot !== undefined) return refused("WRONG_SCOPE");
     signers.learn([{ digest, signature }], [address]);
     return undefined;
   }
 }
 
-interface Guess {
-  readonly key: string;
-  readonly owner: Uint8Array;
-  readonly item: SignatureItem;
+/** Line of a transaction: its seat's, its stake's, or its network address's. */
+function placeOf({ source, seat }: Payer, { by, shared }: Payment): Place {
+  const own = by === "seat" ? seat?.key : by === "stake" ? shared?.[0] : undefined;
+  return { line: own ?? `address ${source}`, favoured: by !== "free" };
 }
 
 function malformed(bytes: Uint8Array): SubmissionResult {
   return { hash: undefined, refused: refused(bytes.length > MAX_TRANSACTION_BYTES ? "OVERSIZED" : "MALFORMED") };
-}
-
-function distinct(addresses: readonly Uint8Array[]): readonly Uint8Array[] {
-  return [...new Map(addresses.map((address) => [addressKey(address), address])).values()];
 }
 
 function decrease(counts: Map<string, bigint>, key: string): void {

@@ -9,6 +9,7 @@ export type RefusalCode =
   | "NONCE_AHEAD"
   | "KEY_EXPIRED"
   | "WRONG_SCOPE"
+  | "OVER_BUDGET"
   | "UNKNOWN_LEAF"
   | "UNDERFUNDED"
   | "WRONG_AMOUNT"
@@ -18,6 +19,9 @@ export type RefusalCode =
   | "WRONG_PHASE"
   | "WRONG_TIME"
   | "RULES_REFUSED"
+  | "GAME_RETIRED"
+  | "STAKE_TOO_HIGH"
+  | "TABLES_FULL"
   | "RATE_LIMITED"
   | "BUSY";
 
@@ -25,7 +29,7 @@ export type RefusalCode =
 export interface RefusedTransaction {
   readonly code: RefusalCode;
   readonly message: string;
-  /** The account's next nonce, if the given one was wrong. */
+  /** The next nonce, if the given one was wrong. */
   readonly nonce?: bigint;
 }
 
@@ -35,10 +39,12 @@ export const REMEDIES: Readonly<Record<RefusalCode, string>> = {
   OVERSIZED: "it is longer than any transaction: submit transactions one by one, or several as a batch",
   FORGED:
     "neither the account's owner nor its session key signed this for the current leaves: read them, and sign with the right key",
-  NONCE_USED: "this nonce was used: sign again with the account's next one",
-  NONCE_AHEAD: "a transaction with an earlier nonce is missing or was refused: sign again with the account's next one",
+  NONCE_USED: "this nonce was used: sign again with the next one",
+  NONCE_AHEAD: "a transaction with an earlier nonce is missing or was refused: sign again with the next one",
   KEY_EXPIRED: "the session key has expired: grant a new one, or let the owner sign",
-  WRONG_SCOPE: "the session key may not do this: grant one with this scope and game, or let the owner sign",
+  WRONG_SCOPE:
+    "the session key may not do this: grant one with this scope and game, give it the seat, or let the owner sign",
+  OVER_BUDGET: "the session key's budget is too small, or in another asset: let the owner grant it again",
   UNKNOWN_LEAF: "a named leaf is missing, or has the wrong kind, asset or account: read it again",
   UNDERFUNDED: "there is less than this amount: read the balance again",
   WRONG_AMOUNT: "the amount must be above zero",
@@ -48,7 +54,10 @@ export const REMEDIES: Readonly<Record<RefusalCode, string>> = {
   WRONG_PHASE: "the session is not in the phase for this, or there is no such player: read it again",
   WRONG_TIME: "it is too late for this, or too early",
   RULES_REFUSED: "the game's rules refuse it, or the game is not over",
-  RATE_LIMITED: "the quota of this account or network address is used up: wait, stake COS, or play a sponsored game",
+  GAME_RETIRED: "the game is retired, and takes no new stakes",
+  STAKE_TOO_HIGH: "this sequencer takes no such stake at a fast table: stake less, or give each move an hour",
+  TABLES_FULL: "no further table can be promised its moves now: wait, give each move more time, or stake COS",
+  RATE_LIMITED: "the quota is used up: wait, or stake COS; a seat has a move again within half a turn",
   BUSY: "nothing can be accepted right now: try again in a second",
 };
 
@@ -68,4 +77,6 @@ export const LEDGER_REFUSALS: Readonly<Record<Exclude<Result, 0>, RefusalCode>> 
   [RESULT.WrongTime]: "WRONG_TIME",
   [RESULT.RulesRefused]: "RULES_REFUSED",
   [RESULT.Malformed]: "MALFORMED",
+  [RESULT.OverBudget]: "OVER_BUDGET",
+  [RESULT.GameRetired]: "GAME_RETIRED",
 };

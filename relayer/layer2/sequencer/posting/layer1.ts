@@ -58,6 +58,10 @@ export class Layer1 implements QueueSource, PostingChain {
 
   constructor(private readonly deps: Layer1Deps) {}
 
+  get poster(): Uint8Array {
+    return getBytes(this.deps.poster.address);
+  }
+
   async queue(from: bigint, limit: number, signal: AbortSignal): Promise<QueueView> {
     const { block, head } = await this.final(signal);
     const knownUntil = block.timestamp;
@@ -158,10 +162,10 @@ export class Layer1 implements QueueSource, PostingChain {
   private async isPostedAsSent(sealed: SealedBatch, { hash, postedAt, blockNumber }: SettledHead): Promise<boolean> {
     const sent = this.sent.get(sealed);
     if (sent === undefined) return false;
-    const { crypto, poster } = this.deps;
+    const { crypto } = this.deps;
     const { header, state, segments } = sealed;
     const { number, time, queueTime } = header;
-    const place = { number, postedAt, blockNumber, poster: getBytes(poster.address) };
+    const place = { number, postedAt, blockNumber, poster: this.poster };
     const content = { state, time, queueTime, segments: segments.length, data: await this.dataOf(sealed, sent.mode) };
     return same(hash, batchHash(crypto, { ...sent, ...place, ...content }));
   }

@@ -36,7 +36,7 @@ export class ChainStates implements StateSource {
       const stored = await readState(path, this.crypto);
       // The node may have executed a part of the next batch, or all of it.
       if (Buffer.compare(stored.ledger.state().root, batch.state.root) !== 0) throw behind();
-      return { ...stored, passed };
+      return { ...stored, poster: batch.poster, passed };
     } finally {
       await rm(directory, { recursive: true, force: true });
     }

@@ -1,13 +1,16 @@
-import { retriableError } from "../../../../runtime/errors";
+import { hexlify } from "ethers";
+import { RelayerError, retriableError } from "../../../../runtime/errors";
+import { same } from "../../../../protocol/layer2/transition/authority";
+import type { SessionLeaf } from "../../../../protocol/layer2/ledger/leaves";
 import type { LedgerCrypto } from "../../../../protocol/layer2/crypto";
 import { RESULT } from "../../../../protocol/layer2/transition/result";
 import type { TransactionDigests } from "../../../../protocol/layer2/transactions/transactions";
 import type { Clock } from "../../../../runtime/ports";
 import type { KnownSigners } from "../../signatures/knownSigners";
-import type { AccountOrigins } from "../intake/accountOrigins";
+import { Reservations } from "../quotas/reservations";
 import { Assembler, type Prepared } from "../batches/assembler";
 import { NextHeader, parentOf } from "../batches/nextHeader";
-import { Batcher, foreign, notFinal } from "../batches/batcher";
+import { Batcher, notFinal } from "../batches/batcher";
 import type { Change } from "../execution/draft";
 import { Engine, type EngineDeps, type RulesPort, type SealedBatch } from "../execution/engine";
 import type { EmitSequencer } from "../sequencerEvents";
@@ -35,12 +38,15 @@ export interface RecoveredState {
   readonly index: OwnerIndex;
   readonly freeLeaves: FreeLeaves;
   readonly timeouts: Timeouts;
+  readonly reservations: Reservations;
   readonly nextHeader: NextHeader;
   /** Changes of the pending state that are not published yet. */
   readonly news: Change[];
   /** Clock of the latest sealed batch. */
   time: bigint;
   openedAt: number;
+  /** Time for which the open batch stays open if it could not take all entries (`WorkBudget.holdMs`). */
+  holdMs: number;
   /** Bytes of transactions logged since the last checkpoint. */
   logged: number;
 }
@@ -52,8 +58,10 @@ export interface RecoveryOptions {
   readonly scope: string;
   readonly limits: BatchLimits;
   readonly work: WorkTerms;
-  /** True: continue from batches that another sequencer posted. */
+  /** True: continue from batches that another process posted with this account. */
   readonly takeOver: boolean;
+  /** Poll interval of layer 1. */
+  readonly pollMs: number;
 }
 
 export interface RecoveryDeps {
@@ -77,7 +85,6 @@ export class Recovery {
     private readonly found: {
       readonly receipts: Receipts;
       readonly progress: Progress;
-      readonly origins: AccountOrigins;
     },
   ) {}
 
@@ -98,7 +105,6 @@ export class Recovery {
       log = await finish([]);
     }
     try {
-      await this.found.origins.load(options.directory);
       const settled = await chain.settled(signal);
       const sealed: SealedBatch[] = [];
       let transactions = 0;
@@ -114,7 +120,6 @@ export class Recovery {
           this.found.receipts.put(receiptOf(prepared, execution, nonce));
         },
         dropped: (prepared, result) => this.drop(prepared, LEDGER_REFUSALS[result]),
-        changed: (changes) => this.found.origins.update(changes),
       });
       latest = replayed.engine.sealed;
       const isForeign = async (found: SettledHead): Promise<boolean> => {
@@ -175,32 +180,37 @@ export class Recovery {
       ...this.follow(engine),
       time: batches.findLast(({ header }) => header.number === engine.sealed)?.header.time ?? time,
       openedAt: deps.clock.monotonic(),
+      holdMs: 0,
       logged: written.tailBytes,
     };
   }
 
   /** Builds the indices of the pending state, and keeps them current. */
-  private follow(engine: Engine): Pick<RecoveredState, "index" | "freeLeaves" | "timeouts" | "news"> {
+  private follow(engine: Engine): Pick<RecoveredState, "index" | "freeLeaves" | "timeouts" | "reservations" | "news"> {
     const index = new OwnerIndex((leaf) => leafOf(engine, leaf));
     const freeLeaves = new FreeLeaves(this.deps.clock);
-    const timeouts = new Timeouts((leaf) => leafOf(engine, leaf));
+    const timeouts = new Timeouts((leaf) => leafOf(engine, leaf), this.deps.clock, this.options.pollMs);
+    const reservations = new Reservations((leaf) => leafOf(engine, leaf), this.options.work.rates);
     const news: Change[] = [];
     const rebuild = (): void => {
       const { nextLeaf } = engine.ledger;
       for (const each of [freeLeaves, timeouts]) each.truncate(nextLeaf);
+      const sessions = new Map<number, SessionLeaf>();
       index.rebuild(nextLeaf, (leaf, after) => {
+        if (after?.kind === "Session") sessions.set(leaf, after);
         for (const each of [freeLeaves, timeouts]) each.update([{ index: leaf, after }]);
       });
+      reservations.restore(sessions, BigInt(Math.floor(this.deps.clock.now() / 1_000)));
     };
     rebuild();
     engine.listen({
       changed: (changes) => {
-        for (const each of [this.found.origins, index, freeLeaves, timeouts]) each.update(changes);
+        for (const each of [index, freeLeaves, timeouts, reservations]) each.update(changes);
         news.push(...changes);
       },
       takenBack: rebuild,
     });
-    return { index, freeLeaves, timeouts, news };
+    return { index, freeLeaves, timeouts, reservations, news };
   }
 
   private async executeAgain(
@@ -241,21 +251,23 @@ export class Recovery {
     return { again: again.length - dropped, dropped };
   }
 
-  /** Another sequencer has posted: continues from its batches only if the operator allows it. */
+  /**
+   * Continues from a batch that is not from this log, once the follower has found it true. If this account posted it, a
+   * second process may be running, and the operator must decide.
+   */
   private async takeOver(
     log: WriteAheadLog,
     number: bigint,
     hash: Uint8Array,
     signal: AbortSignal,
   ): Promise<RecoveredState> {
-    if (!this.options.takeOver) throw foreign(number, hash);
     const state = await this.deps.states.latest(signal);
     if (state.number !== number) throw retriableError("the latest batch on chain changed while it was read");
+    if (!this.options.takeOver && same(state.poster, this.deps.chain.poster)) throw postedElsewhere(number, hash);
     const transactions = await transactionsBehind(state.passed, log, this.deps);
     await log.close();
     const write = await this.createLog(state);
     const engine = new Engine(state.ledger, state.number, this.engineDeps());
-    engine.listen({ changed: (changes) => this.found.origins.update(changes), takenBack: () => undefined });
     const replayed: Replayed = { engine, time: state.time, again: { transactions, write } };
     return this.settleIn(undefined, replayed, [], number, signal);
   }
@@ -283,4 +295,13 @@ export class Recovery {
     const { digests, signers, rules } = this.deps;
     return { digests, crypto: signers, rules };
   }
+}
+
+function postedElsewhere(number: bigint, hash: Uint8Array): RelayerError {
+  return new RelayerError(
+    "FOREIGN_BATCH",
+    `batch ${number} on layer 1 is from this account, but not from this log: another process has the key, or this log is an old copy. ` +
+      "Stop the other one, then start with rollup.sequencer.takeOver: true, which continues from the chain and keeps the transactions acknowledged here",
+    { alert: true, context: { number, hash: hexlify(hash) } },
+  );
 }

@@ -6,7 +6,6 @@ import { WireReader } from "../../../../protocol/layer2/wireFormat";
 import { hexlify } from "ethers";
 import { RelayerError } from "../../../../runtime/errors";
 import type { Prepared } from "../batches/assembler";
-import type { Change } from "../execution/draft";
 import { Engine, type BatchHeader, type EngineDeps, type Execution, type SealedBatch } from "../execution/engine";
 import { decodeRecord, type LogRecord } from "./logRecord";
 import { nonceOf } from "../execution/pendingState";
@@ -21,7 +20,6 @@ export interface RecoveryEvents {
   sealed(batch: SealedBatch): void;
   executed(prepared: Prepared, execution: Execution & { readonly result: 0 }, nonce: bigint | undefined): void;
   dropped(prepared: Prepared, result: Exclude<Result, 0>): void;
-  changed(changes: readonly Change[]): void;
 }
 
 /** State restored from a log, up to the first batch that cannot stay as it was. */
@@ -61,7 +59,6 @@ export async function replay(
   const checkpoint = checkpointFor(log, head.number);
   const stored = await readState(log.pathOf(checkpoint.file), deps.crypto);
   const engine = new Engine(stored.ledger, stored.number, deps);
-  engine.listen({ changed: (changes) => events.changed(changes), takenBack: () => undefined });
   const replaying = new Replaying(engine, stored.time, head, deps, events);
   /** End of the log's part that stays as it is. */
   let end: { file: string; kept: readonly Uint8Array[] } = { file: checkpoint.next, kept: [] };

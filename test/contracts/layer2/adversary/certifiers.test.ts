@@ -18,7 +18,6 @@ async function twoBatches() {
   const layer2 = new Layer2(fixture);
   await layer2.deposit(0, 1_000n);
   await layer2.post(await layer2.draft([bodyOf(layer2, 1)]));
-  await layer2.post(await layer2.draft([bodyOf(layer2, 0)]));
   return { fixture, layer2 };
 }
 

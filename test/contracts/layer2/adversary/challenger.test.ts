@@ -4,6 +4,7 @@ import { ZeroAddress } from "ethers";
 import { encodeTransaction } from "../../../../protocol/layer2/transactions/transactions";
 import { DAY, Layer2, PARAMS, bodyOf } from "../../../support/layer2/rollup";
 import { ALICE, BOB, expectCaught, openScene } from "../../../support/layer2/lies";
+import { withdraw } from "../../../support/layer2/vault";
 import { ChallengerRig } from "../../../support/layer2/adversary";
 
 describe("a challenger as a process", () => {
@@ -80,7 +81,7 @@ describe("a challenger as a process", () => {
 
   it("executes forced transactions whose logs nobody has any more", async () => {
     const { fixture, layer2, draft } = await openScene();
-    const transaction = encodeTransaction({ kind: "Withdraw", from: ALICE.balance, amount: 1n });
+    const transaction = encodeTransaction(withdraw(ALICE.balance, 1n));
     await layer2.force(fixture.stranger, transaction);
     const posted = await layer2.post(await draft([bodyOf(layer2, 1)]));
     const rig = await ChallengerRig.start(fixture);

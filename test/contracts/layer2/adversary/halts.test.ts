@@ -4,12 +4,14 @@ import { RESULT } from "../../../../protocol/layer2/transition/result";
 import type { Transaction } from "../../../../protocol/layer2/transactions/transactions";
 import { DAY, HOUR, Layer2, PARAMS, commit, type Draft, type PostedBatch } from "../../../support/layer2/rollup";
 import { ALICE, BOB, GAME, STAKE, answerOf, expectCaught, openScene, type Scene } from "../../../support/layer2/lies";
+import { NEVER, OPEN_TABLE } from "../../../support/layer2/ledger";
 import { ChallengerRig } from "../../../support/layer2/adversary";
 import { NO_HALT, type Halt } from "../../../../protocol/layer2/transition/gameClock";
 
 /** Sessions: a game that begins just before the halt, and one that waits for its second player. */
 const [RUNNING, WAITING] = [7, 8];
 const TERMS = { game: GAME, stake: STAKE, players: 2, moveSeconds: 77_760, lifeSeconds: 7_776_000 } as const;
+const JOIN = { kind: "SessionJoin", item: 0, session: WAITING, balance: BOB.balance, validUntil: NEVER } as const;
 
 interface Halted extends Scene {
   readonly halt: Halt;
@@ -17,7 +19,7 @@ interface Halted extends Scene {
   readonly from: bigint;
   readonly to: bigint;
   /** A segment with alice's next move and a payment, which halts do not affect. */
-  readonly moving: (nonce?: bigint) => Uint8Array;
+  readonly moving: () => Uint8Array;
 }
 
 /** State an hour before a halt of two days: alice and bob play a game, and bob can join another one. */
@@ -31,8 +33,14 @@ async function beforeHalt(): Promise<Halted> {
   await time.increaseTo(from - 5n * DAY);
   await layer2.post(await scene.draft([body()]));
   await time.increaseTo(from - HOUR);
-  const open: Transaction = { kind: "SessionOpen", item: 0, balance: ALICE.balance, ...TERMS, setup: new Uint8Array() };
-  const join: Transaction = { kind: "SessionJoin", item: 0, session: RUNNING, balance: BOB.balance };
+  const open: Transaction = {
+    kind: "SessionOpen",
+    ...OPEN_TABLE,
+    balance: ALICE.balance,
+    ...TERMS,
+    setup: new Uint8Array(),
+  };
+  const join: Transaction = { ...JOIN, session: RUNNING };
   const games = body([ALICE.number, open, 1n], [BOB.number, join, 1n], [ALICE.number, open, 2n]);
   await layer2.post(await scene.draft([games]));
   const move: Transaction = { kind: "SessionMove", session: RUNNING, player: 0, move: Uint8Array.of(4) };
@@ -42,7 +50,7 @@ async function beforeHalt(): Promise<Halted> {
     from,
     to,
     halt: { from, to, before: 0n },
-    moving: (nonce = 3n) => body([ALICE.number, move, nonce], [BOB.number, pay, 2n]),
+    moving: () => body([ALICE.number, move, 1n], [BOB.number, pay, 2n]),
   };
 }
 
@@ -73,9 +81,8 @@ describe("a halt of moves", () => {
     const scene = await beforeHalt();
     const { layer2, from, to, body, moving } = scene;
     await time.increaseTo(from);
-    const join: Transaction = { kind: "SessionJoin", item: 0, session: WAITING, balance: BOB.balance };
     const settle: Transaction = { kind: "SessionSettle", session: RUNNING };
-    const draft = await draftBy(scene, scene.halt, moving(), body([BOB.number, join, 3n], [ALICE.number, settle, 3n]));
+    const draft = await draftBy(scene, scene.halt, moving(), body([BOB.number, JOIN, 3n], [ALICE.number, settle, 3n]));
     // Transactions that call no rules continue.
     expect(resultsOf(draft)).to.deep.equal([
       [RESULT.WrongTime, RESULT.Applied],
@@ -102,8 +109,7 @@ describe("a halt of moves", () => {
     const { layer2, to, body, moving } = scene;
     await time.increaseTo(to);
     // The halt was longer than the time for alice's move.
-    const join: Transaction = { kind: "SessionJoin", item: 0, session: WAITING, balance: BOB.balance };
-    const draft = await draftBy(scene, scene.halt, moving(), body([BOB.number, join, 3n]));
+    const draft = await draftBy(scene, scene.halt, moving(), body([BOB.number, JOIN, 3n]));
     expect(resultsOf(draft)).to.deep.equal([[RESULT.Applied, RESULT.Applied], [RESULT.Applied]]);
     await expectTrue(scene, await layer2.post(draft));
   });
@@ -129,8 +135,7 @@ describe("a halt of moves", () => {
     const scene = await beforeHalt();
     const { layer2, from, body } = scene;
     await time.increaseTo(from);
-    const join: Transaction = { kind: "SessionJoin", item: 0, session: WAITING, balance: BOB.balance };
-    const posted = await layer2.post(await draftBy(scene, NO_HALT, body([BOB.number, join, 2n])));
+    const posted = await layer2.post(await draftBy(scene, NO_HALT, body([BOB.number, JOIN, 2n])));
     await expectCaught(scene, posted, 0);
   });
 
@@ -144,11 +149,10 @@ describe("a halt of moves", () => {
         const scene = await beforeHalt();
         const { layer2, body } = scene;
         await time.increaseTo(halted(scene));
-        const join: Transaction = { kind: "SessionJoin", item: 0, session: WAITING, balance: BOB.balance };
         const draft = await draftBy(
           scene,
           { ...scene.halt, from: scene.from - DAY, to: scene.to + DAY },
-          body([BOB.number, join, 2n]),
+          body([BOB.number, JOIN, 2n]),
         );
         expect(resultsOf(draft)).to.deep.equal([[RESULT.WrongTime]]);
         await expectCaught(scene, await layer2.post(draft), 0);

@@ -31,12 +31,12 @@ function bodies(layer2: Layer2, random: Random, nonces: bigint[]): readonly Uint
       const make: readonly Transaction[] = [
         { kind: "Transfer", from, to, amount },
         { kind: "Transfer", from: to, to: from, amount },
-        { kind: "Withdraw", from, amount },
+        { kind: "Withdraw", from, amount, receiver: player(who).address, fee: 0n },
         { kind: "TransferToNew", from, to: player(5).address, amount },
         { kind: "OpenBalance", account: from - 1, asset: random.below(2) },
-        { kind: "RevokeKey", account: from - 1 },
+        { kind: "RevokeKey", account: from - 1, slot: 1 },
         { kind: "SessionMove", session: 6, player: 0, move: random.bytes(1) },
-        { kind: "CollectFees", game: 5 },
+        { kind: "CollectFees", leaf: 5 },
       ];
       const transaction = random.pick(make);
       const nonce = (nonces[who] ?? 0n) + BigInt(random.below(2));

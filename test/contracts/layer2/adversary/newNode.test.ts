@@ -74,19 +74,19 @@ describe("a new node of a rollup", function () {
     const first = new SnapshotFiles(join(directory, "first"), 3_600n);
     const { runner: old } = await followed(scene, first);
     expect(await first.paths()).to.have.length(1);
-    expect(old.node?.replica.final.batch.number).to.equal(2n);
+    expect(old.node?.replica.final.batch.number).to.equal(3n);
 
     const transfer = { kind: "Transfer", from: ALICE.balance, to: BOB.balance, amount: 9n } as const;
     await layer2.post(await draft([bodyOf(layer2, 1), body([ALICE.number, transfer, 1n])]));
     // An endpoint would no longer have the entry's log: the snapshot contains it.
     const peer = { endpoint: "memory", snapshot: () => first.newest() } as unknown as NodePeer;
     const { runner, events } = await followed(scene, new SnapshotFiles(join(directory, "second"), 3_600n), [peer]);
-    expect(events.flatMap((event) => (event.kind === "batch_applied" ? [event.number] : []))).to.deep.equal([3n]);
+    expect(events.flatMap((event) => (event.kind === "batch_applied" ? [event.number] : []))).to.deep.equal([4n]);
     const { replica } = runner.node!;
     expect(hexlify(replica.ledger.state().root)).to.equal(hexlify(layer2.ledger.state().root));
-    expect(hexlify(replica.settled!.state().root)).to.equal(layer2.batches[1]!.batch.state.root);
-    expect(replica.prove(BOB.balance, "final")?.batch.number).to.equal(2n);
-    expect(replica.prove(BOB.balance, "latest")?.batch.number).to.equal(3n);
+    expect(hexlify(replica.settled!.state().root)).to.equal(layer2.batches[2]!.batch.state.root);
+    expect(replica.prove(BOB.balance, "final")?.batch.number).to.equal(3n);
+    expect(replica.prove(BOB.balance, "latest")?.batch.number).to.equal(4n);
   });
 
   it("continues from its saved state, and not from that of another chain", async () => {
@@ -108,10 +108,10 @@ describe("a new node of a rollup", function () {
         await storage.close();
       }
     };
-    expect(await restarted()).to.deep.equal({ executed: [1n, 2n], refused: 0 });
+    expect(await restarted()).to.deep.equal({ executed: [1n, 2n, 3n], refused: 0 });
     const transfer = { kind: "Transfer", from: ALICE.balance, to: BOB.balance, amount: 9n } as const;
     await layer2.post(await draft([body([ALICE.number, transfer, 1n])]));
-    expect(await restarted()).to.deep.equal({ executed: [3n], refused: 0 });
+    expect(await restarted()).to.deep.equal({ executed: [4n], refused: 0 });
 
     // The same contract on a chain that began again: batch 0 is in another block.
     const file = new ReplicaFile({ ...options, directory: join(directory, "state") });
@@ -119,7 +119,7 @@ describe("a new node of a rollup", function () {
     const journal = (file.clear(), file.begin({ batch: first, hash: `0x${"ab".repeat(32)}` }));
     await journal.save();
     await file.close();
-    expect(await restarted()).to.deep.equal({ executed: [1n, 2n, 3n], refused: 1 });
+    expect(await restarted()).to.deep.equal({ executed: [1n, 2n, 3n, 4n], refused: 1 });
   });
 
   it("refuses a snapshot that is none, and begins with the rollup", async () => {
@@ -129,7 +129,7 @@ describe("a new node of a rollup", function () {
     const { events } = await followed(scene, files);
     const kinds = events.map(({ kind }) => kind);
     expect(kinds.filter((kind) => kind === "snapshot_refused")).to.have.length(1);
-    expect(kinds.filter((kind) => kind === "batch_applied")).to.have.length(2);
+    expect(kinds.filter((kind) => kind === "batch_applied")).to.have.length(3);
   });
 
   it("waits for no peer that gives its snapshot without end", async () => {
@@ -143,6 +143,6 @@ describe("a new node of a rollup", function () {
     expect(events.flatMap((event) => (event.kind === "snapshot_refused" ? [event.source] : []))).to.deep.equal([
       "slow",
     ]);
-    expect(events.filter(({ kind }) => kind === "batch_applied")).to.have.length(2);
+    expect(events.filter(({ kind }) => kind === "batch_applied")).to.have.length(3);
   });
 });

@@ -95,8 +95,8 @@ describe("A poster that tries to outrun the challenger", () => {
 
   it("is proven false within 30 seconds behind all the work that the clock admits", async () => {
     const { layer2, rig, rollup, now } = await begin();
-    await expect(post(layer2, now, 297)).to.be.revertedWithCustomError(rollup, "TooMuchWork");
-    await post(layer2, now + 1n, 296);
+    await expect(post(layer2, now, 296)).to.be.revertedWithCustomError(rollup, "TooMuchWork");
+    await post(layer2, now + 1n, 295);
     await post(layer2, now + 2n, 18, true);
     // Less than one more call.
     expect((now + 2n) * MICROS - (await rollup.work()).busyUntil).to.be.below(50_000n);

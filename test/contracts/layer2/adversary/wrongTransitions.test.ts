@@ -70,7 +70,7 @@ describe("a sequencer whose states do not follow from its transactions", () => {
       const scene = await openScene();
       const { layer2, body } = scene;
       const move = { kind: "SessionMove", session: SESSION, player: 0, move: Uint8Array.of(9) } as const;
-      const draft = await tampered(scene, [body([ALICE.number, move, 1n])], (ledger) =>
+      const draft = await tampered(scene, [body([ALICE.number, move, 0n])], (ledger) =>
         change(ledger, SESSION, "Session", (leaf) => ({ ...leaf, state: Uint8Array.of(0, 0, 7) })),
       );
       await expectCaught(scene, await layer2.post(draft), 0);
@@ -81,7 +81,7 @@ describe("a sequencer whose states do not follow from its transactions", () => {
       const { layer2, draft, body } = scene;
       const move = { kind: "SessionMove", session: SESSION, player: 1, move: Uint8Array.of(4) } as const;
       // The test's model lets every player move: its result is the false claim.
-      await expectCaught(scene, await layer2.post(await draft([body([BOB.number, move, 1n])])), 0);
+      await expectCaught(scene, await layer2.post(await draft([body([BOB.number, move, 0n])])), 0);
     });
 
     it("is caught where it settles a session for more than its pot", async () => {
@@ -109,7 +109,13 @@ describe("a sequencer whose states do not follow from its transactions", () => {
   it("is caught with an exit of more than was withdrawn", async () => {
     const scene = await openScene();
     const { layer2, body } = scene;
-    const withdraw = { kind: "Withdraw", from: ALICE.balance, amount: 1_000n } as const;
+    const withdraw = {
+      kind: "Withdraw",
+      from: ALICE.balance,
+      amount: 1_000n,
+      receiver: player(0).address,
+      fee: 0n,
+    } as const;
     const draft = await tampered(scene, [body([ALICE.number, withdraw, 1n])], (ledger) =>
       change(ledger, SESSION + 1, "Exit", (leaf) => ({ ...leaf, amount: 1_000_000_000n })),
     );
@@ -120,7 +126,8 @@ describe("a sequencer whose states do not follow from its transactions", () => {
     const scene = await openScene();
     const { layer2, body } = scene;
     const draft = await tampered(scene, [body()], (ledger) => {
-      ledger.append({ kind: "Exit", owner: player(9).address, asset: 0, amount: FUNDS });
+      const owner = player(9).address;
+      ledger.append({ kind: "Exit", owner, asset: 0, amount: FUNDS, receiver: owner, fee: 0n, account: 0, nonce: 0n });
     });
     await expectCaught(scene, await layer2.post(draft), 0);
   });
@@ -128,7 +135,7 @@ describe("a sequencer whose states do not follow from its transactions", () => {
   it("is caught with fees of a game that nobody has paid", async () => {
     const scene = await openScene();
     const { layer2 } = scene;
-    const collect = segmentOf(0, [{ kind: "CollectFees", game: GAME }]);
+    const collect = segmentOf(0, [{ kind: "CollectFees", leaf: GAME }]);
     const draft = await tampered(scene, [collect], (ledger) => {
       ledger.append({ kind: "FeeExit", gameId: 1n, asset: 0, amount: FUNDS });
     });
@@ -152,7 +159,10 @@ describe("a sequencer whose states do not follow from its transactions", () => {
     const to = Uint8Array.from(Buffer.from((await owner.getAddress()).slice(2), "hex"));
     await layer2.enqueue({ kind: "Deposit", queuedAt: 0n, to, balance: 0, asset: 0, amount: 9_000n });
     const balance = SESSION + 2;
-    await layer2.force(owner, encodeTransaction({ kind: "Withdraw", from: balance, amount: 9_000n }));
+    await layer2.force(
+      owner,
+      encodeTransaction({ kind: "Withdraw", from: balance, amount: 9_000n, receiver: to, fee: 0n }),
+    );
     const draft = await tampered(scene, [bodyOf(layer2, 2)], (ledger) =>
       change(ledger, balance, "Balance", (leaf) => ({ ...leaf, amount: 9_000n })),
     );

@@ -11,8 +11,8 @@ import {
   GAME,
   GOLD_ASSET,
   MANY,
+  REPAYMENT_BPS,
   SILVER_ASSET,
-  WEI_PER_BATCH,
   deployVault,
   listQSC,
   load,
@@ -79,18 +79,27 @@ describe("RollupVault: deposits", () => {
         .withArgs(3);
     });
 
-    it("reverts where another value comes than the price of an entry and the amount", async () => {
+    it("reverts where less comes than the price of an entry and the amount", async () => {
       const { bank, payer, price } = await load(deployed);
       const sent = bank.connect(payer);
       for (const [asset, value, required] of [
         [BNB_ASSET, price + 6n, price + 7n],
-        [BNB_ASSET, price + 8n, price + 7n],
         [GOLD_ASSET, price - 1n, price],
-        [GOLD_ASSET, price + 7n, price],
       ] as const) {
         await expect(sent.deposit(asset, 7, alice.address, 0, { value }))
           .to.be.revertedWithCustomError(bank, "WrongDepositPayment")
           .withArgs(value, required);
+      }
+    });
+
+    it("returns what comes beyond them", async () => {
+      const { bank, rollup, payer, price } = await load(deployed);
+      for (const [asset, kept] of [
+        [BNB_ASSET, 7n],
+        [GOLD_ASSET, 0n],
+      ] as const) {
+        const sent = bank.connect(payer).deposit(asset, 7, alice.address, 0, { value: price + 100n });
+        await expect(sent).to.changeEtherBalances([payer, bank, rollup], [-price - kept, kept, price]);
       }
     });
 
@@ -203,12 +212,12 @@ describe("RollupVault: deposits", () => {
   });
 
   describe("depositItems and depositAllowance", () => {
-    it("revert for another value, for nothing, and for nobody", async () => {
+    it("revert for too low a value, for nothing, and for nobody", async () => {
       const { bank, payer, price, sword } = await load(deployed);
       const sent = bank.connect(payer);
-      await expect(sent.depositItems(sword, 1, alice.address, 0, { value: price + 1n }))
+      await expect(sent.depositItems(sword, 1, alice.address, 0, { value: price - 1n }))
         .to.be.revertedWithCustomError(bank, "WrongDepositPayment")
-        .withArgs(price + 1n, price);
+        .withArgs(price - 1n, price);
       await expect(sent.depositAllowance(sword, 0, alice.address, 0, { value: price })).to.be.revertedWithCustomError(
         bank,
         "ZeroDeposit",
@@ -320,12 +329,27 @@ describe("RollupVault: deposits", () => {
       await expect(bank.connect(payer).listGame(GAME, 3, { value: price }))
         .to.be.revertedWithCustomError(games.splitter, "TokenNotAllowed")
         .withArgs(await token.getAddress());
-      await games.registry.connect(games.developer).registerGame(games.rules as never, 0, 1_000_000, "ipfs://free");
+      await games.registry.connect(games.developer).registerGame(games.rules as never, 0, 1_000_000, "ipfs://free", 0);
       await expect(bank.connect(payer).listGame(2, 3, { value: price })).to.emit(bank, "GameListed");
     });
 
+    it("lists a game once in each asset", async () => {
+      const { bank, bankOf } = await load(deployed);
+      await bankOf.listGame(BNB_ASSET);
+      expect([await bank.isListed(GAME, BNB_ASSET), await bank.isListed(GAME, GOLD_ASSET)]).to.deep.equal([
+        true,
+        false,
+      ]);
+      await expect(bankOf.listGame(BNB_ASSET))
+        .to.be.revertedWithCustomError(bank, "ListedAlready")
+        .withArgs(GAME, BNB_ASSET);
+      await bankOf.listGame(GOLD_ASSET);
+    });
+
     it("admits 16 at once, and then one a second", async () => {
-      const { bank, rollup, payer, price } = await load(deployed);
+      const { bank, rollup, games, payer, price } = await load(deployed);
+      for (let i = 0; i < 6; i++) await games.registry.registerGame(games.rules as never, 0, 1_000_000, "", 0);
+      let next = 0;
       const options = { value: price, gasLimit: 300_000 };
       const { timestamp } = (await ethers.provider.getBlock("latest"))!;
       await ethers.provider.send("evm_setAutomine", [false]);
@@ -334,14 +358,14 @@ describe("RollupVault: deposits", () => {
           [100, 17, 16],
           [101, 2, 17],
         ] as const) {
-          for (let i = 0; i < sent; i++) await bank.connect(payer).listGame(GAME, SILVER_ASSET, options);
+          for (let i = 0; i < sent; i++) await bank.connect(payer).listGame(1 + (next % 7), next++ % 3, options);
           await ethers.provider.send("evm_mine", [timestamp + seconds]);
           expect((await rollup.head()).queueLength).to.equal(listed);
         }
       } finally {
         await ethers.provider.send("evm_setAutomine", [true]);
       }
-      await expect(bank.connect(payer).listGame.staticCall(GAME, SILVER_ASSET, options))
+      await expect(bank.connect(payer).listGame.staticCall(7, SILVER_ASSET, options))
         .to.be.revertedWithCustomError(bank, "ListingTooEarly")
         .withArgs(timestamp + 102);
     });
@@ -367,25 +391,39 @@ describe("RollupVault: deposits", () => {
     });
   });
 
+  describe("closeGame", () => {
+    it("reverts until the game is retired; then anyone ends new stakes in it on layer 2", async () => {
+      const { bank, bankOf, games, stranger, price } = await load(deployed);
+      await bankOf.listGame(BNB_ASSET);
+      const close = () => bank.connect(stranger).closeGame(GAME, 1, { value: price });
+      await expect(close()).to.be.revertedWithCustomError(bank, "GameNotRetired").withArgs(GAME);
+      await games.registry.connect(games.developer).retire(GAME);
+      const sent = close();
+      await expect(sent).to.emit(bank, "GameClosed").withArgs(1, GAME, 1);
+      await bankOf.entryOf(sent);
+      await bankOf.post();
+      expect(bankOf.ledger.committedLeaf(1)).to.include({ kind: "Game", gameId: GAME, retired: 1 });
+    });
+  });
+
   describe("setPostingRepayment", () => {
     it("reverts for whoever is not authorized, beyond the most, and without a receiver", async () => {
       const { bank, payer } = await load(deployed);
-      const most = await bank.MAX_WEI_PER_BATCH();
+      const most = await bank.MAX_REPAYMENT_BPS();
+      expect(most).to.equal(2_000);
       await expect(bank.connect(payer).setPostingRepayment(ZeroAddress, 0))
         .to.be.revertedWithCustomError(bank, "AccessManagedUnauthorized")
         .withArgs(await payer.getAddress());
       await expect(bank.setPostingRepayment(payer, most + 1n))
         .to.be.revertedWithCustomError(bank, "RepaymentTooHigh")
         .withArgs(most + 1n, most);
-      await expect(bank.setPostingRepayment(ZeroAddress, 1))
-        .to.be.revertedWithCustomError(bank, "RepaymentReceiverMissing")
-        .withArgs(1);
+      await expect(bank.setPostingRepayment(ZeroAddress, 1)).to.be.revertedWithCustomError(bank, "ZeroReceiver");
     });
 
     it("says who is repaid how much", async () => {
       const { bank, payer } = await load(deployed);
       const [, before] = await bank.postingRepayment();
-      expect(before).to.equal(WEI_PER_BATCH);
+      expect(before).to.equal(REPAYMENT_BPS);
       await expect(bank.setPostingRepayment(payer, 7))
         .to.emit(bank, "PostingRepaymentSet")
         .withArgs(await payer.getAddress(), 7);

@@ -51,11 +51,11 @@ describe("RollupVault: escape", () => {
 
   it("reverts for an older final state than the frozen one", async () => {
     const { rollup, bank, bankOf } = await load(posted);
-    const older = bankOf.layer2.batches[1]!.batch;
+    const older = bankOf.layer2.batches[2]!.batch;
     await bankOf.freeze();
     await expect(bank.escape(older, bankOf.proof(2), bankOf.proof(1)))
       .to.be.revertedWithCustomError(rollup, "NotTheLastFinal")
-      .withArgs(2);
+      .withArgs(3);
   });
 
   it("reverts for a batch that was not final when it froze", async () => {
@@ -69,8 +69,8 @@ describe("RollupVault: escape", () => {
     const proofs = [bankOf.proof(2), bankOf.proof(1)] as const;
     await expect(bank.escape(false_.batch, ...proofs))
       .to.be.revertedWithCustomError(rollup, "NotTheLastFinal")
-      .withArgs(4);
-    await expect(bank.escape({ ...false_.batch, number: 3n }, ...proofs)).to.be.revertedWithCustomError(
+      .withArgs(5);
+    await expect(bank.escape({ ...false_.batch, number: 4n }, ...proofs)).to.be.revertedWithCustomError(
       rollup,
       "NotCanonical",
     );
@@ -208,7 +208,7 @@ describe("RollupVault: refunds", () => {
     await expect(bank.refund(2, entries[2]!)).to.be.revertedWithCustomError(rollup, "RollupIsNotFrozen");
   });
 
-  it("give back the very first entry, where no batch was ever posted", async () => {
+  it("give back the very first entry, where no batch has consumed any", async () => {
     const fixture = await deployVault();
     const bankOf = new Bank(fixture);
     await bankOf.deposit(BNB_ASSET, 300n, alice.address);

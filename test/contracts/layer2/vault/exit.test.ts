@@ -13,6 +13,7 @@ import {
   GOLD_ASSET,
   MANY,
   SILVER_ASSET,
+  bytesOf,
   deployVault,
   listQSC,
   load,
@@ -23,6 +24,7 @@ import {
 } from "../../../support/layer2/vault";
 
 const alice = somebody(0);
+const receiver = bytesOf(alice.address);
 /** Code that loops until its gas is used up. */
 const BURNER = "0x635b6000566000526004601cf3";
 
@@ -33,7 +35,7 @@ async function deployed() {
 
 /**
  * Leaves of alice: account 1, BNB 2, gold 4, item 6; then exits of 100 wei (7), 200 gold (8), 3 swords (9). All are
- * posted in batch 2, which is not final yet.
+ * posted in batch 3, which is not final yet.
  */
 async function withExits() {
   const fixture = await deployed();
@@ -45,7 +47,7 @@ async function withExits() {
   const second = await bankOf.post(
     [alice.key, withdraw(2, 100n), 0n],
     [alice.key, withdraw(4, 200n), 0n],
-    [alice.key, { kind: "ItemWithdraw", item: 6, amount: 3n }, 0n],
+    [alice.key, { kind: "ItemWithdraw", item: 6, amount: 3n, receiver }, 0n],
   );
   const [bnb, gold, items] = [7, 8, 9].map((index) => bankOf.proof(index)) as [
     LeafProofStruct,
@@ -71,7 +73,7 @@ async function exitOf(
   await bankOf.deposit(asset, amount, await contract.getAddress());
   await bankOf.post();
   const balance = bankOf.ledger.nextLeaf - 1;
-  await bankOf.force(contract, withdraw(balance, amount));
+  await bankOf.force(contract, withdraw(balance, amount, bytesOf(await contract.getAddress())));
   const { batch } = await bankOf.post();
   return { batch, exit: bankOf.proof(balance + 1) };
 }
@@ -80,7 +82,12 @@ async function itemExitOf(bankOf: Bank, contract: Acting & { getAddress(): Promi
   await bankOf.depositItems(id, 2n, await contract.getAddress());
   await bankOf.post();
   const item = bankOf.ledger.nextLeaf - 1;
-  await bankOf.force(contract, { kind: "ItemWithdraw", item, amount: 2n });
+  await bankOf.force(contract, {
+    kind: "ItemWithdraw",
+    item,
+    amount: 2n,
+    receiver: bytesOf(await contract.getAddress()),
+  });
   const { batch } = await bankOf.post();
   return { batch, exit: bankOf.proof(item + 1) };
 }
@@ -90,7 +97,7 @@ describe("RollupVault: exits", () => {
     const { rollup, bank, batch, bnb } = await load(withExits);
     await expect(bank.claimExit(batch, bnb))
       .to.be.revertedWithCustomError(rollup, "BatchNotFinal")
-      .withArgs(2, batch.postedAt + PARAMS.challengeSeconds);
+      .withArgs(3, batch.postedAt + PARAMS.challengeSeconds);
   });
 
   it("revert where the batch was rolled back, or never was", async () => {
@@ -102,7 +109,7 @@ describe("RollupVault: exits", () => {
     const exit = { index: 3, leaf: "0x07", siblings: [] };
     await expect(bank.claimExit(false_.batch, exit))
       .to.be.revertedWithCustomError(rollup, "NotCanonical")
-      .withArgs(2, false_.hash);
+      .withArgs(3, false_.hash);
     const { batch } = bankOf.layer2.latest;
     await expect(bank.claimExit({ ...batch, postedAt: 0n }, exit)).to.be.revertedWithCustomError(
       rollup,
@@ -114,7 +121,7 @@ describe("RollupVault: exits", () => {
     const { bank, batch, bnb } = await load(withFinalExits);
     const siblings = [...bnb.siblings];
     siblings[5] = keccak256("0x05");
-    const amount = bnb.leaf.slice(0, -2) + "ff";
+    const amount = bnb.leaf.slice(0, 82) + "ff" + bnb.leaf.slice(84);
     const owner = hexlify(concat(["0x07", ethers.ZeroAddress, "0x" + bnb.leaf.slice(44)]));
     for (const forged of [
       { ...bnb, siblings },
@@ -197,6 +204,19 @@ describe("RollupVault: exits", () => {
     expect(await bank.heldOf(GOLD_ASSET)).to.equal(800);
   });
 
+  it("pay the receiver that the withdrawal names, and no fee where nobody advanced", async () => {
+    const { bank, bankOf, assets, sword } = await load(withExits);
+    const bob = somebody(1).address;
+    const { batch } = await bankOf.post(
+      [alice.key, withdraw(2, 50n, bytesOf(bob), 5n), 1n],
+      [alice.key, { kind: "ItemWithdraw", item: 6, amount: 2n, receiver: bytesOf(bob) }, 1n],
+    );
+    await bankOf.finalize();
+    await expect(bank.claimExit(batch, bankOf.proof(10))).to.changeEtherBalances([alice.address, bob], [0, 50]);
+    await bank.claimExit(batch, bankOf.proof(11));
+    expect(await assets.balanceOf(bob, sword)).to.equal(2);
+  });
+
   it("pay items", async () => {
     const { bank, assets, batch, items, sword } = await load(withFinalExits);
     await expect(bank.claimExit(batch, items)).to.emit(bank, "ItemExitClaimed").withArgs(9, alice.address, sword, 3);
@@ -212,8 +232,8 @@ describe("RollupVault: exits", () => {
     await bankOf.post();
     await bankOf.post(
       [alice.key, { kind: "ItemMint", allowance: 3, to: 1, amount: 4n }, 0n],
-      [alice.key, { kind: "ItemWithdraw", item: 4, amount: 4n }, 1n],
-      [alice.key, { kind: "ItemWithdraw", item: 2, amount: 1n }, 2n],
+      [alice.key, { kind: "ItemWithdraw", item: 4, amount: 4n, receiver }, 1n],
+      [alice.key, { kind: "ItemWithdraw", item: 2, amount: 1n, receiver }, 2n],
     );
     const { batch } = bankOf.layer2.latest;
     await bankOf.finalize();
@@ -355,6 +375,9 @@ describe("RollupVault: exits", () => {
         abi.encodeFunctionData("depositItems", [sword, 1, to, 0]),
         abi.encodeFunctionData("depositAllowance", [sword, 1, to, 0]),
         abi.encodeFunctionData("listGame", [GAME, GOLD_ASSET]),
+        abi.encodeFunctionData("closeGame", [GAME, 1]),
+        abi.encodeFunctionData("listItem", [sword, GOLD_ASSET, 0]),
+        abi.encodeFunctionData("advanceExit", [gold.leaf]),
       ];
       const before = await takeSnapshot();
       for (const reaction of reactions) {
@@ -398,7 +421,7 @@ describe("RollupVault: exits", () => {
     await bankOf.deposit(SILVER_ASSET, MANY, alice.address);
     await bankOf.deposit(GOLD_ASSET, 7n, bob.address);
     await bankOf.post();
-    await bankOf.post([bob.key, withdraw(4, 7n), 0n], [alice.key, withdraw(4, 7n), 0n]);
+    await bankOf.post([bob.key, withdraw(4, 7n, bytesOf(bob.address)), 0n], [alice.key, withdraw(4, 7n), 0n]);
     const { batch } = bankOf.layer2.latest;
     await bankOf.finalize();
     expect(bankOf.ledger.nextLeaf).to.equal(6);

@@ -1,13 +1,13 @@
 import { expect } from "chai";
 import { ZeroAddress } from "ethers";
 import { scripted } from "../../../support/contracts/gamesFixture";
+import { NEVER, OPEN_TABLE, segmentOf } from "../../../support/layer2/ledger";
 import {
   BNB_ASSET,
   Bank,
   GAME,
   GOLD_ASSET,
   REPAID,
-  WEI_PER_BATCH,
   bytesOf,
   deployVault,
   load,
@@ -18,16 +18,18 @@ const [alice, bob] = [somebody(0), somebody(1)];
 const STAKE = 100_000n;
 /** 5 % of both stakes. */
 const RAKE = 10_000n;
+/** 5 % of it. */
+const KEPT = 500n;
 
 /**
  * A settled session of two players in the asset, whose rake is still in the game's leaf, 5. Posts one batch after the
  * deposits'.
  */
-async function settled(asset: number) {
+async function settled(asset: number, stake = STAKE) {
   const fixture = await deployVault();
   const bankOf = new Bank(fixture);
-  await bankOf.deposit(asset, STAKE, alice.address);
-  await bankOf.deposit(asset, STAKE, bob.address);
+  await bankOf.deposit(asset, stake, alice.address);
+  await bankOf.deposit(asset, stake, bob.address);
   await bankOf.listGame(asset);
   await bankOf.post();
   const setup = bytesOf(scripted("finish", "nothing", [10_000, 0]));
@@ -36,10 +38,10 @@ async function settled(asset: number) {
       alice.key,
       {
         kind: "SessionOpen",
-        item: 0,
+        ...OPEN_TABLE,
         balance: 2,
         game: 5,
-        stake: STAKE,
+        stake,
         players: 2,
         moveSeconds: 7_200,
         lifeSeconds: 720_000,
@@ -47,22 +49,23 @@ async function settled(asset: number) {
       },
       0n,
     ],
-    [bob.key, { kind: "SessionJoin", item: 0, session: 6, balance: 4 }, 0n],
+    [bob.key, { kind: "SessionJoin", item: 0, session: 6, balance: 4, validUntil: NEVER }, 0n],
   );
   await bankOf.post([alice.key, { kind: "SessionSettle", session: 6 }, 0n]);
   return { ...fixture, bankOf };
 }
 
-/** The fees were collected from the game: leaf 7, in batch 4, which is final. */
-async function collected(asset: number) {
-  const fixture = await settled(asset);
+/** The fees were collected from the game: leaf 7, in batch 5, which is final. */
+async function collected(asset: number, stake = STAKE) {
+  const fixture = await settled(asset, stake);
   const { bankOf } = fixture;
-  const { batch } = await bankOf.post([alice.key, { kind: "CollectFees", game: 5 }, 0n]);
+  const { batch } = await bankOf.post([alice.key, { kind: "CollectFees", leaf: 5 }, 0n]);
   await bankOf.finalize();
   return { ...fixture, batch };
 }
 
 const collectedBnb = () => collected(BNB_ASSET);
+const collectedMuch = () => collected(BNB_ASSET, 10n ** 19n);
 const collectedGold = () => collected(GOLD_ASSET);
 const settledBnb = () => settled(BNB_ASSET);
 
@@ -92,34 +95,40 @@ describe("RollupVault: fees", () => {
     await expect(bank.claimFees(batch, bankOf.proof(7))).to.emit(bank, "FeesClaimed");
   });
 
-  it("repay posting in BNB first, a fixed amount for each final batch, and are the game's revenue else", async () => {
+  it("repay posting by their share, whatever is still unpaid, and are the game's revenue else", async () => {
     const { bank, bankOf, batch, games } = await load(collectedBnb);
-    const repaid = 4n * WEI_PER_BATCH;
     const sent = bank.claimFees(batch, bankOf.proof(7));
-    await expect(sent).to.emit(bank, "FeesClaimed").withArgs(7, GAME, BNB_ASSET, RAKE, repaid);
+    await expect(sent).to.emit(bank, "FeesClaimed").withArgs(7, GAME, BNB_ASSET, RAKE, KEPT);
+    await expect(sent).to.emit(bank, "PostingRepaid").withArgs(REPAID, KEPT);
     await expect(sent)
       .to.emit(games.revenue, "GamePaid")
-      .withArgs(GAME, await bank.getAddress(), "0x" + "00".repeat(20), RAKE - repaid);
-    await expect(sent).to.changeEtherBalances([bank, REPAID, games.splitter], [-RAKE, repaid, RAKE - repaid]);
-    expect(await bank.postingRepayment()).to.deep.equal([REPAID, WEI_PER_BATCH, 0n, 4n]);
+      .withArgs(GAME, bank, ZeroAddress, RAKE - KEPT);
+    await expect(sent).to.changeEtherBalances([bank, REPAID, games.splitter], [-RAKE, KEPT, RAKE - KEPT]);
+    expect(await bank.postingRepayment()).to.deep.equal([REPAID, 500n, 0n, KEPT]);
     expect(await bank.heldOf(BNB_ASSET)).to.equal(2n * STAKE - RAKE);
   });
 
-  it("repay no more than they are, and the rest by later ones", async () => {
-    const { bank, bankOf, batch } = await load(collectedBnb);
-    await bank.setPostingRepayment(REPAID, 3_000);
-    await expect(bank.claimFees(batch, bankOf.proof(7)))
-      .to.emit(bank, "FeesClaimed")
-      .withArgs(7, GAME, BNB_ASSET, RAKE, RAKE);
-    expect(await bank.postingRepayment()).to.deep.equal([REPAID, 3_000n, 2_000n, 4n]);
+  it("repay no more than posting has cost, and keep the rest of their share for later batches", async () => {
+    const { bank, bankOf, batch, rollup, games } = await load(collectedMuch);
+    const cost = async (): Promise<bigint> => (await rollup.work()).postingGwei * 10n ** 9n;
+    const [rake, kept, first] = [10n ** 18n, 5n * 10n ** 16n, await cost()];
+    await expect(bank.claimFees(batch, bankOf.proof(7))).to.changeEtherBalances(
+      [REPAID, games.splitter],
+      [first, rake - kept],
+    );
+    expect(await bank.postingRepayment()).to.deep.equal([REPAID, 500n, kept - first, first]);
+
+    await bankOf.layer2.run([segmentOf(0)]);
+    const [frozen, all] = [await bankOf.freeze(), await cost()];
+    expect(all).to.be.greaterThan(first);
+    await expect(bank.claimFees(frozen, bankOf.proof(5))).to.changeEtherBalance(REPAID, all - first);
+    expect(await bank.postingRepayment()).to.deep.equal([REPAID, 500n, kept - all, all]);
   });
 
-  it("repay nobody what was left when repayment ended", async () => {
-    const { bank, bankOf, batch } = await load(collectedBnb);
-    await bank.setPostingRepayment(REPAID, 3_000);
-    await bank.claimFees(batch, bankOf.proof(7));
-    await bank.setPostingRepayment(ZeroAddress, 0);
-    expect(await bank.postingRepayment()).to.deep.equal([ZeroAddress, 0n, 0n, 4n]);
+  it("repay nothing at a share of zero", async () => {
+    const { bank, bankOf, batch, games } = await load(collectedBnb);
+    await bank.setPostingRepayment(REPAID, 0);
+    await expect(bank.claimFees(batch, bankOf.proof(7))).to.changeEtherBalances([REPAID, games.splitter], [0, RAKE]);
   });
 
   it("repay nothing in a token", async () => {
@@ -127,24 +136,13 @@ describe("RollupVault: fees", () => {
     const sent = bank.claimFees(batch, bankOf.proof(7));
     await expect(sent).to.emit(bank, "FeesClaimed").withArgs(7, GAME, GOLD_ASSET, RAKE, 0);
     await expect(sent).to.changeTokenBalances(games.gold, [bank, games.splitter], [-RAKE, RAKE]);
-    const [, , unrepaid, counted] = await bank.postingRepayment();
-    expect([unrepaid, counted]).to.deep.equal([0n, 0n]);
-  });
-
-  it("count each batch once", async () => {
-    const { bank, bankOf, batch } = await load(collectedBnb);
-    await bank.claimFees(batch, bankOf.proof(7));
-    const frozen = await bankOf.freeze();
-    const [, , unrepaid, counted] = await bank.postingRepayment();
-    expect([unrepaid, counted]).to.deep.equal([0n, frozen.number]);
-    await bank.claimFees(frozen, bankOf.proof(5));
-    expect(await bank.postingRepayment()).to.deep.equal([REPAID, WEI_PER_BATCH, 0n, frozen.number]);
+    expect(await bank.postingRepayment()).to.deep.equal([REPAID, 500n, 0n, 0n]);
   });
 
   it("wait for a receiver of the repayment that refuses", async () => {
     const { bank, bankOf, batch, vault } = await load(collectedBnb);
     await vault.setRefuses(true);
-    await bank.setPostingRepayment(vault, 1);
+    await bank.setPostingRepayment(vault, 4);
     await expect(bank.claimFees(batch, bankOf.proof(7)))
       .to.emit(bank, "PayoutKept")
       .withArgs(vault, ZeroAddress, 4);
@@ -156,10 +154,9 @@ describe("RollupVault: fees", () => {
     const final = bankOf.layer2.latest.batch;
     await expect(bank.claimFees(final, bankOf.proof(5))).to.be.revertedWithCustomError(rollup, "RollupIsNotFrozen");
     const frozen = await bankOf.freeze();
-    const repaid = 3n * WEI_PER_BATCH;
     const sent = bank.claimFees(frozen, bankOf.proof(5));
-    await expect(sent).to.emit(bank, "FeesClaimed").withArgs(5, GAME, BNB_ASSET, RAKE, repaid);
-    await expect(sent).to.changeEtherBalances([bank, games.splitter], [-RAKE, RAKE - repaid]);
+    await expect(sent).to.emit(bank, "FeesClaimed").withArgs(5, GAME, BNB_ASSET, RAKE, KEPT);
+    await expect(sent).to.changeEtherBalances([bank, games.splitter], [-RAKE, RAKE - KEPT]);
     await expect(bank.claimFees(frozen, bankOf.proof(5)))
       .to.be.revertedWithCustomError(bank, "LeafClaimed")
       .withArgs(5);
@@ -169,7 +166,7 @@ describe("RollupVault: fees", () => {
     const { bank, bankOf, rollup } = await load(settledBnb);
     const older = bankOf.layer2.latest.batch;
     const leaf = bankOf.proof(5);
-    await bankOf.post([alice.key, { kind: "CollectFees", game: 5 }, 0n]);
+    await bankOf.post([alice.key, { kind: "CollectFees", leaf: 5 }, 0n]);
     await bankOf.freeze();
     await expect(bank.claimFees(older, leaf))
       .to.be.revertedWithCustomError(rollup, "NotTheLastFinal")

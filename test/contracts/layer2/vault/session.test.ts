@@ -2,6 +2,7 @@ import { expect } from "chai";
 import { hexlify } from "ethers";
 import type { Transaction } from "../../../../protocol/layer2/transactions/transactions";
 import { scripted, type Deed } from "../../../support/contracts/gamesFixture";
+import { NEVER, OPEN_TABLE } from "../../../support/layer2/ledger";
 import type { BatchStruct } from "../../../support/layer2/rollup";
 import {
   BNB_ASSET,
@@ -28,7 +29,7 @@ async function opened(state: string, joins: boolean) {
   await bankOf.post();
   const open: Transaction = {
     kind: "SessionOpen",
-    item: 0,
+    ...OPEN_TABLE,
     balance: 2,
     game: GAME_LEAF,
     stake: STAKE,
@@ -38,7 +39,8 @@ async function opened(state: string, joins: boolean) {
     setup: bytesOf(state),
   };
   await bankOf.post([alice.key, open, 0n]);
-  if (joins) await bankOf.post([bob.key, { kind: "SessionJoin", item: 0, session: SESSION, balance: 4 }, 0n]);
+  if (joins)
+    await bankOf.post([bob.key, { kind: "SessionJoin", item: 0, session: SESSION, balance: 4, validUntil: NEVER }, 0n]);
   return { ...fixture, bankOf };
 }
 

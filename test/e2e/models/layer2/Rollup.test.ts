@@ -74,6 +74,10 @@ class Model {
     return this.canonical.at(-1)!;
   }
 
+  get isLaunched(): boolean {
+    return this.canonical.length > 1 || this.entries.length > 0;
+  }
+
   openAt(): bigint {
     const { postedAt, state } = this.latest.batch;
     const waiting = this.entries[Number(state.queue)]?.queuedAt ?? postedAt;
@@ -97,6 +101,7 @@ class Model {
     if (this.frozen) return "RollupIsFrozen";
     if (poster.bond !== BOND) return "BondMissing";
     if (poster.leavingAt !== 0n) return "PosterIsLeaving";
+    if (!poster.sequencer && !this.isLaunched) return "RollupNotLaunched";
     if (!poster.sequencer && now < this.openAt()) return "PostingNotOpen";
     if (clock > now || clock < now - 15n * MINUTE || clock < batch.time) return "BatchTimeOutOfRange";
     if (queueTime > clock) return "QueueTimeTooLate";
@@ -123,6 +128,7 @@ class Model {
 
   refusesFreeze(last: Known, next: Known, now: bigint): string | undefined {
     if (this.frozen) return "RollupIsFrozen";
+    if (!this.isLaunched) return "RollupNotLaunched";
     if (now < this.openAt() + CHALLENGE) return "FreezeTooEarly";
     if (!this.isCanonical(last)) return "NotCanonical";
     if (!this.isFinal(last, now)) return "BatchNotFinal";
@@ -197,13 +203,15 @@ class Run {
 
   private async force(): Promise<void> {
     const { rollup, stranger } = this.fixture;
-    const value = 130_000_000n;
-    const refusal = this.model.frozen ? "RollupIsFrozen" : undefined;
+    // Entries come too slowly for a backlog; the rest of the value returns.
+    const [price, value] = [await rollup.forcePrice(GARBAGE), BOND];
+    const early = this.model.isLaunched ? undefined : "RollupNotLaunched";
+    const refusal = this.model.frozen ? "RollupIsFrozen" : early;
     const sent = await this.send("force", refusal, () => rollup.connect(stranger).force(GARBAGE, { value }));
     if (sent === undefined) return;
     const bytes = concat([ethers.toBeHex(this.now, 8), "0x03", await stranger.getAddress(), GARBAGE]);
     this.model.entries.push({ queuedAt: this.now, bytes });
-    this.model.fees += value;
+    this.model.fees += price;
   }
 
   private async post(): Promise<void> {
@@ -301,7 +309,7 @@ class Run {
     const poster = model.accounts.find(({ address }) => address === batch.poster)!;
     model.reward += poster.bond / 2n;
     poster.bond = 0n;
-    if (now >= parent!.batch.postedAt + OPEN + CHALLENGE) model.frozen = true;
+    if (model.isLaunched && now >= parent!.batch.postedAt + OPEN + CHALLENGE) model.frozen = true;
   }
 
   private async bond(): Promise<void> {
@@ -438,6 +446,7 @@ describe("Rollup against a model", () => {
       "QueueTimeTooEarly",
       "PostingNotOpen",
       "BondMissing",
+      "RollupNotLaunched",
     ];
     for (const name of [...reached, ...refused]) expect(seen.get(name) ?? 0, name).to.be.greaterThan(0);
   });

@@ -1,14 +1,22 @@
 import { time, setBalance } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { ethers } from "hardhat";
-import { Wallet, hexlify, parseEther } from "ethers";
+import { Wallet, getAddress, hexlify, parseEther } from "ethers";
 import { decodeEntry, type Entry } from "../../../../protocol/layer2/transactions/entries";
-import type { Leaf, LeafKind, LeafOf } from "../../../../protocol/layer2/ledger/leaves";
+import {
+  NO_ADDRESS,
+  encodeLeaf,
+  type Leaf,
+  type LeafKind,
+  type LeafOf,
+} from "../../../../protocol/layer2/ledger/leaves";
 import { RESULT } from "../../../../protocol/layer2/transition/result";
+import { signingOf } from "../../../../protocol/layer2/transactions/signing";
 import type { Transaction } from "../../../../protocol/layer2/transactions/transactions";
 import type { OperatorMock } from "../../../../typechain-types";
 import { deploy } from "../../../support/contracts/crosschain";
 import { scripted } from "../../../support/contracts/gamesFixture";
+import { NEVER, OPEN_TABLE } from "../../../support/layer2/ledger";
 import { Random } from "../../../support/random";
 import {
   Layer2,
@@ -22,7 +30,10 @@ import {
 import {
   BNB_ASSET,
   Bank,
+  GAME,
   GOLD_ASSET,
+  MANY,
+  REPAYMENT_BPS,
   SILVER_ASSET,
   bytesOf,
   deployVault,
@@ -54,8 +65,10 @@ async function deployed() {
 interface Exit {
   readonly batch: BatchStruct;
   readonly proof: LeafProofStruct;
-  readonly leaf: LeafOf<"Exit"> | LeafOf<"ItemExit"> | LeafOf<"FeeExit">;
+  readonly leaf: LeafOf<"Exit"> | LeafOf<"ItemExit"> | LeafOf<"FeeExit"> | LeafOf<"MarketExit">;
 }
+
+const isFees = ({ kind }: Leaf): boolean => kind === "FeeExit" || kind === "MarketExit";
 
 /** A leaf with its index. */
 interface Placed<Kind extends LeafKind = LeafKind> {
@@ -90,6 +103,10 @@ class Run {
   private readonly owed = new Map<string, { readonly owner: string; readonly key: string; amount: bigint }>();
   private readonly exits: Exit[] = [];
   private readonly claimed = new Set<number>();
+  /** Payers of advances, by the exit's bytes. */
+  private readonly advanced = new Map<string, string>();
+  /** All shares of fees that were kept for posting. */
+  private kept = 0n;
   private readonly refunded = new Set<number>();
   /** Items burned on layer 2, for each canonical batch. */
   private burned: Sums[] = [];
@@ -116,6 +133,9 @@ class Run {
   async start(): Promise<void> {
     this.now = await time.latest();
     for (const asset of ASSETS) await this.bankOf.listGame(asset);
+    for (const id of this.items) {
+      for (const asset of ASSETS) await this.bankOf.listItem(id, asset);
+    }
     for (const { address } of this.players)
       for (const asset of ASSETS) await this.bankOf.deposit(asset, 5_000n, address);
     await this.postBatch();
@@ -128,7 +148,8 @@ class Run {
     const kind = this.random.below(100);
     if (kind < 34) await this.deposit();
     else if (kind < 62) await this.postBatch();
-    else if (kind < 84) await this.claim();
+    else if (kind < 78) await this.claim();
+    else if (kind < 84) await this.advance();
     else if (kind < 88) await this.attack();
     else if (kind < 91) await this.lie();
     else if (kind < 96) await this.withdrawOwed();
@@ -146,6 +167,10 @@ class Run {
     this.operations += 1;
     const { bank, games, assets } = this.fixture;
     const waiting = this.waiting();
+    const [{ reserve, repaid }, { postingGwei }] = [await bank.postingRepayment(), await this.fixture.rollup.work()];
+    expect(reserve + repaid).to.equal(this.kept);
+    expect(repaid).to.be.at.most(postingGwei * 10n ** 9n);
+    waiting.add(Sums.asset(BNB_ASSET), reserve);
     const balances = await Promise.all([
       ethers.provider.getBalance(bank),
       games.gold.balanceOf(bank),
@@ -198,6 +223,8 @@ class Run {
       this.state.add(Sums.item(leaf.id), times * leaf.amount);
     } else if (leaf.kind === "Game") {
       this.state.add(Sums.asset(leaf.asset), times * leaf.fees);
+    } else if (leaf.kind === "Market" || leaf.kind === "MarketExit") {
+      this.state.add(Sums.asset(leaf.asset), times * (leaf.royalties + leaf.fees));
     } else if (leaf.kind === "Session") {
       const { asset } = ledger.leaf(leaf.game) as LeafOf<"Game">;
       ledger.discard();
@@ -226,17 +253,16 @@ class Run {
   /** Some transactions of players, most of them valid. */
   private transactions(all: readonly Placed[]): readonly Signed[] {
     const { ledger } = this.bankOf;
-    const nonces = new Map<number, bigint>();
+    const nonces = new Map<string, bigint>();
     const signed: Signed[] = [];
     for (let i = 0; i < 2 + this.random.below(7); i++) {
-      const made = this.transaction(all);
-      if (made === undefined) continue;
-      const { transaction, by } = made;
-      const account = ledger.leaf(by) as LeafOf<"Account">;
-      const player = this.byAddress.get(hexlify(account.owner));
+      const transaction = this.random.below(5) === 0 ? this.sale(all) : this.transaction(all);
+      if (transaction === undefined) continue;
+      const signing = signingOf(ledger, transaction);
+      const player = signing === undefined ? this.players[0] : this.byAddress.get(hexlify(signing.owner));
       if (player === undefined) continue;
-      const nonce = nonces.get(by) ?? account.nonce;
-      nonces.set(by, nonce + 1n);
+      const nonce = signing === undefined ? 0n : (nonces.get(signing.counter) ?? signing.nonce);
+      if (signing !== undefined) nonces.set(signing.counter, nonce + 1n);
       signed.push([player.key, transaction, nonce]);
       this.count(transaction.kind);
     }
@@ -244,29 +270,48 @@ class Run {
     return signed;
   }
 
-  /** A transaction with its signing account. */
-  private transaction(all: readonly Placed[]): { readonly transaction: Transaction; readonly by: number } | undefined {
+  private pick<Kind extends LeafKind>(
+    all: readonly Placed[],
+    kind: Kind,
+    fits: (leaf: LeafOf<Kind>) => boolean = () => true,
+  ): Placed<Kind> | undefined {
+    const found = all.filter(({ leaf }) => leaf.kind === kind && fits(leaf as LeafOf<Kind>));
+    return found.length === 0 ? undefined : (this.random.pick(found) as unknown as Placed<Kind>);
+  }
+
+  /** An offer, a purchase, or the collection of a market's earnings. */
+  private sale(all: readonly Placed[]): Transaction | undefined {
+    const market = this.pick(all, "Market");
+    if (market === undefined) return undefined;
+    const kind = this.random.below(5);
+    if (kind === 0) return { kind: "CollectFees", leaf: market.index };
+    const { asset } = market.leaf;
+    const terms = { amount: 1n, price: 400n };
+    if (kind < 3) {
+      const item = this.pick(all, "Item", ({ offer }) => offer?.market === market.index);
+      const pay = this.pick(all, "Balance", (leaf) => leaf.asset === asset);
+      return item && pay && { kind: "ItemBuy", ...terms, item: item.index, into: 0, pay: pay.index, validUntil: NEVER };
+    }
+    const item = this.pick(all, "Item");
+    const receive = this.pick(all, "Balance", (leaf) => leaf.asset === asset && leaf.account === item?.leaf.account);
+    const open = { market: market.index, until: NEVER, buyer: NO_ADDRESS };
+    return item && receive && { kind: "ItemOffer", ...terms, ...open, item: item.index, receive: receive.index };
+  }
+
+  private transaction(all: readonly Placed[]): Transaction | undefined {
     const { random } = this;
-    const { ledger } = this.bankOf;
-    const pick = <Kind extends LeafKind>(kind: Kind): Placed<Kind> | undefined => {
-      const found = all.filter(({ leaf }) => leaf.kind === kind);
-      return found.length === 0 ? undefined : (random.pick(found) as unknown as Placed<Kind>);
-    };
+    const pick = <Kind extends LeafKind>(kind: Kind): Placed<Kind> | undefined => this.pick(all, kind);
+    const receiver = bytesOf(random.pick(this.players).address);
     const balance = pick("Balance");
     const item = pick("Item");
     const session = pick("Session");
     const account = pick("Account");
     if (balance === undefined || account === undefined) return undefined;
     const part = balance.leaf.amount === 0n ? 1n : BigInt(1 + random.below(Number(balance.leaf.amount)));
-    const by = balance.leaf.account;
     const kind = random.below(17);
-    if (kind < 2)
-      return { by, transaction: { kind: "Transfer", from: balance.index, to: pick("Balance")!.index, amount: part } };
-    if (kind === 2) {
-      const to = bytesOf(random.pick(this.players).address);
-      return { by, transaction: { kind: "TransferToNew", from: balance.index, to, amount: part } };
-    }
-    if (kind < 6) return { by, transaction: { kind: "Withdraw", from: balance.index, amount: part } };
+    if (kind < 2) return { kind: "Transfer", from: balance.index, to: pick("Balance")!.index, amount: part };
+    if (kind === 2) return { kind: "TransferToNew", from: balance.index, to: receiver, amount: part };
+    if (kind < 6) return { kind: "Withdraw", from: balance.index, amount: part, receiver, fee: part / 9n };
     if (kind === 6) {
       const listed = all.filter(({ leaf }) => leaf.kind === "Game" && leaf.asset === balance.leaf.asset);
       if (listed.length === 0) return undefined;
@@ -275,44 +320,37 @@ class Run {
       const setup = bytesOf(scripted(over, "nothing", [share, random.below(8) === 0 ? 1 : 10_000 - share]));
       const terms = { players: 2, moveSeconds: 2 * HOUR, lifeSeconds: 200 * HOUR, setup };
       const game = listed[0]!.index;
-      return { by, transaction: { kind: "SessionOpen", item: 0, balance: balance.index, game, stake: part, ...terms } };
+      return { kind: "SessionOpen", ...OPEN_TABLE, balance: balance.index, game, stake: part, ...terms };
     }
     if (kind < 9 && session !== undefined) {
-      return { by, transaction: { kind: "SessionJoin", item: 0, session: session.index, balance: balance.index } };
+      return { kind: "SessionJoin", item: 0, session: session.index, balance: balance.index, validUntil: NEVER };
     }
     if (kind < 12 && session !== undefined) {
-      const seat = ledger.leaf(session.leaf.balances[0] ?? 0) as LeafOf<"Balance">;
-      const transaction: Transaction =
-        kind === 9
-          ? { kind: "SessionLeave", session: session.index, player: 0 }
-          : kind === 10
-            ? {
-                kind: "SessionMove",
-                session: session.index,
-                player: 0,
-                move: bytesOf(scripted("finish", "nothing", [0, 10_000])),
-              }
-            : { kind: "SessionTimeout", session: session.index };
-      return { by: seat.account, transaction };
+      return kind === 9
+        ? { kind: "SessionLeave", session: session.index, balance: session.leaf.seats[0]!.balance }
+        : kind === 10
+          ? {
+              kind: "SessionMove",
+              session: session.index,
+              player: 0,
+              move: bytesOf(scripted("finish", "nothing", [0, 10_000])),
+            }
+          : { kind: "SessionTimeout", session: session.index };
     }
-    if (kind === 12 && session !== undefined)
-      return { by, transaction: { kind: "SessionSettle", session: session.index } };
-    if (kind === 13) return { by, transaction: { kind: "CollectFees", game: pick("Game")!.index } };
+    if (kind === 12 && session !== undefined) return { kind: "SessionSettle", session: session.index };
+    if (kind === 13) return { kind: "CollectFees", leaf: pick("Game")!.index };
     const allowance = pick("Allowance");
     if (kind === 14 && allowance !== undefined) {
       const amount = allowance.leaf.amount;
-      const transaction: Transaction = { kind: "ItemMint", allowance: allowance.index, to: account.index, amount };
-      return { by: allowance.leaf.account, transaction };
+      return { kind: "ItemMint", allowance: allowance.index, to: account.index, amount };
     }
     if (item === undefined) return undefined;
     const amount = BigInt(1 + random.below(Number(item.leaf.amount) || 1));
-    const transaction: Transaction =
-      kind === 15
-        ? random.below(3) === 0
-          ? { kind: "ItemBurn", item: item.index, amount }
-          : { kind: "ItemWithdraw", item: item.index, amount }
-        : { kind: "ItemTransfer", item: item.index, to: account.index, into: 0, amount };
-    return { by: item.leaf.account, transaction };
+    return kind === 15
+      ? random.below(3) === 0
+        ? { kind: "ItemBurn", item: item.index, amount }
+        : { kind: "ItemWithdraw", item: item.index, amount, receiver }
+      : { kind: "ItemTransfer", item: item.index, to: account.index, into: 0, amount };
   }
 
   /** All waiting entries, distributed over segments, then transactions. */
@@ -342,7 +380,7 @@ class Run {
     this.burned.push(burned);
     this.recount();
     for (const { index, leaf } of this.leaves().filter(({ index }) => index >= first)) {
-      if (leaf.kind === "Exit" || leaf.kind === "ItemExit" || leaf.kind === "FeeExit") {
+      if (leaf.kind === "Exit" || leaf.kind === "ItemExit" || leaf.kind === "FeeExit" || leaf.kind === "MarketExit") {
         this.exits.push({ batch: posted.batch, leaf, proof: this.bankOf.proof(index) });
       }
     }
@@ -384,7 +422,7 @@ class Run {
     if (open.length === 0) return this.deposit();
     const exit = open.find((each) => this.isFinal(each)) ?? open[0]!;
     if (!this.isFinal(exit)) {
-      const call = exit.leaf.kind === "FeeExit" ? bank.claimFees : bank.claimExit;
+      const call = isFees(exit.leaf) ? bank.claimFees : bank.claimExit;
       await expect(call.staticCall(exit.batch, exit.proof)).to.be.revertedWithCustomError(
         this.fixture.rollup,
         "BatchNotFinal",
@@ -397,22 +435,52 @@ class Run {
 
   private async pay({ batch, proof, leaf }: Exit): Promise<void> {
     const { bank } = this.fixture;
-    if (leaf.kind === "FeeExit") await bank.claimFees(batch, proof, OVERRIDES);
-    else await this.settle(bank.claimExit(batch, proof, OVERRIDES));
+    const sent = (isFees(leaf) ? bank.claimFees : bank.claimExit)(batch, proof, OVERRIDES);
+    if (leaf.kind === "Exit") {
+      const payer = this.advanced.get(proof.leaf);
+      await expect(sent)
+        .to.emit(bank, "ExitClaimed")
+        .withArgs(proof.index, payer ?? getAddress(hexlify(leaf.receiver)), leaf.asset, leaf.amount);
+      if (payer !== undefined) this.count("advance repaid");
+    }
+    await this.settle(sent);
+    this.count(`paid: ${leaf.kind}`);
     this.owe(leaf, -1n);
     this.claimed.add(proof.index);
+  }
+
+  /** Advances a recent exit, sometimes one that never comes. Neither changes what the vault holds for layer 2. */
+  private async advance(): Promise<void> {
+    const { bank, payer } = this.fixture;
+    const exit = this.exits.slice(-6).find(({ leaf }) => leaf.kind === "Exit");
+    if (exit?.leaf.kind !== "Exit" || (exit.leaf.asset === SILVER_ASSET && !this.silverMoves)) return this.deposit();
+    const isReal = this.random.below(4) !== 0;
+    const bytes = isReal
+      ? exit.proof.leaf
+      : hexlify(encodeLeaf({ ...exit.leaf, nonce: NEVER + BigInt(this.operations) }));
+    const value = exit.leaf.asset === BNB_ASSET ? exit.leaf.amount - exit.leaf.fee : 0n;
+    const sent = bank.connect(payer).advanceExit(bytes, { ...OVERRIDES, value });
+    if (isReal && (this.advanced.has(bytes) || this.claimed.has(exit.proof.index))) {
+      await expect(sent).to.be.revertedWithCustomError(bank, "ExitPaid");
+      return;
+    }
+    await this.settle(sent);
+    this.advanced.set(bytes, await payer.getAddress());
   }
 
   private async assetOf(token: string): Promise<number> {
     for (let asset = 0; ; asset++) if ((await this.fixture.bank.tokenOf(asset)) === token) return asset;
   }
 
-  /** Records a failed payment. */
+  /** Records failed payments, and the share of fees for posting. */
   private async settle(sent: ReturnType<VaultFixture["bank"]["claimExit"]>): Promise<void> {
     const { bank } = this.fixture;
     const receipt = await (await sent).wait();
     for (const log of receipt?.logs ?? []) {
       const parsed = bank.interface.parseLog(log);
+      if (parsed?.name === "FeesClaimed" && parsed.args.asset === BigInt(BNB_ASSET)) {
+        this.kept += ((parsed.args.amount as bigint) * REPAYMENT_BPS) / 10_000n;
+      }
       if (parsed?.name !== "PayoutKept" && parsed?.name !== "ItemsOwed") continue;
       const [owner, what, amount] = [...parsed.args] as [string, string | bigint, bigint];
       const key = typeof what === "string" ? Sums.asset(await this.assetOf(what)) : Sums.item(what);
@@ -429,7 +497,7 @@ class Run {
     const done = this.exits.filter(({ proof }) => this.claimed.has(proof.index));
     if (done.length !== 0) {
       const { batch, proof, leaf } = this.random.pick(done);
-      const call = leaf.kind === "FeeExit" ? bank.claimFees : bank.claimExit;
+      const call = isFees(leaf) ? bank.claimFees : bank.claimExit;
       await expect(call.staticCall(batch, proof)).to.be.revertedWithCustomError(bank, "LeafClaimed");
     }
     const { index } = this.leaves().find(({ leaf }) => leaf.kind === "Balance")!;
@@ -445,7 +513,7 @@ class Run {
   private async withdrawOwed(): Promise<void> {
     const [name, owed] = [...this.owed][0] ?? [];
     if (name === undefined || owed === undefined) return this.deposit();
-    const { bank, prover } = this.fixture;
+    const { bank, prover, payer } = this.fixture;
     const to = await prover.getAddress();
     const [what, number] = owed.key.split(" ") as [string, string];
     const call =
@@ -455,6 +523,7 @@ class Run {
     if (owed.key === Sums.asset(SILVER_ASSET) && !this.silverMoves) return this.moods();
     const contract = await this.contractAt(owed.owner);
     if (contract !== undefined) await contract.execute(bank, call, OVERRIDES);
+    else if (owed.owner === (await payer.getAddress())) await payer.sendTransaction({ to: bank, data: call });
     else {
       await setBalance(owed.owner, parseEther("1"));
       const player = this.byAddress.get(owed.owner.toLowerCase())!;
@@ -503,11 +572,12 @@ class Run {
       if (this.claimed.has(index)) continue;
       if (leaf.kind === "Exit" || leaf.kind === "ItemExit")
         await this.settle(bank.claimExit(batch, proof(index), OVERRIDES));
-      else if (leaf.kind === "FeeExit" || leaf.kind === "Game") await bank.claimFees(batch, proof(index), OVERRIDES);
+      else if (isFees(leaf) || leaf.kind === "Game" || leaf.kind === "Market")
+        await this.settle(bank.claimFees(batch, proof(index), OVERRIDES));
       else if (leaf.kind === "Balance" || leaf.kind === "Item" || leaf.kind === "Allowance") {
         await this.settle(bank.escape(batch, proof(index), proof(leaf.account), OVERRIDES));
       } else if (leaf.kind === "Session") {
-        const balances = leaf.balances.slice(0, leaf.joined);
+        const balances = leaf.seats.slice(0, leaf.joined).map(({ balance }) => balance);
         const accounts = balances.map((balance) => (ledger.get(balance) as LeafOf<"Balance">).account);
         await this.settle(
           bank.escapeSession(
@@ -538,7 +608,7 @@ class Run {
     }
   }
 
-  /** Requires that only items burned on layer 2 are left. */
+  /** Requires that only the reserve and items burned on layer 2 are left. */
   async expectEmpty(): Promise<void> {
     const { bank, assets } = this.fixture;
     await this.check();
@@ -554,7 +624,7 @@ class Run {
     }
     for (const token of [this.fixture.games.gold, this.fixture.games.silver])
       expect(await token.balanceOf(bank)).to.equal(0n);
-    expect(await ethers.provider.getBalance(bank)).to.equal(0n);
+    expect(await ethers.provider.getBalance(bank)).to.equal((await bank.postingRepayment()).reserve);
   }
 }
 
@@ -562,12 +632,19 @@ describe("RollupVault: a model", () => {
   it("holds what it owes after each operation, and nothing when all have left", async function () {
     this.timeout(900_000);
     const fixture = await load(deployed);
-    const run = new Run(fixture, new Random(20_261_121), [fixture.sword]);
+    const studio = fixture.assets.connect(fixture.games.developer);
+    const royalty = { royaltyReceiver: somebody(0).address, royaltyBps: 700 };
+    const item = { kind: 1, unique: false, bound: false, cap: MANY, uri: "", ...royalty };
+    const crown = await studio.defineItem.staticCall(GAME, item);
+    await studio.defineItem(GAME, item);
+    await studio.mint(fixture.payer, crown, MANY);
+    const run = new Run(fixture, new Random(20_261_121), [crown]);
     await run.start();
     for (let i = 0; i < STEPS; i++) await run.step();
     await run.leave();
     await run.expectEmpty();
-    for (const what of ["deposit", "batch", "claim", "owed", "lie", "withdrawal", "left: Session", "refund"]) {
+    const paid = ["advance repaid", "paid: MarketExit", "left: Market", "left: Session", "refund"];
+    for (const what of ["deposit", "batch", "claim", "owed", "lie", "withdrawal", ...paid]) {
       expect(run.counts.get(what) ?? 0, what).to.be.greaterThan(0);
     }
   });

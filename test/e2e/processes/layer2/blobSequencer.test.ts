@@ -44,7 +44,7 @@ describe("a sequencer that posts by blobs, over a chain as a process", function 
     expect(receipt.nonce).to.equal(0n);
     await until(() => endpoint.count("eth_sendRawTransaction") > 0, sequencer.said, PATIENCE_MS);
     await sequencer.kill();
-    expect((await rollup.head()).number).to.equal(1n);
+    expect((await rollup.head()).number).to.equal(2n);
     endpoint.set();
     await sequencer.start();
 
@@ -52,14 +52,14 @@ describe("a sequencer that posts by blobs, over a chain as a process", function 
     await nodes.sees(leafOf.balance(0), "Balance", ({ amount }) => amount === FUNDS - PAYMENT);
     await nodes.sees(leafOf.balance(1), "Balance", ({ amount }) => amount === FUNDS + PAYMENT);
     const posted = await rollup.queryFilter(rollup.filters.BatchPosted(), Number(fixture.beginning.blockNumber));
-    expect(posted.map(({ args }) => args.number)).to.deep.equal([0n, 1n, 2n]);
-    const transaction = (await provider.getTransaction(posted[2]!.transactionHash))!;
+    expect(posted.map(({ args }) => args.number)).to.deep.equal([0n, 1n, 2n, 3n]);
+    const transaction = (await provider.getTransaction(posted[3]!.transactionHash))!;
     expect([transaction.type, transaction.from, transaction.blobVersionedHashes?.length]).to.deep.equal([
       3,
       keys.sequencer.address,
       1,
     ]);
-    await until(async () => (await sequencer.api.info()).posted === 2n, sequencer.said, PATIENCE_MS);
+    await until(async () => (await sequencer.api.info()).posted === 3n, sequencer.said, PATIENCE_MS);
     expect((await account.transfer(leafOf.balance(0), leafOf.balance(1), 1n, EXPECTED)).nonce).to.equal(1n);
   });
 });

@@ -16,7 +16,7 @@ import { systemClock } from "../../../../runtime/systemClock";
 import { RollupClient } from "../../../../sdk/layer2/rollupClient";
 import type { LeafEvidence, PostedBatch } from "../../../../sdk/layer2/sequencerApi";
 import { scripted } from "../../../support/contracts/gamesFixture";
-import { crypto } from "../../../support/layer2/ledger";
+import { NEVER, OPEN_TABLE, crypto } from "../../../support/layer2/ledger";
 import { until } from "../../../support/scenes/operators";
 import { InProcessReader, KeyedSender } from "../../../support/layer2/adversary";
 import { PARAMS } from "../../../support/layer2/rollup";
@@ -25,8 +25,8 @@ import {
   Bank,
   GOLD_ASSET,
   REPAID,
+  REPAYMENT_BPS,
   SILVER_ASSET,
-  WEI_PER_BATCH,
   bytesOf,
   deployVault,
   somebody,
@@ -41,6 +41,8 @@ const FUNDS = 10_000_000n;
 /** Stake of a game that is over; its rake is 5 % of both stakes. */
 const PLAYED = 3_000_000n;
 const FEES = 300_000n;
+/** Posting has cost more than its share of the fees. */
+const REPAYMENT = (FEES * REPAYMENT_BPS) / 10_000n;
 /** Stake of a game without moves. */
 const OPEN = 2_000_000n;
 const TERMS = { players: 2, moveSeconds: 7_200, lifeSeconds: 720_000 };
@@ -63,18 +65,18 @@ async function died(): Promise<{ readonly fixture: VaultFixture; readonly bankOf
   await bankOf.depositAllowance(sword, 20n, dave.address, 8);
   await bankOf.post();
   const open = (stake: bigint, state: string) =>
-    ({ kind: "SessionOpen", item: 0, balance: 2, game: 7, stake, ...TERMS, setup: bytesOf(state) }) as const;
+    ({ kind: "SessionOpen", ...OPEN_TABLE, balance: 2, game: 7, stake, ...TERMS, setup: bytesOf(state) }) as const;
   await bankOf.post(
     [alice.key, open(PLAYED, scripted("finish", "nothing", [10_000, 0])), 0n],
-    [bob.key, { kind: "SessionJoin", item: 0, session: 11, balance: 4 }, 0n],
+    [bob.key, { kind: "SessionJoin", item: 0, session: 11, balance: 4, validUntil: NEVER }, 0n],
   );
   await bankOf.post(
     [alice.key, { kind: "SessionSettle", session: 11 }, 0n],
     [alice.key, open(OPEN, scripted("nothing", "nothing", [10_000, 0])), 1n],
-    [bob.key, { kind: "SessionJoin", item: 0, session: 12, balance: 4 }, 1n],
-    [alice.key, withdraw(2, 700n), 2n],
-    [carol.key, withdraw(6, 100n), 0n],
-    [dave.key, { kind: "ItemWithdraw", item: 9, amount: 4n }, 0n],
+    [bob.key, { kind: "SessionJoin", item: 0, session: 12, balance: 4, validUntil: NEVER }, 1n],
+    [alice.key, withdraw(2, 700n, bytesOf(alice.address)), 2n],
+    [carol.key, withdraw(6, 100n, bytesOf(carol.address)), 0n],
+    [dave.key, { kind: "ItemWithdraw", item: 9, amount: 4n, receiver: bytesOf(dave.address) }, 0n],
   );
   await bankOf.deposit(BNB_ASSET, 900n, erin.address);
   await bankOf.depositItems(sword, 5n, erin.address);
@@ -184,13 +186,15 @@ async function payEverybody(node: Anybody, client: RollupClient, payer: Signer):
         await client.escape(payer, leaf, at(content.account));
         break;
       case "Session": {
-        const joined = content.balances.slice(0, content.joined);
-        const players = joined.map((balance) => ({ balance: at(balance), account: at(accountOf(balance)) }));
+        const joined = content.seats.slice(0, content.joined);
+        const players = joined.map(({ balance }) => ({ balance: at(balance), account: at(accountOf(balance)) }));
         await client.escapeSession(payer, leaf, at(content.game), players);
         break;
       }
       case "Game":
       case "FeeExit":
+      case "Market":
+      case "MarketExit":
         await client.claimFees(payer, leaf);
         break;
       case "Exit":
@@ -258,8 +262,8 @@ describe("a layer 2 that nobody serves any more", () => {
       "dave: swords": 10n + 20n,
       "erin: BNB": 900n,
       "erin: swords": 5n,
-      repaid: number * WEI_PER_BATCH,
-      revenue: FEES - number * WEI_PER_BATCH,
+      repaid: REPAYMENT,
+      revenue: FEES - REPAYMENT,
     });
 
     for (const asset of [BNB_ASSET, GOLD_ASSET, SILVER_ASSET]) expect(await bank.heldOf(asset)).to.equal(0n);

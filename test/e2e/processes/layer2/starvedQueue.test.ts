@@ -5,6 +5,7 @@ import { encodeSegments } from "../../../../protocol/layer2/batches/batch";
 import { player } from "../../../support/layer2/ledger";
 import { until } from "../../../support/scenes/operators";
 import { HOUR, PARAMS, bodyOf } from "../../../support/layer2/rollup";
+import { withdraw } from "../../../support/layer2/vault";
 import { Layer1Process, NEVER_MS, PATIENCE_MS, leafOf, onLayer1, refusalOf } from "./support";
 
 const [ALICE, BOB] = [0, 1];
@@ -40,7 +41,7 @@ describe("a sequencer that starves the forced queue", function () {
     await starving.kill();
 
     // Alice uses layer 1.
-    const leave = encodeTransaction({ kind: "Withdraw", from: leafOf.balance(ALICE), amount: FORCED });
+    const leave = encodeTransaction(withdraw(leafOf.balance(ALICE), FORCED, player(ALICE).address));
     const entry = await layer2.force(await onLayer1(layer1, ALICE), leave);
     const { queuedAt } = await rollup.entryOf(entry);
 
@@ -67,8 +68,8 @@ describe("a sequencer that starves the forced queue", function () {
     const { postedAt } = await rollup.head();
     expect(postedAt + PARAMS.openSeconds > (await layer2.now())).to.equal(true);
     await until(async () => (await rollup.head()).queue > entry, anybody.said, PATIENCE_MS);
-    const posters = [keys.sequencer, keys.sequencer, keys.other].map(({ address }) => address);
-    expect((await layer1.posters()).slice(0, 3)).to.deep.equal(posters);
+    const posters = [keys.sequencer, keys.sequencer, keys.sequencer, keys.other].map(({ address }) => address);
+    expect((await layer1.posters()).slice(0, 4)).to.deep.equal(posters);
     await nodes.sees(EXIT, "Exit", ({ amount, owner }) => {
       expect(Buffer.from(owner)).to.deep.equal(Buffer.from(player(ALICE).address));
       return amount === FORCED;
@@ -83,17 +84,15 @@ describe("a sequencer that starves the forced queue", function () {
       stale.parent,
       latest,
     ]);
-    await starving.start().catch(() => undefined);
-    await until(() => starving.said().includes("FOREIGN_BATCH"), starving.said, PATIENCE_MS);
-    await starving.kill();
 
-    // By its operator's instruction it continues from there, with its acknowledged transactions.
+    // It follows the other account's batch by itself, and continues with its acknowledged transactions.
     const { number } = await rollup.head();
-    const again = await layer1.sequencer({ name: "starving", key: keys.sequencer, ageMs: 50, takeOver: true });
+    const again = await layer1.sequencer({ name: "starving", key: keys.sequencer, ageMs: 50 });
     await nodes.sees(leafOf.balance(ALICE), "Balance", ({ amount }) => amount === FUNDS - FORCED + PAID);
     await nodes.sees(leafOf.balance(BOB), "Balance", ({ amount }) => amount === FUNDS - PAID);
     const moved = await again.api.receipt(receipt.hash);
     expect(moved).to.include({ batch: number + 1n });
     expect((await layer1.posters())[Number(number)]).to.equal(keys.sequencer.address);
+    expect(again.said()).not.to.include("FOREIGN_BATCH");
   });
 });

@@ -16,6 +16,7 @@ import { SequencerApi } from "../../../../sdk/layer2/sequencerApi";
 import { walletSigner } from "../../../../sdk/layer2/ledgerSigner";
 import { freePort, startAnvil, type LocalNode } from "../../../../devnet/nodes/nodes";
 import { startRelayerProcess, type RelayerProcess } from "../../../../devnet/relayerProcess";
+import { KeyedSender } from "../../../support/layer2/adversary";
 import { crypto, player } from "../../../support/layer2/ledger";
 import { accountOf } from "../../../support/localAccounts";
 import { until } from "../../../support/scenes/operators";
@@ -55,7 +56,7 @@ export interface SequencerProcess extends RelayerProcess {
   said(): string;
 }
 
-/** Layer 1 as a process, with a rollup and players' funds in batch 1; sequencers are separate processes. */
+/** Layer 1 as a process, with a rollup and players' funds in batch 2; sequencers are separate processes. */
 export class Layer1Process {
   readonly sequencers: SequencerProcess[] = [];
   /** `sequencer` is admitted and bonded, `other` only bonded. */
@@ -70,7 +71,7 @@ export class Layer1Process {
     private readonly directory: string,
   ) {}
 
-  /** Starts the process; afterwards it makes one block per second. */
+  /** Starts the process; afterwards it makes one block per second. Without players the rollup has no batch. */
   static async start(players: number, funds: bigint): Promise<Layer1Process> {
     const node = await startAnvil({ chainId: CHAIN_ID });
     const options = { staticNetwork: true, batchMaxCount: 1, cacheTimeout: -1, pollingInterval: 50 } as const;
@@ -78,7 +79,7 @@ export class Layer1Process {
     const fixture = await deployRollupFrom(Array.from({ length: 5 }, (_, index) => accountOf(index).connect(provider)));
     const layer2 = new Layer2(fixture);
     for (let number = 0; number < players; number++) await layer2.deposit(number, funds);
-    await layer2.post(await layer2.draft([bodyOf(layer2, players)]));
+    if (players > 0) await layer2.post(await layer2.draft([bodyOf(layer2, players)]));
     await node.rpc("evm_setIntervalMining", [1]);
     return new Layer1Process(node, provider, fixture, layer2, mkdtempSync(join(tmpdir(), "layer2-")));
   }
@@ -127,7 +128,6 @@ export class Layer1Process {
           directory: join(this.directory, choice.folder ?? name, "log"),
           mode,
           batch: { ageMs },
-          quotas: { free: 200 },
           takeOver,
         },
       },
@@ -158,9 +158,9 @@ export class Layer1Process {
     await until(() => isReady().catch(() => false), said, PATIENCE_MS);
   }
 
-  /** A node that re-executes posted batches and trusts no other node. */
-  async observer(): Promise<Observer> {
-    const observer = await Observer.start(this.fixture, this.node.url);
+  /** A node that re-executes posted batches and trusts no other node. @param challenger With it, it proves and freezes. */
+  async observer(challenger?: BaseWallet): Promise<Observer> {
+    const observer = await Observer.start(this.fixture, this.node.url, challenger?.connect(this.provider));
     this.observers.push(observer);
     return observer;
   }
@@ -184,14 +184,14 @@ export class Observer {
   private readonly running: Promise<void>;
 
   private constructor(
-    private readonly runner: RollupRunner,
+    readonly runner: RollupRunner,
     private readonly store: Store,
-    private readonly events: readonly FollowerEvent[],
+    readonly events: readonly FollowerEvent[],
   ) {
     this.running = runner.run(this.ending.signal);
   }
 
-  static async start(fixture: RollupFixture, endpoint: string): Promise<Observer> {
+  static async start(fixture: RollupFixture, endpoint: string, wallet?: BaseWallet): Promise<Observer> {
     const store = await Store.open({ sqlite: ":memory:" });
     const events: FollowerEvent[] = [];
     const chainId = BigInt(CHAIN_ID);
@@ -207,6 +207,9 @@ export class Observer {
       clock: systemClock,
       emit: (event) => events.push(event),
       peers: () => [],
+      ...(wallet && {
+        challenger: { sender: new KeyedSender(wallet.address, wallet, store), payout: wallet.address, freezes: true },
+      }),
     });
     return new Observer(runner, store, events);
   }

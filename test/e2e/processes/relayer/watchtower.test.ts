@@ -55,7 +55,7 @@ describe("a watchtower process over anvil", function () {
     const manager = await deploy<AccessManager>("AccessManager", alice.address);
     registry = await deploy<GameRegistry>("GameRegistry", await manager.getAddress(), 7_000, 2_000, 1_000);
     const game = await deploy<TicTacToe>("TicTacToe");
-    await (await registry.registerGame(await game.getAddress(), 0, 1_000_000, "ipfs://tic-tac-toe")).wait();
+    await (await registry.registerGame(await game.getAddress(), 0, 1_000_000, "ipfs://tic-tac-toe", 0)).wait();
     channels = await deploy<StateChannels>("StateChannels", await registry.getAddress());
     venue = { chainId: 31_337n, channels: await channels.getAddress() };
 

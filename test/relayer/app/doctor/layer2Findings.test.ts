@@ -1,4 +1,4 @@
-import { loadFixture } from "@nomicfoundation/hardhat-network-helpers";
+import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { getAddress } from "ethers";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
@@ -8,7 +8,7 @@ import { stringify } from "yaml";
 import { parseConfig } from "../../../../relayer/app/loadConfig";
 import { diagnose } from "../../../../relayer/app/doctor/doctor";
 import type { Finding } from "../../../../relayer/app/doctor/finding";
-import { Layer2, bodyOf, deployRollup } from "../../../support/layer2/rollup";
+import { DAY, Layer2, bodyOf, deployRollup } from "../../../support/layer2/rollup";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../../support/endpoints/inProcessEndpoint";
 import { accountOf } from "../../../support/localAccounts";
 
@@ -44,7 +44,7 @@ describe("relayer doctor about a rollup", () => {
 
   /** The doctor's findings about the rollup, by check. */
   async function findings(
-    { rollup, gateway, beginning }: Awaited<ReturnType<typeof posted>>,
+    { rollup, gateway, beginning }: Awaited<ReturnType<typeof deployRollup>>,
     { account = SEQUENCER, rollup: change, url = endpoint.url, roles = {} }: Told = {},
   ) {
     const config = {
@@ -85,6 +85,28 @@ describe("relayer doctor about a rollup", () => {
     };
     for (const [check, detail] of Object.entries(details)) expect(of(check)).to.include({ ok: true, detail });
     expect(of("began in its start block").ok).to.equal(true);
+  });
+
+  it("says that a rollup without a batch waits for its sequencer, however long", async () => {
+    const fixture = await loadFixture(deployRollup);
+    await time.increase(9n * DAY);
+    const { ok, detail } = (await findings(fixture))("is served");
+    expect(ok).to.equal(true);
+    expect(detail).to.contain("waits for its sequencer");
+  });
+
+  it("fails on a rollup that is overdue, and on one that is frozen", async () => {
+    const fixture = await loadFixture(posted);
+    const served = async () => (await findings(fixture))("is served");
+    expect((await served()).ok).to.equal(true);
+    await time.increase(DAY);
+    expect(await served())
+      .to.include({ ok: false })
+      .and.property("detail")
+      .contains("OVERDUE");
+    await time.increase(7n * DAY);
+    await fixture.rollup.freeze(fixture.layer2.latest.batch, fixture.beginning);
+    expect(await served()).to.include({ ok: false, detail: "FROZEN at batch 2" });
   });
 
   it("tells an address that is another contract's", async () => {

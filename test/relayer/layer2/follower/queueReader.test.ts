@@ -111,6 +111,10 @@ describe("queue reader", () => {
         vault.encodeFunctionData("depositItems", [2n ** 255n, 3, FORCER, 9]),
         encodeEntry({ kind: "ItemDeposit", ...place, id: 2n ** 255n, amount: 3n, account: 9 }),
       ],
+      [
+        concat([vault.encodeFunctionData("closeGame", [2n ** 255n, 9]), vault.encodeFunctionData("closeGame", [4, 9])]),
+        encodeEntry({ kind: "CloseGame", queuedAt: 5n, gameId: 4n, game: 9 }),
+      ],
     ] as const) {
       await store.rollup.dropEntry(TARGET, 0n);
       const body = {

@@ -57,6 +57,19 @@ describe("sequencer", () => {
     expect(chain.prepared).to.deep.equal(chain.batches.slice(1).map(({ batch }) => batch.number));
   });
 
+  it("launches a rollup with one empty batch, and posts no second one after a restart", async () => {
+    const directory = newDirectory();
+    chain = new MemoryChain();
+    running = await start(chain, directory, { clock: stoppedClock() });
+    await until(() => running.sequencer.progress.posted === 1n);
+    expect(chain.latest.sealed).to.nested.include({ transactions: 0, "header.entries.length": 0 });
+    await running.stop();
+    running = await start(chain, directory, { clock: stoppedClock() });
+    fund(chain, 1);
+    await until(() => running.sequencer.state?.leaf(balanceOf(0)) !== undefined);
+    expect(running.sequencer.state?.engine.open?.header.number).to.equal(2n);
+  });
+
   describe("while layer 1's endpoints do not answer", () => {
     const transfer = { kind: "Transfer", from: balanceOf(0), to: balanceOf(1), amount: 1n } as const;
     const submit = (nonce: bigint): Promise<unknown> =>
@@ -84,9 +97,9 @@ describe("sequencer", () => {
 
     it("goes on from a full batch to the next one", async () => {
       await funded({ limits: { ...OPTIONS.limits, transactions: 1 }, clock: stoppedClock() });
-      expect(await submit(0n)).to.have.nested.property("[0].receipt.place.batch", 1n);
+      expect(await submit(0n)).to.have.nested.property("[0].receipt.place.batch", 2n);
       await holdQueue();
-      expect(await submit(1n)).to.have.nested.property("[0].receipt.place.batch", 2n);
+      expect(await submit(1n)).to.have.nested.property("[0].receipt.place.batch", 3n);
     });
   });
 
@@ -133,14 +146,14 @@ describe("sequencer", () => {
     const cases: readonly (readonly [string, Uint8Array])[] = [
       ["MALFORMED", good.subarray(0, 20)],
       ["MALFORMED", Uint8Array.of(77, 1, 2)],
-      ["OVERSIZED", new Uint8Array(401)],
+      ["OVERSIZED", new Uint8Array(513)],
       ["FORGED", signed(transfer(1n), 1, 0n)],
       ["NONCE_AHEAD", signed(transfer(1n), 0, 3n)],
       ["UNDERFUNDED", signed(transfer(1_000_001n), 0, 0n)],
       ["WRONG_AMOUNT", signed(transfer(0n), 0, 0n)],
       ["UNKNOWN_LEAF", signed({ ...transfer(1n), from: 900 }, 0, 0n)],
       ["UNKNOWN_LEAF", signed(transfer(1n, 900), 0, 0n)],
-      ["WRONG_TERMS", signed({ kind: "RevokeKey", account: accountOf(0) }, 0, 0n)],
+      ["WRONG_TERMS", signed({ kind: "RevokeKey", account: accountOf(0), slot: 1 }, 0, 0n)],
     ];
     for (const [code, bytes] of cases) {
       const [result] = await intake.submit(SOURCE, [bytes]);
@@ -196,22 +209,40 @@ describe("sequencer", () => {
     await funded();
     const { intake } = running.sequencer;
     const key = player(7).address;
-    const grant = { kind: "GrantKey", account: accountOf(0), key, expiry: 10_000_000_000n, scope: 1, game: 0 } as const;
+    const grant = {
+      kind: "GrantKey",
+      account: accountOf(0),
+      slot: 1,
+      key,
+      expiry: 10_000_000_000n,
+      scope: 1,
+      gameId: 0n,
+      asset: 0,
+      budget: 9n,
+    } as const;
     await intake.submit(SOURCE, [signed(grant, 0, 0n)]);
-    const transfer = { kind: "Transfer", from: balanceOf(0), to: balanceOf(1), amount: 5n } as const;
-    const [moved] = await intake.submit(SOURCE, [signed(transfer, 7, 1n)]);
-    expect(moved).to.have.nested.property("receipt.nonce", 1n);
-    const [withdrawn] = await intake.submit(SOURCE, [
-      signed({ kind: "Withdraw", from: balanceOf(0), amount: 5n }, 7, 2n),
-    ]);
+    const transfer = { kind: "Transfer", from: balanceOf(0), to: balanceOf(1), amount: 5n, signerSlot: 1 } as const;
+    const [moved] = await intake.submit(SOURCE, [signed(transfer, 7, 0n)]);
+    expect(moved).to.have.nested.property("receipt.nonce", 0n);
+    const [again] = await intake.submit(SOURCE, [signed(transfer, 7, 1n)]);
+    expect(again).to.have.nested.property("refused.code", "OVER_BUDGET");
+    const withdrawal = {
+      kind: "Withdraw",
+      from: balanceOf(0),
+      amount: 1n,
+      receiver: key,
+      fee: 0n,
+      signerSlot: 1,
+    } as const;
+    const [withdrawn] = await intake.submit(SOURCE, [signed(withdrawal, 7, 1n)]);
     expect(withdrawn).to.have.nested.property("refused.code", "WRONG_SCOPE");
-    const [granted] = await intake.submit(SOURCE, [signed({ ...grant, expiry: chain.time + 500n }, 0, 2n)]);
-    expect(granted).to.have.nested.property("receipt.nonce", 2n);
+    const [granted] = await intake.submit(SOURCE, [signed({ ...grant, expiry: chain.time + 500n }, 0, 1n)]);
+    expect(granted).to.have.nested.property("receipt.nonce", 1n);
     // Transactions that are not posted yet would be executed again with the later clock.
     await until(() => chain.batches.reduce((sum, { sealed }) => sum + (sealed?.transactions ?? 0), 0) === 3);
     chain.ahead = 1_000n;
     await until(async () => {
-      const [late] = await intake.submit(SOURCE, [signed({ ...transfer, amount: 10_000_000n }, 7, 3n)]);
+      const [late] = await intake.submit(SOURCE, [signed({ ...transfer, amount: 10n }, 7, 1n)]);
       return late !== undefined && "refused" in late && late.refused.code === "KEY_EXPIRED";
     });
   });

@@ -1,12 +1,15 @@
 import { expect } from "chai";
 import { SigningKey, getBytes, hexlify, id, keccak256, toBeHex } from "ethers";
 import type { LedgerCrypto } from "../../../../protocol/layer2/crypto";
+import { Ledger } from "../../../../protocol/layer2/ledger/ledger";
+import type { Transaction } from "../../../../protocol/layer2/transactions/transactions";
 import { KnownSigners } from "../../../../relayer/layer2/signatures/knownSigners";
 import { createLedgerCrypto } from "../../../../relayer/layer2/signatures/ledgerCrypto";
 import { sharedRecovery } from "../../../../relayer/layer2/signatures/sharedRecovery";
 import type { SignatureItem, SignatureRecovery } from "../../../../relayer/layer2/signatures/signatureBatch";
 import { SignatureWorkers } from "../../../../relayer/layer2/signatures/signatureWorkers";
-import { crypto as slow, player } from "../../../support/layer2/ledger";
+import { SignersAhead } from "../../../../relayer/layer2/signatures/signersAhead";
+import { crypto as slow, digests, player, run, segmentOf, sign } from "../../../support/layer2/ledger";
 
 const ORDER = 0xfffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141n;
 
@@ -74,6 +77,25 @@ describe("signatures of the ledger", () => {
     const found = await ofFollower.recover([foreign, own[0]!, otherKey, own[2]!]);
     expect(readable(found)).to.deep.equal([...[3, 0, 4].map((number) => hexlify(player(number).address)), undefined]);
     expect(asked).to.deep.equal([...own, foreign, otherKey]);
+  });
+
+  it("recovers a segment's signers ahead, each by its own nonces", async () => {
+    const ledger = new Ledger(slow);
+    const deposit = (to: Uint8Array) =>
+      ({ kind: "Deposit", queuedAt: 0n, to, balance: 0, asset: 0, amount: 9n }) as const;
+    run(ledger, segmentOf(2), [deposit(player(0).address), deposit(player(1).address)]);
+    const byOwner = { kind: "Transfer", from: 2, to: 4, amount: 1n } as const;
+    const byKey = { ...byOwner, signerSlot: 1 };
+    const signed = (transaction: Transaction, who: number, nonce: bigint) =>
+      [transaction, sign(player(who).key, transaction, nonce, ledger)] as const;
+    const body = segmentOf(0, ...[0n, 1n].flatMap((nonce) => [signed(byOwner, 0, nonce), signed(byKey, 7, nonce)]));
+    const found: (Uint8Array | undefined)[] = [];
+    const recover: SignatureRecovery["recover"] = async (items) => {
+      found.push(...items.map(({ digest, signature }) => slow.recover(digest, signature)));
+      return found;
+    };
+    await new SignersAhead(ledger, digests, { recover }, new KnownSigners(slow)).ask([body]);
+    expect(readable(found)).to.deep.equal([0, 7, 0, 7].map((who) => hexlify(player(who).address)));
   });
 
   it("hashes what ethers hashes", async () => {

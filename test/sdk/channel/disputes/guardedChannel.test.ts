@@ -68,7 +68,7 @@ const HOSTILE: Readonly<Record<string, Methods>> = {
 async function deployed(): Promise<{ channels: string; rules: string; accounts: readonly string[] }> {
   const { registry, channels } = await deployChannels();
   const game = await ethers.deployContract("TicTacToe");
-  await registry.registerGame(await game.getAddress(), 0, 1_000_000, "ipfs://tic-tac-toe");
+  await registry.registerGame(await game.getAddress(), 0, 1_000_000, "ipfs://tic-tac-toe", 0);
   const { rules } = await registry.gameOf(TIC_TAC_TOE);
   const accounts = (await ethers.getSigners()).slice(0, 2).map(({ address }) => address);
   return { channels: await channels.getAddress(), rules, accounts };

@@ -42,7 +42,8 @@ export function Layer2Form({ site, holder, token, isExit, typed }: Layer2FormPro
   const terms = isExit
     ? { Fee: "only the gas of the claim", "Claim from": now === undefined ? "…" : `about ${momentText(now + wait)}` }
     : {
-        "Fee, beside gas": fee === undefined ? "…" : amountText(fee, coinOf(site.home)),
+        "Fee, beside gas":
+          fee === undefined ? "…" : `at most ${amountText(fee, coinOf(site.home))}; what is not needed returns`,
         "The way back takes": durationText(wait),
       };
   return (

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { hexlify } from "ethers";
 import LibsqlDatabase from "libsql";
-import type { Leaf } from "../../../../../protocol/layer2/ledger/leaves";
+import { FREE_SEAT, type Leaf } from "../../../../../protocol/layer2/ledger/leaves";
 import { Ledger } from "../../../../../protocol/layer2/ledger/ledger";
 import { RelayerError } from "../../../../../runtime/errors";
 import { ReplicaFile, type ReplicaFileOptions } from "../../../../../relayer/layer2/follower/replica/replicaFile";
@@ -95,12 +95,13 @@ describe("the state of a follower in a file", function () {
     const { ledger } = fileOf().clear();
     const expected = new Ledger(batches.crypto);
     const session = { game: 1, stake: 5n, players: 2, joined: 1, phase: 0, moveSeconds: 7, lifeSeconds: 9 };
-    const times = { deadline: 0n, endsBy: 0n, items: [], moveNonces: [0n, 0n], opening: 0n, balances: [1, 0] };
+    const times = { deadline: 0n, endsBy: 0n, opening: 0n, startBy: 0n, extensions: 0 };
+    const table = { seats: [FREE_SEAT, FREE_SEAT], guests: new Uint8Array(), items: [] };
     const leaf = (): Leaf | undefined =>
       random.pick<() => Leaf | undefined>([
         () => undefined,
         () => ({ kind: "Balance", account: random.below(1_000), asset: 0, amount: BigInt(random.below(1_000)) }),
-        () => ({ kind: "Session", ...session, ...times, state: random.bytes(random.below(900)) }),
+        () => ({ kind: "Session", ...session, ...times, ...table, state: random.bytes(random.below(900)) }),
       ])();
     const both = [expected, ledger];
     for (let round = 0; round < 15; round++) {

@@ -4,6 +4,8 @@ import { createReadStream, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { batchHash, type Batch } from "../../../../../protocol/layer2/batches/batch";
+import { MAX_STATE_BYTES } from "../../../../../protocol/game/gameAnswer";
+import { FREE_SEAT } from "../../../../../protocol/layer2/ledger/leaves";
 import { Ledger } from "../../../../../protocol/layer2/ledger/ledger";
 import { RelayerError } from "../../../../../runtime/errors";
 import { firstBatch } from "../../../../../relayer/layer2/contract/rollupCalls";
@@ -22,10 +24,12 @@ function sample(): { readonly ledger: Ledger; readonly batch: Batch; readonly en
   for (let number = 0; number < 5_000; number++) {
     ledger.append({ kind: "Balance", account: number, asset: 0, amount: BigInt(number) });
   }
-  const session = { game: 1, stake: 5n, players: 2, joined: 1, phase: 0, moveSeconds: 7_200, lifeSeconds: 720_000 };
-  const times = { deadline: 0n, endsBy: 0n, items: [], moveNonces: [0n, 0n], opening: 0n };
-  ledger.append({ kind: "Session", ...session, ...times, balances: [1, 0], state: new Uint8Array(900).fill(7) });
-  ledger.append({ kind: "Exit", owner: player(1).address, asset: 0, amount: 1n });
+  const session = { game: 1, stake: 5n, players: 8, joined: 8, phase: 1, moveSeconds: 7_200, lifeSeconds: 720_000 };
+  const times = { deadline: 0n, endsBy: 0n, opening: 0n, startBy: 0n, extensions: 0 };
+  const table = { seats: Array.from({ length: 8 }, () => FREE_SEAT), guests: new Uint8Array(), items: [] };
+  ledger.append({ kind: "Session", ...session, ...times, ...table, state: new Uint8Array(MAX_STATE_BYTES).fill(7) });
+  const owner = player(1).address;
+  ledger.append({ kind: "Exit", owner, asset: 0, amount: 1n, receiver: owner, fee: 0n, account: 1, nonce: 0n });
   ledger.put(17, undefined);
   ledger.commit(3n);
   const { root, nextLeaf, queue, gas } = ledger.state();

@@ -9,14 +9,17 @@ import { Layer2Socket, type SocketDeps } from "../../../../../relayer/layer2/seq
 import { SOCKET_PATH, SocketServer } from "../../../../../relayer/layer2/sequencer/api/socketServer";
 import { Progress, type Receipt } from "../../../../../relayer/layer2/sequencer/execution/receipts";
 import type { SequencerNews } from "../../../../../relayer/layer2/sequencer/sequencer";
-import { systemClock } from "../../../../../runtime/systemClock";
 
 type Served = SocketDeps["sequencer"];
+
+/** Transactions that an address may send. */
+const BURST = 50_000;
 
 describe("socket of layer 2", () => {
   let server: Server;
   let sockets: SocketServer;
   let handler: Layer2Socket;
+  let rate: SubmissionRate;
   let port: number;
   let progress: Progress;
   let tell: (news: SequencerNews) => void;
@@ -39,7 +42,7 @@ describe("socket of layer 2", () => {
         return () => undefined;
       },
     };
-    const rate = new SubmissionRate(10, 10, systemClock);
+    rate = new SubmissionRate(1, BURST, { monotonic: () => 0 });
     handler = new Layer2Socket({ sequencer, rate, send: (clients, text) => sockets.send(clients, text) });
     sockets = new SocketServer(server, ["127.0.0.1"], {
       received: (...given) => {
@@ -116,6 +119,19 @@ describe("socket of layer 2", () => {
     served.uncork();
     take();
     for await (const _ of on(socket, "message")) if (passed === 100) break;
+  });
+
+  it("charges each message by its length before it parses it, also an empty one", async () => {
+    const socket = await open(SOCKET_PATH, { "x-forwarded-for": "192.0.2.1" });
+    const errorOf = async (text: string): Promise<unknown> => {
+      socket.send(text);
+      return (JSON.parse(String((await once(socket, "message"))[0])) as { error?: string }).error;
+    };
+    rate.require("192.0.2.1", BURST - 12);
+    const errors = [];
+    for (const text of ["[".repeat(2_001), "", "[", '{"id":1,"subscribe":{}}']) errors.push(await errorOf(text));
+    expect(errors).to.deep.equal(["BAD_REQUEST", "BAD_REQUEST", "RATE_LIMITED", "RATE_LIMITED"]);
+    socket.terminate();
   });
 
   it("tells its clients to connect again if its handler is lost", async () => {

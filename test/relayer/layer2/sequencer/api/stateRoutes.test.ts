@@ -1,12 +1,13 @@
 import { expect } from "chai";
 import fastify, { type FastifyInstance } from "fastify";
 import { hexlify } from "ethers";
-import { RUNNING, type Leaf } from "../../../../../protocol/layer2/ledger/leaves";
-import { NO_KEY } from "../../../../../protocol/layer2/transition/transfers";
+import { type LeafOf, type Leaf } from "../../../../../protocol/layer2/ledger/leaves";
+import { answerErrors } from "../../../../../runtime/http/httpError";
 import { stateRoutes } from "../../../../../relayer/layer2/sequencer/api/stateRoutes";
 import { OwnerIndex } from "../../../../../relayer/layer2/sequencer/execution/ownerIndex";
 import { SequencerApi } from "../../../../../sdk/layer2/sequencerApi";
 import { LedgerAccount } from "../../../../../sdk/layer2/ledgerAccount";
+import { runningSession } from "../../../../support/layer2/sequencerScene";
 import { player } from "../../../../support/layer2/ledger";
 
 const GIFTS = 1_000;
@@ -24,29 +25,35 @@ describe("what the sequencer shows of its state", () => {
 
   const append = (leaf: Leaf): number => leaves.push(leaf) - 1;
 
-  const openAccount = (nonce: bigint, amount: bigint): { readonly account: number; readonly balance: number } => {
-    const account = append({ kind: "Account", owner: VICTIM, nonce, ...NO_KEY });
+  const openAccount = (amount: bigint): { readonly account: number; readonly balance: number } => {
+    const account = append({ kind: "Account", owner: VICTIM, nonce: 0n, keys: [] });
     return { account, balance: append({ kind: "Balance", account, asset: 0, amount }) };
   };
 
-  const playIn = (balance: number): number =>
-    append({
-      ...{ kind: "Session", game: 1, stake: 0n, players: 2, joined: 2, phase: RUNNING, moveSeconds: 1, lifeSeconds: 1 },
-      ...{
-        deadline: 1n,
-        endsBy: 1n,
-        items: [],
-        moveNonces: [0n, 0n],
-        opening: 1n,
-        balances: [balance, balance],
-        state: new Uint8Array(),
-      },
-    });
+  const playIn = (balance: number): number => append(runningSession(1, balance));
+
+  function change(at: number, fields: Partial<LeafOf<"Account">> | Partial<LeafOf<"Balance">>): void {
+    const before = leaves[at];
+    leaves[at] = { ...before, ...fields } as Leaf;
+    index.update([{ index: at, before, after: leaves[at] }]);
+  }
 
   beforeEach(() => {
     leaves = [undefined];
-    for (let i = 0; i < GIFTS; i++) openAccount(0n, 1n);
-    own = { ...openAccount(3n, 500n), exit: append({ kind: "Exit", owner: VICTIM, asset: 0, amount: 7n }) };
+    for (let i = 0; i < GIFTS; i++) openAccount(1n);
+    own = {
+      ...openAccount(500n),
+      exit: append({
+        kind: "Exit",
+        owner: VICTIM,
+        asset: 0,
+        amount: 7n,
+        receiver: VICTIM,
+        fee: 0n,
+        account: 0,
+        nonce: 0n,
+      }),
+    };
     for (let i = 0; i < GIFTS; i++) append({ kind: "Item", account: own.account, id: BigInt(i), amount: 1n });
     decoded = 0;
     const leaf = (at: number): Leaf | undefined => {
@@ -57,6 +64,7 @@ describe("what the sequencer shows of its state", () => {
     index.rebuild(leaves.length);
     decoded = 0;
     api = fastify();
+    answerErrors(api, { error: () => undefined });
     stateRoutes(api, { state: { leaf, index }, intake: {} } as unknown as Parameters<typeof stateRoutes>[1]);
   });
   afterEach(() => api.close());
@@ -68,37 +76,51 @@ describe("what the sequencer shows of its state", () => {
       leaves: object[];
       next: number;
     };
-    expect([first.length, next, decoded]).to.deep.equal([2, 2, 2]);
-    const last = await get(`/rollup/owners/${OWNER}?after=${leaves.length - 2}`);
-    expect(last).to.have.nested.property("leaves[0].id", `${GIFTS - 1}`);
+    expect([first.length, next, decoded]).to.deep.equal([2, 3, 2]);
+    const last = await get(`/rollup/owners/${OWNER}?after=${own.account - 1}`);
+    expect(last).to.have.nested.property("leaves[0].index", own.account);
     expect(last).to.not.have.property("next");
     expect(decoded).to.equal(3);
   });
 
-  it("returns sessions of an owner in pages, each session once", async () => {
+  it("returns sessions of an account in pages, each session once", async () => {
     const sessions = [playIn(own.balance), playIn(own.balance), playIn(own.balance)];
     index.update(sessions.map((at) => ({ index: at, before: undefined, after: leaves[at] })));
     decoded = 0;
-    const url = `/rollup/sessions?owner=${OWNER}`;
-    expect(await get(`${url}&limit=2`)).to.deep.equal({ sessions: sessions.slice(0, 2), next: sessions[1] });
-    expect(await get(`${url}&after=${sessions[1]}`)).to.deep.equal({ sessions: sessions.slice(2) });
+    const url = `/rollup/accounts/${own.account}/sessions`;
+    expect(await get(`${url}?limit=2`)).to.deep.equal({ sessions: sessions.slice(0, 2), next: sessions[1] });
+    expect(await get(`${url}?after=${sessions[1]}`)).to.deep.equal({ sessions: sessions.slice(2) });
     expect(decoded).to.equal(0);
     index.update([{ index: sessions[0]!, before: leaves[sessions[0]!], after: undefined }]);
     expect(await get(url)).to.deep.equal({ sessions: sessions.slice(1) });
   });
 
-  it("lists an account once its owner has signed with it, and its key while it has one", async () => {
-    const before = leaves[1] as Leaf & { kind: "Account" };
-    const key = player(5).address;
-    const after = { ...before, nonce: 1n, key, keyExpiry: 9n };
-    leaves[1] = after;
-    index.update([{ index: 1, before, after }]);
-    const page = { after: 0, limit: 9 };
-    expect(index.signedAccountsOf(VICTIM, page)).to.deep.equal([1, own.account]);
-    expect(index.accountsOfKey(key, page)).to.deep.equal([1]);
-    leaves[1] = { ...before, nonce: 2n };
-    index.update([{ index: 1, before: after, after: leaves[1] }]);
-    expect(index.accountsOfKey(key, page)).to.deep.equal([]);
+  it("lists an account first, and under its key, while it has one", () => {
+    const [key, last] = [player(5).address, own.account - 2];
+    const granted = { address: key, expiry: 9n, scope: 1, gameId: 0n, asset: 0, budget: 0n, nonce: 0n };
+    const lists = () => [index.mainAccountsOf(VICTIM, 1), index.accountsOfKey(key, { after: 0, limit: 9 })];
+    change(last, { keys: [granted] });
+    expect(lists()).to.deep.equal([[last, own.account, 1], [last]]);
+    change(last, { keys: [{ ...granted, address: new Uint8Array(20), expiry: 0n }] });
+    expect(lists()).to.deep.equal([[own.account, 1], []]);
+  });
+
+  it("lists the richest account as its coins come and go, and under its new owner alone", () => {
+    const heir = player(1).address;
+    const lists = () => [VICTIM, heir].map((owner) => index.mainAccountsOf(owner, 1));
+    change(own.balance - 2, { amount: 1_000n });
+    expect(lists()).to.deep.equal([[own.account - 2, 1], []]);
+    change(own.account - 2, { owner: heir });
+    expect(lists()).to.deep.equal([[own.account, 1], [own.account - 2]]);
+    change(own.balance, { amount: 0n });
+    expect(lists()).to.deep.equal([[1], [own.account - 2]]);
+  });
+
+  it("answers an address without 0x with 400", async () => {
+    for (const path of ["owners/*", "owners/*/accounts", "owners/*/exits", "keys/*"]) {
+      const { statusCode } = await api.inject({ url: `/rollup/${path.replace("*", OWNER.slice(2))}` });
+      expect(statusCode, path).to.equal(400);
+    }
   });
 
   it("lets a player find accounts, coins and withdrawals in one request each, whatever strangers gave it", async () => {

@@ -6,6 +6,7 @@ import { RelayerError } from "../../../../../runtime/errors";
 import { Batcher } from "../../../../../relayer/layer2/sequencer/batches/batcher";
 import type { SealedBatch } from "../../../../../relayer/layer2/sequencer/execution/engine";
 import type { SequencerEvent } from "../../../../../relayer/layer2/sequencer/sequencerEvents";
+import { NEVER, OPEN_TABLE } from "../../../../support/layer2/ledger";
 import {
   MemoryChain,
   OPTIONS,
@@ -32,7 +33,7 @@ async function begin(
   options: Parameters<typeof start>[2] = {},
 ): Promise<Running> {
   const running = await start(chain, directory, options);
-  await until(() => running.sequencer.state?.leaf(balanceOf(2)) !== undefined);
+  await until(() => running.sequencer.progress.sealed > 0n && running.sequencer.state !== undefined);
   return running;
 }
 
@@ -139,7 +140,7 @@ describe("sequencer and what layer 1 makes of its batches", () => {
     const codes = results.map((result) => ("receipt" in result ? "taken" : result.refused.code));
     expect(codes).to.deep.equal(["taken", "taken", "BUSY", "BUSY", "BUSY"]);
     await until(() => sequencer.state !== undefined);
-    expect(sequencer.intake.nextNonce(accountOf(0), 2n)).to.equal(2n);
+    expect(sequencer.intake.nextNonce(`${accountOf(0)}/0`, 2n)).to.equal(2n);
     const [again] = await sequencer.intake.submit(SOURCE, bytes.slice(2, 3));
     expect(again).to.have.property("receipt");
     await running.stop();
@@ -154,12 +155,11 @@ describe("sequencer and what layer 1 makes of its batches", () => {
       account: accountOf(0),
       key,
       expiry: chain.time + 500n,
-      scope: 1,
-      game: 0,
+      ...{ slot: 1, scope: 1, gameId: 0n, asset: 0, budget: 9n },
     } as const;
     const submit = (...bytes: readonly Uint8Array[]) => first.sequencer.intake.submit(SOURCE, bytes);
     await submit(signed(grant, 0, 0n));
-    const [byKey] = await submit(signed(transfer(9n), 7, 1n));
+    const [byKey] = await submit(signed({ ...transfer(9n), signerSlot: 1 }, 7, 0n));
     await first.stop();
     if (byKey === undefined || !("receipt" in byKey)) throw new Error("refused");
     chain.ahead = 2_000n;
@@ -197,11 +197,11 @@ describe("sequencer and what layer 1 makes of its batches", () => {
       await second.stop();
     });
 
-    it("a payment that waits in the intake, whose signature was checked before", async () => {
+    it("a payment that waits in the intake, whose signature is being verified", async () => {
       const chain = funded();
-      let [checksStake, answer] = [false, (): void => undefined];
-      const checking = new Promise<bigint>((resolve) => (answer = () => resolve(0n)));
-      const running = await begin(newDirectory(), chain, { stakeOf: () => (checksStake ? checking : 0n) });
+      let [isVerifying, answer] = [false, (): void => undefined];
+      const checking = new Promise<void>((resolve) => (answer = resolve));
+      const running = await begin(newDirectory(), chain, { verifying: () => (isVerifying ? checking : undefined) });
       const { sequencer, events } = running;
       await until(() => sequencer.unposted === 0 && sequencer.state?.engine.open === undefined);
       let refuse = (): void => undefined;
@@ -212,7 +212,7 @@ describe("sequencer and what layer 1 makes of its batches", () => {
       chain.enqueue({ kind: "Deposit", to: player(6).address, balance: 0, asset: 0, amount: 1n });
       chain.ahead = 2_000n;
       const payment = { kind: "Transfer", from: balanceOf(1), to: balanceOf(3), amount: 900_000n } as const;
-      checksStake = true;
+      isVerifying = true;
       const paying = sequencer.intake.submit("127.0.0.2", [signedNow(running, payment, 1, 0n)]);
       refuse();
       await until(() => events.some(({ kind }) => kind === "posting_refused"));
@@ -238,12 +238,20 @@ describe("sequencer and what layer 1 makes of its batches", () => {
         });
         const terms = { players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() } as const;
         const open = (stake: bigint, balance: number) =>
-          ({ kind: "SessionOpen", item: 0, balance, game, stake, ...terms }) as const;
+          ({
+            kind: "SessionOpen",
+            ...OPEN_TABLE,
+            startBy: chain.time + 86_400n,
+            balance,
+            game,
+            stake,
+            ...terms,
+          }) as const;
         const answer = () => ({ state: Uint8Array.of(1) });
         const first = await begin(directory, chain, { send: false, answer });
         await until(() => first.sequencer.state?.leaf(game) !== undefined);
         await first.sequencer.intake.submit(SOURCE, [signedNow(first, open(1n, balanceOf(0)), 0, 0n)]);
-        const join = { kind: "SessionJoin", item: 0, session, balance: balanceOf(1) } as const;
+        const join = { kind: "SessionJoin", item: 0, validUntil: NEVER, session, balance: balanceOf(1) } as const;
         const [joined] = await first.sequencer.intake.submit(SOURCE, [signedNow(first, join, 1, 0n)]);
         expect(joined).to.have.property("receipt");
         await first.stop();
@@ -272,37 +280,9 @@ describe("sequencer and what layer 1 makes of its batches", () => {
     await running.stop();
   });
 
-  it("does not start over what another sequencer has posted", async () => {
-    const [chain, directory] = [funded(), newDirectory()];
-    const one = await begin(directory, chain, { send: false });
-    const [taken] = await one.sequencer.intake.submit(SOURCE, [signed(transfer(3n), 0, 0n)]);
-    expect(taken).to.have.property("receipt");
-    await until(() => one.sequencer.progress.sealed >= 1n);
-    const other = await begin(newDirectory(), chain);
-    // Its batch differs, whether the deposits had one of their own or not.
-    await other.sequencer.intake.submit(SOURCE, [signed(transfer(4n), 0, 0n)]);
-    await until(() => chain.batches.some(({ sealed }) => sealed?.transactions === 1));
-    await other.stop();
-    await one.stop();
-    chain.unsettled = 0;
-    const again = await start(chain, directory).catch((error: unknown) => error as RelayerError);
-    expect(again).to.have.property("code", "FOREIGN_BATCH");
-  });
-
-  it("ends by an error where a second one has posted in its place", async () => {
-    const chain = funded();
-    chain.unsettled = 0;
-    const one = await begin(newDirectory(), chain, { limits: { ...OPTIONS.limits, ageMs: 2_000 } });
-    const other = await begin(newDirectory(), chain);
-    await other.sequencer.intake.submit(SOURCE, [signed(transfer(3n), 0, 0n)]);
-    await until(() => chain.latest.batch.number >= 1n);
-    await one.sequencer.intake.submit(SOURCE, [signed(transfer(4n), 0, 0n)]);
-    expect((await failure(one.ended)).code).to.equal("FOREIGN_BATCH");
-    await other.stop();
-  });
-
   it("goes on where another's batch in the place of its own is undone before it is final", async () => {
     const [chain, elsewhere] = [funded(), funded()];
+    fund(elsewhere, 1);
     const other = await begin(newDirectory(), elsewhere);
     await until(() => elsewhere.latest.sealed !== undefined);
     await other.stop();

@@ -1,9 +1,11 @@
 import { expect } from "chai";
-import { same } from "../../../../../protocol/layer2/transition/authority";
 import type { RulesAnswer, RulesCall } from "../../../../../protocol/layer2/transition/rulesCall";
 import { encodeTransaction, type Transaction } from "../../../../../protocol/layer2/transactions/transactions";
+import { signingOf } from "../../../../../protocol/layer2/transactions/signing";
 import { MICROS, MILLIS } from "../../../../../protocol/layer2/batches/workClock";
-import { workLimits } from "../../../../../relayer/layer2/sequencer/batches/batchLimits";
+import { MAX_FORCED, workLimits } from "../../../../../relayer/layer2/sequencer/batches/batchLimits";
+import { systemClock } from "../../../../../runtime/systemClock";
+import { NEVER, OPEN_TABLE } from "../../../../support/layer2/ledger";
 import {
   MemoryChain,
   OPTIONS,
@@ -13,6 +15,7 @@ import {
   now,
   player,
   signed,
+  stakesOf,
   start,
   until,
   type Running,
@@ -20,6 +23,7 @@ import {
 
 const [STAKER, FREE] = [0, 1];
 const [GAME, SESSION] = [5, 6];
+const EXIT = { receiver: player(FREE).address, fee: 0n };
 /** A window of 30 seconds, and a call of the game takes one: 15 calls are saved up. */
 const TERMS = {
   rates: { batchMicros: 100_000n, blobMicros: 10_000n, segmentMicros: 8_000n, gasPerMicro: 1n, leafMillis: 490n },
@@ -52,17 +56,19 @@ describe("The sequencer under layer 1's clocks", () => {
   async function run(): Promise<void> {
     running = await start(chain, directory, {
       work: chain.terms,
+      clock: { ...systemClock, monotonic: () => systemClock.monotonic() + 1_000 * Number(chain.ahead) },
       limits: { ...OPTIONS.limits, ...workLimits(chain.terms), ageMs: 10, ageBehindMs: 10 },
       ...{ answer, pollMs: 2, mostUnposted: 64, checkpointBytes: 1 },
-      stakeOf: (owner) => (same(owner, player(STAKER).address) ? 10n ** 24n : 0n),
+      // No quota binds.
+      quotas: { ...OPTIONS.quotas, burstSeconds: 3_600 },
+      stakes: stakesOf({ [STAKER]: 1 }),
     });
   }
 
   /** Submits a transaction; returns "taken" or the code of its refusal. */
   async function send(who: number, transaction: Transaction): Promise<string> {
     const { state, intake } = running.sequencer;
-    const account = state?.leaf(balanceOf(who) - 1);
-    const nonce = account?.kind === "Account" ? account.nonce : 0n;
+    const nonce = (state && signingOf(state, transaction)?.nonce) ?? 0n;
     const bytes = signed(transaction, who, nonce, { committedLeaf: (index) => state?.leaf(index) });
     const [result] = await intake.submit(`client ${who}`, [bytes]);
     return "refused" in result! ? result.refused.code : "taken";
@@ -70,7 +76,7 @@ describe("The sequencer under layer 1's clocks", () => {
 
   const pay = (who: number) =>
     send(who, { kind: "Transfer", from: balanceOf(who), to: balanceOf(1 - who), amount: 1n });
-  const withdraw = (who: number) => send(who, { kind: "Withdraw", from: balanceOf(who), amount: 1n });
+  const withdraw = (who: number) => send(who, { kind: "Withdraw", from: balanceOf(who), amount: 1n, ...EXIT });
   const move = () => send(STAKER, { kind: "SessionMove", session: SESSION, player: 0, move: Uint8Array.of(1) });
   const force = (transaction: Transaction) =>
     chain.enqueue({ kind: "Forced", sender: player(FREE).address, body: encodeTransaction(transaction) });
@@ -82,11 +88,11 @@ describe("The sequencer under layer 1's clocks", () => {
     await until(() => chain.polls > polls + 1);
   }
 
-  /** Waits until layer 1 has everything; its time passes only while a batch waits for it. */
+  /** Waits until layer 1 has everything; its time passes only while a batch waits for it, or is held open. */
   async function postAll(): Promise<void> {
     await until(async () => {
       const { unposted, state } = running.sequencer;
-      if (unposted > 0) await pass(3n);
+      if (unposted > 0 || (state?.engine.open?.header.entries.length ?? 0) >= MAX_FORCED) await pass(3n);
       const { number, state: posted } = chain.latest.batch;
       return (
         state?.engine.open === undefined &&
@@ -112,8 +118,15 @@ describe("The sequencer under layer 1's clocks", () => {
     await run();
     await postAll();
     const table = { stake: 0n, players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() };
-    await send(STAKER, { kind: "SessionOpen", item: 0, balance: balanceOf(STAKER), game: GAME, ...table });
-    await send(FREE, { kind: "SessionJoin", item: 0, session: SESSION, balance: balanceOf(FREE) });
+    await send(STAKER, {
+      kind: "SessionOpen",
+      ...OPEN_TABLE,
+      startBy: chain.time + 3_600n,
+      balance: balanceOf(STAKER),
+      game: GAME,
+      ...table,
+    });
+    await send(FREE, { kind: "SessionJoin", item: 0, validUntil: NEVER, session: SESSION, balance: balanceOf(FREE) });
     await postAll();
     chain.clocks = { ...chain.clocks, busyUntil: chain.time * MICROS, grownUntil: chain.time * MILLIS };
     await pass(0n);
@@ -178,10 +191,7 @@ describe("The sequencer under layer 1's clocks", () => {
     await drained({ ...TERMS, rates: { ...TERMS.rates, gasPerMicro: 20n, leafMillis: 1_000_000n } });
     const before = chain.latest.batch.state;
     for (let i = 0; i < 2_000; i++) force({ kind: "SessionSettle", session: SESSION });
-    force({ kind: "Withdraw", from: balanceOf(FREE), amount: 7n });
-    await until(async () => (await pay(STAKER)) === "BUSY");
-    await pass(0n);
-    expect(Number(running.sequencer.state?.engine.ledger.queue)).to.be.below(1_400);
+    force({ kind: "Withdraw", from: balanceOf(FREE), amount: 7n, ...EXIT });
     await postAll();
     expect(chain.latest.batch.state.gas - before.gas).to.equal(2_000n * 1_000_000n);
     expect(running.sequencer.state?.leaf(before.nextLeaf)).to.include({ kind: "Exit", amount: 7n });

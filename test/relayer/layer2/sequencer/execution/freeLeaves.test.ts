@@ -3,11 +3,28 @@ import { placedAt, type Transaction } from "../../../../../protocol/layer2/trans
 import { systemClock } from "../../../../../runtime/systemClock";
 import { KEPT_MS, placeAgain } from "../../../../../relayer/layer2/sequencer/execution/freeLeaves";
 import { prepare } from "../../../../../relayer/layer2/sequencer/recovery/replay";
-import { MemoryChain, crypto, fund, newDirectory, signed, start, until } from "../../../../support/layer2/sequencer";
+import { OPEN_TABLE } from "../../../../support/layer2/ledger";
+import {
+  MemoryChain,
+  crypto,
+  fund,
+  newDirectory,
+  now,
+  signed,
+  start,
+  until,
+} from "../../../../support/layer2/sequencer";
 
 const [GAME, SESSION] = [3, 4];
-const TERMS = { stake: 1n, players: 2, moveSeconds: 3_600, lifeSeconds: 360_000, setup: new Uint8Array(), item: 0 };
-const OPEN: Transaction = { kind: "SessionOpen", balance: 2, game: GAME, ...TERMS };
+const TERMS = { stake: 1n, players: 2, moveSeconds: 3_600, lifeSeconds: 360_000, setup: new Uint8Array() };
+const OPEN: Transaction = {
+  kind: "SessionOpen",
+  balance: 2,
+  game: GAME,
+  ...TERMS,
+  ...OPEN_TABLE,
+  startBy: now() + 86_400n,
+};
 
 describe("the leaf of a new session", () => {
   it("is the sequencer's choice, and stays with its receipt when the log is executed again, unless it is taken", async () => {
@@ -22,9 +39,9 @@ describe("the leaf of a new session", () => {
       const submit = async (bytes: Uint8Array) => (await running.sequencer.intake.submit("client", [bytes]))[0];
       await until(() => seen.committedLeaf(GAME) !== undefined);
       await submit(signed(OPEN, 0, 0n, seen));
-      await submit(signed({ kind: "SessionLeave", session: SESSION, player: 0 }, 0, 1n, seen));
+      await submit(signed({ kind: "SessionLeave", session: SESSION, balance: 2 }, 0, 0n, seen));
       skipped = KEPT_MS;
-      const again = signed(OPEN, 0, 2n, seen);
+      const again = signed(OPEN, 0, 1n, seen);
       expect(await submit(placedAt(SESSION, again))).to.nested.include({ "refused.code": "MALFORMED" });
       await submit(again);
       // First as it was logged, then with a new clock.

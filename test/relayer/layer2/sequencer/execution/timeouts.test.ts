@@ -1,41 +1,27 @@
 import { expect } from "chai";
-import { RUNNING, type SessionLeaf } from "../../../../../protocol/layer2/ledger/leaves";
-import type { Transaction } from "../../../../../protocol/layer2/transactions/transactions";
-import type { Clock } from "../../../../../runtime/ports";
-import { systemClock } from "../../../../../runtime/systemClock";
+import type { SessionLeaf } from "../../../../../protocol/layer2/ledger/leaves";
+import { encodeTransaction, type Transaction } from "../../../../../protocol/layer2/transactions/transactions";
+import { NO_HALT } from "../../../../../protocol/layer2/transition/gameClock";
+import { Timeouts } from "../../../../../relayer/layer2/sequencer/execution/timeouts";
 import { refused, type RefusalCode } from "../../../../../relayer/layer2/sequencer/intake/refusals";
-import { ROUND_MS, Timeouts } from "../../../../../relayer/layer2/sequencer/execution/timeouts";
-import {
-  MemoryChain,
-  OPTIONS,
-  balanceOf,
-  fund,
-  newDirectory,
-  player,
-  signed,
-  start,
-  until,
-} from "../../../../support/layer2/sequencer";
+import { OPTIONS, balanceOf, player } from "../../../../support/layer2/sequencer";
+import { SequencerScene, gameLeaf, runningSession } from "../../../../support/layer2/sequencerScene";
 
 const NOTHING = new Uint8Array();
+const DEADLINE = 1_000n;
+const headerAt = (time: bigint) => ({ time, queueTime: time, movesHalt: NO_HALT });
 
-/** Sessions from leaf 1 on with deadline 10, of games with these `callGas`. */
-function overdue(...gases: readonly number[]): Timeouts {
+let clock: { now: number; monotonic: number };
+
+/** Sessions from leaf 1 on, with turns of a minute, of games with these `callGas`; the sequencer has served since 0. */
+async function overdue(...gases: readonly number[]): Promise<Timeouts> {
+  clock = { now: 0, monotonic: 0 };
   // A game's leaf is its gas.
-  const timeouts = new Timeouts((callGas) => ({
-    kind: "Game",
-    gameId: 1n,
-    rules: NOTHING,
-    asset: 0,
-    rakeBps: 0,
-    callGas,
-    fees: 0n,
-  }));
-  const sessionOf = (game: number): SessionLeaf => ({
-    ...{ kind: "Session", game, stake: 0n, players: 2, joined: 2, phase: RUNNING, moveSeconds: 1, lifeSeconds: 1 },
-    ...{ deadline: 10n, endsBy: 99n, opening: 1n, balances: [], state: NOTHING, items: [], moveNonces: [0n, 0n] },
-  });
-  timeouts.update(gases.map((gas, i) => ({ index: i + 1, after: sessionOf(gas) })));
+  const sessions = gases.map((gas): SessionLeaf => ({ ...runningSession(gas), deadline: DEADLINE }));
+  const hands = { now: () => clock.now, monotonic: () => clock.monotonic };
+  const timeouts = new Timeouts((index) => sessions[index - 1] ?? gameLeaf(index), hands, 1);
+  timeouts.update(sessions.map((after, i) => ({ index: i + 1, after })));
+  await round(timeouts, 0n);
   return timeouts;
 }
 
@@ -44,11 +30,13 @@ async function round(
   timeouts: Timeouts,
   now: bigint,
   refusal: RefusalCode = "RULES_REFUSED",
+  meanwhile = (): unknown => undefined,
 ): Promise<readonly string[]> {
   const sent: string[] = [];
-  await timeouts.round(now, async (transaction) => {
+  await timeouts.round(headerAt(now), async (transaction) => {
     const [{ kind }, hash] = [transaction, NOTHING];
     sent.push(Object.values(transaction).join(" "));
+    meanwhile();
     if (kind === "SessionSettle") return { hash, refused: refused(refusal) };
     return {
       hash,
@@ -62,59 +50,125 @@ const ending = (session: number): readonly string[] => [`SessionTimeout ${sessio
 
 describe("the sequencer's own time-outs", () => {
   it("come after the deadline, and once for each player where the rules never end", async () => {
-    const timeouts = overdue(10_000);
-    expect(await round(timeouts, 10n)).to.deep.equal([]);
-    for (const expected of [ending(1), ending(1), []]) expect(await round(timeouts, 11n)).to.deep.equal(expected);
-  });
-
-  it("wait until the header of their batch is past the deadline, however far layer 1 is", async () => {
-    const [game, session] = [5, 6];
-    const chain = new MemoryChain();
-    fund(chain, 2);
-    chain.enqueue({ kind: "ListGame", gameId: 1n, rules: player(50).address, asset: 0, rakeBps: 0, callGas: 10_000 });
-    let rounds = 0;
-    const clock: Clock = {
-      ...{ now: systemClock.now, monotonic: () => 0 },
-      sleep: (milliseconds, signal) => {
-        if (milliseconds === ROUND_MS) rounds += 1;
-        return systemClock.sleep(1, signal);
-      },
-    };
-    // Headers are read only when a batch opens, and each batch has one transaction.
-    const options = { send: false, pollMs: 3_600_000, limits: { ...OPTIONS.limits, transactions: 1 }, clock };
-    const { sequencer, events, stop } = await start(chain, newDirectory(), {
-      ...options,
-      answer: ({ call }) => (call === "outcome" ? { over: false, shareBps: [0n, 0n] } : { state: Uint8Array.of(1) }),
-    });
-    const seen = { committedLeaf: (index: number) => sequencer.state?.leaf(index) };
-    const send = (transaction: Transaction, who: number, nonce: bigint): Promise<unknown> =>
-      sequencer.intake.submit("client", [signed(transaction, who, nonce, seen)]);
-    try {
-      await until(() => seen.committedLeaf(game) !== undefined);
-      const terms = { stake: 0n, players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: NOTHING };
-      await send({ kind: "SessionOpen", item: 0, balance: balanceOf(0), game, ...terms }, 0, 0n);
-      await send({ kind: "SessionJoin", item: 0, session, balance: balanceOf(1) }, 1, 0n);
-      chain.ahead = 10_000n;
-      const before = rounds;
-      await until(() => rounds > before + 2);
-      expect(events.filter(({ kind }) => kind === "transaction_refused")).to.deep.equal([]);
-      expect(seen.committedLeaf(session)).to.include({ phase: RUNNING });
-      const transfer = { kind: "Transfer", from: balanceOf(0), to: balanceOf(1), amount: 1n } as const;
-      for (const nonce of [1n, 2n]) await send(transfer, 0, nonce);
-      await until(() => seen.committedLeaf(session) === undefined);
-    } finally {
-      await stop();
-    }
+    const timeouts = await overdue(10_000);
+    expect(await round(timeouts, DEADLINE)).to.deep.equal([]);
+    for (const expected of [ending(1), ending(1), []])
+      expect(await round(timeouts, DEADLINE + 1n)).to.deep.equal(expected);
   });
 
   it("serve cheap games first, and one of the heaviest in a round", async () => {
-    expect(await round(overdue(1_000_000, 1_000_000, 10_000), 11n)).to.deep.equal([...ending(3), ...ending(1)]);
+    expect(await round(await overdue(1_000_000, 1_000_000, 10_000), DEADLINE + 1n)).to.deep.equal([
+      ...ending(3),
+      ...ending(1),
+    ]);
   });
 
   it("repeat a settlement for which the sequencer was too busy", async () => {
-    const timeouts = overdue(10_000);
-    await round(timeouts, 11n, "BUSY");
-    expect(await round(timeouts, 10n)).to.deep.equal(["SessionSettle 1"]);
-    expect(await round(timeouts, 10n)).to.deep.equal([]);
+    const timeouts = await overdue(10_000);
+    await round(timeouts, DEADLINE + 1n, "BUSY");
+    expect(await round(timeouts, DEADLINE)).to.deep.equal(["SessionSettle 1"]);
+    expect(await round(timeouts, DEADLINE)).to.deep.equal([]);
+  });
+
+  /** True if session 1 may be timed out a minute after `time`, and not before. */
+  const isHeldFrom = (timeouts: Timeouts, time: bigint): boolean =>
+    !timeouts.allows(1, headerAt(time + 60n)) && timeouts.allows(1, headerAt(time + 61n));
+
+  it("wait for a turn after an outage that began within a round", async () => {
+    const timeouts = await overdue(10_000);
+    await round(timeouts, DEADLINE + 1n, "RULES_REFUSED", () => (clock = { now: 2_000_000, monotonic: 11_000 }));
+    expect(isHeldFrom(timeouts, 2_000n)).to.equal(true);
+  });
+
+  it("wait for a turn after the machine was suspended", async () => {
+    const timeouts = await overdue(10_000);
+    clock.now = 2_000_000;
+    expect(await round(timeouts, 2_000n)).to.deep.equal([]);
+    expect(isHeldFrom(timeouts, 2_000n)).to.equal(true);
+  });
+
+  it("wait for a turn at a table whose reserved move was refused, and at no other", async () => {
+    const timeouts = await overdue(10_000, 10_000);
+    await round(timeouts, DEADLINE);
+    timeouts.refused(1);
+    expect(await round(timeouts, DEADLINE + 1n)).to.deep.equal(ending(2));
+    expect(isHeldFrom(timeouts, DEADLINE)).to.equal(true);
+  });
+});
+
+describe("tables at a sequencer", () => {
+  let scene: SequencerScene;
+
+  afterEach(() => scene.stop());
+
+  const timeOut = (session: number): Transaction => ({ kind: "SessionTimeout", session });
+
+  it("are not timed out until the header of the open batch is past the deadline, however far layer 1 is", async () => {
+    scene = await SequencerScene.open(2, { send: false });
+    const session = await scene.table(0, 1);
+    scene.chain.ahead = 10_000n;
+    await scene.polled();
+    expect(scene.running.events.filter(({ kind }) => kind === "transaction_refused")).to.deep.equal([]);
+    expect(scene.leaf(session)).to.include({ extensions: 0 });
+    await scene.pass(2);
+    expect(scene.leaf(session)).to.include({ extensions: 1 });
+  });
+
+  for (const [name, seconds] of Object.entries({ "76 minutes": 76 * 60, "two days": 2 * 86_400 })) {
+    it(`keep an acknowledged move through an outage of ${name}, in which the opponent forced time-outs`, async () => {
+      scene = await SequencerScene.open(2);
+      const session = await scene.table(0, 1, { stake: 500n });
+      await scene.posted();
+      expect(await scene.move(0, session)).to.equal("taken");
+      await scene.stop();
+      scene.jump(seconds - 60);
+      const body = encodeTransaction(timeOut(session));
+      for (let i = 0; i < 5; i++) scene.chain.enqueue({ kind: "Forced", sender: player(1).address, body });
+      scene.jump(60);
+      await scene.start();
+      const deadline = scene.chain.time + 3_600n;
+      await scene.pass(30);
+      await scene.posted();
+      expect(scene.running.events.find(({ kind }) => kind === "rebased")).to.include({ again: 1, dropped: 0 });
+      expect(scene.leaf(session)).to.deep.include({ kind: "Session", state: Uint8Array.of(1), deadline });
+      expect(scene.chain.latest.sealed).to.nested.include({ transactions: 1, "header.entries.length": 5 });
+    });
+  }
+
+  for (const { name, moveSeconds, grace, then, isRestarted } of [
+    { name: "fast", moveSeconds: 60, grace: 60, then: { kind: "FinishedSession" }, isRestarted: true },
+    { name: "fast", moveSeconds: 60, grace: 60, then: { kind: "FinishedSession" }, isRestarted: false },
+    { name: "protected", moveSeconds: 3_600, grace: 960, then: { extensions: 1 }, isRestarted: true },
+  ]) {
+    const outage = isRestarted ? "a restart" : "a pause";
+    it(`that are ${name} get no time-out from anyone for ${grace} seconds after ${outage} of two minutes`, async () => {
+      scene = await SequencerScene.open(2, { limits: { ...OPTIONS.limits, ageMs: 20, emptyAgeMs: 1 } });
+      const session = await scene.table(0, 1, { moveSeconds });
+      await scene.posted();
+      scene.jump(moveSeconds - 30);
+      await scene.polled();
+      // A batch is open, with a clock from before the outage.
+      await scene.pay(0);
+      if (isRestarted) await scene.stop();
+      scene.jump(120);
+      if (isRestarted) await scene.start();
+      await scene.polled();
+      expect(await scene.submit(encodeTransaction(timeOut(session)))).to.equal("WRONG_TIME");
+      await scene.pass(grace);
+      expect(await scene.submit(encodeTransaction(timeOut(session)))).to.equal("WRONG_TIME");
+      expect(scene.leaf(session)).to.deep.include({ kind: "Session", state: Uint8Array.of(0), extensions: 0 });
+      await scene.pass(5);
+      await scene.reaches(session, then);
+    });
+  }
+
+  it("return their stakes if they have not started in time", async () => {
+    scene = await SequencerScene.open(1);
+    const session = await scene.created(0, scene.opening(0, { stake: 500n, startBy: scene.chain.time + 10n }));
+    await scene.pass(10);
+    expect(scene.leaf(balanceOf(0))).to.include({ amount: 999_500n });
+    await scene.pass(1);
+    await scene.reaches(balanceOf(0), { amount: 1_000_000n });
+    expect(scene.leaf(session)).to.equal(undefined);
   });
 });

@@ -1,27 +1,28 @@
 import { expect } from "chai";
 import type { LeafOf } from "../../../../../protocol/layer2/ledger/leaves";
-import { NO_KEY } from "../../../../../protocol/layer2/transition/transfers";
 import { KnownSigners } from "../../../../../relayer/layer2/signatures/knownSigners";
-import { AccountOrigins } from "../../../../../relayer/layer2/sequencer/intake/accountOrigins";
 import { Intake, type Candidate } from "../../../../../relayer/layer2/sequencer/intake/intake";
 import { Mempool } from "../../../../../relayer/layer2/sequencer/intake/mempool";
-import { Quotas } from "../../../../../relayer/layer2/sequencer/intake/quotas";
-import { NO_STAKES } from "../../../../../relayer/layer2/sequencer/intake/stakes";
+import { Quotas } from "../../../../../relayer/layer2/sequencer/quotas/quotas";
+import { Reservations } from "../../../../../relayer/layer2/sequencer/quotas/reservations";
 import { crypto, digests, player } from "../../../../support/layer2/ledger";
 import { OPTIONS, signed } from "../../../../support/layer2/sequencer";
 
 describe("intake", () => {
   it("knows an account's next nonce while a transaction is executed, but not reported yet", async () => {
-    let account: LeafOf<"Account"> = { kind: "Account", owner: player(0).address, nonce: 0n, ...NO_KEY };
+    let account: LeafOf<"Account"> = { kind: "Account", owner: player(0).address, nonce: 0n, keys: [] };
     const mempool = new Mempool<Candidate>(OPTIONS.mempool);
     const allows = { allows: () => true };
-    const state = { leaf: (index: number) => (index === 1 ? account : undefined), clock: 1n };
+    const leaf = (index: number) => (index === 1 ? account : undefined);
+    const { rates } = OPTIONS.work;
+    const state = { leaf, reservations: new Reservations(leaf, rates) };
     const intake = new Intake({
-      ...{ crypto, digests, mempool, stakes: NO_STAKES, searches: allows, recoveries: allows },
+      ...{ crypto, digests, mempool, rates, searches: allows, recoveries: allows },
       signers: new KnownSigners(crypto),
       recovery: { recover: async (items) => items.map((item) => crypto.recover(item.digest, item.signature)) },
       quotas: new Quotas(OPTIONS.quotas, { monotonic: () => 0 }),
-      origins: new AccountOrigins(),
+      shares: { ofOwner: () => [], ofGame: () => [] },
+      sponsored: new Set(),
       pending: () => state,
       receiptOf: () => undefined,
       closed: () => false,
@@ -40,12 +41,12 @@ describe("intake", () => {
     };
     const first = await admitted(0n);
     account = { ...account, nonce: 1n };
-    expect(intake.nextNonce(1, account.nonce)).to.equal(1n);
+    expect(intake.nextNonce("1/0", account.nonce)).to.equal(1n);
     const second = await admitted(1n);
     expect(second).to.not.equal(undefined);
     first?.executed(true);
-    expect(intake.nextNonce(1, account.nonce)).to.equal(2n);
+    expect(intake.nextNonce("1/0", account.nonce)).to.equal(2n);
     second?.executed(false);
-    expect(intake.nextNonce(1, account.nonce)).to.equal(1n);
+    expect(intake.nextNonce("1/0", account.nonce)).to.equal(1n);
   });
 });

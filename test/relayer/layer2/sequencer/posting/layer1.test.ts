@@ -15,6 +15,7 @@ import {
   commit,
   deployRollup,
   hashOf,
+  launched,
   postIdle,
   type RollupFixture,
 } from "../../../../support/layer2/rollup";
@@ -25,9 +26,9 @@ const FUNDS = 1_000n;
 const MINUTE = 60n;
 const PAY = { kind: "Transfer", from: 2, to: 4, amount: 7n } as const;
 
-/** Queues two deposits, for Alice (account 1, balance 2) and for Bob (account 3, balance 4). */
+/** Launches a rollup with batch 1, and queues two deposits, for Alice (account 1, balance 2) and for Bob (account 3, balance 4). */
 async function deposited(): Promise<RollupFixture> {
-  const fixture = await deployRollup();
+  const fixture = await launched(await deployRollup());
   const layer2 = new Layer2(fixture);
   for (const number of [0, 1]) await layer2.deposit(number, FUNDS);
   return fixture;
@@ -40,7 +41,7 @@ async function begin() {
   return { fixture, rig, layer1, signal, rollup: fixture.rollup };
 }
 
-/** Seals the first batch, with both deposits and a payment. */
+/** Seals batch 2, with both deposits and a payment. */
 async function sealFirst(rig: Layer1Rig): Promise<SealedBatch> {
   return rig.seal(await rig.header(), [PAY, 0n]);
 }
@@ -48,26 +49,26 @@ async function sealFirst(rig: Layer1Rig): Promise<SealedBatch> {
 describe("the layer 1 of a sequencer, over the contract", () => {
   it("reads the head that the contract has, and the hash of its batch", async () => {
     const { layer1, signal, fixture, rollup } = await begin();
-    const { beginning } = fixture;
+    const { batch: first } = fixture.first!;
     const head = await layer1.head(signal);
     expect({ ...head, hash: hexlify(head.hash) }).to.deep.equal({
-      number: 0n,
-      hash: hashOf(beginning),
-      time: beginning.time,
-      postedAt: beginning.postedAt,
-      blockNumber: beginning.blockNumber,
+      number: 1n,
+      hash: hashOf(first),
+      time: first.time,
+      postedAt: first.postedAt,
+      blockNumber: first.blockNumber,
       frozen: false,
       now: BigInt(await time.latest()),
     });
-    const latest = { batch: beginning, hash: hashOf(beginning) };
+    const latest = { batch: first, hash: hashOf(first) };
     const posted = await postIdle(fixture, latest, head.now + 100n, 2n);
     const next = await layer1.head(signal);
     expect([next.number, hexlify(next.hash), next.blockNumber]).to.deep.equal([
-      1n,
+      2n,
       posted.hash,
       posted.batch.blockNumber,
     ]);
-    expect(hexlify(next.hash)).to.equal(await rollup.batchHashOf(1));
+    expect(hexlify(next.hash)).to.equal(await rollup.batchHashOf(2));
   });
 
   it("reads the queue in its order, as many entries as are asked for, at final blocks alone", async () => {
@@ -115,20 +116,20 @@ describe("the layer 1 of a sequencer, over the contract", () => {
     const first = await sealFirst(rig);
     const outcome = await rig.post(first);
     expect(outcome).to.have.property("kind", "posted");
-    const [log] = await rollup.queryFilter(rollup.filters.BatchPosted(1));
+    const [log] = await rollup.queryFilter(rollup.filters.BatchPosted(2));
     const receipt = await log!.getTransactionReceipt();
     expect(outcome).to.include({ transactionHash: receipt.hash, gasUsed: receipt.gasUsed });
     expect(receipt.from).to.equal(await fixture.sequencer.getAddress());
 
     const head = await layer1.head(signal);
     expect([head.number, head.time, hexlify(head.hash)]).to.deep.equal([
-      1n,
+      2n,
       first.header.time,
-      await rollup.batchHashOf(1),
+      await rollup.batchHashOf(2),
     ]);
     expect(await layer1.isPosted(first, head, signal)).to.equal(true);
     const second = await rig.seal(await rig.header(), [PAY, 1n]);
-    expect(await layer1.isPosted({ ...second, header: { ...second.header, number: 1n } }, head, signal)).to.equal(
+    expect(await layer1.isPosted({ ...second, header: { ...second.header, number: 2n } }, head, signal)).to.equal(
       false,
     );
     expect(await rig.post(second)).to.have.property("kind", "posted");
@@ -137,7 +138,7 @@ describe("the layer 1 of a sequencer, over the contract", () => {
     const node = await ChallengerRig.start(fixture);
     await node.settle();
     expect(node.ofKind("batch_false")).to.deep.equal([]);
-    expect(node.node.replica.at.hash).to.equal(await rollup.batchHashOf(2));
+    expect(node.node.replica.at.hash).to.equal(await rollup.batchHashOf(3));
     expect(hexlify(node.node.replica.ledger.state().hash)).to.equal(hexlify(second.state.hash));
   });
 
@@ -155,14 +156,14 @@ describe("the layer 1 of a sequencer, over the contract", () => {
       error: "NotOnTheLatest",
     });
     expect(await after.layer1.isPosted(sealed, await after.layer1.head(after.signal), after.signal)).to.equal(true);
-    expect((await fixture.rollup.head()).number).to.equal(1n);
+    expect((await fixture.rollup.head()).number).to.equal(2n);
   });
 
   it("tells a batch of somebody else from its own of the same number", async () => {
     const { rig, layer1, signal, fixture } = await begin();
     const sealed = await sealFirst(rig);
-    const { beginning } = fixture;
-    await postIdle(fixture, { batch: beginning, hash: hashOf(beginning) }, BigInt(await time.latest()) + 9n, 2n);
+    const { batch: first } = fixture.first!;
+    await postIdle(fixture, { batch: first, hash: hashOf(first) }, BigInt(await time.latest()) + 9n, 2n);
     expect(await layer1.isPosted(sealed, await layer1.head(signal), signal)).to.equal(false);
   });
 
@@ -179,7 +180,7 @@ describe("the layer 1 of a sequencer, over the contract", () => {
     const other = await Layer1Rig.start(fixture);
     await other.post(await other.seal(sealed.header, [{ ...PAY, amount: 8n }, 0n]));
     const head = await layer1.head(signal);
-    expect([head.number, await layer1.isPosted(sealed, head, signal)]).to.deep.equal([1n, false]);
+    expect([head.number, await layer1.isPosted(sealed, head, signal)]).to.deep.equal([2n, false]);
   });
 
   it("waits where the block of its batch is undone while it is read, and alerts where that is final", async () => {
@@ -203,18 +204,16 @@ describe("the layer 1 of a sequencer, over the contract", () => {
 
   it("tells how far batches are final on its chain", async () => {
     const { rig, layer1, signal } = await begin();
+    const { work } = await layer1.work(signal);
     await rig.post(await sealFirst(rig));
     await mine(2);
     const { hash, postedAt, blockNumber } = await layer1.head(signal);
-    expect(await layer1.settled(signal)).to.deep.equal({ number: 1n, hash, postedAt, blockNumber, frozen: false });
-    expect((await layer1.work(signal)).work.busyUntil).to.be.above(0n);
+    expect(await layer1.settled(signal)).to.deep.equal({ number: 2n, hash, postedAt, blockNumber, frozen: false });
+    expect((await layer1.work(signal)).work.busyUntil).to.be.above(work.busyUntil);
     rig.reader.behind = 3n;
-    expect(await layer1.work(signal)).to.deep.include({
-      number: 0n,
-      work: { gas: 0n, nextLeaf: 1n, busyUntil: 0n, grownUntil: 0n },
-    });
-    expect((await layer1.settled(signal)).number).to.equal(0n);
-    expect((await layer1.head(signal)).number).to.equal(1n);
+    expect(await layer1.work(signal)).to.deep.include({ number: 1n, work });
+    expect((await layer1.settled(signal)).number).to.equal(1n);
+    expect((await layer1.head(signal)).number).to.equal(2n);
   });
 
   it("believes no single endpoint a head that a quorum has otherwise, nor a proof against its own batch", async () => {
@@ -234,21 +233,21 @@ describe("the layer 1 of a sequencer, over the contract", () => {
       );
     const retriable = ["ENDPOINT_UNAVAILABLE", true];
     const { time: clock, queue, postedAt, queueLength } = await rollup.head();
-    answers("head", [0n, clock, queue, postedAt, blockNumber, queueLength, false]);
+    answers("head", [1n, clock, queue, postedAt, blockNumber, queueLength, false]);
     expect(await refusal(layer1.head(signal)), "behind").to.deep.equal(retriable);
     answers("batchHashOf", ZeroHash);
     expect(await refusal(layer1.head(signal)), "another hash").to.deep.equal(retriable);
     answers("isProvenFalse", true);
     expect(await refusal(layer1.isProvenFalse(hash, signal)), "a proof").to.deep.equal(retriable);
     rig.reader.lie = () => undefined;
-    expect((await layer1.head(signal)).number).to.equal(1n);
+    expect((await layer1.head(signal)).number).to.equal(2n);
     expect(await layer1.isProvenFalse(hash, signal)).to.equal(false);
   });
 
   it("goes back with the contract where a batch is proven false, and says which was", async () => {
     const { layer1, signal, fixture, rollup } = await begin();
     const layer2 = new Layer2(fixture);
-    const { beginning } = fixture;
+    const { batch: first } = fixture.first!;
     const logs = await rollup.queryFilter(rollup.filters.EntryQueued());
     for (const { args } of logs) layer2.entries.push(Uint8Array.from(Buffer.from(args[1].slice(2), "hex")));
     const lie = await layer2.post(Layer2.lie(await layer2.draft([bodyOf(layer2, 2)]), 0));
@@ -258,7 +257,7 @@ describe("the layer 1 of a sequencer, over the contract", () => {
     await rollup.proveFraud(layer2.proofOf(lie, 0, await fixture.prover.getAddress()));
     expect(await layer1.isProvenFalse(hash, signal)).to.equal(true);
     const head = await layer1.head(signal);
-    expect([head.number, hexlify(head.hash)]).to.deep.equal([0n, hashOf(beginning)]);
+    expect([head.number, hexlify(head.hash)]).to.deep.equal([1n, hashOf(first)]);
   });
 
   describe("is refused, by the name of the contract's error,", () => {
@@ -327,7 +326,7 @@ describe("the layer 1 of a sequencer, over the contract", () => {
         "RollupIsFrozen",
         async ({ rig, fixture, rollup }) => {
           await time.increase(PARAMS.challengeSeconds + PARAMS.openSeconds);
-          await rollup.freeze(fixture.beginning, fixture.beginning);
+          await rollup.freeze(fixture.first!.batch, fixture.first!.batch);
           return rig.post(await sealFirst(rig));
         },
       ],
@@ -336,7 +335,7 @@ describe("the layer 1 of a sequencer, over the contract", () => {
       it(name, async () => {
         const scene = await begin();
         expect(await post(scene)).to.include({ kind: "refused", error });
-        expect((await scene.rollup.head()).number).to.equal(0n);
+        expect((await scene.rollup.head()).number).to.equal(1n);
       });
     }
   });

@@ -63,7 +63,7 @@ export class Layer1Rig {
   ) {
     const { digests } = fixture;
     const rules = { answer: () => Promise.reject(new Error("nobody plays here")) };
-    this.engine = new Engine(new Ledger(crypto), 0n, { digests, crypto, rules });
+    this.engine = new Engine(new Ledger(crypto), fixture.first?.batch.number ?? 0n, { digests, crypto, rules });
   }
 
   /** @param store Store of an earlier process with the same key. */
@@ -88,8 +88,8 @@ export class Layer1Rig {
     if (header.entries.length > 0) await engine.consume(header.entries.length);
     for (const [transaction, nonce] of transactions) {
       const seen = { committedLeaf: (index: number) => leafOf(engine, index) };
-      const signatures = [new Layer2(this.fixture).sign(player(0).key, transaction, nonce, seen)];
-      const { result } = await engine.execute({ transaction, signatures });
+      const signature = new Layer2(this.fixture).sign(player(0).key, transaction, nonce, seen);
+      const { result } = await engine.execute({ transaction, signature });
       if (result !== 0) throw new Error(`refused: ${result}`);
     }
     return engine.seal();

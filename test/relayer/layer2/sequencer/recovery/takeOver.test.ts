@@ -6,13 +6,16 @@ import type { StateSource } from "../../../../../relayer/layer2/sequencer/sequen
 import { readState, writeState } from "../../../../../relayer/layer2/sequencer/recovery/stateFile";
 import {
   MemoryChain,
+  OPTIONS,
   balanceOf,
   crypto,
   fund,
   newDirectory,
   passedBy,
+  player,
   signed,
   start,
+  statesOf,
   until,
   type Running,
 } from "../../../../support/layer2/sequencer";
@@ -27,7 +30,7 @@ async function begin(
   options: Parameters<typeof start>[2] = {},
 ): Promise<Running> {
   const running = await start(chain, directory, options);
-  await until(() => running.sequencer.state?.leaf(balanceOf(2)) !== undefined);
+  await until(() => running.sequencer.progress.sealed > 0n && running.sequencer.state !== undefined);
   return running;
 }
 
@@ -37,36 +40,75 @@ const balance = ({ sequencer }: Running, number: number): bigint =>
 /** The state of a sequencer all of whose batches are on the chain, as a node has it. */
 async function stateOf({ sequencer }: Running, chain: MemoryChain): Promise<StateSource> {
   const path = join(newDirectory(), "state.bin");
-  const { number, time } = chain.latest.batch;
+  const { number, time, poster } = chain.latest.batch;
   const ledger = sequencer.state?.engine.ledger;
   if (ledger === undefined) throw new Error("no state");
   await writeState(path, { ledger, number, time });
   const passed = passedBy(chain);
-  return { latest: async () => ({ ...(await readState(path, crypto)), passed }) };
+  return { latest: async () => ({ ...(await readState(path, crypto)), poster, passed }) };
 }
+
+/**
+ * Starts a sequencer, which acknowledges a transfer of 3. Before it seals that, another one posts a transfer of 5 from
+ * the account `poster`.
+ */
+async function overtaken(poster?: Uint8Array) {
+  const [chain, elsewhere, directory] = [new MemoryChain(), new MemoryChain(), newDirectory()];
+  fund(chain, 3);
+  elsewhere.entries.push(...chain.entries);
+  const other = await begin(newDirectory(), elsewhere);
+  await other.sequencer.intake.submit(SOURCE, [signed(transfer(1, 5n), 1, 0n)]);
+  await until(() => elsewhere.latest.sealed?.transactions === 1);
+
+  let source = statesOf(chain);
+  const states: StateSource = { latest: (signal) => source.latest(signal) };
+  const one = await begin(directory, chain, { states, limits: { ...OPTIONS.limits, ageMs: 600_000 } });
+  await until(() => one.sequencer.progress.posted === 1n);
+  const [kept] = await one.sequencer.intake.submit(SOURCE, [signed(transfer(0, 3n), 0, 0n)]);
+  if (kept === undefined || !("receipt" in kept)) throw new Error("refused");
+
+  const path = join(newDirectory(), "state.bin");
+  const { number, time } = elsewhere.latest.batch;
+  await writeState(path, { ledger: other.sequencer.state!.engine.ledger, number, time });
+  await other.stop();
+  chain.take(elsewhere.latest.sealed!, poster ?? chain.poster);
+  const posted = { poster: chain.latest.batch.poster, passed: passedBy(chain) };
+  source = { latest: async () => ({ ...(await readState(path, crypto)), ...posted }) };
+  chain.unsettled = 0;
+  return { chain, directory, states, one, hash: kept.receipt.hash };
+}
+
+describe("a sequencer whose place another batch has taken", () => {
+  it("follows it by itself if another account has posted it, and keeps what it acknowledged", async () => {
+    const { one, hash } = await overtaken(player(98).address);
+    const { sequencer, events } = one;
+    await Promise.race([
+      until(() => events.some(({ kind }) => kind === "rebased") && sequencer.state !== undefined),
+      one.ended,
+    ]);
+    expect(balance(one, 2)).to.equal(1_000_008n);
+    expect(sequencer.receipts.get(hash)).to.nested.include({ "place.batch": 3n }).and.not.have.property("dropped");
+    const [next] = await sequencer.intake.submit(SOURCE, [signed(transfer(0, 1n), 0, 1n)]);
+    expect(next).to.have.property("receipt");
+    await one.stop();
+  });
+
+  it("stops if its own account has posted it, and does not start again", async () => {
+    const { chain, directory, states, one } = await overtaken();
+    expect(await one.ended.catch((error: unknown) => error)).to.have.property("code", "FOREIGN_BATCH");
+    const again = await start(chain, directory, { states }).catch((error: unknown) => error);
+    expect(again).to.have.property("code", "FOREIGN_BATCH");
+  });
+});
 
 describe("a sequencer that takes over", () => {
   it("goes on from what another one has posted, and keeps what it acknowledged itself", async () => {
-    const chain = new MemoryChain();
-    fund(chain, 3);
-    const directory = newDirectory();
-    const one = await begin(directory, chain, { send: false });
-    const [kept] = await one.sequencer.intake.submit(SOURCE, [signed(transfer(0, 3n), 0, 0n)]);
-    await one.stop();
-    if (kept === undefined || !("receipt" in kept)) throw new Error("refused");
-
-    const other = await begin(newDirectory(), chain);
-    await other.sequencer.intake.submit(SOURCE, [signed(transfer(1, 5n), 1, 0n)]);
-    const isPosted = (): boolean => other.sequencer.unposted === 0 && other.sequencer.state?.engine.open === undefined;
-    await until(() => isPosted() && chain.latest.batch.number > 0n);
-    const states = await stateOf(other, chain);
-    await other.stop();
+    const { chain, directory, states, one, hash } = await overtaken();
+    await one.ended.catch(() => undefined);
     const { number } = chain.latest.batch;
-
-    chain.unsettled = 0;
     const again = await begin(directory, chain, { states, takeOver: true });
     expect(balance(again, 2)).to.equal(1_000_008n);
-    expect(again.sequencer.receipts.get(kept.receipt.hash)?.place.batch).to.equal(number + 1n);
+    expect(again.sequencer.receipts.get(hash)?.place.batch).to.equal(number + 1n);
     await until(() => chain.latest.batch.number > number);
     expect(chain.latest.sealed?.transactions).to.equal(1);
     await again.stop();

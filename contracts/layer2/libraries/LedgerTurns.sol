@@ -1,0 +1,185 @@
+// SPDX-License-Identifier: MIT
+pragma solidity 0.8.30;
+
+import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
+import {IGame} from "../../game/IGame.sol";
+import {GameCall, Rules} from "../../game/libraries/GameCall.sol";
+import {LedgerAuthority, Step} from "./LedgerAuthority.sol";
+import {LedgerLeaves, Leaves} from "./LedgerLeaves.sol";
+import {LedgerResult} from "./LedgerResult.sol";
+import {MovesHalts} from "./MovesHalts.sol";
+
+/// @title Turns of sessions on the ledger: moves, time-outs and payment
+/// @notice Twin of `protocol/layer2/transition/turns.ts`.
+library LedgerTurns {
+    using LedgerAuthority for Step;
+    using LedgerLeaves for Leaves;
+    using LedgerLeaves for bytes;
+
+    /// @notice Shortest turn that leaves time to force a move. No forced time-out comes sooner.
+    uint256 internal constant PROTECTED_MOVE_SECONDS = 1 hours;
+    /// @notice Time after a deadline within which a running sequencer times out; a later time-out follows an outage.
+    uint256 internal constant PROMPT_SECONDS = 15 minutes;
+    /// @notice Times that one turn is given again, so that no poster can put a time-out off for ever.
+    uint256 internal constant MAX_EXTENSIONS = 3;
+    uint256 internal constant MAX_EXTENSION_SECONDS = 7 days;
+    uint256 private constant BPS = 10_000;
+
+    /// @dev Applies a move, also after the deadline: only a time-out ends a turn.
+    function play(Step memory step) internal view returns (uint256) {
+        (uint256 index, uint256 player) = (step.transaction.values[0], step.transaction.values[1]);
+        (bool isSession, bytes memory session) = step.leaves.ofKind(index, LedgerLeaves.SESSION);
+        if (!isSession) return LedgerResult.WRONG_LEAF;
+        if (!_isRunning(session) || player >= session.get(LedgerLeaves.PLAYERS)) return LedgerResult.WRONG_PHASE;
+        if (_hasEnded(session) || isHalted(step)) return LedgerResult.WRONG_TIME;
+        uint256 nonce = step.authorizeAt(session, player);
+        if (nonce == 0) return LedgerResult.NOT_AUTHORIZED;
+        (bool ok, bytes memory next) = GameCall.play(_rules(step, session), session.stateOf(), player, step.transaction.data);
+        if (!ok) return LedgerResult.RULES_REFUSED;
+
+        session.set(LedgerLeaves.ofSeat(player, LedgerLeaves.SEAT_NONCE), nonce);
+        _nextTurn(step, index, session, next);
+        return LedgerResult.APPLIED;
+    }
+
+    /// @dev Handles an expired deadline. A finished game is paid, however late. A turn that an outage may have cut short
+    /// is given again; otherwise the rules decide. Stakes are returned if they cannot, or if the session never started
+    /// or has ended.
+    function timeOut(Step memory step) internal view returns (uint256) {
+        uint256 index = step.transaction.values[0];
+        (bool isSession, bytes memory session) = step.leaves.ofKind(index, LedgerLeaves.SESSION);
+        if (!isSession) return LedgerResult.WRONG_LEAF;
+        if (!_isRunning(session)) {
+            if (step.context.time <= session.get(LedgerLeaves.START_BY)) return LedgerResult.WRONG_TIME;
+            giveBack(step, index, session);
+            return LedgerResult.APPLIED;
+        }
+        if (isHalted(step) || !(_hasEnded(session) || _isOverdue(step, session))) return LedgerResult.WRONG_TIME;
+        (bool ok, bool over, uint256[] memory shares) = _outcome(step, session);
+        uint256 time = gameTime(step, step.context.time);
+        bool isPrompt = !step.forced && time <= session.get(LedgerLeaves.DEADLINE) + PROMPT_SECONDS;
+        if (ok && over) _payOutcome(step, session, shares);
+        else if (!ok || _hasEnded(session)) giveBack(step, index, session);
+        else if (isPrompt || session.get(LedgerLeaves.EXTENSIONS) == MAX_EXTENSIONS) _expire(step, index, session);
+        else _extend(session, time);
+        return LedgerResult.APPLIED;
+    }
+
+    /// @dev Pays the outcome of a game that is over; if it is malformed, all stakes are returned.
+    function settle(Step memory step) internal view returns (uint256) {
+        uint256 index = step.transaction.values[0];
+        (bool isSession, bytes memory session) = step.leaves.ofKind(index, LedgerLeaves.SESSION);
+        if (!isSession) return LedgerResult.WRONG_LEAF;
+        if (!_isRunning(session)) return LedgerResult.WRONG_PHASE;
+        if (isHalted(step)) return LedgerResult.WRONG_TIME;
+        (bool ok, bool over, uint256[] memory shares) = _outcome(step, session);
+        if (ok && !over) return LedgerResult.RULES_REFUSED;
+        if (ok) _payOutcome(step, session, shares);
+        else giveBack(step, index, session);
+        return LedgerResult.APPLIED;
+    }
+
+    /// @notice Returns the stakes and removes the session.
+    function giveBack(Step memory step, uint256 index, bytes memory session) internal pure {
+        for (uint256 i = 0; i < session.get(LedgerLeaves.JOINED); ++i) {
+            step.leaves.at(session.seat(i)).add(LedgerLeaves.AMOUNT, session.get(LedgerLeaves.STAKE));
+        }
+        step.leaves.clear(index);
+    }
+
+    /// @notice Counts the gas of one call, and returns the rules to call.
+    function grantCall(Step memory step, bytes memory game) internal pure returns (Rules) {
+        uint256 callGas = game.get(LedgerLeaves.CALL_GAS);
+        step.leaves.gas += callGas;
+        return GameCall.rulesOf(IGame(address(uint160(game.get(LedgerLeaves.RULES)))), callGas);
+    }
+
+    function isHalted(Step memory step) internal pure returns (bool) {
+        return MovesHalts.includes(step.context.movesHalt, step.clock);
+    }
+
+    function gameTime(Step memory step, uint256 time) internal pure returns (uint256) {
+        return MovesHalts.gameTime(step.context.movesHalt, time);
+    }
+
+    function _isOverdue(Step memory step, bytes memory session) private pure returns (bool) {
+        if (step.forced) {
+            // A running sequencer's time-out comes first: otherwise a player could give itself the turn again.
+            uint256 late = session.get(LedgerLeaves.DEADLINE) + PROMPT_SECONDS;
+            return gameTime(step, step.clock) > Math.max(late, _turnBegan(session) + PROTECTED_MOVE_SECONDS);
+        }
+        // All moves that were forced in time come first: they are before a forced time-out in the queue.
+        if (step.queue != step.context.queueTo) return false;
+        return gameTime(step, step.context.queueTime) > session.get(LedgerLeaves.DEADLINE);
+    }
+
+    function _expire(Step memory step, uint256 index, bytes memory session) private view {
+        bytes memory state = session.stateOf();
+        (bool ok, bytes memory next) = GameCall.expire(_rules(step, session), state);
+        if (!ok || keccak256(next) == keccak256(state)) giveBack(step, index, session);
+        else _nextTurn(step, index, session, next);
+    }
+
+    /// @dev Gives the turn again, for twice its delay if that is longer: the outage may not be over.
+    function _extend(bytes memory session, uint256 time) private pure {
+        uint256 twice = 2 * Math.saturatingSub(time, session.get(LedgerLeaves.DEADLINE));
+        uint256 longer = Math.saturatingSub(Math.min(twice, MAX_EXTENSION_SECONDS), session.get(LedgerLeaves.MOVE_SECONDS));
+        _beginTurn(session, time + longer, 0);
+        session.set(LedgerLeaves.EXTENSIONS, session.get(LedgerLeaves.EXTENSIONS) + 1);
+    }
+
+    /// @dev Begins the turn after a step. The past turn counts for the session's life until the step was sent, and at
+    /// most until its deadline: otherwise a poster could run the life out for the loser.
+    function _nextTurn(Step memory step, uint256 index, bytes memory session, bytes memory state) private pure {
+        uint256 time = gameTime(step, step.context.time);
+        uint256 end = Math.min(Math.min(gameTime(step, step.clock), time), session.get(LedgerLeaves.DEADLINE));
+        _beginTurn(session, time, Math.saturatingSub(end, _turnBegan(session)));
+        session.set(LedgerLeaves.EXTENSIONS, 0);
+        step.leaves.put(index, session.withState(state));
+    }
+
+    /// @dev Begins a turn at `time`; the life has lost only `used` seconds since the last one began.
+    function _beginTurn(bytes memory session, uint256 time, uint256 used) private pure {
+        session.set(LedgerLeaves.ENDS_BY, session.get(LedgerLeaves.ENDS_BY) + time - _turnBegan(session) - used);
+        session.set(LedgerLeaves.DEADLINE, time + session.get(LedgerLeaves.MOVE_SECONDS));
+    }
+
+    /// @dev Pays the pot minus the rake by shares, the rounding remainder to the last player, and keeps the session as
+    /// a finished one.
+    function _payOutcome(Step memory step, bytes memory session, uint256[] memory shares) private pure {
+        bytes memory game = step.leaves.at(session.get(LedgerLeaves.SESSION_GAME));
+        uint256 prize = session.get(LedgerLeaves.STAKE) * shares.length;
+        uint256 rake = (prize * game.get(LedgerLeaves.RAKE_BPS)) / BPS;
+        game.add(LedgerLeaves.FEES, rake);
+        prize -= rake;
+        uint256 left = prize;
+        for (uint256 i = 0; i < shares.length; ++i) {
+            uint256 part = i + 1 == shares.length ? left : (prize * shares[i]) / BPS;
+            left -= part;
+            step.leaves.at(session.seat(i)).add(LedgerLeaves.AMOUNT, part);
+        }
+        session.set(LedgerLeaves.KIND, LedgerLeaves.FINISHED_SESSION);
+        session.set(LedgerLeaves.ENDS_BY, step.context.time);
+    }
+
+    function _outcome(Step memory step, bytes memory session) private view returns (bool, bool, uint256[] memory) {
+        return GameCall.outcome(_rules(step, session), session.stateOf(), session.get(LedgerLeaves.PLAYERS));
+    }
+
+    function _rules(Step memory step, bytes memory session) private pure returns (Rules) {
+        return grantCall(step, step.leaves.at(session.get(LedgerLeaves.SESSION_GAME)));
+    }
+
+    function _isRunning(bytes memory session) private pure returns (bool) {
+        return session.get(LedgerLeaves.PHASE) == LedgerLeaves.RUNNING;
+    }
+
+    /// @dev True if a running session's life is used up: it has no further turn.
+    function _hasEnded(bytes memory session) private pure returns (bool) {
+        return _turnBegan(session) >= session.get(LedgerLeaves.ENDS_BY);
+    }
+
+    function _turnBegan(bytes memory session) private pure returns (uint256) {
+        return session.get(LedgerLeaves.DEADLINE) - session.get(LedgerLeaves.MOVE_SECONDS);
+    }
+}

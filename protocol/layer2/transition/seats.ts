@@ -1,0 +1,217 @@
+import type { LedgerCrypto } from "../crypto";
+import {
+  FREE_SEAT,
+  NO_ADDRESS,
+  RUNNING,
+  WAITING,
+  type Leaf,
+  type LeafOf,
+  type Seat,
+  type SessionLeaf,
+} from "../ledger/leaves";
+import { hasCapacity, leafOf, type LedgerView } from "../ledger/ledgerView";
+import { leftSeat } from "../transactions/signing";
+import { SCOPE, type SignerAccount, type TransactionOf } from "../transactions/transactions";
+import { WireReader, WireWriter } from "../wireFormat";
+import { OWNER_ONLY, authorize, authorizeAt, charged, keyOf, same, withKey, type Step } from "./authority";
+import { gameTime, isHalted } from "./gameClock";
+import { RESULT, type Result } from "./result";
+import type { Asking } from "./rulesCall";
+import { credit, spend } from "./transfers";
+import { giveBack, grantCall } from "./turns";
+
+export const MAX_PLAYERS = 8;
+export const MIN_MOVE_SECONDS = 60;
+export const MAX_LIFE_SECONDS = 90 * 86_400;
+/** Minimum life of a session in moves: it ends games whose rules never do, not games that are being lost. */
+export const MIN_MOVES_IN_LIFE = 100;
+/** Longest time by which the queue of a batch that starts a session may be behind its clock. */
+export const MAX_QUEUE_LAG_SECONDS = 120n;
+
+const ADDRESS_BYTES = 20;
+
+type Account = LeafOf<"Account">;
+type Balance = LeafOf<"Balance">;
+
+export function openSession(step: Step, transaction: TransactionOf<"SessionOpen">): Result {
+  const { view, context, at } = step;
+  const balance = leafOf(view, transaction.balance, "Balance");
+  const game = leafOf(view, transaction.game, "Game");
+  if (balance === undefined || game?.asset !== balance.asset) return RESULT.WrongLeaf;
+  const id = shownId(view, transaction.item, balance);
+  if (id === undefined) return RESULT.WrongLeaf;
+  if (game.retired !== 0) return RESULT.GameRetired;
+  const { stake, players, moveSeconds, lifeSeconds, setup, startBy, guests, signerSlot = 0 } = transaction;
+  if (!areTermsValid(transaction)) return RESULT.WrongTerms;
+  if (context.time > startBy) return RESULT.WrongTime;
+  if (stake > balance.amount) return RESULT.WrongAmount;
+  if (at === undefined && !hasCapacity(view, 1)) return RESULT.TreeFull;
+  if (at !== undefined && (at >= view.nextLeaf || !isFree(view.leaf(at)))) return RESULT.WrongLeaf;
+  const account = view.leaf(balance.account) as Account;
+  const result = spend(step, transaction.balance, stake, { scope: SCOPE.Games, gameId: game.gameId });
+  if (result !== RESULT.Applied) return result;
+
+  const seat = seatFor(step, account, transaction.balance, 0);
+  const opener = { holder: balance.account, owner: account.owner, nonce: seat.nonce };
+  const session: SessionLeaf = {
+    ...{ kind: "Session", game: transaction.game, stake, players, joined: 1, phase: WAITING, moveSeconds, lifeSeconds },
+    ...{
+      deadline: 0n,
+      endsBy: 0n,
+      opening: openingOf(opener, signerSlot, setup, context.crypto),
+      startBy,
+      extensions: 0,
+    },
+    seats: [seat, ...Array<Seat>(players - 1).fill(FREE_SEAT)],
+    state: setup,
+    guests,
+    items: transaction.item === 0 && transaction.allowsItems === 0 ? [] : [id],
+  };
+  if (at === undefined) view.append(session);
+  else view.put(at, session);
+  return RESULT.Applied;
+}
+
+function areTermsValid({ players, moveSeconds, lifeSeconds, guests }: TransactionOf<"SessionOpen">): boolean {
+  if (players < 2 || players > MAX_PLAYERS) return false;
+  if (guests.length !== 0 && guests.length !== ADDRESS_BYTES * (players - 1)) return false;
+  return (
+    moveSeconds >= MIN_MOVE_SECONDS && lifeSeconds >= MIN_MOVES_IN_LIFE * moveSeconds && lifeSeconds <= MAX_LIFE_SECONDS
+  );
+}
+
+export function* joinSession(step: Step, transaction: TransactionOf<"SessionJoin">): Asking<Result> {
+  const { view, context } = step;
+  const session = leafOf(view, transaction.session, "Session");
+  const balance = leafOf(view, transaction.balance, "Balance");
+  if (session === undefined || balance === undefined) return RESULT.WrongLeaf;
+  const game = view.leaf(session.game) as LeafOf<"Game">;
+  if (game.asset !== balance.asset) return RESULT.WrongLeaf;
+  if (session.phase !== WAITING) return RESULT.WrongPhase;
+  const id = shownId(view, transaction.item, balance);
+  if (id === undefined) return RESULT.WrongLeaf;
+  if (game.retired !== 0) return RESULT.GameRetired;
+  const account = view.leaf(balance.account) as Account;
+  const guest = guestOf(session, account.owner);
+  if (guest === undefined || (transaction.item !== 0 && session.items.length === 0)) return RESULT.WrongTerms;
+  const joined = session.joined + 1;
+  const isFull = joined === session.players;
+  if (context.time > session.startBy || context.time > transaction.validUntil) return RESULT.WrongTime;
+  if (isFull && !mayStart(step)) return RESULT.WrongTime;
+  if (session.stake > balance.amount) return RESULT.WrongAmount;
+  const result = spend(step, transaction.balance, session.stake, { scope: SCOPE.Games, gameId: game.gameId });
+  if (result !== RESULT.Applied) return result;
+
+  const seats = session.seats.with(session.joined, seatFor(step, account, transaction.balance, guest));
+  const seated = { ...session, joined, seats, items: session.items.length === 0 ? [] : [...session.items, id] };
+  if (isFull) yield* start(step, transaction.session, seated, game);
+  else view.put(transaction.session, seated);
+  return RESULT.Applied;
+}
+
+/** True unless moves are halted, or the poster could overtake a forced leave. */
+function mayStart({ forced, clock, queue, context }: Step): boolean {
+  if (isHalted(context.movesHalt, clock)) return false;
+  return (
+    forced !== undefined || (queue === context.queueTo && context.queueTime + MAX_QUEUE_LAG_SECONDS >= context.time)
+  );
+}
+
+function* start({ view, context }: Step, index: number, session: SessionLeaf, game: LeafOf<"Game">): Asking<void> {
+  const { state: setup, players, items } = session;
+  const answer = yield { call: "start", ...grantCall(view, game), setup, players, items };
+  if (answer === undefined || !("state" in answer)) return giveBack(view, index, session);
+  const now = gameTime(context.movesHalt, context.time);
+  const [deadline, endsBy] = [now + BigInt(session.moveSeconds), now + BigInt(session.lifeSeconds)];
+  view.put(index, {
+    ...session,
+    phase: RUNNING,
+    deadline,
+    endsBy,
+    state: answer.state,
+    guests: new Uint8Array(),
+    items: [],
+  });
+}
+
+/** A player leaves before the session is full; later players move up one seat. */
+export function leaveSession(step: Step, transaction: TransactionOf<"SessionLeave">): Result {
+  const { view } = step;
+  const session = leafOf(view, transaction.session, "Session");
+  if (session === undefined) return RESULT.WrongLeaf;
+  const player = leftSeat(session, transaction);
+  const seat = session.seats[player];
+  if (session.phase !== WAITING || seat === undefined) return RESULT.WrongPhase;
+  const { account } = view.leaf(seat.balance) as Balance;
+  if (authorizeAt(step, account, seat) === undefined) return RESULT.NotAuthorized;
+
+  credit(view, seat.balance, session.stake);
+  const joined = session.joined - 1;
+  const [seats, items] = [[...session.seats.toSpliced(player, 1), FREE_SEAT], session.items.toSpliced(player, 1)];
+  view.put(transaction.session, joined === 0 ? undefined : { ...session, joined, seats, items });
+  return RESULT.Applied;
+}
+
+/** Lets the key in a slot play at a seat, at the expense of its budget; slot 0 leaves the seat to the owner alone. */
+export function giveSeat(step: Step, transaction: TransactionOf<"GiveSeat">): Result {
+  const { view } = step;
+  const { player, slot } = transaction;
+  const session = leafOf(view, transaction.session, "Session");
+  if (session === undefined) return RESULT.WrongLeaf;
+  if (player >= session.joined) return RESULT.WrongPhase;
+  const seat = session.seats[player] as Seat;
+  const { account: holder } = view.leaf(seat.balance) as Balance;
+  const { gameId, asset } = view.leaf(session.game) as LeafOf<"Game">;
+  const granted = (view.leaf(holder) as Account).keys[slot - 1];
+  if (slot !== 0 && granted === undefined) return RESULT.WrongTerms;
+  const key =
+    granted && charged(granted, { scope: SCOPE.Games, gameId, spends: { asset, amount: session.stake } }, step.clock);
+  if (typeof key === "number") return key === RESULT.OverBudget ? key : RESULT.WrongTerms;
+  const result = authorize(step, holder, OWNER_ONLY);
+  if (result !== RESULT.Applied) return result;
+
+  if (key !== undefined) view.put(holder, withKey(view.leaf(holder) as Account, slot, key));
+  const seats = session.seats.with(player, { ...seat, key: key?.address ?? NO_ADDRESS });
+  view.put(transaction.session, { ...session, seats });
+  return RESULT.Applied;
+}
+
+/** True if a new session may take a leaf that was used before. */
+export function isFree(leaf: Leaf | undefined): boolean {
+  return leaf === undefined || leaf.kind === "FinishedSession";
+}
+
+/** Identity of a session: the hash of the opener's account, its owner, its slot, its nonce and the setup. */
+export function openingOf(
+  opener: SignerAccount,
+  signerSlot: number,
+  setup: Uint8Array,
+  { keccak256 }: Pick<LedgerCrypto, "keccak256">,
+): bigint {
+  const fields = { holder: "u32", owner: "address", signerSlot: "u8", nonce: "u64", setup: "bytes8" } as const;
+  const bytes = new WireWriter().writeAll(fields, { ...opener, signerSlot, setup }).bytes();
+  return new WireReader(keccak256(bytes)).read("u256") as bigint;
+}
+
+/** The seat of a step's signer. @param account Its account before the step. */
+function seatFor(step: Step, account: Account, balance: number, guest: number): Seat {
+  const key = keyOf(step, account);
+  return { balance, key: key?.address ?? NO_ADDRESS, guest, nonce: (key ?? account).nonce };
+}
+
+/** Position from 1 of a guest with this address who is not seated; 0 if anyone may sit; undefined if there is none. */
+function guestOf({ guests, seats }: SessionLeaf, owner: Uint8Array): number | undefined {
+  if (guests.length === 0) return 0;
+  for (let guest = 1; guest < seats.length; guest++) {
+    const address = guests.subarray(ADDRESS_BYTES * (guest - 1), ADDRESS_BYTES * guest);
+    if (same(address, owner) && seats.every((seat) => seat.guest !== guest)) return guest;
+  }
+  return undefined;
+}
+
+/** Id of the item that a player shows, 0 for none; undefined unless it is an item of the balance's account. */
+function shownId(view: LedgerView, index: number, { account }: Balance): bigint | undefined {
+  if (index === 0) return 0n;
+  const item = leafOf(view, index, "Item");
+  return item?.account === account ? item.id : undefined;
+}

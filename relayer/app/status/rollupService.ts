@@ -1,0 +1,33 @@
+import { ROLLUP } from "../../../protocol/abi/rollup";
+import { fields, quantity } from "../../../runtime/chain/endpoints/quantity";
+import { isoTime } from "../../../runtime/isoTime";
+import type { QueuedEntry, RollupHead } from "../../layer2/contract/rollupCalls";
+import { servedAt } from "../../layer2/contract/servedAt";
+import type { ChainAccess } from "../chainAccess";
+
+/** State of a rollup's service in words. */
+export interface RollupService {
+  /** `overdue`: posting is open to every bond. */
+  readonly state: "unlaunched" | "served" | "overdue" | "frozen";
+  readonly words: string;
+}
+
+/** Says if a rollup is served at the chain's latest block, and what happens without another batch. */
+export async function rollupService(access: ChainAccess, rollup: string, signal: AbortSignal): Promise<RollupService> {
+  const view = (name: string, args: readonly unknown[] = []) => access.view(ROLLUP, rollup, name, args, signal);
+  const head = (await view("head")) as RollupHead;
+  if (head.frozen) return { state: "frozen", words: `FROZEN at batch ${head.number}` };
+  const since = await servedAt(head, {
+    entryOf: (number) => view("entryOf", [number]) as Promise<QueuedEntry>,
+    delayOf: (number) => view("delayOf", [number]) as Promise<bigint>,
+  });
+  if (since === undefined) {
+    return { state: "unlaunched", words: "not launched: it waits for its sequencer, and takes no deposit before" };
+  }
+  const opensAt = since + ((await view("OPEN_SECONDS")) as bigint);
+  const freeze = `anyone can freeze it from ${isoTime(opensAt + ((await view("CHALLENGE_SECONDS")) as bigint))}`;
+  const latest = fields(await access.request("eth_getBlockByNumber", ["latest", false], signal), "block");
+  return quantity(latest.timestamp, "timestamp") < opensAt
+    ? { state: "served", words: `without another batch posting opens to everyone ${isoTime(opensAt)}, and ${freeze}` }
+    : { state: "overdue", words: `OVERDUE: posting is open to everyone since ${isoTime(opensAt)}, and ${freeze}` };
+}

@@ -1,0 +1,38 @@
+import { verifyTypedData, type TypedDataDomain } from "ethers";
+import type { FastifyInstance } from "fastify";
+import { LOAN_TYPES, type Loan } from "../../../../protocol/layer2/loan";
+import { clientAddress } from "../../../../runtime/http/clientAddress";
+import { HttpError, parseRequest } from "../../../../runtime/http/httpError";
+import type { Shares } from "../quotas/shares";
+import { signedLoan } from "./requestMessages";
+import type { SubmissionRate } from "./submissionRate";
+
+/** Transactions that a loan counts as: its signature is recovered in this thread, and its stake is read from layer 1. */
+const LOAN_COST = 250;
+const MAX_LOAN_BYTES = 1_024;
+
+/** Adds the route by which a staker lends its quota. */
+export function loanRoutes(
+  api: FastifyInstance,
+  shares: Pick<Shares, "lend">,
+  domain: TypedDataDomain,
+  rate: SubmissionRate,
+): void {
+  api.options("/rollup/loans", async (_request, reply) => reply.status(204).send());
+
+  api.post("/rollup/loans", { bodyLimit: MAX_LOAN_BYTES }, async (request) => {
+    const { signature, ...loan } = parseRequest(signedLoan, request.body);
+    rate.require(clientAddress(request.ip), LOAN_COST);
+    const lender = lenderOf(domain, loan, signature);
+    await shares.lend(lender, loan);
+    return { lender };
+  });
+}
+
+function lenderOf(domain: TypedDataDomain, loan: Loan, signature: string): string {
+  try {
+    return verifyTypedData(domain, LOAN_TYPES, loan, signature).toLowerCase();
+  } catch {
+    throw new HttpError(400, "BAD_REQUEST", "signature: give an EIP-712 signature over the loan");
+  }
+}

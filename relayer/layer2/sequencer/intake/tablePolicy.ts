@@ -1,0 +1,51 @@
+import type { SessionLeaf } from "../../../../protocol/layer2/ledger/leaves";
+import type { Leaves } from "../../../../protocol/layer2/transactions/leafContext";
+import type { Transaction } from "../../../../protocol/layer2/transactions/transactions";
+import { MIN_MOVE_SECONDS } from "../../../../protocol/layer2/transition/seats";
+import { PROTECTED_MOVE_SECONDS } from "../../../../protocol/layer2/transition/turns";
+import {
+  MAX_WAIT_SECONDS,
+  type Applicant,
+  type Reservation,
+  type Reservations,
+  type TableTerms,
+} from "../quotas/reservations";
+import { refused, type RefusedTransaction } from "./refusals";
+
+/** The table that a transaction opens or names. */
+export function tableOf(
+  leaves: Leaves,
+  transaction: Transaction,
+): (TableTerms & Pick<SessionLeaf, "stake" | "startBy">) | undefined {
+  if (transaction.kind === "SessionOpen") return transaction;
+  const session = "session" in transaction ? leaves.leaf(transaction.session) : undefined;
+  return session?.kind === "Session" ? session : undefined;
+}
+
+/**
+ * Applies the sequencer's own conditions for a seat, beyond the ledger's. Returns why an opening or a join is refused, or
+ * the reservation to book if it applies; undefined if it needs none.
+ * @param fastStakes Highest stake of a fast table, by asset.
+ */
+export function admitSeat(
+  state: Leaves & { readonly clock: bigint; readonly reservations: Reservations },
+  transaction: Transaction,
+  applicant: Applicant,
+  fastStakes: ReadonlyMap<number, bigint>,
+): RefusedTransaction | Reservation | undefined {
+  if (transaction.kind !== "SessionOpen" && transaction.kind !== "SessionJoin") return undefined;
+  const table = tableOf(state, transaction);
+  const game = table && state.leaf(table.game);
+  // The ledger refuses these.
+  if (table === undefined || game?.kind !== "Game" || table.moveSeconds < MIN_MOVE_SECONDS) return undefined;
+  if (table.moveSeconds < PROTECTED_MOVE_SECONDS && table.stake > (fastStakes.get(game.asset) ?? 0n))
+    return refused("STAKE_TOO_HIGH");
+  if (table.startBy > state.clock + MAX_WAIT_SECONDS) {
+    return {
+      code: "WRONG_TERMS",
+      message: "this sequencer lets a table wait for a day at most: give an earlier startBy",
+    };
+  }
+  if (transaction.kind === "SessionJoin" && state.reservations.has(transaction.session)) return undefined;
+  return state.reservations.offer(table, applicant) ?? refused("TABLES_FULL");
+}

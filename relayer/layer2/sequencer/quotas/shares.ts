@@ -1,0 +1,131 @@
+import { mkdir, readFile, readdir, rename, rm, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import type { Loan } from "../../../../protocol/layer2/loan";
+import { HttpError } from "../../../../runtime/http/httpError";
+import type { Clock } from "../../../../runtime/ports";
+import type { StakeSource } from "../sequencerPorts";
+import { STAKED_CLOCK, type Quota } from "./quotas";
+
+/** Most loans of one lender, to one borrower, and in all. In the last two a larger loan displaces the smallest. */
+const [MAX_OF_PARTY, MAX_LOANS] = [16, 10_000];
+const MAX_LOAN_SECONDS = 366 * 86_400;
+const BPS = 10_000;
+
+/** A loan as it is stored. */
+interface Lent {
+  /** Name of its file, made of its terms: the same statement counts once. */
+  readonly name: string;
+  readonly lender: string;
+  /** An owner's address, or `game-` and a game's number. */
+  readonly to: string;
+  readonly shareBps: number;
+  readonly until: number;
+  /** Its part of all stakes when it was made. */
+  readonly size: number;
+}
+
+/** Quotas by staked COS: an owner's own, less what it has lent, and the loans to it. Each loan is a file. */
+export class Shares {
+  private readonly loans = new Map<string, Lent>();
+  /** Loans by `from` and their lender, and by their borrower. */
+  private readonly parties = new Map<string, readonly Lent[]>();
+  /** Loans are stored one at a time. */
+  private writing: Promise<unknown> = Promise.resolve();
+
+  constructor(
+    private readonly directory: string,
+    private readonly stakes: StakeSource,
+    private readonly clock: Pick<Clock, "now">,
+  ) {}
+
+  async load(): Promise<void> {
+    await mkdir(this.directory, { recursive: true });
+    for (const name of (await readdir(this.directory)).filter((each) => each.endsWith(".json"))) {
+      this.add(JSON.parse(await readFile(join(this.directory, name), "utf8")) as Lent);
+    }
+  }
+
+  /** @param owner Lowercase. */
+  ofOwner(owner: string): readonly Quota[] {
+    return [...this.ofStaker(owner), ...this.borrowedBy(owner)];
+  }
+
+  ofGame(gameId: bigint): readonly Quota[] {
+    const developer = this.stakes.developerOf(gameId);
+    return [...this.borrowedBy(`game-${gameId}`), ...(developer === undefined ? [] : this.ofStaker(developer))];
+  }
+
+  /** Stores a loan that `lender` has signed; throws an `HttpError` with the remedy if it is not taken. */
+  async lend(lender: string, { borrower, gameId, shareBps, until }: Loan): Promise<void> {
+    const now = this.clock.now() / 1_000;
+    if (until <= now || until > now + MAX_LOAN_SECONDS) throw refusal("give an end within the next year");
+    const share = await this.stakes.readShare(lender);
+    if (share === 0) throw refusal(`the signer ${lender} has no staked COS: stake some, or sign again`);
+    const to = gameId === 0n ? borrower.toLowerCase() : `game-${gameId}`;
+    const name = `${lender}-${to}-${shareBps}-${until}.json`;
+    const loan = { name, lender, to, shareBps, until: Number(until), size: (share * shareBps) / BPS };
+    const stored = this.writing.then(() => this.store(loan));
+    this.writing = stored.catch(() => undefined);
+    return stored;
+  }
+
+  private async store(loan: Lent): Promise<void> {
+    for (const old of this.loans.values()) if (!this.isRunning(old)) await this.remove(old);
+    if (this.loans.has(loan.name)) return;
+    const lent = this.running(`from ${loan.lender}`);
+    if (lent.length >= MAX_OF_PARTY || sumOfShares(lent) + loan.shareBps > BPS) {
+      throw refusal(`a staker lends at most all of its share, in ${MAX_OF_PARTY} loans: wait until one has ended`);
+    }
+    const borrowed = this.running(loan.to);
+    const rivals =
+      borrowed.length >= MAX_OF_PARTY ? borrowed : this.loans.size >= MAX_LOANS ? [...this.loans.values()] : [];
+    const smallest = rivals.reduce((a, b) => (b.size < a.size ? b : a), loan);
+    if (rivals.length > 0 && smallest === loan) throw refusal("there are too many larger loans: lend more");
+    if (rivals.length > 0) await this.remove(smallest);
+    const path = join(this.directory, loan.name);
+    await writeFile(`${path}.new`, JSON.stringify(loan), { flush: true });
+    await rename(`${path}.new`, path);
+    this.add(loan);
+  }
+
+  private ofStaker(staker: string): readonly Quota[] {
+    return this.quota(`own ${staker}`, staker, BPS - sumOfShares(this.running(`from ${staker}`)));
+  }
+
+  private borrowedBy(borrower: string): readonly Quota[] {
+    return this.running(borrower).flatMap(({ name, lender, shareBps }) => this.quota(name, lender, shareBps));
+  }
+
+  private quota(key: string, staker: string, shareBps: number): readonly Quota[] {
+    const whole = STAKED_CLOCK * this.stakes.shareOf(staker);
+    const perSecond = (whole * shareBps) / BPS;
+    return perSecond > 0 ? [[key, perSecond, [`stake ${staker}`, whole]]] : [];
+  }
+
+  private running(party: string): readonly Lent[] {
+    return this.parties.get(party)?.filter((loan) => this.isRunning(loan)) ?? [];
+  }
+
+  private isRunning({ until }: Lent): boolean {
+    return this.clock.now() < until * 1_000;
+  }
+
+  private add(loan: Lent): void {
+    this.loans.set(loan.name, loan);
+    for (const party of partiesOf(loan)) this.parties.set(party, [...(this.parties.get(party) ?? []), loan]);
+  }
+
+  private async remove(loan: Lent): Promise<void> {
+    await rm(join(this.directory, loan.name), { force: true });
+    this.loans.delete(loan.name);
+    for (const party of partiesOf(loan)) {
+      const rest = this.parties.get(party)?.filter((other) => other !== loan) ?? [];
+      if (rest.length === 0) this.parties.delete(party);
+      else this.parties.set(party, rest);
+    }
+  }
+}
+
+const partiesOf = ({ lender, to }: Lent): readonly string[] => [`from ${lender}`, to];
+const sumOfShares = (loans: readonly Lent[]): number => loans.reduce((sum, { shareBps }) => sum + shareBps, 0);
+const refusal = (message: string): HttpError => new HttpError(400, "LOAN_REFUSED", message);

@@ -1,0 +1,107 @@
+import type { Interface } from "ethers";
+import { LRUCache } from "lru-cache";
+import { COS_STAKING } from "../../../../protocol/abi/cosStaking";
+import { GAME_REGISTRY } from "../../../../protocol/abi/gameRegistry";
+import { GAME_REVENUE } from "../../../../protocol/abi/gameRevenue";
+import { ROLLUP } from "../../../../protocol/abi/rollup";
+import { ROLLUP_VAULT } from "../../../../protocol/abi/rollupVault";
+import { contractAnswer } from "../../../../runtime/chain/contractAnswer";
+import type { ChainReader, Clock } from "../../../../runtime/ports";
+import type { StakeSource } from "../sequencerPorts";
+
+/** Time for which an answer is cached. */
+const KEPT_MS = 60_000;
+/** Time limit of a read, and the pause after a failed one. */
+const READ_MS = 5_000;
+/** Most answers of a kind in memory; the least recently used one is dropped first. */
+const MAX_ANSWERS = 100_000;
+
+/** Answers by key, each read at most once a minute. While reads fail, the last answer stays. */
+class Answers<Value> {
+  private readonly known = new LRUCache<string, { readonly value: Value | undefined; readonly until: number }>({
+    max: MAX_ANSWERS,
+  });
+  private readonly asked = new Map<string, Promise<void>>();
+
+  constructor(
+    private readonly read: (key: string) => Promise<Value>,
+    private readonly clock: Pick<Clock, "monotonic">,
+  ) {}
+
+  /** Returns the last answer, and starts a read if it is old. */
+  last(key: string): Value | undefined {
+    const { value, until = -Infinity } = this.known.get(key) ?? {};
+    if (this.clock.monotonic() < until || this.asked.has(key)) return value;
+    const keep = (read: Value | undefined, ms: number): void => {
+      this.known.set(key, { value: read, until: this.clock.monotonic() + ms });
+      this.asked.delete(key);
+    };
+    this.asked.set(
+      key,
+      this.read(key).then(
+        (read) => keep(read, KEPT_MS),
+        () => keep(value, READ_MS),
+      ),
+    );
+    return value;
+  }
+
+  async fresh(key: string): Promise<Value | undefined> {
+    this.last(key);
+    await this.asked.get(key);
+    return this.last(key);
+  }
+}
+
+/** Stakes from `COSStaking`, and developers from the registry of the rollup's games. No transaction waits for a read. */
+export class ChainStakes implements StakeSource {
+  private readonly shares: Answers<number>;
+  private readonly developers: Answers<string>;
+  private registry: string | undefined;
+
+  constructor(
+    private readonly contracts: { readonly staking: string; readonly rollup: string },
+    private readonly reader: Pick<ChainReader, "call">,
+    clock: Pick<Clock, "monotonic">,
+  ) {
+    const total = new Answers(() => this.call<bigint>(contracts.staking, COS_STAKING, "totalStaked"), clock);
+    this.shares = new Answers(async (owner) => {
+      const stake = await this.call<bigint>(contracts.staking, COS_STAKING, "stakedOf", owner);
+      if (stake === 0n) return 0;
+      const all = await total.fresh("all");
+      if (all === undefined) throw new Error("the sum of all stakes cannot be read");
+      return Math.min(1, Number(stake) / Number(all));
+    }, clock);
+    this.developers = new Answers((gameId) => this.readDeveloper(gameId), clock);
+  }
+
+  shareOf(owner: string): number {
+    return this.shares.last(owner) ?? 0;
+  }
+
+  async readShare(owner: string): Promise<number> {
+    return (await this.shares.fresh(owner)) ?? 0;
+  }
+
+  developerOf(gameId: bigint): string | undefined {
+    return this.developers.last(gameId.toString());
+  }
+
+  private async readDeveloper(gameId: string): Promise<string> {
+    if (this.registry === undefined) {
+      const vault = await this.call<string>(this.contracts.rollup, ROLLUP, "vault");
+      const revenue = await this.call<string>(vault, ROLLUP_VAULT, "REVENUE");
+      this.registry = await this.call<string>(revenue, GAME_REVENUE, "REGISTRY");
+    }
+    const { developer } = await this.call<{ developer: string }>(this.registry, GAME_REGISTRY, "gameOf", gameId);
+    return developer.toLowerCase();
+  }
+
+  private async call<Value>(to: string, abi: Interface, name: string, ...args: readonly unknown[]): Promise<Value> {
+    const answer = await this.reader.call(to, abi.encodeFunctionData(name, args), AbortSignal.timeout(READ_MS));
+    return contractAnswer<Value>(abi, name, answer);
+  }
+}
+
+/** Used without a staking contract. */
+export const NO_STAKES: StakeSource = { shareOf: () => 0, readShare: async () => 0, developerOf: () => undefined };

@@ -1,0 +1,29 @@
+import { task } from "hardhat/config";
+import { openSession } from "../session";
+import { TaskError } from "../taskError";
+import { withCommonParams } from "../taskParams";
+import { closeGame } from "../layer2/closeGame";
+import { openLayer2, sequencerUrl, withSequencer, type SequencerArgs } from "../layer2/layer2";
+import { submit } from "../transactions/submit";
+import { openGames, parseNumber } from "./openGames";
+
+withSequencer(withCommonParams(task("game:retire", "Retires a game for good, and closes it on layer 2")))
+  .addParam("game", "Number of the game")
+  .setAction(async (args: SequencerArgs & { readonly game: string }, hre): Promise<readonly bigint[]> => {
+    const session = await openSession(hre, args);
+    const { registry } = await openGames(session);
+    const gameId = parseNumber("game", args.game);
+    const layer2 = sequencerUrl(args) === undefined ? undefined : await openLayer2(session, args);
+    const data = registry.interface.encodeFunctionData("retire", [gameId]);
+    const what = `Retire game ${gameId} for good: no new session, channel or item can begin`;
+    await submit(session, what, { to: await registry.getAddress(), data });
+    const close = `npx hardhat layer2:close-game --network ${session.network} --game ${gameId} --sequencer <url>`;
+    const remedy = `If it is listed on layer 2, it takes stakes there until anybody runs\n  ${close}`;
+    if (layer2 === undefined) {
+      session.say(`  ${remedy}`);
+      return [];
+    }
+    return closeGame(session, layer2, gameId).catch((error: unknown) => {
+      throw error instanceof TaskError ? new TaskError(`it is retired, but ${error.message}. ${remedy}`, error) : error;
+    });
+  });

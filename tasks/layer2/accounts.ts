@@ -1,0 +1,75 @@
+import { ZeroAddress, getAddress } from "ethers";
+import { task } from "hardhat/config";
+import { openSession, type Session } from "../session";
+import { TaskError } from "../taskError";
+import { withCommonParams } from "../taskParams";
+import { SCOPE } from "../../protocol/layer2/transactions/transactions";
+import type { LedgerHolder, Receipt } from "../../sdk/layer2/sequencerApi";
+import { timeInWords } from "../explain";
+import { parseAccount } from "../parseValues";
+import {
+  assetOf,
+  openAccount,
+  openLayer2,
+  withAccount,
+  withSequencer,
+  type AccountArgs,
+  type Layer2,
+  type SequencerArgs,
+} from "./layer2";
+import { onLayer2 } from "./onLayer2";
+
+withSequencer(
+  withCommonParams(task("layer2:accounts", "Lists all accounts of an owner, with balances and session keys")),
+)
+  .addOptionalParam("owner", "Their owner; default: the account that sends")
+  .setAction(async (args: SequencerArgs & { readonly owner?: string }, hre): Promise<readonly LedgerHolder[]> => {
+    const session = await openSession(hre, args);
+    const layer2 = await openLayer2(session, args);
+    const { sequencer } = layer2;
+    const owner = args.owner === undefined ? (await session.signer()).address : parseAccount("owner", args.owner);
+    const accounts: LedgerHolder[] = [];
+    for (let after = 0; ;) {
+      const { leaves, next } = await onLayer2(() => sequencer.allAccountsOf(owner.toLowerCase(), after));
+      for (const { index, kind } of leaves) {
+        const account = kind === "Account" ? await onLayer2(() => sequencer.account(index)) : undefined;
+        if (account === undefined) continue;
+        accounts.push(account);
+        await show(session, layer2, account);
+      }
+      if (next === undefined || next <= after) break;
+      after = next;
+    }
+    if (accounts.length === 0) session.say(`${owner} has no account on layer 2`);
+    return accounts;
+  });
+
+async function show(session: Session, { contracts }: Layer2, { index, balances, keys }: LedgerHolder): Promise<void> {
+  const inAsset = async (asset: number, amount: bigint) => (await assetOf(session, contracts, asset)).show(amount);
+  session.say(`Account ${index}`);
+  for (const each of balances) session.say(`  balance ${each.index}: ${await inAsset(each.asset, each.amount)}`);
+  for (const [i, { address, scope, gameId, asset, budget, expiry }] of keys.entries()) {
+    if (address === ZeroAddress) continue;
+    const scopes = Object.entries(SCOPE).flatMap(([name, bit]) => ((scope & bit) === 0 ? [] : name.toLowerCase()));
+    const rights = `${scopes.join(", ")}${gameId === 0n ? "" : ` (game ${gameId} only)`}`;
+    const left = await inAsset(asset, budget);
+    session.say(
+      `  key in slot ${i + 1}: ${getAddress(address)}, ${rights}, ${left} left, until ${timeInWords(expiry)}`,
+    );
+  }
+}
+
+withAccount(
+  withCommonParams(task("layer2:change-owner", "Gives an account, with all that it holds, to another address")),
+)
+  .addParam("to", "The new owner")
+  .setAction(async (args: AccountArgs & { readonly to: string }, hre): Promise<Receipt> => {
+    const session = await openSession(hre, args);
+    const to = parseAccount("to", args.to);
+    if (to === ZeroAddress) throw new TaskError(`--to ${to}: nobody has its key`);
+    const account = await openAccount(session, await openLayer2(session, args), undefined, args.account);
+    await session.confirm(`Give account ${account.index}, with its balances, items and seats, to ${to}; its keys end`);
+    const receipt = await onLayer2(() => account.changeOwner(to));
+    session.say(`  done, in batch ${receipt.batch}: ${receipt.hash}`);
+    return receipt;
+  });

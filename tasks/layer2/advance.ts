@@ -1,0 +1,54 @@
+import { AbiCoder, ZeroAddress, concat, getAddress, keccak256 } from "ethers";
+import { task } from "hardhat/config";
+import { openSession } from "../session";
+import { TaskError } from "../taskError";
+import { withCommonParams } from "../taskParams";
+import type { RollupContracts } from "../../deploy/record/deployedContracts";
+import { exitBytes } from "../../sdk/layer2/exit";
+import type { LeafEvidence } from "../../sdk/layer2/sequencerApi";
+import { allowPayment } from "../transactions/allowance";
+import { submit } from "../transactions/submit";
+import { assetOf, openLayer2, parseLeaf, withSequencer, type SequencerArgs } from "./layer2";
+import { onLayer2 } from "./onLayer2";
+
+withSequencer(
+  withCommonParams(task("layer2:advance", "Pays somebody's exit at once, and earns its fee when it is final")),
+)
+  .addParam("exit", "Leaf of the exit, which must be in a batch on layer 1")
+  .setAction(async (args: SequencerArgs & { readonly exit: string }, hre): Promise<void> => {
+    const session = await openSession(hre, args);
+    const { contracts, sequencer } = await openLayer2(session, args);
+    const { rollup, vault } = contracts;
+    const index = parseLeaf("exit", args.exit);
+    const exit = await onLayer2(() => sequencer.leaf(index));
+    if (exit?.kind !== "Exit") throw new TaskError(`--exit ${index}: leaf ${index} of layer 2 is no exit of an asset`);
+    const evidence = await onLayer2(() => sequencer.proof(index, "posted"));
+    if (evidence?.leaf !== exitBytes(exit))
+      throw new TaskError(`exit ${index} is in no posted batch yet: try again later`);
+    const hash = await provenBatch(contracts, evidence);
+    const { address: token, show } = await assetOf(session, contracts, exit.asset);
+    const amount = exit.amount - exit.fee;
+    const data = vault.interface.encodeFunctionData("advanceExit", [evidence.leaf]);
+    const call = { to: await vault.getAddress(), data, value: token === ZeroAddress ? amount : 0n };
+    await allowPayment(session, { token, amount, show, payee: call.to, name: "the vault" }, call);
+    const what =
+      `Pay ${show(amount)} to ${getAddress(exit.receiver)} now, for ${show(exit.amount)} when exit ${index} is final. ` +
+      `You lose it if that never happens; its batch is ${(await rollup.isCertified(hash)) ? "" : "not "}certified`;
+    await submit(session, what, call);
+    session.say("  once its batch is final, you are paid by");
+    session.say(`  npx hardhat layer2:withdraw --network ${session.network} --claim ${index}`);
+  });
+
+/** Returns the hash of the batch on layer 1 that has this leaf. The vault does not check an advance, so this does. */
+async function provenBatch(
+  { rollup }: RollupContracts,
+  { batch, index, leaf, siblings }: LeafEvidence,
+): Promise<string> {
+  const root = siblings.reduce(
+    (node, sibling, level) => keccak256(concat((index >>> level) % 2 === 0 ? [node, sibling] : [sibling, node])),
+    keccak256(leaf),
+  );
+  const hash = keccak256(AbiCoder.defaultAbiCoder().encode(rollup.interface.getFunction("finalState").inputs, [batch]));
+  if (root === batch.state.root && hash === (await rollup.batchHashOf(batch.number))) return hash;
+  throw new TaskError(`the sequencer's proof of exit ${index} is not one of a batch on layer 1: do not pay it`);
+}

@@ -1,0 +1,27 @@
+import { getBytes, isHexString, keccak256 } from "ethers";
+import { task } from "hardhat/config";
+import { openSession } from "../session";
+import { TaskError } from "../taskError";
+import { withCommonParams, type CommonArgs } from "../taskParams";
+import { readSigned } from "../../protocol/layer2/transactions/transactions";
+import { WireReader } from "../../protocol/layer2/wireFormat";
+import { PRICE_MARGIN } from "../../sdk/layer2/rollupClient";
+import { openRollup } from "./layer2";
+import { enqueue } from "./queue";
+
+withCommonParams(task("layer2:force", "Queues anybody's signed transaction on layer 1, where no sequencer can omit it"))
+  .addParam("signed", "The transaction with its signature, in hex, as `layer2:play --sign` prints it")
+  .setAction(async (args: CommonArgs & { readonly signed: string }, hre): Promise<bigint> => {
+    const session = await openSession(hre, args);
+    const contracts = await openRollup(session);
+    const { rollup } = contracts;
+    const reader = new WireReader(isHexString(args.signed, true) ? getBytes(args.signed) : new Uint8Array());
+    const signed = readSigned(reader);
+    if (signed === undefined || signed.at !== undefined || reader.left !== 0) {
+      throw new TaskError(`--signed ${args.signed}: not one whole transaction of layer 2, in hex`);
+    }
+    const price = await rollup.forcePrice(args.signed);
+    const data = rollup.interface.encodeFunctionData("force", [args.signed]);
+    const call = { to: await rollup.getAddress(), data, value: PRICE_MARGIN * price, price };
+    return enqueue(session, contracts, `Force the ${signed.transaction.kind} ${keccak256(args.signed)}`, call);
+  });

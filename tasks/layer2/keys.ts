@@ -1,0 +1,87 @@
+import { task } from "hardhat/config";
+import { openSession } from "../session";
+import { TaskError } from "../taskError";
+import { withCommonParams } from "../taskParams";
+import { MAX_KEYS, SCOPE } from "../../protocol/layer2/transactions/transactions";
+import type { Receipt } from "../../sdk/layer2/sequencerApi";
+import { timeInWords } from "../explain";
+import { parseNumber } from "../game/openGames";
+import { parseAccount } from "../parseValues";
+import {
+  openAccount,
+  openAsset,
+  openLayer2,
+  timeAfter,
+  withAccount,
+  withSpending,
+  type AccountArgs,
+  type SpendingArgs,
+} from "./layer2";
+import { onLayer2 } from "./onLayer2";
+
+interface GrantArgs extends SpendingArgs {
+  readonly key: string;
+  readonly scope: string;
+  readonly game?: string;
+  readonly budget: string;
+  readonly seconds: string;
+  readonly slot?: string;
+}
+
+withSpending(withCommonParams(task("layer2:grant-key", "Lets a session key act for an account, within a budget")))
+  .addParam("key", "Address of the key")
+  .addOptionalParam("budget", "Sum of all that it may stake or spend; winnings do not refill it", "0")
+  .addOptionalParam("scope", "What it may do: games, transfers, items; with commas", "games")
+  .addOptionalParam("game", "Number of the only game that it may play; default: any")
+  .addOptionalParam("seconds", "How long it may take seats and spend", "86400")
+  .addOptionalParam("slot", `The slot whose key it replaces, 1 to ${MAX_KEYS}; default: its own, or a free one`)
+  .setAction(async (args: GrantArgs, hre): Promise<Receipt> => {
+    const session = await openSession(hre, args);
+    const layer2 = await openLayer2(session, args);
+    const asset = await openAsset(session, layer2.contracts, args.asset);
+    const [key, scope, budget] = [
+      parseAccount("key", args.key),
+      parseScope(args.scope),
+      asset.parse("budget", args.budget),
+    ];
+    const gameId = args.game === undefined ? 0n : parseNumber("game", args.game);
+    const hasItems = (scope & SCOPE.Items) !== 0;
+    if (gameId !== 0n && hasItems) throw new TaskError(`--scope ${args.scope}: a key for one game cannot have items`);
+    const slot = args.slot === undefined ? undefined : Number(parseNumber("slot", args.slot));
+    if (slot !== undefined && slot > MAX_KEYS) throw new TaskError(`--slot ${slot}: an account has ${MAX_KEYS}`);
+    const expiry = await timeAfter(session, "seconds", args.seconds);
+    const account = await openAccount(session, layer2, asset.number, args.account);
+    await session.confirm(
+      `Let ${key} act for account ${account.index} (${args.scope}${gameId === 0n ? "" : `; game ${gameId} only`}) ` +
+        `with up to ${asset.show(budget)}${hasItems ? " and all its items" : ""}, until ${timeInWords(expiry)}`,
+    );
+    const grant = { key, expiry, scope, gameId, budget, asset: asset.number, ...(slot !== undefined && { slot }) };
+    const receipt = await onLayer2(() => account.grantKey(grant));
+    session.say(`  granted, in batch ${receipt.batch}. The key signs with --account ${account.index}`);
+    return receipt;
+  });
+
+withAccount(withCommonParams(task("layer2:revoke-key", "Ends a session key, with its offers and its right to move")))
+  .addParam("key", "Address of the key")
+  .setAction(async (args: AccountArgs & { readonly key: string }, hre): Promise<Receipt> => {
+    const session = await openSession(hre, args);
+    const layer2 = await openLayer2(session, args);
+    const key = parseAccount("key", args.key);
+    const account = await openAccount(session, layer2, undefined, args.account);
+    const { keys = [] } = (await onLayer2(() => layer2.sequencer.account(account.index))) ?? {};
+    if (!keys.some(({ address }) => address === key.toLowerCase())) {
+      throw new TaskError(`--key ${key}: account ${account.index} has no such key; layer2:accounts lists them`);
+    }
+    await session.confirm(`Revoke the key ${key} of account ${account.index}`);
+    const receipt = await onLayer2(() => account.revokeKey(key));
+    session.say(`  revoked, in batch ${receipt.batch}: ${receipt.hash}`);
+    return receipt;
+  });
+
+function parseScope(text: string): number {
+  return text.split(",").reduce((scope, name) => {
+    const [, bit] = Object.entries(SCOPE).find(([known]) => known.toLowerCase() === name) ?? [];
+    if (bit === undefined) throw new TaskError(`--scope ${text}: games, transfers or items, with commas`);
+    return scope | bit;
+  }, 0);
+}

@@ -1,0 +1,45 @@
+import { ZeroAddress } from "ethers";
+import { task } from "hardhat/config";
+import { openSession } from "../session";
+import { TaskError } from "../taskError";
+import { withCommonParams } from "../taskParams";
+import { LOAN_TYPES, type Loan } from "../../protocol/layer2/loan";
+import { ledgerDomain } from "../../sdk/layer2/ledgerDomain";
+import { timeInWords } from "../explain";
+import { parseBps, parseNumber } from "../game/openGames";
+import { parseAccount } from "../parseValues";
+import { openLayer2, timeAfter, withSequencer, type SequencerArgs } from "./layer2";
+import { onLayer2 } from "./onLayer2";
+
+interface LendArgs extends SequencerArgs {
+  readonly to?: string;
+  readonly game?: string;
+  readonly percent: string;
+  readonly seconds: string;
+}
+
+const ALL_BPS = 10_000n;
+
+withSequencer(withCommonParams(task("layer2:lend", "Lends a part of the quota that staked COS gives; no COS moves")))
+  .addParam("percent", "Part of the sender's stake, such as 2.5")
+  .addOptionalParam("to", "The owner that may use it")
+  .addOptionalParam("game", "Number of the game whose players may use it")
+  .addOptionalParam("seconds", "How long; a loan cannot be ended sooner", "604800")
+  .setAction(async (args: LendArgs, hre): Promise<Loan> => {
+    const session = await openSession(hre, args);
+    const { contracts, sequencer } = await openLayer2(session, args);
+    if ((args.to === undefined) === (args.game === undefined)) throw new TaskError("name either --to or --game");
+    const loan = {
+      borrower: args.to === undefined ? ZeroAddress : parseAccount("to", args.to),
+      gameId: args.game === undefined ? 0n : parseNumber("game", args.game),
+      shareBps: Number(parseBps("percent", args.percent, ALL_BPS)),
+      until: await timeAfter(session, "seconds", args.seconds),
+    };
+    const to = args.to ?? `the players of game ${loan.gameId}`;
+    await session.confirm(`Lend ${args.percent} % of your quota on layer 2 to ${to}, until ${timeInWords(loan.until)}`);
+    const domain = ledgerDomain({ chainId: session.chainId, rollup: await contracts.rollup.getAddress() });
+    const signature = await (await session.signer()).signTypedData(domain, LOAN_TYPES, loan);
+    await onLayer2(() => sequencer.lend(loan, signature));
+    session.say("  lent");
+    return loan;
+  });

@@ -1,0 +1,57 @@
+import { task } from "hardhat/config";
+import { openSession, type Session } from "../session";
+import { TaskError } from "../taskError";
+import { withCommonParams } from "../taskParams";
+import { itemOf } from "../../protocol/game/assetId";
+import type { LeafNamed } from "../../sdk/layer2/sequencerApi";
+import { parseWhole } from "../parseValues";
+import { openAsset, openLayer2, withAsset, withSequencer, type Asset, type Layer2, type SequencerArgs } from "./layer2";
+import { onLayer2 } from "./onLayer2";
+import { arrival, enqueue, vaultCall } from "./queue";
+
+type Market = LeafNamed<"Market">;
+
+const WAIT_SECONDS = 60;
+
+withAsset(
+  withSequencer(
+    withCommonParams(task("layer2:list-item", "Opens an item's market on layer 2, or renews its royalty and fee")),
+  ),
+)
+  .addParam("item", "Id of the item")
+  .setAction(async (args: SequencerArgs & { readonly item: string; readonly asset: string }, hre): Promise<Market> => {
+    const session = await openSession(hre, args);
+    const layer2 = await openLayer2(session, args);
+    return listItem(
+      session,
+      layer2,
+      parseWhole("item", args.item),
+      await openAsset(session, layer2.contracts, args.asset),
+    );
+  });
+
+/** Returns an item's market in an asset; undefined if layer 2 has none. */
+export async function marketOf({ sequencer }: Layer2, id: bigint, asset: Asset): Promise<Market | undefined> {
+  return (await onLayer2(() => sequencer.marketsOf(id))).find((market) => market.asset === asset.number);
+}
+
+/** Opens or renews a market by a call on layer 1, and waits until layer 2 has it. */
+export async function listItem(session: Session, layer2: Layer2, id: bigint, asset: Asset): Promise<Market> {
+  const { contracts, sequencer } = layer2;
+  const name = `the market of item ${itemOf(id)} in ${asset.name}`;
+  const queued = new TaskError(`${name} waits in the queue: run this again once layer2:status shows that none waits`);
+  const known = await marketOf(layer2, id, asset);
+  if (known === undefined && (await contracts.vault.isListed(itemOf(id), asset.number))) throw queued;
+  const data = contracts.vault.interface.encodeFunctionData("listItem", [id, asset.number, known?.index ?? 0]);
+  const what = `${known === undefined ? "Open" : "Renew"} ${name} on layer 2`;
+  const entry = await enqueue(session, contracts, what, await vaultCall(contracts, data));
+  const market = (await arrival(session, sequencer, entry, WAIT_SECONDS))
+    ? await marketOf(layer2, id, asset)
+    : undefined;
+  if (market === undefined) throw queued;
+  session.say(`  market ${market.index}: ${sharesInWords(market)}`);
+  return market;
+}
+
+export const sharesInWords = ({ royaltyBps, feeBps }: Market): string =>
+  `royalty ${royaltyBps / 100} %, fee ${feeBps / 100} %`;

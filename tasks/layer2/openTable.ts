@@ -1,0 +1,110 @@
+import { getBytes } from "ethers";
+import {
+  MAX_LIFE_SECONDS,
+  MAX_PLAYERS,
+  MIN_MOVES_IN_LIFE,
+  MIN_MOVE_SECONDS,
+} from "../../protocol/layer2/transition/seats";
+import { PROTECTED_MOVE_SECONDS } from "../../protocol/layer2/transition/turns";
+import type { LedgerAccount } from "../../sdk/layer2/ledgerAccount";
+import { NO_ITEM, type GameTerms, type ItemId } from "../../sdk/layer2/terms";
+import { timeInWords } from "../explain";
+import { parseNumber } from "../game/openGames";
+import { parseAccount } from "../parseValues";
+import type { Session } from "../session";
+import { TaskError } from "../taskError";
+import { heldItem } from "./heldItem";
+import { openBalance, parsePayable, timeAfter, type Asset, type Layer2, type SpendingArgs } from "./layer2";
+import { onLayer2 } from "./onLayer2";
+
+/** Terms of a table, as `layer2:play` takes them. */
+export interface TableArgs extends SpendingArgs {
+  readonly game?: string;
+  readonly stake: string;
+  readonly players: string;
+  readonly moveTime: string;
+  readonly life?: string;
+  readonly setup: string;
+  readonly startIn: string;
+  readonly guests?: string;
+  readonly item?: string;
+  readonly allowItems?: boolean;
+  readonly fast?: boolean;
+}
+
+/** Opens a session, and returns its leaf. */
+export async function openTable(
+  session: Session,
+  layer2: Layer2,
+  account: LedgerAccount,
+  asset: Asset,
+  args: TableArgs,
+): Promise<number> {
+  const gameId = parseNumber("game", args.game ?? "");
+  const games = await onLayer2(() => layer2.sequencer.games());
+  const game = games.find((leaf) => leaf.gameId === gameId && leaf.asset === asset.number);
+  if (game === undefined) {
+    throw new TaskError(`--game ${gameId} is not on layer 2 in ${args.asset}: layer2:list-game brings it there`);
+  }
+  if (game.retired !== 0) throw new TaskError(`--game ${gameId} is retired: it takes no new stakes`);
+  const stake = parsePayable(asset, "stake", args.stake);
+  const { index: balance } = await openBalance(account, asset, stake);
+  const { moveSeconds, lifeSeconds } = parseTimes(args);
+  acceptPace(moveSeconds, args);
+  if (moveSeconds < PROTECTED_MOVE_SECONDS) {
+    const { fastStakes } = await onLayer2(() => layer2.sequencer.info());
+    const most = fastStakes.find((each) => each.asset === asset.number)?.stake ?? 0n;
+    if (stake > most) throw new TaskError(`--stake ${args.stake}: fast tables are for up to ${asset.show(most)} here`);
+  }
+  const players = Number(parseNumber("players", args.players));
+  if (players < 2 || players > MAX_PLAYERS) throw new TaskError(`--players ${players}: 2 to ${MAX_PLAYERS} play`);
+  if (!/^0x([0-9a-fA-F]{2}){0,255}$/.test(args.setup)) throw new TaskError(`--setup ${args.setup}: not bytes in hex`);
+  const item = await shownItem(account, args);
+  const startBy = await timeAfter(session, "start-in", args.startIn);
+  const seats = { players, startBy, guests: parseGuests(args, players), item, allowsItems: args.allowItems === true };
+  await session.confirm(
+    `Open a session of ${gameInWords(game)} on layer 2, with a stake of ${asset.show(stake)} each. ` +
+      `It can start until ${timeInWords(startBy)}: be there, or --leave`,
+  );
+  const terms = { game, stake, moveSeconds, lifeSeconds, setup: getBytes(args.setup), ...seats };
+  const { index } = (await onLayer2(() => account.openSession(balance, terms))).session;
+  session.say(`  session ${index}. Whoever is to play with you joins, from an account of their own, by`);
+  const fast = moveSeconds < PROTECTED_MOVE_SECONDS ? " --fast" : "";
+  session.say(`  npx hardhat layer2:play --network ${session.network} --session ${index} --stake ${args.stake}${fast}`);
+  return index;
+}
+
+export const gameInWords = ({ gameId, rules, rakeBps }: GameTerms): string =>
+  `game ${gameId} (rules ${rules}, rake ${rakeBps / 100} %)`;
+
+export async function shownItem(account: LedgerAccount, { item }: TableArgs): Promise<ItemId> {
+  return item === undefined ? NO_ITEM : heldItem(account, item, 1n);
+}
+
+function parseTimes(args: TableArgs): { readonly moveSeconds: number; readonly lifeSeconds: number } {
+  const moveSeconds = Number(parseNumber("moveTime", args.moveTime));
+  if (moveSeconds < MIN_MOVE_SECONDS) {
+    throw new TaskError(`--move-time ${moveSeconds}: layer 2 asks for ${MIN_MOVE_SECONDS} s at least`);
+  }
+  const least = MIN_MOVES_IN_LIFE * moveSeconds;
+  const lifeSeconds = args.life === undefined ? least : Number(parseNumber("life", args.life));
+  if (lifeSeconds < least || lifeSeconds > MAX_LIFE_SECONDS) {
+    const given = args.life === undefined ? `--move-time ${moveSeconds}` : `--life ${lifeSeconds}`;
+    throw new TaskError(`${given}: a session lives for ${MIN_MOVES_IN_LIFE} moves' time to ${MAX_LIFE_SECONDS} s`);
+  }
+  return { moveSeconds, lifeSeconds };
+}
+
+function parseGuests({ guests: text }: TableArgs, players: number): readonly string[] {
+  const guests = text?.split(",").map((guest) => parseAccount("guests", guest));
+  if (guests === undefined || guests.length === players - 1) return guests ?? [];
+  throw new TaskError(`--guests ${text}: name an owner for each of the ${players - 1} other seats`);
+}
+
+/** Refuses a fast table unless the player has accepted its risk. */
+export function acceptPace(moveSeconds: number, { fast }: TableArgs): void {
+  if (moveSeconds >= PROTECTED_MOVE_SECONDS || fast === true) return;
+  throw new TaskError(
+    `${moveSeconds} s for a move are too few to force one: add --fast to trust the sequencer with this stake`,
+  );
+}

@@ -1,0 +1,53 @@
+import { setTimeout as delay } from "node:timers/promises";
+import { formatEther } from "ethers";
+import type { RollupContracts } from "../../deploy/record/deployedContracts";
+import { PRICE_MARGIN } from "../../sdk/layer2/rollupClient";
+import type { SequencerApi } from "../../sdk/layer2/sequencerApi";
+import type { Session } from "../session";
+import { TaskError } from "../taskError";
+import { submit, type Call } from "../transactions/submit";
+import { onLayer2 } from "./onLayer2";
+
+const POLL_MS = 500;
+
+/** A call that queues an entry. Its `value` has a margin on the price, which returns. */
+export interface EntryCall extends Call {
+  readonly price: bigint;
+}
+
+/** Prices a call of the vault. @param amount Wei that it deposits. */
+export async function vaultCall({ rollup, vault }: RollupContracts, data: string, amount = 0n): Promise<EntryCall> {
+  const price = await rollup.depositPrice();
+  return { to: await vault.getAddress(), data, value: amount + PRICE_MARGIN * price, price };
+}
+
+/** Sends a call that queues an entry; returns the entry's number. */
+export async function enqueue(
+  session: Session,
+  { rollup }: RollupContracts,
+  what: string,
+  { price, ...call }: EntryCall,
+): Promise<bigint> {
+  const { hash, logs } = await submit(session, `${what}; the queue asks ${formatEther(price)} BNB`, call);
+  const own = logs.filter(({ address }) => address === rollup.target).map((log) => rollup.interface.parseLog(log));
+  const entry = own.find((parsed) => parsed?.name === "EntryQueued")?.args.number as bigint | undefined;
+  if (entry === undefined) throw new TaskError(`the transaction ${hash} did nothing on layer 2: look at it`);
+  session.say(`  entry ${entry} of the queue`);
+  return entry;
+}
+
+/** Waits up to `seconds` until the sequencer has executed an entry; false if it has not. */
+export async function arrival(
+  session: Session,
+  sequencer: SequencerApi,
+  entry: bigint,
+  seconds: number,
+): Promise<boolean> {
+  if (seconds > 0) session.say("  waiting until layer 2 has it");
+  for (const end = performance.now() + 1_000 * seconds; ;) {
+    const { pending } = await onLayer2(() => sequencer.info());
+    if (pending.queue > entry) return true;
+    if (performance.now() >= end) return false;
+    await delay(POLL_MS);
+  }
+}

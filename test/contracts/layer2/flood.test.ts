@@ -1,0 +1,121 @@
+import { takeSnapshot, time } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import type { Signer } from "ethers";
+import { ethers } from "hardhat";
+import { METER } from "../../../protocol/layer2/batches/meter";
+import { MICROS } from "../../../protocol/layer2/batches/workClock";
+import { encodeTransaction } from "../../../protocol/layer2/transactions/transactions";
+import { segmentOf } from "../../support/layer2/ledger";
+import { ENTRY_PRICE, IDLE, Layer2, PARAMS, claimOn, deployRollupFrom, launched } from "../../support/layer2/rollup";
+
+const PEAK = 10n ** 10n;
+const BURNED = "0x000000000000000000000000000000000000dEaD";
+const TIMEOUT = encodeTransaction({ kind: "SessionTimeout", session: 6 });
+/** A call of rules takes a second, so that few entries are a flood. */
+const RATES = { ...PARAMS.rates, batchMicros: 118_000n, segmentMicros: 2_000n, gasPerMicro: 1n };
+const TERMS = { ...PARAMS, rates: RATES, openSeconds: 60n, challengeSeconds: 20n };
+/** Microseconds of the queue's clock for an entry without a call, and for a call. */
+const [ENTRY, CALL] = [20_000n + 2n * (2_000n + 1_000n), 2n * MICROS];
+
+const deployed = async (): Promise<Layer2> =>
+  new Layer2(await launched(await deployRollupFrom(await ethers.getSigners(), TERMS)));
+
+/** Forces time-outs in one block; returns its time. */
+async function flood(layer2: Layer2, sender: Signer, count: number): Promise<bigint> {
+  const options = { value: BigInt(METER.SessionTimeout) * PEAK, gasLimit: 200_000 };
+  await ethers.provider.send("evm_setAutomine", [false]);
+  try {
+    for (let i = 0; i < count; i++) await layer2.fixture.rollup.connect(sender).force(TIMEOUT, options);
+    await ethers.provider.send("evm_mine", []);
+  } finally {
+    await ethers.provider.send("evm_setAutomine", [true]);
+  }
+  return layer2.now();
+}
+
+describe("a flood of the queue", () => {
+  it("moves the queue's clock by twice the work that each entry may cause", async () => {
+    const layer2 = await deployed();
+    const { rollup, stranger } = layer2.fixture;
+    for (const [type, calls] of [
+      [1, 0n],
+      [15, 1n],
+      [15 + 32 * 4, 1n],
+      [16, 2n],
+    ] as const) {
+      await time.increase(10);
+      await layer2.force(stranger, Uint8Array.of(type));
+      expect(await rollup.queueUntil()).to.equal((await layer2.now()) * MICROS + ENTRY + calls * CALL);
+    }
+  });
+
+  it("raises the price from a minute of backlog to the peak at eleven, and burns what exceeds the floor", async () => {
+    const layer2 = await deployed();
+    const { rollup, stranger } = layer2.fixture;
+    const deposit = (await rollup.depositPrice()) / ENTRY_PRICE;
+    await flood(layer2, stranger, 100);
+    await flood(layer2, stranger, 100);
+    const until = await rollup.queueUntil();
+    const meter = BigInt(METER.Transfer);
+    const before = await takeSnapshot();
+    // The clock is 0.2 seconds beyond a whole one.
+    for (const [seconds, perUnit, delay] of [
+      [700n, PEAK, 700n],
+      [360n, ENTRY_PRICE + ((PEAK - ENTRY_PRICE) * 3_002n) / 6_000n, 360n],
+      [60n, ENTRY_PRICE + ((PEAK - ENTRY_PRICE) * 2n) / 6_000n, 60n],
+      [59n, ENTRY_PRICE, 0n],
+    ] as const) {
+      await time.setNextBlockTimestamp(until / MICROS - seconds);
+      const pending = { blockTag: "pending" };
+      expect(await rollup.forcePrice("0x01", pending)).to.equal(meter * perUnit);
+      expect(await rollup.depositPrice(pending)).to.equal(deposit * perUnit);
+      await expect(rollup.connect(stranger).force("0x01", { value: meter * PEAK })).to.changeEtherBalances(
+        [stranger, rollup, BURNED],
+        [-meter * perUnit, meter * ENTRY_PRICE, meter * (perUnit - ENTRY_PRICE)],
+      );
+      expect(await rollup.delayOf(200)).to.equal(delay);
+      await before.restore();
+    }
+  });
+
+  for (const [who, price] of [
+    ["stranger", ENTRY_PRICE],
+    ["admin", 0n],
+  ] as const) {
+    it(`buys the ${who} neither the opening nor the freeze at a floor of ${price}, while the sequencer keeps up`, async () => {
+      const layer2 = await deployed();
+      const { rollup, other } = layer2.fixture;
+      await rollup.setEntryPrice(price);
+      const burned = await ethers.provider.getBalance(BURNED);
+      const queuedAt = await flood(layer2, layer2.fixture[who], 100);
+      expect(await ethers.provider.getBalance(BURNED)).to.be.greaterThan(burned);
+
+      // Four time-outs take 8.12 seconds of the work clock. Layer 1 does not execute the claims.
+      for (let queue = 4n; queue < 100n; queue += 4n) {
+        const at = ((await rollup.work()).busyUntil + 8_120_000n) / MICROS + 1n;
+        await time.increaseTo(at > (await layer2.now()) ? at : (await layer2.now()) + 1n);
+        const { batch } = layer2.latest;
+        await expect(
+          rollup.connect(other).postBatch.staticCall(await claimOn(layer2), IDLE),
+        ).to.be.revertedWithCustomError(rollup, "PostingNotOpen");
+        await expect(rollup.freeze.staticCall(batch, batch)).to.be.revertedWithCustomError(rollup, "FreezeTooEarly");
+        const draft = await layer2.draft([segmentOf(0)], { queueTime: queuedAt - 1n });
+        await layer2.post(Layer2.lie(draft, 0, (state) => ({ ...state, queue, gas: queue * 2_000_000n })));
+      }
+      expect((await layer2.now()) - queuedAt).to.be.greaterThan(2n * (TERMS.openSeconds + TERMS.challengeSeconds));
+    });
+  }
+
+  it("does not excuse a sequencer that skips an entry which the queue's clock has reached", async () => {
+    const layer2 = await deployed();
+    const { rollup, stranger } = layer2.fixture;
+    const queuedAt = await flood(layer2, stranger, 31);
+    const reachedAt = queuedAt + (30n * (ENTRY + 2n * CALL)) / MICROS;
+    await time.increaseTo(reachedAt + 10n);
+    const draft = await layer2.draft([segmentOf(0)], { queueTime: queuedAt - 1n });
+    const { batch } = await layer2.post(Layer2.lie(draft, 0, (state) => ({ ...state, queue: 30n })));
+    await expect(rollup.freeze(batch, batch))
+      .to.be.revertedWithCustomError(rollup, "FreezeTooEarly")
+      .withArgs(reachedAt + TERMS.openSeconds + TERMS.challengeSeconds);
+  });
+});

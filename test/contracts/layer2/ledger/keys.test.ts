@@ -1,0 +1,251 @@
+import { expect } from "chai";
+import { NO_ADDRESS } from "../../../../protocol/layer2/ledger/leaves";
+import { SCOPE, encodeTransaction, type Transaction } from "../../../../protocol/layer2/transactions/transactions";
+import { RESULT } from "../../../../protocol/layer2/transition/result";
+import { scripted } from "../../../support/contracts/gamesFixture";
+import { TIME } from "../../../support/layer2/ledger";
+import {
+  ALICE,
+  BOB,
+  CAROL,
+  DORA,
+  EMIL,
+  FUNDS,
+  GAME,
+  MANY_SWORDS,
+  NEXT,
+  NOTHING,
+  SWORDS,
+  Scene,
+  addressOf,
+  buyOf,
+  grantOf,
+  joinOf,
+  leaveOf,
+  moveOf,
+  offerOf,
+  openOf,
+  settleOf,
+  transferOf,
+  withdrawalOf,
+} from "../../../support/layer2/scene";
+
+const { Applied, WrongLeaf, NotAuthorized, WrongTerms, WrongPhase, WrongTime, OverBudget } = RESULT;
+const KEY = { signerSlot: 1 };
+const revokeOf = (slot: number, signerSlot = 0): Transaction => ({ kind: "RevokeKey", signerSlot, account: 1, slot });
+const giveOf = (slot: number, player = 0, session = NEXT): Transaction => ({ kind: "GiveSeat", session, player, slot });
+const budgetOf = (scene: Scene, slot = 1): bigint | undefined => scene.leaf(1, "Account").keys[slot - 1]?.budget;
+
+describe("keys and owners, in Solidity and in TypeScript", () => {
+  it("grants up to four keys, slot by slot, and a fifth in the place of one", async () => {
+    const scene = await Scene.open();
+    await scene.expectAll([
+      [grantOf({ account: 2 }), WrongLeaf],
+      [grantOf({ slot: 0 }), WrongTerms],
+      [grantOf({ slot: 2 }), WrongTerms],
+      [grantOf({ key: NO_ADDRESS }), WrongTerms],
+      [grantOf({ expiry: TIME }), WrongTerms],
+      [grantOf({ scope: 0 }), WrongTerms],
+      [grantOf({ scope: 8 }), WrongTerms],
+      [grantOf({ scope: SCOPE.Games | SCOPE.Items, gameId: 1n }), WrongTerms],
+      [grantOf(), NotAuthorized, DORA],
+      ...[1, 2, 3, 4].map((slot) => [grantOf({ slot, expiry: TIME + 1n, budget: BigInt(slot) }), Applied] as const),
+      [grantOf({ slot: 5 }), WrongTerms],
+      [grantOf({ slot: 2, key: addressOf(EMIL), budget: 20n }), Applied],
+      [openOf({ signerSlot: 2, stake: 1n }), NotAuthorized, DORA],
+      [openOf({ signerSlot: 2, stake: 1n }), Applied, EMIL],
+      [openOf({ signerSlot: 4, stake: 1n }), Applied, DORA],
+    ]);
+    expect([1, 2, 3, 4].map((slot) => budgetOf(scene, slot))).to.deep.equal([1n, 19n, 3n, 3n]);
+  });
+
+  it("takes of a key what its scope, its time and its game allow", async () => {
+    const scene = await Scene.open();
+    await scene.consume(scene.gameListing(2n));
+    const burn = { kind: "ItemBurn", ...KEY, item: SWORDS, amount: 1n } as const;
+    await scene.expectAll([
+      [transferOf(KEY), NotAuthorized, DORA],
+      [openOf(KEY), NotAuthorized, DORA],
+      [grantOf({ gameId: 1n }), Applied],
+      [transferOf(KEY), NotAuthorized],
+      [burn, NotAuthorized],
+      [openOf({ ...KEY, game: NEXT }), NotAuthorized],
+      [openOf(KEY), Applied],
+      [{ kind: "OpenBalance", ...KEY, account: 1, asset: 1 }, Applied],
+      [grantOf({ scope: SCOPE.Items }), Applied],
+      [burn, Applied],
+      [grantOf({ scope: SCOPE.Transfers, gameId: 2n, expiry: TIME + 10n }), Applied],
+      [openOf({ ...KEY, game: NEXT }), NotAuthorized],
+    ]);
+    scene.time += 9n;
+    expect(await scene.do(transferOf(KEY))).to.equal(Applied);
+    scene.time += 1n;
+    expect(await scene.do(transferOf(KEY))).to.equal(NotAuthorized);
+  });
+
+  it("lets no key withdraw, grant, give a seat or change the owner", async () => {
+    const scene = await Scene.open();
+    await scene.start();
+    await scene.apply(grantOf({ scope: 7 }));
+    const owners: readonly Transaction[] = [
+      withdrawalOf(),
+      { kind: "ItemWithdraw", item: SWORDS, amount: 1n, receiver: addressOf(DORA) },
+      grantOf(),
+      giveOf(1),
+      { kind: "ChangeOwner", account: 1, to: addressOf(DORA) },
+    ];
+    await scene.expectAll(owners.map((transaction) => [{ ...transaction, ...KEY }, NotAuthorized]));
+  });
+
+  it("takes stakes of 2 and 1 from a budget of 3, then only stakes of 0, and any from the owner", async () => {
+    const scene = await Scene.open();
+    await scene.expectAll([
+      [grantOf({ budget: 3n }), Applied],
+      [openOf({ ...KEY, stake: FUNDS }), OverBudget],
+      [openOf({ ...KEY, stake: 2n }), Applied],
+      [openOf({ stake: 1n, balance: 4 }), Applied],
+      [joinOf({ ...KEY, session: NEXT + 1, balance: 2 }), Applied],
+      [openOf({ ...KEY, stake: 1n }), OverBudget],
+      [openOf({ stake: 1n, balance: 4 }), Applied],
+      [joinOf({ ...KEY, session: NEXT + 2, balance: 2 }), OverBudget],
+      [openOf({ ...KEY, stake: 0n }), Applied],
+      [openOf({ stake: FUNDS - 3n }), Applied],
+    ]);
+  });
+
+  it("refills a budget neither by winnings nor by a stake that returns", async () => {
+    const scene = await Scene.open();
+    await scene.apply(grantOf({ budget: 200n }));
+    await scene.start(scripted("finish", "nothing", [10_000, 0]), KEY);
+    await scene.apply(settleOf(), openOf(KEY), leaveOf({ ...KEY, session: NEXT + 1 }));
+    expect([scene.amounts()[0], budgetOf(scene)]).to.deep.equal([FUNDS + 90n, 0n]);
+  });
+
+  it("charges transfers and purchases to the budget, and spends no other asset", async () => {
+    const scene = await Scene.open();
+    const toNew = { kind: "TransferToNew", ...KEY, from: 2, to: addressOf(DORA), amount: 2n } as const;
+    await scene.expectAll([
+      [grantOf({ scope: 7, asset: 1 }), Applied],
+      [transferOf(KEY), OverBudget],
+      [openOf(KEY), OverBudget],
+      [openOf({ ...KEY, stake: 0n }), Applied],
+      [grantOf({ scope: 7, budget: 103n }), Applied],
+      [offerOf({ item: MANY_SWORDS, receive: 4 }), Applied],
+      [buyOf({ ...KEY, item: MANY_SWORDS, pay: 2, amount: 2n }), OverBudget],
+      [buyOf({ ...KEY, item: MANY_SWORDS, pay: 2 }), Applied],
+      [toNew, Applied],
+      [toNew, OverBudget],
+      [transferOf(KEY), Applied],
+      [transferOf(KEY), OverBudget],
+    ]);
+  });
+
+  it("lets no key void a transaction of another key or of the owner", async () => {
+    const scene = await Scene.open();
+    await scene.apply(grantOf({ scope: 7 }), grantOf({ scope: 7, slot: 2, key: addressOf(EMIL) }));
+    await scene.start();
+    const kept = [transferOf(), transferOf({ signerSlot: 2 }), moveOf()].map((some) => scene.signed(some));
+    await scene.apply(transferOf(KEY));
+    expect(await scene.consume(scene.forced(transferOf(KEY), TIME, 1_000n))).to.deep.equal([Applied]);
+    await scene.apply(revokeOf(1, 1));
+    expect(await scene.run(kept)).to.deep.equal([Applied, Applied, Applied]);
+  });
+
+  it("takes no signature of a key again after it is granted anew, or in another slot", async () => {
+    const scene = await Scene.open();
+    await scene.apply(grantOf({ scope: 7 }), grantOf({ scope: 7, slot: 2 }));
+    const signed = scene.signed(transferOf(KEY));
+    const inOtherSlot = Uint8Array.of(...encodeTransaction(transferOf({ signerSlot: 2 })), ...signed.subarray(-64));
+    expect(await scene.run([inOtherSlot, signed])).to.deep.equal([NotAuthorized, Applied]);
+    await scene.apply(revokeOf(1), grantOf({ scope: 7 }));
+    expect(await scene.run([signed])).to.deep.equal([NotAuthorized]);
+  });
+
+  it("lets the owner and the key itself revoke a key, and nobody else", async () => {
+    const scene = await Scene.open();
+    await scene.expectAll([
+      [revokeOf(1), WrongTerms],
+      [{ kind: "RevokeKey", account: 2, slot: 1 }, WrongLeaf],
+      [grantOf({ expiry: TIME + 1n }), Applied],
+      [grantOf({ slot: 2, key: addressOf(EMIL), scope: 7 }), Applied],
+      [revokeOf(0), WrongTerms],
+      [revokeOf(1), NotAuthorized, BOB],
+      [revokeOf(1, 2), NotAuthorized],
+    ]);
+    expect(await scene.run([scene.signed(revokeOf(1)).fill(0, -64)])).to.deep.equal([NotAuthorized]);
+    scene.time += 1n;
+    await scene.expectAll([
+      [revokeOf(1, 1), Applied],
+      [revokeOf(1, 1), NotAuthorized, DORA],
+      // The key has come first, and the owner's nonce is used all the same.
+      [revokeOf(1), Applied],
+      [revokeOf(2), Applied],
+      [transferOf({ signerSlot: 2 }), NotAuthorized, EMIL],
+    ]);
+    expect(await scene.run([scene.signed(transferOf({ signerSlot: 2 })).fill(0, -64)])).to.deep.equal([NotAuthorized]);
+  });
+
+  it("lets a key move only at seats that it took, also after its expiry, until it is revoked or replaced", async () => {
+    const scene = await Scene.open();
+    await scene.apply(grantOf({ expiry: TIME + 1n }), grantOf({ slot: 2, key: addressOf(EMIL) }));
+    await scene.start(NOTHING, KEY);
+    const owners = await scene.start();
+    scene.time += 1n;
+    await scene.expectAll([
+      [moveOf({ ...KEY, session: owners }), NotAuthorized],
+      [moveOf({ signerSlot: 3, session: owners }), NotAuthorized, DORA],
+      [moveOf({ signerSlot: 2 }), NotAuthorized],
+      [moveOf(KEY), Applied],
+      [moveOf(), Applied],
+      [grantOf({ key: addressOf(CAROL) }), Applied],
+      [moveOf(KEY), NotAuthorized, CAROL],
+      [moveOf(KEY), NotAuthorized, DORA],
+      [revokeOf(1), Applied],
+      [moveOf(KEY), NotAuthorized, DORA],
+    ]);
+  });
+
+  it("gives a seat to a key that could have taken it, at the expense of its budget, and takes it back", async () => {
+    const scene = await Scene.open();
+    await scene.start();
+    await scene.expectAll([
+      [giveOf(1, 0, GAME), WrongLeaf],
+      [giveOf(1, 2), WrongPhase],
+      [giveOf(1), WrongTerms],
+      [grantOf({ gameId: 2n }), Applied],
+      [giveOf(1), WrongTerms],
+      [grantOf({ budget: 99n }), Applied],
+      [giveOf(1), OverBudget],
+      [grantOf({ budget: 100n }), Applied],
+      [giveOf(1), NotAuthorized, BOB],
+      [giveOf(1), Applied],
+      [moveOf(KEY), Applied],
+      [giveOf(0), Applied],
+      [moveOf(KEY), NotAuthorized],
+    ]);
+    expect(budgetOf(scene)).to.equal(0n);
+  });
+
+  it("gives an account to another owner, with its seats and without its keys, offers and signatures", async () => {
+    const scene = await Scene.open();
+    const change = { kind: "ChangeOwner", account: 1, to: addressOf(EMIL) } as const;
+    await scene.apply(grantOf({ scope: 7 }), grantOf({ scope: 7, slot: 2 }), offerOf());
+    await scene.start(NOTHING, KEY);
+    const kept = scene.signed(transferOf(), ALICE, 1n);
+    await scene.expectAll([
+      [{ ...change, account: 2 }, WrongLeaf],
+      [{ ...change, to: NO_ADDRESS }, WrongTerms],
+      [change, NotAuthorized, EMIL],
+      [change, Applied],
+    ]);
+    expect(await scene.run([kept])).to.deep.equal([NotAuthorized]);
+    await scene.expectAll([
+      [buyOf(), WrongTime],
+      [transferOf({ signerSlot: 2 }), NotAuthorized, DORA],
+      [moveOf(KEY), NotAuthorized, DORA],
+      [moveOf(), NotAuthorized, ALICE],
+      [moveOf(), Applied, EMIL],
+      [withdrawalOf(), Applied, EMIL],
+    ]);
+  });
+});

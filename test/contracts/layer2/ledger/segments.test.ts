@@ -1,0 +1,84 @@
+import { expect } from "chai";
+import { hexlify } from "ethers";
+import { RESULT } from "../../../../protocol/layer2/transition/result";
+import { contextOf } from "../../../support/layer2/ledger";
+import { ALICE, FUNDS, NEXT, Scene, moveOf, timeOutOf, transferOf, type Queued } from "../../../support/layer2/scene";
+import { deployVerifier, verifierCall } from "../verifierCall";
+
+const { Applied, WrongLeaf, Malformed } = RESULT;
+
+/** Calls the verifier with this body over a scene's state, and a witness of empty leaves. */
+async function verify(scene: Scene, body: Uint8Array, indices: readonly number[] = []) {
+  const { root, nextLeaf, queue, gas } = scene.ledger.state();
+  const witness = { indices, leaves: indices.map(() => new Uint8Array()), siblings: [], entries: [] };
+  const verifier = await deployVerifier();
+  const call = verifierCall({ root, nextLeaf, queue, gas }, contextOf({ queueTo: queue + 1n }), body, witness);
+  return { verifier, execute: () => verifier.execute(...call) };
+}
+
+describe("the end of a segment, in Solidity and in TypeScript", () => {
+  it("ends a segment at nothing, at a signature that is cut short, and at an amount of more than 128 bits", async () => {
+    const scene = await Scene.open();
+    const good = scene.signed(transferOf());
+    const [after, results] = await (await verify(scene, new Uint8Array())).execute();
+    expect([after.root, results.length]).to.deep.equal([hexlify(scene.ledger.state().root), 0]);
+    expect(await scene.run([good.subarray(0, -1)])).to.deep.equal([]);
+    // 2^35 - 1 times 10^31, in the five bytes after the type and two leaves.
+    const large = good.slice().fill(255, 9, 14);
+    expect(await scene.run([large, good])).to.deep.equal([]);
+    expect(await scene.run([good, good.subarray(0, -1)])).to.deep.equal([Applied]);
+    expect(scene.amounts()).to.deep.equal([FUNDS - 1n, FUNDS + 1n]);
+  });
+
+  it("ends a segment at an amount that has an encoding with a smaller exponent", async () => {
+    const scene = await Scene.open();
+    const signed = scene.signed(transferOf({ from: 6, amount: 34_359_738_370n }));
+    // The mantissa before it, 3,435,973,836, fits into 35 bits ten times.
+    const other = Buffer.from(signed);
+    other.writeUIntBE(other.readUIntBE(9, 5) - 32, 9, 5);
+    expect(await scene.run([other])).to.deep.equal([]);
+    expect(await scene.run([signed])).to.deep.equal([Applied]);
+  });
+
+  it("ends a segment at an unknown type, at a fifth key, at a key that signs nothing, and at fields that are cut short", async () => {
+    const scene = await Scene.open();
+    const good = scene.signed(transferOf());
+    const unknown = [0, 22, 31, 32].map((type) => Uint8Array.of(type));
+    const slots = [transferOf({ signerSlot: 5 }), { ...timeOutOf(), signerSlot: 1 }].map((some) => scene.signed(some));
+    for (const part of [...unknown, ...slots]) expect(await scene.run([part, good])).to.deep.equal([]);
+    for (const length of [3, 8])
+      expect(await scene.run([scene.signed(moveOf()).subarray(0, length)])).to.deep.equal([]);
+  });
+
+  it("ends a segment at the seventeenth transaction or entry, and at the meter", async () => {
+    const scene = await Scene.open();
+    const transfers = Array.from({ length: 17 }, (_, ahead) => scene.signed(transferOf(), ALICE, BigInt(ahead)));
+    expect(await scene.run(transfers)).to.deep.equal(Array(16).fill(Applied));
+    expect(await scene.run(Array(8).fill(scene.signed(moveOf())))).to.deep.equal(Array(7).fill(WrongLeaf));
+    const timeOuts = Array<Queued>(4).fill(scene.forced(timeOutOf()));
+    expect(await scene.run(transfers, { entries: timeOuts })).to.deep.equal(Array(3).fill(WrongLeaf));
+    const entries = Array<Queued>(17).fill(scene.queued(new Uint8Array(), ALICE));
+    expect(await scene.run(transfers, { entries, wanted: 18 })).to.deep.equal([
+      WrongLeaf,
+      ...Array(15).fill(Malformed),
+    ]);
+  });
+
+  it("executes over no leaf whose number is beyond those that a tree has", async () => {
+    const scene = await Scene.open();
+    const { verifier, execute } = await verify(scene, Uint8Array.of(0), [2 ** 32]);
+    await expect(execute())
+      .to.be.revertedWithCustomError(verifier, "LeavesNotAscending")
+      .withArgs(2 ** 32);
+  });
+
+  it("reverts if the witness lacks a leaf or an entry, also in the contract of sessions", async () => {
+    const scene = await Scene.open();
+    for (const transaction of [transferOf({ from: NEXT }), timeOutOf(NEXT)]) {
+      const { verifier, execute } = await verify(scene, Uint8Array.of(0, ...scene.signed(transaction)));
+      await expect(execute()).to.be.revertedWithCustomError(verifier, "LeafMissing").withArgs(NEXT);
+    }
+    const { verifier, execute } = await verify(scene, Uint8Array.of(1));
+    await expect(execute()).to.be.revertedWithCustomError(verifier, "EntryMissing").withArgs(scene.ledger.queue);
+  });
+});

@@ -1,0 +1,110 @@
+import { expect } from "chai";
+import { NO_ADDRESS } from "../../../../protocol/layer2/ledger/leaves";
+import { RESULT } from "../../../../protocol/layer2/transition/result";
+import { TIME } from "../../../support/layer2/ledger";
+import {
+  ALICE,
+  BOB,
+  CAROL,
+  DORA,
+  FUNDS,
+  NEXT,
+  SWORD,
+  Scene,
+  addressOf,
+  depositOf,
+  transferOf,
+  withdrawalOf,
+} from "../../../support/layer2/scene";
+
+const { Applied, WrongLeaf, WrongAmount, Overflow, NotAuthorized, WrongTerms } = RESULT;
+
+describe("balances, in Solidity and in TypeScript", () => {
+  it("moves an amount that the owner signed, once", async () => {
+    const scene = await Scene.open();
+    const signed = scene.signed(transferOf({ amount: 300n }));
+    expect(await scene.run([signed, signed])).to.deep.equal([Applied, NotAuthorized]);
+    expect(scene.amounts()).to.deep.equal([700n, 1_300n]);
+  });
+
+  it("moves and withdraws neither nothing nor more than there is, nor into what would not fit", async () => {
+    const scene = await Scene.open();
+    const toNew = { kind: "TransferToNew", from: 2, to: addressOf(DORA), amount: 1n } as const;
+    await scene.apply({ kind: "OpenBalance", account: 3, asset: 1 });
+    await scene.expectAll([
+      ...[2, 3, NEXT, 4_000_000_000].map((to) => [transferOf({ to }), WrongLeaf] as const),
+      [transferOf({ from: 1 }), WrongLeaf],
+      [transferOf({ amount: 0n }), WrongAmount],
+      [transferOf({ amount: FUNDS + 1n }), WrongAmount],
+      [transferOf({ to: 6 }), Overflow],
+      [transferOf(), NotAuthorized, BOB],
+      [{ ...toNew, from: 1 }, WrongLeaf],
+      [{ ...toNew, amount: 0n }, WrongAmount],
+      [{ ...toNew, amount: FUNDS + 1n }, WrongAmount],
+      [toNew, NotAuthorized, DORA],
+      [withdrawalOf({ from: 1 }), WrongLeaf],
+      [withdrawalOf({ amount: 0n }), WrongAmount],
+      [withdrawalOf({ amount: FUNDS + 1n }), WrongAmount],
+      [withdrawalOf(), NotAuthorized, DORA],
+      [transferOf({ amount: FUNDS }), Applied],
+      [withdrawalOf({ from: 4, amount: 2n * FUNDS }), Applied],
+    ]);
+    expect(scene.amounts()).to.deep.equal([0n, 0n]);
+  });
+
+  it("opens an account for a receiver, and a balance for an account's owner", async () => {
+    const scene = await Scene.open();
+    await scene.expectAll([
+      [{ kind: "TransferToNew", from: 2, to: addressOf(DORA), amount: FUNDS }, Applied],
+      [{ kind: "OpenBalance", account: NEXT + 1, asset: 1 }, WrongLeaf],
+      [{ kind: "OpenBalance", account: NEXT, asset: 1 }, NotAuthorized, ALICE],
+      [{ kind: "OpenBalance", account: NEXT, asset: 1 }, Applied, DORA],
+    ]);
+    expect(scene.leaf(NEXT + 1, "Balance")).to.include({ account: NEXT, asset: 0, amount: FUNDS });
+    expect(scene.leaf(NEXT + 2, "Balance")).to.include({ account: NEXT, asset: 1, amount: 0n });
+  });
+
+  it("withdraws to a named receiver for a fee below the amount, and tells equal exits apart by their nonces", async () => {
+    const scene = await Scene.open();
+    const withdrawal = withdrawalOf({ amount: 10n, fee: 9n });
+    await scene.expectAll([
+      [withdrawalOf({ receiver: NO_ADDRESS }), WrongTerms],
+      [withdrawalOf({ amount: 10n, fee: 10n }), WrongTerms],
+      [withdrawal, Applied],
+      [withdrawal, Applied],
+    ]);
+    const exit = {
+      kind: "Exit",
+      owner: addressOf(ALICE),
+      asset: 0,
+      amount: 10n,
+      receiver: addressOf(DORA),
+      fee: 9n,
+      account: 1,
+    };
+    expect(scene.leaf(NEXT, "Exit")).to.deep.equal({ ...exit, nonce: 0n });
+    expect(scene.leaf(NEXT + 1, "Exit")).to.deep.equal({ ...exit, nonce: 1n });
+    expect(scene.amounts()).to.deep.equal([FUNDS - 20n, FUNDS]);
+  });
+
+  it("credits a deposit to the named leaf if that is its receiver's, and otherwise to a new account", async () => {
+    const scene = await Scene.open();
+    const item = { kind: "ItemDeposit", queuedAt: TIME, to: addressOf(BOB), id: SWORD, amount: 1n } as const;
+    expect(await scene.consume(depositOf(BOB, { balance: 4 }), depositOf(CAROL, { balance: 6 }))).to.deep.equal([
+      Applied,
+      Overflow,
+    ]);
+    const strays = [
+      depositOf(BOB, { balance: 2 }),
+      depositOf(BOB, { balance: 4, asset: 1 }),
+      depositOf(BOB, { balance: 3 }),
+    ];
+    for (const entry of [...strays, { ...item, account: 1 }, { ...item, account: 4 }]) {
+      const account = scene.ledger.nextLeaf;
+      expect(await scene.consume(entry)).to.deep.equal([Applied]);
+      expect(scene.leaf(account, "Account").owner).to.deep.equal(addressOf(BOB));
+      expect(scene.ledger.committedLeaf(account + 1)).to.include({ account });
+    }
+    expect(scene.amounts()).to.deep.equal([FUNDS, 2n * FUNDS]);
+  });
+});

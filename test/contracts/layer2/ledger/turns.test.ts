@@ -1,0 +1,155 @@
+import { expect } from "chai";
+import { getBytes } from "ethers";
+import { RESULT } from "../../../../protocol/layer2/transition/result";
+import { scripted } from "../../../support/contracts/gamesFixture";
+import { TIME } from "../../../support/layer2/ledger";
+import {
+  BOB,
+  DEADLINE,
+  DORA,
+  FUNDS,
+  GAME,
+  LIFE_SECONDS,
+  MOVE_SECONDS,
+  NEXT,
+  NOTHING,
+  Scene,
+  depositOf,
+  moveOf,
+  settleOf,
+  timeOutOf,
+} from "../../../support/layer2/scene";
+
+const { Applied, WrongLeaf, WrongAmount, NotAuthorized, WrongPhase, WrongTime, RulesRefused } = RESULT;
+const WON = [FUNDS + 90n, FUNDS - 100n];
+const BACK = [FUNDS, FUNDS];
+
+describe("turns and payment, in Solidity and in TypeScript", () => {
+  it("refuses a move that the rules refuse, of a stranger, and of another player's seat", async () => {
+    const scene = await Scene.open();
+    await scene.start();
+    await scene.expectAll([
+      [moveOf({ session: GAME }), WrongLeaf],
+      [moveOf({ player: 2 }), WrongPhase],
+      [moveOf(), NotAuthorized, BOB],
+      [moveOf(), NotAuthorized, DORA],
+      // A move of one byte selects the behaviour of `play`: 2 reverts.
+      [moveOf({ move: Uint8Array.of(2) }), RulesRefused],
+      [moveOf(), Applied],
+    ]);
+  });
+
+  it("takes both stakes, and pays by the outcome less the rake, the rounding to the last", async () => {
+    const scene = await Scene.open();
+    await scene.start(scripted("finish", "nothing", [3_333, 6_667]), { stake: 101n });
+    expect(scene.amounts()).to.deep.equal([899n, 899n]);
+    scene.time += 5n;
+    await scene.apply(settleOf());
+    // Of 202, 5 % are 10 (10.1); of 192, 33.33 % are 63 (63.99).
+    expect([...scene.amounts(), scene.leaf(GAME, "Game").fees]).to.deep.equal([899n + 63n, 899n + 129n, 10n]);
+    expect(scene.leaf(NEXT, "FinishedSession").endsBy).to.equal(scene.time);
+  });
+
+  it("settles what is over, gives stakes back where the rules fail, and collects a game's fees once", async () => {
+    const scene = await Scene.open();
+    const running = await scene.start();
+    expect(await scene.do(settleOf(running))).to.equal(RulesRefused);
+    await scene.apply(settleOf(await scene.start(scripted("finish", "nothing", [10_000, 0]))));
+    await scene.apply(settleOf(await scene.start(scripted("malformed", "nothing", [10_000, 0]))));
+    expect(scene.amounts()).to.deep.equal([FUNDS - 10n, FUNDS - 200n]);
+    await scene.expectAll([
+      ...[0, running].map((leaf) => [{ kind: "CollectFees", leaf }, WrongLeaf] as const),
+      [{ kind: "CollectFees", leaf: GAME }, Applied],
+      [{ kind: "CollectFees", leaf: GAME }, WrongAmount],
+    ]);
+    expect(scene.leaf(scene.ledger.nextLeaf - 1, "FeeExit")).to.include({ gameId: 1n, asset: 0, amount: 10n });
+  });
+
+  it("lets the rules decide about a missed deadline, once it has passed by the queue's clock", async () => {
+    const scene = await Scene.open();
+    await scene.start(scripted("nothing", "finish", [10_000, 0]));
+    scene.time = DEADLINE + 1n;
+    expect(await scene.run([scene.signed(timeOutOf(GAME)), scene.signed(timeOutOf())], { lag: 1n })).to.deep.equal([
+      WrongLeaf,
+      WrongTime,
+    ]);
+    await scene.apply(timeOutOf());
+    expect(scene.leaf(NEXT, "Session").deadline).to.equal(scene.time + BigInt(MOVE_SECONDS));
+    await scene.apply(settleOf());
+    expect(scene.amounts()).to.deep.equal(WON);
+  });
+
+  it("ends no session by a time-out before the queue is consumed", async () => {
+    const scene = await Scene.open();
+    await scene.start();
+    scene.time = DEADLINE + 1n;
+    const [timeOut, entries] = [scene.signed(timeOutOf()), [depositOf(BOB, { balance: 4, amount: 1n })]];
+    expect(await scene.run([timeOut], { entries, wanted: 0 })).to.deep.equal([WrongTime]);
+    expect(await scene.run([timeOut], { wanted: 1 })).to.deep.equal([Applied, Applied]);
+    expect(scene.amounts()).to.deep.equal([FUNDS, FUNDS + 1n]);
+  });
+
+  it("pays by a time-out what is over and was not settled, however late", async () => {
+    const scene = await Scene.open();
+    for (const seconds of [MOVE_SECONDS, LIFE_SECONDS]) {
+      const session = await scene.start(scripted("finish", "revert", [10_000, 0]));
+      scene.time += BigInt(seconds) + 1n;
+      await scene.apply(timeOutOf(session));
+      expect(scene.ledger.committedLeaf(session)?.kind).to.equal("FinishedSession");
+    }
+    expect(scene.amounts()).to.deep.equal([FUNDS + 180n, FUNDS - 200n]);
+  });
+
+  it("gives stakes back by a time-out where the rules fail, refuse, or change nothing", async () => {
+    const scene = await Scene.open();
+    for (const state of [
+      scripted("revert", "change", [10_000, 0]),
+      scripted("nothing", "revert", [10_000, 0]),
+      NOTHING,
+    ]) {
+      const session = await scene.start(state);
+      scene.time += BigInt(MOVE_SECONDS) + 1n;
+      await scene.apply(timeOutOf(session));
+      expect([scene.ledger.committedLeaf(session), ...scene.amounts()]).to.deep.equal([undefined, ...BACK]);
+    }
+  });
+
+  it("begins no turn from the end of a session's life on, and then pays its outcome or gives the stakes back", async () => {
+    const scene = await Scene.open();
+    for (const [over, expected] of [
+      ["nothing", BACK],
+      ["finish", WON],
+    ] as const) {
+      const session = await scene.start();
+      scene.edit(session, { endsBy: scene.time + 10n });
+      scene.time += 9n;
+      await scene.apply(moveOf({ session }));
+      scene.time += 1n;
+      await scene.expectAll([
+        [timeOutOf(session), WrongTime],
+        [moveOf({ session, move: getBytes(scripted(over, "finish", [10_000, 0])) }), Applied],
+        [moveOf({ session }), WrongTime],
+        [timeOutOf(session), Applied],
+      ]);
+      expect(scene.amounts()).to.deep.equal(expected);
+    }
+  });
+
+  it("lets the rules judge a move that was missed before the end of a life", async () => {
+    const scene = await Scene.open();
+    await scene.start(scripted("nothing", "finish", [10_000, 0]));
+    scene.edit(NEXT, { endsBy: TIME + 1n });
+    scene.time = DEADLINE + 1n;
+    await scene.apply(timeOutOf(), timeOutOf());
+    expect(scene.amounts()).to.deep.equal(WON);
+  });
+
+  it("takes nothing from a session's life for the time that forced moves wait, and adds none twice", async () => {
+    const scene = await Scene.open();
+    await scene.start();
+    const entry = scene.forced(moveOf(), TIME + 10n);
+    scene.time += 80_010n;
+    expect(await scene.consume(entry, entry)).to.deep.equal([Applied, Applied]);
+    expect(scene.leaf(NEXT, "Session").endsBy).to.equal(TIME + BigInt(LIFE_SECONDS) + 80_000n);
+  });
+});

@@ -1,0 +1,148 @@
+import { expect } from "chai";
+import { ZeroAddress, hexlify, keccak256, type SigningKey } from "ethers";
+import { encodeLeaf, type LeafOf } from "../../../../protocol/layer2/ledger/leaves";
+import type { Transaction } from "../../../../protocol/layer2/transactions/transactions";
+import type { OperatorMock } from "../../../../typechain-types";
+import { deploy } from "../../../support/contracts/crosschain";
+import {
+  BNB_ASSET,
+  Bank,
+  GOLD_ASSET,
+  bytesOf,
+  deployVault,
+  load,
+  somebody,
+  withdraw,
+} from "../../../support/layer2/vault";
+
+const [alice, bob] = [somebody(0), somebody(1)];
+const [AMOUNT, FEE] = [100n, 3n];
+const value = AMOUNT - FEE;
+const toBob = (from: number) => withdraw(from, AMOUNT, bytesOf(bob.address), FEE);
+
+/** The exit that `toBob(2)` makes at nonce 0, as a payer knows it before any batch. */
+const exitOf = (change: Partial<LeafOf<"Exit">> = {}): string => {
+  const parties = { owner: bytesOf(alice.address), receiver: bytesOf(bob.address), account: 1, nonce: 0n };
+  return hexlify(encodeLeaf({ kind: "Exit", ...parties, asset: BNB_ASSET, amount: AMOUNT, fee: FEE, ...change }));
+};
+
+/** Alice has BNB in leaf 2 of account 1, and gold in leaf 4 of account 3. */
+async function funded() {
+  const fixture = await deployVault();
+  const bankOf = new Bank(fixture);
+  await bankOf.deposit(BNB_ASSET, 1_000n, alice.address);
+  await bankOf.deposit(GOLD_ASSET, 1_000n, alice.address);
+  await bankOf.post();
+  return { ...fixture, bankOf, paying: fixture.bank.connect(fixture.payer) };
+}
+
+type Signed = readonly [SigningKey, Transaction, bigint];
+
+/** Posts withdrawals, and waits until they are final. */
+async function final(bankOf: Bank, ...transactions: Signed[]) {
+  const { batch } = await bankOf.post(...transactions);
+  await bankOf.finalize();
+  return batch;
+}
+
+describe("RollupVault: advances", () => {
+  it("pay the receiver at once, less the fee, and the payer everything once the exit is final", async () => {
+    const { bank, bankOf, paying, payer } = await load(funded);
+    const hash = keccak256(exitOf());
+    const sent = paying.advanceExit(exitOf(), { value });
+    await expect(sent).to.emit(bank, "ExitAdvanced").withArgs(hash, payer, bob.address, value);
+    await expect(sent).to.changeEtherBalances([payer, bob.address, bank], [-value, value, 0]);
+    expect(await bank.advanceOf(hash)).to.deep.equal([await payer.getAddress(), false]);
+    const claim = bank.claimExit(await final(bankOf, [alice.key, toBob(2), 0n]), bankOf.proof(5));
+    await expect(claim).to.changeEtherBalances([payer, bob.address, bank], [AMOUNT, 0, -AMOUNT]);
+    expect(await bank.advanceOf(hash)).to.deep.equal([await payer.getAddress(), true]);
+  });
+
+  it("do so in a token, which must arrive whole", async () => {
+    const { bank, bankOf, paying, payer, games } = await load(funded);
+    const exit = exitOf({ asset: GOLD_ASSET, account: 3 });
+    await games.gold.setFee(5_000);
+    await expect(paying.advanceExit(exit)).to.be.revertedWithCustomError(bank, "WrongAmountReceived");
+    await games.gold.setFee(0);
+    const parties = [payer, bob.address, bank];
+    await expect(paying.advanceExit(exit)).to.changeTokenBalances(games.gold, parties, [-value, value, 0]);
+    const claim = bank.claimExit(await final(bankOf, [alice.key, toBob(4), 0n]), bankOf.proof(5));
+    await expect(claim).to.changeTokenBalances(games.gold, parties, [AMOUNT, 0, -AMOUNT]);
+  });
+
+  it("are repaid once, also if a rollback gives the exit another leaf, and not by an equal later exit", async () => {
+    const { bank, bankOf, paying, payer } = await load(funded);
+    await paying.advanceExit(exitOf(), { value });
+    await bankOf.lieAndProve(bankOf.body([alice.key, toBob(2), 0n]));
+    const batch = await final(bankOf, [alice.key, toBob(4), 0n], [alice.key, toBob(2), 0n], [alice.key, toBob(2), 1n]);
+    await expect(bank.claimExit(batch, bankOf.proof(6))).to.changeEtherBalances([payer, bob.address], [AMOUNT, 0]);
+    await expect(bank.claimExit(batch, bankOf.proof(6))).to.be.revertedWithCustomError(bank, "LeafClaimed");
+    await expect(bank.claimExit(batch, bankOf.proof(7))).to.changeEtherBalances([payer, bob.address], [0, AMOUNT]);
+  });
+
+  it("are the payer's loss alone if the exit never becomes final", async () => {
+    const { bank, bankOf, paying } = await load(funded);
+    await expect(paying.advanceExit(exitOf(), { value })).to.changeEtherBalance(bank, 0);
+    await bankOf.lieAndProve(bankOf.body([alice.key, toBob(2), 0n]));
+    const escaping = bank.escape(await bankOf.freeze(), bankOf.proof(2), bankOf.proof(1));
+    await expect(escaping).to.changeEtherBalance(alice.address, 1_000);
+    expect(await bank.heldOf(BNB_ASSET)).to.equal(0);
+  });
+
+  it("neither block nor take an exit if any of its terms differs", async () => {
+    const { bank, bankOf, paying, payer, stranger } = await load(funded);
+    const thief = bytesOf(await payer.getAddress());
+    for (const [change, paid] of [
+      [{ amount: FEE + 1n }, 1n],
+      [{ fee: AMOUNT - 1n }, 1n],
+      [{ fee: AMOUNT + 1n }, 0n],
+      [{ receiver: thief }, value],
+      [{ owner: thief }, value],
+      [{ asset: GOLD_ASSET }, 0n],
+      [{ account: 3 }, value],
+      [{ nonce: 1n }, value],
+    ] as const) {
+      await paying.advanceExit(exitOf(change), { value: paid });
+    }
+    await bank.connect(stranger).advanceExit(exitOf(), { value });
+    const claim = bank.claimExit(await final(bankOf, [alice.key, toBob(2), 0n]), bankOf.proof(5));
+    await expect(claim).to.changeEtherBalances([payer, stranger], [0, AMOUNT]);
+  });
+
+  it("revert for another value, for bytes of no exit, and for an unknown asset", async () => {
+    const { bank, paying } = await load(funded);
+    for (const [exit, paid, required] of [
+      [exitOf(), value - 1n, value],
+      [exitOf(), value + 1n, value],
+      [exitOf({ asset: GOLD_ASSET }), 1n, 0n],
+    ] as const) {
+      await expect(paying.advanceExit(exit, { value: paid }))
+        .to.be.revertedWithCustomError(bank, "WrongAdvance")
+        .withArgs(paid, required);
+    }
+    for (const bytes of ["0x", `${exitOf()}00`, exitOf().slice(0, -2), `0x08${exitOf().slice(4)}`]) {
+      await expect(paying.advanceExit(bytes, { value })).to.be.revertedWithCustomError(bank, "NotAnExit");
+    }
+    await expect(paying.advanceExit(exitOf({ asset: 9 }))).to.be.revertedWithCustomError(bank, "AssetNotListed");
+  });
+
+  it("revert for an exit that is advanced or claimed", async () => {
+    const { bank, bankOf, paying } = await load(funded);
+    await bank.claimExit(await final(bankOf, [alice.key, toBob(2), 0n]), bankOf.proof(5));
+    await bank.advanceExit(exitOf({ nonce: 1n }), { value });
+    for (const exit of [exitOf(), exitOf({ nonce: 1n })]) {
+      await expect(paying.advanceExit(exit, { value }))
+        .to.be.revertedWithCustomError(bank, "ExitPaid")
+        .withArgs(keccak256(exit));
+    }
+  });
+
+  it("wait for a receiver that refuses", async () => {
+    const { bank, paying } = await load(funded);
+    const contract = await deploy<OperatorMock>("OperatorMock");
+    await contract.setRefuses(true);
+    const sent = paying.advanceExit(exitOf({ receiver: bytesOf(await contract.getAddress()) }), { value });
+    await expect(sent).to.changeEtherBalance(bank, value);
+    expect(await bank.owed(contract, ZeroAddress)).to.equal(value);
+  });
+});

@@ -1,0 +1,30 @@
+import { expect } from "chai";
+import { HOUR, PARAMS } from "../../../support/layer2/rollup";
+import { until } from "../../../support/scenes/operators";
+import { Layer1Process, PATIENCE_MS, leafOf } from "./support";
+
+describe("a sequencer that starts long after the deployment", function () {
+  this.timeout(2 * PATIENCE_MS);
+  let layer1: Layer1Process;
+
+  before(async () => (layer1 = await Layer1Process.start(0, 0n)));
+  after(() => layer1?.stop());
+
+  it("finds layer 2 alive beside a challenger, and opens it for deposits", async () => {
+    const { fixture, layer2, keys } = layer1;
+    await layer1.pass(PARAMS.openSeconds + PARAMS.challengeSeconds + HOUR);
+    const challenger = await layer1.observer(keys.other);
+    await until(
+      () => challenger.runner.node?.isCurrent === true,
+      () => "the challenger has not polled",
+      PATIENCE_MS,
+    );
+
+    const sequencer = await layer1.sequencer({ name: "late", key: keys.sequencer, ageMs: 50 });
+    await until(async () => (await fixture.rollup.head()).number > 0n, sequencer.said, PATIENCE_MS);
+    await layer2.deposit(0, 1_000n);
+    await challenger.sees(leafOf.balance(0), "Balance", ({ amount }) => amount === 1_000n);
+    expect(challenger.events.filter(({ kind }) => kind === "freeze_sent")).to.deep.equal([]);
+    expect((await fixture.rollup.head()).frozen).to.equal(false);
+  });
+});

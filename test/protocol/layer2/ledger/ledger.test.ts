@@ -1,0 +1,53 @@
+import { expect } from "chai";
+import { hexlify } from "ethers";
+import type { Entry } from "../../../../protocol/layer2/transactions/entries";
+import { Ledger } from "../../../../protocol/layer2/ledger/ledger";
+import type { Transaction } from "../../../../protocol/layer2/transactions/transactions";
+import { rootOf } from "../../../../protocol/layer2/ledger/tree";
+import { TIME, crypto, player, run, segmentOf, sign } from "../../../support/layer2/ledger";
+
+const alice = player(0);
+const bob = player(1);
+
+const depositFor = (to: Uint8Array, amount: bigint, asset = 0, balance = 0): Entry => {
+  return { kind: "Deposit", queuedAt: TIME - 100n, to, balance, asset, amount };
+};
+
+/** A ledger in which Alice has 1,000 in balance 2 of account 1, and Bob 50 in balance 4 of account 3. */
+function funded(): Ledger {
+  const ledger = new Ledger(crypto);
+  run(ledger, segmentOf(2), [depositFor(alice.address, 1_000n), depositFor(bob.address, 50n)]);
+  return ledger;
+}
+
+const amountAt = (ledger: Ledger, index: number): bigint => {
+  const leaf = ledger.leaf(index);
+  if (leaf?.kind !== "Balance") throw new Error(`leaf ${index} is no balance`);
+  return leaf.amount;
+};
+
+describe("Ledger", () => {
+  it("takes back what it committed, to the same state", () => {
+    const ledger = funded();
+    const before = hexlify(ledger.state().hash);
+    const transaction: Transaction = { kind: "TransferToNew", from: 2, to: player(2).address, amount: 10n };
+    const undo = run(ledger, segmentOf(0, [transaction, sign(alice.key, transaction, 0n, ledger)])).undo;
+    expect([ledger.nextLeaf, amountAt(ledger, 6)]).to.deep.equal([7, 10n]);
+    ledger.revert(undo);
+    expect(hexlify(ledger.state().hash)).to.equal(before);
+    expect([ledger.nextLeaf, ledger.leaf(6)]).to.deep.equal([5, undefined]);
+  });
+
+  it("gives a witness that proves what was read against the state before", () => {
+    const ledger = funded();
+    const { root } = ledger.state();
+    ledger.leaf(2);
+    ledger.leaf(4);
+    ledger.leaf(5);
+    const { leaves, siblings } = ledger.witness();
+    const hashes = leaves.map(({ bytes }) => (bytes.length === 0 ? new Uint8Array(32) : crypto.keccak256(bytes)));
+    const indices = leaves.map(({ index }) => index);
+    expect(indices).to.deep.equal([2, 4, 5]);
+    expect(hexlify(rootOf(crypto.keccak256, indices, hashes, siblings) as Uint8Array)).to.equal(hexlify(root));
+  });
+});

@@ -1,0 +1,58 @@
+import { expect } from "chai";
+import { Wallet, ZeroAddress } from "ethers";
+import fastify, { type FastifyInstance } from "fastify";
+import { LOAN_TYPES, type Loan } from "../../../../../protocol/layer2/loan";
+import { loanRoutes } from "../../../../../relayer/layer2/sequencer/api/loanRoutes";
+import { SubmissionRate } from "../../../../../relayer/layer2/sequencer/api/submissionRate";
+import { answerErrors } from "../../../../../runtime/http/httpError";
+import { DOMAIN, player } from "../../../../support/layer2/ledger";
+
+const LOAN: Loan = { borrower: `0x${"ab".repeat(20)}`, gameId: 0n, shareBps: 2_000, until: 100n };
+
+describe("the route for loans", () => {
+  const wallet = new Wallet(player(0).key);
+  const lender = wallet.address.toLowerCase();
+  let api: FastifyInstance;
+  let lent: unknown[];
+
+  beforeEach(() => {
+    [api, lent] = [fastify(), []];
+    answerErrors(api, { error: () => undefined });
+    const rate = new SubmissionRate(500, 2_000, { monotonic: () => 0 });
+    loanRoutes(api, { lend: async (...given) => void lent.push(given) }, DOMAIN, rate);
+  });
+  afterEach(() => api.close());
+
+  async function post(change: object = {}, domain = DOMAIN) {
+    const signature = await wallet.signTypedData(domain, LOAN_TYPES, LOAN);
+    const payload = { ...LOAN, gameId: "0", until: "100", signature, ...change };
+    return api.inject({ method: "POST", url: "/rollup/loans", payload });
+  }
+
+  it("lends for the signer of these terms on this rollup alone", async () => {
+    expect((await post()).json()).to.deep.equal({ lender });
+    expect(lent).to.deep.equal([[lender, LOAN]]);
+    for (const answer of [await post({ shareBps: 2_001 }), await post({}, { ...DOMAIN, chainId: 1n })]) {
+      expect(answer.json()).to.have.property("lender").that.does.not.equal(lender);
+    }
+  });
+
+  it("answers malformed loans with 400", async () => {
+    for (const change of [
+      { borrower: LOAN.borrower.slice(2) },
+      { borrower: ZeroAddress },
+      { gameId: "1" },
+      { shareBps: 10_001 },
+      { until: "9".repeat(20) },
+      { signature: "0x12" },
+    ]) {
+      expect((await post(change)).statusCode, JSON.stringify(change)).to.equal(400);
+    }
+    expect(lent).to.deep.equal([]);
+  });
+
+  it("takes eight at once from an address", async () => {
+    for (let i = 0; i < 8; i++) await post();
+    expect([lent.length, (await post()).statusCode]).to.deep.equal([8, 429]);
+  });
+});

@@ -1,0 +1,42 @@
+import { expect } from "chai";
+import { encodeTransaction } from "../../../../../protocol/layer2/transactions/transactions";
+import { balanceOf, player } from "../../../../support/layer2/sequencer";
+import { SequencerScene } from "../../../../support/layer2/sequencerScene";
+
+describe("a sequencer's conditions for a seat", () => {
+  let scene: SequencerScene;
+
+  beforeEach(async () => {
+    scene = await SequencerScene.open(2, { fastStakes: new Map([[0, 100n]]) }, 1_000_000);
+  });
+  afterEach(() => scene.stop());
+
+  const open = (terms: Parameters<SequencerScene["opening"]>[1]) => scene.send(0, scene.opening(0, terms));
+
+  it("limit the stake of a fast table, also of one that was forced, and not of a protected one", async () => {
+    const high = { moveSeconds: 3_599, stake: 101n };
+    const session = scene.game + 1;
+    scene.chain.enqueue({ kind: "Forced", sender: player(0).address, body: encodeTransaction(scene.opening(0, high)) });
+    await scene.reaches(session, { kind: "Session" });
+    expect(await scene.send(1, scene.joining(session, balanceOf(1)))).to.equal("STAKE_TOO_HIGH");
+    const codes = [await open(high), await open({ ...high, stake: 100n }), await open({ ...high, moveSeconds: 3_600 })];
+    expect(codes).to.deep.equal(["STAKE_TOO_HIGH", "taken", "taken"]);
+  });
+
+  it("let a table wait for 25 hours at most", async () => {
+    const startBy = scene.chain.time + 25n * 3_600n;
+    expect([await open({ startBy: startBy + 1n }), await open({ startBy })]).to.deep.equal(["WRONG_TERMS", "taken"]);
+  });
+
+  it("refuse a table whose moves cannot be reserved, until another one has ended", async () => {
+    // 1.4 % of the clock.
+    const large = { players: 8, moveSeconds: 60 };
+    const session = await scene.created(0, scene.opening(0, large));
+    expect([await open(large), await scene.send(1, scene.joining(session, balanceOf(1)), "client 0")]).to.deep.equal([
+      "TABLES_FULL",
+      "taken",
+    ]);
+    for (const who of [0, 1]) await scene.created(who, { kind: "SessionLeave", session, balance: balanceOf(who) });
+    expect(await open(large)).to.equal("taken");
+  });
+});

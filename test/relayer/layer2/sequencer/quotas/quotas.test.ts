@@ -1,0 +1,155 @@
+import { expect } from "chai";
+import { unitsOf, unitsOfGas } from "../../../../../relayer/layer2/sequencer/quotas/costs";
+import { Quotas, STAKED_CLOCK, type Payer, type Quota } from "../../../../../relayer/layer2/sequencer/quotas/quotas";
+import { DEFAULTS, tally } from "../../../../support/layer2/sequencerScene";
+import { Random } from "../../../../support/random";
+
+/** Cost of each transaction, in microseconds: a signer may send 20 at once, an address 200, and 500 are free. */
+const COST = 10_000;
+const SPONSORED = { id: 7n, quotas: [] };
+const SEAT = { key: "seat", everyMs: 30_000 };
+
+describe("quotas", () => {
+  let time: number;
+  let quotas: Quotas;
+  let strangers: number;
+
+  beforeEach(() => {
+    [time, strangers] = [0, 0];
+    quotas = new Quotas({ ...DEFAULTS.quotas, sponsored: new Set([7n, 8n]) }, { monotonic: () => time });
+  });
+
+  /** A new signer at a new address. */
+  const stranger = (more: Partial<Payer> = {}): Payer => ({
+    source: `${++strangers}`,
+    signer: `${strangers}`,
+    ...more,
+  });
+  const stake = (percent: number): Quota => [`stake ${percent}`, (STAKED_CLOCK * percent) / 100];
+
+  /** Executes a transaction; returns who has paid. */
+  function pay(payer: Payer, isApplied = true, more = 0): string {
+    const taken = quotas.take(payer, COST);
+    const payment = taken && quotas.confirm(payer, taken, COST);
+    if (payment !== undefined) quotas.settle(payment, COST, more, isApplied);
+    return payment?.by ?? "nobody";
+  }
+
+  const paidBy = (count: number, payer: () => Payer, isApplied = true): Record<string, number> =>
+    tally(Array.from({ length: count }, () => pay(payer(), isApplied)));
+
+  it("are free up to 2 % of the clock for a signer, 20 % for an address, and half for all", () => {
+    const one = stranger();
+    expect(paidBy(30, () => one)).to.deep.equal({ free: 20, nobody: 10 });
+    expect(paidBy(300, () => stranger({ source: "one place" }))).to.deep.equal({ free: 200, nobody: 100 });
+    expect(paidBy(300, stranger)).to.deep.equal({ free: 280, nobody: 20 });
+    time = 1_000;
+    expect(paidBy(30, () => one)).to.deep.equal({ free: 2, nobody: 28 });
+    expect(paidBy(300, stranger)).to.deep.equal({ free: 48, nobody: 252 });
+  });
+
+  it("give 1 % of the stake 1 % of the staked half of the clock, while nothing is free", () => {
+    const [small, large] = [stranger({ own: [stake(1)] }), stranger({ own: [stake(99)] })];
+    /** Two seconds in which all send more than they may. */
+    const flood = () => {
+      time += 2_000;
+      paidBy(600, stranger);
+      return [paidBy(600, () => large), paidBy(600, () => small)];
+    };
+    flood();
+    const expected = [
+      { stake: 99, nobody: 501 },
+      { stake: 1, nobody: 599 },
+    ];
+    for (let i = 0; i < 10; i++) expect(flood()).to.deep.equal(expected);
+  });
+
+  it("let a game's stake and then its sponsor pay for its players, within their own limits", () => {
+    paidBy(500, stranger);
+    const one = stranger({ game: SPONSORED });
+    expect(paidBy(30, () => one)).to.deep.equal({ game: 20, nobody: 10 });
+    // Two games share the operator's quarter.
+    expect(paidBy(200, () => stranger({ game: { id: 7n, quotas: [stake(10)] } }))).to.include({ game: 50 + 105 });
+    expect(paidBy(200, () => stranger({ game: { id: 8n, quotas: [] } }))).to.include({ game: 125 });
+    expect(pay(stranger({ game: { id: 9n, quotas: [] } }))).to.equal("nobody");
+  });
+
+  it("charge a refused transaction to its signer and its address, and to nothing that is shared", () => {
+    const game = { id: 7n, quotas: [stake(1)] };
+    for (const more of [{}, { game }, { own: [stake(2)] }]) paidBy(1_000, () => stranger(more), false);
+    const [one, staker] = [stranger({ game }), stranger({ own: [stake(2)] })];
+    expect(paidBy(100, () => one, false)).to.deep.equal({ game: 20, nobody: 80 });
+    expect(paidBy(100, () => staker, false)).to.deep.equal({ stake: 41, nobody: 59 });
+    expect(paidBy(600, stranger)).to.include({ free: 500 });
+    expect(paidBy(200, () => stranger({ game, own: [stake(2)] }))).to.include({ stake: 10, game: 5 + 125 });
+  });
+
+  it("are not free while posting has used more than its daily gas", () => {
+    quotas.posted(BigInt(DEFAULTS.quotas.dailyGas));
+    expect(pay(stranger())).to.equal("free");
+    quotas.posted(BigInt(DEFAULTS.quotas.dailyGas / 100));
+    const payers = [{}, { own: [stake(1)] }, { game: SPONSORED }, { seat: SEAT }];
+    expect(payers.map((more) => pay(stranger(more)))).to.deep.equal(["nobody", "stake", "game", "seat"]);
+    time = 863_999;
+    expect(pay(stranger())).to.equal("nobody");
+    time = 864_000;
+    expect(pay(stranger())).to.equal("free");
+  });
+
+  it("take nothing more until what a transaction has cost is paid off", () => {
+    const one = stranger();
+    pay(one, true, 290_000);
+    time = 5_000;
+    expect(pay(one)).to.equal("nobody");
+    time = 5_001;
+    expect(pay(one)).to.equal("free");
+  });
+
+  for (const [name, more, first] of [
+    ["a small stake", { own: [stake(0.001)] }, "stake"],
+    ["a developer's small stake", { game: { id: 9n, quotas: [stake(0.001)] } }, "game"],
+    ["nobody", {}, "free"],
+  ] as const) {
+    it(`find the next payer for waiting transactions that ${name} was to pay, as long as there is one`, () => {
+      const waiting = Array.from({ length: 600 }, () => stranger(more)).map((payer) => ({
+        payer,
+        taken: quotas.take(payer, COST)!,
+      }));
+      const paid = waiting.map(({ payer, taken }) => {
+        const payment = quotas.confirm(payer, taken, COST);
+        if (payment !== undefined) quotas.settle(payment, COST, 0, true);
+        return payment?.by ?? "nobody";
+      });
+      expect([paid[0], tally(paid.slice(1))]).to.deep.equal([first, { free: 499, nobody: 100 }]);
+    });
+  }
+
+  it("give a seat its move each half turn, whatever anyone sends, also from its address and its account", () => {
+    const mine = { source: "here", signer: "me", game: SPONSORED };
+    for (let seed = 0; seed < 20; seed++) {
+      const random = new Random(seed);
+      time += SEAT.everyMs;
+      for (let i = 0; i < 300; i++) {
+        const more = random.pick<Partial<Payer>>([
+          {},
+          mine,
+          { source: "here" },
+          { game: SPONSORED },
+          { own: [stake(50)] },
+        ]);
+        const seat = random.pick([undefined, { ...SEAT, key: `${random.below(50)}` }]);
+        pay(stranger({ ...more, seat }), random.below(2) === 0, random.below(100_000));
+        if (random.below(50) === 0) quotas.posted(10n ** 10n);
+      }
+      expect(pay({ ...mine, seat: SEAT }), `seed ${seed}`).to.equal("seat");
+      expect(pay({ ...mine, seat: SEAT }), `seed ${seed}`).to.equal("nobody");
+    }
+  });
+
+  it("count a transaction by the time that it takes the executing thread", () => {
+    expect(unitsOf("Transfer")).to.equal(1);
+    expect(unitsOf("SessionMove")).to.be.closeTo(2.32, 0.01);
+    // A transfer is a sixteenth of 1,750 µs, and 20 million gas are a second.
+    expect(unitsOfGas(1_000_000n)).to.be.closeTo(50_000 / (1_750 / 16), 0.01);
+  });
+});

@@ -1,0 +1,90 @@
+import { expect } from "chai";
+import { readdirSync } from "node:fs";
+import { ZeroAddress, toBeHex } from "ethers";
+import type { Loan } from "../../../../../protocol/layer2/loan";
+import { Quotas, type Quota } from "../../../../../relayer/layer2/sequencer/quotas/quotas";
+import { Shares } from "../../../../../relayer/layer2/sequencer/quotas/shares";
+import type { HttpError } from "../../../../../runtime/http/httpError";
+import { newDirectory } from "../../../../support/layer2/sequencer";
+import { DEFAULTS } from "../../../../support/layer2/sequencerScene";
+
+/** An owner has as many thousandths of all stakes as its address says. */
+const staker = (thousandths: number): string => toBeHex(thousandths, 20);
+const shareOf = (owner: string): number => Number(owner) / 1_000;
+const [LENDER, BORROWER, DEVELOPER] = [staker(10), staker(0), staker(2)];
+const rates = (quotas: readonly Quota[]): readonly number[] => quotas.map(([, perSecond]) => Math.round(perSecond));
+
+describe("shares of stakers", () => {
+  let seconds: number;
+  let directory: string;
+  let shares: Shares;
+
+  async function load(): Promise<void> {
+    const stakes = { shareOf, readShare: async (owner: string) => shareOf(owner), developerOf: () => DEVELOPER };
+    shares = new Shares(directory, stakes, { now: () => 1_000 * seconds });
+    await shares.load();
+  }
+
+  beforeEach(() => {
+    [seconds, directory] = [0, newDirectory()];
+    return load();
+  });
+
+  const lend = (terms: Partial<Loan> = {}, lender = LENDER): Promise<string> =>
+    shares.lend(lender, { borrower: BORROWER, gameId: 0n, shareBps: 2_000, until: 100n, ...terms }).then(
+      () => "taken",
+      (error: HttpError) => error.code,
+    );
+
+  const all = () => [shares.ofOwner(LENDER), shares.ofOwner(BORROWER), shares.ofGame(7n)].map(rates);
+
+  it("are lent to an owner or a game until the loan's end, once for each statement, also across a restart", async () => {
+    expect(all()).to.deep.equal([[5_000], [], [1_000]]);
+    const toGame = { borrower: ZeroAddress, gameId: 7n, shareBps: 5_000, until: 200n };
+    expect(await Promise.all([lend(), lend(), lend(toGame)])).to.deep.equal(["taken", "taken", "taken"]);
+    seconds = 99;
+    expect(all()).to.deep.equal([[1_500], [1_000], [2_500, 1_000]]);
+    await load();
+    expect(all()).to.deep.equal([[1_500], [1_000], [2_500, 1_000]]);
+    seconds = 100;
+    expect(all()).to.deep.equal([[2_500], [], [2_500, 1_000]]);
+    await lend({ until: 300n });
+    expect(readdirSync(directory)).to.have.length(2);
+  });
+
+  it("are not lent without a stake, into the past, beyond a year, or more than once", async () => {
+    const refusals = [await lend({}, BORROWER), await lend({ until: 0n }), await lend({ until: 366n * 86_400n + 1n })];
+    expect(await lend()).to.equal("taken");
+    expect([...refusals, await lend({ shareBps: 8_001 })]).to.deep.equal(Array(4).fill("LOAN_REFUSED"));
+    expect(await lend({ shareBps: 8_000 })).to.equal("taken");
+    expect(all()[0]).to.deep.equal([]);
+  });
+
+  it("are lent in 16 loans at most, and a borrower keeps its 16 largest", async () => {
+    for (let shareBps = 101; shareBps <= 116; shareBps++) await lend({ shareBps });
+    expect(await lend({ borrower: DEVELOPER, shareBps: 1 })).to.equal("LOAN_REFUSED");
+    expect([await lend({ shareBps: 1 }, DEVELOPER), await lend({}, DEVELOPER)]).to.deep.equal([
+      "LOAN_REFUSED",
+      "taken",
+    ]);
+    await load();
+    expect(rates(shares.ofOwner(BORROWER)))
+      .to.have.length(16)
+      .and.include(200);
+    expect(Math.min(...shares.ofOwner(BORROWER).map(([, perSecond]) => perSecond))).to.equal(51);
+  });
+
+  it("do not grow by a new loan each second", async () => {
+    const quotas = new Quotas(DEFAULTS.quotas, { monotonic: () => 1_000 * seconds });
+    let used = 0;
+    for (; seconds <= 20; seconds++) {
+      await lend({ shareBps: 10_000, until: BigInt(seconds + 1) });
+      const payer = { source: "here", own: shares.ofOwner(BORROWER) };
+      for (let paid = quotas.take(payer, 1_000); paid?.by === "stake"; paid = quotas.take(payer, 1_000)) {
+        quotas.settle(paid, 1_000, 0, true);
+        used += 1_000;
+      }
+    }
+    expect(used).to.equal(5_000 * (10 + 20));
+  });
+});

@@ -1,0 +1,178 @@
+import { setTimeout as delay } from "node:timers/promises";
+import { Wallet, getBytes, parseEther } from "ethers";
+import { ACCOUNTS, type LocalNetwork } from "../../../devnet/network";
+import { until } from "../../../devnet/site/passTime";
+import { encodeTransaction } from "../../../protocol/layer2/transactions/transactions";
+import { MIN_MOVES_IN_LIFE, MIN_MOVE_SECONDS } from "../../../protocol/layer2/transition/seats";
+import { ticTacToe } from "../../../sdk/games/ticTacToe";
+import { LedgerAccount } from "../../../sdk/layer2/ledgerAccount";
+import { walletSigner, type LedgerSigner } from "../../../sdk/layer2/ledgerSigner";
+import { ASSET, RollupClient } from "../../../sdk/layer2/rollupClient";
+import { SequencerApi, type LedgerSession } from "../../../sdk/layer2/sequencerApi";
+import type { GameTerms } from "../../../sdk/layer2/terms";
+import type { Actor } from "./actor";
+import { forcing } from "./flooder";
+
+interface Duelist {
+  readonly signer: LedgerSigner;
+  readonly account: number;
+  readonly balance: number;
+}
+
+interface Pair {
+  /** Asks from the pair's own network address. */
+  readonly api: SequencerApi;
+  readonly players: readonly [Duelist, Duelist];
+  /** True: a player forces a move that the sequencer has not taken. False: it only tries again. */
+  readonly forces: boolean;
+  /** Their table as it was last seen. */
+  table: LedgerSession | undefined;
+  /** Unix second from which they force again. */
+  forceAt: number;
+}
+
+const PAIRS = 4;
+/** Cells in the order in which both players take them; nobody wins. */
+const DRAW = [0, 1, 2, 4, 3, 5, 7, 6, 8];
+const TERMS = {
+  ...{ stake: parseEther("0.001"), players: 2, setup: new Uint8Array() },
+  ...{ moveSeconds: MIN_MOVE_SECONDS, lifeSeconds: MIN_MOVES_IN_LIFE * MIN_MOVE_SECONDS },
+};
+const FUNDS = parseEther("1");
+const START_SECONDS = 3_600;
+/** Time that a player takes for a move, so that an outage finds running tables. */
+const THINK_SECONDS = 5;
+const FORCE_SECONDS = 10;
+const PACE_MS = 1_000;
+/** Time limit for the last tables after the end. */
+const FINISH_MS = 300_000;
+
+const now = (): number => Math.floor(Date.now() / 1_000);
+
+/**
+ * Pairs that play for a draw at the fastest tables. Each player moves within seconds if it can, and claims a time-out,
+ * from the sequencer and by force, as soon as its opponent's deadline has passed. So any lost game is a fault.
+ */
+export class Duelists {
+  /** Leaves of their tables. */
+  readonly tables = new Set<number>();
+  /** Deadlines that passed before a move was seen, by table. */
+  private readonly missed = new Set<string>();
+  private readonly forced = { moves: 0, timeOuts: 0 };
+
+  private constructor(
+    private readonly pairs: readonly Pair[],
+    private readonly game: GameTerms,
+    private readonly forcer: Actor,
+    private readonly rollup: string,
+  ) {}
+
+  /** Deposits for all players. @param game Tic-tac-toe in BNB. */
+  static async start({ home, sequencer }: LocalNetwork, game: GameTerms, forcer: Actor): Promise<Duelists> {
+    const { rollup: contracts } = home.deployment;
+    if (contracts === undefined || sequencer === undefined) throw new Error("the local network has no layer 2");
+    const venue = { chainId: BigInt(home.node.chainId), rollup: await contracts.rollup.getAddress() };
+    const client = new RollupClient({ ...venue, vault: await contracts.vault.getAddress() }, home.provider);
+    const wallets = Array.from({ length: 2 * PAIRS }, () => Wallet.createRandom());
+    for (const { address } of wallets) await client.deposit(home.account(ACCOUNTS.alice), ASSET.BNB, FUNDS, address);
+    const direct = new SequencerApi(sequencer.url, fetch);
+    const players: Duelist[] = [];
+    for (const wallet of wallets) {
+      const signer = await walletSigner(wallet, venue);
+      await until("a duelist's deposit", async () => {
+        const [balance] = (await direct.accountsOf(wallet.address.toLowerCase()))[0]?.balances ?? [];
+        if (balance !== undefined) players.push({ signer, account: balance.account, balance: balance.index });
+        return balance !== undefined;
+      });
+    }
+    const pairs = Array.from({ length: PAIRS }, (_, number): Pair => {
+      const api = new SequencerApi(sequencer.url, (url, init) => {
+        return fetch(url, { ...init, headers: { ...init?.headers, "x-forwarded-for": `203.0.113.${number + 1}` } });
+      });
+      const two = players.slice(2 * number, 2 * number + 2) as [Duelist, Duelist];
+      return { api, players: two, forces: number % 2 === 0, table: undefined, forceAt: 0 };
+    });
+    return new Duelists(pairs, game, forcer, venue.rollup);
+  }
+
+  get summary(): Readonly<Record<string, number>> {
+    return { missedDeadlines: this.missed.size, forcedMoves: this.forced.moves, forcedTimeOuts: this.forced.timeOuts };
+  }
+
+  /** Plays until `end` aborts, and then finishes the tables. */
+  async run(end: AbortSignal, signal: AbortSignal): Promise<void> {
+    await Promise.all(this.pairs.map((pair) => this.live(pair, end, signal)));
+  }
+
+  private async live(pair: Pair, end: AbortSignal, signal: AbortSignal): Promise<void> {
+    for (let leftMs = FINISH_MS; leftMs > 0 && !signal.aborted; leftMs -= end.aborted ? PACE_MS : 0) {
+      const isDone = await this.act(pair, !end.aborted).catch(() => this.force(pair, signal));
+      if (isDone === true) return;
+      await delay(PACE_MS, undefined, { signal }).catch(() => undefined);
+    }
+  }
+
+  /** Takes the next step from the sequencer's state, which a rollback may have changed. Returns true if none is left. */
+  private async act(pair: Pair, opens: boolean): Promise<boolean> {
+    const { api, players } = pair;
+    const [index] = await api.sessionsOf(players[0].account);
+    const table = (pair.table = index === undefined ? undefined : await api.session(index));
+    const startBy = BigInt(now() + START_SECONDS);
+    if (table === undefined) {
+      if (opens) await accountOf(pair, 0).openSession(players[0].balance, { ...TERMS, game: this.game, startBy });
+      return !opens;
+    }
+    this.tables.add(table.index);
+    if (table.phase === "waiting") {
+      await accountOf(pair, 1).joinSession(table, players[1].balance, startBy);
+      return false;
+    }
+    const next = nextMove(table);
+    if (next === undefined) await accountOf(pair, 0).settle(table);
+    else if (now() >= Number(table.deadline) - TERMS.moveSeconds + THINK_SECONDS) {
+      // The opponent is faster.
+      if (this.isOverdue(table))
+        await accountOf(pair, 1 - next.player)
+          .timeOut(table)
+          .catch(() => undefined);
+      await accountOf(pair, next.player).play(table, next.player, next.move);
+    }
+    return false;
+  }
+
+  /** Goes around a sequencer that is silent or refuses. */
+  private async force(pair: Pair, signal: AbortSignal): Promise<void> {
+    const { table } = pair;
+    const next = table?.phase === "running" ? nextMove(table) : undefined;
+    if (table === undefined || next === undefined || now() < pair.forceAt) return;
+    pair.forceAt = now() + FORCE_SECONDS;
+    // Not awaited: a player goes on trying the sequencer meanwhile.
+    const send = (what: keyof typeof this.forced, transaction: Uint8Array): void => {
+      this.forcer.send(forcing(this.rollup, transaction), signal).then(
+        () => (this.forced[what] += 1),
+        () => undefined,
+      );
+    };
+    if (this.isOverdue(table)) send("timeOuts", encodeTransaction({ kind: "SessionTimeout", session: table.index }));
+    else if (pair.forces) send("moves", await accountOf(pair, next.player).signMove(table, next.player, next.move));
+  }
+
+  private isOverdue({ opening, deadline }: LedgerSession): boolean {
+    if (now() > deadline) this.missed.add(`${opening} ${deadline}`);
+    return now() > deadline;
+  }
+}
+
+/** A new client each time: it does not matter here what became of earlier signatures. */
+function accountOf({ api, players }: Pair, player: number): LedgerAccount {
+  const { account, signer } = players[player] as Duelist;
+  return new LedgerAccount(api, account, signer);
+}
+
+/** Returns the next move of the draw; undefined if the game is over. */
+function nextMove({ state }: LedgerSession): { readonly player: number; readonly move: Uint8Array } | undefined {
+  const { cells, late } = ticTacToe.read(getBytes(state));
+  const made = cells.filter((cell) => cell !== undefined).length;
+  const cell = DRAW[made];
+  return cell === undefined || late !== undefined ? undefined : { player: made % 2, move: Uint8Array.of(cell) };
+}
