@@ -1,29 +1,27 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.30;
 
-import {InteroperableAddress} from "@openzeppelin/contracts/utils/draft-InteroperableAddress.sol";
 import {DeliveryCodec} from "./DeliveryCodec.sol";
 
 /// @title ERC-7930 addresses of EVM accounts, encoded and parsed with little gas
-/// @notice Same bytes as OpenZeppelin's `InteroperableAddress.formatEvmV1` at a tenth of its gas: with a chain id of up
-/// to 48 bits the whole address fits into one word.
+/// @notice Same bytes as OpenZeppelin's `InteroperableAddress.formatEvmV1` at a tenth of its gas.
 library CompactAddress {
     using DeliveryCodec for bytes;
 
     function format(uint64 chainId, address account) internal pure returns (bytes memory encoded) {
-        if (chainId >> 48 != 0) return InteroperableAddress.formatEvmV1(chainId, account);
-        // No overflow: the reference has at most six bytes.
+        // No overflow: the reference has at most eight bytes.
         unchecked {
             uint256 length = referenceLength(chainId);
-            // Version 1, chain type 0, reference length, reference, address length, address.
-            uint256 word = (((((0x00010000 << 8) | length) << (8 * length)) | chainId) << 8) | 20;
-            word = (word << 160) | uint160(account);
+            // Version 1, chain type 0, reference length, reference, address length.
+            uint256 head = (((((0x00010000 << 8) | length) << (8 * length)) | chainId) << 8) | 20;
             assembly ("memory-safe") {
                 let size := add(26, length)
                 encoded := mload(0x40)
+                // From the end to the start: each word overwrites the unused high bytes of the one before.
+                mstore(add(encoded, size), account)
+                mstore(add(encoded, add(6, length)), head)
                 mstore(encoded, size)
-                mstore(add(encoded, 0x20), shl(sub(256, mul(8, size)), word))
-                mstore(0x40, add(encoded, 0x40))
+                mstore(0x40, add(encoded, 0x60))
             }
         }
     }
