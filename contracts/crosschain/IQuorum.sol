@@ -17,8 +17,8 @@ interface IQuorum {
     error EpochTooFar(uint64 epoch, uint64 max);
     error EpochStillValid(uint64 epoch, uint64 validUntil);
     error EpochsBegun();
-    /// @dev More than a third of a restored set must be keys of the latest set that was not restored.
-    error TooFewSignersKept(uint256 kept, uint256 setSize);
+    /// @dev A restored set has too few keys of the latest set that was not restored.
+    error TooFewSignersKept(uint256 kept, uint256 needed);
     error FloorAboveCurrent(uint64 floor, uint64 current);
     /// @dev Signed rotations arrived faster than one per `ROTATION_DELAY`.
     error RotationTooEarly(uint256 timestamp, uint256 earliest);
@@ -41,8 +41,9 @@ interface IQuorum {
     /// @notice Installs the next epoch without signatures. Only the validator registry of this chain.
     function setEpoch(Rotation calldata rotation) external;
 
-    /// @notice Installs the next epoch after the current one has expired. Role RECOVERY. More than a third of the set
-    /// must be keys of the latest set that was not restored, so the keys that the caller adds are never a quorum.
+    /// @notice Installs the next epoch after the current one has expired. Role RECOVERY. Every quorum of the new set
+    /// must contain more than a third of the latest set that was not restored: with `m` and `n` keys in them, they share
+    /// at least `⌊m/3⌋ + ⌊n/3⌋ + 1`, or it reverts with TooFewSignersKept.
     function restoreEpoch(Rotation calldata rotation) external;
 
     /// @notice Voids all epochs below `floor`, the overlap included. Role RECOVERY.

@@ -134,8 +134,9 @@ abstract contract Quorum is IQuorum {
         for (uint256 i = 0; i < size; ++i) {
             for (uint256 k = 0; k < known.length; ++k) if (rotation.signers[i] == known[k]) ++kept;
         }
-        // With more than a third of the set, the kept keys are needed for every quorum.
-        if (3 * kept <= size) revert TooFewSignersKept(kept, size);
+        // A quorum can leave out `size / 3` keys. The kept keys that remain must be more than a third of the elected set.
+        uint256 needed = size / 3 + known.length / 3 + 1;
+        if (kept < needed) revert TooFewSignersKept(kept, needed);
     }
 
     /// @dev At most two epochs are valid, so voiding the previous one voids all below.

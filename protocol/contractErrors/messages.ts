@@ -23,8 +23,8 @@ export const MESSAGE_ERRORS: ErrorCatalogue = {
   EpochNotAccepted: ["the signatures are of a set that has ended", "collect them from the current one"],
   EpochsBegun: ["the gateway has had a signer set", "its registry can be named only before that"],
   TooFewSignersKept: [
-    "the new keys would be a quorum",
-    "more than a third of the set must be keys of the last set that was not restored",
+    "a quorum of the restored set could do with a third of the last elected one, or less",
+    "keep more keys of that set, lost ones too, or add fewer",
   ],
   EpochNotNewer: ["this rotation has been made already", "nothing to do"],
   RotationTooEarly: ["the gateway rotated a short while ago", "wait until the time that the error names"],

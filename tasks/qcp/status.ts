@@ -86,7 +86,8 @@ async function lanes(
     session.say("no signer set yet: it is published once the operators have registered (qcp:rotate)");
   } else {
     session.say(`epoch ${epoch}, valid until ${timeInWords(validUntil)} (${validUntil}), ${signers.length} signers`);
-    if (validatorRegistry === undefined) session.say(`  ${signers.join(",")}`);
+    // A new gateway counts its first set as elected, so it must not start with one that RECOVERY restored.
+    if ((await validatorRegistry?.latestEpoch()) !== epoch) session.say(`  ${signers.join(",")}`);
     else {
       session.say("a further chain starts with it, by its deploy/networks/custom.yaml:");
       session.say(

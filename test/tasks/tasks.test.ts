@@ -35,7 +35,7 @@ import {
 } from "../support/scenes/deployment";
 import { startCannedEndpoint } from "../support/endpoints/cannedEndpoint";
 import { startAnvil } from "../../devnet/nodes/nodes";
-import { afresh, recordFile, refusal, run, running, type TasksFixture } from "./support";
+import { afresh, recordFile, recordingSay, refusal, run, running, type TasksFixture } from "./support";
 
 async function business(): Promise<TasksFixture> {
   const file = await recordFile();
@@ -226,6 +226,28 @@ describe("tasks", () => {
       expect(status.status).to.contain("pending");
       const [lane] = await run<readonly { sent: bigint; acknowledged: bigint }[]>(file, "qcp:status", {});
       expect([lane?.sent, lane?.acknowledged]).to.deep.equal([1n, 0n]);
+    });
+
+    it("offer a further chain no restored set to start with", async () => {
+      const { file, deployment } = await afresh(running);
+      const { gateway, accessManager } = deployment;
+      const status = async () =>
+        (await recordingSay(() => run<object>(file, "qcp:status", { quiet: false }))).lines.join();
+      expect(await status()).to.contain("GENESIS_SIGNERS");
+      await time.increase(8 * 86_400);
+      const rotation = {
+        epoch: 2n,
+        validUntil: (await time.latest()) + 86_400,
+        signers: [...(await gateway.signersOf(1n))],
+      };
+      const data = gateway.interface.encodeFunctionData("restoreEpoch", [rotation]);
+      const manager = accessManager.connect((await parts()).multisig);
+      await manager.schedule(gateway, data, 0);
+      await time.increase(61);
+      await manager.execute(gateway, data);
+      expect(await status())
+        .to.contain("epoch 2")
+        .and.not.contain("GENESIS_");
     });
 
     it("take an ERC-7930 recipient", async () => {

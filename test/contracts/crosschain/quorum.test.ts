@@ -18,7 +18,6 @@ import {
   deployGateway,
   deployGatewayWithReceiver,
   load,
-  proveQuorum,
   signBits,
   signRotation,
   signerWallets,
@@ -551,7 +550,7 @@ describe("Quorum", () => {
     it("reverts while the current set is valid, its last second included", async () => {
       const { gateway } = await load(ready);
       const validUntil = await gateway.epochValidUntil(1n);
-      const rotation = await nextRotation(2n, mixed(2, 2), { validUntil: validUntil + DAY });
+      const rotation = await nextRotation(2n, mixed(3, 1), { validUntil: validUntil + DAY });
       await time.setNextBlockTimestamp(validUntil);
       await expect(gateway.restoreEpoch(rotation))
         .to.be.revertedWithCustomError(gateway, "EpochStillValid")
@@ -570,24 +569,50 @@ describe("Quorum", () => {
         .withArgs(1n, 1n);
     });
 
-    it("accepts exactly the sets in which the added keys are no quorum", async () => {
-      const { gateway } = await load(ready);
-      await time.increase(WEEK);
-      for (const [kept, added] of [
-        [0, 4],
-        [1, 3],
-        [2, 3],
-        [2, 4],
-        [4, 0],
-        [4, 7],
-        [4, 8],
-      ] as const) {
-        const restoring = gateway.restoreEpoch.staticCall(await nextRotation(2n, mixed(kept, added)));
-        if (added < quorumOf(kept + added)) await restoring;
-        else
-          await expect(restoring)
+    it("accepts exactly the sets whose every quorum has more than a third of the elected keys", async () => {
+      for (const elected of [4, 6, 21]) {
+        const { gateway } = await deployGateway(elected);
+        await time.increase(WEEK);
+        for (const size of [4, 5, 6, 11, 20, 21]) {
+          // The fewest kept keys with which a quorum, even with all added keys in it, has enough of them.
+          let needed = 0;
+          while (3 * (quorumOf(size) - (size - needed)) <= elected) needed++;
+          const restore = async (kept: number) =>
+            gateway.restoreEpoch.staticCall(await nextRotation(2n, mixed(kept, size - kept)));
+          const tooFew = Math.min(needed - 1, size, elected);
+          await expect(restore(tooFew))
             .to.be.revertedWithCustomError(gateway, "TooFewSignersKept")
-            .withArgs(kept, kept + added);
+            .withArgs(tooFew, needed);
+          if (needed <= Math.min(size, elected)) await restore(needed);
+        }
+      }
+    });
+
+    it("lets 7 of 21 elected keys neither deliver nor rotate, however often and late it is called", async () => {
+      const { gateway, remote, target } = await deployGateway(21);
+      const restored = mixed(15, 6);
+      const held = [...addresses(signerWallets(7)), ...addresses(signerWallets(6, "added"))];
+      const bits = restored.reduce((sum, { address }, at) => sum | (BigInt(held.includes(address)) << BigInt(at)), 0n);
+      // One signature is missing: the thief repeats one of its own.
+      const signed = (digest: string) => {
+        const { signatures } = signBits(restored, bits, digest);
+        return { signers: bits, signatures: concat([signatures, dataSlice(signatures, 0, 64)]) };
+      };
+      remote.send({ recipient: held[0]! });
+      for (const epoch of [2n, 3n]) {
+        await time.increase(365n * DAY);
+        await expect(gateway.restoreEpoch(await nextRotation(epoch, mixed(2, 2))))
+          .to.be.revertedWithCustomError(gateway, "TooFewSignersKept")
+          .withArgs(2, 9);
+        await gateway.restoreEpoch(await nextRotation(epoch, restored));
+        await time.increase(5n * DAY);
+        remote.epoch = epoch;
+        const [delivery, own] = [remote.delivery(restored), await nextRotation(epoch + 1n, mixed(0, 4))];
+        const { signers, signatures } = signed(rotationDigest(own, target));
+        const forged = encodeDelivery({ ...delivery, ...signed(headerDigest(delivery.header, target)) });
+        for (const attempt of [() => gateway.rotate(own, signers, signatures), () => gateway.deliver(forged)]) {
+          await expect(attempt()).to.be.revertedWithCustomError(gateway, "WrongSignatureCount").withArgs(13, 14);
+        }
       }
     });
 
@@ -598,19 +623,19 @@ describe("Quorum", () => {
         const signers = [0, 1, 2, 3].map((index) => toBeHex(BigInt(address) + BigInt(index - place), 20));
         await expect(gateway.restoreEpoch(await nextRotation(2n, [], { signers })))
           .to.be.revertedWithCustomError(gateway, "TooFewSignersKept")
-          .withArgs(1, 4);
+          .withArgs(1, 3);
       }
     });
 
     it("does not count the keys that an earlier restoration added", async () => {
       const { gateway } = await load(ready);
       await time.increase(WEEK);
-      await gateway.restoreEpoch(await nextRotation(2n, mixed(2, 3)));
+      await gateway.restoreEpoch(await nextRotation(2n, mixed(4, 4)));
       expect(readElectedEpoch(BigInt(await ethers.provider.getStorage(gateway, QUORUM_SLOT)))).to.equal(1n);
       await time.increase(WEEK);
       await expect(gateway.restoreEpoch(await nextRotation(3n, mixed(0, 4))))
         .to.be.revertedWithCustomError(gateway, "TooFewSignersKept")
-        .withArgs(0, 4);
+        .withArgs(0, 3);
     });
 
     it("does not count the keys that a rotation replaced", async () => {
@@ -620,14 +645,14 @@ describe("Quorum", () => {
       await time.increase(WEEK);
       await expect(gateway.restoreEpoch(await nextRotation(3n, fixture.wallets)))
         .to.be.revertedWithCustomError(gateway, "TooFewSignersKept")
-        .withArgs(0, 4);
+        .withArgs(0, 3);
       await gateway.restoreEpoch(await nextRotation(3n, wallets));
     });
 
     it("brings a dead lane back, without a quorum of the old set", async () => {
       const { gateway, wallets, remote, target } = await load(ready);
       await time.increaseTo((await gateway.epochValidUntil(1n)) + 1n);
-      const restored = mixed(2, 2);
+      const restored = mixed(3, 1);
       await gateway.restoreEpoch(await nextRotation(2n, restored));
       await expect(gateway.deliver(encodeDelivery(remote.delivery(wallets)))).to.be.revertedWithCustomError(
         gateway,
@@ -635,8 +660,9 @@ describe("Quorum", () => {
       );
       remote.epoch = 2n;
       const delivery = remote.delivery(restored);
-      expect(delivery.signatures).to.equal(proveQuorum(restored, headerDigest(delivery.header, target)).signatures);
-      await gateway.deliver(encodeDelivery(delivery));
+      const lost = restored.findIndex(({ address }) => addresses(wallets).includes(address));
+      const proof = signBits(restored, lowest(4) ^ (1n << BigInt(lost)), headerDigest(delivery.header, target));
+      await expect(gateway.deliver(encodeDelivery({ ...delivery, ...proof }))).to.emit(gateway, "BatchDelivered");
     });
   });
 

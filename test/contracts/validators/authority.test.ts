@@ -85,7 +85,7 @@ describe("An account with every role", () => {
     const { gateway } = await loadFixture(wired);
     await expect(gateway.restoreEpoch(await ownSet()))
       .to.be.revertedWithCustomError(gateway, "TooFewSignersKept")
-      .withArgs(0, 4);
+      .withArgs(0, 2);
   });
 
   it("stops no publication, no proof and no exit by closing the contracts", async () => {

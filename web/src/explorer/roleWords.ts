@@ -5,7 +5,8 @@ export const ROLE_WORDS: Readonly<Record<string, string>> = {
   GUARDIAN: "Can stop a lane, a validator or new sessions of a game, and cancel what other roles have scheduled.",
   PAUSER: "Can stop all lanes. Tokens on their way then wait.",
   PARAMETERS: "Can change fees, shares of revenue and the weight of new pledges, and halt moves on layer 2 for a time.",
-  RECOVERY: "Can resume a lane, and name new signers once a set has ended. Signers of its choice could forge messages.",
+  RECOVERY:
+    "Can resume a lane, and name new signers once a set has ended. With over a third of the old signers it could then forge messages.",
   CERTIFIER: "Can allow somebody to create tokens.",
   TREASURER: "Can spend the ecosystem’s and the airdrop’s COS, and change future releases.",
   CREDITOR: "Divides a game’s revenue. Only contracts should have it.",
