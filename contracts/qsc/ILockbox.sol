@@ -26,8 +26,9 @@ struct LockboxLink {
 
 /// @title Lockbox: an existing ERC-20 token, locked here while its counterparts circulate on other chains
 /// @notice `constructor(IERC20 token, IOutbox gateway, LockboxRoles roles, LockboxLink[] links)`. The counterparts are
-/// QSCs, which mint what is locked here and burn what is unlocked. Tokens must move exactly: one that takes a fee, or
-/// whose balance here fell below what is locked, is refused. Tokens that are sent here directly belong to nobody.
+/// QSCs, which mint what is locked here and burn what is unlocked. Locking refuses a token that takes a fee, or whose
+/// balance here fell below what is locked. Unlocking refuses only a transfer that takes from what is locked for others, or
+/// moves nothing. Tokens that are sent here directly belong to nobody.
 interface ILockbox is IQCPExchange {
     error InvalidToken(address token);
     /// @dev The balance here changed by `moved` instead of `amount`.
@@ -37,13 +38,13 @@ interface ILockbox is IQCPExchange {
     /// @dev The counterparts burned more than was ever locked: one of them issued unbacked tokens.
     error UnlockExceedsLocked(uint256 amount, uint256 locked);
 
-    /// @notice Like `qcpExchangeUntil`, with the caller's permit instead of an approval. A permit that was already used
+    /// @notice Like `qcpExchangeWith`, with the caller's permit instead of an approval. A permit that was already used
     /// has set the allowance and does no harm.
-    /// @param deadline Unix seconds after which the exchange fails; 0: never.
     function qcpExchangeWithPermit(
         bytes calldata to,
         uint256 amount,
         uint256 deadline,
+        uint256 gasLimit,
         Permit calldata permit
     ) external payable returns (bytes32 sendId);
 

@@ -55,12 +55,15 @@ interface IQCPExchange {
     /// @return sendId The gateway's id of the message.
     function qcpExchange(bytes calldata to, uint256 amount) external payable returns (bytes32 sendId);
 
-    /// @notice Like `qcpExchange`, but fails if delivered after `deadline`, and can then be reclaimed.
-    /// @param deadline Unix seconds; 0: never.
-    function qcpExchangeUntil(
+    /// @notice Like `qcpExchange`, with a deadline or more gas. The value of the call must be `qcpFeeWith`.
+    /// @param deadline Unix seconds after which a delivery fails, so that the tokens can be reclaimed; 0: never.
+    /// @param gasLimit Gas for the release on the other chain, up to the lane's `maxGas` (GasLimitTooHigh). Less than
+    /// 250,000, the gas of `qcpExchange`, counts as 250,000. A lockbox needs more if its token's transfer is costly.
+    function qcpExchangeWith(
         bytes calldata to,
         uint256 amount,
-        uint256 deadline
+        uint256 deadline,
+        uint256 gasLimit
     ) external payable returns (bytes32 sendId);
 
     /// @notice Returns the tokens of a finally failed exchange to their holder, once. Anyone may call, also during a
@@ -69,6 +72,9 @@ interface IQCPExchange {
 
     /// @notice Current fee of an exchange with a chain, in wei; reverts with ChainNotLinked.
     function qcpFee(uint64 chainId) external view returns (uint256);
+
+    /// @notice Like `qcpFee`, for an exchange that names `gasLimit`.
+    function qcpFeeWith(uint64 chainId, uint256 gasLimit) external view returns (uint256);
 
     /// @notice Limit of a chain's releases here, the amount available now, and the pending limit, which applies from
     /// second `from` on; `from` is 0 if there is none.

@@ -38,10 +38,11 @@ contract Lockbox is ILockbox, QCPExchange {
         bytes calldata to,
         uint256 amount,
         uint256 deadline,
+        uint256 gasLimit,
         Permit calldata permit
     ) external payable returns (bytes32 sendId) {
         permit.approve(TOKEN, amount);
-        return qcpExchangeUntil(to, amount, deadline);
+        return qcpExchangeWith(to, amount, deadline, gasLimit);
     }
 
     /// @inheritdoc QCPExchange
@@ -49,7 +50,8 @@ contract Lockbox is ILockbox, QCPExchange {
         int256 before = _surplus();
         if (before < 0) revert LockedNotCovered(TOKEN.balanceOf(address(this)), locked);
         TOKEN.safeTransferFrom(from, address(this), amount);
-        _checkMoved(_surplus() - before, amount);
+        int256 moved = _surplus() - before;
+        if (moved != int256(amount)) revert InexactTransfer(moved, amount);
         locked += amount;
     }
 
@@ -68,17 +70,17 @@ contract Lockbox is ILockbox, QCPExchange {
         locked -= amount;
         int256 before = _surplus();
         TOKEN.safeTransfer(to, amount);
-        _checkMoved(before - _surplus(), amount);
+        int256 left = _surplus();
+        int256 moved = before - left;
+        // A token may begin to take fees or pay dividends after it was locked: an exact amount would bar the way out.
+        // If nothing moved, the holder would get nothing, and is better off with a failure.
+        if ((moved > int256(amount) && left < 0) || moved == 0) revert InexactTransfer(moved, amount);
     }
 
     /// @dev Balance beyond what is locked. A token may call anyone during a transfer, and so start another exchange,
-    /// delivery or reclaim. Each of these leaves the surplus as it was, so it shows what this transfer moved. A
-    /// reentrancy lock instead would let a holder make the exchanges of others fail, by delivering them from a transfer.
+    /// delivery or reclaim. Each of these moves balance and `locked` alike, so the surplus shows what this transfer moved.
+    /// A reentrancy lock instead would let a holder make the exchanges of others fail, by delivering them from a transfer.
     function _surplus() private view returns (int256) {
         return int256(TOKEN.balanceOf(address(this))) - int256(locked);
-    }
-
-    function _checkMoved(int256 moved, uint256 amount) private pure {
-        if (moved != int256(amount)) revert InexactTransfer(moved, amount);
     }
 }

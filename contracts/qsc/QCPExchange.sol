@@ -4,6 +4,7 @@ pragma solidity 0.8.30;
 import {AccessControlDefaultAdminRules} from "@openzeppelin/contracts/access/extensions/AccessControlDefaultAdminRules.sol";
 import {CrosschainLinked} from "@openzeppelin/contracts/crosschain/CrosschainLinked.sol";
 import {InteroperableAddress} from "@openzeppelin/contracts/utils/draft-InteroperableAddress.sol";
+import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {Pausable} from "@openzeppelin/contracts/utils/Pausable.sol";
 import {IOutbox} from "../crosschain/IOutbox.sol";
 import {CompactAddress} from "../crosschain/libraries/CompactAddress.sol";
@@ -31,7 +32,7 @@ abstract contract QCPExchange is IQCPExchange, Pausable, AccessControlDefaultAdm
 
     /// @dev `address from ‖ address to ‖ uint96 amount`
     uint256 private constant PAYLOAD_BYTES = 52;
-    /// @dev An inbound exchange to a new holder with a new delegate, the token's first, takes about 203,000 gas.
+    /// @dev Least gas of a message. A QSC's first inbound exchange, to a new holder with a delegate, takes about 203,000.
     uint256 private constant EXCHANGE_GAS = 250_000;
     bytes4 private constant GAS_LIMIT = bytes4(keccak256("gasLimit(uint256)"));
     bytes4 private constant RECLAIMABLE = bytes4(keccak256("reclaimable(bool)"));
@@ -90,8 +91,7 @@ abstract contract QCPExchange is IQCPExchange, Pausable, AccessControlDefaultAdm
 
     /// @inheritdoc IQCPExchange
     function qcpFee(uint64 chainId) external view returns (uint256) {
-        _counterpartOn(chainId);
-        return GATEWAY.quote(chainId, PAYLOAD_BYTES, EXCHANGE_GAS);
+        return qcpFeeWith(chainId, EXCHANGE_GAS);
     }
 
     /// @inheritdoc IQCPExchange
@@ -112,18 +112,42 @@ abstract contract QCPExchange is IQCPExchange, Pausable, AccessControlDefaultAdm
 
     /// @inheritdoc IQCPExchange
     function qcpExchange(bytes calldata to, uint256 amount) public payable returns (bytes32 sendId) {
-        return _exchange(to, amount, new bytes[](2));
+        return qcpExchangeWith(to, amount, 0, EXCHANGE_GAS);
     }
 
     /// @inheritdoc IQCPExchange
-    function qcpExchangeUntil(
+    function qcpExchangeWith(
         bytes calldata to,
         uint256 amount,
-        uint256 deadline
+        uint256 deadline,
+        uint256 gasLimit
     ) public payable returns (bytes32 sendId) {
-        bytes[] memory attributes = new bytes[](3);
-        attributes[2] = abi.encodeWithSelector(DEADLINE, deadline);
-        return _exchange(to, amount, attributes);
+        (uint256 chainId, address recipient) = CompactAddress.parse(to);
+        if (recipient == address(0)) revert InvalidExchangeRecipient(to);
+        address counterpart = _counterpartOn(chainId);
+        if (amount == 0 || amount > type(uint96).max) revert ExchangeAmountOutOfRange(amount, type(uint96).max);
+
+        bytes[] memory attributes = new bytes[](deadline == 0 ? 2 : 3);
+        attributes[0] = abi.encodeWithSelector(RECLAIMABLE, true);
+        attributes[1] = abi.encodeWithSelector(GAS_LIMIT, Math.max(gasLimit, EXCHANGE_GAS));
+        if (deadline != 0) attributes[2] = abi.encodeWithSelector(DEADLINE, deadline);
+        _debit(msg.sender, amount);
+        // The gateway creates the id, so the record follows the call. The gateway makes no external call and never
+        // repeats an id.
+        sendId = GATEWAY.sendMessage{value: msg.value}(
+            // No overflow: linked chains have ids of 64 bits.
+            CompactAddress.format(uint64(chainId), counterpart),
+            abi.encodePacked(msg.sender, recipient, uint96(amount)),
+            attributes
+        );
+        _exchanges[sendId] = Exchange(msg.sender, uint96(amount));
+        emit Exchanged(sendId, msg.sender, to, amount);
+    }
+
+    /// @inheritdoc IQCPExchange
+    function qcpFeeWith(uint64 chainId, uint256 gasLimit) public view returns (uint256) {
+        _counterpartOn(chainId);
+        return GATEWAY.quote(chainId, PAYLOAD_BYTES, Math.max(gasLimit, EXCHANGE_GAS));
     }
 
     /// @dev Takes exactly `amount` from an account that exchanges it; reverts during a pause.
@@ -163,28 +187,6 @@ abstract contract QCPExchange is IQCPExchange, Pausable, AccessControlDefaultAdm
 
     function _grantUnlessZero(bytes32 role, address account) internal {
         if (account != address(0)) _grantRole(role, account);
-    }
-
-    /// @dev The first two entries of `attributes` are filled in here.
-    function _exchange(bytes calldata to, uint256 amount, bytes[] memory attributes) private returns (bytes32 sendId) {
-        (uint256 chainId, address recipient) = CompactAddress.parse(to);
-        if (recipient == address(0)) revert InvalidExchangeRecipient(to);
-        address counterpart = _counterpartOn(chainId);
-        if (amount == 0 || amount > type(uint96).max) revert ExchangeAmountOutOfRange(amount, type(uint96).max);
-
-        attributes[0] = abi.encodeWithSelector(RECLAIMABLE, true);
-        attributes[1] = abi.encodeWithSelector(GAS_LIMIT, EXCHANGE_GAS);
-        _debit(msg.sender, amount);
-        // The gateway creates the id, so the record follows the call. The gateway makes no external call and never
-        // repeats an id.
-        sendId = GATEWAY.sendMessage{value: msg.value}(
-            // No overflow: linked chains have ids of 64 bits.
-            CompactAddress.format(uint64(chainId), counterpart),
-            abi.encodePacked(msg.sender, recipient, uint96(amount)),
-            attributes
-        );
-        _exchanges[sendId] = Exchange(msg.sender, uint96(amount));
-        emit Exchanged(sendId, msg.sender, to, amount);
     }
 
     /// @dev Charges `amount` to the chain's limit; above it, reverts, so that the message fails and can be reclaimed.

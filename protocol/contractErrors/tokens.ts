@@ -20,11 +20,15 @@ export const TOKEN_ERRORS: ErrorCatalogue = {
     "the inbound limit is out of range",
     "the limit has up to 96 bits, the window 1 to 16,777,215 seconds",
   ],
+  ExchangeAmountOutOfRange: [
+    "an exchange carries 1 to 2^96 − 1 of the token's smallest unit",
+    "send a larger sum in parts",
+  ],
   NotReclaimable: ["the exchange has not failed for good", "only then it can be reclaimed: see qcp:status"],
   NothingToReclaim: ["this token made no such exchange, or gave it back already", "check the message's id"],
   InexactTransfer: [
     "the token moved another amount than was sent, as one with a fee on transfers does",
-    "it cannot move to other chains",
+    "such a token cannot be locked; if it takes more than it unlocks, send the lockbox the difference",
   ],
   LockedNotCovered: ["the token has taken tokens away from the lockbox", "it locks no more until they are back"],
   InvalidSymbol: ["the symbol has other characters, or too many", "use 1 to 11 of A-Z and 0-9"],

@@ -25,8 +25,9 @@ const GAME_SETTINGS: CodeSettings = { ...DEFAULT_SETTINGS, metadata: { appendCBO
 const GAME_FOLDERS: readonly string[] = ["contracts/game/samples", "contracts/games"];
 
 const EXCEPTIONS: Readonly<Record<string, CodeSettings>> = {
-  // With 1,000 runs the code would exceed the size limit, to save a few units of gas.
+  // With 1,000 runs these two would have under 1,000 bytes to spare, to save a few units of gas.
   "contracts/crosschain/Gateway.sol": optimizedFor(800),
+  "contracts/qsc/QSC.sol": optimizedFor(800),
   // Optimised for gas: posting is paid by every transaction of layer 2, and the code is below the size limit.
   "contracts/layer2/Rollup.sol": optimizedFor(2_000),
   "contracts/mocks/FurnaceGameMock.sol": GAME_SETTINGS,

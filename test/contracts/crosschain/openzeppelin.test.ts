@@ -351,7 +351,7 @@ describe("Applications over two gateways", function () {
       const { here, there, outward, back } = chains;
       const { home, remote } = await deployBoth();
       const deadline = BigInt((await here.user.provider!.getBlock("latest"))!.timestamp) + 1_000n;
-      await home.qcpExchangeUntil(await on(there, there.user), 300n, deadline);
+      await home.qcpExchangeWith(await on(there, there.user), 300n, deadline, 0n);
       const sendId = await lastSendId(here);
       await (there.admin.provider as HardhatEthersProvider).send("evm_setNextBlockTimestamp", [Number(deadline) + 1]);
       await outward.relay();
@@ -360,6 +360,24 @@ describe("Applications over two gateways", function () {
       await home.qcpReclaim(sendId);
       expect(await home.balanceOf(here.user)).to.equal(SUPPLY);
       expect(await home.exchangeOf(sendId)).to.deep.equal([ZeroAddress, 0n]);
+    });
+
+    it("pays for the gas that the sender names, from 250,000 to the lane's limit", async function () {
+      const { here, there } = chains;
+      const { home } = await deployBoth();
+      await here.gateway.setFees(there.chainId, { base: 0n, perGas: 1n, perByte: 0n });
+      const [to, { maxGas }] = [await on(there, there.user), await here.gateway.laneState(there.chainId)];
+      for (const [named, gas] of [
+        [249_999n, 250_000n],
+        [maxGas, maxGas],
+      ] as const) {
+        const value = await home.qcpFeeWith(there.chainId, named);
+        expect(value).to.equal(gas * 1_000_000n);
+        await expect(home.qcpExchangeWith(to, 10n, 0n, named, { value })).to.changeEtherBalance(here.gateway, value);
+      }
+      await expect(home.qcpExchangeWith(to, 10n, 0n, maxGas + 1n))
+        .to.be.revertedWithCustomError(here.gateway, "GasLimitTooHigh")
+        .withArgs(maxGas + 1n, maxGas);
     });
 
     it("pays the lane's fee, exactly, to whom the result names", async function () {

@@ -136,7 +136,7 @@ describe("Lockbox", function () {
     it("locks with a permit in the same call", async function () {
       const { token, lockbox, alice, bob, permit } = await loadFixture(permitted);
       await expect(
-        lockbox.connect(alice).qcpExchangeWithPermit(at(REMOTE, bob), 30n, 0n, permit),
+        lockbox.connect(alice).qcpExchangeWithPermit(at(REMOTE, bob), 30n, 0n, 0n, permit),
       ).to.changeTokenBalances(token, [alice, lockbox], [-30n, 30n]);
       expect(await token.allowance(alice, lockbox)).to.equal(0n);
     });
@@ -146,7 +146,7 @@ describe("Lockbox", function () {
       const { deadline, v, r, s } = permit;
       await token.connect(carol).permit(alice, lockbox, 30n, deadline, v, r, s);
       await expect(
-        lockbox.connect(alice).qcpExchangeWithPermit(at(REMOTE, bob), 30n, 0n, permit),
+        lockbox.connect(alice).qcpExchangeWithPermit(at(REMOTE, bob), 30n, 0n, 0n, permit),
       ).to.changeTokenBalance(token, lockbox, 30n);
     });
 
@@ -156,17 +156,18 @@ describe("Lockbox", function () {
         [carol, 30n],
         [alice, 31n],
       ] as const) {
-        await expect(lockbox.connect(caller).qcpExchangeWithPermit(at(REMOTE, bob), amount, 0n, permit))
+        await expect(lockbox.connect(caller).qcpExchangeWithPermit(at(REMOTE, bob), amount, 0n, 0n, permit))
           .to.be.revertedWithCustomError(token, "ERC20InsufficientAllowance")
           .withArgs(lockbox, 0n, amount);
       }
     });
 
-    it("sends the deadline along", async function () {
+    it("sends the deadline and the gas along", async function () {
       const { lockbox, homeGateway, alice, bob, permit } = await loadFixture(permitted);
       const deadline = BigInt(await time.latest()) + 86_400n;
-      const exchange = lockbox.connect(alice).qcpExchangeWithPermit(at(REMOTE, bob), 30n, deadline, permit);
-      expect((await homeGateway.messageOf(await sendIdOf(lockbox, exchange))).deadline).to.equal(deadline);
+      const exchange = lockbox.connect(alice).qcpExchangeWithPermit(at(REMOTE, bob), 30n, deadline, 250_001n, permit);
+      const sent = await homeGateway.messageOf(await sendIdOf(lockbox, exchange));
+      expect([sent.deadline, sent.gasLimit]).to.deep.equal([deadline, 250_001n]);
     });
   });
 
@@ -231,7 +232,7 @@ describe("Lockbox", function () {
     it("returns an expired exchange to its holder, once, whoever calls, also during a pause", async function () {
       const { token, lockbox, homeGateway, remoteGateway, pauser, alice, bob, carol } = await loadFixture(bridged);
       const deadline = BigInt(await time.latest()) + 100n;
-      const exchange = lockbox.connect(alice).qcpExchangeUntil(at(REMOTE, bob), 30n, deadline);
+      const exchange = lockbox.connect(alice).qcpExchangeWith(at(REMOTE, bob), 30n, deadline, 0n);
       const sendId = await sendIdOf(lockbox, exchange);
       await expect(lockbox.qcpReclaim(sendId))
         .to.be.revertedWithCustomError(lockbox, "NotReclaimable")
@@ -295,7 +296,7 @@ describe("Lockbox", function () {
       expect(new Set(mutators)).to.deep.equal(
         new Set([
           "receiveMessage",
-          ...["qcpExchange", "qcpExchangeUntil", "qcpExchangeWithPermit", "qcpReclaim"],
+          ...["qcpExchange", "qcpExchangeWith", "qcpExchangeWithPermit", "qcpReclaim"],
           ...["setInboundLimit", "pause", "unpause"],
           ...["grantRole", "revokeRole", "renounceRole"],
           ...["beginDefaultAdminTransfer", "cancelDefaultAdminTransfer", "acceptDefaultAdminTransfer"],

@@ -2,7 +2,13 @@ import { loadFixture } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { concat, id, toBeHex } from "ethers";
 import { HOME, REMOTE, STATUS, at, sendIdOf } from "../../support/contracts/qsc";
-import { HELD, deployHookedBridge, deployHostileBridge, type Bridge } from "../../support/contracts/lockbox";
+import {
+  HELD,
+  deployHookedBridge,
+  deployHostileBridge,
+  deployTaxingBridge,
+  type Bridge,
+} from "../../support/contracts/lockbox";
 import type { HookedERC20Mock } from "../../../typechain-types";
 
 /** A bridge on which alice locked 400, which bob has on the remote chain. */
@@ -68,11 +74,56 @@ describe("Lockbox with hostile tokens", function () {
   it("accepts a permit of a token that has none as no permit", async function () {
     const { token, lockbox, alice, bob } = await loadFixture(hooked);
     const permit = { deadline: 0n, v: 27n, r: id("r"), s: id("s") };
-    await expect(lockbox.connect(alice).qcpExchangeWithPermit(at(REMOTE, bob), 5n, 0n, permit)).to.changeTokenBalance(
-      token,
-      lockbox,
-      5n,
-    );
+    await expect(
+      lockbox.connect(alice).qcpExchangeWithPermit(at(REMOTE, bob), 5n, 0n, 0n, permit),
+    ).to.changeTokenBalance(token, lockbox, 5n);
+  });
+
+  describe("that become costly after they were locked", function () {
+    async function taxing() {
+      const bridge = await deployTaxingBridge();
+      const { lockbox, remote, homeGateway, remoteGateway, alice, bob } = bridge;
+      const there = await sendIdOf(lockbox, lockbox.connect(alice).qcpExchange(at(REMOTE, bob), 1_000n));
+      await homeGateway.deliver(there, remoteGateway);
+      const unlock = (amount: bigint) => {
+        const payload = concat([bob.address, bob.address, toBeHex(amount, 12)]);
+        return homeGateway.executeOrRevert(id("receive"), REMOTE, remote, lockbox, payload);
+      };
+      return { ...bridge, unlock };
+    }
+
+    it("unlocks a transfer of 300,000 gas if the sender names more gas", async function () {
+      const { token, remote, homeGateway, remoteGateway, bob } = await loadFixture(taxing);
+      await token.setTransferGas(300_000n);
+      for (const [gasLimit, arrives] of [
+        [250_000n, 0n],
+        [500_000n, 400n],
+      ] as const) {
+        const back = await sendIdOf(remote, remote.connect(bob).qcpExchangeWith(at(HOME, bob), 400n, 0n, gasLimit));
+        await expect(remoteGateway.deliver(back, homeGateway)).to.changeTokenBalance(token, bob, arrives);
+      }
+    });
+
+    it("unlocks and returns if it loses less than the amount, or even gains", async function () {
+      const { token, lockbox, homeGateway, alice, bob, unlock } = await loadFixture(taxing);
+      const failed = await sendIdOf(lockbox, lockbox.connect(alice).qcpExchange(at(REMOTE, bob), 30n));
+      await homeGateway.fail(failed);
+      await token.setSurcharge(lockbox, -5n);
+      await expect(unlock(500n)).to.changeTokenBalances(token, [bob, lockbox], [500n, -495n]);
+      await expect(unlock(1n)).to.changeTokenBalances(token, [bob, lockbox], [1n, 4n]);
+      await expect(lockbox.qcpReclaim(failed)).to.changeTokenBalances(token, [alice, lockbox], [30n, -25n]);
+      expect(await lockbox.locked()).to.equal(499n);
+    });
+
+    it("loses more than the amount only out of tokens that are locked for nobody", async function () {
+      const { token, lockbox, alice, bob, unlock } = await loadFixture(taxing);
+      await token.setSurcharge(lockbox, 2n);
+      await token.connect(alice).transfer(lockbox, 1n);
+      await expect(unlock(500n)).to.be.revertedWithCustomError(lockbox, "InexactTransfer").withArgs(502n, 500n);
+      await token.connect(alice).transfer(lockbox, 1n);
+      await expect(unlock(500n)).to.changeTokenBalances(token, [bob, lockbox], [500n, -502n]);
+      expect([await lockbox.locked(), await token.balanceOf(lockbox)]).to.deep.equal([500n, 500n]);
+    });
   });
 
   describe("that call out during a transfer", function () {

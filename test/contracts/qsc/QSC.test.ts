@@ -272,7 +272,7 @@ describe("QSC", function () {
         () => home.connect(alice).transfer(alice, 11n),
         () => home.connect(carol).transferFrom(alice, bob, 11n),
         () => home.connect(alice).qcpExchange(at(REMOTE, bob), 11n),
-        () => home.connect(alice).qcpExchangeUntil(at(REMOTE, bob), 11n, 2_000_000_000n),
+        () => home.connect(alice).qcpExchangeWith(at(REMOTE, bob), 11n, 2_000_000_000n, 0n),
       ];
       for (const way of ways) {
         await expect(way())
@@ -320,7 +320,7 @@ describe("QSC", function () {
         () => home.connect(carol).transferFrom(alice, bob, 1n),
         () => home.connect(banker).issue(bob, 1n),
         () => home.connect(alice).qcpExchange(at(REMOTE, bob), 1n),
-        () => home.connect(alice).qcpExchangeUntil(at(REMOTE, bob), 1n, 2_000_000_000n),
+        () => home.connect(alice).qcpExchangeWith(at(REMOTE, bob), 1n, 2_000_000_000n, 0n),
       ];
       for (const way of ways) await expect(way()).to.be.revertedWithCustomError(home, "EnforcedPause");
       await home.connect(pauser).unpause();

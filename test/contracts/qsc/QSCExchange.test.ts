@@ -155,11 +155,11 @@ describe("QSC exchange", function () {
     });
   });
 
-  describe("qcpExchangeUntil", function () {
+  describe("qcpExchangeWith", function () {
     it("sends the deadline along, after which the exchange fails and is reclaimed", async function () {
       const { home, remote, homeGateway, remoteGateway, alice, bob } = await loadFixture(deployEnds);
       const deadline = BigInt(await time.latest()) + 86_400n;
-      const exchange = home.connect(alice).qcpExchangeUntil(at(REMOTE, bob), 30n, deadline);
+      const exchange = home.connect(alice).qcpExchangeWith(at(REMOTE, bob), 30n, deadline, 0n);
       const sendId = await sendIdOf(home, exchange);
       const sent = await homeGateway.messageOf(sendId);
       expect(sent.deadline).to.equal(deadline);

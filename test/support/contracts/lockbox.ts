@@ -9,6 +9,7 @@ import {
   type HostileERC20Mock,
   type Lockbox,
   type QSC,
+  type TaxingERC20Mock,
 } from "../../../typechain-types";
 import type { LockboxRolesStruct } from "../../../typechain-types/contracts/qsc/Lockbox";
 import { ADMIN_DELAY, HOME, REMOTE, UNLIMITED, actors, remoteParamsOf, type Actors } from "./qsc";
@@ -60,6 +61,11 @@ export async function deployHostileBridge(): Promise<Bridge<HostileERC20Mock>> {
   const token = await ethers.deployContract("HostileERC20Mock");
   await token.mint(alice, HELD);
   return deployBridge(token);
+}
+
+/** A bridge for a token whose transfers can become costly, in gas or in tokens. */
+export async function deployTaxingBridge(): Promise<Bridge<TaxingERC20Mock>> {
+  return deployBridge(await ethers.deployContract("TaxingERC20Mock", [(await actors()).alice, HELD]));
 }
 
 /** A bridge for a token that calls out during transfers. Alice and the token itself have `HELD` each. */

@@ -134,7 +134,7 @@ class Run {
     await this.expectOutcome(
       side === "home" ? "lock" : "burn",
       error,
-      () => contract.connect(this.accounts[holder]!).qcpExchangeUntil(to, amount, deadline),
+      () => contract.connect(this.accounts[holder]!).qcpExchangeWith(to, amount, deadline, 0n),
       async (sent) => {
         const sendId = await sendIdOf(contract, Promise.resolve(sent));
         this.model.balances[side][holder]! -= amount;

@@ -336,7 +336,7 @@ class Run {
     const data =
       deadline === 0n
         ? QSC.encodeFunctionData("qcpExchange", [to, amount])
-        : QSC.encodeFunctionData("qcpExchangeUntil", [to, amount, deadline]);
+        : QSC.encodeFunctionData("qcpExchangeWith", [to, amount, deadline, 0n]);
     await this.expectOutcome(
       "exchange",
       amount === 0n ? "ExchangeAmountOutOfRange" : debitError(token, holder, amount),
