@@ -1,4 +1,4 @@
-import { formatUnits, parseUnits } from "ethers";
+import { decodeBytes32String, formatUnits, isError, parseUnits } from "ethers";
 import type { ContractTypes } from "../../deploy/contracts";
 import { TaskError } from "../taskError";
 
@@ -18,8 +18,18 @@ export interface Unit {
   show(amount: bigint): string;
 }
 
+/** Reads a token's symbol: a string, or a word of 32 bytes, as early tokens have it. */
+export async function symbolOf(token: ContractTypes["QSC"]): Promise<string> {
+  try {
+    return await token.symbol();
+  } catch (error) {
+    if (!isError(error, "BAD_DATA")) throw error;
+    return decodeBytes32String(error.value as string);
+  }
+}
+
 export async function unitOf(token: ContractTypes["QSC"]): Promise<Unit> {
-  const [decimals, symbol] = [await token.decimals(), await token.symbol()];
+  const [decimals, symbol] = [await token.decimals(), await symbolOf(token)];
   return {
     parse: (key, value) => parseAmount(key, value, decimals),
     show: (amount) => `${formatUnits(amount, decimals)} ${symbol}`,

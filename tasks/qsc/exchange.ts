@@ -2,6 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { formatEther } from "ethers";
 import { task } from "hardhat/config";
 import { connect } from "../../deploy/contracts";
+import { EXCHANGE_GAS } from "../../protocol/crosschain/exchange";
 import { interoperableAddress, messageIdSeq } from "../../protocol/crosschain/message";
 import { permitPayment } from "../transactions/allowance";
 import { TaskError } from "../taskError";
@@ -20,6 +21,7 @@ interface ExchangeArgs extends CommonArgs {
   readonly to: string;
   readonly amount: string;
   readonly deadline?: string;
+  readonly gas: string;
   readonly target?: string;
   readonly unchecked?: boolean;
   readonly wait: string;
@@ -43,6 +45,7 @@ withCommonParams(task("qsc:exchange", "Moves tokens to another chain: burned or 
   .addParam("to", "Who receives them there")
   .addParam("amount", "How much, such as 12.5")
   .addOptionalParam("deadline", "Unix seconds, or +seconds from now, after which it fails and can be reclaimed")
+  .addOptionalParam("gas", "Least gas for their release there; raised if that chain needs more", `${EXCHANGE_GAS}`)
   .addOptionalParam(
     "target",
     "The chain to move them to, which is asked whether it would release them: a network of hardhat.config.ts, or the URL of an endpoint",
@@ -53,7 +56,8 @@ withCommonParams(task("qsc:exchange", "Moves tokens to another chain: burned or 
     const session = await openSession(hre, args);
     const chainId = parseChainId("chain", args.chain);
     const recipient = parseAccount("to", args.to);
-    const wait = parseWhole("wait", args.wait);
+    const [wait, gas] = [parseWhole("wait", args.wait), parseWhole("gas", args.gas)];
+    if (gas < EXCHANGE_GAS) throw new TaskError(`--gas ${gas}: an exchange has at least ${EXCHANGE_GAS}`);
     const exchanged = await openExchange(session, args.token, chainId);
     const { token, exchange } = exchanged;
     const unit = await unitOf(token);
@@ -63,23 +67,21 @@ withCommonParams(task("qsc:exchange", "Moves tokens to another chain: burned or 
     if (amount > spendable) {
       throw new TaskError(`--amount: ${sender} can spend ${unit.show(spendable)}, not ${unit.show(amount)}`);
     }
-    if (args.unchecked !== true)
-      await requireArrival(session, exchange, { chainId, amount, unit, target: args.target });
-    const value = await inWords(session, () => exchange.qcpFee(chainId));
+    const arrival = { chainId, sender, receiver: recipient, amount, gasLimit: gas, unit, target: args.target };
+    const gasLimit = args.unchecked === true ? gas : await requireArrival(session, exchange, arrival);
+    const value = await inWords(session, () => exchange.qcpFeeWith(chainId, gasLimit));
     const to = interoperableAddress(chainId, recipient);
     const deadline = await parseDeadline(session, args.deadline);
-    const data =
-      deadline === undefined
-        ? exchange.interface.encodeFunctionData("qcpExchange", [to, amount])
-        : exchange.interface.encodeFunctionData("qcpExchangeUntil", [to, amount, deadline]);
+    const data = exchange.interface.encodeFunctionData("qcpExchangeWith", [to, amount, deadline, gasLimit]);
     let call: Call = { to: await exchange.getAddress(), data, value };
     if (token !== exchange) {
       const payment = { token: await token.getAddress(), amount, show: unit.show, payee: call.to, name: "the lockbox" };
       const lockbox = await connect("Lockbox", call.to, session.provider, session.artifacts);
       call = await permitPayment(session, payment, call, (permit) =>
-        lockbox.interface.encodeFunctionData("qcpExchangeWithPermit", [to, amount, deadline ?? 0n, permit]),
+        lockbox.interface.encodeFunctionData("qcpExchangeWithPermit", [to, amount, deadline, gasLimit, permit]),
       );
     }
+    if (gasLimit > EXCHANGE_GAS) session.say(`the fee pays for ${gasLimit} gas on chain ${chainId}`);
     const what = `Move ${unit.show(amount)} to ${recipient} on chain ${chainId}, for a fee of ${formatEther(value)}`;
     const receipt = await submit(session, what, call);
     const sent = receipt.logs
@@ -99,8 +101,8 @@ function spendableOf({ token, exchange }: ExchangedToken, account: string): Prom
   return token === exchange ? token.spendable(account) : token.balanceOf(account);
 }
 
-async function parseDeadline(session: Session, deadline: string | undefined): Promise<bigint | undefined> {
-  if (deadline === undefined) return undefined;
+async function parseDeadline(session: Session, deadline: string | undefined): Promise<bigint> {
+  if (deadline === undefined) return 0n;
   if (!deadline.startsWith("+")) return parseWhole("deadline", deadline);
   return (await session.time()) + parseWhole("deadline", deadline.slice(1));
 }

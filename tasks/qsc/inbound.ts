@@ -1,5 +1,7 @@
 import type { ConfigurableTaskDefinition } from "hardhat/types";
+import { MAX_EXCHANGE_AMOUNT } from "../../protocol/crosschain/exchange";
 import { parseWhole } from "../parseValues";
+import { TaskError } from "../taskError";
 import type { Unit } from "./amount";
 
 /** Parameters of a task that links a chain. */
@@ -32,7 +34,13 @@ export function withInboundParams(definition: ConfigurableTaskDefinition): Confi
 }
 
 export function parseInbound(unit: Unit, { limit, window }: InboundArgs): InboundLimit {
-  return { capacity: unit.parse("limit", limit), window: parseWhole("window", window) };
+  const capacity = unit.parse("limit", limit);
+  if (capacity > MAX_EXCHANGE_AMOUNT) {
+    throw new TaskError(
+      `--limit ${limit}: at most ${unit.show(MAX_EXCHANGE_AMOUNT)} per window: for more per day, shorten --window`,
+    );
+  }
+  return { capacity, window: parseWhole("window", window) };
 }
 
 export function inboundInWords(unit: Unit, { capacity, window }: InboundLimit): string {

@@ -15,9 +15,10 @@ import { inWords, openBuildSession, type Session } from "../session";
 import { submit } from "../transactions/submit";
 import { withCommonParams, type BuildArgs } from "../taskParams";
 import { lostEndpoint } from "../signers/unanswered";
-import { unitOf } from "./amount";
+import { symbolOf, unitOf } from "./amount";
 import { findCounterpart, requireCounterpart } from "./counterpart";
 import { inboundInWords, parseInbound, withInboundParams, type InboundArgs } from "./inbound";
+import { requireWayOut } from "./wayOut";
 
 interface LockboxArgs extends BuildArgs, InboundArgs {
   readonly token: string;
@@ -29,6 +30,8 @@ interface LockboxArgs extends BuildArgs, InboundArgs {
   readonly linker?: string;
   readonly target?: string;
   readonly unchecked?: boolean;
+  readonly holder?: string;
+  readonly untried?: boolean;
 }
 
 withInboundParams(
@@ -49,13 +52,15 @@ withInboundParams(
     "The other chain, which is asked about the counterpart: a network of hardhat.config.ts, or the URL of an endpoint",
   )
   .addFlag("unchecked", "Do not ask that chain: a wrong counterpart can empty the lockbox")
+  .addOptionalParam("holder", "Any account with some of the token, for a simulated way in and out; default: the sender")
+  .addFlag("untried", "Do not simulate that: the token may never come out again")
   .addFlag("noCompile", "Take the contracts as they were compiled last")
   .setAction(async (args: LockboxArgs, hre): Promise<LockboxRecord> => {
     const session = await openBuildSession(hre, args);
     const deployment = await openDeployment(session);
     const chainId = parseChainId("chain", args.chain);
     const token = await openExisting(session, deployment, args.token);
-    const [address, symbol, unit] = [await token.getAddress(), await token.symbol(), await unitOf(token)];
+    const [address, symbol, unit] = [await token.getAddress(), await symbolOf(token), await unitOf(token)];
     const gateway = await laneEnd(deployment, chainId);
     const counterpart = await findCounterpart(session, { named: args.counterpart, chainId, symbol, token: address });
     if (args.unchecked !== true) {
@@ -63,13 +68,19 @@ withInboundParams(
       await requireCounterpart(session, { chainId, counterpart, decimals, gateway, target: args.target });
     }
     const inbound = parseInbound(unit, args);
+    const link = { chainId, counterpart, inbound };
     const terms: LockboxTerms = {
       token: address,
       gateway: await deployment.gateway.getAddress(),
       roles: rolesOf(deployment.record, args),
-      links: [{ chainId, counterpart, inbound }],
+      links: [link],
     };
     const plan = await planLockbox(terms, session.artifacts);
+    const isKnown = address === deployment.token?.cos.target || (await session.provider.getCode(plan.address)) !== "0x";
+    if (args.untried !== true && !isKnown) {
+      const holder = args.holder === undefined ? (await session.signer()).address : parseAccount("holder", args.holder);
+      await requireWayOut(session, { token, holder, plan, link, gateway: deployment.gateway });
+    }
     const what =
       `Create the lockbox of ${symbol} (${address}) for its counterpart ${counterpart} on chain ${chainId}, for good; that chain ` +
       `may release ${inboundInWords(unit, inbound)}; admin ${terms.roles.admin}`;
@@ -99,7 +110,7 @@ async function openExisting(
   await unitOf(token).catch((error: unknown) => {
     if (lostEndpoint(error) !== undefined) throw error;
     throw new TaskError(
-      `--token ${named}: has no decimals and symbol: it is no ERC-20 token that a lockbox could hold`,
+      `--token ${named}: has no decimals or no symbol: it is no ERC-20 token that a lockbox could hold`,
       error,
     );
   });

@@ -1,6 +1,7 @@
 import { task } from "hardhat/config";
 import { withSafeParam, type SafeArgs } from "../role/print";
 import { openSession } from "../session";
+import { symbolOf } from "./amount";
 import { openExchange } from "./openExchange";
 import { actForTokenRole } from "./tokenRole";
 
@@ -15,7 +16,7 @@ withSafeParam(task("qsc:pause", "Stops a token's transfers, issue and exchange, 
   .setAction(async (args: PauseArgs, hre): Promise<{ readonly paused: boolean }> => {
     const session = await openSession(hre, args);
     const { token, exchange } = await openExchange(session, args.token);
-    const name = `${token === exchange ? "" : "the lockbox of "}${await token.symbol()}`;
+    const name = `${token === exchange ? "" : "the lockbox of "}${await symbolOf(token)}`;
     const data = args.unpause
       ? exchange.interface.encodeFunctionData("unpause")
       : exchange.interface.encodeFunctionData("pause");

@@ -1,11 +1,14 @@
 import { expect } from "chai";
 import { ethers } from "hardhat";
 import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
-import { concat, parseEther, toBeHex } from "ethers";
+import { MaxUint256, concat, dataSlice, parseEther, toBeHex } from "ethers";
 import type { Deployment } from "../../deploy/deployment";
 import { fileRecorder, type LockboxRecord } from "../../deploy/record/record";
 import { encodeDelivery } from "../../protocol/crosschain/delivery";
+import { interoperableAddress } from "../../protocol/crosschain/message";
 import { RemoteChain } from "../support/contracts/crosschain";
+import { lockboxRolesOf } from "../support/contracts/lockbox";
+import { UNLIMITED, actors } from "../support/contracts/qsc";
 import { startCounterpartChain, type CounterpartChain } from "../support/scenes/counterparts";
 import { REMOTE_CHAIN, REMOTE_GATEWAY, attesters, parts } from "../support/scenes/deployment";
 import { afresh, differences, refusal, run, running, type TasksFixture } from "./support";
@@ -96,6 +99,66 @@ describe("tasks for a lockbox", () => {
     const { token } = await run<{ token: string }>(file, "qsc:create", { name: "Game", symbol: "GAME" });
     expect(await refusal(create(file, { token }))).to.contain("is a QSC, which needs no lockbox");
     expect(await refusal(create(file, { limit: "-1" }))).to.contain("--limit -1");
+  });
+
+  it("try a token's way in and out before they create one", async () => {
+    const { file } = await afresh(running);
+    const { carol } = await actors();
+    const [taxing, odd] = [
+      await ethers.deployContract("TaxingERC20Mock", [carol, parseEther("5")]),
+      await ethers.deployContract("OddTokenMock", [carol, parseEther("5")]),
+    ];
+    const trial = { token: taxing.target, holder: carol.address };
+    expect(await refusal(create(file, { token: taxing.target }))).to.contain("has none of the token");
+    await odd.setFeeBps(1n);
+    expect(await refusal(create(file, { ...trial, token: odd.target }))).to.contain("Inexact transfer");
+    await taxing.setTransferGas(5_000_000n);
+    expect(await refusal(create(file, trial))).to.contain("a message of this lane has at most 5000000");
+    expect((await fileRecorder(file).load())?.lockboxes).to.equal(undefined);
+    await taxing.setTransferGas(300_000n);
+    expect(await create(file, trial)).to.include({ symbol: "TAX" });
+    expect(await taxing.balanceOf(carol)).to.equal(parseEther("5"));
+  });
+
+  it("read a symbol of 32 bytes, and tell the highest limit in whole tokens", async () => {
+    const { file } = await afresh(running);
+    const old = { token: (await ethers.deployContract("WordSymbolERC20Mock")).target, untried: true };
+    expect(await refusal(create(file, { ...old, limit: "420000000000" }))).to.contain("at most 79228162514.26");
+    expect(await create(file, old)).to.include({ symbol: "OLD" });
+  });
+
+  it("name the gas that a costly token needs on its way back", async () => {
+    const { file, deployment } = await afresh(running);
+    const holder = await (await parts()).deployer.getAddress();
+    await run(file, "qsc:certify", { from: "1", issuer: holder });
+    const form = { name: "Taxing", symbol: "TAX", adminDelay: "0", holders: `${holder}:10` };
+    const { token: qsc } = await run<{ token: string }>(file, "qsc:create", form);
+    const there = await other.signer();
+    const token = await ethers.deployContract("TaxingERC20Mock", [there, parseEther("10")], there);
+    const gateway = await ethers.deployContract("GatewayMock", [REMOTE_CHAIN], there);
+    const links = [{ chainId: HOME, counterpart: qsc, inbound: UNLIMITED }];
+    const lockbox = await ethers.deployContract(
+      "Lockbox",
+      [token, gateway, lockboxRolesOf(await actors()), links],
+      there,
+    );
+    await (await token.approve(lockbox, MaxUint256)).wait();
+    await (await lockbox.qcpExchange(interoperableAddress(HOME, holder), parseEther("10"))).wait();
+    await run(file, "qsc:link", { token: qsc, chain: CHAIN, counterpart: lockbox.target });
+
+    const exchange = { token: qsc, chain: CHAIN, to: holder, amount: "1", target: other.node.url };
+    const gasOf = async (changes = {}): Promise<bigint> => {
+      await run(file, "qsc:exchange", { ...exchange, ...changes });
+      const [sent] = await deployment.gateway.queryFilter(deployment.gateway.filters.MessageSent(), "latest");
+      return BigInt(dataSlice(sent?.args.attributes[1] ?? "", 4));
+    };
+    expect(await gasOf()).to.equal(250_000n);
+    await (await token.setTransferGas(300_000n)).wait();
+    expect(await gasOf()).to.equal(500_000n);
+    expect(await gasOf({ gas: "700000" })).to.equal(700_000n);
+    expect(await refusal(gasOf({ gas: "0" }))).to.contain("at least 250000");
+    await (await token.setTransferGas(5_000_000n)).wait();
+    expect(await refusal(gasOf())).to.contain("it fails even with 5000000 gas");
   });
 
   it("lock and send, and unlock what comes back", async () => {

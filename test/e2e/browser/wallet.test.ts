@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
-import { Wallet, ZeroAddress, parseEther, type ContractTransactionResponse } from "ethers";
+import { Wallet, dataSlice, ZeroAddress, parseEther, type ContractTransactionResponse } from "ethers";
 import type { Browser, Locator, Page } from "playwright-core";
 import { AMPLE_GAS } from "../../../devnet/economy";
 import { ACCOUNTS } from "../../../devnet/network";
@@ -236,6 +236,23 @@ describe("A holder with an installed wallet", () => {
     await button(page, "Reclaim 7 GOLD").waitFor(SLOW);
     await Promise.all([act(button(page, "Reclaim 7 GOLD")), mined(gold.away.unpause())]);
     expect(await gold.home.balanceOf(wallet.key.address)).to.equal(parseEther("100"));
+  });
+
+  it("sends a token whose delivery is costly with the gas that it needs", async () => {
+    await page.route("**/rpc/31338", async (route) => {
+      const calls = route.request().postDataJSON() as { id: number; params: [{ gas?: string }?] }[];
+      const isShort = (id: number) => calls.some((call) => call.id === id && Number(call.params[0]?.gas) < 600_000);
+      const answers = (await (await route.fetch()).json()) as { id: number }[];
+      const error = { message: "out of gas" };
+      await route.fulfill({ json: answers.map((answer) => (isShort(answer.id) ? { id: answer.id, error } : answer)) });
+    });
+    const send = await fillBridge(page, "GOLD: Home → Away", "3");
+    await see(page, "This token needs more gas than most");
+    await sendAcross(send);
+    await page.unrouteAll({ behavior: "wait" });
+    const { gateway } = local.network.home.deployment;
+    const sent = (await gateway.queryFilter(gateway.filters.MessageSent())).at(-1);
+    expect(BigInt(dataSlice(sent?.args.attributes[1] ?? "", 4))).to.equal(1_000_000n);
   });
 
   it("sends a token from the wallet's page, and keeps the last figures while a chain is silent", async () => {

@@ -1,4 +1,4 @@
-import { ContractFactory, JsonRpcProvider, Network } from "ethers";
+import { ContractFactory, JsonRpcProvider, Network, type Signer } from "ethers";
 import { interfaceOf } from "../../../deploy/contracts";
 import { startAnvil, type LocalNode } from "../../../devnet/nodes/nodes";
 import type { QSCParamsStruct } from "../../../typechain-types/contracts/qsc/QSC";
@@ -10,6 +10,8 @@ export interface CounterpartChain {
   readonly node: LocalNode;
   /** Creates a QSC of COS's form, whose home is the test's chain. */
   create(changes?: Partial<QSCParamsStruct>, gateway?: string): Promise<string>;
+  /** An account with coins there. */
+  signer(): Promise<Signer>;
   stop(): Promise<void>;
 }
 
@@ -26,6 +28,7 @@ export async function startCounterpartChain(homeChainId: bigint): Promise<Counte
       await token.waitForDeployment();
       return token.getAddress();
     },
+    signer: () => provider.getSigner(0),
     async stop() {
       provider.destroy();
       await node.stop();

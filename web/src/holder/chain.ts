@@ -14,6 +14,8 @@ export interface Call {
   readonly to: string;
   readonly data: string;
   readonly value?: bigint;
+  /** Gas of a simulation; absent: as much as the endpoint allows. */
+  readonly gas?: bigint;
   /** ABIs with the errors that it may revert with. */
   readonly errors?: readonly Interface[];
 }
@@ -36,20 +38,21 @@ export async function isContract({ rpc }: Chain, account: string): Promise<boole
 /** Executes a call without sending it, and returns its result or its gas. Throws Reverted. */
 export async function simulate(
   { rpc }: Chain,
-  { to, data, value = 0n, errors = [] }: Call,
+  { to, data, value = 0n, gas, errors = [] }: Call,
   from?: string,
   method: "eth_call" | "eth_estimateGas" = "eth_call",
 ): Promise<string> {
   try {
     return await rpc(
       method,
-      { from, to, data, value: toQuantity(value) },
+      { from, to, data, value: toQuantity(value), gas: gas && toQuantity(gas) },
       ...(method === "eth_call" ? ["latest"] : []),
     );
   } catch (error) {
     if (!(error instanceof RpcError)) throw error;
     const selector = revertData(error)?.slice(0, 10);
-    if (selector === undefined && !/revert/i.test(error.message)) throw error;
+    const isOutOfGas = gas !== undefined && /out ?of ?gas/i.test(error.message);
+    if (selector === undefined && !isOutOfGas && !/revert/i.test(error.message)) throw error;
     throw new Reverted(selector && errors.map((abi) => abi.getError(selector)?.name).find(Boolean));
   }
 }

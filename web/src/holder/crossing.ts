@@ -1,9 +1,10 @@
-import { ZeroHash, concat, dataSlice, toBeHex } from "ethers";
+import { dataSlice } from "ethers";
 import { GATEWAY } from "../../../protocol/abi/gateway";
 import { LOCKBOX } from "../../../protocol/abi/lockbox";
 import { QSC } from "../../../protocol/abi/qsc";
+import { EXCHANGE_GAS, gasSteps, receiveArguments } from "../../../protocol/crosschain/exchange";
 import { interoperableAddress, messageIdSeq } from "../../../protocol/crosschain/message";
-import { Contract, timeOf, type Chain } from "./chain";
+import { Contract, simulate, timeOf, type Chain } from "./chain";
 import { eventsOf, type Found } from "./events";
 import { HolderError, Reverted, asReverted } from "./holderError";
 import type { Entry } from "./journal";
@@ -27,18 +28,22 @@ export interface Route {
   readonly to: Token;
 }
 
-export interface Quote {
+export interface Price {
+  /** Gas that the message names for its delivery. */
+  readonly gasLimit: bigint;
   /** Wei of the source chain's coin. */
   readonly fee: bigint;
+}
+
+export interface Quote extends Price {
   /** Amount that the target's limit lets in now. */
   readonly available: bigint;
 }
 
-export interface Crossing extends Route {
+/** An exchange at the price that was shown; no other one is paid. */
+export interface Crossing extends Route, Price {
   readonly receiver: string;
   readonly amount: bigint;
-  /** The fee that was shown; no other one is paid. */
-  readonly fee: bigint;
 }
 
 const gatewayOf = (chain: Chain): Contract => new Contract(chain, chain.gateway, GATEWAY);
@@ -58,27 +63,30 @@ export async function quote({ from, to }: Route): Promise<Quote> {
     exchangeOf(from).read("qcpFee", [to.chain.chainId]),
     exchangeOf(to).read<Pick<Quote, "available">>("inboundLimit", [from.chain.chainId]),
   ]);
-  return { fee, available };
+  return { gasLimit: EXCHANGE_GAS, fee, available };
 }
 
-function spendingOf({ from, to, receiver, amount, fee }: Crossing): Spending {
-  const args = [interoperableAddress(BigInt(to.chain.chainId), receiver), amount];
+function spendingOf({ from, to, receiver, amount, gasLimit, fee }: Crossing): Spending {
+  const args = [interoperableAddress(BigInt(to.chain.chainId), receiver), amount, 0, gasLimit];
   return {
     token: from,
     amount,
     label: `Send ${amountText(amount, from)} to ${to.chain.name}`,
-    call: exchangeOf(from).call("qcpExchange", args, fee),
-    withPermit: (permit) => exchangeOf(from).call("qcpExchangeWithPermit", [...args, 0, permit], fee),
+    call: exchangeOf(from).call("qcpExchangeWith", args, fee),
+    withPermit: (permit) => exchangeOf(from).call("qcpExchangeWithPermit", [...args, permit], fee),
   };
 }
 
-/** Simulates the send on the source, and the delivery on the target. Throws HolderError. */
-export async function checkCrossing(sender: string, crossing: Crossing): Promise<void> {
-  const { from, to, receiver, amount } = crossing;
+/**
+ * Simulates the send on the source, and the delivery on the target. Returns the crossing's own price, or a higher one if the
+ * delivery needs more gas. Throws HolderError.
+ */
+export async function checkCrossing(sender: string, crossing: Crossing): Promise<Price> {
+  const { from, to, receiver, fee } = crossing;
   await checkSpending(sender, spendingOf(crossing));
   const target = gatewayOf(to.chain);
   const [outbox, inbox, validUntil, now] = await Promise.all([
-    gatewayOf(from.chain).read<{ readonly paused: boolean }>("laneState", [to.chain.chainId]),
+    gatewayOf(from.chain).read<{ readonly paused: boolean; readonly maxGas: bigint }>("laneState", [to.chain.chainId]),
     target.read<{ readonly paused: boolean }>("laneState", [from.chain.chainId]),
     target.read("currentEpoch").then((epoch) => target.read("epochValidUntil", [epoch])),
     timeOf(to.chain),
@@ -88,19 +96,37 @@ export async function checkCrossing(sender: string, crossing: Crossing): Promise
   if (now > validUntil) {
     throw new HolderError("EPOCH_OVER", `${to.chain.name} accepts no messages until its signers are renewed.`);
   }
-  const counterpart = interoperableAddress(BigInt(from.chain.chainId), exchangeOf(from).address);
-  const message = [ZeroHash, counterpart, concat([sender, receiver, toBeHex(amount, 12)])];
-  await exchangeOf(to)
-    .read("receiveMessage", message, target.address)
-    .catch((error: unknown) => {
-      const { code, message: reason } = asReverted(error);
-      throw new HolderError(code, `It would fail on ${to.chain.name}. ${reason}`);
-    });
+  const gasLimit = await deliveryGas(sender, crossing, outbox.maxGas);
+  if (gasLimit === crossing.gasLimit) return { gasLimit, fee };
+  return { gasLimit, fee: await exchangeOf(from).read("qcpFeeWith", [to.chain.chainId, gasLimit]) };
+}
+
+/** Returns the first gas limit, from the crossing's own to `most`, with which the target accepts it. Throws HolderError. */
+async function deliveryGas(sender: string, crossing: Crossing, most: bigint): Promise<bigint> {
+  const { from, to, receiver, amount, gasLimit } = crossing;
+  const source = { sourceChainId: BigInt(from.chain.chainId), source: exchangeOf(from).address };
+  const call = exchangeOf(to).call("receiveMessage", receiveArguments({ ...source, sender, receiver, amount }));
+  let refusal = new Reverted(undefined);
+  for (const gas of gasSteps(gasLimit, most)) {
+    try {
+      await simulate(to.chain, { ...call, gas }, to.chain.gateway);
+      return gas;
+    } catch (error) {
+      refusal = asReverted(error);
+      // More gas does not lift a pause or a limit.
+      if (refusal.isExplained) break;
+    }
+  }
+  throw new HolderError(refusal.code, `It would fail on ${to.chain.name}. ${refusal.message}`);
 }
 
 /** Sends tokens to another chain if both ends would accept them; returns the id of the message. */
 export async function cross(holder: Holder, crossing: Crossing): Promise<string> {
-  await checkCrossing(holder.address, crossing);
+  const { gasLimit } = await checkCrossing(holder.address, crossing);
+  if (gasLimit !== crossing.gasLimit) {
+    const needs = `This transfer needs more gas on ${crossing.to.chain.name}.`;
+    throw new HolderError("MORE_GAS", `${needs} Your tokens have not moved: look at the new fee, and send again.`);
+  }
   const [sent] = sentBy(await spend(holder, spendingOf(crossing)));
   if (sent === undefined) throw new HolderError("FAILED", "Your wallet’s transaction has sent no tokens.");
   return sent.id;

@@ -20,6 +20,7 @@ const SENTENCES: Readonly<Record<string, string>> = {
   ERC7943InsufficientUnfrozenBalance: "The token’s issuer has frozen this much of your balance. Ask the issuer.",
   EnforcedPause: "The token’s issuer has paused it.",
   InboundLimitExceeded: "That is more than may cross now. Send less, or wait: the limit refills steadily.",
+  ExchangeAmountOutOfRange: "That is more than one transfer can carry. Send it in parts.",
   LanePaused: "Messages between these chains are paused. Try again when they are resumed.",
   PokeFirst: "Many positions have just ended. Update the pool first.",
   PoolClosed: "This validator takes no more COS. Choose another one.",

@@ -1,5 +1,14 @@
 import { useSignal, type Signal } from "@preact/signals";
-import { checkCrossing, cross, crossingsOf, quote, routesOf, type Crossing, type Route } from "../../holder/crossing";
+import {
+  checkCrossing,
+  cross,
+  crossingsOf,
+  quote,
+  routesOf,
+  type Crossing,
+  type Price,
+  type Route,
+} from "../../holder/crossing";
 import { crossingSeconds } from "../../holder/events";
 import { HolderError } from "../../holder/holderError";
 import { parseReceiver } from "../../holder/receiver";
@@ -85,18 +94,16 @@ function CrossingForm({
   const crossing = (): Crossing => {
     const address = parseReceiver(site, receiver.value.trim() || connected(holder).address);
     if (quoted === undefined) throw new HolderError("NO_QUOTE", "The fee is not known yet. Try again in a moment.");
-    return { ...route, receiver: address, amount: parseAmount(typed.value, from), fee: quoted.fee };
+    return { ...route, receiver: address, amount: parseAmount(typed.value, from), ...quoted };
   };
   const valid = ifValid(crossing);
-  const verdict = useReading(
-    async () =>
-      holder &&
-      valid &&
-      checkCrossing(holder.address, valid).then(() => "Tried on both chains: they accept it now.", explain),
+  const tried = useReading(
+    async () => holder && valid && tryCrossing(holder.address, valid),
     `${valid?.receiver} ${valid?.amount} ${valid?.fee}`,
-  );
+  ).value;
+  const price = tried?.price ?? quoted;
   const action = async (): Promise<void> => {
-    const id = await cross(connected(holder), crossing());
+    const id = await cross(connected(holder), { ...crossing(), ...price });
     if (path.value === "/bridge") go(`/explorer/messages/${id}`);
   };
   return (
@@ -115,17 +122,28 @@ function CrossingForm({
       <TextField label="Receiver" value={receiver} placeholder="Your own address" />
       <Terms
         of={{
-          "Fee, beside gas": quoted ? amountText(quoted.fee, coinOf(from.chain)) : "…",
+          "Fee, beside gas": price ? amountText(price.fee, coinOf(from.chain)) : "…",
           "Time today": seconds === undefined ? "not measured yet" : `about ${durationText(seconds)}`,
           "May cross now": quoted ? amountText(quoted.available, to) : "…",
         }}
       />
       {reading.hasFailed && <Age of={reading} source="One of the chains" />}
       <p class="verdict" role="status">
-        {verdict.value ?? "If the other chain refuses it, you reclaim the tokens here. The fee is spent."}
+        {tried?.verdict ?? "If the other chain refuses it, you reclaim the tokens here. The fee is spent."}
       </p>
     </ActionForm>
   );
+}
+
+/** Tries a crossing on both chains. Returns the outcome in words, and the price at which it would arrive. */
+async function tryCrossing(sender: string, crossing: Crossing): Promise<{ verdict: string; price?: Price }> {
+  try {
+    const price = await checkCrossing(sender, crossing);
+    const more = price.gasLimit > crossing.gasLimit ? " This token needs more gas than most: the fee includes it." : "";
+    return { verdict: `Tried on both chains: they accept it now.${more}`, price };
+  } catch (error) {
+    return { verdict: await explain(error) };
+  }
 }
 
 function Crossings({ holder }: { readonly holder: Holder }) {
