@@ -56,7 +56,7 @@ export const GATEWAY = new Interface([
   "error SignerBitOutOfRange(uint256 signers, uint256 setSize)",
   "error SignersNotAscending(uint256 index, address signer)",
   "error StaleHeader(uint64 toSeq, uint64 last)",
-  "error TooFewSignersKept(uint256 kept, uint256 setSize)",
+  "error TooFewSignersKept(uint256 kept, uint256 needed)",
   "error TooManyLanes(uint256 max)",
   "error UnknownLane(uint256 chainId)",
   "error UnsupportedAttribute(bytes4 selector)",
