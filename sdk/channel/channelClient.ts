@@ -35,8 +35,8 @@ export class ChannelClient implements DisputedClient {
   private readonly inbox: Inbox;
   private readonly left = new AbortController();
 
-  private constructor(options: ChannelOptions, record: ChannelRecord, isRestored: boolean) {
-    const participant = new Participant(options, record, isRestored);
+  private constructor(options: ChannelOptions, record: ChannelRecord) {
+    const participant = new Participant(options, record);
     const messenger = new Messenger(participant);
     const early = new EarlyMessages((peer, message) => this.inbox.readAgain(peer, message));
     const goOn = (): Promise<void> => this.goOn();
@@ -58,7 +58,7 @@ export class ChannelClient implements DisputedClient {
     const { channel, venue, store, key, peers } = options;
     const stored = await store.load(channelId(channel, venue));
     const record = stored === undefined ? firstRecord(channel, venue) : decodeRecord(stored);
-    const client = new ChannelClient(options, record, stored !== undefined);
+    const client = new ChannelClient(options, record);
     if (client.me < 0) throw new SdkError("NOT_A_PARTICIPANT", { context: { key: key.address } });
     client.connect(peers);
     client.watch(options);
@@ -187,6 +187,7 @@ export class ChannelClient implements DisputedClient {
   private async goOn(): Promise<void> {
     this.early.release();
     await this.invitations.beginIfAccepted();
+    await this.requests.endIfTurnIsSet();
     await this.requests.proposeWaiting();
   }
 }

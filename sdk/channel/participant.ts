@@ -44,11 +44,9 @@ export class Participant {
   constructor(
     readonly options: ChannelOptions,
     private kept: ChannelRecord,
-    /** True if the record was stored: what was agreed to after it is not known. */
-    isRestored: boolean,
   ) {
     const { acceptanceMs = ACCEPTANCE_MS, channel, guard, venue, key, signatures } = options;
-    this.consent = new Consent(this, acceptanceMs, isRestored);
+    this.consent = new Consent(this, acceptanceMs);
     const endpoints = guard?.endpoints.map(({ contract }) => contract) ?? [];
     this.phase = new PhaseReadings(endpoints, Number(channel.challengeSeconds) * 500);
     this.checks = new ChannelChecks(channel, venue, signatures);

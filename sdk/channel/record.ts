@@ -19,7 +19,7 @@ export interface Closing {
   readonly signatures: readonly (string | null)[];
 }
 
-/** A step that the first participant was asked to propose. The version at that time identifies the request. */
+/** A step that the first participant was asked to propose, and the agreed version at that time. */
 export interface MoveRequest {
   readonly version: bigint;
   readonly step: Step;

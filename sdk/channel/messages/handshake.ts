@@ -51,10 +51,13 @@ export class Handshake {
 
   /** Repeats requests and invitations, which may have been lost with the previous connection. */
   private async repeat(peer: number): Promise<void> {
-    const { isEnding, record } = this.participant;
+    const { isEnding, record, state } = this.participant;
     const { request, pending } = record;
     if (pending !== null || isEnding) return;
-    if (request !== null && peer === FIRST) await this.messenger.sendSigned(FIRST, { type: "request", ...request });
+    if (request !== null && peer === FIRST) {
+      // With the newest version: a first participant that was restored from a backup takes older requests for void.
+      await this.messenger.sendSigned(FIRST, { type: "request", version: state.version, step: request.step });
+    }
     await this.invitations.repeat(peer);
   }
 }

@@ -39,13 +39,12 @@ export class Closings {
 
   async onClose(peer: number, close: MessageOf<"close">): Promise<Verdict> {
     const { checks, endingVerdict, isReady, record } = this.participant;
-    const { agreed, pending } = record;
+    const { agreed } = record;
     if (record.closing === null) {
       if (endingVerdict !== undefined) return endingVerdict;
       if (close.version > agreed.state.version) this.messenger.hello(peer, true);
-      // A last signature may still arrive. Only of a round that begins it does not: this peer signs none any more.
-      const isEarly = close.version > agreed.state.version || (pending !== null && pending.step.kind !== "begin");
-      if (!isReady || isEarly) return this.early.hold(peer, close);
+      // A pending state is not waited for: a peer that closes with the agreed one signs no newer one.
+      if (!isReady || close.version > agreed.state.version) return this.early.hold(peer, close);
       if (agreed.state.gameState !== NO_ROUND) return "NOT_CLOSABLE";
     }
     const closing = record.closing ?? this.unsigned();

@@ -8,9 +8,8 @@ interface Recorded {
 }
 
 /**
- * Steps to which this participant has agreed, but which it has not signed yet: the terms of the next round, and the
- * step that it has requested from the first participant. They end when the caller gives up; an acceptance also by
- * itself.
+ * The terms of the next round, to which this participant has agreed before it signs them. The consent ends when the
+ * caller gives up; an acceptance also by itself.
  */
 export class Consent {
   /**
@@ -22,8 +21,6 @@ export class Consent {
   constructor(
     private readonly recorded: Recorded,
     private readonly acceptanceMs: number,
-    /** True if a consent has ended that may be in a proposed state already. */
-    private hasEnded: boolean,
   ) {}
 
   /** Accepted terms of the next round; null if there are none, or their time is over. */
@@ -36,24 +33,12 @@ export class Consent {
     return this.terms !== null && this.acceptedAt === Number.POSITIVE_INFINITY;
   }
 
-  /** True if a state may arrive to which this participant had agreed, and no longer does. */
-  get isOutdated(): boolean {
-    return this.hasEnded || (this.recorded.record.accepted !== null && this.terms === null);
-  }
-
   async accept({ stake, setup }: RoundTerms, isInvitation: boolean): Promise<void> {
-    this.hasEnded = this.isOutdated;
     this.acceptedAt = isInvitation ? Number.POSITIVE_INFINITY : performance.now();
     await this.recorded.update({ accepted: { stake, setup } });
   }
 
-  async end(what: "accepted" | "request"): Promise<void> {
-    this.hasEnded = true;
-    await this.recorded.update(what === "accepted" ? { accepted: null } : { request: null });
-  }
-
-  /** Forgets what has ended, once a newer state is signed by all. */
-  renew(): void {
-    this.hasEnded = false;
+  async end(): Promise<void> {
+    await this.recorded.update({ accepted: null });
   }
 }

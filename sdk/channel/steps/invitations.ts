@@ -165,7 +165,7 @@ export class Invitations {
     const { consent, state } = this.participant;
     const { isInviting } = consent;
     this.acceptances.clear();
-    await consent.end("accepted");
+    await consent.end();
     if (isInviting) await this.messenger.sendSignedToAll({ type: "decline", version: state.version, stake, setup });
   }
 

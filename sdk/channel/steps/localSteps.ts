@@ -8,7 +8,7 @@ import type { Requests } from "./requests";
 import type { Signing } from "./signing";
 import type { Step } from "./step";
 
-/** End of a step: all have signed it, a `void` step took its place, or the code with which it was refused. */
+/** End of a step: all have signed it, it became void and is to be taken again, or the code with which it was refused. */
 type Outcome = "signed" | "void" | SdkErrorCode;
 
 /**

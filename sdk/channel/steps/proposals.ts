@@ -44,11 +44,10 @@ export class Proposals {
     if (pending !== null && !isVoidable(pending, proposer, step)) return "CONFLICT";
     if (!this.participant.isReady) return this.early.hold(peer, proposed);
     const verdict = this.mayPropose(proposer, step) ?? (await this.check(step, state));
-    const isSigned = checks.isSignature(proposer, digest, signature);
-    // Its proposer cannot sign another state of this version.
-    if (isSigned && this.wasAgreedTo(verdict)) return this.signing.propose({ kind: "void" });
     if (verdict !== undefined) return verdict;
-    if (!isSigned) return "BAD_SIGNATURE";
+    if (!checks.isSignature(proposer, digest, signature)) return "BAD_SIGNATURE";
+    // The consent may have ended on the way, and the proposer cannot sign another state of this version.
+    if (!this.consentsTo(step)) return this.signing.propose({ kind: "void" });
     const signatures: (string | null)[] = this.participant.noSignatures();
     signatures[proposer] = signature;
     return this.signing.sign({ proposer, step, state, signatures });
@@ -97,27 +96,22 @@ export class Proposals {
     if (version === this.participant.record.pending?.state.version) this.participant.refusals.set("propose", code);
   }
 
-  /** Checks that `proposer` may propose this step, and that this participant has consented to it. */
+  /** Checks that `proposer` may propose this step. */
   private mayPropose(proposer: number, step: Step): Verdict {
-    const { consent, count, endingVerdict, me, record } = this.participant;
-    const { request } = record;
+    const { count, endingVerdict, me } = this.participant;
     if (endingVerdict !== undefined) return endingVerdict;
     if (proposer === me || proposer >= count) return "NOT_THE_PROPOSER";
-    if (step.kind === "void") return undefined;
-    if (step.kind === "move") {
-      if (proposer !== step.player && proposer !== FIRST) return "NOT_THE_PROPOSER";
-      if (step.player === me && (request === null || !isSameStep(request.step, step))) return "NOT_MY_MOVE";
-      return undefined;
-    }
-    if (proposer !== FIRST) return "NOT_THE_PROPOSER";
-    const { terms } = consent;
-    if (step.kind === "begin" && (terms === null || !isSameTerms(terms, step))) return "NOT_ACCEPTED";
-    return undefined;
+    const isOwnStep = step.kind === "void" || (step.kind === "move" && step.player === proposer);
+    return isOwnStep || proposer === FIRST ? undefined : "NOT_THE_PROPOSER";
   }
 
-  /** True if a state lacks a consent of this participant that may have ended on the way. */
-  private wasAgreedTo(verdict: Verdict): boolean {
-    return (verdict === "NOT_ACCEPTED" || verdict === "NOT_MY_MOVE") && this.participant.consent.isOutdated;
+  /** False for a round on terms that this participant does not accept now, and an own move that it does not request. */
+  private consentsTo(step: Step): boolean {
+    const { consent, me, record } = this.participant;
+    const { terms } = consent;
+    if (step.kind === "begin") return terms !== null && isSameTerms(terms, step);
+    if (step.kind !== "move" || step.player !== me) return true;
+    return record.request !== null && isSameStep(record.request.step, step);
   }
 
   /** Checks that a proposed state is the result of its step. */

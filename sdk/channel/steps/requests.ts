@@ -1,7 +1,9 @@
+import { hexToBytes } from "../../../protocol/hex";
 import type { SdkErrorCode } from "../../errors";
+import { ANYONE } from "../../rules/rules";
 import type { EarlyMessages } from "../messages/earlyMessages";
 import type { Messenger } from "../messages/messenger";
-import { FIRST, type Participant, type Verdict } from "../participant";
+import { FIRST, NO_ROUND, type Participant, type Verdict } from "../participant";
 import type { PendingStep } from "./pendingStep";
 import type { Signing } from "./signing";
 import { isSameStep, type Step } from "./step";
@@ -15,7 +17,8 @@ export class Requests {
   /** Kept by the first participant: steps waiting to be proposed, one per peer. */
   private readonly waiting = new Map<number, MessageOf<"request">>();
   /**
-   * Kept by the first participant: the version of each peer's last proposed request, so that none is proposed twice.
+   * Kept by the first participant: the version after which each peer's last request was proposed. Its requests up to
+   * that version are repetitions, or end with that proposal.
    */
   private readonly proposed = new Map<number, bigint>();
 
@@ -55,8 +58,19 @@ export class Requests {
 
   /** Handles the first participant's refusal to propose the step requested at this version. */
   async onRefusal(peer: number, version: bigint, code: SdkErrorCode): Promise<void> {
-    if (peer !== FIRST || this.participant.record.request?.version !== version) return;
+    const { request } = this.participant.record;
+    // The refusal of an earlier request may arrive after this one was signed.
+    if (peer !== FIRST || request === null || version < request.version || this.hasSigned(request.step)) return;
     this.participant.refusals.set("request", code);
+    await this.participant.update({ request: null });
+  }
+
+  /** Ends the open request once a player has the turn, and so proposes alone. Its caller takes the step anew. */
+  async endIfTurnIsSet(): Promise<void> {
+    const { record, state } = this.participant;
+    const { request } = record;
+    if (request === null || this.hasSigned(request.step) || (await this.isProposedByFirst(request.step))) return;
+    this.participant.voidBefore = state.version;
     await this.participant.update({ request: null });
   }
 
@@ -65,9 +79,10 @@ export class Requests {
     for (const [peer, request] of this.waiting) {
       if (this.participant.record.pending !== null || this.participant.isEnding || !this.participant.isReady) return;
       this.waiting.delete(peer);
-      if (this.isVoid(request)) continue;
+      if (this.isVoid(request) || !(await this.isProposedByFirst(request.step))) continue;
+      const { version } = this.participant.state;
       const verdict = await this.signing.propose(request.step);
-      if (verdict === undefined) this.proposed.set(peer, request.version);
+      if (verdict === undefined) this.proposed.set(peer, version);
       else await this.messenger.refuse(peer, "request", request.version, verdict);
     }
   }
@@ -76,10 +91,21 @@ export class Requests {
     return version < this.participant.voidBefore;
   }
 
+  /** True if the first participant is the proposer of this step after the agreed state. */
+  private async isProposedByFirst({ kind }: Step): Promise<boolean> {
+    const { options, state } = this.participant;
+    if (kind !== "move") return true;
+    return state.gameState !== NO_ROUND && (await options.rules.turn(hexToBytes(state.gameState))) === ANYONE;
+  }
+
+  private hasSigned(step: Step): boolean {
+    const { pending } = this.participant.record;
+    return pending !== null && isSameStep(pending.step, step);
+  }
+
   private async callOff(step: Step): Promise<boolean> {
-    const { consent, record } = this.participant;
-    if (record.pending !== null && isSameStep(record.pending.step, step)) return false;
-    await consent.end("request");
+    if (this.hasSigned(step)) return false;
+    await this.participant.update({ request: null });
     return true;
   }
 }

@@ -320,3 +320,49 @@ describe("ChannelClient: who was restored hears everyone before it signs", () =>
     expect(client.state).to.deep.equal(settled);
   });
 });
+
+describe("ChannelClient: messages that overtake each other among three", () => {
+  /** Seats the second participant in a round, with a request for a move. */
+  async function requesting(): Promise<Table & { readonly played: Promise<void> }> {
+    const table = await restoredTable(1);
+    const [zero, , two] = table.peers as [Stranger, Stranger, Stranger];
+    for (const peer of [zero, two]) peer.say(await hello(BEGUN));
+    const played = table.client.play(take(1));
+    await zero.next("request");
+    return { ...table, played };
+  }
+
+  it("repeats a request with the newest version, so that a restored first participant takes it", async () => {
+    const { client, peers } = await requesting();
+    const [zero, , two] = peers as [Stranger, Stranger, Stranger];
+    two.say(await hello(BEGUN, { proposer: 0, step: moveOf(2, 3), state: taken(3), by: [0, 2] }));
+    while (client.state.version < 2n) await new Promise((resolve) => setImmediate(resolve));
+    zero.say(await hello(BEGUN));
+    expect(await zero.next("request")).to.deep.include({ version: "2", step: moveOf(1, 1) });
+  });
+
+  it("reports no move as refused that it has signed", async () => {
+    const { client, peers, played, heardOf } = await requesting();
+    const [zero, , two] = peers as [Stranger, Stranger, Stranger];
+    two.say(await hello(BEGUN, { proposer: 0, step: moveOf(1, 1), state: taken(1), by: [0] }));
+    await zero.next("signed");
+    zero.say(await message(0, { type: "refuse", of: "request", version: 1n, code: "ILLEGAL_MOVE" }));
+    await heardOf(0, "signed");
+    two.say(await hello(taken(1)));
+    await played;
+    expect(client.state).to.deep.equal(taken(1));
+  });
+
+  it("signs to close with a peer that will never sign its void step", async () => {
+    const { peers, heardOf } = await restoredTable(1);
+    const [zero, , two] = peers as [Stranger, Stranger, Stranger];
+    two.say(await hello(INITIAL));
+    const step = { kind: "begin", stake: STAKE, setup: "0x0901" };
+    zero.say(await hello(INITIAL, { proposer: 0, step, state: BEGUN, by: [0] }));
+    expect((await two.next("propose")).step).to.deep.equal({ kind: "void" });
+    const { balances } = INITIAL;
+    const signature = await keyOf(2).sign(closeDigest(ID, 0n, balances, DOMAIN));
+    two.say(toWire({ type: "close", version: 0n, balances, signature }));
+    expect(await heardOf(2, "close")).to.have.length(1);
+  });
+});

@@ -50,3 +50,23 @@ export function heapOf(gameState: string): number {
 export function take(count: number): string {
   return hexlify(Uint8Array.of(count));
 }
+
+/**
+ * Countdown in the order of a game with hidden choices: each player moves once, in any order, and then all again. So
+ * anyone may move until one is left, who has the turn. A fifth byte of the state has a bit for each that has moved.
+ */
+export class SimultaneousRules extends CountdownRules {
+  override async start(setup: Uint8Array, players: bigint): Promise<Uint8Array> {
+    return Uint8Array.of(setup[0] as number, 0xff, Number(players), 0, 0);
+  }
+
+  override async play(state: Uint8Array, player: bigint, move: Uint8Array): Promise<Uint8Array | undefined> {
+    const [, , players, , before] = [...state] as [number, number, number, number, number];
+    const next = await super.play(state, player, move);
+    const moved = before | (1 << Number(player));
+    if (next === undefined || moved === before) return undefined;
+    const left = Array.from({ length: players }, (_, each) => each).filter((each) => (moved & (1 << each)) === 0);
+    next[1] = left.length === 1 ? (left[0] as number) : 0xff;
+    return Uint8Array.of(...next, left.length === 0 ? 0 : moved);
+  }
+}

@@ -46,6 +46,8 @@ interface Scene {
   readonly peer: Stranger;
   /** Sends a message and returns the code of its refusal; checks that the client's record has not changed. */
   refusedWith(body: unknown): Promise<unknown>;
+  /** Sends a proposal; checks that the client signs nothing but the agreed state again, two versions later. */
+  voids(body: unknown): Promise<void>;
 }
 
 /** Connects an honest participant 1 with a participant 0 that sends what the test wants. */
@@ -68,6 +70,14 @@ async function scene(): Promise<Scene> {
       expect(JSON.stringify(toWire(client.agreed))).to.equal(before);
       expect(await party.store.load(client.id)).to.equal(stored);
       return code;
+    },
+    async voids(body) {
+      const state = { ...client.state, version: client.state.version + 2n };
+      peer.say(body);
+      expect(await peer.next("propose")).to.deep.equal(await proposal(1, { kind: "void" }, state));
+      expect(peer.heard.filter(({ body: { type } }) => type === "signed")).to.deep.equal([]);
+      peer.say(toWire({ type: "signed", version: state.version, signature: await signed(0, state) }));
+      while (client.state.version < state.version) await new Promise((resolve) => setImmediate(resolve));
     },
   };
 }
@@ -144,10 +154,10 @@ describe("ChannelClient: bad peers", () => {
     expect(await refusedWith(await proposal(0, { ...MOVE, move: take(4) }, state))).to.equal("ILLEGAL_MOVE");
   });
 
-  it("refuses a move that it did not make", async () => {
-    const { refusedWith, client } = await running("0x0901");
+  it("voids a move that it did not make", async () => {
+    const { voids, client } = await running("0x0901");
     const state = { ...client.state, version: 2n, gameState: "0x06ff0200" };
-    expect(await refusedWith(await proposal(0, { ...MOVE, player: 1 }, state))).to.equal("NOT_MY_MOVE");
+    await voids(await proposal(0, { ...MOVE, player: 1 }, state));
   });
 
   it("refuses other balances than the round's", async () => {
@@ -252,13 +262,13 @@ describe("ChannelClient: bad peers", () => {
   });
 
   it("begins no round on terms that it has not accepted", async () => {
-    const { refusedWith, peer } = await scene();
+    const { voids, peer } = await scene();
     const begun = { ...initialState(channel, VENUE), version: 1n, stake: STAKE, gameState: "0x09000200" };
     const step = { kind: "begin", stake: STAKE, setup: "0x09" };
-    expect(await refusedWith(await proposal(0, step, begun))).to.equal("NOT_ACCEPTED");
-    peer.say(await message(0, { type: "invite", version: 0n, stake: STAKE - 1n, setup: "0x09" }));
+    await voids(await proposal(0, step, begun));
+    peer.say(await message(0, { type: "invite", version: 2n, stake: STAKE - 1n, setup: "0x09" }));
     await peer.next("accept");
-    expect(await refusedWith(await proposal(0, step, begun))).to.equal("NOT_ACCEPTED");
+    await voids(await proposal(0, step, { ...begun, version: 3n }));
   });
 
   it("refuses invitations that nobody can accept, and those of strangers", async () => {
@@ -373,6 +383,14 @@ describe("ChannelClient: bad peers of who proposes", () => {
     expect(await peer.next("refuse")).to.deep.include({ of: "propose", version: "3", code: "CONFLICT" });
     await sign(it, { version: 2n, gameState: "0x06010200" });
     while (client.state.version < 2n) await new Promise((resolve) => setImmediate(resolve));
+  });
+
+  it("refuses a request for a round, and for another player's move", async () => {
+    const { peer } = await proposing();
+    peer.say(await message(1, { type: "request", version: 0n, step: { kind: "begin", ...terms } }));
+    expect((await peer.next("refuse")).code).to.equal("NOT_ACCEPTED");
+    peer.say(await message(1, { type: "request", version: 0n, step: MOVE } as UnsignedMessage));
+    expect((await peer.next("refuse")).code).to.equal("NOT_MY_MOVE");
   });
 
   it("proposes once what it was asked for twice", async () => {

@@ -4,7 +4,7 @@ import { SdkError } from "../../../../sdk/errors";
 import { memoryTransports } from "../../../../sdk/transport/memoryTransport";
 import { PeerLink } from "../../../../sdk/transport/peerLink";
 import type { Transport } from "../../../../sdk/transport/transport";
-import { heapOf, take } from "../../../support/games/countdown";
+import { CountdownRules, SimultaneousRules, heapOf, take } from "../../../support/games/countdown";
 import { channelOf, join, table, type Party } from "../../../support/games/channelPlayers";
 
 const TERMS = { stake: 100n, setup: "0x05" };
@@ -35,19 +35,21 @@ interface Held {
   readonly parties: readonly Party[];
   /** Sends each message that waits. */
   readonly held: (() => void)[];
+  /** Lets messages of another type wait from now on. */
+  hold(type: string): void;
   release(): void;
 }
 
 /** Seats two participants; their messages of a type wait until `release`. */
-async function holding(type: string, given: (me: number) => Partial<ChannelOptions> = () => ({})): Promise<Held> {
+async function holding(first: string | undefined, given: (me: number) => Partial<ChannelOptions> = () => ({})): Promise<Held> {
   const held: (() => void)[] = [];
-  let isHolding = true;
+  let type = first;
   const slow = (end: Transport): Transport => ({
     onText: (listener) => end.onText(listener),
     onOpen: (listener) => end.onOpen(listener),
     close: () => end.close(),
     send(text) {
-      if (isHolding && text.includes(`"type":"${type}"`)) held.push(() => end.send(text));
+      if (type !== undefined && text.includes(`"type":"${type}"`)) held.push(() => end.send(text));
       else end.send(text);
     },
   });
@@ -58,8 +60,9 @@ async function holding(type: string, given: (me: number) => Partial<ChannelOptio
   return {
     parties,
     held,
+    hold: (next) => void (type = next),
     release() {
-      isHolding = false;
+      type = undefined;
       for (const send of held.splice(0)) send();
     },
   };
@@ -134,6 +137,42 @@ describe("ChannelClient: consent", () => {
     await two.play(take(1));
     await one.play(take(2));
     expect(heapOf(one.state.gameState)).to.equal(2);
+  });
+
+  for (const [title, rules] of [
+    ["anyone may move", new CountdownRules()],
+    ["it has the turn", new SimultaneousRules()],
+  ] as const) {
+    it(`plays on after a move was called off behind another one, after which ${title}`, async () => {
+      // The request waits at the first participant, whose own move is on its way.
+      const { parties, held, hold, release } = await holding(undefined, () => ({ rules }));
+      const [one, two] = clientsOf(parties);
+      await one.begin(FREE);
+      hold("propose");
+      const first = one.play(take(1));
+      await until(() => held.length > 0);
+      const given = new AbortController();
+      const moved = failureOf(two.play(take(3), given.signal));
+      await new Promise((resolve) => setImmediate(resolve));
+      given.abort();
+      expect(await moved).to.deep.equal(["PEER_SILENT", false]);
+      hold("signed");
+      held.shift()?.();
+      await until(() => two.state.version === 2n);
+      const second = two.play(take(2));
+      await new Promise((resolve) => setImmediate(resolve));
+      release();
+      await Promise.all([first, second]);
+      await one.play(take(1));
+      expect(heapOf(one.state.gameState)).to.equal(1);
+    });
+  }
+
+  it("proposes a requested move itself once it has the turn", async () => {
+    const [one, two] = clientsOf(await table(2, () => ({ rules: new SimultaneousRules() })));
+    await one.begin(FREE);
+    await Promise.all([one.play(take(1)), two.play(take(2))]);
+    expect([two.state.version, heapOf(two.state.gameState)]).to.deep.equal([3n, 2]);
   });
 
   it("begins no round on an acceptance whose time is over, and then one that is accepted anew", async () => {
