@@ -3,6 +3,8 @@ import { getBytes, isHexString, type InterfaceAbi } from "ethers";
 import { describeCallGas, missingFunctions, whyRefused } from "../../protocol/game/rulesCheck";
 import { CommandError } from "./commandError";
 import { MAX_CALL_GAS, MIN_CALL_GAS, isCallGas } from "../../protocol/game/gameAnswer";
+import { rulesOfCode } from "../rules/ruleBook";
+import { playTrials } from "../rules/trialGames";
 
 /** A compiler's artifact: Hardhat has the code as text, Foundry in `object`. */
 interface Artifact {
@@ -12,8 +14,11 @@ interface Artifact {
   readonly deployedBytecode?: string | { readonly object?: string };
 }
 
-/** Returns the size of the admitted rules, and the gas of their calls. Throws with the reason if the registry refuses them. */
-export function checkRules(path: string): string {
+/**
+ * Returns the size of the admitted rules, and the gas of their calls. Throws with the reason if the registry refuses
+ * them, or if they accept a move after the end of a trial game.
+ */
+export async function checkRules(path: string): Promise<string> {
   const { abi, code, callGas } = readRules(path);
   const missing = abi === undefined ? [] : missingFunctions(abi);
   if (missing.length > 0) throw new CommandError(`${path} is no game: it has no ${missing.join(", ")}`);
@@ -25,7 +30,9 @@ export function checkRules(path: string): string {
   const bytes = getBytes(code);
   const reason = whyRefused(bytes);
   if (reason !== undefined) throw new CommandError(`${path} is refused: ${reason}`);
-  const admitted = `${path} is admitted: ${bytes.length} bytes of pure code`;
+  const { fault, summary } = await playTrials(await rulesOfCode(code));
+  if (fault !== undefined) throw new CommandError(`${path} ${fault}`);
+  const admitted = `${path} is admitted: ${bytes.length} bytes of pure code\n${summary}`;
   if (callGas === undefined) return admitted;
   if (!isCallGas(callGas))
     throw new CommandError(`${path} is refused: callGas is ${callGas}, not ${MIN_CALL_GAS} to ${MAX_CALL_GAS}`);

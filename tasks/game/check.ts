@@ -5,9 +5,10 @@ import { describeCallGas, missingFunctions } from "../../protocol/game/rulesChec
 import { parseAccount } from "../parseValues";
 import { TaskError } from "../taskError";
 import { requireAdmitted } from "./purity";
-import { parseCallGas, trialGas } from "./callGas";
+import { parseCallGas } from "./callGas";
 import { MAX_CALL_GAS, MIN_CALL_GAS } from "../../protocol/game/gameAnswer";
 import { rulesOfCode } from "../../sdk/rules/ruleBook";
+import { playTrials } from "../../sdk/rules/trialGames";
 
 interface CheckArgs {
   readonly rules: string;
@@ -32,7 +33,7 @@ async function codeOf(hre: HardhatRuntimeEnvironment, args: CheckArgs): Promise<
   return getBytes(deployedBytecode);
 }
 
-task("game:check", "Says whether the registry admits a game's rules, and if not, what it refuses")
+task("game:check", "Says whether the registry admits a game's rules, and tries them in trial games")
   .addParam("rules", "A contract of this build by its name, or one on the network by its address")
   .addOptionalParam("callGas", "Gas that each call is to get; default: twice what trial games need")
   .addFlag("noCompile", "Do not compile before")
@@ -40,15 +41,16 @@ task("game:check", "Says whether the registry admits a game's rules, and if not,
   .setAction(async (args: CheckArgs, hre): Promise<number> => {
     const code = await codeOf(hre, args);
     requireAdmitted(args.rules, code);
-    const needed = await trialGas(await rulesOfCode(hexlify(code)));
+    const { gas: needed, fault, summary } = await playTrials(await rulesOfCode(hexlify(code)));
+    if (fault !== undefined) throw new TaskError(`${args.rules} ${fault}`);
     const suggested = Math.min(MAX_CALL_GAS, Math.max(MIN_CALL_GAS, 2 * needed));
     const callGas = args.callGas === undefined ? suggested : parseCallGas(args.callGas);
     if (callGas < needed) throw new TaskError(`--call-gas ${callGas}: a call in a trial game needs ${needed}`);
     if (args.quiet !== true) {
       console.log(`${args.rules} is admitted: ${code.length} bytes of pure code`);
-      console.log(needed === 0 ? "no trial game starts" : `calls in trial games use up to ${needed} gas`);
+      console.log(summary);
       console.log(`with --call-gas ${callGas} ${describeCallGas(callGas)}`);
-      console.log("trials have the default setup and moves of one byte: test your heaviest states with that gas");
+      console.log("trials have the default setup and simple moves: test your heaviest states with that gas");
     }
     return code.length;
   });

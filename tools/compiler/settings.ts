@@ -29,6 +29,7 @@ const EXCEPTIONS: Readonly<Record<string, CodeSettings>> = {
   "contracts/crosschain/Gateway.sol": optimizedFor(800),
   // Optimised for gas: posting is paid by every transaction of layer 2, and the code is below the size limit.
   "contracts/layer2/Rollup.sol": optimizedFor(2_000),
+  "contracts/mocks/ForgetfulGameMock.sol": GAME_SETTINGS,
   "contracts/mocks/FurnaceGameMock.sol": GAME_SETTINGS,
   "contracts/mocks/PuppetGameMock.sol": GAME_SETTINGS,
   "contracts/mocks/ScriptedGameMock.sol": GAME_SETTINGS,

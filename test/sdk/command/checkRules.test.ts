@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
+import { artifacts } from "hardhat";
 import { lastPacked } from "../../../deploy/build/packedArtifacts";
 import { checkRules } from "../../../sdk/command/checkRules";
 import { CommandError } from "../../../sdk/command/commandError";
@@ -16,48 +17,53 @@ describe("cos-gamenet check", () => {
     ({ abi, deployedBytecode: code = "" } = artifact);
   });
 
-  const check = (content: unknown): string => {
+  const check = (content: unknown): Promise<string> => {
     writeFileSync(file, typeof content === "string" ? content : JSON.stringify(content));
     return checkRules(file);
   };
-  const refusal = (content: unknown): string => {
-    try {
-      return check(content);
-    } catch (error) {
-      if (error instanceof CommandError) return error.message;
-      throw error;
-    }
-  };
+  const refusalOf = (work: Promise<string>): Promise<string> =>
+    work.then(
+      () => expect.fail("the rules were admitted"),
+      (error: unknown) => {
+        if (error instanceof CommandError) return error.message;
+        throw error;
+      },
+    );
+  const refusal = (content: unknown): Promise<string> => refusalOf(check(content));
 
-  it("admits rules as Hardhat, Foundry and a plain file have them", () => {
+  it("admits rules as Hardhat, Foundry and a plain file have them", async () => {
     const size = `${code.length / 2 - 1} bytes`;
-    expect(check({ abi, deployedBytecode: code })).to.contain(size);
-    expect(check({ abi, deployedBytecode: { object: code, linkReferences: {} } })).to.contain(size);
-    expect(check(`${code.slice(2)}\n`)).to.contain(size);
+    expect(await check({ abi, deployedBytecode: code })).to.contain(size);
+    expect(await check({ abi, deployedBytecode: { object: code, linkReferences: {} } })).to.contain(size);
+    expect(await check(`${code.slice(2)}\n`)).to.contain(size);
   });
 
-  it("prints the gas of a call, and refuses one that the registry refuses", () => {
-    expect(check({ deployedBytecode: code, callGas: 25_000 })).to.contain("25000 gas");
+  it("prints the gas of a call, and refuses one that the registry refuses", async () => {
+    expect(await check({ deployedBytecode: code, callGas: 25_000 })).to.contain("25000 gas");
     for (const callGas of [9_999, 1_000_001]) {
-      expect(() => check({ deployedBytecode: code, callGas })).to.throw(CommandError);
+      await refusal({ deployedBytecode: code, callGas });
     }
   });
 
-  it("names the instruction that is refused, and its likely cause", () => {
-    expect(refusal({ deployedBytecode: "0x5b33" }))
+  it("fails rules that accept a move after the end", async () => {
+    expect(await refusal(await artifacts.readArtifact("ForgetfulGameMock"))).to.contain("0x0103");
+  });
+
+  it("names the instruction that is refused, and its likely cause", async () => {
+    expect(await refusal({ deployedBytecode: "0x5b33" }))
       .to.contain("CALLER (0x33) at offset 1")
       .and.contain("msg.sender");
   });
 
-  it("refuses contracts that are no game, that link a library, and that have no code", () => {
-    expect(refusal({ abi: [], deployedBytecode: code })).to.contain("start(bytes,uint256)");
-    expect(refusal({ abi, deployedBytecode: "0x73__$abc$__" })).to.contain("library");
-    expect(refusal({ abi, deployedBytecode: "0x" })).to.contain("no code");
+  it("refuses contracts that are no game, that link a library, and that have no code", async () => {
+    expect(await refusal({ abi: [], deployedBytecode: code })).to.contain("start(bytes,uint256)");
+    expect(await refusal({ abi, deployedBytecode: "0x73__$abc$__" })).to.contain("library");
+    expect(await refusal({ abi, deployedBytecode: "0x" })).to.contain("no code");
   });
 
-  it("refuses files that are missing or no artifact", () => {
-    expect(refusal("{")).to.contain("no JSON");
-    expect(() => checkRules(join(file, "none"))).to.throw(CommandError);
+  it("refuses files that are missing or no artifact", async () => {
+    expect(await refusal("{")).to.contain("no JSON");
+    await refusalOf(checkRules(join(file, "none")));
   });
 });
 

@@ -29,6 +29,11 @@ describe("game:check [gas]", () => {
     expect(await refusal(withGas(gas - 1))).to.contain(`${gas}`);
   });
 
+  it("fails rules that accept a move after the end, and none of the samples", async () => {
+    expect(await refusal(check("ForgetfulGameMock"))).to.contain("move 0x01 of player 1 in the state 0x0103");
+    for (const sample of ["RockPaperScissors", "LiarsDice"]) await check(sample);
+  });
+
   it("names the instruction that is refused, its offset and what may be the cause", async () => {
     await setCode(CODE_AT, "0x5b33");
     expect(await refusal(check(CODE_AT)))

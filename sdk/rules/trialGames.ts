@@ -1,0 +1,106 @@
+import { MAX_PLAYERS } from "../../protocol/game/gameAnswer";
+import { bytesToHex } from "../../protocol/hex";
+import type { GasMeter, Rules } from "./rules";
+
+/** Most moves of a trial game. */
+const TRIAL_MOVES = 128;
+/** Moves that are tried, in this order: each single byte, a commitment, no bytes. */
+const MOVES = [
+  ...Array.from({ length: 256 }, (_, byte) => Uint8Array.of(byte)),
+  new Uint8Array(32).fill(1),
+  new Uint8Array(),
+];
+
+/** Result of trial games. They find faults, and prove no absence of them. */
+export interface Trials {
+  /** Gas of the heaviest call that succeeded: a lower bound for the game's `callGas`; 0 if no game starts. */
+  readonly gas: number;
+  /** A move that the rules accept after the end, in words that follow their name; undefined if none was found. */
+  readonly fault: string | undefined;
+  /** The gas, and the ends after which moves were tried, in words. */
+  readonly summary: string;
+}
+
+/**
+ * Plays a game with the default setup for each number of players, and tries moves after its ends: the last move, and a
+ * deadline that is missed in the first or in the last running state.
+ */
+export async function playTrials(rules: Rules): Promise<Trials> {
+  const games = new TrialGames(rules);
+  for (let players = 1n; players <= MAX_PLAYERS; players++) await games.play(players);
+  const { gas, fault, ends } = games;
+  if (gas === 0) return { gas, fault, summary: "no trial game starts: test yourself that no move follows the end" };
+  const lines = (["a last move", "a missed deadline"] as const).map((end) =>
+    ends.has(end)
+      ? `moves after ${end} are refused`
+      : `no trial game ends by ${end}: test yourself that no move follows it`,
+  );
+  return { gas, fault, summary: [`calls in trial games use up to ${gas} gas`, ...lines].join("\n") };
+}
+
+type End = "a last move" | "a missed deadline";
+
+interface Move {
+  readonly player: bigint;
+  readonly move: Uint8Array;
+  readonly next: Uint8Array;
+}
+
+class TrialGames {
+  gas = 0;
+  fault: string | undefined;
+  readonly ends = new Set<End>();
+
+  constructor(private readonly rules: Rules) {}
+
+  async play(players: bigint): Promise<void> {
+    const { rules } = this;
+    const expired: (Uint8Array | undefined)[] = [];
+    let next = await this.measure((meter) => rules.start(new Uint8Array(), players, meter));
+    for (let moves = 0; next !== undefined && moves <= TRIAL_MOVES; moves++) {
+      const state = next;
+      if (await this.tryAfter("a last move", state, players)) break;
+      expired.push(await this.measure((meter) => rules.expire(state, meter)));
+      next = (await this.anyMove(state, players))?.next;
+    }
+    for (const state of new Set([expired[0], expired.at(-1)])) {
+      if (state !== undefined) await this.tryAfter("a missed deadline", state, players);
+    }
+  }
+
+  /** Tries all moves in a state if the game is over there; resolves to false if it is not. */
+  private async tryAfter(end: End, state: Uint8Array, players: bigint): Promise<boolean> {
+    const outcome = await this.measure((meter) => this.rules.outcome(state, players, meter));
+    if (outcome?.over !== true) return false;
+    this.ends.add(end);
+    const late = await this.anyMove(state, players);
+    if (late !== undefined) {
+      this.fault ??= [
+        `accepts a move after the end: move ${bytesToHex(late.move)} of player ${late.player} in the state ${bytesToHex(state)}`,
+        "`play` must revert once `outcome` says over, or on layer 2 the loser moves again and may be paid",
+      ].join("\n");
+    }
+    return true;
+  }
+
+  /** Finds a move that the rules accept. It tries every player, the one who has the turn first. */
+  private async anyMove(state: Uint8Array, players: bigint): Promise<Move | undefined> {
+    const turn = (await this.rules.turn(state)) ?? 0n;
+    for (let seat = 0n; seat < players; seat++) {
+      const player = (turn + seat) % players;
+      for (const move of MOVES) {
+        const next = await this.measure((meter) => this.rules.play(state, player, move, meter));
+        if (next !== undefined) return { player, move, next };
+      }
+    }
+    return undefined;
+  }
+
+  /** Runs a call, and notes the gas that it used if it succeeds. */
+  private async measure<Answer>(call: (meter: GasMeter) => Promise<Answer | undefined>): Promise<Answer | undefined> {
+    const meter = { used: 0n };
+    const answer = await call(meter);
+    if (answer !== undefined) this.gas = Math.max(this.gas, Number(meter.used));
+    return answer;
+  }
+}
