@@ -50,8 +50,6 @@ interface Seat {
   readonly history: SignedState[];
   /** Resolves once `isMet` holds for the newest state. */
   until(isMet: () => boolean): Promise<void>;
-  /** Resolves once the guard has seen the channel closed on chain. */
-  readonly closed: Promise<void>;
 }
 
 interface Player {
@@ -88,11 +86,9 @@ async function main(): Promise<void> {
   const settled = await settle(friendly, me, played);
   const rematch = await playRound(friendly, me, settled + 1n, 2n * STAKE, SECOND_WINS, say);
   await settle(friendly, me, rematch);
-  const closed = await friendly.client.close();
-  if (me === 0) {
-    await friendly.contract.close(account, closed);
-    say(`closes the first channel on chain: ${closed.balances.map(formatEther).join(" and ")} BNB`);
-  }
+  // Resolves when a guard has submitted the closing, and the chain has paid.
+  await friendly.client.close();
+  say(`has closed the first channel on chain: ${friendly.client.state.balances.map(formatEther).join(" and ")} BNB`);
 
   // A game that Bob loses and refuses to settle: he submits an old state instead.
   await playRound(disputed, me, 1n, 5n * STAKE, FIRST_WINS, say);
@@ -101,12 +97,13 @@ async function main(): Promise<void> {
     if (old === undefined) throw new Error("there is no old state to cheat with");
     say(`has lost, and submits the old state ${old.state.version}, from before the first move`);
     // His own guard would answer it.
-    await disputed.client.leaveChannel();
+    await disputed.client.abandon();
     await disputed.contract.challenge(account, old);
   } else {
-    await disputed.closed;
+    // Her guard runs until the chain has closed the channel.
+    await disputed.client.leaveChannel();
   }
-  await Promise.all([friendly, disputed].map(({ client }) => client.leaveChannel()));
+  await friendly.client.leaveChannel();
   stopped.abort();
   await close();
   await store.close();
@@ -120,12 +117,9 @@ async function takeSeat(channel: Channel, player: Player): Promise<Seat> {
   const history: SignedState[] = [];
   const waiting = new Set<() => void>();
   const contract = new ChannelContract(channel, venue, provider);
-  let close = (): void => undefined;
-  const closed = new Promise<void>((resolve) => (close = resolve));
   const onStep = ({ kind }: DisputeStep): void => {
     if (kind === "answer") say(`answers with version ${client.state.version}, signed by both`);
     if (kind === "conclude") say("concludes: the newest state decides");
-    if (kind === "closed") close();
   };
   const client: ChannelClient = await ChannelClient.open({
     channel,
@@ -153,7 +147,7 @@ async function takeSeat(channel: Channel, player: Player): Promise<Seat> {
       });
     }
   };
-  return { client, contract, rules, history, until, closed };
+  return { client, contract, rules, history, until };
 }
 
 /** Plays one round. @returns The version of its last state. */

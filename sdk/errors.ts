@@ -40,9 +40,16 @@ export const SDK_ERRORS = {
   BAD_SIGNATURE: ["the signature is not the participant's", "check the key, the channel's id and the chain"],
 
   // A channel's end
-  CLOSING: ["this participant has signed to close and signs no more states", "close the channel on chain"],
+  CLOSING: [
+    "this participant has signed to close and signs no more states",
+    "wait until the chain has closed the channel",
+  ],
   STOPPED: ["the channel is in dispute or over on chain, and nothing more is signed", "play on chain, or conclude"],
   NOT_CLOSABLE: ["a channel can be closed by agreement only between rounds", "settle the round first"],
+  NOT_CLOSED: [
+    "not every endpoint says that the chain has closed the channel, so it still needs its guard",
+    "keep the client running; open a dispute if a peer does not sign to close",
+  ],
 
   // Waiting, keeping, asking
   PEER_SILENT: [

@@ -98,6 +98,11 @@ export class ChannelClient implements DisputedClient {
     return this.closings.signed;
   }
 
+  /** True while there is a guard, and one of its endpoints has not said that the channel is closed or cancelled. */
+  get needsGuard(): boolean {
+    return this.participant.phase.needsGuard;
+  }
+
   /**
    * Resolves once every peer has sent its record, which detects a restored old backup, and the guard has seen that the
    * channel is open on chain, or will not be again. Until then nothing is signed.
@@ -126,15 +131,17 @@ export class ChannelClient implements DisputedClient {
   }
 
   /**
-   * Signs to close with the agreed balances; nothing else is signed afterwards. Resolves when all have signed. Only
-   * between rounds.
+   * Signs to close with the agreed balances; nothing else is signed afterwards. Only between rounds. The guard submits
+   * the closing, and the call resolves when the chain has closed the channel; `ChannelContract.payouts` says with which
+   * balances. If the signal is aborted, it rejects with PEER_SILENT before the own signature, and with NOT_CLOSED after
+   * it. Without a guard it resolves, and `signedClose` is set, when all have signed.
    */
-  async close(signal?: AbortSignal): Promise<SignedClose> {
+  async close(signal?: AbortSignal): Promise<void> {
     const { participant } = this;
     const isFree = (): boolean => participant.isEnding || (participant.isReady && participant.record.pending === null);
     while (!(await participant.enqueue(() => this.closings.sign()))) await participant.changed.until(isFree, signal);
+    if (participant.options.guard !== undefined) return this.closedOnChain(signal);
     await participant.changed.until(() => this.signedClose !== undefined, signal, { isSigned: true });
-    return this.signedClose as SignedClose;
   }
 
   /** Stops signing for good because of a dispute on chain. Waits for no message of a peer. */
@@ -155,10 +162,30 @@ export class ChannelClient implements DisputedClient {
     for (const peer of this.participant.options.peers.keys()) this.handshake.greet(peer);
   }
 
-  /** Stops the guard and takes no more messages; resolves when all pending work is stored. */
-  async leaveChannel(): Promise<void> {
+  /**
+   * Waits until the chain has closed or cancelled the channel, and then ends the client as `abandon` does; without a
+   * guard, at once. If the signal is aborted first, it rejects with NOT_CLOSED, and the guard goes on.
+   */
+  async leaveChannel(signal?: AbortSignal): Promise<void> {
+    await this.closedOnChain(signal);
+    await this.abandon();
+  }
+
+  /**
+   * Stops the guard now and takes no more messages; resolves when all pending work is stored. Unless the channel is
+   * opened again within its challenge time, a peer can take what is at stake.
+   */
+  async abandon(): Promise<void> {
     this.left.abort();
+    this.participant.changed.notify();
     await this.participant.drain();
+  }
+
+  /** Resolves when no guard is needed any more. Throws NOT_CLOSED if the signal or `abandon` comes first. */
+  private async closedOnChain(signal: AbortSignal | undefined): Promise<void> {
+    const isOver = (): boolean => !this.needsGuard || this.left.signal.aborted;
+    await this.participant.changed.until(isOver, signal).catch(() => undefined);
+    if (this.needsGuard) throw new SdkError("NOT_CLOSED", { cause: signal?.reason });
   }
 
   private connect(peers: ChannelOptions["peers"]): void {

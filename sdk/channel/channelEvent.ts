@@ -12,5 +12,5 @@ export type ChannelEvent =
   | { readonly kind: "fault"; readonly by: number; readonly code: SdkErrorCode; readonly of: string }
   /** A peer refuses a message of this participant. */
   | { readonly kind: "refused"; readonly by: number; readonly code: SdkErrorCode; readonly of: string }
-  /** All have signed to close: the channel can be closed on chain. */
+  /** All have signed to close. The guard submits it; nothing is paid, or safe, before the chain has closed. */
   | { readonly kind: "closable"; readonly balances: readonly bigint[] };

@@ -18,8 +18,8 @@ export interface ChannelOptions {
   /** A link to each of the others, by participant number. */
   readonly peers: ReadonlyMap<number, PeerLink>;
   /**
-   * Watches the channel on chain from now on, and answers challenges; without it, any peer can take what the others
-   * win. Give `undefined` only where nothing is at stake.
+   * Watches the channel on chain from now on, answers challenges and submits the closing; without it, any peer
+   * can take what the others win. Give `undefined` only where nothing is at stake.
    */
   readonly guard: GuardOptions | undefined;
   /** Decides on an invitation to a round. Without this function all invitations are declined. */

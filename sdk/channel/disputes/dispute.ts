@@ -1,5 +1,5 @@
 import { getBytes, type Signer } from "ethers";
-import type { ChannelState, SignedState } from "../../../protocol/game/channel";
+import type { ChannelState, SignedClose, SignedState } from "../../../protocol/game/channel";
 import { bytesToHex } from "../../../protocol/hex";
 import { inTime } from "../../chain/inTime";
 import { pause } from "../../chain/pause";
@@ -17,6 +17,7 @@ export interface DisputedClient {
   readonly me: number;
   readonly agreed: SignedState;
   readonly known: readonly ChannelState[];
+  readonly signedClose: SignedClose | undefined;
   observe(endpoint: object, phase: ChannelPhase): void;
   stop(): Promise<void>;
 }
@@ -27,6 +28,8 @@ export type DisputeStep =
   | { readonly kind: "none" }
   /** This participant has a newer state than the disputed one, and must submit it before the deadline. */
   | { readonly kind: "answer"; readonly deadline: bigint }
+  /** All have signed to close, and no newer state is in dispute. */
+  | { readonly kind: "close"; readonly close: SignedClose }
   /** Nothing can be done before this second, or another player has the turn. */
   | { readonly kind: "wait"; readonly until: bigint }
   /** It is this participant's turn, until the deadline. */
@@ -97,13 +100,15 @@ export class Dispute {
   async step(): Promise<DisputeStep> {
     const status = await this.contract.status();
     this.client.observe(this.contract, status.phase);
-    if (status.phase !== "disputed" && status.phase !== "playing") {
+    if (status.phase !== "open" && status.phase !== "disputed" && status.phase !== "playing") {
       return { kind: status.phase === "closed" ? "closed" : "none" };
     }
-    const { agreed, known, me } = this.client;
+    const { agreed, known, me, signedClose: close } = this.client;
     // An answer needs the versions alone: nothing that an endpoint may withhold can delay it.
     const isStale = status.phase === "disputed" && agreed.state.version > status.version;
     if (isStale && !this.isTooLate) return { kind: "answer", deadline: status.deadline };
+    if (close !== undefined && close.version >= status.version) return { kind: "close", close };
+    if (status.phase === "open") return { kind: "none" };
     const [time, state] = await Promise.all([
       this.contract.time(),
       this.contract.disputedState(status, [...this.seen, ...known]),
@@ -114,12 +119,13 @@ export class Dispute {
   }
 
   /**
-   * Takes the next step unless it is a move, which is the player's choice: answers a stale challenge, expires a missed
-   * move, or concludes. The client signs nothing once it has seen a dispute. Returns the step.
+   * Takes the next step unless it is a move, which is the player's choice: answers a stale challenge, submits a
+   * closing, expires a missed move, or concludes. The client signs nothing once it has seen a dispute. Returns the step.
    */
   async act(): Promise<DisputeStep> {
     const step = await this.step();
     if (step.kind === "answer" && !(await this.answer())) return this.act();
+    if (step.kind === "close") await this.close(step.close);
     if (step.kind === "expire") await this.expire(step.state);
     if (step.kind === "conclude") await this.contract.conclude(this.sender, step.state);
     return step;
@@ -168,6 +174,15 @@ export class Dispute {
       if (!this.isTooLate) throw error;
     }
     return !this.isTooLate;
+  }
+
+  /** Submits a closing. Each participant's guard does, so it is no failure if another one was faster. */
+  private async close(close: SignedClose): Promise<void> {
+    try {
+      await this.contract.close(this.sender, close);
+    } catch (error) {
+      if ((await this.contract.status()).phase !== "closed") throw error;
+    }
   }
 
   private async expire(state: ChannelState): Promise<void> {

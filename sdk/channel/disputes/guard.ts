@@ -20,27 +20,28 @@ export interface GuardOptions {
   readonly endpoints: readonly GuardEndpoint[];
   /** Time between two polls; 3 seconds. */
   readonly everyMs?: number;
-  /** Called after each poll. In a dispute, moves are the player's choice: `dispute.play(step.state, move)`. */
-  readonly onStep?: (step: DisputeStep, dispute: Dispute) => void;
+  /**
+   * Called after each poll. At a step `move` the player must choose one, or loses the round: `dispute.play(step.state,
+   * move)`. That may happen until the chain has closed the channel, also after all have signed to close.
+   */
+  readonly onStep: (step: DisputeStep, dispute: Dispute) => void;
   /** Called after each failure; the next poll tries again. */
   readonly onError: (error: unknown) => void;
 }
 
 /** Guards a channel over each endpoint on its own, until all say that it is closed, or the signal is aborted. */
 export async function guardChannel(
-  client: DisputedClient,
+  client: DisputedClient & { readonly needsGuard: boolean },
   rules: Rules,
   { endpoints, everyMs = POLL_MS, onStep, onError }: GuardOptions,
   signal: AbortSignal,
 ): Promise<void> {
-  const closed = new Set<ChannelContract>();
   const guards = endpoints.map(async ({ contract, sender }) => {
     const dispute = new Dispute(client, contract, rules, sender);
     do {
-      await dispute.guard({ everyMs, signal, onStep: (step) => onStep?.(step, dispute), onError });
-      closed.add(contract);
+      await dispute.guard({ everyMs, signal, onStep: (step) => onStep(step, dispute), onError });
       await pause(everyMs, signal);
-    } while (!signal.aborted && closed.size < endpoints.length);
+    } while (!signal.aborted && client.needsGuard);
   });
   await Promise.all(guards);
 }

@@ -36,6 +36,14 @@ export class PhaseReadings {
     });
   }
 
+  /** True while there is a guard, and one of its endpoints has not said that the channel is closed or cancelled. */
+  get needsGuard(): boolean {
+    return this.endpoints.some((endpoint) => {
+      const phase = this.readings.get(endpoint)?.phase;
+      return phase !== "closed" && phase !== "cancelled";
+    });
+  }
+
   /** True if an endpoint says that the channel is in dispute or over. */
   get isEnding(): boolean {
     return [...this.readings.values()].some(({ phase }) => ENDING.has(phase));

@@ -149,13 +149,13 @@ describe("ChannelClient: a store that is put back to a backup", () => {
     const own = await join(channel, 0, new Map([[1, links[0]]]), { store });
     await playRound([own.client, peer.client], SETUPS.inTurn);
     const before = store.backups.at(-1);
-    const closed = await own.client.close();
+    await own.client.close();
     await own.client.leaveChannel();
     const again = await join(channel, 0, new Map([[1, links[0]]]), { store: await restored(own.client.id, before) });
     expect(again.client.isEnding).to.equal(false);
     await again.client.ready();
     expect(again.client.isEnding).to.equal(true);
-    expect(again.client.signedClose).to.deep.equal(closed);
+    expect(again.client.signedClose).to.deep.equal(own.client.signedClose);
   });
 });
 
@@ -335,7 +335,8 @@ describe("ChannelClient: messages that overtake each other among three", () => {
   it("repeats a request with the newest version, so that a restored first participant takes it", async () => {
     const { client, peers } = await requesting();
     const [zero, , two] = peers as [Stranger, Stranger, Stranger];
-    two.say(await hello(BEGUN, { proposer: 0, step: moveOf(2, 3), state: taken(3), by: [0, 2] }));
+    two.say(await hello(BEGUN, { proposer: 0, step: moveOf(2, 3), state: taken(3), by: [0] }));
+    two.say(await hello(taken(3)));
     while (client.state.version < 2n) await new Promise((resolve) => setImmediate(resolve));
     zero.say(await hello(BEGUN));
     expect(await zero.next("request")).to.deep.include({ version: "2", step: moveOf(1, 1) });

@@ -124,8 +124,8 @@ describe("ChannelClient: three over a network that loses messages", () => {
     }
     const balances = clients[0]?.state.balances ?? [];
     expect(balances.reduce((sum, each) => sum + each, 0n)).to.equal(BigInt(PLAYERS) * DEPOSIT);
-    const closed = await Promise.all(clients.map((client) => client.close()));
-    expect(closed.map(({ balances: paid }) => paid)).to.deep.equal(clients.map(() => balances));
+    await Promise.all(clients.map((client) => client.close()));
+    expect(clients.map(({ signedClose }) => signedClose?.balances)).to.deep.equal(clients.map(() => balances));
     const voided = parties[0]?.events.filter((event) => event.kind === "agreed" && event.step?.kind === "void");
     expect(voided?.length, "states that somebody no longer wanted").to.be.greaterThan(0);
   });

@@ -2,7 +2,13 @@ import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import type { BrowserProvider, JsonRpcSigner } from "ethers";
 import { ethers } from "hardhat";
-import { channelDomain, closeDigest, type Channel, type SignedState } from "../../../../protocol/game/channel";
+import {
+  channelDomain,
+  closeDigest,
+  type Channel,
+  type SignedClose,
+  type SignedState,
+} from "../../../../protocol/game/channel";
 import { ChannelClient } from "../../../../sdk/channel/channelClient";
 import { ChannelContract } from "../../../../sdk/channel/disputes/channelContract";
 import { Dispute, type DisputeStep } from "../../../../sdk/channel/disputes/dispute";
@@ -173,10 +179,15 @@ describe("Dispute", () => {
     await second.client.settle();
     while (first.client.state.version < 7n) await new Promise((resolve) => setImmediate(resolve));
     await it.contract.challenge(second.account, second.history[0] as SignedState);
-    const closed = await first.client.close();
+    await first.client.close();
+    const closed = first.client.signedClose as SignedClose;
     const digest = closeDigest(it.contract.id, 7n, closed.balances, channelDomain(it.contract.venue));
     expect(signatures.recover(digest, closed.signatures[1] as string)).to.equal(keyOf(1).address.toLowerCase());
-    await it.contract.close(first.account, closed);
+    // The answer comes first: it costs less gas, and is enough.
+    expect((await first.dispute.act()).kind).to.equal("answer");
+    // Of two that submit the closing at once, the slower one does not fail.
+    const steps = await Promise.all(it.seats.map(({ dispute }) => dispute.act()));
+    expect(steps.map(({ kind }) => kind)).to.deep.equal(["close", "close"]);
     expect(await it.contract.payouts()).to.deep.equal([DEPOSIT + STAKE, DEPOSIT - STAKE]);
   });
 

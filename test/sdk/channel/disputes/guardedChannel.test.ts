@@ -87,6 +87,8 @@ class Scene {
   isHostile = false;
   /** True: Mallory's signatures under states do not reach Alice. */
   withholds = false;
+  /** True: no transaction of Alice reaches the chain. */
+  holdsTransactions = false;
   /** The newest message that Alice sent, by type. */
   readonly heard = new Map<string, Record<string, unknown>>();
   alice!: ChannelClient;
@@ -133,8 +135,9 @@ class Scene {
     const [one, two] = memoryTransports();
     const isHostile = (): boolean => this.isHostile;
     const lying = new ChannelContract(channel, venue, changed(withoutLogs(provider), hostile, isHostile));
+    const sender = changed<Signer>(accounts[0], { sendTransaction: fails }, () => this.holdsTransactions);
     // It also takes transactions, and passes none on.
-    const swallowing = changed<Signer>(accounts[0], { sendTransaction: async () => ({ wait: never }) }, isHostile);
+    const swallowing = changed<Signer>(sender, { sendTransaction: async () => ({ wait: never }) }, isHostile);
     const endless = changed(
       rules,
       { start: (setup: Uint8Array) => (setup[0] === 0xee ? never() : rules.start(setup, 2n)) },
@@ -150,7 +153,7 @@ class Scene {
       guard: {
         endpoints: [
           { contract: lying, sender: swallowing },
-          { contract: new ChannelContract(channel, venue, withoutLogs(provider)), sender: accounts[0] },
+          { contract: new ChannelContract(channel, venue, withoutLogs(provider)), sender },
         ],
         everyMs: POLL_MS,
         onStep: (step, dispute) => this.move(step, dispute),
@@ -211,6 +214,33 @@ class Scene {
     while (this.alice.state.version < 6n) await new Promise((resolve) => setImmediate(resolve));
   }
 
+  /** Alice proposes a round, and gives up: only Mallory has both signatures under it. */
+  async withholdBegin(): Promise<void> {
+    await this.deposit();
+    await this.alice.ready();
+    this.withholds = true;
+    const given = new AbortController();
+    const begun = failureOf(this.alice.begin(TERMS, given.signal));
+    while (this.mallory.state.version < 1n) await new Promise((resolve) => setImmediate(resolve));
+    given.abort();
+    expect(await begun).to.equal("PEER_SILENT");
+    expect(this.alice.state.version).to.equal(0n);
+  }
+
+  /** Plays the disputed round on chain; `meanwhile` runs after Mallory's first move. */
+  async aliceWinsOnChain(meanwhile: () => Promise<void>): Promise<void> {
+    this.cells.push("0x00", "0x01", "0x02");
+    await time.increase(HOUR + 1n);
+    const theirs = new Dispute(this.mallory, this.contract, this.rules, this.accounts[1]);
+    for (const [turn, cell] of ["0x03", "0x04"].entries()) {
+      if (turn === 1) await meanwhile();
+      let step = await theirs.step();
+      while (step.kind !== "move") step = await theirs.step();
+      await theirs.play(step.state, cell);
+    }
+    await this.until(({ phase }) => phase === "closed");
+  }
+
   /** Polls the chain until a channel's status is as expected. */
   async until(isMet: (status: Awaited<ReturnType<ChannelContract["status"]>>) => boolean): Promise<void> {
     while (!isMet(await this.contract.status())) await new Promise((resolve) => setTimeout(resolve, POLL_MS));
@@ -229,8 +259,8 @@ describe("ChannelClient with its guard", () => {
 
   afterEach(async () => {
     // A message that never ends is not waited for.
-    void scene.alice.leaveChannel();
-    void scene.mallory.leaveChannel();
+    void scene.alice.abandon();
+    void scene.mallory.abandon();
     await Promise.all(scene.moves);
   });
 
@@ -285,42 +315,69 @@ describe("ChannelClient with its guard", () => {
 
   it("wins a round on chain whose beginning a peer has withheld, and signs no closing that undoes it", async () => {
     scene = await Scene.open();
-    const { accounts, alice, contract, mallory, rules } = scene;
-    await scene.deposit();
-    await alice.ready();
-    scene.withholds = true;
-    const given = new AbortController();
-    const begun = failureOf(alice.begin(TERMS, given.signal));
-    while (mallory.state.version < 1n) await new Promise((resolve) => setImmediate(resolve));
-    given.abort();
-    expect(await begun).to.equal("PEER_SILENT");
-    expect(alice.state.version).to.equal(0n);
+    await scene.withholdBegin();
+    await scene.contract.challenge(scene.accounts[1], scene.mallory.agreed);
+    await scene.aliceWinsOnChain(async () => {
+      await askToClose(scene);
+      while (scene.heard.get("refuse")?.of !== "close") await new Promise((resolve) => setImmediate(resolve));
+      expect([scene.heard.get("refuse")?.code, scene.heard.get("close")]).to.deep.equal(["STOPPED", undefined]);
+    });
+    expect(await scene.contract.payouts()).to.deep.equal([2n * DEPOSIT, 0n]);
+  });
 
+  it("submits a closing itself, and resolves `close` when the chain has paid", async () => {
+    scene = await Scene.open();
+    await scene.deposit();
+    await scene.aliceWins();
+    await scene.alice.settle();
+    await scene.alice.close();
+    expect(await scene.contract.payouts()).to.deep.equal([2n * DEPOSIT, 0n]);
+    await scene.alice.leaveChannel();
+  });
+
+  it("neither resolves `close` nor leaves while a withheld round overtakes a complete closing", async () => {
+    scene = await Scene.open();
+    const { accounts, alice, contract, mallory } = scene;
+    await scene.withholdBegin();
+    // Mallory's challenge gets into a block before Alice's closing.
+    scene.holdsTransactions = true;
+    await askToClose(scene);
+    while (alice.signedClose === undefined) await new Promise((resolve) => setImmediate(resolve));
+    let isGone = false;
+    const gone = Promise.all([alice.close(), alice.leaveChannel()].map((wait) => wait.then(() => (isGone = true))));
     await contract.challenge(accounts[1], mallory.agreed);
-    scene.cells.push("0x00", "0x01", "0x02");
-    await time.increase(HOUR + 1n);
-    const theirs = new Dispute(mallory, contract, rules, accounts[1]);
-    for (const [turn, cell] of ["0x03", "0x04"].entries()) {
-      if (turn === 1) await askToClose(scene);
-      for (;;) {
-        const step = await theirs.step();
-        if (step.kind === "move") {
-          await theirs.play(step.state, cell);
-          break;
-        }
-      }
-    }
-    await scene.until(({ phase }) => phase === "closed");
+    scene.holdsTransactions = false;
+    await scene.aliceWinsOnChain(async () => void expect(isGone).to.equal(false));
+    await gone;
     expect(await contract.payouts()).to.deep.equal([2n * DEPOSIT, 0n]);
   });
 
+  it("guards on when one endpoint says that the channel is closed, and when the caller stops waiting", async () => {
+    scene = await Scene.open({ call: tells("closed") });
+    await scene.deposit();
+    await scene.aliceWins();
+    scene.isHostile = true;
+    while (!scene.alice.isEnding) await new Promise((resolve) => setImmediate(resolve));
+    expect(await failureOf(scene.alice.leaveChannel(AbortSignal.abort()))).to.equal("NOT_CLOSED");
+    await scene.contract.challenge(scene.accounts[1], scene.history[0] as SignedState);
+    await scene.until(({ version }) => version === 6n);
+    const left = failureOf(scene.alice.leaveChannel());
+    await scene.alice.abandon();
+    expect(await left).to.equal("NOT_CLOSED");
+  });
+
+  it("leaves a channel that was cancelled", async () => {
+    scene = await Scene.open();
+    await scene.contract.deposit(scene.accounts[0], 0);
+    await scene.contract.withdrawDeposit(scene.accounts[0], 0);
+    await scene.alice.leaveChannel();
+  });
+
   /** Mallory asks for the balances before the round. */
-  async function askToClose({ contract, heard, line, venue }: Scene): Promise<void> {
+  async function askToClose({ contract, line, venue }: Scene): Promise<void> {
     const balances = [DEPOSIT, DEPOSIT];
     const signature = await keyOf(1).sign(closeDigest(contract.id, 0n, balances, channelDomain(venue)));
     const body = { type: "close", version: "0", balances: balances.map(String), signature };
     line.send(JSON.stringify({ channel: contract.id, body }));
-    while (heard.get("refuse")?.of !== "close") await new Promise((resolve) => setImmediate(resolve));
-    expect([heard.get("refuse")?.code, heard.get("close")]).to.deep.equal(["STOPPED", undefined]);
   }
 });

@@ -104,9 +104,9 @@ describe("ChannelClient: a connection that breaks", () => {
     await Promise.all([two.begin({ stake: STAKE, setup: SETUPS.anyone }), version([one, two], 5n)]);
     await Promise.all([two.play(take(3)), version([one, two], 6n)]);
     await Promise.all([one.settle(), version([one, two], 7n)]);
-    const [closed, same] = await Promise.all([one.close(), two.close()]);
-    expect(closed.balances).to.deep.equal([DEPOSIT - 2n * STAKE, DEPOSIT + 2n * STAKE]);
-    expect(same).to.deep.equal(closed);
+    await Promise.all([one.close(), two.close()]);
+    expect(one.signedClose?.balances).to.deep.equal([DEPOSIT - 2n * STAKE, DEPOSIT + 2n * STAKE]);
+    expect(two.signedClose).to.deep.equal(one.signedClose);
   }
 
   for (const [participant, types] of MESSAGES.entries()) {

@@ -41,7 +41,10 @@ interface Held {
 }
 
 /** Seats two participants; their messages of a type wait until `release`. */
-async function holding(first: string | undefined, given: (me: number) => Partial<ChannelOptions> = () => ({})): Promise<Held> {
+async function holding(
+  first: string | undefined,
+  given: (me: number) => Partial<ChannelOptions> = () => ({}),
+): Promise<Held> {
   const held: (() => void)[] = [];
   let type = first;
   const slow = (end: Transport): Transport => ({

@@ -163,9 +163,9 @@ describe("ChannelClient: rounds", () => {
   it("signs to close between rounds, with what the contract takes, and nothing afterwards", async () => {
     const parties = await table(3);
     const [one, two] = parties.map(({ client }) => client) as [Party["client"], Party["client"]];
-    const [closed, again] = await Promise.all([one.close(), two.close()]);
-    expect(closed.balances).to.deep.equal([DEPOSIT, DEPOSIT, DEPOSIT]);
-    expect(again.signatures).to.deep.equal(closed.signatures);
+    await Promise.all([one.close(), two.close()]);
+    expect(one.signedClose?.balances).to.deep.equal([DEPOSIT, DEPOSIT, DEPOSIT]);
+    expect(two.signedClose).to.deep.equal(one.signedClose);
     expect(await codeOf(one.begin({ stake: 1n, setup: SETUP }))).to.equal("CLOSING");
     expect(await codeOf(two.begin({ stake: 1n, setup: SETUP }))).to.equal("CLOSING");
     expect(one.isEnding).to.equal(true);
