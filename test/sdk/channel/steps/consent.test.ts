@@ -35,7 +35,7 @@ interface Held {
   readonly parties: readonly Party[];
   /** Sends each message that waits. */
   readonly held: (() => void)[];
-  /** Lets messages of another type wait from now on. */
+  /** Lets messages of other types, separated by `|`, wait from now on. */
   hold(type: string): void;
   release(): void;
 }
@@ -52,7 +52,7 @@ async function holding(
     onOpen: (listener) => end.onOpen(listener),
     close: () => end.close(),
     send(text) {
-      if (type !== undefined && text.includes(`"type":"${type}"`)) held.push(() => end.send(text));
+      if (type !== undefined && new RegExp(`"type":"(${type})"`).test(text)) held.push(() => end.send(text));
       else end.send(text);
     },
   });
@@ -159,7 +159,7 @@ describe("ChannelClient: consent", () => {
       await new Promise((resolve) => setImmediate(resolve));
       given.abort();
       expect(await moved).to.deep.equal(["PEER_SILENT", false]);
-      hold("signed");
+      hold("signed|propose");
       held.shift()?.();
       await until(() => two.state.version === 2n);
       const second = two.play(take(2));
