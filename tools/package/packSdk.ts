@@ -23,6 +23,8 @@ const SESSION_CONTRACTS = ["AccessManager", "GameRegistry", "RevenueSplitter", "
 
 /** A relative import in a declaration. */
 const IMPORT = /(from "|import\(")(\.[^"]+)"/g;
+/** A doc comment that begins a line. The compiled modules leave them out: editors show those of the types. */
+const DOC_COMMENT = /^ *\/\*\*[\s\S]*?\*\/\n?/gm;
 
 interface Manifest {
   readonly version: string;
@@ -76,6 +78,9 @@ async function compile(entries: readonly string[]): Promise<ReadonlySet<string>>
     metafile: true,
     logLevel: "warning",
   });
+  for (const path of Object.keys(metafile.outputs)) {
+    writeFileSync(path, readFileSync(path, "utf8").replace(DOC_COMMENT, ""));
+  }
   const imports = Object.values(metafile.outputs).flatMap((output) => output.imports);
   return new Set(imports.filter(({ external }) => external === true).map(({ path }) => packageOf(path)));
 }
