@@ -10,6 +10,7 @@ import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {DoubleEndedQueue} from "@openzeppelin/contracts/utils/structs/DoubleEndedQueue.sol";
 import {Time} from "@openzeppelin/contracts/utils/types/Time.sol";
 import {Permit, Permits} from "../qsc/libraries/Permits.sol";
+import {YearlyRate} from "../token/libraries/YearlyRate.sol";
 import {COSStakingParams, ICOSStaking} from "./ICOSStaking.sol";
 import {StakePool} from "./StakePool.sol";
 import {Accrual} from "./libraries/Accrual.sol";
@@ -28,10 +29,17 @@ contract COSStaking is ICOSStaking, StakePool, Votes {
         DoubleEndedQueue.Bytes32Deque queue;
     }
 
-    /// @dev `weight` is kept after the withdrawal: the span may not have been ended yet.
+    /// @dev A lot is kept after its withdrawal: the span may not have been ended yet.
     struct Lot {
-        uint128 amount;
+        uint96 amount;
         uint128 weight;
+        bool withdrawn;
+    }
+
+    /// @dev COS of an account: all that is not withdrawn, and the part of it that votes.
+    struct Holding {
+        uint128 staked;
+        uint128 voting;
     }
 
     /// @notice Maximum number of terms.
@@ -53,11 +61,14 @@ contract COSStaking is ICOSStaking, StakePool, Votes {
     uint256 public immutable MINIMUM;
     /// @notice Seconds between `leave` and the withdrawal of an open-ended pledge.
     uint64 public immutable COOLDOWN_SECONDS;
+    /// @notice Most that the pool pays in 365 days, in basis points of `totalEarning`.
+    uint256 public immutable MAX_YEARLY_BPS;
 
     /// @inheritdoc ICOSStaking
-    uint256 public totalStaked;
+    uint128 public totalStaked;
     /// @inheritdoc ICOSStaking
-    mapping(address account => uint256 amount) public stakedOf;
+    uint128 public totalEarning;
+    mapping(address account => Holding) private _holdings;
     mapping(uint256 position => Lot) private _lots;
     Term[] private _terms;
 
@@ -72,6 +83,7 @@ contract COSStaking is ICOSStaking, StakePool, Votes {
         if (count == 0 || count > MAX_TERMS) revert TermCountOutOfRange(count, 1, MAX_TERMS);
         MINIMUM = params.minimum;
         COOLDOWN_SECONDS = params.cooldownSeconds;
+        MAX_YEARLY_BPS = params.maxYearlyBps;
         for (uint256 i = 0; i < count; ++i) {
             uint64 length = params.termSeconds[i];
             if (i != 0 && length <= params.termSeconds[i - 1]) revert TermsNotAscending(i, length);
@@ -108,16 +120,19 @@ contract COSStaking is ICOSStaking, StakePool, Votes {
         // Effect
         uint256 weight = Math.mulDiv(amount, terms.multiplierBps, BPS);
         position = _open(msg.sender, uint8(term), weight);
-        _lots[position] = Lot(uint128(amount), uint128(weight));
+        _lots[position] = Lot(uint96(amount), uint128(weight), false);
         if (terms.length != 0) terms.queue.pushBack(bytes32(position));
-        totalStaked += amount;
-        stakedOf[msg.sender] += amount;
+        totalStaked += uint128(amount);
+        totalEarning += uint128(amount);
+        Holding storage holding = _holdings[msg.sender];
+        holding.staked += uint128(amount);
+        holding.voting += uint128(amount);
         _transferVotingUnits(address(0), msg.sender, amount);
         emit Pledged(position, msg.sender, term, amount, weight, uint64(_endOf(_stakes[position])));
 
         // Interaction
         COS.safeTransferFrom(msg.sender, address(this), amount);
-        if (delegates(msg.sender) == address(0)) _takeOverDelegate(msg.sender);
+        if (delegates(msg.sender) == address(0)) _delegate(msg.sender, IVotes(address(COS)).delegates(msg.sender));
     }
 
     /// @inheritdoc ICOSStaking
@@ -138,16 +153,17 @@ contract COSStaking is ICOSStaking, StakePool, Votes {
         // Check
         Stake storage stake = _stakeOfCaller(position);
         if (to == address(0)) revert ZeroReceiver();
-        amount = _lots[position].amount;
-        if (amount == 0) revert AlreadyWithdrawn(position);
+        Lot storage lot = _lots[position];
+        if (lot.withdrawn) revert AlreadyWithdrawn(position);
         uint256 free = _freeAt(stake);
         if (block.timestamp < free) revert PledgeLocked(block.timestamp, free);
 
         // Effect
-        _lots[position].amount = 0;
-        totalStaked -= amount;
-        stakedOf[msg.sender] -= amount;
-        _transferVotingUnits(msg.sender, address(0), amount);
+        amount = lot.amount;
+        lot.withdrawn = true;
+        totalStaked -= uint128(amount);
+        _holdings[msg.sender].staked -= uint128(amount);
+        if (stake.to == 0) _endVotes(msg.sender, amount);
         emit PledgeWithdrawn(position, to, amount);
 
         // Interaction
@@ -178,7 +194,13 @@ contract COSStaking is ICOSStaking, StakePool, Votes {
     /// @inheritdoc ICOSStaking
     function principalOf(uint256 position) external view returns (uint256) {
         _stakeOf(position);
-        return _lots[position].amount;
+        Lot storage lot = _lots[position];
+        return lot.withdrawn ? 0 : lot.amount;
+    }
+
+    /// @inheritdoc ICOSStaking
+    function stakedOf(address account) external view returns (uint256) {
+        return _holdings[account].staked;
     }
 
     /// @inheritdoc ICOSStaking
@@ -195,6 +217,18 @@ contract COSStaking is ICOSStaking, StakePool, Votes {
     // solhint-disable-next-line func-name-mixedcase
     function CLOCK_MODE() public pure override returns (string memory) {
         return "mode=timestamp";
+    }
+
+    /// @dev Every pledger has a delegate, so that no locked COS is silent by omission.
+    function _delegate(address account, address delegatee) internal override {
+        super._delegate(account, delegatee == address(0) ? account : delegatee);
+    }
+
+    function _endSpan(uint256 position, Stake storage stake) internal override {
+        super._endSpan(position, stake);
+        Lot storage lot = _lots[position];
+        totalEarning -= lot.amount;
+        if (!lot.withdrawn) _endVotes(stake.owner, lot.amount);
     }
 
     function _dequeue(uint256 position) internal override {
@@ -223,14 +257,18 @@ contract COSStaking is ICOSStaking, StakePool, Votes {
         return _lots[position].weight;
     }
 
-    /// @inheritdoc Votes
-    function _getVotingUnits(address account) internal view override returns (uint256) {
-        return stakedOf[account];
+    function _paidOf(uint256 rate, uint256) internal view override returns (uint256) {
+        return Math.min(rate, YearlyRate.interestDown(totalEarning, MAX_YEARLY_BPS));
     }
 
-    function _takeOverDelegate(address account) private {
-        address delegatee = IVotes(address(COS)).delegates(account);
-        if (delegatee != address(0)) _delegate(account, delegatee);
+    /// @inheritdoc Votes
+    function _getVotingUnits(address account) internal view override returns (uint256) {
+        return _holdings[account].voting;
+    }
+
+    function _endVotes(address owner, uint256 amount) private {
+        _holdings[owner].voting -= uint128(amount);
+        _transferVotingUnits(owner, address(0), amount);
     }
 
     function _setMultiplier(uint256 term, uint256 multiplierBps) private {

@@ -9,16 +9,20 @@ import {IStakePool} from "./IStakePool.sol";
 /// @param minimum Smallest pledge in wei of COS, at least 1 COS.
 /// @param cooldownSeconds Seconds between leaving an open-ended pledge and its withdrawal.
 /// @param termSeconds The terms, ascending, at most 8; 0 is the open-ended one.
+/// @param maxYearlyBps Most that the pool pays in 365 days, in basis points of the COS that earns in it.
 struct COSStakingParams {
     uint256 minimum;
     uint64 cooldownSeconds;
     uint64[] termSeconds;
+    uint128 maxYearlyBps;
 }
 
 /// @title COS pledge mining: COS that is locked for a term and earns COS
 /// @notice A pledge has the weight `amount · multiplier / 10,000` until its term ends; an open-ended one until `leave`.
-/// Pledged COS is kept apart from rewards and keeps its votes: this contract is a second ERC-5805 source of votes
-/// besides the token. Source: COS paper (pledge mining).
+/// All pledges share the stream, but at most `MAX_YEARLY_BPS` a year of `totalEarning`. Pledged COS is kept apart from
+/// rewards. This contract is an ERC-5805 source of votes, one per wei: a pledge votes from its start until `leave`, or
+/// until the first sync or its withdrawal after its term. Delegating to the zero address means oneself. Source: COS paper
+/// (pledge mining).
 interface ICOSStaking is IStakePool {
     /// @dev `weight` = amount · multiplier / 10,000. `end` is the largest uint64 for an open-ended pledge.
     event Pledged(
@@ -49,8 +53,8 @@ interface ICOSStaking is IStakePool {
     error AlreadyWithdrawn(uint256 position);
 
     /// @notice Takes `amount` of COS, which the caller must have approved, for the term with the index `term`. A caller
-    /// without a delegate here gets its delegate at the token. Reverts with `UnknownTerm`, `PledgeBelowMinimum`,
-    /// `PledgeAboveLimit`, `EmissionEndsTooEarly`, `PokeFirst`.
+    /// without a delegate here gets its delegate at the token, or else itself. Reverts with `UnknownTerm`,
+    /// `PledgeBelowMinimum`, `PledgeAboveLimit`, `EmissionEndsTooEarly`, `PokeFirst`.
     /// @param minEmissionEnd Reverts unless rewards are funded until this time; 0: any.
     function pledge(uint256 term, uint256 amount, uint64 minEmissionEnd) external returns (uint256 position);
 
@@ -63,8 +67,8 @@ interface ICOSStaking is IStakePool {
         Permit calldata permit
     ) external returns (uint256 position);
 
-    /// @notice Ends the rewards of an open-ended pledge and starts its cooldown. Owner only. Reverts with
-    /// `UnknownPosition`, `NotPositionOwner`, `NoEarlyExit`, `AlreadyLeft`, `PokeFirst`.
+    /// @notice Ends the rewards and the votes of an open-ended pledge and starts its cooldown. Owner only. Reverts
+    /// with `UnknownPosition`, `NotPositionOwner`, `NoEarlyExit`, `AlreadyLeft`, `PokeFirst`.
     function leave(uint256 position) external;
 
     /// @notice Pays the pledged COS to `to`, from `withdrawableAt` on. Depends on no reward, pause or queue. Owner
@@ -91,9 +95,12 @@ interface ICOSStaking is IStakePool {
     /// `leave`.
     function withdrawableAt(uint256 position) external view returns (uint64);
 
-    /// @notice Wei of COS in all positions of `account`: the votes that it can delegate here.
+    /// @notice Wei of COS in all positions of `account`, also ended ones, until they are withdrawn.
     function stakedOf(address account) external view returns (uint256);
 
     /// @notice Wei of COS in all positions, without any reward.
-    function totalStaked() external view returns (uint256);
+    function totalStaked() external view returns (uint128);
+
+    /// @notice Wei of COS that were pledged for the positions that have weight, as of the last sync.
+    function totalEarning() external view returns (uint128);
 }

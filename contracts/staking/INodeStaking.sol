@@ -6,6 +6,8 @@ import {IStakePool} from "./IStakePool.sol";
 
 /// @notice Parameters of a node pool: `constructor(address authority, IERC20 cos, address ecosystem, NodeParams
 /// params)`.
+/// @param cellularPrice Wei of BNB of a cellular node; a core node costs 100 times as much. Not zero; 1 BNB on chain 56.
+/// @param minTakenBps Basis points of all places' weight: the pool pays a node as if at least that much were taken.
 /// @param cellularCap Maximum number of cellular nodes.
 /// @param coreCap Maximum number of core nodes, including the genesis operators'.
 /// @param coreOpensAt Number of cellular pledges in all from which anyone can open a core node; at most `cellularCap`.
@@ -14,6 +16,8 @@ import {IStakePool} from "./IStakePool.sol";
 /// @param treasury Receives slashed principals.
 /// @param genesisOperators Each has one core place reserved from the start: distinct, at most `coreCap`.
 struct NodeParams {
+    uint96 cellularPrice;
+    uint16 minTakenBps;
     uint32 cellularCap;
     uint32 coreCap;
     uint32 coreOpensAt;
@@ -22,7 +26,7 @@ struct NodeParams {
     address[] genesisOperators;
 }
 
-/// @notice Cellular: 1 BNB. Core: 100 BNB; only a core node can back a validator.
+/// @notice On BSC a cellular node costs 1 BNB and a core node 100 BNB; only a core node can back a validator.
 enum NodeKind {
     Cellular,
     Core
@@ -43,8 +47,9 @@ enum NodeState {
 }
 
 /// @title Nodes: BNB that is locked for two years and earns COS
-/// @notice BNB in wei. A node's weight is its principal, from the pledge until `end`, 63,072,000 seconds later. Source:
-/// COS paper (cellular and core nodes).
+/// @notice BNB in wei. A cellular node weighs 10^18 and a core node 100 times as much, from the pledge until `end`,
+/// 63,072,000 seconds later. A node earns `rewardRate · weight / max(totalWeight, FLOOR_WEIGHT)` per second. Source: COS
+/// paper (cellular and core nodes).
 interface INodeStaking is IStakePool, IRegistryBound {
     event NodePledged(uint256 indexed position, address indexed owner, NodeKind kind, uint64 end);
     /// @dev Follows the `NodePledged` of `renewal`, which takes over the principal and the place of `position`.
@@ -60,6 +65,8 @@ interface INodeStaking is IStakePool, IRegistryBound {
     event NodeTreasurySet(address treasury);
 
     error ZeroTreasury();
+    /// @dev The price is zero, or not the paper's on chain 56.
+    error InvalidPrice(uint256 cellularPrice);
     error CapOutOfRange(uint256 cap, uint256 min);
     error InvalidGenesisOperator(uint256 index, address operator);
     error WrongPledge(uint256 value, uint256 price);
@@ -75,7 +82,6 @@ interface INodeStaking is IStakePool, IRegistryBound {
     error NodeStillBound(uint256 position, uint256 bondedUntil);
     error NotBound(address operator);
     error NothingToSlash(address operator);
-    error NothingToSweep();
 
     /// @notice Opens a node of the caller for exactly `priceOf(kind)` wei, if a place is left. Core nodes open after
     /// `CORE_OPENS_AT` cellular pledges; a genesis operator's first core node needs no such wait. Reverts with
@@ -114,11 +120,14 @@ interface INodeStaking is IStakePool, IRegistryBound {
     /// @notice Pays slashed principals to the treasury. Anyone may call. Reverts with `NothingToSweep`.
     function sweepSlashed() external;
 
-    /// @notice Sets the receiver of slashed principals; not zero. Role PARAMETERS.
+    /// @notice Sets the receiver of slashed principals; not zero. Role TREASURER.
     function setTreasury(address treasury) external;
 
     /// @notice Exact price of a node of this kind, in wei.
-    function priceOf(NodeKind kind) external pure returns (uint256);
+    function priceOf(NodeKind kind) external view returns (uint256);
+
+    /// @notice Weight of a node of this kind, whatever its price.
+    function weightOf(NodeKind kind) external pure returns (uint256);
 
     /// @notice Cellular or core. Reverts with `UnknownPosition`.
     function kindOf(uint256 position) external view returns (NodeKind);

@@ -108,7 +108,7 @@ interface IRevenueSplitter is IPayouts {
     /// @notice Changes the nodes' part of the stakers' revenue from the next epoch on. Role PARAMETERS.
     function setNodeShare(uint16 bps) external;
 
-    /// @notice Changes the receiver of the treasury's parts, including those not yet paid. Role PARAMETERS.
+    /// @notice Changes the receiver of the treasury's parts, including those not yet paid. Role TREASURER.
     function setTreasury(address treasury) external;
 
     /// @notice True if revenue in `token` is accepted; the zero address is BNB.

@@ -6,15 +6,17 @@ import {IRevenuePool} from "./IRevenuePool.sol";
 
 /// @title Common part of both pools: a stream of COS, shared by weight, and positions that end
 /// @notice Amounts are in wei, of COS unless said otherwise; times in Unix seconds. Source: COS paper (node and pledge
-/// rewards). Only the ecosystem vault may call `fund`. It restarts the stream with the amount not yet streamed, the
-/// undistributed amount and the new one, and reverts with `NotEcosystem`, `EmissionEndFalls`, `EmissionEndPassed`,
-/// `RateTooLow`, `FundingAboveLimit`, `PokeFirst`.
+/// rewards). Only the ecosystem vault may call `fund`. It restarts the stream with the amount not yet streamed and the
+/// new one, and reverts with `NotEcosystem`, `EmissionEndFalls`, `EmissionEndPassed`, `RateTooLow`,
+/// `FundingAboveLimit`, `PokeFirst`. While little is locked, a pool pays only a part of its stream (`paidRate`); the
+/// rest belongs to the vault.
 interface IStakePool is IFundable, IRevenuePool {
     /// @dev `amount` was received; `rate` applies from now until `emissionEnd`.
     event Funded(uint256 amount, uint256 rate, uint64 emissionEnd, uint256 undistributed);
     /// @dev The position has no weight from `endedAt` on; `reward` is its total reward.
     event SpanEnded(uint256 indexed position, uint64 endedAt, uint256 reward);
     event RewardClaimed(uint256 indexed position, address indexed to, uint256 amount);
+    event UndistributedSwept(uint256 amount);
 
     error NotAContract(address account);
     error NotEcosystem(address caller, address ecosystem);
@@ -33,6 +35,7 @@ interface IStakePool is IFundable, IRevenuePool {
     error NotEnded(uint256 timestamp, uint256 end);
     error NothingToClaim(uint256 position);
     error ZeroReceiver();
+    error NothingToSweep();
 
     /// @notice Ends at most `maxSteps` spans that are over; if none is left, brings the pool to the present. Anyone may
     /// call, with any number that fits into a transaction.
@@ -43,6 +46,10 @@ interface IStakePool is IFundable, IRevenuePool {
     /// `NotPositionOwner`, `ZeroReceiver`, `NotEnded`, `NothingToClaim`; with `PokeFirst` only while the position's own
     /// span has not been ended yet.
     function claim(uint256 position, address to) external returns (uint256 reward);
+
+    /// @notice Syncs, and pays `undistributed` back to the ecosystem vault. Anyone may call. Reverts with
+    /// `NothingToSweep`, `PokeFirst`.
+    function sweepUndistributed() external;
 
     /// @notice Reward left to claim, as of the last sync.
     function rewardOf(uint256 position) external view returns (uint256);
@@ -56,14 +63,16 @@ interface IStakePool is IFundable, IRevenuePool {
     /// @notice Total weight of all positions, as of the last sync.
     function totalWeight() external view returns (uint256);
 
-    /// @notice Wei of COS per second, as of the last sync; 0 once the stream has ended.
+    /// @notice Wei of COS that stream per second, as of the last sync; 0 once the stream has ended.
     function rewardRate() external view returns (uint256);
+
+    /// @notice Wei of COS per second that all positions share by weight, as of the last sync; at most `rewardRate`.
+    function paidRate() external view returns (uint256);
 
     /// @notice Unix seconds at which the stream of rewards ends.
     function emissionEnd() external view returns (uint64);
 
-    /// @notice COS that streamed while the pool had no weight, plus the last funding's remainder; added to the next
-    /// funding.
+    /// @notice COS that streamed and was not shared, plus the fundings' remainders, and was not swept yet.
     function undistributed() external view returns (uint256);
 
     /// @notice COS that was shared among weights so far, paid or not.
@@ -72,6 +81,6 @@ interface IStakePool is IFundable, IRevenuePool {
     /// @notice COS that was claimed so far.
     function paid() external view returns (uint256);
 
-    /// @notice COS that was funded so far.
+    /// @notice COS that was funded so far, less what was swept back.
     function funded() external view returns (uint256);
 }

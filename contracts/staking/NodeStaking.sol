@@ -26,16 +26,23 @@ contract NodeStaking is INodeStaking, StakePool, RegistryBound {
         Used
     }
 
-    /// @notice Price of a cellular node, in wei of BNB.
-    uint256 public constant CELLULAR_PRICE = 1 ether;
-    /// @notice Price of a core node, in wei of BNB.
-    uint256 public constant CORE_PRICE = 100 ether;
     /// @notice Lock of a node's principal: 730 days.
     uint256 public constant LOCK_SECONDS = 730 days;
     /// @notice Seconds from unbinding a node to its withdrawal: longer than its operator's signatures are valid.
     uint256 public constant BOND_SECONDS = 15 days;
     uint64 private constant BOUND = type(uint64).max;
+    /// @dev Weights are the paper's prices on every chain: a testnet's prices are too small for the accumulators.
+    uint256 private constant CELLULAR_WEIGHT = 1 ether;
+    uint256 private constant CORE_WEIGHT = 100 ether;
+    uint256 private constant BSC_CHAIN_ID = 56;
+    uint256 private constant BPS = 10_000;
 
+    /// @notice Price of a cellular node, in wei of BNB.
+    uint256 public immutable CELLULAR_PRICE;
+    /// @notice Price of a core node, in wei of BNB.
+    uint256 public immutable CORE_PRICE;
+    /// @notice Total weight from which the pool pays its whole stream; below it, the same part of the stream.
+    uint256 public immutable FLOOR_WEIGHT;
     /// @notice Maximum number of cellular nodes.
     uint32 public immutable CELLULAR_CAP;
     /// @notice Maximum number of core nodes, including the genesis operators'.
@@ -72,6 +79,12 @@ contract NodeStaking is INodeStaking, StakePool, RegistryBound {
         uint256 least = Math.max(params.coreOpensAt, 1);
         if (params.cellularCap < least) revert CapOutOfRange(params.cellularCap, least);
         if (params.coreCap < count) revert CapOutOfRange(params.coreCap, count);
+        uint256 price = params.cellularPrice;
+        if (price == 0 || (block.chainid == BSC_CHAIN_ID && price != CELLULAR_WEIGHT)) revert InvalidPrice(price);
+        CELLULAR_PRICE = price;
+        CORE_PRICE = price * (CORE_WEIGHT / CELLULAR_WEIGHT);
+        uint256 fullWeight = params.cellularCap * CELLULAR_WEIGHT + params.coreCap * CORE_WEIGHT;
+        FLOOR_WEIGHT = (fullWeight * params.minTakenBps) / BPS;
         CELLULAR_CAP = params.cellularCap;
         CORE_CAP = params.coreCap;
         CORE_OPENS_AT = params.coreOpensAt;
@@ -275,8 +288,13 @@ contract NodeStaking is INodeStaking, StakePool, RegistryBound {
     }
 
     /// @inheritdoc INodeStaking
-    function priceOf(NodeKind kind) public pure returns (uint256) {
+    function priceOf(NodeKind kind) public view returns (uint256) {
         return kind == NodeKind.Cellular ? CELLULAR_PRICE : CORE_PRICE;
+    }
+
+    /// @inheritdoc INodeStaking
+    function weightOf(NodeKind kind) public pure returns (uint256) {
+        return kind == NodeKind.Cellular ? CELLULAR_WEIGHT : CORE_WEIGHT;
     }
 
     function _dequeue(uint256 position) internal override {
@@ -295,11 +313,15 @@ contract NodeStaking is INodeStaking, StakePool, RegistryBound {
     }
 
     function _weightOf(uint256 position) internal view override returns (uint256) {
-        return priceOf(NodeKind(_stakes[position].class));
+        return weightOf(NodeKind(_stakes[position].class));
+    }
+
+    function _paidOf(uint256 rate, uint256 weight) internal view override returns (uint256) {
+        return weight < FLOOR_WEIGHT ? (rate * weight) / FLOOR_WEIGHT : rate;
     }
 
     function _openNode(NodeKind kind) private returns (uint256 position) {
-        position = _open(msg.sender, uint8(kind), priceOf(kind));
+        position = _open(msg.sender, uint8(kind), weightOf(kind));
         emit NodePledged(position, msg.sender, kind, uint64(block.timestamp + LOCK_SECONDS));
     }
 

@@ -12,7 +12,8 @@ import {Accrual} from "./libraries/Accrual.sol";
 import {WeekHistory} from "./libraries/WeekHistory.sol";
 
 /// @title StakePool
-/// @notice See `IStakePool` and `DESIGN.md`. Each pool defines the order of endings and the weights.
+/// @notice See `IStakePool` and `DESIGN.md`. Each pool defines the order of endings, the weights, and the part
+/// of the stream that it pays.
 abstract contract StakePool is IStakePool, AccessManaged, ReentrancyGuardTransient {
     using Accrual for Accrual.State;
     using SafeERC20 for IERC20;
@@ -53,7 +54,7 @@ abstract contract StakePool is IStakePool, AccessManaged, ReentrancyGuardTransie
         if (ecosystem.code.length == 0) revert NotAContract(ecosystem);
         COS = cos;
         ECOSYSTEM = ecosystem;
-        _accrual.syncedAt = uint64(block.timestamp);
+        _accrual.syncedAt = uint40(block.timestamp);
     }
 
     /// @inheritdoc IFundable
@@ -70,6 +71,20 @@ abstract contract StakePool is IStakePool, AccessManaged, ReentrancyGuardTransie
         // Effect
         _accrual.fund(received, newEnd);
         emit Funded(received, _accrual.rate, newEnd, _accrual.undistributed);
+    }
+
+    /// @inheritdoc IStakePool
+    function sweepUndistributed() external nonReentrant {
+        // Check
+        _sync();
+        if (_accrual.undistributed == 0) revert NothingToSweep();
+
+        // Effect
+        uint256 amount = _accrual.takeUndistributed();
+        emit UndistributedSwept(amount);
+
+        // Interaction
+        COS.safeTransfer(ECOSYSTEM, amount);
     }
 
     /// @inheritdoc IRevenuePool
@@ -180,23 +195,29 @@ abstract contract StakePool is IStakePool, AccessManaged, ReentrancyGuardTransie
         return _accrual.funded;
     }
 
+    /// @inheritdoc IStakePool
+    function paidRate() public view returns (uint256) {
+        (uint256 rate, uint256 weight) = (_accrual.rate, _accrual.weight);
+        return rate == 0 || weight == 0 ? 0 : _paidOf(rate, weight);
+    }
+
     /// @dev Opens a position now; the pool must be synced. The caller stores `weight` for `_weightOf`.
     function _open(address owner, uint8 class, uint256 weight) internal returns (uint256 position) {
         position = ++lastPosition;
         Stake storage stake = _stakes[position];
         (stake.owner, stake.from, stake.class) = (owner, uint40(block.timestamp), class);
         (stake.rewardFrom, stake.integralFrom) = (_accrual.rewardPerWeight, _accrual.integral);
-        _accrual.weight += uint128(weight);
+        _accrual.weight += uint112(weight);
     }
 
     /// @dev Ends the span of a position with weight at the time of the last sync.
-    function _endSpan(uint256 position, Stake storage stake) internal {
+    function _endSpan(uint256 position, Stake storage stake) internal virtual {
         uint256 weight = _weightOf(position);
         uint64 at = _accrual.syncedAt;
         uint128 rewardTo = _accrual.rewardPerWeight;
         stake.to = uint40(at);
         (stake.rewardTo, stake.integralTo) = (rewardTo, _accrual.integral);
-        _accrual.weight -= uint128(weight);
+        _accrual.weight -= uint112(weight);
         emit SpanEnded(position, at, Accrual.earned(weight, stake.rewardFrom, rewardTo));
     }
 
@@ -232,6 +253,9 @@ abstract contract StakePool is IStakePool, AccessManaged, ReentrancyGuardTransie
     /// @dev Weight of a position in its span, also after it has ended.
     function _weightOf(uint256 position) internal view virtual returns (uint256);
 
+    /// @dev Part of the stream's `rate` that positions of the total `weight` share; neither is zero.
+    function _paidOf(uint256 rate, uint256 weight) internal view virtual returns (uint256);
+
     /// @dev Ends up to `maxSteps` spans that are over. Returns the first one left, or 0.
     function _walk(uint256 maxSteps) private returns (uint256) {
         (uint256 position, uint256 end) = _nextEnd();
@@ -241,12 +265,12 @@ abstract contract StakePool is IStakePool, AccessManaged, ReentrancyGuardTransie
             Stake storage stake = _stakes[position];
             // A slash has already ended the span: only dequeue it.
             if (stake.to == 0) {
-                _accrual.advance(end);
+                _accrual.advance(end, paidRate());
                 _endSpan(position, stake);
             }
             (position, end) = _nextEnd();
         }
-        _accrual.advance(block.timestamp);
+        _accrual.advance(block.timestamp, paidRate());
         return 0;
     }
 

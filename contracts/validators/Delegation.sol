@@ -9,6 +9,7 @@ import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
 import {Checkpoints} from "@openzeppelin/contracts/utils/structs/Checkpoints.sol";
 import {Permit, Permits} from "../qsc/libraries/Permits.sol";
+import {YearlyRate} from "../token/libraries/YearlyRate.sol";
 import {BondPool, BondPosition, DelegationParams, IDelegation} from "./IDelegation.sol";
 import {IRegistryBound} from "./IRegistryBound.sol";
 import {RegistryBound} from "./RegistryBound.sol";
@@ -102,6 +103,8 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
     address public immutable VAULT;
     /// @inheritdoc IDelegation
     uint64 public immutable EPOCH_SECONDS;
+    /// @inheritdoc IDelegation
+    uint256 public immutable MAX_YEARLY_BPS;
 
     /// @inheritdoc IDelegation
     address public liveness;
@@ -118,8 +121,6 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
     /// @inheritdoc IDelegation
     uint256 public unsettled;
     /// @inheritdoc IDelegation
-    uint256 public undistributed;
-    /// @inheritdoc IDelegation
     uint256 public unsweptSlashed;
     /// @inheritdoc IDelegation
     uint256 public unsweptCommunity;
@@ -127,6 +128,8 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
     uint64 public nextRewardEpoch;
     /// @inheritdoc IDelegation
     uint64 public settledAt;
+    /// @inheritdoc IDelegation
+    uint120 public undistributed;
 
     /// @dev Number of entries in `_departed`: validators that lost their seat since the last settlement.
     uint8 private _departedCount;
@@ -143,6 +146,7 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
         COS = params.cos;
         VAULT = params.vault;
         EPOCH_SECONDS = params.epochSeconds;
+        MAX_YEARLY_BPS = params.maxYearlyBps;
         nextRewardEpoch = uint64(currentRewardEpoch());
         settledAt = uint64(block.timestamp);
         _setTreasury(params.treasury);
@@ -333,9 +337,8 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
     ) external {
         // Check
         if (msg.sender != liveness) revert WrongCaller(msg.sender, liveness);
-        uint256 current = currentRewardEpoch();
         uint256 next = nextRewardEpoch;
-        if (rewardEpoch >= current) revert RewardEpochRunning(rewardEpoch, current);
+        if (rewardEpoch >= currentRewardEpoch()) revert RewardEpochRunning(rewardEpoch, currentRewardEpoch());
         if (rewardEpoch < next) revert RewardEpochSettled(rewardEpoch, next);
 
         // Effect
@@ -344,12 +347,13 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
         _stream(block.timestamp);
         uint256 reward = unsettled;
         unsettled = 0;
-        uint256 assigned = _divide(settlement, reward, proposer, signed);
+        (uint256 divided, uint256 assigned) = _divide(settlement, reward, proposer, signed);
         for (uint256 i = 0; i < absent.length; ++i) {
             _credit(settlement, absent[i], 0);
         }
-        unsweptCommunity += reward - assigned;
-        emit EpochSettled(rewardEpoch, reward, reward - assigned);
+        unsweptCommunity += divided - assigned;
+        undistributed += SafeCast.toUint120(reward - divided);
+        emit EpochSettled(settlement.epoch, reward, divided - assigned, reward - divided);
     }
 
     /// @inheritdoc IDelegation
@@ -366,7 +370,7 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
         // Effect
         _stream(block.timestamp);
         uint256 running = rewardRate;
-        uint256 total = received + undistributed;
+        uint256 total = received;
         if (block.timestamp < runningEnd) total += running * (runningEnd - block.timestamp);
         uint256 duration = newEnd - block.timestamp;
         uint256 rate = total / duration;
@@ -374,8 +378,8 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
         rewardRate = SafeCast.toUint128(rate);
         emissionEnd = newEnd;
         streamedUntil = uint64(block.timestamp);
-        undistributed = total % duration;
-        emit RewardFunded(received, rate, newEnd, total % duration);
+        undistributed += uint120(total % duration);
+        emit RewardFunded(received, rate, newEnd, undistributed);
     }
 
     /// @inheritdoc IDelegation
@@ -404,6 +408,15 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
         unsweptCommunity = 0;
         emit CommunitySwept(community, amount);
         COS.safeTransfer(community, amount);
+    }
+
+    /// @inheritdoc IDelegation
+    function sweepUndistributed() external nonReentrant {
+        uint256 amount = undistributed;
+        if (amount == 0) revert NothingToSweep();
+        undistributed = 0;
+        emit UndistributedSwept(amount);
+        COS.safeTransfer(VAULT, amount);
     }
 
     /// @inheritdoc IRegistryBound
@@ -587,13 +600,14 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
     }
 
     /// @dev Divides a reward among the proposer and the validators that signed.
-    /// @return assigned Part of `reward` that was paid to pools.
+    /// @return divided Part of `reward` that the yearly rate allows for their bonds.
+    /// @return assigned Part of `divided` that was paid to pools.
     function _divide(
         Settlement memory settlement,
         uint256 reward,
         address proposer,
         address[] calldata signed
-    ) private returns (uint256 assigned) {
+    ) private returns (uint256 divided, uint256 assigned) {
         uint256[] memory weights = new uint256[](signed.length);
         uint256 total = 0;
         for (uint256 i = 0; i < signed.length; ++i) {
@@ -601,9 +615,10 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
             weights[i] = BondMath.toBondDown(_seatNow(pool).shareSeconds, pool.index);
             total += weights[i];
         }
-        uint256 proposerPart = Math.mulDiv(reward, PROPOSER_BPS, BondMath.BPS);
+        divided = Math.min(reward, YearlyRate.interestDown(total, MAX_YEARLY_BPS));
+        uint256 proposerPart = Math.mulDiv(divided, PROPOSER_BPS, BondMath.BPS);
         for (uint256 i = 0; i < signed.length; ++i) {
-            uint256 part = weights[i] == 0 ? 0 : Math.mulDiv(reward - proposerPart, weights[i], total);
+            uint256 part = weights[i] == 0 ? 0 : Math.mulDiv(divided - proposerPart, weights[i], total);
             if (signed[i] == proposer) part += _stoodPart(settlement, proposer, proposerPart);
             assigned += _credit(settlement, signed[i], part);
         }

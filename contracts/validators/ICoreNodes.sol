@@ -2,7 +2,7 @@
 pragma solidity 0.8.30;
 
 /// @title The registry's interface to the staked nodes
-/// @notice A core node's principal, 100 BNB, is the deposit that its owner's signatures put at stake. Implemented by
+/// @notice A core node's principal, 100 BNB on BSC, is the deposit that its owner's signatures put at stake. Implemented by
 /// `NodeStaking`.
 interface ICoreNodes {
     /// @notice Binds `operator`'s open core node `position` as its deposit. Only the registry may call. Reverts unless

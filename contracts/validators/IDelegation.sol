@@ -9,16 +9,18 @@ import {IRegistryBound} from "./IRegistryBound.sol";
 
 /// @notice Parameters of a delegation contract: `constructor(address authority, DelegationParams params)`.
 /// @param cos Token of the bonds and rewards.
-/// @param vault The only account that may fund the rewards.
+/// @param vault The only account that may fund the rewards; it gets back what is above the yearly rate.
 /// @param treasury Receives slashed bonds.
-/// @param community Receives rewards that no pool earned.
+/// @param community Receives a proposer's part that no pool earned, and the remainders of divisions.
 /// @param epochSeconds Length of a reward epoch.
+/// @param maxYearlyBps Most that is paid in 365 days, in basis points of the bonds that earn.
 struct DelegationParams {
     IERC20 cos;
     address vault;
     address treasury;
     address community;
     uint64 epochSeconds;
+    uint128 maxYearlyBps;
 }
 
 /// @notice A validator's bond and terms.
@@ -98,12 +100,13 @@ interface IDelegation is IFundable, ICreditable, IRegistryBound {
         uint256 toDelegators,
         uint256 rewardPerShare
     );
-    /// @dev Follows the epoch's `RewardCredited` events; `reward` includes `toCommunity`.
-    event EpochSettled(uint256 indexed epoch, uint256 reward, uint256 toCommunity);
+    /// @dev Follows the epoch's `RewardCredited` events; `reward` includes `toCommunity` and `toVault`.
+    event EpochSettled(uint256 indexed epoch, uint256 reward, uint256 toCommunity, uint256 toVault);
     event RewardFunded(uint256 amount, uint256 rate, uint64 emissionEnd, uint256 undistributed);
     event RewardGiven(address indexed giver, uint256 amount);
     event SlashedBondSwept(address treasury, uint256 amount);
     event CommunitySwept(address community, uint256 amount);
+    event UndistributedSwept(uint256 amount);
     event LivenessSet(address indexed liveness);
     event TreasurySet(address treasury);
     event CommunitySet(address community);
@@ -195,10 +198,11 @@ interface IDelegation is IFundable, ICreditable, IRegistryBound {
     /// without a pool can have a seat. Registry only.
     function reseat(address leaving, address entering) external;
 
-    /// @notice Divides the rewards since the last settlement: `PROPOSER_BPS` go to the proposer's pool, in proportion
-    /// to its time with a seat, the rest to the pools of `signed`, by bond times seconds with a seat. In each pool the
-    /// validator gets the commission, and the delegators share the rest by shares times those seconds. Any remainder
-    /// goes to the community. Only `liveness` may call.
+    /// @notice Divides the rewards since the last settlement, up to `MAX_YEARLY_BPS` a year of the bonds of `signed`
+    /// for their seconds with a seat; the excess is `undistributed`. `PROPOSER_BPS` go to the proposer's pool, in
+    /// proportion to its time with a seat, the rest to the pools of `signed`, by bond times seconds with a seat. In each
+    /// pool the validator gets the commission, and the delegators share the rest by shares times those seconds. Any
+    /// remainder goes to the community. Only `liveness` may call.
     /// @param rewardEpoch An epoch that is over, later than the last settled one.
     /// @param proposer One of `signed`; otherwise its part goes to the community.
     /// @param signed Validators that are paid, each once. A validator without a bond earns nothing.
@@ -213,7 +217,7 @@ interface IDelegation is IFundable, ICreditable, IRegistryBound {
 
     /// @notice Takes approved COS from the vault, the only permitted caller, and streams it together with the rest of
     /// the running stream until `newEnd`, which must be in the future and not before the current end. The received
-    /// amount counts. The rate of a running stream never falls; a remainder is kept for the next funding.
+    /// amount counts. The rate of a running stream never falls; the division's remainder is `undistributed`.
     function fund(uint256 amount, uint64 newEnd) external override;
 
     /// @notice Takes approved COS from any caller, usually the release schedule, as part of the next settled reward.
@@ -226,13 +230,16 @@ interface IDelegation is IFundable, ICreditable, IRegistryBound {
     /// @notice Pays the community's part of the rewards to its account. Anyone may call.
     function sweepCommunity() external;
 
+    /// @notice Pays `undistributed` back to the vault. Anyone may call. Reverts with `NothingToSweep`.
+    function sweepUndistributed() external;
+
     /// @notice Names the contract that counts attestations, once. ADMIN, in the deployment; reverts with `AlreadySet`.
     function setLiveness(address account) external;
 
-    /// @notice Changes the receiver of slashed bonds. Role PARAMETERS.
+    /// @notice Changes the receiver of slashed bonds. Role TREASURER.
     function setTreasury(address treasury) external;
 
-    /// @notice Changes the receiver of the community's part. Role PARAMETERS.
+    /// @notice Changes the receiver of the community's part. Role TREASURER.
     function setCommunity(address community) external;
 
     /// @notice Active bond of `validator` in wei of COS, own and delegated, without unbondings; 0 if it was never
@@ -289,8 +296,8 @@ interface IDelegation is IFundable, ICreditable, IRegistryBound {
     /// @notice Wei of COS that were streamed up to `streamedUntil` or credited, and not settled yet.
     function unsettled() external view returns (uint256);
 
-    /// @notice Wei of COS left as a remainder by the last funding.
-    function undistributed() external view returns (uint256);
+    /// @notice Wei of COS of the vault that were not swept yet: rewards above the yearly rate, and remainders of fundings.
+    function undistributed() external view returns (uint120);
 
     /// @notice Wei of COS that were slashed and not swept yet.
     function unsweptSlashed() external view returns (uint256);
@@ -313,6 +320,9 @@ interface IDelegation is IFundable, ICreditable, IRegistryBound {
 
     /// @notice The only account that may fund the rewards.
     function VAULT() external view returns (address);
+
+    /// @notice Most that is paid in 365 days, in basis points of the bonds that earn.
+    function MAX_YEARLY_BPS() external view returns (uint256);
 
     /// @notice Seconds of a reward epoch.
     function EPOCH_SECONDS() external view returns (uint64);

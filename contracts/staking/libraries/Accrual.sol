@@ -19,39 +19,36 @@ library Accrual {
     /// @dev Maximum total funding in wei of COS: 340 times the supply.
     uint256 internal constant MAX_FUNDED = type(uint128).max / (ACC / MIN_WEIGHT);
 
-    /// @param idle Seconds without weight up to `syncedAt`.
+    /// @param undistributed Wei of COS that streamed and were not shared, plus the fundings' remainders.
     /// @param rate Wei of COS per second; 0 from `emissionEnd` on.
-    /// @param undistributed Wei of COS that streamed while the pool had no weight, plus the last funding's remainder.
-    /// @param funded Total funding in wei of COS.
+    /// @param idle Seconds without weight up to `syncedAt`.
+    /// @param funded Total funding in wei of COS, less what went back.
     struct State {
-        uint128 weight;
-        uint64 syncedAt;
-        uint64 idle;
+        uint112 weight;
+        uint40 syncedAt;
+        uint104 undistributed;
         uint128 rewardPerWeight;
         uint128 integral;
         uint128 rate;
         uint64 emissionEnd;
-        uint128 undistributed;
+        uint64 idle;
         uint128 funded;
         WeekHistory.Knot[] knots;
     }
 
     /// @notice Advances to time `to`, not before `syncedAt`, with the current weight.
-    function advance(State storage self, uint256 to) internal {
+    /// @param paidRate Part of the rate that is shared, in wei of COS per second; 0 without weight.
+    function advance(State storage self, uint256 to, uint256 paidRate) internal {
         uint256 from = self.syncedAt;
         if (to == from) return;
         (uint128 weight, uint64 idle, uint128 integral) = (self.weight, self.idle, self.integral);
         (uint256 integralThen, uint256 idleThen) = self.knots.record(from, to, weight, integral, idle);
-        uint256 streamed = _stream(self, from, to);
-        (self.syncedAt, self.idle, self.integral) = (uint64(to), uint64(idleThen), uint128(integralThen));
-        if (weight == 0) {
-            if (streamed != 0) self.undistributed += uint128(streamed);
-        } else {
-            self.rewardPerWeight += uint128(Math.mulDiv(streamed, ACC, weight));
-        }
+        (self.syncedAt, self.integral) = (uint40(to), uint128(integralThen));
+        if (weight == 0) self.idle = uint64(idleThen);
+        _stream(self, from, to, paidRate);
     }
 
-    /// @notice Spreads `amount` and all undistributed COS from the last sync, which must be now, until `newEnd`.
+    /// @notice Spreads `amount` and the rest of the stream from the last sync, which must be now, until `newEnd`.
     function fund(State storage self, uint256 amount, uint64 newEnd) internal {
         // Check
         (uint256 rate, uint256 start, uint256 oldEnd) = (self.rate, self.syncedAt, self.emissionEnd);
@@ -59,15 +56,22 @@ library Accrual {
         if (newEnd <= start) revert IStakePool.EmissionEndPassed(newEnd, start);
         uint256 funded = self.funded + amount;
         if (funded > MAX_FUNDED) revert IStakePool.FundingAboveLimit(funded, MAX_FUNDED);
-        uint256 pot = amount + self.undistributed + unelapsed(self);
+        uint256 pot = amount + unelapsed(self);
         uint256 newRate = pot / (newEnd - start);
         uint256 minRate = Math.max(rate, 1);
         if (newRate < minRate) revert IStakePool.RateTooLow(newRate, minRate);
 
         // Effect
         (self.rate, self.emissionEnd) = (uint128(newRate), newEnd);
-        self.undistributed = uint128(pot % (newEnd - start));
+        self.undistributed += uint104(pot % (newEnd - start));
         self.funded = uint128(funded);
+    }
+
+    /// @notice Takes the undistributed COS out of the funding, and returns their amount.
+    function takeUndistributed(State storage self) internal returns (uint256 amount) {
+        amount = self.undistributed;
+        self.undistributed = 0;
+        self.funded -= uint128(amount);
     }
 
     /// @notice Wei of COS that the stream has not paid out yet.
@@ -82,12 +86,13 @@ library Accrual {
     }
 
     /// @dev A non-zero rate implies an end after `from`.
-    function _stream(State storage self, uint256 from, uint256 to) private returns (uint256) {
+    function _stream(State storage self, uint256 from, uint256 to, uint256 paidRate) private {
         uint256 rate = self.rate;
-        if (rate == 0) return 0;
+        if (rate == 0) return;
         uint256 end = self.emissionEnd;
-        if (to < end) return rate * (to - from);
-        self.rate = 0;
-        return rate * (end - from);
+        if (to >= end) (to, self.rate) = (end, 0);
+        uint256 elapsed = to - from;
+        if (paidRate != rate) self.undistributed += uint104((rate - paidRate) * elapsed);
+        if (paidRate != 0) self.rewardPerWeight += uint128(Math.mulDiv(paidRate * elapsed, ACC, self.weight));
     }
 }
