@@ -75,17 +75,12 @@ export const ROLES: readonly RoleDefinition[] = [
   {
     id: 4n,
     name: "PARAMETERS",
-    purpose:
-      "names who receives what is slashed and the community's part, sets what later pledges weigh, divides revenue, and " +
-      "halts moves on layer 2 before a fork",
+    purpose: "sets what later pledges weigh, the market's fee and the division of revenue; names no receiver of money",
     functions: {
-      NodeStaking: ["setTreasury"],
-      Delegation: ["setTreasury", "setCommunity"],
       COSStaking: ["setMultiplier"],
-      RevenueSplitter: ["setTokenAllowed", "setNodeShare", "setTreasury"],
+      RevenueSplitter: ["setTokenAllowed", "setNodeShare"],
       GameRegistry: ["setShares"],
       Marketplace: ["setFee"],
-      Rollup: ["setMovesHalt"],
     },
     holders: [{ holder: "multisig", delay: "timelock" }],
     cancelledBy: GUARDIAN_ROLE,
@@ -109,12 +104,16 @@ export const ROLES: readonly RoleDefinition[] = [
   {
     id: 8n,
     name: "TREASURER",
-    purpose: "spends from the vaults, opens airdrop rounds, changes what future phases give and to whom",
+    purpose:
+      "spends from the vaults, opens airdrop rounds, changes future phases, and names the receivers of the platform's income",
     functions: {
       EcosystemVault: ["approve", "fund", "transfer"],
       AirdropVault: ["approve", "fund", "transfer"],
       MerkleAirdrop: ["openRound", "topUp"],
       ReleaseSchedule: ["setPhase", "setRecipient"],
+      NodeStaking: ["setTreasury"],
+      Delegation: ["setTreasury", "setCommunity"],
+      RevenueSplitter: ["setTreasury"],
     },
     holders: [{ holder: "multisig", delay: "timelock" }],
     cancelledBy: GUARDIAN_ROLE,
@@ -140,9 +139,10 @@ export const ROLES: readonly RoleDefinition[] = [
   {
     id: 12n,
     name: "ROLLUP_ADMIN",
-    purpose: "admits sequencers, prices entries and takes what they paid, lists assets, caps what posting is repaid",
+    purpose:
+      "admits sequencers, prices entries and takes what they paid, lists assets, caps what posting is repaid, halts moves",
     functions: {
-      Rollup: ["setSequencer", "setEntryPrice", "withdrawEntryFees"],
+      Rollup: ["setSequencer", "setEntryPrice", "withdrawEntryFees", "setMovesHalt"],
       RollupVault: ["listAsset", "setPostingRepayment"],
     },
     holders: [{ holder: "multisig", delay: "timelock" }],
