@@ -145,11 +145,11 @@ function pledgeCreation(pledges: PledgeParameters): Creation {
 }
 
 /** The validators' bonds, before the registry that needs them. */
-function delegationCreation({ treasury, community, epochSeconds }: DelegationParameters): Creation {
+function delegationCreation(delegation: DelegationParameters): Creation {
   return {
     name: "Delegation",
     args: ({ AccessManager, COSToken, EcosystemVault }) =>
-      Promise.resolve([AccessManager, { cos: COSToken, vault: EcosystemVault, treasury, community, epochSeconds }]),
+      Promise.resolve([AccessManager, { cos: COSToken, vault: EcosystemVault, ...delegation }]),
   };
 }
 

@@ -8,9 +8,10 @@ import { LOCAL_GAMES, readGames, validateGames, type GameParameters } from "./pa
 import { LANE_FEES, LANE_LIMITS, LOCAL_LANE_LIMITS, NO_FEES, readLanes, type LaneParameters } from "./parameters/lanes";
 import { localRollup, readRollup, validateRollup, type RollupParameters } from "./parameters/layer2";
 import {
-  LIVE_PLEDGES,
   LOCAL_PLEDGES,
+  MAX_YEARLY_BPS,
   localRevenue,
+  readPledges,
   readRevenue,
   validateRevenue,
   type PledgeParameters,
@@ -21,9 +22,11 @@ import { LOCAL_START, localToken, readToken, validateToken, type TokenParameters
 import {
   LOCAL_REGISTRY,
   LOCAL_REWARD_EPOCH,
+  corePriceOf,
   readDelegation,
   readRegistry,
   validateDelegation,
+  validateNodeTerms,
   validateRegistry,
   type DelegationParameters,
   type RegistryParameters,
@@ -146,7 +149,9 @@ export function localParameters(choice: LocalChoice): DeploymentParameters {
     registry: home ? { ...LOCAL_REGISTRY, treasury: multisig, genesisOperators: genesis.operators } : undefined,
     token: home ? localToken(multisig, choice.start ?? LOCAL_START) : undefined,
     pledges: home ? LOCAL_PLEDGES : undefined,
-    delegation: home ? { treasury: multisig, community: multisig, epochSeconds: LOCAL_REWARD_EPOCH } : undefined,
+    delegation: home
+      ? { treasury: multisig, community: multisig, epochSeconds: LOCAL_REWARD_EPOCH, maxYearlyBps: MAX_YEARLY_BPS }
+      : undefined,
     revenue: home ? localRevenue(multisig) : undefined,
     games: home ? LOCAL_GAMES : undefined,
     rollup: home ? localRollup(multisig, choice.sequencer) : undefined,
@@ -163,6 +168,7 @@ export function liveParameters(network: string, chainId: bigint, environment: En
   const home = read.flag("HOME_CHAIN", network !== "custom");
   const salt = read.optional("DEPLOYMENT_SALT");
   const multisig = read.address("MULTISIG", "the multisig that holds the roles after the deployment");
+  const registry = home ? readRegistry(read, multisig) : undefined;
   const parameters = {
     ...LIVE,
     network,
@@ -170,13 +176,13 @@ export function liveParameters(network: string, chainId: bigint, environment: En
     live: true,
     salt: salt === undefined ? LIVE.salt : id(salt),
     minSigners: read.integer("MIN_SIGNERS", LIVE.minSigners),
-    registry: home ? readRegistry(read, multisig) : undefined,
+    registry,
     token: home ? readToken(read) : undefined,
-    pledges: home ? LIVE_PLEDGES : undefined,
+    pledges: home ? readPledges(read) : undefined,
     delegation: home ? readDelegation(read, multisig) : undefined,
     revenue: home ? readRevenue(read, multisig) : undefined,
     games: home ? readGames(read) : undefined,
-    rollup: home ? readRollup(read, multisig) : undefined,
+    rollup: registry && withUsualBond(readRollup(read, multisig), read, registry),
     genesis: home ? NO_GENESIS : readGenesis(read),
     multisig,
     plainMultisig: read.flag("PLAIN_MULTISIG", false),
@@ -185,6 +191,15 @@ export function liveParameters(network: string, chainId: bigint, environment: En
   };
   read.requireAll();
   return parameters;
+}
+
+/** A sequencer's bond is the price of a core node, unless `SEQUENCER_BOND` is set. */
+function withUsualBond(
+  rollup: RollupParameters,
+  read: EnvironmentReader,
+  { nodes }: RegistryParameters,
+): RollupParameters {
+  return read.optional("SEQUENCER_BOND") === undefined ? { ...rollup, bond: corePriceOf(nodes) } : rollup;
 }
 
 /** Accounts of a local node that play the parts which nobody named. */
@@ -244,6 +259,7 @@ export function validateParameters(parameters: DeploymentParameters, deployer: s
       refuse("GENESIS_EPOCH", "is set on the home chain, whose registry makes epoch 1: remove it");
     }
     validateRegistry(registry, minSigners, accounts);
+    validateNodeTerms(registry.nodes, parameters.chainId);
   }
   if ((token === undefined) !== (registry === undefined)) refuse("HOME_CHAIN", "has COS and the registry, or neither");
   if ((delegation === undefined) !== (registry === undefined)) refuse("HOME_CHAIN", "has bonds and COS, or neither");

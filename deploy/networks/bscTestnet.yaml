@@ -23,9 +23,11 @@ LANE_FEES: 10000000:100:6400
 # --- Validators ---
 # First operators: they need no vote. More than MIN_SIGNERS, else one that leaves stops all epochs.
 GENESIS_OPERATORS: []
-# Places of cellular nodes, 1 BNB each.
+# Wei of a cellular node; a core node costs 100 times as much: here 0.001 and 0.1 tBNB, so that a faucet suffices.
+CELLULAR_PRICE: 1000000000000000
+# Places of cellular nodes.
 CELLULAR_CAP: 10000
-# Places of core nodes, 100 BNB each: a validator stands with one.
+# Places of core nodes: a validator stands with one.
 CORE_CAP: 1000
 # Cellular pledges in all, by any accounts, from which anyone can open a core node.
 CORE_OPENS_AT: 100
@@ -55,6 +57,10 @@ INVESTORS_VESTING: 180:730
 RELEASE_BUDGET: 250000000
 # Unix seconds from which the phases count: when the validators stand. Empty: COS_START.
 RELEASE_START: ""
+# Most that pledges and bonds earn in a year, in basis points of the COS that is locked in their pool.
+MAX_YEARLY_BPS: 5000
+# A node earns as if at least this part of all places were taken, in basis points of their price.
+MIN_TAKEN_BPS: 1000
 
 # --- Revenue and games ---
 # Of what revenue leaves to the stakers, basis points for the nodes.
@@ -69,8 +75,8 @@ REVENUE_TOKENS: []
 # --- Layer 2 ---
 # May post batches at any time, once it has paid its bond. Empty: any bonded account, a day after the last batch.
 SEQUENCER: ""
-# Whole BNB behind whoever posts.
-SEQUENCER_BOND: 100
+# Whole BNB behind whoever posts. Empty: the price of a core node.
+SEQUENCER_BOND: ""
 # Days in which a batch may be proven false.
 CHALLENGE_DAYS: 7
 # Wei per unit of gas that the proof of a deposit or a forced transaction may cost.

@@ -12,6 +12,8 @@ export interface PledgeParameters {
   readonly cooldownSeconds: bigint;
   /** The terms, ascending; 0 is the open-ended one. */
   readonly termSeconds: readonly bigint[];
+  /** Most that the pool pays in a year, in basis points of the COS that earns in it. */
+  readonly maxYearlyBps: bigint;
 }
 
 /** Division of revenue on the home chain. BNB and COS may be credited from the beginning. */
@@ -24,22 +26,38 @@ export interface RevenueParameters {
   readonly tokens: readonly string[];
 }
 
+/** Half of what is locked, for pledges and for bonds. */
+export const MAX_YEARLY_BPS = 5_000n;
+
 /** The live minimum and terms, and one of an hour beside them; a cooldown short enough to be waited for. */
 export const LOCAL_PLEDGES: PledgeParameters = {
   minimum: parseEther("100"),
   cooldownSeconds: 10n * MINUTE,
   termSeconds: [0n, HOUR, 90n * DAY, 180n * DAY, 365n * DAY, 730n * DAY],
+  maxYearlyBps: MAX_YEARLY_BPS,
 };
 
 /**
  * Pledges on a live network. The minimum makes a pledge worth the gas of its expiry; a cooldown of a week, like the
  * validators' fortnight, lets no one flee in a day; the terms are the white paper's.
  */
-export const LIVE_PLEDGES: PledgeParameters = {
+const LIVE_PLEDGES: PledgeParameters = {
   minimum: parseEther("100"),
   cooldownSeconds: 7n * DAY,
   termSeconds: [0n, 90n * DAY, 180n * DAY, 365n * DAY, 730n * DAY],
+  maxYearlyBps: MAX_YEARLY_BPS,
 };
+
+export function readPledges(read: EnvironmentReader): PledgeParameters {
+  return { ...LIVE_PLEDGES, maxYearlyBps: readYearlyBps(read) };
+}
+
+/** Reads the yearly rate of pledges and bonds; refuses one that pays nothing, or more than is locked. */
+export function readYearlyBps(read: EnvironmentReader): bigint {
+  const bps = read.integer("MAX_YEARLY_BPS", MAX_YEARLY_BPS);
+  if (bps > 0n && bps <= 10_000n) return bps;
+  throw new DeploymentError(`is ${bps}: 1 to 10000, which doubles what is locked in a year`, { key: "MAX_YEARLY_BPS" });
+}
 
 /** Nodes lock BNB for two years, pledges COS for as long as they like. The environment may say otherwise. */
 const NODE_SHARE_BPS = 6_000n;

@@ -1,10 +1,16 @@
+import { parseEther, parseUnits } from "ethers";
 import { DeploymentError } from "../deploymentError";
 import type { EnvironmentReader } from "./environment";
 import { readAccount, type AccountRules } from "./accounts";
+import { readYearlyBps } from "./staking";
 import { DAY, HOUR, MINUTE } from "./time";
 
 /** The BNB nodes, whose core nodes are the validators' deposits. */
 export interface NodeParameters {
+  /** Wei of BNB of a cellular node; see `corePriceOf`. */
+  readonly cellularPrice: bigint;
+  /** Basis points of all places' weight: a node earns as if at least that much were taken. */
+  readonly minTakenBps: bigint;
   /** Places of cellular nodes. */
   readonly cellularCap: bigint;
   /** Places of core nodes, the genesis operators' included. */
@@ -45,13 +51,18 @@ export interface DelegationParameters {
   readonly community: string;
   /** Seconds of a reward epoch. */
   readonly epochSeconds: bigint;
+  /** Most that is paid in a year, in basis points of the bonds that earn. */
+  readonly maxYearlyBps: bigint;
 }
 
 type RegistryValues = Omit<RegistryParameters, "treasury" | "genesisOperators">;
 
+/** The white paper's price, and a tenth of the places. */
+const NODE_TERMS = { cellularPrice: parseEther("1"), minTakenBps: 1_000n };
+
 export const LOCAL_REGISTRY: RegistryValues = {
   // Few cellular places, so that one can fill them and see core nodes open to all.
-  nodes: { cellularCap: 4n, coreCap: 40n, coreOpensAt: 4n, idleSeconds: 30n * DAY },
+  nodes: { ...NODE_TERMS, cellularCap: 4n, coreCap: 40n, coreOpensAt: 4n, idleSeconds: 30n * DAY },
   // Long enough not to be in the way, short enough to be seen.
   renewAfter: 5n * MINUTE,
   votingSeconds: 10n * MINUTE,
@@ -62,7 +73,7 @@ export const LOCAL_REGISTRY: RegistryValues = {
 
 export const LIVE_REGISTRY: RegistryValues = {
   // 10,000 and 100,000 BNB in all. Whoever left an ended node alone for a month does not need its place.
-  nodes: { cellularCap: 10_000n, coreCap: 1_000n, coreOpensAt: 100n, idleSeconds: 30n * DAY },
+  nodes: { ...NODE_TERMS, cellularCap: 10_000n, coreCap: 1_000n, coreOpensAt: 100n, idleSeconds: 30n * DAY },
   // Twice within the 7 days that a set is valid.
   renewAfter: 3n * DAY,
   // Every member has a week to look at a candidate.
@@ -80,7 +91,20 @@ export const LIVE_REWARD_EPOCH = DAY;
 
 /** More places are a slip. */
 const MAX_PLACES = 1_000_000n;
+/** Less is BNB, not wei. */
+const MIN_PRICE = parseUnits("1", "gwei");
+const BSC_CHAIN_ID = 56n;
 const [MIN_ADMISSION_BPS, MAX_ADMISSION_BPS] = [5_000n, 9_999n];
+
+/** Wei of BNB of a core node. */
+export function corePriceOf({ cellularPrice }: NodeParameters): bigint {
+  return 100n * cellularPrice;
+}
+
+/** `NodeStaking.FLOOR_WEIGHT`: a cellular node weighs 10^18, whatever its price. */
+export function floorWeightOf({ cellularCap, coreCap, minTakenBps }: NodeParameters): bigint {
+  return ((cellularCap + 100n * coreCap) * 10n ** 18n * minTakenBps) / 10_000n;
+}
 
 export function readRegistry(read: EnvironmentReader, multisig: string): RegistryParameters {
   const { nodes, admissionBps } = LIVE_REGISTRY;
@@ -88,6 +112,8 @@ export function readRegistry(read: EnvironmentReader, multisig: string): Registr
     ...LIVE_REGISTRY,
     nodes: {
       ...nodes,
+      cellularPrice: read.integer("CELLULAR_PRICE", nodes.cellularPrice),
+      minTakenBps: read.integer("MIN_TAKEN_BPS", nodes.minTakenBps),
       cellularCap: read.integer("CELLULAR_CAP", nodes.cellularCap),
       coreCap: read.integer("CORE_CAP", nodes.coreCap),
       coreOpensAt: read.integer("CORE_OPENS_AT", nodes.coreOpensAt),
@@ -103,6 +129,7 @@ export function readDelegation(read: EnvironmentReader, multisig: string): Deleg
     treasury: readAccount(read, "TREASURY", multisig),
     community: readAccount(read, "COMMUNITY", multisig),
     epochSeconds: LIVE_REWARD_EPOCH,
+    maxYearlyBps: readYearlyBps(read),
   };
 }
 
@@ -133,6 +160,19 @@ export function validateRegistry(registry: RegistryParameters, minSigners: bigin
   if (nodes.coreCap < count) refuse("CORE_CAP", `is ${nodes.coreCap}: each of ${count} genesis operators has a place`);
   if (admissionBps < MIN_ADMISSION_BPS || admissionBps > MAX_ADMISSION_BPS) {
     refuse("ADMISSION_BPS", `is ${admissionBps}: ${MIN_ADMISSION_BPS} (half) to ${MAX_ADMISSION_BPS} (all)`);
+  }
+}
+
+/** Refuses a price that the contract would refuse or that is in another unit, and more than all places. */
+export function validateNodeTerms({ cellularPrice, minTakenBps }: NodeParameters, chainId: bigint): void {
+  const most = NODE_TERMS.cellularPrice;
+  const least = chainId === BSC_CHAIN_ID ? most : MIN_PRICE;
+  if (cellularPrice < least || cellularPrice > most) {
+    const range = least === most ? `${most}` : `${least} to ${most}`;
+    throw new DeploymentError(`is ${cellularPrice}: give wei, on chain ${chainId} ${range}`, { key: "CELLULAR_PRICE" });
+  }
+  if (minTakenBps > 10_000n) {
+    throw new DeploymentError(`is ${minTakenBps}: at most 10000, which is all places`, { key: "MIN_TAKEN_BPS" });
   }
 }
 

@@ -10,7 +10,7 @@ import { expectedHolders } from "../roles/holders";
 import type { DeploymentParameters } from "../parameters";
 import { NO_FEES, feesInWords, limitsInWords } from "../parameters/lanes";
 import { COS_SUPPLY, VESTING_GROUPS } from "../parameters/token";
-import type { RegistryParameters } from "../parameters/validators";
+import { corePriceOf, floorWeightOf, type RegistryParameters } from "../parameters/validators";
 import type { DeploymentRecord } from "../record/record";
 import { ADMIN_ROLE, ROLES, roleName } from "../roles/roles";
 import { verifyCode } from "./verifyCode";
@@ -102,6 +102,9 @@ async function verifyStakes(deployment: Deployment, registry: RegistryParameters
     finding("NodeStaking authority", AccessManager?.address, await nodeStaking.authority()),
     finding("NodeStaking COS", COSToken?.address, await nodeStaking.COS()),
     finding("NodeStaking ECOSYSTEM", record.contracts.EcosystemVault?.address, await nodeStaking.ECOSYSTEM()),
+    finding("NodeStaking CELLULAR_PRICE", nodes.cellularPrice, await nodeStaking.CELLULAR_PRICE()),
+    finding("NodeStaking CORE_PRICE", corePriceOf(nodes), await nodeStaking.CORE_PRICE()),
+    finding("NodeStaking FLOOR_WEIGHT", floorWeightOf(nodes), await nodeStaking.FLOOR_WEIGHT()),
     finding("NodeStaking CELLULAR_CAP", nodes.cellularCap, await nodeStaking.CELLULAR_CAP()),
     finding("NodeStaking CORE_CAP", nodes.coreCap, await nodeStaking.CORE_CAP()),
     finding("NodeStaking CORE_OPENS_AT", nodes.coreOpensAt, await nodeStaking.CORE_OPENS_AT()),
@@ -164,7 +167,7 @@ async function verifyToken(
 async function verifyPledges(deployment: Deployment): Promise<readonly Finding[]> {
   const { cosStaking, accessManager, parameters, record } = deployment;
   if (cosStaking === undefined || parameters.pledges === undefined) return [];
-  const { minimum, cooldownSeconds, termSeconds } = parameters.pledges;
+  const { minimum, cooldownSeconds, termSeconds, maxYearlyBps } = parameters.pledges;
   const count = Number(await cosStaking.termCount());
   const terms = await Promise.all(Array.from({ length: count }, (_, index) => cosStaking.termOf(index)));
   return [
@@ -173,6 +176,7 @@ async function verifyPledges(deployment: Deployment): Promise<readonly Finding[]
     finding("COSStaking ECOSYSTEM", record.contracts.EcosystemVault?.address, await cosStaking.ECOSYSTEM()),
     finding("COSStaking MINIMUM", minimum, await cosStaking.MINIMUM()),
     finding("COSStaking COOLDOWN_SECONDS", cooldownSeconds, await cosStaking.COOLDOWN_SECONDS()),
+    finding("COSStaking MAX_YEARLY_BPS", maxYearlyBps, await cosStaking.MAX_YEARLY_BPS()),
     finding(
       "COSStaking terms",
       termSeconds,
@@ -184,12 +188,13 @@ async function verifyPledges(deployment: Deployment): Promise<readonly Finding[]
 async function verifyDelegation(deployment: Deployment): Promise<readonly Finding[]> {
   const { delegation, accessManager, parameters, record } = deployment;
   if (delegation === undefined || parameters.delegation === undefined) return [];
-  const { treasury, community, epochSeconds } = parameters.delegation;
+  const { treasury, community, epochSeconds, maxYearlyBps } = parameters.delegation;
   return [
     finding("Delegation authority", await accessManager.getAddress(), await delegation.authority()),
     finding("Delegation COS", record.contracts.COSToken?.address, await delegation.COS()),
     finding("Delegation VAULT", record.contracts.EcosystemVault?.address, await delegation.VAULT()),
     finding("Delegation EPOCH_SECONDS", epochSeconds, await delegation.EPOCH_SECONDS()),
+    finding("Delegation MAX_YEARLY_BPS", maxYearlyBps, await delegation.MAX_YEARLY_BPS()),
     finding("Delegation treasury", treasury, await delegation.treasury()),
     finding("Delegation community", community, await delegation.community()),
   ];

@@ -104,8 +104,20 @@ describe("deployment parameters of a live network", () => {
       minimum: 100n * 10n ** 18n,
       cooldownSeconds: 7n * day,
       termSeconds: [0n, 90n * day, 180n * day, 365n * day, 730n * day],
+      maxYearlyBps: 5_000n,
     });
     expect(parameters({}, "custom").pledges).to.equal(undefined);
+  });
+
+  it("take the limits of rewards and the price of nodes, which is a sequencer's bond too; on BSC no other price", () => {
+    const change = { CELLULAR_PRICE: "1000000000", MIN_TAKEN_BPS: "7", MAX_YEARLY_BPS: "8" };
+    const { registry, pledges, delegation, rollup } = parameters(change);
+    expect(registry?.nodes).to.include({ cellularPrice: 10n ** 9n, minTakenBps: 7n });
+    expect([pledges?.maxYearlyBps, delegation?.maxYearlyBps, rollup?.bond]).to.deep.equal([8n, 8n, 10n ** 11n]);
+    const onBSC = (values: object) => () =>
+      validateParameters(liveParameters("bsc", 56n, { ...HOME, ...values }), DEPLOYER);
+    expect(onBSC({})).to.not.throw();
+    expect(refusalOf(onBSC(change)).key).to.equal("CELLULAR_PRICE");
   });
 
   it("give the nodes six tenths of what stakers get, or what the environment says", () => {
@@ -193,18 +205,25 @@ describe("deployment parameters of a live network", () => {
       treasury: HOME.MULTISIG,
       community: HOME.MULTISIG,
       epochSeconds: day,
+      maxYearlyBps: 5_000n,
     });
     const named = { TREASURY: account("treasury"), COMMUNITY: account("community") };
     expect(parameters(named).delegation).to.deep.equal({
       treasury: named.TREASURY,
       community: named.COMMUNITY,
       epochSeconds: day,
+      maxYearlyBps: 5_000n,
     });
     expect(parameters({}, "custom").delegation).to.equal(undefined);
   });
 
   const refused: readonly (readonly [string, string, Readonly<Record<string, string>>, string?])[] = [
     ["a bond in wei", "SEQUENCER_BOND", { SEQUENCER_BOND: "100000000000000000000" }],
+    ["a price in BNB", "CELLULAR_PRICE", { CELLULAR_PRICE: "1" }],
+    ["a price above the paper's", "CELLULAR_PRICE", { CELLULAR_PRICE: "1000000000000000001" }],
+    ["no yearly rate", "MAX_YEARLY_BPS", { MAX_YEARLY_BPS: "0" }],
+    ["a yearly rate above all that is locked", "MAX_YEARLY_BPS", { MAX_YEARLY_BPS: "10001" }],
+    ["more than all places", "MIN_TAKEN_BPS", { MIN_TAKEN_BPS: "10001" }],
     ["a window in seconds", "CHALLENGE_DAYS", { CHALLENGE_DAYS: "604800" }],
     ["a vesting in seconds", "ADVISORS_VESTING", { ADVISORS_VESTING: "15552000:63072000" }],
     ["a budget in wei", "RELEASE_BUDGET", { RELEASE_BUDGET: "250000000000000000000000000" }],

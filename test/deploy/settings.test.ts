@@ -68,14 +68,15 @@ describe("settings", () => {
   });
 
   for (const network of FILES) {
-    it(`of ${network} stand in its file with a comment for each value, and are the defaults`, async () => {
+    it(`of ${network} stand in its file with a comment for each value, and are the defaults but for a testnet's price`, async () => {
       const lines = (await readFile(join(ROOT, "deploy/networks", `${network}.yaml`), "utf8")).split("\n");
       for (const [index, line] of lines.entries()) {
         if (/^[A-Z]/.test(line)) expect(lines[index - 1], line).to.match(/^# \w/);
       }
       const { settings, overridden } = networkSettings(network, ACCOUNTS);
       expect(overridden.map(({ key }) => key)).to.have.members(Object.keys(ACCOUNTS));
-      expect(liveParameters(network, 56n, settings)).to.deep.equal(liveParameters(network, 56n, ACCOUNTS));
+      const usual = network === "bsc" ? ACCOUNTS : { ...ACCOUNTS, CELLULAR_PRICE: settings.CELLULAR_PRICE };
+      expect(liveParameters(network, 56n, settings)).to.deep.equal(liveParameters(network, 56n, usual));
     });
   }
 

@@ -234,24 +234,40 @@ describe("verifyState", () => {
     const deployment = await loadFixture(deployHome);
     const { delegation, guardian } = deployment.parameters;
     if (delegation === undefined) throw new Error("no bonds");
-    const changed = { delegation: { treasury: guardian, community: guardian, epochSeconds: 61n } };
+    const changed = { delegation: { treasury: guardian, community: guardian, epochSeconds: 61n, maxYearlyBps: 4n } };
     const found = await differences(deployment, { parameters: changed });
     expect(found.map(({ subject }) => subject)).to.deep.equal([
       "Delegation arguments",
       "Delegation EPOCH_SECONDS",
+      "Delegation MAX_YEARLY_BPS",
       "Delegation treasury",
       "Delegation community",
     ]);
   });
 
+  it("finds other prices and another floor of the nodes than those of the parameters", async () => {
+    const deployment = await loadFixture(deployHome);
+    const { registry } = deployment.parameters;
+    if (registry === undefined) throw new Error("no nodes");
+    const nodes = { ...registry.nodes, cellularPrice: 1n, minTakenBps: 2n };
+    const found = await differences(deployment, { parameters: { registry: { ...registry, nodes } } });
+    expect(found.map(({ subject }) => subject)).to.deep.equal([
+      "NodeStaking arguments",
+      "NodeStaking CELLULAR_PRICE",
+      "NodeStaking CORE_PRICE",
+      "NodeStaking FLOOR_WEIGHT",
+    ]);
+  });
+
   it("finds another minimum, cooldown and other terms of the pledges than those of the parameters", async () => {
     const deployment = await loadFixture(deployHome);
-    const changed = { pledges: { minimum: 1n, cooldownSeconds: 2n, termSeconds: [0n, 3n] } };
+    const changed = { pledges: { minimum: 1n, cooldownSeconds: 2n, termSeconds: [0n, 3n], maxYearlyBps: 4n } };
     const found = await differences(deployment, { parameters: changed });
     expect(found.map(({ subject }) => subject)).to.deep.equal([
       "COSStaking arguments",
       "COSStaking MINIMUM",
       "COSStaking COOLDOWN_SECONDS",
+      "COSStaking MAX_YEARLY_BPS",
       "COSStaking terms",
     ]);
   });
