@@ -50,6 +50,7 @@ import "./node/withdraw";
 import "./node/repledge";
 import "./cos/pledge";
 import "./cos/claim";
+import "./cos/sweep";
 import "./cos/withdraw";
 import "./game/register";
 import "./game/play";

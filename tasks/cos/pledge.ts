@@ -1,7 +1,7 @@
 import { formatEther, formatUnits } from "ethers";
 import { task } from "hardhat/config";
-import { COS } from "../../deploy/parameters/token";
 import { permitPayment } from "../transactions/allowance";
+import { dailyReward } from "../transactions/dailyReward";
 import { timeInWords } from "../explain";
 import { parseAmount } from "../qsc/amount";
 import { TaskError } from "../taskError";
@@ -21,10 +21,11 @@ interface PledgeArgs extends CommonArgs {
 
 const DECIMALS = 18;
 
-/** Position that a pledge opened, and its end. */
+/** Position that a pledge opened, its end, and the wei of COS that it earns a day at first. */
 export interface PledgeResult {
   readonly position: bigint;
   readonly end: bigint;
+  readonly daily: bigint;
 }
 
 withCommonParams(task("cos:pledge", "Locks COS for a term, in which it earns COS"))
@@ -59,7 +60,7 @@ withCommonParams(task("cos:pledge", "Locks COS for a term, in which it earns COS
       .find((event) => event?.name === "Pledged");
     const [position, end] = [opened?.args.position as bigint, opened?.args.end as bigint];
     const until = length === 0n ? "until you leave it (cos:withdraw)" : `until ${timeInWords(end)}`;
-    const share = (amount * multiplier * COS) / 10_000n / (await pool.totalWeight());
-    session.say(`  position ${position} earns ${until}, now ${formatUnits(share, 16)} % of the pool's rewards`);
-    return { position, end };
+    const daily = await dailyReward(pool, position);
+    session.say(`  position ${position} earns ${until}, now ${showCOS(daily)} a day`);
+    return { position, end, daily };
   });

@@ -6,7 +6,9 @@ import { openNodes } from "../openDeployment";
 import { openSession } from "../session";
 import { parseTime } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
+import { dailyReward } from "../transactions/dailyReward";
 import { submit } from "../transactions/submit";
+import { showCOS } from "../validator/bonds";
 import { openedNode, type NodeResult } from "./openedNode";
 
 interface PledgeArgs extends CommonArgs {
@@ -18,7 +20,7 @@ interface PledgeArgs extends CommonArgs {
 const KINDS = ["cellular", "core"] as const;
 
 withCommonParams(task("node:pledge", "Locks BNB in a node for two years, in which it earns COS"))
-  .addParam("kind", "cellular (1 BNB) or core (100 BNB)")
+  .addParam("kind", "cellular or core: on BSC 1 or 100 BNB")
   .addOptionalParam(
     "rewardsUntil",
     "Pledge only if rewards are funded until then: Unix seconds or a time with its zone",
@@ -34,6 +36,7 @@ withCommonParams(task("node:pledge", "Locks BNB in a node for two years, in whic
     const what = `Lock ${formatEther(value)} BNB in a ${args.kind} node for 730 days`;
     const receipt = await submit(session, what, { to: await pool.getAddress(), data, value });
     const node = openedNode(pool, receipt);
-    session.say(`  position ${node.position} earns until ${timeInWords(node.end)}`);
+    const daily = showCOS(await dailyReward(pool, node.position));
+    session.say(`  position ${node.position} earns until ${timeInWords(node.end)}, now ${daily} a day`);
     return node;
   });

@@ -48,7 +48,8 @@ describe("the tasks of nodes", () => {
     await time.increaseTo(end);
     const receiver = Wallet.createRandom().address;
     const reward = await run<bigint>(file, "node:claim", { ...args, to: receiver });
-    expect(reward).to.be.closeTo(parseEther(`${LOCK}`), parseEther("10"));
+    // The only node earns as if a tenth of the places were taken: 400.4 BNB.
+    expect(reward).to.be.closeTo((parseEther(`${LOCK}`) * 10n) / 4_004n, parseEther("0.01"));
     expect(await deployment.token?.cos.balanceOf(receiver)).to.equal(reward);
 
     const renewed = await run<NodeResult>(file, "node:repledge", args);

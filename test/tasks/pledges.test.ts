@@ -37,7 +37,7 @@ async function funded(): Promise<PledgesFixture> {
 describe("the tasks of pledges", () => {
   it("pledge, claim and withdraw after the term, by days", async () => {
     const { deployment, file, pledge } = await loadFixture(funded);
-    const { position, end } = await pledge({ amount: "250.5", term: "90" });
+    const { position, end, daily } = await pledge({ amount: "250.5", term: "90" });
     const pool = deployment.cosStaking!;
     expect(await pool.principalOf(position)).to.equal(parseEther("250.5"));
     expect(await pool.termOf(await pool.termIndexOf(position))).to.deep.equal([90n * DAY, 13_698n]);
@@ -49,12 +49,21 @@ describe("the tasks of pledges", () => {
     await time.increaseTo(end);
     const receiver = ethers.Wallet.createRandom().address;
     const reward = await run<bigint>(file, "cos:claim", { position: `${position}`, to: receiver, from: "5" });
-    expect(reward).to.be.closeTo(parseEther(`${90n * DAY}`), parseEther("1"));
+    // The only pledge earns half of itself a year, as the task said.
+    expect(daily).to.be.closeTo(parseEther("250.5") / 730n, DAY);
+    expect(reward).to.be.closeTo(90n * daily, 90n);
     const paid = await run<WithdrawResult>(file, "cos:withdraw", { position: `${position}`, to: receiver, from: "5" });
     expect(paid).to.deep.equal({ outcome: "paid", amount: parseEther("250.5") });
     expect(await deployment.token?.cos.balanceOf(receiver)).to.equal(reward + parseEther("250.5"));
     expect(await refusal(run(file, "cos:withdraw", { position: `${position}`, from: "5" }))).to.contain("already");
     expect(await refusal(run(file, "cos:claim", { position: `${position}`, from: "5" }))).to.contain("paid already");
+  });
+
+  it("return to the vault what the pools did not pay", async () => {
+    const { deployment, file } = await loadFixture(funded);
+    await time.increase(DAY);
+    expect(await run<bigint>(file, "cos:sweep", {})).to.be.closeTo(parseEther(`${DAY}`), parseEther("1000"));
+    expect(await deployment.cosStaking?.undistributed()).to.equal(0n);
   });
 
   it("pledge in one transaction", async () => {

@@ -67,14 +67,15 @@ describe("A holder, by the pages' code", () => {
   };
 
   it("earns the rate that was shown, claims after two years, renews, and withdraws two more years later", async () => {
-    const [daily, before] = [dailyReward((await view()).nodePool, parseEther("1")), await cos()];
+    const { nodePool, nodes } = await view();
+    const [daily, before] = [dailyReward(nodePool, nodes[0]!.stake), await cos()];
     await transact(holder, await node());
     await time.increase(365 * DAY);
     expect(await position("node")).to.include({ action: undefined, option: undefined });
-    expect((await position("node"))?.state).to.contain("9,830.4");
+    // A year of 0.125 COS a second, as if nodes of 420 BNB were there, not of 401.
+    expect((await position("node"))?.state).to.contain("9,385.7");
     await time.increase(365 * DAY);
     await next("node");
-    // The validators' nodes end some seconds earlier, which leaves it the whole stream.
     expect((await cos()) - before).to.be.closeTo(730n * daily, daily);
     await next("node", "option");
     expect((await view()).positions.rows.map(({ key }) => key)).to.deep.equal(["node-6"]);
@@ -83,6 +84,15 @@ describe("A holder, by the pages' code", () => {
     await next("node");
     expect(await coins()).to.be.closeTo(parseEther("200"), parseEther("0.01"));
     expect((await view()).positions).to.deep.equal({ rows: [], isComplete: true });
+  });
+
+  it("is offered, and shown as earned, no more than the yearly rate while it is the only pledger", async () => {
+    const { cos: offer } = await view();
+    const daily = dailyReward(offer.pool, { amount: THOUSAND, weight: 4n * THOUSAND });
+    expect(daily).to.be.closeTo(THOUSAND / 730n, DAY);
+    await spend(holder, cosPledge(scene.site, offer, offer.terms.at(-1) as Term, THOUSAND));
+    await time.increase(365 * DAY + 1);
+    expect((await position("cos"))?.state).to.match(/about 500(\.000\d)? COS/);
   });
 
   it("is not asked to sign what the contract would refuse, or what it cannot pay", async () => {

@@ -30,16 +30,19 @@ export interface Validator extends Omit<BondPool, "index"> {
 export interface DelegationOffer {
   readonly validators: readonly Validator[];
   readonly unbondingSeconds: bigint;
+  /** Most that all bonds together earn in a year. */
+  readonly yearlyBps: bigint;
 }
 
 const contractOf = (site: Site): Contract => site.contract("Delegation", DELEGATION, COS_TOKEN);
 
 export async function delegationOffer(site: Site): Promise<DelegationOffer> {
   const registry = site.contract("ValidatorRegistry", VALIDATOR_REGISTRY);
-  const [all, seated, unbondingSeconds] = await Promise.all([
+  const [all, seated, unbondingSeconds, yearlyBps] = await Promise.all([
     registry.read<readonly string[]>("operators"),
     registry.read<readonly string[]>("activeOperators"),
     site.constant(contractOf(site), "UNBONDING_SECONDS"),
+    site.constant(contractOf(site), "MAX_YEARLY_BPS"),
   ]);
   const validators = await gather([...all], async (address) => {
     const pool = await contractOf(site).read<BondPool & { readonly opened: boolean }>("poolOf", [address]);
@@ -47,7 +50,7 @@ export async function delegationOffer(site: Site): Promise<DelegationOffer> {
     const [hasSeat, slashedBps] = [seated.includes(address), BPS - (index * BPS) / WHOLE_INDEX];
     return opened ? [{ address, closed, bond, commissionBps, maxCommissionBps, hasSeat, slashedBps }] : [];
   });
-  return { validators, unbondingSeconds };
+  return { validators, unbondingSeconds, yearlyBps };
 }
 
 export function delegation(site: Site, validator: string, amount: bigint): Spending {

@@ -14,6 +14,16 @@ export const BPS = 10_000n;
 export const NODE_NAMES = ["Cellular node", "Core node"] as const;
 /** `StakePool.MAX_STEPS`. */
 const MAX_STEPS = 100;
+const YEAR_SECONDS = 365n * DAY_SECONDS;
+
+/** The limit of what a pool pays: nodes share as if `floorWeight` were there; pledges get a yearly rate on `earning`. */
+export type Cap = { readonly floorWeight: bigint } | { readonly yearlyBps: bigint; readonly earning: bigint };
+
+/** A new position: its weight, and the wei that it locks. */
+export interface Stake {
+  readonly weight: bigint;
+  readonly amount: bigint;
+}
 
 /** A pool's stream of rewards as of its last sync, read at second `now`. */
 export interface Pool {
@@ -22,6 +32,9 @@ export interface Pool {
   readonly now: bigint;
   /** Wei of COS per second, until `fundedUntil`. */
   readonly rate: bigint;
+  /** Part of `rate` that the present positions share. */
+  readonly paidRate: bigint;
+  readonly cap: Cap;
   readonly fundedUntil: bigint;
   readonly weight: bigint;
   readonly syncedAt: bigint;
@@ -32,27 +45,46 @@ export interface Pool {
 export async function readPool(site: Site, kind: Pool["kind"], now: bigint): Promise<Pool> {
   const contract =
     kind === "node" ? site.contract("NodeStaking", NODE_STAKING) : site.contract("COSStaking", COS_STAKING, COS_TOKEN);
-  const [rate, fundedUntil, weight, syncedAt, isCurrent] = await Promise.all([
+  const [rate, paidRate, cap, fundedUntil, weight, syncedAt, isCurrent] = await Promise.all([
     contract.read("rewardRate"),
+    contract.read("paidRate"),
+    readCap(site, kind, contract),
     contract.read("emissionEnd"),
     contract.read("totalWeight"),
     contract.read("syncedAt"),
     contract.read<boolean>("poke", [MAX_STEPS]),
   ]);
   const update = isCurrent ? undefined : { label: "Update the pool", call: contract.call("poke", [MAX_STEPS]) };
-  return { kind, contract, now, rate, fundedUntil, weight, syncedAt, update };
+  return { kind, contract, now, rate, paidRate, cap, fundedUntil, weight, syncedAt, update };
 }
 
-/** Returns the COS that the whole pool gets a day. */
-export const dailyStream = ({ now, fundedUntil, rate }: Pool): bigint => (now < fundedUntil ? rate * DAY_SECONDS : 0n);
+async function readCap(site: Site, kind: Pool["kind"], contract: Contract): Promise<Cap> {
+  if (kind === "node") return { floorWeight: await site.constant(contract, "FLOOR_WEIGHT") };
+  const [yearlyBps, earning] = await Promise.all([
+    site.constant(contract, "MAX_YEARLY_BPS"),
+    contract.read("totalEarning"),
+  ]);
+  return { yearlyBps, earning };
+}
+
+/** Returns the COS that the whole pool would pay a day with a new position, as the contract's `paidRate` does. */
+export function dailyPaid({ now, fundedUntil, rate, cap, weight }: Pool, stake: Stake): bigint {
+  if (now >= fundedUntil) return 0n;
+  if ("floorWeight" in cap) {
+    const total = weight + stake.weight;
+    return (total < cap.floorWeight ? (rate * total) / cap.floorWeight : rate) * DAY_SECONDS;
+  }
+  const most = ((cap.earning + stake.amount) * cap.yearlyBps) / (BPS * YEAR_SECONDS);
+  return (most < rate ? most : rate) * DAY_SECONDS;
+}
 
 /** Returns the COS that a new position would earn a day while no other one begins or ends. */
-export const dailyReward = (pool: Pool, weight: bigint): bigint =>
-  (dailyStream(pool) * weight) / (pool.weight + weight);
+export const dailyReward = (pool: Pool, stake: Stake): bigint =>
+  (dailyPaid(pool, stake) * stake.weight) / (pool.weight + stake.weight);
 
 export interface NodeOffer {
   readonly name: string;
-  readonly price: bigint;
+  readonly stake: Stake;
   readonly placesLeft: bigint;
   readonly places: bigint;
   /** The reason why this account cannot pledge one now. */
@@ -65,8 +97,9 @@ export function nodeOffers(site: Site, pool: Pool, account: string | undefined):
   const { contract, now, fundedUntil } = pool;
   const offers = NODE_NAMES.map(async (name, kind) => {
     const isCore = kind === 1;
-    const [price, places, lockSeconds, opensAt, taken, reserved, isOpen, isGenesis] = await Promise.all([
+    const [price, weight, places, lockSeconds, opensAt, taken, reserved, isOpen, isGenesis] = await Promise.all([
       site.constant(contract, "priceOf", [kind]),
+      site.constant(contract, "weightOf", [kind]),
       site.constant(contract, isCore ? "CORE_CAP" : "CELLULAR_CAP"),
       site.constant(contract, "LOCK_SECONDS"),
       site.constant(contract, "CORE_OPENS_AT"),
@@ -81,7 +114,14 @@ export function nodeOffers(site: Site, pool: Pool, account: string | undefined):
     const label = `Lock ${amountText(price, coinOf(site.home))} until ${dayText(now + lockSeconds)}`;
     // The contract checks that rewards are funded as far as the page has shown.
     const action = { label, call: contract.call("pledge", [kind, fundedUntil], price) };
-    return { name, price, places, placesLeft, obstacle: isGenesis ? undefined : (closed ?? full), action };
+    return {
+      name,
+      stake: { weight, amount: price },
+      places,
+      placesLeft,
+      obstacle: isGenesis ? undefined : (closed ?? full),
+      action,
+    };
   });
   return Promise.all(offers);
 }

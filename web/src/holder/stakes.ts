@@ -118,7 +118,7 @@ async function accrued(pool: Pool, number: bigint, span: Span, end: bigint): Pro
   const seconds = [pool.now, pool.fundedUntil, end].reduce((a, b) => (a < b ? a : b)) - pool.syncedAt;
   // A position that is newer than the pool's figures has no part in them.
   if (span.to !== 0n || seconds <= 0n || span.from > pool.syncedAt || pool.weight === 0n) return synced;
-  return synced + (pool.rate * seconds * span.weight) / pool.weight;
+  return synced + (pool.paidRate * seconds * span.weight) / pool.weight;
 }
 
 function revenueOf(site: Site, pool: Pool, account: string, numbers: readonly bigint[]): Promise<readonly Position[]> {

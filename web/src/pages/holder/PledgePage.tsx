@@ -2,7 +2,7 @@ import { useSignal } from "@preact/signals";
 import { delegation } from "../../holder/delegations";
 import { HolderError } from "../../holder/holderError";
 import { readPledges, type PledgeView } from "../../holder/pledgeView";
-import { BPS, cosPledge, dailyReward, dailyStream, type Pool, type Term } from "../../holder/pools";
+import { BPS, cosPledge, dailyPaid, dailyReward, type Pool, type Stake, type Term } from "../../holder/pools";
 import { coinOf, type Site } from "../../holder/site";
 import { spend } from "../../holder/spend";
 import { amountText, dayText, durationText, figure, parseAmount, percentText, shortHex } from "../../holder/text";
@@ -51,14 +51,14 @@ function Pledges({ site, holder }: HolderProps) {
         </section>
       )}
       <div class="panels">
-        {view.nodes.map(({ name, price, places, placesLeft, obstacle, action }) => (
+        {view.nodes.map(({ name, stake, places, placesLeft, obstacle, action }) => (
           <section key={name} class="panel" aria-label={name}>
             <h2>{name}</h2>
-            <p class="price">{amountText(price, coinOf(site.home))}</p>
+            <p class="price">{amountText(stake.amount, coinOf(site.home))}</p>
             <Rate
               site={site}
               pool={view.nodePool}
-              weight={price}
+              stake={stake}
               more={{ "Places left": `${placesLeft} of ${places}` }}
             />
             <p class="muted">You cannot leave early. The reward is paid at the end.</p>
@@ -75,12 +75,16 @@ function Pledges({ site, holder }: HolderProps) {
 interface RateProps {
   readonly site: Site;
   readonly pool: Pool;
-  readonly weight: bigint;
+  readonly stake: Stake;
   readonly more: Readonly<Record<string, string>>;
 }
 
-function Rate({ site: { cos }, pool, weight, more }: RateProps) {
-  const reward = amountText(dailyReward(pool, weight), cos);
+function Rate({ site: { cos }, pool, stake, more }: RateProps) {
+  const reward = amountText(dailyReward(pool, stake), cos);
+  const limit =
+    "floorWeight" in pool.cap
+      ? `Below a weight of ${figure(pool.cap.floorWeight, cos)} the pool pays only that part of its funds.`
+      : `The pool pays at most ${percentText(pool.cap.yearlyBps)} a year of the COS that is locked in it.`;
   const funded = pool.now < pool.fundedUntil ? `until ${dayText(pool.fundedUntil)}` : "not at present";
   return (
     <>
@@ -88,9 +92,9 @@ function Rate({ site: { cos }, pool, weight, more }: RateProps) {
       <details class="formula">
         <summary>How this is computed</summary>
         <p>
-          The pool’s {amountText(dailyStream(pool), cos)} a day × your weight {figure(weight, cos)} ÷ all weights{" "}
-          {figure(pool.weight + weight, cos)} = {reward}. Weights are as of the pool’s last transaction. The rate falls
-          when others pledge, and ends with the funding.
+          The pool’s {amountText(dailyPaid(pool, stake), cos)} a day × your weight {figure(stake.weight, cos)} ÷ all
+          weights {figure(pool.weight + stake.weight, cos)} = {reward}. {limit} Weights are as of the pool’s last
+          transaction. The rate can fall when others pledge, and ends with the funding.
         </p>
       </details>
     </>
@@ -121,7 +125,7 @@ function CosForm({ site, holder, view }: ViewProps) {
         <Rate
           site={site}
           pool={pool}
-          weight={weight}
+          stake={{ weight, amount }}
           more={{ [`Weight of ${amountText(amount, site.cos)}`]: figure(weight, site.cos) }}
         />
         <p class="muted">
@@ -163,8 +167,9 @@ function DelegationForm({ site, holder, view }: ViewProps) {
           />
         )}
         <p class="muted">
-          You share the validator’s rewards, and its risk: you lose 20 % if it signs something false, and 0.01 % if it
-          stays away. Leaving takes {durationText(view.delegation.unbondingSeconds)}, in which that risk remains.
+          All bonds together earn at most {percentText(view.delegation.yearlyBps)} a year. You share the validator’s
+          rewards, and its risk: you lose 20 % if it signs something false, and 0.01 % if it stays away. Leaving takes{" "}
+          {durationText(view.delegation.unbondingSeconds)}, in which that risk remains.
         </p>
       </ActionForm>
     </section>

@@ -1,0 +1,32 @@
+import { task } from "hardhat/config";
+import { openNodes, openPledges } from "../openDeployment";
+import { openSession } from "../session";
+import { withCommonParams, type CommonArgs } from "../taskParams";
+import { submitAll, type PlannedCall } from "../transactions/submit";
+import { openBonds, showCOS } from "../validator/bonds";
+
+withCommonParams(task("cos:sweep", "Returns the COS that the pools did not pay to the ecosystem's vault")).setAction(
+  async (args: CommonArgs, hre): Promise<bigint> => {
+    const session = await openSession(hre, args);
+    const { delegation, cos } = await openBonds(session);
+    const pools = {
+      nodes: (await openNodes(session)).pool,
+      pledges: (await openPledges(session)).pool,
+      bonds: delegation,
+    };
+    const calls: PlannedCall[] = [];
+    for (const [name, pool] of Object.entries(pools)) {
+      // `undistributed` is as old as the pool's last sync.
+      const isGrowing = "paidRate" in pool && (await pool.paidRate()) < (await pool.rewardRate());
+      if (!isGrowing && (await pool.undistributed()) === 0n) continue;
+      const { to, data } = await pool.sweepUndistributed.populateTransaction();
+      calls.push({ what: `Return what the ${name} did not earn`, call: { to, data } });
+    }
+    const vault = await delegation.VAULT();
+    const before = await cos.balanceOf(vault);
+    await submitAll(session, calls);
+    const returned = (await cos.balanceOf(vault)) - before;
+    session.say(`  ${showCOS(returned)} returned to the ecosystem's vault`);
+    return returned;
+  },
+);
