@@ -1,7 +1,7 @@
-import { loadFixture, mine, time } from "@nomicfoundation/hardhat-network-helpers";
+import { loadFixture, mine, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { ethers, network } from "hardhat";
-import { ZeroAddress, parseEther } from "ethers";
+import { ZeroAddress, parseEther, toBeHex } from "ethers";
 import type { HostileERC20Mock } from "../../../typechain-types";
 import { signPermit } from "../../support/contracts/behaviors/erc2612";
 import { deploy } from "../../support/contracts/crosschain";
@@ -20,6 +20,7 @@ import {
   fund,
   now,
   pledgeCOS,
+  stream,
   type COSFixture,
 } from "../../support/contracts/staking";
 
@@ -56,7 +57,7 @@ async function openEnded() {
 }
 
 /** Valid parameters. */
-const USUAL = { minimum: MINIMUM, cooldownSeconds: COOLDOWN, termSeconds: TERMS };
+const USUAL = { minimum: MINIMUM, cooldownSeconds: COOLDOWN, termSeconds: TERMS, maxYearlyBps: 5_000n };
 
 describe("COSStaking", () => {
   shouldBehaveLikeStakePool({
@@ -174,11 +175,7 @@ describe("COSStaking", () => {
       const { manager, vault, alice } = await loadFixture(deployCOSPool);
       const hostile = await deploy<HostileERC20Mock>("HostileERC20Mock");
       const factory = await ethers.getContractFactory("COSStaking");
-      const pool = await factory.deploy(manager, hostile, vault, {
-        minimum: MINIMUM,
-        cooldownSeconds: COOLDOWN,
-        termSeconds: TERMS,
-      });
+      const pool = await factory.deploy(manager, hostile, vault, USUAL);
       await hostile.mint(alice, AMOUNT);
       await hostile.connect(alice).approve(pool, AMOUNT);
       const calls = [
@@ -293,6 +290,56 @@ describe("COSStaking", () => {
     });
   });
 
+  describe("the yearly rate", () => {
+    const YEAR = 365n * DAY;
+    /** Wei of COS a second that half of `amount` a year is. */
+    const half = (amount: bigint): bigint => amount / 2n / YEAR;
+
+    async function capped() {
+      const fixture = await deployCOSPool(TERMS, undefined, 5_000n);
+      return { ...fixture, start: await stream(fixture, fixture.pool) };
+    }
+
+    it("gives a first comer half of its COS a year, whatever its weight, and the vault the rest", async () => {
+      const { pool, cos, alice, start } = await loadFixture(capped);
+      await pledgeCOS(pool, alice, TWO_YEARS, parseEther("500"));
+      await at(await pool.endOf(1));
+      await pool.connect(alice).claim(1, NOBODY);
+      const reward = await cos.balanceOf(NOBODY);
+      expect(reward).to.be.within(parseEther("500") - LOCK, parseEther("500"));
+      expect(await pool.undistributed()).to.equal(RATE * ((await now()) - start) - reward);
+    });
+
+    it("is shared by weight, and counts COS exactly while it earns, withdrawn or not", async () => {
+      const { pool, alice, bob, carol, start } = await loadFixture(capped);
+      for (const [second, owner, term] of [
+        [1n, alice, QUARTER],
+        [2n, bob, OPEN],
+        [3n, carol, QUARTER],
+      ] as const) {
+        await at(start + second);
+        await pledgeCOS(pool, owner, term, AMOUNT);
+      }
+      expect(await pool.paidRate()).to.equal(half(3n * AMOUNT));
+      await at(start + 100n * DAY);
+      await pool.connect(alice).withdraw(1, alice);
+      await at(start + 200n * DAY);
+      await pool.connect(bob).leave(2);
+      expect([await pool.totalEarning(), await pool.paidRate()]).to.deep.equal([0n, 0n]);
+      // Bob's seconds with one, two and no other pledge.
+      const [one, two, none] = [3n, 90n * DAY - 2n, 110n * DAY - 3n];
+      const shared = (half(2n * AMOUNT) * one * 10_000n) / 23_698n + (half(3n * AMOUNT) * two * 10_000n) / 37_396n;
+      expect(await pool.rewardOf(2)).to.be.closeTo(shared + half(AMOUNT) * none, 5n);
+    });
+
+    it("leaves a stream that is below it as it is", async () => {
+      const { pool, cos, vault, alice } = await loadFixture(capped);
+      await vault.transfer(cos, alice, 3n * RATE * YEAR);
+      await pledgeCOS(pool, alice, OPEN, 3n * RATE * YEAR);
+      expect(await pool.paidRate()).to.equal(RATE);
+    });
+  });
+
   describe("the queues", () => {
     it("end the earliest head first, whichever term it is of, each at its second", async () => {
       const { pool, alice, start } = await loadFixture(funded);
@@ -326,6 +373,21 @@ describe("COSStaking", () => {
       await pool.sync();
       expect((await pool.spanOf(1)).to).to.equal(await pool.endOf(1));
       expect(await pool.totalWeight()).to.equal((await pool.spanOf(2)).weight);
+    });
+
+    it("end a hundred of as many voters and weeks within a transaction of BSC", async () => {
+      const { pool, cos, vault } = await loadFixture(funded);
+      for (let index = 1; index <= 100; index++) {
+        const owner = await ethers.getImpersonatedSigner(toBeHex(0x1000 + index, 20));
+        await setBalance(owner.address, parseEther("1"));
+        await vault.transfer(cos, owner, MINIMUM);
+        await cos.connect(owner).approve(pool, MINIMUM);
+        await time.increase(7n * DAY);
+        await pool.connect(owner).pledge(TWO_YEARS, MINIMUM, 0);
+      }
+      await time.increase(LOCK);
+      expect((await (await pool.sync()).wait())!.gasUsed).to.be.at.most(16_777_216);
+      expect(await pool.totalWeight()).to.equal(0);
     });
 
     it("take the shorter term first where two end in one second", async () => {
@@ -527,29 +589,47 @@ describe("COSStaking", () => {
       expect(await pool.getVotes(bob)).to.equal(0);
     });
 
-    it("are nobody's while nobody was chosen, and count once somebody is", async () => {
-      const { pool, alice } = await loadFixture(funded);
-      await expect(pool.connect(alice).pledge(QUARTER, AMOUNT, 0)).to.not.emit(pool, "DelegateChanged");
-      expect(await pool.delegates(alice)).to.equal(ZeroAddress);
-      await pool.connect(alice).delegate(alice);
+    it("are the pledger's own while it has chosen nobody, or the zero address", async () => {
+      const { pool, alice, bob } = await loadFixture(funded);
+      await expect(pool.connect(alice).pledge(QUARTER, AMOUNT, 0))
+        .to.emit(pool, "DelegateChanged")
+        .withArgs(alice, ZeroAddress, alice);
       expect(await pool.getVotes(alice)).to.equal(AMOUNT);
+      await pool.connect(alice).delegate(bob);
+      await pool.connect(alice).delegate(ZeroAddress);
+      expect(await pool.delegates(alice)).to.equal(alice);
+      expect([await pool.getVotes(alice), await pool.getVotes(bob)]).to.deep.equal([AMOUNT, 0n]);
     });
 
-    it("stay through the end and the cooldown, and leave with the COS, each at its second", async () => {
-      const { pool, alice, position } = await loadFixture(openEnded);
-      await pool.connect(alice).delegate(alice);
+    it("end in the second of leaving, once, and do not return with another delegate", async () => {
+      const { pool, alice, bob, position } = await loadFixture(openEnded);
+      await pledgeCOS(pool, alice, TWO_YEARS, MINIMUM);
       await pool.connect(alice).leave(position);
+      const left = await now();
+      await pool.connect(alice).delegate(bob);
+      expect(await pool.getPastVotes(alice, left - 1n)).to.equal(AMOUNT + MINIMUM);
+      expect(await pool.getPastVotes(alice, left)).to.equal(MINIMUM);
+      expect(await pool.getPastTotalSupply(left)).to.equal(MINIMUM);
+      expect(await pool.stakedOf(alice)).to.equal(AMOUNT + MINIMUM);
       await time.increase(COOLDOWN);
-      expect(await pool.getVotes(alice)).to.equal(AMOUNT);
       await pool.connect(alice).withdraw(position, alice);
-      const gone = await now();
-      await mine();
-      expect(await pool.getVotes(alice)).to.equal(0);
-      expect(await pool.getPastVotes(alice, gone - 1n)).to.equal(AMOUNT);
-      expect(await pool.getPastVotes(alice, gone)).to.equal(0);
-      expect(await pool.getPastTotalSupply(gone - 1n)).to.equal(AMOUNT);
-      expect(await pool.getPastTotalSupply(gone)).to.equal(0);
+      expect([await pool.getVotes(alice), await pool.getVotes(bob)]).to.deep.equal([0n, MINIMUM]);
     });
+
+    for (const first of ["sync", "withdraw"] as const) {
+      it(`end after a term, once, if ${first} comes first`, async () => {
+        const { pool, alice, bob, position, end } = await loadFixture(pledged);
+        await pledgeCOS(pool, alice, TWO_YEARS, MINIMUM);
+        const calls = [() => pool.connect(bob).sync(), () => pool.connect(alice).withdraw(position, alice)];
+        await at(end);
+        for (const call of first === "sync" ? calls : calls.reverse()) {
+          await call();
+          expect(await pool.getVotes(alice)).to.equal(MINIMUM);
+        }
+        expect(await pool.getPastTotalSupply(end - 1n)).to.equal(AMOUNT + MINIMUM);
+        expect(await pool.getPastTotalSupply(end)).to.equal(MINIMUM);
+      });
+    }
 
     it("are never counted at the token and here for one second", async () => {
       const { pool, cos, alice } = await loadFixture(funded);
@@ -557,6 +637,7 @@ describe("COSStaking", () => {
       const whole = await cos.getVotes(alice);
       await pledgeCOS(pool, alice, OPEN, AMOUNT);
       const pledgedAt = await now();
+      await time.increase(DAY);
       await pool.connect(alice).leave(1);
       await time.increase(COOLDOWN);
       await pool.connect(alice).withdraw(1, alice);
@@ -564,7 +645,7 @@ describe("COSStaking", () => {
       await mine();
       for (const second of [pledgedAt - 1n, pledgedAt, pledgedAt + 1n, withdrawnAt - 1n, withdrawnAt]) {
         const sum = (await cos.getPastVotes(alice, second)) + (await pool.getPastVotes(alice, second));
-        expect(sum).to.equal(whole);
+        expect(sum).to.equal(second === withdrawnAt - 1n ? whole - AMOUNT : whole);
       }
     });
 

@@ -3,6 +3,7 @@ import { expect } from "chai";
 import { ethers, network } from "hardhat";
 import { MaxUint256, ZeroAddress, parseEther } from "ethers";
 import type { HostileERC20Mock, OperatorMock } from "../../../typechain-types";
+import { startAnvil } from "../../../devnet/nodes/nodes";
 import { deploy } from "../../support/contracts/crosschain";
 import { bound, fillCellular, funded, pledged } from "./nodes";
 import { shouldBehaveLikeStakePool } from "./stakePool";
@@ -22,12 +23,15 @@ import {
   fund,
   now,
   pledgeNode,
+  stream,
 } from "../../support/contracts/staking";
 
 const NOBODY = "0x000000000000000000000000000000000000dEaD";
 
 /** Valid parameters. */
 const USUAL = {
+  cellularPrice: PRICE[0],
+  minTakenBps: 0,
   cellularCap: 3,
   coreOpensAt: 3,
   coreCap: 6,
@@ -70,6 +74,42 @@ describe("NodeStaking", () => {
 
     it("reverts without a treasury", () => refused({ treasury: ZeroAddress }, "ZeroTreasury", []));
 
+    it("reverts for nodes without a price", () => refused({ cellularPrice: 0n }, "InvalidPrice", [0]));
+
+    it("takes only 1 and 100 BNB on chain 56", async () => {
+      const node = await startAnvil({ chainId: 56, args: ["--disable-code-size-limit"] });
+      const provider = new ethers.JsonRpcProvider(node.url, undefined, { batchMaxCount: 1 });
+      try {
+        await node.rpc("anvil_setCode", [NOBODY, "0x00"]);
+        const factory = await ethers.getContractFactory("NodeStaking");
+        const create = async (cellularPrice: bigint): Promise<string> =>
+          provider.call(await factory.getDeployTransaction(NOBODY, NOBODY, NOBODY, { ...USUAL, cellularPrice }));
+        for (const price of [PRICE[0] - 1n, PRICE[0] + 1n]) {
+          await expect(create(price)).to.be.revertedWithCustomError(factory, "InvalidPrice").withArgs(price);
+        }
+        expect(await create(PRICE[0])).to.not.equal("0x");
+      } finally {
+        provider.destroy();
+        await node.stop();
+      }
+    });
+
+    it("takes other prices elsewhere, with the same weights and rewards", async () => {
+      const fixture = await deployNodes({ cellularPrice: 7n });
+      const { pool, alice, operators } = fixture;
+      await fund(fixture, pool, RATE * LOCK, (await now()) + 2n * LOCK);
+      await expect(pool.pledge(KIND.cellular, 0, { value: PRICE[0] }))
+        .to.be.revertedWithCustomError(pool, "WrongPledge")
+        .withArgs(PRICE[0], 7);
+      await pledgeNode(pool, alice, KIND.cellular);
+      await pledgeNode(pool, operators[0]!, KIND.core);
+      expect([await pool.totalPrincipal(), await pool.totalWeight()]).to.deep.equal([707n, parseEther("101")]);
+      await time.increase(LOCK);
+      await expect(pool.connect(operators[0]!).withdraw(2, NOBODY)).to.changeEtherBalance(NOBODY, 700n);
+      await pool.sync();
+      expect(await pool.rewardOf(2)).to.be.closeTo((RATE * LOCK * 50n) / 101n, RATE);
+    });
+
     it("starts empty, with a place kept for each genesis operator", async () => {
       const { pool, operators, alice, cos, vault, treasury } = await loadFixture(deployNodes);
       expect(await pool.COS()).to.equal(await cos.getAddress());
@@ -101,6 +141,25 @@ describe("NodeStaking", () => {
       expect(await pool.rewardOf(cellular)).to.equal(101n * RATE);
       expect(await pool.rewardOf(core)).to.equal(100n * RATE);
       expect(await pool.totalWeight()).to.equal(parseEther("101"));
+    });
+
+    it("pays as if a tenth of the places were taken, and all of it from then on", async () => {
+      // A tenth of 100 + 9 · 100 BNB.
+      const fixture = await deployNodes({ cellularCap: 100, coreCap: 9, minTakenBps: 1_000 });
+      const { pool, alice, operators } = fixture;
+      expect(await pool.FLOOR_WEIGHT()).to.equal(parseEther("100"));
+      const start = await stream(fixture, pool);
+      await at(start + 100n);
+      const first = await pledgeNode(pool, alice, KIND.cellular);
+      expect(await pool.paidRate()).to.equal(RATE / 100n);
+      await at(start + 1_100n);
+      await pledgeNode(pool, operators[0]!, KIND.core);
+      expect(await pool.rewardOf(first)).to.equal(10n * RATE);
+      await at(start + 1_201n);
+      await pool.sync();
+      expect(await pool.paidRate()).to.equal(RATE);
+      expect(await pool.rewardOf(first)).to.equal(11n * RATE);
+      expect(await pool.undistributed()).to.equal((100n + 990n) * RATE);
     });
 
     it("gives one who splits a pledge over addresses at most a wei each", async () => {

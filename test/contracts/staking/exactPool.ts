@@ -27,6 +27,7 @@ export function difference(later: Fraction, earlier: Fraction, scale: bigint): b
 export interface ExactPosition {
   readonly id: number;
   readonly weight: bigint;
+  readonly amount: bigint;
   readonly from: bigint;
   readonly perWeightFrom: Fraction;
   readonly inverseFrom: Fraction;
@@ -49,6 +50,8 @@ const WEEK = 604_800n;
  */
 export class ExactPool {
   weight = 0n;
+  /** Wei that the positions with weight have locked. */
+  earning = 0n;
   rate = 0n;
   emissionEnd = 0n;
   undistributed = 0n;
@@ -63,21 +66,26 @@ export class ExactPool {
   weeks = new Map<bigint, { readonly inverse: Fraction; readonly idle: bigint }>();
   private endings: Ending[] = [];
 
-  constructor(public time: bigint) {}
+  constructor(
+    public time: bigint,
+    /** Part of the rate that a pool with weight pays. */
+    private readonly paidOf: (pool: ExactPool) => bigint,
+  ) {}
 
   /** An independent copy of the pool. */
   copy(): ExactPool {
-    const copy = Object.assign(new ExactPool(this.time), this);
+    const copy = Object.assign(new ExactPool(this.time, this.paidOf), this);
     copy.positions = new Map([...this.positions].map(([id, position]) => [id, { ...position }]));
     copy.weeks = new Map(this.weeks);
     return copy;
   }
 
-  open(id: number, weight: bigint, end: bigint | undefined, order = 0): void {
+  open(id: number, weight: bigint, end: bigint | undefined, order = 0, amount = weight): void {
     const { perWeight, inverse, time } = this;
     this.positions.set(id, {
       id,
       weight,
+      amount,
       from: time,
       perWeightFrom: perWeight,
       inverseFrom: inverse,
@@ -86,6 +94,7 @@ export class ExactPool {
       to: 0n,
     });
     this.weight += weight;
+    this.earning += amount;
     if (end !== undefined) this.endings.push({ id, at: end, order });
   }
 
@@ -97,6 +106,7 @@ export class ExactPool {
     position.perWeightTo = this.perWeight;
     position.inverseTo = this.inverse;
     this.weight -= position.weight;
+    this.earning -= position.amount;
   }
 
   /** Lets time pass up to `now`, or until `steps` endings; true if it reached `now`. */
@@ -128,8 +138,12 @@ export class ExactPool {
     const pot = this.pot(amount);
     this.rate = this.rateAfter(amount, newEnd);
     this.emissionEnd = newEnd;
-    this.undistributed = pot - this.rate * (newEnd - this.time);
+    this.undistributed += pot - this.rate * (newEnd - this.time);
     this.funded += amount;
+  }
+
+  paidRate(): bigint {
+    return this.time < this.emissionEnd && this.weight !== 0n ? this.paidOf(this) : 0n;
   }
 
   unelapsed(): bigint {
@@ -144,7 +158,7 @@ export class ExactPool {
   }
 
   private pot(amount: bigint): bigint {
-    return amount + this.undistributed + this.unelapsed();
+    return amount + this.unelapsed();
   }
 
   private nextEnding(): Ending | undefined {
@@ -163,12 +177,13 @@ export class ExactPool {
       if (this.time < this.emissionEnd && this.emissionEnd < until) until = this.emissionEnd;
       const elapsed = until - this.time;
       const streamed = this.time < this.emissionEnd ? this.rate * elapsed : 0n;
+      const paid = this.paidRate() * elapsed;
+      this.undistributed += streamed - paid;
       if (this.weight === 0n) {
-        this.undistributed += streamed;
         this.idle += elapsed;
       } else {
-        this.emitted += streamed;
-        this.perWeight = plus(this.perWeight, streamed, this.weight);
+        this.emitted += paid;
+        this.perWeight = plus(this.perWeight, paid, this.weight);
         this.inverse = plus(this.inverse, elapsed, this.weight);
         this.additions += 1n;
       }

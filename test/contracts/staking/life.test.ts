@@ -28,7 +28,7 @@ describe("A node's life", () => {
     await expect(pool.connect(bob).pledge(KIND.cellular, 0, { value: PRICE[0] })).to.emit(pool, "CoreOpened");
     const bobs = await pool.lastPosition();
 
-    // The stream of the day before their pledges had no receiver: it is kept for the next funding.
+    // The stream of the day before their pledges had no receiver: it belongs to the vault.
     expect(await pool.undistributed()).to.equal(COS_PER_SECOND * DAY);
 
     // Two years later, not a second earlier, Alice can claim her reward: a full day, then half until her end.

@@ -116,17 +116,17 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
       const end = await pool.emissionEnd();
       const later = start + 100n * DAY;
       await pledge(pool, fixture.alice);
-      const undistributed = (await now()) - start;
       await at(later);
-      // The undistributed amount counts too. One wei less than needed for another day of 1 COS a second is too little.
-      const keeping = RATE * (DAY - undistributed);
+      // The undistributed amount does not count. One wei less than needed for another day of 1 COS a second is too little.
+      const [undistributed, keeping] = [await pool.undistributed(), RATE * DAY];
+      expect(undistributed).to.be.above(0);
       await expect(fund(fixture, pool, keeping - 1n, end + DAY))
         .to.be.revertedWithCustomError(pool, "RateTooLow")
         .withArgs(RATE - 1n, RATE);
       await at(later + 1n);
       await fund(fixture, pool, keeping, end + DAY);
       expect(await pool.rewardRate()).to.equal(RATE);
-      expect(await pool.undistributed()).to.equal(0);
+      expect(await pool.undistributed()).to.equal(undistributed);
       expect(await pool.emissionEnd()).to.equal(end + DAY);
     });
 
@@ -150,7 +150,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
       expect(await pool.emitted()).to.equal(DAY * RATE);
     });
 
-    it("leaves the division's remainder undistributed, for the next funding", async () => {
+    it("leaves the division's remainder undistributed", async () => {
       const fixture = await loadFixture(deploy);
       const { pool } = fixture;
       const next = (await now()) + 100n;
@@ -159,12 +159,10 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
         .to.emit(pool, "Funded")
         .withArgs(7n * DAY + 5n, 7, next + DAY, 5);
       await at(next + 1n);
-      // 7 streamed without stakers, 5 were a remainder: 12 more a second for the remaining seconds, minus the time of
-      // the call.
-      const left = DAY - 1n;
-      await fund(fixture, pool, 5n * left - 12n, next + DAY);
+      await fund(fixture, pool, 5n * (DAY - 1n) + 3n, next + DAY);
       expect(await pool.rewardRate()).to.equal(12);
-      expect(await pool.undistributed()).to.equal(0);
+      // Both remainders, and a second that streamed without stakers.
+      expect(await pool.undistributed()).to.equal(5 + 3 + 7);
     });
 
     it("counts what arrives, not what was said", async () => {
@@ -188,6 +186,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
       for (const reaction of [
         pool.interface.encodeFunctionData("claim", [1, NOBODY]),
         pool.interface.encodeFunctionData("fund", [1, FOREVER]),
+        pool.interface.encodeFunctionData("sweepUndistributed"),
       ]) {
         await hostile.setReaction(pool, reaction);
         await asVault(fixture, async (vault) => {
@@ -210,7 +209,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
   });
 
   describe("the stream", () => {
-    it("is kept for the next funding while nobody is staked", async () => {
+    it("is undistributed while nobody is staked", async () => {
       const { pool, alice, start } = await loadFixture(funded);
       await at(start + 500n);
       const position = await pledge(pool, alice);
@@ -254,6 +253,25 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
       const lost = (2n * span.weight) / ACC + (2n * RATE * span.weight) / SCALE;
       expect(await pool.rewardOf(position)).to.be.closeTo(share, 1n + lost);
       expect(await pool.connect(alice).rewardOf(position)).to.equal(RATE * 3_000n);
+    });
+  });
+
+  describe("sweepUndistributed", () => {
+    it("reverts for nothing", async () => {
+      const { pool } = await loadFixture(deploy);
+      await expect(pool.sweepUndistributed()).to.be.revertedWithCustomError(pool, "NothingToSweep");
+    });
+
+    it("pays the vault what nobody earned until now, whoever calls, and leaves the stream as it is", async () => {
+      const { pool, cos, vault, bob, start } = await loadFixture(funded);
+      await at(start + 500n);
+      const sent = await pool.connect(bob).sweepUndistributed();
+      await expect(sent)
+        .to.emit(pool, "UndistributedSwept")
+        .withArgs(500n * RATE);
+      await expect(sent).to.changeTokenBalances(cos, [pool, vault], [-500n * RATE, 500n * RATE]);
+      expect([await pool.undistributed(), await pool.emitted(), await pool.rewardRate()]).to.deep.equal([0n, 0n, RATE]);
+      expect(await pool.funded()).to.equal(await cos.balanceOf(pool));
     });
   });
 

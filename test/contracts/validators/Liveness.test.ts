@@ -419,7 +419,7 @@ describe("Liveness", () => {
       const reward = ((await now()) - settledAt) * (REWARD / DAY);
       await expect(last)
         .to.emit(delegation, "EpochSettled")
-        .withArgs(period + 2n, reward, (await delegation.unsweptCommunity()) - before);
+        .withArgs(period + 2n, reward, (await delegation.unsweptCommunity()) - before, 0);
       await expect(liveness.closePeriod()).to.be.revertedWithCustomError(liveness, "PeriodStillOpen");
     });
 
@@ -755,15 +755,15 @@ describe("Liveness", () => {
       expect((await delegation.unsweptCommunity()) - community).to.be.closeTo((PROPOSER * 3n) / 4n, 100n);
     });
 
-    it("is nobody where nobody has a seat: what comes then is the community's", async () => {
+    it("is nobody where nobody has a seat: what comes then is the vault's", async () => {
       const fixture = await loadFixture(deployLive);
       const { liveness, registry, delegation, members } = fixture;
       for (const member of members) await registry.connect(member.account).revoke();
       expect([...(await close(fixture)).keys()]).to.have.members(operatorsOf(members));
-      const before = await delegation.unsweptCommunity();
+      const before = await delegation.undistributed();
       expect((await close(fixture)).size).to.equal(0);
       expect(await liveness.proposer()).to.equal(ZeroAddress);
-      expect((await delegation.unsweptCommunity()) - before).to.equal(REWARD);
+      expect((await delegation.undistributed()) - before).to.equal(REWARD);
     });
   });
 

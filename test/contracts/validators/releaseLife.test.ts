@@ -32,15 +32,16 @@ describe("The release schedule", () => {
   it("pays validators and delegators, period by period, by nobody's leave", async () => {
     const { delegation, token, operators, user, close } = await loadFixture(running);
     const { cos, releaseSchedule: schedule, ecosystemVault } = token;
-    // Amounts that were due before the first bond go to the community.
+    // Amounts that were due before the first bond belong to the vault.
     await close();
     const early = await schedule.released();
     expect(early).to.be.above(0);
-    expect(await delegation.unsweptCommunity()).to.equal(early);
+    expect(await delegation.undistributed()).to.equal(early);
 
     const [validator] = operators;
     await cos.connect(user).approve(delegation, parseEther("1000"));
     await delegation.connect(user).delegate(validator!, parseEther("1000"));
+    const bondedAt = BigInt(await time.latest());
     const vaulted = await cos.balanceOf(ecosystemVault);
     // Its proposer was elected before the first bond; the next one is the only validator with a bond.
     await close();
@@ -49,9 +50,11 @@ describe("The release schedule", () => {
     expect(vaulted - (await cos.balanceOf(ecosystemVault))).to.equal(released);
     const { reward } = await delegation.positionOf(validator!, user);
     const { reward: commission } = await delegation.positionOf(validator!, validator!);
-    const community = (await delegation.unsweptCommunity()) - early;
-    expect(reward + commission + community).to.be.within(released - 10n, released);
-    expect(reward).to.be.above((released * 3n) / 4n);
+    // The only bond earns half of itself a year, not the whole release.
+    const paid = (parseEther("500") * ((await delegation.settledAt()) - bondedAt)) / (365n * 86_400n);
+    expect(reward + commission + (await delegation.unsweptCommunity())).to.be.within(paid - 10n, paid);
+    expect(reward).to.be.above((paid * 3n) / 4n);
+    expect((await delegation.undistributed()) - early).to.be.closeTo(released - paid, 2n);
 
     await expect(delegation.connect(user).claim(validator!, user)).to.changeTokenBalance(cos, user, reward);
     expect(await delegation.unsettled()).to.equal(0);

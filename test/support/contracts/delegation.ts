@@ -3,6 +3,7 @@ import { ethers } from "hardhat";
 import { MaxUint256, ZeroAddress, parseEther, type ContractTransactionResponse, type Signer } from "ethers";
 import type { AccessManager, COSToken, Delegation } from "../../../typechain-types";
 import { deploy } from "./crosschain";
+import { UNCAPPED_BPS } from "./token";
 
 export const DAY = 86_400n;
 export const UNBONDING = 15n * DAY;
@@ -11,7 +12,7 @@ export const SCALE = 10n ** 27n;
 export const cos = (amount: string | number): bigint => parseEther(String(amount));
 
 /** Role of the tests' access manager. */
-const PARAMETERS_ROLE = 2n;
+const TREASURER_ROLE = 2n;
 
 export interface Account {
   readonly signer: Signer;
@@ -41,7 +42,7 @@ export const TERMS = { max: 3_000n, change: 100n, commission: 1_000n } as const;
  * Four validators with open pools and a seat, and six delegators; all accounts have enough approved COS, and nothing is
  * bonded.
  */
-export async function deployDelegation(): Promise<DelegationFixture> {
+export async function deployDelegation(maxYearlyBps = UNCAPPED_BPS): Promise<DelegationFixture> {
   const signers = await ethers.getSigners();
   const accounts: Account[] = await Promise.all(
     signers.map(async (signer) => ({ signer, address: await signer.getAddress() })),
@@ -69,6 +70,7 @@ export async function deployDelegation(): Promise<DelegationFixture> {
       treasury: treasury.address,
       community: community.address,
       epochSeconds: DAY,
+      maxYearlyBps,
     },
   ]);
   const address = await delegation.getAddress();
@@ -77,8 +79,8 @@ export async function deployDelegation(): Promise<DelegationFixture> {
   const ofTimelock = (["setTreasury", "setCommunity"] as const).map(
     (name) => delegation.interface.getFunction(name).selector,
   );
-  await manager.setTargetFunctionRole(address, ofTimelock, PARAMETERS_ROLE);
-  await manager.grantRole(PARAMETERS_ROLE, timelock.address, 0);
+  await manager.setTargetFunctionRole(address, ofTimelock, TREASURER_ROLE);
+  await manager.grantRole(TREASURER_ROLE, timelock.address, 0);
   await token.connect(vault.signer).approve(address, MaxUint256);
   for (const { signer, address: account } of [...validators, ...delegators]) {
     await token.connect(vault.signer).transfer(account, RICH);

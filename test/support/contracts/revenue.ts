@@ -97,6 +97,8 @@ export async function deploySplitterOverPools(): Promise<PoolsFixture> {
     await cos.getAddress(),
     authority,
     {
+      cellularPrice: parseEther("1"),
+      minTakenBps: 0,
       cellularCap: NODE_PLACES,
       coreCap: NODE_PLACES,
       coreOpensAt: NODE_PLACES,
@@ -115,6 +117,7 @@ export async function deploySplitterOverPools(): Promise<PoolsFixture> {
       minimum: parseEther("100"),
       cooldownSeconds: EPOCH,
       termSeconds: [0, 90, 180, 365, 730].map((day) => day * 86_400),
+      maxYearlyBps: 5_000,
     },
   ]);
   for (const owner of owners) {

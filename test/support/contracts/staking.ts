@@ -3,7 +3,7 @@ import { ethers } from "hardhat";
 import { parseEther, type Signer } from "ethers";
 import type { AccessManager, COSStaking, COSToken, NodeStaking, Vault } from "../../../typechain-types";
 import { deploy } from "./crosschain";
-import { deployCOS } from "./token";
+import { UNCAPPED_BPS, deployCOS } from "./token";
 
 export const DAY = 86_400n;
 export const WEEK = 7n * DAY;
@@ -24,7 +24,7 @@ export const STATE = { held: 0n, released: 1n, withdrawn: 2n, renewed: 3n, slash
 export const PRICE = [parseEther("1"), parseEther("100")] as const;
 
 const TREASURER_ROLE = 3n;
-const PARAMETERS_ROLE = 2n;
+const SETTER_ROLE = 2n;
 
 export interface PoolFixture {
   readonly manager: AccessManager;
@@ -50,6 +50,9 @@ export interface COSFixture extends PoolFixture {
 }
 
 export interface NodeChoice {
+  readonly cellularPrice?: bigint;
+  /** 0 by default: a single node gets the whole stream. */
+  readonly minTakenBps?: number;
   readonly cellularCap?: number;
   readonly coreCap?: number;
   readonly coreOpensAt?: number;
@@ -76,12 +79,14 @@ async function allowSetter(
   pool: NodeStaking | COSStaking,
   name: string,
 ): Promise<void> {
-  await manager.setTargetFunctionRole(pool, [pool.interface.getFunction(name as "fund").selector], PARAMETERS_ROLE);
-  await manager.grantRole(PARAMETERS_ROLE, timelock, 0);
+  await manager.setTargetFunctionRole(pool, [pool.interface.getFunction(name as "fund").selector], SETTER_ROLE);
+  await manager.grantRole(SETTER_ROLE, timelock, 0);
 }
 
 /** A node pool with small capacities, without pledges and funding. */
 export async function deployNodes({
+  cellularPrice = PRICE[0],
+  minTakenBps = 0,
   cellularCap = 3,
   coreCap = 6,
   coreOpensAt = cellularCap,
@@ -93,6 +98,8 @@ export async function deployNodes({
     cos ?? (await parts.cos.getAddress()),
     await parts.vault.getAddress(),
     {
+      cellularPrice,
+      minTakenBps,
       cellularCap,
       coreCap,
       coreOpensAt,
@@ -107,13 +114,17 @@ export async function deployNodes({
 }
 
 /** A COS pool without pledges and funding; three accounts have 1,000,000 COS each, approved. */
-export async function deployCOSPool(terms: readonly bigint[] = TERMS, cos?: string): Promise<COSFixture> {
+export async function deployCOSPool(
+  terms: readonly bigint[] = TERMS,
+  cos?: string,
+  maxYearlyBps = UNCAPPED_BPS,
+): Promise<COSFixture> {
   const parts = await deployParts();
   const pool = await deploy<COSStaking>("COSStaking", [
     await parts.manager.getAddress(),
     cos ?? (await parts.cos.getAddress()),
     await parts.vault.getAddress(),
-    { minimum: MINIMUM, cooldownSeconds: COOLDOWN, termSeconds: terms },
+    { minimum: MINIMUM, cooldownSeconds: COOLDOWN, termSeconds: terms, maxYearlyBps },
   ]);
   await allowSetter(parts, pool, "setMultiplier");
   for (const account of [parts.alice, parts.bob, parts.carol]) {
@@ -166,7 +177,7 @@ export async function now(): Promise<bigint> {
 
 /** Pledges a node of the given kind for `owner`; returns its number. */
 export async function pledgeNode(pool: NodeStaking, owner: Signer, kind: 0n | 1n): Promise<bigint> {
-  await pool.connect(owner).pledge(kind, 0, { value: PRICE[Number(kind)]! });
+  await pool.connect(owner).pledge(kind, 0, { value: await pool.priceOf(kind) });
   return pool.lastPosition();
 }
 

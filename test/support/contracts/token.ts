@@ -85,3 +85,6 @@ export async function errorOf(
     throw cause;
   }
 }
+
+/** A yearly rate in basis points that no stream of a test reaches, even for a wei. */
+export const UNCAPPED_BPS = 10n ** 32n;

@@ -29,7 +29,7 @@ import {
   signerWallets,
 } from "./crosschain";
 import { KIND, PRICE, pledgeNode } from "./staking";
-import { deployCOS } from "./token";
+import { UNCAPPED_BPS, deployCOS } from "./token";
 
 export const DAY = 86_400n;
 export const DEPOSIT = PRICE[Number(KIND.core)]!;
@@ -184,6 +184,8 @@ async function deployNodes(
     await cos.getAddress(),
     await vault.getAddress(),
     {
+      cellularPrice: PRICE[0],
+      minTakenBps: 0,
       cellularCap: 1,
       coreOpensAt: 1,
       coreCap: members.length + others.length + 1,
@@ -211,6 +213,7 @@ async function deployBonds({ manager, cos, vault, admin }: StakeParts, backer: S
       treasury: TREASURY,
       community: TREASURY,
       epochSeconds: DAY,
+      maxYearlyBps: UNCAPPED_BPS,
     },
   ]);
   await vault.connect(admin).transfer(cos, backer, parseEther("100000000"));

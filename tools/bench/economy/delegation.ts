@@ -2,6 +2,7 @@ import { setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { ethers } from "hardhat";
 import { Wallet, id, parseEther } from "ethers";
 import type { DelegatorCrowdMock } from "../../../typechain-types";
+import { MAX_YEARLY_BPS } from "../../../deploy/parameters/staking";
 import { deploy } from "../../../test/support/contracts/crosschain";
 import { DAY, actions, cos, deployDelegation, type Account } from "../../../test/support/contracts/delegation";
 import { CURVE, gasOf, type EconomyGas } from "./receipts";
@@ -18,7 +19,7 @@ const DEPARTED = 42;
  * whose COS has voting power, for which the token also records history, and a second delegation.
  */
 export async function delegationGas(): Promise<EconomyGas> {
-  const fixture = await deployDelegation();
+  const fixture = await deployDelegation(MAX_YEARLY_BPS);
   const { delegation, token, address, registry, vault, validators, delegators } = fixture;
   const { delegate, undelegate, withdraw, claim, slash, fund, reseat } = actions(fixture);
   const [validator, other] = validators as [Account, Account];

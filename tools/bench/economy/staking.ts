@@ -17,6 +17,7 @@ import {
   type COSFixture,
   type NodeFixture,
 } from "../../../test/support/contracts/staking";
+import { MAX_YEARLY_BPS } from "../../../deploy/parameters/staking";
 import { CURVE, gasOf, type EconomyGas } from "./receipts";
 
 /** Nodes opened per transaction by the crowd contract. */
@@ -39,7 +40,7 @@ async function streaming<Fixture extends NodeFixture | COSFixture>(fixture: Fixt
  * the claim.
  */
 async function nodeGas(): Promise<EconomyGas> {
-  const { pool, alice, bob } = await streaming(await deployNodes({ cellularCap: 10 }));
+  const { pool, alice, bob } = await streaming(await deployNodes({ cellularCap: 10, minTakenBps: 1_000 }));
   const pledge = (): Promise<number> => gasOf(pool.connect(alice).pledge(KIND.cellular, 0, { value: PRICE[0] }));
   await pool.connect(bob).pledge(KIND.cellular, 0, { value: PRICE[0] });
   await freshWeek();
@@ -110,9 +111,9 @@ async function walkGas(): Promise<EconomyGas> {
   return { hundredEndings: await gasOf(pool.sync()) };
 }
 
-/** Measures pledges in a pool that has others, by an account that has some, with and without a delegate. */
+/** Measures pledges in a pool that has others, by an account that has some, with and without a delegate at the token. */
 async function cosGas(): Promise<EconomyGas> {
-  const { pool, cos, alice, bob } = await streaming(await deployCOSPool());
+  const { pool, cos, alice, bob } = await streaming(await deployCOSPool(TERMS, undefined, MAX_YEARLY_BPS));
   const pledge = (): Promise<number> => gasOf(pool.connect(alice).pledge(1, MINIMUM, 0));
   for (const account of [alice, bob]) await pool.connect(account).pledge(1, MINIMUM, 0);
   await freshWeek();

@@ -5,6 +5,7 @@ import { MaxUint256, ZeroAddress } from "ethers";
 import type { AccessManager, Delegation, HostileERC20Mock } from "../../../../typechain-types";
 import { deploy } from "../../../support/contracts/crosschain";
 import { DAY, UNBONDING, cos } from "../../../support/contracts/delegation";
+import { UNCAPPED_BPS } from "../../../support/contracts/token";
 
 /** A pool with 100 bonded, 10 of them ready to be withdrawn, a reward to claim, and amounts for all sweeps. */
 async function deployed() {
@@ -20,6 +21,7 @@ async function deployed() {
       treasury: admin.address,
       community: admin.address,
       epochSeconds: DAY,
+      maxYearlyBps: UNCAPPED_BPS,
     },
   ]);
   const address = await delegation.getAddress();
@@ -97,9 +99,9 @@ describe("Delegation with a token that is not COS", () => {
     const left = await delegation.undistributed();
     const start = BigInt(await time.latest()) + 10n;
     await time.setNextBlockTimestamp(start);
-    const rate = (cos(99) + left) / 99n;
+    const rate = cos(99) / 99n;
     await expect(delegation.connect(vault).fund(cos(100), start + 99n))
       .to.emit(delegation, "RewardFunded")
-      .withArgs(cos(99), rate, start + 99n, cos(99) + left - 99n * rate);
+      .withArgs(cos(99), rate, start + 99n, left);
   });
 });

@@ -14,6 +14,7 @@ describe("Delegation: pools and their terms", () => {
         treasury: treasury.address,
         community: community.address,
         epochSeconds: DAY,
+        maxYearlyBps: 5_000,
         ...change,
       };
       return ethers.deployContract("Delegation", [authority ?? (await manager.getAddress()), params]);

@@ -20,8 +20,8 @@ import {
 const RATE = cos("0.01");
 const DAILY = RATE * DAY;
 
-async function deployed() {
-  const fixture = await deployDelegation();
+async function deployed(maxYearlyBps?: bigint) {
+  const fixture = await deployDelegation(maxYearlyBps);
   const [one, two, three, four] = fixture.validators as [Account, Account, Account, Account];
   const [ann, bob] = fixture.delegators as [Account, Account];
   return { ...fixture, ...actions(fixture), one, two, three, four, ann, bob };
@@ -94,7 +94,7 @@ describe("Delegation: rewards", () => {
         .withArgs(RATE * DAY, RATE, end, 0);
     });
 
-    it("keeps what no rate can be made of for the next funding", async () => {
+    it("leaves what no rate can be made of undistributed", async () => {
       const { delegation, fund } = await loadFixture(deployed);
       const timestamp = (await now()) + 5n;
       await at(timestamp);
@@ -110,7 +110,7 @@ describe("Delegation: rewards", () => {
         await delegation.unsettled(),
         await delegation.streamedUntil(),
         await delegation.emissionEnd(),
-      ]).to.deep.equal([12n, 0n, 400n, timestamp + 40n, timestamp + 140n]);
+      ]).to.deep.equal([11n, 100n, 400n, timestamp + 40n, timestamp + 140n]);
     });
 
     it("starts anew after the end, at any rate, without paying for the gap", async () => {
@@ -122,7 +122,7 @@ describe("Delegation: rewards", () => {
       await at(start + 106n * DAY);
       await expect(settle(epoch + 105n, undefined, []))
         .to.emit(delegation, "EpochSettled")
-        .withArgs(epoch + 105n, DAILY * 100n + DAY, DAILY * 100n + DAY);
+        .withArgs(epoch + 105n, DAILY * 100n + DAY, 0, DAILY * 100n + DAY);
     });
   });
 
@@ -143,13 +143,13 @@ describe("Delegation: rewards", () => {
       await at(start + DAY);
       await expect(settle(epoch, one, [one, two]))
         .to.emit(delegation, "EpochSettled")
-        .withArgs(epoch, DAILY + given, 0);
+        .withArgs(epoch, DAILY + given, 0, 0);
       const part = ((DAILY + given) * 48n) / 100n;
       expect((await delegation.positionOf(two.address, bob.address)).reward).to.equal((part * 9n) / 10n);
       await at(start + 2n * DAY);
       await expect(settle(epoch + 1n, one, [one, two]))
         .to.emit(delegation, "EpochSettled")
-        .withArgs(epoch + 1n, DAILY, 0);
+        .withArgs(epoch + 1n, DAILY, 0, 0);
     });
   });
 
@@ -170,7 +170,7 @@ describe("Delegation: rewards", () => {
       await at(start + DAY);
       await expect(settle(epoch, undefined, []))
         .to.emit(delegation, "EpochSettled")
-        .withArgs(epoch, DAILY, DAILY);
+        .withArgs(epoch, DAILY, 0, DAILY);
       expect(await delegation.nextRewardEpoch()).to.equal(epoch + 1n);
     });
 
@@ -197,7 +197,7 @@ describe("Delegation: rewards", () => {
         const reward = (timestamp - last) * RATE;
         await expect(settle(settled, undefined, []))
           .to.emit(delegation, "EpochSettled")
-          .withArgs(settled, reward, reward);
+          .withArgs(settled, reward, 0, reward);
         expect(await delegation.settledAt()).to.equal(timestamp);
         last = timestamp;
       }
@@ -209,7 +209,7 @@ describe("Delegation: rewards", () => {
       await at(start);
       await expect(settle(start / DAY - 1n, one, [one]))
         .to.emit(delegation, "EpochSettled")
-        .withArgs(start / DAY - 1n, 0, 0)
+        .withArgs(start / DAY - 1n, 0, 0, 0)
         .and.not.to.emit(delegation, "RewardCredited");
       await at(start + DAY / 2n);
       await fund(cos(1), start + DAY - DAY / 4n);
@@ -217,10 +217,10 @@ describe("Delegation: rewards", () => {
       const reward = cos(1) - (await delegation.undistributed());
       await expect(settle(start / DAY, undefined, []))
         .to.emit(delegation, "EpochSettled")
-        .withArgs(start / DAY, reward, reward);
+        .withArgs(start / DAY, reward, 0, reward);
       await expect(settle(start / DAY + 1n, undefined, []))
         .to.emit(delegation, "EpochSettled")
-        .withArgs(start / DAY + 1n, 0, 0);
+        .withArgs(start / DAY + 1n, 0, 0, 0);
     });
 
     it("gives 4 % to the proposer's pool and the rest to those that signed, by bond", async () => {
@@ -241,7 +241,7 @@ describe("Delegation: rewards", () => {
           .to.emit(delegation, "RewardCredited")
           .withArgs(epoch, validator.address, commission(reward), toDelegators, (toDelegators * SCALE) / cos(100));
       }
-      await expect(sent).to.emit(delegation, "EpochSettled").withArgs(epoch, DAILY, 0);
+      await expect(sent).to.emit(delegation, "EpochSettled").withArgs(epoch, DAILY, 0, 0);
       expect((await delegation.positionOf(three.address, ann.address)).reward).to.equal(0n);
     });
 
@@ -263,20 +263,20 @@ describe("Delegation: rewards", () => {
       await at(start + DAY);
       await expect(settle(epoch, undefined, [one, two]))
         .to.emit(delegation, "EpochSettled")
-        .withArgs(epoch, DAILY, (DAILY * 4n) / 100n);
+        .withArgs(epoch, DAILY, (DAILY * 4n) / 100n, 0);
       await at(start + 2n * DAY);
       await expect(settle(epoch + 1n, one, [two], [one]))
         .to.emit(delegation, "EpochSettled")
-        .withArgs(epoch + 1n, DAILY, (DAILY * 4n) / 100n);
+        .withArgs(epoch + 1n, DAILY, (DAILY * 4n) / 100n, 0);
       expect(await delegation.unsweptCommunity()).to.equal((DAILY * 8n) / 100n);
     });
 
-    it("gives everything to the community where nobody that signed has a bond or a pool", async () => {
+    it("leaves everything to the vault where nobody that signed has a bond or a pool", async () => {
       const { delegation, settle, three, four, ann, start, epoch } = await loadFixture(bonded);
       await at(start + DAY);
       await expect(settle(epoch, ann, [three, four, ann]))
         .to.emit(delegation, "EpochSettled")
-        .withArgs(epoch, DAILY, DAILY)
+        .withArgs(epoch, DAILY, 0, DAILY)
         .and.not.to.emit(delegation, "RewardCredited");
     });
 
@@ -286,7 +286,7 @@ describe("Delegation: rewards", () => {
       await at(start + DAY);
       await expect(settle(epoch, one, [one, two]))
         .to.emit(delegation, "EpochSettled")
-        .withArgs(epoch, DAILY, (DAILY * 4n) / 100n);
+        .withArgs(epoch, DAILY, (DAILY * 4n) / 100n, 0);
       expect((await delegation.positionOf(one.address, one.address)).reward).to.equal(0n);
     });
 
@@ -296,7 +296,7 @@ describe("Delegation: rewards", () => {
       const commission = (DAILY * 4n) / 1_000n;
       await expect(settle(epoch, three, [two, three]))
         .to.emit(delegation, "EpochSettled")
-        .withArgs(epoch, DAILY, (DAILY * 4n) / 100n - commission);
+        .withArgs(epoch, DAILY, (DAILY * 4n) / 100n - commission, 0);
       expect((await delegation.positionOf(three.address, three.address)).reward).to.equal(commission);
     });
 
@@ -330,7 +330,7 @@ describe("Delegation: rewards", () => {
       expect(dust).to.be.greaterThan(0n);
       await expect(settle(start / DAY, one, [one, two, three]))
         .to.emit(delegation, "EpochSettled")
-        .withArgs(start / DAY, DAY, dust);
+        .withArgs(start / DAY, DAY, dust, 0);
     });
 
     it("counts what shares stood for until they were undelegated, at their worth after a slash", async () => {
@@ -347,6 +347,57 @@ describe("Delegation: rewards", () => {
       const rest = (DAILY * 96n) / 100n;
       expect((await delegation.positionOf(two.address, bob.address)).reward).to.equal((((rest * 2n) / 3n) * 9n) / 10n);
       expect((await delegation.positionOf(one.address, ann.address)).reward).to.equal((rest * 9n) / 10n / 9n);
+    });
+  });
+
+  describe("the yearly rate", () => {
+    const isDust = (amount: bigint): boolean => amount < 100n;
+
+    /** 500 COS of ann with `one`, and 730 of bob with `two`, at half a year. */
+    async function capped() {
+      const fixture = await deployed(5_000n);
+      await fixture.delegate(fixture.ann, fixture.one, cos(500));
+      await fixture.delegate(fixture.bob, fixture.two, cos(730));
+      return streaming(fixture);
+    }
+
+    it("gives a first comer half of its bond a year, commission included, and the vault the rest", async () => {
+      const { delegation, settle, vault, one, two, ann, start, epoch } = await loadFixture(capped);
+      await delegation.connect(vault.signer).credit(cos(62_500_000));
+      const reward = cos(62_500_000) + 100n * DAILY;
+      await at(start + 730n * DAY);
+      await expect(settle(epoch, one, [one], [two]))
+        .to.emit(delegation, "EpochSettled")
+        .withArgs(epoch, reward, isDust, reward - cos(500));
+      expect((await delegation.positionOf(one.address, ann.address)).reward).to.be.within(cos(450) - 100n, cos(450));
+      expect((await delegation.positionOf(one.address, one.address)).reward).to.equal(cos(50));
+      expect(await delegation.undistributed()).to.equal(reward - cos(500));
+    });
+
+    it("counts a bond for its seconds, and saves nothing up for those that come later", async () => {
+      const { delegation, delegate, settle, one, two, ann, start, epoch } = await loadFixture(capped);
+      await at(start + DAY - 864n);
+      await delegate(ann, two, cos(73_000));
+      // 730 COS for a day and 73,000 for a hundredth of it earn 1 COS each.
+      for (const [day, paid] of [
+        [0n, cos(2)],
+        [1n, cos(101)],
+      ] as const) {
+        await at(start + (day + 1n) * DAY);
+        await expect(settle(epoch + day, two, [two], [one]))
+          .to.emit(delegation, "EpochSettled")
+          .withArgs(epoch + day, DAILY, isDust, DAILY - paid);
+      }
+    });
+
+    it("has its excess paid to the vault, once, whoever calls", async () => {
+      const { delegation, token, address, settle, vault, two, ann, start, epoch } = await loadFixture(capped);
+      await at(start + DAY);
+      await settle(epoch, two, [two]);
+      const [sent, excess] = [await delegation.connect(ann.signer).sweepUndistributed(), DAILY - cos(1)];
+      await expect(sent).to.changeTokenBalances(token, [address, vault.address], [-excess, excess]);
+      await expect(sent).to.emit(delegation, "UndistributedSwept").withArgs(excess);
+      await expect(delegation.sweepUndistributed()).to.be.revertedWithCustomError(delegation, "NothingToSweep");
     });
   });
 
@@ -402,7 +453,7 @@ describe("Delegation: rewards", () => {
       await at(start + DAY);
       await expect(settle(epoch, two, [one, two]))
         .to.emit(delegation, "EpochSettled")
-        .withArgs(epoch, DAILY, (((DAILY * 4n) / 100n) * 3n) / 4n);
+        .withArgs(epoch, DAILY, (((DAILY * 4n) / 100n) * 3n) / 4n, 0);
     });
 
     it("is worth nothing where its validator was absent, also later", async () => {
@@ -592,16 +643,15 @@ describe("Delegation: rewards", () => {
     });
 
     it("pays the community's part to its account, once, whoever calls", async () => {
-      const { delegation, token, address, settle, community, ann, start, epoch } = await loadFixture(bonded);
+      const { delegation, token, address, settle, community, one, ann, start, epoch } = await loadFixture(bonded);
       await at(start + DAY);
-      await settle(epoch, undefined, []);
+      await settle(epoch, undefined, [one]);
       await at(start + 2n * DAY);
-      await settle(epoch + 1n, undefined, []);
+      await settle(epoch + 1n, undefined, [one]);
+      const part = (2n * DAILY * 4n) / 100n;
       const sent = delegation.connect(ann.signer).sweepCommunity();
-      await expect(sent).to.changeTokenBalances(token, [address, community.address], [-2n * DAILY, 2n * DAILY]);
-      await expect(sent)
-        .to.emit(delegation, "CommunitySwept")
-        .withArgs(community.address, 2n * DAILY);
+      await expect(sent).to.changeTokenBalances(token, [address, community.address], [-part, part]);
+      await expect(sent).to.emit(delegation, "CommunitySwept").withArgs(community.address, part);
       await expect(delegation.sweepCommunity()).to.be.revertedWithCustomError(delegation, "NothingToSweep");
     });
   });

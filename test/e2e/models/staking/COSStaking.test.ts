@@ -1,6 +1,7 @@
 import { expect } from "chai";
 import { ZeroAddress, parseEther, toBeHex, zeroPadValue } from "ethers";
 import type { COSStaking } from "../../../../typechain-types";
+import type { ExactPool } from "../../../contracts/staking/exactPool";
 import { ModelRun, type Player } from "./modelRun";
 import { COOLDOWN, FOREVER, MINIMUM, TERMS, deployCOSPool } from "../../../support/contracts/staking";
 import { repeatOperations } from "../../../support/operationCount";
@@ -11,6 +12,8 @@ const UNIT = parseEther("10000");
 /** Maximum per account and pledge; small numbers of units keep the exact denominators short. */
 const MAX_UNITS = 4;
 const MAX_HELD = 24;
+/** The run's streams are sometimes above this rate, and sometimes below. */
+const YEARLY_BPS = 2_500n;
 
 interface Pledge {
   readonly id: number;
@@ -52,7 +55,7 @@ class COSRun extends ModelRun<COSStaking> {
       () => this.delegate(),
       () => (this.below(10) === 0 ? this.setMultiplier() : this.sync()),
       () => this.fund(),
-      () => this.poke(),
+      () => (this.below(4) === 0 ? this.sweepUndistributed() : this.poke()),
     ];
     await operations[this.below(operations.length)]!();
   }
@@ -79,16 +82,18 @@ class COSRun extends ModelRun<COSStaking> {
     expect(next()).to.equal(staked);
     const stakedOf = this.players.map((player) => sum(held.filter(({ owner }) => owner === player)));
     for (const amount of stakedOf) expect(next()).to.equal(amount);
-    // 10: votes follow the delegates.
+    // 10: votes follow the delegates, and end with the weight or the withdrawal.
+    const voting = held.filter(({ id }) => this.exact.positions.get(id)!.to === 0n);
     for (const player of this.players) {
-      const votes = this.players.reduce(
-        (total, owner, of) => total + (this.delegates.get(owner) === player ? stakedOf[of]! : 0n),
-        0n,
-      );
-      expect(next()).to.equal(votes);
+      expect(next()).to.equal(sum(voting.filter(({ owner }) => this.delegates.get(owner) === player)));
     }
     for (const id of ids) expect(next()).to.equal(this.of(id).withdrawn ? 0n : this.of(id).amount);
     for (const id of ids) expect(next()).to.equal(this.freeAt(this.of(id)));
+  }
+
+  protected paidOf({ rate, earning }: ExactPool): bigint {
+    const most = (earning * YEARLY_BPS) / (10_000n * 365n * 86_400n);
+    return most < rate ? most : rate;
   }
 
   protected openIds(): readonly number[] {
@@ -143,9 +148,8 @@ class COSRun extends ModelRun<COSStaking> {
     const id = this.pledges.length + 1;
     const end = term === 0 ? undefined : this.clock + TERMS[term]!;
     this.pledges.push({ id, owner, term, amount, end, withdrawn: false, claimed: false });
-    this.exact.open(id, (amount * this.multipliers[term]!) / 10_000n, end, term);
-    const atToken = this.tokenDelegates.get(owner);
-    if (!this.delegates.has(owner) && atToken !== undefined) this.delegates.set(owner, atToken);
+    this.exact.open(id, (amount * this.multipliers[term]!) / 10_000n, end, term, amount);
+    if (!this.delegates.has(owner)) this.delegates.set(owner, this.tokenDelegates.get(owner) ?? owner);
   }
 
   /** Delegates chosen at the token before the first pledge. */
@@ -217,7 +221,7 @@ describe("COSStaking: model", function () {
   this.timeout(900_000);
 
   it("agrees with exact fractions through random operations", async () => {
-    const fixture = await deployCOSPool();
+    const fixture = await deployCOSPool(TERMS, undefined, YEARLY_BPS);
     const { alice, bob, carol, timelock, cos } = fixture;
     const [first, second, third] = await Promise.all(
       [alice, bob, carol].map(async (account): Promise<Player> => ({ address: await account.getAddress() })),
@@ -246,6 +250,9 @@ describe("COSStaking: model", function () {
       "fund",
       "fund: RateTooLow",
       "poke",
+      "sweepUndistributed",
+      "pays all",
+      "pays a part",
     ];
     const missing = (): readonly string[] => wanted.filter((label) => !run.seen.has(label));
     const operate = async (): Promise<void> => {

@@ -3,6 +3,7 @@ import { setBalance } from "@nomicfoundation/hardhat-network-helpers";
 import { ethers, network } from "hardhat";
 import { ZeroAddress, zeroPadValue } from "ethers";
 import type { NodeStaking } from "../../../../typechain-types";
+import type { ExactPool } from "../../../contracts/staking/exactPool";
 import { ModelRun, type Player } from "./modelRun";
 import { BOND, FOREVER, IDLE, LOCK, PRICE, STATE, deployNodes } from "../../../support/contracts/staking";
 import { repeatOperations } from "../../../support/operationCount";
@@ -11,6 +12,9 @@ const OPERATIONS = 3_000;
 const SEED = 20_261_121;
 const CELLULAR_CAP = 8;
 const CORE_CAP = 7;
+/** The run's weight is sometimes above this part of all places, and sometimes below. */
+const MIN_TAKEN_BPS = 5_000;
+const FLOOR = ((BigInt(CELLULAR_CAP) * PRICE[0] + BigInt(CORE_CAP) * PRICE[1]) * BigInt(MIN_TAKEN_BPS)) / 10_000n;
 
 interface Node {
   readonly id: number;
@@ -66,7 +70,7 @@ class NodeRun extends ModelRun<NodeStaking> {
       () => (this.below(3) === 0 ? this.slash() : this.sync()),
       () => this.sweep(),
       () => this.fund(),
-      () => this.poke(),
+      () => (this.below(4) === 0 ? this.sweepUndistributed() : this.poke()),
       () => this.force(),
     ];
     await operations[this.below(operations.length)]!();
@@ -110,6 +114,10 @@ class NodeRun extends ModelRun<NodeStaking> {
       expect(values[6 + index]).to.equal(held(node));
       expect(values[6 + ids.length + index]).to.equal(this.freeAt(node));
     });
+  }
+
+  protected paidOf({ rate, weight }: ExactPool): bigint {
+    return weight < FLOOR ? (rate * weight) / FLOOR : rate;
   }
 
   protected openIds(): readonly number[] {
@@ -296,7 +304,7 @@ describe("NodeStaking: model", function () {
   this.timeout(900_000);
 
   it("agrees with exact fractions through random operations", async () => {
-    const fixture = await deployNodes({ cellularCap: CELLULAR_CAP, coreCap: CORE_CAP });
+    const fixture = await deployNodes({ cellularCap: CELLULAR_CAP, coreCap: CORE_CAP, minTakenBps: MIN_TAKEN_BPS });
     const of = async (account: { getAddress(): Promise<string> }): Promise<Player> => ({
       address: await account.getAddress(),
     });
@@ -326,6 +334,9 @@ describe("NodeStaking: model", function () {
       "fund",
       "fund: RateTooLow",
       "poke",
+      "sweepUndistributed",
+      "pays all",
+      "pays a part",
     ];
     const missing = (): readonly string[] => wanted.filter((label) => !run.seen.has(label));
     const operate = async (): Promise<void> => {

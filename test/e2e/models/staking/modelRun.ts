@@ -22,6 +22,7 @@ const VIEWS = [
   "totalWeight",
   "integral",
   "rewardRate",
+  "paidRate",
   "emissionEnd",
   "undistributed",
   "emitted",
@@ -68,11 +69,13 @@ export abstract class ModelRun<Pool extends NodeStaking | COSStaking> {
     this.readerAddress = await (await deploy<ReaderMock>("ReaderMock")).getAddress();
     const created = await pool.deploymentTransaction()?.wait();
     const block = await ethers.provider.getBlock(created!.blockNumber);
-    this.exact = new ExactPool(BigInt(block!.timestamp));
+    this.exact = new ExactPool(BigInt(block!.timestamp), (exact) => this.paidOf(exact));
     this.clock = await now();
     for (const { address } of this.players) await setBalance(address, ethers.parseEther("1000000"));
   }
 
+  /** Part of its rate that a pool with weight pays. */
+  protected abstract paidOf(exact: ExactPool): bigint;
   /** Ids of positions that can still change. */
   protected abstract openIds(): readonly number[];
   /** Times of the next permissions, to test the exact second and the one before. */
@@ -167,6 +170,17 @@ export abstract class ModelRun<Pool extends NodeStaking | COSStaking> {
     if (await this.operate("sync", this.one(this.players), [], undefined)) this.exact.advance(this.clock);
   }
 
+  async sweepUndistributed(): Promise<void> {
+    const next = this.exact.copy();
+    next.advance(this.clock);
+    const expected = next.undistributed === 0n ? "NothingToSweep" : undefined;
+    const before = await this.cos.balanceOf(this.vault);
+    if (!(await this.operate("sweepUndistributed", this.one(this.players), [], expected))) return;
+    expect((await this.cos.balanceOf(this.vault)) - before).to.equal(next.undistributed);
+    [next.funded, next.undistributed] = [next.funded - next.undistributed, 0n];
+    this.exact = next;
+  }
+
   /** Advances the model as the pool does in a sync. */
   protected advance(): void {
     this.exact.advance(this.clock);
@@ -206,6 +220,8 @@ export abstract class ModelRun<Pool extends NodeStaking | COSStaking> {
     this.expectIntegral(at.integral!, difference(exact.inverse, NOTHING, SCALE));
     // 2: the balance of COS is fully accounted for.
     expect(at.rewardRate).to.equal(exact.time < exact.emissionEnd ? exact.rate : 0n);
+    expect(at.paidRate).to.equal(exact.paidRate());
+    if (at.paidRate !== 0n) this.seen.set(at.paidRate === at.rewardRate ? "pays all" : "pays a part", 1);
     expect(at.emissionEnd).to.equal(exact.emissionEnd);
     expect(at.undistributed).to.equal(exact.undistributed);
     expect(at.emitted).to.equal(exact.emitted);

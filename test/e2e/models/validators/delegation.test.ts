@@ -21,6 +21,8 @@ import {
 import { seedsOf } from "../../../support/operationCount";
 
 const OPERATIONS = 420;
+/** The run's rewards are sometimes above this rate, and sometimes below. */
+const YEARLY_BPS = 5_000n;
 const SEEDS = seedsOf([1, 40, 400, 4_000, 500]);
 
 /** Like `expect`, but fast: it runs a hundred times after each operation. */
@@ -165,11 +167,11 @@ class Model {
 }
 
 const readerFixture = async () => {
-  const fixture = await deployDelegation();
+  const fixture = await deployDelegation(YEARLY_BPS);
   return { ...fixture, reader: await deploy<DelegationReaderMock>("DelegationReaderMock") };
 };
 
-describe("Delegation against an exact model (invariants of bonds 1 to 6)", () => {
+describe("Delegation against an exact model (invariants of bonds 1 to 6, and 9)", () => {
   for (const seed of SEEDS) {
     it(`agrees after each of ${OPERATIONS} operations of seed ${seed}`, async () => {
       const fixture = await loadFixture(readerFixture);
@@ -362,13 +364,21 @@ describe("Delegation against an exact model (invariants of bonds 1 to 6)", () =>
           const elapsed = timestamp - model.settledAt;
           [model.nextEpoch, model.settledAt] = [epoch + 1n, timestamp];
           const total = model.credited + model.streamed(timestamp);
-          const reward = total - model.settledReward;
+          const due = total - model.settledReward;
           model.settledReward = total;
-          const proposerPart = new Fraction((reward * 4n) / 100n);
-          const rest = new Fraction(reward).minus(proposerPart);
           const weights = signed.map((pool) => model.stood(pool).times(pool.factor));
           const sum = weights.reduce((all, weight) => all.plus(weight), Fraction.ZERO);
           const rounding = signed.reduce((all, pool) => all + model.bondSlack(pool, pool.most) * pool.seconds, 0n);
+          // Invariant 9: the reward is what is due, or the yearly rate of the bonds, less their rounding.
+          const excess = (await delegation.undistributed()) - model.undistributed;
+          model.undistributed += excess;
+          const reward = due - excess;
+          const yearly = new Fraction(YEARLY_BPS, 10_000n * 365n * DAY);
+          hold(!sum.times(yearly).below(new Fraction(reward)), `reward ${reward} above the rate`);
+          const least = sum.minus(new Fraction(rounding)).times(yearly);
+          hold(excess === 0n || least.below(new Fraction(reward + 2n)), `reward ${reward} of ${due} below the rate`);
+          const proposerPart = new Fraction((reward * 4n) / 100n);
+          const rest = new Fraction(reward).minus(proposerPart);
           // Each weight is off by its rounding, and so is their sum: the quotient by at most twice that.
           const slack = sum.n === 0n ? 0n : rest.times(new Fraction(2n * rounding)).over(sum).up + 1n;
           for (const [index, pool] of signed.entries()) {
@@ -396,7 +406,7 @@ describe("Delegation against an exact model (invariants of bonds 1 to 6)", () =>
           const end = (running?.to ?? timestamp) + DAY * BigInt(random(30)) - (chance(9) ? 1n : 0n);
           const value = chance(9) ? 0n : amount();
           const left = running === undefined ? 0n : running.rate * (running.to - timestamp);
-          const all = value + left + model.undistributed;
+          const all = value + left;
           const tooEarly = end <= timestamp || end < (last?.to ?? 0n);
           const rate = tooEarly ? 0n : all / (end - timestamp);
           const falls = running !== undefined && rate < running.rate ? "RewardRateFell" : undefined;
@@ -405,7 +415,7 @@ describe("Delegation against an exact model (invariants of bonds 1 to 6)", () =>
           if (!(await attempt(() => acts.fund(value, end), error))) return false;
           if (running !== undefined) running.to = timestamp;
           model.segments.push({ from: timestamp, to: end, rate });
-          model.undistributed = all - rate * (end - timestamp);
+          model.undistributed += all - rate * (end - timestamp);
           return true;
         },
         setCommission: async () => {
@@ -452,6 +462,14 @@ describe("Delegation against an exact model (invariants of bonds 1 to 6)", () =>
           if (!(await attempt(send, error))) return false;
           expect((await token.balanceOf(receiver.address)) - before).to.equal(waiting);
           paidOut[slashed ? "treasury" : "community"] += waiting;
+          return true;
+        },
+        sweepUndistributed: async () => {
+          const error = model.undistributed === 0n ? "NothingToSweep" : undefined;
+          const before = await token.balanceOf(vault.address);
+          if (!(await attempt(() => delegation.sweepUndistributed(), error))) return false;
+          expect((await token.balanceOf(vault.address)) - before).to.equal(model.undistributed);
+          model.undistributed = 0n;
           return true;
         },
         /** Credits a reward, or donates COS by a plain transfer. */
