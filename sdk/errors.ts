@@ -32,17 +32,24 @@ export const SDK_ERRORS = {
     "this participant may not propose this step",
     "let the player whose turn it is, or the first, propose",
   ],
-  NOT_MY_MOVE: ["the state contains a move that its player did not make", "dispute: the first participant cheats"],
-  NOT_ACCEPTED: ["the round begins on terms that were not accepted", "invite to the round first"],
+  NOT_MY_MOVE: ["the request is for the move of another player", "request only your own moves"],
+  NOT_ACCEPTED: ["a round cannot be requested", "invite to the round"],
   WRONG_STAKE: ["the state has another stake than agreed", "dispute if it is repeated"],
   WRONG_BALANCES: ["the state has other balances than the rules give", "dispute if it is repeated"],
   WRONG_GAME_STATE: ["the state has another game state than the rules give", "dispute if it is repeated"],
   BAD_SIGNATURE: ["the signature is not the participant's", "check the key, the channel's id and the chain"],
 
   // A channel's end
-  CLOSING: ["this participant has signed to close and signs no more states", "close the channel on chain"],
+  CLOSING: [
+    "this participant has signed to close and signs no more states",
+    "wait until the chain has closed the channel",
+  ],
   STOPPED: ["the channel is in dispute or over on chain, and nothing more is signed", "play on chain, or conclude"],
   NOT_CLOSABLE: ["a channel can be closed by agreement only between rounds", "settle the round first"],
+  NOT_CLOSED: [
+    "not every endpoint says that the chain has closed the channel, so it still needs its guard",
+    "keep the client running; open a dispute if a peer does not sign to close",
+  ],
 
   // Waiting, keeping, asking
   PEER_SILENT: [

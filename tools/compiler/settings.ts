@@ -25,11 +25,13 @@ const GAME_SETTINGS: CodeSettings = { ...DEFAULT_SETTINGS, metadata: { appendCBO
 const GAME_FOLDERS: readonly string[] = ["contracts/game/samples", "contracts/games"];
 
 const EXCEPTIONS: Readonly<Record<string, CodeSettings>> = {
-  // With 1,000 runs the code would exceed the size limit, to save a few units of gas.
+  // With 1,000 runs these two would have under 1,000 bytes to spare, to save a few units of gas.
   "contracts/crosschain/Gateway.sol": optimizedFor(800),
+  "contracts/qsc/QSC.sol": optimizedFor(800),
   // Optimised for size: with more runs they come within 1,000 bytes of the limit.
   "contracts/layer2/Rollup.sol": optimizedFor(200),
   "contracts/layer2/RollupVault.sol": optimizedFor(200),
+  "contracts/mocks/ForgetfulGameMock.sol": GAME_SETTINGS,
   "contracts/mocks/FurnaceGameMock.sol": GAME_SETTINGS,
   "contracts/mocks/PuppetGameMock.sol": GAME_SETTINGS,
   "contracts/mocks/ScriptedGameMock.sol": GAME_SETTINGS,
