@@ -204,7 +204,12 @@ contract GameQuests is IGameQuests {
         return abi.decode(answer, (uint256[]))[seat];
     }
 
-    function _requireSessions(address account, QuestTerms memory terms, uint256 since, uint256[] calldata sessionIds) private view {
+    function _requireSessions(
+        address account,
+        QuestTerms memory terms,
+        uint256 since,
+        uint256[] calldata sessionIds
+    ) private view {
         if (sessionIds.length > MAX_SESSIONS) revert QuestTooLong(sessionIds.length, MAX_SESSIONS);
         uint256 won = 0;
         uint256 previous = 0;

@@ -60,7 +60,12 @@ abstract contract EntryQueue is IRollup, AccessManaged {
     function force(bytes calldata transaction) external payable returns (uint64 number) {
         if (transaction.length > MAX_FORCED_BYTES) revert EntryTooLong(transaction.length, MAX_FORCED_BYTES);
         uint256 kind = _kindOf(transaction);
-        bytes memory entry = abi.encodePacked(uint64(block.timestamp), uint8(LedgerQueue.FORCED), msg.sender, transaction);
+        bytes memory entry = abi.encodePacked(
+            uint64(block.timestamp),
+            uint8(LedgerQueue.FORCED),
+            msg.sender,
+            transaction
+        );
         return _enqueue(entry, LedgerMeter.ofForced(kind), LedgerMeter.callsOf(kind));
     }
 

@@ -55,7 +55,13 @@ interface IRollupVault is IPayouts {
     event AllowanceDeposited(uint64 indexed entry, address indexed from, address indexed to, uint256 id, uint64 amount);
     event GameListed(uint64 indexed entry, uint256 indexed gameId, uint32 indexed asset);
     event GameClosed(uint64 indexed entry, uint256 indexed gameId, uint32 game);
-    event ItemListed(uint64 indexed entry, uint256 indexed itemId, uint32 indexed asset, uint16 royaltyBps, uint16 feeBps);
+    event ItemListed(
+        uint64 indexed entry,
+        uint256 indexed itemId,
+        uint32 indexed asset,
+        uint16 royaltyBps,
+        uint16 feeBps
+    );
     /// @dev `amount` is the exit's, less its fee. Followed by `PayoutKept` if the payment failed.
     event ExitAdvanced(bytes32 indexed exitHash, address indexed payer, address indexed receiver, uint256 amount);
     /// @dev For an exit or royalties, or for a balance after a freeze; for a session once per player. `owner` is the
@@ -64,13 +70,7 @@ interface IRollupVault is IPayouts {
     /// @dev For an exit, or for an item or an allowance after a freeze. Followed by `ItemsOwed` if the payment failed.
     event ItemExitClaimed(uint32 indexed leaf, address indexed owner, uint256 indexed id, uint256 amount);
     /// @dev `kept` is the part of `amount` that went to the reserve for posting.
-    event FeesClaimed(
-        uint32 indexed leaf,
-        uint256 indexed gameId,
-        uint32 indexed asset,
-        uint256 amount,
-        uint256 kept
-    );
+    event FeesClaimed(uint32 indexed leaf, uint256 indexed gameId, uint32 indexed asset, uint256 amount, uint256 kept);
     event Refunded(uint64 indexed entry, address indexed to);
     event SessionEscaped(uint32 indexed leaf, uint32 indexed game);
     /// @dev The transfer failed: the items wait for `withdrawOwedItems`.
@@ -238,7 +238,10 @@ interface IRollupVault is IPayouts {
     function owedItems(address owner, uint256 id) external view returns (uint256);
 
     /// @notice Receiver and share of the repayment for posting, the reserve, and the sum repaid so far, both in wei.
-    function postingRepayment() external view returns (address receiver, uint16 shareBps, uint128 reserve, uint128 repaid);
+    function postingRepayment()
+        external
+        view
+        returns (address receiver, uint16 shareBps, uint128 reserve, uint128 repaid);
 
     // solhint-disable func-name-mixedcase
     /// @notice Highest share for posting, in basis points of fees.

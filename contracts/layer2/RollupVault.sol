@@ -197,7 +197,8 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
     function advanceExit(bytes calldata exit) external payable nonReentrant {
         // Check
         bytes memory leaf = exit;
-        if (leaf.length != LedgerLeaves.EXIT_BYTES || leaf.get(LedgerLeaves.KIND) != LedgerLeaves.EXIT) revert NotAnExit();
+        if (leaf.length != LedgerLeaves.EXIT_BYTES || leaf.get(LedgerLeaves.KIND) != LedgerLeaves.EXIT)
+            revert NotAnExit();
         bytes32 exitHash = keccak256(leaf);
         Advance storage advance = advanceOf[exitHash];
         if (advance.claimed || advance.payer != address(0)) revert ExitPaid(exitHash);
@@ -237,7 +238,8 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
     function claimFees(Batch calldata batch, LeafProof calldata exit) external nonReentrant {
         (bytes memory leaf, uint256 kind) = exit.open(ROLLUP.finalState(batch).root);
         if (kind == LedgerLeaves.GAME || kind == LedgerLeaves.MARKET) _requireFrozen(batch);
-        else if (kind != LedgerLeaves.FEE_EXIT && kind != LedgerLeaves.MARKET_EXIT) revert WrongLeafKind(exit.index, kind);
+        else if (kind != LedgerLeaves.FEE_EXIT && kind != LedgerLeaves.MARKET_EXIT)
+            revert WrongLeafKind(exit.index, kind);
         _claim(exit.index);
         if (kind == LedgerLeaves.MARKET || kind == LedgerLeaves.MARKET_EXIT) return _payMarket(exit.index, leaf);
         (uint256 asset, uint256 fees) = kind == LedgerLeaves.GAME

@@ -18,7 +18,8 @@ library LedgerAccounts {
         (bool isAccount, bytes memory account) = step.leaves.ofKind(v[0], LedgerLeaves.ACCOUNT);
         if (!isAccount) return LedgerResult.WRONG_LEAF;
         (uint256 slot, uint256 scope) = (v[1], v[4]);
-        if (slot == 0 || slot > account.slots() + 1 || slot > LedgerTransaction.MAX_KEYS) return LedgerResult.WRONG_TERMS;
+        if (slot == 0 || slot > account.slots() + 1 || slot > LedgerTransaction.MAX_KEYS)
+            return LedgerResult.WRONG_TERMS;
         if (v[3] <= step.clock || scope == 0 || scope > LedgerAuthority.ALL_SCOPES || v[2] == 0) {
             return LedgerResult.WRONG_TERMS;
         }

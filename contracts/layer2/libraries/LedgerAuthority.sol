@@ -104,7 +104,8 @@ library LedgerAuthority {
         uint256 signer = signerIn(step.leaves.at(holder), step.transaction.slot);
         // The zero address never signs, even for accounts that it owns.
         if (signer == 0) return 0;
-        if (step.transaction.signature.length != 0) return uint160(_recover(step, holder, nonce)) == signer ? nonce + 1 : 0;
+        if (step.transaction.signature.length != 0)
+            return uint160(_recover(step, holder, nonce)) == signer ? nonce + 1 : 0;
         uint256 last = step.lastNonce == ANY_NONCE ? nonce : step.lastNonce;
         bool holds = nonce <= last && last - nonce < MOST_NONCES;
         return holds && uint160(step.sender) == signer && _isExpected(step) ? last + 1 : 0;

@@ -34,7 +34,13 @@ library LedgerExecutor {
         bytes[] memory entries
     ) internal view returns (uint256[] memory results) {
         results = new uint256[](LedgerMeter.MAX_IN_SEGMENT);
-        (uint256 count, uint256 meter) = _consume(step, sessions, body.length == 0 ? 0 : uint8(body[0]), entries, results);
+        (uint256 count, uint256 meter) = _consume(
+            step,
+            sessions,
+            body.length == 0 ? 0 : uint8(body[0]),
+            entries,
+            results
+        );
         (step.forced, step.clock) = (false, step.context.time);
         for (uint256 offset = 1; ; ++count) {
             bool ok;

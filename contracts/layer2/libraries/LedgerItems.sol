@@ -36,7 +36,8 @@ library LedgerItems {
         (bool isTo, ) = step.leaves.ofKind(v[1], LedgerLeaves.ACCOUNT);
         if (!isItem || !isTo) return LedgerResult.WRONG_LEAF;
         result = _refuseMove(step.leaves, item, v[0], v[1], v[2], v[3]);
-        if (result == LedgerResult.APPLIED) result = step.authorize(item.get(LedgerLeaves.HOLDER), LedgerAuthority.ITEMS);
+        if (result == LedgerResult.APPLIED)
+            result = step.authorize(item.get(LedgerLeaves.HOLDER), LedgerAuthority.ITEMS);
         if (result == LedgerResult.APPLIED) _move(step.leaves, item, v[0], v[1], v[2], v[3]);
     }
 
@@ -132,7 +133,13 @@ library LedgerItems {
         uint256 signer = LedgerAuthority.signerIn(step.leaves.at(item.get(LedgerLeaves.HOLDER)), step.transaction.slot);
         item = _withoutOffer(item);
         if (v[1] == 0) return item;
-        item = abi.encodePacked(item, uint64(v[1]), uint32(v[2]), uint32(v[3]), uint16(market.get(LedgerLeaves.FEE_BPS)));
+        item = abi.encodePacked(
+            item,
+            uint64(v[1]),
+            uint32(v[2]),
+            uint32(v[3]),
+            uint16(market.get(LedgerLeaves.FEE_BPS))
+        );
         return abi.encodePacked(item, uint128(v[4]), uint64(v[5]), uint160(v[6]), uint160(signer));
     }
 

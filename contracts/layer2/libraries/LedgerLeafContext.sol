@@ -39,7 +39,8 @@ library LedgerLeafContext {
         }
         if (kind == LedgerTransaction.ITEM_OFFER) {
             bytes memory market = leaves.at(v[3]);
-            return _and(_two(idOf(leaves, v[0]), market.get(LedgerLeaves.MARKET_ASSET)), market.get(LedgerLeaves.FEE_BPS));
+            return
+                _and(_two(idOf(leaves, v[0]), market.get(LedgerLeaves.MARKET_ASSET)), market.get(LedgerLeaves.FEE_BPS));
         }
         if (kind == LedgerTransaction.SESSION_OPEN) return _and(_terms(leaves.at(v[1])), idOf(leaves, v[7]));
         if (kind == LedgerTransaction.SESSION_JOIN) {

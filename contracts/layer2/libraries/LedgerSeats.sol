@@ -74,7 +74,8 @@ library LedgerSeats {
         if (!isSession) return LedgerResult.WRONG_LEAF;
         (uint256 player, uint256 joined) = (0, session.get(LedgerLeaves.JOINED));
         while (player < joined && session.seat(player) != v[1]) ++player;
-        if (session.get(LedgerLeaves.PHASE) != LedgerLeaves.WAITING || player == joined) return LedgerResult.WRONG_PHASE;
+        if (session.get(LedgerLeaves.PHASE) != LedgerLeaves.WAITING || player == joined)
+            return LedgerResult.WRONG_PHASE;
         if (step.authorizeAt(session, player) == 0) return LedgerResult.NOT_AUTHORIZED;
 
         step.leaves.at(v[1]).add(LedgerLeaves.AMOUNT, session.get(LedgerLeaves.STAKE));
@@ -117,7 +118,12 @@ library LedgerSeats {
         uint256 slot = step.transaction.slot;
         if (slot > account.slots()) return LedgerResult.NOT_AUTHORIZED;
         uint256 nonce = account.get(LedgerAuthority.nonceField(slot));
-        result = step.spend(balance, session.get(LedgerLeaves.STAKE), LedgerAuthority.GAMES, game.get(LedgerLeaves.GAME_ID));
+        result = step.spend(
+            balance,
+            session.get(LedgerLeaves.STAKE),
+            LedgerAuthority.GAMES,
+            game.get(LedgerLeaves.GAME_ID)
+        );
         if (result != LedgerResult.APPLIED) return result;
 
         uint256 player = session.get(LedgerLeaves.JOINED);
@@ -156,7 +162,8 @@ library LedgerSeats {
     function _mayStart(Step memory step) private pure returns (bool) {
         if (step.isHalted()) return false;
         if (step.forced) return true;
-        return step.queue == step.context.queueTo && step.context.queueTime + MAX_QUEUE_LAG_SECONDS >= step.context.time;
+        return
+            step.queue == step.context.queueTo && step.context.queueTime + MAX_QUEUE_LAG_SECONDS >= step.context.time;
     }
 
     function _start(Step memory step, uint256 index, bytes memory session, bytes memory game) private view {
@@ -176,7 +183,13 @@ library LedgerSeats {
     function _create(Step memory step) private pure returns (bytes memory session) {
         uint256[11] memory v = step.transaction.values;
         (bytes memory setup, bytes memory guests) = (step.transaction.data, step.transaction.guests);
-        session = abi.encodePacked(new bytes(_offsetOf(v[3])), uint16(setup.length), setup, uint8(guests.length), guests);
+        session = abi.encodePacked(
+            new bytes(_offsetOf(v[3])),
+            uint16(setup.length),
+            setup,
+            uint8(guests.length),
+            guests
+        );
         session.set(LedgerLeaves.KIND, LedgerLeaves.SESSION);
         session.set(LedgerLeaves.SESSION_GAME, v[1]);
         session.set(LedgerLeaves.STAKE, v[2]);
@@ -206,7 +219,8 @@ library LedgerSeats {
     function _guestOf(bytes memory session, uint256 owner) private pure returns (uint256) {
         (bytes memory guests, uint256 players) = (session.guestsOf(), session.get(LedgerLeaves.PLAYERS));
         uint256 seated = 0;
-        for (uint256 i = 0; i < players; ++i) seated |= 1 << session.get(LedgerLeaves.ofSeat(i, LedgerLeaves.SEAT_GUEST));
+        for (uint256 i = 0; i < players; ++i)
+            seated |= 1 << session.get(LedgerLeaves.ofSeat(i, LedgerLeaves.SEAT_GUEST));
         for (uint256 guest = 1; guest < players; ++guest) {
             uint256 field = ((ADDRESS_BYTES * (guest - 1)) << 8) | ADDRESS_BYTES;
             if (guests.get(field) == owner && (seated >> guest) & 1 == 0) return guest;
@@ -245,7 +259,12 @@ library LedgerSeats {
     }
 
     /// @dev Copy of `data` in which `removed` bytes at `offset` are replaced by `zeros` zero bytes.
-    function _splice(bytes memory data, uint256 offset, uint256 removed, uint256 zeros) private pure returns (bytes memory) {
+    function _splice(
+        bytes memory data,
+        uint256 offset,
+        uint256 removed,
+        uint256 zeros
+    ) private pure returns (bytes memory) {
         uint256 end = offset + removed;
         return abi.encodePacked(data.slice(0, offset), new bytes(zeros), data.slice(end, data.length - end));
     }

@@ -182,35 +182,121 @@ library LedgerTransaction {
         if (kind == ITEM_BURN) return U32 | (U64 << 4);
         if (kind == CHANGE_OWNER) return U32 | (ADDRESS << 4);
         if (kind == ITEM_WITHDRAW) return U32 | (U64 << 4) | (ADDRESS << 8);
-        if (kind == GRANT_KEY) return U32 | (U8 << 4) | (ADDRESS << 8) | (U64 << 12) | (U8 << 16) | (U64 << 20) | (U32 << 24) | (U128 << 28);
+        if (kind == GRANT_KEY)
+            return
+                U32 | (U8 << 4) | (ADDRESS << 8) | (U64 << 12) | (U8 << 16) | (U64 << 20) | (U32 << 24) | (U128 << 28);
         if (kind == REVOKE_KEY) return U32 | (U8 << 4);
-        if (kind == SESSION_OPEN) return U32 | (U32 << 4) | (F40 << 8) | (U8 << 12) | (U32 << 16) | (U32 << 20) | (BYTES8 << 24) | (U32 << 28) | (U8 << 32) | (U64 << 36) | (GUESTS << 40);
+        if (kind == SESSION_OPEN)
+            return
+                U32 |
+                (U32 << 4) |
+                (F40 << 8) |
+                (U8 << 12) |
+                (U32 << 16) |
+                (U32 << 20) |
+                (BYTES8 << 24) |
+                (U32 << 28) |
+                (U8 << 32) |
+                (U64 << 36) |
+                (GUESTS << 40);
         if (kind == SESSION_JOIN) return U32 | (U32 << 4) | (U32 << 8) | (U64 << 12);
         if (kind == SESSION_LEAVE) return U32 | (U32 << 4);
-        if (kind == ITEM_OFFER) return U32 | (U64 << 4) | (U32 << 8) | (U32 << 12) | (F40 << 16) | (U64 << 20) | (ADDRESS << 24);
+        if (kind == ITEM_OFFER)
+            return U32 | (U64 << 4) | (U32 << 8) | (U32 << 12) | (F40 << 16) | (U64 << 20) | (ADDRESS << 24);
         if (kind == ITEM_BUY) return U32 | (U32 << 4) | (U64 << 8) | (U32 << 12) | (F40 << 16) | (U64 << 20);
         if (kind == GIVE_SEAT) return U32 | (U8 << 4) | (U8 << 8);
         return isSigned(kind) ? 0 : U32;
     }
 
     function _typeHash(uint256 kind) private pure returns (bytes32) {
-        if (kind == TRANSFER) return keccak256("Transfer(uint32 from,uint32 to,uint128 amount,address receiver,uint32 asset,uint32 holder,address owner,uint8 signerSlot,uint64 nonce)");
-        if (kind == SESSION_MOVE) return keccak256("SessionMove(uint32 session,uint8 player,bytes move,uint64 gameId,address rules,uint16 rakeBps,uint32 asset,uint128 stake,uint8 players,uint32 moveSeconds,uint32 lifeSeconds,uint256 opening,uint32 holder,address owner,uint8 signerSlot,uint64 nonce)");
-        if (kind == TRANSFER_TO_NEW) return keccak256("TransferToNew(uint32 from,address to,uint128 amount,uint32 asset,uint32 holder,address owner,uint8 signerSlot,uint64 nonce)");
-        if (kind == OPEN_BALANCE) return keccak256("OpenBalance(uint32 account,uint32 asset,uint32 holder,address owner,uint8 signerSlot,uint64 nonce)");
-        if (kind == WITHDRAW) return keccak256("Withdraw(uint32 from,uint128 amount,address receiver,uint128 fee,uint32 asset,uint32 holder,address owner,uint8 signerSlot,uint64 nonce)");
-        if (kind == ITEM_MINT) return keccak256("ItemMint(uint32 allowance,uint32 to,uint64 amount,uint256 id,address receiver,uint32 holder,address owner,uint8 signerSlot,uint64 nonce)");
-        if (kind == ITEM_TRANSFER) return keccak256("ItemTransfer(uint32 item,uint32 to,uint32 into,uint64 amount,uint256 id,address receiver,uint32 holder,address owner,uint8 signerSlot,uint64 nonce)");
-        if (kind == ITEM_BURN) return keccak256("ItemBurn(uint32 item,uint64 amount,uint256 id,uint32 holder,address owner,uint8 signerSlot,uint64 nonce)");
-        if (kind == CHANGE_OWNER) return keccak256("ChangeOwner(uint32 account,address to,uint32 holder,address owner,uint8 signerSlot,uint64 nonce)");
-        if (kind == ITEM_WITHDRAW) return keccak256("ItemWithdraw(uint32 item,uint64 amount,address receiver,uint256 id,uint32 holder,address owner,uint8 signerSlot,uint64 nonce)");
-        if (kind == GRANT_KEY) return keccak256("GrantKey(uint32 account,uint8 slot,address key,uint64 expiry,uint8 scope,uint64 gameId,uint32 asset,uint128 budget,uint32 holder,address owner,uint8 signerSlot,uint64 nonce)");
-        if (kind == REVOKE_KEY) return keccak256("RevokeKey(uint32 account,uint8 slot,uint32 holder,address owner,uint8 signerSlot,uint64 nonce)");
-        if (kind == SESSION_OPEN) return keccak256("SessionOpen(uint32 balance,uint32 game,uint128 stake,uint8 players,uint32 moveSeconds,uint32 lifeSeconds,bytes setup,uint32 item,uint8 allowsItems,uint64 startBy,bytes guests,uint64 gameId,address rules,uint16 rakeBps,uint32 asset,uint256 id,uint32 holder,address owner,uint8 signerSlot,uint64 nonce)");
-        if (kind == SESSION_JOIN) return keccak256("SessionJoin(uint32 session,uint32 balance,uint32 item,uint64 validUntil,uint64 gameId,address rules,uint16 rakeBps,uint32 asset,uint128 stake,uint8 players,uint32 moveSeconds,uint32 lifeSeconds,uint256 opening,uint64 startBy,bytes guests,bytes setup,bytes items,uint256 id,uint32 holder,address owner,uint8 signerSlot,uint64 nonce)");
-        if (kind == SESSION_LEAVE) return keccak256("SessionLeave(uint32 session,uint32 balance,uint256 opening,uint32 holder,address owner,uint8 signerSlot,uint64 nonce)");
-        if (kind == ITEM_OFFER) return keccak256("ItemOffer(uint32 item,uint64 amount,uint32 receive,uint32 market,uint128 price,uint64 until,address buyer,uint256 id,uint32 asset,uint16 feeBps,uint32 holder,address owner,uint8 signerSlot,uint64 nonce)");
-        if (kind == ITEM_BUY) return keccak256("ItemBuy(uint32 item,uint32 into,uint64 amount,uint32 pay,uint128 price,uint64 validUntil,uint256 id,uint32 asset,address seller,uint32 holder,address owner,uint8 signerSlot,uint64 nonce)");
-        return keccak256("GiveSeat(uint32 session,uint8 player,uint8 slot,uint256 opening,uint32 holder,address owner,uint8 signerSlot,uint64 nonce)");
+        if (kind == TRANSFER)
+            return
+                keccak256(
+                    "Transfer(uint32 from,uint32 to,uint128 amount,address receiver,uint32 asset,uint32 holder,address owner,uint8 signerSlot,uint64 nonce)"
+                );
+        if (kind == SESSION_MOVE)
+            return
+                keccak256(
+                    "SessionMove(uint32 session,uint8 player,bytes move,uint64 gameId,address rules,uint16 rakeBps,uint32 asset,uint128 stake,uint8 players,uint32 moveSeconds,uint32 lifeSeconds,uint256 opening,uint32 holder,address owner,uint8 signerSlot,uint64 nonce)"
+                );
+        if (kind == TRANSFER_TO_NEW)
+            return
+                keccak256(
+                    "TransferToNew(uint32 from,address to,uint128 amount,uint32 asset,uint32 holder,address owner,uint8 signerSlot,uint64 nonce)"
+                );
+        if (kind == OPEN_BALANCE)
+            return
+                keccak256(
+                    "OpenBalance(uint32 account,uint32 asset,uint32 holder,address owner,uint8 signerSlot,uint64 nonce)"
+                );
+        if (kind == WITHDRAW)
+            return
+                keccak256(
+                    "Withdraw(uint32 from,uint128 amount,address receiver,uint128 fee,uint32 asset,uint32 holder,address owner,uint8 signerSlot,uint64 nonce)"
+                );
+        if (kind == ITEM_MINT)
+            return
+                keccak256(
+                    "ItemMint(uint32 allowance,uint32 to,uint64 amount,uint256 id,address receiver,uint32 holder,address owner,uint8 signerSlot,uint64 nonce)"
+                );
+        if (kind == ITEM_TRANSFER)
+            return
+                keccak256(
+                    "ItemTransfer(uint32 item,uint32 to,uint32 into,uint64 amount,uint256 id,address receiver,uint32 holder,address owner,uint8 signerSlot,uint64 nonce)"
+                );
+        if (kind == ITEM_BURN)
+            return
+                keccak256(
+                    "ItemBurn(uint32 item,uint64 amount,uint256 id,uint32 holder,address owner,uint8 signerSlot,uint64 nonce)"
+                );
+        if (kind == CHANGE_OWNER)
+            return
+                keccak256(
+                    "ChangeOwner(uint32 account,address to,uint32 holder,address owner,uint8 signerSlot,uint64 nonce)"
+                );
+        if (kind == ITEM_WITHDRAW)
+            return
+                keccak256(
+                    "ItemWithdraw(uint32 item,uint64 amount,address receiver,uint256 id,uint32 holder,address owner,uint8 signerSlot,uint64 nonce)"
+                );
+        if (kind == GRANT_KEY)
+            return
+                keccak256(
+                    "GrantKey(uint32 account,uint8 slot,address key,uint64 expiry,uint8 scope,uint64 gameId,uint32 asset,uint128 budget,uint32 holder,address owner,uint8 signerSlot,uint64 nonce)"
+                );
+        if (kind == REVOKE_KEY)
+            return
+                keccak256(
+                    "RevokeKey(uint32 account,uint8 slot,uint32 holder,address owner,uint8 signerSlot,uint64 nonce)"
+                );
+        if (kind == SESSION_OPEN)
+            return
+                keccak256(
+                    "SessionOpen(uint32 balance,uint32 game,uint128 stake,uint8 players,uint32 moveSeconds,uint32 lifeSeconds,bytes setup,uint32 item,uint8 allowsItems,uint64 startBy,bytes guests,uint64 gameId,address rules,uint16 rakeBps,uint32 asset,uint256 id,uint32 holder,address owner,uint8 signerSlot,uint64 nonce)"
+                );
+        if (kind == SESSION_JOIN)
+            return
+                keccak256(
+                    "SessionJoin(uint32 session,uint32 balance,uint32 item,uint64 validUntil,uint64 gameId,address rules,uint16 rakeBps,uint32 asset,uint128 stake,uint8 players,uint32 moveSeconds,uint32 lifeSeconds,uint256 opening,uint64 startBy,bytes guests,bytes setup,bytes items,uint256 id,uint32 holder,address owner,uint8 signerSlot,uint64 nonce)"
+                );
+        if (kind == SESSION_LEAVE)
+            return
+                keccak256(
+                    "SessionLeave(uint32 session,uint32 balance,uint256 opening,uint32 holder,address owner,uint8 signerSlot,uint64 nonce)"
+                );
+        if (kind == ITEM_OFFER)
+            return
+                keccak256(
+                    "ItemOffer(uint32 item,uint64 amount,uint32 receive,uint32 market,uint128 price,uint64 until,address buyer,uint256 id,uint32 asset,uint16 feeBps,uint32 holder,address owner,uint8 signerSlot,uint64 nonce)"
+                );
+        if (kind == ITEM_BUY)
+            return
+                keccak256(
+                    "ItemBuy(uint32 item,uint32 into,uint64 amount,uint32 pay,uint128 price,uint64 validUntil,uint256 id,uint32 asset,address seller,uint32 holder,address owner,uint8 signerSlot,uint64 nonce)"
+                );
+        return
+            keccak256(
+                "GiveSeat(uint32 session,uint8 player,uint8 slot,uint256 opening,uint32 holder,address owner,uint8 signerSlot,uint64 nonce)"
+            );
     }
 }

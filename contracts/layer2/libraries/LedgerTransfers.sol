@@ -65,14 +65,18 @@ library LedgerTransfers {
         bytes memory leaf = step.leaves.at(step.transaction.values[0]);
         uint256 kind = leaf.length == 0 ? 0 : leaf.get(LedgerLeaves.KIND);
         if (kind != LedgerLeaves.GAME && kind != LedgerLeaves.MARKET) return LedgerResult.WRONG_LEAF;
-        uint256 earned = kind == LedgerLeaves.GAME
-            ? leaf.get(LedgerLeaves.FEES)
-            : leaf.get(LedgerLeaves.ROYALTIES) + leaf.get(LedgerLeaves.MARKET_FEES);
+        uint256 earned =
+            kind == LedgerLeaves.GAME
+                ? leaf.get(LedgerLeaves.FEES)
+                : leaf.get(LedgerLeaves.ROYALTIES) + leaf.get(LedgerLeaves.MARKET_FEES);
         if (earned == 0) return LedgerResult.WRONG_AMOUNT;
         if (!step.leaves.hasRoom(1)) return LedgerResult.TREE_FULL;
 
         if (kind == LedgerLeaves.GAME) {
-            (uint64 gameId, uint32 asset) = (uint64(leaf.get(LedgerLeaves.GAME_ID)), uint32(leaf.get(LedgerLeaves.GAME_ASSET)));
+            (uint64 gameId, uint32 asset) = (
+                uint64(leaf.get(LedgerLeaves.GAME_ID)),
+                uint32(leaf.get(LedgerLeaves.GAME_ASSET))
+            );
             step.leaves.append(abi.encodePacked(uint8(LedgerLeaves.FEE_EXIT), gameId, asset, uint128(earned)));
             leaf.set(LedgerLeaves.FEES, 0);
         } else {
@@ -90,7 +94,11 @@ library LedgerTransfers {
     }
 
     /// @dev The exit of a withdrawal with the fields `v`, before it uses up its nonce.
-    function _exitOf(Leaves memory leaves, bytes memory from, uint256[11] memory v) private pure returns (bytes memory) {
+    function _exitOf(
+        Leaves memory leaves,
+        bytes memory from,
+        uint256[11] memory v
+    ) private pure returns (bytes memory) {
         uint256 holder = from.get(LedgerLeaves.HOLDER);
         bytes memory account = leaves.at(holder);
         bytes memory head = abi.encodePacked(

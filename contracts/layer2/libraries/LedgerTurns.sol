@@ -34,7 +34,12 @@ library LedgerTurns {
         if (_hasEnded(session) || isHalted(step)) return LedgerResult.WRONG_TIME;
         uint256 nonce = step.authorizeAt(session, player);
         if (nonce == 0) return LedgerResult.NOT_AUTHORIZED;
-        (bool ok, bytes memory next) = GameCall.play(_rules(step, session), session.stateOf(), player, step.transaction.data);
+        (bool ok, bytes memory next) = GameCall.play(
+            _rules(step, session),
+            session.stateOf(),
+            player,
+            step.transaction.data
+        );
         if (!ok) return LedgerResult.RULES_REFUSED;
 
         session.set(LedgerLeaves.ofSeat(player, LedgerLeaves.SEAT_NONCE), nonce);
@@ -123,7 +128,10 @@ library LedgerTurns {
     /// @dev Gives the turn again, for twice its delay if that is longer: the outage may not be over.
     function _extend(bytes memory session, uint256 time) private pure {
         uint256 twice = 2 * Math.saturatingSub(time, session.get(LedgerLeaves.DEADLINE));
-        uint256 longer = Math.saturatingSub(Math.min(twice, MAX_EXTENSION_SECONDS), session.get(LedgerLeaves.MOVE_SECONDS));
+        uint256 longer = Math.saturatingSub(
+            Math.min(twice, MAX_EXTENSION_SECONDS),
+            session.get(LedgerLeaves.MOVE_SECONDS)
+        );
         _beginTurn(session, time + longer, 0);
         session.set(LedgerLeaves.EXTENSIONS, session.get(LedgerLeaves.EXTENSIONS) + 1);
     }

@@ -4,7 +4,8 @@ import { segmentOf } from "../../support/layer2/ledger";
 import {
   DAY,
   IDLE,
-  Layer2, PARAMS,
+  Layer2,
+  PARAMS,
   claimOn,
   commit,
   deployRollup,
@@ -60,7 +61,9 @@ describe("a rollup before its first batch", () => {
     const { rollup, beginning } = fixture;
     await rollBackFirst(fixture, (layer2) => layer2.deposit(0, 5n));
     const at = (await rollup.entryOf(0)).queuedAt + PARAMS.openSeconds + PARAMS.challengeSeconds;
-    await expect(rollup.freeze(beginning, beginning)).to.be.revertedWithCustomError(rollup, "FreezeTooEarly").withArgs(at);
+    await expect(rollup.freeze(beginning, beginning))
+      .to.be.revertedWithCustomError(rollup, "FreezeTooEarly")
+      .withArgs(at);
     await time.increaseTo(at);
     await expect(rollup.freeze(beginning, beginning)).to.emit(rollup, "RollupFrozen");
   });

@@ -85,12 +85,19 @@ export function zeros(kind: TransactionKind): LeafContext {
 
 /** The account that must sign a transaction in `seen`; zeros if there is none. */
 export function signerAccountIn(seen: Seen, transaction: Transaction, nonce: bigint): SignerAccount {
-  const { holder = 0, owner = NO_ADDRESS } = signingOf({ leaf: (index) => seen.committedLeaf(index) }, transaction) ?? {};
+  const { holder = 0, owner = NO_ADDRESS } =
+    signingOf({ leaf: (index) => seen.committedLeaf(index) }, transaction) ?? {};
   return { holder, owner, nonce };
 }
 
 /** Kinds that no key may sign. */
-export const OWNERS_KINDS: readonly TransactionKind[] = ["Withdraw", "ItemWithdraw", "ChangeOwner", "GrantKey", "GiveSeat"];
+export const OWNERS_KINDS: readonly TransactionKind[] = [
+  "Withdraw",
+  "ItemWithdraw",
+  "ChangeOwner",
+  "GrantKey",
+  "GiveSeat",
+];
 
 /** A Unix second that no test reaches. */
 export const NEVER = 1n << 40n;

@@ -32,7 +32,9 @@ describe("reservations", () => {
 
   it("count a slow table as one with turns of four minutes, so that its moves cannot all come at once", () => {
     const applicant = { source: "one", isSponsored: false, stakes: [] };
-    const loads = [60, 240, 77_760].map((moveSeconds) => reservations.offer({ ...TABLE, moveSeconds }, applicant)?.load);
+    const loads = [60, 240, 77_760].map(
+      (moveSeconds) => reservations.offer({ ...TABLE, moveSeconds }, applicant)?.load,
+    );
     expect(loads).to.deep.equal([2_500, 625, 625]);
   });
 
