@@ -32,7 +32,7 @@ export function lockboxRolesOf({ admin, pauser, linker }: Actors): LockboxRolesS
 }
 
 /** Deploys a lockbox and its counterpart for a token, and approves the lockbox for alice and bob. */
-export async function deployBridge<Token extends BaseContract>(token: Token): Promise<Bridge<Token>> {
+async function deployBridge<Token extends BaseContract>(token: Token): Promise<Bridge<Token>> {
   const of = await actors();
   const homeGateway = await ethers.deployContract("GatewayMock", [HOME], of.admin);
   const remoteGateway = await ethers.deployContract("GatewayMock", [REMOTE], of.admin);

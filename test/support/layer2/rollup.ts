@@ -149,7 +149,7 @@ export async function launched<Fixture extends RollupFixture>(fixture: Fixture):
 }
 
 /** A rollup with two players' deposits in batch 2: Alice's balance is leaf 2, Bob's is leaf 4. */
-export async function deployPlayed() {
+async function deployPlayed() {
   const fixture = await deployRollup();
   const layer2 = new Layer2(fixture);
   await layer2.deposit(0, 1_000n);

@@ -16,7 +16,7 @@ const hex = z
   .refine((value) => isHexString(value) && value.length % 2 === 0, "give bytes as hex, 0x-prefixed")
   .transform((value) => getBytes(value));
 
-export const addressBytes = z
+const addressBytes = z
   .string()
   .refine((value) => isHexString(value, 20), "give a 20-byte address, 0x-prefixed")
   .transform((value) => getBytes(value.toLowerCase()));
