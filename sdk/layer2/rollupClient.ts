@@ -1,6 +1,7 @@
 import { ZeroAddress, keccak256, type Provider, type Signer, type TransactionReceipt } from "ethers";
 import { TOKEN_TRANSFER_ERRORS } from "../../protocol/token/tokenErrors";
 import { forcedBytes, needsContext } from "../../protocol/layer2/transactions/entries";
+import { PRICE_MARGIN } from "../../protocol/layer2/entryPrice";
 import {
   TRANSACTIONS,
   contextHashOf,
@@ -17,9 +18,6 @@ import { hashing } from "./ledgerDomain";
 
 /** Asset numbers on layer 2. */
 export const ASSET = { BNB: 0, COS: 1 } as const;
-
-/** Multiple of an entry's price that is sent: the price may rise meanwhile, and an overpayment returns. */
-export const PRICE_MARGIN = 2n;
 
 /**
  * Client of layer 2's contracts on layer 1: deposits, forced transactions and payouts. The given signer pays for each

@@ -25,7 +25,7 @@ const NETWORK: ReadyNetwork = {
 /** Rules of a game that accepts every move. */
 const rules = (): RulesAnswer => ({ state: new Uint8Array(3) });
 
-/** What the site and layer 1 answer. */
+/** Answers of the site and of layer 1. */
 interface Script {
   lobby?: readonly number[];
   /** True if the sequencer executes each transaction, says that it was refused, and hides the seat. */

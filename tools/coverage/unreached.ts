@@ -48,13 +48,6 @@ export const UNREACHED: readonly ExplainedGap[] = [
     reason: `${LOCAL_CHAIN}: a test deploys it on an anvil with another number`,
   },
   {
-    source: "layer2/libraries/LedgerExecutor.sol",
-    function: "_executeTransactions",
-    text: "return count;",
-    reason:
-      "behind a loop that has no end but its returns: without it the compiler warns that nothing might be returned",
-  },
-  {
     source: "layer2/libraries/LedgerTree.sol",
     function: "_node",
     text: "if (left | right == 0) return 0;",

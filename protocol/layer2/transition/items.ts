@@ -4,7 +4,6 @@ import { RESULT, type Result } from "./result";
 import { SCOPE, type TransactionOf } from "../transactions/transactions";
 import { BPS, credit, plus, spend } from "./transfers";
 import { hasCapacity, leafOf, type LedgerView } from "../ledger/ledgerView";
-import { itemOf } from "../../game/assetId";
 
 const ITEM_LIMIT = 1n << 64n;
 const ITEMS = { scope: SCOPE.Items };
@@ -75,7 +74,9 @@ export function offerItem(step: Step, transaction: TransactionOf<"ItemOffer">): 
   const receiving = leafOf(view, receive, "Balance");
   const market = leafOf(view, transaction.market, "Market");
   if (item === undefined || receiving?.account !== item.account) return RESULT.WrongLeaf;
-  if (market?.id !== itemOf(item.id) || market.asset !== receiving.asset) return RESULT.WrongLeaf;
+  // A market names the item without a piece's serial.
+  if (market?.id !== item.id - BigInt.asUintN(128, item.id) || market.asset !== receiving.asset)
+    return RESULT.WrongLeaf;
   if (amount > item.amount || (amount !== 0n && price === 0n)) return RESULT.WrongAmount;
   const result = authorize(step, item.account, ITEMS);
   if (result !== RESULT.Applied) return result;

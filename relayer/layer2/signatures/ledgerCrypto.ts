@@ -1,9 +1,9 @@
 import { createRequire } from "node:module";
 import { secp256k1 as noble } from "@noble/curves/secp256k1.js";
 import type { LedgerCrypto } from "../../../protocol/layer2/crypto";
+import { SIGNATURE_BYTES } from "../../../protocol/layer2/transactions/transactions";
 import { createKeccak256 } from "../../../sdk/rules/engine/keccak256";
 
-const SIGNATURE_BYTES = 64;
 const DIGEST_BYTES = 32;
 const KEY_BYTES = 65;
 /** Half of the curve's order; a larger `s` is high. */

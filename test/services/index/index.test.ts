@@ -284,6 +284,7 @@ describe("The index", () => {
       ["rollup", "addresses"],
       ["2", "batches,messages,leaves"],
       ["https://play.example/table/6-x1", "tables"],
+      ["https://play.example/table/2-x1", ""],
       [ZeroHash, ""],
       ["' or 1=1 --\0", ""],
       ["9".repeat(78), ""],

@@ -236,7 +236,7 @@ class Maker {
       const move = nonZero(this.random, SETUP_BYTES);
       return { session: this.session(RUNNING, "state").index, player: PLAYERS - 1, move };
     },
-    SessionTimeout: () => ({ session: this.session(RUNNING, "undecided", TIME - 1_000n).index }),
+    SessionTimeout: () => ({ session: this.session(RUNNING, "undecided", TIME - 2_000n).index }),
     SessionSettle: () => ({ session: this.session(RUNNING, "outcome").index }),
     CollectFees: () => ({ leaf: this.market() }),
     ItemOffer: () => {

@@ -2,6 +2,7 @@ import { ZeroAddress, keccak256 } from "ethers";
 import { COS_TOKEN } from "../../../protocol/abi/cosToken";
 import { ROLLUP } from "../../../protocol/abi/rollup";
 import { ROLLUP_VAULT } from "../../../protocol/abi/rollupVault";
+import { PRICE_MARGIN } from "../../../protocol/layer2/entryPrice";
 import { SdkError } from "../../../sdk/errors";
 import { exitBytes } from "../../../sdk/layer2/exit";
 import type { LeafNamed, LedgerHolder, SequencerApi } from "../../../sdk/layer2/sequencerApi";
@@ -26,8 +27,6 @@ export const sequencerOf = (site: Site): SequencerApi => apiOf(site.server);
 
 /** Most accounts that are read beside the sequencer's short list; strangers can open any number. */
 const FURTHER_ACCOUNTS = 32;
-/** Multiple of a deposit's price that is sent: the price may rise meanwhile, and an overpayment returns. */
-const PRICE_MARGIN = 2n;
 
 /** Returns an owner's accounts: those with a session key, the richest in each asset, then the oldest. */
 export async function findAccounts(site: Site, owner: string): Promise<Found<LedgerHolder>> {

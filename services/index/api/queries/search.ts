@@ -9,8 +9,10 @@ const MOST_MATCHES = 25;
 /** Finds all that a text may mean: an address, a hash, a number, or the name of a token or contract. */
 export async function search(index: Index, given: string): Promise<Match[]> {
   const { store, chains } = index;
+  const text = given.toLowerCase();
   // The link of a table has its leaf and a suffix.
-  const text = given.toLowerCase().replace(/^(?:.*\/table\/)?(\d+)-\w+$/, "$1");
+  const [, table] = /^(?:.*\/table\/)?(\d+)-\w+$/.exec(text) ?? [];
+  if (table !== undefined) return (await search(index, table)).filter(({ kind }) => kind === "tables");
   if (/^0x[0-9a-f]{40}$/.test(text)) return [{ kind: "addresses", id: text, label: "Address" }];
   const found: Match[] = [];
   const nameOf = (id: number): string =>

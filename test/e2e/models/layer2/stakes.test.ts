@@ -167,7 +167,7 @@ class World {
     });
   }
 
-  /** What the opponent, the stranger and the thief of a key would like to have executed now. */
+  /** Transactions that the opponent, the stranger and the thief of a key would like to have executed now. */
   attacks(): readonly SignedTransaction[] {
     const found = this.chance(3) ? [this.random.pick(this.signatures), this.theft()] : [];
     for (const [session, leaf] of this.sessions) {

@@ -38,11 +38,11 @@ describe("quotas", () => {
   const paidBy = (count: number, payer: () => Payer, isApplied = true): Record<string, number> =>
     tally(Array.from({ length: count }, () => pay(payer(), isApplied)));
 
-  it("are free up to 2 % of the clock for a signer, 20 % for an address, and half for all", () => {
+  it("are free up to 2 % of the clock for a signer, 25 % for an address, and half for all", () => {
     const one = stranger();
     expect(paidBy(30, () => one)).to.deep.equal({ free: 20, nobody: 10 });
-    expect(paidBy(300, () => stranger({ source: "one place" }))).to.deep.equal({ free: 200, nobody: 100 });
-    expect(paidBy(300, stranger)).to.deep.equal({ free: 280, nobody: 20 });
+    expect(paidBy(300, () => stranger({ source: "one place" }))).to.deep.equal({ free: 250, nobody: 50 });
+    expect(paidBy(300, stranger)).to.deep.equal({ free: 230, nobody: 70 });
     time = 1_000;
     expect(paidBy(30, () => one)).to.deep.equal({ free: 2, nobody: 28 });
     expect(paidBy(300, stranger)).to.deep.equal({ free: 48, nobody: 252 });
