@@ -2,10 +2,10 @@ import { task } from "hardhat/config";
 import { openSession } from "../session";
 import { TaskError } from "../taskError";
 import { withCommonParams } from "../taskParams";
-import { closeGame } from "../layer2/closeGame";
-import { openLayer2, sequencerUrl, withSequencer, type SequencerArgs } from "../layer2/layer2";
+import { closeGame } from "./closeGame";
+import { openLayer2, sequencerUrl, withSequencer, type SequencerArgs } from "./layer2";
 import { submit } from "../transactions/submit";
-import { openGames, parseNumber } from "./openGames";
+import { openGames, parseNumber } from "../game/openGames";
 
 withSequencer(withCommonParams(task("game:retire", "Retires a game for good, and closes it on layer 2")))
   .addParam("game", "Number of the game")
