@@ -31,6 +31,7 @@ export const BSC_TESTNET_RULES: EndpointRules = {
   blobInterval: 5,
   epochLength: 1_000,
   turnLength: 16,
+  lateEvery: 20,
   keptStates: 128,
   servesLogs: true,
   obeys: false,

@@ -10,6 +10,8 @@ export interface EpochRules {
   readonly epochLength: number;
   /** Consecutive blocks per validator. */
   readonly turnLength: number;
+  /** The votes for every so many blocks come three, two and one header later by turns (BEP-590); all others, one. */
+  readonly lateEvery: number;
 }
 
 /** A block in BSC's form: the node's header with votes, and the resulting hashes. */
@@ -28,6 +30,17 @@ export interface VotedBlock extends Checkpoint {
   readonly justified: Checkpoint;
   /** Number of the last block made final by these votes. */
   readonly proven: number;
+  /** Votes for this block or an ancestor that no header carries yet. Those for blocks behind it are lost. */
+  readonly pending: PendingVotes | undefined;
+}
+
+interface PendingVotes {
+  readonly rlp: string;
+  readonly target: Checkpoint;
+  /** Number of the header that will carry them. */
+  readonly due: number;
+  /** Number of the last block that is final with them. */
+  readonly proven: number;
 }
 
 interface VoterSet {
@@ -44,6 +57,8 @@ const VANITY = concat([toUtf8Bytes("test validators"), new Uint8Array(17)]);
 const SEAL_REST = new Uint8Array(33);
 const BLOCK_MS = 450;
 const LAST_MS = 999;
+/** Number of its ancestors whose votes a header may carry. */
+const LATEST_VOTES = 3;
 
 const knownValidators = new Map<string, readonly TestValidator[]>();
 
@@ -60,11 +75,11 @@ export function voteOn(header: RpcHeader, parent: VotedBlock | undefined, rules:
   const timestamp = Number(header.timestamp);
   const isEpoch = number % rules.epochLength === 0;
   const sets = isEpoch ? [...(parent?.sets.slice(-1) ?? []), nextSet(header, parent, rules)] : (parent?.sets ?? []);
-  const votes = parent === undefined ? undefined : votesFor(parent);
+  const votes = parent?.pending?.due === number ? parent.pending : undefined;
   const extraData = concat([
     VANITY,
     isEpoch ? announcementOf(sets.at(-1)?.validators ?? [], rules.turnLength) : "0x",
-    votes ?? "0x",
+    votes?.rlp ?? "0x",
     String(header.hash),
     SEAL_REST,
   ]);
@@ -74,7 +89,7 @@ export function voteOn(header: RpcHeader, parent: VotedBlock | undefined, rules:
     mixHash: toBeHex(millisecondsAfter(parent, timestamp), 32),
   };
   const hash = headerHash({ ...header, ...shown });
-  return {
+  const block = {
     ...shown,
     number,
     hash,
@@ -82,37 +97,34 @@ export function voteOn(header: RpcHeader, parent: VotedBlock | undefined, rules:
     baseFee: BigInt(String(header.baseFeePerGas ?? 0)),
     sets,
     silent: rosterOf(String(header.miner)).silent,
-    justified: votes === undefined ? (parent?.justified ?? { number, hash }) : (parent as Checkpoint),
-    proven: parent === undefined ? 0 : finalBehind(parent),
+    justified: votes?.target ?? parent?.justified ?? { number, hash },
+    proven: votes?.proven ?? parent?.proven ?? 0,
   };
+  return { ...block, pending: (votes === undefined ? parent?.pending : undefined) ?? votesFor(block, rules) };
 }
 
 /**
  * Returns the number of the final block while `latest` is the newest: validators have voted, though no header shows it
  * yet.
  */
-export function finalBehind(latest: VotedBlock): number {
-  const { number, justified, proven } = latest;
-  return votersFor(latest) !== undefined && justified.number === number - 1 ? justified.number : proven;
+export function finalBehind({ number, pending, proven }: VotedBlock): number {
+  return pending?.target.number === number && pending.due === number + 1 ? pending.proven : proven;
 }
 
-/**
- * Returns the validators that vote for a block; undefined if fewer than two thirds do, since headers carry no such
- * votes.
- */
-function votersFor({ number, sets, silent }: VotedBlock): readonly TestValidator[] | undefined {
+/** Returns the votes for a block; undefined if fewer than two thirds vote, since headers carry no such votes. */
+function votesFor(block: Omit<VotedBlock, "pending">, { lateEvery }: EpochRules): PendingVotes | undefined {
+  const { number, hash, sets, silent, justified: source } = block;
   const { validators } = sets.findLast(({ from }) => from <= number) as VoterSet;
   const voters = validators.slice(silent);
-  return number > 0 && 3 * voters.length >= 2 * validators.length ? voters : undefined;
-}
-
-function votesFor(target: VotedBlock): string | undefined {
-  const voters = votersFor(target);
-  if (voters === undefined) return undefined;
-  const { justified: source, silent } = target;
-  const data = [toBeArray(source.number), source.hash, toBeArray(target.number), target.hash];
+  if (number === 0 || 3 * voters.length < 2 * validators.length) return undefined;
+  const data = [toBeArray(source.number), source.hash, toBeArray(number), hash];
   const bits = ((1n << BigInt(voters.length)) - 1n) << BigInt(silent);
-  return encodeRlp([toBeArray(bits), aggregateSignature(voters, getBytes(keccak256(encodeRlp(data)))), data, "0x"]);
+  return {
+    rlp: encodeRlp([toBeArray(bits), aggregateSignature(voters, getBytes(keccak256(encodeRlp(data)))), data, "0x"]),
+    target: { number, hash },
+    due: number + (number % lateEvery === 0 ? LATEST_VOTES - ((number / lateEvery - 1) % LATEST_VOTES) : 1),
+    proven: source.number === number - 1 ? source.number : block.proven,
+  };
 }
 
 function nextSet({ number, miner }: RpcHeader, parent: VotedBlock | undefined, { turnLength }: EpochRules): VoterSet {

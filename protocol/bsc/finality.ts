@@ -2,7 +2,7 @@ import { getBytes } from "ethers";
 import { hashesTo, type RpcHeader } from "../proofs/blockHeader";
 import type { BlsKeys, ParseBlsKeys } from "./blsKeys";
 import { parseExtraData, type Announcement, type Checkpoint, type Votes } from "./extraData";
-import { FinalityError } from "./finalityError";
+import { FinalityError, provesNothing } from "./finalityError";
 
 export interface BscRules {
   /** Blocks between two announcements of validators. */
@@ -16,6 +16,8 @@ export const BSC_RULES: BscRules = { epochLength: 1_000, voteInterval: 1 };
 
 /** Followed validator sets that are kept: more than five days of them. */
 const KEPT_SETS = 1_024;
+/** Longest run of headers that prove nothing; longer than the time until a newly announced set votes. */
+const LONGEST_GAP = 256;
 
 /** First block that the set announced in block `epoch` votes for; `size` is the size of the set before it. */
 export function firstTarget(epoch: number, size: number, turnLength: number): number {
@@ -84,15 +86,17 @@ export class BscFinality {
    * @throws FinalityError
    */
   finalBy(carrier: RpcHeader): Checkpoint {
-    const number = numberOf(carrier);
-    const { votes } = parseExtraData(carrier, this.isEpoch(number));
-    if (votes === undefined) throw new FinalityError("NO_VOTES", `block ${number} carries no votes`);
-    const { source, target } = votes;
-    if (target.number !== source.number + this.rules.voteInterval) {
-      throw new FinalityError("NOT_ADJACENT", `votes from ${source.number} to ${target.number} make no block final`);
-    }
+    const votes = this.votesIn(carrier);
     this.verify(votes);
-    return source;
+    return votes.source;
+  }
+
+  /**
+   * Returns the number of the block that {@link finalBy} would return, unverified: the sets up to it must be followed.
+   * @throws FinalityError
+   */
+  claimedBy(carrier: RpcHeader): number {
+    return this.votesIn(carrier).source.number;
   }
 
   /**
@@ -103,6 +107,9 @@ export class BscFinality {
    */
   prove(header: RpcHeader, carrier: RpcHeader, descendants: readonly RpcHeader[] = []): string {
     const final = this.finalBy(carrier);
+    if (final.number < numberOf(header)) {
+      throw new FinalityError("EARLIER_BLOCK", `the votes in block ${numberOf(carrier)} end at block ${final.number}`);
+    }
     const chain = [header, ...descendants.filter((descendant) => numberOf(descendant) <= final.number)];
     // Each header must be the parent that the next one names; the last one is named by the votes.
     const hashes = [...chain.slice(1).map(({ parentHash }) => String(parentHash)), final.hash] as const;
@@ -138,6 +145,17 @@ export class BscFinality {
     return number % this.rules.epochLength === 0;
   }
 
+  private votesIn(carrier: RpcHeader): Votes {
+    const number = numberOf(carrier);
+    const { votes } = parseExtraData(carrier, this.isEpoch(number));
+    if (votes === undefined) throw new FinalityError("NO_VOTES", `block ${number} carries no votes`);
+    const { source, target } = votes;
+    if (target.number !== source.number + this.rules.voteInterval) {
+      throw new FinalityError("NOT_ADJACENT", `votes from ${source.number} to ${target.number} make no block final`);
+    }
+    return votes;
+  }
+
   private announcementIn(header: RpcHeader): Announcement {
     const number = numberOf(header);
     if (!this.isEpoch(number)) throw notAnEpoch(number);
@@ -171,6 +189,31 @@ export class BscFinality {
     if (!keys.verify(voters, getBytes(digest), signature)) {
       throw new FinalityError("SIGNATURE_INVALID", `the votes for block ${target.number} are not of these validators`);
     }
+  }
+}
+
+/**
+ * Proves a header by the first votes that make it final, and returns its hash. They usually stand two blocks later; but
+ * a header may carry none, or those for any of its last three ancestors (BEP-590).
+ * @param shown The header, and the one two blocks later.
+ * @param prove {@link BscFinality.prove} or {@link BscFinality.follow}.
+ * @throws FinalityError
+ */
+export async function byLaterVotes(
+  [header, usual]: readonly [RpcHeader, RpcHeader],
+  headerAt: (number: number) => Promise<RpcHeader>,
+  prove: BscFinality["prove"],
+): Promise<string> {
+  const later: RpcHeader[] = [];
+  for (let carrier = usual; ;) {
+    try {
+      return prove(header, carrier, later);
+    } catch (error) {
+      if (!provesNothing(error) || later.length > LONGEST_GAP) throw error;
+    }
+    if (later.length === 0) later.push(await headerAt(numberOf(header) + 1));
+    later.push(carrier);
+    carrier = await headerAt(numberOf(header) + later.length + 1);
   }
 }
 

@@ -2,6 +2,7 @@ export type FinalityErrorCode =
   | "MALFORMED"
   | "NO_VOTES"
   | "NOT_ADJACENT"
+  | "EARLIER_BLOCK"
   | "SET_UNKNOWN"
   | "TOO_FEW_VOTES"
   | "SIGNATURE_INVALID"
@@ -18,4 +19,9 @@ export class FinalityError extends Error {
     super(message, options);
     this.name = "FinalityError";
   }
+}
+
+/** True if an honest header can cause this error: its votes are missing or late, and a later header may prove more. */
+export function provesNothing(error: unknown): boolean {
+  return error instanceof FinalityError && ["NO_VOTES", "NOT_ADJACENT", "EARLIER_BLOCK"].includes(error.code);
 }

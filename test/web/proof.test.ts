@@ -155,7 +155,9 @@ describe("Proofs in the browser", () => {
     eth_getBlockByNumber(answer, chainId) {
       const { extraData, number } = answer.result as { extraData: string; number: string };
       if (chainId !== 31_337 || Number(number) % EPOCH_LENGTH === 0) return;
-      const [, ...rest] = decodeRlp(dataSlice(extraData, 32, -65));
+      const votes = dataSlice(extraData, 32, -65);
+      if (votes === "0x") return;
+      const [, ...rest] = decodeRlp(votes);
       answer.result = {
         ...answer.result,
         extraData: concat([dataSlice(extraData, 0, 32), encodeRlp([bits, ...rest]), dataSlice(extraData, -65)]),

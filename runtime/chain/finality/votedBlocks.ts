@@ -1,8 +1,8 @@
 import { keccak256 } from "ethers";
 import { LRUCache } from "lru-cache";
 import type { RpcHeader } from "../../../protocol/proofs/blockHeader";
-import { BSC_RULES, BscFinality } from "../../../protocol/bsc/finality";
-import { FinalityError } from "../../../protocol/bsc/finalityError";
+import { BSC_RULES, BscFinality, byLaterVotes } from "../../../protocol/bsc/finality";
+import { FinalityError, provesNothing } from "../../../protocol/bsc/finalityError";
 import type { Checkpoint } from "../../../protocol/bsc/extraData";
 import { RelayerError } from "../../errors";
 import type { Clock } from "../../ports";
@@ -44,14 +44,14 @@ export interface VotesOptions {
 export const TRUST_SECONDS = 5 * 86_400;
 /** Epochs whose headers are requested concurrently while catching up. */
 const EPOCHS_AT_ONCE = 16;
-/** Longest run of headers without votes; longer than the time until a newly announced set votes. */
-const LONGEST_GAP = 256n;
+/** Headers in which a start looks for votes: more than the turn of a validator that leaves them out. */
+const LOOK_BACK = 20n;
 const COMPARE =
   "compare a new one at two independent places (relayer doctor says which), and give its hash as votes.trustedBlock";
 /** Cached verified votes: several endpoints return the same ones. */
 const KEPT_VOTES = 64;
-/** Error codes of honest headers that prove nothing, for lack of votes. */
-const PROVES_NOTHING: ReadonlySet<string> = new Set(["NO_VOTES", "NOT_ADJACENT"]);
+
+type Shown = readonly [header: RpcHeader, twoLater: RpcHeader];
 
 /**
  * The light client of BSC: final blocks, proven by the votes of two thirds of its validators. Endpoints can withhold
@@ -101,7 +101,9 @@ export class VotedBlocks implements FinalBlocks {
     try {
       const header = await pool.first(async (endpoint, abort) => {
         const finality = await this.finality(endpoint, abort);
-        return this.provenBy(endpoint, abort, number, (...proof) => finality.prove(...proof));
+        return provenBy(endpoint, await shownAt(endpoint, number, abort), abort, (...proof) =>
+          finality.prove(...proof),
+        );
       }, signal);
       this.blocks.set(number, header);
       return header;
@@ -124,7 +126,11 @@ export class VotedBlocks implements FinalBlocks {
   private async askHead(endpoint: Endpoint): Promise<void> {
     const { signal } = new AbortController();
     const carrier = await headerOf(endpoint, "latest", signal);
-    const final = await this.finalBy(endpoint, carrier, signal);
+    const latest = quantity(carrier.number, "block number");
+    let final = await this.finalBy(endpoint, carrier, signal);
+    for (let back = 1n; (final ?? this.last) === undefined && back <= LOOK_BACK && back < latest; back++) {
+      final = await this.finalBy(endpoint, await headerOf(endpoint, latest - back, signal), signal);
+    }
     if (final === undefined || BigInt(final.number) < (this.last?.number ?? 0n)) return;
     if (final.hash === this.last?.hash) return;
     const header = endpointHeader(endpoint, await endpoint.ask("eth_getBlockByHash", [final.hash, false], signal));
@@ -143,36 +149,35 @@ export class VotedBlocks implements FinalBlocks {
     const key = `${String(carrier.number)} ${keccak256(String(carrier.extraData))}`;
     const known = this.votes.get(key);
     if (known !== undefined) return known;
-    const finality = await this.finality(endpoint, signal, quantity(carrier.number, "block number"));
+    const finality = await this.finality(endpoint, signal);
     try {
+      await this.finality(endpoint, signal, BigInt(finality.claimedBy(carrier)));
       const final = finality.finalBy(carrier);
       this.votes.set(key, final);
       return final;
     } catch (error) {
-      if (error instanceof FinalityError && PROVES_NOTHING.has(error.code)) return undefined;
+      if (provesNothing(error)) return undefined;
       throw unproven(endpoint, error);
     }
   }
 
-  /** Follows the validator sets up to block `to`. Headers may come from any endpoint: each is proven. */
+  /** Follows the validator sets up to the final block `to`. Headers may come from any endpoint: each is proven. */
   private async finality(endpoint: Endpoint, signal: AbortSignal, to = 0n): Promise<BscFinality> {
     const begun = this.followed ?? (await this.begin(endpoint, signal));
     const finality = (this.followed ??= begun);
     for (;;) {
       // Check before each use: members of an old set may have left meanwhile.
       this.refuseExpired();
-      if (BigInt(finality.nextEpoch) + 2n > to) return finality;
+      if (BigInt(finality.nextEpoch) > to) return finality;
       const { epochLength = BSC_RULES.epochLength } = this.options;
       const ahead = Array.from({ length: EPOCHS_AT_ONCE }, (_, index) =>
         BigInt(finality.nextEpoch + index * epochLength),
       );
-      const reached = ahead.filter((epoch) => epoch + 2n <= to);
+      const reached = ahead.filter((epoch) => epoch <= to);
       // Requested concurrently, verified in order.
-      const shown = reached.map((epoch) => [headerOf(endpoint, epoch, signal), headerOf(endpoint, epoch + 2n, signal)]);
-      await Promise.all(shown.flat());
+      const shown = await Promise.all(reached.map((epoch) => shownAt(endpoint, epoch, signal)));
       for (const [index, epoch] of reached.entries()) {
-        const headers = await Promise.all(shown[index] as readonly Promise<RpcHeader>[]);
-        await this.follow(finality, endpoint, epoch, headers, signal);
+        await this.follow(finality, endpoint, epoch, shown[index] as Shown, signal);
       }
     }
   }
@@ -181,17 +186,13 @@ export class VotedBlocks implements FinalBlocks {
     finality: BscFinality,
     endpoint: Endpoint,
     epoch: bigint,
-    shown: readonly RpcHeader[],
+    shown: Shown,
     signal: AbortSignal,
   ): Promise<void> {
     // Another endpoint's headers may have been faster.
     if (BigInt(finality.nextEpoch) !== epoch) return;
-    const header = await this.provenBy(
-      endpoint,
-      signal,
-      epoch,
-      (...proof) => (BigInt(finality.nextEpoch) === epoch ? finality.follow(...proof) : finality.prove(...proof)),
-      shown,
+    const header = await provenBy(endpoint, shown, signal, (...proof) =>
+      BigInt(finality.nextEpoch) === epoch ? finality.follow(...proof) : finality.prove(...proof),
     ).catch((error: unknown) => {
       throw isUnknownSet(error) ? brokenOff(epoch) : error;
     });
@@ -201,29 +202,6 @@ export class VotedBlocks implements FinalBlocks {
     // Save the previous epoch: a new set votes only some turns after its announcement.
     const { memory, trustedBlock } = this.options;
     await memory.save({ trustedBlock, number: before.number, hash: before.hash });
-  }
-
-  /** Proves a header with the votes of a later one: two blocks later, or further on if votes are missing. */
-  private async provenBy(
-    endpoint: Endpoint,
-    signal: AbortSignal,
-    number: bigint,
-    prove: (header: RpcHeader, carrier: RpcHeader, descendants: readonly RpcHeader[]) => string,
-    [shown, votes]: readonly RpcHeader[] = [],
-  ): Promise<VerifiedHeader> {
-    const header = shown ?? (await headerOf(endpoint, number, signal));
-    const descendants: RpcHeader[] = [];
-    let carrier = votes ?? (await headerOf(endpoint, number + 2n, signal));
-    for (let next = number + 3n; ; next++) {
-      try {
-        return verifyHeader({ ...header, hash: prove(header, carrier, descendants) });
-      } catch (error) {
-        const waits = error instanceof FinalityError && PROVES_NOTHING.has(error.code);
-        if (!waits || next > number + LONGEST_GAP) throw unproven(endpoint, error);
-      }
-      descendants.push(await headerOf(endpoint, next - 2n, signal));
-      carrier = await headerOf(endpoint, next, signal);
-    }
   }
 
   /** Starts from the last followed epoch, or from the block that the operator trusted. */
@@ -259,7 +237,29 @@ export class VotedBlocks implements FinalBlocks {
 async function headerOf(endpoint: Endpoint, at: bigint | "latest", signal: AbortSignal): Promise<RpcHeader> {
   const answer = await endpoint.ask("eth_getBlockByNumber", [at === "latest" ? at : toQuantity(at), false], signal);
   if (answer === null) throw new Error(`it has no block ${at}`);
-  return fields(answer, "block header");
+  const header = fields(answer, "block header");
+  // Votes prove that a header is final, not that it is the one that was asked for.
+  if (at !== "latest" && quantity(header.number, "block number") !== at) throw new Error(`its block ${at} is another`);
+  return header;
+}
+
+function shownAt(endpoint: Endpoint, number: bigint, signal: AbortSignal): Promise<Shown> {
+  return Promise.all([headerOf(endpoint, number, signal), headerOf(endpoint, number + 2n, signal)]);
+}
+
+/** Proves a header with the votes of later ones of the same endpoint. */
+async function provenBy(
+  endpoint: Endpoint,
+  shown: Shown,
+  signal: AbortSignal,
+  prove: BscFinality["prove"],
+): Promise<VerifiedHeader> {
+  try {
+    const hash = await byLaterVotes(shown, (number) => headerOf(endpoint, BigInt(number), signal), prove);
+    return verifyHeader({ ...shown[0], hash });
+  } catch (error) {
+    throw unproven(endpoint, error);
+  }
 }
 
 /** Error for a block whose validators are older than the first known set: it cannot be proven. */
@@ -291,7 +291,7 @@ function brokenOff(epoch: bigint): RelayerError {
  */
 function unproven(endpoint: Endpoint, error: unknown): unknown {
   if (!(error instanceof FinalityError)) return error;
-  if (error.code !== "SET_UNKNOWN" && !PROVES_NOTHING.has(error.code)) endpoint.failed(describeError(error));
+  if (error.code !== "SET_UNKNOWN" && !provesNothing(error)) endpoint.failed(describeError(error));
   return new RelayerError("FINALITY_UNPROVEN", error.message, {
     retriable: true,
     alert: error.code !== "SET_UNKNOWN",

@@ -2,6 +2,7 @@ import { expect } from "chai";
 import { ContractFactory, JsonRpcProvider, Wallet, toQuantity, type TransactionReceipt } from "ethers";
 import { hashesTo, type RpcHeader } from "../../../protocol/proofs/blockHeader";
 import { BscFinality } from "../../../protocol/bsc/finality";
+import { parseExtraData } from "../../../protocol/bsc/extraData";
 import { FinalityError } from "../../../protocol/bsc/finalityError";
 import { parseBlsKeys } from "../../../runtime/chain/finality/compiledBlsKeys";
 import { verifyAccount } from "../../../runtime/chain/state/storageProof";
@@ -9,7 +10,7 @@ import { BSC_TESTNET_RULES, BscEndpoint } from "../../../devnet/bsc/endpoint";
 import { commandValidators } from "../../../devnet/bsc/roster";
 import { nodeRpc, startAnvil, startHardhatNode, type LocalNode } from "../../../devnet/nodes/nodes";
 
-const RULES = { ...BSC_TESTNET_RULES, epochLength: 20, turnLength: 2, keptStates: 1_000 };
+const RULES = { ...BSC_TESTNET_RULES, epochLength: 20, turnLength: 2, lateEvery: Infinity, keptStates: 1_000 };
 /** Stores the block's number in slot 0, and emits a log. */
 const LOGS = "0x600a600c600039600a6000f34360005560006000a000";
 const KEY = "0xac0974bec39a17e36ba4a6b4d238ff944bacb478cbed5efcae784d7bf4f2ff80";
@@ -73,6 +74,27 @@ describe("headers of the local BSC endpoint", () => {
     await expectProven(975, 1_003);
     expect(await Promise.all(["latest", "safe", "finalized"].map(numberOf))).to.deep.equal([1_003, 1_002, 1_002]);
     expect(await ask("parlia_getFinalizedNumber")).to.equal(1_001);
+  });
+
+  it("carry the votes for some blocks up to three headers late, with the source that BSC demands", async () => {
+    await endpoint.stop();
+    endpoint = await BscEndpoint.before(node.url, BSC_TESTNET_RULES);
+    const after = async (blocks: number): Promise<string> => {
+      await mine(blocks);
+      const { votes } = parseExtraData(await header("latest"), false);
+      return `${votes ? `${votes.source.number}→${votes.target.number}` : "none"}, ${await numberOf("finalized")}`;
+    };
+    const seen = [];
+    for (const blocks of [20, 1, 1, 1, 1, 1, 16, 1, 1, 1, 17]) seen.push(await after(blocks));
+    expect(seen.slice(0, 6)).to.deep.equal([
+      "18→19, 18",
+      "none, 18",
+      "none, 18",
+      "19→20, 19",
+      "20→23, 23",
+      "23→24, 24",
+    ]);
+    expect(seen.slice(6)).to.deep.equal(["none, 38", "39→40, 39", "40→42, 42", "42→43, 43", "59→60, 60"]);
   });
 
   it("announce another set in the next epoch's header, which votes as late as on BSC", async () => {

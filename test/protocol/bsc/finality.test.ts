@@ -144,7 +144,7 @@ for (const [library, parseKeys] of libraries) {
       const finality = trusting(at(3000));
       expect(finality.finalBy(at(4048)).number).to.equal(4046);
       expect(outcome(() => finality.finalBy(at(4049)))).to.equal("SET_UNKNOWN");
-      expect(outcome(() => finality.follow(at(4000), at(4001)))).to.equal("OTHER_BLOCK");
+      expect(outcome(() => finality.follow(at(4000), at(4001)))).to.equal("EARLIER_BLOCK");
       expect(outcome(() => finality.follow(at(3999), at(4001)))).to.equal("NOT_AN_EPOCH");
     });
 
@@ -194,7 +194,7 @@ for (const [library, parseKeys] of libraries) {
       expect(proven(at(4045), at(4046), at(4047), at(4048))).to.equal("accepted");
       expect(proven(at(4046))).to.equal("OTHER_BLOCK");
       expect(proven(at(4045), at(4047))).to.equal("OTHER_BLOCK");
-      expect(proven(at(4048))).to.equal("OTHER_BLOCK");
+      expect(proven(at(4048))).to.equal("EARLIER_BLOCK");
       expect(proven({ ...at(4046), stateRoot: at(4045).stateRoot }, at(4047))).to.equal("OTHER_BLOCK");
     });
 

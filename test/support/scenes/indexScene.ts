@@ -5,7 +5,7 @@ import fastify from "fastify";
 import { connect } from "../../../deploy/contracts";
 import { BSC_TESTNET_RULES, BscEndpoint } from "../../../devnet/bsc/endpoint";
 import { LocalProvider } from "../../../devnet/nodes/localProvider";
-import { startAnvil } from "../../../devnet/nodes/nodes";
+import { nodeRpc, startAnvil } from "../../../devnet/nodes/nodes";
 import { headerDigest } from "../../../protocol/crosschain/header";
 import type { DeliveryCall, WholeMessage } from "../../../protocol/api/indexApi";
 import { interoperableAddress, messageId } from "../../../protocol/crosschain/message";
@@ -122,7 +122,13 @@ export async function startIndexScene() {
   /** Makes all blocks final, and waits until an index has them. */
   async function settle(of = index): Promise<void> {
     await Promise.all([home.mine(1), away.mine(2)]);
+    // Late votes hold finality back for up to three blocks.
+    for (let late = 0; late < 3 && (await numberOf("finalized")) < (await numberOf("latest")) - 1; late++)
+      await home.mine(1);
     await of.reached((await home.provider.getBlockNumber()) - 1, (await away.provider.getBlockNumber()) - 2);
+  }
+  async function numberOf(tag: string): Promise<number> {
+    return Number((await nodeRpc<{ number: string }>(voted.url, "eth_getBlockByNumber", [tag, false])).number);
   }
   async function lastId(from: SceneChain): Promise<string> {
     const targetChainId = BigInt(otherOf(from).chainId);

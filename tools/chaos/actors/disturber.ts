@@ -27,10 +27,10 @@ const POLL_MS = 200;
 /** Number of silent validators, half of the home chain's: without them no block becomes final. */
 const SILENT = 2;
 /**
- * Blocks with votes after a reorg. Without them, several reorgs could keep an epoch's header unproven until the next
- * set votes, and no relayer could follow the chain any more.
+ * Blocks with votes after a reorg, enough also for late ones. Without them, several reorgs could keep an epoch's header
+ * unproven until the next set votes, and no relayer could follow the chain any more.
  */
-const VOTED_BLOCKS = 3;
+const VOTED_BLOCKS = 7;
 /** Attempts to end the validators' silence: more than the longest halt of a node takes. */
 const ATTEMPTS = 100;
 

@@ -1,13 +1,11 @@
 import type { RpcHeader } from "../../../protocol/proofs/blockHeader";
 import { parseKeysInJavaScript, type BlsKeys, type ParseBlsKeys } from "../../../protocol/bsc/blsKeys";
-import { BSC_RULES, BscFinality } from "../../../protocol/bsc/finality";
-import { FinalityError } from "../../../protocol/bsc/finalityError";
+import { BSC_RULES, BscFinality, byLaterVotes } from "../../../protocol/bsc/finality";
+import { FinalityError, provesNothing } from "../../../protocol/bsc/finalityError";
 import { isBsc } from "../../../protocol/chains";
 import type { Anchor } from "../../../protocol/api/indexApi";
 import { Lie, Unavailable, check, isFresh, type Prover } from "./proof";
 
-/** Longest run of headers without votes. */
-const LONGEST_GAP = 256;
 const EPOCHS_AT_ONCE = 4;
 
 type HeaderAt = (number: number) => Promise<RpcHeader>;
@@ -46,10 +44,10 @@ async function follow(
   const withCarrier = (at: number) => Promise.all([headerAt(at), headerAt(at + 2)]);
   while (finality.nextEpoch <= block) {
     const epochs = Array.from({ length: EPOCHS_AT_ONCE }, (_, ahead) => finality.nextEpoch + ahead * rules.epochLength);
-    for (const [header, carrier] of await Promise.all(epochs.filter((epoch) => epoch <= block).map(withCarrier))) {
-      const followed = await byLaterVotes(header, carrier, headerAt, (...proof) => finality.follow(...proof));
+    for (const shown of await Promise.all(epochs.filter((epoch) => epoch <= block).map(withCarrier))) {
+      const followed = await byLaterVotes(shown, headerAt, (...proof) => finality.follow(...proof));
       if (finality.epoch <= votes.number)
-        set = { number: finality.epoch, hash: followed, time: Number(header.timestamp) };
+        set = { number: finality.epoch, hash: followed, time: Number(shown[0].timestamp) };
     }
     report({ kind: "progress", text: `Following the validators of ${name}: block ${finality.epoch} of ${block}` });
   }
@@ -59,33 +57,11 @@ async function follow(
     `The server names other validators of ${name} than those that follow from the ones you trusted.`,
   );
   const [header, carrier] = await withCarrier(block);
-  await byLaterVotes(header, carrier, headerAt, (...proof) => finality.prove(...proof));
+  await byLaterVotes([header, carrier], headerAt, (...proof) => finality.prove(...proof));
   // A time in the future would never grow old.
   trust.validators[chainId] = { ...set, time: Math.min(set.time, now, known?.hash === set.hash ? known.time : now) };
   report({ kind: "checked", text: `Votes: two thirds of the validators of ${name} made its block ${block} final.` });
   return header;
-}
-
-const provesNothing = (error: unknown): boolean =>
-  error instanceof FinalityError && ["NO_VOTES", "NOT_ADJACENT"].includes(error.code);
-
-/** Proves a header by the votes two blocks later, or by the next ones that make a block final. */
-async function byLaterVotes(
-  header: RpcHeader,
-  carrier: RpcHeader,
-  headerAt: HeaderAt,
-  prove: BscFinality["prove"],
-): Promise<string> {
-  const descendants: RpcHeader[] = [];
-  for (let next = Number(header.number) + 1; ; next++) {
-    try {
-      return prove(header, carrier, descendants);
-    } catch (error) {
-      if (!provesNothing(error) || descendants.length === LONGEST_GAP) throw error;
-    }
-    descendants.push(await headerAt(next));
-    carrier = await headerAt(next + 2);
-  }
 }
 
 /** Parses a set once, however many epochs announce it. */

@@ -115,6 +115,24 @@ describe("Final blocks by the votes of BSC's validators", () => {
     expect((await chain.block(3n, signal)).hash).to.equal(await hashOf(3));
   });
 
+  it("follows epochs and proves every block where votes come late, and starts at any header", async () => {
+    await mine(EPOCH_LENGTH);
+    const chain = await reader();
+    const [running, starting] = [[], []] as [bigint[], bigint[]];
+    // The votes for the first epoch's header are three headers late, those for the second two.
+    for (const blocks of [0, 1, 1, 1, 1, 1, 16, 1, 1, 1]) {
+      if (blocks > 0) await mine(blocks);
+      starting.push((await (await reader()).finalized(signal)).number);
+      if (starting.length <= 6) running.push((await reaches(starting.at(-1) as bigint, chain)).number);
+    }
+    expect(starting).to.deep.equal([18n, 18n, 18n, 19n, 19n, 23n, 38n, 39n, 39n, 42n]);
+    expect(running).to.deep.equal(starting.slice(0, 6));
+    await reaches(42n, chain);
+    for (const number of [19n, 20n, 21n, 22n, 39n, 40n, 41n]) {
+      expect((await chain.block(number, signal)).hash).to.equal(await hashOf(number));
+    }
+  });
+
   it("refuses a block that all endpoints invent together, which a quorum of them would make final without votes", async () => {
     await mine(10);
     const [checked, believing] = [await reader(), await reader(0, { votes: undefined })];
