@@ -122,8 +122,8 @@ export async function startIndexScene() {
   /** Makes all blocks final, and waits until an index has them. */
   async function settle(of = index): Promise<void> {
     await Promise.all([home.mine(1), away.mine(2)]);
-    // Late votes hold finality back for up to three blocks.
-    for (let late = 0; late < 3 && (await numberOf("finalized")) < (await numberOf("latest")) - 1; late++)
+    // Late votes hold finality back for up to four blocks.
+    for (let late = 0; late < 4 && (await numberOf("finalized")) < (await numberOf("latest")) - 1; late++)
       await home.mine(1);
     await of.reached((await home.provider.getBlockNumber()) - 1, (await away.provider.getBlockNumber()) - 2);
   }
