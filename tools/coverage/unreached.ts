@@ -48,6 +48,13 @@ export const UNREACHED: readonly ExplainedGap[] = [
     reason: `${LOCAL_CHAIN}: a test deploys it on an anvil with another number`,
   },
   {
+    source: "layer2/libraries/LedgerMeter.sol",
+    function: "callsOf",
+    text: "return isPlay || kind == LedgerTransaction.SESSION_SETTLE ? 1 : 0;",
+    way: "where it is 1",
+    reason: 'taken by every move, and not counted: the counter is on the second side of an "or" whose first side holds',
+  },
+  {
     source: "layer2/libraries/LedgerTree.sol",
     function: "_node",
     text: "if (left | right == 0) return 0;",
@@ -55,5 +62,12 @@ export const UNREACHED: readonly ExplainedGap[] = [
     reason:
       "an empty leaf is never shown: what is shown hashes to no zero, nor does any node above it. With it the function is " +
       "the tree's, whoever calls it",
+  },
+  {
+    source: "staking/NodeStaking.sol",
+    function: "constructor",
+    text: "if (price == 0 || (block.chainid == BSC_CHAIN_ID && price != CELLULAR_WEIGHT)) revert InvalidPrice(price);",
+    way: "where this decides: (block.chainid == BSC_CHAIN_ID && price != CELLULAR_WEIGHT)",
+    reason: `${LOCAL_CHAIN}: a test deploys it on an anvil with the number 56`,
   },
 ];

@@ -143,6 +143,9 @@ export async function launch(contract: Rollup, sequencer: Signer): Promise<void>
   await (await rollup.postBatch(claim, IDLE)).wait();
 }
 
+/** The default price under coverage is one wei, at which posting would have no cost to repay. */
+const POSTING_FEES = { maxPriorityFeePerGas: 10n ** 9n, maxFeePerGas: 5n * 10n ** 9n };
+
 /** Posts a fixture's empty first batch. Every `Layer2` of the result begins with it. */
 export async function launched<Fixture extends RollupFixture>(fixture: Fixture): Promise<Fixture> {
   return { ...fixture, first: await new Layer2(fixture).run([segmentOf(0)]) };
@@ -422,7 +425,7 @@ export class Layer2 {
   async post(draft: Draft, poster = this.fixture.sequencer): Promise<PostedBatch> {
     const transaction = await this.fixture.rollup
       .connect(poster)
-      .postBatch(this.claimOf(draft), encodeSegments(draft.segments));
+      .postBatch(this.claimOf(draft), encodeSegments(draft.segments), POSTING_FEES);
     return this.recordBatch(draft, poster, (await transaction.wait())!.blockNumber);
   }
 

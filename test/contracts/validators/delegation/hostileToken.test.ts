@@ -71,6 +71,7 @@ describe("Delegation with a token that is not COS", () => {
         delegation.interface.encodeFunctionData("credit", [1]),
         delegation.interface.encodeFunctionData("sweepSlashed"),
         delegation.interface.encodeFunctionData("sweepCommunity"),
+        delegation.interface.encodeFunctionData("sweepUndistributed"),
       ];
       let snapshot = (await ethers.provider.send("evm_snapshot", [])) as string;
       for (const call of guarded) {
