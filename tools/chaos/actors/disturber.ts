@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { toQuantity, parseUnits } from "ethers";
 import { Random } from "../../../test/support/random";
-import { commandValidators } from "../../../devnet/bsc/roster";
+import { commandValidators, rosterOf } from "../../../devnet/bsc/roster";
 import type { LocalChain, LocalNetwork } from "../../../devnet/network";
 import { betweenBlocks } from "../../../devnet/nodes/nodes";
 import type { RelayerProcess } from "../../../devnet/relayerProcess";
@@ -34,9 +34,9 @@ const VOTED_BLOCKS = 7;
 /** Attempts to end the validators' silence: more than the longest halt of a node takes. */
 const ATTEMPTS = 100;
 
-interface ReplacedTransaction {
-  readonly from: string;
-  readonly hash: string;
+interface ReplacedBlock {
+  readonly miner: string;
+  readonly transactions: readonly { readonly from: string; readonly hash: string }[];
 }
 
 /** True if a sequencer accepts transactions, or a relayer's store and chains answer. */
@@ -286,8 +286,10 @@ export class Disturber {
       if (this.still.has("home")) throw new Error("the home chain makes no blocks");
       await betweenBlocks(node, BLOCK_SECONDS, () => this.replaceBlocks(depth, random));
     } finally {
-      await this.letVote();
-      await blocks(VOTED_BLOCKS);
+      for (let voted = 0; voted < VOTED_BLOCKS; voted++) {
+        await this.letVote();
+        await blocks(1);
+      }
     }
   }
 
@@ -307,12 +309,11 @@ export class Disturber {
   private async replaceBlocks(depth: number, random: Random): Promise<void> {
     const { node } = this.network.home;
     const head = Number(await node.rpc<string>("eth_blockNumber"));
+    const blockAt = (number: number) => node.rpc<ReplacedBlock>("eth_getBlockByNumber", [toQuantity(number), true]);
     const replaced = new Map<string, string[]>();
     for (let number = head - depth + 1; number <= head; number++) {
-      const { transactions } = await node.rpc<{ transactions: readonly ReplacedTransaction[] }>(
-        "eth_getBlockByNumber",
-        [toQuantity(number), true],
-      );
+      const { miner, transactions } = await blockAt(number);
+      if (rosterOf(miner).silent !== SILENT) throw new Error(`block ${number} has votes, and may be final`);
       for (const { from, hash } of transactions) {
         replaced.set(from, [
           ...(replaced.get(from) ?? []),
@@ -328,7 +329,11 @@ export class Disturber {
       if (random.below(2) === 0) kept.push(...pairs);
       else kept.unshift(...pairs);
     }
-    await node.rpc("anvil_reorg", [depth, kept]).catch(() => node.rpc("anvil_reorg", [depth, []]));
+    await node.rpc("anvil_reorg", [depth, kept]).catch(async () => {
+      // A reorg that failed halfway has shortened the chain: a second one of the same depth would undo final blocks.
+      const left = Number(await node.rpc<string>("eth_blockNumber")) - (head - depth);
+      if (left > 0) await node.rpc("anvil_reorg", [left, []]);
+    });
     // A reorg sets anvil's clock back, which no real chain does, so set it right.
     await node.rpc("anvil_setTime", [Math.floor(Date.now() / 1_000)]);
   }
