@@ -144,7 +144,7 @@ export async function launch(contract: Rollup, sequencer: Signer): Promise<void>
 }
 
 /** The default price under coverage is one wei, at which posting would have no cost to repay. */
-const POSTING_FEES = { maxPriorityFeePerGas: 10n ** 9n, maxFeePerGas: 5n * 10n ** 9n };
+const POSTING_FEES = { maxPriorityFeePerGas: 10n ** 9n, maxFeePerGas: 15n * 10n ** 8n };
 
 /** Posts a fixture's empty first batch. Every `Layer2` of the result begins with it. */
 export async function launched<Fixture extends RollupFixture>(fixture: Fixture): Promise<Fixture> {
