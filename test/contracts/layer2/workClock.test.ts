@@ -232,7 +232,8 @@ describe("The cost of posting", () => {
 
   it("counts a gas price up to 10 gwei: a poster who builds blocks pays any price to itself", async () => {
     const { rollup, sequencer, layer2 } = await idle();
-    const send = async () => rollup.connect(sequencer).postBatch(await claimOn(layer2), IDLE, { gasPrice: 99n * GWEI });
+    const send = async () =>
+      rollup.connect(sequencer).postBatch(await claimOn(layer2), IDLE, { gasPrice: 99n * GWEI, gasLimit: 1_000_000n });
     expect(await counted(rollup, send)).to.equal(45_000n * 10n * GWEI);
   });
 });
