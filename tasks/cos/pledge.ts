@@ -10,7 +10,7 @@ import { openSession } from "../session";
 import { parseTime } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
-import { showCOS } from "../validator/bonds";
+import { showCOS } from "../showCOS";
 import { parseTerm, termInWords } from "./term";
 
 interface PledgeArgs extends CommonArgs {

@@ -1,14 +1,15 @@
 import { formatEther } from "ethers";
 import { task } from "hardhat/config";
+import type { ContractTypes } from "../../deploy/contracts";
 import { timeInWords } from "../explain";
 import { TaskError } from "../taskError";
 import { openNodes } from "../openDeployment";
-import { openSession } from "../session";
+import { openSession, type Session } from "../session";
 import { parseTime } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { dailyReward } from "../transactions/dailyReward";
 import { submit } from "../transactions/submit";
-import { showCOS } from "../validator/bonds";
+import { showCOS } from "../showCOS";
 import { openedNode, type NodeResult } from "./openedNode";
 
 interface PledgeArgs extends CommonArgs {
@@ -28,15 +29,25 @@ withCommonParams(task("node:pledge", "Locks BNB in a node for two years, in whic
   .setAction(async (args: PledgeArgs, hre): Promise<NodeResult> => {
     const session = await openSession(hre, args);
     const { pool } = await openNodes(session);
-    const kind = KINDS.findIndex((each) => each === args.kind);
-    if (kind < 0) throw new TaskError(`--kind ${args.kind}: not one of ${KINDS.join(", ")}`);
+    const kind = KINDS.find((each) => each === args.kind);
+    if (kind === undefined) throw new TaskError(`--kind ${args.kind}: not one of ${KINDS.join(", ")}`);
     const rewardsUntil = args.rewardsUntil === undefined ? 0n : parseTime("rewards-until", args.rewardsUntil);
-    const value = await pool.priceOf(kind);
-    const data = pool.interface.encodeFunctionData("pledge", [kind, rewardsUntil]);
-    const what = `Lock ${formatEther(value)} BNB in a ${args.kind} node for 730 days`;
-    const receipt = await submit(session, what, { to: await pool.getAddress(), data, value });
-    const node = openedNode(pool, receipt);
-    const daily = showCOS(await dailyReward(pool, node.position));
-    session.say(`  position ${node.position} earns until ${timeInWords(node.end)}, now ${daily} a day`);
-    return node;
+    return pledgeNode(session, pool, kind, rewardsUntil);
   });
+
+/** Pledges a node from the sending account. @param rewardsUntil Unix seconds until which rewards must be funded. */
+export async function pledgeNode(
+  session: Session,
+  pool: ContractTypes["NodeStaking"],
+  kind: (typeof KINDS)[number],
+  rewardsUntil = 0n,
+): Promise<NodeResult> {
+  const value = await pool.priceOf(KINDS.indexOf(kind));
+  const data = pool.interface.encodeFunctionData("pledge", [KINDS.indexOf(kind), rewardsUntil]);
+  const what = `Lock ${formatEther(value)} BNB in a ${kind} node for 730 days`;
+  const receipt = await submit(session, what, { to: await pool.getAddress(), data, value });
+  const node = openedNode(pool, receipt);
+  const daily = showCOS(await dailyReward(pool, node.position));
+  session.say(`  position ${node.position} earns until ${timeInWords(node.end)}, now ${daily} a day`);
+  return node;
+}

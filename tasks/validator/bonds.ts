@@ -1,4 +1,3 @@
-import { formatEther } from "ethers";
 import type { ContractTypes } from "../../deploy/contracts";
 import { TaskError } from "../taskError";
 import { openDeployment } from "../openDeployment";
@@ -22,8 +21,4 @@ export async function openBonds(session: Session): Promise<Bonds> {
 
 export function parseValidator(value: string): string {
   return parseAccount("validator", value);
-}
-
-export function showCOS(amount: bigint): string {
-  return `${formatEther(amount)} COS`;
 }

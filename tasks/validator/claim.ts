@@ -3,7 +3,8 @@ import { openSession } from "../session";
 import { parseAccount } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
-import { openBonds, parseValidator, showCOS } from "./bonds";
+import { openBonds, parseValidator } from "./bonds";
+import { showCOS } from "../showCOS";
 
 interface ClaimArgs extends CommonArgs {
   readonly validator: string;

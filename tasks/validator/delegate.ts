@@ -4,7 +4,8 @@ import { parseAmount } from "../qsc/amount";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
-import { openBonds, parseValidator, showCOS } from "./bonds";
+import { openBonds, parseValidator } from "./bonds";
+import { showCOS } from "../showCOS";
 
 interface DelegateArgs extends CommonArgs {
   readonly validator: string;

@@ -5,11 +5,12 @@ import { parseAccount, parseUrl, parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
 import { timeInWords } from "../explain";
+import { coreNodeOf } from "../node/coreNode";
 import { keyWithConsent, openRegistry, STATUS, STATUS_WORDS, withKeyParams, type KeyArgs } from "./registry";
 import { parsePercent } from "./percent";
 
 interface RegisterArgs extends CommonArgs, KeyArgs {
-  readonly position: string;
+  readonly position?: string;
   readonly endpoint: string;
   readonly payout?: string;
   readonly commission: string;
@@ -18,9 +19,14 @@ interface RegisterArgs extends CommonArgs, KeyArgs {
 }
 
 withKeyParams(
-  withCommonParams(task("validator:register", "Registers the account that sends as a validator, with its core node")),
+  withCommonParams(
+    task(
+      "validator:register",
+      "Registers the account that sends as a validator, and pledges a core node if it has none",
+    ),
+  ),
 )
-  .addParam("position", "Number of its core node (node:pledge)")
+  .addOptionalParam("position", "Number of its core node; default: the one that it has, or a new one")
   .addParam("endpoint", "URL at which its relayer answers with attestations")
   .addOptionalParam("payout", "Where it is paid; default: the account that sends")
   .addOptionalParam("commission", "Percent of the rewards that it keeps", "5")
@@ -28,14 +34,13 @@ withKeyParams(
   .addOptionalParam("maxChange", "The most that one change of it can be, in percent; 1 is the largest", "1")
   .setAction(async (args: RegisterArgs, hre): Promise<{ readonly status: string }> => {
     const session = await openSession(hre, args);
-    const { registry, address } = await openRegistry(session);
+    const { registry, nodes, address } = await openRegistry(session);
     const { address: operator } = await session.signer();
     const { status: present } = await registry.operatorOf(operator);
     if (present !== STATUS.none) {
       throw new TaskError(`${operator} is ${STATUS_WORDS[Number(present)]}: an account registers once`);
     }
     const registration = {
-      position: parseWhole("position", args.position),
       ...(await keyWithConsent(registry, operator, args)),
       payout: args.payout === undefined ? operator : parseAccount("payout", args.payout),
       maxCommissionBps: parsePercent("max-commission", args.maxCommission),
@@ -43,11 +48,14 @@ withKeyParams(
       commissionBps: parsePercent("commission", args.commission),
       endpoint: parseUrl("endpoint", args.endpoint),
     };
-    const data = registry.interface.encodeFunctionData("register", [registration]);
+    // Last, so that no coin is locked for a command that cannot be read.
+    const position =
+      args.position === undefined ? await coreNodeOf(session, nodes) : parseWhole("position", args.position);
+    const data = registry.interface.encodeFunctionData("register", [{ ...registration, position }]);
     const terms = `commission ${args.commission} %, never above ${args.maxCommission} %`;
     await submit(
       session,
-      `Register ${operator} with core node ${args.position} and signing key ${registration.signer}, ${terms}`,
+      `Register ${operator} with core node ${position} and signing key ${registration.signer}, ${terms}`,
       { to: address, data },
     );
     const { status } = await registry.operatorOf(operator);

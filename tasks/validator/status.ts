@@ -5,7 +5,7 @@ import { TaskError } from "../taskError";
 import { openSession, type Session } from "../session";
 import { parseAccount } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { showCOS } from "./bonds";
+import { showCOS } from "../showCOS";
 import { ABSENCE_WORDS, openRegistry, STATUS, STATUS_WORDS, type Validators } from "./registry";
 
 interface StatusArgs extends CommonArgs {

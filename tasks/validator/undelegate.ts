@@ -5,7 +5,8 @@ import { TaskError } from "../taskError";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
-import { openBonds, parseValidator, showCOS } from "./bonds";
+import { openBonds, parseValidator } from "./bonds";
+import { showCOS } from "../showCOS";
 
 interface UndelegateArgs extends CommonArgs {
   readonly validator: string;

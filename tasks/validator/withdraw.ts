@@ -5,7 +5,8 @@ import { openSession, type Session } from "../session";
 import { parseAccount, parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submitAll, type PlannedCall } from "../transactions/submit";
-import { openBonds, parseValidator, showCOS, type Bonds } from "./bonds";
+import { openBonds, parseValidator, type Bonds } from "./bonds";
+import { showCOS } from "../showCOS";
 
 interface WithdrawArgs extends CommonArgs {
   readonly validator: string;

@@ -1,6 +1,6 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
+import { loadFixture, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import hre, { ethers } from "hardhat";
 import { Wallet, ZeroAddress, id, parseEther } from "ethers";
@@ -8,6 +8,7 @@ import { deploy, type Deployment } from "../../deploy/deployment";
 import { CORE_NODE, consentOf } from "../../deploy/operators";
 import { fileRecorder } from "../../deploy/record/record";
 import { writeKeystore } from "../../runtime/config/keystore";
+import { heldBy } from "../../tasks/node/coreNode";
 import { TaskError } from "../../tasks/taskError";
 import type { ValidatorStatus } from "../../tasks/validator/status";
 import { businessParameters, homeParameters, optionsFor, parts, startValidators } from "../support/scenes/deployment";
@@ -94,6 +95,60 @@ describe("tasks of validators", () => {
       const pool = await deployment.delegation!.poolOf(candidate);
       expect([pool.commissionBps, pool.maxCommissionBps, pool.maxChangeBps]).to.deep.equal([750n, 2_000n, 100n]);
       expect(await deployment.nodeStaking!.boundPosition(candidate)).to.equal(fixture.position);
+    });
+
+    /** The registration of an account without a node, by its index. */
+    async function newcomer(fixture: ValidatorsFixture, index: number) {
+      const { address } = (await ethers.getSigners())[index]!;
+      const args = await registration({ ...fixture, candidate: address });
+      return { address, args: { ...args, from: String(index), position: undefined } };
+    }
+
+    it("pledges a core node for an account without one, and only once if the registration fails at first", async () => {
+      const fixture = await loadFixture(running);
+      const nodes = fixture.deployment.nodeStaking!;
+      const { address, args } = await newcomer(fixture, 13);
+      const [last, before] = [await nodes.lastPosition(), await nodes.totalPrincipal()];
+      await refusal(run(fixture, "validator:register", { ...args, endpoint: "relayer" }));
+      expect(await nodes.totalPrincipal()).to.equal(before);
+      await refusal(run(fixture, "validator:register", { ...args, commission: "21" }));
+      expect(await run(fixture, "validator:register", args)).to.deep.equal({ status: "candidate" });
+      expect(await nodes.boundPosition(address)).to.equal(last + 1n);
+      expect(await nodes.totalPrincipal()).to.equal(before + parseEther("100"));
+    });
+
+    it("pledges nothing while a transaction waits, or if an older node may exist", async () => {
+      const fixture = await loadFixture(running);
+      const nodes = fixture.deployment.nodeStaking!;
+      const { address, args } = await newcomer(fixture, 13);
+      expect(await heldBy(nodes, address, await nodes.lastPosition())).to.equal(undefined);
+      expect(await refusal(heldBy(nodes, address, 2n))).to.contain("--position");
+      await ethers.provider.send("evm_setAutomine", [false]);
+      try {
+        await nodes.connect(await ethers.getSigner(address)).pledge(CORE_NODE, 0, { value: parseEther("100") });
+        expect(await refusal(run(fixture, "validator:register", args))).to.contain("waits");
+      } finally {
+        await ethers.provider.send("evm_mine", []);
+        await ethers.provider.send("evm_setAutomine", [true]);
+      }
+    });
+
+    it("takes no cellular node, and no core node that has ended", async () => {
+      const { deployment, candidate, position } = await loadFixture(running);
+      const nodes = deployment.nodeStaking!;
+      expect(await heldBy(nodes, candidate)).to.equal(position);
+      await time.increaseTo(await nodes.withdrawableAt(position));
+      await nodes.connect(await ethers.getSigner(candidate)).withdraw(position, candidate);
+      expect(await heldBy(nodes, candidate)).to.equal(undefined);
+    });
+
+    it("names the account to fund, and the price of a core node", async () => {
+      const fixture = await loadFixture(running);
+      const { address, args } = await newcomer(fixture, 13);
+      await setBalance(address, parseEther("1"));
+      expect(await refusal(run(fixture, "validator:register", args)))
+        .to.contain(address)
+        .and.contain("100.0");
     });
 
     it("reads the signing key from a keystore", async () => {
