@@ -1,7 +1,7 @@
 # One operator: relayer, database, Prometheus, Grafana. docs/OPERATING.md begins with nothing and ends with this running.
 #
 #   .env          POSTGRES_PASSWORD and GRAFANA_PASSWORD, without which nothing starts (openssl rand -hex 24)
-#   relayer.yaml  the configuration, with api.host 0.0.0.0 and api.port 7400
+#   relayer.yaml  the configuration, with api.host 0.0.0.0 and api.port 7400; its records are in deploy/deployments
 #   keys/         keystores and their passwords, readable by user 1000 alone
 #
 # Only the attestation port is open to the world. Logs: docker compose logs relayer.
@@ -32,6 +32,7 @@ services:
     <<: *relayer
     volumes:
       - ./relayer.yaml:/config/relayer.yaml:ro
+      - ./deploy/deployments:/config/deploy/deployments:ro
       - ./keys:/config/keys:ro
       - relayer-data:/config/data
     ports:
@@ -44,6 +45,7 @@ services:
     profiles: [second]
     volumes:
       - ./relayer.yaml:/config/relayer.yaml:ro
+      - ./deploy/deployments:/config/deploy/deployments:ro
       - ./keys:/config/keys:ro
       - relayer-second-data:/config/data
     ports:
@@ -55,6 +57,7 @@ services:
     profiles: [api]
     volumes:
       - ./relayer-api.yaml:/config/relayer.yaml:ro
+      - ./deploy/deployments:/config/deploy/deployments:ro
     tmpfs: [/tmp, /config/data]
     ports:
       - "${ATTESTATION_BIND:-0.0.0.0}:7402:7400"

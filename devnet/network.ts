@@ -1,6 +1,6 @@
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { rm } from "node:fs/promises";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import {
   HDNodeWallet,
@@ -143,6 +143,9 @@ export const ACCOUNTS = {
 interface Node extends Omit<LocalChain, "deployment"> {
   readonly provider: LocalProvider;
 }
+
+/** Path of a chain's record. */
+const recordOf = (directory: string, { name }: { readonly name: string }): string => resolve(directory, `${name}.json`);
 
 /** Starts two chains, deploys everything, registers all operators and starts their relayers. */
 export async function startLocalNetwork(options: LocalNetworkOptions): Promise<LocalNetwork> {
@@ -363,7 +366,7 @@ async function deployBoth(
     signer: node.account(ACCOUNTS.deployer),
     parameters,
     // Lets tasks find the contracts while the network runs.
-    recorder: fileRecorder(join(directory, `${node.name}.json`)),
+    recorder: fileRecorder(recordOf(directory, node)),
     artifacts,
   });
 
@@ -422,12 +425,9 @@ async function startSequencer(
   const port = ports?.sequencer ?? (await freePort());
   const folder = join(directory, "sequencer");
   mkdirSync(folder, { recursive: true });
-  const { cosStaking } = home.deployment;
-  if (cosStaking === undefined) throw new Error("the home chain has no staking");
   const yaml = sequencerFile({
     chain: await chainFile("sequencer", home, options),
-    rollup: rollupFile(home, options),
-    staking: await cosStaking.getAddress(),
+    rollup: rollupFile(options),
     sponsored,
     privateKey: (home.account(ACCOUNTS.sequencer).signer as Wallet).privateKey,
     port,
@@ -445,10 +445,10 @@ function environmentOf(
 ): Readonly<Record<string, string>> {
   return {
     LOCALHOST_RPC: home.node.url,
-    LOCALHOST_DEPLOYMENT: join(directory, `${home.name}.json`),
+    LOCALHOST_DEPLOYMENT: recordOf(directory, home),
     CUSTOM_RPC: away.node.url,
     CUSTOM_CHAIN_ID: `${away.node.chainId}`,
-    CUSTOM_DEPLOYMENT: join(directory, `${away.name}.json`),
+    CUSTOM_DEPLOYMENT: recordOf(directory, away),
     ...(sequencer !== undefined && { SEQUENCER_URL: sequencer.url }),
   };
 }
@@ -474,26 +474,20 @@ async function fundSenders(node: Node, operators: readonly LocalOperator[]): Pro
 async function chainFile(
   process: string,
   local: LocalChain,
-  { blockTime, pollMs = 1_000 * blockTime, endpointsOf, checksVotes = true }: LocalNetworkOptions,
+  { directory, blockTime, pollMs = 1_000 * blockTime, endpointsOf, checksVotes = true }: LocalNetworkOptions,
 ): Promise<Record<string, unknown>> {
   return {
     name: local.name,
-    chainId: local.node.chainId,
+    deployment: recordOf(directory, local),
     endpoints: endpointsOf === undefined ? [local.node.url] : await endpointsOf(process, local),
-    gateway: local.deployment.record.contracts.Gateway?.address,
-    startBlock: local.deployment.record.contracts.Gateway?.block ?? 0,
     ...(checksVotes && local.votes !== undefined && { votes: local.votes }),
     pollMs,
     maxGasPriceGwei: 100,
   };
 }
 
-function rollupFile(
-  home: LocalChain,
-  { blockTime, pollMs = 1_000 * blockTime }: LocalNetworkOptions,
-): Record<string, unknown> {
-  const { Rollup } = home.deployment.record.contracts;
-  return { chain: home.name, address: Rollup?.address, startBlock: Rollup?.block ?? 0, pollMs };
+function rollupFile({ blockTime, pollMs = 1_000 * blockTime }: LocalNetworkOptions): Record<string, unknown> {
+  return { pollMs };
 }
 
 /** Writes the YAML file that an operator would write by hand. */
@@ -504,17 +498,13 @@ async function configure(
   options: LocalNetworkOptions,
 ): Promise<string> {
   const { layer2 = false, challengers = 1, postgres } = options;
-  const registry = home.deployment.record.contracts.ValidatorRegistry?.address;
-  const liveness = home.deployment.record.contracts.Liveness?.address;
   const challenger = layer2 && operator.index < ACCOUNTS.operators + challengers;
   const chains = await Promise.all([home, away].map((chain) => chainFile(place.name, chain, options)));
-  const [atHome, atAway] = answers ? chains.map((chain) => ({ ...chain, endpoints: [NOWHERE] })) : chains;
   const isShared = postgres !== undefined && operator.index === ACCOUNTS.operators;
   const common = {
     operator: operator.name,
-    chains: [{ ...atHome, registry, liveness }, atAway],
-    lanes: [[home.name, away.name]],
-    ...(layer2 ? { rollup: rollupFile(home, options) } : {}),
+    chains: answers ? chains.map((chain) => ({ ...chain, endpoints: [NOWHERE] })) : chains,
+    rollup: rollupFile(options),
     store: isShared ? { postgres } : { sqlite: "relayer.sqlite" },
     api: { host: "127.0.0.1", port: Number(new URL(place.url).port), publicEndpoint: operator.url },
   };

@@ -1,9 +1,7 @@
-/** The network's addresses and keys for the sequencer's configuration. */
+/** The network's part of the sequencer's configuration. */
 export interface SequencerFileOptions {
   readonly chain: Record<string, unknown>;
   readonly rollup: Record<string, unknown>;
-  /** `COSStaking`: whoever stakes may send more. */
-  readonly staking: string;
   /** Games whose players the site sponsors. */
   readonly sponsored: readonly number[];
   readonly privateKey: string;
@@ -12,21 +10,13 @@ export interface SequencerFileOptions {
 }
 
 /** Returns a sequencer's configuration with short batches. */
-export function sequencerFile({
-  chain,
-  rollup,
-  staking,
-  sponsored,
-  privateKey,
-  port,
-  peers,
-}: SequencerFileOptions): object {
+export function sequencerFile({ chain, rollup, sponsored, privateKey, port, peers }: SequencerFileOptions): object {
   return {
     operator: "sequencer",
     roles: { sequencer: true },
     send: true,
     chains: [chain],
-    rollup: { ...rollup, sequencer: { directory: "log", staking, batch: { ageMs: 5_000 }, quotas: { sponsored } } },
+    rollup: { ...rollup, sequencer: { directory: "log", batch: { ageMs: 5_000 }, quotas: { sponsored } } },
     sender: { privateKey },
     store: { sqlite: "sequencer.sqlite" },
     api: { host: "127.0.0.1", port, publicEndpoint: `http://127.0.0.1:${port}`, proxies: ["127.0.0.1"] },

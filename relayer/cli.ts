@@ -1,6 +1,7 @@
-import { Command, InvalidArgumentError } from "commander";
+import { Argument, Command, InvalidArgumentError } from "commander";
 import { hexlify, isHexString, randomBytes } from "ethers";
 import { readFileSync } from "node:fs";
+import type { InitOptions } from "./app/init/initRelayer";
 import { loadConfig } from "./app/loadConfig";
 import type { RelayerConfig } from "./config/config";
 import { RelayerError } from "../runtime/errors";
@@ -42,7 +43,7 @@ async function doctor(config: RelayerConfig): Promise<number> {
 }
 
 async function status(config: RelayerConfig): Promise<number> {
-  const { describeStatus } = await import("./app/status/relayerStatus");
+  const { NOTHING_NEEDED, describeStatus } = await import("./app/status/relayerStatus");
   const { Store } = await import("./store/store");
   const store = await Store.openReadOnly(config.store);
   try {
@@ -52,11 +53,12 @@ async function status(config: RelayerConfig): Promise<number> {
       signer: signing && (await addressOf(signing)),
       sender: config.sender && (await addressOf(config.sender)),
     };
-    for (const line of await describeStatus(config, store, accounts, new AbortController().signal)) out(line);
+    const lines = await describeStatus(config, store, accounts, new AbortController().signal);
+    lines.forEach(out);
+    return lines.at(-1) === NOTHING_NEEDED ? 0 : 1;
   } finally {
     await store.close();
   }
-  return 0;
 }
 
 async function inspect(config: RelayerConfig, words: readonly string[]): Promise<number> {
@@ -143,9 +145,23 @@ function keysCommand(): Command {
   return keys;
 }
 
+function initCommand(): Command {
+  return withConfig(new Command("init").description("make keys and a configuration, and name the next steps"))
+    .addArgument(new Argument("[role]").choices(["operator", "sequencer"]).default("operator"))
+    .requiredOption("--network <name>", "bsc or bscTestnet")
+    .requiredOption("--rpc <urls...>", "endpoints of that chain, which serve eth_getProof and eth_getLogs")
+    .option("--endpoint <url>", "public URL of this relayer")
+    .option("--deployment <path>", "the deployment's record; default: deploy/deployments/<network>.json")
+    .action(async (role: InitOptions["role"], options: Omit<InitOptions, "role">) => {
+      const { initRelayer } = await import("./app/init/initRelayer");
+      (await initRelayer({ ...options, role }, new AbortController().signal)).forEach(out);
+    });
+}
+
 const exit = (code: number): void => void (process.exitCode = code);
 
 const program = new Command("relayer").description("Relays messages between chains by a quorum of signatures.");
+program.addCommand(initCommand());
 withConfig(program.command("run").description("run the configured roles")).action(
   async (options: { readonly config: string }) => exit(await run(configOf(options))),
 );

@@ -1,5 +1,5 @@
-# Configuration of one relayer. Commented-out keys show their defaults. With an unknown key or an invalid value the relayer
-# does not start. Relative paths start at this file's folder.
+# Every key of a relayer; `npm run relayer -- init` writes a short file with the necessary ones. Commented-out keys show their
+# defaults. With an unknown key or an invalid value the relayer does not start. Relative paths start at this file's folder.
 
 # Name of this operator in logs and metrics.
 operator: example-operator
@@ -10,15 +10,15 @@ roles:
   attestor: true
   deliverer: true
   # Keeps the newest states of game channels that players submit, and answers for players who are offline. Needs
-  # send, sender and stateChannels of a chain.
+  # send and sender.
   # watchtower: false
-  # Re-executes every batch of the rollup and signs true ones with the signer's key. Needs rollup and signer; with send it
-  # also submits a quorum's signatures to the contract.
-  # certifier: false
-  # Re-executes every batch of the rollup, proves false ones and takes half of their poster's bond. Needs rollup, send and
-  # sender. It may run alone: with one chain, without lanes and signer.
-  # challenger: false
-  # Orders transactions of layer 2, executes them and posts them in batches. Needs rollup, send and sender, whose account is
+  # Re-executes every batch of the rollup and signs true ones with the signer's key. Needs signer; with send it also
+  # submits a quorum's signatures to the contract. Default: on in an attestor.
+  # certifier: true
+  # Re-executes every batch of the rollup, proves false ones and takes half of their poster's bond. Needs send and sender;
+  # it may run alone, without a signer. Default: on in an attestor with send.
+  # challenger: true
+  # Orders transactions of layer 2, executes them and posts them in batches. Needs send and sender, whose account is
   # admitted as a sequencer and has paid its bond (relayer doctor checks both).
   # sequencer: false
 
@@ -26,11 +26,12 @@ roles:
 # publish the registry's next epoch, rotate the other gateways to it, and record attendance.
 send: false
 
-# Every chain that this process reads. A name has 1 to 32 of a-z, 0-9 and -, and appears in lanes, logs and commands; the
-# chain id is compared with each endpoint's answer.
+# Every chain that this process reads. A name has 1 to 32 of a-z, 0-9 and -, and appears in lanes, logs and commands.
+# The home chain alone is enough. Without it this process publishes no epoch, records no attendance and has no layer 2.
 chains:
   - name: bsc
-    chainId: 56
+    # The record that the deployment wrote: it has the chain id, every address and the first blocks.
+    deployment: deploy/deployments/bsc.json
     # Endpoints of this chain, each with the name of its operator: several of one operator count as one. BSC's need no trust:
     # see votes. On other chains the relayer signs whatever enough of them agree on, and your deposit is at stake. So a live
     # chain needs two operators, or only your own node:
@@ -54,18 +55,6 @@ chains:
     # votes:
     #   trustedBlock: "0xcccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccc"
     #   epochLength: 1000
-    # The Gateway of this chain.
-    gateway: "0x1111111111111111111111111111111111111111"
-    # The ValidatorRegistry; on one chain only. All other gateways follow its epochs; without it no
-    # epoch is published, signed or delivered here.
-    registry: "0x2222222222222222222222222222222222222222"
-    # The Liveness of that registry. With it, deliverers record attendance, and close the periods by which operators are
-    # paid: a few transactions a day each. Without it this process leaves that to others.
-    liveness: "0x4444444444444444444444444444444444444444"
-    # The StateChannels of this chain, for the watchtower.
-    # stateChannels: "0x5555555555555555555555555555555555555555"
-    # Block of the gateway's deployment: earlier blocks are not read.
-    startBlock: 70000000
     # Interval between polls of the finalized block.
     # pollMs: 450
     # requestTimeoutMs: 5000
@@ -86,23 +75,17 @@ chains:
     # fees itself: npx hardhat payouts --withdraw
     # payout: "0x…"
   - name: games
-    chainId: 9700
+    deployment: deploy/deployments/custom.json
     endpoints:
       - { url: https://rpc.games.example, operator: games-foundation }
       - { url: https://games.provider.example, operator: provider }
-    gateway: "0x3333333333333333333333333333333333333333"
     maxGasPriceGwei: 0.5
 
-# Pairs of chains, both directions.
-lanes:
-  - [bsc, games]
+# Pairs of chains, both directions; default: the home chain with each other one.
+# lanes: [[bsc, games]]
 
-# The rollup that a certifier or a challenger follows.
+# Settings of certifier, challenger and sequencer.
 # rollup:
-#   chain: bsc
-#   # The Rollup, and the block of its deployment.
-#   address: "0x6666666666666666666666666666666666666666"
-#   startBlock: 70000000
 #   # Interval between polls of the chain.
 #   pollMs: 2000
 #   # Folder of the re-executed state: one per process. It may be deleted while the process is stopped.
@@ -128,8 +111,6 @@ lanes:
 #     # Nodes delete blobs after 18 days (BEP-336); calldata stays. With blobs, give the sequencer its own sender:
 #     # nodes accept no other transaction of an account while one with blobs waits, nor the other way round.
 #     mode: calldata
-#     # The COSStaking whose stakes give quotas; without it there are only free and sponsored ones.
-#     staking: "0x7777777777777777777777777777777777777777"
 #     # A batch ends at the first of these limits: transactions, blobs, bytes (default: layer 1's maximum), or age, which
 #     # does not count up to 15 seconds while two batches wait for layer 1. Entries are those of layer 1's queue.
 #     # A block of BSC has 6 blobs at most, and aims at 3.
@@ -186,8 +167,7 @@ api:
   host: 0.0.0.0
   port: 7400
   publicEndpoint: https://relayer.example.org
-  # In a process without roles: accepts states of channels for the watchtower of another process on the same database. Needs
-  # stateChannels of a chain.
+  # In a process without roles: accepts states of channels for the watchtower of another process on the same database.
   # channels: false
   # IP addresses of reverse proxies in front of this process, such as the one that serves the pages (npm run site -- web).
   # Only their X-Forwarded-For headers count for the limits per network address.

@@ -2,6 +2,7 @@ import type { Interface } from "ethers";
 import { contractAnswer } from "../../runtime/chain/contractAnswer";
 import { GATEWAY } from "../../protocol/abi/gateway";
 import { VALIDATOR_REGISTRY } from "../../protocol/abi/validatorRegistry";
+import { isLocalChain } from "../../protocol/chains";
 import { OPERATOR_STATUS, type OperatorView } from "../cassini/operatorStatus";
 import { fields, quantity } from "../../runtime/chain/endpoints/quantity";
 import { RpcClient } from "../../runtime/chain/endpoints/rpc";
@@ -24,8 +25,12 @@ export interface EpochView {
   readonly signers: readonly string[];
 }
 
-/** Seconds before its end by which a signer set should have been renewed. */
-export const RENEWED_BEFORE_SECONDS = 86_400n;
+/** Seconds before its end by which a signer set should have been renewed. Local sets may be short. */
+export const renewedBeforeSeconds = (chainId: bigint): bigint => (isLocalChain(chainId) ? 0n : 86_400n);
+
+/** Problem and remedy of a gateway at epoch 0. */
+export const FIRST_EPOCH =
+  "no epoch yet: once the genesis operators are registered, anyone runs npx hardhat qcp:rotate";
 
 /** Reads one chain through the first endpoint that answers. For display to the operator only, never for signing. */
 export class ChainAccess {

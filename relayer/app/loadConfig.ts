@@ -7,7 +7,8 @@ import type { ChainConfig, RelayerConfig, RollupConfig, SequencerConfig } from "
 import type { KeySource } from "../../runtime/config/keystore";
 import type { StoreLocation } from "../../runtime/sql/sqlEngine";
 import { refuseConflicts, type ConfigRule } from "../config/configConflicts";
-import { documentSchema, refuseIn, sequencerSchema, type ConfigDocument } from "../config/configSchema";
+import { withRecords, type ConfigDocument } from "../config/configDocument";
+import { documentSchema, sequencerSchema } from "../config/configSchema";
 import { endpointOf, majorityOf } from "../../runtime/config/endpointRules";
 import { parseSettings, readSettings, refuse } from "../../runtime/config/settings";
 import { refuseCassini } from "../cassini/cassiniConfig";
@@ -22,26 +23,24 @@ export type ConfigEnvironment = Readonly<
 
 const RULES: readonly ConfigRule[] = [refuseConflicts, refuseCassini, refuseWatchtower, refuseRollup, refuseSequencer];
 
-/** Schema of the configuration file, with the rules of all roles. */
-export const configSchema = documentSchema.superRefine((document, context) => {
-  for (const rule of RULES) rule(document, refuseIn(context));
-});
-
 /** Reads and parses a configuration file. */
 export function loadConfig(path: string, environment: ConfigEnvironment): RelayerConfig {
-  const text = readSettings(path, "relayer/config.example.yaml");
+  const text = readSettings(path, "relayer/config.example.yaml or run `relayer init`");
   return parseConfig(text, dirname(resolve(path)), environment);
 }
 
-/** Parses a configuration file; relative paths are resolved from `directory`. */
+/** Parses a configuration file and reads its records; relative paths start at `directory`. Throws CONFIG_INVALID. */
 export function parseConfig(text: string, directory: string, environment: ConfigEnvironment = {}): RelayerConfig {
-  const given = parseSettings(configSchema, text);
+  const given = withRecords(parseSettings(documentSchema, text), directory);
+  const problems: string[] = [];
+  for (const rule of RULES) rule(given, (path, message) => problems.push(`${path.join(".")}: ${message}`));
+  if (problems.length > 0) throw refuse(problems);
   const chains = given.chains.map(chainFrom);
   const chainNamed = (name: string): ChainConfig => chains.find((chain) => chain.name === name) as ChainConfig;
   return freeze({
     operator: given.operator,
     roles: given.roles,
-    rollup: rollupOf(given, chainNamed, directory),
+    rollup: rollupOf(given, directory),
     send: given.send,
     chains,
     lanes: given.lanes.flatMap(([one, other]) => lanesOf(chainNamed(one), chainNamed(other))),
@@ -55,20 +54,21 @@ export function parseConfig(text: string, directory: string, environment: Config
 }
 
 function chainFrom(given: ConfigDocument["chains"][number]): ChainConfig {
-  const { minGasPriceGwei, maxGasPriceGwei, maxBlobGasPriceGwei, finalWithinSeconds, ...rest } = given;
+  const { minGasPriceGwei, maxGasPriceGwei, maxBlobGasPriceGwei, finalWithinSeconds, contracts, ...rest } = given;
   const endpoints = given.endpoints.map(endpointOf);
   return {
     ...rest,
     finalWithinSeconds: finalWithinSeconds ?? usualFinality(given.chainId),
-    gateway: given.gateway.toLowerCase(),
+    gateway: contracts.Gateway.address,
+    startBlock: BigInt(contracts.Gateway.block),
     endpoints,
     quorum: given.quorum ?? majorityOf(endpoints),
     minGasPrice: minGasPriceGwei ?? leastGasPrice(given.chainId),
     maxGasPrice: maxGasPriceGwei,
     maxBlobGasPrice: maxBlobGasPriceGwei,
-    registry: given.registry?.toLowerCase(),
-    liveness: given.liveness?.toLowerCase(),
-    stateChannels: given.stateChannels?.toLowerCase(),
+    registry: contracts.ValidatorRegistry?.address,
+    liveness: contracts.Liveness?.address,
+    stateChannels: contracts.StateChannels?.address,
     payout: given.payout?.toLowerCase(),
   };
 }
@@ -92,31 +92,31 @@ function lanesOf(one: ChainConfig, other: ChainConfig): readonly LaneEnds[] {
   }));
 }
 
-function rollupOf(
-  { rollup, roles }: ConfigDocument,
-  chainNamed: (name: string) => ChainConfig,
-  directory: string,
-): RollupConfig | undefined {
+function rollupOf({ rollup, roles }: ConfigDocument, directory: string): RollupConfig | undefined {
   if (rollup === undefined) return undefined;
-  const { chain, address, snapshots, payout, sequencer, ...rest } = rollup;
+  const { snapshots, payout, sequencer, staking, ...rest } = rollup;
   return {
     ...rest,
-    chainId: chainNamed(chain).chainId,
-    address: address.toLowerCase(),
     directory: resolve(directory, rollup.directory),
     snapshots: snapshots === undefined ? undefined : resolve(directory, snapshots),
     payout: payout?.toLowerCase(),
-    ...(roles.sequencer && { sequencer: sequencerOf(sequencer ?? sequencerSchema.parse({}), directory) }),
+    ...(roles.sequencer && {
+      sequencer: sequencerOf(sequencer ?? sequencerSchema.parse({}), directory, staking?.address),
+    }),
   };
 }
 
-/** The sequencer's part of a configuration, with paths from `directory`. */
-export function sequencerOf(given: z.output<typeof sequencerSchema>, directory: string): SequencerConfig {
+/** The sequencer's part of a configuration, with paths from `directory` and the address of `COSStaking`. */
+export function sequencerOf(
+  given: z.output<typeof sequencerSchema>,
+  directory: string,
+  staking?: string,
+): SequencerConfig {
   const { batch, quotas } = given;
   return {
     ...given,
     directory: resolve(directory, given.directory),
-    staking: given.staking?.toLowerCase(),
+    staking,
     batch: { ...batch, bytes: batch.bytes },
     quotas: { ...quotas, sponsored: new Set(quotas.sponsored.map(BigInt)) },
     fastStakes: new Map(given.fastStakes.map(({ asset, stake }) => [asset, parseEther(stake.toFixed(9))])),

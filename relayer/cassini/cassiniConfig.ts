@@ -4,9 +4,9 @@ const requiresSigner = requires("attestor", { signer: "give its signing key" });
 
 /** Reports what the roles attestor and deliverer lack. */
 export const refuseCassini: ConfigRule = (document, refuse) => {
-  const { lanes, rollup, roles, send, sender } = document;
-  if (lanes.length === 0 && (rollup === undefined || roles.attestor || roles.deliverer)) {
-    refuse(["lanes"], "give at least one pair of chains; only a process that follows nothing but a rollup needs none");
+  const { lanes, hasRegistry, roles, send, sender } = document;
+  if ((roles.attestor || roles.deliverer) && lanes.length === 0 && !hasRegistry) {
+    refuse(["lanes"], "attestor and deliverer have no work: add the home chain to chains, or give a pair of chains");
   }
   requiresSigner(document, refuse);
   if (roles.deliverer && send && sender === undefined) {

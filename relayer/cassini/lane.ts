@@ -24,7 +24,7 @@ export function requireLaneTo(other: Target, own: Target, { remoteTag }: ProvenL
   if (remoteTag === expected || remoteTag === NO_LANE) return;
   throw new RelayerError(
     "LANE_MISMATCH",
-    "the gateway's lane leads to another gateway than configured: correct chains[].gateway; `relayer doctor` shows both",
+    "the gateway's lane leads to another gateway than configured: correct chains[].deployment; `relayer doctor` shows both",
     {
       retriable: true,
       alert: true,

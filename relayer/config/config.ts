@@ -16,7 +16,7 @@ export interface ChainConfig {
   readonly registry: string | undefined;
   /** The registry's `Liveness` contract; undefined: this operator sends no liveness transactions. */
   readonly liveness: string | undefined;
-  /** `StateChannels` contract that the watchtower watches. */
+  /** `StateChannels` contract, which a watchtower watches. */
   readonly stateChannels: string | undefined;
   readonly startBlock: bigint;
   readonly pollMs: number;
@@ -74,7 +74,7 @@ export interface SequencerConfig {
   readonly takeOver: boolean;
 }
 
-/** The rollup that certifiers and challengers follow. */
+/** The rollup of the home chain's record, which certifiers and challengers follow. */
 export interface RollupConfig {
   readonly chainId: bigint;
   readonly address: string;

@@ -1,6 +1,7 @@
-import { isLocalChain } from "../../protocol/chains";
-import type { ConfigDocument } from "./configSchema";
-import type { Refuse } from "../../runtime/config/endpointRules";
+import { formatUnits } from "ethers";
+import { isLocalChain, leastGasPrice } from "../../protocol/chains";
+import type { ConfigDocument } from "./configDocument";
+import { refuseEndpoints, type Refuse } from "../../runtime/config/endpointRules";
 
 type Role = keyof ConfigDocument["roles"];
 
@@ -9,6 +10,9 @@ export type ConfigRule = (document: ConfigDocument, refuse: Refuse) => void;
 
 /** Settings that a role requires, with the remedy if one is missing. */
 export type Needs = Partial<Record<"rollup" | "send" | "signer" | "sender", string>>;
+
+/** Remedy for a role of layer 2 without a rollup. */
+export const NEEDS_ROLLUP = "add the home chain to chains, whose record has the rollup";
 
 /** Creates a rule that reports what a role requires and lacks. */
 export const requires =
@@ -24,28 +28,38 @@ export const requires =
 export function refuseConflicts(value: ConfigDocument, refuse: Refuse): void {
   refuseChains(value, refuse);
   refuseLanes(value, refuse);
-  if (value.peers.fromRegistry && value.chains.every(({ registry }) => registry === undefined)) {
-    refuse(["peers", "fromRegistry"], "no chain has a registry: give its address, or list peers.static");
+  if (value.peers.fromRegistry && !value.hasRegistry) {
+    refuse(["peers", "fromRegistry"], "no record has a registry: add the home chain, or list peers.static");
   }
   refuseRawKeys(value, refuse);
 }
 
-function refuseChains({ chains, rollup }: ConfigDocument, refuse: Refuse): void {
-  for (const field of ["name", "chainId"] as const) {
-    chains.forEach((each, index) => {
-      if (chains.findIndex((other) => other[field] === each[field]) === index) return;
-      refuse(["chains", index, field], `${each[field]} is used by another chain already: every chain needs its own`);
-    });
-  }
-  chains.forEach(({ finality, chainId }, index) => {
-    if (finality !== "latest" || isLocalChain(chainId)) return;
-    refuse(["chains", index, "finality"], "latest is for local chains only: use finalized");
+function refuseChains({ chains }: ConfigDocument, refuse: Refuse): void {
+  chains.forEach((chain, index) => {
+    const earlier = chains.slice(0, index);
+    const inChain: Refuse = (path, message) => refuse(["chains", index, ...path], message);
+    if (isNamed(earlier, chain.name)) inChain(["name"], `${chain.name} is used already: every chain needs its own`);
+    if (earlier.some(({ chainId }) => chainId === chain.chainId)) {
+      inChain(["deployment"], `chain ${chain.chainId} is listed already: name the record of another chain`);
+    }
+    refuseChain(chain, inChain);
   });
-  if (chains.filter(({ registry }) => registry !== undefined).length > 1) {
-    refuse(["chains"], "registry is set on several chains: there is one validator registry");
+  if (chains.filter(({ contracts }) => contracts.ValidatorRegistry !== undefined).length > 1) {
+    refuse(["chains"], "several records have a validator registry: name the records of one network");
   }
-  if (rollup !== undefined && !isNamed(chains, rollup.chain))
-    refuse(["rollup", "chain"], unknown(chains, rollup.chain));
+}
+
+function refuseChain(chain: Chains[number], refuse: Refuse): void {
+  const least = chain.minGasPriceGwei ?? leastGasPrice(chain.chainId);
+  // Leave headroom for replacements: two bumps of an eighth each.
+  if (64n * chain.maxGasPriceGwei < 81n * least) {
+    const message = `is too low: this chain takes nothing below ${formatUnits(least, "gwei")} gwei, and replacements cost more`;
+    refuse(["maxGasPriceGwei"], message);
+  }
+  if (chain.finality === "latest" && !isLocalChain(chain.chainId)) {
+    refuse(["finality"], "latest is for local chains only: use finalized");
+  }
+  refuseEndpoints(chain, refuse);
 }
 
 function refuseLanes({ chains, lanes }: ConfigDocument, refuse: Refuse): void {

@@ -1,7 +1,5 @@
-import { formatUnits, isAddress, isHexString, parseUnits } from "ethers";
+import { isAddress, isHexString, parseUnits } from "ethers";
 import { z } from "zod";
-import { leastGasPrice } from "../../protocol/chains";
-import { refuseEndpoints, type Refuse } from "../../runtime/config/endpointRules";
 
 const chainName = z.string().regex(/^[a-z0-9-]{1,32}$/, "give 1 to 32 of a-z, 0-9 and -");
 
@@ -60,61 +58,29 @@ const rawKey = z.strictObject({
 
 const key = z.union([keystore, rawKey], "give either keystore (with passwordFile, else it is asked for) or privateKey");
 
-/** Reports problems through the context of a refinement. */
-export const refuseIn =
-  (context: z.core.$RefinementCtx): Refuse =>
-  (path, message) =>
-    context.addIssue({ code: "custom", path: [...path], message });
-
-const chain = z
-  .strictObject({
-    name: chainName,
-    chainId: z
-      .int("give the chain id as a number")
-      .positive("give the chain id as a positive number")
-      .transform((value) => BigInt(value)),
-    endpoints: z.array(endpoint).min(1, "give at least one RPC endpoint"),
-    quorum: z.int("give how many operators must agree").positive("give how many operators must agree").optional(),
-    finality: z.enum(["finalized", "safe", "latest"], "give finalized, safe or latest").default("finalized"),
-    votes: z
-      .strictObject({
-        trustedBlock: z
-          .string()
-          .regex(/^0x[0-9a-f]{64}$/, "give the hash of an epoch block that you compared at two independent places"),
-        epochLength: z.int("give a number of blocks").min(2, "give at least 2 blocks").optional(),
-      })
-      .optional(),
-    gateway: address,
-    registry: address.optional(),
-    liveness: address.optional(),
-    stateChannels: address.optional(),
-    startBlock: z
-      .int("give a block number")
-      .nonnegative("give a block number")
-      .default(0)
-      .transform((value) => BigInt(value)),
-    pollMs: milliseconds(10, 60_000).default(450),
-    requestTimeoutMs: milliseconds(100, 60_000).default(5_000),
-    logRange: z.int("give a number of blocks").positive("give a number of blocks").default(1_000),
-    minGasPriceGwei: gwei.optional(),
-    maxGasPriceGwei: gwei.default(parseUnits("5", "gwei")),
-    maxBlobGasPriceGwei: gwei.default(parseUnits("5", "gwei")),
-    payout: address.optional(),
-    finalWithinSeconds: z.int("give whole seconds").positive("give whole seconds").optional(),
-  })
-  .superRefine((value, context) => {
-    const least = value.minGasPriceGwei ?? leastGasPrice(value.chainId);
-    // Leave headroom for replacements: two bumps of an eighth each.
-    if (64n * value.maxGasPriceGwei < 81n * least) {
-      const message = `is too low: this chain takes nothing below ${formatUnits(least, "gwei")} gwei, and replacements cost more`;
-      context.addIssue({ code: "custom", path: ["maxGasPriceGwei"], message });
-    }
-    refuseEndpoints(value, refuseIn(context));
-    if (value.liveness !== undefined && value.registry === undefined) {
-      const message = "liveness needs the registry: give that too, or remove it";
-      context.addIssue({ code: "custom", path: ["liveness"], message });
-    }
-  });
+const chain = z.strictObject({
+  name: chainName,
+  deployment: z.string("give the record that the deployment wrote, such as deploy/deployments/bsc.json").min(1),
+  endpoints: z.array(endpoint).min(1, "give at least one RPC endpoint"),
+  quorum: z.int("give how many operators must agree").positive("give how many operators must agree").optional(),
+  finality: z.enum(["finalized", "safe", "latest"], "give finalized, safe or latest").default("finalized"),
+  votes: z
+    .strictObject({
+      trustedBlock: z
+        .string()
+        .regex(/^0x[0-9a-f]{64}$/, "give the hash of an epoch block that you compared at two independent places"),
+      epochLength: z.int("give a number of blocks").min(2, "give at least 2 blocks").optional(),
+    })
+    .optional(),
+  pollMs: milliseconds(10, 60_000).default(450),
+  requestTimeoutMs: milliseconds(100, 60_000).default(5_000),
+  logRange: z.int("give a number of blocks").positive("give a number of blocks").default(1_000),
+  minGasPriceGwei: gwei.optional(),
+  maxGasPriceGwei: gwei.default(parseUnits("5", "gwei")),
+  maxBlobGasPriceGwei: gwei.default(parseUnits("5", "gwei")),
+  payout: address.optional(),
+  finalWithinSeconds: z.int("give whole seconds").positive("give whole seconds").optional(),
+});
 
 const whole = (least: number, most: number): z.ZodInt =>
   z.int("give a whole number").min(least, `give at least ${least}`).max(most, `give at most ${most}`);
@@ -124,7 +90,6 @@ const percent = z.number("give a percentage of the work clock").positive("give m
 export const sequencerSchema = z.strictObject({
   directory: z.string().min(1).default("data/sequencer"),
   mode: z.enum(["calldata", "blobs", "cheapest"], "give calldata, blobs or cheapest").default("calldata"),
-  staking: address.optional(),
   batch: z
     .strictObject({
       transactions: whole(1, 1_000_000).default(4_096),
@@ -167,12 +132,6 @@ export const sequencerSchema = z.strictObject({
 });
 
 const rollup = z.strictObject({
-  chain: chainName,
-  address,
-  startBlock: z
-    .int("give the block in which the rollup was deployed")
-    .nonnegative("give the block in which the rollup was deployed")
-    .transform((value) => BigInt(value)),
   pollMs: milliseconds(10, 60_000).default(2_000),
   directory: z.string().min(1).default("data/rollup"),
   cacheMegabytes: whole(16, 1_048_576).default(512),
@@ -192,15 +151,15 @@ export const documentSchema = z.strictObject({
       attestor: z.boolean().default(false),
       deliverer: z.boolean().default(false),
       watchtower: z.boolean().default(false),
-      certifier: z.boolean().default(false),
-      challenger: z.boolean().default(false),
+      certifier: z.boolean().optional(),
+      challenger: z.boolean().optional(),
       sequencer: z.boolean().default(false),
     })
     .prefault({}),
   send: z.boolean("give true or false").default(false),
   chains: z.array(chain).min(1, "give at least one chain"),
-  lanes: z.array(z.tuple([chainName, chainName], "give two names of chains, such as [bsc, games]")).default([]),
-  rollup: rollup.optional(),
+  lanes: z.array(z.tuple([chainName, chainName], "give two names of chains, such as [bsc, games]")).optional(),
+  rollup: rollup.prefault({}),
   signer: key.optional(),
   sender: key.optional(),
   store: z
@@ -227,4 +186,4 @@ export const documentSchema = z.strictObject({
 });
 
 /** A parsed file whose values are valid individually. */
-export type ConfigDocument = z.output<typeof documentSchema>;
+export type ConfigFile = z.output<typeof documentSchema>;

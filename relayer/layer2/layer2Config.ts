@@ -1,9 +1,9 @@
-import { requires, type ConfigRule } from "../config/configConflicts";
+import { NEEDS_ROLLUP, requires, type ConfigRule } from "../config/configConflicts";
 
-const requiresForCertifier = requires("certifier", { rollup: "give the rollup", signer: "give its signing key" });
+const requiresForCertifier = requires("certifier", { rollup: NEEDS_ROLLUP, signer: "give its signing key" });
 
 const requiresForChallenger = requires("challenger", {
-  rollup: "give the rollup",
+  rollup: NEEDS_ROLLUP,
   send: "set send to true, since it proves by transactions",
   sender: "give the key that pays for proofs",
 });

@@ -3,17 +3,17 @@ import { z } from "zod";
 import { BSC_RULES } from "../../protocol/bsc/finality";
 import { isBsc } from "../../protocol/chains";
 import { documentSchema } from "../../relayer/config/configSchema";
+import { readRecord } from "../../relayer/config/deploymentRecord";
 import { endpointOf, majorityOf } from "../../runtime/config/endpointRules";
 import { address } from "../../runtime/json";
 import { parseSettings, readSettings, refuse } from "../../runtime/config/settings";
 
 const { store, peers, logLevel, chains } = documentSchema.shape;
-const { name, endpoints, quorum, finality, logRange, requestTimeoutMs } = chains.element.shape;
+const { name, deployment, endpoints, quorum, finality, logRange, requestTimeoutMs } = chains.element.shape;
 const lowercase = address.transform((value) => value.toLowerCase());
 
 const chainSchema = z.strictObject({
-  ...{ name, endpoints, quorum, finality, logRange, requestTimeoutMs },
-  deployment: z.string("give the record that the deployment wrote").min(1),
+  ...{ name, deployment, endpoints, quorum, finality, logRange, requestTimeoutMs },
   lockboxes: z.array(lowercase).default([]),
   epochLength: z.int().min(2).optional(),
 });
@@ -34,15 +34,8 @@ export const indexSchema = z.strictObject({
   logLevel,
 });
 
-const deployed = z.object({ address: lowercase, block: z.int().nonnegative() });
-const recordSchema = z.object({
-  chainId: z.int().positive(),
-  contracts: z.object({ Gateway: deployed }).catchall(deployed),
-});
-
 function chainOf(given: z.output<typeof chainSchema>, position: number, folder: string) {
-  const text = readSettings(resolve(folder, given.deployment), "the record from deploy/deployments");
-  const { chainId, contracts } = parseSettings(recordSchema, text);
+  const { chainId, contracts } = readRecord(resolve(folder, given.deployment), `chains.${position}.deployment`);
   const endpoints = given.endpoints.map(endpointOf);
   return {
     ...{ ...given, position, chainId, contracts, endpoints },

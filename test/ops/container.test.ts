@@ -6,7 +6,7 @@ import { parse } from "yaml";
 
 const DOCUMENT = "docs/OPERATING.md";
 /** Files that an operator creates, by docs/OPERATING.md. */
-const OPERATORS_OWN = ["./relayer.yaml", "./relayer-api.yaml", "./keys"];
+const OPERATORS_OWN = ["./relayer.yaml", "./relayer-api.yaml", "./keys", "./deploy/deployments"];
 /** Port at which peers read attestations. */
 const PUBLIC_PORT = "7400";
 

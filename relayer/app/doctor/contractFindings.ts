@@ -1,11 +1,11 @@
 import { getAddress } from "ethers";
-import { isBsc, isLocalChain } from "../../../protocol/chains";
+import { isBsc } from "../../../protocol/chains";
 import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
 import { chainOf, type ChainConfig, type RelayerConfig } from "../../config/config";
 import type { StoreLocation } from "../../../runtime/sql/sqlEngine";
 import { isoTime } from "../../../runtime/isoTime";
-import { ChainAccess, RENEWED_BEFORE_SECONDS } from "../chainAccess";
-import { fail, find, type Finding } from "./finding";
+import { ChainAccess, FIRST_EPOCH, renewedBeforeSeconds } from "../chainAccess";
+import { fail, find, rightRecord, type Finding } from "./finding";
 import { trustedBlockFinding } from "./trustedBlockFinding";
 
 /** Checks a chain's contracts, the validity of its signer set and, for BSC, its trusted block. */
@@ -21,13 +21,14 @@ export function contractFindings(chain: ChainConfig, store: StoreLocation, signa
   ];
 }
 
-function codeFinding(
+/** Checks that the chain has code where the record names a contract. */
+export function codeFinding(
   chain: ChainConfig,
   key: "gateway" | "registry" | "liveness" | "stateChannels",
   signal: AbortSignal,
 ): Promise<Finding> {
   const account = chain[key] as string;
-  return find(chain.name, `has a ${key}`, `correct chains[${chain.name}].${key}`, async () => {
+  return find(chain.name, `has a ${key}`, rightRecord(chain), async () => {
     const code = (await new ChainAccess(chain).request("eth_getCode", [account, "latest"], signal)) as string;
     return code.length > 2 ? `${getAddress(account)}` : fail(`there is no code at ${getAddress(account)}`);
   });
@@ -39,12 +40,13 @@ function epochFinding(chain: ChainConfig, signal: AbortSignal): Promise<Finding>
   return find(chain.name, "has a signer set that holds on", remedy, async () => {
     const access = new ChainAccess(chain);
     const { epoch, validUntil } = await access.currentEpoch(signal);
+    if (epoch === 0n) fail(FIRST_EPOCH);
     const block = (await access.request("eth_getBlockByNumber", ["latest", false], signal)) as {
       readonly timestamp: string;
     };
     const seconds = validUntil - BigInt(block.timestamp);
     const end = `epoch ${epoch} ${seconds > 0n ? "ends" : "ended"} at ${isoTime(validUntil)}`;
-    return seconds > (isLocalChain(chain.chainId) ? 0n : RENEWED_BEFORE_SECONDS) ? end : fail(end);
+    return seconds > renewedBeforeSeconds(chain.chainId) ? end : fail(end);
   });
 }
 
@@ -52,7 +54,7 @@ function epochFinding(chain: ChainConfig, signal: AbortSignal): Promise<Finding>
 export function laneFinding(lane: LaneEnds, config: RelayerConfig, signal: AbortSignal): Promise<Finding> {
   const source = chainOf(config, lane.sourceChainId);
   const target = chainOf(config, lane.targetChainId);
-  const remedy = `correct the gateways, or open the lane on ${source.name} (addLane) to ${getAddress(target.gateway)}`;
+  const remedy = `name the records of one network, or open the lane on ${source.name} (addLane) to ${getAddress(target.gateway)}`;
   return find(`${source.name} → ${target.name}`, "has a lane to the right gateway", remedy, async () => {
     const view = await new ChainAccess(source).lane(target.chainId, signal);
     if (view.remoteGateway.toLowerCase() !== target.gateway) {

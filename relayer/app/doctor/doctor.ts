@@ -11,6 +11,7 @@ import { peersFinding } from "./peersFinding";
 import { registrationFindings } from "./registrationFindings";
 import { layer2Findings } from "./layer2Findings";
 import { endpointTrust } from "../endpointTrust";
+import { RESTORE_RESERVE, quorumReserve } from "../quorumReserve";
 import type { KeyOptions } from "../../../runtime/config/keystore";
 
 /** Lists the endpoint operators that are trusted for a chain. Informational, never fails. */
@@ -40,7 +41,14 @@ function publicEndpointFinding(endpoint: string, signal: AbortSignal): Promise<F
   });
 }
 
-/** Checks the operator's registration and its peers; empty for processes that do not sign. */
+function reserveFinding(home: ChainAccess, registry: string, own: string, signal: AbortSignal): Promise<Finding> {
+  return find("quorum", "has a reserve", RESTORE_RESERVE, async () => {
+    const { hasReserve, words } = await quorumReserve(home, registry, own, signal);
+    return hasReserve ? words : fail(words);
+  });
+}
+
+/** Checks the operator's registration, the quorum and its peers; empty for processes that do not sign. */
 async function operatorFindings(config: RelayerConfig, signal: AbortSignal): Promise<readonly Finding[]> {
   const { signer, roles, chains, api } = config;
   const own = signer === undefined ? undefined : await knownAddress(signer);
@@ -50,12 +58,15 @@ async function operatorFindings(config: RelayerConfig, signal: AbortSignal): Pro
   const registered =
     home?.registry === undefined
       ? []
-      : registrationFindings(
-          new ChainAccess(home),
-          home.registry,
-          { signer: own, publicEndpoint: api.publicEndpoint },
-          signal,
-        );
+      : [
+          ...registrationFindings(
+            new ChainAccess(home),
+            home.registry,
+            { signer: own, publicEndpoint: api.publicEndpoint },
+            signal,
+          ),
+          reserveFinding(new ChainAccess(home), home.registry, own, signal),
+        ];
   return Promise.all([...registered, ...(roles.attestor ? [peersFinding(config, access, own, signal)] : [])]);
 }
 

@@ -48,7 +48,7 @@ export async function keyFindings(config: RelayerConfig, keys: KeyOptions, signa
     for (const chain of config.chains) {
       if (address === undefined) break;
       findings.push(
-        await find(chain.name, "has funds of the sender", "send it some of the native coin", async () => {
+        await find(chain.name, "has funds of the sender", `send ${address} some of the native coin`, async () => {
           const balance = await new ChainAccess(chain).balance(address, signal);
           const least = chain.maxGasPrice * RESERVE_GAS;
           return balance >= least

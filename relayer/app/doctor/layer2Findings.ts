@@ -14,8 +14,9 @@ import { ChainAccess } from "../chainAccess";
 import { addressOf, type KeySource } from "../../../runtime/config/keystore";
 import { PAY_BOND } from "../status/layer2Status";
 import { rollupService } from "../status/rollupService";
-import { fail, find, type Finding } from "./finding";
+import { fail, find, rightRecord, type Finding } from "./finding";
 
+const FIRST_BLOCK = "set Rollup.block in the record to the block of its creation, which an explorer shows";
 const UNSERVED = "start a sequencer at once; a frozen rollup has ended (docs/OPERATING.md, RollupFrozen)";
 
 /** Returns the folder if this process can write to it or create it; throws otherwise. */
@@ -108,12 +109,12 @@ export function layer2Findings(config: RelayerConfig, signal: AbortSignal): Prom
     access.view(ROLLUP, rollup.address, name, args, signal);
   const ask: Ask = (method, params) => access.request(method, params, signal);
   return [
-    find(subject, "is a rollup of this chain", "correct rollup.address", async () => {
+    find(subject, "is a rollup of this chain", rightRecord(chain), async () => {
       const expected = TypedDataEncoder.hashDomain(rollupDomain({ chainId: rollup.chainId, rollup: rollup.address }));
       const separator = (await view("domainSeparator")) as string;
       return separator === expected ? getAddress(rollup.address) : fail("its EIP-712 domain is another one");
     }),
-    find(subject, "began in its start block", "correct rollup.startBlock", async () => {
+    find(subject, "began in its start block", FIRST_BLOCK, async () => {
       const block = await wholeBody(ask, rollup.startBlock);
       const { keccak256 } = await createLedgerCrypto();
       const hash = hexlify(batchHash({ keccak256, recover: () => undefined }, firstBatch(block)));

@@ -1,9 +1,12 @@
+import { isHexString } from "ethers";
 import { BSC_RULES } from "../../../protocol/bsc/finality";
 import type { ChainConfig } from "../../config/config";
 import type { StoreLocation } from "../../../runtime/sql/sqlEngine";
 import { RelayerError } from "../../../runtime/errors";
 import { systemClock } from "../../../runtime/systemClock";
 import { EndpointQuorum } from "../../../runtime/chain/endpointQuorum";
+import { fields, toQuantity } from "../../../runtime/chain/endpoints/quantity";
+import { RpcClient } from "../../../runtime/chain/endpoints/rpc";
 import type { EpochMemory } from "../../../runtime/chain/finality/votedBlocks";
 import { Store } from "../../store/store";
 import { ChainAccess } from "../chainAccess";
@@ -55,11 +58,29 @@ function memoryIn(location: StoreLocation, chainId: bigint): EpochMemory {
 }
 
 async function candidate(chain: ChainConfig, signal: AbortSignal): Promise<string> {
-  const access = new ChainAccess(chain);
-  const epochLength = chain.votes?.epochLength ?? BSC_RULES.epochLength;
-  const head = Number(await access.request("eth_blockNumber", [], signal));
-  const number = Math.max(0, Math.floor((head - SETTLED_BLOCKS) / epochLength) * epochLength);
-  const block = await access.request("eth_getBlockByNumber", [`0x${number.toString(16)}`, false], signal);
-  const { hash } = block as { readonly hash: string };
+  const { number, hash } = await candidateBlock(chain, signal);
   return `your endpoints show ${hash} as block ${number}`;
+}
+
+export interface CandidateBlock {
+  readonly number: number;
+  readonly hash: string;
+}
+
+/** Returns a recent epoch block for the operator to compare. Throws unless all endpoints show the same one. */
+export async function candidateBlock(chain: ChainConfig, signal: AbortSignal): Promise<CandidateBlock> {
+  const epochLength = chain.votes?.epochLength ?? BSC_RULES.epochLength;
+  const head = Number(await new ChainAccess(chain).request("eth_blockNumber", [], signal));
+  const number = Math.max(0, Math.floor((head - SETTLED_BLOCKS) / epochLength) * epochLength);
+  const [hash, ...others] = await Promise.all(
+    chain.endpoints.map(async ({ url }) => {
+      const rpc = new RpcClient(url, chain.requestTimeoutMs);
+      return fields(await rpc.request("eth_getBlockByNumber", [toQuantity(BigInt(number)), false], signal), "block")
+        .hash;
+    }),
+  );
+  if (isHexString(hash, 32) && others.every((other) => other === hash)) return { number, hash };
+  return fail(
+    `the endpoints do not show one hash for block ${number}: compare each with an explorer, and replace the false one`,
+  );
 }

@@ -3,11 +3,12 @@ import { decodeMessage, messageId, type Message } from "../../../protocol/crossc
 import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
 import { quorumOf } from "../../../protocol/crosschain/quorum";
 import { opposite } from "../../cassini/lane";
-import { ChainAccess, RENEWED_BEFORE_SECONDS } from "../chainAccess";
+import { ChainAccess, FIRST_EPOCH, renewedBeforeSeconds } from "../chainAccess";
 import { chainOf, type ChainConfig, type RelayerConfig, type RollupConfig } from "../../config/config";
 import { isoTime } from "../../../runtime/isoTime";
 import { RESERVE_GAS, staleFinality } from "../monitor";
 import { endpointTrust } from "../endpointTrust";
+import { RESTORE_RESERVE, quorumReserve } from "../quorumReserve";
 import { askOwnProcess, type OwnProcess } from "./ownProcess";
 import { describeRollup } from "./layer2Status";
 import type { Store } from "../../store/store";
@@ -22,6 +23,9 @@ const unknownDueTo = (error: unknown): string => `unknown (${error instanceof Er
 
 /** Age at which an open transaction needs the operator. */
 const STUCK_MS = 900_000;
+
+/** Last line of a status without problems. */
+export const NOTHING_NEEDED = "nothing needs the operator";
 
 /** Addresses of the operator's keys; undefined if not configured. */
 export interface OwnAccounts {
@@ -55,14 +59,15 @@ export async function describeStatus(
     if (trust !== undefined) lines.push(`${chain.name}: trusted to ${trust}`);
     await describeFinality(status, chain);
     await describeEpoch(status, chain);
-    if (chain.stateChannels !== undefined) {
+    await describeReserve(status, chain);
+    if (chain.stateChannels !== undefined && (config.roles.watchtower || config.api.channels)) {
       const contract = { chainId: chain.chainId, channels: chain.stateChannels };
       lines.push(`${chain.name}: watches over ${await store.channels.count(contract)} channels`);
     }
     if (accounts.sender !== undefined) await describeSender(status, chain, accounts.sender);
   }
   if (config.rollup !== undefined) await describeLayer2(status, config.rollup, process);
-  return [...lines, ...(needs.length === 0 ? ["nothing needs the operator"] : needs.map((need) => `! ${need}`))];
+  return [...lines, ...(needs.length === 0 ? [NOTHING_NEEDED] : needs.map((need) => `! ${need}`))];
 }
 
 /** A report in the making. */
@@ -119,23 +124,42 @@ async function describeFinality({ access, signal, lines, needs }: Status, chain:
 }
 
 async function describeEpoch(status: Status, { chainId, name }: ChainConfig): Promise<void> {
-  const { config, access, signal, lines, needs } = status;
+  const { access, signal, lines, needs } = status;
   const { signer } = status.accounts;
   const chain = access.get(chainId) as ChainAccess;
   try {
     const { epoch, validUntil, signers } = await chain.currentEpoch(signal);
+    if (epoch === 0n) return void needs.push(`${name} has ${FIRST_EPOCH}`);
     const quorum = `quorum ${quorumOf(signers.length)} of ${signers.length}`;
     lines.push(`${name}: epoch ${epoch}, ${quorum}, valid until ${isoTime(validUntil)}`);
     const open = await chain.publishableFrom(signal);
     if (open !== undefined) lines.push(`  the registry accepts the next epoch from ${isoTime(open)} on`);
     lines.push(...signers.map((each) => `  ${each}${each === signer ? " (this operator)" : ""}`));
     const now = BigInt(Math.floor(Date.now() / 1_000));
-    if (validUntil - now < RENEWED_BEFORE_SECONDS) needs.push(`the signers of ${name} end ${isoTime(validUntil)}`);
-    if (signer !== undefined && config.lanes.length > 0 && !signers.includes(signer)) {
+    if (validUntil - now < renewedBeforeSeconds(chainId))
+      needs.push(`the signers of ${name} end ${isoTime(validUntil)}`);
+    if (signer !== undefined && !signers.includes(signer)) {
       needs.push(`this operator's signer ${signer} is not in epoch ${epoch} of ${name}`);
     }
   } catch (error) {
     lines.push(`${name}: epoch ${unknownDueTo(error)}`);
+  }
+}
+
+async function describeReserve(status: Status, { chainId, registry }: ChainConfig): Promise<void> {
+  const { access, accounts, signal, lines, needs } = status;
+  if (registry === undefined || accounts.signer === undefined) return;
+  try {
+    const { hasReserve, words } = await quorumReserve(
+      access.get(chainId) as ChainAccess,
+      registry,
+      accounts.signer,
+      signal,
+    );
+    lines.push(`  ${words}`);
+    if (!hasReserve) needs.push(`the quorum has no reserve: ${RESTORE_RESERVE}`);
+  } catch (error) {
+    needs.push(`the quorum's reserve is ${unknownDueTo(error)}: relayer doctor checks the endpoints`);
   }
 }
 
@@ -165,7 +189,7 @@ async function describeLayer2(status: Status, rollup: RollupConfig, process: Own
     lines.push(...report.lines);
     needs.push(...report.needs);
   } catch (error) {
-    lines.push(`${access.config.name} rollup: ${unknownDueTo(error)}`);
+    needs.push(`the rollup's state is ${unknownDueTo(error)}: relayer doctor checks endpoints and record`);
   }
 }
 

@@ -55,8 +55,8 @@ const ANOTHER_CONTENT =
   "and compare the chain's endpoints; either one of them lied, or a final block has changed";
 
 const ANOTHER_GATEWAY =
-  "this key has signed for another gateway of the source chain, and signing another content would forfeit the deposit: set that gateway " +
-  "(signedGateway) in chains[].gateway again; one that replaces it needs a new gateway at the lane's other end too";
+  "this key has signed for another gateway of the source chain, and signing another content would forfeit the deposit: name the record of that gateway " +
+  "(signedGateway) in chains[].deployment again; one that replaces it needs a new gateway at the lane's other end too";
 
 /**
  * Records the positions of a signed header; the error names the conflicting gateway if it was signed for another

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "yaml";
 import { z } from "zod";
-import { configSchema } from "../../../relayer/app/loadConfig";
+import { documentSchema } from "../../../relayer/config/configSchema";
 
 /** Matches a comment that is a key with its value, not a sentence. */
 const COMMENTED_KEY = /^(\s*)# (\s*)([a-zA-Z]+:(?: .*)?)$/;
@@ -53,7 +53,7 @@ function found(value: unknown, path: readonly string[]): readonly unknown[] {
 }
 
 describe("relayer/config.example.yaml", () => {
-  const schema = z.toJSONSchema(configSchema, { io: "input", unrepresentable: "any" }) as JsonSchema;
+  const schema = z.toJSONSchema(documentSchema, { io: "input", unrepresentable: "any" }) as JsonSchema;
   const keys = keysOf(schema);
 
   it("has every key of the schema, in force or commented out", () => {

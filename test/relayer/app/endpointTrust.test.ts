@@ -2,14 +2,14 @@ import { expect } from "chai";
 import { stringify } from "yaml";
 import { endpointTrust } from "../../../relayer/app/endpointTrust";
 import { parseConfig } from "../../../relayer/app/loadConfig";
+import { recordFile } from "../../support/recordFile";
 
 const ENDPOINTS = ["one", "two"].map((operator) => ({ url: `https://rpc.${operator}.net`, operator }));
 
-function trustOf(chain: Readonly<Record<string, unknown>>): string | undefined {
-  const gateway = `0x${"aa".repeat(20)}`;
+function trustOf({ chainId = 9_700, ...chain }: Readonly<Record<string, unknown>>): string | undefined {
   const chains = [
-    { name: "first", chainId: 9_700, endpoints: ENDPOINTS, gateway, ...chain },
-    { name: "second", chainId: 31_337, endpoints: ["http://127.0.0.1:8545"], gateway },
+    { name: "first", deployment: recordFile(chainId as number), endpoints: ENDPOINTS, ...chain },
+    { name: "second", deployment: recordFile(31_337), endpoints: ["http://127.0.0.1:8545"] },
   ];
   const config = parseConfig(stringify({ operator: "one", chains, lanes: [["first", "second"]] }), "/");
   return endpointTrust(config.chains[0]!);

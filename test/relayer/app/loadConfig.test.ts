@@ -1,25 +1,41 @@
 import { expect } from "chai";
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
+import { readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { parse, stringify } from "yaml";
 import { loadConfig, parseConfig } from "../../../relayer/app/loadConfig";
 import type { RelayerConfig } from "../../../relayer/config/config";
 import { RelayerError } from "../../../runtime/errors";
+import { recordFile } from "../../support/recordFile";
 
 type Document = Record<string, unknown> & { chains: Record<string, unknown>[] };
 
 const KEY = `0x${"11".repeat(32)}`;
 
+const addressOf = (byte: string): string => `0x${byte.repeat(20)}`;
+const HOME_CONTRACTS = {
+  Gateway: { address: addressOf("AA"), block: 5 },
+  Rollup: { address: addressOf("dd"), block: 7 },
+  ...{ ValidatorRegistry: addressOf("01"), Liveness: addressOf("02") },
+  ...{ StateChannels: addressOf("cc"), COSStaking: addressOf("03") },
+};
+const [LEFT, RIGHT, HOME] = [recordFile(31337), recordFile(31338), recordFile(31337, HOME_CONTRACTS)];
+
+/** Returns the path of a record after a change of its text. */
+function spoiled(change: (text: string) => string): string {
+  const path = recordFile(31337);
+  writeFileSync(path, change(readFileSync(path, "utf8")));
+  return path;
+}
+
 const minimal = (): Document => ({
   operator: "one",
   chains: [
-    { name: "left", chainId: 31337, endpoints: ["http://127.0.0.1:8545"], gateway: `0x${"aa".repeat(20)}` },
-    { name: "right", chainId: 31338, endpoints: ["http://127.0.0.1:8546"], gateway: `0x${"bb".repeat(20)}` },
+    { name: "left", deployment: LEFT, endpoints: ["http://127.0.0.1:8545"] },
+    { name: "right", deployment: RIGHT, endpoints: ["http://127.0.0.1:8546"] },
   ],
   lanes: [["left", "right"]],
 });
 
-const OTHER = `0x${"dd".repeat(20)}`;
 const NO_ROLES = {
   attestor: false,
   deliverer: false,
@@ -36,24 +52,24 @@ const NAMED = [
 
 /** Makes the first chain a live network, with these endpoints. */
 const live = (document: Document, endpoints: readonly unknown[] = NAMED, change: Record<string, unknown> = {}): void =>
-  void Object.assign(document.chains[0]!, { chainId: 9_700, endpoints, ...change });
+  void Object.assign(document.chains[0]!, { deployment: recordFile(9_700), endpoints, ...change });
 
 /** Changes a document that has everything a watchtower needs. */
 const watch = (document: Document, change: Record<string, unknown>): void => {
-  document.chains[0]!.stateChannels = `0x${"cc".repeat(20)}`;
+  document.chains[0]!.deployment = HOME;
   Object.assign(document, { roles: { watchtower: true }, send: true, sender: { privateKey: KEY }, ...change });
 };
 
 /** Changes a document that has everything a challenger and a certifier need. */
 const follow = (document: Document, change: Record<string, unknown>): void => {
-  const rollup = { chain: "left", address: OTHER, startBlock: 7 };
+  document.chains[0]!.deployment = HOME;
   const keys = { signer: { privateKey: KEY }, sender: { privateKey: KEY } };
-  Object.assign(document, { roles: { certifier: true, challenger: true }, rollup, send: true, ...keys, ...change });
+  Object.assign(document, { roles: { certifier: true, challenger: true }, send: true, ...keys, ...change });
 };
 
 /** Changes a document that has everything a sequencer needs. */
 const sequence = (document: Document, sequencer: Record<string, unknown>): void =>
-  follow(document, { roles: { sequencer: true }, rollup: { chain: "left", address: OTHER, startBlock: 0, sequencer } });
+  follow(document, { roles: { sequencer: true }, rollup: { sequencer } });
 
 const parsed = (document: Document, environment = {}): RelayerConfig =>
   parseConfig(stringify(document), "/etc/relayer", environment);
@@ -78,27 +94,20 @@ describe("relayer configuration", () => {
     ["roles.atestor", (document) => (document.roles = { atestor: true })],
     ["roles.watchtowr", (document) => (document.roles = { watchtowr: true })],
     ["send", (document) => (document.send = "yes please")],
-    ["chains.0.stateChannels", (document) => (document.chains[0]!.stateChannels = "0x1234")],
     ["send", (document) => watch(document, { send: false })],
     ["api.channels", (document) => watch(document, { api: { channels: true } })],
     ["chains", (document) => (document.api = { channels: true })],
     ["sender", (document) => watch(document, { sender: undefined })],
     ["chains", (document) => watch(document, { chains: minimal().chains })],
-    ["rollup.chain", (document) => follow(document, { rollup: { chain: "nowhere", address: OTHER, startBlock: 0 } })],
-    ["rollup.startBlock", (document) => follow(document, { rollup: { chain: "left", address: OTHER } })],
-    [
-      "rollup.sequencer.mode",
-      (document) =>
-        follow(document, { rollup: { chain: "left", address: OTHER, startBlock: 0, sequencer: { mode: "blob" } } }),
-    ],
+    ["rollup.sequencer.mode", (document) => sequence(document, { mode: "blob" })],
     ["rollup.sequencer.quotas.free", (document) => sequence(document, { quotas: { free: 2 } })],
     ["rollup.sequencer.quotas.signerPercent", (document) => sequence(document, { quotas: { signerPercent: 0 } })],
     [
       "rollup.sequencer.fastStakes.0.stake",
       (document) => sequence(document, { fastStakes: [{ asset: 0, stake: -1 }] }),
     ],
-    ["rollup", (document) => follow(document, { rollup: undefined, roles: { challenger: true } })],
-    ["rollup", (document) => follow(document, { rollup: undefined, roles: { certifier: true } })],
+    ["rollup", (document) => follow(document, { chains: minimal().chains, roles: { challenger: true } })],
+    ["rollup", (document) => follow(document, { chains: minimal().chains, roles: { certifier: true } })],
     ["signer", (document) => follow(document, { signer: undefined })],
     ["sender", (document) => follow(document, { sender: undefined })],
     ["send", (document) => follow(document, { send: false })],
@@ -120,9 +129,12 @@ describe("relayer configuration", () => {
     ["chains.0.quorum", (document) => live(document, [...NAMED, { ...NAMED[1], url: "http://c.d" }], { quorum: 3 })],
     ["chains.0.quorum", (document) => live(document, [NAMED[0], { ...NAMED[1], own: true }], { quorum: 1 })],
     ["chains.0.finality", (document) => (document.chains[0]!.finality = "soon")],
-    ["chains.0.gateway", (document) => (document.chains[0]!.gateway = "0x1234")],
-    ["chains.0.liveness", (document) => (document.chains[0]!.liveness = `0x${"cc".repeat(20)}`)],
-    ["chains.0.startBlock", (document) => (document.chains[0]!.startBlock = -1)],
+    ["chains.0.gateway", (document) => (document.chains[0]!.gateway = addressOf("aa"))],
+    ["chains.0.deployment", (document) => delete document.chains[0]!.deployment],
+    ["chains.0.deployment", (document) => (document.chains[0]!.deployment = "missing.json")],
+    ["chains.0.deployment", ({ chains }) => (chains[0]!.deployment = spoiled((text) => text.slice(9)))],
+    ["chains.0.deployment", ({ chains }) => (chains[0]!.deployment = spoiled((text) => text.replace("Gateway", "A")))],
+    ["chains.0.deployment", ({ chains }) => (chains[0]!.deployment = spoiled((text) => text.replace("true", "false")))],
     ["chains.0.pollMs", (document) => (document.chains[0]!.pollMs = 1)],
     ["chains.0.maxGasPriceGwei", (document) => (document.chains[0]!.maxGasPriceGwei = 0)],
     ["chains.0.minGasPriceGwei", (document) => (document.chains[0]!.minGasPriceGwei = 0)],
@@ -130,11 +142,19 @@ describe("relayer configuration", () => {
       "chains.0.maxGasPriceGwei",
       (document) => Object.assign(document.chains[0]!, { minGasPriceGwei: 1, maxGasPriceGwei: 1.2 }),
     ],
-    ["chains.0.maxGasPriceGwei", (document) => live(document, NAMED, { chainId: 56, maxGasPriceGwei: 0.05 })],
+    [
+      "chains.0.maxGasPriceGwei",
+      (document) => live(document, NAMED, { deployment: recordFile(56), maxGasPriceGwei: 0.05 }),
+    ],
     ["chains.0.maxBlobGasPriceGwei", (document) => (document.chains[0]!.maxBlobGasPriceGwei = 0)],
-    ["chains.2.name", (document) => document.chains.push({ ...document.chains[0], chainId: 31339 })],
-    ["chains.1.chainId", (document) => (document.chains[1]!.chainId = 31337)],
-    ["lanes", (document) => (document.lanes = [])],
+    ["chains.2.name", (document) => document.chains.push({ ...document.chains[0], deployment: recordFile(31339) })],
+    ["chains.1.deployment", (document) => (document.chains[1]!.deployment = LEFT)],
+    [
+      "chains",
+      (document) =>
+        [31337, 31338].forEach((id, at) => (document.chains[at]!.deployment = recordFile(id, HOME_CONTRACTS))),
+    ],
+    ["lanes", (document) => Object.assign(document, { lanes: [], roles: { deliverer: true } })],
     ["lanes.0.1", (document) => (document.lanes = [["left", "nowhere"]])],
     ["lanes.0", (document) => (document.lanes = [["left", "left"]])],
     [
@@ -181,7 +201,7 @@ describe("relayer configuration", () => {
   for (const chainId of [56, 97, 1, 31336, 31400]) {
     it(`refuses a raw key where a chain has id ${chainId}`, () => {
       const document: Document = { ...minimal(), signer: { privateKey: KEY }, sender: { privateKey: KEY } };
-      Object.assign(document.chains[1]!, { chainId, endpoints: NAMED });
+      Object.assign(document.chains[1]!, { deployment: recordFile(chainId), endpoints: NAMED });
       const keys = refusal(() => parsed(document)).map((problem) => problem.split(": ")[0]);
       expect(keys).to.deep.equal(["signer.privateKey", "sender.privateKey"]);
     });
@@ -214,6 +234,40 @@ describe("relayer configuration", () => {
     expect(config.api.host).to.equal("127.0.0.1");
   });
 
+  it("takes the chain id, addresses and first blocks from a record beside the file", () => {
+    const chains = [{ name: "home", deployment: "record.json", endpoints: ["http://127.0.0.1:8545"] }];
+    expect(parseConfig(stringify({ operator: "one", chains }), dirname(HOME)).chains[0]).to.deep.include({
+      ...{ chainId: 31337n, gateway: addressOf("aa"), startBlock: 5n },
+      ...{ registry: addressOf("01"), liveness: addressOf("02"), stateChannels: addressOf("cc") },
+    });
+  });
+
+  it("takes an operator on the home chain alone, which certifies and challenges unless it is told otherwise", () => {
+    const rolesOf = (roles: object, send = true): readonly string[] => {
+      const document = minimal();
+      follow(document, { chains: document.chains.slice(0, 1), lanes: undefined, roles, send });
+      return Object.entries(parsed(document).roles).flatMap(([role, on]) => (on ? [role] : []));
+    };
+    expect(rolesOf({ attestor: true, deliverer: true })).to.have.members([
+      "attestor",
+      "deliverer",
+      "certifier",
+      "challenger",
+    ]);
+    expect(rolesOf({ attestor: true }, false)).to.have.members(["attestor", "certifier"]);
+    expect(rolesOf({ attestor: true, certifier: false, challenger: false })).to.deep.equal(["attestor"]);
+    expect(rolesOf({ sequencer: true })).to.deep.equal(["sequencer"]);
+  });
+
+  it("joins the home chain with each other chain unless lanes are given", () => {
+    const document = minimal();
+    document.chains.unshift({ ...document.chains[0], name: "third", deployment: recordFile(31339) });
+    document.chains[1]!.deployment = HOME;
+    const targets = (lanes: unknown) => parsed({ ...document, lanes }).lanes.map(({ targetChainId }) => targetChainId);
+    expect(targets(undefined)).to.deep.equal([31339n, 31337n, 31338n, 31337n]);
+    expect(targets([["left", "right"]])).to.deep.equal([31338n, 31337n]);
+  });
+
   it("takes a challenger alone, with one chain and no lanes", () => {
     const document = minimal();
     const roles = { challenger: true };
@@ -222,7 +276,7 @@ describe("relayer configuration", () => {
     expect(lanes).to.deep.equal([]);
     expect(rollup).to.deep.equal({
       chainId: 31_337n,
-      address: OTHER,
+      address: addressOf("dd"),
       startBlock: 7n,
       pollMs: 2_000,
       directory: "/etc/relayer/data/rollup",
@@ -244,6 +298,7 @@ describe("relayer configuration", () => {
     expect(sequencerOf({})).to.deep.include({
       quotas: { signerPercent: 2, addressPercent: 25, burstSeconds: 10, dailyGas: 1e10, sponsored: new Set() },
       fastStakes: new Map([[0, 10n ** 16n]]),
+      staking: addressOf("03"),
     });
     const given = sequencerOf({ quotas: { sponsored: [3] }, fastStakes: [{ asset: 2, stake: 0.07 }] });
     expect([given?.quotas.sponsored, given?.fastStakes]).to.deep.equal([
@@ -262,7 +317,7 @@ describe("relayer configuration", () => {
 
   it("takes a process without roles and keys, which may take states for a watchtower elsewhere", () => {
     const document = minimal();
-    document.chains[0]!.stateChannels = `0x${"cc".repeat(20)}`;
+    document.chains[0]!.deployment = HOME;
     Object.assign(document, { store: { postgres: "postgres://127.0.0.1/relayer" }, api: { channels: true } });
     const { roles, api, signer, sender } = parsed(document);
     expect([roles, signer, sender]).to.deep.equal([NO_ROLES, undefined, undefined]);
@@ -283,7 +338,7 @@ describe("relayer configuration", () => {
 
   it("offers on BSC at least what its pools take, and elsewhere what is given", () => {
     const document = minimal();
-    live(document, NAMED, { chainId: 97 });
+    live(document, NAMED, { deployment: recordFile(97) });
     document.chains[1]!.minGasPriceGwei = "0.2";
     expect(parsed(document).chains.map(({ minGasPrice }) => minGasPrice)).to.deep.equal([100_000_000n, 200_000_000n]);
     document.chains[0]!.minGasPriceGwei = 0.3;
@@ -327,13 +382,15 @@ describe("relayer configuration", () => {
   });
 
   it("refuses nothing of its own example but the endpoints that are to be filled in", () => {
-    const text = readFileSync(join(__dirname, "../../../relayer/config.example.yaml"), "utf8");
+    const text = readFileSync(join(__dirname, "../../../relayer/config.example.yaml"), "utf8")
+      .replace("deploy/deployments/bsc.json", recordFile(56, HOME_CONTRACTS))
+      .replace("deploy/deployments/custom.json", recordFile(9_700));
     const refused = refusal(() => parseConfig(text, "/etc/relayer")).map((problem) => problem.split(": ")[0]);
     expect(refused).to.deep.equal([0, 1].flatMap((chain) => [0, 1].map((at) => `chains.${chain}.endpoints.${at}`)));
     const filled = text.replaceAll("<key>", "0123abcd").replaceAll(".example,", ".net,");
     const config = parseConfig(filled, "/etc/relayer");
     expect(config.send).to.equal(false);
     expect(config.lanes).to.have.length(2);
-    expect(Object.keys(parse(text) as object)).to.include.members(["operator", "roles", "send", "chains", "lanes"]);
+    expect(Object.keys(parse(text) as object)).to.include.members(["operator", "roles", "send", "chains"]);
   });
 });

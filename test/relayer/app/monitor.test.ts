@@ -8,6 +8,7 @@ import { RESERVE_GAS, monitor, readinessChecks } from "../../../relayer/app/moni
 import type { ChainReader } from "../../../runtime/ports";
 import { Readiness } from "../../../runtime/metrics/readiness";
 import { Store } from "../../../relayer/store/store";
+import { recordFile } from "../../support/recordFile";
 
 const SENDER = `0x${"5e".repeat(20)}`;
 const GWEI = 1_000_000_000n;
@@ -28,9 +29,8 @@ describe("the relayer's monitor", () => {
       operator: "one",
       chains: [1, 2].map((each) => ({
         name: `chain-${each}`,
-        chainId: 31_336 + each,
+        deployment: recordFile(31_336 + each),
         endpoints: [`http://127.0.0.1:${each}`],
-        gateway: `0x${`a${each}`.repeat(20)}`,
         maxGasPriceGwei: each,
         finalWithinSeconds: 60,
       })),

@@ -6,6 +6,7 @@ import { createLog } from "../../../runtime/log/log";
 import { startCannedEndpoint } from "../../support/endpoints/cannedEndpoint";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { until } from "../../support/scenes/operators";
+import { recordFile } from "../../support/recordFile";
 
 describe("a relayer process without roles", () => {
   const start = (endpoint: string, folder: string, port = 0): Promise<Relayer> => {
@@ -13,8 +14,9 @@ describe("a relayer process without roles", () => {
       stringify({
         operator: "one",
         chains: [1, 2].map((each) => ({
-          ...{ name: `chain-${each}`, chainId: 31_336 + each, endpoints: [endpoint] },
-          gateway: `0x${`a${each}`.repeat(20)}`,
+          name: `chain-${each}`,
+          deployment: recordFile(31_336 + each),
+          endpoints: [endpoint],
         })),
         lanes: [["chain-1", "chain-2"]],
         api: { port },

@@ -14,6 +14,7 @@ import { accountOf } from "../../../test/support/localAccounts";
 import { player } from "../../../test/support/layer2/ledger";
 import { Layer2, PARAMS, deployRollupFrom, type RollupFixture } from "../../../test/support/layer2/rollup";
 import { nativeSigner } from "./transfers";
+import { rollupRecord } from "../../../test/support/recordFile";
 
 const PLAYERS = 32;
 /** Enough for several of the blocks that take blobs. */
@@ -74,9 +75,9 @@ async function transfersPerSecond(mode: Mode): Promise<number> {
 
 /** A sequencer's configuration, without quotas that would limit these clients. */
 async function configOf(fixture: RollupFixture, endpoint: string, port: number, mode: Mode): Promise<string> {
-  const [gateway, address] = await Promise.all([fixture.gateway.getAddress(), fixture.rollup.getAddress()]);
+  const deployment = await rollupRecord(fixture);
   const prices = { maxGasPriceGwei: 100, maxBlobGasPriceGwei: 100 };
-  const chain = { chainId: CHAIN_ID, endpoints: [endpoint], finality: "latest", gateway, pollMs: POLL_MS, ...prices };
+  const chain = { deployment, endpoints: [endpoint], finality: "latest", pollMs: POLL_MS, ...prices };
   const sequencer = {
     ...{ directory: "log", mode, perAddress: 1_000_000 },
     batch: { transactions: 8_192, blobs: 6, ageMs: 300 },
@@ -85,7 +86,7 @@ async function configOf(fixture: RollupFixture, endpoint: string, port: number, 
   return stringify({
     ...{ operator: "sequencer", roles: { sequencer: true }, send: true },
     chains: [{ name: "here", ...chain }],
-    rollup: { chain: "here", address, startBlock: Number(fixture.beginning.blockNumber), sequencer },
+    rollup: { sequencer },
     sender: { privateKey: accountOf(1).privateKey },
     store: { sqlite: "relayer.sqlite" },
     api: { host: "127.0.0.1", port },

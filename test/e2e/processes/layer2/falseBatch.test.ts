@@ -17,6 +17,7 @@ import {
   type PostedBatch,
   type RollupFixture,
 } from "../../../support/layer2/rollup";
+import { rollupRecord } from "../../../support/recordFile";
 
 /** Longer than any step takes on a busy machine. */
 const PATIENCE_MS = 240_000;
@@ -51,21 +52,14 @@ describe("a challenger process over anvil", function () {
       chains: [
         {
           name: "here",
-          chainId: 31_337,
+          deployment: await rollupRecord(fixture),
           endpoints: [node.url],
           finality: "latest",
-          gateway: await fixture.gateway.getAddress(),
           pollMs: 200,
           maxGasPriceGwei: 100,
         },
       ],
-      rollup: {
-        chain: "here",
-        address: await fixture.rollup.getAddress(),
-        startBlock: Number(fixture.beginning.blockNumber),
-        pollMs: 200,
-        payout: PAYOUT,
-      },
+      rollup: { pollMs: 200, payout: PAYOUT },
       sender: { privateKey: prover.privateKey },
       store: { sqlite: "relayer.sqlite" },
       api: { host: "127.0.0.1", port },

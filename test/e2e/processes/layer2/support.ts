@@ -21,6 +21,7 @@ import { crypto, player } from "../../../support/layer2/ledger";
 import { accountOf } from "../../../support/localAccounts";
 import { until } from "../../../support/scenes/operators";
 import { Layer2, bodyOf, deployRollupFrom, type RollupFixture } from "../../../support/layer2/rollup";
+import { rollupRecord } from "../../../support/recordFile";
 
 /** Longer than any step takes on a busy machine. */
 export const PATIENCE_MS = 240_000;
@@ -111,18 +112,14 @@ export class Layer1Process {
       chains: [
         {
           name: "here",
-          chainId: CHAIN_ID,
+          deployment: await rollupRecord(this.fixture),
           endpoints: [choice.endpoint ?? this.node.url],
           finality: "latest",
-          gateway: await this.fixture.gateway.getAddress(),
           pollMs: POLL_MS,
           maxGasPriceGwei: 100,
         },
       ],
       rollup: {
-        chain: "here",
-        address: await this.fixture.rollup.getAddress(),
-        startBlock: Number(this.fixture.beginning.blockNumber),
         pollMs: POLL_MS,
         sequencer: {
           directory: join(this.directory, choice.folder ?? name, "log"),

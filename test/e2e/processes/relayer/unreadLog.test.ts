@@ -7,9 +7,9 @@ import { stringify } from "yaml";
 import { freePort } from "../../../../devnet/nodes/nodes";
 import { temporaryFolder } from "../../../support/temporaryFolder";
 import { until } from "../../../support/scenes/operators";
+import { recordFile } from "../../../support/recordFile";
 
 const REPOSITORY = resolve(__dirname, "../../../..");
-const GATEWAY = `0x${"a1".repeat(20)}`;
 
 /** The write end of a full pipe without a reader. */
 function fullPipe(folder: string): number {
@@ -62,7 +62,9 @@ describe("a log that nothing reads", () => {
     run: (port) => ({
       operator: "one",
       chains: [1, 2].map((each) => ({
-        ...{ name: `chain-${each}`, chainId: 31_336 + each, endpoints: ["http://127.0.0.1:9"], gateway: GATEWAY },
+        name: `chain-${each}`,
+        deployment: recordFile(31_336 + each),
+        endpoints: ["http://127.0.0.1:9"],
       })),
       lanes: [["chain-1", "chain-2"]],
       roles: { attestor: false, deliverer: false },

@@ -21,6 +21,7 @@ import type { AccessManager, GameRegistry, StateChannels, TicTacToe } from "../.
 import { given, struct } from "../../../support/contracts/stateChannels";
 import { accountOf } from "../../../support/localAccounts";
 import { until } from "../../../support/scenes/operators";
+import { recordFile } from "../../../support/recordFile";
 
 const DEPOSIT = 1_000n;
 const CHALLENGE_SECONDS = 600n;
@@ -61,24 +62,14 @@ describe("a watchtower process over anvil", function () {
 
     const port = await freePort();
     const url = `http://127.0.0.1:${port}`;
-    const chain = (name: string, chainId: number, endpoint: string) => ({
-      name,
-      chainId,
-      endpoints: [endpoint],
-      finality: "latest",
-      gateway: `0x${"11".repeat(20)}`,
-      pollMs: 100,
-      maxGasPriceGwei: 100,
-    });
+    const deployment = recordFile(31_337, { StateChannels: venue.channels });
     const yaml = stringify({
       operator: "watchtower",
       roles: { watchtower: true },
       send: true,
       chains: [
-        { ...chain("here", 31_337, node.url), stateChannels: venue.channels },
-        chain("elsewhere", 31_338, "http://127.0.0.1:9"),
+        { name: "here", deployment, endpoints: [node.url], finality: "latest", pollMs: 100, maxGasPriceGwei: 100 },
       ],
-      lanes: [["here", "elsewhere"]],
       sender: { privateKey: accountOf(RELAYER_ACCOUNT).privateKey },
       store: { sqlite: "relayer.sqlite" },
       api: { host: "127.0.0.1", port },

@@ -9,6 +9,7 @@ import type { RelayerConfig } from "../../../../relayer/config/config";
 import { diagnose, renderFindings } from "../../../../relayer/app/doctor/doctor";
 import type { Finding } from "../../../../relayer/app/doctor/finding";
 import { freePort, startAnvil, type LocalNode } from "../../../../devnet/nodes/nodes";
+import { recordFile } from "../../../support/recordFile";
 
 const KEY = id("an operator");
 
@@ -39,8 +40,8 @@ describe("relayer doctor", () => {
         signer: { privateKey: KEY },
         sender: { privateKey: KEY },
         chains: [
-          { name: "left", chainId: 31337, endpoints: [left.url], gateway, ...chain },
-          { name: "right", chainId: 31338, endpoints: [right.url], gateway: `0x${"bb".repeat(20)}` },
+          { name: "left", deployment: recordFile(31337, { Gateway: gateway }), endpoints: [left.url], ...chain },
+          { name: "right", deployment: recordFile(31338), endpoints: [right.url] },
         ],
         lanes: [["left", "right"]],
         ...change,
@@ -67,8 +68,8 @@ describe("relayer doctor", () => {
   });
 
   it("makes no file and no folder", async () => {
-    const rollup = { chain: "left", address: gateway, startBlock: 0, snapshots: "snapshots" };
-    const all = await findings(configured({ rollup, store: { sqlite: "data/relayer.sqlite" } }));
+    const files = { rollup: { snapshots: "snapshots" }, store: { sqlite: "data/relayer.sqlite" } };
+    const all = await findings(configured(files, { deployment: recordFile(31337, { Rollup: gateway }) }));
     expect(
       all.filter(({ subject }) => subject === "store" || subject === "snapshots").map(({ ok }) => ok),
     ).to.deep.equal([true, true, true, true]);
@@ -76,17 +77,17 @@ describe("relayer doctor", () => {
   });
 
   it("tells a wrong chain id, and what it is", async () => {
-    const config = configured({}, { chainId: 31339 });
+    const config = configured({}, { deployment: recordFile(31339) });
     const found = of(await findings(config), "left", /chain id/);
     expect(found.ok).to.equal(false);
-    expect(found.detail).to.equal("chain 31337, configured is 31339");
-    expect(found.remedy).to.include("chainId");
+    expect(found.detail).to.equal("chain 31337, the record is of 31339");
+    expect(found.remedy).to.include("deployment");
   });
 
   it("tells a gateway that is not there, and a lane that cannot be read", async () => {
     const all = await findings(configured());
     expect(of(all, "right", /has a gateway/)).to.deep.include({ ok: false });
-    expect(of(all, "right", /has a gateway/).remedy).to.equal("correct chains[right].gateway");
+    expect(of(all, "right", /has a gateway/).remedy).to.include("chains[right].deployment");
     expect(of(all, "left → right", /lane/).ok).to.equal(false);
     expect(of(all, "right", /current epoch/).ok).to.equal(false);
   });
@@ -103,7 +104,7 @@ describe("relayer doctor", () => {
     const silent = await Promise.all(["two", "one"].map(async (operator) => ({ operator, port: await freePort() })));
     const endpoints = silent.map(({ operator, port }) => ({ url: `http://127.0.0.1:${port}`, operator }));
     const without = { roles: {}, signer: undefined, sender: undefined };
-    const all = await findings(configured(without, { chainId: 9_700, endpoints }));
+    const all = await findings(configured(without, { deployment: recordFile(9_700), endpoints }));
     const trusted = all.filter(({ check }) => check === "is trusted to");
     expect(trusted.map(({ subject, ok }) => [subject, ok])).to.deep.equal([["left", true]]);
     expect(trusted[0]?.detail).to.include("2 operators").and.include("two, one");
@@ -112,7 +113,7 @@ describe("relayer doctor", () => {
   it("says nothing of a chain that no endpoint serves, but that", async () => {
     const all = await findings(configured({}, { endpoints: [right.url] }));
     const wrong = all.filter(({ subject, ok }) => subject.startsWith("left") && !ok);
-    expect(wrong.map(({ detail }) => detail)).to.deep.equal(["chain 31338, configured is 31337"]);
+    expect(wrong.map(({ detail }) => detail)).to.deep.equal(["chain 31338, the record is of 31337"]);
   });
 
   it("tells a public endpoint that leads nowhere and a keystore that is missing", async () => {

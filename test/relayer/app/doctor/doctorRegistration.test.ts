@@ -14,6 +14,7 @@ import { peersFinding } from "../../../../relayer/app/doctor/peersFinding";
 import { registrationFindings } from "../../../../relayer/app/doctor/registrationFindings";
 import { diskSpaceFindings } from "../../../../relayer/app/doctor/diskSpaceFindings";
 import { freePort } from "../../../../devnet/nodes/nodes";
+import { recordFile } from "../../../support/recordFile";
 
 const SIGNER = `0x${"51".repeat(20)}`;
 const OTHER = `0x${"07".repeat(20)}`;
@@ -102,8 +103,9 @@ describe("relayer doctor about peers and disks", () => {
       stringify({
         operator: "one",
         chains: [1, 2].map((each) => ({
-          ...{ name: `chain-${each}`, chainId: 31_336 + each, endpoints: ["http://127.0.0.1:1"] },
-          gateway: `0x${`a${each}`.repeat(20)}`,
+          name: `chain-${each}`,
+          deployment: recordFile(31_336 + each, each === 1 ? { Rollup: OTHER } : {}),
+          endpoints: ["http://127.0.0.1:1"],
         })),
         lanes: [["chain-1", "chain-2"]],
         ...change,
@@ -133,7 +135,7 @@ describe("relayer doctor about peers and disks", () => {
   });
 
   it("counts the room of each disk that is written: the store's, and a sequencer's for its checkpoints", async () => {
-    const rollup = { chain: "chain-1", address: REGISTRY, startBlock: 0, snapshots: "snapshots" };
+    const rollup = { snapshots: "snapshots" };
     const roles = { roles: { sequencer: true }, send: true, sender: { privateKey: `0x${"11".repeat(32)}` } };
     const sequencer = { directory: "log", checkpointBytes: 2 ** 40 };
     const all = await Promise.all(diskSpaceFindings(configured({ ...roles, rollup: { ...rollup, sequencer } })));

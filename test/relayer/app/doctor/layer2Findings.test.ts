@@ -11,6 +11,7 @@ import type { Finding } from "../../../../relayer/app/doctor/finding";
 import { DAY, Layer2, bodyOf, deployRollup } from "../../../support/layer2/rollup";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../../support/endpoints/inProcessEndpoint";
 import { accountOf } from "../../../support/localAccounts";
+import { rollupRecord } from "../../../support/recordFile";
 
 /** Accounts of the fixture. */
 const [SEQUENCER, OTHER, STRANGER] = [1, 2, 4];
@@ -38,26 +39,23 @@ describe("relayer doctor about a rollup", () => {
   interface Told {
     readonly account?: number;
     readonly rollup?: Record<string, unknown>;
+    /** Changes the rollup's entry in the record. */
+    readonly record?: Record<string, unknown>;
     readonly url?: string;
     readonly roles?: Record<string, boolean>;
   }
 
   /** The doctor's findings about the rollup, by check. */
   async function findings(
-    { rollup, gateway, beginning }: Awaited<ReturnType<typeof deployRollup>>,
-    { account = SEQUENCER, rollup: change, url = endpoint.url, roles = {} }: Told = {},
+    fixture: Awaited<ReturnType<typeof deployRollup>>,
+    { account = SEQUENCER, rollup: change, record, url = endpoint.url, roles = {} }: Told = {},
   ) {
     const config = {
       operator: "sequencer",
       roles: { sequencer: true, ...roles },
       send: true,
-      chains: [
-        { name: "home", chainId: 31_337, endpoints: [url], finality: "latest", gateway: await gateway.getAddress() },
-      ],
-      rollup: {
-        ...{ chain: "home", address: await rollup.getAddress(), startBlock: Number(beginning.blockNumber) },
-        ...{ snapshots: "snapshots", sequencer: { directory: "log" }, ...change },
-      },
+      chains: [{ name: "home", deployment: await rollupRecord(fixture, record), endpoints: [url], finality: "latest" }],
+      rollup: { snapshots: "snapshots", sequencer: { directory: "log" }, ...change },
       sender: { privateKey: accountOf(account).privateKey },
       store: { sqlite: "store.sqlite" },
     };
@@ -111,14 +109,17 @@ describe("relayer doctor about a rollup", () => {
 
   it("tells an address that is another contract's", async () => {
     const fixture = await loadFixture(posted);
-    const of = await findings(fixture, { rollup: { address: await fixture.gateway.getAddress() } });
-    expect(of("is a rollup of this chain")).to.include({ ok: false, remedy: "correct rollup.address" });
+    const of = await findings(fixture, { record: { address: await fixture.gateway.getAddress() } });
+    expect(of("is a rollup of this chain"))
+      .to.include({ ok: false })
+      .and.property("remedy")
+      .contains("chains[home].deployment");
   });
 
   it("tells a start block in which it did not begin", async () => {
     const fixture = await loadFixture(posted);
-    const of = await findings(fixture, { rollup: { startBlock: Number(fixture.beginning.blockNumber) + 1 } });
-    expect(of("began in its start block")).to.include({ ok: false, remedy: "correct rollup.startBlock" });
+    const of = await findings(fixture, { record: { block: Number(fixture.beginning.blockNumber) + 1 } });
+    expect(of("began in its start block")).to.include({ ok: false }).and.property("remedy").contains("Rollup.block");
     expect(of("is a rollup of this chain").ok).to.equal(true);
   });
 

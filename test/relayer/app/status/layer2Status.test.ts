@@ -1,4 +1,4 @@
-import { loadFixture } from "@nomicfoundation/hardhat-network-helpers";
+import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
@@ -9,9 +9,10 @@ import { KeySigner } from "../../../../runtime/config/keystore";
 import { PAY_BOND } from "../../../../relayer/app/status/layer2Status";
 import { describeStatus } from "../../../../relayer/app/status/relayerStatus";
 import { Store } from "../../../../relayer/store/store";
-import { Layer2, bodyOf, deployRollup } from "../../../support/layer2/rollup";
+import { DAY, Layer2, bodyOf, deployRollup } from "../../../support/layer2/rollup";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../../support/endpoints/inProcessEndpoint";
 import { accountOf } from "../../../support/localAccounts";
+import { recordFile, rollupRecord } from "../../../support/recordFile";
 
 /** Accounts of the fixture. */
 const [SEQUENCER, STRANGER] = [1, 4];
@@ -52,19 +53,14 @@ describe("relayer status about a rollup", () => {
   });
 
   async function lines(
-    { rollup, gateway, beginning }: Awaited<ReturnType<typeof posted>>,
+    fixture: Awaited<ReturnType<typeof posted>>,
     { sender = SEQUENCER, roles = {} as Record<string, boolean>, follows = true } = {},
   ): Promise<readonly string[]> {
     const { port } = own.address() as AddressInfo;
-    const other = { name: "other", chainId: 31_338, endpoints: [endpoint.url], gateway: `0x${"aa".repeat(20)}` };
-    const home = { name: "home", chainId: 31_337, endpoints: [endpoint.url], finality: "latest" };
-    const address = await rollup.getAddress();
+    const deployment = follows ? await rollupRecord(fixture) : recordFile(31_337);
     const config = {
       ...{ operator: "one", roles, send: true, api: { port } },
-      chains: [{ ...home, gateway: await gateway.getAddress() }, ...(follows ? [] : [other])],
-      ...(follows
-        ? { rollup: { chain: "home", address, startBlock: Number(beginning.blockNumber) } }
-        : { lanes: [["home", "other"]] }),
+      chains: [{ name: "home", deployment, endpoints: [endpoint.url], finality: "latest" }],
       signer: { privateKey: accountOf(STRANGER).privateKey },
       sender: { privateKey: accountOf(sender).privateKey },
       store: { sqlite: "unused.sqlite" },
@@ -114,6 +110,13 @@ describe("relayer status about a rollup", () => {
       "! the sequencer is not admitted: ROLLUP_ADMIN admits it (setSequencer)",
       `! the sequencer's bond is not paid in full: ${PAY_BOND}`,
     ]);
+  });
+
+  it("says that a frozen rollup needs the operator", async () => {
+    const fixture = await loadFixture(posted);
+    await time.increase(30n * DAY);
+    await fixture.rollup.freeze(fixture.layer2.latest.batch, fixture.beginning);
+    expect(needs(await lines(fixture)).filter((line) => line.includes("RollupFrozen"))).to.have.length(1);
   });
 
   it("says why the own process is not ready", async () => {

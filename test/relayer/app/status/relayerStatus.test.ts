@@ -5,6 +5,7 @@ import { describeStatus } from "../../../../relayer/app/status/relayerStatus";
 import { Store } from "../../../../relayer/store/store";
 import { freePort } from "../../../../devnet/nodes/nodes";
 import { startCannedEndpoint } from "../../../support/endpoints/cannedEndpoint";
+import { recordFile } from "../../../support/recordFile";
 
 const SENDER = `0x${"5e".repeat(20)}`;
 
@@ -21,8 +22,9 @@ describe("relayer status where nothing answers", () => {
       stringify({
         operator: "one",
         chains: [1, 2].map((each) => ({
-          ...{ name: `chain-${each}`, chainId: 31_336 + each, endpoints: [`http://127.0.0.1:${silent}`] },
-          gateway: `0x${`a${each}`.repeat(20)}`,
+          name: `chain-${each}`,
+          deployment: recordFile(31_336 + each),
+          endpoints: [`http://127.0.0.1:${silent}`],
         })),
         lanes: [["chain-1", "chain-2"]],
         api: { port },
@@ -57,8 +59,9 @@ describe("relayer status where nothing answers", () => {
       stringify({
         operator: "one",
         chains: [1, 2].map((each) => ({
-          ...{ name: `chain-${each}`, chainId: 31_336 + each, endpoints: [endpoint.url] },
-          gateway: `0x${`a${each}`.repeat(20)}`,
+          name: `chain-${each}`,
+          deployment: recordFile(31_336 + each),
+          endpoints: [endpoint.url],
           ...(each === 2 && { finalWithinSeconds: 60 }),
         })),
         lanes: [["chain-1", "chain-2"]],

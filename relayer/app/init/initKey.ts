@@ -1,0 +1,27 @@
+import { randomBytes } from "node:crypto";
+import { existsSync } from "node:fs";
+import { mkdir, readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { hexlify } from "ethers";
+import { keystoreAddress, writeKeystore } from "../../../runtime/config/keystore";
+
+/** A key's address and files. */
+export interface InitKey {
+  readonly address: string;
+  readonly keystore: string;
+  /** Undefined: the password is asked for. */
+  readonly passwordFile: string | undefined;
+}
+
+/** Makes `<name>.json` in `folder`, with a random password in `<name>.password`. Files that exist are kept. */
+export async function initKey(folder: string, name: string): Promise<InitKey> {
+  const [keystore, passwordFile] = [join(folder, `${name}.json`), join(folder, `${name}.password`)];
+  if (!existsSync(keystore)) {
+    await mkdir(folder, { recursive: true, mode: 0o700 });
+    if (!existsSync(passwordFile)) await writeFile(passwordFile, randomBytes(24).toString("hex"), { mode: 0o600 });
+    const password = (await readFile(passwordFile, "utf8")).replace(/\r?\n$/, "");
+    await writeKeystore(keystore, hexlify(randomBytes(32)), password, { light: false });
+  }
+  const address = await keystoreAddress(keystore);
+  return { address, keystore, passwordFile: existsSync(passwordFile) ? passwordFile : undefined };
+}

@@ -1,0 +1,54 @@
+import { VALIDATOR_REGISTRY } from "../../protocol/abi/validatorRegistry";
+import { quorumOf } from "../../protocol/crosschain/quorum";
+import { within } from "../../runtime/async/abort";
+import type { OperatorView } from "../cassini/operatorStatus";
+import type { ChainAccess } from "./chainAccess";
+
+const TIMEOUT_MS = 5_000;
+
+/** Remedy for a quorum without reserve. */
+export const RESTORE_RESERVE = "tell the operators that are not ready (validator:status names them), or admit more";
+
+export interface QuorumReserve {
+  /** True if the quorum survives the failure of one more signer. */
+  readonly hasReserve: boolean;
+  readonly words: string;
+}
+
+/**
+ * Asks each signer of the current epoch, at its registered endpoint, if its relayer is ready.
+ * @param own This operator's signer, which counts as ready: its process has checks of its own.
+ */
+export async function quorumReserve(
+  access: ChainAccess,
+  registry: string,
+  own: string,
+  signal: AbortSignal,
+): Promise<QuorumReserve> {
+  const view = (name: string, account: string) => access.view(VALIDATOR_REGISTRY, registry, name, [account], signal);
+  const { signers } = await access.currentEpoch(signal);
+  const found = await Promise.all(
+    signers.map(async (signer) => {
+      if (signer === own) return [];
+      const { operator } = (await view("keyOf", signer)) as { readonly operator: string };
+      const { endpoint } = (await view("operatorOf", operator)) as OperatorView;
+      return (await isReady(endpoint, signal)) ? [] : [operator];
+    }),
+  );
+  const absent = found.flat();
+  const [ready, needed] = [signers.length - absent.length, quorumOf(signers.length)];
+  const counted = `${ready} of ${signers.length} signers are ready, ${needed} are needed`;
+  return {
+    hasReserve: ready > needed,
+    words: absent.length === 0 ? counted : `${counted}; not ready: ${absent.join(", ")}`,
+  };
+}
+
+async function isReady(endpoint: string, signal: AbortSignal): Promise<boolean> {
+  if (!/^https?:\/\//.test(endpoint) || !URL.canParse(endpoint)) return false;
+  return within(TIMEOUT_MS, signal, async (limited) => {
+    const answer = await fetch(new URL("/ready", endpoint), { signal: limited, redirect: "error" });
+    await answer.body?.cancel();
+    return answer.ok;
+  }).catch(() => false);
+}

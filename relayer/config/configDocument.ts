@@ -1,0 +1,31 @@
+import { resolve } from "node:path";
+import type { ConfigFile } from "./configSchema";
+import { readRecord } from "./deploymentRecord";
+
+/** A configuration file with the facts of its records, and the defaults that follow from them. */
+export type ConfigDocument = ReturnType<typeof withRecords>;
+
+/** Completes a file by the records that it names, relative to `directory`. Throws CONFIG_INVALID for a wrong record. */
+export function withRecords(file: ConfigFile, directory: string) {
+  const chains = file.chains.map(({ deployment, ...chain }, index) => {
+    const { chainId, contracts } = readRecord(resolve(directory, deployment), `chains.${index}.deployment`);
+    return { ...chain, chainId: BigInt(chainId), contracts };
+  });
+  const home = chains.find(({ contracts }) => contracts.ValidatorRegistry !== undefined);
+  const [rollup] = chains.flatMap(({ chainId, contracts: { Rollup, COSStaking } }) =>
+    Rollup === undefined
+      ? []
+      : [{ ...file.rollup, chainId, address: Rollup.address, startBlock: BigInt(Rollup.block), staking: COSStaking }],
+  );
+  const watchesLayer2 = file.roles.attestor && rollup !== undefined;
+  const { certifier = watchesLayer2, challenger = watchesLayer2 && file.send } = file.roles;
+  const fromHome = chains.flatMap((chain): [string, string][] =>
+    home === undefined || chain === home ? [] : [[home.name, chain.name]],
+  );
+  return {
+    ...file,
+    ...{ chains, rollup, hasRegistry: home !== undefined },
+    roles: { ...file.roles, certifier, challenger },
+    lanes: file.lanes ?? fromHome,
+  };
+}

@@ -1,0 +1,33 @@
+import { readFileSync } from "node:fs";
+import { z } from "zod";
+import { refuse } from "../../runtime/config/settings";
+import { address } from "../../runtime/json";
+
+const deployed = z.object({ address: address.transform((value) => value.toLowerCase()), block: z.int().nonnegative() });
+
+const recordSchema = z.object({
+  chainId: z.int().positive(),
+  contracts: z.object({ Gateway: deployed }).catchall(deployed),
+  handedOver: z.boolean().default(true),
+});
+
+/** The part of a deployment's record that programs read: contracts by name, with lowercase address and first block. */
+export type Deployed = z.output<typeof recordSchema>;
+
+/**
+ * Reads the record of a finished deployment. Throws CONFIG_INVALID with the remedy.
+ * @param key The setting that names the file.
+ */
+export function readRecord(path: string, key: string): Deployed {
+  const refused = (problem: string, cause?: unknown) => refuse([`${key}: ${path} ${problem}`], cause);
+  let record: Deployed;
+  try {
+    record = recordSchema.parse(JSON.parse(readFileSync(path, "utf8")));
+  } catch (error) {
+    const problem = error instanceof z.ZodError || error instanceof SyntaxError ? "is no record" : "cannot be read";
+    throw refused(`${problem}: name the file that the deployment wrote, deploy/deployments/<network>.json`, error);
+  }
+  // Contracts may be missing, and with them the roles that are on by default.
+  if (!record.handedOver) throw refused("is of an unfinished deployment: its deployer runs `npx hardhat deploy` again");
+  return record;
+}

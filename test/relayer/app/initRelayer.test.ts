@@ -1,0 +1,90 @@
+import { expect } from "chai";
+import { ZeroHash, computeAddress, concat, id, parseEther, toBeHex } from "ethers";
+import { mkdirSync, readdirSync, statSync } from "node:fs";
+import { join } from "node:path";
+import { initRelayer, type InitOptions } from "../../../relayer/app/init/initRelayer";
+import { loadConfig } from "../../../relayer/app/loadConfig";
+import { addressOf, loadPrivateKey, writeKeystore } from "../../../runtime/config/keystore";
+import { RelayerError } from "../../../runtime/errors";
+import { startCannedEndpoint } from "../../support/endpoints/cannedEndpoint";
+import { recordFile } from "../../support/recordFile";
+import { temporaryFolder } from "../../support/temporaryFolder";
+
+const CONTRACT = `0x${"cc".repeat(20)}`;
+const HOME = { ValidatorRegistry: CONTRACT, NodeStaking: CONTRACT, Rollup: CONTRACT };
+const HASH = id("block 4000");
+/** Answers of BSC's testnet, on which a core node and a bond cost 0.1, and no sequencer is admitted. */
+const TESTNET = {
+  eth_chainId: "0x61",
+  eth_getCode: "0x00",
+  eth_blockNumber: toBeHex(5_100),
+  eth_getBlockByNumber: { hash: HASH },
+  eth_call: concat([toBeHex(parseEther("0.1"), 32), ZeroHash, ZeroHash, ZeroHash]),
+};
+
+describe("relayer init", () => {
+  const endpoints: { stop(): Promise<void> }[] = [];
+  let folder: string;
+  let config: string;
+  beforeEach(() => {
+    folder = temporaryFolder("init-");
+    config = join(folder, "relayer.yaml");
+  });
+  afterEach(() => Promise.all(endpoints.splice(0).map((endpoint) => endpoint.stop())));
+
+  async function rpc(change: object = {}): Promise<string> {
+    const endpoint = await startCannedEndpoint({ ...TESTNET, ...change });
+    endpoints.push(endpoint);
+    return endpoint.url;
+  }
+
+  async function init(change: Partial<InitOptions> = {}): Promise<string> {
+    const given = { network: "bscTestnet", deployment: recordFile(97, HOME), endpoint: "https://relayer.one.net" };
+    const options: InitOptions = { role: "operator", ...given, rpc: [await rpc()], config, ...change };
+    return (await initRelayer(options, new AbortController().signal)).join("\n");
+  }
+
+  /** Returns the option that a refusal names. */
+  async function refused(change: Partial<InitOptions>): Promise<string | undefined> {
+    const error: unknown = await init(change).catch((thrown: unknown) => thrown);
+    expect(error).to.be.instanceOf(RelayerError).with.property("code", "CONFIG_INVALID");
+    return ((error as RelayerError).context.problems as readonly string[])[0]?.split(":")[0];
+  }
+
+  it("writes an operator's keys and file, keeps an existing key, and names what to fund and to compare", async () => {
+    mkdirSync(join(folder, "keys"));
+    const owner = await writeKeystore(join(folder, "keys/owner.json"), id("owner"), "by heart", { light: true });
+    const said = await init();
+    const { roles, send, chains, signer, sender, peers } = loadConfig(config, {});
+    expect(roles).to.include({ attestor: true, deliverer: true, certifier: true, challenger: true });
+    expect([send, peers.fromRegistry, chains[0]?.votes?.trustedBlock]).to.deep.equal([true, true, HASH]);
+    const key = await loadPrivateKey(signer!, { prompt: undefined, warn: (message) => expect.fail(message) });
+    expect(computeAddress(key)).to.equal(await addressOf(signer!));
+    expect(statSync(config).mode & 0o077).to.equal(0);
+    expect(said).to.contain("block 4000 ").and.contain(HASH).and.not.contain("owner.password");
+    expect(said).to.contain(`0.1075 to the owner ${owner}`);
+    expect(said).to.contain(`0.05 to the sender ${await addressOf(sender!)}`);
+    expect(await refused({})).to.equal("--config");
+  });
+
+  it("writes a sequencer's key and file, and names its admission and bond", async () => {
+    const said = await init({ role: "sequencer" });
+    const { roles, sender, signer } = loadConfig(config, {});
+    expect(roles).to.include({ sequencer: true, attestor: false, certifier: false, challenger: false });
+    expect(signer).to.equal(undefined);
+    const address = await addressOf(sender!);
+    expect(said).to.contain(`admit ${address}`).and.contain(`0.15 to the sequencer ${address}`);
+  });
+
+  it("names a wrong record or endpoint, and writes nothing", async () => {
+    expect(await refused({ deployment: join(folder, "missing.json") })).to.equal("--deployment");
+    expect(await refused({ deployment: recordFile(97) })).to.equal("--deployment");
+    expect(await refused({ deployment: recordFile(5_611, HOME) })).to.equal("--deployment");
+    expect(await refused({ rpc: [await rpc({ eth_getCode: "0x" })] })).to.equal("--deployment");
+    expect(await refused({ deployment: recordFile(56, HOME) })).to.equal("--rpc");
+    const liar = await rpc({ eth_getBlockByNumber: { hash: id("another block") } });
+    expect(await refused({ rpc: [liar, await rpc()] })).to.equal("--rpc");
+    expect(await refused({ endpoint: undefined })).to.equal("--endpoint");
+    expect(readdirSync(folder)).to.deep.equal([]);
+  });
+});

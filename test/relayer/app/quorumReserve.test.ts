@@ -1,0 +1,75 @@
+import { loadFixture } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { once } from "node:events";
+import { writeFileSync } from "node:fs";
+import { createServer, type Server } from "node:http";
+import type { AddressInfo } from "node:net";
+import { join } from "node:path";
+import { stringify } from "yaml";
+import { diagnose } from "../../../relayer/app/doctor/doctor";
+import { parseConfig } from "../../../relayer/app/loadConfig";
+import { describeStatus } from "../../../relayer/app/status/relayerStatus";
+import { Store } from "../../../relayer/store/store";
+import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
+import { attesters, deployRunningHome, parts } from "../../support/scenes/deployment";
+import { temporaryFolder } from "../../support/temporaryFolder";
+
+describe("the reserve of a quorum, in doctor and status", () => {
+  const { signal } = new AbortController();
+  let endpoint: InProcessEndpoint;
+  let store: Store;
+  /** A relayer that is ready, and one that lives but is not. */
+  let peers: readonly Server[];
+
+  before(async () => {
+    endpoint = await startInProcessEndpoint();
+    store = await Store.open({ sqlite: ":memory:" });
+    peers = [200, 503].map((status) =>
+      createServer(({ url }, response) => response.writeHead(url === "/ready" ? status : 200).end()).listen(
+        0,
+        "127.0.0.1",
+      ),
+    );
+    await Promise.all(peers.map((peer) => once(peer, "listening")));
+  });
+  after(async () => {
+    for (const peer of peers) peer.close();
+    await store.close();
+    await endpoint.stop();
+  });
+
+  const urlOf = (index: number): string => `http://127.0.0.1:${(peers[index]?.address() as AddressInfo).port}`;
+
+  /** Returns what the first of four operators is told, if the last one announces `last` and the others are ready. */
+  async function told(last: string) {
+    const { record, validatorRegistry } = await loadFixture(deployRunningHome);
+    for (const [index, operator] of (await parts()).operators.entries()) {
+      await validatorRegistry!.connect(operator).setEndpoint(index === 3 ? last : urlOf(0));
+    }
+    const folder = temporaryFolder("reserve-");
+    writeFileSync(join(folder, "home.json"), JSON.stringify(record));
+    const { privateKey, address } = attesters()[0]!;
+    const chains = [{ name: "home", deployment: "home.json", endpoints: [endpoint.url], finality: "latest" }];
+    const file = { operator: "one", roles: { attestor: true }, chains, signer: { privateKey }, api: { port: 0 } };
+    const config = parseConfig(stringify(file), folder);
+    const findings = await diagnose(config, { prompt: undefined, warn: () => undefined }, signal);
+    const lines = await describeStatus(config, store, { signer: address, sender: undefined }, signal);
+    return {
+      finding: findings.find(({ subject }) => subject === "quorum"),
+      needs: lines.filter((line) => line.startsWith("! the quorum")),
+    };
+  }
+
+  it("is there while all four signers are ready", async () => {
+    const { finding, needs } = await told(urlOf(0));
+    expect([finding?.ok, needs]).to.deep.equal([true, []]);
+  });
+
+  it("is missing if one is not ready or announces no URL, and that operator is named", async () => {
+    for (const last of [urlOf(1), "nowhere"]) {
+      const { finding, needs } = await told(last);
+      expect([finding?.ok, needs.length]).to.deep.equal([false, 1]);
+      expect(finding?.detail).to.contain(await (await parts()).operators[3]!.getAddress());
+    }
+  });
+});
