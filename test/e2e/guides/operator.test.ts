@@ -1,0 +1,127 @@
+import { expect } from "chai";
+import { JsonRpcProvider, Wallet, id, parseEther, toQuantity } from "ethers";
+import { mkdirSync, readFileSync, readdirSync, symlinkSync, writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { buildArtifacts } from "../../../deploy/contracts";
+import { registerOperator } from "../../../deploy/operators";
+import { connectContracts, type DeployedContracts } from "../../../deploy/record/deployedContracts";
+import { fileRecorder } from "../../../deploy/record/record";
+import { startBscNode, type BscNode } from "../../../devnet/bsc/bscNode";
+import { freePort } from "../../../devnet/nodes/nodes";
+import { writeKeystore } from "../../../runtime/config/keystore";
+import { commandsUnder } from "../../docs/markdown";
+import { Terminal } from "../../support/processes/terminal";
+import { until } from "../../support/scenes/operators";
+import { temporaryFolder } from "../../support/temporaryFolder";
+
+const REPOSITORY = resolve(__dirname, "../../..");
+/** Files that a user makes in a clone. */
+const OWN = /^(\.data|data|keys|relayer\.yaml|sequencer\.yaml)$/;
+const RENEW_AFTER_SECONDS = 3 * 86_400;
+
+describe("The commands of docs/OPERATING.md, on the rehearsal's chain alone", () => {
+  const folder = temporaryFolder("operator-");
+  const record = join(folder, "bscTestnet.json");
+  const wallet = (name: string): Wallet => new Wallet(id(`operator's guide ${name}`), provider);
+  let chain: BscNode;
+  let provider: JsonRpcProvider;
+  let port: number;
+  let relayer: Terminal | undefined;
+  let contracts: DeployedContracts;
+
+  const terminal = (script: string): Terminal => {
+    const { url } = chain.endpoint;
+    const names = `NETWORK=bscTestnet RPC=${url} ENDPOINT=http://127.0.0.1:${port}`;
+    return new Terminal(folder, `export BSC_TESTNET_RPC=${url} BSC_TESTNET_DEPLOYMENT=${record}; ${names}\n${script}`);
+  };
+  async function run(script: string, expected = 0): Promise<string> {
+    const user = terminal(script);
+    expect((await user.ended)[0], user.output).to.equal(expected);
+    return user.output;
+  }
+  const fund = (account: string, coins: string) =>
+    chain.node.rpc("anvil_setBalance", [account, toQuantity(parseEther(coins))]);
+
+  const log = (): string => relayer?.output ?? "";
+
+  function keystore(name: string): Promise<string> {
+    writeFileSync(join(folder, `keys/${name}.password`), "secret", { mode: 0o600 });
+    return writeKeystore(join(folder, `keys/${name}.json`), id(name), "secret", { light: true });
+  }
+
+  /** Runs `init`, sends exactly the coins that it names, and gives its file a free port. Returns the printed steps. */
+  async function init(command: string | undefined, file: string): Promise<string> {
+    const steps = await run(`${command} --deployment ${record}`);
+    for (const [, coins = "", account = ""] of steps.matchAll(/([\d.]+) to the \w+ (0x\w{40})/g))
+      await fund(account, coins);
+    const path = join(folder, file);
+    writeFileSync(path, readFileSync(path, "utf8").replace(/port: \d+/, `port: ${port}`));
+    return steps;
+  }
+
+  before(async () => {
+    for (const name of readdirSync(REPOSITORY)) {
+      if (!OWN.test(name)) symlinkSync(join(REPOSITORY, name), join(folder, name));
+    }
+    [chain, port] = await Promise.all([startBscNode({ blockTime: 0.45 }), freePort()]);
+    provider = new JsonRpcProvider(chain.node.url, 97, { staticNetwork: true, cacheTimeout: -1, pollingInterval: 100 });
+    await deploy();
+  });
+  afterEach(() => relayer?.interrupt());
+  after(async () => {
+    provider?.destroy();
+    await chain?.stop();
+  });
+
+  /** Deploys with the testnet's values, and registers three genesis operators that never run. The fourth is the reader. */
+  async function deploy(): Promise<void> {
+    const [deployer, others] = [wallet("deployer"), ["two", "three", "four"].map(wallet)];
+    mkdirSync(join(folder, "keys"));
+    const [owner, sequencer] = [await keystore("owner"), await keystore("sequencer")];
+    for (const { address } of [deployer, ...others]) await fund(address, "1");
+    const accounts = ["MULTISIG", "GUARDIAN", "CONTRIBUTORS", "ADVISORS", "INVESTORS"];
+    const values = [
+      ...accounts.map((key) => `${key}=${wallet(key).address}`),
+      `SEQUENCER=${sequencer}`,
+      `GENESIS_OPERATORS=${[owner, ...others.map(({ address }) => address)].join()}`,
+      `PLAIN_MULTISIG=true COS_START=${Math.floor(Date.now() / 1_000)} DEPLOYER_KEY=${deployer.privateKey}`,
+    ];
+    await run(`${values.join(" ")} npx hardhat deploy --network bscTestnet --no-compile --yes`);
+    contracts = await connectContracts((await fileRecorder(record).load())!, provider, buildArtifacts());
+    const endpoint = "http://127.0.0.1:9";
+    await Promise.all(
+      others.map((operator) => registerOperator(contracts, { operator, attester: wallet(operator.address), endpoint })),
+    );
+  }
+
+  it("lead to a sequencer that launches layer 2", async () => {
+    const [command] = await commandsUnder("docs/OPERATING.md", "A sequencer");
+    const [bond, start = ""] = (await init(command, "sequencer.yaml")).match(/(KEYSTORE=|node --import).*/g) ?? [];
+    await run(`${bond} --yes`);
+    relayer = terminal(start);
+    await until(async () => (await contracts.rollup!.rollup.head()).number > 0n, log);
+  });
+
+  it("lead to a node that publishes epochs, closes periods, watches layer 2, and misses the others", async () => {
+    const [registry, liveness] = [contracts.validatorRegistry!.connect(wallet("deployer")), contracts.liveness!];
+    const [, command, register, start, doctor, status] = await commandsUnder(
+      "docs/OPERATING.md",
+      "From nothing to a running core node",
+    );
+    await init(command, "relayer.yaml");
+    await run(`${register} --yes`);
+    await (await registry.publishEpoch()).wait();
+
+    relayer = terminal(start ?? "");
+    await relayer.says('"certifier":true');
+    expect(relayer.output).to.contain('"challenger":true');
+    await until(async () => (await fetch(`http://127.0.0.1:${port}/ready`)).ok, log);
+    const [findings, state] = await Promise.all([run(doctor ?? "", 1), run(status ?? "", 1)]);
+    expect(findings.match(/(?<=^✗ )\w+/gm), findings).to.deep.equal(["quorum", "peers"]);
+    expect(state.match(/^! .{10}/gm), state).to.deep.equal(["! the quorum"]);
+
+    const period = await liveness.openPeriod();
+    await chain.node.rpc("evm_increaseTime", [RENEW_AFTER_SECONDS]);
+    await until(async () => (await registry.latestEpoch()) === 2n && (await liveness.openPeriod()) > period, log);
+  });
+});
