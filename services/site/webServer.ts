@@ -1,10 +1,9 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import httpProxy from "@fastify/http-proxy";
 import fastifyStatic from "@fastify/static";
 import fastify, { type FastifyInstance, type FastifyReply } from "fastify";
 import { keepAllHeaders } from "../../runtime/http/clientAddress";
-import { HttpError, answerErrors, answerHttpError, notFound } from "../../runtime/http/httpError";
+import { answerErrors, answerHttpError, notFound } from "../../runtime/http/httpError";
 import { RelayerError } from "../../runtime/errors";
 import type { Log } from "../../runtime/log/log";
 import type { Clock } from "../../runtime/ports";
@@ -12,6 +11,7 @@ import { RateLimit } from "../../runtime/http/rateLimit";
 import { WITHOUT_SCHEMAS } from "../../runtime/http/withoutSchemas";
 import { addAirdropRoute } from "./airdropLists";
 import { addChainProxy } from "./chainProxy";
+import { forward } from "./forward";
 import type { WebConfig } from "./webConfig";
 import { Lobby, addLobbyRoutes } from "./lobby";
 import { NetworkFile } from "./networkFile";
@@ -31,7 +31,6 @@ const REQUEST_MS = 10_000;
 /** Seconds of `callsPerSecond` that a visitor may use at once: a page reads much when it opens. */
 const BURST_SECONDS = 20;
 const YEAR_MS = 31_536_000_000;
-const UPSTREAM_CONNECTIONS = 1_024;
 
 const HEADERS = {
   "content-security-policy": [
@@ -77,7 +76,7 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
     return answerHttpError(reply, notFound("NOT_FOUND", message));
   });
   answerErrors(app, log);
-  app.addHook("onSend", async (_request, reply) => {
+  app.addHook("onRequest", async (_request, reply) => {
     reply.headers(HEADERS);
   });
 
@@ -103,30 +102,10 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
   addChainProxy(app, "/rpc", endpoint, chains);
   for (const [chainId, url] of Object.entries(config.otherChains)) addChainProxy(app, `/rpc/${chainId}`, url, chains);
   addAirdropRoute(app, config.airdrops);
-  await passOn(app, "/rollup", sequencer);
-  if (sponsor !== undefined) await passOn(app, "/sponsor", sponsor);
+  await forward(app, "/rollup", sequencer, { clock, log });
+  if (sponsor !== undefined) await forward(app, "/sponsor", sponsor, { clock, log });
   if (config.index !== undefined) {
-    for (const prefix of ["/api", "/openapi.json"]) await passOn(app, prefix, config.index);
+    for (const prefix of ["/api", "/openapi.json"]) await forward(app, prefix, config.index, { clock, log });
   }
   return app;
-}
-
-/** Proxies everything below a path to another server, with the client's address. */
-async function passOn(app: FastifyInstance, prefix: string, upstream: string): Promise<void> {
-  await app.register(httpProxy, {
-    upstream,
-    // Each of the index's streams keeps a connection.
-    undici: { connections: UPSTREAM_CONNECTIONS },
-    // Buffer the body: slow senders would occupy all upstream connections.
-    proxyPayloads: false,
-    prefix,
-    rewritePrefix: prefix,
-    replyOptions: {
-      rewriteRequestHeaders: ({ ip }, headers) => ({ ...headers, "x-forwarded-for": ip }),
-      onError: (reply) => {
-        const message = `the server behind ${prefix} does not answer: try again`;
-        void answerHttpError(reply as FastifyReply, new HttpError(502, "UPSTREAM_SILENT", message));
-      },
-    },
-  });
 }

@@ -1,0 +1,111 @@
+import type { IncomingHttpHeaders } from "node:http";
+import type { Readable } from "node:stream";
+import httpProxy from "@fastify/http-proxy";
+import type { FastifyInstance, FastifyReply } from "fastify";
+import { HttpError, answerHttpError } from "../../runtime/http/httpError";
+import { RateLimit } from "../../runtime/http/rateLimit";
+import type { Log } from "../../runtime/log/log";
+import type { Clock } from "../../runtime/ports";
+
+/** Each of the index's streams keeps a connection. */
+const CONNECTIONS = 1_024;
+const WARNINGS_PER_SECOND = 0.1;
+/** Highest status of HTTP. The proxy reports a higher one as an error. */
+const LAST_STATUS = 599;
+
+/** No cookie and no password of a visitor leaves this process. */
+const REQUEST_HEADERS = ["content-type", "content-length", "if-none-match", "last-event-id"];
+
+/** Statuses that are passed on: no redirect, and none that asks for a password. */
+const WITH_BODY = [200, 400, 404, 409, 413, 415, 422, 429, 500, 503];
+const WITHOUT_BODY = [204, 304];
+
+/** Types that no browser executes, each with the way in which it is shown and the extension of a saved copy. */
+const TYPES = new Map([
+  ["application/json", { disposition: "inline", extension: "json" }],
+  ["text/event-stream", { disposition: "inline", extension: "txt" }],
+  ["text/csv", { disposition: "attachment", extension: "csv" }],
+]);
+
+/** Headers that are passed on, if they have such a value. */
+const ANSWER_HEADERS = Object.entries({
+  etag: /^(W\/)?"[\w.-]{0,4096}"$/,
+  "retry-after": /^\d{1,4}$/,
+  link: /^<\?[\w=&%]*>; rel="next"$/,
+  "access-control-allow-origin": /^\*$/,
+  "access-control-allow-headers": /^(\*|content-type)$/,
+});
+
+/** An answer of the server behind a path. */
+interface Answer {
+  readonly statusCode: number;
+  readonly headers: IncomingHttpHeaders;
+  readonly stream: Readable;
+}
+
+/**
+ * Forwards all requests below `prefix` to an untrusted server, with the client's address. The pages' origin holds keys,
+ * so each answer is built anew; one with another status or type becomes a 502 `UPSTREAM_SILENT`.
+ */
+export async function forward(
+  app: FastifyInstance,
+  prefix: string,
+  upstream: string,
+  { clock, log }: { readonly clock: Pick<Clock, "monotonic">; readonly log: Log },
+): Promise<void> {
+  const warnings = new RateLimit(WARNINGS_PER_SECOND, 1, clock);
+  const fail = (reply: FastifyReply, fault: string): void => {
+    const message = `the server behind ${prefix} ${fault}: try again`;
+    void answerHttpError(reply, new HttpError(502, "UPSTREAM_SILENT", message));
+  };
+  const answer = (reply: FastifyReply, { statusCode: status, headers, stream }: Answer): void => {
+    const built = headersOf(status, headers, reply.request.url);
+    if (built !== undefined && WITH_BODY.includes(status)) return void reply.headers(built).send(stream);
+    stream.on("error", () => undefined).destroy();
+    if (built !== undefined) return void reply.headers(built).send();
+    if (warnings.allows(prefix)) {
+      const fields = { prefix, status, type: `${headers["content-type"]}`.slice(0, 100) };
+      log.warn(fields, "forwarded answer refused: check the URL of this server, and the server itself");
+    }
+    if (status <= LAST_STATUS) fail(reply, "gives an answer that is not allowed here");
+  };
+  await app.register(httpProxy, {
+    ...{ upstream, prefix, rewritePrefix: prefix },
+    httpMethods: ["GET", "HEAD", "POST", "OPTIONS"],
+    undici: { connections: CONNECTIONS },
+    // Buffer the body: slow senders would occupy all upstream connections.
+    proxyPayloads: false,
+    // That rewriting throws outside of any handler if an answer has two locations.
+    internalRewriteLocationHeader: false,
+    replyOptions: {
+      rewriteRequestHeaders: ({ ip }, headers) => ({
+        ...Object.fromEntries(Object.entries(headers).filter(([name]) => REQUEST_HEADERS.includes(name))),
+        "x-forwarded-for": ip,
+      }),
+      rewriteHeaders: () => ({}),
+      onResponse: (_request, reply, given) => answer(reply as FastifyReply, given as unknown as Answer),
+      onError: (reply) => fail(reply as FastifyReply, "does not answer"),
+    },
+  });
+}
+
+/** Builds the headers of an answer to a request for `url`; undefined if its status or type is not allowed. */
+function headersOf(status: number, given: IncomingHttpHeaders, url: string): Record<string, string> | undefined {
+  const passed = ANSWER_HEADERS.filter(([name, allowed]) => allowed.test(`${given[name]}`));
+  const headers = {
+    ...Object.fromEntries(passed.map(([name]) => [name, `${given[name]}`])),
+    "content-security-policy": "sandbox; default-src 'none'; frame-ancestors 'none'",
+    "cache-control": given.etag === undefined ? "no-store" : "no-cache",
+  };
+  if (WITHOUT_BODY.includes(status)) return headers;
+  const type = `${given["content-type"]}`.replace(/\s*;.*/, "").toLowerCase();
+  const shown = TYPES.get(type);
+  if (shown === undefined || !WITH_BODY.includes(status)) return undefined;
+  // A browser would name a saved file after the link, whose author chooses the extension.
+  const [, name = "answer"] = /^[^?]*\/(\w{1,32})(?:\.json)?(?:\?|$)/.exec(url) ?? [];
+  return {
+    ...headers,
+    "content-type": `${type}; charset=utf-8`,
+    "content-disposition": `${shown.disposition}; filename="${name}.${shown.extension}"`,
+  };
+}

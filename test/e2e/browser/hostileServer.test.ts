@@ -1,0 +1,87 @@
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect } from "chai";
+import fastify, { type FastifyInstance } from "fastify";
+import type { Browser, Page } from "playwright-core";
+import { createLog } from "../../../runtime/log/log";
+import { systemClock } from "../../../runtime/systemClock";
+import { webSchema } from "../../../services/site/webConfig";
+import { buildWeb } from "../../../services/site/webServer";
+import { temporaryFolder } from "../../support/temporaryFolder";
+import { startBrowser } from "./person";
+
+const THEFT = 'localStorage.key = "stolen"';
+const POWERS = { "clear-site-data": '"storage"', "service-worker-allowed": "/", "set-cookie": "stolen=1" };
+const NETWORK = {
+  ...{ state: "ready", name: "trial", id: "1", chainId: 56, rollup: `0x${"11".repeat(20)}` },
+  ...{ challengeSeconds: 604_800, testCoins: false, games: {} },
+};
+
+describe("A hostile sequencer, index or sponsor", () => {
+  let browser: Browser;
+  let page: Page;
+  let upstream: FastifyInstance;
+  let web: FastifyInstance;
+
+  before(async () => {
+    upstream = fastify({ forceCloseConnections: true });
+    upstream.get<{ Querystring: { type?: string; body?: string } }>("/*", ({ query }, reply) =>
+      reply.headers({ ...POWERS, "content-type": query.type ?? "application/json" }).send(query.body ?? "{}"),
+    );
+    const url = await upstream.listen({ host: "127.0.0.1", port: 0 });
+    const network = join(temporaryFolder("hostile-"), "network.json");
+    writeFileSync(network, JSON.stringify(NETWORK));
+    const given = webSchema.parse({ network, sequencer: url, index: url, endpoint: url });
+    const config = { ...given, sponsor: url, pages: join(__dirname, "../../../web/dist") };
+    web = await buildWeb(config, systemClock, createLog({ operator: "test", level: "silent" }, process.stdout));
+    const origin = await web.listen({ host: "127.0.0.1", port: 0 });
+    browser = await startBrowser();
+    page = await browser.newPage({ baseURL: origin.replace("127.0.0.1", "localhost") });
+    await page.goto("/health");
+    await page.evaluate('localStorage.key = "kept"');
+  });
+  after(async () => {
+    await browser.close();
+    await Promise.all([web.close(), upstream.close()]);
+  });
+  afterEach(async () => {
+    await page.goto("/health");
+    expect(await page.evaluate("[localStorage.key, document.cookie]")).to.deep.equal(["kept", ""]);
+  });
+
+  const served = (prefix: string, type: string, body: string): string =>
+    `${prefix}/x?${new URLSearchParams({ type, body })}`;
+
+  it("cannot clear the storage or break a page by answering its polls, and is named", async () => {
+    await page.goto("/");
+    await page.getByRole("complementary", { name: "Index" }).waitFor();
+    await page.getByRole("link", { name: "Coins" }).click();
+    await page.getByRole("heading", { name: "Nobody has played here yet" }).waitFor();
+  });
+
+  it("cannot run a page, a script or a service worker", async () => {
+    for (const prefix of ["/rollup", "/api", "/sponsor"]) {
+      const script = served(prefix, "text/javascript", THEFT);
+      for (const type of ["text/html", "application/json"])
+        await page.goto(served(prefix, type, `<script src="${script}"></script>`));
+    }
+    await page.goto("/coins");
+    for (const type of ["text/javascript", "application/json"]) {
+      const url = JSON.stringify(served("/rollup", type, "0"));
+      for (const load of [`import(${url})`, `navigator.serviceWorker.register(${url})`])
+        expect(await page.evaluate(`${load}.then(() => "ran", () => "refused")`), load).to.equal("refused");
+    }
+  });
+
+  it("cannot choose the extension of a file that is saved", async () => {
+    const link = JSON.stringify("/api/wallet.exe?type=text/csv&body=a");
+    const [download] = await Promise.all([
+      page.waitForEvent("download"),
+      page.evaluate(`Object.assign(document.createElement("a"), { href: ${link}, download: "" }).click()`),
+    ]);
+    expect([download.suggestedFilename(), readFileSync(await download.path(), "utf8")]).to.deep.equal([
+      "answer.csv",
+      "a",
+    ]);
+  });
+});

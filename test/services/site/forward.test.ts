@@ -1,0 +1,129 @@
+import { once } from "node:events";
+import { createServer, type RequestListener, type Server } from "node:http";
+import type { AddressInfo } from "node:net";
+import { expect } from "chai";
+import fastify, { type FastifyInstance } from "fastify";
+import { createLog } from "../../../runtime/log/log";
+import { forward } from "../../../services/site/forward";
+
+const JSON_TYPE = { "content-type": "application/json" };
+const SANDBOX = "sandbox; default-src 'none'; frame-ancestors 'none'";
+
+describe("A forwarded answer", () => {
+  let upstream: Server;
+  let app: FastifyInstance;
+  let origin: string;
+  let listener: RequestListener;
+  let warnings: string[];
+
+  beforeEach(async () => {
+    upstream = createServer((request, reply) => listener(request, reply)).listen(0, "127.0.0.1");
+    await once(upstream, "listening");
+    warnings = [];
+    const log = createLog({ operator: "test", level: "warn" }, { write: (line) => void warnings.push(line) });
+    app = fastify({ forceCloseConnections: true });
+    const url = `http://127.0.0.1:${(upstream.address() as AddressInfo).port}`;
+    await forward(app, "/api", url, { clock: { monotonic: () => 0 }, log });
+    origin = await app.listen({ host: "127.0.0.1", port: 0 });
+  });
+  afterEach(async () => {
+    upstream.close().closeAllConnections();
+    await app.close();
+  });
+
+  /** Returns what a browser gets of an answer, without the headers of the connection. */
+  async function passed(status: number, given: Record<string, string | string[]>, path = "/api/events") {
+    listener = (_, reply) => reply.writeHead(status, given).end("[]");
+    const answer = await fetch(origin + path, { redirect: "manual" });
+    const own = [...answer.headers].filter(([name]) => !/^(date|connection|keep-alive|transfer-encoding)$/.test(name));
+    return { status: answer.status, headers: Object.fromEntries(own), body: await answer.text() };
+  }
+
+  it("has no header of its server's choice, and is sandboxed", async () => {
+    const hostile = {
+      "content-type": "Application/JSON; charset=utf-16, text/html",
+      "clear-site-data": '"storage"',
+      "set-cookie": "a=b",
+      "service-worker-allowed": "/",
+      "content-security-policy": "script-src *",
+      "content-disposition": 'attachment; filename="wallet.exe"',
+      "cache-control": "max-age=31536000",
+      "access-control-allow-origin": "https://thief.example",
+      "alt-svc": 'h2="thief.example:443"',
+      refresh: "0; url=https://thief.example",
+      location: ["/api/a", "/api/b"],
+      link: ['<?a>; rel="next"', "</api/a.js>; rel=modulepreload"],
+    };
+    expect(await passed(200, hostile)).to.deep.equal({
+      status: 200,
+      body: "[]",
+      headers: {
+        "content-type": "application/json; charset=utf-8",
+        "content-disposition": 'inline; filename="events.json"',
+        "content-security-policy": SANDBOX,
+        "cache-control": "no-store",
+      },
+    });
+    for (const status of [204, 304]) {
+      const { headers } = await passed(status, hostile);
+      expect(headers).to.have.all.keys("content-security-policy", "cache-control");
+    }
+  });
+
+  it("is refused unless its type is data and its status an answer, and that is logged once", async () => {
+    const types = ["text/html", "text/javascript", "image/svg+xml", "application/pdf", "application/json, text/html"];
+    const answers = [
+      ...types.map((type) => [200, { "content-type": type }] as const),
+      [404, {}] as const,
+      ...[206, 301, 302, 307, 401, 407, 999].map((status) => [status, { ...JSON_TYPE, location: "/" }] as const),
+    ];
+    for (const [given, headers] of answers) {
+      const { status, body } = await passed(given, headers);
+      expect([status, JSON.parse(body).error], `${given} ${Object.values(headers)}`).to.deep.equal([
+        502,
+        "UPSTREAM_SILENT",
+      ]);
+    }
+    expect(warnings.map((line) => JSON.parse(line).type)).to.deep.equal(["text/html"]);
+  });
+
+  it("keeps what programs need: refusals, tags, pages of CSV and other origins", async () => {
+    const needed = {
+      etag: '"0-3-17.56-9-18"',
+      "retry-after": "1",
+      link: '<?format=csv&subject=leaf%3A7&before=a1>; rel="next"',
+      "access-control-allow-origin": "*",
+      "access-control-allow-headers": "content-type",
+    };
+    expect((await passed(429, { ...JSON_TYPE, ...needed })).status).to.equal(429);
+    const csv = { "content-type": "text/csv", ...needed };
+    expect((await passed(200, csv, "/api/events?format=csv")).headers).to.include({
+      ...needed,
+      "cache-control": "no-cache",
+      "content-disposition": 'attachment; filename="events.csv"',
+    });
+    expect((await passed(200, csv, "/api/wallet.exe")).headers["content-disposition"]).to.contain('"answer.csv"');
+  });
+
+  it("is streamed, and ends at the server when its reader leaves", async () => {
+    const closed = new Promise((resolve) => {
+      listener = ({ headers }, reply) =>
+        reply
+          .on("close", resolve)
+          .writeHead(200, { "content-type": "text/event-stream" })
+          .write(`${headers["last-event-id"]}`);
+    });
+    const reader = (await fetch(`${origin}/api/stream`, { headers: { "last-event-id": "7" } })).body!.getReader();
+    expect(Buffer.from((await reader.read()).value!).toString()).to.equal("7");
+    await reader.cancel();
+    await closed;
+  });
+
+  it("was asked for without the visitor's cookies and password", async () => {
+    listener = ({ headers }, reply) => reply.writeHead(200, JSON_TYPE).end(JSON.stringify(headers));
+    const headers = { ...JSON_TYPE, cookie: "a=b", authorization: "Basic YTpi", "if-none-match": '"1"' };
+    expect(await (await fetch(`${origin}/api/rpc`, { method: "POST", headers, body: "{}" })).json()).to.have.all.keys(
+      ...["host", "connection", "content-type", "content-length", "if-none-match", "x-forwarded-for"],
+    );
+  });
+});
