@@ -28,11 +28,11 @@ const ANSWER_BYTES = 4 * 1024 * 1024;
  * Largest answer whose length depends on block contents. The maximum is the logs of one block: 17.5 MB at 8 gas a byte
  * and 140 million gas, doubled by hex.
  */
-const BLOCK_BYTES = 64 * 1024 * 1024;
+export const BLOCK_BYTES = 64 * 1024 * 1024;
 
 /** Answers with block contents: logs, receipts and full blocks. */
 function mostBytesOf(method: string, params: readonly unknown[]): number {
-  const holdsBlock = method === "eth_getLogs" || method === "eth_getTransactionReceipt" || params[1] === true;
+  const holdsBlock = /^eth_get(Logs|TransactionReceipt|BlockReceipts)$/.test(method) || params[1] === true;
   return holdsBlock ? BLOCK_BYTES : ANSWER_BYTES;
 }
 

@@ -11,8 +11,7 @@ export function parseLogs(answer: unknown, filter: LogFilter, from: bigint, to: 
     const entry = fields(raw, "log");
     if (entry.removed === true) continue;
     const log = {
-      address: bytes(entry.address, "log address", 20),
-      topics: list(entry.topics, "log topics").map((topic) => bytes(topic, "topic", 32)),
+      ...filteredFields(entry),
       data: bytes(entry.data, "log data"),
       blockNumber: quantity(entry.blockNumber, "log block"),
       blockHash: bytes(entry.blockHash, "log block hash", 32),
@@ -31,7 +30,15 @@ export function parseLogs(answer: unknown, filter: LogFilter, from: bigint, to: 
   return logs;
 }
 
-function matches(log: ChainLog, { address, topics }: LogFilter): boolean {
+/** Parses the fields of a log that a filter names. */
+export function filteredFields(entry: Readonly<Record<string, unknown>>): Pick<ChainLog, "address" | "topics"> {
+  return {
+    address: bytes(entry.address, "log address", 20),
+    topics: list(entry.topics, "log topics").map((topic) => bytes(topic, "topic", 32)),
+  };
+}
+
+export function matches(log: Pick<ChainLog, "address" | "topics">, { address, topics }: LogFilter): boolean {
   return (
     valuesOf(address).includes(log.address) &&
     topics.every((wanted, index) => {

@@ -1,3 +1,4 @@
+import { LRUCache } from "lru-cache";
 import { RelayerError } from "../../errors";
 import type { ChainLog, LogFilter, LogPage } from "../../ports";
 import type { VerifiedHeader } from "../finality/verifyHeader";
@@ -5,6 +6,7 @@ import { endpointHeader } from "../finality/endpointHeader";
 import { NoAnswer, describeError, type Endpoint, type EndpointPool } from "../endpoints/endpointPool";
 import { parseLogs, refusalOf, sortLogs, valuesOf } from "./logQuery";
 import { bloomAdmits } from "./logsBloom";
+import { receiptLogs } from "./receiptLogs";
 import { toQuantity } from "../endpoints/quantity";
 import { RpcError } from "../endpoints/rpc";
 
@@ -21,11 +23,14 @@ const BLOCKS_BY_HASH = 8n;
  * overload; if the range is the reason, only one request in this many fails.
  */
 const ANSWERS_TO_WIDEN = 8;
+/** Refused requests for single blocks that are remembered. */
+const MOST_REFUSED = 256;
 
 /** Reads logs of final blocks page by page. Endpoints have different limits and may omit logs. */
 export class LogReader {
   /** Reduced range per endpoint, with the number of answers since. */
   private readonly narrowed = new Map<Endpoint, { readonly range: bigint; readonly answers: number }>();
+  private readonly refused = new LRUCache<string, true>({ max: MOST_REFUSED });
 
   constructor(
     private readonly pool: EndpointPool,
@@ -37,7 +42,8 @@ export class LogReader {
 
   /**
    * Reads as many blocks as an endpoint answers for at once. Falls back to single blocks by hash only if every endpoint
-   * rejects even one block with an error of its own.
+   * rejects even one block with an error of its own. A block that an endpoint finds too large again is read from its
+   * receipts: strangers decide how many logs it has.
    */
   async page(query: LogQuery, signal: AbortSignal): Promise<LogPage> {
     try {
@@ -72,11 +78,24 @@ export class LogReader {
       } catch (error) {
         const refusal = refusalOf(error);
         if (refusal === "load" && error instanceof RpcError) throw overloaded(endpoint, error);
-        if (blocks === 1n || refusal === "load" || refusal === "other") throw error;
+        if (refusal === "load" || refusal === "other") throw error;
+        if (blocks === 1n) {
+          if (!this.isRefusedAgain(endpoint, query)) throw error;
+          const answer = await receiptLogs(endpoint, query, from, signal);
+          return { logs: sortLogs(checkedLogs(endpoint, answer, query, from, to)), to };
+        }
         this.narrowed.set(endpoint, { range: blocks / 2n, answers: 0 });
         if (refusal === "size or load") throw error;
       }
     }
+  }
+
+  /** Records the refusal of one block. A first one may be an overload, or mean that the endpoint serves logs by hash only. */
+  private isRefusedAgain(endpoint: Endpoint, { address, topics, from }: LogQuery): boolean {
+    const request = JSON.stringify([endpoint.name, `${from}`, address, topics]);
+    const isKnown = this.refused.has(request);
+    this.refused.set(request, true);
+    return isKnown;
   }
 
   private widen(endpoint: Endpoint): void {

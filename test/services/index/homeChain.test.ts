@@ -63,6 +63,22 @@ describe("The index of a whole home chain", () => {
     }
   });
 
+  it("reads every block from an endpoint that finds each answer with logs too large", async () => {
+    const capped = await startInProcessEndpoint((method, result) => {
+      if (method !== "eth_getLogs" || (result as unknown[]).length < 2) return result;
+      throw new Error("query returned more than 1 results");
+    });
+    const chain = { name: "home", record: deployment.record, endpoints: [capped.url], finality: "latest" };
+    const other = await runIndex([chain], { pollMs: 10 });
+    try {
+      await other.reached(await ethers.provider.getBlockNumber());
+      expect(await other.get("/events?limit=100")).to.deep.equal(await index.get("/events?limit=100"));
+    } finally {
+      await other.stop();
+      await capped.stop();
+    }
+  });
+
   it("lists validators with their deposits, their positions and their spread, and the supply of COS", async () => {
     const { validators, spreads } = await index.until<api.Validators>(
       "/validators",

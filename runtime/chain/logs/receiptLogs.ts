@@ -1,0 +1,65 @@
+import { setTimeout as delay } from "node:timers/promises";
+import { within } from "../../async/abort";
+import { AnswerTooLarge } from "../../http/httpRequest";
+import type { LogFilter } from "../../ports";
+import type { Endpoint } from "../endpoints/endpointPool";
+import { bytes, fields, list, toQuantity } from "../endpoints/quantity";
+import { BLOCK_BYTES } from "../endpoints/rpc";
+import { filteredFields, matches, refusalOf } from "./logQuery";
+
+/** Time limit for one block: the endpoint says how many transactions there are. */
+const BLOCK_MS = 60_000;
+const RECEIPTS_AT_ONCE = 4;
+/** Pause after a rate limit. Beginning the block anew would meet the same limit each time. */
+const PAUSE_MS = 500;
+
+/**
+ * Reads a block's logs from its receipts: all at once, or else one by one. Returns what `eth_getLogs` would have, unchecked.
+ * Throws if a receipt is missing, TimedOut after a minute, and AnswerTooLarge for more logs than a block can have.
+ */
+export function receiptLogs(
+  endpoint: Endpoint,
+  filter: LogFilter,
+  block: bigint,
+  signal: AbortSignal,
+): Promise<readonly unknown[]> {
+  return within(BLOCK_MS, signal, async (limited) => {
+    const logs: unknown[] = [];
+    let size = 0;
+    for await (const receipt of receiptsOf(endpoint, toQuantity(block), limited)) {
+      for (const log of list(fields(receipt, "receipt").logs, "logs")) {
+        if (!matches(filteredFields(fields(log, "log")), filter)) continue;
+        size += JSON.stringify(log).length;
+        if (size > BLOCK_BYTES) throw new AnswerTooLarge(BLOCK_BYTES);
+        logs.push(log);
+      }
+    }
+    return logs;
+  });
+}
+
+async function* receiptsOf(endpoint: Endpoint, block: string, signal: AbortSignal): AsyncGenerator<unknown> {
+  // Not every endpoint has this method; its answer may be too large as well, and a pruned one may be empty.
+  const all = await endpoint.ask("eth_getBlockReceipts", [block], signal).catch(() => undefined);
+  if (Array.isArray(all) && all.length > 0) return yield* all;
+  const ask = async (method: string, ...params: readonly unknown[]): Promise<unknown> => {
+    for (;;) {
+      try {
+        return await endpoint.ask(method, params, signal);
+      } catch (error) {
+        if (refusalOf(error) !== "load") throw error;
+        await delay(PAUSE_MS, undefined, { signal });
+      }
+    }
+  };
+  const { transactions } = fields(await ask("eth_getBlockByNumber", block, false), "block");
+  const hashes = list(transactions, "transactions").map((hash) => bytes(hash, "transaction", 32));
+  for (let at = 0; at < hashes.length; at += RECEIPTS_AT_ONCE) {
+    const some = hashes.slice(at, at + RECEIPTS_AT_ONCE);
+    // All are awaited: one that waits out a rate limit must not outlive the time limit.
+    for (const asked of await Promise.allSettled(some.map((hash) => ask("eth_getTransactionReceipt", hash)))) {
+      if (asked.status === "rejected") throw asked.reason;
+      yield asked.value;
+    }
+  }
+}

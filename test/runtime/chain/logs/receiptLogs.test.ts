@@ -1,0 +1,73 @@
+import { expect } from "chai";
+import { id, toQuantity } from "ethers";
+import fastify, { type FastifyInstance } from "fastify";
+import { EndpointPool } from "../../../../runtime/chain/endpoints/endpointPool";
+import { LogReader } from "../../../../runtime/chain/logs/logReader";
+
+const [OURS, OTHER] = [`0x${"11".repeat(20)}`, `0x${"22".repeat(20)}`];
+const TOO_MANY = { error: { code: -32_005, message: "query returned more than 10000 results" } };
+const NO_METHOD = { error: { code: -32_601, message: "the method does not exist" } };
+
+/** Block 7: each transaction has a log of the wanted contract, and one of another. */
+const RECEIPTS = Array.from({ length: 6 }, (_, at) => ({
+  hash: id(`${at}`),
+  logs: [OURS, OTHER].map((address, offset) => ({
+    ...{ address, topics: [], data: "0x", blockNumber: "0x7", blockHash: id("block") },
+    ...{ transactionHash: id(`${at}`), logIndex: toQuantity(2 * at + offset) },
+  })),
+}));
+
+describe("A block with more logs than an endpoint returns", () => {
+  let app: FastifyInstance;
+  afterEach(() => app.close());
+
+  /**
+   * Reads block 7 twice, as a caller that polls. Returns the positions of the second page's logs, or undefined.
+   * @param special An answer or an HTTP status, in place of the true answer.
+   */
+  async function positions(special: (method: string) => object | number | undefined) {
+    app = fastify({ forceCloseConnections: true });
+    app.post<{ Body: { id: number; method: string; params: unknown[] } }>("/", async ({ body }, reply) => {
+      const result = {
+        eth_chainId: "0x38",
+        eth_getBlockReceipts: RECEIPTS,
+        eth_getBlockByNumber: { transactions: RECEIPTS.map(({ hash }) => hash) },
+        eth_getTransactionReceipt: RECEIPTS.find(({ hash }) => hash === body.params[0]),
+      }[body.method];
+      const answer = special(body.method) ?? (result === undefined ? TOO_MANY : { result });
+      return typeof answer === "number" ? reply.status(answer).send("no") : { id: body.id, ...answer };
+    });
+    const endpoints = [await app.listen({ host: "127.0.0.1", port: 0 })];
+    const reader = new LogReader(new EndpointPool({ chainId: 56n, endpoints }), 1, () =>
+      Promise.reject(new Error("none")),
+    );
+    const query = { address: [OURS], topics: [], from: 7n, to: 7n, attempt: 1 };
+    const read = () => reader.page(query, new AbortController().signal).catch(() => undefined);
+    expect(await read(), "a first refusal costs no receipts").to.equal(undefined);
+    return (await read())?.logs.map(({ logIndex }) => logIndex);
+  }
+
+  for (const refusal of [TOO_MANY, 413, 504]) {
+    it(`is read from its receipts after ${JSON.stringify(refusal)}`, async () => {
+      const answers: Record<string, object | number> = { eth_getLogs: refusal, eth_getTransactionReceipt: NO_METHOD };
+      expect(await positions((method) => answers[method])).to.deep.equal([0, 2, 4, 6, 8, 10]);
+    });
+  }
+
+  it("is read receipt by receipt if need be, and goes on where a rate limit stopped it", async () => {
+    let asked = 0;
+    const found = await positions((method) => {
+      if (method === "eth_getBlockReceipts") return NO_METHOD;
+      return method === "eth_getTransactionReceipt" && ++asked === 5 ? 429 : undefined;
+    });
+    expect([found, asked]).to.deep.equal([[0, 2, 4, 6, 8, 10], 7]);
+  });
+
+  it("is not read from an endpoint that lacks a receipt", async () => {
+    const pruned: Record<string, object> = {
+      eth_getBlockReceipts: { result: [] },
+      eth_getTransactionReceipt: { result: null },
+    };
+    expect(await positions((method) => pruned[method])).to.equal(undefined);
+  });
+});
