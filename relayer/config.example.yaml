@@ -148,7 +148,7 @@ lanes:
 #     # Highest stake of a table with less than an hour for a move, whose players trust this sequencer with it: in whole tokens
 #     # of 18 decimals, by asset (0 is BNB). In other assets such tables have no stake.
 #     fastStakes: [{ asset: 0, stake: 0.01 }]
-#     # Transactions a second of one network address (of a /64 with IPv6), checked before everything else.
+#     # Transactions a second of one network address (an IPv6 /48 counts as eight), checked before everything else.
 #     perAddress: 500
 #     # Threads that recover signatures.
 #     threads: 2
@@ -189,7 +189,7 @@ api:
   # In a process without roles: accepts states of channels for the watchtower of another process on the same database. Needs
   # stateChannels of a chain.
   # channels: false
-  # IP addresses of reverse proxies in front of this process, such as the one that serves the pages (npm run site -- web).
+  # IP addresses or ranges of reverse proxies in front of this process, such as the one that serves the pages (npm run site -- web).
   # Only their X-Forwarded-For headers count for the limits per network address.
   # proxies: [10.0.0.2]
 

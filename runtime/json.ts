@@ -10,7 +10,10 @@ export const uint64 = z
   .transform((value) => BigInt(value))
   .refine((value) => value <= INTEGER_MAX, "give at most 2^63 - 1");
 
-export const address = z.string().refine((value) => isAddress(value), "give a 20-byte address");
+/** An address with `0x`: ethers alone also accepts one without, which other code then fails on. */
+export const address = z
+  .string()
+  .refine((value) => value.startsWith("0x") && isAddress(value), "give a 20-byte address, 0x-prefixed");
 
 /** JSON form of a value: bigints become decimal strings. */
 export type Json<T> = T extends bigint

@@ -1,10 +1,10 @@
-import { isAddress } from "ethers";
 import type { FastifyInstance } from "fastify";
 import { z } from "zod";
 import { notFound, parseRequest } from "../../runtime/http/httpError";
+import { address as account } from "../../runtime/json";
 import { Turns } from "../../sdk/turns";
 
-const faucetBody = z.strictObject({ address: z.string().refine((value) => isAddress(value), "give an address") });
+const faucetBody = z.strictObject({ address: account });
 /** More than a signer set's week, which `passTime` relies on. */
 const clockBody = z.strictObject({ days: z.int().min(8).max(3_650) });
 const jobParams = z.strictObject({ job: z.coerce.number() });

@@ -1,8 +1,9 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { isAddress, parseEther, type BaseWallet, type Signer } from "ethers";
+import { parseEther, type BaseWallet, type Signer } from "ethers";
 import fastify, { type FastifyInstance } from "fastify";
 import { z } from "zod";
 import { HttpError, answerErrors, parseRequest } from "../../runtime/http/httpError";
+import { address } from "../../runtime/json";
 import { isLocalChain } from "../../protocol/chains";
 import { SdkError } from "../../sdk/errors";
 import { exitBytes, type Exit } from "../../sdk/layer2/exit";
@@ -21,7 +22,6 @@ const GIFT = parseEther("1");
 const ENOUGH = parseEther("0.1");
 const POLL_MS = 250;
 
-const address = z.string().refine((value) => isAddress(value), "give an address");
 const playerBody = z.strictObject({ address });
 
 /** Gives players test coins and advances their exits, as a studio would, on a local network. */

@@ -2,6 +2,7 @@ import { formatUnits, isAddress, isHexString, parseUnits } from "ethers";
 import { z } from "zod";
 import { leastGasPrice } from "../../protocol/chains";
 import { refuseEndpoints, type Refuse } from "../../runtime/config/endpointRules";
+import { trustedProxies } from "../../runtime/config/trustedProxies";
 
 const chainName = z.string().regex(/^[a-z0-9-]{1,32}$/, "give 1 to 32 of a-z, 0-9 and -");
 
@@ -215,7 +216,7 @@ export const documentSchema = z.strictObject({
       port: port.default(7_400),
       publicEndpoint: httpUrl.optional(),
       channels: z.boolean("give true or false").default(false),
-      proxies: z.array(z.union([z.ipv4(), z.ipv6()], "give IP addresses")).default([]),
+      proxies: trustedProxies,
     })
     .default({ host: "127.0.0.1", port: 7_400, channels: false, proxies: [] }),
   peers: z

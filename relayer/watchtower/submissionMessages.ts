@@ -1,7 +1,7 @@
-import { isAddress } from "ethers";
 import { z } from "zod";
 import { MAX_PARTICIPANTS } from "../../protocol/game/channelFault";
 import { isHexBytes } from "../../protocol/hex";
+import { address as account } from "../../runtime/json";
 
 /** Messages of the watchtower's endpoint: JSON with integers as decimal strings. */
 
@@ -19,8 +19,6 @@ function uint(bits: number) {
     .transform((value) => BigInt(value))
     .refine((value) => value < 1n << BigInt(bits), `give less than 2^${bits}`);
 }
-
-const account = z.string().refine((value) => isAddress(value), "give a 20-byte address");
 
 const bytesHex = z
   .string()

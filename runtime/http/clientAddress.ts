@@ -1,17 +1,22 @@
 import type { Server } from "node:http";
 import { IPv6 } from "ipaddr.js";
 
+/** Number of clients that all addresses of an IPv6 /48 count as. */
+const CLIENTS_PER_48 = 8;
+
 /**
- * Name under which a client's use is limited: its whole IPv4 address, or the /64 of its IPv6 address, since one customer
- * has all 2^64 addresses in it.
+ * Name under which a client's use is limited: its IPv4 address, or one of eight parts of its IPv6 /48. A customer has a
+ * whole /64, which is in one part, and may have all 65,536 of a /48.
  */
 export function clientAddress(address: string): string {
   const [withoutZone = ""] = address.split("%");
   if (!IPv6.isValid(withoutZone)) return address;
   const parsed = IPv6.parse(withoutZone);
   if (parsed.isIPv4MappedAddress()) return parsed.toIPv4Address().toString();
-  const network = parsed.parts.slice(0, 4).map((group) => group.toString(16));
-  return `${network.join(":")}::/64`;
+  const network = parsed.parts.slice(0, 3).map((group) => group.toString(16));
+  const subnet = parsed.parts[3] ?? 0;
+  // Both bytes count: neighbours with a /56 each use the same low one.
+  return `${network.join(":")}::/48 part ${((subnet >> 8) + subnet) % CLIENTS_PER_48}`;
 }
 
 /**

@@ -2,6 +2,7 @@ import * as http from "node:http";
 import * as https from "node:https";
 import { Transform, pipeline, type Readable } from "node:stream";
 import { createGunzip } from "node:zlib";
+import { proxyFor, tunnelling, type Tunnelled } from "./outboundProxy";
 
 /** An answer exceeds the caller's size limit. */
 export class AnswerTooLarge extends Error {
@@ -19,8 +20,8 @@ export interface HttpAnswer {
 
 /** Idle connections are closed before a server does so, which many do after five seconds. */
 const CONNECTIONS = { keepAlive: true, timeout: 4_000 };
-const PLAIN = { request: http.request, agent: new http.Agent(CONNECTIONS) };
-const SECURE = { request: https.request, agent: new https.Agent(CONNECTIONS) };
+const PLAIN = { request: http.request, agent: tunnelling(new http.Agent(CONNECTIONS)) };
+const SECURE = { request: https.request, agent: tunnelling(new https.Agent(CONNECTIONS)) };
 /** Some providers' firewalls refuse requests without a user agent. */
 const HEADERS = { "user-agent": "cos-gamenet-relayer" };
 /** Hosts on this machine. Compression would only cost both ends time: BSC's node compresses each answer if asked. */
@@ -37,14 +38,18 @@ const PIECE_CHUNKS = 1_024;
 
 /**
  * Sends a GET, or a POST of `json`. Credentials in the URL become basic authentication; redirects are not followed.
+ * Other hosts than this machine are reached through the environment's proxy, if there is one (`proxyFor`).
  * `signal` also ends the reading of the body. Node's `fetch` takes several times the CPU, and a relayer polls all day.
  */
 export function httpRequest(url: URL, signal: AbortSignal, json?: string): Promise<HttpAnswer> {
   const { request, agent } = url.protocol === "https:" ? SECURE : PLAIN;
-  const headers = LOOPBACK.test(url.hostname) ? HEADERS : { ...HEADERS, "accept-encoding": "gzip" };
+  const isLocal = LOOPBACK.test(url.hostname);
+  const headers = isLocal ? HEADERS : { ...HEADERS, "accept-encoding": "gzip" };
   const post = json !== undefined && { method: "POST", headers: { ...headers, "content-type": "application/json" } };
   return new Promise((resolve, reject) => {
-    const sent = request(url, { agent, signal, headers, ...post }, (answer) => {
+    const proxy = isLocal ? undefined : proxyFor(url, process.env);
+    const route: Tunnelled = { tunnel: proxy && { proxy, signal } };
+    const sent = request(url, { agent, signal, headers, ...route, ...post }, (answer) => {
       const body = answer.headers["content-encoding"] === "gzip" ? decompressed(answer) : answer;
       resolve({ status: answer.statusCode ?? 0, body });
     });

@@ -33,7 +33,7 @@ endpoint: https://bsc-dataseed.bnbchain.org
 # The index behind the explorer (npm run site -- index). Name this process's IP address in its proxies.
 # index: http://127.0.0.1:7490
 
-# IP addresses of the reverse proxies in front of this process.
+# IP addresses or ranges (172.16.0.0/12) of the reverse proxies in front of this process.
 # proxies: []
 
 # trace | debug | info | warn | error

@@ -1,6 +1,7 @@
 import { dirname, resolve } from "node:path";
 import { z } from "zod";
 import { parseSettings, readSettings } from "../../runtime/config/settings";
+import { trustedProxies } from "../../runtime/config/trustedProxies";
 
 const URL_WANTED = "give an http:// or https:// URL";
 const httpUrl = z
@@ -26,7 +27,7 @@ export const webSchema = z.strictObject({
   airdrops: z.string().min(1).optional(),
   sponsor: httpUrl.optional(),
   index: httpUrl.optional(),
-  proxies: z.array(z.union([z.ipv4(), z.ipv6()], "give IP addresses")).default([]),
+  proxies: trustedProxies,
   logLevel: z
     .enum(["trace", "debug", "info", "warn", "error"], "give trace, debug, info, warn or error")
     .default("info"),

@@ -5,7 +5,9 @@ import { join } from "node:path";
 import { expect } from "chai";
 import fastify, { type FastifyInstance } from "fastify";
 import { airdropFile, writeAirdropFile } from "../../../protocol/token/airdropList";
+import { trustedProxies } from "../../../runtime/config/trustedProxies";
 import { createLog } from "../../../runtime/log/log";
+import { systemClock } from "../../../runtime/systemClock";
 import { buildWeb } from "../../../services/site/webServer";
 import { startCannedEndpoint } from "../../support/endpoints/cannedEndpoint";
 import type { WebConfig } from "../../../services/site/webConfig";
@@ -113,6 +115,30 @@ describe("The server of the pages", () => {
     ]) {
       expect((await web.inject({ url })).statusCode, url).to.be.within(400, 404);
     }
+  });
+
+  it("sandboxes what it passes on, and forbids browsers to guess its type", async () => {
+    const { headers } = await web.inject({ url: "/rollup" });
+    expect(headers["content-security-policy"]).to.match(/^sandbox;/);
+    expect(headers["x-content-type-options"]).to.equal("nosniff");
+    const missing = await web.inject({ url: "/nowhere", headers: PAGE });
+    expect(missing.headers["content-security-policy"]).to.contain("script-src 'self'");
+  });
+
+  it("believes the proxies of a range", async () => {
+    const proxies = trustedProxies.parse(["172.16.0.0/12", "fd00::/8"]);
+    const behind = await buildWeb({ ...config, proxies }, systemClock, log);
+    const headers = { "x-forwarded-for": "198.51.100.1" };
+    const from = async (remoteAddress: string) =>
+      (await behind.inject({ url: "/rollup", remoteAddress, headers })).json<{ from: string }>().from;
+    expect([await from("172.31.0.9"), await from("fd00::2"), await from("172.32.0.9")]).to.deep.equal([
+      "198.51.100.1",
+      "198.51.100.1",
+      "172.32.0.9",
+    ]);
+    await behind.close();
+    for (const range of ["0.0.0.0/0", "::/0", "10.0.0.0/33", "caddy"])
+      expect(trustedProxies.safeParse([range]).success, range).to.equal(false);
   });
 
   it("serves others while strangers send requests that never end", async () => {

@@ -1,0 +1,74 @@
+import * as http from "node:http";
+import * as https from "node:https";
+import { isIP } from "node:net";
+import type { Duplex } from "node:stream";
+import { connect, type ConnectionOptions } from "node:tls";
+import { urlToHttpOptions } from "node:url";
+
+/** Options of a request that goes through a proxy. An agent is not given the request's own `signal`. */
+export interface Tunnelled {
+  readonly tunnel?: { readonly proxy: URL; readonly signal: AbortSignal } | undefined;
+}
+
+/**
+ * Returns the proxy for a URL: `https_proxy` for HTTPS, else `http_proxy`, and none for the hosts and domains of `no_proxy`.
+ * Names in capitals count too. Throws if the variable is not an HTTP URL.
+ */
+export function proxyFor(url: URL, environment: NodeJS.ProcessEnv): URL | undefined {
+  const read = (name: string): string => environment[name] || environment[name.toUpperCase()] || "";
+  const named = (url.protocol === "https:" && read("https_proxy")) || read("http_proxy");
+  if (named === "") return undefined;
+  const hosts = [url.hostname, `${url.hostname}:${url.port || (url.protocol === "https:" ? 443 : 80)}`];
+  const exempts = (entry: string): boolean =>
+    entry === "*" || hosts.some((host) => `.${host}`.endsWith(`.${entry.replace(/^\*?\./, "")}`));
+  if (
+    read("no_proxy")
+      .toLowerCase()
+      .match(/[^\s,]+/g)
+      ?.some(exempts)
+  )
+    return undefined;
+  const proxy = named.includes("://") ? named : `http://${named}`;
+  // The value may contain a password.
+  if (!/^https?:/.test(proxy) || !URL.canParse(proxy)) throw new Error("https_proxy or http_proxy is not an HTTP URL");
+  return new URL(proxy);
+}
+
+/** Makes an agent connect through the proxy that a request's `tunnel` names. TLS still ends at the target. */
+export function tunnelling(agent: http.Agent): http.Agent {
+  const direct = agent.createConnection.bind(agent);
+  agent.createConnection = (options: http.ClientRequestArgs & Tunnelled, callback) => {
+    if (options.tunnel === undefined) return direct(options, callback);
+    const done = callback as (error: Error | null, socket?: Duplex) => void;
+    const host = options.host?.includes(":") ? `[${options.host}]` : options.host;
+    openTunnel(options.tunnel, `${host}:${options.port}`)
+      .then((socket) =>
+        agent instanceof https.Agent ? connect({ ...(options as ConnectionOptions), socket }) : socket,
+      )
+      .then((socket) => done(null, socket), done);
+    return undefined;
+  };
+  return agent;
+}
+
+function openTunnel({ proxy, signal }: NonNullable<Tunnelled["tunnel"]>, target: string): Promise<Duplex> {
+  const { protocol, hostname, port, auth } = urlToHttpOptions(proxy);
+  const headers = {
+    host: target,
+    ...(auth && { "proxy-authorization": `Basic ${Buffer.from(auth).toString("base64")}` }),
+  };
+  // Without a name of its own, TLS would expect the target's certificate from the proxy.
+  const servername = isIP(hostname ?? "") === 0 ? (hostname ?? "") : "";
+  const options = { hostname, port, servername, headers, signal, method: "CONNECT", path: target, agent: false };
+  return new Promise((resolve, reject) => {
+    (protocol === "https:" ? https : http)
+      .request(options)
+      .on("error", (cause) => reject(new Error(`the proxy ${proxy.host} does not answer: ${cause.message}`)))
+      .on("connect", ({ statusCode }, socket) => {
+        if (statusCode === 200) return resolve(socket);
+        socket.destroy();
+        reject(new Error(`the proxy ${proxy.host} refuses the connection with HTTP status ${statusCode}`));
+      })
+      .end();
+  });
+}

@@ -1,0 +1,83 @@
+import { once } from "node:events";
+import { createServer, type IncomingMessage, type Server } from "node:http";
+import type { AddressInfo } from "node:net";
+import type { Duplex } from "node:stream";
+import { expect } from "chai";
+import { answerText, httpRequest } from "../../../runtime/http/httpRequest";
+import { proxyFor } from "../../../runtime/http/outboundProxy";
+
+describe("The environment's proxy", () => {
+  it("is chosen by the scheme, unless the host is exempt", () => {
+    const [both, plain] = [{ HTTPS_PROXY: "http://secure:1", http_proxy: "plain:2" }, { HTTP_PROXY: "http://plain:2" }];
+    for (const [url, environment, host] of [
+      ["https://rpc.example", both, "secure:1"],
+      ["http://rpc.example", both, "plain:2"],
+      ["https://rpc.example", plain, "plain:2"],
+      ["https://rpc.example", { https_proxy: "" }, undefined],
+      ["https://rpc.example", { ...both, no_proxy: "*" }, undefined],
+      ["https://rpc.example", { ...both, NO_PROXY: "other, .Example" }, undefined],
+      ["https://rpc.example", { ...both, no_proxy: "rpc.example:443" }, undefined],
+      ["https://rpc.example", { ...both, no_proxy: "pc.example,,rpc.example:80" }, "secure:1"],
+    ] as const) {
+      expect(proxyFor(new URL(url), environment)?.host, `${url} ${JSON.stringify(environment)}`).to.equal(host);
+    }
+    expect(() => proxyFor(new URL("http://rpc.example"), { http_proxy: "socks5://proxy" })).to.throw(Error);
+  });
+
+  describe("of a request", () => {
+    const environment = process.env;
+    let server: Server;
+    let port: number;
+    let end: AbortController;
+    const ask = (url: string): Promise<unknown> =>
+      httpRequest(new URL(url), end.signal)
+        .then((answer) => answerText(answer, 100))
+        .catch((error: unknown) => error);
+    const tunnel = async () => (await once(server, "connect")) as [IncomingMessage, Duplex];
+
+    beforeEach(async () => {
+      end = new AbortController();
+      server = createServer(({ url }, reply) => reply.end(url)).listen(0, "127.0.0.1");
+      await once(server, "listening");
+      ({ port } = server.address() as AddressInfo);
+      process.env = { http_proxy: `http://user:p%40ss@127.0.0.1:${port}` };
+    });
+    afterEach(() => {
+      process.env = environment;
+      server.close().closeAllConnections();
+    });
+
+    it("carries it, on one connection for several, unless it is for this machine", async () => {
+      const answer = ask("http://rpc.example/one");
+      const [{ url, headers }, socket] = await tunnel();
+      expect([url, headers["proxy-authorization"]]).to.deep.equal(["rpc.example:80", `Basic ${btoa("user:p@ss")}`]);
+      socket.write("HTTP/1.1 200 OK\r\n\r\n");
+      server.emit("connection", socket);
+      expect(await answer).to.equal("/one");
+      expect([await ask("http://rpc.example/two"), await ask(`http://127.0.0.1:${port}/own`)]).to.deep.equal([
+        "/two",
+        "/own",
+      ]);
+    });
+
+    it("sees only TLS to an HTTPS host", async () => {
+      const answer = ask("https://rpc.example/key");
+      const [, socket] = await tunnel();
+      socket.write("HTTP/1.1 200 OK\r\n\r\n");
+      const [hello] = (await once(socket, "data")) as [Buffer];
+      socket.destroy();
+      expect([hello[0], hello.includes("rpc.example"), hello.includes("/key")]).to.deep.equal([0x16, true, false]);
+      expect(await answer).to.be.instanceOf(Error);
+    });
+
+    it("fails it by a refusal, and cannot hold it beyond its signal", async () => {
+      for (const act of [(socket: Duplex) => socket.write("HTTP/1.1 407 No\r\n\r\n"), () => end.abort()]) {
+        const answer = ask("http://other.example");
+        const [, socket] = await tunnel();
+        act(socket);
+        expect(await answer).to.be.instanceOf(Error);
+        socket.destroy();
+      }
+    });
+  });
+});
