@@ -26,8 +26,9 @@ export function startLocalIndex(
     epochLength: votes?.epochLength,
     lockboxes: name === home.name ? lockboxes : [],
   }));
-  // All visitors of a local network have one address.
-  const config = { port, chains, requestsPerSecond: 1_000, peers: { static: relayers.map(({ url }) => url) } };
+  // All visitors of a local network have one address, and its clock can be moved by years.
+  const local = { requestsPerSecond: 1_000, layer2Days: 36_500 };
+  const config = { port, chains, ...local, peers: { static: relayers.map(({ url }) => url) } };
   return startRelayerProcess(
     stringify(config),
     { name: "index", url: `http://127.0.0.1:${port}`, directory: folder },

@@ -4,7 +4,7 @@
 # host: 127.0.0.1
 # port: 7490
 
-# IP addresses of the reverse proxies in front of this process, the pages' server among them.
+# IP addresses or ranges (172.16.0.0/12) of the reverse proxies in front of this process, the pages' server among them.
 # proxies: []
 
 # Requests a second from one network address; ten times as many may come at once.
@@ -42,6 +42,9 @@ chains:
 
 # Days for which a batch can be re-executed in a browser.
 # replayDays: 8
+
+# Days for which layer 2's transactions are kept. Accounts, balances, batches and the chains' events stay.
+# layer2Days: 30
 
 # Relayers that are asked for their published signatures. With fromRegistry, validators choose which URLs this process requests.
 # peers: { static: [], fromRegistry: false }

@@ -11,6 +11,9 @@ import type {
 /** Chain id under which layer 2 is indexed; its blocks are batches. */
 export const LAYER2 = 0;
 
+/** Place of layer 2 among the chains in an event's key. */
+export const LAYER2_POSITION = 255;
+
 /** The last block that was read, its time, and the time of reading, in Unix seconds. */
 export interface Cursor {
   readonly block: number;

@@ -6,6 +6,7 @@ import { documentSchema } from "../../relayer/config/configSchema";
 import { endpointOf, majorityOf } from "../../runtime/config/endpointRules";
 import { address } from "../../runtime/json";
 import { parseSettings, readSettings, refuse } from "../../runtime/config/settings";
+import { trustedProxies } from "../../runtime/config/trustedProxies";
 
 const { store, peers, logLevel, chains } = documentSchema.shape;
 const { name, endpoints, quorum, finality, logRange, requestTimeoutMs } = chains.element.shape;
@@ -22,7 +23,7 @@ const chainSchema = z.strictObject({
 export const indexSchema = z.strictObject({
   host: z.string().min(1).default("127.0.0.1"),
   port: z.int().min(0).max(65_535).default(7_490),
-  proxies: z.array(z.union([z.ipv4(), z.ipv6()], "give IP addresses")).default([]),
+  proxies: trustedProxies,
   requestsPerSecond: z.number().min(1).default(20),
   chains: z.array(chainSchema).min(1, "give at least one chain").max(255),
   store: store.unwrap().default({ sqlite: "index.sqlite" }),
@@ -30,6 +31,7 @@ export const indexSchema = z.strictObject({
   directory: z.string().min(1).default("data/index"),
   pollMs: z.int().min(10).max(10_000).default(1_000),
   replayDays: z.int().min(1).default(8),
+  layer2Days: z.int().min(1).default(30),
   peers,
   logLevel,
 });

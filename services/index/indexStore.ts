@@ -4,13 +4,16 @@ import { unusableFile } from "../../runtime/files/unusableFile";
 import { openPostgres } from "../../runtime/sql/postgres";
 import { openSqlite, sqliteFiles } from "../../runtime/sql/sqlite";
 import type { SqlEngine, StoreLocation } from "../../runtime/sql/sqlEngine";
-import type { Facts } from "./facts";
+import { LAYER2, LAYER2_POSITION, sortable, type Facts } from "./facts";
 
 /** Version of tables and facts. An index is rebuilt, never migrated. */
-const VERSION = 2;
+const VERSION = 3;
 /** Arbitrary constant of this program; PostgreSQL only. */
 const ADVISORY_LOCK = 7_117_004;
 const ROWS_AT_ONCE = 500;
+
+/** Condition for the keys of layer 2's events (`eventKey`). */
+const OF_LAYER2 = `substr(key, 10, 2) = '${sortable(LAYER2_POSITION, 2)}'`;
 
 /** Columns are what queries search by; `body` is JSON. */
 const TABLES = `
@@ -21,6 +24,7 @@ const TABLES = `
   create index index_events_hash on index_events (hash, key);
   create table index_subjects (subject text, name text, key text, primary key (subject, key)) without rowid;
   create index index_subjects_name on index_subjects (subject, name, key);
+  create index index_subjects_layer2 on index_subjects (key) where ${OF_LAYER2};
   create table index_messages (key text primary key, lane text, seq bigint, leaf text, acc_before text, body text, payload text);
   create unique index index_messages_seq on index_messages (lane, seq);
   create index index_messages_lane on index_messages (lane, key);
@@ -137,6 +141,17 @@ export class IndexStore {
   async deleteFacts(kind: keyof Facts, ids: readonly string[]): Promise<void> {
     for (const some of chunksOf(ids, ROWS_AT_ONCE)) {
       await this.query(`delete from index_facts where kind = ? and id in ${marks(some)}`, [kind, ...some]);
+    }
+  }
+
+  /** Deletes the oldest events of layer 2 whose keys are below `before`, at most `most`. */
+  async deleteLayer2Events(before: string, most: number): Promise<void> {
+    const expired = `from index_events where chain = ${LAYER2} and key < ?`;
+    const [kept] = await this.query<{ key: string }>(`select key ${expired} order by key limit 1 offset ${most}`, [
+      before,
+    ]);
+    for (const rows of [expired, `from index_subjects where ${OF_LAYER2} and key < ?`]) {
+      await this.query(`delete ${rows}`, [kept?.key ?? before]);
     }
   }
 

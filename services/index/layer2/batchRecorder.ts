@@ -15,19 +15,20 @@ import type { Replica } from "../../../relayer/layer2/follower/replica/replica";
 import type { RollupReaders } from "../../../relayer/layer2/follower/rollupReaders";
 import { jsonOf } from "../../../relayer/layer2/sequencer/api/leafJson";
 import { Changes } from "../changes";
-import { LAYER2, ONLY, eventKey, replayId } from "../facts";
+import { LAYER2, LAYER2_POSITION, ONLY, eventKey, replayId } from "../facts";
+import type { IndexConfig } from "../indexConfig";
 import type { IndexStore } from "../indexStore";
 import { describeStep, fieldsOf, ownerOf } from "./layer2Events";
 
-/** Place of layer 2 among the chains in an event's key. */
-const POSITION = 255;
+/** Expired events that a batch deletes beyond the number of its own, so that no write takes long. */
+const MORE_DELETED = 10_000;
 
 interface RecorderDeps {
   readonly store: IndexStore;
   readonly readers: RollupReaders;
   readonly blobProver: Pick<BlobProver, "prove">;
   readonly clock: Pick<Clock, "now">;
-  readonly replayDays: number;
+  readonly config: Pick<IndexConfig, "replayDays" | "layer2Days">;
 }
 
 /**
@@ -40,7 +41,7 @@ export async function recordBatch(
   { ledger, at }: Replica,
   signal: AbortSignal,
 ): Promise<void> {
-  const { store, readers, clock, replayDays } = deps;
+  const { store, readers, clock, config } = deps;
   const { batch, hash } = ready.posted;
   if ((await store.fact("execution", hash)) !== undefined) return;
   const replay = new BatchReplay(at.batch.state, (index) => ledger.bytes(index));
@@ -76,9 +77,12 @@ export async function recordBatch(
       throw new RelayerError("STORE_INCOMPATIBLE", message, { alert: true });
     }
     await changes.write(inner);
+    const daysAgo = (days: number): number => Math.max(0, time - days * 86_400);
     await inner.query("delete from index_facts where kind = 'replay' and id < ?", [
-      replayId(Math.max(0, time - replayDays * 86_400), ""),
+      replayId(daysAgo(config.replayDays), ""),
     ]);
+    const oldest = eventKey(daysAgo(config.layer2Days), 0, 0, 0);
+    await inner.deleteLayer2Events(oldest, changes.rows.events.length + MORE_DELETED);
   });
 }
 
@@ -125,7 +129,7 @@ async function execute(
         ? [encodeTransaction(step.signed.transaction), step.signed.signature ?? "0x"]
         : [hash, toBeHex(position, 4)];
     const place = {
-      key: eventKey(time, POSITION, block, position),
+      key: eventKey(time, LAYER2_POSITION, block, position),
       chainId: LAYER2,
       block,
       time,

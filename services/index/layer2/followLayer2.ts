@@ -30,7 +30,7 @@ export async function followLayer2(
   closables: Closable[],
 ): Promise<Work[]> {
   if (contracts.Rollup === undefined) return [];
-  const { directory, pollMs, replayDays } = config;
+  const { directory, pollMs } = config;
   const rollup = { chainId: BigInt(chainId), rollup: contracts.Rollup.address };
   const crypto = await createLedgerCrypto();
   const file = new ReplicaFile({ directory, rollup, clock, crypto, provesFinal: false, cacheBytes: CACHE_BYTES });
@@ -45,7 +45,7 @@ export async function followLayer2(
     // A snapshot would skip transactions.
     peers: () => [],
     emit: (event) => event.kind === "failed" && log.warn({ part: event.part, error: event.error }, "layer 2 not read"),
-    beforeBatch: (...batch) => recordBatch({ store, blobProver, clock, replayDays, readers: runner.readers }, ...batch),
+    beforeBatch: (...batch) => recordBatch({ store, blobProver, clock, config, readers: runner.readers }, ...batch),
   });
   return [(signal) => runner.run(signal)];
 }

@@ -485,4 +485,21 @@ describe("The index", () => {
     expect(await reason(id)).to.equal("EPOCH_OVER");
     await condition("EPOCH_OVER");
   });
+
+  it("forgets layer 2's transactions after their days, and keeps leaves and the chains' events", async () => {
+    const { layer2 } = scene;
+    await home.node.rpc("evm_increaseTime", [2 * 86_400]);
+    await home.mine(1);
+    const transfer = { kind: "Transfer", from: 2, to: 4, amount: 1n, signerSlot: 1 } as const;
+    await layer2.post(await layer2.draft([bodyOf(layer2, 0, [player(7).key, transfer, 1n])]), layer2.fixture.other);
+    const brief = await kept(runIndex(scene.chains, { layer2Days: 1 }));
+    await scene.settle(brief);
+    await brief.until<api.IndexedBatch>(`/batches/${layer2.latest.hash}`, ({ execution }) => execution);
+    const names = async (of: RunningIndex, query: string) =>
+      (await of.get<Events>(`/events?${query}`)).rows.map(({ name }) => name);
+    expect(await names(brief, "chainId=0")).to.deep.equal(["Transfer"]);
+    expect(await names(index, "chainId=0")).to.include("Withdraw");
+    expect(await names(brief, "subject=batch:3")).to.include("BatchPosted");
+    expect(await brief.get("/leaves/8")).to.include({ kind: "Market" });
+  });
 });

@@ -1,4 +1,5 @@
 import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { expect } from "chai";
 import { Interface, ZeroHash, id, type ParamType } from "ethers";
 import type { IndexedBatch, IndexedLane } from "../../../protocol/api/indexApi";
@@ -7,7 +8,10 @@ import { conditionsOf, type Overview } from "../../../services/index/api/queries
 import { csvOf } from "../../../services/index/api/csv";
 import { CONTRACTS } from "../../../services/index/chains/contracts";
 import { decodeLog } from "../../../services/index/chains/decodeLog";
+import { LAYER2, LAYER2_POSITION, eventKey } from "../../../services/index/facts";
 import { indexSchema } from "../../../services/index/indexConfig";
+import { IndexStore } from "../../../services/index/indexStore";
+import { temporaryFolder } from "../../support/temporaryFolder";
 
 describe("The index's decoder", () => {
   let count = 0;
@@ -60,6 +64,29 @@ describe("The index's files", () => {
     expect(parseSettings(indexSchema, text.replace(/^# (\w+:)/gm, "$1"))).to.deep.equal(
       parseSettings(indexSchema, text),
     );
+  });
+});
+
+describe("The index's store", () => {
+  it("deletes layer 2's oldest events with their subjects, a bounded number at a time", async () => {
+    const store = await IndexStore.open({ sqlite: join(temporaryFolder("index-"), "store") }, "", () => undefined);
+    const keys = [eventKey(1, 0, 1, 0), ...[1, 2, 3, 4].map((time) => eventKey(time, LAYER2_POSITION, time, 0))];
+    await store.insert(
+      "events",
+      keys.map((key, at) => [key, at === 0 ? 56 : LAYER2, "", "", ""]),
+    );
+    await store.insert(
+      "subjects",
+      keys.map((key) => ["leaf:1", "", key]),
+    );
+    for (const firstKept of [3, 4]) {
+      await store.deleteLayer2Events(eventKey(4, 0, 0, 0), 2);
+      for (const table of ["index_events", "index_subjects"]) {
+        const rows = await store.query<{ key: string }>(`select key from ${table} order by key`);
+        expect(rows.map(({ key }) => key)).to.deep.equal([keys[0], ...keys.slice(firstKept)]);
+      }
+    }
+    await store.close();
   });
 });
 

@@ -24,7 +24,7 @@ export interface PlayedGame {
 
 /**
  * Computes each state of a session of either layer from its first one and its moves, by the game's bytecode. Throws a
- * RangeError if the rules refuse a move, or if the session is too long.
+ * RangeError if the rules refuse a move, or if the session is too long or has lost its beginning.
  */
 export async function playedGame(server: Server, id: string): Promise<PlayedGame> {
   const eventsOf = (query: string) => ask<Page<IndexedEvent>>(server, `/api/events?${query}`);
@@ -36,6 +36,9 @@ export async function playedGame(server: Server, id: string): Promise<PlayedGame
     );
     events.unshift(...rows.reverse());
     before = next;
+  }
+  if (events[0]?.contract === "Layer2" && events[0].name !== "SessionOpen") {
+    throw new RangeError("Its beginning is no longer kept.");
   }
   const gameId = Number(events[0]?.args.gameId);
   const seats = (events.map(({ args }) => args.seats ?? args.accounts).findLast(Boolean) ?? []) as string[];

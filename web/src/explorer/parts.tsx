@@ -131,6 +131,7 @@ export function NotKnown({ what }: { readonly what: string }) {
       <Title text={`No such ${what} is known`} />
       <p>
         If it is new, it appears here by itself: within seconds from a chain, and from layer 2 once its batch is posted.
+        Old games and transactions of layer 2 are not kept.
       </p>
     </>
   );
