@@ -36,19 +36,19 @@ export interface AnvilOptions extends NodeOptions {
 const START_TIMEOUT_MS = 120_000;
 const REPOSITORY = resolve(__dirname, "../..");
 
-/** Returns a free port: the wanted one if possible. */
+/** Returns a port that is free at both addresses of `localhost`: the wanted one if possible. */
 export async function freePort(wanted = 0): Promise<number> {
-  const server = createServer();
-  server.listen(wanted, "127.0.0.1");
-  try {
-    await once(server, "listening");
-  } catch (error) {
-    if (wanted === 0) throw error;
-    return freePort();
-  }
+  const port = await probe(wanted, "127.0.0.1").catch(() => probe(0, "127.0.0.1"));
+  // Any other error means that this machine has no IPv6.
+  return probe(port, "::1").catch(({ code }: NodeJS.ErrnoException) => (code === "EADDRINUSE" ? freePort() : port));
+}
+
+/** Listens for a moment, and returns the port. */
+async function probe(wanted: number, host: string): Promise<number> {
+  const server = createServer().listen(wanted, host);
+  await once(server, "listening");
   const { port } = server.address() as AddressInfo;
-  server.close();
-  await once(server, "close");
+  await once(server.close(), "close");
   return port;
 }
 
