@@ -71,6 +71,7 @@ export const SDK_ERRORS = {
   // The chain and services
   CHAIN_REVERTED: ["the contract reverted", "see `error`, `means` and `remedy` in the context"],
   CHAIN_FAILED: ["the endpoint did not answer, or its answer is unusable", "try again or use another endpoint"],
+  CHAIN_UNFUNDED: ["the sender has too few coins for this transaction and its gas", "send it coins on this chain"],
   DEPLOYMENT_MALFORMED: ["this is not the record of a deployment", "read `deploy/deployments/<network>.json`"],
   NOT_DEPLOYED: ["the deployment has no contract of this name", "check the name, and that the record is of this chain"],
   STATE_UNKNOWN: [

@@ -18,6 +18,8 @@ const LOG_BLOCKS = 5_000;
 const LEAST_LOG_BLOCKS = 250;
 /** Receipts that are requested at the same time. */
 const RECEIPTS_AT_ONCE = 16;
+/** Words of nodes for a sender that cannot pay; the second are Hardhat's. */
+const UNFUNDED = /insufficient funds|doesn't have enough funds/i;
 /** First distance from the newest block at which an earlier one is looked for; it doubles. */
 const FIRST_DISTANCE = 16;
 
@@ -42,7 +44,7 @@ export class ContractClient {
     }
   }
 
-  /** Sends and waits for `confirmations`. Throws CHAIN_REVERTED with the contract's error, or CHAIN_FAILED. */
+  /** Sends and waits for `confirmations`. Throws CHAIN_REVERTED with the contract's error, CHAIN_UNFUNDED or CHAIN_FAILED. */
   async write(
     signer: Signer,
     method: string,
@@ -153,7 +155,12 @@ export class ContractClient {
 
   private explain(method: string, cause: unknown): SdkError {
     if (cause instanceof SdkError) return cause;
-    if (!isCallException(cause)) return new SdkError("CHAIN_FAILED", { context: { method }, cause });
+    if (!isCallException(cause)) {
+      return new SdkError(UNFUNDED.test(`${cause}`) ? "CHAIN_UNFUNDED" : "CHAIN_FAILED", {
+        context: { method },
+        cause,
+      });
+    }
     const parsed = typeof cause.data === "string" ? this.errorIn(cause.data) : null;
     const error = parsed?.name ?? cause.revert?.name ?? "unknown";
     const args = (parsed?.args ?? cause.revert?.args ?? []) as readonly unknown[];

@@ -14,6 +14,8 @@ export interface CounterpartQuery {
   readonly symbol: string;
   /** The token's address here. */
   readonly token: string;
+  /** True if the other chain is the token's home. */
+  readonly isHome?: boolean;
 }
 
 /**
@@ -21,7 +23,7 @@ export interface CounterpartQuery {
  * sender has created there under the same symbol.
  */
 export async function findCounterpart(session: Session, query: CounterpartQuery): Promise<string> {
-  const { named, chainId, symbol, token } = query;
+  const { named, chainId, symbol, token, isHome = false } = query;
   if (named !== undefined) return parseAccount("counterpart", named);
   const record = await recordOfOther(session, chainId);
   const lockbox = record?.lockboxes?.find(({ args: [, , , links] }) =>
@@ -37,6 +39,12 @@ export async function findCounterpart(session: Session, query: CounterpartQuery)
   return onOtherChain(session, { key: "chain", named: network, chainId }, async (provider) => {
     const factory = await connect("QSCFactory", address, provider, session.artifacts);
     const found = await factory.tokenOf(symbol);
+    if (BigInt(found) === 0n && isHome) {
+      throw new TaskError(
+        `chain ${chainId}, the home of ${symbol}, has no lockbox for this token: create it there first: npx hardhat qsc:lockbox ` +
+          `--network ${network} --token ${symbol === "COS" ? symbol : "0x…"} --chain ${session.chainId} --counterpart ${token}`,
+      );
+    }
     if (BigInt(found) === 0n) {
       throw new TaskError(
         `chain ${chainId} has no token ${symbol}: create it there: ` +

@@ -31,7 +31,14 @@ withInboundParams(
     if (chainId === session.chainId) throw new TaskError(`--chain ${chainId}: this is that chain`);
     const token = await openToken(session, args.token);
     const [address, symbol, unit] = [await token.getAddress(), await token.symbol(), await unitOf(token)];
-    const counterpart = await findCounterpart(session, { named: args.counterpart, chainId, symbol, token: address });
+    const isHome = args.counterpart === undefined && (await token.HOME_CHAIN_ID()) === chainId;
+    const counterpart = await findCounterpart(session, {
+      named: args.counterpart,
+      chainId,
+      symbol,
+      token: address,
+      isHome,
+    });
     const inbound = parseInbound(unit, args);
     const data = token.interface.encodeFunctionData("link", [chainId, counterpart, inbound]);
     const limit = inboundInWords(unit, inbound);

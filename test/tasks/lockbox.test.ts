@@ -6,11 +6,14 @@ import type { Deployment } from "../../deploy/deployment";
 import { fileRecorder, type LockboxRecord } from "../../deploy/record/record";
 import { encodeDelivery } from "../../protocol/crosschain/delivery";
 import { interoperableAddress } from "../../protocol/crosschain/message";
+import { findCounterpart } from "../../tasks/qsc/counterpart";
+import type { Session } from "../../tasks/session";
+import { startInProcessEndpoint } from "../support/endpoints/inProcessEndpoint";
 import { RemoteChain } from "../support/contracts/crosschain";
 import { lockboxRolesOf } from "../support/contracts/lockbox";
 import { UNLIMITED, actors } from "../support/contracts/qsc";
 import { startCounterpartChain, type CounterpartChain } from "../support/scenes/counterparts";
-import { REMOTE_CHAIN, REMOTE_GATEWAY, attesters, parts } from "../support/scenes/deployment";
+import { REMOTE_CHAIN, REMOTE_GATEWAY, attesters, parts, testArtifacts } from "../support/scenes/deployment";
 import { afresh, differences, refusal, run, running, type TasksFixture } from "./support";
 
 const HOME = 31_337n;
@@ -87,6 +90,25 @@ describe("tasks for a lockbox", () => {
     expect(await refused({ target: undefined })).to.contain("--target");
     expect(await refused({ counterpart: undefined })).to.contain("--counterpart is missing");
     expect((await fileRecorder(file).load())?.lockboxes).to.equal(undefined);
+  });
+
+  it("are named to one who links a counterpart before its home has a lockbox", async () => {
+    const { file } = await afresh(running);
+    const home = await startInProcessEndpoint();
+    const hre = { config: { networks: { custom: { url: home.url, chainId: Number(HOME) } } } };
+    const away = { hre, live: false, chainId: REMOTE_CHAIN, artifacts: testArtifacts } as unknown as Session;
+    const query = { named: undefined, chainId: HOME, symbol: "COS", token: counterpart };
+    const environment = process.env;
+    process.env = { ...environment, CUSTOM_DEPLOYMENT: file };
+    try {
+      expect(await refusal(findCounterpart(away, { ...query, isHome: true }))).to.contain(
+        `qsc:lockbox --network custom --token COS --chain ${CHAIN} --counterpart ${counterpart}`,
+      );
+      expect(await refusal(findCounterpart(away, query))).to.contain("qsc:create");
+    } finally {
+      process.env = environment;
+      await home.stop();
+    }
   });
 
   it("refuse what is no existing token, and a chain without a lane", async () => {

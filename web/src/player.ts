@@ -17,7 +17,7 @@ import {
   takeOverSeat,
   type Guest,
 } from "./play/guest";
-import { ServerError, type ReadyNetwork } from "./play/network";
+import { ServerError, coinSymbol, type ReadyNetwork } from "./play/network";
 
 export const store = new ProtectedStore();
 
@@ -63,8 +63,12 @@ export async function playOnHere(session: SessionId): Promise<void> {
   await takeOverSeat(server, requireNetwork(), owner, store, session, seat);
 }
 
-/** Name of this network's coins. */
-export const unit = (): string => (network.value?.state === "ready" && !network.value.testCoins ? "BNB" : "test BNB");
+/** Name of this network's coins. Free ones must not pass for BNB. */
+export function unit(): string {
+  const ready = readyNetwork();
+  const symbol = coinSymbol(ready);
+  return symbol === "BNB" && ready?.testCoins !== false ? "test BNB" : symbol;
+}
 
 /** Formats an amount with the name of this network's coins. */
 export const money = (wei: bigint): string => `${coins(wei)} ${unit()}`;

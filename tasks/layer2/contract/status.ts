@@ -31,7 +31,7 @@ export interface RollupStatus {
 
 withCommonParams(task("layer2:status", "Shows where layer 2 stands: launch, batches, queue, posting, bonds"))
   .addOptionalParam("sequencer", "URL of a sequencer to ask as well; default: SEQUENCER_URL, or none")
-  .addOptionalParam("poster", "Show this account's bond; default: that of the account that sends")
+  .addOptionalParam("poster", "Show this account's bond; default: that of the account that sends, if there is one")
   .setAction(async (args: StatusArgs, hre): Promise<RollupStatus> => {
     const session = await openSession(hre, args);
     const { rollup, vault } = await openRollup(session);
@@ -56,11 +56,16 @@ withCommonParams(task("layer2:status", "Shows where layer 2 stands: launch, batc
     say(`  queue: ${head.queueLength} entries, ${waiting} of them waiting; backlog ${backlog} s`);
     say(`  an entry costs ${formatEther(price)} BNB; a backlog above a minute raises that`);
 
-    const poster = args.poster === undefined ? (await session.signer()).address : parseAccount("poster", args.poster);
-    const { bond, leavingAt, sequencer } = await rollup.posterOf(poster);
-    const role = sequencer ? "a sequencer" : "no sequencer";
-    say(`  ${poster}: ${role}, bond ${formatEther(bond)} of ${formatEther(await rollup.BOND())} BNB`);
-    if (leavingAt !== 0n) say(`    leaving; its bond is free ${timeInWords(leavingAt + window)}`);
+    const poster =
+      args.poster === undefined
+        ? (session.from ?? (await session.signerAtHand())?.address)
+        : parseAccount("poster", args.poster);
+    if (poster !== undefined) {
+      const { bond, leavingAt, sequencer } = await rollup.posterOf(poster);
+      const role = sequencer ? "a sequencer" : "no sequencer";
+      say(`  ${poster}: ${role}, bond ${formatEther(bond)} of ${formatEther(await rollup.BOND())} BNB`);
+      if (leavingAt !== 0n) say(`    leaving; its bond is free ${timeInWords(leavingAt + window)}`);
+    }
 
     const endpoint = sequencerUrl(args);
     if (endpoint !== undefined) {

@@ -101,6 +101,13 @@ describe("ContractClient", () => {
     expect(((await failureOf(client.write(lost, "pay", [5n]))) as unknown[])[2]).to.equal("NothingOwed");
   });
 
+  it("tells a sender without coins from an endpoint that failed", async () => {
+    for (const words of ["insufficient funds for gas * price + value", "Sender doesn't have enough funds to send tx"]) {
+      const poor = { sendTransaction: () => Promise.reject(new Error(words)) } as unknown as Signer;
+      expect(await failureOf(clientOf({}).write(poor, "pay", [5n]))).to.deep.equal(["CHAIN_UNFUNDED", "pay"]);
+    }
+  });
+
   it("reads logs from the newest block on, never of more than 5,000 at once, and in their order", async () => {
     const asked: (readonly [number, number])[] = [];
     const client = clientOf({

@@ -438,6 +438,7 @@ describe("tasks of layer 2", () => {
       expect(await run((await running()).file, "layer2:status", {})).to.include({ number: 0n, opensAt: undefined });
       const alone = await run<RollupStatus>(fixture.file, "layer2:status", { poster: ZeroAddress });
       expect(alone.number).to.be.at.least(number);
+      expect(await run(fixture.file, "layer2:status", { from: `0x${"11".repeat(20)}` })).to.include({ frozen: false });
       expect(await refused("layer2:status", ALICE, { poster: "me" })).to.contain("--poster me");
       expect(await refused("layer2:status", ALICE, { sequencer: "here" })).to.contain("--sequencer here");
     });

@@ -6,6 +6,7 @@ import type { Chain } from "../../../web/src/holder/chain";
 import { checkCrossing, cross, quote, type Crossing } from "../../../web/src/holder/crossing";
 import { RpcError, type Rpc } from "../../../web/src/holder/rpc";
 import type { Token } from "../../../web/src/holder/site";
+import { momentText } from "../../../web/src/holder/text";
 import type { Holder } from "../../../web/src/holder/transact";
 import { REMOTE_CHAIN, deployGateway, onRemote } from "../../support/contracts/crosschain";
 import { lockboxRolesOf } from "../../support/contracts/lockbox";
@@ -52,7 +53,7 @@ async function wayBack() {
   });
   const route = { from: end(qsc.target, qsc.target), to: end(token.target, lockbox.target) };
   const crossing: Crossing = { ...route, ...(await quote(route)), receiver: of.bob.address, amount: 400n };
-  return { token, crossing, sender: of.alice.address };
+  return { token, crossing, lockbox: lockbox.connect(of.linker), sender: of.alice.address };
 }
 
 describe("A crossing, by the pages' code", () => {
@@ -66,6 +67,18 @@ describe("A crossing, by the pages' code", () => {
     expect(await checkCrossing(sender, crossing)).to.deep.equal(price);
     expect(await checkCrossing(sender, { ...crossing, ...price })).to.deep.equal(price);
     expect(await codeOf(cross({ address: sender } as Holder, crossing))).to.equal("MORE_GAS");
+  });
+
+  it("is told the date from which a waiting limit admits it", async () => {
+    const { crossing, lockbox, sender } = await loadFixture(wayBack);
+    const words = () => checkCrossing(sender, crossing).catch(({ message }: Error) => message);
+    await lockbox.setInboundLimit(REMOTE_CHAIN, { capacity: 0n, window: 1n });
+    expect(await words()).not.to.match(/\d/);
+    await lockbox.setInboundLimit(REMOTE_CHAIN, { capacity: 500n, window: 1n });
+    const { from } = await lockbox.inboundLimit(REMOTE_CHAIN);
+    expect(await words())
+      .to.contain(momentText(from))
+      .and.contain("500 TAX");
   });
 
   it("is refused if the lane has too little gas for the token, or a message too little room for the amount", async () => {

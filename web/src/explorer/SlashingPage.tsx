@@ -1,6 +1,6 @@
 import type { IndexedSlashing, Statements } from "../../../protocol/api/indexApi";
 import { useApi } from "../useApi";
-import { BNB, COS, amountOf } from "./format";
+import { COS, amountOf, bnb } from "./format";
 import { List } from "./List";
 import { Address, Ago, At, Badge, Details, Link, Read, Section, Staleness, Title, type WithId } from "./parts";
 
@@ -36,7 +36,7 @@ const FIELDS: Readonly<Record<string, string>> = {
 const STATEMENTS_MS = 600_000;
 
 const lossOf = ({ deposit, bond }: IndexedSlashing): string =>
-  `${amountOf(deposit, BNB)}${bond === "0" ? "" : ` and ${amountOf(bond, COS)}`}`;
+  `${amountOf(deposit, bnb())}${bond === "0" ? "" : ` and ${amountOf(bond, COS)}`}`;
 
 export const Slashings = () => (
   <List<IndexedSlashing>

@@ -1,5 +1,5 @@
 import type { IndexedEvent, Validators } from "../../../protocol/api/indexApi";
-import { BNB, COS, amountOf } from "./format";
+import { COS, amountOf, bnb } from "./format";
 import { List } from "./List";
 import { Address, Ago, Badge, Link, Read, Table, Title } from "./parts";
 import { Slashings } from "./SlashingPage";
@@ -21,7 +21,7 @@ export function ValidatorsPage() {
                 Operator: ({ operator }) => <Address id={operator} />,
                 Status: ({ status }) => <Badge word={status} />,
                 Signer: ({ signer }) => <Address id={signer} />,
-                Deposit: ({ deposit }) => amountOf(deposit, BNB),
+                Deposit: ({ deposit }) => amountOf(deposit, bnb()),
                 Bond: ({ bond }) => amountOf(`${BigInt(bond) / 10n ** 16n}`, { ...COS, decimals: 2 }),
                 Commission: ({ commissionBps }) => `${commissionBps / 100} %`,
                 Attendance: ({ sampled, missed }) =>

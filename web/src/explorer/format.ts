@@ -1,3 +1,6 @@
+import { readyNetwork } from "../networkState";
+import { coinSymbol } from "../play/network";
+
 const UNITS = [
   [86_400, "days"],
   [3_600, "hours"],
@@ -20,14 +23,14 @@ export function amountOf(
   return `${amount.startsWith("-") ? "−" : ""}${BigInt(digits.slice(0, point)).toLocaleString("en")}${fraction && `.${fraction}`} ${symbol}`.trim();
 }
 
-export const BNB = { decimals: 18, symbol: "BNB" } as const;
+export const bnb = () => ({ decimals: 18, symbol: coinSymbol(readyNetwork()) });
 export const COS = { decimals: 18, symbol: "COS" } as const;
 /** The coin in which a chain's gas is paid. */
 export const COIN = { decimals: 18, symbol: "coins" } as const;
 
 /** Formats an amount of layer 2, whose asset 0 is BNB. */
 export const assetOf = (amount: unknown, asset: unknown): string =>
-  amountOf(String(amount), asset === 0 ? BNB : { decimals: 0, symbol: `units of asset ${asset}` });
+  amountOf(String(amount), asset === 0 ? bnb() : { decimals: 0, symbol: `units of asset ${asset}` });
 
 export const shortened = (text: string): string => (text.length > 20 ? `${text.slice(0, 8)}…${text.slice(-6)}` : text);
 

@@ -12,7 +12,7 @@ import { gather, type Position } from "./position";
 import { requireOnBoth } from "./receiver";
 import type { Site, Token } from "./site";
 import { checkSpending, spend, type Spending } from "./spend";
-import { amountText, isSameAddress } from "./text";
+import { amountText, isSameAddress, momentText } from "./text";
 import type { Holder } from "./transact";
 
 /** Values of `IOutbox.statusOf`. */
@@ -117,7 +117,16 @@ async function deliveryGas(sender: string, crossing: Crossing, most: bigint): Pr
       if (refusal.isExplained) break;
     }
   }
-  throw new HolderError(refusal.code, `It would fail on ${to.chain.name}. ${refusal.message}`);
+  const waiting = refusal.code === "InboundLimitExceeded" ? await waitingLimit(crossing) : undefined;
+  throw new HolderError(refusal.code, `It would fail on ${to.chain.name}. ${waiting ?? refusal.message}`);
+}
+
+/** Says when the target's next limit begins, if the present one never admits the amount: a new link has none. */
+async function waitingLimit({ from, to, amount }: Crossing): Promise<string | undefined> {
+  type Limits = Readonly<Record<"inbound" | "next", { readonly capacity: bigint }>> & { readonly from: bigint };
+  const limits = await exchangeOf(to).read<Limits>("inboundLimit", [from.chain.chainId]);
+  if (limits.from === 0n || amount <= limits.inbound.capacity) return undefined;
+  return `That is more than may cross now. From ${momentText(limits.from)} on, up to ${amountText(limits.next.capacity, to)} may cross.`;
 }
 
 /** Sends tokens to another chain if both ends would accept them; returns the id of the message. */

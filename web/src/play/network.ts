@@ -29,6 +29,15 @@ export interface ReadyNetwork {
 export const chainSeconds = ({ secondsAhead = 0 }: ReadyNetwork): number =>
   Math.floor(Date.now() / 1_000) + secondsAhead;
 
+/** Id of BSC's testnet. */
+const TESTNET = 97;
+
+/** Symbol of layer 1's coin, on all pages. */
+export function coinSymbol(network: Pick<ReadyNetwork, "chainId" | "holders"> | undefined): string {
+  const listed = network?.holders?.chains.find(({ chainId }) => chainId === network.chainId);
+  return listed?.coin ?? (network?.chainId === TESTNET ? "tBNB" : "BNB");
+}
+
 export interface StartingNetwork {
   readonly state: "starting";
   readonly name: string;

@@ -158,6 +158,8 @@ describe("npx hardhat on a chain with BSC's rules", () => {
     const next = await hardhat(["role:call", "--network", "bscTestnet", ...fees], withoutKey);
     expect(next.code, next.output).to.equal(0);
     expect(next.output).to.contain(`the multisig ${account("multisig")} (LANE_ADMIN, delay 86400 s) can schedule now`);
+    const status = await hardhat(["layer2:status", "--network", "bscTestnet", "--deployment", file], withoutKey);
+    expect(status.code, status.output).to.equal(0);
     const [unseen, incomplete, accepted] = await Promise.all([
       task("verify:state", undefined, strictly),
       task("roles", undefined, strictly),

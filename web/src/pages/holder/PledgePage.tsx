@@ -6,6 +6,8 @@ import { BPS, cosPledge, dailyPaid, dailyReward, type Pool, type Stake, type Ter
 import { coinOf, type Site } from "../../holder/site";
 import { spend } from "../../holder/spend";
 import { amountText, dayText, durationText, figure, parseAmount, percentText, shortHex } from "../../holder/text";
+import { readyNetwork } from "../../networkState";
+import { coinSymbol } from "../../play/network";
 import { ActionForm } from "../../wallet/useAction";
 import { SelectField, Terms, TextField, ifValid } from "./fields";
 import { HolderFrame, connected, type HolderProps } from "./HolderFrame";
@@ -18,7 +20,7 @@ export function PledgePage() {
   return (
     <HolderFrame
       title="Pledge"
-      lead="Lock BNB or COS for a time. It earns COS, and a share of what the games earn."
+      lead={`Lock ${coinSymbol(readyNetwork())} or COS for a time. It earns COS, and a share of what the games earn.`}
       Content={Pledges}
     />
   );
