@@ -4,7 +4,7 @@ import { hasPasskeys } from "./keys/passkey";
 import { forgetPlayer, newBrowserPlayer, newPasskeyPlayer, rememberedPlayer, type PagePlayer } from "./keys/owner";
 import { ProtectedStore } from "./keys/protectedStore";
 import { STAKE, coins } from "./coins";
-import { network, readyNetwork, server } from "./networkState";
+import { readyNetwork, server } from "./networkState";
 import type { SessionId } from "../../sdk/layer2/terms";
 import {
   apiOf,
