@@ -10,7 +10,7 @@ import { buildWeb } from "../../../services/site/webServer";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { startBrowser } from "./person";
 
-const THEFT = 'localStorage.key = "stolen"';
+const THEFT = 'localStorage.words = "stolen"';
 const POWERS = { "clear-site-data": '"storage"', "service-worker-allowed": "/", "set-cookie": "stolen=1" };
 const NETWORK = {
   ...{ state: "ready", name: "trial", id: "1", chainId: 56, rollup: `0x${"11".repeat(20)}` },
@@ -38,7 +38,7 @@ describe("A hostile sequencer, index or sponsor", () => {
     browser = await startBrowser();
     page = await browser.newPage({ baseURL: origin.replace("127.0.0.1", "localhost") });
     await page.goto("/health");
-    await page.evaluate('localStorage.key = "kept"');
+    await page.evaluate('localStorage.words = "kept"');
   });
   after(async () => {
     await browser.close();
@@ -46,7 +46,7 @@ describe("A hostile sequencer, index or sponsor", () => {
   });
   afterEach(async () => {
     await page.goto("/health");
-    expect(await page.evaluate("[localStorage.key, document.cookie]")).to.deep.equal(["kept", ""]);
+    expect(await page.evaluate("[localStorage.words, document.cookie]")).to.deep.equal(["kept", ""]);
   });
 
   const served = (prefix: string, type: string, body: string): string =>
