@@ -25,9 +25,11 @@ import { onScreen, renderView } from "./traffic/view";
 const DATA = resolve(__dirname, "../.data");
 const ROUND = { fromHome: 6, fromAway: 4 } as const;
 const TIMEOUT_MS = 90_000;
-const VIEW_MS = 500;
-/** Interval of the live traffic, long enough to leave the machine to the players. */
-const TRAFFIC_MS = 3_000;
+/** Time in which the live traffic shows what the network does. Afterwards it leaves the machine to the players. */
+const OPENING_MS = 60_000;
+/** Pauses between two rounds, during the opening and after it. */
+const TRAFFIC_MS = [3_000, 300_000] as const;
+const VIEW_MS = process.stdout.isTTY ? ([500, 3_000] as const) : ([5_000, 5_000] as const);
 /** Exit code after Ctrl-C. */
 const INTERRUPTED = 130;
 
@@ -142,13 +144,17 @@ async function runLive(network: LocalNetwork, pages: Pages, tokens: LocalTokens,
   const observer = new Observer(network, exchanges);
   const supplies = await SupplyObserver.start(network, [tokens.gold, tokens.frost]);
   let news = "a game begins";
+  const restsFrom = performance.now() + OPENING_MS;
   /** Repeats an action and ignores failures, which happen on a busy machine and must not end the players' network. */
-  const repeat = async (action: (count: number) => Promise<void>, everyMs: number): Promise<void> => {
+  const repeat = async (
+    action: (count: number) => Promise<void>,
+    [opening, resting]: readonly [number, number],
+  ): Promise<void> => {
     for (let count = 1; !signal.aborted; count++) {
       await action(count).catch((error: unknown) => {
         news = `one round of the traffic failed, and the next one follows: ${String(error)}`;
       });
-      await delay(everyMs, undefined, { signal }).catch(() => undefined);
+      await delay(performance.now() < restsFrom ? opening : resting, undefined, { signal }).catch(() => undefined);
     }
   };
   const traffic = async (count: number): Promise<void> => {
@@ -169,8 +175,7 @@ async function runLive(network: LocalNetwork, pages: Pages, tokens: LocalTokens,
     const view = await renderView(network, pages.url, exchanges, observer.deliveries, lines, stand);
     process.stdout.write(process.stdout.isTTY ? onScreen(view, process.stdout.columns) : `${view}\n\n`);
   };
-  const viewMs = process.stdout.isTTY ? VIEW_MS : VIEW_MS * 10;
-  void Promise.all([repeat(traffic, TRAFFIC_MS), repeat(game, TRAFFIC_MS), repeat(show, viewMs)]);
+  void Promise.all([repeat(traffic, TRAFFIC_MS), repeat(game, TRAFFIC_MS), repeat(show, VIEW_MS)]);
   // Does not wait for the current round: Ctrl-C also ends the chains, so it might never finish.
   if (!signal.aborted) await once(signal, "abort");
   say("stopping the relayers and the chains");

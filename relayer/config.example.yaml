@@ -66,7 +66,7 @@ chains:
     # stateChannels: "0x5555555555555555555555555555555555555555"
     # Block of the gateway's deployment: earlier blocks are not read.
     startBlock: 70000000
-    # Interval between polls of the finalized block.
+    # Interval between polls for news. Without any, the finalized block is read in each 20th, and at least every ten seconds.
     # pollMs: 450
     # requestTimeoutMs: 5000
     # Blocks per eth_getLogs.

@@ -38,10 +38,13 @@ export interface LogPage {
   readonly to: bigint;
 }
 
-/** Reads one chain through the operator's endpoints. No single endpoint is trusted, except by `call`. */
+/** Reads one chain through the operator's endpoints. No single endpoint is trusted, except by calls. */
 export interface ChainReader {
   readonly chainId: bigint;
-  /** The latest final block: by validator votes on BSC, by a quorum of endpoints elsewhere. */
+  /**
+   * The latest final block: by validator votes on BSC, by a quorum of endpoints elsewhere. While the process's contracts
+   * emit no logs, it may be the same one for ten seconds.
+   */
   finalized(signal: AbortSignal): Promise<VerifiedBlock>;
   /** A block at or below the finalized one, with the same certainty. */
   block(number: bigint, signal: AbortSignal): Promise<VerifiedBlock>;
@@ -65,6 +68,11 @@ export interface ChainReader {
    * `eth_call` at the latest block of a single endpoint, with failover. Only for values that the contract checks again.
    */
   call(to: string, data: string, signal: AbortSignal): Promise<string>;
+  /**
+   * Like `call`, for loops that wait for a change. The answer is reused until the contracts emit logs, for at most ten
+   * seconds, and may lack the caller's own last transaction.
+   */
+  cachedCall(to: string, data: string, signal: AbortSignal): Promise<string>;
   /** Gas estimate of most endpoints; throws a ContractRevert if the transaction would revert. */
   estimateGas(
     transaction: { readonly from: string; readonly to: string; readonly data: string },

@@ -20,6 +20,7 @@ export const COMMANDS = {
     relay: [...PLAIN, "tools/bench/relay.ts"],
     "catch-up": [...PLAIN, "tools/bench/catchUp.ts"],
     index: [...PLAIN, "tools/bench/index.ts"],
+    idle: [...PLAIN, "tools/bench/idle.ts"],
   },
   fuzz: {
     ledger: [...HARDHAT, "tools/fuzz/ledger.ts"],

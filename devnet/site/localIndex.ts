@@ -1,7 +1,7 @@
 import { mkdirSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { stringify } from "yaml";
-import type { LocalNetwork } from "../network";
+import type { LocalNetwork, LocalNetworkOptions } from "../network";
 import { startRelayerProcess, type RelayerProcess } from "../relayerProcess";
 
 interface LocalIndexOptions {
@@ -10,19 +10,21 @@ interface LocalIndexOptions {
   readonly port: number;
   /** Lockboxes of the home chain. */
   readonly lockboxes: readonly string[];
+  readonly endpointsOf?: LocalNetworkOptions["endpointsOf"];
 }
 
 /** Starts the index of a local network. */
-export function startLocalIndex(
+export async function startLocalIndex(
   { home, away, relayers }: LocalNetwork,
-  { directory, port, lockboxes }: LocalIndexOptions,
+  { directory, port, lockboxes, endpointsOf }: LocalIndexOptions,
 ): Promise<RelayerProcess> {
   const folder = join(directory, "index");
   mkdirSync(folder, { recursive: true });
-  const chains = [home, away].map(({ name, node, votes }) => ({
+  const endpoints = await Promise.all([home, away].map(async (chain) => endpointsOf?.("index", chain)));
+  const chains = [home, away].map(({ name, node, votes }, at) => ({
     name,
     deployment: resolve(directory, `${name}.json`),
-    endpoints: [node.url],
+    endpoints: endpoints[at] ?? [node.url],
     epochLength: votes?.epochLength,
     lockboxes: name === home.name ? lockboxes : [],
   }));

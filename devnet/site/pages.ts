@@ -64,6 +64,7 @@ export async function startPages(directory: string, ports: PagesPorts, port = PO
     otherChains: { [AWAY_CHAIN_ID]: `http://127.0.0.1:${ports.away}` },
     // All visitors of a local network have one address.
     callsPerSecond: 1_000,
+    totalCallsPerSecond: 2_000,
     airdrops,
     sponsor: `http://127.0.0.1:${ports.sponsor}`,
     index: `http://127.0.0.1:${ports.index}`,

@@ -4,7 +4,7 @@ import { ASSET, RollupClient } from "../../sdk/layer2/rollupClient";
 import { describeHolders } from "./describeHolders";
 import { fillFaucet, giveTestCoins } from "./faucet";
 import { startLocalIndex } from "./localIndex";
-import { ACCOUNTS, deployLocalNetwork, type LocalNetwork } from "../network";
+import { ACCOUNTS, deployLocalNetwork, type LocalNetwork, type LocalNetworkOptions } from "../network";
 import { freePort } from "../nodes/nodes";
 import { startPages, type Pages } from "./pages";
 import { passTime } from "./passTime";
@@ -20,7 +20,7 @@ const OPERATORS = 4;
 /** BSC's block time. */
 const BLOCK_TIME_SECONDS = 0.45;
 
-export interface PlaygroundOptions {
+export interface PlaygroundOptions extends Pick<LocalNetworkOptions, "endpointsOf"> {
   /** Folder of the network, which is emptied first. */
   readonly directory: string;
   /** Folder of the pages' server, which starts before the network. */
@@ -47,7 +47,7 @@ export interface Playground {
 
 /** Serves the pages, then starts the network behind them; the pages show the progress. */
 export async function startPlayground(options: PlaygroundOptions): Promise<Playground> {
-  const { directory, webDirectory, artifacts, onProgress, challengeSeconds, pollMs } = options;
+  const { directory, webDirectory, artifacts, onProgress, challengeSeconds, pollMs, endpointsOf } = options;
   const [home, away, sequencer, sponsor] = await Promise.all([freePort(), freePort(), freePort(), freePort()]);
   const ports = { home, away, sequencer, sponsor, index: await freePort() };
   const pages = await startPages(webDirectory, ports, options.port);
@@ -66,6 +66,7 @@ export async function startPlayground(options: PlaygroundOptions): Promise<Playg
       isFunded: true,
       ...(challengeSeconds !== undefined && { challengeSeconds }),
       ...(pollMs !== undefined && { pollMs }),
+      ...(endpointsOf && { endpointsOf }),
     });
     stops.push(() => deployed.stop());
     const purse = Wallet.createRandom();
@@ -79,7 +80,7 @@ export async function startPlayground(options: PlaygroundOptions): Promise<Playg
     const lockboxes = [await tokens.cos.lockbox.getAddress()];
     const bringing = bringGames(network, purse);
     bringing.catch(() => undefined);
-    const index = await startLocalIndex(network, { directory, port: ports.index, lockboxes });
+    const index = await startLocalIndex(network, { directory, port: ports.index, lockboxes, endpointsOf });
     stops.push(() => index.stop());
     await bringing;
     pages.done("relayers and game server");

@@ -5,6 +5,7 @@ import { VALIDATOR_REGISTRY } from "../../protocol/abi/validatorRegistry";
 import { OPERATOR_STATUS, type OperatorView } from "../cassini/operatorStatus";
 import { fields, quantity } from "../../runtime/chain/endpoints/quantity";
 import { RpcClient } from "../../runtime/chain/endpoints/rpc";
+import type { ChainReader } from "../../runtime/ports";
 import type { ChainConfig } from "../config/config";
 
 /** State of a lane as reported by its gateway. */
@@ -31,7 +32,11 @@ export const RENEWED_BEFORE_SECONDS = 86_400n;
 export class ChainAccess {
   private readonly endpoints: readonly RpcClient[];
 
-  constructor(readonly config: ChainConfig) {
+  /** @param reader Answers views from its cache; absent: each one is a request. */
+  constructor(
+    readonly config: ChainConfig,
+    private readonly reader?: Pick<ChainReader, "cachedCall">,
+  ) {
     this.endpoints = config.endpoints.map(({ url }) => new RpcClient(url, config.requestTimeoutMs));
   }
 
@@ -55,8 +60,9 @@ export class ChainAccess {
     signal: AbortSignal,
   ): Promise<unknown> {
     const data = contract.encodeFunctionData(name, args);
-    const result = (await this.request("eth_call", [{ to, data }, "latest"], signal)) as string;
-    return contractAnswer(contract, name, result);
+    const result =
+      this.reader?.cachedCall(to, data, signal) ?? this.request("eth_call", [{ to, data }, "latest"], signal);
+    return contractAnswer(contract, name, (await result) as string);
   }
 
   async lane(remoteChainId: bigint, signal: AbortSignal): Promise<LaneView> {

@@ -13,6 +13,7 @@ import { endpointObserver } from "../../runtime/chain/endpoints/observeEndpoints
 import type { Context, Reader } from "../role/role";
 import { Store } from "../store/store";
 import { lockStore } from "../store/storeLock";
+import { pollingOf } from "./polling";
 import { sendersOf } from "./accountSenders";
 import { KeySigner, loadPrivateKey, type KeyOptions } from "../../runtime/config/keystore";
 
@@ -42,7 +43,7 @@ export async function openContext(
   return {
     ...{ config, log, metrics, clock: systemClock, store, signer },
     peers: new PeerList(config),
-    readers: new Map(config.chains.map((chain) => [chain.chainId, readerOf(chain, store, log, metrics)])),
+    readers: new Map(config.chains.map((chain) => [chain.chainId, readerOf(config, chain, { store, log, metrics })])),
     senders: wallet === undefined ? new Map() : sendersOf(config, { wallet, store, log, metrics }),
   };
 }
@@ -78,7 +79,11 @@ function requireTrustedBlocks({ roles, chains }: RelayerConfig): void {
   }
 }
 
-function readerOf(chain: ChainConfig, store: Store, log: Log, metrics: Metrics): Reader {
+function readerOf(
+  config: RelayerConfig,
+  chain: ChainConfig,
+  { store, log, metrics }: Pick<Context, "store" | "log" | "metrics">,
+): Reader {
   return new EndpointQuorum({
     chainId: chain.chainId,
     endpoints: chain.endpoints,
@@ -89,6 +94,7 @@ function readerOf(chain: ChainConfig, store: Store, log: Log, metrics: Metrics):
       memory: store.followedEpochs.memoryOf(chain.chainId),
       clock: systemClock,
     },
+    polling: pollingOf(config, chain, systemClock),
     logRange: chain.logRange,
     timeoutMs: chain.requestTimeoutMs,
     observe: endpointObserver(chain, { log, metrics }),

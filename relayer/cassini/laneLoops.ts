@@ -1,5 +1,6 @@
 import type { LaneEnds } from "../../protocol/crosschain/hashChain";
 import { Bell } from "../../runtime/async/bell";
+import { untilNextPoll } from "../../runtime/async/polls";
 import type { AttestationPeer, AttestationSigner, TransactionSender } from "../../runtime/ports";
 import { whileSending } from "../../runtime/sender/whileSending";
 import { Attestor } from "./attestor/attestor";
@@ -49,7 +50,7 @@ export class LaneLoops {
         this.watched.ring();
         this.deliverable.ring();
       }
-      await clock.sleep(source.pollMs, until);
+      await clock.sleep(untilNextPoll(clock, source.pollMs), until);
     };
     return run.loop("watcher", step, { lane });
   }

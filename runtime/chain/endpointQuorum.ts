@@ -1,3 +1,4 @@
+import { LRUCache } from "lru-cache";
 import { bytesToHex } from "../../protocol/hex";
 import {
   QUORUM_SLOT,
@@ -10,6 +11,7 @@ import {
   readSignerSet,
   type ProvenLane,
 } from "../../protocol/crosschain/laneStorage";
+import { orAborted } from "../async/abort";
 import { ContractRevert, RelayerError } from "../errors";
 import type {
   BlobReader,
@@ -30,6 +32,7 @@ import { BlockData } from "./blocks/blockData";
 import type { VerifiedHeader } from "./finality/verifyHeader";
 import { EndpointPool, countOperators, type Endpoint, type EndpointPoolOptions } from "./endpoints/endpointPool";
 import { notFinalYet, type FinalBlocks } from "./finality/finalBlocks";
+import { HeadReader, type PollingOptions } from "./finality/headReader";
 import { LogReader, type LogQuery } from "./logs/logReader";
 import { median } from "./endpoints/median";
 import { ProvenCalls } from "./state/provenCalls";
@@ -45,6 +48,8 @@ export interface EndpointQuorumOptions extends EndpointPoolOptions {
   readonly finality?: Finality;
   /** Verifies BSC's finality by votes; absent: a quorum of endpoints is trusted. */
   readonly votes?: VotesOptions | undefined;
+  /** Shares requests among the loops of a process, and saves them without news; absent: each read asks endpoints. */
+  readonly polling?: PollingOptions;
   /** Most blocks per `eth_getLogs`. Default 5,000. */
   readonly logRange?: number;
   /** Cached blocks. Default 1,024. */
@@ -55,6 +60,8 @@ export interface EndpointQuorumOptions extends EndpointPoolOptions {
 const NO_PROOF: ReadonlySet<string> = new Set(["PROOF_UNAVAILABLE", "PROOF_INVALID"]);
 /** Calls after which another endpoint is asked first, so that a lying or stalled one is replaced soon. */
 const ASKED_IN_A_ROW = 64;
+/** Cached answers of calls at final blocks. */
+const KEPT_ANSWERS = 256;
 
 /**
  * Reads a chain through several endpoints, none of which is trusted alone. With BSC's votes not even all of them
@@ -67,6 +74,8 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
   private readonly finality: Finality;
   private readonly agreed: AgreedBlocks;
   private readonly final: FinalBlocks;
+  private readonly heads: HeadReader | undefined;
+  private readonly answers = new LRUCache<string, Promise<string>>({ max: KEPT_ANSWERS });
   private readonly proofs: StateProofs;
   private readonly calls: ProvenCalls | undefined;
   private readonly logReader: LogReader;
@@ -77,7 +86,7 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
   private asked = 0;
 
   constructor(options: EndpointQuorumOptions) {
-    const { chainId, quorum, votes, finality = "finalized", cachedBlocks = 1_024 } = options;
+    const { chainId, quorum, votes, polling, finality = "finalized", cachedBlocks = 1_024 } = options;
     this.chainId = chainId;
     this.pool = new EndpointPool(options);
     const operators = countOperators(this.pool.endpoints);
@@ -89,6 +98,7 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
     this.finality = finality;
     this.agreed = new AgreedBlocks(this.agreement, finality, cachedBlocks);
     this.final = votes === undefined ? this.agreed : new VotedBlocks(this.agreement, votes, cachedBlocks);
+    this.heads = polling && new HeadReader(this.final, this.pool, polling, votes !== undefined);
     // A block that is final by votes is older than the tagged one.
     const tag = votes === undefined && typeof finality === "string" ? finality : undefined;
     this.proofs = new StateProofs(chainId, this.pool, tag);
@@ -99,9 +109,15 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
   }
 
   async finalized(signal: AbortSignal): Promise<VerifiedBlock> {
-    const newest = await this.final.newest(signal);
+    const newest = await (this.heads ?? this.final).newest(signal);
     this.reached = newest.number;
     return newest;
+  }
+
+  /** True if an endpoint says that the process's contracts have emitted no logs after the final block. */
+  async isQuiet(signal: AbortSignal): Promise<boolean> {
+    await this.heads?.newest(signal).catch(() => undefined);
+    return this.heads?.isQuiet === true;
   }
 
   block(number: bigint, signal: AbortSignal): Promise<VerifiedBlock> {
@@ -159,22 +175,45 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
     }
   }
 
-  async call(to: string, data: string, signal: AbortSignal): Promise<string> {
+  call(to: string, data: string, signal: AbortSignal): Promise<string> {
+    return this.callInTurn(to, data, this.nextTurn(), signal);
+  }
+
+  cachedCall(to: string, data: string, signal: AbortSignal): Promise<string> {
+    // Counted even if it is cached, so that the endpoint of `call` changes as often without news.
+    const turn = this.nextTurn();
+    if (this.heads === undefined) return this.callInTurn(to, data, turn, signal);
+    const ask = (period: number, own: AbortSignal): Promise<string> => this.callInTurn(to, data, period, own);
+    return orAborted(this.heads.cached(`${to.toLowerCase()} ${data}`, ask), signal);
+  }
+
+  private async callInTurn(to: string, data: string, turn: number, signal: AbortSignal): Promise<string> {
     try {
       return await this.pool.first(
         async (endpoint, abort) => bytes(await endpoint.ask("eth_call", [{ to, data }, "latest"], abort), "eth_call"),
         signal,
-        this.nextTurn(),
+        turn,
       );
     } catch (error) {
       throw endpointsFailed(error, this.chainId, "ENDPOINT_UNAVAILABLE", `no answer to a call of ${to}`);
     }
   }
 
-  async callAt(to: string, data: string, block: VerifiedBlock, signal: AbortSignal): Promise<string> {
-    const { calls } = this;
-    if (calls === undefined) return this.agreedAt("eth_call", [{ to, data }], `a call of ${to}`, block, signal);
-    return this.provenAt(block, (at) => calls.call(to, data, at, signal), signal);
+  /** Loops share each answer, and the requests for it, which survive the call that started them. */
+  callAt(to: string, data: string, block: VerifiedBlock, signal: AbortSignal): Promise<string> {
+    const { calls, answers } = this;
+    const key = `${block.hash} ${to.toLowerCase()} ${data}`;
+    let answer = answers.get(key);
+    if (answer === undefined) {
+      const own = new AbortController().signal;
+      answer =
+        calls === undefined
+          ? this.agreedAt("eth_call", [{ to, data }], `a call of ${to}`, block, own)
+          : this.provenAt(block, (at) => calls.call(to, data, at, own), own);
+      answers.set(key, answer);
+      answer.catch(() => answers.delete(key));
+    }
+    return orAborted(answer, signal);
   }
 
   async codeAt(account: string, block: VerifiedBlock, signal: AbortSignal): Promise<string> {

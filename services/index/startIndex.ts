@@ -4,6 +4,7 @@ import { RelayerError } from "../../runtime/errors";
 import type { Closable, Started, Work } from "../../runtime/lifecycle";
 import type { Log } from "../../runtime/log/log";
 import { repeat } from "../../runtime/async/loop";
+import { untilNextPoll } from "../../runtime/async/polls";
 import type { Clock } from "../../runtime/ports";
 import { systemClock } from "../../runtime/systemClock";
 import { createLedgerCrypto } from "../../relayer/layer2/signatures/ledgerCrypto";
@@ -11,7 +12,7 @@ import { buildIndexApi } from "./api/indexServer";
 import { ChainFollower } from "./chains/chainFollower";
 import { ChainSource } from "./chains/chainSource";
 import { followLayer2 } from "./layer2/followLayer2";
-import { readHomeState } from "./chains/homeState";
+import { HomeState } from "./chains/homeState";
 import type { IndexConfig } from "./indexConfig";
 import { IndexStore } from "./indexStore";
 
@@ -25,7 +26,7 @@ export async function startIndex(config: IndexConfig, log: Log, clock: Clock = s
   const identity = id(
     JSON.stringify(config.chains.map(({ chainId, contracts, lockboxes }) => [chainId, contracts, lockboxes])),
   );
-  const chains = config.chains.map((chain) => new ChainSource(chain));
+  const chains = config.chains.map((chain) => new ChainSource(chain, { pollMs, clock }));
   const home = chains.find(({ config: { contracts } }) => contracts.ValidatorRegistry ?? contracts.Rollup);
   const store = await IndexStore.open(config.store, identity, (error) =>
     log.warn({ error }, "store connection failed"),
@@ -38,7 +39,11 @@ export async function startIndex(config: IndexConfig, log: Log, clock: Clock = s
       onError: (error: unknown) => log.warn({ error }, message),
     };
     return (signal) =>
-      repeat(async () => void ((await step(signal)) || (await clock.sleep(everyMs, signal))), patience, signal);
+      repeat(
+        async () => void ((await step(signal)) || (await clock.sleep(untilNextPoll(clock, everyMs), signal))),
+        patience,
+        signal,
+      );
   };
   try {
     const gateways = new Map(chains.map((chain) => [chain.config.chainId, chain.gateway]));
@@ -48,7 +53,8 @@ export async function startIndex(config: IndexConfig, log: Log, clock: Clock = s
       loop("newest blocks not read", pollMs, (signal) => follower.pollSeen(signal)),
     ]);
     if (config.follow && home !== undefined) {
-      parts.push(loop("validators not read", POLLS_PER_STATE * pollMs, (signal) => readHomeState(home, store, signal)));
+      const state = new HomeState(home, store);
+      parts.push(loop("validators not read", POLLS_PER_STATE * pollMs, (signal) => state.read(signal)));
       parts.push(...(await followLayer2(home, { config, store, clock, log }, closables)));
     }
     const seen = () => followers.flatMap((follower) => follower.seen);

@@ -5,7 +5,9 @@ import { clientAddress } from "../../runtime/http/clientAddress";
 import { EndpointWords } from "../../runtime/chain/endpoints/endpointWords";
 import { HttpError, parseRequest } from "../../runtime/http/httpError";
 import type { Log } from "../../runtime/log/log";
-import type { RateLimit } from "../../runtime/http/rateLimit";
+import type { Clock } from "../../runtime/ports";
+import type { CallLimits } from "./callLimits";
+import { RecentAnswers, type Outcome } from "./recentAnswers";
 
 const TIMEOUT_MS = 10_000;
 /** Longest answer in bytes; contract code and a block's hashes are the largest. */
@@ -37,6 +39,12 @@ const call = z.strictObject({
 });
 const batch = z.array(call).min(1).max(MAX_BATCH);
 
+type Call = z.output<typeof call>;
+
+/** An answer of the endpoint, without its id. */
+const outcome = z.object({ result: z.unknown().optional(), error: z.unknown().optional() });
+const outcomes = z.array(outcome.extend({ id: z.unknown() }));
+
 /**
  * Serves a few JSON-RPC methods of a chain at `path`, singly or in batches. The endpoint's URL, which may contain an API
  * key, is never exposed.
@@ -45,23 +53,56 @@ export function addChainProxy(
   app: FastifyInstance,
   path: string,
   endpoint: string,
-  { rate, log }: { readonly rate: Pick<RateLimit, "allows">; readonly log: Log },
+  { limits, clock, log }: { readonly limits: CallLimits; readonly clock: Clock; readonly log: Log },
 ): void {
   const words = new EndpointWords(endpoint);
-  app.post(path, async (request, reply) => {
-    const asked = Array.isArray(request.body) ? parseRequest(batch, request.body) : parseRequest(call, request.body);
-    if (!rate.allows(clientAddress(request.ip), Array.isArray(asked) ? asked.length : 1)) {
-      throw new HttpError(429, "RATE_LIMITED", "too many requests from one address: wait");
-    }
-    const body = JSON.stringify(asked);
-    const fail = (reason: string): never => {
-      log.warn({ path, reason }, "the endpoint of a chain does not answer");
-      throw new HttpError(502, "CHAIN_SILENT", "the endpoint of this chain does not answer: try again");
-    };
-    const lost = (error: Error): never => fail(words.first(`${error.cause ?? error}`));
+  const cache = new RecentAnswers(clock);
+  const fail = (reason: string): never => {
+    log.warn({ path, reason }, "the endpoint of a chain does not answer");
+    throw new HttpError(502, "CHAIN_SILENT", "the endpoint of this chain does not answer: try again");
+  };
+  const lost = (error: Error): never => fail(words.first(`${error.cause ?? error}`));
+
+  /** Returns the endpoint's answers in the order of the calls. */
+  const ask = async (calls: readonly Call[]): Promise<readonly Outcome[]> => {
+    const numbered = calls.map((each, id) => ({ ...each, id }));
+    const body = JSON.stringify(calls.length === 1 ? numbered[0] : numbered);
     const answer = await httpRequest(new URL(endpoint), AbortSignal.timeout(TIMEOUT_MS), body).catch(lost);
     const text = await answerText(answer, ANSWER_BYTES).catch(lost);
     if (answer.status !== 200) return fail(`HTTP status ${answer.status}: ${words.first(text)}`);
-    return reply.type("application/json").send(words.whole(text));
+    return outcomesIn(words.whole(text), calls.length) ?? fail(`the answer is not JSON-RPC: ${words.first(text)}`);
+  };
+
+  app.post(path, async (request, reply) => {
+    const isBatch = Array.isArray(request.body);
+    const calls = isBatch ? parseRequest(batch, request.body) : [parseRequest(call, request.body)];
+    const visitor = clientAddress(request.ip);
+    limits.countAsked(visitor, calls.length);
+    const answers = new Map(calls.map((each) => [each, cache.get(each)]));
+    const missing = calls.filter((each) => answers.get(each) === undefined);
+    if (missing.length > 0) {
+      limits.countForwarded(visitor, missing.length);
+      const fresh = await cache.keep(missing, ask(missing));
+      for (const [at, each] of missing.entries()) answers.set(each, fresh[at]);
+    }
+    let left = ANSWER_BYTES;
+    const texts = calls.map((each) => {
+      const text = JSON.stringify({ jsonrpc: "2.0", id: each.id, ...answers.get(each) });
+      // A batch may name one long cached answer many times.
+      return (left -= text.length) < 0 ? fail("the answers are too long") : text;
+    });
+    return reply.type("application/json").send(isBatch ? `[${texts.join()}]` : texts[0]);
   });
+}
+
+/** Parses the answers to calls with the ids from 0 on; undefined if one is missing. */
+function outcomesIn(text: string, count: number): readonly Outcome[] | undefined {
+  try {
+    const given: unknown = JSON.parse(text);
+    if (count === 1) return [outcome.parse(given)];
+    const byId = new Map(outcomes.parse(given).map((each) => [each.id, each]));
+    return Array.from({ length: count }, (_, id) => outcome.parse(byId.get(id)));
+  } catch {
+    return undefined;
+  }
 }

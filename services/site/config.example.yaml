@@ -24,6 +24,10 @@ endpoint: https://bsc-dataseed.bnbchain.org
 # Calls to these endpoints per second and visitor; twenty times as many may come at once.
 # callsPerSecond: 20
 
+# Calls per second that reach these endpoints, of all visitors together; twenty times as many may come at once. Half of them are kept for
+# visitors who use at most a tenth of their own limit.
+# totalCallsPerSecond: 100
+
 # Folder with the tree files of airdrop rounds, read at the start. The page Pledge offers their claims.
 # airdrops: rounds
 

@@ -23,6 +23,7 @@ export const webSchema = z.strictObject({
   endpoint: httpUrl,
   otherChains: z.record(z.string().regex(/^[1-9]\d*$/), httpUrl, "give endpoints by chain id").default({}),
   callsPerSecond: z.int("give a whole number").min(3, "give at least 3").default(20),
+  totalCallsPerSecond: z.int("give a whole number").min(6, "give at least 6").default(100),
   airdrops: z.string().min(1).optional(),
   sponsor: httpUrl.optional(),
   index: httpUrl.optional(),
@@ -47,6 +48,8 @@ export interface WebConfig {
   readonly otherChains: Readonly<Record<string, string>>;
   /** Calls to chains per second and network address. */
   readonly callsPerSecond: number;
+  /** Calls per second that reach the chains' endpoints, of all visitors together. */
+  readonly totalCallsPerSecond: number;
   /** Folder with the tree files of airdrop rounds. */
   readonly airdrops?: string | undefined;
   /** Service that gives players coins and pays for claims; undefined: none. */

@@ -8,8 +8,8 @@ import { HttpError, answerErrors, answerHttpError, notFound } from "../../runtim
 import { RelayerError } from "../../runtime/errors";
 import type { Log } from "../../runtime/log/log";
 import type { Clock } from "../../runtime/ports";
-import { RateLimit } from "../../runtime/http/rateLimit";
 import { WITHOUT_SCHEMAS } from "../../runtime/http/withoutSchemas";
+import { CallLimits } from "./callLimits";
 import { addAirdropRoute } from "./airdropLists";
 import { addChainProxy } from "./chainProxy";
 import type { WebConfig } from "./webConfig";
@@ -28,8 +28,6 @@ const EXPLORER_PAGES = [
 const MAX_BODY_BYTES = 300_000;
 /** Time limit for receiving a request. */
 const REQUEST_MS = 10_000;
-/** Seconds of `callsPerSecond` that a visitor may use at once: a page reads much when it opens. */
-const BURST_SECONDS = 20;
 const YEAR_MS = 31_536_000_000;
 const UPSTREAM_CONNECTIONS = 1_024;
 
@@ -99,7 +97,7 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
   app.get("/health", async () => ({ alive: true }));
   app.get("/network", async (_request, reply) => reply.header("cache-control", "no-store").send(network.current()));
   addLobbyRoutes(app, new Lobby(clock));
-  const chains = { rate: new RateLimit(config.callsPerSecond, BURST_SECONDS * config.callsPerSecond, clock), log };
+  const chains = { limits: new CallLimits(config, clock), clock, log };
   addChainProxy(app, "/rpc", endpoint, chains);
   for (const [chainId, url] of Object.entries(config.otherChains)) addChainProxy(app, `/rpc/${chainId}`, url, chains);
   addAirdropRoute(app, config.airdrops);

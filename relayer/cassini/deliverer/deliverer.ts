@@ -59,6 +59,8 @@ export class Deliverer {
   private readonly refusedEpochs = new Map<bigint, number>();
   private sweptAt: string | undefined;
   private settledBlock = 0n;
+  /** True if the last step found no header to deliver. */
+  private isIdle = false;
   /** Plans that a call rejected before sending, for the target's state `at`. */
   private rehearsed = { at: "", refusals: 0 };
 
@@ -83,7 +85,8 @@ export class Deliverer {
    */
   async step(signal: AbortSignal): Promise<number | undefined> {
     const { clock, store, options } = this.deps;
-    const view = await readTarget(this.lane, this.deps.target, signal);
+    const { isIdle: isCached } = this;
+    const view = await readTarget(this.lane, this.deps.target, signal, isCached ? "cachedCall" : "call");
     const at = `${view.inSeq}:${view.ackSeq}`;
     if (this.sweptAt !== at) {
       await this.sweep(view);
@@ -91,9 +94,15 @@ export class Deliverer {
       this.settledBlock = (await store.blocks.lastPassed(this.lane, view.inSeq, view.ackSeq)) ?? 0n;
       this.sweptAt = at;
     }
-    if (view.paused) return undefined;
+    if (view.paused) {
+      this.isIdle = true;
+      return undefined;
+    }
     const attested = await store.attestations.attested(this.lane, this.settledBlock, HEADERS_PER_STEP);
     const candidates = attested.filter(({ header }) => bringsForward(view, header));
+    this.isIdle = candidates.length === 0;
+    // Nothing is planned on a cached view.
+    if (isCached && !this.isIdle) return this.step(signal);
     const proven = await this.prove(view, candidates, signal);
     const [newest] = proven;
     if (newest === undefined) {

@@ -10,8 +10,13 @@ export interface TargetView extends TargetState {
 }
 
 /** Reads the target's state by call; the gateway checks deliveries itself. */
-export async function readTarget(lane: LaneEnds, target: ChainReader, signal: AbortSignal): Promise<TargetView> {
+export async function readTarget(
+  lane: LaneEnds,
+  target: ChainReader,
+  signal: AbortSignal,
+  method: "call" | "cachedCall" = "call",
+): Promise<TargetView> {
   const call = GATEWAY.encodeFunctionData("laneState", [lane.sourceChainId]);
-  const data = await target.call(lane.targetGateway, call, signal);
+  const data = await target[method](lane.targetGateway, call, signal);
   return contractAnswer(GATEWAY, "laneState", data);
 }

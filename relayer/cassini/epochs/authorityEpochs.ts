@@ -34,7 +34,7 @@ export class AuthorityEpochs {
    */
   async current(signal: AbortSignal): Promise<ProvenEpoch> {
     const { gateway } = this.authority;
-    const data = await this.reader.call(gateway, GATEWAY.encodeFunctionData("currentEpoch"), signal);
+    const data = await this.reader.cachedCall(gateway, GATEWAY.encodeFunctionData("currentEpoch"), signal);
     const [epoch] = GATEWAY.decodeFunctionResult("currentEpoch", data) as unknown as [bigint];
     if (this.proven?.epoch === epoch) return this.proven;
     const rotation = await this.reader.currentEpoch(gateway, await this.reader.finalized(signal), signal);

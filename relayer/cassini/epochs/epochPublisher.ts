@@ -68,7 +68,7 @@ export class EpochPublisher {
 
   private async view<T = bigint>(name: string, signal: AbortSignal): Promise<T> {
     const { reader } = this.deps;
-    const data = await reader.call(this.authority.registry, VALIDATOR_REGISTRY.encodeFunctionData(name), signal);
+    const data = await reader.cachedCall(this.authority.registry, VALIDATOR_REGISTRY.encodeFunctionData(name), signal);
     return VALIDATOR_REGISTRY.decodeFunctionResult(name, data)[0] as T;
   }
 

@@ -89,7 +89,7 @@ export class RotationRelay {
   /** Reads the epoch by call; the gateway checks the rotation itself. */
   private async currentEpoch(signal: AbortSignal): Promise<bigint> {
     const call = GATEWAY.encodeFunctionData("currentEpoch");
-    const data = await this.deps.reader.call(this.target.gateway, call, signal);
+    const data = await this.deps.reader.cachedCall(this.target.gateway, call, signal);
     return (GATEWAY.decodeFunctionResult("currentEpoch", data) as unknown as [bigint])[0];
   }
 

@@ -87,7 +87,7 @@ export class LivenessKeeper {
     const before = this.due;
     this.due = new Map();
     const { gateway } = this.target;
-    const data = await this.deps.reader.call(gateway, GATEWAY.encodeFunctionData("currentEpoch"), signal);
+    const data = await this.deps.reader.cachedCall(gateway, GATEWAY.encodeFunctionData("currentEpoch"), signal);
     const [epoch] = GATEWAY.decodeFunctionResult("currentEpoch", data) as unknown as [bigint];
     const set = await this.deps.sets.of(this.target, epoch, signal);
 
@@ -110,7 +110,10 @@ export class LivenessKeeper {
 
   private async view<T>(name: string, args: readonly unknown[], signal: AbortSignal): Promise<T> {
     const data = LIVENESS.encodeFunctionData(name, args);
-    return LIVENESS.decodeFunctionResult(name, await this.deps.reader.call(this.target.liveness, data, signal))[0] as T;
+    return LIVENESS.decodeFunctionResult(
+      name,
+      await this.deps.reader.cachedCall(this.target.liveness, data, signal),
+    )[0] as T;
   }
 
   private number(name: string, signal: AbortSignal): Promise<bigint> {

@@ -21,6 +21,7 @@ export const READS = [
   "laneState",
   "logs",
   "call",
+  "cachedCall",
   "estimateGas",
   "callAt",
   "codeAt",

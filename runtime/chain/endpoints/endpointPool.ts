@@ -136,7 +136,7 @@ export class NoAnswer extends RelayerError {
 export class EndpointPool {
   readonly endpoints: readonly Endpoint[];
   readonly observe: (event: EndpointEvent) => void;
-  private readonly hedgeMs: number;
+  readonly hedgeMs: number;
 
   constructor(options: EndpointPoolOptions) {
     if (options.endpoints.length === 0) throw new RelayerError("CONFIG_INVALID", "a chain needs an endpoint");

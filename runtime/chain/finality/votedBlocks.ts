@@ -4,6 +4,7 @@ import type { RpcHeader } from "../../../protocol/proofs/blockHeader";
 import { BSC_RULES, BscFinality, byLaterVotes } from "../../../protocol/bsc/finality";
 import { FinalityError, provesNothing } from "../../../protocol/bsc/finalityError";
 import type { Checkpoint } from "../../../protocol/bsc/extraData";
+import { orAborted } from "../../async/abort";
 import { RelayerError } from "../../errors";
 import type { Clock } from "../../ports";
 import { changedBlock } from "./agreedBlocks";
@@ -50,6 +51,8 @@ const COMPARE =
   "compare a new one at two independent places (relayer doctor says which), and give its hash as votes.trustedBlock";
 /** Cached verified votes: several endpoints return the same ones. */
 const KEPT_VOTES = 64;
+/** Age of a final block up to which no other endpoint is asked for a newer one. */
+const RECENT_SECONDS = 5;
 
 type Shown = readonly [header: RpcHeader, twoLater: RpcHeader];
 
@@ -65,6 +68,9 @@ export class VotedBlocks implements FinalBlocks {
   /** The last followed epoch header. */
   private epoch: VerifiedHeader | undefined;
   private last: VerifiedHeader | undefined;
+  /** Number of the endpoint that is asked alone, while `wasRecent`. */
+  private turn = 0;
+  private wasRecent = false;
 
   constructor(
     private readonly agreement: Agreement,
@@ -74,7 +80,16 @@ export class VotedBlocks implements FinalBlocks {
     this.blocks = new LRUCache({ max: cachedBlocks });
   }
 
+  /** Asks one endpoint while its blocks are recent, otherwise all. Votes cover a block's time, so none can feign that. */
   async newest(signal: AbortSignal): Promise<VerifiedHeader> {
+    if (this.wasRecent) {
+      const { pool } = this.agreement;
+      const ask = (endpoint: Endpoint, abort: AbortSignal): Promise<number> =>
+        orAborted(this.refresh(endpoint), abort).then(() => pool.endpoints.indexOf(endpoint));
+      const first = await pool.first(ask, signal, this.turn).catch(() => undefined);
+      if (first !== undefined) this.turn = this.isRecent() ? first : first + 1;
+      if (first !== undefined && this.isRecent()) return this.last as VerifiedHeader;
+    }
     let answered = false;
     await this.agreement.collect(
       "a final block",
@@ -86,7 +101,13 @@ export class VotedBlocks implements FinalBlocks {
       () => (answered && this.last !== undefined ? true : undefined),
       signal,
     );
+    this.wasRecent = this.isRecent();
     return this.last as VerifiedHeader;
+  }
+
+  /** False too for a block ahead of this machine's clock, whose age is unknown. */
+  private isRecent(): boolean {
+    return Math.abs(this.options.clock.now() / 1_000 - Number(this.last?.timestamp)) <= RECENT_SECONDS;
   }
 
   async at(number: bigint, signal: AbortSignal): Promise<VerifiedHeader> {

@@ -61,7 +61,8 @@ export class ChainFollower {
   /** Replaces the seen messages, so that a reorg removes them. */
   async pollSeen(signal: AbortSignal): Promise<void> {
     const cursor = await this.deps.store.fact("cursor", this.chain.config.chainId);
-    if (cursor === undefined || !this.isCurrent) return void (this.seen = []);
+    if (cursor === undefined || !this.isCurrent || (await this.chain.reader.isQuiet(signal)))
+      return void (this.seen = []);
     const filter = { address: this.chain.gateway, topics: [MESSAGE_SENT] };
     const from = BigInt(cursor.block);
     try {
@@ -103,6 +104,7 @@ export class ChainFollower {
       .flatMap(({ name, args }) => (name === "QSCCreated" ? [args.token as string] : []));
     const { logs, to } = await this.addLogs(known, created, from, signal);
     for (const address of created) names.set(address, "QSC");
+    this.chain.watched = [...names.keys()];
     for (const address of new Set(logs.map((log) => log.address))) {
       const contract = names.get(address) as string;
       if (!TOKENS.includes(contract) || tokens.has(address)) continue;

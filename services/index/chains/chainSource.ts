@@ -5,6 +5,7 @@ import type { ChainLog, LogPage, VerifiedBlock } from "../../../runtime/ports";
 import { contractAnswer } from "../../../runtime/chain/contractAnswer";
 import { EndpointPool } from "../../../runtime/chain/endpoints/endpointPool";
 import { EndpointQuorum } from "../../../runtime/chain/endpointQuorum";
+import type { PollingOptions } from "../../../runtime/chain/finality/headReader";
 import type { IndexChainConfig } from "../indexConfig";
 
 /** Largest answer of a single endpoint. */
@@ -16,12 +17,18 @@ export const logsUpTo = (logs: readonly ChainLog[], to: bigint): ChainLog[] =>
 /** One chain as the index reads it. All that is stored comes from a quorum of its endpoints. */
 export class ChainSource {
   readonly reader: EndpointQuorum;
+  /** Contracts whose logs are news; tokens are added as they are found. */
+  watched: readonly string[];
   /** A pool of its own: strangers' requests must not pause the endpoints of the quorum. */
   private readonly pool: EndpointPool;
 
-  constructor(readonly config: IndexChainConfig) {
+  constructor(
+    readonly config: IndexChainConfig,
+    polling: Pick<PollingOptions, "pollMs" | "clock">,
+  ) {
     const options = { ...config, chainId: BigInt(config.chainId), timeoutMs: config.requestTimeoutMs };
-    this.reader = new EndpointQuorum(options);
+    this.watched = Object.values(config.contracts).map(({ address }) => address);
+    this.reader = new EndpointQuorum({ ...options, polling: { ...polling, contracts: () => this.watched } });
     this.pool = new EndpointPool(options);
   }
 

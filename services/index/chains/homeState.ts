@@ -15,6 +15,9 @@ import type { IndexStore } from "../indexStore";
 
 /** Gas that a sequencer should be able to pay for: about a hundred full batches. */
 const SEQUENCER_RESERVE_GAS = 500_000_000n;
+/** Chain time after which validators and rewards are read again without an event: each validator takes five calls. */
+const STAKES_SECONDS = 300n;
+const NEWEST_EVENT = "select key from index_events where chain = ? order by key desc limit 1";
 
 interface Reading {
   readonly chain: ChainSource;
@@ -24,24 +27,51 @@ interface Reading {
 }
 
 /** Stores the figures that the home chain's contracts compute: validators, funded rewards, the rollup's queue. */
-export async function readHomeState(chain: ChainSource, store: IndexStore, signal: AbortSignal): Promise<void> {
-  // Operators and sequencers are known from events.
-  if ((await store.fact("cursor", chain.config.chainId)) === undefined) return;
-  const block = await chain.reader.finalized(signal);
-  const reading = { chain, store, block, signal };
-  const changes = new Changes();
+export class HomeState {
+  /** The last reading of validators and rewards: the key of the newest event before it, and its block's time. */
+  private stakes: { readonly event: string | undefined; readonly time: bigint; readonly active: number } | undefined;
+
+  constructor(
+    private readonly chain: ChainSource,
+    private readonly store: IndexStore,
+  ) {}
+
+  async read(signal: AbortSignal): Promise<void> {
+    const { chain, store } = this;
+    const { chainId } = chain.config;
+    // Operators and sequencers are known from events.
+    const [newest] = await store.query<{ key: string }>(NEWEST_EVENT, [chainId]);
+    const cursor = await store.fact("cursor", chainId);
+    if (cursor === undefined) return;
+    const block = await chain.reader.finalized(signal);
+    // Another process of this store has read further.
+    if (block.number < cursor.block) return;
+    const reading = { chain, store, block, signal };
+    const changes = new Changes();
+    let { stakes } = this;
+    if (stakes === undefined || stakes.event !== newest?.key || block.timestamp >= stakes.time + STAKES_SECONDS) {
+      stakes = { event: newest?.key, time: block.timestamp, active: await readStakes(reading, changes) };
+    }
+    const rollup = await rollupOf(reading);
+    changes.set("rollup", ONLY, rollup);
+    const short = [...(rollup?.poorSequencers ?? []), ...(stakes.active < LEAST_SIGNERS ? ["signers"] : [])];
+    changes.update("shortSince", ONLY, (known = {}) =>
+      Object.fromEntries(short.map((name) => [name, known[name] ?? Number(block.timestamp)])),
+    );
+    await store.write((inner) => changes.write(inner));
+    this.stakes = stakes;
+  }
+}
+
+/** Reads validators and rewards into `changes`; returns the number of active validators. */
+async function readStakes(reading: Reading, changes: Changes): Promise<number> {
+  const { chain, store, block, signal } = reading;
   const validators = await validatorsOf(reading);
   changes.set("validators", ONLY, {
     time: Number(block.timestamp),
     validators,
     spreads: await spreadsOf(store, validators),
   });
-  const rollup = await rollupOf(reading);
-  changes.set("rollup", ONLY, rollup);
-  const short = [...(rollup?.poorSequencers ?? []), ...(countActive(validators) < LEAST_SIGNERS ? ["signers"] : [])];
-  changes.update("shortSince", ONLY, (known = {}) =>
-    Object.fromEntries(short.map((name) => [name, known[name] ?? Number(block.timestamp)])),
-  );
   const rewards: Record<string, number> = {};
   for (const name of ["NodeStaking", "COSStaking", "Delegation"]) {
     const contract = chain.config.contracts[name];
@@ -49,7 +79,7 @@ export async function readHomeState(chain: ChainSource, store: IndexStore, signa
       rewards[name] = Number(await chain.views(DELEGATION, contract.address, block, signal)("emissionEnd"));
   }
   changes.set("rewards", ONLY, rewards);
-  await store.write((inner) => changes.write(inner));
+  return countActive(validators);
 }
 
 async function validatorsOf({ chain, store, block, signal }: Reading): Promise<IndexedValidator[]> {

@@ -36,6 +36,7 @@ describe("A network that is starting", () => {
       proxies: [],
       otherChains: {},
       callsPerSecond: 20,
+      totalCallsPerSecond: 100,
     };
     const config = { host: "127.0.0.1", port: 0, pages, network: file, logLevel: "error", ...nobody } as const;
     web = await buildWeb(config, systemClock, createLog({ operator: "test", level: "silent" }, process.stdout));

@@ -97,6 +97,19 @@ describe("runCassini over two model chains", () => {
     expect(here.executed).to.deep.equal(sequence(3));
   });
 
+  it("plans no delivery on a cached view of the target", async () => {
+    const first = await there.call(there.gateway, GATEWAY.encodeFunctionData("laneState", [31337n]));
+    there.cachedCall = async (to, data) =>
+      GATEWAY.parseTransaction({ data })?.name === "laneState" ? first : there.call(to, data);
+    await startAll();
+    for (let round = 0; round < 2; round++) {
+      here.send();
+      here.settle();
+      await untilRelayed();
+    }
+    expect(there.executed).to.deep.equal(sequence(2));
+  });
+
   it("signs nothing for a gateway whose lane leads to another one, and begins once both ends agree", async () => {
     there.leadsTo = RECIPIENT;
     here.send();

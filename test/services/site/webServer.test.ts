@@ -18,6 +18,10 @@ const PAGE = { accept: "text/html" };
 /** A server that answers with the request it got, in place of sequencer and layer 1. */
 async function echo(): Promise<{ readonly app: FastifyInstance; readonly url: string }> {
   const app = fastify();
+  const answer = ({ id, method }: Record<string, unknown>): object => ({ id, result: method });
+  app.post<{ Body: Record<string, unknown> }>("/", async ({ body }) =>
+    Array.isArray(body) ? body.map(answer) : answer(body),
+  );
   app.all("/*", async ({ url, headers, body }) => ({ url, from: headers["x-forwarded-for"], body }));
   await app.listen({ host: "127.0.0.1", port: 0 });
   return { app, url: `http://127.0.0.1:${(app.server.address() as AddressInfo).port}` };
@@ -42,7 +46,7 @@ describe("The server of the pages", () => {
     config = {
       ...{ host: "127.0.0.1", port: 0, pages: folder, network: join(folder, "network.json") },
       ...{ sequencer: url, endpoint: url, sponsor: undefined, proxies: [], logLevel: "info" },
-      ...{ otherChains: { 5611: url }, callsPerSecond: 3 },
+      ...{ otherChains: { 5611: url }, callsPerSecond: 3, totalCallsPerSecond: 100 },
     };
     now = 0;
     web = await buildWeb(config, { now: () => now, monotonic: () => now, sleep: async () => undefined }, log);
@@ -195,7 +199,7 @@ describe("The server of the pages", () => {
   it("asks layer 1 what pages need, and nothing else", async () => {
     const call = (method: string, params: readonly unknown[] = []) =>
       web.inject({ method: "POST", url: "/rpc", payload: { jsonrpc: "2.0", id: 1, method, params } });
-    expect((await call("eth_gasPrice")).json()).to.have.nested.property("body.method", "eth_gasPrice");
+    expect((await call("eth_gasPrice")).json()).to.have.property("result", "eth_gasPrice");
     for (const method of ["eth_getLogs", "evm_increaseTime", "eth_sendTransaction", "debug_traceBlock"]) {
       expect((await call(method)).statusCode, method).to.equal(400);
     }
@@ -209,9 +213,7 @@ describe("The server of the pages", () => {
     expect((await post("/rpc", [...calls(1), "evm_mine"])).statusCode).to.equal(400);
     expect((await post("/rpc", calls(51))).statusCode).to.equal(400);
     expect((await post("/rpc/56", calls(1))).statusCode).to.equal(404);
-    expect((await post("/rpc/5611", calls(50))).json())
-      .to.have.property("body")
-      .with.length(50);
+    expect((await post("/rpc/5611", calls(50))).json()).to.have.length(50);
     expect((await post("/rpc", calls(11))).statusCode).to.equal(429);
     expect((await post("/rpc", calls(10))).statusCode).to.equal(200);
   });

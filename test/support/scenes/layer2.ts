@@ -7,7 +7,7 @@ import { time } from "@nomicfoundation/hardhat-network-helpers";
 import type { Deployment } from "../../../deploy/deployment";
 import type { FastifyInstance } from "fastify";
 import { buildApi } from "../../../relayer/app/api";
-import { EndpointQuorum } from "../../../runtime/chain/endpointQuorum";
+import { EndpointQuorum, type EndpointQuorumOptions } from "../../../runtime/chain/endpointQuorum";
 import { NonceSender } from "../../../runtime/sender/sender";
 import { createLog } from "../../../runtime/log/log";
 import { Metrics } from "../../../runtime/metrics/metrics";
@@ -38,12 +38,11 @@ export interface RunningLayer2 {
   stop(): Promise<void>;
 }
 
-export async function startLayer2({
-  rollup: contracts,
-  gateway,
-  cosStaking,
-  record,
-}: Deployment): Promise<RunningLayer2> {
+/** @param reading Replaces options of the chain's reader. */
+export async function startLayer2(
+  { rollup: contracts, gateway, cosStaking, record }: Deployment,
+  reading: Partial<EndpointQuorumOptions> = {},
+): Promise<RunningLayer2> {
   if (contracts === undefined) throw new Error("not the home chain");
   const { sequencer: account } = await parts();
   await contracts.rollup.connect(account).payBond({ value: await contracts.rollup.BOND() });
@@ -56,7 +55,7 @@ export async function startLayer2({
   const clock: Clock = { ...systemClock, now: () => Date.now() + ahead };
 
   const chain = { chainId: CHAIN_ID, endpoints: [endpoint.url] };
-  const reader = new EndpointQuorum({ ...chain, quorum: 1, finality: "latest" });
+  const reader = new EndpointQuorum({ ...chain, quorum: 1, finality: "latest", ...reading });
   const fees = { maxGasPrice: 100n * GWEI };
   const signer = accountOf(SEQUENCER);
   const sender = new NonceSender({ ...chain, signer, store: store.transactions, clock, fees, pollMs: POLL_MS });

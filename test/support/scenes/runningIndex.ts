@@ -5,6 +5,7 @@ import { expect } from "chai";
 import { stringify } from "yaml";
 import type { IndexedChain } from "../../../protocol/api/indexApi";
 import { createLog } from "../../../runtime/log/log";
+import type { Clock } from "../../../runtime/ports";
 import { ROUTES } from "../../../services/index/api/routes";
 import { loadIndexConfig } from "../../../services/index/indexConfig";
 import { startIndex } from "../../../services/index/startIndex";
@@ -22,7 +23,7 @@ export interface ChainSettings extends Readonly<Record<string, unknown>> {
 export type RunningIndex = Awaited<ReturnType<typeof runIndex>>;
 
 /** Runs an index in this process. Each answer that a test reads is checked against the route's published schema. */
-export async function runIndex(chains: readonly ChainSettings[], settings: object = {}) {
+export async function runIndex(chains: readonly ChainSettings[], settings: object = {}, clock?: Clock) {
   const folder = temporaryFolder("index-");
   const given = chains.map(({ record, ...chain }) => {
     writeFileSync(join(folder, `${chain.name}.json`), JSON.stringify(record));
@@ -34,7 +35,7 @@ export async function runIndex(chains: readonly ChainSettings[], settings: objec
   );
   const warnings: string[] = [];
   const log = createLog({ operator: "index", level: "warn" }, { write: (line) => void warnings.push(line) });
-  const { address: url, parts, closables } = await startIndex(loadIndexConfig(join(folder, "index.yaml")), log);
+  const { address: url, parts, closables } = await startIndex(loadIndexConfig(join(folder, "index.yaml")), log, clock);
   const end = new AbortController();
   const working = Promise.all(parts.map((part) => part(end.signal)));
   const request = (path: string, init?: RequestInit): Promise<Response> => fetch(`${url}/api${path}`, init);

@@ -30,6 +30,8 @@ export class Batcher {
   /** Hashes of the posted batches that match the sealed ones. */
   private readonly known = new Map<bigint, Uint8Array>();
   private latest: bigint;
+  /** Hash of the latest batch on chain, if the last comparison accepted it. */
+  private compared: Uint8Array | undefined;
 
   /** @param base Batch that the state started from. */
   constructor(
@@ -65,6 +67,12 @@ export class Batcher {
 
   /** Polls the chain and posts the next batch, if any; true if there may be more to do at once. */
   async step(signal: AbortSignal): Promise<boolean> {
+    if (await this.isIdle(signal)) {
+      await this.forget(signal);
+      this.budget.update(await this.chain.work(signal));
+      return false;
+    }
+    this.compared = undefined;
     const head = await this.chain.head(signal);
     if (head.frozen) {
       if (!(await this.chain.settled(signal)).frozen)
@@ -74,6 +82,7 @@ export class Batcher {
       });
     }
     await this.compare(head, signal);
+    this.compared = head.hash;
     await this.forget(signal);
     this.budget.update(await this.chain.work(signal));
     const next = this.sealed.get(head.number + 1n);
@@ -100,6 +109,13 @@ export class Batcher {
       retriable: true,
       context: { batch: next.header.number, error },
     });
+  }
+
+  /** True if all batches are posted, and the final block has the last one: no later block matters until it is final. */
+  private async isIdle(signal: AbortSignal): Promise<boolean> {
+    if (this.compared === undefined || this.unposted > 0) return false;
+    const { hash, frozen } = await this.chain.settled(signal);
+    return !frozen && same(hash, this.compared) && this.unposted === 0;
   }
 
   /** Compares the latest batch on chain with the sealed ones; throws RebaseNeeded if another one is in its place. */

@@ -213,6 +213,10 @@ export class FakeChain implements ChainReader, EpochReader {
     return { logs: this.tamper(logs, attempt), to: end };
   }
 
+  cachedCall(to: string, data: string): Promise<string> {
+    return this.call(to, data);
+  }
+
   async call(_to: string, data: string): Promise<string> {
     const call = GATEWAY.parseTransaction({ data });
     if (call === null) throw new Error("unknown call");

@@ -56,6 +56,10 @@ export class FakeHome implements ChainReader, EpochReader {
     return Promise.resolve(this.epoch);
   }
 
+  cachedCall(to: string, data: string): Promise<string> {
+    return this.call(to, data);
+  }
+
   call(_to: string, data: string): Promise<string> {
     for (const contract of [GATEWAY, LIVENESS, VALIDATOR_REGISTRY]) {
       const call = contract.parseTransaction({ data });

@@ -14,6 +14,10 @@ export class InProcessChain implements ChainReader {
   laneState = not;
   logs = not;
 
+  cachedCall(to: string, data: string): Promise<string> {
+    return this.call(to, data);
+  }
+
   call(to: string, data: string): Promise<string> {
     return ethers.provider.call({ to, data });
   }

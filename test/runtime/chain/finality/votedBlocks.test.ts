@@ -133,6 +133,34 @@ describe("Final blocks by the votes of BSC's validators", () => {
     }
   });
 
+  it("asks one endpoint while its blocks are recent, and all once it withholds newer ones", async () => {
+    await mine(10);
+    const asked = (): number[] => proxies.map((proxy) => proxy.count("eth_getBlockByNumber"));
+    // Slow endpoints would be hedged, and a slow machine would make blocks old.
+    const timeOf = async (number: number): Promise<number> =>
+      1_000 *
+      Number((await node.rpc<{ timestamp: string }>("eth_getBlockByNumber", [toQuantity(number), false])).timestamp);
+    let now = await timeOf(8);
+    const votes = {
+      ...{ trustedBlock: await hashOf(0), epochLength: EPOCH_LENGTH, clock: { now: () => now } },
+      memory: { load: async () => undefined, save: async () => undefined },
+    };
+    const sparing = await reader(0, { votes, hedgeMs: PATIENCE_MS });
+    await sparing.finalized(signal);
+    while (asked().includes(0)) await delay(5);
+    const [, ...others] = asked();
+    await mine(1);
+    now = await timeOf(9);
+    expect((await sparing.finalized(signal)).number).to.equal(9n);
+    expect(asked().slice(1)).to.deep.equal(others);
+
+    await node.rpc("evm_increaseTime", [6]);
+    await mine(3);
+    proxies[0]?.set({ kind: "lag", blocks: 3 });
+    now = await timeOf(12);
+    expect((await reaches(12n, sparing)).number).to.equal(12n);
+  });
+
   it("refuses a block that all endpoints invent together, which a quorum of them would make final without votes", async () => {
     await mine(10);
     const [checked, believing] = [await reader(), await reader(0, { votes: undefined })];

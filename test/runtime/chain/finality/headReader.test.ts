@@ -1,0 +1,151 @@
+import { expect } from "chai";
+import { EndpointPool } from "../../../../runtime/chain/endpoints/endpointPool";
+import { HeadReader, type PollingOptions } from "../../../../runtime/chain/finality/headReader";
+import type { VerifiedHeader } from "../../../../runtime/chain/finality/verifyHeader";
+import { FaultyEndpoint, type Script } from "../../../support/endpoints/faultyEndpoint";
+
+const POLL_MS = 450;
+const PERIOD_POLLS = 20;
+const CONTRACT = `0x${"c0".repeat(20)}`;
+const { signal } = new AbortController();
+
+describe("The reader of heads", () => {
+  let endpoints: FaultyEndpoint[];
+  let poll: number;
+  /** Blocks with a log of the contract. */
+  let logged: number[];
+  /** Polls that read the final block. */
+  let reads: number[];
+  /** Blocks between the latest and the final one. */
+  let behind: number;
+  let failure: Error | undefined;
+
+  /** Each poll has a new block. */
+  const latest = (): number => 100 + poll;
+  const honest: Script = async (method, [filter]) => {
+    if (method === "eth_chainId") return "0x1";
+    const from = Number((filter as { readonly fromBlock: string }).fromBlock);
+    return logged.filter((block) => block >= from && block <= latest());
+  };
+
+  beforeEach(async () => {
+    [poll, logged, reads, behind, failure] = [0, [], [], 2, undefined];
+    endpoints = await Promise.all([1, 2].map(() => FaultyEndpoint.before("http://127.0.0.1:9")));
+    for (const endpoint of endpoints) endpoint.set({ kind: "scripted", script: honest });
+  });
+  afterEach(() => Promise.all(endpoints.map((endpoint) => endpoint.stop())));
+
+  function reader(isVoted = true, options: Partial<PollingOptions> = {}): HeadReader {
+    const newest = async (): Promise<VerifiedHeader> => {
+      reads.push(poll);
+      if (failure !== undefined) throw failure;
+      return { number: BigInt(latest() - behind) } as VerifiedHeader;
+    };
+    const pool = new EndpointPool({ chainId: 1n, endpoints: endpoints.map(({ url }) => url), hedgeMs: 60_000 });
+    const clock = { monotonic: () => poll * POLL_MS };
+    return new HeadReader(
+      { newest },
+      pool,
+      { pollMs: POLL_MS, contracts: () => [CONTRACT], clock, ...options },
+      isVoted,
+    );
+  }
+
+  /** Runs polls with three loops each; returns the polls' final blocks. */
+  async function run(heads: HeadReader, polls: number): Promise<number[]> {
+    const blocks: number[] = [];
+    for (const end = poll + polls; poll < end; poll++) {
+      await Promise.all([heads.newest(signal), heads.newest(signal)]);
+      blocks.push(Number((await heads.newest(signal)).number));
+    }
+    return blocks;
+  }
+
+  const hints = (): number => endpoints.reduce((sum, endpoint) => sum + endpoint.count("eth_getLogs"), 0);
+
+  for (const [kind, isVoted, expected] of [
+    ["votes", true, 20],
+    ["a quorum", false, 38],
+  ] as const) {
+    it(`reads a block that is final by ${kind} once a period without news, and asks for ${expected} hints in 40 polls`, async () => {
+      await run(reader(isVoted), 2 * PERIOD_POLLS);
+      expect([reads, hints()]).to.deep.equal([[0, PERIOD_POLLS], expected]);
+    });
+
+    it(`has a log's block, and the next three, in the polls in which ${kind} make them final`, async () => {
+      behind = isVoted ? 2 : 0;
+      // Each phase of hints and periods.
+      for (let at = 1; at <= PERIOD_POLLS + 1; at++) {
+        [poll, logged] = [0, [100 + at]];
+        const blocks = await run(reader(isVoted), at + behind + 4);
+        expect(blocks.slice(-4), `a log in poll ${at}`).to.deep.equal([100 + at, 101 + at, 102 + at, 103 + at]);
+      }
+    });
+  }
+
+  it("is quiet again after the news", async () => {
+    logged = [103];
+    const heads = reader();
+    await run(heads, 4);
+    expect(heads.isQuiet).to.equal(false);
+    await run(heads, PERIOD_POLLS - 4);
+    expect([reads.at(-1), heads.isQuiet]).to.deep.equal([10, true]);
+  });
+
+  it("hears of a log from the second endpoint if the first withholds it", async () => {
+    endpoints[0]?.set({ kind: "scripted", script: async (method) => (method === "eth_chainId" ? "0x1" : []) });
+    logged = [101];
+    await run(reader(false), 3);
+    expect(reads).to.deep.equal([0, 2]);
+  });
+
+  it("reads the final block within ten seconds, or a shorter limit, if all endpoints withhold logs", async () => {
+    await run(reader(true, { pollMs: 10 * POLL_MS }), 41);
+    expect(reads.splice(0)).to.deep.equal([0, 20, 40]);
+    poll = 0;
+    await run(reader(true, { mostPeriodMs: 8 * POLL_MS }), 17);
+    expect(reads).to.deep.equal([0, 8, 16]);
+  });
+
+  it("reads the final block in each poll if no endpoint serves logs", async () => {
+    for (const endpoint of endpoints) endpoint.set({ kind: "error", code: -32_005, message: "limit exceeded" });
+    expect(await run(reader(), 10)).to.deep.equal(Array.from({ length: 10 }, (_, at) => 98 + at));
+  });
+
+  it("reads again at once if a period's header has no votes", async () => {
+    const heads = reader();
+    await run(heads, PERIOD_POLLS);
+    behind += PERIOD_POLLS;
+    expect(await run(heads, 1)).to.deep.equal([98]);
+    behind = 2;
+    expect(await run(heads, 1)).to.deep.equal([119]);
+  });
+
+  it("hides no failure behind an earlier block", async () => {
+    const heads = reader();
+    await run(heads, PERIOD_POLLS);
+    failure = new Error("no quorum");
+    for (; poll < PERIOD_POLLS + 3; poll++) await expect(heads.newest(signal)).to.be.rejectedWith(failure);
+  });
+
+  it("serves the other loops if one gives up", async () => {
+    const [heads, impatient] = [reader(), new AbortController()];
+    const given = heads.newest(impatient.signal);
+    impatient.abort();
+    await expect(given).to.be.rejected;
+    expect((await heads.newest(signal)).number).to.equal(98n);
+  });
+
+  it("asks a call again after news, after a failure, and of the next endpoint in the next period", async () => {
+    const heads = reader(false);
+    const asked: [poll: number, period: number][] = [];
+    logged = [105];
+    behind = 0;
+    await expect(heads.cached("view", () => Promise.reject(new Error("silent")))).to.be.rejected;
+    const ask = async (period: number): Promise<string> => `${asked.push([poll, period])}`;
+    for (; poll < 6; poll++) await heads.newest(signal).then(() => heads.cached("view", ask));
+    poll = PERIOD_POLLS;
+    await heads.cached("view", ask);
+    expect(asked.flat()).to.deep.equal([0, 0, 5, 0, PERIOD_POLLS, 1]);
+  });
+});

@@ -1,0 +1,108 @@
+import type { AddressInfo } from "node:net";
+import { expect } from "chai";
+import fastify, { type FastifyInstance } from "fastify";
+import { answerErrors } from "../../../runtime/http/httpError";
+import { createLog } from "../../../runtime/log/log";
+import { CallLimits } from "../../../services/site/callLimits";
+import { addChainProxy } from "../../../services/site/chainProxy";
+
+interface Call {
+  readonly id: unknown;
+  readonly method: string;
+  readonly params: readonly unknown[];
+}
+
+describe("The pages' proxy of a chain", () => {
+  let [web, node]: FastifyInstance[] = [];
+  let now: number;
+  /** Calls that reached the node. */
+  let asked: number;
+
+  /** Returns the call's first parameter if it is an object, otherwise the number of the call. */
+  const answer = ({ id, params: [given] }: Call): object => {
+    asked += 1;
+    return typeof given === "object" ? { id, ...given } : { id, result: asked };
+  };
+
+  beforeEach(async () => {
+    [now, asked, node, web] = [0, 0, fastify(), fastify()];
+    node.post<{ Body: Call | Call[] }>("/", async ({ body }) =>
+      Array.isArray(body) ? body.map(answer).reverse() : answer(body),
+    );
+    await node.listen({ host: "127.0.0.1", port: 0 });
+    const clock = { now: () => now, monotonic: () => now, sleep: async () => undefined };
+    const log = createLog({ operator: "test", level: "silent" }, process.stdout);
+    const limits = new CallLimits({ callsPerSecond: 5, totalCallsPerSecond: 20 }, clock);
+    answerErrors(web, log);
+    addChainProxy(web, "/rpc", `http://127.0.0.1:${(node.server.address() as AddressInfo).port}`, {
+      limits,
+      clock,
+      log,
+    });
+  });
+  afterEach(() => Promise.all([web?.close(), node?.close()]));
+
+  type Asked = readonly [method: string, ...params: unknown[]];
+  const post = (calls: readonly Asked[], visitor = 1) =>
+    (web as FastifyInstance).inject({
+      ...{ method: "POST", url: "/rpc", remoteAddress: `203.0.113.${visitor}` },
+      payload: calls.map(([method, ...params], at) => ({ jsonrpc: "2.0", id: `call ${at}`, method, params })),
+    });
+  const results = async (...calls: readonly Asked[]): Promise<unknown[]> =>
+    (await post(calls)).json<{ result: unknown }[]>().map(({ result }) => result);
+
+  it("shares an answer among visitors for one block, under each call's own id", async () => {
+    await post([["eth_call", "a"]]);
+    now = 449;
+    expect(
+      (
+        await post(
+          [
+            ["eth_call", "b"],
+            ["eth_call", "a"],
+            ["eth_call", "c"],
+          ],
+          2,
+        )
+      ).json(),
+    ).to.deep.equal([2, 1, 3].map((result, at) => ({ jsonrpc: "2.0", id: `call ${at}`, result })));
+    now = 450;
+    expect(await results(["eth_call", "a"])).to.deep.equal([4]);
+  });
+
+  it("shares no nonce, estimate, transaction or error", async () => {
+    const calls: Asked[] = [
+      ["eth_getTransactionCount"],
+      ["eth_estimateGas"],
+      ["eth_sendRawTransaction"],
+      ["eth_getTransactionReceipt"],
+      ["eth_call", { error: { code: 3, data: "0x01" } }],
+    ];
+    await post(calls);
+    expect((await post(calls)).json<unknown[]>().at(-1)).to.deep.include({ error: { code: 3, data: "0x01" } });
+    expect(asked).to.equal(2 * calls.length);
+  });
+
+  it("gives no answer from before a receipt that it has passed on", async () => {
+    const receipt: Asked = ["eth_getTransactionReceipt", { result: { blockNumber: "0x7" } }];
+    await results(["eth_call", "a"]);
+    await results(["eth_call", "b"], receipt);
+    expect(await results(["eth_call", "a"], ["eth_call", "b"])).to.deep.equal([4, 5]);
+    await results(receipt);
+    expect(await results(["eth_call", "a"])).to.deep.equal([4]);
+  });
+
+  it("does not multiply a long answer from its cache", async () => {
+    const long: Asked = ["eth_call", { result: "0".repeat(15_000) }];
+    await post([long]);
+    expect((await post(Array<Asked>(50).fill(long))).statusCode).to.equal(502);
+  });
+
+  it("limits all visitors together, and keeps half for those who ask for little", async () => {
+    const many = Array<Asked>(50).fill(["eth_estimateGas"]);
+    const statuses: number[] = [];
+    for (const visitor of [1, 1, 2, 2, 3, 3, 4, 5, 6, 7]) statuses.push((await post(many, visitor)).statusCode);
+    expect(statuses).to.deep.equal([200, 200, 200, 200, 200, 429, 200, 200, 200, 429]);
+    expect(asked).to.equal(400);
+  });
+});

@@ -1,0 +1,124 @@
+import { readFileSync, readdirSync, writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import { buildArtifacts } from "../../deploy/contracts";
+import type { LocalChain } from "../../devnet/network";
+import { startPlayground, type Playground } from "../../devnet/site/playground";
+import { percentile } from "../../devnet/traffic/observer";
+import { exchange } from "../../devnet/traffic/traffic";
+import { useFastKeccak } from "../../runtime/fastKeccak";
+import { FaultyEndpoint } from "../../test/support/endpoints/faultyEndpoint";
+
+/**
+ * Measures the network of `npm start` without players and traffic: calls of each process to each chain, with two
+ * providers for each, and the processor time of all processes, the counting proxies included. Then it measures single
+ * messages that end the silence. Needs Linux's /proc.
+ */
+const DATA = resolve(__dirname, "../../.data/bench-idle");
+const PROVIDERS = 2;
+/** Time in which the deposits of the start are posted and certified. */
+const SETTLE_MS = 20_000;
+/** One period of local attendance, which ends with a transaction. */
+const IDLE_MS = 60_000;
+const MESSAGES = 6;
+/** Time from a delivery until its acknowledgement is final, and all processes are idle again. */
+const SILENCE_MS = 8_000;
+const BLOCK_MS = 450;
+const POLL_MS = 20;
+const TIMEOUT_MS = 60_000;
+/** Unit of processor times in /proc. */
+const TICKS_PER_SECOND = 100;
+
+const round = (value: number): number => Number(value.toFixed(2));
+
+/** Processor seconds of this process and all its descendants. */
+function processorSeconds(): number {
+  const all = readdirSync("/proc").flatMap((id) => {
+    try {
+      // The fields after the program's name, which may contain spaces.
+      const fields = readFileSync(`/proc/${id}/stat`, "utf8").split(") ").at(-1)?.split(" ").map(Number) ?? [];
+      return [{ id: Number(id), parent: fields[1], ticks: (fields[11] ?? 0) + (fields[12] ?? 0) }];
+    } catch {
+      return [];
+    }
+  });
+  const ticksOf = (root: number): number =>
+    all.reduce(
+      (sum, { id, parent, ticks }) => sum + (id === root ? ticks : parent === root && id ? ticksOf(id) : 0),
+      0,
+    );
+  return ticksOf(process.pid) / TICKS_PER_SECOND;
+}
+
+async function measureIdle(meters: ReadonlyMap<string, readonly FaultyEndpoint[]>) {
+  for (const meter of [...meters.values()].flat()) meter.calls.clear();
+  const [began, used] = [performance.now(), processorSeconds()];
+  await delay(IDLE_MS);
+  const seconds = (performance.now() - began) / 1_000;
+  const cores = round((processorSeconds() - used) / seconds);
+  const calls: Record<string, number> = {};
+  for (const name of [...meters.keys()].sort()) {
+    const methods = new Map<string, number>();
+    for (const [method, count] of (meters.get(name) ?? []).flatMap((meter) => [...meter.calls])) {
+      methods.set(method, (methods.get(method) ?? 0) + count);
+    }
+    calls[name] = round([...methods.values()].reduce((sum, count) => sum + count, 0) / seconds);
+    console.log(
+      `${name}: ${calls[name]} calls a second; in all ${[...methods].map((each) => each.join(" ")).join(", ")}`,
+    );
+  }
+  return { callsPerSecond: Math.max(...Object.values(calls)), cores, calls };
+}
+
+/** Median milliseconds from a message's inclusion to its delivery, each after a silence. */
+async function measureLatency({ network, tokens }: Playground, from: LocalChain, to: LocalChain): Promise<number> {
+  const samples: number[] = [];
+  for (let count = 0; count < MESSAGES; count++) {
+    // Spreads the messages over the phases of polls and blocks.
+    await delay(SILENCE_MS + count * BLOCK_MS);
+    const { seq, sentAt } = await exchange(tokens.gold, from, to, network);
+    while ((await to.deployment.gateway.laneState(from.node.chainId)).inSeq < seq) {
+      if (performance.now() > sentAt + TIMEOUT_MS) throw new Error(`message ${seq} from ${from.name} did not arrive`);
+      await delay(POLL_MS);
+    }
+    samples.push(Math.round(performance.now() - sentAt));
+  }
+  console.log(`from ${from.name} to ${to.name}: ${samples.join(", ")} ms`);
+  return percentile(samples, 50);
+}
+
+async function main(): Promise<void> {
+  if (process.platform !== "linux") throw new Error("this benchmark reads processor times from Linux's /proc");
+  await useFastKeccak();
+  const meters = new Map<string, readonly FaultyEndpoint[]>();
+  let playground: Playground | undefined;
+  try {
+    playground = await startPlayground({
+      ...{ directory: join(DATA, "local"), webDirectory: join(DATA, "web"), port: 0 },
+      artifacts: async () => buildArtifacts(),
+      onProgress: (line) => console.log(line),
+      endpointsOf: async (name, chain) => {
+        const some = await Promise.all(Array.from({ length: PROVIDERS }, () => FaultyEndpoint.before(chain.node.url)));
+        meters.set(`${name} at ${chain.name}`, some);
+        return some.map(({ url }) => url);
+      },
+    });
+    await delay(SETTLE_MS);
+    const idle = await measureIdle(meters);
+    console.log(
+      `at most ${idle.callsPerSecond} calls a second of one process to one chain; ${idle.cores} cores in all`,
+    );
+    const { home, away } = playground.network;
+    const fromHome = await measureLatency(playground, home, away);
+    const results = { ...idle, latencyMs: { fromHome, fromAway: await measureLatency(playground, away, home) } };
+    writeFileSync(join(__dirname, "results/idle.json"), `${JSON.stringify(results, null, 2)}\n`);
+  } finally {
+    await playground?.stop();
+    await Promise.all([...meters.values()].flat().map((meter) => meter.stop()));
+  }
+}
+
+main().catch((error: unknown) => {
+  console.error(error);
+  process.exitCode = 1;
+});
