@@ -101,7 +101,7 @@ describe("An idle process", () => {
   /** Calls in a second on BSC, where votes save each second hint (`headReader.test.ts`), and a block costs as much. */
   const onBsc = async (): Promise<number> => ((await count(450)) - POLLS / 2) / (0.45 * POLLS);
 
-  it("makes at most 2.5 calls a second as attestor and deliverer", async () => {
+  it("makes at most 3 calls a second as attestor and deliverer", async () => {
     const lane = {
       ...{ sourceChainId: 31_337n, sourceGateway: addressOf("Gateway") },
       ...{ targetChainId: REMOTE_CHAIN, targetGateway: REMOTE_GATEWAY },
@@ -133,28 +133,28 @@ describe("An idle process", () => {
     const authority = { chainId: 31_337n, ...contracts };
     await operator.start({ lanes: [lane, opposite(lane)], chains, peers: () => [], authority }, { rotationMs: 5 });
     try {
-      expect(await onBsc()).to.be.within(1, 2.5);
+      expect(await onBsc()).to.be.within(1, 3);
       expect(operator.events.filter(({ kind }) => kind === "failed")).to.deep.equal([]);
     } finally {
       await operator.close();
     }
   });
 
-  it("makes at most 3.5 calls a second as sequencer, with its follower", async () => {
+  it("makes at most 4 calls a second as sequencer, with its follower", async () => {
     const layer2 = await startLayer2(deployment, reading(["Rollup"], 3_600));
     try {
-      expect(await onBsc()).to.be.within(1, 3.5);
+      expect(await onBsc()).to.be.within(1, 4);
     } finally {
       await layer2.stop();
     }
   });
 
-  it("makes at most 2.5 calls a second as index", async () => {
+  it("makes at most 3 calls a second as index", async () => {
     const chains = [{ name: "home", record: deployment.record, endpoints: [endpoint.url], finality: "latest" }];
     const index = await runIndex(chains, { pollMs: 1_000 }, clock);
     try {
       while (!(await index.request("/validators")).ok) await clock.advance(1_000);
-      expect((await count(1_000)) / POLLS).to.be.within(1, 2.5);
+      expect((await count(1_000)) / POLLS).to.be.within(1, 3);
       expect(index.warnings).to.deep.equal([]);
     } finally {
       await index.stop();

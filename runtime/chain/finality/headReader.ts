@@ -32,8 +32,10 @@ const HINT_BYTES = 256 * 1024;
  * read, never what it contains.
  */
 export class HeadReader {
-  /** Answers of single endpoints since the final block was read last. */
-  private readonly answers = new Map<string, { readonly period: number; readonly answer: Promise<string> }>();
+  /** True if the latest poll had no reason to read the final block. */
+  isQuiet = false;
+  /** Answers of single endpoints in one period, since its last news. */
+  private answers = { period: NaN, byKey: new Map<string, Promise<string>>() };
   private readonly periodPolls: number;
   private readonly pollsPerHint: number;
   private latest: { poll: number; readonly block: Promise<VerifiedBlock> } | undefined;
@@ -56,11 +58,6 @@ export class HeadReader {
     this.pollsPerHint = isVoted && 2 * pollMs <= VOTES_MS ? 2 : 1;
   }
 
-  /** True if the latest poll found no news. */
-  get isQuiet(): boolean {
-    return this.known !== undefined && this.poll >= this.busyUntil;
-  }
-
   /** The final block of the current poll. Its requests survive the call that started them. */
   newest(signal: AbortSignal): Promise<VerifiedBlock> {
     const { poll } = this;
@@ -73,16 +70,18 @@ export class HeadReader {
   }
 
   /**
-   * Shares the answer under `key` until the final block is read again, or the period ends.
+   * Shares the answer under `key` until a poll has news, or the period ends.
    * @param ask Gets the period's number, so that each period can ask another endpoint.
    */
   cached(key: string, ask: (period: number, signal: AbortSignal) => Promise<string>): Promise<string> {
-    const { answers, period } = this;
-    const known = answers.get(key);
-    if (known?.period === period) return known.answer;
+    const { period } = this;
+    if (this.answers.period !== period) this.answers = { period, byKey: new Map() };
+    const { byKey } = this.answers;
+    const known = byKey.get(key);
+    if (known !== undefined) return known;
     const answer = ask(period, new AbortController().signal);
-    answers.set(key, { period, answer });
-    answer.catch(() => answers.delete(key));
+    byKey.set(key, answer);
+    answer.catch(() => byKey.delete(key));
     return answer;
   }
 
@@ -97,9 +96,12 @@ export class HeadReader {
   private async read(poll: number): Promise<VerifiedBlock> {
     const { known, period } = this;
     const { signal } = new AbortController();
-    if (known?.period === period && !(await this.hasNews(known.block, poll, signal))) return known.block;
-    this.known = undefined;
-    this.answers.clear();
+    if (known?.period === period) {
+      this.isQuiet = !(await this.hasNews(known.block, poll, signal));
+      if (this.isQuiet) return known.block;
+      this.answers.byKey.clear();
+    }
+    [this.known, this.isQuiet] = [undefined, false];
     const block = await this.final.newest(signal);
     this.known = { block, period };
     // The latest header may lack votes: waiting for the next period would double the block's age.

@@ -234,7 +234,8 @@ describe("The index of a whole home chain", () => {
 
     it("keeps the time since which there are too few validators", async () => {
       const { time: since } = await newest();
-      await time.increase(100);
+      // Without an event they are read again after five minutes.
+      await time.increase(300);
       await index.until<api.Validators>("/validators", (read) => read.time > since);
       expect((await index.get<api.Condition[]>("/operations")).find(({ code }) => code === "SIGNERS_FEW")).to.include({
         since,

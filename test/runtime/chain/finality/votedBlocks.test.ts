@@ -325,8 +325,10 @@ describe("Final blocks by the votes of BSC's validators", () => {
       const chain = await reader();
       const block = await chain.finalized(signal);
       await chain.callAt(CONTRACT, "0x", block, signal);
+      await mine(10);
+      const later = await reaches(block.number + 10n, chain);
       setAll({ kind: "wrongProof" });
-      expect(await refusal(chain.callAt(CONTRACT, "0x", block, signal))).to.equal("PROOF_INVALID");
+      expect(await refusal(chain.callAt(CONTRACT, "0x", later, signal))).to.equal("PROOF_INVALID");
     });
   });
 
