@@ -19,6 +19,8 @@ import { Operator, epochOf } from "../support/scenes/operators";
 import { runIndex } from "../support/scenes/runningIndex";
 import { FakeChain } from "./cassini/support/fakeChain";
 
+type Name = keyof Deployment["record"]["contracts"];
+
 const DAY = 86_400n;
 /** Polls that are counted: a multiple of each process's period. */
 const POLLS = 40;
@@ -82,8 +84,8 @@ describe("An idle process", () => {
   beforeEach(() => void (clock = new PollClock()));
   after(() => endpoint.stop());
 
-  const addressOf = (name: string): string => deployment.record.contracts[name]?.address as string;
-  const reading = (names: readonly string[], mostPeriodMs = Infinity) => ({
+  const addressOf = (name: Name): string => deployment.record.contracts[name]?.address as string;
+  const reading = (names: readonly Name[], mostPeriodMs = Infinity) => ({
     ...({ chainId: 31_337n, endpoints: [endpoint.url], quorum: 1, finality: "latest", hedgeMs: 60_000 } as const),
     polling: { pollMs: 450, contracts: () => names.map(addressOf), mostPeriodMs, clock },
   });

@@ -8,6 +8,7 @@ const POLL_MS = 450;
 const PERIOD_POLLS = 20;
 const CONTRACT = `0x${"c0".repeat(20)}`;
 const { signal } = new AbortController();
+const thrown = (error: unknown): unknown => error;
 
 describe("The reader of heads", () => {
   let endpoints: FaultyEndpoint[];
@@ -72,7 +73,7 @@ describe("The reader of heads", () => {
       expect([reads, hints()]).to.deep.equal([[0, PERIOD_POLLS], expected]);
     });
 
-    it(`has a log's block, and the next three, in the polls in which ${kind} make them final`, async () => {
+    it(`has a log's block, and the next three, as soon as they are final by ${kind}`, async () => {
       behind = isVoted ? 2 : 0;
       // Each phase of hints and periods.
       for (let at = 1; at <= PERIOD_POLLS + 1; at++) {
@@ -125,14 +126,14 @@ describe("The reader of heads", () => {
     const heads = reader();
     await run(heads, PERIOD_POLLS);
     failure = new Error("no quorum");
-    for (; poll < PERIOD_POLLS + 3; poll++) await expect(heads.newest(signal)).to.be.rejectedWith(failure);
+    for (; poll < PERIOD_POLLS + 3; poll++) expect(await heads.newest(signal).catch(thrown)).to.equal(failure);
   });
 
   it("serves the other loops if one gives up", async () => {
     const [heads, impatient] = [reader(), new AbortController()];
     const given = heads.newest(impatient.signal);
     impatient.abort();
-    await expect(given).to.be.rejected;
+    expect(await given.catch(thrown)).to.equal(impatient.signal.reason);
     expect((await heads.newest(signal)).number).to.equal(98n);
   });
 
@@ -141,7 +142,7 @@ describe("The reader of heads", () => {
     const asked: [poll: number, period: number][] = [];
     logged = [105];
     behind = 0;
-    await expect(heads.cached("view", () => Promise.reject(new Error("silent")))).to.be.rejected;
+    await heads.cached("view", () => Promise.reject(new Error("silent"))).catch(thrown);
     const ask = async (period: number): Promise<string> => `${asked.push([poll, period])}`;
     for (; poll < 6; poll++) await heads.newest(signal).then(() => heads.cached("view", ask));
     poll = PERIOD_POLLS;
