@@ -69,7 +69,7 @@ export interface ChainReader {
    */
   call(to: string, data: string, signal: AbortSignal): Promise<string>;
   /**
-   * Like `call`, for loops that wait for a change. The answer is reused until the contracts emit logs, for at most ten
+   * Like `call`, for loops that wait for a change. The answer is reused until the contracts emit logs, for at most 30
    * seconds, and may lack the caller's own last transaction.
    */
   cachedCall(to: string, data: string, signal: AbortSignal): Promise<string>;

@@ -183,7 +183,7 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
     // Counted even if it is cached, so that the endpoint of `call` changes as often without news.
     const turn = this.nextTurn();
     if (this.heads === undefined) return this.callInTurn(to, data, turn, signal);
-    const ask = (period: number, own: AbortSignal): Promise<string> => this.callInTurn(to, data, period, own);
+    const ask = (round: number, own: AbortSignal): Promise<string> => this.callInTurn(to, data, round, own);
     return orAborted(this.heads.cached(`${to.toLowerCase()} ${data}`, ask), signal);
   }
 

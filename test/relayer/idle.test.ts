@@ -100,8 +100,8 @@ describe("An idle process", () => {
     return calls;
   }
 
-  /** Calls in a second on BSC, where votes save each second hint (`headReader.test.ts`), and a block costs as much. */
-  const onBsc = async (): Promise<number> => ((await count(450)) - POLLS / 2) / (0.45 * POLLS);
+  /** Calls in a second on BSC, where votes save two of three hints (`headReader.test.ts`), and a block costs as much. */
+  const onBsc = async (): Promise<number> => ((await count(450)) - (2 * POLLS) / 3) / (0.45 * POLLS);
 
   it("makes at most 3 calls a second as attestor and deliverer", async () => {
     const lane = {

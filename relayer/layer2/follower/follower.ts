@@ -8,6 +8,9 @@ import type { FalseSegment, Replica } from "./replica/replica";
 import type { RollupAt, RollupConstants, RollupView } from "../contract/rollupView";
 import type { StoredRules } from "./storedRules";
 
+/** Most blocks whose logs stay unread while the queue does not grow. */
+const UNREAD_BLOCKS = 200n;
+
 /** Sees each batch while the replica has its parent's state. If it rejects, the batch comes again. */
 export type BeforeBatch = (batch: ReadyBatch, replica: Replica, signal: AbortSignal) => Promise<void>;
 
@@ -17,6 +20,8 @@ export type BeforeBatch = (batch: ReadyBatch, replica: Replica, signal: AbortSig
  */
 export class Follower {
   private seen: RollupAt | undefined;
+  /** Contract state up to which the queue's logs were read. */
+  private synced: RollupAt | undefined;
   private found: FalseSegment | undefined;
   private reportedFinal = false;
 
@@ -55,11 +60,11 @@ export class Follower {
 
   /** Processes the next final block; false if there is none. */
   async step(signal: AbortSignal): Promise<boolean> {
-    const { reader, view, queue, replica, emit } = this.deps;
+    const { reader, view, replica, emit } = this.deps;
     const block = await reader.finalized(signal);
     if (block.number === this.seen?.block.number) return false;
     const at = await view.at(block, signal);
-    await queue.sync(block, signal).catch((error: unknown) => {
+    await this.syncQueue(at, signal).catch((error: unknown) => {
       if (signal.aborted) throw error;
       // Missing entries are searched individually when needed.
       emit({ kind: "failed", part: "queue", error });
@@ -75,6 +80,14 @@ export class Follower {
     const waiting = queueLength - consumed;
     emit({ kind: "followed", number: replica.at.batch.number, final, latest, queueLength, waiting, frozen });
     return true;
+  }
+
+  private async syncQueue(at: RollupAt, signal: AbortSignal): Promise<void> {
+    const { synced } = this;
+    const isSame = synced?.head.queueLength === at.head.queueLength;
+    if (isSame && at.block.number < synced.block.number + UNREAD_BLOCKS) return;
+    await this.deps.queue.sync(at.block, signal);
+    this.synced = at;
   }
 
   private async follow({ block, head, headHash }: RollupAt, signal: AbortSignal): Promise<void> {

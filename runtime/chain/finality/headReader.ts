@@ -17,6 +17,8 @@ export interface PollingOptions {
 /** Limits of a period, in which the final block is read at least once, whatever endpoints say about logs. */
 const MOST_PERIOD_MS = 10_000;
 const MOST_PERIOD_POLLS = 20;
+/** Periods for which answers of single endpoints are kept without news. */
+const ANSWER_PERIODS = 3;
 /** Polls that read the final block after a hint, before the next hint is requested. */
 const BUSY_POLLS = 4;
 /** Final blocks whose logs are still news: a lane has a header only at each fourth block. */
@@ -34,8 +36,8 @@ const HINT_BYTES = 256 * 1024;
 export class HeadReader {
   /** True if the latest poll had no reason to read the final block. */
   isQuiet = false;
-  /** Answers of single endpoints in one period, since its last news. */
-  private answers = { period: NaN, byKey: new Map<string, Promise<string>>() };
+  /** Answers of single endpoints in one round of {@link ANSWER_PERIODS}, since its last news. */
+  private answers = { round: NaN, byKey: new Map<string, Promise<string>>() };
   private readonly periodPolls: number;
   private readonly pollsPerHint: number;
   private latest: { poll: number; readonly block: Promise<VerifiedBlock> } | undefined;
@@ -55,7 +57,7 @@ export class HeadReader {
     const { pollMs, mostPeriodMs = MOST_PERIOD_MS } = options;
     const polls = Math.floor(Math.min(mostPeriodMs, MOST_PERIOD_MS) / pollMs);
     this.periodPolls = Math.max(1, Math.min(polls, MOST_PERIOD_POLLS));
-    this.pollsPerHint = isVoted && 2 * pollMs <= VOTES_MS ? 2 : 1;
+    this.pollsPerHint = isVoted ? 1 + Math.min(2, Math.floor(VOTES_MS / pollMs)) : 1;
   }
 
   /** The final block of the current poll. Its requests survive the call that started them. */
@@ -70,16 +72,16 @@ export class HeadReader {
   }
 
   /**
-   * Shares the answer under `key` until a poll has news, or the period ends.
-   * @param ask Gets the period's number, so that each period can ask another endpoint.
+   * Shares the answer under `key` until a poll has news, for at most three periods.
+   * @param ask Gets the round's number, so that each round can ask another endpoint.
    */
-  cached(key: string, ask: (period: number, signal: AbortSignal) => Promise<string>): Promise<string> {
-    const { period } = this;
-    if (this.answers.period !== period) this.answers = { period, byKey: new Map() };
+  cached(key: string, ask: (round: number, signal: AbortSignal) => Promise<string>): Promise<string> {
+    const round = Math.floor(this.period / ANSWER_PERIODS);
+    if (this.answers.round !== round) this.answers = { round, byKey: new Map() };
     const { byKey } = this.answers;
     const known = byKey.get(key);
     if (known !== undefined) return known;
-    const answer = ask(period, new AbortController().signal);
+    const answer = ask(round, new AbortController().signal);
     byKey.set(key, answer);
     answer.catch(() => byKey.delete(key));
     return answer;

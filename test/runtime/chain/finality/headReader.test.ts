@@ -65,7 +65,7 @@ describe("The reader of heads", () => {
   const hints = (): number => endpoints.reduce((sum, endpoint) => sum + endpoint.count("eth_getLogs"), 0);
 
   for (const [kind, isVoted, expected] of [
-    ["votes", true, 20],
+    ["votes", true, 13],
     ["a quorum", false, 38],
   ] as const) {
     it(`reads a block that is final by ${kind} once a period without news, and asks for ${expected} hints in 40 polls`, async () => {
@@ -87,10 +87,10 @@ describe("The reader of heads", () => {
   it("is quiet again after the news", async () => {
     logged = [103];
     const heads = reader();
-    await run(heads, 4);
+    await run(heads, 5);
     expect(heads.isQuiet).to.equal(false);
-    await run(heads, PERIOD_POLLS - 4);
-    expect([reads.at(-1), heads.isQuiet]).to.deep.equal([10, true]);
+    await run(heads, PERIOD_POLLS - 5);
+    expect([reads.at(-1), heads.isQuiet]).to.deep.equal([11, true]);
   });
 
   it("hears of a log from the second endpoint if the first withholds it", async () => {
@@ -137,7 +137,7 @@ describe("The reader of heads", () => {
     expect((await heads.newest(signal)).number).to.equal(98n);
   });
 
-  it("asks a call again after news, after a failure, and of the next endpoint in the next period", async () => {
+  it("asks a call again after news, after a failure, and of the next endpoint after three periods", async () => {
     const heads = reader(false);
     const asked: [poll: number, period: number][] = [];
     logged = [105];
@@ -145,8 +145,10 @@ describe("The reader of heads", () => {
     await heads.cached("view", () => Promise.reject(new Error("silent"))).catch(thrown);
     const ask = async (period: number): Promise<string> => `${asked.push([poll, period])}`;
     for (; poll < 6; poll++) await heads.newest(signal).then(() => heads.cached("view", ask));
-    poll = PERIOD_POLLS;
+    poll = 3 * PERIOD_POLLS - 1;
     await heads.cached("view", ask);
-    expect(asked.flat()).to.deep.equal([0, 0, 5, 0, PERIOD_POLLS, 1]);
+    poll += 1;
+    await heads.cached("view", ask);
+    expect(asked.flat()).to.deep.equal([0, 0, 5, 0, 3 * PERIOD_POLLS, 1]);
   });
 });
