@@ -55,7 +55,7 @@ chains:
     # votes:
     #   trustedBlock: "0xcccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccc"
     #   epochLength: 1000
-    # Interval between polls of the finalized block.
+    # Interval between polls for news. Without any, the finalized block is read in each 20th, and at least every ten seconds.
     # pollMs: 450
     # requestTimeoutMs: 5000
     # Blocks per eth_getLogs.

@@ -12,7 +12,7 @@ const HEADERS = 200;
 
 /** Returns headers like BSC's, each with the votes of all validators for the previous one. */
 function votedHeaders(): readonly RpcHeader[] {
-  const rules = { epochLength: BSC_RULES.epochLength, turnLength: 16 };
+  const rules = { epochLength: BSC_RULES.epochLength, turnLength: 16, lateEvery: Infinity };
   const headers: RpcHeader[] = [];
   let parent: VotedBlock | undefined;
   for (let number = 0; number < HEADERS; number++) {
