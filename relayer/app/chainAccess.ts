@@ -2,9 +2,11 @@ import type { Interface } from "ethers";
 import { contractAnswer } from "../../runtime/chain/contractAnswer";
 import { GATEWAY } from "../../protocol/abi/gateway";
 import { VALIDATOR_REGISTRY } from "../../protocol/abi/validatorRegistry";
+import { isLocalChain } from "../../protocol/chains";
 import { OPERATOR_STATUS, type OperatorView } from "../cassini/operatorStatus";
 import { fields, quantity } from "../../runtime/chain/endpoints/quantity";
 import { RpcClient } from "../../runtime/chain/endpoints/rpc";
+import type { ChainReader } from "../../runtime/ports";
 import type { ChainConfig } from "../config/config";
 
 /** State of a lane as reported by its gateway. */
@@ -24,14 +26,22 @@ export interface EpochView {
   readonly signers: readonly string[];
 }
 
-/** Seconds before its end by which a signer set should have been renewed. */
-export const RENEWED_BEFORE_SECONDS = 86_400n;
+/** Seconds before its end by which a signer set should have been renewed. Local sets may be short. */
+export const renewedBeforeSeconds = (chainId: bigint): bigint => (isLocalChain(chainId) ? 0n : 86_400n);
+
+/** Problem and remedy of a gateway at epoch 0. */
+export const FIRST_EPOCH =
+  "no epoch yet: once the genesis operators are registered, anyone runs npx hardhat qcp:rotate";
 
 /** Reads one chain through the first endpoint that answers. For display to the operator only, never for signing. */
 export class ChainAccess {
   private readonly endpoints: readonly RpcClient[];
 
-  constructor(readonly config: ChainConfig) {
+  /** @param reader Answers views from its cache; absent: each one is a request. */
+  constructor(
+    readonly config: ChainConfig,
+    private readonly reader?: Pick<ChainReader, "cachedCall">,
+  ) {
     this.endpoints = config.endpoints.map(({ url }) => new RpcClient(url, config.requestTimeoutMs));
   }
 
@@ -55,8 +65,9 @@ export class ChainAccess {
     signal: AbortSignal,
   ): Promise<unknown> {
     const data = contract.encodeFunctionData(name, args);
-    const result = (await this.request("eth_call", [{ to, data }, "latest"], signal)) as string;
-    return contractAnswer(contract, name, result);
+    const result =
+      this.reader?.cachedCall(to, data, signal) ?? this.request("eth_call", [{ to, data }, "latest"], signal);
+    return contractAnswer(contract, name, (await result) as string);
   }
 
   async lane(remoteChainId: bigint, signal: AbortSignal): Promise<LaneView> {

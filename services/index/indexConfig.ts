@@ -3,17 +3,18 @@ import { z } from "zod";
 import { BSC_RULES } from "../../protocol/bsc/finality";
 import { isBsc } from "../../protocol/chains";
 import { documentSchema } from "../../relayer/config/configSchema";
+import { readRecord } from "../../relayer/config/deploymentRecord";
 import { endpointOf, majorityOf } from "../../runtime/config/endpointRules";
 import { address } from "../../runtime/json";
 import { parseSettings, readSettings, refuse } from "../../runtime/config/settings";
+import { trustedProxies } from "../../runtime/config/trustedProxies";
 
 const { store, peers, logLevel, chains } = documentSchema.shape;
-const { name, endpoints, quorum, finality, logRange, requestTimeoutMs } = chains.element.shape;
+const { name, deployment, endpoints, quorum, finality, logRange, requestTimeoutMs } = chains.element.shape;
 const lowercase = address.transform((value) => value.toLowerCase());
 
 const chainSchema = z.strictObject({
-  ...{ name, endpoints, quorum, finality, logRange, requestTimeoutMs },
-  deployment: z.string("give the record that the deployment wrote").min(1),
+  ...{ name, deployment, endpoints, quorum, finality, logRange, requestTimeoutMs },
   lockboxes: z.array(lowercase).default([]),
   epochLength: z.int().min(2).optional(),
 });
@@ -22,7 +23,7 @@ const chainSchema = z.strictObject({
 export const indexSchema = z.strictObject({
   host: z.string().min(1).default("127.0.0.1"),
   port: z.int().min(0).max(65_535).default(7_490),
-  proxies: z.array(z.union([z.ipv4(), z.ipv6()], "give IP addresses")).default([]),
+  proxies: trustedProxies,
   requestsPerSecond: z.number().min(1).default(20),
   chains: z.array(chainSchema).min(1, "give at least one chain").max(255),
   store: store.unwrap().default({ sqlite: "index.sqlite" }),
@@ -30,19 +31,13 @@ export const indexSchema = z.strictObject({
   directory: z.string().min(1).default("data/index"),
   pollMs: z.int().min(10).max(10_000).default(1_000),
   replayDays: z.int().min(1).default(8),
+  layer2Days: z.int().min(1).default(30),
   peers,
   logLevel,
 });
 
-const deployed = z.object({ address: lowercase, block: z.int().nonnegative() });
-const recordSchema = z.object({
-  chainId: z.int().positive(),
-  contracts: z.object({ Gateway: deployed }).catchall(deployed),
-});
-
 function chainOf(given: z.output<typeof chainSchema>, position: number, folder: string) {
-  const text = readSettings(resolve(folder, given.deployment), "the record from deploy/deployments");
-  const { chainId, contracts } = parseSettings(recordSchema, text);
+  const { chainId, contracts } = readRecord(resolve(folder, given.deployment), `chains.${position}.deployment`);
   const endpoints = given.endpoints.map(endpointOf);
   return {
     ...{ ...given, position, chainId, contracts, endpoints },

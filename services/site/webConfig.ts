@@ -1,6 +1,7 @@
 import { dirname, resolve } from "node:path";
 import { z } from "zod";
 import { parseSettings, readSettings } from "../../runtime/config/settings";
+import { trustedProxies } from "../../runtime/config/trustedProxies";
 
 const URL_WANTED = "give an http:// or https:// URL";
 const httpUrl = z
@@ -23,10 +24,11 @@ export const webSchema = z.strictObject({
   endpoint: httpUrl,
   otherChains: z.record(z.string().regex(/^[1-9]\d*$/), httpUrl, "give endpoints by chain id").default({}),
   callsPerSecond: z.int("give a whole number").min(3, "give at least 3").default(20),
+  totalCallsPerSecond: z.int("give a whole number").min(6, "give at least 6").default(100),
   airdrops: z.string().min(1).optional(),
   sponsor: httpUrl.optional(),
   index: httpUrl.optional(),
-  proxies: z.array(z.union([z.ipv4(), z.ipv6()], "give IP addresses")).default([]),
+  proxies: trustedProxies,
   logLevel: z
     .enum(["trace", "debug", "info", "warn", "error"], "give trace, debug, info, warn or error")
     .default("info"),
@@ -47,6 +49,8 @@ export interface WebConfig {
   readonly otherChains: Readonly<Record<string, string>>;
   /** Calls to chains per second and network address. */
   readonly callsPerSecond: number;
+  /** Calls per second that reach the chains' endpoints, of all visitors together. */
+  readonly totalCallsPerSecond: number;
   /** Folder with the tree files of airdrop rounds. */
   readonly airdrops?: string | undefined;
   /** Service that gives players coins and pays for claims; undefined: none. */

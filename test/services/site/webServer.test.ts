@@ -5,7 +5,9 @@ import { join } from "node:path";
 import { expect } from "chai";
 import fastify, { type FastifyInstance } from "fastify";
 import { airdropFile, writeAirdropFile } from "../../../protocol/token/airdropList";
+import { trustedProxies } from "../../../runtime/config/trustedProxies";
 import { createLog } from "../../../runtime/log/log";
+import { systemClock } from "../../../runtime/systemClock";
 import { buildWeb } from "../../../services/site/webServer";
 import { startCannedEndpoint } from "../../support/endpoints/cannedEndpoint";
 import type { WebConfig } from "../../../services/site/webConfig";
@@ -18,6 +20,10 @@ const PAGE = { accept: "text/html" };
 /** A server that answers with the request it got, in place of sequencer and layer 1. */
 async function echo(): Promise<{ readonly app: FastifyInstance; readonly url: string }> {
   const app = fastify();
+  const answer = ({ id, method }: Record<string, unknown>): object => ({ id, result: method });
+  app.post<{ Body: Record<string, unknown> }>("/", async ({ body }) =>
+    Array.isArray(body) ? body.map(answer) : answer(body),
+  );
   app.all("/*", async ({ url, headers, body }) => ({ url, from: headers["x-forwarded-for"], body }));
   await app.listen({ host: "127.0.0.1", port: 0 });
   return { app, url: `http://127.0.0.1:${(app.server.address() as AddressInfo).port}` };
@@ -42,7 +48,7 @@ describe("The server of the pages", () => {
     config = {
       ...{ host: "127.0.0.1", port: 0, pages: folder, network: join(folder, "network.json") },
       ...{ sequencer: url, endpoint: url, sponsor: undefined, proxies: [], logLevel: "info" },
-      ...{ otherChains: { 5611: url }, callsPerSecond: 3 },
+      ...{ otherChains: { 5611: url }, callsPerSecond: 3, totalCallsPerSecond: 100 },
     };
     now = 0;
     web = await buildWeb(config, { now: () => now, monotonic: () => now, sleep: async () => undefined }, log);
@@ -113,6 +119,30 @@ describe("The server of the pages", () => {
     ]) {
       expect((await web.inject({ url })).statusCode, url).to.be.within(400, 404);
     }
+  });
+
+  it("sandboxes what it passes on, and forbids browsers to guess its type", async () => {
+    const { headers } = await web.inject({ url: "/rollup" });
+    expect(headers["content-security-policy"]).to.match(/^sandbox;/);
+    expect(headers["x-content-type-options"]).to.equal("nosniff");
+    const missing = await web.inject({ url: "/nowhere", headers: PAGE });
+    expect(missing.headers["content-security-policy"]).to.contain("script-src 'self'");
+  });
+
+  it("believes the proxies of a range", async () => {
+    const proxies = trustedProxies.parse(["172.16.0.0/12", "fd00::/8"]);
+    const behind = await buildWeb({ ...config, proxies }, systemClock, log);
+    const headers = { "x-forwarded-for": "198.51.100.1" };
+    const from = async (remoteAddress: string) =>
+      (await behind.inject({ url: "/rollup", remoteAddress, headers })).json<{ from: string }>().from;
+    expect([await from("172.31.0.9"), await from("fd00::2"), await from("172.32.0.9")]).to.deep.equal([
+      "198.51.100.1",
+      "198.51.100.1",
+      "172.32.0.9",
+    ]);
+    await behind.close();
+    for (const range of ["0.0.0.0/0", "::/0", "10.0.0.0/33", "caddy"])
+      expect(trustedProxies.safeParse([range]).success, range).to.equal(false);
   });
 
   it("serves others while strangers send requests that never end", async () => {
@@ -195,7 +225,7 @@ describe("The server of the pages", () => {
   it("asks layer 1 what pages need, and nothing else", async () => {
     const call = (method: string, params: readonly unknown[] = []) =>
       web.inject({ method: "POST", url: "/rpc", payload: { jsonrpc: "2.0", id: 1, method, params } });
-    expect((await call("eth_gasPrice")).json()).to.have.nested.property("body.method", "eth_gasPrice");
+    expect((await call("eth_gasPrice")).json()).to.have.property("result", "eth_gasPrice");
     for (const method of ["eth_getLogs", "evm_increaseTime", "eth_sendTransaction", "debug_traceBlock"]) {
       expect((await call(method)).statusCode, method).to.equal(400);
     }
@@ -209,9 +239,7 @@ describe("The server of the pages", () => {
     expect((await post("/rpc", [...calls(1), "evm_mine"])).statusCode).to.equal(400);
     expect((await post("/rpc", calls(51))).statusCode).to.equal(400);
     expect((await post("/rpc/56", calls(1))).statusCode).to.equal(404);
-    expect((await post("/rpc/5611", calls(50))).json())
-      .to.have.property("body")
-      .with.length(50);
+    expect((await post("/rpc/5611", calls(50))).json()).to.have.length(50);
     expect((await post("/rpc", calls(11))).statusCode).to.equal(429);
     expect((await post("/rpc", calls(10))).statusCode).to.equal(200);
   });
