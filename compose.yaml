@@ -9,7 +9,7 @@ name: cos-gamenet
 
 x-relayer: &relayer
   build: .
-  image: cos-gamenet-relayer:${RELAYER_VERSION:-0.1.0}
+  image: cos-gamenet:${RELAYER_VERSION:-0.1.0}
   init: true
   restart: unless-stopped
   # The program drains for 15 seconds at most.
@@ -99,6 +99,7 @@ services:
     image: grafana/grafana:12.1.1
     restart: unless-stopped
     environment:
+      PROMETHEUS_HOST: prometheus
       GF_SECURITY_ADMIN_PASSWORD: ${GRAFANA_PASSWORD:?set GRAFANA_PASSWORD in .env}
       GF_USERS_ALLOW_SIGN_UP: "false"
       GF_AUTH_ANONYMOUS_ENABLED: "false"

@@ -1,5 +1,5 @@
 import { dataLength, formatEther, formatUnits, isError, type Provider } from "ethers";
-import { MAX_TRANSACTION_GAS } from "../protocol/chains";
+import { MAX_TRANSACTION_GAS, CREATE2_PROXY } from "../protocol/chains";
 import {
   buildArtifacts,
   connect,
@@ -8,7 +8,7 @@ import {
   type ContractArtifact,
   type ContractName,
 } from "./contracts";
-import { CREATE2_PROXY, create2Address, saltOf, joinHex } from "./transactions/create2";
+import { create2Address, saltOf, joinHex } from "./transactions/create2";
 import { creationGasOf } from "./transactions/creationGas";
 import { creationsOf } from "./creations";
 import { DeploymentError } from "./deploymentError";

@@ -17,10 +17,12 @@ import { buildArtifacts, type ArtifactSource } from "../deploy/contracts";
 import { deployChain, handOver, openLane, type Deployment, type DeploymentOptions } from "../deploy/deployment";
 import { genesisOf, publishEpoch, registerOperator } from "../deploy/operators";
 import { localParameters, type DeploymentParameters } from "../deploy/parameters";
+import { LIVE_GAMES } from "../deploy/parameters/games";
 import { LOCAL_LANE_LIMITS } from "../deploy/parameters/lanes";
 import { fileRecorder } from "../deploy/record/record";
 import { writeKeystore } from "../runtime/config/keystore";
 import { BSC_TESTNET_RULES, BscEndpoint, type EndpointRules } from "./bsc/endpoint";
+import { LOCAL } from "./differences";
 import { fundEconomy } from "./economy";
 import { writeEnvironment } from "./environmentFile";
 import { LocalProvider } from "./nodes/localProvider";
@@ -73,6 +75,8 @@ export interface LocalNetwork extends LocalChains {
   readonly answering: RelayerProcess | undefined;
   /** Layer 2's sequencer, if requested. */
   readonly sequencer: RelayerProcess | undefined;
+  /** URL of that one, or of a site's. */
+  readonly sequencerUrl: string | undefined;
   /** File with environment variables that tell tasks where this network is. */
   readonly environment: string;
   stop(): Promise<void>;
@@ -105,15 +109,17 @@ export interface LocalNetworkOptions {
   readonly checksVotes?: boolean;
   /** The compiled contracts. Default: the last build. */
   readonly artifacts?: ArtifactSource;
-  /** Ports of the chains' nodes and the sequencer, if they were announced before the start. */
-  readonly ports?: { readonly home: number; readonly away: number; readonly sequencer: number };
+  /**
+   * Port of a site's sequencer, in the place of `layer2`. Bond and sample games are left to that site, and all operators
+   * certify and challenge.
+   */
+  readonly sitePort?: number;
   /** Set to fund pools, airdrop and faucet (`fundEconomy`). Default false. */
   readonly isFunded?: boolean;
   readonly onProgress: (line: string) => void;
 }
 
-/** BSC's rules with epochs of less than a minute, so that validators change often. */
-const HOME_RULES: EndpointRules = { ...BSC_TESTNET_RULES, epochLength: 50, turnLength: 12, obeys: true };
+const HOME_RULES: EndpointRules = { ...BSC_TESTNET_RULES, ...LOCAL.chains.epochs, obeys: true };
 
 /** The mnemonic of all development nodes. */
 const MNEMONIC = "test test test test test test test test test test test junk";
@@ -134,7 +140,6 @@ export const ACCOUNTS = {
   alice: 4,
   bob: 5,
   sequencer: 6,
-  /** Gives coins to players and pays for their claims. */
   sponsor: 7,
   operators: 10,
   faucet: 19,
@@ -186,10 +191,12 @@ export async function deployLocalNetwork(options: LocalNetworkOptions): Promise<
       orStop(async () => {
         for (const { provider } of nodes) provider.minesAtOnce = false;
         const processes = await startProcesses(options, chains, operators, stops);
-        const environment = writeEnvironment(directory, environmentOf(directory, chains, processes.sequencer));
+        const { sitePort } = options;
+        const sequencerUrl = sitePort === undefined ? processes.sequencer?.url : `http://127.0.0.1:${sitePort}`;
+        const environment = writeEnvironment(directory, environmentOf(directory, chains, sequencerUrl));
         // Its ports are other programs' from then on.
         stops.push(() => rm(environment, { force: true }));
-        return { ...chains, ...processes, environment, stop };
+        return { ...chains, ...processes, sequencerUrl, environment, stop };
       });
     return { ...chains, start, stop };
   });
@@ -238,7 +245,7 @@ async function startProcesses(
 }
 
 /** Starts anvil, or `hardhat node` if it is not installed, behind an endpoint that behaves like BSC's. */
-async function startHome({ blockTime, keptStates, ports, onProgress }: LocalNetworkOptions): Promise<Node> {
+async function startHome({ blockTime, keptStates, onProgress }: LocalNetworkOptions): Promise<Node> {
   const common = { chainId: HOME_CHAIN_ID, blockTime };
   const hasAnvil = anvilInstalled();
   if (!hasAnvil) onProgress("anvil is not installed on this platform: hardhat node serves both chains");
@@ -246,7 +253,7 @@ async function startHome({ blockTime, keptStates, ports, onProgress }: LocalNetw
     ? startAnvil({ ...common, args: ["--accounts", "20", "--base-fee", "0"] })
     : startHardhatNode(common));
   const rules = { ...HOME_RULES, ...(keptStates !== undefined && { keptStates }) };
-  const endpoint = await BscEndpoint.before(node.url, rules, ports?.home).catch(async (error: unknown) => {
+  const endpoint = await BscEndpoint.before(node.url, rules).catch(async (error: unknown) => {
     await node.stop();
     throw error;
   });
@@ -265,11 +272,11 @@ async function startHome({ blockTime, keptStates, ports, onProgress }: LocalNetw
   return connectNode("home", hasAnvil ? "anvil" : "hardhat node", shown, votes);
 }
 
-async function startAway({ blockTime, ports }: LocalNetworkOptions): Promise<Node> {
+async function startAway({ blockTime }: LocalNetworkOptions): Promise<Node> {
   return connectNode(
     "away",
     "hardhat node",
-    await startHardhatNode({ chainId: AWAY_CHAIN_ID, blockTime, ...(ports && { port: ports.away }) }),
+    await startHardhatNode({ chainId: AWAY_CHAIN_ID, blockTime }),
   );
 }
 
@@ -354,7 +361,7 @@ async function relayerPlaces(
 }
 
 async function deployBoth(
-  { directory, layer2 = false, isFunded = false, challengeSeconds, onProgress }: LocalNetworkOptions,
+  { directory, layer2 = false, isFunded = false, challengeSeconds, sitePort, onProgress }: LocalNetworkOptions,
   home: Node,
   away: Node,
   operators: readonly LocalOperator[],
@@ -377,7 +384,10 @@ async function deployBoth(
     genesis: { operators: await Promise.all(operators.map(({ index }) => address(index))) },
   });
   const window = challengeSeconds === undefined ? {} : { challengeSeconds: BigInt(challengeSeconds) };
-  const homeOptions = optionsOf(home, { ...atHome, rollup: atHome.rollup && { ...atHome.rollup, ...window } });
+  const homeOptions = optionsOf(home, {
+    ...{ ...atHome, ...(sitePort !== undefined && { games: LIVE_GAMES }) },
+    rollup: atHome.rollup && { ...atHome.rollup, ...window },
+  });
   const homeDeployment = await deployChain(homeOptions);
   const registry = homeDeployment.validatorRegistry;
   if (registry === undefined) throw new Error("the home chain has no validator registry");
@@ -421,8 +431,8 @@ async function startSequencer(
   home: LocalChain,
   operators: readonly LocalOperator[],
 ): Promise<RelayerProcess> {
-  const { directory, ports, preload, sponsored = [] } = options;
-  const port = ports?.sequencer ?? (await freePort());
+  const { directory, preload, sponsored = [] } = options;
+  const port = await freePort();
   const folder = join(directory, "sequencer");
   mkdirSync(folder, { recursive: true });
   const yaml = sequencerFile({
@@ -441,7 +451,7 @@ async function startSequencer(
 function environmentOf(
   directory: string,
   { home, away }: LocalChains,
-  sequencer: RelayerProcess | undefined,
+  sequencerUrl: string | undefined,
 ): Readonly<Record<string, string>> {
   return {
     LOCALHOST_RPC: home.node.url,
@@ -449,7 +459,7 @@ function environmentOf(
     CUSTOM_RPC: away.node.url,
     CUSTOM_CHAIN_ID: `${away.node.chainId}`,
     CUSTOM_DEPLOYMENT: recordOf(directory, away),
-    ...(sequencer !== undefined && { SEQUENCER_URL: sequencer.url }),
+    ...(sequencerUrl !== undefined && { SEQUENCER_URL: sequencerUrl }),
   };
 }
 
@@ -471,7 +481,8 @@ async function fundSenders(node: Node, operators: readonly LocalOperator[]): Pro
   await Promise.all(sent.map((transaction) => transaction.wait()));
 }
 
-async function chainFile(
+/** Returns a chain's part of a process's configuration. */
+export async function chainFile(
   process: string,
   local: LocalChain,
   { directory, blockTime, pollMs = 1_000 * blockTime, endpointsOf, checksVotes = true }: LocalNetworkOptions,
@@ -482,7 +493,7 @@ async function chainFile(
     endpoints: endpointsOf === undefined ? [local.node.url] : await endpointsOf(process, local),
     ...(checksVotes && local.votes !== undefined && { votes: local.votes }),
     pollMs,
-    maxGasPriceGwei: 100,
+    maxGasPriceGwei: LOCAL.chains.maxGasPriceGwei,
   };
 }
 
@@ -504,18 +515,20 @@ async function configure(
   const common = {
     operator: operator.name,
     chains: answers ? chains.map((chain) => ({ ...chain, endpoints: [NOWHERE] })) : chains,
-    rollup: rollupFile(options),
+    ...(options.sitePort === undefined && { rollup: rollupFile(options) }),
     store: isShared ? { postgres } : { sqlite: "relayer.sqlite" },
     api: { host: "127.0.0.1", port: Number(new URL(place.url).port), publicEndpoint: operator.url },
   };
   if (answers) return stringify(common);
+  // With a site, as in the file that `relayer init` writes.
+  const hasSite = options.sitePort !== undefined;
   const passwordFile = join(operator.directory, "password");
   return stringify({
     ...common,
-    roles: { attestor: true, deliverer: true, certifier: layer2, challenger },
+    roles: { attestor: true, deliverer: true, ...(!hasSite && { certifier: layer2, challenger }) },
     send: true,
     signer: { keystore: join(operator.directory, "signer.json"), passwordFile },
     sender: { keystore: join(operator.directory, "sender.json"), passwordFile },
-    peers: { static: operator.peers },
+    peers: hasSite ? { fromRegistry: true } : { static: operator.peers },
   });
 }

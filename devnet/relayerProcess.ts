@@ -33,18 +33,19 @@ export interface RelayerProcess {
   readonly directory: string;
 }
 
+const COMMANDS = { relayer: ["relayer/cli.ts", "run"], site: ["services/cli.ts", "run", "--yes"] } as const;
 const START_TIMEOUT_MS = 180_000;
 const STOP_TIMEOUT_MS = 10_000;
 const REPOSITORY = resolve(__dirname, "..");
 
-/** Runs the relayer or a service; writes its configuration and log into the process's folder. */
+/** Runs a relayer or a site; writes its configuration and log into the process's folder. */
 export async function startRelayerProcess(
   yaml: string,
   operator: ProcessPlace,
-  command: "run" | "web" | "index" = "run",
+  program: keyof typeof COMMANDS = "relayer",
 ): Promise<RelayerProcess> {
   const { name, url, directory } = operator;
-  const config = join(directory, "relayer.yaml");
+  const config = join(directory, `${program}.yaml`);
   writeFileSync(config, yaml);
   let running: Running | undefined;
   const died = (): void => {
@@ -60,11 +61,7 @@ export async function startRelayerProcess(
     url,
     config,
     start: async () => {
-      running ??= await run(
-        operator,
-        [command === "run" ? "relayer/cli.ts" : "services/cli.ts", command, "--config", config],
-        died,
-      );
+      running ??= await run(operator, [...COMMANDS[program], "--config", config], died);
     },
     stop: () => end("SIGTERM"),
     kill: () => end("SIGKILL"),

@@ -1,3 +1,5 @@
+import { LOCAL } from "./differences";
+
 /** The network's part of the sequencer's configuration. */
 export interface SequencerFileOptions {
   readonly chain: Record<string, unknown>;
@@ -9,14 +11,14 @@ export interface SequencerFileOptions {
   readonly peers: readonly string[];
 }
 
-/** Returns a sequencer's configuration with short batches. */
+/** Returns the configuration of a sequencer without a site, for tests and tools that stop or disturb it. */
 export function sequencerFile({ chain, rollup, sponsored, privateKey, port, peers }: SequencerFileOptions): object {
   return {
     operator: "sequencer",
     roles: { sequencer: true },
     send: true,
     chains: [chain],
-    rollup: { ...rollup, sequencer: { directory: "log", batch: { ageMs: 5_000 }, quotas: { sponsored } } },
+    rollup: { ...rollup, sequencer: { directory: "log", ...LOCAL.sequencer, quotas: { sponsored } } },
     sender: { privateKey },
     store: { sqlite: "sequencer.sqlite" },
     api: { host: "127.0.0.1", port, publicEndpoint: `http://127.0.0.1:${port}`, proxies: ["127.0.0.1"] },

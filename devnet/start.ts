@@ -11,7 +11,7 @@ import { findAndProve } from "./traffic/explore";
 import { playAsGuests } from "./traffic/guests";
 import { holdAsNewcomer } from "./traffic/newcomer";
 import { Observer, summarize } from "./traffic/observer";
-import type { Pages } from "./site/pages";
+import type { Front } from "./site/front";
 import { startPlayground } from "./site/playground";
 import { SupplyObserver } from "./traffic/supply";
 import type { LocalTokens } from "./tokens";
@@ -64,7 +64,6 @@ async function run(once: boolean, signal: AbortSignal): Promise<void> {
     });
   const { network, pages, tokens, stop } = await startPlayground({
     directory: resolve(DATA, "local"),
-    webDirectory: resolve(DATA, "web"),
     artifacts,
     onProgress: say,
   });
@@ -78,7 +77,7 @@ async function run(once: boolean, signal: AbortSignal): Promise<void> {
 }
 
 /** Runs one round: an exchange, a failing one, and one back; then checks each figure of the summary. */
-async function runOnce(network: LocalNetwork, pages: Pages, tokens: LocalTokens, signal: AbortSignal): Promise<void> {
+async function runOnce(network: LocalNetwork, pages: Front, tokens: LocalTokens, signal: AbortSignal): Promise<void> {
   const { home, away } = network;
   const exchanges: Exchange[] = [];
   const observer = new Observer(network, exchanges);
@@ -138,7 +137,7 @@ async function runOnce(network: LocalNetwork, pages: Pages, tokens: LocalTokens,
 }
 
 /** Runs traffic and a live view until Ctrl-C. */
-async function runLive(network: LocalNetwork, pages: Pages, tokens: LocalTokens, signal: AbortSignal): Promise<void> {
+async function runLive(network: LocalNetwork, pages: Front, tokens: LocalTokens, signal: AbortSignal): Promise<void> {
   const { home, away } = network;
   const exchanges: Exchange[] = [];
   const observer = new Observer(network, exchanges);

@@ -1,7 +1,7 @@
-import { Argument, Command, InvalidArgumentError } from "commander";
+import { Command, InvalidArgumentError } from "commander";
 import { hexlify, isHexString, randomBytes } from "ethers";
 import { readFileSync } from "node:fs";
-import type { InitOptions } from "./app/init/initRelayer";
+import { withInitOptions, type InitOptions } from "./app/init/initOptions";
 import { loadConfig } from "./app/loadConfig";
 import type { RelayerConfig } from "./config/config";
 import { RelayerError } from "../runtime/errors";
@@ -28,18 +28,13 @@ async function run(config: RelayerConfig): Promise<number> {
 }
 
 async function doctor(config: RelayerConfig): Promise<number> {
-  const { diagnose, renderFindings } = await import("./app/doctor/doctor");
+  const { diagnose, reportFindings } = await import("./app/doctor/doctor");
   const warnings: string[] = [];
   const keys: KeyOptions = {
     prompt: terminalPrompt(),
     warn: (message, context) => warnings.push(`! ${String(context.path)}: ${message}`),
   };
-  const findings = await diagnose(config, keys, new AbortController().signal);
-  out(renderFindings(findings));
-  for (const warning of warnings) out(warning);
-  const wrong = findings.filter(({ ok }) => !ok).length;
-  out(wrong === 0 ? "all is well" : `${wrong} of ${findings.length} checks failed`);
-  return wrong === 0 ? 0 : 1;
+  return reportFindings(await diagnose(config, keys, new AbortController().signal), warnings);
 }
 
 async function status(config: RelayerConfig): Promise<number> {
@@ -146,15 +141,11 @@ function keysCommand(): Command {
 }
 
 function initCommand(): Command {
-  return withConfig(new Command("init").description("make keys and a configuration, and name the next steps"))
-    .addArgument(new Argument("[role]").choices(["operator", "sequencer"]).default("operator"))
-    .requiredOption("--network <name>", "bsc or bscTestnet")
-    .requiredOption("--rpc <urls...>", "endpoints of that chain, which serve eth_getProof and eth_getLogs")
-    .option("--endpoint <url>", "public URL of this relayer")
-    .option("--deployment <path>", "the deployment's record; default: deploy/deployments/<network>.json")
-    .action(async (role: InitOptions["role"], options: Omit<InitOptions, "role">) => {
+  return withInitOptions(withConfig(new Command("init")), 7_400)
+    .requiredOption("--endpoint <url>", "public URL of this relayer")
+    .action(async (options: InitOptions & { readonly endpoint: string }) => {
       const { initRelayer } = await import("./app/init/initRelayer");
-      (await initRelayer({ ...options, role }, new AbortController().signal)).forEach(out);
+      (await initRelayer(options, new AbortController().signal)).forEach(out);
     });
 }
 

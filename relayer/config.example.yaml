@@ -169,7 +169,7 @@ api:
   publicEndpoint: https://relayer.example.org
   # In a process without roles: accepts states of channels for the watchtower of another process on the same database.
   # channels: false
-  # IP addresses or ranges of reverse proxies in front of this process, such as the one that serves the pages (npm run site -- web).
+  # IP addresses or ranges of reverse proxies in front of this process, such as Caddy.
   # Only their X-Forwarded-For headers count for the limits per network address.
   # proxies: [10.0.0.2]
 

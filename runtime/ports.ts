@@ -75,7 +75,7 @@ export interface ChainReader {
   cachedCall(to: string, data: string, signal: AbortSignal): Promise<string>;
   /** Gas estimate of most endpoints; throws a ContractRevert if the transaction would revert. */
   estimateGas(
-    transaction: { readonly from: string; readonly to: string; readonly data: string },
+    transaction: Pick<TransactionCall, "to" | "data" | "value"> & { readonly from: string },
     signal: AbortSignal,
   ): Promise<bigint>;
 }
@@ -173,6 +173,8 @@ export interface TransactionCall {
   readonly key: string;
   readonly to: string;
   readonly data: string;
+  /** Wei; default none. */
+  readonly value?: bigint;
   readonly gasLimit: bigint;
   /** With blobs the transaction has type 3. */
   readonly blobs?: readonly SidecarBlob[];

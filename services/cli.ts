@@ -1,47 +1,71 @@
 import { Command } from "commander";
+import { withInitOptions, type InitOptions } from "../relayer/app/init/initOptions";
 import { runCommand, serve } from "../runtime/command";
-import type { Started } from "../runtime/lifecycle";
-import type { Log } from "../runtime/log/log";
+import { useFastKeccak } from "../runtime/fastKeccak";
+import { systemClock } from "../runtime/systemClock";
+import { SERVICES } from "./supervisor/services";
+import { loadSiteConfig, type SiteConfig } from "./supervisor/siteConfig";
 
-// Entry point of `npm run site`. A process loads the code of its own service only.
+// Entry point of `npm run site`.
 
 const program = new Command("site").description("Serves the public, without a validator's key.");
+const { signal } = new AbortController();
+const out = (line: string): void => void process.stdout.write(`${line}\n`);
 
-/** Adds the command `name`, which reads `<name>.yaml` and runs the service until it is stopped. */
-function addService<Config extends { readonly logLevel: string }>(
-  name: string,
-  description: string,
-  configure: (path: string) => Promise<Config>,
-  start: (config: Config, log: Log) => Promise<Started>,
-): void {
-  program
-    .command(name)
+const withConfig = (name: string): Command =>
+  program.command(name).option("-c, --config <path>", "configuration file", "site.yaml");
+
+/** Adds a command that reads the site's file, and resolves to its exit code. */
+function add(name: string, description: string, act: (site: SiteConfig, yes: boolean) => Promise<number>): Command {
+  return withConfig(name)
     .description(description)
-    .option("-c, --config <path>", "configuration file", `${name}.yaml`)
-    .action(async (options: { readonly config: string }) => {
-      const config = await configure(options.config);
-      process.exitCode = await serve({ operator: name, level: config.logLevel }, async (log) => {
-        const started = await start(config, log);
-        log.info({ address: started.address }, `${name} started`);
-        return started;
-      });
+    .action(async ({ config, yes }: { readonly config: string; readonly yes?: true }) => {
+      process.exitCode = await act(loadSiteConfig(config, process.env), yes === true);
     });
 }
 
-addService(
-  "web",
-  "serve the pages where people play",
-  async (path) => (await import("./site/webConfig")).loadWebConfig(path),
-  async (config, log) => (await import("./site/startWeb")).startWeb(config, log),
+withInitOptions(withConfig("init"), 7_480).action(async (options: InitOptions) =>
+  (await (await import("./supervisor/initSite")).initSite(options, signal)).forEach(out),
 );
-addService(
-  "index",
-  "index the chains and layer 2, and serve the explorer's API",
-  async (path) => (await import("./index/indexConfig")).loadIndexConfig(path),
-  async (config, log) => {
-    await (await import("../runtime/fastKeccak")).useFastKeccak();
-    return (await import("./index/startIndex")).startIndex(config, log);
-  },
-);
+
+add("run", "check everything, then start and supervise all services", async (site, yes) => {
+  await (await import("./supervisor/prepareSite")).prepareSite(site, yes, out);
+  const { supervise } = await import("./supervisor/supervise");
+  return serve({ operator: "site", level: site.logLevel }, async (log, output) => {
+    const started = await supervise(site, { clock: systemClock, log, write: (line) => output.write(line) });
+    log.info({ address: started.address }, "site started");
+    return started;
+  });
+}).option("--yes", "pay the bond and register the games without asking");
+
+add("doctor", "check everything that the site depends on", async (site) => {
+  const warnings: string[] = [];
+  const warn = (message: string, { path }: Readonly<Record<string, unknown>>): void =>
+    void warnings.push(`! ${String(path)}: ${message}`);
+  const { doctorFindings } = await import("./supervisor/siteFindings");
+  const findings = await doctorFindings(site, { prompt: undefined, warn }, signal);
+  return (await import("../relayer/app/doctor/doctor")).reportFindings(findings, warnings);
+});
+
+add("status", "show if the services, the rollup and the operators' quorum work", async (site) => {
+  const findings = await (await import("./supervisor/siteFindings")).statusFindings(site, signal);
+  return (await import("../relayer/app/doctor/doctor")).reportFindings(findings);
+});
+
+for (const [name, { description, start }] of Object.entries(SERVICES)) {
+  add(name, `one service alone: ${description}`, async (site) => {
+    process.title = `cos-gamenet-${name}`;
+    // A supervisor that was killed leaves no process behind.
+    const stop = (): void => void process.kill(process.pid, "SIGTERM");
+    if (process.send !== undefined && !process.connected) stop();
+    process.once("disconnect", stop).channel?.unref();
+    if (name !== "web") await useFastKeccak();
+    return serve({ operator: name, level: site.logLevel }, async (log) => {
+      const started = await start(site, log, signal);
+      log.info({ address: started.address }, `${name} started`);
+      return started;
+    });
+  });
+}
 
 runCommand(program);

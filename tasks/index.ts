@@ -4,6 +4,7 @@ import "./verify/verifyToken";
 import "./verify/verifyGame";
 import "./verify/verifyState";
 import "./payouts/payouts";
+import "./fund";
 import "./roles";
 import "./role/call";
 import "./role/enter";

@@ -38,6 +38,7 @@ jobs:
           cache: npm
       - run: npm ci
       - run: npm run check
+      - run: sudo apt-get install -y caddy
       - run: npm run test:e2e
 
   coverage:

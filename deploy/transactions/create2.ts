@@ -8,14 +8,9 @@ import {
   type Provider,
   type Signer,
 } from "ethers";
+import { CREATE2_PROXY } from "../../protocol/chains";
 import { hexToBytes } from "../../protocol/hex";
 import { DeploymentError } from "../deploymentError";
-
-/**
- * The usual deterministic deployment proxy, at the same address on every public chain. Salt and creation code decide
- * the address, so that a deployment which was interrupted at any instruction finds what it has created.
- */
-export const CREATE2_PROXY = "0x4e59b44847b379578588920cA78FbF26c0B4956C";
 
 /** The only transaction of its creator, whose key nobody has. */
 const PROXY_CREATION =

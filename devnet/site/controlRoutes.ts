@@ -1,6 +1,6 @@
 import type { FastifyInstance } from "fastify";
 import { z } from "zod";
-import { notFound, parseRequest } from "../../runtime/http/httpError";
+import { HttpError, notFound, parseRequest } from "../../runtime/http/httpError";
 import { address as account } from "../../runtime/json";
 import { Turns } from "../../sdk/turns";
 
@@ -16,26 +16,28 @@ export interface Controls {
 }
 
 /** Adds faucet and clock. They take longer than a request may, so each is a job that the page polls; one runs at a time. */
-export function controlRoutes(app: FastifyInstance, controls: Controls): void {
+export function controlRoutes(app: FastifyInstance, controls: () => Controls | undefined): void {
   const jobs: { readonly isDone: boolean; readonly failure?: string }[] = [];
   const turns = new Turns();
-  const start = (work: () => Promise<void>): { readonly job: number } => {
+  const start = (work: (present: Controls) => Promise<void>): { readonly job: number } => {
+    const present = controls();
+    if (present === undefined) throw new HttpError(503, "BUSY", "the network is starting");
     const job = jobs.push({ isDone: false }) - 1;
-    turns.next(work).then(
+    turns.next(() => work(present)).then(
       () => (jobs[job] = { isDone: true }),
       (error: unknown) => (jobs[job] = { isDone: true, failure: String(error).slice(0, 300) }),
     );
     return { job };
   };
-  app.post("/sponsor/faucet", async (request) => {
+  app.post("/local/faucet", async (request) => {
     const { address } = parseRequest(faucetBody, request.body);
-    return start(() => controls.giveTestCoins(address));
+    return start((present) => present.giveTestCoins(address));
   });
-  app.post("/sponsor/clock", async (request) => {
+  app.post("/local/clock", async (request) => {
     const { days } = parseRequest(clockBody, request.body);
-    return start(() => controls.passDays(days));
+    return start((present) => present.passDays(days));
   });
-  app.get("/sponsor/jobs/:job", async (request) => {
+  app.get("/local/jobs/:job", async (request) => {
     const job = jobs[parseRequest(jobParams, request.params).job];
     if (job === undefined) throw notFound("UNKNOWN_JOB", "there is no such job");
     return job;

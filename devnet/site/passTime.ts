@@ -31,14 +31,13 @@ export async function passTime(
     }
     onMoved(by);
   };
-  // A challenger freezes a rollup that was silent for days, so it sleeps until there is a batch of the new time.
-  const [challenger] = network.relayers;
-  challenger?.signal("SIGSTOP");
+  // Challengers freeze a rollup that was silent for days, so they sleep until there is a batch of the new time.
+  for (const relayer of network.relayers) relayer.signal("SIGSTOP");
   try {
     await move(seconds);
     await postBatch(network);
   } finally {
-    challenger?.signal("SIGCONT");
+    for (const relayer of network.relayers) relayer.signal("SIGCONT");
   }
   await restoreSigners(network, move);
   await skipPeriods(network, move);

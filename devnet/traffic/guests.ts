@@ -2,9 +2,10 @@ import { Wallet } from "ethers";
 import { simpleTicTacToe } from "../../sdk/games/simplePlayers";
 import { ticTacToe, type TicTacToeView } from "../../sdk/games/ticTacToe";
 import { enter, type Guest, type KeyStore } from "../../web/src/play/guest";
-import { STAKE } from "../../web/src/coins";
+import { stakeOf } from "../../web/src/coins";
 import { findTable, keepTable, openTable } from "../../web/src/play/match";
-import { ask, type ReadyNetwork, type Server } from "../../web/src/play/network";
+import { ask, type Server } from "../../web/src/play/network";
+import type { ReadyNetwork } from "../../protocol/api/siteNetwork";
 import { Table, type TableView } from "../../web/src/play/table";
 import type { SessionId } from "../../sdk/layer2/terms";
 
@@ -27,7 +28,7 @@ export async function playAsGuests(origin: string): Promise<void> {
   const views = await Promise.all(guests.map((guest) => play(guest, session)));
   const shares = ticTacToe.result(views[0]?.game as TicTacToeView);
   const gained = (await coinsOnTable(guests)).map((coins, i) => coins - (before[i] as bigint));
-  const due = shares?.map((share) => (2n * STAKE * BigInt(share)) / 10_000n);
+  const due = shares?.map((share) => (2n * stakeOf(network) * BigInt(share)) / 10_000n);
   if (`${gained}` !== `${due}`) throw new Error(`the game paid ${gained}, and not ${due}`);
 }
 

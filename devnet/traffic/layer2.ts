@@ -62,12 +62,12 @@ export function playOnLayer2(
 }
 
 async function play(network: LocalNetwork, say: (line: string) => void, deadline: AbortSignal): Promise<Layer2Summary> {
-  const { home, sequencer } = network;
+  const { home, sequencerUrl } = network;
   const { rollup: contracts } = home.deployment;
-  if (sequencer === undefined || contracts === undefined) throw new Error("the local network has no layer 2");
+  if (sequencerUrl === undefined || contracts === undefined) throw new Error("the local network has no layer 2");
   const venue = { chainId: BigInt(home.node.chainId), rollup: await contracts.rollup.getAddress() };
   const client = new RollupClient({ ...venue, vault: await contracts.vault.getAddress() }, home.provider);
-  const api = new SequencerApi(sequencer.url, fetch);
+  const api = new SequencerApi(sequencerUrl, fetch);
   const alice = home.account(ACCOUNTS.alice);
 
   const wallets = [Wallet.createRandom(), Wallet.createRandom()];
@@ -141,9 +141,9 @@ async function payAtOnce(
 }
 
 /** Describes the progress of layer 2 in a line. */
-export async function standOf({ sequencer }: LocalNetwork): Promise<string> {
-  if (sequencer === undefined) return "no sequencer";
-  const { pending, posted, certified, final } = await new SequencerApi(sequencer.url, fetch).info();
+export async function standOf({ sequencerUrl }: LocalNetwork): Promise<string> {
+  if (sequencerUrl === undefined) return "no sequencer";
+  const { pending, posted, certified, final } = await new SequencerApi(sequencerUrl, fetch).info();
   return `batch ${pending.batch} is being filled; on layer 1 up to ${posted}, certified up to ${certified}, final up to ${final}`;
 }
 

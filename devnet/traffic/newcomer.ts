@@ -9,7 +9,8 @@ import { readPledges } from "../../web/src/holder/pledgeView";
 import { Site } from "../../web/src/holder/site";
 import { balanceOf, spend } from "../../web/src/holder/spend";
 import { holderOf, transact, type Holder } from "../../web/src/holder/transact";
-import { ask, type ReadyNetwork, type Server } from "../../web/src/play/network";
+import { ask, type Server } from "../../web/src/play/network";
+import type { ReadyNetwork } from "../../protocol/api/siteNetwork";
 import { until } from "../site/passTime";
 
 const AMOUNT = parseEther("1000");

@@ -27,7 +27,7 @@ export async function renderView(
   supplies: readonly string[],
   layer2: readonly string[],
 ): Promise<string> {
-  const { home, away, relayers, sequencer, environment } = network;
+  const { home, away, relayers, sequencerUrl, environment } = network;
   const lines = [
     `Open ${pages} to play: in this browser, and in a private window as somebody else`,
     "",
@@ -40,7 +40,7 @@ export async function renderView(
   ] as const) {
     lines.push(await renderChain(chain, other));
   }
-  const urls = { home: home.node.url, away: away.node.url, ...(sequencer && { sequencer: sequencer.url }) };
+  const urls = { home: home.node.url, away: away.node.url, ...(sequencerUrl && { sequencer: sequencerUrl }) };
   const endpoints = Object.entries(urls).map(([name, url]) => `${name} ${url.replace("http://", "")}`);
   const summary = summarize(exchanges, deliveries);
   lines.push(

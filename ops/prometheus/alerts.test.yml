@@ -1074,3 +1074,91 @@ tests:
       - eval_time: 60m
         alertname: AttestorSilent
         exp_alerts: []
+  - name: ServiceNotReady fires
+    interval: 1m
+    input_series:
+      - series: site_service_ready{job="relayer",instance="site",service="index"}
+        values: 0+0x240
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: ServiceNotReady
+        exp_alerts:
+          - exp_labels: { severity: critical, job: relayer, instance: site, service: index }
+            exp_annotations:
+              summary: "A service of the site does not work: index"
+              runbook: docs/OPERATING.md#servicenotready
+  - name: ServiceNotReady is silent
+    interval: 1m
+    input_series:
+      - series: site_service_ready{job="relayer",instance="site",service="index"}
+        values: 1+0x240
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: ServiceNotReady
+        exp_alerts: []
+  - name: ServiceRestarts fires
+    interval: 1m
+    input_series:
+      - series: site_service_restarts_total{job="relayer",instance="site",service="index"}
+        values: 0+1x240
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: ServiceRestarts
+        exp_alerts:
+          - exp_labels: { severity: warning, job: relayer, instance: site, service: index }
+            exp_annotations:
+              summary: "A service of the site ends again and again: index"
+              runbook: docs/OPERATING.md#servicerestarts
+  - name: ServiceRestarts is silent
+    interval: 1m
+    input_series:
+      - series: site_service_restarts_total{job="relayer",instance="site",service="index"}
+        values: 1+0x240
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: ServiceRestarts
+        exp_alerts: []
+  - name: SponsorBudgetLow fires
+    interval: 1m
+    input_series:
+      - series: relayer_sponsor_budget_left_ratio{job="relayer",instance="site",purpose="gifts"}
+        values: 0+0x240
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: SponsorBudgetLow
+        exp_alerts:
+          - exp_labels: { severity: warning, job: relayer, instance: site, purpose: gifts }
+            exp_annotations:
+              summary: "The sponsor has spent nine tenths of today's budget for gifts"
+              runbook: docs/OPERATING.md#sponsorbudgetlow
+  - name: SponsorBudgetLow is silent
+    interval: 1m
+    input_series:
+      - series: relayer_sponsor_budget_left_ratio{job="relayer",instance="site",purpose="gifts"}
+        values: 1+0x240
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: SponsorBudgetLow
+        exp_alerts: []
+  - name: ExitsNotAdvanced fires
+    interval: 1m
+    input_series:
+      - series: relayer_sponsor_exits{job="relayer",instance="site",state="offered"}
+        values: 2+0x240
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: ExitsNotAdvanced
+        exp_alerts:
+          - exp_labels: { severity: warning, job: relayer, instance: site, state: offered }
+            exp_annotations:
+              summary: "Withdrawals wait that the sponsor cannot advance"
+              runbook: docs/OPERATING.md#exitsnotadvanced
+  - name: ExitsNotAdvanced is silent
+    interval: 1m
+    input_series:
+      - series: relayer_sponsor_exits{job="relayer",instance="site",state="offered"}
+        values: 0+0x240
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: ExitsNotAdvanced
+        exp_alerts: []

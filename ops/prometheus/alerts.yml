@@ -351,3 +351,39 @@ groups:
         annotations:
           summary: "A challenge with an old state was not answered in time"
           runbook: docs/OPERATING.md#challengemissed
+  - name: site
+    rules:
+      - alert: ServiceNotReady
+        expr: >-
+          site_service_ready == 0
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: "A service of the site does not work: {{ $labels.service }}"
+          runbook: docs/OPERATING.md#servicenotready
+      - alert: ServiceRestarts
+        expr: >-
+          increase(site_service_restarts_total[30m]) > 2
+        labels:
+          severity: warning
+        annotations:
+          summary: "A service of the site ends again and again: {{ $labels.service }}"
+          runbook: docs/OPERATING.md#servicerestarts
+      - alert: SponsorBudgetLow
+        expr: >-
+          relayer_sponsor_budget_left_ratio < 0.1
+        labels:
+          severity: warning
+        annotations:
+          summary: "The sponsor has spent nine tenths of today's budget for {{ $labels.purpose }}"
+          runbook: docs/OPERATING.md#sponsorbudgetlow
+      - alert: ExitsNotAdvanced
+        expr: >-
+          relayer_sponsor_exits{state="offered"} > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Withdrawals wait that the sponsor cannot advance"
+          runbook: docs/OPERATING.md#exitsnotadvanced

@@ -8,7 +8,7 @@ import type { KeySource } from "../../runtime/config/keystore";
 import type { StoreLocation } from "../../runtime/sql/sqlEngine";
 import { refuseConflicts, type ConfigRule } from "../config/configConflicts";
 import { withRecords, type ConfigDocument } from "../config/configDocument";
-import { documentSchema, sequencerSchema } from "../config/configSchema";
+import { documentSchema, sequencerSchema, type ConfigFile } from "../config/configSchema";
 import { endpointOf, majorityOf } from "../../runtime/config/endpointRules";
 import { parseSettings, readSettings, refuse } from "../../runtime/config/settings";
 import { refuseCassini } from "../cassini/cassiniConfig";
@@ -31,7 +31,12 @@ export function loadConfig(path: string, environment: ConfigEnvironment): Relaye
 
 /** Parses a configuration file and reads its records; relative paths start at `directory`. Throws CONFIG_INVALID. */
 export function parseConfig(text: string, directory: string, environment: ConfigEnvironment = {}): RelayerConfig {
-  const given = withRecords(parseSettings(documentSchema, text), directory);
+  return resolveConfig(parseSettings(documentSchema, text), directory, environment);
+}
+
+/** Like {@link parseConfig}, for values that are parsed already. */
+export function resolveConfig(file: ConfigFile, directory: string, environment: ConfigEnvironment = {}): RelayerConfig {
+  const given = withRecords(file, directory);
   const problems: string[] = [];
   for (const rule of RULES) rule(given, (path, message) => problems.push(`${path.join(".")}: ${message}`));
   if (problems.length > 0) throw refuse(problems);
@@ -53,7 +58,8 @@ export function parseConfig(text: string, directory: string, environment: Config
   });
 }
 
-function chainFrom(given: ConfigDocument["chains"][number]): ChainConfig {
+/** Completes a chain by its record and by the defaults of its id. */
+export function chainFrom(given: ConfigDocument["chains"][number]): ChainConfig {
   const { minGasPriceGwei, maxGasPriceGwei, maxBlobGasPriceGwei, finalWithinSeconds, contracts, ...rest } = given;
   const endpoints = given.endpoints.map(endpointOf);
   return {
@@ -142,7 +148,8 @@ function storeOf(given: ConfigDocument["store"], databaseUrl: string | undefined
   return { sqlite: resolve(directory, given.sqlite) };
 }
 
-function postgresUrl(name: string, value: string): string {
+/** Returns the URL of a database. Throws CONFIG_INVALID for the setting `name` if it is none. */
+export function postgresUrl(name: string, value: string): string {
   if (/^postgres(ql)?:\/\//.test(value) && URL.canParse(value)) return value;
   throw refuse([`${name}: give a URL such as postgres://user:password@host:5432/database`]);
 }

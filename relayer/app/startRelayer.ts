@@ -1,6 +1,5 @@
-import type { FastifyInstance } from "fastify";
 import type { RelayerConfig } from "../config/config";
-import { RelayerError } from "../../runtime/errors";
+import { listen } from "../../runtime/http/listen";
 import type { Closable, Started, Work } from "../../runtime/lifecycle";
 import type { Log } from "../../runtime/log/log";
 import type { Metrics } from "../../runtime/metrics/metrics";
@@ -28,7 +27,7 @@ export async function startRelayer(config: RelayerConfig, log: Log, prompt: KeyO
     const routes = roles.flatMap((role) => role.routes ?? []);
     const api = buildApi({ metrics, log, routes, readiness: monitor.readiness, proxies: config.api.proxies });
     closables.unshift({ name: "api", close: () => api.close() });
-    const address = await listen(api, config.api);
+    const address = await listen(api, config.api, "api.port");
     const parts = [monitor, ...senders.values(), ...roles].map(
       (part): Work =>
         (signal) =>
@@ -56,14 +55,4 @@ async function startRoles(context: Context, closables: Closable[]): Promise<read
   const { startLayer2 } = await import("../layer2/startLayer2");
   add(await startLayer2(context, rollup));
   return roles;
-}
-
-async function listen(api: FastifyInstance, { host, port }: RelayerConfig["api"]): Promise<string> {
-  try {
-    return await api.listen({ host, port });
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== "EADDRINUSE") throw error;
-    const taken = `${host}:${port} is in use: change api.port, or stop what listens there`;
-    throw new RelayerError("CONFIG_INVALID", taken, { cause: error });
-  }
 }

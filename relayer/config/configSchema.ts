@@ -8,7 +8,7 @@ const address = z
   .string()
   .refine((value) => isAddress(value), "give a 20-byte address, 0x-prefixed, in lowercase or with a right checksum");
 
-const httpUrl = z
+export const httpUrl = z
   .string()
   .refine((value) => /^https?:\/\//.test(value) && URL.canParse(value), "give an http:// or https:// URL");
 

@@ -5,9 +5,13 @@ import { address } from "../../runtime/json";
 
 const deployed = z.object({ address: address.transform((value) => value.toLowerCase()), block: z.int().nonnegative() });
 
+const link = z.object({ chainId: z.coerce.number(), counterpart: address });
+const lockbox = deployed.extend({ symbol: z.string(), args: z.tuple([address, address, z.unknown(), z.array(link)]) });
+
 const recordSchema = z.object({
   chainId: z.int().positive(),
   contracts: z.object({ Gateway: deployed }).catchall(deployed),
+  lockboxes: z.array(lockbox).default([]),
   handedOver: z.boolean().default(true),
 });
 

@@ -17,6 +17,7 @@ import type {
   TransactionSender,
   VerifiedBlock,
 } from "../../runtime/ports";
+import { Turns } from "../../sdk/turns";
 import type { Layer2Store } from "./layer2Store";
 import { BatchReader } from "./follower/batchReader";
 import type { BlobProver } from "./kzg/blobProver";
@@ -94,6 +95,7 @@ export class RollupRunner {
   /** For other roles of this process that work on the same rollup. */
   readonly readers: RollupReaders;
   private readonly storage: ReplicaStorage;
+  private readonly steps = new Turns();
   private running: Running | undefined;
 
   constructor(private readonly deps: RollupDeps) {
@@ -124,6 +126,14 @@ export class RollupRunner {
     return this.running?.batches;
   }
 
+  /**
+   * Calls `read` between two steps of the node, when its ledger has the state of a batch that it found true. The next
+   * step waits for it. Undefined before the first step.
+   */
+  between<Result>(read: (node: Follower) => Result | Promise<Result>): Promise<Result | undefined> {
+    return this.steps.next(async () => (this.node?.at === undefined ? undefined : read(this.node)));
+  }
+
   /** Runs until `signal` aborts; resolves when every loop has ended. */
   async run(signal: AbortSignal): Promise<void> {
     const { clock, emit, pollMs } = this.deps;
@@ -143,7 +153,7 @@ export class RollupRunner {
       );
     const { certifier, challenger } = this.deps;
     await Promise.all([
-      loop("node", (until) => this.follow(until)),
+      loop("node", (until) => this.steps.next(() => this.follow(until))),
       ...(challenger === undefined ? [] : [loop("challenger", (until) => this.challenge(challenger.sender, until))]),
       ...(certifier === undefined ? [] : [loop("certifier", (until) => this.certify(until))]),
     ]);

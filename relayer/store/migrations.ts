@@ -322,6 +322,10 @@ export const MIGRATIONS: readonly Migration[] = [
       )`,
     ],
   },
+  {
+    name: "the value of a transaction",
+    statements: [`alter table transactions add column value text not null default '0'`],
+  },
 ];
 
 /** Applies one migration; the caller holds the lock and the transaction. */

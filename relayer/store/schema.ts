@@ -119,6 +119,8 @@ export interface Schema {
     key: string;
     to_address: string;
     data: string;
+    /** Wei. */
+    value: string;
     gas_limit: bigint;
     nonce: bigint;
     status: string;

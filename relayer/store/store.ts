@@ -60,7 +60,8 @@ async function migrated(engine: StoreEngine): Promise<StoreEngine> {
 export class Store extends Repositories {
   private readonly listeners = new Set<() => void>();
 
-  constructor(private readonly engine: StoreEngine) {
+  /** @param engine Also for a service that keeps its own tables in this database. */
+  constructor(readonly engine: StoreEngine) {
     super(engine.db, engine.kind, () => this.announce());
     engine.bell?.listen(() => this.wake());
   }

@@ -297,14 +297,14 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
   }
 
   async estimateGas(
-    transaction: { readonly from: string; readonly to: string; readonly data: string },
+    { from, to, data, value }: Parameters<ChainReader["estimateGas"]>[0],
     signal: AbortSignal,
   ): Promise<bigint> {
-    const { from, to, data } = transaction;
+    const call = { from, to, data, ...(value !== undefined && { value: toQuantity(value) }) };
     try {
       const estimates = await this.pool.survey<bigint | ContractRevert>(
         (endpoint) =>
-          endpoint.ask("eth_estimateGas", [{ from, to, data }], signal).then((gas) => quantity(gas, "gas"), revertOf),
+          endpoint.ask("eth_estimateGas", [call], signal).then((gas) => quantity(gas, "gas"), revertOf),
         signal,
       );
       const reverts = estimates.filter((answer) => answer instanceof ContractRevert);

@@ -22,8 +22,6 @@ export interface HttpAnswer {
 const CONNECTIONS = { keepAlive: true, timeout: 4_000 };
 const PLAIN = { request: http.request, agent: tunnelling(new http.Agent(CONNECTIONS)) };
 const SECURE = { request: https.request, agent: tunnelling(new https.Agent(CONNECTIONS)) };
-/** Some providers' firewalls refuse requests without a user agent. */
-const HEADERS = { "user-agent": "cos-gamenet-relayer" };
 /** Hosts on this machine. Compression would only cost both ends time: BSC's node compresses each answer if asked. */
 const LOOPBACK = /^(localhost|127(\.\d+){3}|\[::1\])$/;
 /** Most bytes by which a compressed body may be longer than its content. */
@@ -44,7 +42,9 @@ const PIECE_CHUNKS = 1_024;
 export function httpRequest(url: URL, signal: AbortSignal, json?: string): Promise<HttpAnswer> {
   const { request, agent } = url.protocol === "https:" ? SECURE : PLAIN;
   const isLocal = LOOPBACK.test(url.hostname);
-  const headers = isLocal ? HEADERS : { ...HEADERS, "accept-encoding": "gzip" };
+  // Some providers' firewalls refuse requests without a user agent. A site's services name themselves in it.
+  const agentName = /^cos-gamenet-\w+$/.test(process.title) ? process.title : "cos-gamenet-relayer";
+  const headers = { "user-agent": agentName, ...(!isLocal && { "accept-encoding": "gzip" }) };
   const post = json !== undefined && { method: "POST", headers: { ...headers, "content-type": "application/json" } };
   return new Promise((resolve, reject) => {
     const proxy = isLocal ? undefined : proxyFor(url, process.env);

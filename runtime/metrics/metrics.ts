@@ -58,6 +58,8 @@ export class Metrics {
   readonly l2PostingBlobs = this.counter("l2_posting_blobs_total", "Blobs of own batches", []);
   readonly l2BlobProving = this.gauge("l2_blob_proving_seconds", "Time to prove the blobs of the latest batch", []);
   readonly l2Rebases = this.counter("l2_rebases_total", "Times that batches were executed again on another parent", []);
+  readonly sponsorLeft = this.gauge("sponsor_budget_left_ratio", "Part of today's budget that is left", ["purpose"]);
+  readonly sponsorExits = this.gauge("sponsor_exits", "Exits that wait for an advance or a claim", ["state"]);
   readonly epoch = this.gauge("epoch", "Current epoch of a gateway", ["chain"]);
   readonly epochEnd = this.gauge("epoch_valid_until_timestamp_seconds", "End of the current epoch, Unix seconds", [
     "chain",

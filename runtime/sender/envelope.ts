@@ -16,7 +16,7 @@ export interface TransactionSigner {
   readonly signingKey: Pick<SigningKey, "sign">;
 }
 
-type Call = Pick<TransactionRow, "key" | "chainId" | "sender" | "nonce" | "to" | "data" | "gasLimit" | "blobs">;
+type Call = Pick<TransactionRow, "key" | "chainId" | "sender" | "nonce" | "to" | "data" | "value" | "gasLimit" | "blobs">;
 
 /**
  * Signs a row's call, or a no-op in its place (EIP-155, EIP-1559); with blobs if the fees include a blob price
@@ -31,7 +31,7 @@ export function signAttempt(
   const { maxFeePerGas, maxPriorityFeePerGas, maxFeePerBlobGas } = fees;
   const { chainId, nonce } = row;
   const { gasLimit, to, data } = kind === "call" ? row : { gasLimit: NOOP_GAS, to: row.sender, data: "0x" };
-  const value = 0n;
+  const value = kind === "call" ? (row.value ?? 0n) : 0n;
   const call = [gasLimit, hexToBytes(to), value, hexToBytes(data)];
   const sign = (
     type: readonly number[],

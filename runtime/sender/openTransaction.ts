@@ -310,9 +310,9 @@ export class OpenTransaction {
   }
 
   private insufficientBalance(attempt: TransactionAttempt): RelayerError {
-    const { chainId, sender, key, gasLimit, blobs } = this.current;
+    const { chainId, sender, key, gasLimit, blobs, value = 0n } = this.current;
     const blobGas = GAS_PER_BLOB * BigInt(blobs?.length ?? 0);
-    const needed = gasLimit * attempt.maxFeePerGas + blobGas * (attempt.maxFeePerBlobGas ?? 0n);
+    const needed = value + gasLimit * attempt.maxFeePerGas + blobGas * (attempt.maxFeePerBlobGas ?? 0n);
     return new RelayerError("INSUFFICIENT_BALANCE", `${sender} cannot pay up to ${needed} wei for ${key}`, {
       retriable: true,
       alert: true,

@@ -25,6 +25,8 @@ export interface TransactionId extends TransactionAccount {
 export interface TransactionRequest extends TransactionId {
   readonly to: string;
   readonly data: string;
+  /** Wei; absent: none. */
+  readonly value?: bigint;
   readonly gasLimit: bigint;
   /** Blobs in its sidecar. */
   readonly blobs?: readonly SidecarBlob[];

@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { id } from "ethers";
-import { RelayerError } from "../../runtime/errors";
+import { listen } from "../../runtime/http/listen";
 import type { Closable, Started, Work } from "../../runtime/lifecycle";
 import type { Log } from "../../runtime/log/log";
 import { repeat } from "../../runtime/async/loop";
@@ -22,7 +22,7 @@ const POLLS_PER_STATE = 10;
 
 /** Opens an index and serves its API; `parts` follow the chains. */
 export async function startIndex(config: IndexConfig, log: Log, clock: Clock = systemClock): Promise<Started> {
-  const { host, port, pollMs } = config;
+  const { pollMs } = config;
   const identity = id(
     JSON.stringify(config.chains.map(({ chainId, contracts, lockboxes }) => [chainId, contracts, lockboxes])),
   );
@@ -60,15 +60,10 @@ export async function startIndex(config: IndexConfig, log: Log, clock: Clock = s
     const seen = () => followers.flatMap((follower) => follower.seen);
     const app = buildIndexApi({ config, store, chains, home, clock, seen, crypto: await createLedgerCrypto() }, log);
     closables.unshift({ name: "api", close: () => app.close() });
-    const address = await app.listen({ host, port });
+    const address = await listen(app, config, "index.port");
     return { address, parts: [...parts, async (signal) => signal.aborted || once(signal, "abort")], closables };
   } catch (cause) {
     for (const closable of closables) await closable.close();
-    if ((cause as NodeJS.ErrnoException).code !== "EADDRINUSE") throw cause;
-    throw new RelayerError(
-      "CONFIG_INVALID",
-      `port: ${host}:${port} is in use: choose another one, or stop what listens there`,
-      { cause },
-    );
+    throw cause;
   }
 }

@@ -82,6 +82,8 @@ export async function forward(
         ...Object.fromEntries(Object.entries(headers).filter(([name]) => REQUEST_HEADERS.includes(name))),
         "x-forwarded-for": ip,
       }),
+      // The proxy would repeat a GET that is answered with 503, up to ten times.
+      retryDelay: () => null,
       rewriteHeaders: () => ({}),
       onResponse: (_request, reply, given) => answer(reply as FastifyReply, given as unknown as Answer),
       onError: (reply) => fail(reply as FastifyReply, "does not answer"),

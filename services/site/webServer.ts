@@ -14,7 +14,6 @@ import { addChainProxy } from "./chainProxy";
 import { forward } from "./forward";
 import type { WebConfig } from "./webConfig";
 import { Lobby, addLobbyRoutes } from "./lobby";
-import { NetworkFile } from "./networkFile";
 
 /** Page addresses; `web/src/main.tsx` renders them. */
 const PAGES: readonly string[] = ["/", "/play/:game", "/table/:session", "/coins", "/pledge", "/bridge", "/wallet"];
@@ -51,12 +50,10 @@ const HEADERS = {
 
 /** Serves the pages and proxies their requests from one address, in a process without keys. Does not listen yet. */
 export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promise<FastifyInstance> {
-  const { pages, sequencer, endpoint, sponsor, proxies } = config;
+  const { pages, sequencer, endpoint, sponsor, index, network, proxies } = config;
   if (!existsSync(join(pages, "index.html"))) {
     throw new RelayerError("CONFIG_INVALID", `pages: ${pages} has no index.html: run npm run build:web`);
   }
-  const network = new NetworkFile(config.network);
-  network.current();
   const app = fastify({
     bodyLimit: MAX_BODY_BYTES,
     requestTimeout: REQUEST_MS,
@@ -94,16 +91,13 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
   app.get("/icon.svg", async (_request, reply) => show(reply, "icon.svg"));
 
   app.get("/health", async () => ({ alive: true }));
-  app.get("/network", async (_request, reply) => reply.header("cache-control", "no-store").send(network.current()));
+  app.get("/network", async (_request, reply) => reply.header("cache-control", "no-store").send(network()));
   addLobbyRoutes(app, new Lobby(clock));
   const chains = { limits: new CallLimits(config, clock), clock, log };
   addChainProxy(app, "/rpc", endpoint, chains);
   for (const [chainId, url] of Object.entries(config.otherChains)) addChainProxy(app, `/rpc/${chainId}`, url, chains);
   addAirdropRoute(app, config.airdrops);
-  await forward(app, "/rollup", sequencer, { clock, log });
-  if (sponsor !== undefined) await forward(app, "/sponsor", sponsor, { clock, log });
-  if (config.index !== undefined) {
-    for (const prefix of ["/api", "/openapi.json"]) await forward(app, prefix, config.index, { clock, log });
-  }
+  const upstreams = { "/rollup": sequencer, "/sponsor": sponsor, "/api": index, "/openapi.json": index };
+  for (const [prefix, url] of Object.entries(upstreams)) await forward(app, prefix, url, { clock, log });
   return app;
 }

@@ -11,7 +11,8 @@ import {
   type FunctionFragment,
   type Provider,
 } from "ethers";
-import { CREATE2_PROXY, ensureCreate2Proxy } from "../../deploy/transactions/create2";
+import { ensureCreate2Proxy } from "../../deploy/transactions/create2";
+import { CREATE2_PROXY } from "../../protocol/chains";
 import type { ContractName } from "../../deploy/contracts";
 import { deploy, deployChain, handOver, openLane, type DeploymentEvent } from "../../deploy/deployment";
 import { DeploymentError } from "../../deploy/deploymentError";

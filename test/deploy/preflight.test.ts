@@ -3,7 +3,7 @@ import { ethers } from "hardhat";
 import { setBalance, setCode, time } from "@nomicfoundation/hardhat-network-helpers";
 import { Wallet, id, type Signer } from "ethers";
 import type { ArtifactSource } from "../../deploy/contracts";
-import { CREATE2_PROXY } from "../../deploy/transactions/create2";
+import { CREATE2_PROXY } from "../../protocol/chains";
 import { deploy, deployChain } from "../../deploy/deployment";
 import { DeploymentError } from "../../deploy/deploymentError";
 import type { DeploymentParameters } from "../../deploy/parameters";

@@ -4,7 +4,7 @@ import { artifacts } from "hardhat";
 import { resolve } from "node:path";
 import { buildCompilations } from "../../deploy/build/compilation";
 import { buildArtifacts } from "../../deploy/contracts";
-import { CREATE2_PROXY } from "../../deploy/transactions/create2";
+import { CREATE2_PROXY } from "../../protocol/chains";
 import { deployChain, handOver, openLane, type DeploymentOptions } from "../../deploy/deployment";
 import { genesisOf, publishEpoch, registerOperator } from "../../deploy/operators";
 import { localParameters } from "../../deploy/parameters";

@@ -4,11 +4,13 @@ import { join } from "node:path";
 import { expect } from "chai";
 import { parse } from "yaml";
 
-const DOCUMENT = "docs/OPERATING.md";
-/** Files that an operator creates, by docs/OPERATING.md. */
-const OPERATORS_OWN = ["./relayer.yaml", "./relayer-api.yaml", "./keys", "./deploy/deployments"];
-/** Port at which peers read attestations. */
-const PUBLIC_PORT = "7400";
+/** Files that an operator creates, by the document. */
+const OPERATORS_OWN = ["./relayer.yaml", "./relayer-api.yaml", "./site.yaml", "./keys", "./deploy/deployments"];
+/** Each file with its document, and the ports that are open to others by the name of their service. */
+const FILES = [
+  { file: "compose.yaml", guide: "docs/OPERATING.md", open: /^relayer\S* .*:7400$/ },
+  { file: "compose.site.yaml", guide: "docs/launch.md", open: /^caddy (80:80|443:443)$/ },
+];
 
 interface Service {
   readonly image: string;
@@ -20,8 +22,8 @@ interface Service {
   readonly build?: string;
 }
 
-async function compose(): Promise<{ readonly text: string; readonly services: Readonly<Record<string, Service>> }> {
-  const text = await readFile("compose.yaml", "utf8");
+async function compose(file: string): Promise<{ readonly text: string; readonly services: Readonly<Record<string, Service>> }> {
+  const text = await readFile(file, "utf8");
   const { services } = parse(text, { merge: true }) as { readonly services: Readonly<Record<string, Service>> };
   return { text, services };
 }
@@ -75,19 +77,20 @@ describe("Dockerfile", () => {
     expect(seen.size).to.be.greaterThan(100);
   });
 
-  it("runs as nobody special, from an image of the version that package.json asks for", async () => {
+  it("runs as nobody special, from an image of the long-term release that hosted CI tests", async () => {
     const text = await dockerfile();
     expect(text).to.match(/^USER node$/m);
-    const { engines } = JSON.parse(await readFile("package.json", "utf8")) as { readonly engines: { node: string } };
-    const [, version = ""] = /^ARG NODE_IMAGE=node:(\d+\.\d+)\.\d+-/m.exec(text) ?? [];
-    expect(engines.node).to.equal(`>=${version}`);
+    const [, major = ""] = /^ARG NODE_IMAGE=node:(\d+)\.\d+\.\d+-/m.exec(text) ?? [];
+    expect(await readFile(".github/workflows/check.yml", "utf8")).to.contain(`, "${major}"]`);
   });
 });
 
-describe("compose.yaml", () => {
+for (const { file, guide, open } of FILES) describe(file, () => {
+  const documented = async (): Promise<string> => (await readFile(guide, "utf8")) + (await readFile("docs/OPERATING.md", "utf8"));
+
   it("mounts what is there, or what the operator is told to make", async () => {
-    const { services } = await compose();
-    const document = await readFile(DOCUMENT, "utf8");
+    const { services } = await compose(file);
+    const document = await documented();
     const mounted = Object.values(services).flatMap(({ volumes = [] }) =>
       volumes.map((each) => each.split(":")[0] ?? ""),
     );
@@ -98,8 +101,8 @@ describe("compose.yaml", () => {
   });
 
   it("names no variable that the document does not explain, and no password in place of a missing one", async () => {
-    const { text } = await compose();
-    const document = await readFile(DOCUMENT, "utf8");
+    const { text } = await compose(file);
+    const document = await documented();
     const variables = Array.from(text.matchAll(/\$\{(\w+)(:?[-?])?/g));
     expect(variables).not.to.be.empty;
     for (const [, name = "", otherwise] of variables) {
@@ -108,25 +111,24 @@ describe("compose.yaml", () => {
     }
   });
 
-  it("opens the attestations' port to others, and no other one", async () => {
-    const { services } = await compose();
+  it("opens its public ports to others, and no other one", async () => {
+    const { services } = await compose(file);
     for (const [name, { ports = [] }] of Object.entries(services)) {
       for (const port of ports) {
-        if (!port.endsWith(`:${PUBLIC_PORT}`)) expect(port, name).to.match(/^127\.0\.0\.1:/);
-        else expect(name).to.match(/^relayer/);
+        if (!port.startsWith("127.0.0.1:")) expect(`${name} ${port}`).to.match(open);
       }
     }
   });
 
   it("pins every image to a version", async () => {
-    const { services } = await compose();
+    const { services } = await compose(file);
     for (const [name, { image }] of Object.entries(services)) expect(image, name).to.match(/:\D*\d+\.\d+/);
   });
 
-  it("gives a relayer longer to end than it takes, and a disk that it cannot write besides its data", async () => {
+  it("gives our programs longer to end than it takes, and a disk that it cannot write besides its data", async () => {
     const [, drain = ""] = /DRAIN_MS = ([\d_]+)/.exec(await readFile("runtime/command.ts", "utf8")) ?? [];
-    const { services } = await compose();
-    const relayers = Object.entries(services).filter(([name]) => name.startsWith("relayer"));
+    const { services } = await compose(file);
+    const relayers = Object.entries(services).filter(([, { build }]) => build !== undefined);
     expect(relayers).not.to.be.empty;
     for (const [name, { stop_grace_period: grace = "", read_only: readOnly }] of relayers) {
       expect(1_000 * Number(grace.replace(/s$/, "")), name).to.be.greaterThan(Number(drain.replaceAll("_", "")));

@@ -29,8 +29,8 @@ async function rules(): Promise<readonly Rule[]> {
 }
 
 async function panels(): Promise<readonly Panel[]> {
-  const text = await readFile("ops/grafana/dashboards/relayer.json", "utf8");
-  return (JSON.parse(text) as { readonly panels: readonly Panel[] }).panels;
+  const texts = await Promise.all(["relayer", "site"].map((name) => readFile(`ops/grafana/dashboards/${name}.json`, "utf8")));
+  return texts.flatMap((text) => (JSON.parse(text) as { readonly panels: readonly Panel[] }).panels);
 }
 
 describe("ops/prometheus/alerts.yml", () => {

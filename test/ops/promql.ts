@@ -1,17 +1,20 @@
+import { Registry } from "prom-client";
 import { Metrics } from "../../runtime/metrics/metrics";
+import { SiteMetrics } from "../../services/supervisor/siteMetrics";
 
 /** Metrics that Prometheus itself creates. */
 const BUILT_IN: ReadonlySet<string> = new Set(["up", "ALERTS"]);
 /** Labels that every series has here, and the label of histograms. */
-const ALWAYS = ["instance", "job", "le"];
+const ALWAYS = ["instance", "job", "service", "le"];
 
-/** Every metric that a relayer serves, with its labels. */
+/** Every metric that a relayer or a site serves, with its labels. */
 export async function servedMetrics(): Promise<ReadonlyMap<string, ReadonlySet<string>>> {
   const metrics = new Metrics();
   metrics.watchProcess();
+  const registry = Registry.merge([metrics.registry, new SiteMetrics().registry]);
   const served = new Map<string, ReadonlySet<string>>();
-  for (const { name, type } of await metrics.registry.getMetricsAsJSON()) {
-    const { labelNames } = metrics.registry.getSingleMetric(name) as unknown as { readonly labelNames: string[] };
+  for (const { name, type } of await registry.getMetricsAsJSON()) {
+    const { labelNames } = registry.getSingleMetric(name) as unknown as { readonly labelNames: string[] };
     const labels = new Set([...labelNames, ...ALWAYS]);
     const names = String(type) === "histogram" ? ["_bucket", "_sum", "_count"].map((end) => `${name}${end}`) : [name];
     for (const each of names) served.set(each, labels);
@@ -24,7 +27,7 @@ export async function servedMetrics(): Promise<ReadonlyMap<string, ReadonlySet<s
 export function problemsOf(expression: string, served: ReadonlyMap<string, ReadonlySet<string>>): readonly string[] {
   const problems: string[] = [];
   for (const [, name = "", , matchers = ""] of expression.matchAll(
-    /\b((?:relayer|process|nodejs)_\w+|up\b|ALERTS\b)(\{([^}]*)\})?/g,
+    /\b((?:relayer|site|process|nodejs)_\w+|up\b|ALERTS\b)(\{([^}]*)\})?/g,
   )) {
     if (BUILT_IN.has(name)) continue;
     const labels = served.get(name);

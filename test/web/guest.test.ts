@@ -7,19 +7,21 @@ import type { SdkError } from "../../sdk/errors";
 import { exitBytes, type Exit } from "../../sdk/layer2/exit";
 import type { LedgerSession } from "../../sdk/layer2/sequencerApi";
 import type { Fetch } from "../../sdk/transport/fetch";
-import { BUDGET, STAKE } from "../../web/src/coins";
 import { enter, returning, takeOverSeat, type KeyStore } from "../../web/src/play/guest";
 import { findTable, joinTable, leaveWaiting, openTable } from "../../web/src/play/match";
-import type { ReadyNetwork, Server } from "../../web/src/play/network";
+import type { Server } from "../../web/src/play/network";
+import type { ReadyNetwork } from "../../protocol/api/siteNetwork";
 import { cashOut, payoutsOf } from "../../web/src/play/payout";
 import { accountOf, balanceOf, now } from "../support/layer2/sequencer";
 import { VENUE, walletOf, withScene, type Scene } from "../support/scenes/layer2Scene";
 
+const STAKE = 10n ** 17n;
+const BUDGET = 5n * STAKE;
 const FUNDS = 100n * STAKE;
 const GAME = "TicTacToe";
 const NETWORK: ReadyNetwork = {
   ...{ state: "ready", name: "test", id: "test", chainId: Number(VENUE.chainId), rollup: VENUE.rollup },
-  ...{ challengeSeconds: 60, testCoins: false, games: { [GAME]: 1 } },
+  ...{ challengeSeconds: 60, testCoins: false, games: { [GAME]: 1 }, stake: `${STAKE}`, exitFee: "7" },
 };
 
 /** Rules of a game that accepts every move. */
@@ -34,6 +36,8 @@ interface Script {
   lag?: bigint;
   /** Hash of the exit that layer 1 has advanced. */
   advanced?: string;
+  /** Requests to the sponsor to force a transaction. */
+  forced?: object[];
 }
 
 function serverOf({ endpoint }: Scene, script: Script): Server {
@@ -50,7 +54,8 @@ function serverOf({ endpoint }: Scene, script: Script): Server {
   const fetcher: Fetch = async (url, init) => {
     const { pathname } = new URL(url);
     if (pathname === "/lobby") return Response.json({ sessions: script.lobby });
-    if (pathname === "/sponsor/exits") return Response.json({});
+    if (pathname === "/sponsor/forces") script.forced?.push(JSON.parse(init.body ?? "") as object);
+    if (pathname.startsWith("/sponsor")) return Response.json({});
     if (pathname === "/rpc") return Response.json({ result: layer1(JSON.parse(init.body ?? "") as never) });
     const response = await fetch(url, init);
     if (script.denies !== true) return response;
@@ -177,9 +182,20 @@ describe("A guest of the pages", () => {
       const [guest, to] = [await signIn(), Wallet.createRandom().address];
       await cashOut(server, NETWORK, guest, owner, to);
       const [exit] = (await scene.api.exitsOf(owner.address.toLowerCase())) as [Exit];
-      const payout = { leaf: exit.index, amount: (FUNDS * 999n) / 1_000n, to };
+      const payout = { leaf: exit.index, amount: (FUNDS * 999n) / 1_000n - 7n, to };
       expect(await payoutsOf(server, NETWORK, guest)).to.deep.equal([{ ...payout, state: "waiting" }]);
       script.advanced = keccak256(exitBytes(exit));
       expect(await payoutsOf(server, NETWORK, guest)).to.deep.equal([{ ...payout, state: "paid" }]);
+    }));
+
+  it("hands a withdrawal that the sequencer refuses to the sponsor, and is told so", () =>
+    withScene(rules, FUNDS, async (scene) => {
+      const script: Script = { forced: [] };
+      const { server, owner, signIn } = deviceOf(scene, 0, script);
+      const guest = await signIn();
+      script.denies = true;
+      const error = await cashOut(server, NETWORK, guest, owner, owner.address).catch((thrown: unknown) => thrown);
+      expect(error).to.have.property("code", "FORCED");
+      expect(script.forced).to.have.lengthOf(1);
     }));
 });

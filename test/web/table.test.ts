@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { hexlify, keccak256 } from "ethers";
+import { getBytes, hexlify, keccak256 } from "ethers";
 import type { RulesAnswer, RulesCall } from "../../protocol/layer2/transition/rulesCall";
 import { ticTacToe, type TicTacToeView } from "../../sdk/games/ticTacToe";
 import { SequencerApi } from "../../sdk/layer2/sequencerApi";
@@ -126,6 +126,30 @@ describe("A seat at a table of the pages", () => {
       closed.abort();
       await following;
       expect(table.view.delay).to.equal(undefined);
+    }));
+
+  it("hands one signed move to the sponsor while the sequencer is silent, which is a valid one", () =>
+    withScene(rules, FUNDS, async (scene) => {
+      let isSilent = false;
+      const silent: Fetch = (url, init) => (isSilent ? Promise.reject(new TypeError("no answer")) : fetch(url, init));
+      const [ada, , session] = await seat(scene, silent);
+      const handed: string[] = [];
+      const forcing = { ask: async (signed: string) => void handed.push(signed), afterMs: 0 };
+      const table = new Table(ada, session, ticTacToe, memorySecrets(), () => undefined, forcing);
+      const closed = new AbortController();
+      const following = table.follow(closed.signal);
+      await until(() => table.view.phase === "playing");
+      isSilent = true;
+      table.choose(4);
+      await until(() => handed.length === 2);
+      expect([new Set(handed).size, table.view.forcing]).to.deep.equal([1, "accepted"]);
+      await scene.api.submit([getBytes(handed[0] ?? "")]);
+      isSilent = false;
+      table.poll();
+      await until(() => table.view.game?.cells[4] === 0);
+      expect(table.view).to.include({ forcing: undefined, isSending: false });
+      closed.abort();
+      await following;
     }));
 
   it("has the pot paid when its player leaves with the last move", () =>

@@ -50,18 +50,17 @@ function processorSeconds(): number {
   return ticksOf(process.pid) / TICKS_PER_SECOND;
 }
 
-async function measureIdle(meters: ReadonlyMap<string, readonly FaultyEndpoint[]>) {
-  for (const meter of [...meters.values()].flat()) meter.calls.clear();
+/** Calls by process and chain, and by method. */
+type Calls = Map<string, Map<string, number>>;
+
+async function measureIdle(counted: Calls) {
+  counted.clear();
   const [began, used] = [performance.now(), processorSeconds()];
   await delay(IDLE_MS);
   const seconds = (performance.now() - began) / 1_000;
   const cores = round((processorSeconds() - used) / seconds);
   const calls: Record<string, number> = {};
-  for (const name of [...meters.keys()].sort()) {
-    const methods = new Map<string, number>();
-    for (const [method, count] of (meters.get(name) ?? []).flatMap((meter) => [...meter.calls])) {
-      methods.set(method, (methods.get(method) ?? 0) + count);
-    }
+  for (const [name, methods] of [...counted].sort(([a], [b]) => a.localeCompare(b))) {
     calls[name] = round([...methods.values()].reduce((sum, count) => sum + count, 0) / seconds);
     console.log(
       `${name}: ${calls[name]} calls a second; in all ${[...methods].map((each) => each.join(" ")).join(", ")}`,
@@ -90,21 +89,28 @@ async function measureLatency({ network, tokens }: Playground, from: LocalChain,
 async function main(): Promise<void> {
   if (process.platform !== "linux") throw new Error("this benchmark reads processor times from Linux's /proc");
   await useFastKeccak();
-  const meters = new Map<string, readonly FaultyEndpoint[]>();
+  const meters: FaultyEndpoint[] = [];
+  const counted: Calls = new Map();
   let playground: Playground | undefined;
   try {
     playground = await startPlayground({
-      ...{ directory: join(DATA, "local"), webDirectory: join(DATA, "web"), port: 0 },
+      ...{ directory: join(DATA, "local"), port: 0 },
       artifacts: async () => buildArtifacts(),
       onProgress: (line) => console.log(line),
       endpointsOf: async (name, chain) => {
         const some = await Promise.all(Array.from({ length: PROVIDERS }, () => FaultyEndpoint.before(chain.node.url)));
-        meters.set(`${name} at ${chain.name}`, some);
+        const count = (method: string, agent: string): void => {
+          // A site's services share its endpoints.
+          const caller = `${name === "site" ? agent.replace("cos-gamenet-", "") : name} at ${chain.name}`;
+          const methods = counted.get(caller) ?? new Map<string, number>();
+          counted.set(caller, methods.set(method, (methods.get(method) ?? 0) + 1));
+        };
+        for (const meter of some) meters.push(Object.assign(meter, { onCall: count }));
         return some.map(({ url }) => url);
       },
     });
     await delay(SETTLE_MS);
-    const idle = await measureIdle(meters);
+    const idle = await measureIdle(counted);
     console.log(
       `at most ${idle.callsPerSecond} calls a second of one process to one chain; ${idle.cores} cores in all`,
     );
@@ -114,7 +120,7 @@ async function main(): Promise<void> {
     writeFileSync(join(__dirname, "results/idle.json"), `${JSON.stringify(results, null, 2)}\n`);
   } finally {
     await playground?.stop();
-    await Promise.all([...meters.values()].flat().map((meter) => meter.stop()));
+    await Promise.all(meters.map((meter) => meter.stop()));
   }
 }
 

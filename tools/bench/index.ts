@@ -1,10 +1,10 @@
+import { fork } from "node:child_process";
+import { once } from "node:events";
 import { mkdtempSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { availableParallelism, tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { stringify } from "yaml";
-import { freePort } from "../../devnet/nodes/nodes";
-import { startRelayerProcess } from "../../devnet/relayerProcess";
+import { endWithParent } from "../../devnet/endWithParent";
 import type { IndexedChain, WholeMessage } from "../../protocol/api/indexApi";
 import { answerText, httpRequest } from "../../runtime/http/httpRequest";
 import { eventKey } from "../../services/index/facts";
@@ -75,26 +75,18 @@ async function measure(url: string, began: number, folder: string) {
 
 async function main(): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), "bench-index-"));
-  const [endpoint, port] = await Promise.all([serveChains(BLOCKS), freePort()]);
-  const chains = [SOURCE, TARGET].map((chainId) => {
-    const deployment = join(folder, `${chainId}.json`);
-    writeFileSync(
-      deployment,
-      JSON.stringify({ chainId, contracts: { Gateway: { address: GATEWAY_ADDRESS, block: 0 } } }),
-    );
-    return {
-      name: `chain-${chainId}`,
-      deployment,
-      endpoints: [`${endpoint.url}/${chainId}`],
-      logRange: 50,
-      requestTimeoutMs: 60_000,
-    };
-  });
-  const place = { name: "index", url: `http://127.0.0.1:${port}`, directory: folder };
+  const endpoint = await serveChains(BLOCKS);
+  const chains = [SOURCE, TARGET].map((chainId) => ({
+    ...{ name: `chain-${chainId}`, endpoints: [`${endpoint.url}/${chainId}`], logRange: 50, requestTimeoutMs: 60_000 },
+    record: { chainId, contracts: { Gateway: { address: GATEWAY_ADDRESS, block: 0 } } },
+  }));
+  const settings = { pollMs: 1_000, requestsPerSecond: 100_000, store: { sqlite: join(folder, "index.sqlite") } };
   const began = performance.now();
-  const index = await startRelayerProcess(stringify({ port, chains, requestsPerSecond: 100_000 }), place, "index");
+  const index = fork(join(__dirname, "index/indexProcess.ts"), [JSON.stringify([chains, settings])]);
+  endWithParent(index);
   try {
-    const results = await measure(index.url, began, folder);
+    const [url] = (await once(index, "message")) as [string];
+    const results = await measure(url, began, folder);
     const text = `${JSON.stringify(results, null, 2)}\n`;
     process.stdout.write(text);
     if (MESSAGES === RECORDED.messages) writeFileSync(join(__dirname, "results/index.json"), text);
@@ -102,7 +94,7 @@ async function main(): Promise<void> {
       throw new Error(`wanted: ${LEAST_EVENTS_PER_SECOND} events a second, and a p95 of at most ${MOST_P95_MS} ms`);
     }
   } finally {
-    await index.stop();
+    index.kill();
     await endpoint.stop();
     rmSync(folder, { recursive: true, force: true });
   }

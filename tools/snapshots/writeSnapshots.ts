@@ -10,11 +10,12 @@ import { differences } from "./differences";
 import { snapshotGas } from "./gas";
 import { snapshotPacked } from "./packed";
 import { snapshotRulesEvm } from "./rulesEvm";
+import { snapshotSampleRules } from "./sampleRules";
 import { layoutOf, sizeOf, type Compiled } from "./views";
 
 /**
  * Writes the production contracts' sizes and storage layouts into this folder and their ABIs into `protocol/abi`, whose
- * diffs reviewers read, packs the build for `npm start`, compiles the SDK's EVM for rules, and records gas. Subjects in
+ * diffs reviewers read, packs the build for `npm start` and the sample games' code, compiles the SDK's EVM for rules, and records gas. Subjects in
  * the arguments choose among these. With `--check` it writes nothing, prints the differences and exits with 1.
  */
 const VIEWS = { size: sizeOf, layout: layoutOf } as const;
@@ -30,6 +31,7 @@ const SUBJECTS: Readonly<Record<string, Snapshot>> = {
   layout: async (check, contracts) => snapshotView("layout", await contracts(), check),
   abi: async (check, contracts) => snapshotAbi(await contracts(), check),
   packed: snapshotPacked,
+  "sample-rules": async (check, contracts) => snapshotSampleRules(await contracts(), check),
   "rules-evm": snapshotRulesEvm,
   gas: snapshotGas,
   vectors: snapshotVectors,

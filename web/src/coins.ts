@@ -1,15 +1,12 @@
 const WEI = 10n ** 18n;
-const DECIMALS = 4n;
+const DECIMALS = 6n;
 
-/** Each player's stake, in wei. */
-export const STAKE = 10n ** 17n;
+/** Each player's stake on this site, in wei. */
+export const stakeOf = ({ stake }: { readonly stake: string }): bigint => BigInt(stake);
 /** Sum of the stakes that a browser's session key may make before the owner renews it, in wei. */
-export const BUDGET = 5n * STAKE;
+export const budgetOf = (network: { readonly stake: string }): bigint => 5n * stakeOf(network);
 
-/** The part of a withdrawal that goes to the account which pays its receiver at once: 0.1 %. */
-export const exitFee = (wei: bigint): bigint => wei / 1_000n;
-
-/** Formats an amount in wei with at most four decimals, rounded down. */
+/** Formats an amount in wei with at most six decimals, rounded down. */
 export function coins(wei: bigint): string {
   const sign = wei < 0n ? "−" : "";
   const scaled = ((wei < 0n ? -wei : wei) * 10n ** DECIMALS) / WEI;

@@ -1,4 +1,4 @@
-import type { GameName } from "./play/network";
+import type { GameName } from "../../protocol/api/siteNetwork";
 
 /** Names and texts of the sample games on the pages. */
 export const GAME_PAGES = [

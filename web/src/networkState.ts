@@ -1,5 +1,6 @@
 import { signal } from "@preact/signals";
-import { ask, type Network, type ReadyNetwork, type Server } from "./play/network";
+import { ask, type Server } from "./play/network";
+import type { ReadyNetwork, Network } from "../../protocol/api/siteNetwork";
 
 const STARTING_MS = 700;
 const READY_MS = 20_000;

@@ -3,7 +3,7 @@ import type { Secrets } from "../../sdk/games/gameBoard";
 import { hasPasskeys } from "./keys/passkey";
 import { forgetPlayer, newBrowserPlayer, newPasskeyPlayer, rememberedPlayer, type PagePlayer } from "./keys/owner";
 import { ProtectedStore } from "./keys/protectedStore";
-import { STAKE, coins } from "./coins";
+import { coins, stakeOf } from "./coins";
 import { readyNetwork, server } from "./networkState";
 import type { SessionId } from "../../sdk/layer2/terms";
 import {
@@ -17,7 +17,8 @@ import {
   takeOverSeat,
   type Guest,
 } from "./play/guest";
-import { ServerError, coinSymbol, type ReadyNetwork } from "./play/network";
+import { ServerError, coinSymbol } from "./play/network";
+import type { ReadyNetwork } from "../../protocol/api/siteNetwork";
 
 export const store = new ProtectedStore();
 
@@ -43,13 +44,13 @@ export function requireNetwork(): ReadyNetwork {
  * Signs the visitor in as a player with coins for a table, using the remembered key, else a new passkey, else a key
  * kept by this browser. Rejects with `NotAllowedError` if the passkey is declined.
  */
-export async function becomePlayer({ withPasskey = true } = {}): Promise<Guest> {
+export async function becomePlayer({ withPasskey = true, wantsStake = true } = {}): Promise<Guest> {
   const ready = requireNetwork();
   player.value ??=
     (withPasskey && hasPasskeys() ? await newPasskeyPlayer(store) : undefined) ?? (await newBrowserPlayer(store));
   const guest = await enter(server, ready, player.value, store);
   const [richest] = await balancesOf(guest);
-  if ((richest?.amount ?? 0n) < STAKE && ready.testCoins) await askForCoins(server, guest.address);
+  if ((richest?.amount ?? 0n) < stakeOf(ready) && wantsStake && ready.testCoins) await askForCoins(server, guest.address);
   await refreshPurse(guest);
   return guest;
 }

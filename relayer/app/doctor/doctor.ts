@@ -41,7 +41,8 @@ function publicEndpointFinding(endpoint: string, signal: AbortSignal): Promise<F
   });
 }
 
-function reserveFinding(home: ChainAccess, registry: string, own: string, signal: AbortSignal): Promise<Finding> {
+/** Checks that the quorum survives one more failure. @param own A signer that counts as ready. */
+export function reserveFinding(home: ChainAccess, registry: string, own: string, signal: AbortSignal): Promise<Finding> {
   return find("quorum", "has a reserve", RESTORE_RESERVE, async () => {
     const { hasReserve, words } = await quorumReserve(home, registry, own, signal);
     return hasReserve ? words : fail(words);
@@ -105,6 +106,14 @@ export async function diagnose(
     ...(await Promise.all(diskSpaceFindings(config))),
     ...(publicEndpoint === undefined ? [] : [await publicEndpointFinding(publicEndpoint, signal)]),
   ];
+}
+
+/** Prints findings with a verdict; returns the exit code. */
+export function reportFindings(findings: readonly Finding[], warnings: readonly string[] = []): number {
+  const wrong = findings.filter(({ ok }) => !ok).length;
+  const verdict = wrong === 0 ? "all is well" : `${wrong} of ${findings.length} checks failed`;
+  process.stdout.write(`${[renderFindings(findings), ...warnings, verdict].join("\n")}\n`);
+  return wrong === 0 ? 0 : 1;
 }
 
 /** Formats findings as a table for the terminal. */

@@ -19,6 +19,9 @@ import { fail, find, rightRecord, type Finding } from "./finding";
 const FIRST_BLOCK = "set Rollup.block in the record to the block of its creation, which an explorer shows";
 const UNSERVED = "start a sequencer at once; a frozen rollup has ended (docs/OPERATING.md, RollupFrozen)";
 
+/** Check of a sequencer's bond, which a site pays at its first start. */
+export const HAS_BOND = "has the sender's bond";
+
 /** Returns the folder if this process can write to it or create it; throws otherwise. */
 const writableFolder = (folder: string): string => {
   const why = whyNot("write", folder);
@@ -42,7 +45,7 @@ function sequencerFindings(
       const { address, sequencer } = await poster();
       return sequencer ? address : fail(`${address} is no sequencer: it posts only where posting is open to all`);
     }),
-    find(subject, "has the sender's bond", `pay it from the sender's account: ${PAY_BOND}`, async () => {
+    find(subject, HAS_BOND, `pay it from the sender's account: ${PAY_BOND}`, async () => {
       const { address, bond, leavingAt } = await poster();
       const required = (await view("BOND")) as bigint;
       if (leavingAt !== 0n) fail(`${address} has announced to leave: it posts no more`);
@@ -98,6 +101,14 @@ function blobFindings(
   return findings;
 }
 
+/** Checks that a rollup is neither frozen nor overdue. */
+export function servedFinding(access: ChainAccess, rollup: string, signal: AbortSignal): Promise<Finding> {
+  return find(`${access.config.name} rollup`, "is served", UNSERVED, async () => {
+    const { state, words } = await rollupService(access, rollup, signal);
+    return state === "frozen" || state === "overdue" ? fail(words) : words;
+  });
+}
+
 /** Checks the rollup contract, its start block, the availability of its latest batch, and the roles that use it. */
 export function layer2Findings(config: RelayerConfig, signal: AbortSignal): Promise<Finding>[] {
   const { rollup } = config;
@@ -129,10 +140,7 @@ export function layer2Findings(config: RelayerConfig, signal: AbortSignal): Prom
       if (!isThere) fail(`block ${blockNumber} of the endpoint does not hold batch ${number}`);
       return `batch ${number} in block ${blockNumber}`;
     }),
-    find(subject, "is served", UNSERVED, async () => {
-      const { state, words } = await rollupService(access, rollup.address, signal);
-      return state === "frozen" || state === "overdue" ? fail(words) : words;
-    }),
+    servedFinding(access, rollup.address, signal),
     ...blobFindings(config, rollup, access, signal),
     ...(rollup.sequencer === undefined || config.sender === undefined
       ? []

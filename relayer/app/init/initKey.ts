@@ -7,14 +7,18 @@ import { keystoreAddress, writeKeystore } from "../../../runtime/config/keystore
 
 /** A key's address and files. */
 export interface InitKey {
+  readonly name: string;
   readonly address: string;
   readonly keystore: string;
   /** Undefined: the password is asked for. */
   readonly passwordFile: string | undefined;
+  /** Its entry in a configuration beside the folder of keys. */
+  readonly source: object;
 }
 
-/** Makes `<name>.json` in `folder`, with a random password in `<name>.password`. Files that exist are kept. */
-export async function initKey(folder: string, name: string): Promise<InitKey> {
+/** Makes `keys/<name>.json` in `parent`, with a random password in `keys/<name>.password`. Files that exist are kept. */
+export async function initKey(parent: string, name: string): Promise<InitKey> {
+  const folder = join(parent, "keys");
   const [keystore, passwordFile] = [join(folder, `${name}.json`), join(folder, `${name}.password`)];
   if (!existsSync(keystore)) {
     await mkdir(folder, { recursive: true, mode: 0o700 });
@@ -23,5 +27,7 @@ export async function initKey(folder: string, name: string): Promise<InitKey> {
     await writeKeystore(keystore, hexlify(randomBytes(32)), password, { light: false });
   }
   const address = await keystoreAddress(keystore);
-  return { address, keystore, passwordFile: existsSync(passwordFile) ? passwordFile : undefined };
+  const hasPassword = existsSync(passwordFile);
+  const source = { keystore: `keys/${name}.json`, ...(hasPassword && { passwordFile: `keys/${name}.password` }) };
+  return { name, address, keystore, passwordFile: hasPassword ? passwordFile : undefined, source };
 }

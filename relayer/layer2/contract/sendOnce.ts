@@ -3,7 +3,7 @@ import { submitAttempt } from "../../store/submitAttempt";
 import { gasLimitFor } from "../../../runtime/sender/fees/gasLimit";
 import type { TransactionRow } from "../../../runtime/sender/transactionStore";
 import { ContractRevert } from "../../../runtime/errors";
-import type { ChainReader, TransactionOutcome, TransactionSender } from "../../../runtime/ports";
+import type { ChainReader, TransactionCall, TransactionOutcome, TransactionSender } from "../../../runtime/ports";
 import type { Layer2Store } from "../layer2Store";
 import { ROLLUP } from "../../../protocol/abi/rollup";
 
@@ -20,24 +20,28 @@ export interface SendDeps {
   readonly store: Pick<Layer2Store, "transactions">;
 }
 
+export type Call = Pick<TransactionCall, "to" | "data" | "value">;
+
 /**
- * Calls the rollup once per key, across repeated calls and crashes. A mined call is checked again, since a reorg may
+ * Calls a contract once per key, across repeated calls and crashes. A mined call is checked again, since a reorg may
  * have dropped it; a reverted one gets another attempt. A call that would revert is not sent.
+ * @param wanted A call, or the data of one to the rollup.
  */
-export async function sendOnce(deps: SendDeps, key: string, data: string, signal: AbortSignal): Promise<Sent> {
+export async function sendOnce(deps: SendDeps, key: string, wanted: string | Call, signal: AbortSignal): Promise<Sent> {
   const { store, sender } = deps;
-  const { chainId, rollup: to } = deps.rollup;
+  const { chainId, rollup } = deps.rollup;
+  const call = typeof wanted === "string" ? { to: rollup, data: wanted } : wanted;
   const row = await lastAttempt(deps, key);
   const known = row?.outcome?.succeeded === true;
   // Skip the estimate if a transaction is open: it could fail because of that one.
   if (row === undefined || row.status === "abandoned") {
-    const gas = await estimate(deps, data, signal);
+    const gas = await estimate(deps, call, signal);
     if (typeof gas === "string") return gas;
-    const request = { chainId, key, to, data, gasLimit: gasLimitFor(gas) };
+    const request = { chainId, key, ...call, gasLimit: gasLimitFor(gas) };
     return { outcome: await submitAttempt(store, sender, request, signal), known };
   }
   const { gasLimit } = row;
-  return { outcome: await submitAttempt(store, sender, { chainId, key, to, data, gasLimit }, signal), known };
+  return { outcome: await submitAttempt(store, sender, { chainId, key, ...call, gasLimit }, signal), known };
 }
 
 /** Latest attempt that has not reverted on chain; undefined if there is none. */
@@ -53,12 +57,12 @@ async function lastAttempt(
 
 /** Gas estimate, or the name of the error with which the call would revert. */
 async function estimate(
-  { reader, sender, rollup }: SendDeps,
-  data: string,
+  { reader, sender }: SendDeps,
+  call: Call,
   signal: AbortSignal,
 ): Promise<bigint | string> {
   try {
-    return await reader.estimateGas({ from: sender.address, to: rollup.rollup, data }, signal);
+    return await reader.estimateGas({ from: sender.address, ...call }, signal);
   } catch (error) {
     if (error instanceof ContractRevert) return errorName(error.data);
     throw error;

@@ -16,6 +16,8 @@ import { PARAMETER, chainOf, type Index, type Route } from "./route";
 import { ROUTES } from "./routes";
 
 const BURST_SECONDS = 10;
+/** Time by which the index may be behind a final block. */
+const LAG_SECONDS = 60;
 /** Requests that may wait for endpoints and relayers at once. */
 const MOST_REMOTE = { all: 64, ofAddress: 16 } as const;
 /** Pages of 100 rows in a CSV file. */
@@ -67,7 +69,22 @@ export function buildIndexApi(index: Index, log: Log): FastifyInstance {
   let description: object | undefined;
   app.get("/openapi.json", async () => (description ??= openApiOf(ROUTES)));
   app.get("/health", async () => ({ alive: true }));
+  app.get("/ready", async (_request, reply) => {
+    const reasons = await lagsOf(index);
+    return reply.status(reasons.length === 0 ? 200 : 503).send({ ready: reasons.length === 0, reasons });
+  });
   return app;
+}
+
+/** Names each chain that is not read up to a recent block. */
+async function lagsOf({ config, store, clock }: Index): Promise<readonly string[]> {
+  const cursors = await store.factsUnder("cursor");
+  return config.chains.flatMap(({ name, chainId, finalWithinSeconds = Infinity }) => {
+    const cursor = cursors.get(`${chainId}`);
+    if (cursor === undefined) return [`${name} is not read yet`];
+    const age = Math.floor(clock.now() / 1_000) - cursor.time;
+    return age > finalWithinSeconds + LAG_SECONDS ? [`${name} is read up to block ${cursor.block}, ${age} s ago`] : [];
+  });
 }
 
 /** Answers routes, each within the limits of its cost. */

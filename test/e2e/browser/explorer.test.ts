@@ -339,14 +339,11 @@ describe("The explorer", () => {
     await see(page, "locked on home");
     await page.route("**/api/**", (route) => route.fulfill({ status: 429, json: { error: "RATE_LIMITED" } }));
     await see(page, /The index is overrun. This is what it said \d+ s ago/);
-    await site.index.kill();
-    try {
+    await site.site.without("index", async () => {
       await page.unrouteAll();
       await see(page, /The index does not answer. This is what it said/);
       expect(new Set(await page.locator(".card .badge").allInnerTexts())).to.deep.equal(new Set(["balanced"]));
-    } finally {
-      await site.index.start();
-    }
+    });
     await page.getByText("The index does not answer").waitFor({ state: "hidden" });
   });
 

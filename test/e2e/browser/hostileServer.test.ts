@@ -1,20 +1,19 @@
-import { readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { readFileSync } from "node:fs";
 import { expect } from "chai";
 import fastify, { type FastifyInstance } from "fastify";
 import type { Browser, Page } from "playwright-core";
+import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
 import { createLog } from "../../../runtime/log/log";
 import { systemClock } from "../../../runtime/systemClock";
-import { webSchema } from "../../../services/site/webConfig";
+import { BUILT_PAGES, webSettings } from "../../../services/site/webConfig";
 import { buildWeb } from "../../../services/site/webServer";
-import { temporaryFolder } from "../../support/temporaryFolder";
 import { startBrowser } from "./person";
 
 const THEFT = 'localStorage.words = "stolen"';
 const POWERS = { "clear-site-data": '"storage"', "service-worker-allowed": "/", "set-cookie": "stolen=1" };
-const NETWORK = {
+const NETWORK: ReadyNetwork = {
   ...{ state: "ready", name: "trial", id: "1", chainId: 56, rollup: `0x${"11".repeat(20)}` },
-  ...{ challengeSeconds: 604_800, testCoins: false, games: {} },
+  ...{ challengeSeconds: 604_800, testCoins: false, games: {}, stake: "1", exitFee: "0" },
 };
 
 describe("A hostile sequencer, index or sponsor", () => {
@@ -29,10 +28,10 @@ describe("A hostile sequencer, index or sponsor", () => {
       reply.headers({ ...POWERS, "content-type": query.type ?? "application/json" }).send(query.body ?? "{}"),
     );
     const url = await upstream.listen({ host: "127.0.0.1", port: 0 });
-    const network = join(temporaryFolder("hostile-"), "network.json");
-    writeFileSync(network, JSON.stringify(NETWORK));
-    const given = webSchema.parse({ network, sequencer: url, index: url, endpoint: url });
-    const config = { ...given, sponsor: url, pages: join(__dirname, "../../../web/dist") };
+    const config = {
+      ...{ ...webSettings.parse({}), host: "", port: 0, pages: BUILT_PAGES, network: () => NETWORK },
+      ...{ sequencer: url, index: url, sponsor: url, endpoint: url, otherChains: {} },
+    };
     web = await buildWeb(config, systemClock, createLog({ operator: "test", level: "silent" }, process.stdout));
     const origin = await web.listen({ host: "127.0.0.1", port: 0 });
     browser = await startBrowser();

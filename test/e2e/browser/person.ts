@@ -17,12 +17,12 @@ export const DEVICES = {
 /** `prf`: passkeys with a PRF, which gives a key; `plain`: passkeys without; `none`: a browser without passkeys. */
 export type Passkeys = "prf" | "plain" | "none";
 
-export async function startBrowser(): Promise<Browser> {
+export async function startBrowser(flags: readonly string[] = []): Promise<Browser> {
   const executablePath = findChromium();
   if (executablePath === undefined)
     throw new Error("no browser: install Chromium or Chrome, or name one in the variable CHROMIUM");
   // Chromium's sandbox does not work as root, as in containers.
-  return chromium.launch({ executablePath, args: process.getuid?.() === 0 ? ["--no-sandbox"] : [] });
+  return chromium.launch({ executablePath, args: [...flags, ...(process.getuid?.() === 0 ? ["--no-sandbox"] : [])] });
 }
 
 /** A player with a separate browser. */

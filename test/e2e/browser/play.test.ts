@@ -118,7 +118,7 @@ describe("Two people without a wallet", () => {
     }
     await picture(bob.page, "coins-phone");
     const received = await Promise.all([anywhere, own].map((address) => provider.getBalance(address)));
-    expect(received).to.deep.equal(amounts.map((amount) => (amount * 999n) / 1_000n));
+    expect(received).to.deep.equal(amounts.map((amount) => amount - amount / 1_000n - parseEther("0.00003")));
     // The sponsor collects each advance once it is final.
     const vault = deployment.rollup?.vault;
     for (const link of [ada, bob].map(({ page }) => page.getByRole("link", { name: /^Follow it/ }))) {

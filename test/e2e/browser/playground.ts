@@ -27,7 +27,6 @@ export function playground(): Promise<Playground> {
 function start(): Promise<Playground> {
   return startPlayground({
     directory,
-    webDirectory: temporaryFolder("web-"),
     artifacts: () => presentArtifacts(buildArtifacts(), compileContracts),
     onProgress: (line) => console.log(`    ${line}`),
     challengeSeconds: CHALLENGE_SECONDS,

@@ -19,7 +19,7 @@ describe("The SDK in a page of a studio's own", () => {
 
   it("plays on layer 2, keeps records and asks a watchtower, in the browser itself", async () => {
     const { network, pages } = await playground();
-    const { home, relayers, sequencer } = network;
+    const { home, relayers } = network;
     const secrets = [Wallet.createRandom(), Wallet.createRandom()] as const;
     await askForCoins({ origin: pages.url, fetcher: fetch }, secrets[0].address);
     const { outputFiles } = await build({
@@ -32,7 +32,7 @@ describe("The SDK in a page of a studio's own", () => {
     await page.goto(`${tower}/health`);
     await page.addScriptTag({ content: outputFiles[0]?.text ?? "" });
     const options: StudioOptions = {
-      ...{ tower, sequencer: sequencer?.url ?? "", chainId: home.node.chainId },
+      ...{ tower, sequencer: network.sequencerUrl ?? "", chainId: home.node.chainId },
       rollup: (await home.deployment.rollup?.rollup.getAddress()) ?? "",
       now: (await home.provider.getBlock("latest"))?.timestamp ?? 0,
       secrets: [secrets[0].privateKey, secrets[1].privateKey],

@@ -1,65 +1,33 @@
-import { renameSync, writeFileSync } from "node:fs";
-import type { AddressInfo } from "node:net";
-import { join } from "node:path";
-import type { FastifyInstance } from "fastify";
 import type { Browser } from "playwright-core";
-import { createLog } from "../../../runtime/log/log";
-import { systemClock } from "../../../runtime/systemClock";
-import { buildWeb } from "../../../services/site/webServer";
-import { temporaryFolder } from "../../support/temporaryFolder";
+import { startFront, type Front } from "../../../devnet/site/front";
 import { newPerson, startBrowser } from "./person";
-
-const NOWHERE = "http://127.0.0.1:9";
+import { playground } from "./playground";
 
 describe("A network that is starting", () => {
   let browser: Browser;
-  let web: FastifyInstance;
-  const file = join(temporaryFolder("starting-"), "network.json");
-
-  const describeNetwork = (network: object): void => {
-    writeFileSync(`${file}.new`, JSON.stringify({ name: "local network", ...network }));
-    renameSync(`${file}.new`, file);
-  };
-  const steps = (done: boolean): object[] => [
-    { name: "the contracts", done },
-    { name: "your coins", done: false },
-  ];
+  let front: Front;
 
   before(async () => {
-    browser = await startBrowser();
-    describeNetwork({ state: "starting", steps: steps(false) });
-    const pages = join(__dirname, "../../../web/dist");
-    const nobody = {
-      sequencer: NOWHERE,
-      endpoint: NOWHERE,
-      sponsor: undefined,
-      proxies: [],
-      otherChains: {},
-      callsPerSecond: 20,
-      totalCallsPerSecond: 100,
-    };
-    const config = { host: "127.0.0.1", port: 0, pages, network: file, logLevel: "error", ...nobody } as const;
-    web = await buildWeb(config, systemClock, createLog({ operator: "test", level: "silent" }, process.stdout));
-    await web.listen({ host: "127.0.0.1", port: 0 });
+    [browser, front] = await Promise.all([startBrowser(), startFront(0)]);
   });
 
   after(async () => {
     await browser.close();
-    await web.close();
+    await front.stop();
   });
 
   it("shows how far it is, and lets one practise meanwhile", async () => {
-    const person = await newPerson(browser, `http://localhost:${(web.server.address() as AddressInfo).port}`, "phone");
+    const person = await newPerson(browser, front.url, "phone");
     const { page } = person;
     await page.goto("/play/tic-tac-toe");
     await page.getByText("Now: the contracts.").waitFor();
     await page.locator('button:disabled:text("Play now")').waitFor();
     await page.getByRole("button", { name: "Row 2, column 2: free" }).click();
     await page.getByRole("button", { name: /: theirs$/ }).waitFor();
-    describeNetwork({ state: "starting", steps: steps(true) });
-    await page.getByText("Now: your coins.").waitFor();
-    const network = { id: "trial", chainId: 31_337, rollup: `0x${"11".repeat(20)}`, challengeSeconds: 60 };
-    describeNetwork({ state: "ready", ...network, testCoins: true, games: { TicTacToe: 1 } });
+    front.done("the contracts");
+    await page.getByText("Now: relayers and game server.").waitFor();
+    const unused = (): Promise<void> => Promise.reject(new Error("not used"));
+    await front.open((await playground()).site.url, { giveTestCoins: unused, passDays: unused });
     await page.locator('button:enabled:text("Play now")').waitFor();
     await person.leave();
   });

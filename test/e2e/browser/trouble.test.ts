@@ -106,11 +106,10 @@ describe("A player in trouble", () => {
     const [ada, bob] = [await someone(), await someone()];
     await follow(bob.page, await sitDown(ada.page, "tic-tac-toe"));
     await ada.page.getByText(/^Your move/).waitFor();
-    const { sequencer } = local.network;
-    await sequencer?.kill();
-    await mark(ada.page, 4);
-    await ada.page.getByText(/has not answered since/).waitFor();
-    await sequencer?.start();
+    await local.site.without("sequencer", async () => {
+      await mark(ada.page, 4);
+      await ada.page.getByText(/has not answered since/).waitFor();
+    });
     await bob.page.getByRole("button", { name: "Row 2, column 2: theirs" }).waitFor();
     await mark(bob.page, 0);
     await ada.page.getByText(/^Your move/).waitFor();

@@ -83,12 +83,12 @@ describe("A holder with an installed wallet", () => {
   /** Gives an account two pieces of a new item on each layer, and gas. */
   const giveItems = async (to: string): Promise<void> => {
     const { deployment, account } = local.network.home;
-    const { games, rollup, record } = deployment;
+    const { games, rollup } = deployment;
     if (games === undefined || rollup === undefined) throw new Error("not the home chain");
-    const studio = account(ACCOUNTS.bob);
+    const [studio, { rules }] = [account(ACCOUNTS.bob), await games.registry.gameOf(1)];
     const assets = games.assets.connect(studio);
     await mined(
-      games.registry.connect(studio).registerGame(record.contracts.TicTacToe?.address ?? "", 0, 100_000, "", 0),
+      games.registry.connect(studio).registerGame(rules, 0, 100_000, "", 0),
     );
     const game = await games.registry.gameCount();
     const item = { kind: 1, unique: false, bound: false, cap: 4, royaltyReceiver: ZeroAddress, royaltyBps: 0, uri: "" };

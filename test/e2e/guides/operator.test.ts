@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { JsonRpcProvider, Wallet, id, parseEther, toQuantity } from "ethers";
-import { mkdirSync, readFileSync, readdirSync, symlinkSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { buildArtifacts } from "../../../deploy/contracts";
 import { registerOperator } from "../../../deploy/operators";
@@ -16,7 +16,7 @@ import { temporaryFolder } from "../../support/temporaryFolder";
 
 const REPOSITORY = resolve(__dirname, "../../..");
 /** Files that a user makes in a clone. */
-const OWN = /^(\.data|data|keys|relayer\.yaml|sequencer\.yaml)$/;
+const OWN = /^(\.data|data|keys|relayer\.yaml)$/;
 const RENEW_AFTER_SECONDS = 3 * 86_400;
 
 describe("The commands of docs/OPERATING.md, on the rehearsal's chain alone", () => {
@@ -49,14 +49,11 @@ describe("The commands of docs/OPERATING.md, on the rehearsal's chain alone", ()
     return writeKeystore(join(folder, `keys/${name}.json`), id(name), "secret", { light: true });
   }
 
-  /** Runs `init`, sends exactly the coins that it names, and gives its file a free port. Returns the printed steps. */
-  async function init(command: string | undefined, file: string): Promise<string> {
-    const steps = await run(`${command} --deployment ${record}`);
+  /** Runs `init`, and sends exactly the coins that it names. */
+  async function init(command: string | undefined): Promise<void> {
+    const steps = await run(`${command} --deployment ${record} --port ${port}`);
     for (const [, coins = "", account = ""] of steps.matchAll(/([\d.]+) to the \w+ (0x\w{40})/g))
       await fund(account, coins);
-    const path = join(folder, file);
-    writeFileSync(path, readFileSync(path, "utf8").replace(/port: \d+/, `port: ${port}`));
-    return steps;
   }
 
   before(async () => {
@@ -77,12 +74,11 @@ describe("The commands of docs/OPERATING.md, on the rehearsal's chain alone", ()
   async function deploy(): Promise<void> {
     const [deployer, others] = [wallet("deployer"), ["two", "three", "four"].map(wallet)];
     mkdirSync(join(folder, "keys"));
-    const [owner, sequencer] = [await keystore("owner"), await keystore("sequencer")];
+    const owner = await keystore("owner");
     for (const { address } of [deployer, ...others]) await fund(address, "1");
     const accounts = ["MULTISIG", "GUARDIAN", "CONTRIBUTORS", "ADVISORS", "INVESTORS"];
     const values = [
       ...accounts.map((key) => `${key}=${wallet(key).address}`),
-      `SEQUENCER=${sequencer}`,
       `GENESIS_OPERATORS=${[owner, ...others.map(({ address }) => address)].join()}`,
       `PLAIN_MULTISIG=true COS_START=${Math.floor(Date.now() / 1_000)} DEPLOYER_KEY=${deployer.privateKey}`,
     ];
@@ -94,21 +90,13 @@ describe("The commands of docs/OPERATING.md, on the rehearsal's chain alone", ()
     );
   }
 
-  it("lead to a sequencer that launches layer 2", async () => {
-    const [command] = await commandsUnder("docs/OPERATING.md", "A sequencer");
-    const [bond, start = ""] = (await init(command, "sequencer.yaml")).match(/(KEYSTORE=|node --import).*/g) ?? [];
-    await run(`${bond} --yes`);
-    relayer = terminal(start);
-    await until(async () => (await contracts.rollup!.rollup.head()).number > 0n, log);
-  });
-
   it("lead to a node that publishes epochs, closes periods, watches layer 2, and misses the others", async () => {
     const [registry, liveness] = [contracts.validatorRegistry!.connect(wallet("deployer")), contracts.liveness!];
     const [, command, register, start, doctor, status] = await commandsUnder(
       "docs/OPERATING.md",
       "From nothing to a running core node",
     );
-    await init(command, "relayer.yaml");
+    await init(command);
     await run(`${register} --yes`);
     await (await registry.publishEpoch()).wait();
 

@@ -1,8 +1,10 @@
 import { expect } from "chai";
 import { ZeroHash, computeAddress, concat, id, parseEther, toBeHex } from "ethers";
-import { mkdirSync, readdirSync, statSync } from "node:fs";
+import { copyFileSync, mkdirSync, readFileSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { initRelayer, type InitOptions } from "../../../relayer/app/init/initRelayer";
+import { networkSettings } from "../../../deploy/parameters/networkFile";
+import { enrol } from "../../../relayer/app/init/enrol";
+import { initRelayer } from "../../../relayer/app/init/initRelayer";
 import { loadConfig } from "../../../relayer/app/loadConfig";
 import { addressOf, loadPrivateKey, writeKeystore } from "../../../runtime/config/keystore";
 import { RelayerError } from "../../../runtime/errors";
@@ -13,7 +15,7 @@ import { temporaryFolder } from "../../support/temporaryFolder";
 const CONTRACT = `0x${"cc".repeat(20)}`;
 const HOME = { ValidatorRegistry: CONTRACT, NodeStaking: CONTRACT, Rollup: CONTRACT };
 const HASH = id("block 4000");
-/** Answers of BSC's testnet, on which a core node and a bond cost 0.1, and no sequencer is admitted. */
+/** Answers of BSC's testnet, on which a core node costs 0.1. */
 const TESTNET = {
   eth_chainId: "0x61",
   eth_getCode: "0x00",
@@ -21,6 +23,8 @@ const TESTNET = {
   eth_getBlockByNumber: { hash: HASH },
   eth_call: concat([toBeHex(parseEther("0.1"), 32), ZeroHash, ZeroHash, ZeroHash]),
 };
+
+type InitOptions = Parameters<typeof initRelayer>[0];
 
 describe("relayer init", () => {
   const endpoints: { stop(): Promise<void> }[] = [];
@@ -40,7 +44,7 @@ describe("relayer init", () => {
 
   async function init(change: Partial<InitOptions> = {}): Promise<string> {
     const given = { network: "bscTestnet", deployment: recordFile(97, HOME), endpoint: "https://relayer.one.net" };
-    const options: InitOptions = { role: "operator", ...given, rpc: [await rpc()], config, ...change };
+    const options: InitOptions = { ...given, port: 7_400, rpc: [await rpc()], config, ...change };
     return (await initRelayer(options, new AbortController().signal)).join("\n");
   }
 
@@ -67,13 +71,17 @@ describe("relayer init", () => {
     expect(await refused({})).to.equal("--config");
   });
 
-  it("writes a sequencer's key and file, and names its admission and bond", async () => {
-    const said = await init({ role: "sequencer" });
-    const { roles, sender, signer } = loadConfig(config, {});
-    expect(roles).to.include({ sequencer: true, attestor: false, certifier: false, challenger: false });
-    expect(signer).to.equal(undefined);
-    const address = await addressOf(sender!);
-    expect(said).to.contain(`admit ${address}`).and.contain(`0.15 to the sequencer ${address}`);
+  it("enters each key once into a network's values, keeps their comments, and replaces no other key", async () => {
+    const [one, two] = [computeAddress(id("one")), computeAddress(id("two"))];
+    const values = join(folder, "bscTestnet.yaml");
+    copyFileSync("deploy/networks/bscTestnet.yaml", values);
+    const before = { text: readFileSync(values, "utf8"), ...networkSettings("bscTestnet", {}, folder) };
+    for (const owner of [one, two, one]) await enrol(values, "GENESIS_OPERATORS", owner);
+    for (const sequencer of [one, one]) await enrol(values, "SEQUENCER", sequencer);
+    expect(await enrol(values, "SEQUENCER", two).catch((thrown: unknown) => thrown)).to.be.instanceOf(RelayerError);
+    const { settings } = networkSettings("bscTestnet", {}, folder);
+    expect(settings).to.deep.equal({ ...before.settings, GENESIS_OPERATORS: `${one},${two}`, SEQUENCER: one });
+    expect(readFileSync(values, "utf8").match(/^#.*/gm)).to.deep.equal(before.text.match(/^#.*/gm));
   });
 
   it("names a wrong record or endpoint, and writes nothing", async () => {
@@ -84,7 +92,7 @@ describe("relayer init", () => {
     expect(await refused({ deployment: recordFile(56, HOME) })).to.equal("--rpc");
     const liar = await rpc({ eth_getBlockByNumber: { hash: id("another block") } });
     expect(await refused({ rpc: [liar, await rpc()] })).to.equal("--rpc");
-    expect(await refused({ endpoint: undefined })).to.equal("--endpoint");
+    expect(await refused({ endpoint: "relayer.one.net" })).to.equal("--endpoint");
     expect(readdirSync(folder)).to.deep.equal([]);
   });
 });

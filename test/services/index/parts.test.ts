@@ -1,15 +1,12 @@
-import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
 import { Interface, ZeroHash, id, type ParamType } from "ethers";
 import type { IndexedBatch, IndexedLane } from "../../../protocol/api/indexApi";
-import { parseSettings } from "../../../runtime/config/settings";
 import { conditionsOf, type Overview } from "../../../services/index/api/queries/conditions";
 import { csvOf } from "../../../services/index/api/csv";
 import { CONTRACTS } from "../../../services/index/chains/contracts";
 import { decodeLog } from "../../../services/index/chains/decodeLog";
 import { LAYER2, LAYER2_POSITION, eventKey } from "../../../services/index/facts";
-import { indexSchema } from "../../../services/index/indexConfig";
 import { IndexStore } from "../../../services/index/indexStore";
 import { temporaryFolder } from "../../support/temporaryFolder";
 
@@ -56,14 +53,6 @@ describe("The index's files", () => {
   it("quote cells of CSV, and disarm formulas", () => {
     expect(csvOf([{ args: { uri: "x;=1+1;" } }])).not.to.contain(";");
     expect(csvOf([{ a: "=1+1", b: { c: 'x,"y"' } }, { d: 1 }])).to.equal(`a,b.c,d\r\n'=1+1,"x,""y""",\r\n,,1\r\n`);
-  });
-
-  it("have an example of the configuration with each key and its default", () => {
-    const text = readFileSync("services/index/config.example.yaml", "utf8");
-    for (const key of Object.keys(indexSchema.shape)) expect(text).to.match(new RegExp(`^(# )?${key}:`, "m"));
-    expect(parseSettings(indexSchema, text.replace(/^# (\w+:)/gm, "$1"))).to.deep.equal(
-      parseSettings(indexSchema, text),
-    );
   });
 });
 

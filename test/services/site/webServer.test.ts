@@ -13,7 +13,7 @@ import { startCannedEndpoint } from "../../support/endpoints/cannedEndpoint";
 import type { WebConfig } from "../../../services/site/webConfig";
 import { temporaryFolder } from "../../support/temporaryFolder";
 
-const STARTING = { state: "starting", name: "trial", steps: [{ name: "the contracts", done: false }] };
+const STARTING = { state: "starting", name: "trial", stake: "1", steps: [] } as const;
 const NOWHERE = "http://127.0.0.1:9";
 const PAGE = { accept: "text/html" };
 
@@ -42,12 +42,12 @@ describe("The server of the pages", () => {
     writeFileSync(join(folder, "index.html"), "<h1>COS GameNet</h1>");
     writeFileSync(join(folder, "assets/main-1.js"), "play()");
     writeFileSync(join(folder, "assets/main-1.js.br"), "small");
-    writeFileSync(join(folder, "network.json"), JSON.stringify(STARTING));
+    writeFileSync(join(folder, "network.json"), "{}");
     const { app, url } = await echo();
     upstream = app;
     config = {
-      ...{ host: "127.0.0.1", port: 0, pages: folder, network: join(folder, "network.json") },
-      ...{ sequencer: url, endpoint: url, sponsor: undefined, proxies: [], logLevel: "info" },
+      ...{ host: "127.0.0.1", port: 0, pages: folder, network: () => STARTING },
+      ...{ sequencer: url, endpoint: url, sponsor: url, index: url, proxies: [] },
       ...{ otherChains: { 5611: url }, callsPerSecond: 3, totalCallsPerSecond: 100 },
     };
     now = 0;
@@ -83,24 +83,6 @@ describe("The server of the pages", () => {
     expect((await web.inject({ url: "/assets/main-1.js" })).body).to.equal("play()");
   });
 
-  it("tells the network as its file has it now", async () => {
-    expect((await web.inject({ url: "/network" })).json()).to.deep.equal(STARTING);
-    const done = { ...STARTING, steps: [{ name: "the contracts", done: true }] };
-    writeFileSync(config.network, JSON.stringify(done));
-    expect((await web.inject({ url: "/network" })).json()).to.deep.equal(done);
-  });
-
-  it("refuses to start with a network file that says nothing, and names it", async () => {
-    writeFileSync(config.network, JSON.stringify({ state: "ready", name: "trial" }));
-    const error = await buildWeb(
-      config,
-      { now: () => now, monotonic: () => now, sleep: async () => undefined },
-      log,
-    ).catch((e: Error) => e);
-    expect(error).to.have.property("code", "CONFIG_INVALID");
-    expect(error).to.have.property("message").that.contains(config.network).and.contains("rollup");
-  });
-
   it("passes on to the sequencer alone what is the sequencer's, and in whose name", async () => {
     const asked = await web.inject({ url: "/rollup/sessions?owner=0x01", remoteAddress: "203.0.113.7" });
     expect(asked.json()).to.include({ url: "/rollup/sessions?owner=0x01", from: "203.0.113.7" });
@@ -115,7 +97,7 @@ describe("The server of the pages", () => {
       "/rollup/%2e%2e/metrics",
       "/rollup/..%2fmetrics",
       "/rollupx",
-      "/sponsor/coins",
+      "/sponsor/../metrics",
     ]) {
       expect((await web.inject({ url })).statusCode, url).to.be.within(400, 404);
     }

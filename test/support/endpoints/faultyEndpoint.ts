@@ -128,6 +128,9 @@ export class FaultyEndpoint {
     return endpoint;
   }
 
+  /** Is told each call's method and user agent. */
+  onCall: ((method: string, agent: string) => void) | undefined;
+
   /** Sets the faults; without arguments, the endpoint behaves correctly. */
   set(...faults: readonly Fault[]): void {
     this.faults = faults;
@@ -157,6 +160,7 @@ export class FaultyEndpoint {
       const body = await text(request);
       const call = JSON.parse(body) as { id: unknown; method: string; params?: Params };
       this.calls.set(call.method, this.count(call.method) + 1);
+      this.onCall?.(call.method, request.headers["user-agent"] ?? "");
       if (this.faults.length === 0) {
         const answer = await this.node.post(body, gone.signal);
         this.passed += answer.length;

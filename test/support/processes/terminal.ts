@@ -19,14 +19,20 @@ export class Terminal {
 
   async says(words: string): Promise<void> {
     while (!this.output.includes(words)) {
-      if (this.shell.exitCode !== null) throw new Error(this.output);
-      await once(this.shell.stdout, "data");
+      if ((this.shell.exitCode ?? this.shell.signalCode) !== null) throw new Error(this.output);
+      await Promise.race([once(this.shell.stdout, "data"), this.ended]);
     }
   }
 
   /** Ctrl-C: for everything that runs in it. */
   async interrupt(): Promise<void> {
-    if (this.shell.exitCode === null) process.kill(-(this.shell.pid ?? 0), "SIGINT");
+    if ((this.shell.exitCode ?? this.shell.signalCode) === null) process.kill(-(this.shell.pid ?? 0), "SIGINT");
+    await this.ended;
+  }
+
+  /** Kills everything that runs in it, as a power loss would. */
+  async kill(): Promise<void> {
+    process.kill(-(this.shell.pid ?? NaN), "SIGKILL");
     await this.ended;
   }
 }

@@ -2,7 +2,7 @@ import { setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { Wallet, id, parseEther, type Addressable, type Signer } from "ethers";
 import { ethers, network } from "hardhat";
 import { deployChain, handOver } from "../../../deploy/deployment";
-import { holderContracts } from "../../../devnet/site/describeHolders";
+import { holderContracts } from "../../../services/supervisor/describeNetwork";
 import { LOCAL_AIRDROP, fundEconomy } from "../../../devnet/economy";
 import { memoryTextStore } from "../../../devnet/traffic/newcomer";
 import type { Fetch } from "../../../sdk/transport/fetch";
@@ -58,7 +58,7 @@ export function holderScene({ record, gateway }: Awaited<ReturnType<typeof deplo
   const rollup = record.contracts.Rollup?.address ?? "";
   const site = new Site(
     { origin: "http://pages.example", fetcher: serverOf(script) },
-    { state: "ready", name: "trial", id: "trial", chainId, rollup, challengeSeconds: 60, testCoins: true, games: {} },
+    { state: "ready", name: "trial", id: "trial", chainId, rollup, challengeSeconds: 60, testCoins: true, games: {}, stake: "1", exitFee: "0" },
     {
       chains: [{ chainId, name: "Home", coin: "BNB", walletRpc: "", gateway: `${gateway.target}` }],
       contracts,

@@ -2,13 +2,14 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { expect } from "chai";
-import { stringify } from "yaml";
+import { ZeroHash } from "ethers";
 import type { IndexedChain } from "../../../protocol/api/indexApi";
 import { createLog } from "../../../runtime/log/log";
 import type { Clock } from "../../../runtime/ports";
 import { ROUTES } from "../../../services/index/api/routes";
-import { loadIndexConfig } from "../../../services/index/indexConfig";
+import { indexChainOf, indexSettings, type IndexConfig } from "../../../services/index/indexConfig";
 import { startIndex } from "../../../services/index/startIndex";
+import { siteChainOf, siteChainSchema } from "../../../services/supervisor/siteConfig";
 import { temporaryFolder } from "../temporaryFolder";
 
 const POLL_MS = 50;
@@ -25,17 +26,20 @@ export type RunningIndex = Awaited<ReturnType<typeof runIndex>>;
 /** Runs an index in this process. Each answer that a test reads is checked against the route's published schema. */
 export async function runIndex(chains: readonly ChainSettings[], settings: object = {}, clock?: Clock) {
   const folder = temporaryFolder("index-");
-  const given = chains.map(({ record, ...chain }) => {
+  const given = chains.map(({ record, epochLength, ...chain }, at) => {
     writeFileSync(join(folder, `${chain.name}.json`), JSON.stringify(record));
-    return { ...chain, deployment: `${chain.name}.json` };
+    const votes = epochLength === undefined ? undefined : { epochLength, trustedBlock: ZeroHash };
+    const parsed = siteChainSchema.parse({ ...chain, votes, deployment: `${chain.name}.json` });
+    return indexChainOf(siteChainOf(parsed, at, folder), at, parsed.lockboxes);
   });
-  writeFileSync(
-    join(folder, "index.yaml"),
-    stringify({ port: 0, pollMs: POLL_MS, requestsPerSecond: 10_000, chains: given, ...settings }),
-  );
+  const config: IndexConfig = {
+    ...indexSettings.parse({ pollMs: POLL_MS, requestsPerSecond: 10_000 }),
+    ...{ host: "127.0.0.1", port: 0, proxies: [], peers: { static: [], fromRegistry: false }, chains: given },
+    ...{ store: { sqlite: join(folder, "index.sqlite") }, directory: folder, ...settings },
+  };
   const warnings: string[] = [];
   const log = createLog({ operator: "index", level: "warn" }, { write: (line) => void warnings.push(line) });
-  const { address: url, parts, closables } = await startIndex(loadIndexConfig(join(folder, "index.yaml")), log, clock);
+  const { address: url, parts, closables } = await startIndex(config, log, clock);
   const end = new AbortController();
   const working = Promise.all(parts.map((part) => part(end.signal)));
   const request = (path: string, init?: RequestInit): Promise<Response> => fetch(`${url}/api${path}`, init);

@@ -279,12 +279,18 @@ export class Disturber {
       const wanted = (await head()) + count;
       while ((await head()) < wanted) await delay(POLL_MS, undefined, { signal });
     };
+    if (this.still.has("home")) throw new Error("the home chain makes no blocks");
     try {
-      await commandValidators(node, { silent: SILENT });
-      // The next block may have been started before the validators went silent.
-      await blocks(1 + depth);
-      if (this.still.has("home")) throw new Error("the home chain makes no blocks");
-      await betweenBlocks(node, BLOCK_SECONDS, () => this.replaceBlocks(depth, random));
+      // Silent blocks are mined one by one. By its timer the node would go on while this process is held up, and a
+      // silence over a whole change of the validators needs a new trusted block from each operator.
+      await betweenBlocks(node, BLOCK_SECONDS, async () => {
+        await commandValidators(node, { silent: SILENT });
+        for (let mined = 0; mined <= depth; mined++) {
+          await delay(1_000 * BLOCK_SECONDS, undefined, { signal });
+          await node.rpc("evm_mine");
+        }
+        await this.replaceBlocks(depth, random).finally(() => this.letVote());
+      });
     } finally {
       for (let voted = 0; voted < VOTED_BLOCKS; voted++) {
         await this.letVote();

@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
-import type { GameName } from "../play/network";
+import type { GameName } from "../../../protocol/api/siteNetwork";
 import { Practice } from "../play/practice";
 import type { TableView } from "../play/table";
 import { withGame, type KnownGame } from "./knownGames";

@@ -4,7 +4,7 @@ import { liarsDice } from "../../../sdk/games/liarsDice";
 import { rockPaperScissors } from "../../../sdk/games/rockPaperScissors";
 import { simpleLiarsDice, simpleRockPaperScissors, simpleTicTacToe } from "../../../sdk/games/simplePlayers";
 import { ticTacToe } from "../../../sdk/games/ticTacToe";
-import type { GameName } from "../play/network";
+import type { GameName } from "../../../protocol/api/siteNetwork";
 import type { BoardProps } from "./BoardProps";
 import { LiarsDiceBoard } from "./LiarsDiceBoard";
 import { RockPaperScissorsBoard } from "./RockPaperScissorsBoard";

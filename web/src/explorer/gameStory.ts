@@ -2,7 +2,7 @@ import { bytesToHex } from "../../../protocol/hex";
 import type { Secrets } from "../../../sdk/games/gameBoard";
 import { liarsDice, ownDice } from "../../../sdk/games/liarsDice";
 import { HANDS, endedRound, rockPaperScissors } from "../../../sdk/games/rockPaperScissors";
-import type { GameName } from "../play/network";
+import type { GameName } from "../../../protocol/api/siteNetwork";
 import type { Frame } from "./gameFrames";
 
 /** A replayed game in words, and the secrets that its players revealed. */

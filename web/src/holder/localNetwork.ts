@@ -11,10 +11,10 @@ export const askFaucet = (site: Site, address: string): Promise<void> => runJob(
 export const passDays = (site: Site, days: number): Promise<void> => runJob(site, "clock", { days });
 
 async function runJob({ server }: Site, name: string, body: object): Promise<void> {
-  const { job } = await ask<{ readonly job: number }>(server, `/sponsor/${name}`, body);
+  const { job } = await ask<{ readonly job: number }>(server, `/local/${name}`, body);
   for (;;) {
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));
-    const { isDone, failure } = await ask<{ isDone: boolean; failure?: string }>(server, `/sponsor/jobs/${job}`);
+    const { isDone, failure } = await ask<{ isDone: boolean; failure?: string }>(server, `/local/jobs/${job}`);
     if (failure !== undefined) throw new HolderError("LOCAL_NETWORK", `The local network failed: ${failure}`);
     if (isDone) return;
   }

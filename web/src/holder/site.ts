@@ -1,7 +1,8 @@
 import { ZeroAddress, type Interface } from "ethers";
 import { isLocalChain } from "../../../protocol/chains";
 import type { HolderContractName, HolderNetwork, ListedToken } from "../../../protocol/api/holderNetwork";
-import type { ReadyNetwork, Server } from "../play/network";
+import type { Server } from "../play/network";
+import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
 import { Contract, type Chain } from "./chain";
 import { HolderError } from "./holderError";
 import { batchingRpc } from "./rpc";

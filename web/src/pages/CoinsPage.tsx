@@ -1,7 +1,9 @@
 import { useSignal, type Signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
+import { exitFee } from "../../../protocol/api/siteNetwork";
 import { OpenTables } from "../OpenTables";
-import { coins, exitFee } from "../coins";
+import { coins } from "../coins";
+import { durationText } from "../holder/text";
 import { knownPasskeyPlayer, playerOfWords, type PagePlayer } from "../keys/owner";
 import { hasPasskeys } from "../keys/passkey";
 import { network, server } from "../networkState";
@@ -84,13 +86,16 @@ function Stranger() {
 function Purse() {
   const guest = useSignal<Guest | undefined>(undefined);
   const payouts = useSignal<readonly Payout[]>([]);
+  /** Largest withdrawal that is paid at once; undefined until the sponsor was asked. */
+  const most = useSignal<bigint | undefined>(undefined);
   const to = useSignal("");
   const attempt = useAttempt();
 
   const refresh = async (): Promise<void> => {
     const known = guest.value;
     if (known === undefined) return;
-    const { payoutsOf } = await import("../play/payout");
+    const { mostAtOnce, payoutsOf } = await import("../play/payout");
+    void mostAtOnce(server).then((wei) => (most.value = wei));
     await refreshPurse(known);
     payouts.value = await payoutsOf(server, requireNetwork(), known);
   };
@@ -127,7 +132,7 @@ function Purse() {
         <strong>{amount === undefined ? "…" : coins(amount)}</strong> {unit()}
       </p>
       {known === undefined && !attempt.isBusy && (
-        <button class="primary" onClick={() => void open(becomePlayer)}>
+        <button class="primary" onClick={() => void open(() => becomePlayer({ wantsStake: false }))}>
           Unlock
         </button>
       )}
@@ -137,11 +142,13 @@ function Purse() {
           own={owner.address}
           isBusy={attempt.isBusy}
           amount={amount ?? 0n}
+          most={most.value}
           submit={() => void cashOut(known, owner)}
         />
       )}
       <Problem error={attempt.error} />
-      {payouts.value.length > 0 && <Payouts payouts={payouts.value} />}
+      {payouts.value.length > 0 && <Payouts payouts={payouts.value} most={most.value} />}
+      {owner !== undefined && <AddCoins address={owner.address} />}
     </>
   );
 }
@@ -154,10 +161,11 @@ interface PayoutFormProps {
   readonly isBusy: boolean;
   /** Wei to pay out. */
   readonly amount: bigint;
+  readonly most: bigint | undefined;
   readonly submit: () => void;
 }
 
-function PayoutForm({ to, own, isBusy, amount, submit }: PayoutFormProps) {
+function PayoutForm({ to, own, isBusy, amount, most, submit }: PayoutFormProps) {
   return (
     <form
       onSubmit={(event) => {
@@ -178,7 +186,7 @@ function PayoutForm({ to, own, isBusy, amount, submit }: PayoutFormProps) {
       </label>
       <p class="muted">
         Leave it empty for <code>{own}</code>, which any wallet opens with your twelve words.
-        {amount > 0n && ` You get ${money(amount - exitFee(amount))}: being paid at once costs 0.1 %.`}
+        {amount > 0n && most !== undefined && ` ${termsOf(amount, most)}`}
       </p>
       <button class="primary" disabled={isBusy || amount === 0n}>
         {isBusy ? "One moment…" : "Cash out"}
@@ -187,7 +195,30 @@ function PayoutForm({ to, own, isBusy, amount, submit }: PayoutFormProps) {
   );
 }
 
-function Payouts({ payouts }: { readonly payouts: readonly Payout[] }) {
+const challengeTime = (): string => durationText(BigInt(requireNetwork().challengeSeconds));
+
+/** Says what arrives, and when. */
+function termsOf(amount: bigint, most: bigint): string {
+  const fee = exitFee(amount, BigInt(requireNetwork().exitFee));
+  if (fee !== 0n && amount <= most) return `You get ${money(amount - fee)} within a minute, which costs ${money(fee)}.`;
+  const reason = fee === 0n ? "This is too little to be paid at once" : "This site cannot pay that much at once now";
+  return `${reason}: it arrives after ${challengeTime()} at the latest.`;
+}
+
+function AddCoins({ address }: { readonly address: string }) {
+  return (
+    <section class="words">
+      <h2>Add coins</h2>
+      <p>
+        Send {unit()} on {requireNetwork().name} to <code>{address}</code>. Then open <a href="/bridge">Bridge</a>, choose
+        your player’s key, and move them to layer 2.
+      </p>
+    </section>
+  );
+}
+
+function Payouts({ payouts, most }: { readonly payouts: readonly Payout[]; readonly most: bigint | undefined }) {
+  const isSlow = ({ state, amount }: Payout): boolean => state === "waiting" && most !== undefined && amount > most;
   return (
     <section>
       <h2>On their way, and paid</h2>
@@ -195,7 +226,10 @@ function Payouts({ payouts }: { readonly payouts: readonly Payout[] }) {
         {payouts.map((payout) => (
           <li key={payout.leaf} class={payout.state === "paid" ? "paid" : ""}>
             <strong>{money(payout.amount)}</strong>
-            <span>{PAYOUT_STATES[payout.state]}</span>
+            <span>
+              {PAYOUT_STATES[payout.state]}
+              {isSlow(payout) && `. This site cannot pay it at once now, so it may take ${challengeTime()}`}
+            </span>
             <code>{payout.to}</code>
             <a href={`/explorer/leaves/${payout.leaf}`}>Follow it in the explorer</a>
           </li>

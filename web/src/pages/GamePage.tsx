@@ -1,8 +1,9 @@
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
+import type { Network } from "../../../protocol/api/siteNetwork";
 import { OpenTables } from "../OpenTables";
 import { PracticeBoard } from "../boards/PracticeBoard";
-import { BUDGET, STAKE } from "../coins";
+import { budgetOf, stakeOf } from "../coins";
 import type { GamePageInfo } from "../games";
 import { network, server } from "../networkState";
 import { findTable, leaveWaiting, openTable } from "../play/match";
@@ -80,18 +81,21 @@ export function Stakes() {
         () => undefined,
       );
   }, [isReady]);
+  const now = network.value;
+  if (now === undefined) return <p class="muted">Connecting…</p>;
   return (
     <>
       <p>
-        {money(STAKE)} each, and the winner takes both.{isGiven && " You are given some to begin with."}
+        {money(stakeOf(now))} each, and the winner takes both.{isGiven && " You are given some to begin with."}
       </p>
-      <p class="muted">{budgetOf(left.value)}</p>
+      <p class="muted">{budgetInWords(left.value, now)}</p>
     </>
   );
 }
 
-function budgetOf(left: bigint | undefined): string {
-  if (left === undefined) return `By playing you allow this browser to stake ${money(BUDGET)} in all.`;
-  if (left >= STAKE) return `This browser may stake ${money(left)} more.`;
-  return `This browser’s budget is used up or has expired. By playing on you allow it another ${money(BUDGET)}.`;
+function budgetInWords(left: bigint | undefined, now: Network): string {
+  const whole = money(budgetOf(now));
+  if (left === undefined) return `By playing you allow this browser to stake ${whole} in all.`;
+  if (left >= stakeOf(now)) return `This browser may stake ${money(left)} more.`;
+  return `This browser’s budget is used up or has expired. By playing on you allow it another ${whole}.`;
 }

@@ -4,10 +4,11 @@ import { PracticeBoard } from "../boards/PracticeBoard";
 import type { KnownGame } from "../boards/knownGames";
 import { GAME_PAGES } from "../games";
 import { isSilent, server } from "../networkState";
-import type { Guest } from "../play/guest";
+import { askToForce, type Guest } from "../play/guest";
 import { KEEP_EVERY_MS, keepTable } from "../play/match";
-import { chainSeconds, type GameName } from "../play/network";
-import { Table, type TableView } from "../play/table";
+import { chainSeconds } from "../play/network";
+import type { GameName } from "../../../protocol/api/siteNetwork";
+import { Table, type Forcing, type TableView } from "../play/table";
 import { money, playOnHere, purse, refreshPurse, requireNetwork, secrets } from "../player";
 import { isPrivate } from "../privateTables";
 import { sentenceOf } from "../words";
@@ -16,6 +17,9 @@ import { Problem, useAttempt, type Attempt } from "./useAttempt";
 import { wordToHex } from "../../../protocol/hex";
 import type { SessionId } from "../../../sdk/layer2/terms";
 import { tableName } from "../play/tableName";
+
+/** A restart of the sequencer takes less time. */
+const FORCING: Forcing = { ask: (signed) => askToForce(server, signed), afterMs: 30_000 };
 
 interface SeatedTableProps<View, Choice> {
   readonly known: KnownGame<View, Choice>;
@@ -94,7 +98,7 @@ function useTable<View, Choice>({ known, guest, session }: SeatedTableProps<View
   useEffect(() => {
     const closed = new AbortController();
     const { signal } = closed;
-    const own = new Table(guest, session, known.board, secrets, (now) => (view.value = now));
+    const own = new Table(guest, session, known.board, secrets, (now) => (view.value = now), FORCING);
     table.current = own;
     void attempt.run(async () => {
       await own.follow(signal);
@@ -159,12 +163,14 @@ const DELAYS: Readonly<Record<string, string>> = {
 };
 
 function turnOf(
-  { isSending, delay, deadline, isExtended }: TableView<unknown>,
+  { isSending, delay, deadline, isExtended, forcing }: TableView<unknown>,
   isYours: boolean,
   isDue: boolean,
 ): string {
   const isLate = fromNow(deadline) < 0;
   const until = `${isExtended ? "with time given again, " : ""}until ${timeOf(deadline)}`;
+  if (forcing === "accepted") return "The game server does not take your move, so it goes through the blockchain.";
+  if (forcing === "refused") return "Your move waits: neither the game server nor the blockchain takes it yet. Keep this page open.";
   if (delay !== undefined) {
     const reason = DELAYS[delay] ?? "the game server has refused it";
     return `Your move waits: ${reason}. Keep this page open: it tries again. Your turn ${isLate ? "is overdue" : `lasts until ${timeOf(deadline)}`}.`;

@@ -7,9 +7,10 @@ import type { LedgerVenue } from "../../../sdk/layer2/ledgerDomain";
 import { SequencerApi, type LeafNamed, type LedgerHolder, type LedgerSession } from "../../../sdk/layer2/sequencerApi";
 import { keySigner, type LedgerSigner } from "../../../sdk/layer2/ledgerSigner";
 import type { SessionId } from "../../../sdk/layer2/terms";
-import { BUDGET, STAKE } from "../coins";
+import { budgetOf, stakeOf } from "../coins";
 import { after } from "./layer1";
-import { ServerError, ask, chainSeconds, type ReadyNetwork, type Server } from "./network";
+import { ServerError, ask, chainSeconds, type Server } from "./network";
+import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
 
 /** Asset number of BNB on layer 2. */
 const ASSET = 0;
@@ -61,15 +62,14 @@ export const signerOf = (network: ReadyNetwork, secret: string): LedgerSigner =>
   keySigner(nobleSignatures.keyOf(secret), venueOf(network));
 
 /**
- * Signs a player in: requests test coins for one without an account, and grants a session key that can only play games,
- * within `BUDGET`. The passkey is not asked for while this browser's key can pay a stake. Throws ServerError `NO_COINS`
- * if this network gives no coins.
+ * Signs a player in: lets the sponsor open an account for one without, and grants a session key that can only play games,
+ * within a budget. The passkey is not asked for while this browser's key can pay a stake.
  */
 export async function enter(server: Server, network: ReadyNetwork, owner: Owner, keys: KeyStore): Promise<Guest> {
   const known = await returning(server, network, owner.address, keys);
-  if (known !== undefined && known.budget >= STAKE) return known;
+  if (known !== undefined && known.budget >= stakeOf(network)) return known;
   const signer = signerOf(network, await owner.unlock());
-  const account = known?.account.index ?? (await openedAccount(server, network, owner.address));
+  const account = known?.account.index ?? (await openedAccount(server, owner.address));
   return grant(server, network, keys, {
     address: owner.address,
     account: new LedgerAccount(apiOf(server), account, signer),
@@ -88,7 +88,7 @@ export async function takeOverSeat(
   const account = new LedgerAccount(apiOf(server), seat.account, signerOf(network, await owner.unlock()));
   const known = await returning(server, network, owner.address, keys, seat.account);
   const { key } =
-    known !== undefined && known.budget >= STAKE
+    known !== undefined && known.budget >= stakeOf(network)
       ? known
       : await grant(server, network, keys, { address: owner.address, account });
   await account.giveSeat(session, seat.player, key);
@@ -112,7 +112,7 @@ export async function returning(
   const accounts = await accountsByCoins(api, owner);
   const chosen =
     account === undefined
-      ? (accounts.find((each) => keyIn(each, signer) !== undefined && coinsIn(each) >= STAKE) ?? accounts[0])
+      ? (accounts.find((each) => keyIn(each, signer) !== undefined && coinsIn(each) >= stakeOf(network)) ?? accounts[0])
       : accounts.find(({ index }) => index === account);
   if (chosen === undefined) return undefined;
   const [key, balance] = [keyIn(chosen, signer), balanceIn(chosen)];
@@ -156,9 +156,24 @@ export function ignoreRefusal(error: unknown): void {
   if (!(error instanceof SdkError) || error.code !== "LEDGER_REFUSED") throw error;
 }
 
-/** Requests test coins; the server gives none to a player with enough. */
+/** Requests an account, on a test network with coins. The sponsor gives none to a player with enough. */
 export async function askForCoins(server: Server, address: string): Promise<void> {
-  await ask(server, "/sponsor/coins", { address });
+  await askSponsor(server, "coins", { address }).catch((error: ServerError) => {
+    // The answer to an earlier request was lost.
+    if (error.code !== "ENOUGH_COINS") throw error;
+  });
+}
+
+/** Sends a request to the site's sponsor. Throws ServerError, `SPONSOR_SILENT` without an answer. */
+export function askSponsor<Value>(server: Server, name: string, body?: object): Promise<Value> {
+  return ask<Value>(server, `/sponsor/${name}`, body).catch((error: ServerError): never => {
+    throw error.code === "UPSTREAM_SILENT" ? new ServerError("SPONSOR_SILENT") : error;
+  });
+}
+
+/** Asks the sponsor to queue a signed move or withdrawal, in hex, on layer 1. Throws ServerError. */
+export async function askToForce(server: Server, signed: string): Promise<void> {
+  await askSponsor(server, "forces", { signed });
 }
 
 /** Grants this browser's key a full budget. @param account The account, signed for by its owner at `address`. */
@@ -180,7 +195,7 @@ async function grant(
   const [oldest] = slots.map(({ expiry }, i) => ({ expiry, slot: i + 1 })).sort((a, b) => Number(a.expiry - b.expiry));
   await account.grantKey({
     ...{ key: signer.address, expiry: await after(server, KEY_DAYS * DAY_SECONDS) },
-    ...{ scope: SCOPE.Games, gameId: 0n, asset: ASSET, budget: BUDGET },
+    ...{ scope: SCOPE.Games, gameId: 0n, asset: ASSET, budget: budgetOf(network) },
     ...(isFull && oldest !== undefined && { slot: oldest.slot }),
   });
   const entered = await returning(server, network, address, keys, account.index);
@@ -202,9 +217,9 @@ async function newKey(network: ReadyNetwork, owner: string, keys: KeyStore): Pro
 }
 
 /** Returns the leaf of the owner's richest account. */
-async function openedAccount(server: Server, { testCoins }: ReadyNetwork, owner: string): Promise<number> {
+async function openedAccount(server: Server, owner: string): Promise<number> {
   let [account] = await accountsByCoins(apiOf(server), owner);
-  if (account === undefined && testCoins) {
+  if (account === undefined) {
     await askForCoins(server, owner);
     [account] = await accountsByCoins(apiOf(server), owner);
   }

@@ -1,9 +1,10 @@
 import { SdkError } from "../../../sdk/errors";
 import type { LedgerSession } from "../../../sdk/layer2/sequencerApi";
-import { STAKE } from "../coins";
+import { stakeOf } from "../coins";
 import { ignoreRefusal, tablesOf, type Guest } from "./guest";
 import { after } from "./layer1";
-import { ServerError, ask, type GameName, type ReadyNetwork, type Server } from "./network";
+import { ServerError, ask, type Server } from "./network";
+import type { ReadyNetwork, GameName } from "../../../protocol/api/siteNetwork";
 import type { SessionId, ShownSession } from "../../../sdk/layer2/terms";
 
 /** Interval at which a waiting player renews the table in the lobby, where it expires after fifteen seconds. */
@@ -43,7 +44,7 @@ export function gameOf(network: ReadyNetwork, found: LedgerSession | undefined):
   if (found.phase !== "waiting") return "taken";
   const { stake, seats, moveSeconds, lifeSeconds, state, items, guests } = found;
   // The state of a waiting session is its setup.
-  const isUsual = stake === STAKE && seats === PLAYERS && moveSeconds === MOVE_SECONDS && state === "0x";
+  const isUsual = stake === stakeOf(network) && seats === PLAYERS && moveSeconds === MOVE_SECONDS && state === "0x";
   return isUsual && items.length + guests.length === 0 && lifeSeconds === LIFE_SECONDS[game] ? game : "unusual";
 }
 
@@ -98,7 +99,7 @@ export async function openTable(
     lifeSeconds: LIFE_SECONDS[game],
     startBy: await after(server, WAIT_SECONDS[kind]),
   };
-  const terms = { game: leaf, stake: STAKE, players: PLAYERS, setup: new Uint8Array(), ...times };
+  const terms = { game: leaf, stake: stakeOf(network), players: PLAYERS, setup: new Uint8Array(), ...times };
   return (await guest.account.openSession(guest.balance, terms)).session;
 }
 

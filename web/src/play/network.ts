@@ -1,29 +1,5 @@
-import type { HolderNetwork } from "../../../protocol/api/holderNetwork";
+import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
 import { request, type Fetch } from "../../../sdk/transport/fetch";
-
-/** Contract names of the sample games. */
-export const GAMES = ["TicTacToe", "RockPaperScissors", "LiarsDice"] as const;
-export type GameName = (typeof GAMES)[number];
-
-/** A network that is ready for players; the server reads it from its file `network`. */
-export interface ReadyNetwork {
-  readonly state: "ready";
-  readonly name: string;
-  /** Id of the network, which changes with each run of a local one. */
-  readonly id: string;
-  readonly chainId: number;
-  /** Address of `Rollup`. */
-  readonly rollup: string;
-  /** Seconds from the posting of a batch until it is final. */
-  readonly challengeSeconds: number;
-  readonly testCoins: boolean;
-  /** Game numbers in `GameRegistry`. */
-  readonly games: Readonly<Partial<Record<GameName, number>>>;
-  /** Absent on a site that is for playing only. */
-  readonly holders?: HolderNetwork;
-  /** Seconds by which a local network's clocks were moved. */
-  readonly secondsAhead?: number;
-}
 
 /** Estimates the chains' Unix seconds by this device's clock. */
 export const chainSeconds = ({ secondsAhead = 0 }: ReadyNetwork): number =>
@@ -37,14 +13,6 @@ export function coinSymbol(network: Pick<ReadyNetwork, "chainId" | "holders"> | 
   const listed = network?.holders?.chains.find(({ chainId }) => chainId === network.chainId);
   return listed?.coin ?? (network?.chainId === TESTNET ? "tBNB" : "BNB");
 }
-
-export interface StartingNetwork {
-  readonly state: "starting";
-  readonly name: string;
-  readonly steps: readonly { readonly name: string; readonly done: boolean }[];
-}
-
-export type Network = StartingNetwork | ReadyNetwork;
 
 /** The server of the pages and their API. */
 export interface Server {

@@ -1,12 +1,13 @@
 import { ZeroAddress, getAddress, isAddress, keccak256, type Interface, type Result } from "ethers";
 import { ROLLUP } from "../../../protocol/abi/rollup";
 import { ROLLUP_VAULT } from "../../../protocol/abi/rollupVault";
+import { SdkError } from "../../../sdk/errors";
 import { exitBytes, type Exit } from "../../../sdk/layer2/exit";
 import { LedgerAccount } from "../../../sdk/layer2/ledgerAccount";
-import { exitFee } from "../coins";
-import { balancesOf, signerOf, type Guest, type Owner } from "./guest";
+import { askSponsor, askToForce, balancesOf, signerOf, type Guest, type Owner } from "./guest";
 import { askLayer1 } from "./layer1";
-import { ServerError, ask, type ReadyNetwork, type Server } from "./network";
+import { ServerError, type Server } from "./network";
+import { exitFee, type ReadyNetwork, type SponsorAdvances } from "../../../protocol/api/siteNetwork";
 
 /** A withdrawal of coins from layer 2. */
 export interface Payout {
@@ -19,9 +20,15 @@ export interface Payout {
   readonly state: "waiting" | "paid" | "refused";
 }
 
+/** Returns the wei of the largest withdrawal that the sponsor pays at once; zero if it does not answer. */
+export const mostAtOnce = (server: Server): Promise<bigint> =>
+  askSponsor<SponsorAdvances>(server, "advances")
+    .then(({ most }) => BigInt(most))
+    .catch(() => 0n);
+
 /**
- * Withdraws all coins to `to` on layer 1, with a fee for the sponsor, which pays them at once. Throws ServerError
- * `NOT_AN_ADDRESS`, `NO_COINS`, and `NO_PAYOUTS` if this site has no sponsor.
+ * Withdraws all coins to `to` on layer 1, with the fee for an advance, which is paid only if one is made. Throws ServerError
+ * `NOT_AN_ADDRESS`, `NO_COINS`, and `FORCED` if the sequencer has not taken the withdrawal and the sponsor has.
  */
 export async function cashOut(
   server: Server,
@@ -34,24 +41,28 @@ export async function cashOut(
   if (!isAddress(receiver) || getAddress(receiver) === ZeroAddress) throw new ServerError("NOT_AN_ADDRESS");
   const balances = (await balancesOf(guest)).filter(({ amount }) => amount > 0n);
   if (balances.length === 0) throw new ServerError("NO_COINS");
-  // Nothing is withdrawn unless a sponsor answers.
-  await askForPayment(server, guest);
   const signer = signerOf(network, await owner.unlock());
   for (const balance of balances) {
     const account = new LedgerAccount(guest.api, balance.account, signer);
-    await account.withdraw(balance, balance.amount, getAddress(receiver), exitFee(balance.amount));
-    await askForPayment(server, guest);
+    const fee = exitFee(balance.amount, BigInt(network.exitFee));
+    await account.withdraw(balance, balance.amount, getAddress(receiver), fee).catch(async (error: unknown) => {
+      const signed = error instanceof SdkError ? error.context.signed : undefined;
+      const isForced = typeof signed === "string" && (await askToForce(server, signed).then(() => true, () => false));
+      throw isForced ? new ServerError("FORCED") : error;
+    });
   }
 }
 
-/** Returns a player's withdrawals, newest first, and reminds the sponsor of those that wait. */
+/** Returns a player's withdrawals, newest first, and asks the sponsor to claim those that wait. */
 export async function payoutsOf(server: Server, { rollup }: ReadyNetwork, guest: Guest): Promise<readonly Payout[]> {
   const leaves = await guest.api.exitsOf(guest.address.toLowerCase());
   const exits = leaves.filter((leaf): leaf is Exit => leaf.kind === "Exit" && leaf.asset === 0).reverse();
   if (exits.length === 0) return [];
   const [vault] = await read(server, rollup, ROLLUP, "vault");
   const payouts = await Promise.all(exits.map((exit) => payoutOf(server, vault as string, exit)));
-  if (payouts.some(({ state }) => state === "waiting")) await askForPayment(server, guest);
+  // Refused until an exit is posted. Without a sponsor, Bridge claims it.
+  for (const { leaf } of payouts.filter(({ state }) => state === "waiting"))
+    askSponsor(server, "claims", { leaf }).catch(() => undefined);
   return payouts;
 }
 
@@ -68,12 +79,6 @@ async function payoutOf(server: Server, vault: string, exit: Exit): Promise<Payo
     to: getAddress(exit.receiver),
     state: !isAdvanced && isClaimed !== true ? "waiting" : owed === 0n ? "paid" : "refused",
   };
-}
-
-async function askForPayment(server: Server, { address }: Guest): Promise<void> {
-  await ask(server, "/sponsor/exits", { address }).catch((error: unknown) => {
-    throw error instanceof ServerError && error.code === "NOT_FOUND" ? new ServerError("NO_PAYOUTS") : error;
-  });
 }
 
 async function read(

@@ -95,6 +95,7 @@ export class Practice<View, Choice> {
       silentSince: undefined,
       refusal: undefined,
       delay: undefined,
+      forcing: undefined,
     });
   }
 }

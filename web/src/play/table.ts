@@ -1,7 +1,8 @@
-import { getBytes } from "ethers";
+import { getBytes, hexlify } from "ethers";
 import { SdkError } from "../../../sdk/errors";
 import type { GameBoard, Secrets } from "../../../sdk/games/gameBoard";
 import { ignoreRefusal, playsAt, type Guest } from "./guest";
+import type { LedgerSession } from "../../../sdk/layer2/sequencerApi";
 import type { SessionId } from "../../../sdk/layer2/terms";
 
 const POLL_MS = 500;
@@ -36,6 +37,16 @@ export interface TableView<View> {
   readonly refusal: string | undefined;
   /** Layer 2's code for the refusal of a move that is being sent again. */
   readonly delay: string | undefined;
+  /** State of a move that the sequencer does not take: the sponsor forces it, or has refused to. */
+  readonly forcing: "accepted" | "refused" | undefined;
+}
+
+/** The way around the sequencer. */
+export interface Forcing {
+  /** Hands a signed move, in hex, to the sponsor. */
+  readonly ask: (signed: string) => Promise<void>;
+  /** Time for which the sequencer is tried alone. */
+  readonly afterMs: number;
 }
 
 interface Wanted<Choice> {
@@ -61,7 +72,12 @@ export class Table<View, Choice> {
     silentSince: undefined,
     refusal: undefined,
     delay: undefined,
+    forcing: undefined,
   };
+  /** The running game as it was last seen, unless this player has moved since. */
+  private seen: { readonly session: LedgerSession; readonly game: View; readonly seat: number } | undefined;
+  /** The move that the sponsor has got. */
+  private forced: { readonly nonce: bigint; readonly signed: string; readonly wanted?: Wanted<Choice> } | undefined;
   private wanted: Wanted<Choice> | undefined;
   private isDue = false;
   private endPause: () => void = () => undefined;
@@ -72,12 +88,13 @@ export class Table<View, Choice> {
     private readonly board: GameBoard<View, Choice>,
     private readonly secrets: Secrets,
     private readonly onView: (view: TableView<View>) => void,
+    private readonly forcing?: Forcing,
   ) {}
 
   /** Follows the session until it is paid or `signal` aborts. Failures are retried. */
   async follow(signal: AbortSignal): Promise<void> {
     signal.addEventListener("abort", () => this.wake(), { once: true });
-    for (let failures = 0; !signal.aborted;) {
+    for (let failures = 0, failingSince = 0; !signal.aborted;) {
       let again = false;
       try {
         again = await this.step();
@@ -85,8 +102,10 @@ export class Table<View, Choice> {
         if ((this.view.silentSince ?? this.view.delay) !== undefined)
           this.show({ silentSince: undefined, delay: undefined });
       } catch (error) {
-        failures++;
+        if (failures++ === 0) failingSince = performance.now();
         this.explain(error);
+        const { forcing } = this;
+        if (forcing !== undefined && performance.now() - failingSince >= forcing.afterMs) await this.force(forcing);
       }
       if (this.view.phase === "gone" || this.view.isPaid) return;
       if (!again) await this.pause(Math.min(POLL_MS * 2 ** Math.max(0, failures - 1), MOST_PAUSE_MS));
@@ -120,6 +139,11 @@ export class Table<View, Choice> {
     const seat = own?.player;
     const isElsewhere = own !== undefined && !playsAt(this.guest, own);
     if (isElsewhere) this.wanted = undefined;
+    if (this.forced !== undefined && this.forced.nonce !== own?.nonce) {
+      // A forced move has no receipt.
+      if (this.wanted === this.forced.wanted) this.wanted = undefined;
+      this.forced = undefined;
+    }
     const common = {
       isSending: this.wanted !== undefined,
       seat,
@@ -129,6 +153,7 @@ export class Table<View, Choice> {
       deadline: Number(found.phase === "waiting" ? found.startBy : found.deadline) * 1_000,
       isExtended: found.extensions > 0,
       isElsewhere,
+      forcing: this.forced && this.view.forcing,
     };
     if (found.phase === "waiting") {
       this.show({ phase: "waiting", ...common });
@@ -138,6 +163,7 @@ export class Table<View, Choice> {
     const isOver = this.board.result(game) !== undefined;
     this.show({ phase: isOver ? "over" : "playing", game, ...common });
     if (seat === undefined) return false;
+    this.seen = isOver || isElsewhere ? undefined : { session: found, game, seat };
     return isOver ? this.settle() : !isElsewhere && this.move(game, seat);
   }
 
@@ -179,8 +205,28 @@ export class Table<View, Choice> {
       throw error;
     }
     // Still shown as sent until the state contains the move.
-    this.wanted = undefined;
+    this.wanted = this.seen = undefined;
     return true;
+  }
+
+  /** Hands the move that is due to the sponsor. It is signed once, without the sequencer. */
+  private async force({ ask }: Forcing): Promise<void> {
+    const { seen, wanted, board, secrets } = this;
+    if (seen === undefined) return;
+    const { session, game, seat } = seen;
+    try {
+      if (this.forced === undefined) {
+        const due = await board.followUp(game, seat, secrets);
+        const move = due ?? (wanted && (await board.move(game, seat, wanted.choice, secrets)));
+        if (move === undefined) return;
+        const signed = hexlify(await this.guest.account.signMove(session, seat, move));
+        this.forced = { nonce: session.players[seat]?.nonce ?? 0n, signed, ...(due === undefined && wanted && { wanted }) };
+      }
+      await ask(this.forced.signed);
+      this.show({ forcing: "accepted" });
+    } catch {
+      if (this.view.forcing === undefined) this.show({ forcing: "refused" });
+    }
   }
 
   /** Pays out the pot; one player's call pays all. */

@@ -4,7 +4,7 @@ datasources:
     uid: prometheus
     type: prometheus
     access: proxy
-    url: http://prometheus:9090
+    url: http://${PROMETHEUS_HOST}:9090
     isDefault: true
     editable: false
     jsonData:

@@ -1,0 +1,88 @@
+# A site behind Caddy, with Prometheus and Grafana. docs/launch.md leads to its files:
+#
+#   .env       DOMAIN, and GRAFANA_PASSWORD (openssl rand -hex 24)
+#   site.yaml  as `site init` wrote it; its record is in deploy/deployments
+#   keys/      keystores and their passwords, readable by user 1000 alone
+#
+# The first start asks before it pays. Stop it once the site has started:
+#   docker compose --file compose.site.yaml run --rm site
+#
+# All containers share Caddy's network, so every hop stays on 127.0.0.1, and only ports 80 and 443 are open to the world.
+name: cos-gamenet-site
+
+x-beside-caddy: &beside-caddy
+  restart: unless-stopped
+  network_mode: service:caddy
+  depends_on:
+    caddy: { condition: service_started, restart: true }
+  logging: &logging
+    driver: json-file
+    options: { max-size: 50m, max-file: "10" }
+
+services:
+  caddy:
+    image: caddy:2.10.2
+    restart: unless-stopped
+    environment:
+      DOMAIN: ${DOMAIN:?set DOMAIN in .env}
+    volumes:
+      - ./ops/Caddyfile:/etc/caddy/Caddyfile:ro
+      - caddy-data:/data
+    ports:
+      - "80:80"
+      - "443:443"
+      - "127.0.0.1:3000:3000"
+      - "127.0.0.1:9090:9090"
+    logging: *logging
+
+  site:
+    <<: *beside-caddy
+    build: .
+    image: cos-gamenet:${RELAYER_VERSION:-0.1.0}
+    entrypoint: [node, --import, tsx, services/cli.ts]
+    command: [run, --config, /config/site.yaml]
+    init: true
+    stop_grace_period: 30s
+    read_only: true
+    tmpfs: [/tmp]
+    cap_drop: [ALL]
+    security_opt: ["no-new-privileges:true"]
+    environment:
+      HEALTH_PORT: 7481
+    volumes:
+      - ./site.yaml:/config/site.yaml:ro
+      - ./deploy/deployments:/config/deploy/deployments:ro
+      - ./keys:/config/keys:ro
+      - site-data:/config/data
+
+  prometheus:
+    <<: *beside-caddy
+    image: prom/prometheus:v3.5.0
+    command:
+      - --config.file=/etc/prometheus/site.yml
+      - --storage.tsdb.path=/prometheus
+      - --storage.tsdb.retention.time=90d
+    volumes:
+      - ./ops/prometheus:/etc/prometheus:ro
+      - prometheus-data:/prometheus
+
+  grafana:
+    <<: *beside-caddy
+    image: grafana/grafana:12.1.1
+    environment:
+      PROMETHEUS_HOST: 127.0.0.1
+      GF_SECURITY_ADMIN_PASSWORD: ${GRAFANA_PASSWORD:?set GRAFANA_PASSWORD in .env}
+      GF_USERS_ALLOW_SIGN_UP: "false"
+      GF_ANALYTICS_REPORTING_ENABLED: "false"
+      GF_ANALYTICS_CHECK_FOR_UPDATES: "false"
+      GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: /etc/grafana/dashboards/site.json
+    volumes:
+      - ./ops/grafana/provisioning:/etc/grafana/provisioning:ro
+      - ./ops/grafana/dashboards:/etc/grafana/dashboards:ro
+      - grafana-data:/var/lib/grafana
+
+volumes:
+  caddy-data:
+  site-data:
+  prometheus-data:
+  grafana-data:

@@ -1,0 +1,23 @@
+/**
+ * All settings in which `npm start` and the browser tests differ from a public site and its operators. The contracts'
+ * waiting times are those of `localParameters`. Beside these, the front (`site/front.ts`) stands in the place of the
+ * proxy with TLS.
+ */
+export const LOCAL = {
+  /** Chains: the home chain has BSC's block time and votes, and changes its validators in less than a minute. */
+  chains: {
+    blockSeconds: 0.45,
+    epochs: { epochLength: 50, turnLength: 12 },
+    maxGasPriceGwei: 100,
+    names: { home: { title: "Home", coin: "BNB" }, away: { title: "Away", coin: "ETH" } },
+  },
+  /** The rest is merged into `site.yaml`. Test coins are plenty. */
+  stake: 0.1,
+  /** All visitors have one network address, here and in the next two. */
+  sponsor: { gift: 1, dailyGifts: 2_000, dailyGas: 100, mostAdvance: 1_000, addressPercent: 100 },
+  web: { callsPerSecond: 1_000, totalCallsPerSecond: 2_000 },
+  /** The clock can be moved by years. */
+  index: { requestsPerSecond: 1_000, layer2Days: 36_500 },
+  /** Waiting time: a batch is sealed after five seconds, not fifteen. */
+  sequencer: { batch: { ageMs: 5_000 } },
+} as const;

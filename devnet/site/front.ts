@@ -1,0 +1,99 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { Agent, createServer, request, type IncomingMessage, type ServerResponse } from "node:http";
+import { resolve } from "node:path";
+import { pipeline } from "node:stream";
+import { parseEther } from "ethers";
+import type { Network, ReadyNetwork } from "../../protocol/api/siteNetwork";
+import { createLog } from "../../runtime/log/log";
+import { systemClock } from "../../runtime/systemClock";
+import { BUILT_PAGES, webSettings } from "../../services/site/webConfig";
+import { buildWeb } from "../../services/site/webServer";
+import { LOCAL } from "../differences";
+import { freePort } from "../nodes/nodes";
+import { controlRoutes, type Controls } from "./controlRoutes";
+
+/** Default port of the pages; if it is taken, another one is used. */
+const PORT = 7_480;
+const NOWHERE = "http://127.0.0.1:9";
+export const NAME = "local network";
+
+const STEPS = ["the contracts", "relayers and game server"] as const;
+
+/**
+ * The address of a local network, in the place of a public site's proxy. Until the site runs it serves the pages itself,
+ * with the progress of the start. It also has the faucet and the clock, under `/local`.
+ */
+export interface Front {
+  /** URL such as `http://localhost:7480`; passkeys do not work at 127.0.0.1. */
+  readonly url: string;
+  /** Unix milliseconds of the first answer. */
+  readonly answeredAt: number;
+  /** Reports to the pages that a part of the network has started. */
+  done(step: (typeof STEPS)[number]): void;
+  /** Passes requests on to the site's web process, from now on. */
+  open(site: string, controls: Controls): Promise<void>;
+  /** Tells the pages that the chains' clocks were moved. */
+  moved(seconds: number): void;
+  stop(): Promise<void>;
+}
+
+/** Builds the pages, and listens. @param port 0 for any free one. */
+export async function startFront(port = PORT): Promise<Front> {
+  const [chosen] = await Promise.all([freePort(port), buildPages()]);
+  const steps = STEPS.map((name) => ({ name, done: false }));
+  let network: Network = { state: "starting", name: NAME, stake: `${parseEther(`${LOCAL.stake}`)}`, steps };
+  let opened: { readonly site: string; readonly controls: Controls } | undefined;
+  const own = await buildWeb(
+    {
+      ...{ ...webSettings.parse({}), host: "", port: 0, pages: BUILT_PAGES, network: () => network },
+      ...{ sequencer: NOWHERE, sponsor: NOWHERE, index: NOWHERE, endpoint: NOWHERE, otherChains: {} },
+    },
+    systemClock,
+    createLog({ operator: "front", level: "silent" }, process.stdout),
+  );
+  controlRoutes(own, () => opened?.controls);
+  await own.ready();
+  // Shorter than the web process keeps a connection.
+  const agent = new Agent({ keepAlive: true, timeout: 4_000 });
+  const server = createServer((asked, answer) => {
+    if (opened === undefined || /^\/(local\/|network$)/.test(asked.url ?? "")) own.routing(asked, answer);
+    else pass(asked, answer, opened.site, agent);
+  });
+  await once(server.listen(chosen, "127.0.0.1"), "listening");
+  await (await fetch(`http://127.0.0.1:${chosen}`)).text();
+  return {
+    url: `http://localhost:${chosen}`,
+    answeredAt: Date.now(),
+    done: (name) => steps.forEach((step) => (step.done ||= step.name === name)),
+    async open(site, controls) {
+      network = (await (await fetch(`${site}/network`)).json()) as ReadyNetwork;
+      opened = { site, controls };
+    },
+    moved(seconds) {
+      if (network.state === "ready") network = { ...network, secondsAhead: (network.secondsAhead ?? 0) + seconds };
+    },
+    async stop() {
+      server.close().closeAllConnections();
+      agent.destroy();
+      await own.close();
+    },
+  };
+}
+
+function pass(asked: IncomingMessage, answer: ServerResponse, site: string, agent: Agent): void {
+  const { method, url: path, headers } = asked;
+  const sent = request(site, { method, path, headers, agent }, (given) =>
+    pipeline(given, answer.writeHead(given.statusCode ?? 502, given.headers), () => undefined),
+  );
+  sent.on("error", () => (answer.headersSent ? answer.destroy() : answer.writeHead(502).end()));
+  answer.once("close", () => answer.writableFinished || sent.destroy());
+  asked.pipe(sent);
+}
+
+async function buildPages(): Promise<void> {
+  const cwd = resolve(__dirname, "../..");
+  const child = spawn(process.execPath, ["--import", "tsx", "web/build.ts"], { cwd, stdio: "inherit" });
+  const [code] = (await once(child, "exit")) as [number | null];
+  if (code !== 0) throw new Error("the pages cannot be built: see above");
+}

@@ -1,0 +1,84 @@
+import { mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Wallet } from "ethers";
+import { stringify } from "yaml";
+import type { ListedToken } from "../../protocol/api/holderNetwork";
+import { writeAirdropFile } from "../../protocol/token/airdropList";
+import type { SiteReport } from "../../services/supervisor/supervise";
+import { LOCAL } from "../differences";
+import { LOCAL_AIRDROP } from "../economy";
+import { ACCOUNTS, chainFile, type LocalChain, type LocalChains, type LocalNetworkOptions } from "../network";
+import { freePort } from "../nodes/nodes";
+import { startRelayerProcess } from "../relayerProcess";
+import type { LocalTokens } from "../tokens";
+import { NAME } from "./front";
+import { until } from "./passTime";
+
+/** `npm run site -- run` on a local network. */
+export interface LocalSite {
+  /** URL of its web process. */
+  readonly url: string;
+  /** Resolves when all services work. */
+  ready(): Promise<void>;
+  /** Kills a service, and keeps the supervisor from starting it again until `meanwhile` has ended. */
+  without(service: string, meanwhile: () => Promise<void>): Promise<void>;
+  stop(): Promise<void>;
+}
+
+/** Writes `site/site.yaml` into the network's folder, and runs the site. Resolves when it has paid its bond. */
+export async function startLocalSite(
+  chains: LocalChains,
+  tokens: LocalTokens,
+  options: LocalNetworkOptions & { readonly sitePort: number },
+): Promise<LocalSite> {
+  const { home, away } = chains;
+  const directory = join(options.directory, "site");
+  mkdirSync(join(directory, "airdrops"), { recursive: true });
+  writeFileSync(join(directory, "airdrops/local.json"), writeAirdropFile(LOCAL_AIRDROP));
+  const [web, monitor, index, sponsor] = await Promise.all([freePort(), freePort(), freePort(), freePort()]);
+  const senderOf = (account: number) => ({ privateKey: (home.account(account).signer as Wallet).privateKey });
+  const chainOf = async (chain: LocalChain, names: object) => ({
+    ...{ ...(await chainFile("site", chain, options)), ...names, walletRpc: chain.node.url },
+  });
+  const file = {
+    ...{ name: NAME, stake: LOCAL.stake, tokens: listed(chains, tokens), monitor: { port: monitor } },
+    chains: [
+      await chainOf(home, { ...LOCAL.chains.names.home, lockboxes: [tokens.cos.lockbox.target] }),
+      await chainOf(away, LOCAL.chains.names.away),
+    ],
+    web: { ...LOCAL.web, port: web, airdrops: "airdrops" },
+    index: { ...LOCAL.index, port: index },
+    sequencer: { ...LOCAL.sequencer, port: options.sitePort, sender: senderOf(ACCOUNTS.sequencer) },
+    sponsor: { ...LOCAL.sponsor, port: sponsor, sender: senderOf(ACCOUNTS.sponsor) },
+  };
+  const url = `http://127.0.0.1:${monitor}`;
+  const supervisor = await startRelayerProcess(stringify(file), { name: "site", url, directory }, "site");
+  const report = async () => (await (await fetch(`${url}/ready`)).json()) as SiteReport;
+  const ready = (): Promise<void> =>
+    until("the site", async () => (await report()).ready).catch(async () => {
+      throw new Error(`the site is not ready: ${(await report()).reasons.join("; ")}`);
+    });
+  return {
+    ...{ url: `http://127.0.0.1:${web}`, ready, stop: () => supervisor.stop() },
+    async without(service, meanwhile) {
+      const { pid } = (await report()).services[service] ?? {};
+      if (pid === undefined) throw new Error(`${service} does not run`);
+      supervisor.signal("SIGSTOP");
+      process.kill(pid, "SIGKILL");
+      await meanwhile().finally(() => supervisor.signal("SIGCONT"));
+      await ready();
+    },
+  };
+}
+
+function listed({ home, away }: LocalChains, { gold, frost, cos }: LocalTokens): readonly ListedToken[] {
+  const on = ({ node }: LocalChain, token: { readonly target: unknown }, exchange = token) => {
+    return { chainId: node.chainId, address: `${token.target}`, exchange: `${exchange.target}` };
+  };
+  return [
+    { symbol: "COS", decimals: 18, contracts: [on(home, cos.home, cos.lockbox), on(away, cos.away)] },
+    ...[gold, frost].map(({ symbol, ...token }) => {
+      return { symbol, decimals: 18, contracts: [on(home, token.home), on(away, token.away)] };
+    }),
+  ];
+}

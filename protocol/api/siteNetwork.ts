@@ -1,0 +1,50 @@
+import type { HolderNetwork } from "./holderNetwork";
+
+/** Contract names of the sample games. */
+export const GAMES = ["TicTacToe", "RockPaperScissors", "LiarsDice"] as const;
+export type GameName = (typeof GAMES)[number];
+
+/** A site's answer to `GET /network`. */
+export interface ReadyNetwork {
+  readonly state: "ready";
+  readonly name: string;
+  /** Hash of the rollup's first block. Another deployment has another one, also at the same addresses. */
+  readonly id: string;
+  readonly chainId: number;
+  /** Address of `Rollup`. */
+  readonly rollup: string;
+  /** Seconds from the posting of a batch until it is final. */
+  readonly challengeSeconds: number;
+  /** True if coins are worth nothing, and the sponsor gives some. */
+  readonly testCoins: boolean;
+  /** Each player's stake, in wei, decimal. */
+  readonly stake: string;
+  /** Fixed part of the sponsor's fee for an advance, in wei, decimal. */
+  readonly exitFee: string;
+  /** Game numbers in `GameRegistry`. */
+  readonly games: Readonly<Partial<Record<GameName, number>>>;
+  /** Absent on a site that is for playing only. */
+  readonly holders?: HolderNetwork;
+  /** Seconds by which a local network's clocks were moved. */
+  readonly secondsAhead?: number;
+}
+
+/** The answer of a local network before its site runs. */
+export interface StartingNetwork extends Pick<ReadyNetwork, "name" | "stake"> {
+  readonly state: "starting";
+  readonly steps: readonly { readonly name: string; readonly done: boolean }[];
+}
+
+export type Network = StartingNetwork | ReadyNetwork;
+
+/** A sponsor's answer to `GET /sponsor/advances`. */
+export interface SponsorAdvances {
+  /** Largest withdrawal that it would pay at once now, in wei, decimal. */
+  readonly most: string;
+}
+
+/** The sponsor's fee for paying a withdrawal at once: 0.1 % and `fixed`, in wei. Zero if that is more than half of it. */
+export function exitFee(amount: bigint, fixed: bigint): bigint {
+  const fee = amount / 1_000n + fixed;
+  return 2n * fee > amount ? 0n : fee;
+}

@@ -1,0 +1,120 @@
+import { existsSync } from "node:fs";
+import { writeFile } from "node:fs/promises";
+import { dirname, join, relative, resolve } from "node:path";
+import { formatEther } from "ethers";
+import { stringify } from "yaml";
+import { isBsc } from "../../../protocol/chains";
+import { refuse } from "../../../runtime/config/settings";
+import type { ChainConfig } from "../../config/config";
+import { readRecord, type Deployed } from "../../config/deploymentRecord";
+import { ChainAccess } from "../chainAccess";
+import { codeFinding } from "../doctor/contractFindings";
+import { chainIdFinding } from "../doctor/endpointFindings";
+import type { Finding } from "../doctor/finding";
+import { candidateBlock, type CandidateBlock } from "../doctor/trustedBlockFinding";
+import { parseConfig } from "../loadConfig";
+import { RESERVE_GAS } from "../monitor";
+import { enrol } from "./enrol";
+import { initKey, type InitKey } from "./initKey";
+import type { InitOptions } from "./initOptions";
+
+/** The part in which the `init` of an operator and of a site differ. */
+export interface Initializer {
+  readonly name: "relayer" | "site";
+  /** File that explains every key. */
+  readonly example: string;
+  /** The key that a deployment must know, and its name among the network's values. */
+  readonly enrols: { readonly key: string; readonly as: string };
+  /** Returns the rest of the file, the coins that its keys need, and the steps after funding them. */
+  readonly prepare: (setting: {
+    readonly access: ChainAccess;
+    readonly contracts: Deployed["contracts"];
+    readonly keyOf: (name: string) => Promise<InitKey>;
+  }) => Promise<{
+    readonly settings: object;
+    readonly funds: readonly { readonly key: InitKey; readonly wei: bigint; readonly use: string }[];
+    readonly steps: readonly string[];
+  }>;
+}
+
+/** Twice the balance below which `doctor` fails. */
+export const gasMoney = ({ config }: ChainAccess): bigint => 2n * RESERVE_GAS * config.maxGasPrice;
+
+/** Path from the working directory. */
+export const shown = (path: string): string => relative(".", path);
+
+/** Options that let a task find the deployment. */
+export const taskOptions = ({ network, deployment }: InitOptions): string =>
+  `--network ${network}${deployment === undefined ? "" : ` --deployment ${deployment}`}`;
+
+/**
+ * Before the deployment, makes the key that it must know and enters that into the network's values. After it, checks the
+ * record against the endpoints, and makes the missing keys and a configuration for BSC alone. Sends nothing. Returns the
+ * next steps as lines. Throws CONFIG_INVALID before anything is written.
+ */
+export async function initialize(
+  { name, example, enrols, prepare }: Initializer,
+  options: InitOptions,
+  signal: AbortSignal,
+): Promise<readonly string[]> {
+  const { network, rpc, config, deployment = `deploy/deployments/${network}.json` } = options;
+  if (existsSync(config)) throw refuse([`--config: ${config} exists: ${name} doctor checks it; or name another file`]);
+  const folder = dirname(resolve(config));
+  const keyOf = (key: string): Promise<InitKey> => initKey(folder, key);
+  const [keys, values] = [join(folder, "keys"), `deploy/networks/${network}.yaml`];
+  if (options.deployment === undefined && !existsSync(deployment) && existsSync(values)) {
+    const { address } = await keyOf(enrols.key);
+    await enrol(values, enrols.as, address);
+    return [
+      `There is no ${deployment} yet. The key ${enrols.key} in ${shown(keys)}, ${address}, is now in ${enrols.as} of ${values}.`,
+      "Commit that file, and run this command again after the deployment.",
+    ];
+  }
+  const { chainId, contracts } = readRecord(deployment, "--deployment");
+  if (contracts.Rollup === undefined || !isBsc(BigInt(chainId))) {
+    throw refuse([`--deployment: ${deployment} is of no home chain on BSC: name one, or copy ${example}`]);
+  }
+  const chainWith = (trustedBlock: string) => ({
+    ...{ name: "bsc", deployment: relative(folder, deployment) },
+    ...{ endpoints: rpc, votes: { trustedBlock } },
+  });
+  const draft = { operator: name, chains: [chainWith(`0x${"0".repeat(64)}`)] };
+  const chain = parseConfig(stringify(draft), folder).chains[0] as ChainConfig;
+  const block = await checkedBlock(chain, signal);
+
+  const { settings, funds, steps } = await prepare({ access: new ChainAccess(chain), contracts, keyOf });
+  const list = join(keys, `${name}-funds.json`);
+  await writeFile(list, JSON.stringify(Object.fromEntries(funds.map(({ key, wei }) => [key.address, `${wei}`]))));
+  const text = `# Written by \`${name} init\`. ${example} explains every key.\n`;
+  // The URL of an endpoint may contain an API key.
+  await writeFile(config, text + stringify({ chains: [chainWith(block.hash)], ...settings }), { flag: "wx", mode: 0o600 });
+  const all = [
+    `Compare the hash of block ${block.number} at two places that depend neither on each other nor on your endpoints, such as ` +
+      `two explorers. The ${name} trusts this block; if the hash differs, delete ${config} and use other endpoints:\n${block.hash}`,
+    [
+      "Send BNB from any wallet, or by the task below from the one in KEYSTORE:",
+      ...funds.map(({ key, wei, use }) => `${formatEther(wei)} to the ${key.name} ${key.address}, for ${use}`),
+      `npx hardhat fund ${taskOptions(options)} --list ${shown(list)}`,
+    ].join("\n"),
+    ...steps,
+  ];
+  return [
+    `Wrote ${config}. Back up ${shown(keys)}, passwords apart from keystores. Then:`,
+    ...all.map((step, index) => `${index + 1}. ${step.replaceAll("\n", "\n     ")}`),
+  ];
+}
+
+/** Returns the block to trust, if all endpoints serve the record's chain and show that block. */
+async function checkedBlock(chain: ChainConfig, signal: AbortSignal): Promise<CandidateBlock> {
+  const demand = (findings: readonly Finding[], key: string, remedy: string): void => {
+    const failed = findings.filter(({ ok }) => !ok);
+    if (failed.length > 0)
+      throw refuse(failed.map(({ subject, detail }) => `${key}: ${subject}: ${detail}: ${remedy}`));
+  };
+  const chainIds = await Promise.all(chain.endpoints.map(({ url }) => chainIdFinding(chain, url, signal)));
+  demand(chainIds, "--rpc", `name an endpoint of chain ${chain.chainId}, or another record`);
+  demand([await codeFinding(chain, "gateway", signal)], "--deployment", "name the record of this chain's deployment");
+  return candidateBlock(chain, signal).catch((error: Error) => {
+    throw refuse([`--rpc: ${error.message}`], error);
+  });
+}

@@ -1,0 +1,12 @@
+import { parseEther } from "ethers";
+import { z } from "zod";
+
+const WANTED = "give whole coins with at most nine decimals, such as 0.001";
+
+/** Schema of an amount of the native coin; it parses to wei. */
+export const coins = z
+  .number(WANTED)
+  .min(0, WANTED)
+  .max(1_000_000, "give at most a million")
+  .refine((value) => Number(value.toFixed(9)) === value, WANTED)
+  .transform((value) => parseEther(value.toFixed(9)));

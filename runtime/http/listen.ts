@@ -1,0 +1,18 @@
+import type { FastifyInstance } from "fastify";
+import { RelayerError } from "../errors";
+
+export interface Listening {
+  readonly host: string;
+  readonly port: number;
+}
+
+/** Lets a server listen, and returns its URL. Throws CONFIG_INVALID, naming the setting `key`, if the port is taken. */
+export async function listen(app: FastifyInstance, { host, port }: Listening, key: string): Promise<string> {
+  try {
+    return await app.listen({ host, port });
+  } catch (cause) {
+    if ((cause as NodeJS.ErrnoException).code !== "EADDRINUSE") throw cause;
+    const taken = `${host}:${port} is in use: change ${key}, or stop what listens there`;
+    throw new RelayerError("CONFIG_INVALID", taken, { cause });
+  }
+}

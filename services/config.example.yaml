@@ -1,0 +1,106 @@
+# Every key of a site; `npm run site -- init` writes a short file with the necessary ones. Commented-out keys show their defaults,
+# or after "e.g." a value. Amounts are whole BNB. Relative paths start at this file's folder.
+
+# Name on the pages; default: the home chain's.
+# e.g. name: My arcade
+
+# The home chain first, then those of the page Bridge. They take the keys of relayer/config.example.yaml, and the ones below.
+# Chains, their order and their lockboxes belong to the index's store: after a change, give the index a new one.
+chains:
+  - name: bsc
+    deployment: deploy/deployments/bscTestnet.json
+    endpoints: [https://rpc.one.example]
+    votes: { trustedBlock: "0xcccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccc" }
+    # Endpoint for the calls of pages, so that visitors cannot use up the plan that the sequencer needs; default: the first one.
+    # e.g. visitorEndpoint: https://rpc.two.example
+    # Name, symbol of the coin and a public endpoint, for wallets. BSC and its testnet need none of them.
+    # e.g. title: opBNB
+    # e.g. coin: BNB
+    # e.g. walletRpc: https://rpc.public.example
+    # Lockboxes that the record does not have.
+    # lockboxes: []
+
+# Folder of the services' data. Only the sequencer's cannot be filled again from the chain.
+# directory: data/site
+
+# Database of index and sponsor, which several sites can share; also by DATABASE_URL. Default: SQLite files.
+# e.g. postgres: postgres://user:password@host:5432/database
+
+# Each player's stake at a table.
+# stake: 0.001
+
+# Numbers of the sample games; default: those that the sponsor's key has registered.
+# e.g. games: { TicTacToe: 1, RockPaperScissors: 2, LiarsDice: 3 }
+
+# Tokens of the holders' pages, beside COS and those of the record's lockboxes. Each has symbol, decimals, asset (its number on
+# layer 2, if any), and contracts: for each chain its chainId, address and exchange, which is the QSC itself or the lockbox.
+# tokens: []
+
+# The pages' server, the only one for the public. The other services listen on the four ports after its own.
+web:
+  host: 127.0.0.1
+  # port: 7480
+  # IP addresses or ranges (172.16.0.0/12) of the reverse proxies in front of it. Without them all players share one address's limits.
+  proxies: [127.0.0.1]
+  # Folder of the built pages; default: those of this repository (npm run build:web).
+  # e.g. pages: dist
+  # Calls to the chains per second and visitor; twenty times as many may come at once.
+  # callsPerSecond: 20
+  # The same for all visitors together. Half of them are kept for visitors who use at most a tenth of their own limit.
+  # totalCallsPerSecond: 100
+  # Folder with the tree files of airdrop rounds, read at the start. The page Pledge offers their claims.
+  # e.g. airdrops: rounds
+
+# The server of /health, /ready and /metrics of all services.
+monitor:
+  host: 127.0.0.1
+  # e.g. port: 7481
+
+# The URL of another site's sequencer, or these keys and those of rollup.sequencer in relayer/config.example.yaml.
+sequencer:
+  # Key that posts batches and has the bond.
+  sender: { keystore: keys/sequencer.json, passwordFile: keys/sequencer.password }
+  # host: 127.0.0.1
+  # e.g. port: 7482
+  # Addresses of other sites that use it.
+  # proxies: []
+
+index:
+  # e.g. port: 7483
+  # Requests a second from one network address; ten times as many may come at once.
+  requestsPerSecond: 20
+  # False for a site that only answers, from a database that another one fills.
+  # follow: true
+  # pollMs: 1000
+  # Days for which a batch can be re-executed in a browser.
+  # replayDays: 8
+  # Days for which layer 2's transactions are kept. Accounts, balances, batches and the chains' events stay.
+  # layer2Days: 30
+
+sponsor:
+  # Key that pays for guests. Use it for nothing else.
+  sender: { keystore: keys/sponsor.json, passwordFile: keys/sponsor.password }
+  # e.g. port: 7484
+  # Gift for a guest without a stake, and the sum of a day's gifts. On BSC itself there are none: an account is opened with one wei,
+  # which counts as a ten-thousandth of dailyGifts.
+  # gift: 0.005
+  # dailyGifts: 0.2
+  # A day's budget for claims and for advances whose fee does not cover their gas; and as much again for forced transactions.
+  # dailyGas: 0.02
+  # Part of each budget that one network address may use.
+  # addressPercent: 20
+  # Fee for an advance, beside 0.1 %. The default is the gas of advance and claim at 0.1 gwei.
+  # exitFee: 0.00003
+  # Largest withdrawal that is advanced. Its coins return after the challenge window.
+  # mostAdvance: 0.25
+  # Time that the sequencer gets to post a transaction before that is forced.
+  # forceAfterSeconds: 60
+
+# Interval at which sequencer and sponsor poll the rollup.
+# pollMs: 2000
+
+# Relayers that are asked for snapshots and signatures. With fromRegistry, validators choose which URLs this machine requests.
+# peers: { static: [], fromRegistry: true }
+
+# trace | debug | info | warn | error
+# logLevel: info

@@ -1,0 +1,72 @@
+import { sql } from "kysely";
+import { HttpError } from "../../runtime/http/httpError";
+import type { Clock } from "../../runtime/ports";
+import type { SponsorConfig } from "./sponsorConfig";
+import { GWEI, gweiOf, type SponsorDb } from "./sponsorTables";
+
+const DAY_MS = 86_400_000;
+
+/** Each has a budget of its own, so that gifts never use up what protects a stake. */
+export const PURPOSES = ["gifts", "exits", "forces"] as const;
+export type Purpose = (typeof PURPOSES)[number];
+
+/** The client of spending that no request caused. Its row has the sum of all. */
+export const EVERYBODY = "";
+
+/** Limits on spending in a day of UTC, in all and for one network address. All processes of a database share them. */
+export class Budget {
+  constructor(
+    private readonly db: SponsorDb,
+    private readonly limits: Pick<SponsorConfig, "dailyGifts" | "dailyGas" | "addressPercent">,
+    private readonly clock: Pick<Clock, "now">,
+  ) {}
+
+  /** Number of the present day. */
+  get day(): bigint {
+    return BigInt(Math.floor(this.clock.now() / DAY_MS));
+  }
+
+  /** Wei of a whole day. */
+  limit(purpose: Purpose, client = EVERYBODY): bigint {
+    const { dailyGifts, dailyGas, addressPercent } = this.limits;
+    const all = purpose === "gifts" ? dailyGifts : dailyGas;
+    return client === EVERYBODY ? all : (all * BigInt(Math.round(100 * addressPercent))) / 10_000n;
+  }
+
+  /** Wei that are left today of the client's own limit. */
+  async left(purpose: Purpose, client = EVERYBODY): Promise<bigint> {
+    const row = await this.db
+      .selectFrom("sponsor_spending")
+      .select("gwei")
+      .where((where) => where.and({ day: this.day, purpose, client }))
+      .executeTakeFirst();
+    return this.limit(purpose, client) - (row?.gwei ?? 0n) * GWEI;
+  }
+
+  /** True if both the client's limit and the whole budget cover `wei`. */
+  async covers(purpose: Purpose, client: string, wei: bigint): Promise<boolean> {
+    return (await this.left(purpose, client)) >= wei && (await this.left(purpose)) >= wei;
+  }
+
+  /** Like `covers`; throws ADDRESS_LIMIT or BUDGET_SPENT. */
+  async require(purpose: Purpose, client: string, wei: bigint): Promise<void> {
+    if ((await this.left(purpose)) < wei) {
+      throw new HttpError(429, "BUDGET_SPENT", `today's budget for ${purpose} is spent: ask again after midnight, UTC`);
+    }
+    if ((await this.left(purpose, client)) >= wei) return;
+    throw new HttpError(429, "ADDRESS_LIMIT", `this network address has had its ${purpose} for today`);
+  }
+
+  /** Records spending, and deletes that of earlier days. */
+  async spend(purpose: Purpose, client: string, wei: bigint): Promise<void> {
+    const [day, gwei] = [this.day, gweiOf(wei)];
+    await this.db.deleteFrom("sponsor_spending").where("day", "<", day).execute();
+    await this.db
+      .insertInto("sponsor_spending")
+      .values([...new Set([EVERYBODY, client])].map((each) => ({ day, purpose, client: each, gwei })))
+      .onConflict((conflict) =>
+        conflict.columns(["day", "purpose", "client"]).doUpdateSet({ gwei: sql`sponsor_spending.gwei + ${gwei}` }),
+      )
+      .execute();
+  }
+}

@@ -1,0 +1,174 @@
+import { ZeroAddress, getBytes, hexlify, keccak256 } from "ethers";
+import { ROLLUP_VAULT } from "../../protocol/abi/rollupVault";
+import { exitFee } from "../../protocol/api/siteNetwork";
+import { decodeLeaf, encodeLeaf, type LeafOf } from "../../protocol/layer2/ledger/leaves";
+import type { Follower } from "../../relayer/layer2/follower/follower";
+import { notFound } from "../../runtime/http/httpError";
+import type { VerifiedBlock } from "../../runtime/ports";
+import { ASSET } from "../../sdk/layer2/rollupClient";
+import { EVERYBODY } from "./budget";
+import { readForRequest, settleAll, type SponsorDeps } from "./sponsorDeps";
+import { GWEI, gweiOf } from "./sponsorTables";
+
+/** Gas of a claim, and of an advance with its claim, rounded up. */
+const CLAIM_GAS = 170_000n;
+const ADVANCE_GAS = 300_000n;
+/** Leaves that one step searches. */
+const SEARCHED = 20_000;
+/** Transactions of one step. A node keeps only so many of one account. */
+const AT_ONCE = 8;
+
+type Exit = LeafOf<"Exit">;
+
+interface Row {
+  readonly leaf: bigint;
+  readonly bytes: string;
+  readonly state: "offered" | "claim";
+}
+
+const exitAt = ({ replica }: Follower, index: number): Exit | undefined => {
+  const leaf = replica.ledger.committedLeaf(index);
+  return leaf?.kind === "Exit" && leaf.asset === ASSET.BNB ? leaf : undefined;
+};
+
+const rowOf = (index: number, exit: Exit, state: Row["state"]) => ({
+  ...{ leaf: BigInt(index), bytes: hexlify(encodeLeaf(exit)), state },
+  gwei: gweiOf(exit.amount),
+});
+
+/** Advances withdrawals of BNB that have the site's fee, and claims them once they are final. */
+export class Exits {
+  constructor(private readonly deps: SponsorDeps) {}
+
+  /** Wei of the largest exit that would be advanced now. */
+  async most(signal: AbortSignal): Promise<bigint> {
+    const { account, config } = this.deps;
+    const spare = await account.spare(signal);
+    return spare < 0n ? 0n : spare < config.mostAdvance ? spare : config.mostAdvance;
+  }
+
+  /** Promises to claim an exit for its receiver, at the expense of the client's limit. Throws UNKNOWN_EXIT, and as `Budget`. */
+  async request(index: number, client: string, signal: AbortSignal): Promise<void> {
+    const { db, budget, account } = this.deps;
+    const { exit, isFinal } = await readForRequest(
+      this.deps,
+      (node) => ({ exit: exitAt(node, index), isFinal: index < node.replica.final.batch.state.nextLeaf }),
+      signal,
+    );
+    if (exit === undefined) throw notFound("UNKNOWN_EXIT", `no posted batch has a withdrawal of BNB at leaf ${index}`);
+    if (this.hasFee(exit) && !isFinal) return;
+    if (await db.selectFrom("sponsor_exits").select("leaf").where("leaf", "=", BigInt(index)).executeTakeFirst()) return;
+    const cost = await account.costOf(CLAIM_GAS, signal);
+    await budget.require("exits", client, cost);
+    if (await this.keep([rowOf(index, exit, "claim")])) await budget.spend("exits", client, cost);
+  }
+
+  /** Finds new exits, advances those that it can afford, and claims final ones. */
+  async step(signal: AbortSignal): Promise<void> {
+    const { db, runner } = this.deps;
+    await this.search();
+    const seen = await runner.between(({ replica, at }) => at && { ...at, final: replica.final.batch.state.nextLeaf });
+    if (seen === undefined) return;
+    const rows = db.selectFrom("sponsor_exits").selectAll().orderBy("leaf").limit(AT_ONCE);
+    const final = await rows.where("leaf", "<", BigInt(seen.final)).execute();
+    const offered = rows.where("leaf", ">=", BigInt(seen.final)).where("state", "=", "offered");
+    const isWanted = !seen.head.frozen && (await offered.executeTakeFirst()) !== undefined;
+    const most = isWanted ? await this.most(signal) : 0n;
+    await settleAll([
+      ...final.map((row) => this.claim(row, seen.block, signal)),
+      this.advanceAll(await offered.where("gwei", "<=", most / GWEI).execute(), signal),
+    ]);
+  }
+
+  private hasFee({ amount, fee }: Exit): boolean {
+    const least = exitFee(amount, this.deps.config.exitFee);
+    return least !== 0n && fee >= least;
+  }
+
+  /** Stores rows that are new; true if there was one. */
+  private async keep(rows: readonly ReturnType<typeof rowOf>[]): Promise<boolean> {
+    const inserting = this.deps.db.insertInto("sponsor_exits").values(rows);
+    const { numInsertedOrUpdatedRows } = await inserting.onConflict((each) => each.doNothing()).executeTakeFirst();
+    return numInsertedOrUpdatedRows !== 0n;
+  }
+
+  /** Stores the exits among the follower's new leaves. An exit's leaf is appended, and never changes. */
+  private async search(): Promise<void> {
+    const { db, runner } = this.deps;
+    const from = Number((await db.selectFrom("sponsor_cursor").select("leaf").executeTakeFirst())?.leaf ?? 1n);
+    const found = await runner.between((node) => {
+      const rows: ReturnType<typeof rowOf>[] = [];
+      const end = Math.min(node.replica.ledger.nextLeaf, from + SEARCHED);
+      let next = from;
+      for (; next < end && rows.length < 100; next++) {
+        const exit = exitAt(node, next);
+        if (exit !== undefined && this.hasFee(exit)) rows.push(rowOf(next, exit, "offered"));
+      }
+      return { rows, next };
+    });
+    if (found === undefined || found.next === from) return;
+    if (found.rows.length > 0) await this.keep(found.rows);
+    const leaf = BigInt(found.next);
+    const cursor = db.insertInto("sponsor_cursor").values({ id: 0n, leaf });
+    await cursor.onConflict((conflict) => conflict.column("id").doUpdateSet({ leaf })).execute();
+  }
+
+  private async advanceAll(rows: readonly Row[], signal: AbortSignal): Promise<void> {
+    if (rows.length === 0) return;
+    const { account, budget, runner } = this.deps;
+    let spare = await account.spare(signal);
+    const gas = await account.costOf(ADVANCE_GAS, signal);
+    const advances: (() => Promise<void>)[] = [];
+    for (const row of rows) {
+      // The row may be another process's, whose follower is ahead; and a database is not what the sponsor trusts.
+      const exit = await runner.between((node) => exitAt(node, Number(row.leaf)));
+      if (exit === undefined || hexlify(encodeLeaf(exit)) !== row.bytes || exit.amount > spare) continue;
+      const loss = gas - exit.fee;
+      if (loss > 0n && !(await budget.covers("exits", EVERYBODY, loss))) continue;
+      spare -= exit.amount;
+      advances.push(() => this.advance(row, loss, signal));
+    }
+    await settleAll(advances.map((advance) => advance()));
+  }
+
+  /** @param loss Wei by which the gas exceeds the fee. */
+  private async advance(row: Row, loss: bigint, signal: AbortSignal): Promise<void> {
+    const { account, budget, config, log } = this.deps;
+    const { amount, fee } = decodeLeaf(getBytes(row.bytes)) as Exit;
+    const data = ROLLUP_VAULT.encodeFunctionData("advanceExit", [row.bytes]);
+    const call = { to: config.vault, data, value: amount - fee };
+    const sent = await account.send(`advance ${keccak256(row.bytes)}`, call, signal);
+    // It reverts if somebody else was faster. The claim finds that out.
+    await this.toClaim(row);
+    if (typeof sent === "string" || sent.known) return;
+    if (loss > 0n) await budget.spend("exits", EVERYBODY, loss);
+    log.info({ leaf: row.leaf, amount, fee, ...sent.outcome }, "exit advanced");
+  }
+
+  /** Claims a final exit. Its row stays until a final block shows it paid, or advanced by somebody else. */
+  private async claim(row: Row, block: VerifiedBlock, signal: AbortSignal): Promise<void> {
+    const { db, account, budget, config, reader, runner, log } = this.deps;
+    const forget = async () => void (await db.deleteFrom("sponsor_exits").where("leaf", "=", row.leaf).execute());
+    const asked = ROLLUP_VAULT.encodeFunctionData("advanceOf", [keccak256(row.bytes)]);
+    const answer = await reader.callAt(config.vault, asked, block, signal);
+    const [payer, isClaimed] = ROLLUP_VAULT.decodeFunctionResult("advanceOf", answer);
+    const proof = await runner.between(({ replica }) => replica.prove(Number(row.leaf), "final") ?? null);
+    if (proof === undefined) return;
+    const isOthers = payer !== ZeroAddress && payer !== account.address;
+    if (isClaimed === true || isOthers || proof === null || hexlify(proof.leaf) !== row.bytes) return forget();
+    if (row.state === "offered" && payer === ZeroAddress) {
+      // It was not advanced, so no fee pays for the gas. Without a budget its owner can still ask.
+      const cost = await account.costOf(CLAIM_GAS, signal);
+      if (!(await budget.covers("exits", EVERYBODY, cost))) return forget();
+      await budget.spend("exits", EVERYBODY, cost);
+      await this.toClaim(row);
+    }
+    const data = ROLLUP_VAULT.encodeFunctionData("claimExit", [proof.batch, proof]);
+    const sent = await account.send(`claim ${keccak256(row.bytes)}`, { to: config.vault, data }, signal);
+    if (typeof sent !== "string" && !sent.known) log.info({ leaf: row.leaf, ...sent.outcome }, "exit claimed");
+  }
+
+  private async toClaim({ leaf }: Row): Promise<void> {
+    await this.deps.db.updateTable("sponsor_exits").set({ state: "claim" }).where("leaf", "=", leaf).execute();
+  }
+}

@@ -1,0 +1,155 @@
+import { formatEther, getBytes } from "ethers";
+import { ROLLUP } from "../../protocol/abi/rollup";
+import { ROLLUP_VAULT } from "../../protocol/abi/rollupVault";
+import { isTestChain } from "../../protocol/chains";
+import { PRICE_MARGIN } from "../../protocol/layer2/entryPrice";
+import { HttpError } from "../../runtime/http/httpError";
+import { SdkError } from "../../sdk/errors";
+import { LedgerAccount, payable } from "../../sdk/layer2/ledgerAccount";
+import type { LedgerSigner } from "../../sdk/layer2/ledgerSigner";
+import { ASSET } from "../../sdk/layer2/rollupClient";
+import type { LeafNamed } from "../../sdk/layer2/sequencerApi";
+import { Turns } from "../../sdk/turns";
+import { succeeded } from "./sponsorAccount";
+import type { SponsorDeps } from "./sponsorDeps";
+import { GWEI } from "./sponsorTables";
+
+/** Accounts that are opened in a day where there are no gifts. Each counts as this part of `dailyGifts`. */
+const DAILY_ACCOUNTS = 10_000n;
+/** Attempts at a gift: another process may use the purse's nonce. */
+const ATTEMPTS = 3;
+/** Interval at which a purse with enough coins is read. */
+const PURSE_MS = 30_000;
+
+type Balance = LeafNamed<"Balance">;
+
+/** Prepares layer 2 for guests: lists the site's games, keeps a purse there, and opens accounts from it. */
+export class Guests {
+  private readonly turns = new Turns();
+  /** Wei that a guest gets, that this counts as, and that a full purse has. */
+  private readonly terms: { readonly gift: bigint; readonly charge: bigint; readonly purse: bigint };
+  private readonly hasGifts: boolean;
+  private purse: { readonly balance: Balance | undefined; readonly readAt: number } | undefined;
+  private readonly unlisted: Set<number>;
+  private refilledOn: bigint | undefined;
+
+  constructor(
+    private readonly deps: SponsorDeps,
+    private readonly signer: LedgerSigner,
+    chainId: bigint,
+  ) {
+    const { gift, dailyGifts, games } = deps.config;
+    this.hasGifts = isTestChain(chainId);
+    // A transfer opens an account, and has at least one wei.
+    this.terms = this.hasGifts
+      ? { gift: payable(gift), charge: gift, purse: dailyGifts }
+      : { gift: 1n, charge: dailyGifts / DAILY_ACCOUNTS, purse: GWEI };
+    this.unlisted = new Set(games);
+  }
+
+  /** Throws with the remedy unless a guest could be served. */
+  check(): void {
+    if ((this.purse?.balance?.amount ?? 0n) >= this.terms.gift) return;
+    const { address, reserve } = this.deps.account;
+    const needed = formatEther(this.terms.purse + reserve);
+    throw new Error(`its purse on layer 2 is empty: it is filled once a day, if ${address} has more than ${needed} BNB`);
+  }
+
+  /**
+   * Opens an account, on a test network with a gift. There a player without a stake gets the gift again. Returns its wei.
+   * Throws ENOUGH_COINS, SPONSOR_EMPTY, BUSY, and as `Budget`.
+   */
+  welcome(guest: string, client: string): Promise<bigint> {
+    const { budget } = this.deps;
+    const { gift, charge } = this.terms;
+    return this.turns.next(async () => {
+      await budget.require("gifts", client, charge);
+      let refusal: string | undefined = "NONCE_USED";
+      for (let attempt = 0; attempt < ATTEMPTS && (refusal === "NONCE_USED" || refusal === "FORGED"); attempt++) {
+        refusal = await this.give(guest.toLowerCase()).catch((error: unknown) => {
+          throw error instanceof SdkError ? new HttpError(503, "BUSY", "the sequencer does not answer") : error;
+        });
+      }
+      if (refusal !== undefined) throw new HttpError(503, "BUSY", `the sequencer refuses the gift: ${refusal}`);
+      await budget.spend("gifts", client, charge);
+      return gift;
+    });
+  }
+
+  /** Reads the purse, unless it had enough a moment ago. */
+  async watch(): Promise<void> {
+    const { balance, readAt = -Infinity } = this.purse ?? {};
+    const isLow = 2n * (balance?.amount ?? 0n) < this.terms.purse;
+    if (isLow || this.deps.clock.monotonic() >= readAt + PURSE_MS) await this.readPurse();
+  }
+
+  /** Lists the games that are missing, and fills a purse that is half empty, at most once a day. */
+  async step(signal: AbortSignal): Promise<void> {
+    const { runner, account, budget, config, log } = this.deps;
+    if ((await runner.between(({ at }) => at !== undefined && at.head.number > 0n && !at.head.frozen)) !== true) return;
+    const listings = [...this.unlisted].map(async (game) => {
+      const args = [game, ASSET.BNB];
+      const isListed = await account.view<boolean>(ROLLUP_VAULT, config.vault, "isListed", args, signal);
+      if (isListed || (await this.enqueue(`list ${game}`, "listGame", args, 0n, signal))) this.unlisted.delete(game);
+    });
+    await Promise.all(listings);
+    // The deposit comes last: with a purse the sponsor is ready, and so are the games.
+    const { day } = budget;
+    if (this.purse === undefined || this.unlisted.size > 0 || this.refilledOn === day) return;
+    const { index = 0, amount: held = 0n } = this.purse.balance ?? {};
+    const amount = this.terms.purse - held;
+    if (amount <= held || amount > (await account.spare(signal))) return;
+    const deposit = [ASSET.BNB, amount, account.address, index];
+    if (!(await this.enqueue(`purse ${day}`, "deposit", deposit, amount, signal))) return;
+    this.refilledOn = day;
+    log.info({ day }, "purse filled");
+  }
+
+  /** Calls the vault with the price of an entry; true if that has succeeded. */
+  private async enqueue(key: string, name: string, args: readonly unknown[], wei: bigint, signal: AbortSignal) {
+    const { account, rollup, config, log } = this.deps;
+    const value = wei + PRICE_MARGIN * (await account.view<bigint>(ROLLUP, rollup, "depositPrice", [], signal));
+    const data = ROLLUP_VAULT.encodeFunctionData(name, args);
+    const sent = await account.send(key, { to: config.vault, data, value }, signal);
+    if (typeof sent === "string") log.warn({ key, reason: sent }, "the vault refuses a call");
+    return succeeded(sent);
+  }
+
+  /** Signs and submits a gift; returns the sequencer's code if it refuses it. */
+  private async give(guest: string): Promise<string | undefined> {
+    const { sequencer } = this.deps;
+    const { gift: amount } = this.terms;
+    const held = await this.needy(guest);
+    const purse = await this.readPurse();
+    if (purse === undefined || purse.amount < amount) {
+      throw new HttpError(503, "SPONSOR_EMPTY", "the sponsor has no coins on layer 2: tell this site's operator");
+    }
+    const own = new LedgerAccount(sequencer, purse.account, this.signer);
+    const [from, to] = [purse.index, getBytes(guest)];
+    const signed = await (held === undefined
+      ? own.signOnly({ kind: "TransferToNew", from, to, amount }, { asset: ASSET.BNB })
+      : own.signOnly({ kind: "Transfer", from, to: held.index, amount }, { receiver: to, asset: ASSET.BNB }));
+    // Another process's gift has either arrived by now, or competes for the same nonce.
+    if ((await this.needy(guest))?.amount !== held?.amount) return "NONCE_USED";
+    const [result] = await sequencer.submit([signed]);
+    return result !== undefined && "status" in result ? undefined : (result?.error ?? "no answer");
+  }
+
+  /** Returns a guest's largest balance, if any. Throws ENOUGH_COINS if the guest needs nothing. */
+  private async needy(guest: string): Promise<Balance | undefined> {
+    const held = await this.richest(guest);
+    if (held === undefined || (this.hasGifts && held.amount < this.deps.config.stake)) return held;
+    throw new HttpError(409, "ENOUGH_COINS", "this player has an account, and gets no more coins");
+  }
+
+  private async readPurse(): Promise<Balance | undefined> {
+    const balance = await this.richest(this.signer.address.toLowerCase());
+    this.purse = { balance, readAt: this.deps.clock.monotonic() };
+    return balance;
+  }
+
+  private async richest(owner: string): Promise<Balance | undefined> {
+    const balances = (await this.deps.sequencer.accountsOf(owner)).flatMap((account) => account.balances);
+    return balances.filter(({ asset }) => asset === ASSET.BNB).sort((a, b) => Number(b.amount - a.amount))[0];
+  }
+}

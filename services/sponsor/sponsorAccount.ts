@@ -1,0 +1,59 @@
+import type { Interface } from "ethers";
+import { ChainAccess } from "../../relayer/app/chainAccess";
+import { RESERVE_GAS } from "../../relayer/app/monitor";
+import type { ChainConfig } from "../../relayer/config/config";
+import { sendOnce, type Call, type SendDeps, type Sent } from "../../relayer/layer2/contract/sendOnce";
+import type { Clock, GasMarket } from "../../runtime/ports";
+
+/** Time for which a balance and a gas price are reused: strangers' requests ask for both. */
+const KEPT_MS = 10_000;
+
+/** The sponsor's account on layer 1. */
+export class SponsorAccount {
+  readonly address: string;
+  /** Wei that stay for gas: claims and a proof of fraud must never lack it. */
+  readonly reserve: bigint;
+  private readonly access: ChainAccess;
+  private readonly kept = new Map<string, { readonly wei: Promise<bigint>; readonly until: number }>();
+
+  constructor(
+    chain: ChainConfig,
+    private readonly deps: SendDeps & { readonly sender: GasMarket; readonly clock: Clock },
+  ) {
+    this.address = deps.sender.address;
+    this.reserve = RESERVE_GAS * chain.maxGasPrice;
+    this.access = new ChainAccess(chain);
+  }
+
+  /** Wei beyond the reserve; negative if that is not whole. */
+  async spare(signal: AbortSignal): Promise<bigint> {
+    return (await this.recent("balance", () => this.access.balance(this.address, signal))) - this.reserve;
+  }
+
+  /** Wei that this much gas costs at present. */
+  async costOf(gas: bigint, signal: AbortSignal): Promise<bigint> {
+    return gas * (await this.recent("price", async () => (await this.deps.sender.prices(signal)).gas));
+  }
+
+  /** Calls a view at one endpoint. Only for values that a contract checks again. */
+  async view<Value>(abi: Interface, to: string, name: string, args: readonly unknown[], signal: AbortSignal) {
+    return (await this.access.view(abi, to, name, args, signal)) as Value;
+  }
+
+  /** Sends a call once for each key; see `sendOnce`. */
+  send(key: string, call: Call, signal: AbortSignal): Promise<Sent> {
+    return sendOnce(this.deps, key, call, signal).finally(() => this.kept.delete("balance"));
+  }
+
+  private recent(name: string, read: () => Promise<bigint>): Promise<bigint> {
+    const now = this.deps.clock.monotonic();
+    const known = this.kept.get(name);
+    if (known !== undefined && now < known.until) return known.wei;
+    const wei = read();
+    this.kept.set(name, { wei, until: now + KEPT_MS });
+    return wei;
+  }
+}
+
+/** True if a call was mined and has not reverted. */
+export const succeeded = (sent: Sent): boolean => typeof sent !== "string" && sent.outcome.succeeded;

@@ -1,0 +1,29 @@
+import { z } from "zod";
+import type { RelayerConfig } from "../../relayer/config/config";
+import { coins } from "../../runtime/config/coins";
+
+const PERCENT = "give more than 0, and at most 100";
+
+/** Schema of the sponsor's limits, documented in `../config.example.yaml`. Amounts parse to wei. */
+export const sponsorSettings = z.strictObject({
+  gift: coins.refine((wei) => wei > 0n, "give more than 0").prefault(0.005),
+  dailyGifts: coins.prefault(0.2),
+  dailyGas: coins.prefault(0.02),
+  addressPercent: z.number(PERCENT).positive(PERCENT).max(100, PERCENT).default(20),
+  exitFee: coins.prefault(0.00003),
+  mostAdvance: coins.prefault(0.25),
+  forceAfterSeconds: z.int("give whole seconds").min(1, "give at least 1").max(600, "give at most 600").default(60),
+});
+
+export interface SponsorConfig extends Readonly<z.output<typeof sponsorSettings>> {
+  /** The sponsor as a challenger of the home chain's rollup: key, store, endpoints and port. */
+  readonly relayer: RelayerConfig;
+  /** Address of `RollupVault`. */
+  readonly vault: string;
+  /** URL of the sequencer. */
+  readonly sequencer: string;
+  /** Numbers of the site's games, which it brings to layer 2. */
+  readonly games: readonly number[];
+  /** The site's stake in wei. A player who has it gets no gift. */
+  readonly stake: bigint;
+}

@@ -1,0 +1,52 @@
+import type { Follower } from "../../relayer/layer2/follower/follower";
+import type { RollupRunner } from "../../relayer/layer2/runFollower";
+import { orAborted, within } from "../../runtime/async/abort";
+import { HttpError } from "../../runtime/http/httpError";
+import type { Log } from "../../runtime/log/log";
+import type { Clock, StateReader } from "../../runtime/ports";
+import type { SequencerApi } from "../../sdk/layer2/sequencerApi";
+import type { Budget } from "./budget";
+import type { SponsorAccount } from "./sponsorAccount";
+import type { SponsorConfig } from "./sponsorConfig";
+import type { SponsorDb } from "./sponsorTables";
+
+/** Everything that the sponsor's duties share. */
+export interface SponsorDeps {
+  readonly config: SponsorConfig;
+  /** Address of `Rollup`. */
+  readonly rollup: string;
+  readonly db: SponsorDb;
+  readonly budget: Budget;
+  readonly account: SponsorAccount;
+  /** The sponsor's own follower: the only source of what it pays for. */
+  readonly runner: Pick<RollupRunner, "between" | "readers">;
+  readonly reader: StateReader;
+  readonly sequencer: SequencerApi;
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
+/** Longest wait of a request for the follower. */
+const REQUEST_MS = 5_000;
+
+/** Reads the follower's state for a request. Throws BUSY while the follower starts or catches up. */
+export async function readForRequest<Result>(
+  { runner }: Pick<SponsorDeps, "runner">,
+  read: (node: Follower, signal: AbortSignal) => Result | Promise<Result>,
+  closing: AbortSignal,
+): Promise<Result> {
+  const found = await within(REQUEST_MS, closing, (signal) =>
+    orAborted(
+      runner.between(async (node) => (signal.aborted ? undefined : { result: await read(node, signal) })),
+      signal,
+    ),
+  ).catch(() => undefined);
+  if (found === undefined) throw new HttpError(503, "BUSY", "the sponsor has not followed layer 2 yet: ask again");
+  return found.result;
+}
+
+/** Waits for all tasks, and rejects with the first failure. */
+export async function settleAll(tasks: readonly Promise<unknown>[]): Promise<void> {
+  const failed = (await Promise.allSettled(tasks)).find((each) => each.status === "rejected");
+  if (failed !== undefined) throw failed.reason;
+}

@@ -1,0 +1,51 @@
+import type { FastifyInstance, FastifyRequest } from "fastify";
+import { z } from "zod";
+import type { SponsorAdvances } from "../../protocol/api/siteNetwork";
+import { clientAddress } from "../../runtime/http/clientAddress";
+import { closingSignal } from "../../runtime/http/closingSignal";
+import { HttpError, parseRequest } from "../../runtime/http/httpError";
+import { RateLimit } from "../../runtime/http/rateLimit";
+import { address } from "../../runtime/json";
+import type { Clock } from "../../runtime/ports";
+import type { Exits } from "./exits";
+import type { Forces } from "./forces";
+import type { Guests } from "./guests";
+
+/** Requests of one network address: a second, and at once. */
+const RATE = [5, 50] as const;
+const MAX_BODY_BYTES = 2_048;
+
+const guestBody = z.strictObject({ address });
+const claimBody = z.strictObject({ leaf: z.int().positive().max(0xffff_ffff) });
+/** At most `Rollup.MAX_FORCED_BYTES`. */
+const forceBody = z.strictObject({ signed: z.string().regex(/^0x([0-9a-f]{2}){1,512}$/, "give lowercase hex") });
+
+export interface Duties {
+  readonly guests: Guests;
+  readonly exits: Exits;
+  readonly forces: Forces;
+}
+
+/** Adds the sponsor's routes; `README.md` lists them. */
+export function sponsorRoutes(app: FastifyInstance, { guests, exits, forces }: Duties, clock: Clock): void {
+  const rate = new RateLimit(...RATE, clock);
+  const closing = closingSignal(app);
+  const clientOf = ({ ip }: FastifyRequest): string => {
+    const client = clientAddress(ip);
+    if (rate.allows(client)) return client;
+    throw new HttpError(429, "RATE_LIMITED", "too many requests from one address: wait");
+  };
+  app.post("/sponsor/coins", async (request) => {
+    const given = await guests.welcome(parseRequest(guestBody, request.body).address, clientOf(request));
+    return { given: given.toString() };
+  });
+  app.get("/sponsor/advances", async (): Promise<SponsorAdvances> => ({ most: `${await exits.most(closing)}` }));
+  app.post("/sponsor/claims", async (request) => {
+    await exits.request(parseRequest(claimBody, request.body).leaf, clientOf(request), closing);
+    return {};
+  });
+  app.post("/sponsor/forces", { bodyLimit: MAX_BODY_BYTES }, async (request) => {
+    await forces.request(parseRequest(forceBody, request.body).signed, clientOf(request), closing);
+    return {};
+  });
+}

@@ -1,0 +1,41 @@
+import { sql, type Kysely } from "kysely";
+import type { SqlEngine } from "../../runtime/sql/sqlEngine";
+
+/** Arbitrary constant of this program; PostgreSQL only. */
+const ADVISORY_LOCK = 7_117_005n;
+
+/** The sponsor's tables, beside those of the relayer's store. Amounts are gwei, so that they fit a column. */
+interface Tables {
+  /** Today's spending for a purpose, of one network address, and with an empty `client` of all. */
+  sponsor_spending: { day: bigint; purpose: string; client: string; gwei: bigint };
+  /** Exits that the follower has found true. `offered` ones have the fee for an advance. */
+  sponsor_exits: { leaf: bigint; bytes: string; gwei: bigint; state: "offered" | "claim" };
+  /** First leaf that was not searched for exits. */
+  sponsor_cursor: { id: bigint; leaf: bigint };
+  /** Transactions to force, one for each seat or balance. `due_at` is in Unix milliseconds. */
+  sponsor_forces: { subject: string; signed: string; client: string; due_at: bigint; queued: bigint };
+}
+
+export type SponsorDb = Kysely<Tables>;
+
+const TABLES = [
+  "sponsor_spending (day bigint, purpose text, client text, gwei bigint not null, primary key (day, purpose, client))",
+  "sponsor_exits (leaf bigint primary key, bytes text not null, gwei bigint not null, state text not null)",
+  "sponsor_cursor (id bigint primary key, leaf bigint not null)",
+  `sponsor_forces (subject text primary key, signed text not null, client text not null, due_at bigint not null,
+    queued bigint not null)`,
+];
+
+export const GWEI = 10n ** 9n;
+
+/** Rounds wei up to gwei. */
+export const gweiOf = (wei: bigint): bigint => (wei + GWEI - 1n) / GWEI;
+
+/** Creates the tables that are missing. Several processes may do that at once. */
+export async function openTables<Others>({ db, kind }: SqlEngine<Others>): Promise<SponsorDb> {
+  await db.transaction().execute(async (tx) => {
+    if (kind === "postgres") await sql`select pg_advisory_xact_lock(${ADVISORY_LOCK})`.execute(tx);
+    for (const table of TABLES) await sql.raw(`create table if not exists ${table}`).execute(tx);
+  });
+  return db as unknown as SponsorDb;
+}

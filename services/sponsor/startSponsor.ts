@@ -1,0 +1,138 @@
+import { Wallet, formatEther } from "ethers";
+import { buildApi } from "../../relayer/app/api";
+import { startMonitor } from "../../relayer/app/monitor";
+import { openContext } from "../../relayer/app/openContext";
+import { chainOf, type RollupConfig } from "../../relayer/config/config";
+import { rollupObserver } from "../../relayer/layer2/follower/observeFollower";
+import { NodePeer } from "../../relayer/layer2/follower/peers/nodePeer";
+import { ReplicaFile } from "../../relayer/layer2/follower/replica/replicaFile";
+import { KzgThreads } from "../../relayer/layer2/kzg/kzgThreads";
+import { RollupRunner } from "../../relayer/layer2/runFollower";
+import { createLedgerCrypto } from "../../relayer/layer2/signatures/ledgerCrypto";
+import type { Context, Reader, Role } from "../../relayer/role/role";
+import { repeat } from "../../runtime/async/loop";
+import { loadPrivateKey, type KeySource } from "../../runtime/config/keystore";
+import { listen } from "../../runtime/http/listen";
+import type { Closable, Started } from "../../runtime/lifecycle";
+import type { Log } from "../../runtime/log/log";
+import { observeFailure } from "../../runtime/log/observeFailure";
+import type { LeasedSender } from "../../runtime/sender/leasedSender";
+import { whileSending } from "../../runtime/sender/whileSending";
+import { walletSigner } from "../../sdk/layer2/ledgerSigner";
+import { SequencerApi } from "../../sdk/layer2/sequencerApi";
+import { Budget, PURPOSES } from "./budget";
+import { Exits } from "./exits";
+import { Forces } from "./forces";
+import { Guests } from "./guests";
+import { SponsorAccount } from "./sponsorAccount";
+import type { SponsorConfig } from "./sponsorConfig";
+import type { SponsorDeps } from "./sponsorDeps";
+import { sponsorRoutes, type Duties } from "./sponsorRoutes";
+import { openTables } from "./sponsorTables";
+
+const MAX_BACKOFF_MS = 10_000;
+/** Interval at which budgets and exits are counted for the metrics. */
+const COUNT_MS = 15_000;
+
+/** Opens the sponsor, and serves its routes beside `/health`, `/ready` and `/metrics`. */
+export async function startSponsor(config: SponsorConfig, log: Log): Promise<Started> {
+  const closables: Closable[] = [];
+  try {
+    const context = await openContext(config.relayer, log, undefined, closables);
+    const role = await sponsorRole(config, context, closables);
+    const monitor = startMonitor(context, [role]);
+    const { api: settings } = config.relayer;
+    const api = buildApi({ ...context, ...settings, readiness: monitor.readiness, routes: [role.routes] });
+    closables.unshift({ name: "api", close: () => api.close() });
+    const address = await listen(api, settings, "sponsor.port");
+    const parts = [monitor, ...context.senders.values(), role].map((part) => part.run.bind(part));
+    return { address, parts, closables };
+  } catch (error) {
+    for (const { close } of closables) await close();
+    throw error;
+  }
+}
+
+async function sponsorRole(config: SponsorConfig, context: Context, closables: Closable[]) {
+  const { store, clock, log } = context;
+  const { chainId, address: rollup, pollMs } = config.relayer.rollup as RollupConfig;
+  const [reader, sender] = [context.readers.get(chainId) as Reader, context.senders.get(chainId) as LeasedSender];
+  const runner = await openFollower(context, reader, sender, closables);
+  const db = await openTables(store.engine);
+  const sending = { rollup: { chainId, rollup }, reader, sender, store, clock };
+  const deps: SponsorDeps = {
+    ...{ config, rollup, db, runner, reader, clock, log },
+    budget: new Budget(db, config, clock),
+    account: new SponsorAccount(chainOf(config.relayer, chainId), sending),
+    sequencer: new SequencerApi(config.sequencer, fetch),
+  };
+  const key = await loadPrivateKey(config.relayer.sender as KeySource, { prompt: undefined, warn: () => undefined });
+  const guests = new Guests(deps, await walletSigner(new Wallet(key), { chainId, rollup }), chainId);
+  const duties: Duties = { guests, exits: new Exits(deps), forces: new Forces(deps) };
+  let ending = new AbortController().signal;
+  const run = async (signal: AbortSignal): Promise<void> => {
+    ending = signal;
+    const loop = (part: string, everyMs: number, step: () => Promise<unknown>): Promise<void> =>
+      repeat(
+        () => step().then(() => clock.sleep(everyMs, signal)),
+        {
+          ...{ clock, backoffMs: pollMs, maxBackoffMs: MAX_BACKOFF_MS },
+          onError: (error) => observeFailure(context, `sponsor ${part}`, { kind: "failed", error }),
+        },
+        signal,
+      );
+    await Promise.all([
+      runner.run(signal),
+      loop("purse", pollMs, () => guests.watch()),
+      loop("metrics", COUNT_MS, () => count(deps, context)),
+      ...Object.entries({ ...duties }).map(([part, duty]) =>
+        loop(part, pollMs, () => whileSending(sender, (term) => duty.step(term), signal)),
+      ),
+    ]);
+  };
+  return {
+    ...{ name: "sponsor", run },
+    routes: (api) => sponsorRoutes(api, duties, clock),
+    check: () => check(deps, runner, guests, ending),
+  } satisfies Role;
+}
+
+/** Opens a follower that proves false batches. It never freezes: that is for operators who have no stake in this site. */
+async function openFollower(context: Context, reader: Reader, sender: LeasedSender, closables: Closable[]) {
+  const { config, clock, store, peers } = context;
+  const { chainId, address, directory, startBlock, pollMs, cacheMegabytes } = config.rollup as RollupConfig;
+  const [rollup, crypto] = [{ chainId, rollup: address }, await createLedgerCrypto()];
+  const cacheBytes = cacheMegabytes * 1_000_000;
+  const storage = new ReplicaFile({ directory, rollup, clock, crypto, cacheBytes, provesFinal: true });
+  const blobProver = new KzgThreads(1);
+  closables.unshift({ name: "blobs", close: () => blobProver.close() }, { name: "state", close: () => storage.close() });
+  return new RollupRunner({
+    ...{ rollup, startBlock, pollMs, clock, crypto, reader, store, storage, blobProver },
+    gateway: chainOf(config, chainId).gateway,
+    emit: rollupObserver({ ...context, chainId }),
+    peers: peers.madeBy((endpoint) => new NodePeer(endpoint)),
+    challenger: { sender, payout: sender.address, freezes: false },
+  });
+}
+
+/** Throws the first reason why the sponsor cannot serve. */
+async function check({ account }: SponsorDeps, { node }: RollupRunner, guests: Guests, signal: AbortSignal) {
+  if (node?.at === undefined) throw new Error("its follower has not read layer 2 yet");
+  if (node.at.head.frozen) throw new Error("the rollup is frozen (docs/OPERATING.md, RollupFrozen)");
+  if (node.fraud !== undefined) throw new Error("a batch is false (docs/OPERATING.md, FalseBatch)");
+  const spare = await account.spare(signal);
+  if (spare < 0n) throw new Error(`it is empty: send ${account.address} more than ${formatEther(-spare)} BNB`);
+  guests.check();
+}
+
+async function count({ db, budget }: SponsorDeps, { metrics }: Context): Promise<void> {
+  for (const purpose of PURPOSES) {
+    const ratio = Number(await budget.left(purpose)) / Number(budget.limit(purpose));
+    metrics.sponsorLeft.set({ purpose }, ratio > 0 ? ratio : 0);
+  }
+  const counted = db.selectFrom("sponsor_exits").select((each) => each.fn.countAll<bigint>().as("rows"));
+  for (const state of ["offered", "claim"] as const) {
+    const { rows } = await counted.where("state", "=", state).executeTakeFirstOrThrow();
+    metrics.sponsorExits.set({ state }, Number(rows));
+  }
+}

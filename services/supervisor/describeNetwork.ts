@@ -1,0 +1,76 @@
+import { getAddress } from "ethers";
+import { COS_TOKEN } from "../../protocol/abi/cosToken";
+import { ROLLUP } from "../../protocol/abi/rollup";
+import { HOLDER_CONTRACT_NAMES, type HolderNetwork, type ListedToken } from "../../protocol/api/holderNetwork";
+import type { ReadyNetwork } from "../../protocol/api/siteNetwork";
+import { isTestChain } from "../../protocol/chains";
+import { ChainAccess } from "../../relayer/app/chainAccess";
+import type { RollupConfig } from "../../relayer/config/config";
+import { fields, toQuantity } from "../../runtime/chain/endpoints/quantity";
+import { refuse } from "../../runtime/config/settings";
+import { ASSET } from "../../sdk/layer2/rollupClient";
+import type { SiteChain, SiteConfig, SiteGames } from "./siteConfig";
+
+/** Names and public endpoints for wallets. Source: docs.bnbchain.org, "JSON-RPC Endpoint". */
+const KNOWN: ReadonlyMap<bigint, { readonly title: string; readonly coin: string; readonly walletRpc: string }> =
+  new Map([
+    [56n, { title: "BNB Smart Chain", coin: "BNB", walletRpc: "https://bsc-dataseed.bnbchain.org" }],
+    [97n, { title: "BSC testnet", coin: "tBNB", walletRpc: "https://bsc-testnet-dataseed.bnbchain.org" }],
+  ]);
+
+/** Describes a site's chains for wallets. Throws CONFIG_INVALID if one lacks a name that only the file can give. */
+export function listedChains({ chains }: SiteConfig): HolderNetwork["chains"] {
+  return chains.map((chain, at) => {
+    const known = KNOWN.get(chain.chainId);
+    const { title = known?.title, coin = known?.coin, walletRpc = known?.walletRpc } = chain;
+    if (title === undefined || coin === undefined || walletRpc === undefined) {
+      throw refuse([`chains.${at}: give title, coin and walletRpc, which wallets get`]);
+    }
+    return { chainId: Number(chain.chainId), name: title, coin, walletRpc, gateway: getAddress(chain.gateway) };
+  });
+}
+
+/** Picks the contracts that holders' pages call from the home chain's record. */
+export function holderContracts(record: {
+  readonly contracts: Readonly<Record<string, { readonly address: string } | undefined>>;
+}): HolderNetwork["contracts"] {
+  const entries = HOLDER_CONTRACT_NAMES.map((name) => [name, getAddress(record.contracts[name]?.address ?? "")]);
+  return Object.fromEntries(entries) as HolderNetwork["contracts"];
+}
+
+/** Derives what the pages need to know from the records and the home chain. */
+export async function describeNetwork(site: SiteConfig, games: SiteGames, signal: AbortSignal): Promise<ReadyNetwork> {
+  const [home] = site.chains;
+  const access = new ChainAccess(home);
+  const { address: rollup, startBlock } = site.sponsor.relayer.rollup as RollupConfig;
+  const first = await access.request("eth_getBlockByNumber", [toQuantity(startBlock), false], signal);
+  const chains = listedChains(site);
+  const contracts = holderContracts(home.record);
+  const cos = { symbol: "COS", decimals: 18, contracts: [{ chainId: home.record.chainId, address: contracts.COSToken }] };
+  const tokens = [cos, ...(await lockedTokens(site, home, signal)), ...site.tokens].map((token) =>
+    token.contracts[0]?.address === contracts.COSToken ? { ...token, asset: ASSET.COS } : token,
+  );
+  return {
+    ...{ state: "ready", name: site.name ?? (chains[0]?.name as string), id: `${fields(first, "block").hash}` },
+    ...{ chainId: home.record.chainId, rollup: getAddress(rollup), testCoins: isTestChain(home.chainId), games },
+    ...{ stake: `${site.sponsor.stake}`, exitFee: `${site.sponsor.exitFee}` },
+    challengeSeconds: Number(await access.view(ROLLUP, rollup, "CHALLENGE_SECONDS", [], signal)),
+    // A later token replaces one with its symbol.
+    holders: { chains, contracts, tokens: [...new Map(tokens.map((token) => [token.symbol, token])).values()] },
+  };
+}
+
+/** Returns the tokens of the record's lockboxes, with their counterparts on the site's chains. */
+function lockedTokens({ chains }: SiteConfig, home: SiteChain, signal: AbortSignal): Promise<ListedToken[]> {
+  const tokens = home.record.lockboxes.map(async ({ symbol, address: lockbox, args: [token, , , links] }) => ({
+    symbol,
+    decimals: Number(await new ChainAccess(home).view(COS_TOKEN, token, "decimals", [], signal)),
+    contracts: [
+      { chainId: home.record.chainId, address: getAddress(token), exchange: getAddress(lockbox) },
+      ...links
+        .filter(({ chainId }) => chains.some(({ record }) => record.chainId === chainId))
+        .map(({ chainId, counterpart }) => ({ chainId, address: counterpart, exchange: counterpart })),
+    ],
+  }));
+  return Promise.all(tokens);
+}

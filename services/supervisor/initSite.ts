@@ -1,0 +1,37 @@
+import { formatEther } from "ethers";
+import { ROLLUP } from "../../protocol/abi/rollup";
+import { isTestChain } from "../../protocol/chains";
+import type { InitOptions } from "../../relayer/app/init/initOptions";
+import { gasMoney, initialize, type Initializer } from "../../relayer/app/init/initialize";
+import type { PosterView } from "../../relayer/layer2/contract/rollupCalls";
+import { sponsorSettings } from "../sponsor/sponsorConfig";
+
+/** `site init`: see {@link initialize}. */
+export function initSite(options: InitOptions, signal: AbortSignal): Promise<readonly string[]> {
+  const prepare: Initializer["prepare"] = async ({ access, contracts, keyOf }) => {
+    const view = (name: string, ...args: unknown[]) =>
+      access.view(ROLLUP, contracts.Rollup?.address as string, name, args, signal);
+    const bond = (await view("BOND")) as bigint;
+    const [sequencer, sponsor] = [await keyOf("sequencer"), await keyOf("sponsor")];
+    const isAdmitted = ((await view("posterOf", sequencer.address)) as PosterView).sequencer;
+    const { dailyGifts, mostAdvance } = sponsorSettings.parse({});
+    const gifts = isTestChain(access.config.chainId) ? dailyGifts : 0n;
+    return {
+      settings: {
+        web: { port: options.port, proxies: ["127.0.0.1"] },
+        sequencer: { sender: sequencer.source },
+        sponsor: { sender: sponsor.source },
+      },
+      funds: [
+        { key: sequencer, wei: bond + gasMoney(access), use: `its bond of ${formatEther(bond)}, and gas` },
+        { key: sponsor, wei: gifts + mostAdvance + gasMoney(access), use: "guests, advances and gas" },
+      ],
+      steps: [
+        ...(isAdmitted ? [] : [`Let ROLLUP_ADMIN admit ${sequencer.address} (setSequencer): it is no sequencer yet.`]),
+        `Start it within four days, behind a proxy with TLS (docs/launch.md):\nnpm run site -- run --config ${options.config}`,
+      ],
+    };
+  };
+  const example = "services/config.example.yaml";
+  return initialize({ name: "site", example, enrols: { key: "sequencer", as: "SEQUENCER" }, prepare }, options, signal);
+}

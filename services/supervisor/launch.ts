@@ -1,0 +1,151 @@
+import { join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import { Wallet, ZeroHash, concat, dataLength, formatEther, getCreate2Address, keccak256, toBeHex } from "ethers";
+import { GAME_REGISTRY } from "../../protocol/abi/gameRegistry";
+import { ROLLUP } from "../../protocol/abi/rollup";
+import { GAMES, type GameName } from "../../protocol/api/siteNetwork";
+import { CREATE2_PROXY } from "../../protocol/chains";
+import { SAMPLE_CALL_GAS } from "../../protocol/game/sampleCallGas";
+import { SAMPLE_RULES } from "../../protocol/game/sampleRules";
+import { ChainAccess } from "../../relayer/app/chainAccess";
+import { RESERVE_GAS } from "../../relayer/app/monitor";
+import type { RollupConfig } from "../../relayer/config/config";
+import type { PosterView, RollupHead } from "../../relayer/layer2/contract/rollupCalls";
+import { sendOnce, type Call } from "../../relayer/layer2/contract/sendOnce";
+import { Store } from "../../relayer/store/store";
+import { EndpointQuorum } from "../../runtime/chain/endpointQuorum";
+import { addressOf, loadPrivateKey, type KeySource } from "../../runtime/config/keystore";
+import { refuse } from "../../runtime/config/settings";
+import { RelayerError } from "../../runtime/errors";
+import { NonceSender } from "../../runtime/sender/sender";
+import { systemClock as clock } from "../../runtime/systemClock";
+import { askRegistry, findGames } from "./sampleGames";
+import type { SiteConfig } from "./siteConfig";
+
+/** Attempts at a call that would revert: an endpoint may lack the block of the call before it. */
+const ATTEMPTS = 10;
+const RETRY_MS = 1_000;
+
+/** The part of a first start that is missing on the chain. */
+export interface Launch {
+  /** Wei that the sequencer's bond lacks. */
+  readonly bond: bigint;
+  readonly games: readonly GameName[];
+}
+
+/** Sends a call once for its key. */
+type Send = (prepare: () => Promise<readonly [key: string, call: Call]>) => Promise<void>;
+
+/**
+ * Reads what is missing; undefined if nothing is, or if another site has the sequencer. A bond is missing only before
+ * the first batch: one that was lost for a false batch is never paid again unasked. Throws CONFIG_INVALID if the
+ * sequencer cannot afford it.
+ */
+export async function planLaunch(site: SiteConfig, signal: AbortSignal): Promise<Launch | undefined> {
+  if (site.sequencer === undefined) return undefined;
+  const access = new ChainAccess(site.chains[0]);
+  const sequencer = await addressOf(site.sequencer.sender as KeySource);
+  const view = <Value>(name: string, ...args: unknown[]) =>
+    access.view(ROLLUP, (site.sequencer?.rollup as RollupConfig).address, name, args, signal) as Promise<Value>;
+  const [head, poster, required, found] = await Promise.all([
+    view<RollupHead>("head"),
+    view<PosterView>("posterOf", sequencer),
+    view<bigint>("BOND"),
+    findGames(site, signal),
+  ]);
+  const bond = head.number === 0n && head.queueLength === 0n ? required - poster.bond : 0n;
+  const lacking = bond + RESERVE_GAS * access.config.maxGasPrice - (await access.balance(sequencer, signal));
+  if (bond > 0n && lacking > 0n) {
+    throw refuse([`sequencer.sender: send ${sequencer} ${formatEther(lacking)} BNB more, for its bond and gas`]);
+  }
+  const games = GAMES.filter((game) => !(game in found));
+  return bond === 0n && games.length === 0 ? undefined : { bond, games };
+}
+
+/** Says what a launch pays for, and what the site may spend afterwards. */
+export function launchInWords({ sponsor }: SiteConfig, { bond, games }: Launch): string {
+  const [gas, advance] = [2n * sponsor.dailyGas, sponsor.mostAdvance].map(formatEther);
+  return [
+    "This is the site's first start. It will",
+    ...(bond === 0n ? [] : [`- pay the sequencer's bond of ${formatEther(bond)} BNB, which a false batch loses;`]),
+    ...(games.length === 0 ? [] : [`- register ${games.join(", ")} without a rake, with the sponsor as developer;`]),
+    `- let the sponsor spend up to ${gas} BNB a day on guests' gas, on a test network ${formatEther(sponsor.dailyGifts)} on gifts,`,
+    `  and advance withdrawals of up to ${advance} BNB each.`,
+  ].join("\n");
+}
+
+/** Pays the bond and registers the games. After an interruption it first finishes what was sent. */
+export async function launch(site: SiteConfig, say: (line: string) => void, signal: AbortSignal): Promise<void> {
+  const store = await Store.open({ sqlite: join(site.directory, "launch.sqlite") });
+  try {
+    const senders = [site.sequencer?.sender, site.sponsor.relayer.sender] as KeySource[];
+    const [asSequencer, asSponsor] = (await Promise.all(senders.map((key) => sendAs(key, site, store, signal)))) as [
+      Send,
+      Send,
+    ];
+    const { bond = 0n, games = [] } = (await planLaunch(site, signal)) ?? {};
+    const paying = async (): Promise<void> => {
+      if (bond === 0n) return;
+      const to = (site.sequencer?.rollup as RollupConfig).address;
+      await asSequencer(async () => ["bond", { to, data: ROLLUP.encodeFunctionData("payBond"), value: bond }]);
+      say("bond paid");
+    };
+    const done = await Promise.allSettled([paying(), register(site, games, asSponsor, say, signal)]);
+    for (const each of done) if (each.status === "rejected") throw each.reason;
+  } finally {
+    await store.close();
+  }
+}
+
+async function register(
+  site: SiteConfig,
+  games: readonly GameName[],
+  send: Send,
+  say: (line: string) => void,
+  signal: AbortSignal,
+): Promise<void> {
+  const [home] = site.chains;
+  const deployed = games.map(async (game) => {
+    const code = SAMPLE_RULES[game];
+    // Creation code that returns all bytes behind its own ten.
+    const creation = concat(["0x61", toBeHex(dataLength(code), 2), "0x80600a3d393df3", code]);
+    const rules = getCreate2Address(CREATE2_PROXY, ZeroHash, keccak256(creation));
+    if ((await new ChainAccess(home).request("eth_getCode", [rules, "latest"], signal)) === "0x") {
+      await send(async () => [`deploy ${rules}`, { to: CREATE2_PROXY, data: concat([ZeroHash, creation]) }]);
+    }
+    return { game, rules };
+  });
+  for (const { game, rules } of await Promise.all(deployed)) {
+    const uri = `data:application/json,${encodeURIComponent(JSON.stringify({ name: game }))}`;
+    await send(async () => {
+      const id = (await askRegistry<bigint>(site, "gameCount", [], signal)) + 1n;
+      const data = GAME_REGISTRY.encodeFunctionData("registerGame", [rules, 0, SAMPLE_CALL_GAS[game], uri, id]);
+      return [`register ${game} as ${id}`, { to: home.record.contracts.GameRegistry?.address as string, data }];
+    });
+    say(`${game} registered`);
+  }
+}
+
+/** Opens a sender, and finishes its open transactions. */
+async function sendAs(key: KeySource, site: SiteConfig, store: Store, signal: AbortSignal): Promise<Send> {
+  const [home] = site.chains;
+  const signer = new Wallet(await loadPrivateKey(key, { prompt: undefined, warn: () => undefined }));
+  const chain = { chainId: home.chainId, endpoints: home.endpoints, timeoutMs: home.requestTimeoutMs };
+  const fees = { minGasPrice: home.minGasPrice, maxGasPrice: home.maxGasPrice };
+  const sender = new NonceSender({ ...chain, signer, store: store.transactions, clock, fees, pollMs: home.pollMs });
+  await sender.recover(signal);
+  const reader = new EndpointQuorum({ ...chain, quorum: home.quorum, finality: home.finality });
+  const rollup = { chainId: home.chainId, rollup: (site.sponsor.relayer.rollup as RollupConfig).address };
+  return async (prepare) => {
+    for (let attempt = 1; ; attempt++) {
+      const [name, call] = await prepare();
+      const sent = await sendOnce({ rollup, reader, sender, store }, name, call, signal);
+      if (typeof sent !== "string" && sent.outcome.succeeded) return;
+      if (attempt === ATTEMPTS) {
+        const reason = typeof sent === "string" ? sent : sent.outcome.hash;
+        throw new RelayerError("TRANSACTION_REVERTED", `${name} reverts (${reason}): run site doctor`);
+      }
+      await delay(RETRY_MS, undefined, { signal });
+    }
+  };
+}

@@ -1,0 +1,54 @@
+import { createInterface } from "node:readline/promises";
+import { renderFindings } from "../../relayer/app/doctor/doctor";
+import type { Finding } from "../../relayer/app/doctor/finding";
+import { HAS_BOND } from "../../relayer/app/doctor/layer2Findings";
+import { RelayerError } from "../../runtime/errors";
+import { launch, launchInWords, planLaunch } from "./launch";
+import { requireGames } from "./sampleGames";
+import type { SiteConfig } from "./siteConfig";
+import { chainFindings, machineFindings } from "./siteFindings";
+
+/**
+ * Checks a site, and at its first start pays the bond and registers the games. Throws CONFIG_INVALID if it cannot run,
+ * or if any check fails before coins are spent. Later starts only print failures: one slow endpoint or a frozen rollup
+ * must not keep the pages down.
+ * @param yes Answers the question.
+ */
+export async function prepareSite(site: SiteConfig, yes: boolean, say: (line: string) => void): Promise<void> {
+  const { signal } = new AbortController();
+  demand(await machineFindings(site));
+  const warn = (message: string, { path }: Readonly<Record<string, unknown>>) => say(`! ${String(path)}: ${message}`);
+  const findings = await chainFindings(site, { prompt: undefined, warn }, signal);
+  const forLaunch = findings.filter(({ check }) => check !== HAS_BOND);
+  const plan = await planLaunch(site, signal).catch((error: unknown) => {
+    // A wrong record or endpoint explains it better.
+    demand(forLaunch);
+    throw error;
+  });
+  if (plan === undefined) {
+    await requireGames(site, signal);
+    const failed = findings.filter(({ ok }) => !ok);
+    return say(failed.length === 0 ? `${findings.length} checks passed` : renderFindings(failed));
+  }
+  demand(forLaunch);
+  say(launchInWords(site, plan));
+  if (!yes && !(await agrees())) {
+    throw new RelayerError("CONFIG_INVALID", "nothing was sent: answer yes at a terminal, or give --yes");
+  }
+  await launch(site, say, signal);
+}
+
+function demand(findings: readonly Finding[]): void {
+  const failed = findings.filter(({ ok }) => !ok);
+  if (failed.length > 0) throw new RelayerError("CONFIG_INVALID", `the site does not start\n${renderFindings(failed)}`);
+}
+
+async function agrees(): Promise<boolean> {
+  if (!process.stdin.isTTY) return false;
+  const terminal = createInterface({ input: process.stdin, output: process.stderr });
+  try {
+    return /^y(es)?$/i.test((await terminal.question("Go on? [y/N] ")).trim());
+  } finally {
+    terminal.close();
+  }
+}

@@ -1,0 +1,75 @@
+import type { RelayerConfig } from "../../relayer/config/config";
+import type { Listening } from "../../runtime/http/listen";
+import type { Started } from "../../runtime/lifecycle";
+import type { Log } from "../../runtime/log/log";
+import { systemClock } from "../../runtime/systemClock";
+import { refuse } from "../../runtime/config/settings";
+import { describeNetwork } from "./describeNetwork";
+import { requireGames } from "./sampleGames";
+import type { SiteConfig, SiteGames } from "./siteConfig";
+
+/** A process of a site. Each loads only its own code. */
+export interface Service {
+  readonly description: string;
+  /** Its server; undefined if this site does not run it. */
+  readonly server: (site: SiteConfig) => Listening | undefined;
+  /** Route that answers 200 while it works, or else gives `reasons`. */
+  readonly ready: "/ready" | "/health";
+  readonly hasMetrics: boolean;
+  readonly start: (site: SiteConfig, log: Log, signal: AbortSignal) => Promise<Started>;
+}
+
+/** All services, by the names of their commands and of their parts of the file. */
+export const SERVICES: Readonly<Record<string, Service>> = {
+  sequencer: {
+    description: "order, execute and post layer 2's transactions",
+    server: ({ sequencer }) => sequencer?.api,
+    ...{ ready: "/ready", hasMetrics: true },
+    async start(site, log, signal) {
+      if (site.sequencer === undefined) throw refuse(["sequencer: this file names another site's: give its sender"]);
+      const { startRelayer } = await import("../../relayer/app/startRelayer");
+      return startRelayer(sponsoring(site.sequencer, await requireGames(site, signal)), log, undefined);
+    },
+  },
+  sponsor: {
+    description: "open guests' accounts, advance withdrawals, and force what the sequencer leaves out",
+    server: ({ sponsor }) => sponsor.relayer.api,
+    ...{ ready: "/ready", hasMetrics: true },
+    async start(site, log, signal) {
+      const games = Object.values(await requireGames(site, signal));
+      return (await import("../sponsor/startSponsor")).startSponsor({ ...site.sponsor, games }, log);
+    },
+  },
+  index: {
+    description: "index the chains and layer 2, and serve the explorer's API",
+    server: ({ index }) => index,
+    ...{ ready: "/ready", hasMetrics: false },
+    start: async (site, log) => (await import("../index/startIndex")).startIndex(site.index, log, systemClock),
+  },
+  web: {
+    description: "serve the pages and all their requests",
+    server: ({ web }) => web,
+    ...{ ready: "/health", hasMetrics: false },
+    async start(site, log, signal) {
+      const network = await describeNetwork(site, await requireGames(site, signal), signal);
+      return (await import("../site/startWeb")).startWeb({ ...site.web, network: () => network }, log);
+    },
+  },
+};
+
+/** Returns the services that a site runs, each with its server. */
+export function servicesOf(site: SiteConfig): readonly (Service & Listening & { readonly name: string })[] {
+  return Object.entries(SERVICES).flatMap(([name, service]) => {
+    const server = service.server(site);
+    return server === undefined ? [] : [{ ...service, name, host: server.host, port: server.port }];
+  });
+}
+
+/** Adds the site's games to those that a sequencer sponsors. */
+function sponsoring(config: RelayerConfig, games: SiteGames): RelayerConfig {
+  const { rollup } = config;
+  if (rollup?.sequencer === undefined) return config;
+  const { quotas } = rollup.sequencer;
+  const sponsored = new Set([...quotas.sponsored, ...Object.values(games).map(BigInt)]);
+  return { ...config, rollup: { ...rollup, sequencer: { ...rollup.sequencer, quotas: { ...quotas, sponsored } } } };
+}

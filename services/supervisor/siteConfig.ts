@@ -1,0 +1,178 @@
+import { isIP } from "node:net";
+import { dirname, join, resolve } from "node:path";
+import { z } from "zod";
+import { GAMES, type GameName } from "../../protocol/api/siteNetwork";
+import { isTestChain } from "../../protocol/chains";
+import { floorAmount } from "../../protocol/layer2/wireFormat";
+import { chainFrom, postgresUrl, resolveConfig } from "../../relayer/app/loadConfig";
+import type { ChainConfig, RelayerConfig } from "../../relayer/config/config";
+import { documentSchema, httpUrl, sequencerSchema, type ConfigFile } from "../../relayer/config/configSchema";
+import { readRecord, type Deployed } from "../../relayer/config/deploymentRecord";
+import { coins } from "../../runtime/config/coins";
+import { parseSettings, readSettings, refuse } from "../../runtime/config/settings";
+import { trustedProxies } from "../../runtime/config/trustedProxies";
+import type { Listening } from "../../runtime/http/listen";
+import { address } from "../../runtime/json";
+import { indexChainOf, indexSettings, type IndexConfig } from "../index/indexConfig";
+import { BUILT_PAGES, webSettings, type WebConfig } from "../site/webConfig";
+import { sponsorSettings, type SponsorConfig } from "../sponsor/sponsorConfig";
+
+const LOOPBACK = "127.0.0.1";
+const PORT = "give a port from 1 to 65535";
+const port = z.int(PORT).min(1, PORT).max(65_535, PORT);
+const listening = { host: z.string().min(1).default(LOOPBACK), port: port.optional() };
+const label = z.string().min(1).max(40);
+const { chains, sender, peers, logLevel, rollup } = documentSchema.shape;
+
+const token = z.strictObject({
+  symbol: label,
+  decimals: z.int().min(0).max(36),
+  asset: z.int().positive().optional(),
+  contracts: z.array(z.strictObject({ chainId: z.int().positive(), address, exchange: address.optional() })),
+});
+
+export const siteChainSchema = chains.element.extend({
+  ...{ title: label.optional(), coin: label.optional(), walletRpc: httpUrl.optional() },
+  visitorEndpoint: httpUrl.optional(),
+  lockboxes: z.array(address).default([]),
+});
+
+const ownSequencer = sequencerSchema
+  .omit({ directory: true })
+  .extend({ sender: sender.unwrap(), ...listening, proxies: trustedProxies });
+
+/** Schema of `site.yaml`, documented in `../config.example.yaml`. */
+export const siteSchema = z.strictObject({
+  name: label.optional(),
+  chains: z.array(siteChainSchema).min(1, "give at least the home chain").max(255),
+  directory: z.string().min(1).default("data/site"),
+  postgres: z.string().min(1).optional(),
+  stake: coins.transform(floorAmount).prefault(0.001),
+  games: z.record(z.enum(GAMES), z.int().positive()).optional(),
+  tokens: z.array(token).default([]),
+  web: webSettings.extend({ ...listening, port: port.max(65_531).default(7_480) }).prefault({}),
+  monitor: z.strictObject(listening).prefault({}),
+  sequencer: z.union([httpUrl, ownSequencer], "give its sender, or the URL of another site's sequencer"),
+  index: indexSettings.extend({ port: listening.port }).prefault({}),
+  sponsor: sponsorSettings.extend({ sender: sender.unwrap(), port: listening.port }),
+  pollMs: rollup.unwrap().shape.pollMs,
+  peers: peers.unwrap().default({ static: [], fromRegistry: true }),
+  logLevel,
+});
+
+type SiteFile = z.output<typeof siteSchema>;
+
+/** A chain of a site, with its record. */
+export interface SiteChain extends ChainConfig, Pick<SiteFile["chains"][number], "title" | "coin" | "walletRpc"> {
+  readonly record: Deployed;
+}
+
+/** Numbers of the sample games in `GameRegistry`. */
+export type SiteGames = Readonly<Record<GameName, number>>;
+
+/** A site's file, as the configurations of its services. Games are known only from the chain, so none has them yet. */
+export interface SiteConfig extends Pick<SiteFile, "name" | "games" | "tokens" | "logLevel"> {
+  readonly path: string;
+  readonly directory: string;
+  /** The home chain comes first. */
+  readonly chains: readonly [SiteChain, ...SiteChain[]];
+  readonly monitor: Listening;
+  /** Undefined: another site runs it. */
+  readonly sequencer: RelayerConfig | undefined;
+  readonly sponsor: Omit<SponsorConfig, "games">;
+  readonly index: IndexConfig;
+  readonly web: Omit<WebConfig, "network">;
+}
+
+/** URL at which this machine reaches a server. */
+export function urlOf({ host, port }: Listening): string {
+  const reached = host === "0.0.0.0" || host === "::" ? LOOPBACK : host;
+  return `http://${isIP(reached) === 6 ? `[${reached}]` : reached}:${port}`;
+}
+
+/** Reads a site's file and the records that it names. Throws CONFIG_INVALID. */
+export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv = {}): SiteConfig {
+  const file = parseSettings(siteSchema, readSettings(path, "services/config.example.yaml or run `site init`"));
+  const folder = dirname(resolve(path));
+  const directory = resolve(folder, file.directory);
+  const chains = chainsOf(file, folder);
+  const url = DATABASE_URL || file.postgres;
+  const shared = url === undefined ? undefined : { postgres: postgresUrl("postgres", url) };
+  const place = (offset: number, given: { readonly host?: string; readonly port?: number | undefined }) => ({
+    host: given.host ?? LOOPBACK,
+    port: given.port ?? file.web.port + offset,
+  });
+  const relayerOf = relayerConfigs(file, folder, directory);
+  const sequencer =
+    typeof file.sequencer === "string" ? undefined : relayerOf("sequencer", file.sequencer, place(2, file.sequencer));
+  const sequencerUrl = sequencer === undefined ? (file.sequencer as string).replace(/\/+$/, "") : urlOf(sequencer.api);
+  const index: IndexConfig = {
+    ...{ ...file.index, ...place(3, file.index), proxies: [LOOPBACK], peers: file.peers },
+    chains: chains.map((chain, position) => indexChainOf(chain, position, file.chains[position]?.lockboxes)),
+    store: shared ?? { sqlite: join(directory, "index/index.sqlite") },
+    directory: join(directory, "index"),
+  };
+  const sponsor = {
+    ...{ ...file.sponsor, stake: file.stake, sequencer: sequencerUrl },
+    relayer: relayerOf("sponsor", file.sponsor, place(4, file.sponsor), shared),
+    vault: chains[0].record.contracts.RollupVault?.address as string,
+  };
+  const [endpoint, ...others] = chains.map(({ chainId, endpoints }, at) => {
+    return [`${chainId}`, file.chains[at]?.visitorEndpoint ?? (endpoints[0]?.url as string)] as const;
+  });
+  const web = {
+    ...{ ...file.web, endpoint: endpoint?.[1] as string, otherChains: Object.fromEntries(others) },
+    ...{ sequencer: sequencerUrl, index: urlOf(index), sponsor: urlOf(sponsor.relayer.api) },
+    pages: file.web.pages === undefined ? BUILT_PAGES : resolve(folder, file.web.pages),
+    airdrops: file.web.airdrops && resolve(folder, file.web.airdrops),
+  };
+  return { ...file, path: resolve(path), directory, chains, monitor: place(1, file.monitor), sequencer, sponsor, index, web };
+}
+
+/** Completes the chain at a position of the file by its record. */
+export function siteChainOf({ deployment, ...given }: SiteFile["chains"][number], at: number, folder: string): SiteChain {
+  const record = readRecord(resolve(folder, deployment), `chains.${at}.deployment`);
+  return { ...given, ...chainFrom({ ...given, chainId: BigInt(record.chainId), contracts: record.contracts }), record };
+}
+
+function chainsOf(file: SiteFile, folder: string): SiteConfig["chains"] {
+  const chains = file.chains.map((chain, at) => siteChainOf(chain, at, folder));
+  const [home] = chains as [SiteChain];
+  const { gift, dailyGifts, addressPercent } = file.sponsor;
+  const problems = [
+    home.record.contracts.RollupVault === undefined && "chains.0.deployment: name the home chain's record first",
+    new Set(chains.map(({ chainId }) => chainId)).size < chains.length &&
+      "chains: two deployments are of the same chain: remove one",
+    isTestChain(home.chainId) && gift < file.stake && "sponsor.gift: give at least the stake, or no guest can play",
+    isTestChain(home.chainId) &&
+      100 * Number(gift) > Number(dailyGifts) * addressPercent &&
+      "sponsor.dailyGifts: one address's part of it is less than a gift: raise it, or addressPercent",
+  ].filter((problem) => problem !== false);
+  if (problems.length > 0) throw refuse(problems);
+  return [home, ...chains.slice(1)];
+}
+
+/** Returns a function that configures a service as a relayer of the home chain. */
+function relayerConfigs(file: SiteFile, folder: string, directory: string) {
+  const NO_ROLES = documentSchema.shape.roles.parse({});
+  return (
+    name: "sequencer" | "sponsor",
+    given: z.output<typeof ownSequencer> | SiteFile["sponsor"],
+    { host, port }: Listening,
+    store: ConfigFile["store"] = { sqlite: join(directory, name, "store.sqlite") },
+  ): RelayerConfig => {
+    const sequencer = "batch" in given ? { ...given, directory: join(directory, name, "log") } : undefined;
+    // Requests of this machine come from the address that a server listens on.
+    const proxies = [LOOPBACK, ...(isIP(host) === 0 ? [] : [host]), ...(sequencer?.proxies ?? [])];
+    return resolveConfig(
+      {
+        ...{ operator: name, send: true, sender: given.sender, store, peers: file.peers, logLevel: file.logLevel },
+        roles: { ...NO_ROLES, sequencer: name === "sequencer", challenger: name === "sponsor" },
+        chains: file.chains.slice(0, 1),
+        rollup: { ...rollup.parse({}), pollMs: file.pollMs, directory: join(directory, name, "state"), sequencer },
+        api: { host, port, proxies, channels: false },
+      },
+      folder,
+    );
+  };
+}

@@ -1,0 +1,127 @@
+import { once } from "node:events";
+import { existsSync } from "node:fs";
+import { createServer } from "node:net";
+import { join } from "node:path";
+import { ChainAccess } from "../../relayer/app/chainAccess";
+import { codeFinding } from "../../relayer/app/doctor/contractFindings";
+import { diagnose, reserveFinding } from "../../relayer/app/doctor/doctor";
+import { chainIdFinding } from "../../relayer/app/doctor/endpointFindings";
+import { fail, find, type Finding } from "../../relayer/app/doctor/finding";
+import { keyFindings } from "../../relayer/app/doctor/keyFindings";
+import { layer2Findings, servedFinding } from "../../relayer/app/doctor/layer2Findings";
+import type { RollupConfig } from "../../relayer/config/config";
+import type { KeyOptions } from "../../runtime/config/keystore";
+import type { Listening } from "../../runtime/http/listen";
+import { listedChains } from "./describeNetwork";
+import { servicesOf } from "./services";
+import { urlOf, type SiteConfig } from "./siteConfig";
+import { ask, type SiteReport } from "./supervise";
+
+/** Checks what this machine must have: free ports, the pages, and a whole file. */
+export function machineFindings(site: SiteConfig): Promise<readonly Finding[]> {
+  const servers = [{ name: "monitor", ...site.monitor }, ...servicesOf(site)];
+  const isOwn = ({ name, port }: (typeof servers)[number]) => servers.find((each) => each.port === port)?.name === name;
+  return Promise.all([
+    ...servers.map((server) =>
+      find(server.name, "has a free port", `change ${server.name}.port, or stop what listens there`, () =>
+        isOwn(server) ? tryPort(server) : fail(`another service has port ${server.port}`),
+      ),
+    ),
+    find("web", "has the pages", "run npm run build:web, or correct web.pages", async () =>
+      existsSync(join(site.web.pages, "index.html")) ? site.web.pages : fail(`${site.web.pages} has no index.html`),
+    ),
+    find("web", "can name its chains to wallets", "complete the file", async () =>
+      listedChains(site)
+        .map(({ name }) => name)
+        .join(", "),
+    ),
+  ]);
+}
+
+async function tryPort({ host, port }: Listening): Promise<string> {
+  const server = createServer().listen(port, host);
+  await once(server, "listening");
+  await once(server.close(), "close");
+  return `${host}:${port}`;
+}
+
+/** Checks endpoints, records, the rollup, keys, funds and stores. */
+export async function chainFindings(site: SiteConfig, keys: KeyOptions, signal: AbortSignal): Promise<Finding[]> {
+  const { sequencer, sponsor, chains } = site;
+  const [own, others] = await Promise.all([
+    diagnose(sponsor.relayer, keys, signal),
+    Promise.all(
+      chains
+        .slice(1)
+        .flatMap((chain) => [
+          ...chain.endpoints.map(({ url }) => chainIdFinding(chain, url, signal)),
+          codeFinding(chain, "gateway", signal),
+        ]),
+    ),
+  ]);
+  const findings = [...naming("sponsor", own), ...others];
+  if (sequencer === undefined) return findings;
+  const [ofLayer2, ofKey] = await Promise.all([
+    Promise.all(layer2Findings(sequencer, signal)),
+    keyFindings(sequencer, keys, signal),
+  ]);
+  const more = ofLayer2.filter(({ check }) => !own.some((each) => each.check === check));
+  return [...findings, ...more, ...naming("sequencer", ofKey)];
+}
+
+/** Names the service in a relayer's findings about its sender. */
+function naming(service: string, findings: readonly Finding[]): readonly Finding[] {
+  return findings.map((each) => {
+    if (each.subject !== "sender" && !each.check.includes("sender")) return each;
+    const remedy = each.remedy?.replaceAll("sender.", `${service}.sender.`);
+    return { ...each, subject: service, ...(remedy !== undefined && { remedy }) };
+  });
+}
+
+/** Checks that the operators' quorum survives one more failure. */
+export function quorumFinding({ chains: [home] }: SiteConfig, signal: AbortSignal): Promise<Finding> {
+  return reserveFinding(new ChainAccess(home), home.registry as string, "", signal);
+}
+
+/** Asks the site's supervisor; undefined if none answers. */
+export async function siteReport({ monitor }: SiteConfig): Promise<SiteReport | undefined> {
+  try {
+    const report = JSON.parse((await ask(`${urlOf(monitor)}/ready`))?.text ?? "") as Partial<SiteReport>;
+    return report.services && (report as SiteReport);
+  } catch {
+    return undefined;
+  }
+}
+
+/** Checks that each service works. */
+export async function serviceFindings(site: SiteConfig, report: SiteReport | undefined): Promise<readonly Finding[]> {
+  if (report === undefined) {
+    const silent = () => fail(`nothing answers at ${urlOf(site.monitor)}`);
+    return [await find("site", "runs", "start it: npm run site -- run", silent)];
+  }
+  const findings = Object.entries(report.services).map(([name, { ready, reasons, pid, restarts }]) =>
+    find(name, "works", "remove that cause; the site's log has more", async () =>
+      ready ? `process ${pid}, ${restarts} restarts` : fail(reasons.join("; ")),
+    ),
+  );
+  return Promise.all(findings);
+}
+
+/** Checks a running site: its services, the rollup and the quorum. */
+export async function statusFindings(site: SiteConfig, signal: AbortSignal): Promise<readonly Finding[]> {
+  const { address } = site.sponsor.relayer.rollup as RollupConfig;
+  return [
+    ...(await serviceFindings(site, await siteReport(site))),
+    ...(await Promise.all([servedFinding(new ChainAccess(site.chains[0]), address, signal), quorumFinding(site, signal)])),
+  ];
+}
+
+/** Checks everything. Ports are tried only if the site does not run. */
+export async function doctorFindings(site: SiteConfig, keys: KeyOptions, signal: AbortSignal) {
+  const report = await siteReport(site);
+  return [
+    ...(await (report === undefined ? machineFindings(site) : serviceFindings(site, report))),
+    ...(await chainFindings(site, keys, signal)),
+    await quorumFinding(site, signal),
+  ];
+}

@@ -1,0 +1,91 @@
+import { resolve } from "node:path";
+import { pathToFileURL } from "node:url";
+import { createHttpApi } from "../../runtime/http/httpApi";
+import { answerText, httpRequest } from "../../runtime/http/httpRequest";
+import { listen } from "../../runtime/http/listen";
+import type { Started } from "../../runtime/lifecycle";
+import type { ReadinessReport } from "../../runtime/metrics/readiness";
+import { ServiceProcess, type ProcessDeps } from "./serviceProcess";
+import { servicesOf } from "./services";
+import { urlOf, type SiteConfig } from "./siteConfig";
+import { SiteMetrics, mergeMetrics } from "./siteMetrics";
+
+const REPOSITORY = resolve(__dirname, "../..");
+const ANSWER_MS = 5_000;
+const ANSWER_BYTES = 4_000_000;
+
+/** A service in the supervisor's answer to `GET /ready`. */
+export interface ServiceReport extends ReadinessReport {
+  /** Absent while it does not run. */
+  readonly pid?: number | undefined;
+  readonly restarts: number;
+}
+
+export interface SiteReport extends ReadinessReport {
+  readonly services: Readonly<Record<string, ServiceReport>>;
+}
+
+/** Returns a server's answer; undefined if it gives none in time. */
+export async function ask(url: string): Promise<{ readonly ok: boolean; readonly text: string } | undefined> {
+  try {
+    const answer = await httpRequest(new URL(url), AbortSignal.timeout(ANSWER_MS));
+    return { ok: answer.status === 200, text: await answerText(answer, ANSWER_BYTES) };
+  } catch {
+    return undefined;
+  }
+}
+
+/** Runs a site's services as child processes, and serves `/health`, `/ready` and `/metrics` for all of them. */
+export async function supervise(site: SiteConfig, deps: ProcessDeps): Promise<Started> {
+  const program = ["--import", pathToFileURL(require.resolve("tsx")).href, resolve(__dirname, "../cli.ts")];
+  const children = servicesOf(site).map((service) => ({
+    ...{ ...service, url: urlOf(service) },
+    process: new ServiceProcess(service.name, [...program, service.name, "--config", site.path], REPOSITORY, deps),
+  }));
+  const report = async (): Promise<SiteReport> => {
+    const reports = children.map(async ({ name, url, ready, process }) => {
+      const reasons = reasonsOf(await ask(url + ready), process);
+      return [name, { ready: reasons.length === 0, reasons, pid: process.pid, restarts: process.restarts }] as const;
+    });
+    const services = await Promise.all(reports);
+    const reasons = services.flatMap(([name, each]) => each.reasons.map((reason) => `${name}: ${reason}`));
+    return { ready: reasons.length === 0, reasons, services: Object.fromEntries(services) };
+  };
+
+  const api = createHttpApi([], deps.log);
+  api.get("/health", async () => ({ alive: true }));
+  api.get("/ready", async (_request, reply) => {
+    const found = await report();
+    return reply.status(found.ready ? 200 : 503).send(found);
+  });
+  api.get("/metrics", async (_request, reply) => {
+    const asked = children
+      .filter(({ hasMetrics }) => hasMetrics)
+      .map(async ({ name, url }) => [name, (await ask(`${url}/metrics`))?.text ?? ""] as const);
+    const own = new SiteMetrics();
+    for (const [service, { ready, restarts }] of Object.entries((await report()).services)) {
+      own.ready.set({ service }, Number(ready));
+      own.restarts.inc({ service }, restarts);
+    }
+    const text = `${await own.registry.metrics()}${mergeMetrics(await Promise.all(asked))}`;
+    return reply.type(own.registry.contentType).send(text);
+  });
+  return {
+    address: await listen(api, site.monitor, "monitor.port"),
+    parts: children.map(({ process }) => process.run.bind(process)),
+    closables: [{ name: "monitor", close: () => api.close() }],
+  };
+}
+
+function reasonsOf(answer: Awaited<ReturnType<typeof ask>>, { pid, lastEnd }: ServiceProcess): readonly string[] {
+  if (pid === undefined) return [`it ${lastEnd ?? "has not begun"}; it is started again`];
+  if (answer === undefined) return [`it starts, or does not answer${lastEnd === undefined ? "" : `; it last ${lastEnd}`}`];
+  if (answer.ok) return [];
+  try {
+    const { reasons } = JSON.parse(answer.text) as ReadinessReport;
+    if (reasons.length > 0) return reasons.map(String);
+  } catch {
+    // Reported below.
+  }
+  return ["it fails without a reason: read its log"];
+}

@@ -1,0 +1,33 @@
+import { readFile } from "node:fs/promises";
+import { formatEther } from "ethers";
+import { task } from "hardhat/config";
+import { z } from "zod";
+import { address } from "../runtime/json";
+import { openSession } from "./session";
+import { TaskError } from "./taskError";
+import { withCommonParams, type CommonArgs } from "./taskParams";
+import { submitAll, type PlannedCall } from "./transactions/submit";
+
+/** Wei that each account should have. */
+const listSchema = z.record(address, z.string().regex(/^\d+$/).transform(BigInt));
+
+withCommonParams(task("fund", "Sends the new keys of an operator or a site the coins that their `init` has named"))
+  .addParam("list", "The file that `init` wrote, such as keys/site-funds.json")
+  .setAction(async (args: CommonArgs & { readonly list: string }, hre): Promise<void> => {
+    const wanted = await readFile(args.list, "utf8")
+      .then((text) => listSchema.parse(JSON.parse(text)))
+      .catch((error: unknown) => {
+        throw new TaskError(`--list ${args.list}: name the file that \`init\` wrote after the deployment`, error);
+      });
+    const session = await openSession(hre, args);
+    const { provider } = session;
+    const calls: PlannedCall[] = [];
+    for (const [to, wei] of Object.entries(wanted)) {
+      const value = wei - (await provider.getBalance(to));
+      // An account that has paid its pledge or bond must not get it again.
+      if ((await provider.getTransactionCount(to)) > 0) session.say(`${to} is in use already, and gets nothing`);
+      else if (value <= 0n) session.say(`${to} has its ${formatEther(wei)} BNB`);
+      else calls.push({ what: `Send ${formatEther(value)} BNB to ${to}`, call: { to, data: "0x", value } });
+    }
+    await submitAll(session, calls);
+  });

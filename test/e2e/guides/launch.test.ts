@@ -1,0 +1,192 @@
+import { execFileSync } from "node:child_process";
+import { cpSync, existsSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { expect } from "chai";
+import { JsonRpcProvider, Wallet, id, parseEther, toQuantity } from "ethers";
+import type { Browser, Page } from "playwright-core";
+import { parse, stringify } from "yaml";
+import { freePort } from "../../../devnet/nodes/nodes";
+import { until } from "../../../devnet/site/passTime";
+import { writeKeystore } from "../../../runtime/config/keystore";
+import type { SiteReport } from "../../../services/supervisor/supervise";
+import { Terminal } from "../../support/processes/terminal";
+import { startPostgres, type LocalPostgres } from "../../support/store/postgres";
+import { temporaryFolder } from "../../support/temporaryFolder";
+import { expectAccessible, picture } from "../browser/audit";
+import { SLOW } from "../browser/holder";
+import { newPerson, startBrowser, type Person } from "../browser/person";
+import { follow, mark, playDice, sitDown } from "../browser/table";
+
+const REPOSITORY = resolve(__dirname, "../../..");
+const MOST_COMMANDS = 20;
+/** Commands that keep running, and those that ask. */
+const STAYS = / run( --config \S+)?$/;
+const ASKS = /hardhat (deploy|fund|validator:register|qcp:rotate)|site -- run/;
+/** Nothing listens beyond this machine, and its trusted certificates stay as they are. */
+const CADDY_OPTIONS = "default_bind 127.0.0.1\nskip_install_trust\nauto_https disable_redirects";
+
+/** Returns the first of five free ports in a row, below those that the system hands out. */
+async function freePorts(from: number): Promise<number> {
+  for (let first = from; ; first += 5) {
+    const wanted = [0, 1, 2, 3, 4].map((offset) => first + offset);
+    if (`${await Promise.all(wanted.map((port) => freePort(port)))}` === `${wanted}`) return first;
+  }
+}
+
+describe("The commands of docs/launch.md, on the rehearsal's chain", function () {
+  this.timeout(900_000);
+  const folder = temporaryFolder("launch-");
+  const wallet = new Wallet(id("launch"));
+  const terminals = new Map<string, Terminal>();
+  const variables: Record<string, string | number> = { XDG_DATA_HOME: folder, XDG_CONFIG_HOME: folder, CADDY_OPTIONS };
+  let [first, second, provider, browser] = [] as unknown as [number, number, JsonRpcProvider, Browser];
+  let postgres: LocalPostgres | undefined;
+  let people: [Person, Person];
+
+  function terminal(command: string, more: object = {}): Terminal {
+    const exports = Object.entries({ ...variables, ...more }).map(([name, value]) => `export ${name}='${value}'\n`);
+    return new Terminal(folder, `${exports.join("")}${command}`);
+  }
+  async function run(command: string, more?: object): Promise<string> {
+    const user = terminal(command, more);
+    expect((await user.ended)[0], `${command}\n${user.output}`).to.equal(0);
+    return user.output;
+  }
+  const report = (port: number): Promise<SiteReport | undefined> =>
+    fetch(`http://127.0.0.1:${port + 1}/ready`).then((answer) => answer.json() as Promise<SiteReport>, () => undefined);
+  const ready = (port: number): Promise<void> =>
+    until("the site", async () => (await report(port))?.ready === true).catch(async () => {
+      const logs = [...terminals].map(([name, { output }]) => `${name}:\n${output.slice(-1_500)}`);
+      throw new Error(`${(await report(port))?.reasons.join("; ")}\n${logs.join("\n")}`);
+    });
+  const metrics = async (port: number) => (await fetch(`http://127.0.0.1:${port + 1}/metrics`)).text();
+  const edit = (file: string, change: (text: string) => string): void =>
+    writeFileSync(join(folder, file), change(readFileSync(join(folder, file), "utf8")));
+
+  before(async () => {
+    const files = execFileSync("git", ["ls-files", "-co", "--exclude-standard"], { cwd: REPOSITORY, encoding: "utf8" });
+    for (const file of files.split("\n").filter((each) => each !== "" && existsSync(join(REPOSITORY, each)))) {
+      cpSync(join(REPOSITORY, file), join(folder, file));
+    }
+    symlinkSync(join(REPOSITORY, "node_modules"), join(folder, "node_modules"));
+    const chain = terminal("npm run rehearsal");
+    terminals.set("chain", chain);
+    await chain.says("Ctrl-C ends it");
+    const [rpc = "", node = ""] = chain.output.match(/http:\/\/\S+/g) ?? [];
+    provider = new JsonRpcProvider(node, 97, { staticNetwork: true, cacheTimeout: -1 });
+    await provider.send("anvil_setBalance", [wallet.address, toQuantity(parseEther("2"))]);
+    writeFileSync(join(folder, "password"), "secret", { mode: 0o600 });
+    await writeKeystore(join(folder, "wallet.json"), wallet.privateKey, "secret", { light: true });
+    first = await freePorts(21_000);
+    second = await freePorts(first + 5);
+    Object.assign(variables, {
+      ...{ BSC_TESTNET_RPC: rpc, KEYSTORE: "wallet.json", KEYSTORE_PASSWORD_FILE: "password" },
+      ...{ DOMAIN: `play.localhost:${await freePort()}`, SITES: `127.0.0.1:${second} 127.0.0.1:${first}` },
+    });
+    browser = await startBrowser(["--ignore-certificate-errors"]);
+  });
+
+  after(async () => {
+    await browser?.close();
+    provider?.destroy();
+    for (const each of [...terminals.values()].reverse()) await each.interrupt();
+    await postgres?.stop();
+  });
+
+  it("lead from a clone and 2 tBNB to a site with four operators, without a copied address", async () => {
+    const [page = ""] = readFileSync(join(REPOSITORY, "docs/launch.md"), "utf8").split("\n## What it costs");
+    const blocks = Array.from(page.matchAll(/```sh\n([\s\S]*?)```/g), ([, block = ""]) => block.trimEnd().split("\n"));
+    const [clone = "", ...commands] = blocks.flat().map((line) => line.replace(/ +# .*/, ""));
+    expect(clone).to.match(/npm ci$/);
+    expect([clone, ...commands].join(" && ").split(" && ")).to.have.length.at.most(MOST_COMMANDS);
+    expect(commands.join()).not.to.contain("0x");
+
+    // The deployer's own decisions.
+    const own = { PLAIN_MULTISIG: true, COS_START: Math.floor(Date.now() / 1_000) };
+    edit("deploy/networks/bscTestnet.yaml", (text) =>
+      text
+        .replace(/^(MULTISIG|GUARDIAN|CONTRIBUTORS|ADVISORS|INVESTORS): ""/gm, (_, key: string) => `${key}: "${new Wallet(id(key)).address}"`)
+        .replace(/^(PLAIN_MULTISIG|COS_START): .*/gm, (_, key: keyof typeof own) => `${key}: ${own[key]}`),
+    );
+    const operators = [1, 2, 3, 4].map(async (number) => {
+      const PORT = await freePort();
+      return { OP: `operator-${number}`, PORT, ENDPOINT: `http://127.0.0.1:${PORT}` };
+    });
+    for (const line of commands) {
+      const command = line + (ASKS.test(line) ? " --yes" : line.includes("site -- init") ? ` --port ${first}` : "");
+      if (line.includes("site -- status")) await ready(first);
+      for (const more of line.includes("$OP") ? await Promise.all(operators) : [{ OP: "" }]) {
+        if (STAYS.test(line)) terminals.set(`${line} ${more.OP}`, terminal(command, more));
+        else await run(command, more);
+      }
+    }
+    expect(await metrics(first)).to.contain('site_service_ready{service="sponsor"} 1');
+  });
+
+  /** Cashes out all coins to a new address; returns that, with what the page has promised. */
+  async function cashOut(page: Page): Promise<readonly [string, bigint]> {
+    const { address } = Wallet.createRandom();
+    await page.goto("/coins");
+    await page.getByLabel("Pay out to").fill(address);
+    const [, promised = ""] = /You get ([\d.]+) tBNB within a minute/.exec(await page.getByText("You get").innerText()) ?? [];
+    await picture(page, "launch-cash-out");
+    await page.getByRole("button", { name: "Cash out" }).click();
+    await page.locator(".payouts li").waitFor();
+    return [address, parseEther(promised)];
+  }
+
+  it("let two strangers get an account over TLS, play liar's dice to its end, and cash out", async () => {
+    const origin = `https://${variables.DOMAIN}`;
+    people = [await newPerson(browser, origin, "phone"), await newPerson(browser, origin)];
+    const [ada, bob] = [people[0].page, people[1].page];
+    await follow(bob, await sitDown(ada, "liars-dice"));
+    await playDice([ada, bob]);
+    await ada.getByText(/^You have .* now/).waitFor();
+    const [receiver, promised] = await cashOut(ada);
+    const began = performance.now();
+    await ada.getByText("Paid", { exact: true }).waitFor(SLOW);
+    console.log(`      from "Cash out" to coins on layer 1: ${Math.round((performance.now() - began) / 1_000)} s`);
+    await expectAccessible(ada);
+    expect(await provider.getBalance(receiver)).to.equal(promised);
+  });
+
+  it("lose neither a game nor a cash-out if one of two sites on one PostgreSQL is killed", async () => {
+    postgres = await startPostgres();
+    variables.DATABASE_URL = await postgres.createDatabase("site");
+    await terminals.get("npm run site -- run ")?.interrupt();
+    const file = parse(readFileSync(join(folder, "site.yaml"), "utf8")) as { readonly web: object };
+    const own = { directory: "data/second", web: { ...file.web, port: second }, sequencer: `http://127.0.0.1:${first + 2}` };
+    writeFileSync(join(folder, "second.yaml"), stringify({ ...file, ...own }));
+    const startSecond = (): Terminal => {
+      const started = terminal("exec node --import tsx services/cli.ts run --config second.yaml");
+      terminals.set("second", started);
+      return started;
+    };
+    // The second site is Caddy's first choice, and its sponsor is the one that sends.
+    let doomed = startSecond();
+    await doomed.says('"kind":"sending"');
+    terminals.set("first", terminal("npm run site -- run"));
+    await Promise.all([first, second].map(ready));
+
+    const [ada, bob] = [people[0].page, people[1].page];
+    await follow(bob, await sitDown(ada, "tic-tac-toe"));
+    await mark(ada, 0);
+    await mark(bob, 4);
+    await doomed.kill();
+    for (const [page, cell] of [[ada, 1], [bob, 8], [ada, 2]] as const) await mark(page, cell);
+    await ada.getByText(/^You won 0\.002 tBNB/).waitFor();
+
+    // A service that dies is started again. Meanwhile the second site's sponsor takes the lease back.
+    doomed = startSecond();
+    await ready(second);
+    process.kill((await report(first))?.services.sponsor?.pid ?? NaN, "SIGKILL");
+    await doomed.says('"kind":"sending"');
+    await ready(first);
+    expect(await metrics(first)).to.contain('site_service_restarts_total{service="sponsor"} 1');
+    const [receiver, promised] = await cashOut(bob);
+    await doomed.kill();
+    await bob.getByText("Paid", { exact: true }).waitFor(SLOW);
+    expect(await provider.getBalance(receiver)).to.equal(promised);
+    for (const person of people) await person.leave();
+  });
+});

@@ -1,0 +1,222 @@
+import { setTimeout as delay } from "node:timers/promises";
+import { setBalance } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { Wallet, getBytes, hexlify, parseEther } from "ethers";
+import fastify from "fastify";
+import { ethers } from "hardhat";
+import { freePort } from "../../../devnet/nodes/nodes";
+import { exitFee } from "../../../protocol/api/siteNetwork";
+import { createLog } from "../../../runtime/log/log";
+import type { ReadinessReport } from "../../../runtime/metrics/readiness";
+import { openSqlite } from "../../../runtime/sql/sqlite";
+import { exitBytes, type Exit } from "../../../sdk/layer2/exit";
+import { LedgerAccount } from "../../../sdk/layer2/ledgerAccount";
+import { walletSigner } from "../../../sdk/layer2/ledgerSigner";
+import { RollupClient } from "../../../sdk/layer2/rollupClient";
+import { SequencerApi, type LedgerSession } from "../../../sdk/layer2/sequencerApi";
+import { openTables } from "../../../services/sponsor/sponsorTables";
+import { startSponsor } from "../../../services/sponsor/startSponsor";
+import type { SiteConfig } from "../../../services/supervisor/siteConfig";
+import type { Rollup, RollupVault } from "../../../typechain-types";
+import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
+import { startLayer2, type RunningLayer2 } from "../../support/scenes/layer2";
+import { hardhatChain, siteOf } from "../../support/scenes/siteFile";
+import { running } from "../../tasks/support";
+
+const GIFT = parseEther("1");
+const FIXED_FEE = parseEther("0.001");
+/** An address gets three gifts, and all together twelve. */
+const LIMITS = { gift: 1, dailyGifts: 12, addressPercent: 25, dailyGas: 1, exitFee: 0.001, mostAdvance: 0.5 };
+
+describe("The sponsor", () => {
+  const key = Wallet.createRandom();
+  const warnings: string[] = [];
+  /** Passes the sponsor's requests on to the sequencer, unless that is down for it. */
+  const relay = fastify({ forceCloseConnections: true });
+  let isDown = false;
+  let [layer2, endpoint, site] = [] as unknown as [RunningLayer2, InProcessEndpoint, SiteConfig];
+  let [api, client, rollup, vault] = [] as unknown as [SequencerApi, RollupClient, Rollup, RollupVault];
+  let sponsor: { readonly url: string; stop(): Promise<void> };
+  let clients = 0;
+
+  async function start(): Promise<void> {
+    const log = createLog({ operator: "sponsor", level: "warn" }, { write: (line) => void warnings.push(line) });
+    const { address: url, parts, closables } = await startSponsor({ ...site.sponsor, games: [1] }, log);
+    const end = new AbortController();
+    const working = Promise.all(parts.map((part) => part(end.signal)));
+    const stop = async (): Promise<void> => {
+      end.abort();
+      await working;
+      for (const { close } of closables) await close();
+    };
+    sponsor = { url, stop };
+  }
+  const restart = () => sponsor.stop().then(start);
+
+  async function until<Value>(found: () => Promise<Value | undefined | false>): Promise<Value> {
+    for (let polls = 0; polls < 1_500; polls++) {
+      const value = await found();
+      if (value !== undefined && value !== false) return value;
+      await delay(20);
+    }
+    throw new Error(`not seen: ${String(found)}\n${warnings.slice(-3).join("")}`);
+  }
+
+  /** Returns the code of the sponsor's answer. */
+  async function post(name: string, body: object, from = `10.1.0.${++clients}`): Promise<string> {
+    const headers = { "content-type": "application/json", "x-forwarded-for": from };
+    const answer = await fetch(`${sponsor.url}/sponsor/${name}`, { method: "POST", headers, body: JSON.stringify(body) });
+    return ((await answer.json()) as { readonly error?: string }).error ?? "OK";
+  }
+  const readiness = async () => (await (await fetch(`${sponsor.url}/ready`)).json()) as ReadinessReport;
+  const balancesOf = async (owner: string) =>
+    (await api.accountsOf(owner.toLowerCase())).flatMap(({ balances }) => balances);
+
+  async function guest() {
+    const wallet = Wallet.createRandom();
+    expect(await post("coins", { address: wallet.address })).to.equal("OK");
+    const [balance] = await balancesOf(wallet.address);
+    const signer = await walletSigner(wallet, { chainId: 31_337n, rollup: await rollup.getAddress() });
+    return { balance: balance!, account: new LedgerAccount(api, balance!.account, signer) };
+  }
+
+  async function withdraw({ account, balance }: Awaited<ReturnType<typeof guest>>, coins: string, hasFee = true) {
+    const amount = parseEther(coins);
+    const fee = hasFee ? exitFee(amount, FIXED_FEE) : 0n;
+    return (await account.withdraw(balance, amount, Wallet.createRandom().address, fee)).exit;
+  }
+  const received = ({ receiver }: Exit): Promise<bigint> => ethers.provider.getBalance(receiver);
+  const advanced = (exit: Exit) => until(async () => (await client.advanceOf(exit)).payer === key.address);
+  const claimed = (exit: Exit) => until(async () => (await client.advanceOf(exit)).claimed);
+
+  before(async () => {
+    const { deployment, file } = await running();
+    [layer2, endpoint] = [await startLayer2(deployment), await startInProcessEndpoint()];
+    ({ rollup, vault } = deployment.rollup!);
+    api = new SequencerApi(layer2.url, fetch);
+    client = new RollupClient({ rollup: `${rollup.target}`, vault: `${vault.target}` }, ethers.provider);
+    relay.all("/*", async ({ method, url, body }, reply) => {
+      if (isDown) return reply.status(502).send();
+      const sent = { method, headers: { "content-type": "application/json" }, body: JSON.stringify(body) };
+      const answer = await fetch(layer2.url + url, sent);
+      return reply.status(answer.status).send(await answer.text());
+    });
+    site = siteOf({
+      ...{ chains: [hardhatChain(file, endpoint.url)], stake: 0.1, pollMs: 20, peers: {} },
+      sequencer: await relay.listen({ host: "127.0.0.1", port: 0 }),
+      sponsor: { ...LIMITS, forceAfterSeconds: 1, port: await freePort(), sender: { privateKey: key.privateKey } },
+    });
+    await start();
+  });
+  afterEach(() => (isDown = false));
+  after(async () => {
+    await sponsor?.stop();
+    await Promise.all([relay.close(), layer2?.stop(), endpoint?.stop()]);
+  });
+
+  it("names its account while it is empty, then lists its games and fills its purse, once", async () => {
+    await until(async () => (await readiness()).reasons.join().includes(`it is empty: send ${key.address}`));
+    expect(await post("coins", { address: Wallet.createRandom().address })).to.equal("SPONSOR_EMPTY");
+    await setBalance(key.address, parseEther("100"));
+    await restart();
+    await until(async () => (await vault.heldOf(0)) > 0n);
+    await restart();
+    await until(async () => (await readiness()).ready);
+    expect([await vault.heldOf(0), (await api.games()).map(({ gameId }) => gameId)]).to.deep.equal([12n * GIFT, [1n]]);
+  });
+
+  it("gives a guest one gift, however often it asks", async () => {
+    const { address } = Wallet.createRandom();
+    const answers = await Promise.all([1, 2, 3].map(() => post("coins", { address })));
+    expect(answers.sort()).to.deep.equal(["ENOUGH_COINS", "ENOUGH_COINS", "OK"]);
+    expect((await balancesOf(address)).map(({ amount }) => amount)).to.deep.equal([GIFT]);
+  });
+
+  it("advances an exit with its fee once, unasked and without the sequencer's word, and is repaid", async () => {
+    const ada = await guest();
+    isDown = true;
+    const exit = await withdraw(ada, "0.4");
+    await advanced(exit);
+    await restart();
+    const before = await ethers.provider.getBalance(key.address);
+    await layer2.wait(await rollup.CHALLENGE_SECONDS());
+    await claimed(exit);
+    expect(await received(exit)).to.equal(parseEther("0.3986"));
+    expect((await ethers.provider.getBalance(key.address)) - before).to.be.within(exit.amount - exit.fee, exit.amount);
+  });
+
+  it("advances no exit that its follower does not have, whatever its database says", async () => {
+    const ada = await guest();
+    const real = await withdraw(ada, "0.1", false);
+    const invented = { ...real, fee: real.amount / 10n };
+    const engine = openSqlite((site.sponsor.relayer.store as { readonly sqlite: string }).sqlite);
+    const row = { leaf: BigInt(real.index), bytes: exitBytes(invented), gwei: 1n, state: "offered" } as const;
+    await sponsor.stop();
+    await (await openTables(engine)).insertInto("sponsor_exits").values(row).execute();
+    await engine.close().then(start);
+    await advanced(await withdraw(ada, "0.1"));
+    expect(await received(real)).to.equal(0n);
+  });
+
+  it("pays in full what it cannot advance when that is final, and an exit without a fee on request", async () => {
+    const ada = await guest();
+    const [unasked, asked, large] = [
+      await withdraw(ada, "0.1", false),
+      await withdraw(ada, "0.1", false),
+      await withdraw(ada, "0.6"),
+    ];
+    await advanced(await withdraw(ada, "0.1"));
+    expect(await (await fetch(`${sponsor.url}/sponsor/advances`)).json()).to.deep.equal({ most: `${parseEther("0.5")}` });
+    expect([await post("claims", { leaf: asked.index }), await post("claims", { leaf: ada.balance.index })]).to.deep.equal([
+      "OK",
+      "UNKNOWN_EXIT",
+    ]);
+    await layer2.wait(await rollup.CHALLENGE_SECONDS());
+    await Promise.all([asked, large].map(claimed));
+    expect(await Promise.all([unasked, asked, large].map(received))).to.deep.equal([0n, asked.amount, large.amount]);
+  });
+
+  it("forces a move and a withdrawal while the sequencer is down for it, once for each nonce", async () => {
+    const [ada, bob] = [await guest(), await guest()];
+    const [game] = await api.games();
+    const terms = { players: 2, moveSeconds: 3_600, lifeSeconds: 720_000, setup: new Uint8Array(), stake: 1n };
+    const startBy = (await client.time()) + 600n;
+    const { session } = await ada.account.openSession(ada.balance.index, { ...terms, game: game!, startBy });
+    await bob.account.joinSession(session, bob.balance.index, startBy);
+    const seen = (await api.session(session)) as LedgerSession;
+    const move = async ({ account }: typeof ada, player: number, cell: number) => ({
+      signed: hexlify(await account.signMove(seen, player, Uint8Array.of(cell))),
+    });
+    const receiver = getBytes(Wallet.createRandom().address);
+    const leaving = await bob.account.signOnly({ kind: "Withdraw", from: bob.balance.index, amount: 5n, receiver, fee: 0n });
+    const { queueLength } = await rollup.head();
+
+    isDown = true;
+    await until(async () => (await post("forces", await move(ada, 0, 4))) === "OK");
+    const forged = `${hexlify(leaving).slice(0, -8)}00000000`;
+    const answers = [await move(ada, 0, 5), await move(bob, 1, 0), { signed: forged }, { signed: "0x00" }, { signed: hexlify(leaving) }];
+    expect(await Promise.all(answers.map((body) => post("forces", body)))).to.deep.equal([
+      ...["OK", "NOT_APPLICABLE", "NOT_APPLICABLE", "BAD_REQUEST", "OK"],
+    ]);
+    await until(async () => (await api.session(session))?.players[0]?.nonce === seen.players[0]!.nonce + 1n);
+    await until(async () => (await api.account(bob.balance.account))?.balances[0]?.amount === GIFT - 6n);
+    expect((await rollup.head()).queueLength).to.equal(queueLength + 2n);
+  });
+
+  it("hands the sequencer what it is asked to force", async () => {
+    const { account, balance } = await guest();
+    const receiver = getBytes(Wallet.createRandom().address);
+    const signed = await account.signOnly({ kind: "Withdraw", from: balance.index, amount: 5n, receiver, fee: 0n });
+    await until(async () => (await post("forces", { signed: hexlify(signed) })) === "OK");
+    expect(await until(() => api.receipt(ethers.keccak256(signed)))).to.include({ nonce: 0n });
+  });
+
+  it("limits the gifts of one network address and of all, also after a restart", async () => {
+    const ask = (from: string) => post("coins", { address: Wallet.createRandom().address }, from);
+    for (let gifts = 0; gifts < 3; gifts++) expect(await ask("10.2.0.1")).to.equal("OK");
+    await restart();
+    expect([await ask("10.2.0.1"), await ask("10.2.0.2"), await ask("10.2.0.3"), await ask("10.2.0.4")]).to.deep.equal([
+      ...["ADDRESS_LIMIT", "OK", "OK", "BUDGET_SPENT"],
+    ]);
+  });
+});

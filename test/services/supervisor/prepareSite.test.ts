@@ -1,0 +1,115 @@
+import { once } from "node:events";
+import { readFileSync, writeFileSync } from "node:fs";
+import { createServer } from "node:net";
+import { join } from "node:path";
+import { setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { Wallet, parseEther } from "ethers";
+import { artifacts, ethers } from "hardhat";
+import { freePort } from "../../../devnet/nodes/nodes";
+import { GAMES } from "../../../protocol/api/siteNetwork";
+import { SAMPLE_RULES } from "../../../protocol/game/sampleRules";
+import { describeNetwork } from "../../../services/supervisor/describeNetwork";
+import { prepareSite } from "../../../services/supervisor/prepareSite";
+import { requireGames } from "../../../services/supervisor/sampleGames";
+import type { SiteConfig } from "../../../services/supervisor/siteConfig";
+import { statusFindings } from "../../../services/supervisor/siteFindings";
+import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
+import { accountOf } from "../../support/localAccounts";
+import { startLayer2 } from "../../support/scenes/layer2";
+import { hardhatChain, siteOf } from "../../support/scenes/siteFile";
+import { temporaryFolder } from "../../support/temporaryFolder";
+import { running, type TasksFixture } from "../../tasks/support";
+
+/** The account that the fixture admits. */
+const SEQUENCER = accountOf(8);
+const { signal } = new AbortController();
+
+describe("The start of a site", () => {
+  const sponsor = Wallet.createRandom();
+  let fixture: TasksFixture;
+  let endpoint: InProcessEndpoint;
+
+  beforeEach(async () => {
+    fixture = await running();
+    // Other tests move the chain's clock.
+    const now = `0x${Math.floor(Date.now() / 1_000).toString(16)}`;
+    endpoint = await startInProcessEndpoint((method, result) =>
+      method === "eth_getBlockByNumber" && isDated ? { ...(result as object), timestamp: now } : result,
+    );
+    await setBalance(sponsor.address, parseEther("1"));
+  });
+  afterEach(() => endpoint.stop());
+  let isDated = true;
+
+  async function site(record = fixture.file): Promise<SiteConfig> {
+    const place = async (more = {}) => ({ port: await freePort(), ...more });
+    return siteOf({
+      chains: [hardhatChain(record, endpoint.url)],
+      ...{ web: await place({ pages: "." }), monitor: await place(), index: await place() },
+      sequencer: await place({ sender: { privateKey: SEQUENCER.privateKey } }),
+      sponsor: await place({ sender: { privateKey: sponsor.privateKey } }),
+    });
+  }
+
+  /** Returns the refusal of a start that has sent nothing. */
+  async function refusal(config: SiteConfig, yes = true): Promise<string> {
+    const block = await ethers.provider.getBlockNumber();
+    const error = await prepareSite(config, yes, () => undefined).catch((thrown: unknown) => thrown);
+    expect(error).to.have.property("code", "CONFIG_INVALID");
+    expect(await ethers.provider.getBlockNumber()).to.equal(block);
+    return (error as Error).message;
+  }
+
+  it("has the code of the sample games as they are compiled: `npm run snapshot` writes it", async () => {
+    for (const game of GAMES) expect(SAMPLE_RULES[game]).to.equal((await artifacts.readArtifact(game)).deployedBytecode);
+  });
+
+  it("pays the bond and registers its own games once, and only after a yes", async () => {
+    const config = await site();
+    const { rollup } = fixture.deployment.rollup!;
+    expect(await refusal(config, false)).to.contain("--yes");
+    await prepareSite(config, true, () => undefined);
+    expect((await rollup.posterOf(SEQUENCER)).bond).to.equal(await rollup.BOND());
+    // The first three are the deployer's.
+    const games = await requireGames(config, signal);
+    expect(games).to.deep.equal({ TicTacToe: 4, RockPaperScissors: 5, LiarsDice: 6 });
+    const block = await ethers.provider.getBlockNumber();
+    await prepareSite(await site(), false, () => undefined);
+    expect(await ethers.provider.getBlockNumber()).to.equal(block);
+    expect(await describeNetwork(config, games, signal)).to.deep.include({
+      ...{ rollup: rollup.target, challengeSeconds: Number(await rollup.CHALLENGE_SECONDS()), games },
+      ...{ testCoins: true, stake: `${parseEther("0.001")}` },
+    });
+  });
+
+  it("names a port that is taken, a wrong record and an unfunded key, and sends nothing", async () => {
+    const config = await site();
+    const other = createServer().listen(config.index.port, "127.0.0.1");
+    await once(other, "listening");
+    expect(await refusal(config).finally(() => other.close())).to.contain("change index.port");
+
+    const wrong = join(temporaryFolder("record-"), "wrong.json");
+    const rollup = `${fixture.deployment.rollup?.rollup.target}`;
+    writeFileSync(wrong, readFileSync(fixture.file, "utf8").replaceAll(rollup, Wallet.createRandom().address));
+    expect(await refusal(await site(wrong))).to.contain("chains[home].deployment");
+
+    await setBalance(SEQUENCER.address, parseEther("1"));
+    expect(await refusal(config)).to.contain(`send ${SEQUENCER.address}`);
+    await setBalance(SEQUENCER.address, parseEther("1000"));
+    await setBalance(sponsor.address, 0);
+    expect(await refusal(config)).to.contain(`send ${sponsor.address}`);
+  });
+
+  it("has a status that fails without a supervisor, a reserve of the quorum, and on a frozen rollup", async () => {
+    const config = await site();
+    const failed = async () => (await statusFindings(config, signal)).flatMap(({ ok, subject }) => (ok ? [] : [subject]));
+    expect(await failed()).to.deep.equal(["site", "quorum"]);
+    isDated = false;
+    await (await startLayer2(fixture.deployment)).stop().finally(() => (isDated = true));
+    const { rollup } = fixture.deployment.rollup!;
+    await time.increase((await rollup.OPEN_SECONDS()) + (await rollup.CHALLENGE_SECONDS()) + 1n);
+    await rollup.freeze();
+    expect(await failed()).to.deep.equal(["site", "home rollup", "quorum"]);
+  });
+});

@@ -1,0 +1,63 @@
+import { readFileSync } from "node:fs";
+import { expect } from "chai";
+import { id } from "ethers";
+import { parse } from "yaml";
+import type { RelayerError } from "../../../runtime/errors";
+import { servicesOf } from "../../../services/supervisor/services";
+import { siteSchema } from "../../../services/supervisor/siteConfig";
+import { recordFile } from "../../support/recordFile";
+import { siteOf } from "../../support/scenes/siteFile";
+
+const CONTRACT = `0x${"cc".repeat(20)}`;
+const HOME = { ValidatorRegistry: CONTRACT, Rollup: CONTRACT, RollupVault: CONTRACT };
+const sender = { keystore: "key.json" };
+
+describe("A site's file", () => {
+  const chainOf = (deployment: string) => ({
+    ...{ name: "bsc", deployment, endpoints: ["https://rpc.one.net/key"], votes: { trustedBlock: id("block") } },
+  });
+  const load = (change: object = {}) =>
+    siteOf({ chains: [chainOf(recordFile(97, HOME))], sequencer: { sender }, sponsor: { sender }, ...change });
+  function refused(change: object): readonly string[] {
+    try {
+      load(change);
+    } catch (error) {
+      return ((error as RelayerError).context.problems as readonly string[]).map((each) => each.split(":")[0] ?? "");
+    }
+    return [];
+  }
+
+  it("has an example with every key, whose comments show the defaults", () => {
+    const text = readFileSync("services/config.example.yaml", "utf8");
+    const shown = parse(text.replaceAll(/^( *)# (\w+: )/gm, "$1$2")) as Record<string, object>;
+    expect(siteSchema.parse(shown)).to.deep.equal(siteSchema.parse(parse(text)));
+    const { web, index, sponsor, monitor } = siteSchema.shape;
+    const shapes = [siteSchema, web.unwrap(), index.unwrap(), sponsor, monitor.unwrap()].map(({ shape }) => shape);
+    for (const key of shapes.flatMap(Object.keys)) expect(text, key).to.match(new RegExp(`^ *(# )?(e\\.g\\. )?${key}:`, "m"));
+  });
+
+  it("puts the services on the ports after the pages', and shares only the index's and the sponsor's store", () => {
+    const site = load({ web: { port: 8_000 }, postgres: "postgres://db/site" });
+    expect([site.monitor.port, ...servicesOf(site).map(({ name, port }) => `${name} ${port}`)]).to.deep.equal([
+      ...[8_001, "sequencer 8002", "sponsor 8004", "index 8003", "web 8000"],
+    ]);
+    const stores = [site.sequencer?.store, site.sponsor.relayer.store, site.index.store];
+    expect(stores.map((store) => Object.keys(store ?? {})[0])).to.deep.equal(["sqlite", "postgres", "postgres"]);
+  });
+
+  it("runs no sequencer if it names another site's", () => {
+    const site = load({ sequencer: "http://10.0.0.1:7482/" });
+    expect(servicesOf(site).map(({ name }) => name)).not.to.include("sequencer");
+    expect([site.web.sequencer, site.sponsor.sequencer]).to.deep.equal(Array(2).fill("http://10.0.0.1:7482"));
+  });
+
+  it("names each value that cannot work", () => {
+    const home = chainOf(recordFile(97, HOME));
+    expect(refused({ chains: [chainOf(recordFile(97))] })).to.deep.equal(["chains.0.deployment"]);
+    expect(refused({ chains: [home, home] })).to.deep.equal(["chains"]);
+    expect(refused({ stake: 0.01 })).to.deep.equal(["sponsor.gift"]);
+    expect(refused({ sponsor: { sender, dailyGifts: 0.01 } })).to.deep.equal(["sponsor.dailyGifts"]);
+    expect(refused({ stake: 1e-10, signer: sender })).to.deep.equal(["stake", "signer"]);
+    expect(refused({ sponsor: { sender: { privateKey: id("key") } } })).to.deep.equal(["sender.privateKey"]);
+  });
+});

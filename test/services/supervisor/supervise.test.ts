@@ -1,0 +1,38 @@
+import { expect } from "chai";
+import { createLog } from "../../../runtime/log/log";
+import { ServiceProcess } from "../../../services/supervisor/serviceProcess";
+import { mergeMetrics } from "../../../services/supervisor/siteMetrics";
+
+describe("A site's supervisor", () => {
+  const log = createLog({ operator: "site", level: "silent" }, process.stdout);
+
+  it("starts a service again after longer and longer pauses, and knows why it ended", async () => {
+    const [pauses, lines, end] = [[] as number[], [] as string[], new AbortController()];
+    const sleep = async (ms: number): Promise<void> => void (pauses.push(ms) === 7 && end.abort());
+    const script = 'console.log("began"); console.error("CONFIG_INVALID: no disk"); process.exitCode = 3';
+    const deps = { clock: { now: () => 0, monotonic: () => 0, sleep }, log, write: (line: string) => lines.push(line) };
+    const service = new ServiceProcess("index", ["-e", script], ".", deps);
+    await service.run(end.signal);
+    expect(pauses).to.deep.equal([1_000, 2_000, 4_000, 8_000, 16_000, 30_000, 30_000]);
+    expect(lines).to.deep.equal(Array(7).fill("began\n"));
+    expect(service).to.include({ pid: undefined, lastEnd: "ended with code 3: CONFIG_INVALID: no disk" });
+  });
+
+  it("ends a service when it stops, and does not start it again", async () => {
+    const end = new AbortController();
+    const clock = { now: () => 0, monotonic: () => 0, sleep: async () => undefined };
+    const script = 'console.log("began"); setInterval(() => {}, 1000)';
+    const service = new ServiceProcess("web", ["-e", script], ".", { clock, log, write: () => end.abort() });
+    await service.run(end.signal);
+    expect(service).to.include({ restarts: 0, lastEnd: "was killed by SIGTERM" });
+  });
+
+  it("joins the services' metrics by family, each sample with its service", () => {
+    const text = (value: number) => `# HELP a A\n# TYPE a gauge\na ${value}\n\n# HELP b B\n# TYPE b counter\nb{x="}"} ${value}\n`;
+    const merged = mergeMetrics([["one", text(1)], ["two", text(2)], ["down", ""]]);
+    expect(merged.split("\n")).to.deep.equal([
+      ...["# HELP a A", "# TYPE a gauge", 'a{service="one"} 1', 'a{service="two"} 2'],
+      ...["# HELP b B", "# TYPE b counter", 'b{service="one",x="}"} 1', 'b{service="two",x="}"} 2', ""],
+    ]);
+  });
+});

@@ -1,0 +1,18 @@
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { stringify } from "yaml";
+import { loadSiteConfig, type SiteConfig } from "../../../services/supervisor/siteConfig";
+import { temporaryFolder } from "../temporaryFolder";
+
+/** Writes a site's file beside a page, and loads it. */
+export function siteOf(file: object, folder = temporaryFolder("site-")): SiteConfig {
+  writeFileSync(join(folder, "index.html"), "");
+  writeFileSync(join(folder, "site.yaml"), stringify(file));
+  return loadSiteConfig(join(folder, "site.yaml"));
+}
+
+/** Hardhat's chain in a site's file. */
+export const hardhatChain = (deployment: string, endpoint: string): object => ({
+  ...{ name: "home", deployment, endpoints: [endpoint], finality: "latest", pollMs: 20 },
+  ...{ title: "Home", coin: "BNB", walletRpc: endpoint },
+});
