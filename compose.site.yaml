@@ -2,7 +2,10 @@
 #
 #   .env       DOMAIN, and GRAFANA_PASSWORD (openssl rand -hex 24)
 #   site.yaml  as `site init` wrote it; its record is in deploy/deployments
-#   keys/      keystores and their passwords, readable by user 1000 alone
+#   keys/      keystores and their passwords
+#   data/      the sequencer's log and the stores, also of a start by hand
+#
+# The last three must belong to user 1000: mkdir -p data && sudo chown -R 1000 site.yaml keys data
 #
 # The first start asks before it pays. Stop it once the site has started:
 #   docker compose --file compose.site.yaml run --rm site
@@ -53,7 +56,7 @@ services:
       - ./site.yaml:/config/site.yaml:ro
       - ./deploy/deployments:/config/deploy/deployments:ro
       - ./keys:/config/keys:ro
-      - site-data:/config/data
+      - ./data:/config/data
 
   prometheus:
     <<: *beside-caddy
@@ -83,6 +86,5 @@ services:
 
 volumes:
   caddy-data:
-  site-data:
   prometheus-data:
   grafana-data:

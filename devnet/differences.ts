@@ -1,6 +1,6 @@
 /**
- * All settings in which `npm start` and the browser tests differ from a public site and its operators. The contracts'
- * waiting times are those of `localParameters`. Beside these, the front (`site/front.ts`) stands in the place of the
+ * All limits and times in which `npm start` and the browser tests differ from a public site and its operators. The contracts'
+ * waiting times are those of `localParameters`. Beside these, keys are plain, chains are asked once a block, and the front (`site/front.ts`) stands in the place of the
  * proxy with TLS.
  */
 export const LOCAL = {

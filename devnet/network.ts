@@ -124,7 +124,7 @@ const HOME_RULES: EndpointRules = { ...BSC_TESTNET_RULES, ...LOCAL.chains.epochs
 /** The mnemonic of all development nodes. */
 const MNEMONIC = "test test test test test test test test test test test junk";
 const HOME_CHAIN_ID = 31_337;
-export const AWAY_CHAIN_ID = 31_338;
+const AWAY_CHAIN_ID = 31_338;
 const KEY_PASSWORD = "local";
 /** Endpoint of API-only processes, which never call a chain. */
 const NOWHERE = "http://127.0.0.1:9";
@@ -273,11 +273,7 @@ async function startHome({ blockTime, keptStates, onProgress }: LocalNetworkOpti
 }
 
 async function startAway({ blockTime }: LocalNetworkOptions): Promise<Node> {
-  return connectNode(
-    "away",
-    "hardhat node",
-    await startHardhatNode({ chainId: AWAY_CHAIN_ID, blockTime }),
-  );
+  return connectNode("away", "hardhat node", await startHardhatNode({ chainId: AWAY_CHAIN_ID, blockTime }));
 }
 
 function connectNode(name: string, program: string, node: LocalNode, votes?: VotesReference): Node {

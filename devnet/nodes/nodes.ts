@@ -20,8 +20,6 @@ export interface LocalNode {
 
 export interface NodeOptions {
   readonly chainId: number;
-  /** Port; by default a free one. */
-  readonly port?: number;
   /** Seconds between blocks, may be a fraction; by default each transaction is mined at once. */
   readonly blockTime?: number;
   readonly hardfork?: string;
@@ -133,7 +131,7 @@ async function start(
 }
 
 export async function startAnvil(options: AnvilOptions): Promise<LocalNode> {
-  const port = options.port ?? (await freePort());
+  const port = await freePort();
   const args = ["--silent", "--port", `${port}`, "--chain-id", `${options.chainId}`];
   args.push("--hardfork", options.hardfork ?? "prague");
   if (options.blockTime !== undefined) args.push("--block-time", `${options.blockTime}`);
@@ -165,7 +163,7 @@ export async function betweenBlocks<Result>(
  * node aborts at an `evm_mine` of an empty block, if the last one was empty too and a timed block had a transaction.
  */
 export async function startHardhatNode(options: NodeOptions): Promise<LocalNode> {
-  const port = options.port ?? (await freePort());
+  const port = await freePort();
   const cli = join(dirname(require.resolve("hardhat/package.json")), "internal/cli/cli.js");
   const config = join(REPOSITORY, "devnet/nodes/hardhatNode.config.cjs");
   return start(

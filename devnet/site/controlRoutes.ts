@@ -23,10 +23,12 @@ export function controlRoutes(app: FastifyInstance, controls: () => Controls | u
     const present = controls();
     if (present === undefined) throw new HttpError(503, "BUSY", "the network is starting");
     const job = jobs.push({ isDone: false }) - 1;
-    turns.next(() => work(present)).then(
-      () => (jobs[job] = { isDone: true }),
-      (error: unknown) => (jobs[job] = { isDone: true, failure: String(error).slice(0, 300) }),
-    );
+    turns
+      .next(() => work(present))
+      .then(
+        () => (jobs[job] = { isDone: true }),
+        (error: unknown) => (jobs[job] = { isDone: true, failure: String(error).slice(0, 300) }),
+      );
     return { job };
   };
   app.post("/local/faucet", async (request) => {

@@ -303,8 +303,7 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
     const call = { from, to, data, ...(value !== undefined && { value: toQuantity(value) }) };
     try {
       const estimates = await this.pool.survey<bigint | ContractRevert>(
-        (endpoint) =>
-          endpoint.ask("eth_estimateGas", [call], signal).then((gas) => quantity(gas, "gas"), revertOf),
+        (endpoint) => endpoint.ask("eth_estimateGas", [call], signal).then((gas) => quantity(gas, "gas"), revertOf),
         signal,
       );
       const reverts = estimates.filter((answer) => answer instanceof ContractRevert);

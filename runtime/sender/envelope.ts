@@ -16,7 +16,10 @@ export interface TransactionSigner {
   readonly signingKey: Pick<SigningKey, "sign">;
 }
 
-type Call = Pick<TransactionRow, "key" | "chainId" | "sender" | "nonce" | "to" | "data" | "value" | "gasLimit" | "blobs">;
+type Call = Pick<
+  TransactionRow,
+  "key" | "chainId" | "sender" | "nonce" | "to" | "data" | "value" | "gasLimit" | "blobs"
+>;
 
 /**
  * Signs a row's call, or a no-op in its place (EIP-155, EIP-1559); with blobs if the fees include a blob price

@@ -52,7 +52,7 @@ const HEADERS = {
 export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promise<FastifyInstance> {
   const { pages, sequencer, endpoint, sponsor, index, network, proxies } = config;
   if (!existsSync(join(pages, "index.html"))) {
-    throw new RelayerError("CONFIG_INVALID", `pages: ${pages} has no index.html: run npm run build:web`);
+    throw new RelayerError("CONFIG_INVALID", `web.pages: ${pages} has no index.html: run npm run build:web`);
   }
   const app = fastify({
     bodyLimit: MAX_BODY_BYTES,

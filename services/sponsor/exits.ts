@@ -2,6 +2,7 @@ import { ZeroAddress, getBytes, hexlify, keccak256 } from "ethers";
 import { ROLLUP_VAULT } from "../../protocol/abi/rollupVault";
 import { exitFee } from "../../protocol/api/siteNetwork";
 import { decodeLeaf, encodeLeaf, type LeafOf } from "../../protocol/layer2/ledger/leaves";
+import { abiBatch } from "../../relayer/layer2/contract/rollupCalls";
 import type { Follower } from "../../relayer/layer2/follower/follower";
 import { notFound } from "../../runtime/http/httpError";
 import type { VerifiedBlock } from "../../runtime/ports";
@@ -57,7 +58,8 @@ export class Exits {
     );
     if (exit === undefined) throw notFound("UNKNOWN_EXIT", `no posted batch has a withdrawal of BNB at leaf ${index}`);
     if (this.hasFee(exit) && !isFinal) return;
-    if (await db.selectFrom("sponsor_exits").select("leaf").where("leaf", "=", BigInt(index)).executeTakeFirst()) return;
+    if (await db.selectFrom("sponsor_exits").select("leaf").where("leaf", "=", BigInt(index)).executeTakeFirst())
+      return;
     const cost = await account.costOf(CLAIM_GAS, signal);
     await budget.require("exits", client, cost);
     if (await this.keep([rowOf(index, exit, "claim")])) await budget.spend("exits", client, cost);
@@ -163,7 +165,7 @@ export class Exits {
       await budget.spend("exits", EVERYBODY, cost);
       await this.toClaim(row);
     }
-    const data = ROLLUP_VAULT.encodeFunctionData("claimExit", [proof.batch, proof]);
+    const data = ROLLUP_VAULT.encodeFunctionData("claimExit", [abiBatch(proof.batch), proof]);
     const sent = await account.send(`claim ${keccak256(row.bytes)}`, { to: config.vault, data }, signal);
     if (typeof sent !== "string" && !sent.known) log.info({ leaf: row.leaf, ...sent.outcome }, "exit claimed");
   }

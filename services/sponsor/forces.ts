@@ -55,7 +55,8 @@ export class Forces {
       throw new HttpError(409, "NOT_APPLICABLE", message);
     }
     const { subject } = parsed;
-    if (await db.selectFrom("sponsor_forces").select("subject").where("subject", "=", subject).executeTakeFirst()) return;
+    if (await db.selectFrom("sponsor_forces").select("subject").where("subject", "=", subject).executeTakeFirst())
+      return;
     const { cost } = await this.priceOf(signed, signal);
     await budget.require("forces", client, cost);
     if ((await account.spare(signal)) < cost) {

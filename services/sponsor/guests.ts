@@ -52,7 +52,9 @@ export class Guests {
     if ((this.purse?.balance?.amount ?? 0n) >= this.terms.gift) return;
     const { address, reserve } = this.deps.account;
     const needed = formatEther(this.terms.purse + reserve);
-    throw new Error(`its purse on layer 2 is empty: it is filled once a day, if ${address} has more than ${needed} BNB`);
+    throw new Error(
+      `its purse on layer 2 is empty: it is filled once a day, if ${address} has more than ${needed} BNB`,
+    );
   }
 
   /**

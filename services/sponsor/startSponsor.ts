@@ -105,7 +105,10 @@ async function openFollower(context: Context, reader: Reader, sender: LeasedSend
   const cacheBytes = cacheMegabytes * 1_000_000;
   const storage = new ReplicaFile({ directory, rollup, clock, crypto, cacheBytes, provesFinal: true });
   const blobProver = new KzgThreads(1);
-  closables.unshift({ name: "blobs", close: () => blobProver.close() }, { name: "state", close: () => storage.close() });
+  closables.unshift(
+    { name: "blobs", close: () => blobProver.close() },
+    { name: "state", close: () => storage.close() },
+  );
   return new RollupRunner({
     ...{ rollup, startBlock, pollMs, clock, crypto, reader, store, storage, blobProver },
     gateway: chainOf(config, chainId).gateway,

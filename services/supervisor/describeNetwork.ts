@@ -5,7 +5,6 @@ import { HOLDER_CONTRACT_NAMES, type HolderNetwork, type ListedToken } from "../
 import type { ReadyNetwork } from "../../protocol/api/siteNetwork";
 import { isTestChain } from "../../protocol/chains";
 import { ChainAccess } from "../../relayer/app/chainAccess";
-import type { RollupConfig } from "../../relayer/config/config";
 import { fields, toQuantity } from "../../runtime/chain/endpoints/quantity";
 import { refuse } from "../../runtime/config/settings";
 import { ASSET } from "../../sdk/layer2/rollupClient";
@@ -42,11 +41,15 @@ export function holderContracts(record: {
 export async function describeNetwork(site: SiteConfig, games: SiteGames, signal: AbortSignal): Promise<ReadyNetwork> {
   const [home] = site.chains;
   const access = new ChainAccess(home);
-  const { address: rollup, startBlock } = site.sponsor.relayer.rollup as RollupConfig;
+  const { address: rollup, startBlock } = site.rollup;
   const first = await access.request("eth_getBlockByNumber", [toQuantity(startBlock), false], signal);
   const chains = listedChains(site);
   const contracts = holderContracts(home.record);
-  const cos = { symbol: "COS", decimals: 18, contracts: [{ chainId: home.record.chainId, address: contracts.COSToken }] };
+  const cos = {
+    symbol: "COS",
+    decimals: 18,
+    contracts: [{ chainId: home.record.chainId, address: contracts.COSToken }],
+  };
   const tokens = [cos, ...(await lockedTokens(site, home, signal)), ...site.tokens].map((token) =>
     token.contracts[0]?.address === contracts.COSToken ? { ...token, asset: ASSET.COS } : token,
   );

@@ -9,7 +9,6 @@ import { SAMPLE_CALL_GAS } from "../../protocol/game/sampleCallGas";
 import { SAMPLE_RULES } from "../../protocol/game/sampleRules";
 import { ChainAccess } from "../../relayer/app/chainAccess";
 import { RESERVE_GAS } from "../../relayer/app/monitor";
-import type { RollupConfig } from "../../relayer/config/config";
 import type { PosterView, RollupHead } from "../../relayer/layer2/contract/rollupCalls";
 import { sendOnce, type Call } from "../../relayer/layer2/contract/sendOnce";
 import { Store } from "../../relayer/store/store";
@@ -46,7 +45,7 @@ export async function planLaunch(site: SiteConfig, signal: AbortSignal): Promise
   const access = new ChainAccess(site.chains[0]);
   const sequencer = await addressOf(site.sequencer.sender as KeySource);
   const view = <Value>(name: string, ...args: unknown[]) =>
-    access.view(ROLLUP, (site.sequencer?.rollup as RollupConfig).address, name, args, signal) as Promise<Value>;
+    access.view(ROLLUP, site.rollup.address, name, args, signal) as Promise<Value>;
   const [head, poster, required, found] = await Promise.all([
     view<RollupHead>("head"),
     view<PosterView>("posterOf", sequencer),
@@ -86,7 +85,7 @@ export async function launch(site: SiteConfig, say: (line: string) => void, sign
     const { bond = 0n, games = [] } = (await planLaunch(site, signal)) ?? {};
     const paying = async (): Promise<void> => {
       if (bond === 0n) return;
-      const to = (site.sequencer?.rollup as RollupConfig).address;
+      const to = site.rollup.address;
       await asSequencer(async () => ["bond", { to, data: ROLLUP.encodeFunctionData("payBond"), value: bond }]);
       say("bond paid");
     };
@@ -135,7 +134,7 @@ async function sendAs(key: KeySource, site: SiteConfig, store: Store, signal: Ab
   const sender = new NonceSender({ ...chain, signer, store: store.transactions, clock, fees, pollMs: home.pollMs });
   await sender.recover(signal);
   const reader = new EndpointQuorum({ ...chain, quorum: home.quorum, finality: home.finality });
-  const rollup = { chainId: home.chainId, rollup: (site.sponsor.relayer.rollup as RollupConfig).address };
+  const rollup = { chainId: home.chainId, rollup: site.rollup.address };
   return async (prepare) => {
     for (let attempt = 1; ; attempt++) {
       const [name, call] = await prepare();

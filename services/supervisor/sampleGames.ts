@@ -16,7 +16,12 @@ interface Registered {
 }
 
 /** Calls a view of the home chain's `GameRegistry`. */
-export async function askRegistry<Value>(site: SiteConfig, name: string, args: readonly unknown[], signal: AbortSignal) {
+export async function askRegistry<Value>(
+  site: SiteConfig,
+  name: string,
+  args: readonly unknown[],
+  signal: AbortSignal,
+) {
   const [home] = site.chains;
   const registry = home.record.contracts.GameRegistry?.address as string;
   return (await new ChainAccess(home).view(GAME_REGISTRY, registry, name, args, signal)) as Value;

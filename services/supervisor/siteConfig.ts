@@ -5,7 +5,7 @@ import { GAMES, type GameName } from "../../protocol/api/siteNetwork";
 import { isTestChain } from "../../protocol/chains";
 import { floorAmount } from "../../protocol/layer2/wireFormat";
 import { chainFrom, postgresUrl, resolveConfig } from "../../relayer/app/loadConfig";
-import type { ChainConfig, RelayerConfig } from "../../relayer/config/config";
+import type { ChainConfig, RelayerConfig, RollupConfig } from "../../relayer/config/config";
 import { documentSchema, httpUrl, sequencerSchema, type ConfigFile } from "../../relayer/config/configSchema";
 import { readRecord, type Deployed } from "../../relayer/config/deploymentRecord";
 import { coins } from "../../runtime/config/coins";
@@ -76,6 +76,7 @@ export interface SiteConfig extends Pick<SiteFile, "name" | "games" | "tokens" |
   readonly directory: string;
   /** The home chain comes first. */
   readonly chains: readonly [SiteChain, ...SiteChain[]];
+  readonly rollup: Pick<RollupConfig, "address" | "startBlock">;
   readonly monitor: Listening;
   /** Undefined: another site runs it. */
   readonly sequencer: RelayerConfig | undefined;
@@ -126,11 +127,26 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
     pages: file.web.pages === undefined ? BUILT_PAGES : resolve(folder, file.web.pages),
     airdrops: file.web.airdrops && resolve(folder, file.web.airdrops),
   };
-  return { ...file, path: resolve(path), directory, chains, monitor: place(1, file.monitor), sequencer, sponsor, index, web };
+  return {
+    ...file,
+    path: resolve(path),
+    directory,
+    chains,
+    rollup: sponsor.relayer.rollup as RollupConfig,
+    monitor: place(1, file.monitor),
+    sequencer,
+    sponsor,
+    index,
+    web,
+  };
 }
 
 /** Completes the chain at a position of the file by its record. */
-export function siteChainOf({ deployment, ...given }: SiteFile["chains"][number], at: number, folder: string): SiteChain {
+export function siteChainOf(
+  { deployment, ...given }: SiteFile["chains"][number],
+  at: number,
+  folder: string,
+): SiteChain {
   const record = readRecord(resolve(folder, deployment), `chains.${at}.deployment`);
   return { ...given, ...chainFrom({ ...given, chainId: BigInt(record.chainId), contracts: record.contracts }), record };
 }

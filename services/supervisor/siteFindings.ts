@@ -9,7 +9,6 @@ import { chainIdFinding } from "../../relayer/app/doctor/endpointFindings";
 import { fail, find, type Finding } from "../../relayer/app/doctor/finding";
 import { keyFindings } from "../../relayer/app/doctor/keyFindings";
 import { layer2Findings, servedFinding } from "../../relayer/app/doctor/layer2Findings";
-import type { RollupConfig } from "../../relayer/config/config";
 import type { KeyOptions } from "../../runtime/config/keystore";
 import type { Listening } from "../../runtime/http/listen";
 import { listedChains } from "./describeNetwork";
@@ -66,25 +65,28 @@ export async function chainFindings(site: SiteConfig, keys: KeyOptions, signal: 
     keyFindings(sequencer, keys, signal),
   ]);
   const more = ofLayer2.filter(({ check }) => !own.some((each) => each.check === check));
-  return [...findings, ...more, ...naming("sequencer", ofKey)];
+  return [...findings, ...naming("sequencer", [...more, ...ofKey])];
 }
 
-/** Names the service in a relayer's findings about its sender. */
+/** Turns a relayer's findings into a site's: they name the service, and the keys of `site.yaml`. */
 function naming(service: string, findings: readonly Finding[]): readonly Finding[] {
   return findings.map((each) => {
-    if (each.subject !== "sender" && !each.check.includes("sender")) return each;
-    const remedy = each.remedy?.replaceAll("sender.", `${service}.sender.`);
-    return { ...each, subject: service, ...(remedy !== undefined && { remedy }) };
+    const isSenders = each.subject === "sender" || each.check.includes("sender");
+    const remedy = each.remedy
+      ?.replace(/rollup\.(sequencer\.)?directory/, "directory")
+      .replace("rollup.sequencer.", "sequencer.")
+      .replaceAll("sender.", `${service}.sender.`);
+    return { ...each, ...(isSenders && { subject: service }), ...(remedy !== undefined && { remedy }) };
   });
 }
 
 /** Checks that the operators' quorum survives one more failure. */
-export function quorumFinding({ chains: [home] }: SiteConfig, signal: AbortSignal): Promise<Finding> {
+function quorumFinding({ chains: [home] }: SiteConfig, signal: AbortSignal): Promise<Finding> {
   return reserveFinding(new ChainAccess(home), home.registry as string, "", signal);
 }
 
 /** Asks the site's supervisor; undefined if none answers. */
-export async function siteReport({ monitor }: SiteConfig): Promise<SiteReport | undefined> {
+async function siteReport({ monitor }: SiteConfig): Promise<SiteReport | undefined> {
   try {
     const report = JSON.parse((await ask(`${urlOf(monitor)}/ready`))?.text ?? "") as Partial<SiteReport>;
     return report.services && (report as SiteReport);
@@ -94,7 +96,7 @@ export async function siteReport({ monitor }: SiteConfig): Promise<SiteReport | 
 }
 
 /** Checks that each service works. */
-export async function serviceFindings(site: SiteConfig, report: SiteReport | undefined): Promise<readonly Finding[]> {
+async function serviceFindings(site: SiteConfig, report: SiteReport | undefined): Promise<readonly Finding[]> {
   if (report === undefined) {
     const silent = () => fail(`nothing answers at ${urlOf(site.monitor)}`);
     return [await find("site", "runs", "start it: npm run site -- run", silent)];
@@ -109,10 +111,12 @@ export async function serviceFindings(site: SiteConfig, report: SiteReport | und
 
 /** Checks a running site: its services, the rollup and the quorum. */
 export async function statusFindings(site: SiteConfig, signal: AbortSignal): Promise<readonly Finding[]> {
-  const { address } = site.sponsor.relayer.rollup as RollupConfig;
   return [
     ...(await serviceFindings(site, await siteReport(site))),
-    ...(await Promise.all([servedFinding(new ChainAccess(site.chains[0]), address, signal), quorumFinding(site, signal)])),
+    ...(await Promise.all([
+      servedFinding(new ChainAccess(site.chains[0]), site.rollup.address, signal),
+      quorumFinding(site, signal),
+    ])),
   ];
 }
 

@@ -79,7 +79,8 @@ export async function supervise(site: SiteConfig, deps: ProcessDeps): Promise<St
 
 function reasonsOf(answer: Awaited<ReturnType<typeof ask>>, { pid, lastEnd }: ServiceProcess): readonly string[] {
   if (pid === undefined) return [`it ${lastEnd ?? "has not begun"}; it is started again`];
-  if (answer === undefined) return [`it starts, or does not answer${lastEnd === undefined ? "" : `; it last ${lastEnd}`}`];
+  if (answer === undefined)
+    return [`it starts, or does not answer${lastEnd === undefined ? "" : `; it last ${lastEnd}`}`];
   if (answer.ok) return [];
   try {
     const { reasons } = JSON.parse(answer.text) as ReadinessReport;

@@ -46,7 +46,9 @@ describe("The workflows of hosted CI", () => {
     );
     expect(run.filter((name) => scripts[name] === undefined)).to.deep.equal([]);
     expect(run).to.include.members(["check", "test:e2e"]);
-    expect(commands.filter((command) => !/^(npm ci|npm run [\w:]+|sudo apt-get install -y caddy)$/.test(command))).to.deep.equal([]);
+    expect(
+      commands.filter((command) => !/^(npm ci|npm run [\w:]+|sudo apt-get install -y caddy)$/.test(command)),
+    ).to.deep.equal([]);
   });
 
   it("read the repository and no more, pin each action by its commit, and end", async () => {

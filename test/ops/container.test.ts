@@ -22,7 +22,9 @@ interface Service {
   readonly build?: string;
 }
 
-async function compose(file: string): Promise<{ readonly text: string; readonly services: Readonly<Record<string, Service>> }> {
+async function compose(
+  file: string,
+): Promise<{ readonly text: string; readonly services: Readonly<Record<string, Service>> }> {
   const text = await readFile(file, "utf8");
   const { services } = parse(text, { merge: true }) as { readonly services: Readonly<Record<string, Service>> };
   return { text, services };
@@ -85,54 +87,56 @@ describe("Dockerfile", () => {
   });
 });
 
-for (const { file, guide, open } of FILES) describe(file, () => {
-  const documented = async (): Promise<string> => (await readFile(guide, "utf8")) + (await readFile("docs/OPERATING.md", "utf8"));
+for (const { file, guide, open } of FILES)
+  describe(file, () => {
+    const documented = async (): Promise<string> =>
+      (await readFile(guide, "utf8")) + (await readFile("docs/OPERATING.md", "utf8"));
 
-  it("mounts what is there, or what the operator is told to make", async () => {
-    const { services } = await compose(file);
-    const document = await documented();
-    const mounted = Object.values(services).flatMap(({ volumes = [] }) =>
-      volumes.map((each) => each.split(":")[0] ?? ""),
-    );
-    for (const path of mounted.filter((each) => each.startsWith("."))) {
-      if (OPERATORS_OWN.includes(path)) expect(document, path).to.include(path.slice(2));
-      else expect(existsSync(path), path).to.equal(true);
-    }
-  });
-
-  it("names no variable that the document does not explain, and no password in place of a missing one", async () => {
-    const { text } = await compose(file);
-    const document = await documented();
-    const variables = Array.from(text.matchAll(/\$\{(\w+)(:?[-?])?/g));
-    expect(variables).not.to.be.empty;
-    for (const [, name = "", otherwise] of variables) {
-      expect(document, name).to.include(`\`${name}\``);
-      if (name.includes("PASSWORD")) expect(otherwise, name).to.equal(":?");
-    }
-  });
-
-  it("opens its public ports to others, and no other one", async () => {
-    const { services } = await compose(file);
-    for (const [name, { ports = [] }] of Object.entries(services)) {
-      for (const port of ports) {
-        if (!port.startsWith("127.0.0.1:")) expect(`${name} ${port}`).to.match(open);
+    it("mounts what is there, or what the operator is told to make", async () => {
+      const { services } = await compose(file);
+      const document = await documented();
+      const mounted = Object.values(services).flatMap(({ volumes = [] }) =>
+        volumes.map((each) => each.split(":")[0] ?? ""),
+      );
+      for (const path of mounted.filter((each) => each.startsWith("."))) {
+        if (OPERATORS_OWN.includes(path)) expect(document, path).to.include(path.slice(2));
+        else expect(existsSync(path), path).to.equal(true);
       }
-    }
-  });
+    });
 
-  it("pins every image to a version", async () => {
-    const { services } = await compose(file);
-    for (const [name, { image }] of Object.entries(services)) expect(image, name).to.match(/:\D*\d+\.\d+/);
-  });
+    it("names no variable that the document does not explain, and no password in place of a missing one", async () => {
+      const { text } = await compose(file);
+      const document = await documented();
+      const variables = Array.from(text.matchAll(/\$\{(\w+)(:?[-?])?/g));
+      expect(variables).not.to.be.empty;
+      for (const [, name = "", otherwise] of variables) {
+        expect(document, name).to.include(`\`${name}\``);
+        if (name.includes("PASSWORD")) expect(otherwise, name).to.equal(":?");
+      }
+    });
 
-  it("gives our programs longer to end than it takes, and a disk that it cannot write besides its data", async () => {
-    const [, drain = ""] = /DRAIN_MS = ([\d_]+)/.exec(await readFile("runtime/command.ts", "utf8")) ?? [];
-    const { services } = await compose(file);
-    const relayers = Object.entries(services).filter(([, { build }]) => build !== undefined);
-    expect(relayers).not.to.be.empty;
-    for (const [name, { stop_grace_period: grace = "", read_only: readOnly }] of relayers) {
-      expect(1_000 * Number(grace.replace(/s$/, "")), name).to.be.greaterThan(Number(drain.replaceAll("_", "")));
-      expect(readOnly, name).to.equal(true);
-    }
+    it("opens its public ports to others, and no other one", async () => {
+      const { services } = await compose(file);
+      for (const [name, { ports = [] }] of Object.entries(services)) {
+        for (const port of ports) {
+          if (!port.startsWith("127.0.0.1:")) expect(`${name} ${port}`).to.match(open);
+        }
+      }
+    });
+
+    it("pins every image to a version", async () => {
+      const { services } = await compose(file);
+      for (const [name, { image }] of Object.entries(services)) expect(image, name).to.match(/:\D*\d+\.\d+/);
+    });
+
+    it("gives our programs longer to end than it takes, and a disk that it cannot write besides its data", async () => {
+      const [, drain = ""] = /DRAIN_MS = ([\d_]+)/.exec(await readFile("runtime/command.ts", "utf8")) ?? [];
+      const { services } = await compose(file);
+      const relayers = Object.entries(services).filter(([, { build }]) => build !== undefined);
+      expect(relayers).not.to.be.empty;
+      for (const [name, { stop_grace_period: grace = "", read_only: readOnly }] of relayers) {
+        expect(1_000 * Number(grace.replace(/s$/, "")), name).to.be.greaterThan(Number(drain.replaceAll("_", "")));
+        expect(readOnly, name).to.equal(true);
+      }
+    });
   });
-});

@@ -29,7 +29,9 @@ async function rules(): Promise<readonly Rule[]> {
 }
 
 async function panels(): Promise<readonly Panel[]> {
-  const texts = await Promise.all(["relayer", "site"].map((name) => readFile(`ops/grafana/dashboards/${name}.json`, "utf8")));
+  const texts = await Promise.all(
+    ["relayer", "site"].map((name) => readFile(`ops/grafana/dashboards/${name}.json`, "utf8")),
+  );
   return texts.flatMap((text) => (JSON.parse(text) as { readonly panels: readonly Panel[] }).panels);
 }
 

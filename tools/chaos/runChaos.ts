@@ -33,7 +33,7 @@ import { Supervisor } from "./supervisor";
 const DIRECTORY = resolve(__dirname, "../../.data/chaos");
 const OPERATORS = 4;
 const CHALLENGERS = 2;
-/** Challenge window, longer than a slow machine's chains ever stand still while their clocks go on. */
+/** Challenge window. A long run gets up to twice as much: its backlog stalls a slow machine's chains for minutes. */
 const CHALLENGE_SECONDS = 300;
 const POLL_MS = 400;
 /** Block time during deployment. */
@@ -78,7 +78,7 @@ async function run(options: ChaosOptions, signal: AbortSignal): Promise<boolean>
     directory: DIRECTORY,
     operators: OPERATORS,
     challengers: CHALLENGERS,
-    challengeSeconds: CHALLENGE_SECONDS,
+    challengeSeconds: Math.min(Math.max(CHALLENGE_SECONDS, Math.round(60 * minutes)), 2 * CHALLENGE_SECONDS),
     blockTime: SETTING_UP_SECONDS,
     pollMs: POLL_MS,
     layer2: true,

@@ -5,7 +5,7 @@ import type { Gamers } from "./actors/gamers";
 import type { Messenger } from "./actors/messenger";
 
 /** Time limit for settling: a challenge window of layer 2, and the backlog after it. */
-const PATIENCE_MS = 480_000;
+const PATIENCE_MS = 900_000;
 const POLL_MS = 1_000;
 /** Time until the last blocks are final. */
 const FINAL_MS = 10_000;

@@ -50,7 +50,8 @@ export async function becomePlayer({ withPasskey = true, wantsStake = true } = {
     (withPasskey && hasPasskeys() ? await newPasskeyPlayer(store) : undefined) ?? (await newBrowserPlayer(store));
   const guest = await enter(server, ready, player.value, store);
   const [richest] = await balancesOf(guest);
-  if ((richest?.amount ?? 0n) < stakeOf(ready) && wantsStake && ready.testCoins) await askForCoins(server, guest.address);
+  if ((richest?.amount ?? 0n) < stakeOf(ready) && wantsStake && ready.testCoins)
+    await askForCoins(server, guest.address);
   await refreshPurse(guest);
   return guest;
 }

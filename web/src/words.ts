@@ -17,8 +17,10 @@ const SENTENCES: Readonly<Record<string, string>> = {
   NO_COINS: "You have no coins here. The page Coins says how to add some.",
   SPONSOR_SILENT: "The service that opens accounts and gives coins does not answer. Try again in a moment.",
   SPONSOR_EMPTY: "This site has run out of coins for its guests. Tell its operator, or add your own on the page Coins.",
-  BUDGET_SPENT: "This site has spent today’s budget for guests. Come back tomorrow, or add your own coins on the page Coins.",
-  ADDRESS_LIMIT: "Your network has had its share for today. Come back tomorrow, or add your own coins on the page Coins.",
+  BUDGET_SPENT:
+    "This site has spent today’s budget for guests. Come back tomorrow, or add your own coins on the page Coins.",
+  ADDRESS_LIMIT:
+    "Your network has had its share for today. Come back tomorrow, or add your own coins on the page Coins.",
   NOT_AN_ADDRESS: "That is not an address: 0x and 40 more characters. Copy it again.",
   WRONG_PHASE: "Somebody was faster: this seat is taken.",
   UNKNOWN_LEAF: "This table is not there any more.",
@@ -34,7 +36,8 @@ const SENTENCES: Readonly<Record<string, string>> = {
   NONCE_WENT_BACK: "The game server has forgotten what you signed last. Load the page again to go on.",
   NONCE_MOVED:
     "The game server did not confirm your last attempt, but may have carried it out. Nothing more was signed. Look at your coins and tables before you try again.",
-  FORCED: "The game server did not take your withdrawal. This site sends it through the blockchain instead, which takes longer.",
+  FORCED:
+    "The game server did not take your withdrawal. This site sends it through the blockchain instead, which takes longer.",
   SECRET_MISSING: "What you chose in secret is kept where you chose it. Open this table in that browser.",
   BAD_WORDS: "These are not your twelve words in their order. Compare each one with your sheet.",
 };

@@ -42,7 +42,12 @@ function publicEndpointFinding(endpoint: string, signal: AbortSignal): Promise<F
 }
 
 /** Checks that the quorum survives one more failure. @param own A signer that counts as ready. */
-export function reserveFinding(home: ChainAccess, registry: string, own: string, signal: AbortSignal): Promise<Finding> {
+export function reserveFinding(
+  home: ChainAccess,
+  registry: string,
+  own: string,
+  signal: AbortSignal,
+): Promise<Finding> {
   return find("quorum", "has a reserve", RESTORE_RESERVE, async () => {
     const { hasReserve, words } = await quorumReserve(home, registry, own, signal);
     return hasReserve ? words : fail(words);

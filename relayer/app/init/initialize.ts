@@ -87,7 +87,10 @@ export async function initialize(
   await writeFile(list, JSON.stringify(Object.fromEntries(funds.map(({ key, wei }) => [key.address, `${wei}`]))));
   const text = `# Written by \`${name} init\`. ${example} explains every key.\n`;
   // The URL of an endpoint may contain an API key.
-  await writeFile(config, text + stringify({ chains: [chainWith(block.hash)], ...settings }), { flag: "wx", mode: 0o600 });
+  await writeFile(config, text + stringify({ chains: [chainWith(block.hash)], ...settings }), {
+    flag: "wx",
+    mode: 0o600,
+  });
   const all = [
     `Compare the hash of block ${block.number} at two places that depend neither on each other nor on your endpoints, such as ` +
       `two explorers. The ${name} trusts this block; if the hash differs, delete ${config} and use other endpoints:\n${block.hash}`,

@@ -56,11 +56,7 @@ async function lastAttempt(
 }
 
 /** Gas estimate, or the name of the error with which the call would revert. */
-async function estimate(
-  { reader, sender }: SendDeps,
-  call: Call,
-  signal: AbortSignal,
-): Promise<bigint | string> {
+async function estimate({ reader, sender }: SendDeps, call: Call, signal: AbortSignal): Promise<bigint | string> {
   try {
     return await reader.estimateGas({ from: sender.address, ...call }, signal);
   } catch (error) {

@@ -123,9 +123,7 @@ describe("The explorer", () => {
     // Its delay passes during the first tests.
     await mined(manager().schedule(away.deployment.gateway, unpause(), 0));
     arrived = await sendGold();
-    // Alone: their sponsor runs in this process.
-    await playAsGuests(site.pages.url);
-    await Promise.all([playOnLayer1(), createLinkedToken(site.network, "MARK", MARKUP)]);
+    await Promise.all([playAsGuests(site.pages.url), playOnLayer1(), createLinkedToken(site.network, "MARK", MARKUP)]);
     for (let count = 0; count < 5; count++) await sendGold();
     settled = await newest("SessionSettle");
     await newest("ExchangeReceived");

@@ -87,9 +87,7 @@ describe("A holder with an installed wallet", () => {
     if (games === undefined || rollup === undefined) throw new Error("not the home chain");
     const [studio, { rules }] = [account(ACCOUNTS.bob), await games.registry.gameOf(1)];
     const assets = games.assets.connect(studio);
-    await mined(
-      games.registry.connect(studio).registerGame(rules, 0, 100_000, "", 0),
-    );
+    await mined(games.registry.connect(studio).registerGame(rules, 0, 100_000, "", 0));
     const game = await games.registry.gameCount();
     const item = { kind: 1, unique: false, bound: false, cap: 4, royaltyReceiver: ZeroAddress, royaltyBps: 0, uri: "" };
     const id = await assets.defineItem.staticCall(game, item);

@@ -53,7 +53,10 @@ describe("The commands of docs/launch.md, on the rehearsal's chain", function ()
     return user.output;
   }
   const report = (port: number): Promise<SiteReport | undefined> =>
-    fetch(`http://127.0.0.1:${port + 1}/ready`).then((answer) => answer.json() as Promise<SiteReport>, () => undefined);
+    fetch(`http://127.0.0.1:${port + 1}/ready`).then(
+      (answer) => answer.json() as Promise<SiteReport>,
+      () => undefined,
+    );
   const ready = (port: number): Promise<void> =>
     until("the site", async () => (await report(port))?.ready === true).catch(async () => {
       const logs = [...terminals].map(([name, { output }]) => `${name}:\n${output.slice(-1_500)}`);
@@ -105,7 +108,10 @@ describe("The commands of docs/launch.md, on the rehearsal's chain", function ()
     const own = { PLAIN_MULTISIG: true, COS_START: Math.floor(Date.now() / 1_000) };
     edit("deploy/networks/bscTestnet.yaml", (text) =>
       text
-        .replace(/^(MULTISIG|GUARDIAN|CONTRIBUTORS|ADVISORS|INVESTORS): ""/gm, (_, key: string) => `${key}: "${new Wallet(id(key)).address}"`)
+        .replace(
+          /^(MULTISIG|GUARDIAN|CONTRIBUTORS|ADVISORS|INVESTORS): ""/gm,
+          (_, key: string) => `${key}: "${new Wallet(id(key)).address}"`,
+        )
         .replace(/^(PLAIN_MULTISIG|COS_START): .*/gm, (_, key: keyof typeof own) => `${key}: ${own[key]}`),
     );
     const operators = [1, 2, 3, 4].map(async (number) => {
@@ -128,7 +134,8 @@ describe("The commands of docs/launch.md, on the rehearsal's chain", function ()
     const { address } = Wallet.createRandom();
     await page.goto("/coins");
     await page.getByLabel("Pay out to").fill(address);
-    const [, promised = ""] = /You get ([\d.]+) tBNB within a minute/.exec(await page.getByText("You get").innerText()) ?? [];
+    const [, promised = ""] =
+      /You get ([\d.]+) tBNB within a minute/.exec(await page.getByText("You get").innerText()) ?? [];
     await picture(page, "launch-cash-out");
     await page.getByRole("button", { name: "Cash out" }).click();
     await page.locator(".payouts li").waitFor();
@@ -155,7 +162,11 @@ describe("The commands of docs/launch.md, on the rehearsal's chain", function ()
     variables.DATABASE_URL = await postgres.createDatabase("site");
     await terminals.get("npm run site -- run ")?.interrupt();
     const file = parse(readFileSync(join(folder, "site.yaml"), "utf8")) as { readonly web: object };
-    const own = { directory: "data/second", web: { ...file.web, port: second }, sequencer: `http://127.0.0.1:${first + 2}` };
+    const own = {
+      directory: "data/second",
+      web: { ...file.web, port: second },
+      sequencer: `http://127.0.0.1:${first + 2}`,
+    };
     writeFileSync(join(folder, "second.yaml"), stringify({ ...file, ...own }));
     const startSecond = (): Terminal => {
       const started = terminal("exec node --import tsx services/cli.ts run --config second.yaml");
@@ -173,7 +184,12 @@ describe("The commands of docs/launch.md, on the rehearsal's chain", function ()
     await mark(ada, 0);
     await mark(bob, 4);
     await doomed.kill();
-    for (const [page, cell] of [[ada, 1], [bob, 8], [ada, 2]] as const) await mark(page, cell);
+    for (const [page, cell] of [
+      [ada, 1],
+      [bob, 8],
+      [ada, 2],
+    ] as const)
+      await mark(page, cell);
     await ada.getByText(/^You won 0\.002 tBNB/).waitFor();
 
     // A service that dies is started again. Meanwhile the second site's sponsor takes the lease back.

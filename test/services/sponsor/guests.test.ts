@@ -30,20 +30,28 @@ describe("The sponsor's guests", () => {
   const outcomeOf = (asked: Promise<bigint>) => asked.catch(({ code }: HttpError) => code);
 
   it("get an account and no gift on BSC", () =>
-    withScene(() => undefined, FUNDS, async (scene) => {
-      const [[guests], { address }] = [await twoProcesses(scene, 56n), Wallet.createRandom()];
-      const answers = [await guests.welcome(address, "a"), await outcomeOf(guests.welcome(address, "a"))];
-      expect([answers, await amountsOf(scene, address)]).to.deep.equal([[1n, "ENOUGH_COINS"], [1n]]);
-    }));
+    withScene(
+      () => undefined,
+      FUNDS,
+      async (scene) => {
+        const [[guests], { address }] = [await twoProcesses(scene, 56n), Wallet.createRandom()];
+        const answers = [await guests.welcome(address, "a"), await outcomeOf(guests.welcome(address, "a"))];
+        expect([answers, await amountsOf(scene, address)]).to.deep.equal([[1n, "ENOUGH_COINS"], [1n]]);
+      },
+    ));
 
   it("get one gift each from two processes that are asked at once", () =>
-    withScene(() => undefined, FUNDS, async (scene) => {
-      const [one, other] = await twoProcesses(scene, 97n);
-      const [ada, bob, eve] = [1, 2, 3].map(() => Wallet.createRandom().address) as [string, string, string];
-      await Promise.all([one, other].map((each) => outcomeOf(each.welcome(ada, "a"))));
-      await Promise.all([one.welcome(bob, "b"), other.welcome(eve, "e")]);
-      for (const guest of [ada, bob, eve]) expect(await amountsOf(scene, guest)).to.deep.equal([config.gift]);
-    }));
+    withScene(
+      () => undefined,
+      FUNDS,
+      async (scene) => {
+        const [one, other] = await twoProcesses(scene, 97n);
+        const [ada, bob, eve] = [1, 2, 3].map(() => Wallet.createRandom().address) as [string, string, string];
+        await Promise.all([one, other].map((each) => outcomeOf(each.welcome(ada, "a"))));
+        await Promise.all([one.welcome(bob, "b"), other.welcome(eve, "e")]);
+        for (const guest of [ada, bob, eve]) expect(await amountsOf(scene, guest)).to.deep.equal([config.gift]);
+      },
+    ));
 
   it("have a new limit on the next day", async () => {
     const db = await openTables(openSqlite(":memory:"));

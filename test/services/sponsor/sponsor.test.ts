@@ -65,7 +65,11 @@ describe("The sponsor", () => {
   /** Returns the code of the sponsor's answer. */
   async function post(name: string, body: object, from = `10.1.0.${++clients}`): Promise<string> {
     const headers = { "content-type": "application/json", "x-forwarded-for": from };
-    const answer = await fetch(`${sponsor.url}/sponsor/${name}`, { method: "POST", headers, body: JSON.stringify(body) });
+    const answer = await fetch(`${sponsor.url}/sponsor/${name}`, {
+      method: "POST",
+      headers,
+      body: JSON.stringify(body),
+    });
     return ((await answer.json()) as { readonly error?: string }).error ?? "OK";
   }
   const readiness = async () => (await (await fetch(`${sponsor.url}/ready`)).json()) as ReadinessReport;
@@ -166,11 +170,13 @@ describe("The sponsor", () => {
       await withdraw(ada, "0.6"),
     ];
     await advanced(await withdraw(ada, "0.1"));
-    expect(await (await fetch(`${sponsor.url}/sponsor/advances`)).json()).to.deep.equal({ most: `${parseEther("0.5")}` });
-    expect([await post("claims", { leaf: asked.index }), await post("claims", { leaf: ada.balance.index })]).to.deep.equal([
-      "OK",
-      "UNKNOWN_EXIT",
-    ]);
+    expect(await (await fetch(`${sponsor.url}/sponsor/advances`)).json()).to.deep.equal({
+      most: `${parseEther("0.5")}`,
+    });
+    expect([
+      await post("claims", { leaf: asked.index }),
+      await post("claims", { leaf: ada.balance.index }),
+    ]).to.deep.equal(["OK", "UNKNOWN_EXIT"]);
     await layer2.wait(await rollup.CHALLENGE_SECONDS());
     await Promise.all([asked, large].map(claimed));
     expect(await Promise.all([unasked, asked, large].map(received))).to.deep.equal([0n, asked.amount, large.amount]);
@@ -188,13 +194,25 @@ describe("The sponsor", () => {
       signed: hexlify(await account.signMove(seen, player, Uint8Array.of(cell))),
     });
     const receiver = getBytes(Wallet.createRandom().address);
-    const leaving = await bob.account.signOnly({ kind: "Withdraw", from: bob.balance.index, amount: 5n, receiver, fee: 0n });
+    const leaving = await bob.account.signOnly({
+      kind: "Withdraw",
+      from: bob.balance.index,
+      amount: 5n,
+      receiver,
+      fee: 0n,
+    });
     const { queueLength } = await rollup.head();
 
     isDown = true;
     await until(async () => (await post("forces", await move(ada, 0, 4))) === "OK");
     const forged = `${hexlify(leaving).slice(0, -8)}00000000`;
-    const answers = [await move(ada, 0, 5), await move(bob, 1, 0), { signed: forged }, { signed: "0x00" }, { signed: hexlify(leaving) }];
+    const answers = [
+      await move(ada, 0, 5),
+      await move(bob, 1, 0),
+      { signed: forged },
+      { signed: "0x00" },
+      { signed: hexlify(leaving) },
+    ];
     expect(await Promise.all(answers.map((body) => post("forces", body)))).to.deep.equal([
       ...["OK", "NOT_APPLICABLE", "NOT_APPLICABLE", "BAD_REQUEST", "OK"],
     ]);

@@ -4,7 +4,7 @@ import { createServer } from "node:net";
 import { join } from "node:path";
 import { setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
-import { Wallet, parseEther } from "ethers";
+import { Wallet, parseEther, toQuantity } from "ethers";
 import { artifacts, ethers } from "hardhat";
 import { freePort } from "../../../devnet/nodes/nodes";
 import { GAMES } from "../../../protocol/api/siteNetwork";
@@ -29,18 +29,18 @@ describe("The start of a site", () => {
   const sponsor = Wallet.createRandom();
   let fixture: TasksFixture;
   let endpoint: InProcessEndpoint;
+  /** The time that the endpoint shows; other tests move the chain's own clock. */
+  let now: number;
 
   beforeEach(async () => {
     fixture = await running();
-    // Other tests move the chain's clock.
-    const now = `0x${Math.floor(Date.now() / 1_000).toString(16)}`;
-    endpoint = await startInProcessEndpoint((method, result) =>
-      method === "eth_getBlockByNumber" && isDated ? { ...(result as object), timestamp: now } : result,
+    now = Math.floor(Date.now() / 1_000);
+    endpoint = await startInProcessEndpoint((method, result, [tag]) =>
+      method === "eth_getBlockByNumber" && tag === "latest" ? { ...(result as object), timestamp: toQuantity(now) } : result,
     );
     await setBalance(sponsor.address, parseEther("1"));
   });
   afterEach(() => endpoint.stop());
-  let isDated = true;
 
   async function site(record = fixture.file): Promise<SiteConfig> {
     const place = async (more = {}) => ({ port: await freePort(), ...more });
@@ -62,7 +62,8 @@ describe("The start of a site", () => {
   }
 
   it("has the code of the sample games as they are compiled: `npm run snapshot` writes it", async () => {
-    for (const game of GAMES) expect(SAMPLE_RULES[game]).to.equal((await artifacts.readArtifact(game)).deployedBytecode);
+    for (const game of GAMES)
+      expect(SAMPLE_RULES[game]).to.equal((await artifacts.readArtifact(game)).deployedBytecode);
   });
 
   it("pays the bond and registers its own games once, and only after a yes", async () => {
@@ -94,22 +95,21 @@ describe("The start of a site", () => {
     writeFileSync(wrong, readFileSync(fixture.file, "utf8").replaceAll(rollup, Wallet.createRandom().address));
     expect(await refusal(await site(wrong))).to.contain("chains[home].deployment");
 
+    const balance = await ethers.provider.getBalance(SEQUENCER);
     await setBalance(SEQUENCER.address, parseEther("1"));
-    expect(await refusal(config)).to.contain(`send ${SEQUENCER.address}`);
-    await setBalance(SEQUENCER.address, parseEther("1000"));
+    const poor = await refusal(config).finally(() => setBalance(SEQUENCER.address, balance));
+    expect(poor).to.contain(`send ${SEQUENCER.address}`);
     await setBalance(sponsor.address, 0);
     expect(await refusal(config)).to.contain(`send ${sponsor.address}`);
   });
 
-  it("has a status that fails without a supervisor, a reserve of the quorum, and on a frozen rollup", async () => {
+  it("has a status that fails without a supervisor, a reserve of the quorum, and on an overdue rollup", async () => {
     const config = await site();
-    const failed = async () => (await statusFindings(config, signal)).flatMap(({ ok, subject }) => (ok ? [] : [subject]));
+    const failed = async () =>
+      (await statusFindings(config, signal)).flatMap(({ ok, subject }) => (ok ? [] : [subject]));
     expect(await failed()).to.deep.equal(["site", "quorum"]);
-    isDated = false;
-    await (await startLayer2(fixture.deployment)).stop().finally(() => (isDated = true));
-    const { rollup } = fixture.deployment.rollup!;
-    await time.increase((await rollup.OPEN_SECONDS()) + (await rollup.CHALLENGE_SECONDS()) + 1n);
-    await rollup.freeze();
+    await (await startLayer2(fixture.deployment)).stop();
+    now = (await time.latest()) + Number(await fixture.deployment.rollup!.rollup.OPEN_SECONDS());
     expect(await failed()).to.deep.equal(["site", "home rollup", "quorum"]);
   });
 });

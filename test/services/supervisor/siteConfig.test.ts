@@ -33,7 +33,8 @@ describe("A site's file", () => {
     expect(siteSchema.parse(shown)).to.deep.equal(siteSchema.parse(parse(text)));
     const { web, index, sponsor, monitor } = siteSchema.shape;
     const shapes = [siteSchema, web.unwrap(), index.unwrap(), sponsor, monitor.unwrap()].map(({ shape }) => shape);
-    for (const key of shapes.flatMap(Object.keys)) expect(text, key).to.match(new RegExp(`^ *(# )?(e\\.g\\. )?${key}:`, "m"));
+    for (const key of shapes.flatMap(Object.keys))
+      expect(text, key).to.match(new RegExp(`^ *(# )?(e\\.g\\. )?${key}:`, "m"));
   });
 
   it("puts the services on the ports after the pages', and shares only the index's and the sponsor's store", () => {

@@ -28,8 +28,13 @@ describe("A site's supervisor", () => {
   });
 
   it("joins the services' metrics by family, each sample with its service", () => {
-    const text = (value: number) => `# HELP a A\n# TYPE a gauge\na ${value}\n\n# HELP b B\n# TYPE b counter\nb{x="}"} ${value}\n`;
-    const merged = mergeMetrics([["one", text(1)], ["two", text(2)], ["down", ""]]);
+    const text = (value: number) =>
+      `# HELP a A\n# TYPE a gauge\na ${value}\n\n# HELP b B\n# TYPE b counter\nb{x="}"} ${value}\n`;
+    const merged = mergeMetrics([
+      ["one", text(1)],
+      ["two", text(2)],
+      ["down", ""],
+    ]);
     expect(merged.split("\n")).to.deep.equal([
       ...["# HELP a A", "# TYPE a gauge", 'a{service="one"} 1', 'a{service="two"} 2'],
       ...["# HELP b B", "# TYPE b counter", 'b{service="one",x="}"} 1', 'b{service="two",x="}"} 2', ""],

@@ -10,7 +10,7 @@ interface Asked {
   readonly params: readonly unknown[];
 }
 
-type Change = (method: string, result: unknown) => unknown;
+type Change = (method: string, result: unknown, params: readonly unknown[]) => unknown;
 
 /** HTTP endpoint of Hardhat's in-process chain. */
 export interface InProcessEndpoint {
@@ -37,7 +37,7 @@ async function answer(request: IncomingMessage, response: ServerResponse, change
   const { id, method, params } = (await json(request)) as Asked;
   const outcome = await network.provider
     .send(method, [...params])
-    .then((result: unknown) => ({ result: change(method, result) }))
+    .then((result: unknown) => ({ result: change(method, result, params) }))
     .catch((error: { readonly code?: number; readonly message: string; readonly data?: unknown }) => ({
       error: { code: error.code ?? -32_000, message: error.message, data: error.data },
     }));

@@ -58,7 +58,18 @@ export function holderScene({ record, gateway }: Awaited<ReturnType<typeof deplo
   const rollup = record.contracts.Rollup?.address ?? "";
   const site = new Site(
     { origin: "http://pages.example", fetcher: serverOf(script) },
-    { state: "ready", name: "trial", id: "trial", chainId, rollup, challengeSeconds: 60, testCoins: true, games: {}, stake: "1", exitFee: "0" },
+    {
+      state: "ready",
+      name: "trial",
+      id: "trial",
+      chainId,
+      rollup,
+      challengeSeconds: 60,
+      testCoins: true,
+      games: {},
+      stake: "1",
+      exitFee: "0",
+    },
     {
       chains: [{ chainId, name: "Home", coin: "BNB", walletRpc: "", gateway: `${gateway.target}` }],
       contracts,

@@ -47,7 +47,12 @@ export async function cashOut(
     const fee = exitFee(balance.amount, BigInt(network.exitFee));
     await account.withdraw(balance, balance.amount, getAddress(receiver), fee).catch(async (error: unknown) => {
       const signed = error instanceof SdkError ? error.context.signed : undefined;
-      const isForced = typeof signed === "string" && (await askToForce(server, signed).then(() => true, () => false));
+      const isForced =
+        typeof signed === "string" &&
+        (await askToForce(server, signed).then(
+          () => true,
+          () => false,
+        ));
       throw isForced ? new ServerError("FORCED") : error;
     });
   }

@@ -220,7 +220,11 @@ export class Table<View, Choice> {
         const move = due ?? (wanted && (await board.move(game, seat, wanted.choice, secrets)));
         if (move === undefined) return;
         const signed = hexlify(await this.guest.account.signMove(session, seat, move));
-        this.forced = { nonce: session.players[seat]?.nonce ?? 0n, signed, ...(due === undefined && wanted && { wanted }) };
+        this.forced = {
+          nonce: session.players[seat]?.nonce ?? 0n,
+          signed,
+          ...(due === undefined && wanted && { wanted }),
+        };
       }
       await ask(this.forced.signed);
       this.show({ forcing: "accepted" });

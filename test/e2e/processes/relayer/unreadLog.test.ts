@@ -34,7 +34,7 @@ function startUnread(folder: string, args: readonly string[]) {
   const pipe = fullPipe(folder);
   const child = spawn(
     process.execPath,
-    ["--import", "tsx", args[0] === "web" ? "services/cli.ts" : "relayer/cli.ts", ...args],
+    ["--import", "tsx", "relayer/cli.ts", ...args],
     {
       cwd: REPOSITORY,
       stdio: ["ignore", pipe, "pipe"],
@@ -58,8 +58,7 @@ describe("a log that nothing reads", () => {
     for (const child of started.splice(0)) child.kill("SIGKILL");
   });
 
-  const commands: Readonly<Record<string, (port: number) => object>> = {
-    run: (port) => ({
+  const configOf = (port: number): object => ({
       operator: "one",
       chains: [1, 2].map((each) => ({
         name: `chain-${each}`,
@@ -69,21 +68,14 @@ describe("a log that nothing reads", () => {
       lanes: [["chain-1", "chain-2"]],
       roles: { attestor: false, deliverer: false },
       api: { port },
-    }),
-    web: (port) => ({
-      ...{ port, network: resolve(REPOSITORY, "services/site/network.example.json"), pages: "pages" },
-      ...{ sequencer: "http://127.0.0.1:9", endpoint: "http://127.0.0.1:9" },
-    }),
-  };
-  for (const [command, configOf] of Object.entries(commands)) {
-    it(`lets \`${command}\` answer, and end by SIGTERM`, async () => {
+  });
+
+  it("lets a server answer, and end by SIGTERM", async () => {
       const folder = temporaryFolder("log-unread-");
       const port = await freePort();
       const config = join(folder, "config.yaml");
       writeFileSync(config, stringify(configOf(port)));
-      execFileSync("mkdir", ["-p", join(folder, "pages/assets")]);
-      writeFileSync(join(folder, "pages/index.html"), "<!doctype html>");
-      const { child, errors } = startUnread(folder, [command, "--config", config]);
+      const { child, errors } = startUnread(folder, ["run", "--config", config]);
       await until(
         () => answers(port),
         () => `it does not answer: ${errors()}`,
@@ -96,7 +88,6 @@ describe("a log that nothing reads", () => {
       expect(await ended).to.deep.equal([0, null]);
       expect(errors()).to.match(/^0 lines of the log were dropped.*not read either\n$/);
     });
-  }
 
   it("drops what does not fit, and tells how much once it is read", async () => {
     const lines = 10_000;
