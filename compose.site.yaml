@@ -10,36 +10,42 @@
 # The first start asks before it pays. Stop it once the site has started:
 #   docker compose --file compose.site.yaml run --rm site
 #
-# All containers share Caddy's network, so every hop stays on 127.0.0.1, and only ports 80 and 443 are open to the world.
+# All containers share one network, so every hop stays on 127.0.0.1, and only ports 80 and 443 are open to the world.
 name: cos-gamenet-site
 
-x-beside-caddy: &beside-caddy
+x-joined: &joined
   restart: unless-stopped
-  network_mode: service:caddy
+  network_mode: service:network
   depends_on:
-    caddy: { condition: service_started, restart: true }
-  logging: &logging
+    network: { condition: service_started, restart: true }
+  logging:
     driver: json-file
     options: { max-size: 50m, max-file: "10" }
 
 services:
-  caddy:
+  # Holds the network and does nothing else: a holder that crashes would leave the others without one.
+  network:
     image: caddy:2.10.2
     restart: unless-stopped
-    environment:
-      DOMAIN: ${DOMAIN:?set DOMAIN in .env}
-    volumes:
-      - ./ops/Caddyfile:/etc/caddy/Caddyfile:ro
-      - caddy-data:/data
+    entrypoint: [sleep, infinity]
+    init: true
     ports:
       - "80:80"
       - "443:443"
       - "127.0.0.1:3000:3000"
       - "127.0.0.1:9090:9090"
-    logging: *logging
+
+  caddy:
+    <<: *joined
+    image: caddy:2.10.2
+    environment:
+      DOMAIN: ${DOMAIN:?set DOMAIN in .env}
+    volumes:
+      - ./ops/Caddyfile:/etc/caddy/Caddyfile:ro
+      - caddy-data:/data
 
   site:
-    <<: *beside-caddy
+    <<: *joined
     build: .
     image: cos-gamenet:${RELAYER_VERSION:-0.1.0}
     entrypoint: [node, --import, tsx, services/cli.ts]
@@ -59,7 +65,7 @@ services:
       - ./data:/config/data
 
   prometheus:
-    <<: *beside-caddy
+    <<: *joined
     image: prom/prometheus:v3.5.0
     command:
       - --config.file=/etc/prometheus/site.yml
@@ -70,7 +76,7 @@ services:
       - prometheus-data:/prometheus
 
   grafana:
-    <<: *beside-caddy
+    <<: *joined
     image: grafana/grafana:12.1.1
     environment:
       PROMETHEUS_HOST: 127.0.0.1

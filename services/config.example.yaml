@@ -81,6 +81,8 @@ sponsor:
   # Key that pays for guests. Use it for nothing else.
   sender: { keystore: keys/sponsor.json, passwordFile: keys/sponsor.password }
   # e.g. port: 7484
+  # A database and user of its own. Whoever can write the sponsor's tables can spend its balance.
+  # e.g. postgres: postgres://sponsor:password@host:5432/sponsor
   # Gift for a guest without a stake, and the sum of a day's gifts. On BSC itself there are none: an account is opened with one wei,
   # which counts as a ten-thousandth of dailyGifts.
   # gift: 0.005

@@ -19,6 +19,9 @@ export function clientAddress(address: string): string {
   return `${network.join(":")}::/48 part ${((subnet >> 8) + subnet) % CLIENTS_PER_48}`;
 }
 
+/** Returns a client's whole IPv6 /48, or its IPv4 address: the name for limits of which eight would be too many. */
+export const subscriberOf = (client: string): string => client.replace(/ part \d$/, "");
+
 /**
  * Makes a server keep each header of a request; their size stays limited. Node drops those after the thousandth, so a
  * client could push out the `X-Forwarded-For` that a proxy appends, and leave its own.

@@ -69,4 +69,13 @@ export class Budget {
       )
       .execute();
   }
+
+  /** Takes back what `spend` has recorded on that day. */
+  async refund(purpose: Purpose, client: string, gwei: bigint, day: bigint): Promise<void> {
+    await this.db
+      .updateTable("sponsor_spending")
+      .set({ gwei: sql`gwei - ${gwei}` })
+      .where((where) => where.and({ day, purpose }).and("client", "in", [EVERYBODY, client]))
+      .execute();
+  }
 }

@@ -3,11 +3,14 @@ import { ROLLUP_VAULT } from "../../protocol/abi/rollupVault";
 import { exitFee } from "../../protocol/api/siteNetwork";
 import { decodeLeaf, encodeLeaf, type LeafOf } from "../../protocol/layer2/ledger/leaves";
 import { abiBatch } from "../../relayer/layer2/contract/rollupCalls";
+import type { RollupAt } from "../../relayer/layer2/contract/rollupView";
+import { servedAt } from "../../relayer/layer2/contract/servedAt";
 import type { Follower } from "../../relayer/layer2/follower/follower";
 import { notFound } from "../../runtime/http/httpError";
 import type { VerifiedBlock } from "../../runtime/ports";
 import { ASSET } from "../../sdk/layer2/rollupClient";
 import { EVERYBODY } from "./budget";
+import { UNAFFORDABLE, succeeded } from "./sponsorAccount";
 import { readForRequest, settleAll, type SponsorDeps } from "./sponsorDeps";
 import { GWEI, gweiOf } from "./sponsorTables";
 
@@ -39,11 +42,14 @@ const rowOf = (index: number, exit: Exit, state: Row["state"]) => ({
 
 /** Advances withdrawals of BNB that have the site's fee, and claims them once they are final. */
 export class Exits {
+  private judged: { readonly headHash: string; readonly isSafe: boolean } | undefined;
+
   constructor(private readonly deps: SponsorDeps) {}
 
   /** Wei of the largest exit that would be advanced now. */
   async most(signal: AbortSignal): Promise<bigint> {
     const { account, config } = this.deps;
+    if (!(await readForRequest(this.deps, (node, limited) => this.outlastsFreeze(node, limited), signal))) return 0n;
     const spare = await account.spare(signal);
     return spare < 0n ? 0n : spare < config.mostAdvance ? spare : config.mostAdvance;
   }
@@ -51,15 +57,21 @@ export class Exits {
   /** Promises to claim an exit for its receiver, at the expense of the client's limit. Throws UNKNOWN_EXIT, and as `Budget`. */
   async request(index: number, client: string, signal: AbortSignal): Promise<void> {
     const { db, budget, account } = this.deps;
-    const { exit, isFinal } = await readForRequest(
+    const { exit, isFinal, block } = await readForRequest(
       this.deps,
-      (node) => ({ exit: exitAt(node, index), isFinal: index < node.replica.final.batch.state.nextLeaf }),
+      (node) => ({
+        exit: exitAt(node, index),
+        isFinal: index < node.replica.final.batch.state.nextLeaf,
+        block: (node.at as RollupAt).block,
+      }),
       signal,
     );
     if (exit === undefined) throw notFound("UNKNOWN_EXIT", `no posted batch has a withdrawal of BNB at leaf ${index}`);
     if (this.hasFee(exit) && !isFinal) return;
     if (await db.selectFrom("sponsor_exits").select("leaf").where("leaf", "=", BigInt(index)).executeTakeFirst())
       return;
+    const { payer, isClaimed } = await this.advanceOf(hexlify(encodeLeaf(exit)), block, signal);
+    if (isClaimed || payer !== ZeroAddress) return;
     const cost = await account.costOf(CLAIM_GAS, signal);
     await budget.require("exits", client, cost);
     if (await this.keep([rowOf(index, exit, "claim")])) await budget.spend("exits", client, cost);
@@ -71,15 +83,34 @@ export class Exits {
     await this.search();
     const seen = await runner.between(({ replica, at }) => at && { ...at, final: replica.final.batch.state.nextLeaf });
     if (seen === undefined) return;
-    const rows = db.selectFrom("sponsor_exits").selectAll().orderBy("leaf").limit(AT_ONCE);
-    const final = await rows.where("leaf", "<", BigInt(seen.final)).execute();
-    const offered = rows.where("leaf", ">=", BigInt(seen.final)).where("state", "=", "offered");
-    const isWanted = !seen.head.frozen && (await offered.executeTakeFirst()) !== undefined;
-    const most = isWanted ? await this.most(signal) : 0n;
+    const rows = db.selectFrom("sponsor_exits").selectAll().limit(AT_ONCE);
+    const final = await rows.where("leaf", "<", BigInt(seen.final)).orderBy("leaf").execute();
+    // Large ones first: their fees cover the gas, so they never wait behind those that need the budget.
+    const offered = rows.where("leaf", ">=", BigInt(seen.final)).where("state", "=", "offered").orderBy("gwei", "desc");
+    const most = (await offered.executeTakeFirst()) === undefined ? 0n : await this.most(signal);
     await settleAll([
       ...final.map((row) => this.claim(row, seen.block, signal)),
       this.advanceAll(await offered.where("gwei", "<=", most / GWEI).execute(), signal),
     ]);
+  }
+
+  /**
+   * True if every batch of the follower becomes final before anyone can freeze the rollup. A freeze drops the others,
+   * and their players escape with the coins that they have withdrawn there.
+   */
+  private async outlastsFreeze(node: Follower, signal: AbortSignal): Promise<boolean> {
+    const { block, head, headHash } = node.at as RollupAt;
+    if (head.frozen || !node.isCurrent) return false;
+    if (this.judged?.headHash !== headHash) {
+      const { readers } = this.deps.runner;
+      const [{ view }, { openSeconds }] = [readers, await readers.domain(signal)];
+      const since = await servedAt(head, {
+        entryOf: (number) => view.entry(number, block, signal),
+        delayOf: (number) => view.delay(number, block, signal),
+      });
+      this.judged = { headHash, isSafe: since !== undefined && head.postedAt < since + openSeconds };
+    }
+    return this.judged.isSafe;
   }
 
   private hasFee({ amount, fee }: Exit): boolean {
@@ -118,16 +149,16 @@ export class Exits {
   private async advanceAll(rows: readonly Row[], signal: AbortSignal): Promise<void> {
     if (rows.length === 0) return;
     const { account, budget, runner } = this.deps;
-    let spare = await account.spare(signal);
     const gas = await account.costOf(ADVANCE_GAS, signal);
     const advances: (() => Promise<void>)[] = [];
+    let losses = 0n;
     for (const row of rows) {
       // The row may be another process's, whose follower is ahead; and a database is not what the sponsor trusts.
       const exit = await runner.between((node) => exitAt(node, Number(row.leaf)));
-      if (exit === undefined || hexlify(encodeLeaf(exit)) !== row.bytes || exit.amount > spare) continue;
+      if (exit === undefined || hexlify(encodeLeaf(exit)) !== row.bytes) continue;
       const loss = gas - exit.fee;
-      if (loss > 0n && !(await budget.covers("exits", EVERYBODY, loss))) continue;
-      spare -= exit.amount;
+      if (loss > 0n && !(await budget.covers("exits", EVERYBODY, losses + loss))) continue;
+      if (loss > 0n) losses += loss;
       advances.push(() => this.advance(row, loss, signal));
     }
     await settleAll(advances.map((advance) => advance()));
@@ -140,24 +171,23 @@ export class Exits {
     const data = ROLLUP_VAULT.encodeFunctionData("advanceExit", [row.bytes]);
     const call = { to: config.vault, data, value: amount - fee };
     const sent = await account.send(`advance ${keccak256(row.bytes)}`, call, signal);
+    if (sent === UNAFFORDABLE) return;
     // It reverts if somebody else was faster. The claim finds that out.
     await this.toClaim(row);
     if (typeof sent === "string" || sent.known) return;
     if (loss > 0n) await budget.spend("exits", EVERYBODY, loss);
-    log.info({ leaf: row.leaf, amount, fee, ...sent.outcome }, "exit advanced");
+    if (succeeded(sent)) log.info({ leaf: row.leaf, amount, fee, ...sent.outcome }, "exit advanced");
   }
 
   /** Claims a final exit. Its row stays until a final block shows it paid, or advanced by somebody else. */
   private async claim(row: Row, block: VerifiedBlock, signal: AbortSignal): Promise<void> {
-    const { db, account, budget, config, reader, runner, log } = this.deps;
+    const { db, account, budget, config, runner, log } = this.deps;
     const forget = async () => void (await db.deleteFrom("sponsor_exits").where("leaf", "=", row.leaf).execute());
-    const asked = ROLLUP_VAULT.encodeFunctionData("advanceOf", [keccak256(row.bytes)]);
-    const answer = await reader.callAt(config.vault, asked, block, signal);
-    const [payer, isClaimed] = ROLLUP_VAULT.decodeFunctionResult("advanceOf", answer);
+    const { payer, isClaimed } = await this.advanceOf(row.bytes, block, signal);
     const proof = await runner.between(({ replica }) => replica.prove(Number(row.leaf), "final") ?? null);
     if (proof === undefined) return;
     const isOthers = payer !== ZeroAddress && payer !== account.address;
-    if (isClaimed === true || isOthers || proof === null || hexlify(proof.leaf) !== row.bytes) return forget();
+    if (isClaimed || isOthers || proof === null || hexlify(proof.leaf) !== row.bytes) return forget();
     if (row.state === "offered" && payer === ZeroAddress) {
       // It was not advanced, so no fee pays for the gas. Without a budget its owner can still ask.
       const cost = await account.costOf(CLAIM_GAS, signal);
@@ -168,6 +198,13 @@ export class Exits {
     const data = ROLLUP_VAULT.encodeFunctionData("claimExit", [abiBatch(proof.batch), proof]);
     const sent = await account.send(`claim ${keccak256(row.bytes)}`, { to: config.vault, data }, signal);
     if (typeof sent !== "string" && !sent.known) log.info({ leaf: row.leaf, ...sent.outcome }, "exit claimed");
+  }
+
+  private async advanceOf(bytes: string, block: VerifiedBlock, signal: AbortSignal) {
+    const asked = ROLLUP_VAULT.encodeFunctionData("advanceOf", [keccak256(bytes)]);
+    const answer = await this.deps.reader.callAt(this.deps.config.vault, asked, block, signal);
+    const [payer, isClaimed] = ROLLUP_VAULT.decodeFunctionResult("advanceOf", answer);
+    return { payer: payer as string, isClaimed: isClaimed as boolean };
   }
 
   private async toClaim({ leaf }: Row): Promise<void> {

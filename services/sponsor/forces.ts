@@ -9,8 +9,11 @@ import type { RollupAt } from "../../relayer/layer2/contract/rollupView";
 import type { Follower } from "../../relayer/layer2/follower/follower";
 import { Draft } from "../../relayer/layer2/sequencer/execution/draft";
 import { HttpError } from "../../runtime/http/httpError";
+import { Turns } from "../../sdk/turns";
+import { EVERYBODY } from "./budget";
 import { succeeded } from "./sponsorAccount";
 import { readForRequest, settleAll, type SponsorDeps } from "./sponsorDeps";
+import { GWEI, gweiOf, type ForceRow } from "./sponsorTables";
 
 /** Gas of `Rollup.force`, rounded up. */
 const FORCE_GAS = 120_000n;
@@ -18,13 +21,6 @@ const FORCE_GAS = 120_000n;
 const AT_ONCE = 8;
 /** Time after which a queued or unaffordable transaction is judged again. */
 const AGAIN_MS = 60_000;
-
-interface Row {
-  readonly subject: string;
-  readonly signed: string;
-  readonly client: string;
-  readonly queued: bigint;
-}
 
 /** Parses exactly one signed move or withdrawal, and names its seat or balance. Throws BAD_REQUEST. */
 function parse(signed: string): SignedTransaction & { readonly subject: string } {
@@ -41,36 +37,57 @@ function parse(signed: string): SignedTransaction & { readonly subject: string }
 
 /** Queues players' signed moves and withdrawals on layer 1, if the sequencer does not execute them. */
 export class Forces {
+  private readonly turns = new Turns();
+
   constructor(private readonly deps: SponsorDeps) {}
 
   /**
    * Accepts a transaction that applies to the latest posted state. It is forced unless a batch has it within
-   * `forceAfterSeconds`. Throws BAD_REQUEST, NOT_APPLICABLE, SPONSOR_EMPTY, and as `Budget`.
+   * `forceAfterSeconds`. Throws BAD_REQUEST, NOT_APPLICABLE, FORCING_ANOTHER, SPONSOR_EMPTY, and as `Budget`.
    */
   async request(signed: string, client: string, signal: AbortSignal): Promise<void> {
-    const { db, budget, account, sequencer, config, clock } = this.deps;
-    const parsed = parse(signed);
-    if (!(await readForRequest(this.deps, (node, limited) => this.applies(parsed, node, limited), signal))) {
+    const { db, sequencer } = this.deps;
+    const applies = (text: string) =>
+      readForRequest(this.deps, (node, limited) => this.applies(parse(text), node, limited), signal);
+    const { subject } = parse(signed);
+    const row = await db.selectFrom("sponsor_forces").selectAll().where("subject", "=", subject).executeTakeFirst();
+    if (!(await applies(signed))) {
       const message = "the latest posted state does not allow it: it was executed, or follows one that is not posted";
       throw new HttpError(409, "NOT_APPLICABLE", message);
     }
-    const { subject } = parsed;
-    if (await db.selectFrom("sponsor_forces").select("subject").where("subject", "=", subject).executeTakeFirst())
-      return;
+    if (row?.signed === signed) return;
+    if (row !== undefined && (await applies(row.signed))) {
+      throw new HttpError(409, "FORCING_ANOTHER", "another transaction with this nonce is being forced: wait for it");
+    }
+    if (row !== undefined) await this.forget(row);
+    await this.turns.next(() => this.accept(subject, signed, client, signal));
+    // An honest sequencer executes it for nothing.
+    sequencer.submit([getBytes(signed)]).catch(() => undefined);
+  }
+
+  /** Stores a transaction and charges for it at once, so that nobody can take its budget away afterwards. */
+  private async accept(subject: string, signed: string, client: string, signal: AbortSignal): Promise<void> {
+    const { db, budget, account, config, clock } = this.deps;
     const { cost } = await this.priceOf(signed, signal);
     await budget.require("forces", client, cost);
     if ((await account.spare(signal)) < cost) {
       throw new HttpError(503, "SPONSOR_EMPTY", "the sponsor has no coins: force it yourself (layer2:force)");
     }
     const due = BigInt(clock.now() + 1_000 * config.forceAfterSeconds);
-    const row = { subject, signed, client, due_at: due, queued: 0n };
-    await db
+    const { numInsertedOrUpdatedRows } = await db
       .insertInto("sponsor_forces")
-      .values(row)
+      .values({ subject, signed, client, day: budget.day, gwei: gweiOf(cost), due_at: due, queued: 0n })
       .onConflict((conflict) => conflict.doNothing())
-      .execute();
-    // An honest sequencer executes it for nothing, so a stranger cannot choose that it is forced.
-    sequencer.submit([getBytes(signed)]).catch(() => undefined);
+      .executeTakeFirst();
+    if (numInsertedOrUpdatedRows !== 0n) await budget.spend("forces", client, cost);
+  }
+
+  /** Deletes a row, and refunds it if it was never queued. */
+  private async forget({ subject, signed }: ForceRow): Promise<void> {
+    const { db, budget } = this.deps;
+    const deleting = db.deleteFrom("sponsor_forces").where((where) => where.and({ subject, signed }));
+    const row = await deleting.returningAll().executeTakeFirst();
+    if (row?.queued === 0n) await budget.refund("forces", row.client, row.gwei, row.day);
   }
 
   /** Forces the transactions that are due, and forgets those that apply no more. */
@@ -81,25 +98,28 @@ export class Forces {
     await settleAll(rows.map((row) => this.force(row, signal)));
   }
 
-  private async force({ subject, signed, client, queued }: Row, signal: AbortSignal): Promise<void> {
+  private async force(row: ForceRow, signal: AbortSignal): Promise<void> {
     const { db, runner, budget, account, rollup, clock, log } = this.deps;
+    const { subject, signed } = row;
     const applies = await runner.between((node) => this.applies(parse(signed), node, signal));
     if (applies === undefined) return;
-    if (!applies) return void (await db.deleteFrom("sponsor_forces").where("subject", "=", subject).execute());
+    if (!applies) return this.forget(row);
     // The row stays until the entry is executed, so that no other transaction for its nonce is paid for.
-    let isQueued = queued === 1n;
+    let isQueued = row.queued === 1n;
     if (!isQueued) {
       const { price, cost } = await this.priceOf(signed, signal);
-      if ((await budget.covers("forces", client, cost)) && (await account.spare(signal)) >= cost) {
+      // The queue's price may have risen since. That is no client's doing.
+      const rise = cost - row.gwei * GWEI;
+      if (rise <= 0n || (await budget.covers("forces", EVERYBODY, rise))) {
         const call = { to: rollup, data: ROLLUP.encodeFunctionData("force", [signed]), value: PRICE_MARGIN * price };
-        const sent = await account.send(`force ${keccak256(signed)}`, call, signal);
-        if (typeof sent !== "string" && !sent.known) await budget.spend("forces", client, cost);
-        isQueued = succeeded(sent);
+        isQueued = succeeded(await account.send(`force ${keccak256(signed)}`, call, signal));
+        if (isQueued && rise > 0n) await budget.spend("forces", EVERYBODY, rise);
       }
       log.warn({ subject }, isQueued ? "transaction forced" : "transaction not forced: check budget and balance");
     }
     const next = { queued: BigInt(isQueued), due_at: BigInt(clock.now() + AGAIN_MS) };
-    await db.updateTable("sponsor_forces").set(next).where("subject", "=", subject).execute();
+    const updating = db.updateTable("sponsor_forces").set(next);
+    await updating.where((where) => where.and({ subject, signed })).execute();
   }
 
   /** Wei of the entry, and of the entry with its gas. */

@@ -10,7 +10,7 @@ import type { LedgerSigner } from "../../sdk/layer2/ledgerSigner";
 import { ASSET } from "../../sdk/layer2/rollupClient";
 import type { LeafNamed } from "../../sdk/layer2/sequencerApi";
 import { Turns } from "../../sdk/turns";
-import { succeeded } from "./sponsorAccount";
+import { UNAFFORDABLE, succeeded } from "./sponsorAccount";
 import type { SponsorDeps } from "./sponsorDeps";
 import { GWEI } from "./sponsorTables";
 
@@ -18,6 +18,8 @@ import { GWEI } from "./sponsorTables";
 const DAILY_ACCOUNTS = 10_000n;
 /** Attempts at a gift: another process may use the purse's nonce. */
 const ATTEMPTS = 3;
+/** Guests that may wait for their turn. */
+const MOST_WAITING = 100;
 /** Interval at which a purse with enough coins is read. */
 const PURSE_MS = 30_000;
 
@@ -31,6 +33,7 @@ export class Guests {
   private readonly hasGifts: boolean;
   private purse: { readonly balance: Balance | undefined; readonly readAt: number } | undefined;
   private readonly unlisted: Set<number>;
+  private waiting = 0;
   private refilledOn: bigint | undefined;
 
   constructor(
@@ -61,10 +64,12 @@ export class Guests {
    * Opens an account, on a test network with a gift. There a player without a stake gets the gift again. Returns its wei.
    * Throws ENOUGH_COINS, SPONSOR_EMPTY, BUSY, and as `Budget`.
    */
-  welcome(guest: string, client: string): Promise<bigint> {
+  async welcome(guest: string, client: string): Promise<bigint> {
     const { budget } = this.deps;
     const { gift, charge } = this.terms;
-    return this.turns.next(async () => {
+    if (this.waiting >= MOST_WAITING) throw new HttpError(503, "BUSY", "too many guests wait: ask again");
+    this.waiting++;
+    const given = this.turns.next(async () => {
       await budget.require("gifts", client, charge);
       let refusal: string | undefined = "NONCE_USED";
       for (let attempt = 0; attempt < ATTEMPTS && (refusal === "NONCE_USED" || refusal === "FORGED"); attempt++) {
@@ -76,6 +81,7 @@ export class Guests {
       await budget.spend("gifts", client, charge);
       return gift;
     });
+    return given.finally(() => this.waiting--);
   }
 
   /** Reads the purse, unless it had enough a moment ago. */
@@ -113,7 +119,7 @@ export class Guests {
     const value = wei + PRICE_MARGIN * (await account.view<bigint>(ROLLUP, rollup, "depositPrice", [], signal));
     const data = ROLLUP_VAULT.encodeFunctionData(name, args);
     const sent = await account.send(key, { to: config.vault, data, value }, signal);
-    if (typeof sent === "string") log.warn({ key, reason: sent }, "the vault refuses a call");
+    if (typeof sent === "string" && sent !== UNAFFORDABLE) log.warn({ key, reason: sent }, "the vault refuses a call");
     return succeeded(sent);
   }
 

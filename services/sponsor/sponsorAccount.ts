@@ -8,11 +8,16 @@ import type { Clock, GasMarket } from "../../runtime/ports";
 /** Time for which a balance and a gas price are reused: strangers' requests ask for both. */
 const KEPT_MS = 10_000;
 
+/** Refusal of a call whose value would touch the reserve. */
+export const UNAFFORDABLE = "the sponsor cannot afford it";
+
 /** The sponsor's account on layer 1. */
 export class SponsorAccount {
   readonly address: string;
   /** Wei that stay for gas: claims and a proof of fraud must never lack it. */
   readonly reserve: bigint;
+  /** Wei of the calls that are not mined yet. */
+  private inFlight = 0n;
   private readonly access: ChainAccess;
   private readonly kept = new Map<string, { readonly wei: Promise<bigint>; readonly until: number }>();
 
@@ -27,7 +32,7 @@ export class SponsorAccount {
 
   /** Wei beyond the reserve; negative if that is not whole. */
   async spare(signal: AbortSignal): Promise<bigint> {
-    return (await this.recent("balance", () => this.access.balance(this.address, signal))) - this.reserve;
+    return this.spareOf(await this.balance(signal));
   }
 
   /** Wei that this much gas costs at present. */
@@ -40,9 +45,23 @@ export class SponsorAccount {
     return (await this.access.view(abi, to, name, args, signal)) as Value;
   }
 
-  /** Sends a call once for each key; see `sendOnce`. */
-  send(key: string, call: Call, signal: AbortSignal): Promise<Sent> {
-    return sendOnce(this.deps, key, call, signal).finally(() => this.kept.delete("balance"));
+  /** Sends a call once for each key; see `sendOnce`. One that could not be paid would block all later nonces. */
+  async send(key: string, call: Call, signal: AbortSignal): Promise<Sent> {
+    const { value = 0n } = call;
+    if (value > 0n && value > this.spareOf(await this.balance(signal))) return UNAFFORDABLE;
+    this.inFlight += value;
+    return sendOnce(this.deps, key, call, signal).finally(() => {
+      this.inFlight -= value;
+      this.kept.delete("balance");
+    });
+  }
+
+  private balance(signal: AbortSignal): Promise<bigint> {
+    return this.recent("balance", () => this.access.balance(this.address, signal));
+  }
+
+  private spareOf(balance: bigint): bigint {
+    return balance - this.reserve - this.inFlight;
   }
 
   private recent(name: string, read: () => Promise<bigint>): Promise<bigint> {

@@ -1,7 +1,7 @@
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { z } from "zod";
 import type { SponsorAdvances } from "../../protocol/api/siteNetwork";
-import { clientAddress } from "../../runtime/http/clientAddress";
+import { clientAddress, subscriberOf } from "../../runtime/http/clientAddress";
 import { closingSignal } from "../../runtime/http/closingSignal";
 import { HttpError, parseRequest } from "../../runtime/http/httpError";
 import { RateLimit } from "../../runtime/http/rateLimit";
@@ -32,7 +32,7 @@ export function sponsorRoutes(app: FastifyInstance, { guests, exits, forces }: D
   const closing = closingSignal(app);
   const clientOf = ({ ip }: FastifyRequest): string => {
     const client = clientAddress(ip);
-    if (rate.allows(client)) return client;
+    if (rate.allows(client)) return subscriberOf(client);
     throw new HttpError(429, "RATE_LIMITED", "too many requests from one address: wait");
   };
   app.post("/sponsor/coins", async (request) => {

@@ -4,6 +4,19 @@ import type { SqlEngine } from "../../runtime/sql/sqlEngine";
 /** Arbitrary constant of this program; PostgreSQL only. */
 const ADVISORY_LOCK = 7_117_005n;
 
+/** A transaction to force; there is one for each seat or balance. */
+export interface ForceRow {
+  subject: string;
+  signed: string;
+  /** Who was charged for it, when, and how much. */
+  client: string;
+  day: bigint;
+  gwei: bigint;
+  /** Unix milliseconds. */
+  due_at: bigint;
+  queued: bigint;
+}
+
 /** The sponsor's tables, beside those of the relayer's store. Amounts are gwei, so that they fit a column. */
 interface Tables {
   /** Today's spending for a purpose, of one network address, and with an empty `client` of all. */
@@ -12,8 +25,7 @@ interface Tables {
   sponsor_exits: { leaf: bigint; bytes: string; gwei: bigint; state: "offered" | "claim" };
   /** First leaf that was not searched for exits. */
   sponsor_cursor: { id: bigint; leaf: bigint };
-  /** Transactions to force, one for each seat or balance. `due_at` is in Unix milliseconds. */
-  sponsor_forces: { subject: string; signed: string; client: string; due_at: bigint; queued: bigint };
+  sponsor_forces: ForceRow;
 }
 
 export type SponsorDb = Kysely<Tables>;
@@ -22,8 +34,8 @@ const TABLES = [
   "sponsor_spending (day bigint, purpose text, client text, gwei bigint not null, primary key (day, purpose, client))",
   "sponsor_exits (leaf bigint primary key, bytes text not null, gwei bigint not null, state text not null)",
   "sponsor_cursor (id bigint primary key, leaf bigint not null)",
-  `sponsor_forces (subject text primary key, signed text not null, client text not null, due_at bigint not null,
-    queued bigint not null)`,
+  `sponsor_forces (subject text primary key, signed text not null, client text not null, day bigint not null,
+    gwei bigint not null, due_at bigint not null, queued bigint not null)`,
 ];
 
 export const GWEI = 10n ** 9n;

@@ -1,14 +1,13 @@
 import { getAddress } from "ethers";
 import { COS_TOKEN } from "../../protocol/abi/cosToken";
-import { ROLLUP } from "../../protocol/abi/rollup";
 import { HOLDER_CONTRACT_NAMES, type HolderNetwork, type ListedToken } from "../../protocol/api/holderNetwork";
 import type { ReadyNetwork } from "../../protocol/api/siteNetwork";
 import { isTestChain } from "../../protocol/chains";
 import { ChainAccess } from "../../relayer/app/chainAccess";
-import { fields, toQuantity } from "../../runtime/chain/endpoints/quantity";
 import { refuse } from "../../runtime/config/settings";
 import { ASSET } from "../../sdk/layer2/rollupClient";
-import type { SiteChain, SiteConfig, SiteGames } from "./siteConfig";
+import type { SiteChain, SiteConfig } from "./siteConfig";
+import type { SiteFacts } from "./siteFacts";
 
 /** Names and public endpoints for wallets. Source: docs.bnbchain.org, "JSON-RPC Endpoint". */
 const KNOWN: ReadonlyMap<bigint, { readonly title: string; readonly coin: string; readonly walletRpc: string }> =
@@ -38,11 +37,8 @@ export function holderContracts(record: {
 }
 
 /** Derives what the pages need to know from the records and the home chain. */
-export async function describeNetwork(site: SiteConfig, games: SiteGames, signal: AbortSignal): Promise<ReadyNetwork> {
+export async function describeNetwork(site: SiteConfig, facts: SiteFacts, signal: AbortSignal): Promise<ReadyNetwork> {
   const [home] = site.chains;
-  const access = new ChainAccess(home);
-  const { address: rollup, startBlock } = site.rollup;
-  const first = await access.request("eth_getBlockByNumber", [toQuantity(startBlock), false], signal);
   const chains = listedChains(site);
   const contracts = holderContracts(home.record);
   const cos = {
@@ -54,10 +50,9 @@ export async function describeNetwork(site: SiteConfig, games: SiteGames, signal
     token.contracts[0]?.address === contracts.COSToken ? { ...token, asset: ASSET.COS } : token,
   );
   return {
-    ...{ state: "ready", name: site.name ?? (chains[0]?.name as string), id: `${fields(first, "block").hash}` },
-    ...{ chainId: home.record.chainId, rollup: getAddress(rollup), testCoins: isTestChain(home.chainId), games },
+    ...{ state: "ready", name: site.name ?? (chains[0]?.name as string), ...facts },
+    ...{ chainId: home.record.chainId, rollup: getAddress(facts.rollup), testCoins: isTestChain(home.chainId) },
     ...{ stake: `${site.sponsor.stake}`, exitFee: `${site.sponsor.exitFee}` },
-    challengeSeconds: Number(await access.view(ROLLUP, rollup, "CHALLENGE_SECONDS", [], signal)),
     // A later token replaces one with its symbol.
     holders: { chains, contracts, tokens: [...new Map(tokens.map((token) => [token.symbol, token])).values()] },
   };

@@ -18,8 +18,8 @@ import { refuse } from "../../runtime/config/settings";
 import { RelayerError } from "../../runtime/errors";
 import { NonceSender } from "../../runtime/sender/sender";
 import { systemClock as clock } from "../../runtime/systemClock";
-import { askRegistry, findGames } from "./sampleGames";
 import type { SiteConfig } from "./siteConfig";
+import { findGames, registryOf, siteFacts } from "./siteFacts";
 
 /** Attempts at a call that would revert: an endpoint may lack the block of the call before it. */
 const ATTEMPTS = 10;
@@ -86,7 +86,7 @@ export async function launch(site: SiteConfig, say: (line: string) => void, sign
     const paying = async (): Promise<void> => {
       if (bond === 0n) return;
       const to = site.rollup.address;
-      await asSequencer(async () => ["bond", { to, data: ROLLUP.encodeFunctionData("payBond"), value: bond }]);
+      await asSequencer(async () => [`bond ${to}`, { to, data: ROLLUP.encodeFunctionData("payBond"), value: bond }]);
       say("bond paid");
     };
     const done = await Promise.allSettled([paying(), register(site, games, asSponsor, say, signal)]);
@@ -94,6 +94,12 @@ export async function launch(site: SiteConfig, say: (line: string) => void, sign
   } finally {
     await store.close();
   }
+  // An endpoint may lack the last block.
+  for (let attempt = 1; attempt < ATTEMPTS; attempt++) {
+    if (await siteFacts(site, signal).catch(() => false)) return;
+    await delay(RETRY_MS, undefined, { signal });
+  }
+  await siteFacts(site, signal);
 }
 
 async function register(
@@ -103,13 +109,13 @@ async function register(
   say: (line: string) => void,
   signal: AbortSignal,
 ): Promise<void> {
-  const [home] = site.chains;
+  const [access, registry] = [new ChainAccess(site.chains[0]), registryOf(site)];
   const deployed = games.map(async (game) => {
     const code = SAMPLE_RULES[game];
     // Creation code that returns all bytes behind its own ten.
     const creation = concat(["0x61", toBeHex(dataLength(code), 2), "0x80600a3d393df3", code]);
     const rules = getCreate2Address(CREATE2_PROXY, ZeroHash, keccak256(creation));
-    if ((await new ChainAccess(home).request("eth_getCode", [rules, "latest"], signal)) === "0x") {
+    if ((await access.request("eth_getCode", [rules, "latest"], signal)) === "0x") {
       await send(async () => [`deploy ${rules}`, { to: CREATE2_PROXY, data: concat([ZeroHash, creation]) }]);
     }
     return { game, rules };
@@ -117,9 +123,9 @@ async function register(
   for (const { game, rules } of await Promise.all(deployed)) {
     const uri = `data:application/json,${encodeURIComponent(JSON.stringify({ name: game }))}`;
     await send(async () => {
-      const id = (await askRegistry<bigint>(site, "gameCount", [], signal)) + 1n;
+      const id = ((await access.view(GAME_REGISTRY, registry, "gameCount", [], signal)) as bigint) + 1n;
       const data = GAME_REGISTRY.encodeFunctionData("registerGame", [rules, 0, SAMPLE_CALL_GAS[game], uri, id]);
-      return [`register ${game} as ${id}`, { to: home.record.contracts.GameRegistry?.address as string, data }];
+      return [`register ${game} as ${id} in ${registry}`, { to: registry, data }];
     });
     say(`${game} registered`);
   }

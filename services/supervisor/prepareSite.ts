@@ -4,8 +4,8 @@ import type { Finding } from "../../relayer/app/doctor/finding";
 import { HAS_BOND } from "../../relayer/app/doctor/layer2Findings";
 import { RelayerError } from "../../runtime/errors";
 import { launch, launchInWords, planLaunch } from "./launch";
-import { requireGames } from "./sampleGames";
 import type { SiteConfig } from "./siteConfig";
+import { keptFacts, siteFacts } from "./siteFacts";
 import { chainFindings, machineFindings } from "./siteFindings";
 
 /**
@@ -20,13 +20,14 @@ export async function prepareSite(site: SiteConfig, yes: boolean, say: (line: st
   const warn = (message: string, { path }: Readonly<Record<string, unknown>>) => say(`! ${String(path)}: ${message}`);
   const findings = await chainFindings(site, { prompt: undefined, warn }, signal);
   const forLaunch = findings.filter(({ check }) => check !== HAS_BOND);
-  const plan = await planLaunch(site, signal).catch((error: unknown) => {
+  const planning = keptFacts(site) === undefined ? planLaunch(site, signal) : undefined;
+  const plan = await planning?.catch((error: unknown) => {
     // A wrong record or endpoint explains it better.
     demand(forLaunch);
     throw error;
   });
   if (plan === undefined) {
-    await requireGames(site, signal);
+    await siteFacts(site, signal);
     const failed = findings.filter(({ ok }) => !ok);
     return say(failed.length === 0 ? `${findings.length} checks passed` : renderFindings(failed));
   }

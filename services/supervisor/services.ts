@@ -5,8 +5,8 @@ import type { Log } from "../../runtime/log/log";
 import { systemClock } from "../../runtime/systemClock";
 import { refuse } from "../../runtime/config/settings";
 import { describeNetwork } from "./describeNetwork";
-import { requireGames } from "./sampleGames";
 import type { SiteConfig, SiteGames } from "./siteConfig";
+import { siteFacts } from "./siteFacts";
 
 /** A process of a site. Each loads only its own code. */
 export interface Service {
@@ -28,7 +28,7 @@ export const SERVICES: Readonly<Record<string, Service>> = {
     async start(site, log, signal) {
       if (site.sequencer === undefined) throw refuse(["sequencer: this file names another site's: give its sender"]);
       const { startRelayer } = await import("../../relayer/app/startRelayer");
-      return startRelayer(sponsoring(site.sequencer, await requireGames(site, signal)), log, undefined);
+      return startRelayer(sponsoring(site.sequencer, (await siteFacts(site, signal)).games), log, undefined);
     },
   },
   sponsor: {
@@ -36,7 +36,7 @@ export const SERVICES: Readonly<Record<string, Service>> = {
     server: ({ sponsor }) => sponsor.relayer.api,
     ...{ ready: "/ready", hasMetrics: true },
     async start(site, log, signal) {
-      const games = Object.values(await requireGames(site, signal));
+      const games = Object.values((await siteFacts(site, signal)).games);
       return (await import("../sponsor/startSponsor")).startSponsor({ ...site.sponsor, games }, log);
     },
   },
@@ -51,7 +51,7 @@ export const SERVICES: Readonly<Record<string, Service>> = {
     server: ({ web }) => web,
     ...{ ready: "/health", hasMetrics: false },
     async start(site, log, signal) {
-      const network = await describeNetwork(site, await requireGames(site, signal), signal);
+      const network = await describeNetwork(site, await siteFacts(site, signal), signal);
       return (await import("../site/startWeb")).startWeb({ ...site.web, network: () => network }, log);
     },
   },

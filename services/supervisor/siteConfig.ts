@@ -21,6 +21,7 @@ const LOOPBACK = "127.0.0.1";
 const PORT = "give a port from 1 to 65535";
 const port = z.int(PORT).min(1, PORT).max(65_535, PORT);
 const listening = { host: z.string().min(1).default(LOOPBACK), port: port.optional() };
+const postgres = z.string().min(1).optional();
 const label = z.string().min(1).max(40);
 const { chains, sender, peers, logLevel, rollup } = documentSchema.shape;
 
@@ -46,7 +47,7 @@ export const siteSchema = z.strictObject({
   name: label.optional(),
   chains: z.array(siteChainSchema).min(1, "give at least the home chain").max(255),
   directory: z.string().min(1).default("data/site"),
-  postgres: z.string().min(1).optional(),
+  postgres,
   stake: coins.transform(floorAmount).prefault(0.001),
   games: z.record(z.enum(GAMES), z.int().positive()).optional(),
   tokens: z.array(token).default([]),
@@ -54,7 +55,7 @@ export const siteSchema = z.strictObject({
   monitor: z.strictObject(listening).prefault({}),
   sequencer: z.union([httpUrl, ownSequencer], "give its sender, or the URL of another site's sequencer"),
   index: indexSettings.extend({ port: listening.port }).prefault({}),
-  sponsor: sponsorSettings.extend({ sender: sender.unwrap(), port: listening.port }),
+  sponsor: sponsorSettings.extend({ sender: sender.unwrap(), port: listening.port, postgres }),
   pollMs: rollup.unwrap().shape.pollMs,
   peers: peers.unwrap().default({ static: [], fromRegistry: true }),
   logLevel,
@@ -97,8 +98,8 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
   const folder = dirname(resolve(path));
   const directory = resolve(folder, file.directory);
   const chains = chainsOf(file, folder);
-  const url = DATABASE_URL || file.postgres;
-  const shared = url === undefined ? undefined : { postgres: postgresUrl("postgres", url) };
+  const storeAt = (key: string, url?: string) => (url === undefined ? undefined : { postgres: postgresUrl(key, url) });
+  const shared = storeAt("postgres", DATABASE_URL || file.postgres);
   const place = (offset: number, given: { readonly host?: string; readonly port?: number | undefined }) => ({
     host: given.host ?? LOOPBACK,
     port: given.port ?? file.web.port + offset,
@@ -115,7 +116,12 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
   };
   const sponsor = {
     ...{ ...file.sponsor, stake: file.stake, sequencer: sequencerUrl },
-    relayer: relayerOf("sponsor", file.sponsor, place(4, file.sponsor), shared),
+    relayer: relayerOf(
+      "sponsor",
+      file.sponsor,
+      place(4, file.sponsor),
+      storeAt("sponsor.postgres", file.sponsor.postgres) ?? shared,
+    ),
     vault: chains[0].record.contracts.RollupVault?.address as string,
   };
   const [endpoint, ...others] = chains.map(({ chainId, endpoints }, at) => {

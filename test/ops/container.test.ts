@@ -9,7 +9,7 @@ const OPERATORS_OWN = ["./relayer.yaml", "./relayer-api.yaml", "./site.yaml", ".
 /** Each file with its document, and the ports that are open to others by the name of their service. */
 const FILES = [
   { file: "compose.yaml", guide: "docs/OPERATING.md", open: /^relayer\S* .*:7400$/ },
-  { file: "compose.site.yaml", guide: "docs/launch.md", open: /^caddy (80:80|443:443)$/ },
+  { file: "compose.site.yaml", guide: "docs/launch.md", open: /^network (80:80|443:443)$/ },
 ];
 
 interface Service {

@@ -6,6 +6,7 @@ import fastify from "fastify";
 import { ethers } from "hardhat";
 import { freePort } from "../../../devnet/nodes/nodes";
 import { exitFee } from "../../../protocol/api/siteNetwork";
+import { RESERVE_GAS } from "../../../relayer/app/monitor";
 import { createLog } from "../../../runtime/log/log";
 import type { ReadinessReport } from "../../../runtime/metrics/readiness";
 import { openSqlite } from "../../../runtime/sql/sqlite";
@@ -25,8 +26,8 @@ import { running } from "../../tasks/support";
 
 const GIFT = parseEther("1");
 const FIXED_FEE = parseEther("0.001");
-/** An address gets three gifts, and all together twelve. */
-const LIMITS = { gift: 1, dailyGifts: 12, addressPercent: 25, dailyGas: 1, exitFee: 0.001, mostAdvance: 0.5 };
+/** An address gets three gifts, and all together thirteen. */
+const LIMITS = { gift: 1, dailyGifts: 13, addressPercent: 25, dailyGas: 1, exitFee: 0.001, mostAdvance: 0.5 };
 
 describe("The sponsor", () => {
   const key = Wallet.createRandom();
@@ -45,6 +46,7 @@ describe("The sponsor", () => {
     const end = new AbortController();
     const working = Promise.all(parts.map((part) => part(end.signal)));
     const stop = async (): Promise<void> => {
+      if (end.signal.aborted) return;
       end.abort();
       await working;
       for (const { close } of closables) await close();
@@ -81,7 +83,7 @@ describe("The sponsor", () => {
     expect(await post("coins", { address: wallet.address })).to.equal("OK");
     const [balance] = await balancesOf(wallet.address);
     const signer = await walletSigner(wallet, { chainId: 31_337n, rollup: await rollup.getAddress() });
-    return { balance: balance!, account: new LedgerAccount(api, balance!.account, signer) };
+    return { signer, balance: balance!, account: new LedgerAccount(api, balance!.account, signer) };
   }
 
   async function withdraw({ account, balance }: Awaited<ReturnType<typeof guest>>, coins: string, hasFee = true) {
@@ -126,7 +128,7 @@ describe("The sponsor", () => {
     await until(async () => (await vault.heldOf(0)) > 0n);
     await restart();
     await until(async () => (await readiness()).ready);
-    expect([await vault.heldOf(0), (await api.games()).map(({ gameId }) => gameId)]).to.deep.equal([12n * GIFT, [1n]]);
+    expect([await vault.heldOf(0), (await api.games()).map(({ gameId }) => gameId)]).to.deep.equal([13n * GIFT, [1n]]);
   });
 
   it("gives a guest one gift, however often it asks", async () => {
@@ -182,6 +184,21 @@ describe("The sponsor", () => {
     expect(await Promise.all([unasked, asked, large].map(received))).to.deep.equal([0n, asked.amount, large.amount]);
   });
 
+  it("sends no two advances of which it can afford only one", async () => {
+    await setBalance(key.address, RESERVE_GAS * site.chains[0].maxGasPrice + parseEther("0.5"));
+    const ada = await guest();
+    await sponsor.stop();
+    const [large, small] = [await withdraw(ada, "0.4"), await withdraw(ada, "0.3")];
+    await until(async () => (await api.proof(small.index, "posted")) !== undefined);
+    await start();
+    await advanced(large);
+    await advanced(await withdraw(ada, "0.05"));
+    expect(await received(small)).to.equal(0n);
+    await setBalance(key.address, parseEther("100"));
+    await restart();
+    await advanced(small);
+  });
+
   it("forces a move and a withdrawal while the sequencer is down for it, once for each nonce", async () => {
     const [ada, bob] = [await guest(), await guest()];
     const [game] = await api.games();
@@ -214,27 +231,41 @@ describe("The sponsor", () => {
       { signed: hexlify(leaving) },
     ];
     expect(await Promise.all(answers.map((body) => post("forces", body)))).to.deep.equal([
-      ...["OK", "NOT_APPLICABLE", "NOT_APPLICABLE", "BAD_REQUEST", "OK"],
+      ...["FORCING_ANOTHER", "NOT_APPLICABLE", "NOT_APPLICABLE", "BAD_REQUEST", "OK"],
     ]);
     await until(async () => (await api.session(session))?.players[0]?.nonce === seen.players[0]!.nonce + 1n);
     await until(async () => (await api.account(bob.balance.account))?.balances[0]?.amount === GIFT - 6n);
     expect((await rollup.head()).queueLength).to.equal(queueLength + 2n);
+
+    // The row of the first withdrawal is still there.
+    const next = { kind: "Withdraw", from: bob.balance.index, amount: 7n, receiver, fee: 0n } as const;
+    const signed = hexlify(await new LedgerAccount(api, bob.balance.account, bob.signer).signOnly(next));
+    await until(async () => (await post("forces", { signed })) === "OK");
+    await until(async () => (await api.account(bob.balance.account))?.balances[0]?.amount === GIFT - 13n);
   });
 
-  it("hands the sequencer what it is asked to force", async () => {
+  it("hands the sequencer what it is asked to force, and refunds the client's limit", async () => {
+    const engine = openSqlite((site.sponsor.relayer.store as { readonly sqlite: string }).sqlite);
+    const spending = (await openTables(engine)).selectFrom("sponsor_spending").select("gwei");
+    const spent = async () => (await spending.where("client", "=", "10.3.0.1").executeTakeFirst())?.gwei;
     const { account, balance } = await guest();
     const receiver = getBytes(Wallet.createRandom().address);
     const signed = await account.signOnly({ kind: "Withdraw", from: balance.index, amount: 5n, receiver, fee: 0n });
-    await until(async () => (await post("forces", { signed: hexlify(signed) })) === "OK");
+    await until(async () => (await post("forces", { signed: hexlify(signed) }, "10.3.0.1")) === "OK");
+    expect(await spent()).to.be.above(0n);
     expect(await until(() => api.receipt(ethers.keccak256(signed)))).to.include({ nonce: 0n });
+    await until(async () => (await spent()) === 0n).finally(() => engine.close());
   });
 
   it("limits the gifts of one network address and of all, also after a restart", async () => {
     const ask = (from: string) => post("coins", { address: Wallet.createRandom().address }, from);
-    for (let gifts = 0; gifts < 3; gifts++) expect(await ask("10.2.0.1")).to.equal("OK");
+    for (const subnet of [1, 2, 3]) expect(await ask(`2001:db8:0:${subnet}::1`)).to.equal("OK");
     await restart();
-    expect([await ask("10.2.0.1"), await ask("10.2.0.2"), await ask("10.2.0.3"), await ask("10.2.0.4")]).to.deep.equal([
-      ...["ADDRESS_LIMIT", "OK", "OK", "BUDGET_SPENT"],
-    ]);
+    expect([
+      await ask("2001:db8:0:4::1"),
+      await ask("10.2.0.2"),
+      await ask("10.2.0.3"),
+      await ask("10.2.0.4"),
+    ]).to.deep.equal([...["ADDRESS_LIMIT", "OK", "OK", "BUDGET_SPENT"]]);
   });
 });

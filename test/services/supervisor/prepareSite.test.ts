@@ -11,7 +11,7 @@ import { GAMES } from "../../../protocol/api/siteNetwork";
 import { SAMPLE_RULES } from "../../../protocol/game/sampleRules";
 import { describeNetwork } from "../../../services/supervisor/describeNetwork";
 import { prepareSite } from "../../../services/supervisor/prepareSite";
-import { requireGames } from "../../../services/supervisor/sampleGames";
+import { siteFacts } from "../../../services/supervisor/siteFacts";
 import type { SiteConfig } from "../../../services/supervisor/siteConfig";
 import { statusFindings } from "../../../services/supervisor/siteFindings";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
@@ -35,17 +35,20 @@ describe("The start of a site", () => {
   beforeEach(async () => {
     fixture = await running();
     now = Math.floor(Date.now() / 1_000);
+    // Hardhat serves no blobs.
     endpoint = await startInProcessEndpoint((method, result, [tag]) =>
-      method === "eth_getBlockByNumber" && tag === "latest" ? { ...(result as object), timestamp: toQuantity(now) } : result,
+      method === "eth_getBlockByNumber" && tag === "latest"
+        ? { ...(result as object), timestamp: toQuantity(now), excessBlobGas: null }
+        : result,
     );
     await setBalance(sponsor.address, parseEther("1"));
   });
   afterEach(() => endpoint.stop());
 
-  async function site(record = fixture.file): Promise<SiteConfig> {
+  async function site(record = fixture.file, chain = {}): Promise<SiteConfig> {
     const place = async (more = {}) => ({ port: await freePort(), ...more });
     return siteOf({
-      chains: [hardhatChain(record, endpoint.url)],
+      chains: [{ ...hardhatChain(record, endpoint.url), ...chain }],
       ...{ web: await place({ pages: "." }), monitor: await place(), index: await place() },
       sequencer: await place({ sender: { privateKey: SEQUENCER.privateKey } }),
       sponsor: await place({ sender: { privateKey: sponsor.privateKey } }),
@@ -73,15 +76,35 @@ describe("The start of a site", () => {
     await prepareSite(config, true, () => undefined);
     expect((await rollup.posterOf(SEQUENCER)).bond).to.equal(await rollup.BOND());
     // The first three are the deployer's.
-    const games = await requireGames(config, signal);
+    const facts = await siteFacts(config, signal);
+    const { games } = facts;
     expect(games).to.deep.equal({ TicTacToe: 4, RockPaperScissors: 5, LiarsDice: 6 });
     const block = await ethers.provider.getBlockNumber();
     await prepareSite(await site(), false, () => undefined);
     expect(await ethers.provider.getBlockNumber()).to.equal(block);
-    expect(await describeNetwork(config, games, signal)).to.deep.include({
+    expect(await describeNetwork(config, facts, signal)).to.deep.include({
       ...{ rollup: rollup.target, challengeSeconds: Number(await rollup.CHALLENGE_SECONDS()), games },
       ...{ testCoins: true, stake: `${parseEther("0.001")}` },
     });
+  });
+
+  it("takes its games from no single endpoint, and needs none for a later start", async () => {
+    const config = await site();
+    await prepareSite(config, true, () => undefined);
+    // It shows the deployer's games, which come first, as the sponsor's.
+    const [deployer, own] = [accountOf(0), sponsor].map(({ address }) => address.slice(2).toLowerCase());
+    const liar = await startInProcessEndpoint((method, result) =>
+      method === "eth_call" ? `${result}`.replace(deployer!, own!) : result,
+    );
+    const deceived = await site(fixture.file, { endpoints: [liar.url, endpoint.url] });
+    const refused = await siteFacts(deceived, signal).catch((error: unknown) => error);
+    await liar.stop();
+    expect(refused).to.have.property("message").that.contains('do not agree ({"TicTacToe":1');
+
+    const cutOff = await site(fixture.file, { endpoints: [liar.url] });
+    await prepareSite({ ...cutOff, directory: config.directory }, false, () => undefined);
+    const other = { ...config, rollup: { ...config.rollup, address: sponsor.address } };
+    expect(await refusal(other)).to.contain("give this deployment a new one");
   });
 
   it("names a port that is taken, a wrong record and an unfunded key, and sends nothing", async () => {

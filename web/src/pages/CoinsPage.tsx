@@ -210,8 +210,8 @@ function AddCoins({ address }: { readonly address: string }) {
     <section class="words">
       <h2>Add coins</h2>
       <p>
-        Send {unit()} on {requireNetwork().name} to <code>{address}</code>. Then open <a href="/bridge">Bridge</a>, choose
-        your player’s key, and move them to layer 2.
+        Send {unit()} on {requireNetwork().name} to <code>{address}</code>. Then open <a href="/bridge">Bridge</a>,
+        choose your player’s key, and move them to layer 2.
       </p>
     </section>
   );

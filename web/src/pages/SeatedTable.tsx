@@ -170,7 +170,8 @@ function turnOf(
   const isLate = fromNow(deadline) < 0;
   const until = `${isExtended ? "with time given again, " : ""}until ${timeOf(deadline)}`;
   if (forcing === "accepted") return "The game server does not take your move, so it goes through the blockchain.";
-  if (forcing === "refused") return "Your move waits: neither the game server nor the blockchain takes it yet. Keep this page open.";
+  if (forcing === "refused")
+    return "Your move waits: neither the game server nor the blockchain takes it yet. Keep this page open.";
   if (delay !== undefined) {
     const reason = DELAYS[delay] ?? "the game server has refused it";
     return `Your move waits: ${reason}. Keep this page open: it tries again. Your turn ${isLate ? "is overdue" : `lasts until ${timeOf(deadline)}`}.`;

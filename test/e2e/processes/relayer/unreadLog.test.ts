@@ -32,14 +32,10 @@ const started: ChildProcess[] = [];
 /** A process of the command line whose log is not read, and its standard error. */
 function startUnread(folder: string, args: readonly string[]) {
   const pipe = fullPipe(folder);
-  const child = spawn(
-    process.execPath,
-    ["--import", "tsx", "relayer/cli.ts", ...args],
-    {
-      cwd: REPOSITORY,
-      stdio: ["ignore", pipe, "pipe"],
-    },
-  );
+  const child = spawn(process.execPath, ["--import", "tsx", "relayer/cli.ts", ...args], {
+    cwd: REPOSITORY,
+    stdio: ["ignore", pipe, "pipe"],
+  });
   closeSync(pipe);
   started.push(child);
   let errors = "";
@@ -59,35 +55,35 @@ describe("a log that nothing reads", () => {
   });
 
   const configOf = (port: number): object => ({
-      operator: "one",
-      chains: [1, 2].map((each) => ({
-        name: `chain-${each}`,
-        deployment: recordFile(31_336 + each),
-        endpoints: ["http://127.0.0.1:9"],
-      })),
-      lanes: [["chain-1", "chain-2"]],
-      roles: { attestor: false, deliverer: false },
-      api: { port },
+    operator: "one",
+    chains: [1, 2].map((each) => ({
+      name: `chain-${each}`,
+      deployment: recordFile(31_336 + each),
+      endpoints: ["http://127.0.0.1:9"],
+    })),
+    lanes: [["chain-1", "chain-2"]],
+    roles: { attestor: false, deliverer: false },
+    api: { port },
   });
 
   it("lets a server answer, and end by SIGTERM", async () => {
-      const folder = temporaryFolder("log-unread-");
-      const port = await freePort();
-      const config = join(folder, "config.yaml");
-      writeFileSync(config, stringify(configOf(port)));
-      const { child, errors } = startUnread(folder, ["run", "--config", config]);
-      await until(
-        () => answers(port),
-        () => `it does not answer: ${errors()}`,
-        60_000,
-      );
-      // The first log line came after the server began to listen.
-      for (let count = 0; count < 3; count++) expect(await answers(port)).to.equal(true);
-      const ended = once(child, "exit");
-      child.kill("SIGTERM");
-      expect(await ended).to.deep.equal([0, null]);
-      expect(errors()).to.match(/^0 lines of the log were dropped.*not read either\n$/);
-    });
+    const folder = temporaryFolder("log-unread-");
+    const port = await freePort();
+    const config = join(folder, "config.yaml");
+    writeFileSync(config, stringify(configOf(port)));
+    const { child, errors } = startUnread(folder, ["run", "--config", config]);
+    await until(
+      () => answers(port),
+      () => `it does not answer: ${errors()}`,
+      60_000,
+    );
+    // The first log line came after the server began to listen.
+    for (let count = 0; count < 3; count++) expect(await answers(port)).to.equal(true);
+    const ended = once(child, "exit");
+    child.kill("SIGTERM");
+    expect(await ended).to.deep.equal([0, null]);
+    expect(errors()).to.match(/^0 lines of the log were dropped.*not read either\n$/);
+  });
 
   it("drops what does not fit, and tells how much once it is read", async () => {
     const lines = 10_000;

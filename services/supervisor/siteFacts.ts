@@ -1,0 +1,108 @@
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { GAME_REGISTRY } from "../../protocol/abi/gameRegistry";
+import { ROLLUP } from "../../protocol/abi/rollup";
+import { GAMES, type GameName, type ReadyNetwork } from "../../protocol/api/siteNetwork";
+import { SAMPLE_RULES } from "../../protocol/game/sampleRules";
+import { ChainAccess } from "../../relayer/app/chainAccess";
+import { fields, toQuantity } from "../../runtime/chain/endpoints/quantity";
+import { addressOf, type KeySource } from "../../runtime/config/keystore";
+import { refuse } from "../../runtime/config/settings";
+import { RelayerError } from "../../runtime/errors";
+import type { SiteConfig, SiteGames } from "./siteConfig";
+
+/** Games that are read at once. */
+const AT_ONCE = 10;
+/** Longest reading of one endpoint. */
+const READ_MS = 120_000;
+
+/** What a site reads from the chain once, and keeps in its directory. Later starts need no endpoint for it. */
+export interface SiteFacts extends Pick<ReadyNetwork, "rollup" | "id" | "challengeSeconds"> {
+  readonly games: SiteGames;
+}
+
+interface Registered {
+  readonly rules: string;
+  readonly developer: string;
+  readonly retired: boolean;
+}
+
+const fileOf = ({ directory }: SiteConfig): string => join(directory, "facts.json");
+
+/** Returns the facts of an earlier start, if any. Throws CONFIG_INVALID if they are another deployment's. */
+export function keptFacts(site: SiteConfig): SiteFacts | undefined {
+  if (!existsSync(fileOf(site))) return undefined;
+  const kept = JSON.parse(readFileSync(fileOf(site), "utf8")) as SiteFacts;
+  if (kept.rollup === site.rollup.address) return { ...kept, games: site.games ?? kept.games };
+  throw refuse([`directory: ${site.directory} belongs to the rollup ${kept.rollup}: give this deployment a new one`]);
+}
+
+/** Returns the kept facts, or reads and keeps them. Throws CONFIG_INVALID if a game is missing, and as `findGames`. */
+export async function siteFacts(site: SiteConfig, signal: AbortSignal): Promise<SiteFacts> {
+  const kept = keptFacts(site);
+  if (kept !== undefined) return kept;
+  const games = await findGames(site, signal);
+  if (!GAMES.every((game) => game in games)) {
+    const remedy = "`site run` registers them where the sequencer's key is; or name their numbers in games";
+    throw new RelayerError("CONFIG_INVALID", `this sponsor has not registered the sample games: ${remedy}`);
+  }
+  const { address: rollup, startBlock } = site.rollup;
+  const facts = await agreed(site, signal, async (access, limited) => {
+    const first = await access.request("eth_getBlockByNumber", [toQuantity(startBlock), false], limited);
+    const challengeSeconds = Number(await access.view(ROLLUP, rollup, "CHALLENGE_SECONDS", [], limited));
+    return { rollup, id: `${fields(first, "block").hash}`, challengeSeconds, games: games as SiteGames };
+  });
+  const partial = `${fileOf(site)}.${process.pid}`;
+  mkdirSync(site.directory, { recursive: true });
+  writeFileSync(partial, JSON.stringify(facts));
+  renameSync(partial, fileOf(site));
+  return facts;
+}
+
+/**
+ * Returns the games that the file names, else the first of each sample that the sponsor has registered and not retired.
+ * Throws ENDPOINT_UNAVAILABLE unless most endpoints agree: guests stake their coins on these numbers.
+ */
+export async function findGames(site: SiteConfig, signal: AbortSignal): Promise<Partial<SiteGames>> {
+  if (site.games !== undefined) return site.games;
+  const own = await addressOf(site.sponsor.relayer.sender as KeySource);
+  return agreed(site, signal, async (access, limited) => {
+    const ask = (name: string, ...args: unknown[]) => access.view(GAME_REGISTRY, registryOf(site), name, args, limited);
+    const sampleAt = async (id: number): Promise<GameName | undefined> => {
+      const { rules, developer, retired } = (await ask("gameOf", id)) as Registered;
+      if (developer !== own || retired) return undefined;
+      const code = await access.request("eth_getCode", [rules, "latest"], limited);
+      return GAMES.find((game) => SAMPLE_RULES[game] === code);
+    };
+    const count = Number(await ask("gameCount"));
+    const found: Partial<Record<GameName, number>> = {};
+    for (let first = 1; first <= count && Object.keys(found).length < GAMES.length; first += AT_ONCE) {
+      const ids = Array.from({ length: Math.min(AT_ONCE, count - first + 1) }, (_, offset) => first + offset);
+      const games = await Promise.all(ids.map(sampleAt));
+      for (const [at, game] of games.entries()) if (game !== undefined) found[game] ??= first + at;
+    }
+    return found;
+  });
+}
+
+/** Address of the home chain's `GameRegistry`. */
+export const registryOf = ({ chains: [home] }: SiteConfig): string =>
+  home.record.contracts.GameRegistry?.address as string;
+
+/** Reads each endpoint of the home chain, and returns what a quorum, and more than half of those that answer, say. */
+async function agreed<Value>(
+  { chains: [home] }: SiteConfig,
+  signal: AbortSignal,
+  read: (access: ChainAccess, signal: AbortSignal) => Promise<Value>,
+): Promise<Value> {
+  const limited = AbortSignal.any([signal, AbortSignal.timeout(READ_MS)]);
+  const readings = home.endpoints.map((each) => read(new ChainAccess({ ...home, endpoints: [each] }), limited));
+  const settled = await Promise.allSettled(readings);
+  const said = settled.flatMap((each) => (each.status === "fulfilled" ? [JSON.stringify(each.value)] : []));
+  const needed = Math.max(home.quorum, Math.floor(said.length / 2) + 1);
+  const found = said.find((text) => said.filter((other) => other === text).length >= needed);
+  if (found !== undefined) return JSON.parse(found) as Value;
+  const answers = settled.map((each) => (each.status === "fulfilled" ? JSON.stringify(each.value) : `${each.reason}`));
+  const message = `the endpoints of ${home.name} do not agree (${answers.join("; ")}): try again, or replace one`;
+  throw new RelayerError("ENDPOINT_UNAVAILABLE", message);
+}
