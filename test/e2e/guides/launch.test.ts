@@ -72,6 +72,12 @@ describe("The commands of docs/launch.md, on the rehearsal's chain", function ()
       cpSync(join(REPOSITORY, file), join(folder, file));
     }
     symlinkSync(join(REPOSITORY, "node_modules"), join(folder, "node_modules"));
+    // Compiling again would take minutes.
+    for (const built of ["artifacts", "cache", "typechain-types"])
+      cpSync(join(REPOSITORY, built), join(folder, built), { recursive: true });
+    edit("cache/solidity-files-cache.json", (text) =>
+      text.replaceAll(`"${REPOSITORY}/contracts/`, `"${folder}/contracts/`),
+    );
     const chain = terminal("npm run rehearsal");
     terminals.set("chain", chain);
     await chain.says("Ctrl-C ends it");
@@ -121,10 +127,10 @@ describe("The commands of docs/launch.md, on the rehearsal's chain", function ()
     for (const line of commands) {
       const command = line + (ASKS.test(line) ? " --yes" : line.includes("site -- init") ? ` --port ${first}` : "");
       if (line.includes("site -- status")) await ready(first);
-      for (const more of line.includes("$OP") ? await Promise.all(operators) : [{ OP: "" }]) {
-        if (STAYS.test(line)) terminals.set(`${line} ${more.OP}`, terminal(command, more));
-        else await run(command, more);
-      }
+      const all = line.includes("$OP") ? await Promise.all(operators) : [{ OP: "" }];
+      if (STAYS.test(line)) for (const more of all) terminals.set(`${line} ${more.OP}`, terminal(command, more));
+      else if (line.includes("validator:register")) await Promise.all(all.map((more) => run(command, more)));
+      else for (const more of all) await run(command, more);
     }
     expect(await metrics(first)).to.contain('site_service_ready{service="sponsor"} 1');
   });
