@@ -11,6 +11,8 @@ import {LedgerTurns} from "./libraries/LedgerTurns.sol";
 /// @notice `RollupVerifier` calls it, because the whole transition does not fit into one contract. It has no state and
 /// no roles.
 contract SessionExecutor {
+    // The libraries write into `step`, so it cannot be calldata.
+    // solhint-disable gas-calldata-parameters
     /// @notice Executes one transaction that opens or names a session. Source: COS paper (rollup).
     /// @return result Its result code (`LedgerResult`).
     /// @return leaves The step's leaves after it.

@@ -2,7 +2,7 @@ import { getBytes } from "ethers";
 import { hashesTo, type RpcHeader } from "../proofs/blockHeader";
 import type { BlsKeys, ParseBlsKeys } from "./blsKeys";
 import { parseExtraData, type Announcement, type Checkpoint, type Votes } from "./extraData";
-import { FinalityError, provesNothing } from "./finalityError";
+import { FinalityError } from "./finalityError";
 
 export interface BscRules {
   /** Blocks between two announcements of validators. */
@@ -16,8 +16,6 @@ export const BSC_RULES: BscRules = { epochLength: 1_000, voteInterval: 1 };
 
 /** Followed validator sets that are kept: more than five days of them. */
 const KEPT_SETS = 1_024;
-/** Longest run of headers that prove nothing; longer than the time until a newly announced set votes. */
-const LONGEST_GAP = 256;
 
 /** First block that the set announced in block `epoch` votes for; `size` is the size of the set before it. */
 export function firstTarget(epoch: number, size: number, turnLength: number): number {
@@ -189,31 +187,6 @@ export class BscFinality {
     if (!keys.verify(voters, getBytes(digest), signature)) {
       throw new FinalityError("SIGNATURE_INVALID", `the votes for block ${target.number} are not of these validators`);
     }
-  }
-}
-
-/**
- * Proves a header by the first votes that make it final, and returns its hash. They usually stand two blocks later; but
- * a header may carry none, or those for any of its last three ancestors (BEP-590).
- * @param shown The header, and the one two blocks later.
- * @param prove {@link BscFinality.prove} or {@link BscFinality.follow}.
- * @throws FinalityError
- */
-export async function byLaterVotes(
-  [header, usual]: readonly [RpcHeader, RpcHeader],
-  headerAt: (number: number) => Promise<RpcHeader>,
-  prove: BscFinality["prove"],
-): Promise<string> {
-  const later: RpcHeader[] = [];
-  for (let carrier = usual; ;) {
-    try {
-      return prove(header, carrier, later);
-    } catch (error) {
-      if (!provesNothing(error) || later.length > LONGEST_GAP) throw error;
-    }
-    if (later.length === 0) later.push(await headerAt(numberOf(header) + 1));
-    later.push(carrier);
-    carrier = await headerAt(numberOf(header) + later.length + 1);
   }
 }
 

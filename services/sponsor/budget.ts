@@ -49,7 +49,7 @@ export class Budget {
   }
 
   /** Like `covers`; throws ADDRESS_LIMIT or BUDGET_SPENT. */
-  async require(purpose: Purpose, client: string, wei: bigint): Promise<void> {
+  async demand(purpose: Purpose, client: string, wei: bigint): Promise<void> {
     if ((await this.left(purpose)) < wei) {
       throw new HttpError(429, "BUDGET_SPENT", `today's budget for ${purpose} is spent: ask again after midnight, UTC`);
     }

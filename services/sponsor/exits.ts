@@ -73,7 +73,7 @@ export class Exits {
     const { payer, isClaimed } = await this.advanceOf(hexlify(encodeLeaf(exit)), block, signal);
     if (isClaimed || payer !== ZeroAddress) return;
     const cost = await account.costOf(CLAIM_GAS, signal);
-    await budget.require("exits", client, cost);
+    await budget.demand("exits", client, cost);
     if (await this.keep([rowOf(index, exit, "claim")])) await budget.spend("exits", client, cost);
   }
 

@@ -69,7 +69,7 @@ export class Forces {
   private async accept(subject: string, signed: string, client: string, signal: AbortSignal): Promise<void> {
     const { db, budget, account, config, clock } = this.deps;
     const { cost } = await this.priceOf(signed, signal);
-    await budget.require("forces", client, cost);
+    await budget.demand("forces", client, cost);
     if ((await account.spare(signal)) < cost) {
       throw new HttpError(503, "SPONSOR_EMPTY", "the sponsor has no coins: force it yourself (layer2:force)");
     }

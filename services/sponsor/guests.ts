@@ -70,7 +70,7 @@ export class Guests {
     if (this.waiting >= MOST_WAITING) throw new HttpError(503, "BUSY", "too many guests wait: ask again");
     this.waiting++;
     const given = this.turns.next(async () => {
-      await budget.require("gifts", client, charge);
+      await budget.demand("gifts", client, charge);
       let refusal: string | undefined = "NONCE_USED";
       for (let attempt = 0; attempt < ATTEMPTS && (refusal === "NONCE_USED" || refusal === "FORGED"); attempt++) {
         refusal = await this.give(guest.toLowerCase()).catch((error: unknown) => {

@@ -8,7 +8,7 @@ const ADVISORY_LOCK = 7_117_005n;
 export interface ForceRow {
   subject: string;
   signed: string;
-  /** Who was charged for it, when, and how much. */
+  /** The address that was charged for it, the time and the amount. */
   client: string;
   day: bigint;
   gwei: bigint;

@@ -16,7 +16,7 @@ const AT_ONCE = 10;
 /** Longest reading of one endpoint. */
 const READ_MS = 120_000;
 
-/** What a site reads from the chain once, and keeps in its directory. Later starts need no endpoint for it. */
+/** The facts that a site reads from the chain once, and keeps in its directory. Later starts need no endpoint for it. */
 export interface SiteFacts extends Pick<ReadyNetwork, "rollup" | "id" | "challengeSeconds"> {
   readonly games: SiteGames;
 }

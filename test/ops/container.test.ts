@@ -5,7 +5,14 @@ import { expect } from "chai";
 import { parse } from "yaml";
 
 /** Files that an operator creates, by the document. */
-const OPERATORS_OWN = ["./relayer.yaml", "./relayer-api.yaml", "./site.yaml", "./keys", "./deploy/deployments"];
+const OPERATORS_OWN = [
+  "./relayer.yaml",
+  "./relayer-api.yaml",
+  "./site.yaml",
+  "./keys",
+  "./data",
+  "./deploy/deployments",
+];
 /** Each file with its document, and the ports that are open to others by the name of their service. */
 const FILES = [
   { file: "compose.yaml", guide: "docs/OPERATING.md", open: /^relayer\S* .*:7400$/ },

@@ -1,7 +1,8 @@
 import { keccak256 } from "ethers";
 import { LRUCache } from "lru-cache";
 import type { RpcHeader } from "../../../protocol/proofs/blockHeader";
-import { BSC_RULES, BscFinality, byLaterVotes } from "../../../protocol/bsc/finality";
+import { BSC_RULES, BscFinality } from "../../../protocol/bsc/finality";
+import { byLaterVotes } from "../../../sdk/chain/laterVotes";
 import { FinalityError, provesNothing } from "../../../protocol/bsc/finalityError";
 import type { Checkpoint } from "../../../protocol/bsc/extraData";
 import { orAborted } from "../../async/abort";

@@ -3,7 +3,7 @@ import { LIVENESS } from "../../../protocol/abi/liveness";
 import { NODE_STAKING } from "../../../protocol/abi/nodeStaking";
 import { ROLLUP } from "../../../protocol/abi/rollup";
 import { VALIDATOR_REGISTRY } from "../../../protocol/abi/validatorRegistry";
-import type { IndexedValidator, Spread } from "../../../protocol/api/indexApi";
+import type { IndexedEvent, IndexedValidator, Spread } from "../../../protocol/api/indexApi";
 import type { VerifiedBlock } from "../../../runtime/ports";
 import { OPERATOR_STATUS, type OperatorView } from "../../../relayer/cassini/operatorStatus";
 import { quantity } from "../../../runtime/chain/endpoints/quantity";
@@ -17,7 +17,10 @@ import type { IndexStore } from "../indexStore";
 const SEQUENCER_RESERVE_GAS = 500_000_000n;
 /** Chain time after which validators and rewards are read again without an event: each validator takes five calls. */
 const STAKES_SECONDS = 300n;
-const NEWEST_EVENT = "select key from index_events where chain = ? order by key desc limit 1";
+/** Contracts whose events are frequent, and change nothing of a validator but its attendance. */
+const ROUTINE: ReadonlySet<string> = new Set(["Liveness", "Gateway", "Rollup"]);
+const MOST_EVENTS = 100;
+const NEW_EVENTS = `select key, body from index_events where chain = ? and key > ? order by key desc limit ${MOST_EVENTS}`;
 
 interface Reading {
   readonly chain: ChainSource;
@@ -29,7 +32,7 @@ interface Reading {
 /** Stores the figures that the home chain's contracts compute: validators, funded rewards, the rollup's queue. */
 export class HomeState {
   /** The last reading of validators and rewards: the key of the newest event before it, and its block's time. */
-  private stakes: { readonly event: string | undefined; readonly time: bigint; readonly active: number } | undefined;
+  private stakes: { readonly event: string; readonly time: bigint; readonly active: number } | undefined;
 
   constructor(
     private readonly chain: ChainSource,
@@ -40,7 +43,8 @@ export class HomeState {
     const { chain, store } = this;
     const { chainId } = chain.config;
     // Operators and sequencers are known from events.
-    const [newest] = await store.query<{ key: string }>(NEWEST_EVENT, [chainId]);
+    const events = await store.query<Record<"key" | "body", string>>(NEW_EVENTS, [chainId, this.stakes?.event ?? ""]);
+    const sources = events.map(({ body }) => (JSON.parse(body) as IndexedEvent).contract);
     const cursor = await store.fact("cursor", chainId);
     if (cursor === undefined) return;
     const block = await chain.reader.finalized(signal);
@@ -49,9 +53,11 @@ export class HomeState {
     const reading = { chain, store, block, signal };
     const changes = new Changes();
     let { stakes } = this;
-    if (stakes === undefined || stakes.event !== newest?.key || block.timestamp >= stakes.time + STAKES_SECONDS) {
-      stakes = { event: newest?.key, time: block.timestamp, active: await readStakes(reading, changes) };
-    }
+    const event = events[0]?.key ?? stakes?.event ?? "";
+    const isRoutine = events.length < MOST_EVENTS && sources.every((source) => ROUTINE.has(source));
+    if (stakes === undefined || !isRoutine || block.timestamp >= stakes.time + STAKES_SECONDS) {
+      stakes = { event, time: block.timestamp, active: await readStakes(reading, changes) };
+    } else if (sources.includes("Liveness")) await readAttendance(reading, changes);
     const rollup = await rollupOf(reading);
     changes.set("rollup", ONLY, rollup);
     const short = [...(rollup?.poorSequencers ?? []), ...(stakes.active < LEAST_SIGNERS ? ["signers"] : [])];
@@ -59,7 +65,7 @@ export class HomeState {
       Object.fromEntries(short.map((name) => [name, known[name] ?? Number(block.timestamp)])),
     );
     await store.write((inner) => changes.write(inner));
-    this.stakes = stakes;
+    this.stakes = { ...stakes, event };
   }
 }
 
@@ -82,24 +88,38 @@ async function readStakes(reading: Reading, changes: Changes): Promise<number> {
   return countActive(validators);
 }
 
-async function validatorsOf({ chain, store, block, signal }: Reading): Promise<IndexedValidator[]> {
+/** Renews the attendance of the stored validators. */
+async function readAttendance(reading: Reading, changes: Changes): Promise<void> {
+  const known = await reading.store.fact("validators", ONLY);
+  if (known === undefined) return;
+  const renewed = known.validators.map(async (each) => ({ ...each, ...(await attendanceOf(reading, each.operator)) }));
+  changes.set("validators", ONLY, { ...known, validators: await Promise.all(renewed) });
+}
+
+async function attendanceOf({ chain, block, signal }: Reading, operator: string) {
+  const liveness = chain.views(LIVENESS, chain.config.contracts.Liveness?.address as string, block, signal);
+  const { sampled, missed } = await liveness<Record<"sampled" | "missed", bigint>>("attendanceOf", operator);
+  return { sampled: Number(sampled), missed: Number(missed) };
+}
+
+async function validatorsOf(reading: Reading): Promise<IndexedValidator[]> {
+  const { chain, store, block, signal } = reading;
   const { ValidatorRegistry, Delegation, Liveness, NodeStaking } = chain.config.contracts;
   if (!ValidatorRegistry || !Delegation || !Liveness || !NodeStaking) return [];
   const registry = chain.views(VALIDATOR_REGISTRY, ValidatorRegistry.address, block, signal);
   const delegation = chain.views(DELEGATION, Delegation.address, block, signal);
-  const liveness = chain.views(LIVENESS, Liveness.address, block, signal);
   const nodes = chain.views(NODE_STAKING, NodeStaking.address, block, signal);
   const found: IndexedValidator[] = [];
   for (const operator of (await store.factsUnder("operator")).keys()) {
-    const [{ status, signer, endpoint }, { bond, commissionBps }, { sampled, missed }, deposit] = await Promise.all([
+    const [{ status, signer, endpoint }, { bond, commissionBps }, attendance, deposit] = await Promise.all([
       registry<OperatorView>("operatorOf", operator).then(withReadableEndpoint),
       delegation<Record<"bond" | "commissionBps", bigint>>("poolOf", operator),
-      liveness<Record<"sampled" | "missed", bigint>>("attendanceOf", operator),
+      attendanceOf(reading, operator),
       nodes("depositOf", operator).then((position) => (position === 0n ? 0n : nodes("principalOf", position))),
     ]);
     found.push({
       ...{ operator, signer: signer.toLowerCase(), endpoint, deposit: `${deposit}`, bond: `${bond}` },
-      ...{ commissionBps: Number(commissionBps), sampled: Number(sampled), missed: Number(missed) },
+      ...{ commissionBps: Number(commissionBps), ...attendance },
       status: Object.entries(OPERATOR_STATUS).find(([, value]) => value === status)?.[0] ?? "none",
     });
   }

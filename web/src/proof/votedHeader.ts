@@ -1,6 +1,7 @@
 import type { RpcHeader } from "../../../protocol/proofs/blockHeader";
 import { parseKeysInJavaScript, type BlsKeys, type ParseBlsKeys } from "../../../protocol/bsc/blsKeys";
-import { BSC_RULES, BscFinality, byLaterVotes } from "../../../protocol/bsc/finality";
+import { BSC_RULES, BscFinality } from "../../../protocol/bsc/finality";
+import { byLaterVotes } from "../../../sdk/chain/laterVotes";
 import { FinalityError, provesNothing } from "../../../protocol/bsc/finalityError";
 import { isBsc } from "../../../protocol/chains";
 import type { Anchor } from "../../../protocol/api/indexApi";
