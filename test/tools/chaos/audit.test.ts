@@ -304,15 +304,11 @@ describe("the audit of processes", () => {
     expect(processes({ errors, suffered })).to.deep.equal([`unexplained, 1 times: ${line("operator-1")}`]);
   });
 
-  it("passes where nobody ended by himself but a sequencer in whose place a lie stood", () => {
+  it("explains a sequencer that may not post by a false batch alone", () => {
     expect(auditProcesses(QUIET)).to.deep.equal([]);
-    const deaths = [{ name: "sequencer", code: "FOREIGN_BATCH" }];
-    const errors = new Map([["sequencer: stopped by an error FOREIGN_BATCH", 1]]);
-    expect(processes({ deaths, errors, falseBatches: 1 })).to.deep.equal([]);
-    expect(processes({ deaths, errors })).to.deep.equal([
-      "sequencer ended by itself: FOREIGN_BATCH",
-      "unexplained, 1 times: sequencer: stopped by an error FOREIGN_BATCH",
-    ]);
+    const errors = new Map([["sequencer: part failed, retrying POSTING_REFUSED", 1]]);
+    expect(processes({ errors, falseBatches: 1 })).to.deep.equal([]);
+    expect(processes({ errors })).to.have.lengthOf(1);
   });
 
   it("takes an error for explained only by what was done to whoever said it", () => {

@@ -15,9 +15,6 @@ export interface ProcessFacts {
   readonly falseBatches: number;
 }
 
-/** Exit code of a sequencer that finds another poster's batch on layer 1; it expects to be restarted. */
-const FOREIGN_BATCH = "FOREIGN_BATCH";
-
 interface Explanation {
   readonly error: RegExp;
   /** The process must have suffered one of these disturbances. */
@@ -31,7 +28,6 @@ export const MESSAGES = {
   needsOperator: "transaction needs the operator",
   falseBatch: "false batch found",
   threadEnded: "layer 2 thread ended, replacing it",
-  stopped: "stopped by an error",
 } as const;
 
 /**
@@ -55,13 +51,12 @@ const EXPLAINED: readonly Explanation[] = [
 /** Errors that a false batch explains, whoever says them. */
 const BY_FALSE_BATCH = [
   new RegExp(`: ${MESSAGES.falseBatch}$`),
-  new RegExp(`^sequencer: ${MESSAGES.stopped} ${FOREIGN_BATCH}$`),
+  new RegExp(`^sequencer: ${MESSAGES.failed} POSTING_REFUSED$`),
 ];
 
 export function auditProcesses({ deaths, errors, open, suffered, falseBatches }: ProcessFacts): readonly string[] {
   const problems: string[] = [];
   for (const { name, code } of deaths) {
-    if (falseBatches > 0 && name === "sequencer" && code === FOREIGN_BATCH) continue;
     problems.push(`${name} ended by itself: ${code ?? "it did not say why"}`);
   }
   const isExplained = (what: string): boolean => {

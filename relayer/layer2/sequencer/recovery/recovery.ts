@@ -4,6 +4,7 @@ import { same } from "../../../../protocol/layer2/transition/authority";
 import type { SessionLeaf } from "../../../../protocol/layer2/ledger/leaves";
 import type { LedgerCrypto } from "../../../../protocol/layer2/crypto";
 import { RESULT } from "../../../../protocol/layer2/transition/result";
+import { MAX_QUEUE_LAG_SECONDS } from "../../../../protocol/layer2/transition/seats";
 import type { TransactionDigests } from "../../../../protocol/layer2/transactions/transactions";
 import type { Clock } from "../../../../runtime/ports";
 import type { KnownSigners } from "../../signatures/knownSigners";
@@ -28,6 +29,9 @@ import { FreeLeaves, placeAgain } from "../execution/freeLeaves";
 import { Timeouts } from "../execution/timeouts";
 import { WorkBudget } from "../batches/workBudget";
 import type { WorkTerms } from "../../../../protocol/layer2/batches/workClock";
+
+/** Most batches that work off the queue so that acknowledged transactions apply again; a flood may never end. */
+const MAX_CATCH_UPS = 16;
 
 /** State that a recovery creates anew. */
 export interface RecoveredState {
@@ -225,15 +229,19 @@ export class Recovery {
     const next = new NextHeader(this.deps.queue, this.deps.clock);
     let time = parentTime;
     let dropped = 0;
+    let catchUps = 0;
+    const { entries } = this.options.limits;
     for (const prepared of again) {
       for (;;) {
         if (engine.open === undefined) {
-          const most = budget.entries(engine, this.options.limits.entries);
+          // A batch that catches up may have to wait for layer 1's work clock.
+          const most = catchUps > 0 ? entries : budget.entries(engine, entries);
           await assembler.begin(await next.read(parentOf(engine, time), most, signal));
         }
         const nonce = nonceOf(engine, prepared);
         const execution = await assembler.add(placeAgain(engine, prepared));
-        if (execution === undefined) {
+        const catchesUp = execution?.result === RESULT.WrongTime && lagsQueue(engine) && catchUps++ < MAX_CATCH_UPS;
+        if (execution === undefined || catchesUp) {
           const batch = assembler.seal();
           time = batch.header.time;
           onSealed(batch);
@@ -295,6 +303,11 @@ export class Recovery {
     const { digests, signers, rules } = this.deps;
     return { digests, crypto: signers, rules };
   }
+}
+
+/** True if the open batch is so far behind the queue that no table starts in it. */
+function lagsQueue({ open }: Engine): boolean {
+  return open !== undefined && open.header.queueTime + MAX_QUEUE_LAG_SECONDS < open.header.time;
 }
 
 function postedElsewhere(number: bigint, hash: Uint8Array): RelayerError {

@@ -135,6 +135,23 @@ describe("tables at a sequencer", () => {
     });
   }
 
+  it("keep an acknowledged table through an outage in which more was forced than a batch takes", async () => {
+    scene = await SequencerScene.open(2);
+    await scene.posted();
+    const session = await scene.table(0, 1, { stake: 500n });
+    expect([await scene.move(0, session), await scene.pay(1)]).to.deep.equal(["taken", "taken"]);
+    await scene.stop();
+    const body = encodeTransaction(timeOut(scene.game));
+    for (let i = 0; i <= 2 * OPTIONS.limits.entries; i++)
+      scene.chain.enqueue({ kind: "Forced", sender: player(1).address, body });
+    scene.jump(900);
+    await scene.start();
+    await scene.pass(30);
+    await scene.posted();
+    expect(scene.running.events.find(({ kind }) => kind === "rebased")).to.include({ again: 4, dropped: 0 });
+    expect(scene.leaf(session)).to.deep.include({ kind: "Session", state: Uint8Array.of(1) });
+  });
+
   for (const { name, moveSeconds, grace, then, isRestarted } of [
     { name: "fast", moveSeconds: 60, grace: 60, then: { kind: "FinishedSession" }, isRestarted: true },
     { name: "fast", moveSeconds: 60, grace: 60, then: { kind: "FinishedSession" }, isRestarted: false },
