@@ -40,9 +40,9 @@ describe("The sponsor", () => {
   let sponsor: { readonly url: string; stop(): Promise<void> };
   let clients = 0;
 
-  async function start(): Promise<void> {
+  async function start(changes = {}): Promise<void> {
     const log = createLog({ operator: "sponsor", level: "warn" }, { write: (line) => void warnings.push(line) });
-    const { address: url, parts, closables } = await startSponsor({ ...site.sponsor, games: [1] }, log);
+    const { address: url, parts, closables } = await startSponsor({ ...site.sponsor, games: [1], ...changes }, log);
     const end = new AbortController();
     const working = Promise.all(parts.map((part) => part(end.signal)));
     const stop = async (): Promise<void> => {
@@ -53,7 +53,7 @@ describe("The sponsor", () => {
     };
     sponsor = { url, stop };
   }
-  const restart = () => sponsor.stop().then(start);
+  const restart = (changes = {}) => sponsor.stop().then(() => start(changes));
 
   async function until<Value>(found: () => Promise<Value | undefined | false>): Promise<Value> {
     for (let polls = 0; polls < 1_500; polls++) {
@@ -246,7 +246,10 @@ describe("The sponsor", () => {
 
   it("hands the sequencer what it is asked to force, and refunds the client's limit", async () => {
     const engine = openSqlite((site.sponsor.relayer.store as { readonly sqlite: string }).sqlite);
-    const spending = (await openTables(engine)).selectFrom("sponsor_spending").select("gwei");
+    const db = await openTables(engine);
+    // The test says when the transaction is due.
+    await restart({ forceAfterSeconds: 3_600 });
+    const spending = db.selectFrom("sponsor_spending").select("gwei");
     const spent = async () => (await spending.where("client", "=", "10.3.0.1").executeTakeFirst())?.gwei;
     const { account, balance } = await guest();
     const receiver = getBytes(Wallet.createRandom().address);
@@ -254,6 +257,8 @@ describe("The sponsor", () => {
     await until(async () => (await post("forces", { signed: hexlify(signed) }, "10.3.0.1")) === "OK");
     expect(await spent()).to.be.above(0n);
     expect(await until(() => api.receipt(ethers.keccak256(signed)))).to.include({ nonce: 0n });
+    await until(async () => (await post("forces", { signed: hexlify(signed) })) === "NOT_APPLICABLE");
+    await db.updateTable("sponsor_forces").set({ due_at: 0n }).execute();
     await until(async () => (await spent()) === 0n).finally(() => engine.close());
   });
 

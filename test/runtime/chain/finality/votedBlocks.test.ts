@@ -268,7 +268,8 @@ describe("Final blocks by the votes of BSC's validators", () => {
     await mine(5);
     setAll({ kind: "logsByHashOnly" });
     await reaches(13n, chain);
-    expect(await chain.logs(query, signal)).to.deep.equal({ logs: [], to: 8n });
+    // Block 1 was refused before, so it may be read from its receipts.
+    expect(await chain.logs({ ...query, from: 2n }, signal)).to.deep.equal({ logs: [], to: 8n });
     expect((await chain.logs({ ...query, from: 9n, to: 13n }, signal)).to).to.equal(13n);
     expect(await chain.timestampOf(12n, signal)).to.equal((await chain.block(12n, signal)).timestamp);
   });
