@@ -159,7 +159,7 @@ describe("The sponsor", () => {
     const row = { leaf: BigInt(real.index), bytes: exitBytes(invented), gwei: 1n, state: "offered" } as const;
     await sponsor.stop();
     await (await openTables(engine)).insertInto("sponsor_exits").values(row).execute();
-    await engine.close().then(start);
+    await engine.close().then(() => start());
     await advanced(await withdraw(ada, "0.1"));
     expect(await received(real)).to.equal(0n);
   });
