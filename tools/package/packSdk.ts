@@ -25,6 +25,8 @@ const SESSION_CONTRACTS = ["AccessManager", "GameRegistry", "RevenueSplitter", "
 const IMPORT = /(from "|import\(")(\.[^"]+)"/g;
 /** A doc comment that begins a line. The compiled modules leave them out: editors show those of the types. */
 const DOC_COMMENT = /^ *\/\*\*[\s\S]*?\*\/\n?/gm;
+/** The bundler's note of a source file, which the package does not have. */
+const SOURCE_NOTE = /^\/\/ \S+\.ts\n/gm;
 
 interface Manifest {
   readonly version: string;
@@ -79,7 +81,7 @@ async function compile(entries: readonly string[]): Promise<ReadonlySet<string>>
     logLevel: "warning",
   });
   for (const path of Object.keys(metafile.outputs)) {
-    writeFileSync(path, readFileSync(path, "utf8").replace(DOC_COMMENT, ""));
+    writeFileSync(path, readFileSync(path, "utf8").replace(DOC_COMMENT, "").replace(SOURCE_NOTE, ""));
   }
   const imports = Object.values(metafile.outputs).flatMap((output) => output.imports);
   return new Set(imports.filter(({ external }) => external === true).map(({ path }) => packageOf(path)));

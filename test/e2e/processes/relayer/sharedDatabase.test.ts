@@ -333,7 +333,7 @@ describe("two relayers of one operator and a process that only answers, over one
       .to.be.instanceOf(RelayerError)
       .with.property("code", "STORE_LOCKED");
     const store = { sqlite: join(temporaryFolder("relayer-"), "relayer.sqlite") };
-    const inUse = await refusal({ ...config, store });
+    const inUse = await refusal({ ...config, store, rollup: undefined });
     expect(inUse).to.be.instanceOf(RelayerError).with.property("code", "CONFIG_INVALID");
     expect((inUse as Error).message).to.contain(`:${config.api.port} is in use`);
   });

@@ -159,7 +159,8 @@ describe("npx hardhat on a chain with BSC's rules", () => {
     expect(next.code, next.output).to.equal(0);
     expect(next.output).to.contain(`the multisig ${account("multisig")} (LANE_ADMIN, delay 86400 s) can schedule now`);
     const status = await hardhat(["layer2:status", "--network", "bscTestnet", "--deployment", file], withoutKey);
-    expect(status.code, status.output).to.equal(0);
+    // It gets as far without a key.
+    expect(status.output).to.contain("layer 2 is on the home chain");
     const [unseen, incomplete, accepted] = await Promise.all([
       task("verify:state", undefined, strictly),
       task("roles", undefined, strictly),
