@@ -1,9 +1,9 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { IndexedMessage, Page, WholeMessage } from "../../protocol/api/indexApi";
 import { within } from "../../runtime/async/abort";
-import { ask, type Server } from "../../web/src/play/network";
-import { proveMessage } from "../../web/src/proof/proveMessage";
-import { serverProver } from "../../web/src/proof/serverProver";
+import { ask, type Server } from "../../web/src/shell/server";
+import { proveMessage } from "../../web/src/explorer/proof/proveMessage";
+import { serverProver } from "../../web/src/explorer/proof/serverProver";
 
 const TIMEOUT_MS = 60_000;
 const POLL_MS = 250;

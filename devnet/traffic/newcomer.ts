@@ -1,15 +1,15 @@
 import { Wallet, parseEther } from "ethers";
-import { coinBalance, type Chain } from "../../web/src/holder/chain";
-import { cross, progressOf, quote, routesOf } from "../../web/src/holder/crossing";
-import { delegation } from "../../web/src/holder/delegations";
-import type { TextStore } from "../../web/src/holder/journal";
-import { keyWallet } from "../../web/src/holder/keyWallet";
-import { askFaucet, passDays } from "../../web/src/holder/localNetwork";
-import { readPledges } from "../../web/src/holder/pledgeView";
-import { Site } from "../../web/src/holder/site";
-import { balanceOf, spend } from "../../web/src/holder/spend";
-import { holderOf, transact, type Holder } from "../../web/src/holder/transact";
-import { ask, type Server } from "../../web/src/play/network";
+import { coinBalance, type Chain } from "../../web/src/chain/chain";
+import { cross, progressOf, quote, routesOf } from "../../web/src/wallet/bridge/crossing";
+import { delegation } from "../../web/src/earn/delegations";
+import type { TextStore } from "../../web/src/chain/journal";
+import { keyWallet } from "../../web/src/chain/keyWallet";
+import { askFaucet, passDays } from "../../web/src/chain/localNetwork";
+import { readPledges } from "../../web/src/earn/pledgeView";
+import { Site } from "../../web/src/chain/site";
+import { balanceOf, spend } from "../../web/src/chain/spend";
+import { holderOf, transact, type Holder } from "../../web/src/chain/transact";
+import { ask, type Server } from "../../web/src/shell/server";
 import type { ReadyNetwork } from "../../protocol/api/siteNetwork";
 import { until } from "../site/passTime";
 

@@ -1,13 +1,13 @@
 import "@fontsource-variable/bricolage-grotesque/wght.css";
-import "./style.css";
-import "./forms.css";
+import "./shell/style.css";
+import "./ui/forms.css";
 import { render, type ComponentType } from "preact";
-import { GAME_PAGES } from "./games";
-import { Halts } from "./Halts";
-import { Lazy } from "./Lazy";
-import { followNetwork, isSilent, network } from "./networkState";
-import { Home } from "./pages/Home";
-import { followLinks, path } from "./router";
+import { GAME_PAGES } from "./play/games";
+import { Halts } from "./shell/Halts";
+import { Lazy } from "./shell/Lazy";
+import { followNetwork, isSilent, network } from "./shell/networkState";
+import { Home } from "./play/pages/Home";
+import { followLinks, path } from "./shell/router";
 
 const LINKS = [
   ["/", "Play"],
@@ -18,16 +18,16 @@ const LINKS = [
   ["/explorer", "Explorer"],
 ] as const;
 
-const gamePage = () => import("./pages/GamePage").then(({ GamePage }) => GamePage);
+const gamePage = () => import("./play/pages/GamePage").then(({ GamePage }) => GamePage);
 const explorerPage = () => import("./explorer/ExplorerPage").then(({ ExplorerPage }) => ExplorerPage);
-const tablePage = () => import("./pages/TablePage").then(({ TablePage }) => TablePage);
+const tablePage = () => import("./play/pages/TablePage").then(({ TablePage }) => TablePage);
 
 /** Pages without parameters, by their path. */
 const PAGES: Readonly<Record<string, () => Promise<ComponentType>>> = {
-  "/coins": () => import("./pages/CoinsPage").then(({ CoinsPage }) => CoinsPage),
-  "/pledge": () => import("./pages/holder/PledgePage").then(({ PledgePage }) => PledgePage),
-  "/bridge": () => import("./pages/holder/BridgePage").then(({ BridgePage }) => BridgePage),
-  "/wallet": () => import("./pages/holder/WalletPage").then(({ WalletPage }) => WalletPage),
+  "/coins": () => import("./wallet/CoinsPage").then(({ CoinsPage }) => CoinsPage),
+  "/pledge": () => import("./earn/PledgePage").then(({ PledgePage }) => PledgePage),
+  "/bridge": () => import("./wallet/bridge/BridgePage").then(({ BridgePage }) => BridgePage),
+  "/wallet": () => import("./wallet/WalletPage").then(({ WalletPage }) => WalletPage),
 };
 
 function Page() {

@@ -6,9 +6,9 @@ import { holderContracts } from "../../../services/supervisor/describeNetwork";
 import { LOCAL_AIRDROP, fundEconomy } from "../../../devnet/economy";
 import { memoryTextStore } from "../../../devnet/traffic/newcomer";
 import type { Fetch } from "../../../sdk/transport/fetch";
-import { keyWallet } from "../../../web/src/holder/keyWallet";
-import { Site } from "../../../web/src/holder/site";
-import { holderOf } from "../../../web/src/holder/transact";
+import { keyWallet } from "../../../web/src/chain/keyWallet";
+import { Site } from "../../../web/src/chain/site";
+import { holderOf } from "../../../web/src/chain/transact";
 import { homeParameters, optionsFor, startValidators } from "./deployment";
 
 const KEY = new Wallet(id("holder"));

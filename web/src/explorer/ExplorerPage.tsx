@@ -2,19 +2,19 @@ import "./explorer.css";
 import type { ComponentType } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import type { IndexedChain, Supply } from "../../../protocol/api/indexApi";
-import { Lazy } from "../Lazy";
-import { network } from "../networkState";
-import { go, path, query } from "../router";
-import { useApi } from "../useApi";
-import { BatchPage, BatchesPage } from "./BatchPages";
+import { Lazy } from "../shell/Lazy";
+import { network } from "../shell/networkState";
+import { go, path, query } from "../shell/router";
+import { useApi } from "../shell/useApi";
+import { BatchPage, BatchesPage } from "./pages/BatchPages";
 import { durationOf } from "./format";
 import { Known, useKnown } from "./known";
-import { MessagePage } from "./MessagePage";
-import { MessagesPage } from "./MessagesPage";
-import { OperationsPage } from "./OperationsPage";
+import { MessagePage } from "./pages/MessagePage";
+import { MessagesPage } from "./pages/MessagesPage";
+import { OperationsPage } from "./pages/OperationsPage";
 import { Ago, Staleness, Title, type WithId } from "./parts";
-import { AddressPage, ItemPage, LeafPage, SearchPage, TablePage, TransactionPage } from "./ThingPages";
-import { TokensPage } from "./TokensPage";
+import { AddressPage, ItemPage, LeafPage, SearchPage, TablePage, TransactionPage } from "./pages/ThingPages";
+import { TokensPage } from "./pages/TokensPage";
 
 const TOKENS_MS = 5_000;
 /** Age from which the last block that was read is pointed out. */
@@ -29,10 +29,10 @@ const TABS = {
   "/operations": "Operations",
 };
 
-const rolesPage = () => import("./RolesPage").then(({ RolesPage }) => RolesPage);
-const slashingPage = () => import("./SlashingPage").then(({ SlashingPage }) => SlashingPage);
-const validatorsPage = () => import("./ValidatorsPage").then(({ ValidatorsPage }) => ValidatorsPage);
-const sessionPage = () => import("./SessionPage").then(({ SessionPage }) => SessionPage);
+const rolesPage = () => import("./pages/RolesPage").then(({ RolesPage }) => RolesPage);
+const slashingPage = () => import("./pages/SlashingPage").then(({ SlashingPage }) => SlashingPage);
+const validatorsPage = () => import("./pages/ValidatorsPage").then(({ ValidatorsPage }) => ValidatorsPage);
+const sessionPage = () => import("./pages/SessionPage").then(({ SessionPage }) => SessionPage);
 
 /** Pages by their path below `/explorer`; `services/site` serves the same ones. */
 const PAGES: Readonly<Record<string, ComponentType<WithId>>> = {

@@ -5,11 +5,11 @@ import { LOCKBOX } from "../../../protocol/abi/lockbox";
 import { decodeDelivery, encodeDelivery } from "../../../protocol/crosschain/delivery";
 import type { DeliveryCall, WholeMessage } from "../../../protocol/api/indexApi";
 import { packMessage } from "../../../protocol/api/indexedMessage";
-import type { Call } from "../holder/chain";
-import { server } from "../networkState";
-import { ServerError, ask } from "../play/network";
-import { currentSite } from "../wallet/currentSite";
-import { WalletAction } from "../wallet/WalletAction";
+import type { Call } from "../chain/chain";
+import { server } from "../shell/networkState";
+import { ServerError, ask } from "../shell/server";
+import { currentSite } from "../chain/currentSite";
+import { WalletAction } from "../account/wallets/WalletAction";
 
 export type Remedy = "deliver" | "acknowledge" | "topUp" | "retry" | "reclaim";
 

@@ -1,7 +1,7 @@
 import { useSignal } from "@preact/signals";
 import { useRef } from "preact/hooks";
 import type { Page } from "../../../protocol/api/indexApi";
-import { query } from "../router";
+import { query } from "../shell/router";
 import { Read, Section, Table, type Columns } from "./parts";
 
 interface ListProps<Row> {

@@ -1,5 +1,5 @@
-import { readyNetwork } from "../networkState";
-import { coinSymbol } from "../play/network";
+import { readyNetwork } from "../shell/networkState";
+import { coinSymbol } from "../shell/server";
 
 const UNITS = [
   [86_400, "days"],

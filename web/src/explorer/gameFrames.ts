@@ -1,7 +1,7 @@
 import { hexToBytes } from "../../../protocol/hex";
 import type { IndexedEvent, Page } from "../../../protocol/api/indexApi";
 import { rulesOfCode } from "../../../sdk/rules/ruleBook";
-import { ask, type Server } from "../play/network";
+import { ask, type Server } from "../shell/server";
 
 /** Most events of a session that are replayed. */
 const MOST_EVENTS = 2_000;

@@ -1,8 +1,8 @@
 import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
 import type { Match, Place } from "../../../protocol/api/indexApi";
-import { momentOf } from "../Halts";
-import { useApi, type Reading } from "../useApi";
+import { momentOf } from "../shell/Halts";
+import { useApi, type Reading } from "../shell/useApi";
 import { durationOf, shortened } from "./format";
 import { useKnown } from "./known";
 

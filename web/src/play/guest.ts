@@ -7,9 +7,9 @@ import type { LedgerVenue } from "../../../sdk/layer2/ledgerDomain";
 import { SequencerApi, type LeafNamed, type LedgerHolder, type LedgerSession } from "../../../sdk/layer2/sequencerApi";
 import { keySigner, type LedgerSigner } from "../../../sdk/layer2/ledgerSigner";
 import type { SessionId } from "../../../sdk/layer2/terms";
-import { budgetOf, stakeOf } from "../coins";
+import { budgetOf, stakeOf } from "./coins";
 import { after } from "./layer1";
-import { ServerError, ask, chainSeconds, type Server } from "./network";
+import { ServerError, ask, chainSeconds, type Server } from "../shell/server";
 import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
 
 /** Asset number of BNB on layer 2. */

@@ -1,4 +1,4 @@
-import { ServerError, ask, type Server } from "./network";
+import { ServerError, ask, type Server } from "../shell/server";
 
 /** Makes a JSON-RPC call to layer 1. Throws ServerError. */
 export async function askLayer1<Result = string>(

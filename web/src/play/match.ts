@@ -1,9 +1,9 @@
 import { SdkError } from "../../../sdk/errors";
 import type { LedgerSession } from "../../../sdk/layer2/sequencerApi";
-import { stakeOf } from "../coins";
+import { stakeOf } from "./coins";
 import { ignoreRefusal, tablesOf, type Guest } from "./guest";
 import { after } from "./layer1";
-import { ServerError, ask, type Server } from "./network";
+import { ServerError, ask, type Server } from "../shell/server";
 import type { ReadyNetwork, GameName } from "../../../protocol/api/siteNetwork";
 import type { SessionId, ShownSession } from "../../../sdk/layer2/terms";
 

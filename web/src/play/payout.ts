@@ -6,7 +6,7 @@ import { exitBytes, type Exit } from "../../../sdk/layer2/exit";
 import { LedgerAccount } from "../../../sdk/layer2/ledgerAccount";
 import { askSponsor, askToForce, balancesOf, signerOf, type Guest, type Owner } from "./guest";
 import { askLayer1 } from "./layer1";
-import { ServerError, type Server } from "./network";
+import { ServerError, type Server } from "../shell/server";
 import { exitFee, type ReadyNetwork, type SponsorAdvances } from "../../../protocol/api/siteNetwork";
 
 /** A withdrawal of coins from layer 2. */

@@ -1,0 +1,11 @@
+import { expect } from "chai";
+import { playedGame } from "../../../web/src/explorer/gameFrames";
+
+describe("A replay", () => {
+  it("is refused for a game of layer 2 whose first transactions the index has deleted", async () => {
+    const rows = [{ contract: "Layer2", name: "SessionMove", args: { gameId: "1" } }];
+    const fetcher = async () => ({ ok: true, status: 200, text: async () => JSON.stringify({ rows }) });
+    const outcome = await playedGame({ origin: "", fetcher }, "0x01").catch((error: unknown) => error);
+    expect(outcome).to.be.instanceOf(RangeError);
+  });
+});

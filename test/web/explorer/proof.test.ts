@@ -1,0 +1,485 @@
+import { readFileSync } from "node:fs";
+import { expect } from "chai";
+import { HDNodeWallet, ZeroHash, concat, dataSlice, decodeRlp, encodeRlp, getBytes, hexlify } from "ethers";
+import { commandValidators } from "../../../devnet/bsc/roster";
+import { headerHash, type RpcHeader } from "../../../protocol/proofs/blockHeader";
+import { rotationDigest } from "../../../protocol/crosschain/header";
+import type { Evidence, IndexedBatch, IndexedEvent, Page, Replay, WholeMessage } from "../../../protocol/api/indexApi";
+import { BLOB_BYTES, SLOTS_PER_BLOB, encodeBlobs } from "../../../protocol/layer2/batches/blobs";
+import { interoperableAddress } from "../../../protocol/crosschain/message";
+import { HALT_LOOKAHEAD_SECONDS, ROLLUP_SLOT } from "../../../protocol/layer2/rollupStorage";
+import { createKzg, type BlobKzg } from "../../../relayer/layer2/kzg/kzg";
+import type { BurstSenderMock } from "../../../typechain-types";
+import {
+  Lie,
+  Unavailable,
+  type Finding,
+  type Part,
+  type Prover,
+  type Trust,
+  type Verdict,
+} from "../../../web/src/explorer/proof/proof";
+import { proveMessage } from "../../../web/src/explorer/proof/proveMessage";
+import { proveChain } from "../../../web/src/explorer/proof/provenChain";
+import { replayBatch } from "../../../web/src/explorer/proof/replayBatch";
+import { serverProver } from "../../../web/src/explorer/proof/serverProver";
+import { followSigners } from "../../../web/src/explorer/proof/signerEpochs";
+import { ATTRIBUTE, PAYLOAD, deploy, signDigest, signRotation, signerWallets } from "../../support/contracts/crosschain";
+import { FaultyEndpoint } from "../../support/endpoints/faultyEndpoint";
+import { CARRIER, EPOCH_LENGTH, mined, startIndexScene, type IndexScene } from "../../support/scenes/indexScene";
+import { player } from "../../support/layer2/ledger";
+import { postPlayedBatches } from "../../support/layer2/playedBatch";
+import { Layer2, bodyOf, commit } from "../../support/layer2/rollup";
+import { runIndex } from "../../support/scenes/runningIndex";
+
+/** Changes that a lying server makes to its answers, in place. */
+interface Lies {
+  readonly message?: (message: WholeMessage) => unknown;
+  readonly evidence?: (evidence: Evidence) => unknown;
+  readonly batch?: (batch: IndexedBatch) => unknown;
+  readonly replay?: (replay: Replay) => unknown;
+  readonly eth_getBlockByNumber?: (answer: { result: RpcHeader }, chainId: number) => unknown;
+  readonly eth_getProof?: (answer: { result: { storageProof: { proof: string[] }[] } }, chainId: number) => unknown;
+  readonly eth_getCode?: (answer: { result: string }) => unknown;
+}
+
+/** Changes the last digit. */
+const changed = (hex: string): string => hex.slice(0, -1) + (hex.endsWith("0") ? "1" : "0");
+const noTrust = (): Trust => ({ validators: {}, signers: {} });
+const TRUE = { kind: "true" };
+/** Time for the index to start its KZG thread on a busy machine. */
+const KZG_START_MS = 120_000;
+const PHRASE = "test test test test test test test test test test test junk";
+
+describe("Proofs in the browser", () => {
+  let scene: IndexScene;
+  let first: string;
+  let findings: Finding[];
+
+  function proverOf(lies: Lies = {}, trust = noTrust(), origin = scene.index.url): Prover {
+    findings = [];
+    const honest = serverProver({ origin, fetcher: fetch }, { trust, report: (finding) => findings.push(finding) });
+    async function ask<Value>(path: string, body?: object): Promise<Value> {
+      const answer = await honest.ask<Value>(path, body);
+      const name = (body && "method" in body ? body.method : path.split("/").at(-1)) as keyof Lies;
+      if ((answer as { result?: unknown }).result !== null) lies[name]?.(answer as never, Number(path.split("/")[2]));
+      return answer;
+    }
+    return { ...honest, ask, pause: () => scene.home.mine(1) };
+  }
+  async function prove(id: string, lies: Lies = {}, trust = noTrust()): Promise<Verdict> {
+    const message = await scene.message(id);
+    lies.message?.(message);
+    return proveMessage(proverOf(lies, trust), message);
+  }
+  const checked = () => findings.flatMap((finding) => (finding.kind === "checked" ? [finding.text.split(":")[0]] : []));
+  const start = () => findings.find(({ kind }) => kind === "start");
+
+  before(async () => {
+    scene = await startIndexScene();
+    first = await scene.exchange(CARRIER, 7n);
+    await scene.send(scene.home);
+    await scene.carry(await scene.send(scene.home, PAYLOAD.revert, [ATTRIBUTE.gasLimit(0x20000n)]), scene.home);
+  });
+  after(() => scene.stop());
+
+  it("prove an executed, a failed and a waiting message, in both directions, and say what stays trusted", async () => {
+    expect(await prove(first)).to.deep.equal(TRUE);
+    expect(checked()).to.deep.equal(["Votes", "Hash chain", "Signer set", "Signatures", "Storage"]);
+    expect(start()).to.include({ chainId: 31_337, isRemembered: false });
+    expect(findings.filter(({ kind }) => kind === "trusted")).to.have.length(2);
+    expect(await prove(await scene.lastId(scene.home))).to.deep.equal(TRUE);
+    const back = await scene.send(scene.away);
+    await scene.settle();
+    expect(await prove(back)).to.deep.equal(TRUE);
+    expect(checked()).to.deep.equal(["Votes", "Hash chain", "Storage"]);
+    const { delivered } = await scene.message(first);
+    expect(
+      await prove(back, { message: (message) => Object.assign(message, { status: "executed", delivered }) }),
+    ).to.include({ part: "result" });
+    expect(await prove(back, { message: (message) => Object.assign(message, { acknowledged: delivered }) })).to.include(
+      { kind: "unavailable" },
+    );
+    await scene.carry(back, scene.away);
+    expect(await prove(back)).to.deep.equal(TRUE);
+  });
+
+  it("find a failed message that is shown as reclaimed, although it can only be retried", async () => {
+    const failed = await scene.lastId(scene.home);
+    expect(await prove(failed, { message: (message) => (message.status = "reclaimed") })).to.include({
+      part: "result",
+    });
+  });
+
+  it("find a gas limit whose hex digits are shown as decimal ones", async () => {
+    const lies: Lies = { message: (message) => Object.assign(message, { gasLimit: "20000" }) };
+    expect(await prove(await scene.lastId(scene.home), lies)).to.include({ part: "hash chain" });
+  });
+
+  it("refuse a block from before a delivery once it is old: after ten minutes with votes, an hour without", async () => {
+    const id = await scene.send(scene.away);
+    await scene.settle();
+    const waiting = await scene.message(id);
+    const old = await scene.index.get<Evidence>(`/messages/${id}/evidence`);
+    await scene.carry(id, scene.away);
+    const stale = proverOf({ evidence: (evidence) => Object.assign(evidence, old) });
+    const [source, target] = [await proveChain(stale, old.source), await proveChain(stale, old.target)];
+    expect(await proveMessage({ ...stale, now: target.time + 600 }, waiting)).to.deep.equal(TRUE);
+    expect(await proveMessage({ ...stale, now: target.time + 601 }, waiting)).to.include({ kind: "unavailable" });
+    const withoutVotes = (age: number) =>
+      proveChain({ ...stale, now: source.time + age }, old.source).catch((error: unknown) => error);
+    expect(await withoutVotes(3_600)).to.include({ block: old.source.block });
+    expect(await withoutVotes(3_601)).to.be.instanceOf(Unavailable);
+  });
+
+  it("find votes that are invented for a public chain that has none", async () => {
+    const { source } = await scene.index.get<Evidence>(`/messages/${first}/evidence`);
+    const honest = proverOf();
+    const ask: Prover["ask"] = (path, body) => honest.ask(path.replace("/204/", "/31337/"), body);
+    expect(await proveChain({ ...honest, ask }, { ...source, chainId: 204 }).catch((error: unknown) => error))
+      .to.be.instanceOf(Lie)
+      .and.include({ part: "votes" });
+  });
+
+  it("trust validators from the first proof on, however late the time in their header is", async () => {
+    const { source } = await scene.index.get<Evidence>(`/messages/${first}/evidence`);
+    const trust = noTrust();
+    const early = Math.floor(Date.now() / 1_000) - 86_400;
+    for (const now of [early, early + 3_600]) {
+      await proveChain({ ...proverOf({}, trust), now }, source);
+      expect(trust.validators[31_337]?.time).to.equal(early);
+    }
+  });
+
+  const withVotes = (bits: string): Lies => ({
+    eth_getBlockByNumber(answer, chainId) {
+      const { extraData, number } = answer.result as { extraData: string; number: string };
+      if (chainId !== 31_337 || Number(number) % EPOCH_LENGTH === 0) return;
+      const votes = dataSlice(extraData, 32, -65);
+      if (votes === "0x") return;
+      const [, ...rest] = decodeRlp(votes);
+      answer.result = {
+        ...answer.result,
+        extraData: concat([dataSlice(extraData, 0, 32), encodeRlp([bits, ...rest]), dataSlice(extraData, -65)]),
+      };
+    },
+  });
+  const withStorage = (wanted: number): Lies => ({
+    eth_getProof: ({ result }, chainId) =>
+      chainId === wanted && result.storageProof.map(({ proof }) => proof.push(changed(proof.pop()!))),
+  });
+  const LIES: readonly (readonly [string, Part, Lies])[] = [
+    [
+      "a false signature",
+      "signatures",
+      { evidence: ({ signed }) => (signed!.signatures[0]!.signature = changed(signed!.signatures[0]!.signature)) },
+    ],
+    [
+      "a signature counted twice",
+      "signatures",
+      { evidence: ({ signed }) => (signed!.signatures[0] = signed!.signatures[1]!) },
+    ],
+    ["too few signatures", "signatures", { evidence: ({ signed }) => signed!.signatures.pop() }],
+    [
+      "another payload",
+      "hash chain",
+      { message: (message) => Object.assign(message, { payload: "0x", transfer: undefined }) },
+    ],
+    ["another amount", "hash chain", { message: ({ transfer }) => (transfer!.amount = "8") }],
+    [
+      "a digit moved from receiver to amount",
+      "hash chain",
+      {
+        message: ({ transfer }) =>
+          Object.assign(transfer!, { to: CARRIER.slice(0, -1), amount: `${(10n << 96n) + 7n}` }),
+      },
+    ],
+    ["another gateway", "hash chain", { evidence: ({ source }) => (source.gateway = CARRIER) }],
+    ["another target", "storage", { evidence: ({ target }) => (target.gateway = CARRIER) }],
+    ["a message left out", "hash chain", { evidence: ({ leavesAfter }) => leavesAfter.shift() }],
+    ["another signer set", "signer set", { evidence: ({ signed }) => (signed!.members[3] = CARRIER) }],
+    ["other code of the signer set", "storage", { eth_getCode: (answer) => (answer.result = changed(answer.result)) }],
+    ["other storage of the source", "storage", withStorage(31_337)],
+    ["other storage of the target", "storage", withStorage(31_338)],
+    ["another status", "result", { message: (message) => (message.status = "failed") }],
+    ["another carrier", "result", { message: ({ delivered }) => (delivered!.payout = changed(CARRIER)) }],
+    ["too few votes", "votes", withVotes("0x03")],
+    ["votes of others", "votes", withVotes("0x07")],
+    [
+      "an invented block with its own hash",
+      "block",
+      {
+        eth_getBlockByNumber(answer, chainId) {
+          // The first epoch header is trusted by its hash; only the votes refute a later block.
+          if (chainId !== 31_337 || start() === undefined) return;
+          const header = { ...answer.result, stateRoot: ZeroHash };
+          answer.result = { ...header, hash: headerHash(header) };
+        },
+      },
+    ],
+    [
+      "a changed block of a chain without votes",
+      "block",
+      {
+        eth_getBlockByNumber: (answer, chainId) =>
+          chainId === 31_338 && (answer.result = { ...answer.result, stateRoot: ZeroHash }),
+      },
+    ],
+  ];
+  for (const [lie, part, lies] of LIES) {
+    it(`find ${lie}`, async () => expect(await prove(first, lies)).to.include({ kind: "lie", part }));
+  }
+
+  it("prove nothing by an endpoint without eth_getProof", async () => {
+    const endpoint = await FaultyEndpoint.before(scene.away.node.url);
+    endpoint.set({ kind: "noProofs" });
+    const index = await runIndex([scene.chains[0], { ...scene.chains[1], endpoints: [endpoint.url] }]);
+    await scene.settle(index);
+    const verdict = await proveMessage(proverOf({}, noTrust(), index.url), await scene.message(first));
+    await index.stop();
+    await endpoint.stop();
+    expect(verdict).to.include({ kind: "unavailable" }).and.property("text").to.contain("eth_getProof");
+  });
+
+  it("follow validators from a set that was trusted within five days, and no older one", async () => {
+    const trust = noTrust();
+    await prove(first, {}, trust);
+    const before = structuredClone(trust);
+    await commandValidators(scene.home.node, { first: 10 });
+    await scene.home.mine(3 * EPOCH_LENGTH);
+    await scene.settle();
+    expect(await prove(first, {}, trust)).to.deep.equal(TRUE);
+    const set = before.validators[31_337]!;
+    expect(start()).to.deep.include({ isRemembered: true, set });
+    expect(trust.validators[31_337]?.number).to.be.at.least(set.number + 3 * EPOCH_LENGTH);
+    expect(await prove(first, { evidence: ({ source }) => (source.votes!.hash = ZeroHash) }, before)).to.include({
+      part: "votes",
+    });
+    expect(await prove(first, { evidence: ({ source }) => delete source.votes }, trust)).to.include({ part: "votes" });
+    expect(
+      await prove(first, {}, { signers: {}, validators: { 31_337: { ...set, time: set.time - 6 * 86_400 } } }),
+    ).to.deep.equal(TRUE);
+    expect(start()).to.include({ isRemembered: false });
+    expect(await proveMessage({ ...proverOf(), now: set.time + 6 * 86_400 }, await scene.message(first))).to.include({
+      kind: "unavailable",
+    });
+  });
+
+  it("follow signers by bisection, and only by two thirds of the trusted ones", async () => {
+    const wallets = signerWallets(14);
+    const setOf = (epoch: number) => wallets.slice(epoch - 1, epoch + 5).map(({ address }) => address.toLowerCase());
+    const asked: number[] = [];
+    const serving = (signing: number): Pick<Prover, "ask"> => ({
+      async ask<Value>(path: string) {
+        const epoch = Number(path.split("/").at(-1));
+        asked.push(epoch);
+        const digest = rotationDigest(
+          { epoch: BigInt(epoch), validUntil: 1n, signers: setOf(epoch) },
+          scene.away.target,
+        );
+        return {
+          validUntil: 1,
+          signers: setOf(epoch),
+          signatures: wallets.slice(epoch - 1, epoch - 1 + signing).map((wallet) => signDigest(wallet, digest)),
+        } as Value;
+      },
+    });
+    const from = { epoch: 1, signers: setOf(1) };
+    expect(await followSigners(serving(6), scene.away.target, from, 9)).to.deep.equal({
+      epoch: 9,
+      signers: setOf(9),
+      jumps: 5,
+    });
+    expect(asked.slice(0, 4)).to.deep.equal([9, 5, 3, 9]);
+    expect(
+      await followSigners(serving(3), scene.away.target, from, 9).catch((error: unknown) => error),
+    ).to.be.instanceOf(Unavailable);
+  });
+
+  it("link a new epoch of a chain without votes to the trusted one", async () => {
+    const { home, away } = scene;
+    const trust = noTrust();
+    await prove(first, {}, trust);
+    const rotation = {
+      epoch: 2n,
+      validUntil: BigInt(Math.floor(Date.now() / 1_000) + 86_400),
+      signers: home.wallets.map(({ address }) => address),
+    };
+    for (const { gateway, target, wallets } of [home, away]) {
+      const { signers, signatures } = signRotation(wallets, rotation, target);
+      await mined(gateway.rotate(rotation, signers, signatures));
+    }
+    const id = await scene.send(away);
+    await scene.carry(id, away);
+    expect(await prove(id, {}, trust)).to.include({ kind: "unavailable" });
+    const { target } = away;
+    scene.published.rotations.push(
+      ...home.wallets.map((wallet) => ({
+        rotation,
+        target,
+        signer: wallet.address,
+        signature: signDigest(wallet, rotationDigest(rotation, target)),
+      })),
+    );
+    expect(await prove(id, {}, trust)).to.deep.equal(TRUE);
+    expect(checked()).to.include("Signer epochs");
+    const unlinked = () => findings.filter((each) => each.kind === "trusted" && each.text.includes("not linked"));
+    expect(unlinked()).to.have.length(0);
+    expect(
+      await prove(first, {}, { ...trust, signers: { 31_338: { ...trust.signers[31_338]!, epoch: 2 } } }),
+    ).to.deep.equal(TRUE);
+    expect(unlinked()).to.have.length(1);
+    trust.signers[31_338] = { ...trust.signers[31_338]!, signers: [CARRIER] };
+    expect(await prove(id, { evidence: ({ source }) => (source.hasRegistry = true) }, trust)).to.include({
+      part: "signer set",
+    });
+  });
+
+  it("prove an old message by the checkpoints after it", async () => {
+    const { home } = scene;
+    const burst = await deploy<BurstSenderMock>("BurstSenderMock", [], home.admin);
+    await mined(burst.send(home.gateway, interoperableAddress(31_338n, CARRIER), "0x", [ATTRIBUTE.gasLimit(1n)], 260));
+    const last = await scene.lastId(home);
+    do await scene.carry(last, home);
+    while ((await scene.message(last)).status === "sent");
+    expect((await scene.index.get<Evidence>(`/messages/${first}/evidence`)).leavesAfter).to.have.length(255);
+    for (const id of [first, `${first.slice(0, -3)}100`, `${first.slice(0, -3)}101`])
+      expect(await prove(id)).to.deep.equal(TRUE);
+  });
+
+  describe("of a batch", () => {
+    let hashes: string[];
+    async function replay(hash: string, lies: Lies = {}): Promise<Verdict> {
+      await scene.settle();
+      const batch = await scene.index.until<IndexedBatch>(
+        `/batches/${hash}`,
+        ({ execution }) => execution,
+        KZG_START_MS,
+      );
+      lies.batch?.(batch);
+      return replayBatch(proverOf(lies), batch);
+    }
+    before(async () => void (hashes = (await postPlayedBatches(scene.layer2)).map(({ hash }) => hash)));
+
+    it("know the rollup's storage", async () => {
+      const { Rollup } = JSON.parse(readFileSync("tools/snapshots/layout.json", "utf8")) as Record<string, string[]>;
+      for (const [name, slot] of Object.entries(ROLLUP_SLOT))
+        expect(Rollup?.join("|")).to.contain(`|${slot}:0 ${name}:`);
+      expect(await scene.layer2.fixture.rollup.MAX_CLOCK_LAG()).to.equal(HALT_LOOKAHEAD_SECONDS);
+    });
+
+    it("execute deposits, games and exits again", async () => {
+      for (const hash of hashes) expect(await replay(hash)).to.deep.equal(TRUE);
+      expect(checked()).to.deep.equal(["Votes", "Batch", "Inputs", "Execution"]);
+    });
+
+    const BATCH_LIES: readonly (readonly [string, number, Part, Lies])[] = [
+      [
+        "another transaction",
+        1,
+        "batch",
+        { replay: ({ segments }) => (segments[0]!.body = changed(segments[0]!.body)) },
+      ],
+      ["another state before", 1, "batch", { replay: ({ parent }) => (parent.state.root = ZeroHash) }],
+      [
+        "a time beyond 64 bits",
+        1,
+        "batch",
+        { replay: ({ batch }) => (batch.time = `${BigInt(batch.time) + 2n ** 64n}`) },
+      ],
+      ["another leaf", 1, "inputs", { replay: ({ leaves }) => (leaves[1]!.bytes = changed(leaves[1]!.bytes)) }],
+      ["a transaction more on the page", 1, "batch", { batch: ({ execution }) => execution!.transactions++ }],
+      ["another number on the page", 1, "batch", { batch: (batch) => batch.number++ }],
+      ["another state on the page", 1, "batch", { batch: ({ execution }) => (execution!.root = ZeroHash) }],
+      ["another poster on the page", 1, "batch", { batch: ({ execution }) => (execution!.poster = CARRIER) }],
+      ["a segment more on the page", 1, "batch", { batch: ({ execution }) => execution!.segments++ }],
+      ["calldata that is shown as blobs", 1, "batch", { batch: ({ execution }) => (execution!.inBlobs = true) }],
+      ["a true batch that is shown as false", 1, "batch", { batch: ({ execution }) => (execution!.falseSegment = 0) }],
+      ["no leaves", 1, "inputs", { replay: (data) => (data.leaves = []) }],
+      ["another deposit", 0, "inputs", { replay: ({ entries }) => (entries[0] = changed(entries[0]!)) }],
+      ["other rules", 1, "storage", { eth_getCode: (answer) => (answer.result = changed(answer.result)) }],
+    ];
+    for (const [lie, batch, part, lies] of BATCH_LIES) {
+      it(`blame the server for ${lie}`, async () =>
+        expect(await replay(hashes[batch]!, lies)).to.include({ kind: "lie", part }));
+    }
+
+    const pay = (amount: bigint, nonce: bigint) =>
+      bodyOf(scene.layer2, 0, [player(1).key, { kind: "Transfer", from: 2, to: 4, amount }, nonce]);
+
+    it("find the segment with a false state, and refuse the batch once layer 1 has dropped it", async () => {
+      const { layer2 } = scene;
+      const { rollup, prover, other } = layer2.fixture;
+      const lie = await layer2.post(Layer2.lie(await layer2.draft([pay(1n, 1n), pay(1n, 2n)]), 1));
+      expect(await replay(lie.hash)).to.deep.equal({ kind: "false batch", segment: 1 });
+      await commit(layer2.fixture, lie, 1);
+      await mined(rollup.proveFraud(layer2.proofOf(lie, 1, await prover.getAddress())));
+      layer2.forgetFrom(lie);
+      await mined(rollup.setSequencer(other, true));
+      expect(await replay(lie.hash)).to.include({ kind: "lie", part: "batch" });
+    });
+
+    describe("in blobs", () => {
+      let kzg: BlobKzg;
+      let poster: HDNodeWallet;
+      let hash: string;
+
+      before(async () => {
+        const { layer2, home } = scene;
+        kzg = createKzg();
+        poster = HDNodeWallet.fromPhrase(PHRASE, "", "m/44'/60'/0'/0/2").connect(home.provider);
+        const idle = Array.from({ length: SLOTS_PER_BLOB - 1 }, () => Uint8Array.of(0));
+        const draft = await layer2.draft([pay(2n, 1n), ...idle, pay(3n, 2n)]);
+        const blobs = encodeBlobs(draft.segments);
+        // A poster may fill bytes that belong to no segment: the highest of an element, and those after a body.
+        for (const at of [0, BLOB_BYTES - 1]) blobs[0]![at] = 7;
+        ({ hash } = await layer2.postBlobs(draft, poster, kzg, blobs));
+      });
+
+      it("execute what the index lists, from two blobs with bytes that belong to no segment", async () => {
+        expect(await replay(hash)).to.deep.equal(TRUE);
+        expect(checked()).to.deep.equal(["Votes", "Batch", "Inputs", "Blobs", "Execution"]);
+        const { index } = scene;
+        const { execution } = await index.get<IndexedBatch>(`/batches/${hash}`);
+        expect(execution).to.include({ inBlobs: true, segments: SLOTS_PER_BLOB + 1, transactions: 2 });
+        const { rows } = await index.get<Page<IndexedEvent>>(`/events?subject=batch:${hash}&name=Transfer`);
+        expect(rows.map(({ args }) => `${args.amount} ${args.result}`)).to.deep.equal(["3 Applied", "2 Applied"]);
+        expect(await index.get("/leaves/4")).to.nested.include({ "fields.amount": "65" });
+        expect((await index.get<Replay>(`/batches/${hash}/replay`)).blobs[1]?.blob).to.have.length.below(1_000);
+      });
+
+      function forge({ blobs }: Replay): void {
+        const blob = getBytes(changed(blobs[1]!.blob).padEnd(2 + 2 * BLOB_BYTES, "0"));
+        const commitment = kzg.blobToKzgCommitment(blob);
+        const proof = kzg.computeBlobKzgProof(blob, commitment);
+        blobs[1] = { blob: hexlify(blob), commitment: hexlify(commitment), proof: hexlify(proof) };
+      }
+      const BLOB_LIES: readonly (readonly [string, Part, Lies["replay"] & object])[] = [
+        ["a forged blob", "blob", ({ blobs }) => (blobs[1]!.blob = changed(blobs[1]!.blob))],
+        ["a forged blob with its own commitment and proof", "batch", forge],
+        ["another blob's proof", "blob", ({ blobs }) => (blobs[0]!.proof = blobs[1]!.proof)],
+        ["a blob left out", "batch", ({ blobs }) => blobs.pop()],
+      ];
+      for (const [lie, part, change] of BLOB_LIES) {
+        it(`blame the server for ${lie}`, async () =>
+          expect(await replay(hash, { replay: change })).to.include({ kind: "lie", part }));
+      }
+
+      it("refuse a time-out during a halt, and find the segment with a false state", async () => {
+        const { layer2, home } = scene;
+        const { rollup } = layer2.fixture;
+        const from = (await layer2.now()) + (await rollup.CHALLENGE_SECONDS()) + (await rollup.HALT_NOTICE()) + 600n;
+        await mined(rollup.setMovesHalt(from, from + 3_600n));
+        await home.node.rpc("evm_mine", [Number(from) + 1]);
+        const body = bodyOf(layer2, 0, [player(1).key, { kind: "SessionTimeout", session: 6 }, 0n]);
+        const draft = await layer2.draft([body, body, body], { movesHalt: { from, to: from + 3_600n, before: 0n } });
+        const lie = await layer2.postBlobs(Layer2.lie(draft, 1), poster, kzg);
+        expect(await replay(lie.hash)).to.deep.equal({ kind: "false batch", segment: 1 });
+        expect(await scene.index.get(`/batches/${lie.hash}`)).to.nested.include({
+          status: "false",
+          "execution.falseSegment": 1,
+        });
+      });
+    });
+  });
+});

@@ -1,0 +1,315 @@
+import { loadFixture, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { Wallet, ZeroAddress, ZeroHash, parseEther, toQuantity } from "ethers";
+import { ethers, network } from "hardhat";
+import { LOCAL_AIRDROP } from "../../devnet/economy";
+import { belongingsOn } from "../../web/src/wallet/belongings";
+import { delegation } from "../../web/src/earn/delegations";
+import { deposit, depositFee } from "../../web/src/wallet/layer2";
+import type { Token } from "../../web/src/chain/site";
+import { belongingsOnLayer2 } from "../../web/src/wallet/layer2Belongings";
+import { moveAll } from "../../web/src/wallet/moveAll";
+import { owedOn } from "../../web/src/wallet/owed";
+import { readPledges } from "../../web/src/earn/pledgeView";
+import { cosPledge, dailyReward, type Term } from "../../web/src/earn/pools";
+import { parseReceiver } from "../../web/src/chain/receiver";
+import { RpcError } from "../../web/src/chain/rpc";
+import { spend } from "../../web/src/chain/spend";
+import { holderOf, transact, type Action, type Holder } from "../../web/src/chain/transact";
+import { parts } from "../support/scenes/deployment";
+import { deployForHolder, holderScene, signerAs } from "../support/scenes/holderScene";
+
+const DAY = 86_400;
+const THOUSAND = parseEther("1000");
+const [SIGN, SEND] = ["eth_signTypedData_v4", "eth_sendTransaction"];
+const FRIEND = Wallet.createRandom().address;
+
+describe("A holder, by the pages' code", () => {
+  let home: Awaited<ReturnType<typeof deployForHolder>>;
+  let scene: ReturnType<typeof holderScene>;
+  let holder: Holder;
+
+  beforeEach(async () => {
+    home = await loadFixture(deployForHolder);
+    scene = holderScene(home);
+    holder = scene.holder;
+  });
+
+  const view = () => readPledges(scene.site, holder.address);
+  const position = async (key: string) => (await view()).positions.rows.find((each) => each.key.startsWith(key));
+  const node = async (kind = 0): Promise<Action> => (await view()).nodes[kind]?.action as Action;
+  const next = async (key: string, which: "action" | "option" = "action") =>
+    transact(holder, (await position(key))?.[which] as Action);
+  const codeOf = (attempt: Promise<unknown>) =>
+    attempt.then(
+      () => "none",
+      ({ code }: { code: string }) => code,
+    );
+  const coins = (account = holder.address) => ethers.provider.getBalance(account);
+  const cos = (account = holder.address) => home.token.cos.balanceOf(account);
+  const become = (address: string): void =>
+    void (holder = holderOf(scene.site, { address, wallet: walletOf(address) }, holder.store));
+  const walletOf = (address: string): Holder["wallet"] => ({
+    request: async (request) => (request.method === "eth_accounts" ? [address] : network.provider.request(request)),
+  });
+  const crowd = async (count: number): Promise<void> => {
+    await (
+      await ethers.deployContract("NodeCrowdMock")
+    ).pledge(home.nodeStaking, count, { value: parseEther(`${count}`) });
+  };
+  const credit = async (developer: string): Promise<void> => {
+    const shares = { developer, developerBps: 5_000, stakersBps: 5_000, treasuryBps: 0 };
+    const value = parseEther("802");
+    await home.revenueSplitter
+      .connect(await signerAs(home.games.revenue))
+      .credit(ZeroHash, ZeroAddress, value, shares, { value });
+  };
+  const fail = (wanted: string, error: object) => (method: string) => {
+    if (method === wanted) throw error;
+  };
+
+  it("earns the rate that was shown, claims after two years, renews, and withdraws two more years later", async () => {
+    const { nodePool, nodes } = await view();
+    const [daily, before] = [dailyReward(nodePool, nodes[0]!.stake), await cos()];
+    await transact(holder, await node());
+    await time.increase(365 * DAY);
+    expect(await position("node")).to.include({ action: undefined, option: undefined });
+    // A year of 0.125 COS a second, as if nodes of 420 BNB were there, not of 401.
+    expect((await position("node"))?.state).to.contain("9,385.7");
+    await time.increase(365 * DAY);
+    await next("node");
+    expect((await cos()) - before).to.be.closeTo(730n * daily, daily);
+    await next("node", "option");
+    expect((await view()).positions.rows.map(({ key }) => key)).to.deep.equal(["node-6"]);
+    await time.increase(730 * DAY);
+    await next("node");
+    await next("node");
+    expect(await coins()).to.be.closeTo(parseEther("200"), parseEther("0.01"));
+    expect((await view()).positions).to.deep.equal({ rows: [], isComplete: true });
+  });
+
+  it("is offered, and shown as earned, no more than the yearly rate while it is the only pledger", async () => {
+    const { cos: offer } = await view();
+    const daily = dailyReward(offer.pool, { amount: THOUSAND, weight: 4n * THOUSAND });
+    expect(daily).to.be.closeTo(THOUSAND / 730n, DAY);
+    await spend(holder, cosPledge(scene.site, offer, offer.terms.at(-1) as Term, THOUSAND));
+    await time.increase(365 * DAY + 1);
+    expect((await position("cos"))?.state).to.match(/about 500(\.000\d)? COS/);
+  });
+
+  it("is not asked to sign what the contract would refuse, or what it cannot pay", async () => {
+    expect(await codeOf(transact(holder, await node(1)))).to.equal("CoreNotOpen");
+    expect(await codeOf(spend(holder, delegation(scene.site, FRIEND, (await cos()) + 1n)))).to.equal("TOO_LITTLE");
+    expect(await codeOf(spend(holder, delegation(scene.site, FRIEND, THOUSAND)))).to.equal("UnknownPool");
+    for (const held of ["0.5", "1"]) {
+      await setBalance(holder.address, parseEther(held));
+      expect(await codeOf(transact(holder, await node())), held).to.equal("TOO_LITTLE");
+    }
+    expect(scene.prompts).to.deep.equal([]);
+  });
+
+  it("pledges COS with one signature and one transaction, leaves, and withdraws after the cooldown", async () => {
+    const [{ cos: offer }, before] = [await view(), await cos()];
+    await spend(holder, cosPledge(scene.site, offer, offer.terms[0] as Term, THOUSAND));
+    expect(scene.prompts).to.deep.equal([SIGN, SEND]);
+    await next("cos", "option");
+    await next("cos");
+    expect(await position("cos")).to.include({ action: undefined, option: undefined });
+    await time.increase(offer.cooldownSeconds);
+    await next("cos");
+    expect(await cos()).to.be.above(before);
+  });
+
+  it("approves the exact amount if the wallet cannot sign a permit, but not if it declines", async () => {
+    const spending = delegation(scene.site, (await home.validatorRegistry.operators())[0] as string, THOUSAND);
+    scene.script.wallet = fail(SIGN, { code: 4001 });
+    expect(await codeOf(spend(holder, spending))).to.equal("DECLINED");
+    scene.script.wallet = fail(SIGN, { code: 4200 });
+    await spend(holder, spending);
+    expect(scene.prompts).to.deep.equal([SIGN, SIGN, SEND, SEND]);
+    expect(await home.token.cos.allowance(holder.address, home.delegation)).to.equal(0n);
+  });
+
+  it("gets back what a slash has left of a bond, and sees a slashed node without a withdrawal", async () => {
+    const [[validator = ""], before] = [await home.validatorRegistry.operators(), await cos()];
+    await spend(holder, delegation(scene.site, validator, THOUSAND));
+    await next("bond", "option");
+    const { signer } = await home.validatorRegistry.operatorOf(validator);
+    await home.validatorRegistry
+      .connect(await signerAs({ getAddress: () => home.validatorRegistry.slashing() }))
+      .slash(signer, 0, ZeroHash);
+    expect((await view()).delegation.validators[0]).to.include({ slashedBps: 2_000n, closed: true });
+    expect(await position("unbonding")).to.include({ action: undefined });
+    await time.increase(15 * DAY);
+    await next("unbonding");
+    expect(await cos()).to.equal(before - THOUSAND / 5n);
+    become(validator);
+    await time.increase(730 * DAY);
+    await next("node");
+    expect(await position("node")).to.include({ action: undefined, option: undefined });
+  });
+
+  it("collects revenue after more weeks than one claim settles, and withdraws what is owed", async () => {
+    await transact(holder, await node());
+    await credit(holder.address);
+    await time.increase(730 * DAY);
+    const before = await coins();
+    await next("revenue");
+    await next("revenue");
+    expect(await position("revenue")).to.equal(undefined);
+    for (const { action } of await owedOn(scene.site, scene.site.home, holder.address))
+      await transact(holder, action as Action);
+    expect((await coins()) - before).to.be.closeTo(parseEther("401.6"), parseEther("0.02"));
+  });
+
+  it("finds an old node by the index, believes it no other one, and withdraws while the pool is behind", async () => {
+    await transact(holder, await node());
+    await crowd(110);
+    expect((await view()).positions).to.deep.equal({ rows: [], isComplete: false });
+    scene.script.events = ["5", "6", "999"].map((number) => ({ name: "NodePledged", args: { position: number } }));
+    expect((await view()).positions.rows.map(({ key }) => key)).to.deep.equal(["node-5"]);
+    await time.increase(730 * DAY);
+    await next("node");
+    expect(await home.nodeStaking.principalOf(5)).to.equal(0n);
+    await transact(holder, (await view()).nodePool.update as Action);
+    await next("node");
+    expect(await position("node")).to.equal(undefined);
+  });
+
+  it("claims an airdrop once, and releases what has vested", async () => {
+    become(LOCAL_AIRDROP.entries[0]?.account ?? "");
+    await next("airdrop");
+    expect([await cos(), await position("airdrop")]).to.deep.equal([parseEther("500"), undefined]);
+    become(await (await parts()).multisig.getAddress());
+    await next("vesting-Advisors");
+    expect([await cos(), await position("vesting-Advisors")]).to.deep.equal([parseEther("50000000"), undefined]);
+  });
+
+  it("never takes an endpoint's failure for an amount of 0", async () => {
+    await transact(holder, await node());
+    await time.increase(730 * DAY);
+    scene.script.chain = (_, [call]) => {
+      if ((call as { readonly from?: string }).from !== undefined) throw new Error("limit exceeded");
+    };
+    expect(await view().catch((error: unknown) => error)).to.be.instanceOf(RpcError);
+  });
+
+  it("sends nothing from a wallet that is locked, has another account, or stays on another chain", async () => {
+    const action = await node();
+    for (const [asked, answer, code] of [
+      ["eth_accounts", [], "WALLET_LOCKED"],
+      ["eth_accounts", [FRIEND], "OTHER_ACCOUNT"],
+      ["eth_chainId", "0x1", "OTHER_CHAIN"],
+    ] as const) {
+      scene.script.wallet = (method) => (method === asked ? answer : undefined);
+      expect(await codeOf(transact(holder, action))).to.equal(code);
+    }
+    expect(scene.prompts).to.deep.equal([]);
+  });
+
+  it("sends once from two tabs at the same moment", async () => {
+    const action = await node();
+    const tabs = [holder, holderOf(scene.site, holder, holder.store)];
+    expect(await Promise.all(tabs.map((tab) => codeOf(transact(tab, action))))).to.have.members(["none", "STILL_OPEN"]);
+  });
+
+  it("does not send again while it is unknown whether the wallet did, and learns it from the nonce", async () => {
+    const action = await node();
+    scene.script.wallet = async (method, params) => {
+      if (method !== SEND) return;
+      await scene.key.request({ method, params });
+      throw new Error("disconnected");
+    };
+    expect([await codeOf(transact(holder, action)), await codeOf(transact(holder, action))]).to.deep.equal([
+      "WALLET_FAILED",
+      "STILL_OPEN",
+    ]);
+    const states = [];
+    for (let polls = 0; polls < 5; polls++) {
+      states.push((await holder.journal.poll(scene.site.home, holder.journal.entries()[0]?.id ?? ""))?.state);
+    }
+    expect(states).to.deep.equal(["asked", "asked", "asked", "asked", "replaced"]);
+  });
+
+  it("does not let an endpoint turn a guest's coins into fees", async () => {
+    scene.script.chain = (method) => (method === "eth_gasPrice" ? toQuantity(10n ** 14n) : undefined);
+    expect(await codeOf(transact(holder, await node()))).to.equal("GAS_TOO_DEAR");
+    expect(holder.journal.entries()).to.deep.equal([]);
+  });
+
+  it("moves tokens and items to a wallet, and the coins only once nothing else can need gas", async () => {
+    const { assets, registry } = home.games;
+    const { user } = await parts();
+    await registry.connect(user).registerGame(home.record.contracts.TicTacToe?.address ?? "", 0, 100_000, "", 0);
+    const item = {
+      kind: 1,
+      unique: false,
+      bound: false,
+      cap: 10,
+      royaltyReceiver: ZeroAddress,
+      royaltyBps: 0,
+      uri: "",
+    };
+    const id = await assets.connect(user).defineItem.staticCall(4, item);
+    await assets.connect(user).defineItem(4, item);
+    await assets.connect(user).mint(holder.address, id, 3);
+    const move = async () => moveAll(holder, FRIEND, await belongingsOn(scene.site, scene.site.home, holder.address));
+    expect(await move()).to.have.length(2);
+    expect([await cos(), await coins(FRIEND)]).to.deep.equal([0n, 0n]);
+    scene.script.events = [{ name: "TransferSingle", args: { id: `${id}` } }];
+    expect(await move()).to.deep.equal([]);
+    expect(await assets.balanceOf(FRIEND, id)).to.equal(3n);
+    expect(await coins()).to.be.below(parseEther("0.001"));
+  });
+
+  it("does not believe an endpoint that it has not sent a guest's signed transaction", async () => {
+    const action = await node();
+    scene.script.chain = fail("eth_sendRawTransaction", new Error("nonce too low"));
+    expect(await codeOf(transact(holder, action))).to.equal("WALLET_FAILED");
+    expect(await codeOf(transact(holder, action))).to.equal("STILL_OPEN");
+  });
+
+  it("sees its coins, and that items may be missing, if the index is behind or has left out a stranger's list", async () => {
+    const spam = { name: "TransferBatch", args: { ids: "(9000 characters left out)" } };
+    for (const script of [
+      { events: [], lag: DAY },
+      { events: [spam], lag: 0 },
+    ]) {
+      Object.assign(scene.script, script);
+      const { rows, isComplete } = await belongingsOn(scene.site, scene.site.home, holder.address);
+      expect([rows[0]?.amount, isComplete]).to.deep.equal([parseEther("200"), false]);
+    }
+  });
+
+  it("sees an account of layer 2 that strangers' accounts have pushed out of the sequencer's short list", async () => {
+    const owner = holder.address.toLowerCase();
+    const account = { index: 40, kind: "Account", owner, nonce: "0", keys: [] };
+    const balances = [{ index: 41, kind: "Balance", account: 40, asset: 0, amount: "7" }];
+    scene.script.sequencer = {
+      ...{ accounts: { accounts: [] }, [owner]: { leaves: [account] } },
+      ...{ 40: { ...account, balances }, items: { leaves: [] } },
+    };
+    expect((await belongingsOnLayer2(scene.site, owner)).rows.map(({ amount }) => amount)).to.deep.equal([7n]);
+  });
+
+  it("is told that layer 2 has not started, and signs no deposit", async () => {
+    const { site } = scene;
+    const sent = deposit(holder, site.tokens[0] as Token, 1n, await depositFee(site));
+    expect(await sent.catch((error: unknown) => error)).to.include({ code: "RollupNotLaunched", isExplained: true });
+  });
+
+  it("cannot name a receiver that is mistyped, or that would keep what it gets", () => {
+    const { site } = scene;
+    expect(parseReceiver(site, ` ${FRIEND.toLowerCase()} `)).to.equal(FRIEND);
+    for (const [text, code] of [
+      ["0x23618e81E3f5cdF7f54C3d65f7FBc0aBf5B21E8e", "NOT_AN_ADDRESS"],
+      [FRIEND.slice(2), "NOT_AN_ADDRESS"],
+      [ZeroAddress, "NOT_A_RECEIVER"],
+      [site.contracts.RollupVault, "NOT_A_RECEIVER"],
+    ] as const) {
+      expect(() => parseReceiver(site, text), text)
+        .to.throw()
+        .with.property("code", code);
+    }
+  });
+});

@@ -1,0 +1,201 @@
+import { expect } from "chai";
+import { Wallet, ZeroAddress, keccak256, toQuantity } from "ethers";
+import { ROLLUP } from "../../../protocol/abi/rollup";
+import { ROLLUP_VAULT } from "../../../protocol/abi/rollupVault";
+import type { RulesAnswer } from "../../../protocol/layer2/transition/rulesCall";
+import type { SdkError } from "../../../sdk/errors";
+import { exitBytes, type Exit } from "../../../sdk/layer2/exit";
+import type { LedgerSession } from "../../../sdk/layer2/sequencerApi";
+import type { Fetch } from "../../../sdk/transport/fetch";
+import { enter, returning, takeOverSeat, type KeyStore } from "../../../web/src/play/guest";
+import { findTable, joinTable, leaveWaiting, openTable } from "../../../web/src/play/match";
+import type { Server } from "../../../web/src/shell/server";
+import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
+import { cashOut, payoutsOf } from "../../../web/src/play/payout";
+import { accountOf, balanceOf, now } from "../../support/layer2/sequencer";
+import { VENUE, walletOf, withScene, type Scene } from "../../support/scenes/layer2Scene";
+
+const STAKE = 10n ** 17n;
+const BUDGET = 5n * STAKE;
+const FUNDS = 100n * STAKE;
+const GAME = "TicTacToe";
+const NETWORK: ReadyNetwork = {
+  ...{ state: "ready", name: "test", id: "test", chainId: Number(VENUE.chainId), rollup: VENUE.rollup },
+  ...{ challengeSeconds: 60, testCoins: false, games: { [GAME]: 1 }, stake: `${STAKE}`, exitFee: "7" },
+};
+
+/** Rules of a game that accepts every move. */
+const rules = (): RulesAnswer => ({ state: new Uint8Array(3) });
+
+/** Answers of the site and of layer 1. */
+interface Script {
+  lobby?: readonly number[];
+  /** True if the sequencer executes each transaction, says that it was refused, and hides the seat. */
+  denies?: boolean;
+  /** Seconds by which layer 1 is behind the sequencer. */
+  lag?: bigint;
+  /** Hash of the exit that layer 1 has advanced. */
+  advanced?: string;
+  /** Requests to the sponsor to force a transaction. */
+  forced?: object[];
+}
+
+function serverOf({ endpoint }: Scene, script: Script): Server {
+  const layer1 = ({ method, params }: { method: string; params: [{ data: string }] }): unknown => {
+    if (method !== "eth_call") return { timestamp: toQuantity(now() - (script.lag ?? 0n)) };
+    const call = ROLLUP_VAULT.parseTransaction(params[0]);
+    if (call?.name === "owed") return ROLLUP_VAULT.encodeFunctionResult("owed", [0]);
+    if (call?.name !== "advanceOf") return ROLLUP.encodeFunctionResult("vault", [VENUE.rollup]);
+    return ROLLUP_VAULT.encodeFunctionResult("advanceOf", [
+      call.args[0] === script.advanced ? VENUE.rollup : ZeroAddress,
+      false,
+    ]);
+  };
+  const fetcher: Fetch = async (url, init) => {
+    const { pathname } = new URL(url);
+    if (pathname === "/lobby") return Response.json({ sessions: script.lobby });
+    if (pathname === "/sponsor/forces") script.forced?.push(JSON.parse(init.body ?? "") as object);
+    if (pathname.startsWith("/sponsor")) return Response.json({});
+    if (pathname === "/rpc") return Response.json({ result: layer1(JSON.parse(init.body ?? "") as never) });
+    const response = await fetch(url, init);
+    if (script.denies !== true) return response;
+    const answer = (await response.clone().json()) as { phase?: string; results?: { hash: string }[] };
+    if (answer.phase === "running") return Response.json({}, { status: 404 });
+    if (answer.results === undefined) return response;
+    return Response.json({ results: answer.results.map(({ hash }) => ({ hash, error: "WRONG_PHASE", message: "" })) });
+  };
+  return { origin: endpoint, fetcher };
+}
+
+/** A browser of a funded player, which counts the uses of the owner's key. */
+function deviceOf(scene: Scene, number: number, script: Script = {}) {
+  const { address, privateKey } = walletOf(number);
+  const kept = new Map<string, string>();
+  const keys: KeyStore = {
+    get: async (name) => kept.get(name),
+    put: async (name, value) => void kept.set(name, value),
+    remove: async (name) => void kept.delete(name),
+  };
+  const owner = {
+    address,
+    prompts: 0,
+    async unlock(): Promise<string> {
+      owner.prompts++;
+      return privateKey;
+    },
+  };
+  const server = serverOf(scene, script);
+  const signIn = () => enter(server, NETWORK, owner, keys);
+  return { server, owner, keys, signIn, open: async () => openTable(server, NETWORK, await signIn(), GAME) };
+}
+
+/** The sequencer's code for a refusal, else the SDK's. */
+const failureOf = (attempt: Promise<unknown>): Promise<unknown> =>
+  attempt.then(
+    () => "none",
+    ({ code, context }: SdkError) => context.error ?? code,
+  );
+
+describe("A guest of the pages", () => {
+  it("loses one stake, and is told, if the sequencer executes each join and denies it", () =>
+    withScene(rules, FUNDS, async (scene) => {
+      const accomplice = deviceOf(scene, 1);
+      const tables = [await accomplice.open(), await accomplice.open(), await accomplice.open()];
+      const script: Script = { lobby: tables.map(({ index }) => index) };
+      const { server, signIn } = deviceOf(scene, 0, script);
+      const guest = await signIn();
+      script.denies = true;
+      expect(await failureOf(findTable(server, NETWORK, guest, GAME))).to.equal("NONCE_MOVED");
+      expect(await guest.account.balance(0)).to.include({ amount: FUNDS - STAKE });
+    }));
+
+  it("is told at the next press that a denied opening was executed", () =>
+    withScene(rules, FUNDS, async (scene) => {
+      const script: Script = {};
+      const { signIn, open } = deviceOf(scene, 0, script);
+      await signIn();
+      script.denies = true;
+      expect([await failureOf(open()), await failureOf(open())]).to.deep.equal(["WRONG_PHASE", "NONCE_MOVED"]);
+    }));
+
+  it("stakes its budget without the owner, who then renews the same key", () =>
+    withScene(rules, FUNDS, async (scene) => {
+      const { server, owner, signIn, open } = deviceOf(scene, 0);
+      const first = await signIn();
+      for (let staked = 0n; staked < BUDGET; staked += STAKE) {
+        await open();
+        await leaveWaiting(first);
+      }
+      expect(owner.prompts).to.equal(1);
+      expect(await failureOf(openTable(server, NETWORK, first, GAME))).to.equal("OVER_BUDGET");
+      expect(await signIn()).to.include({ key: first.key, budget: BUDGET });
+      expect(owner.prompts).to.equal(2);
+    }));
+
+  it("keeps four devices signed in, and a fifth replaces the first", () =>
+    withScene(rules, FUNDS, async (scene) => {
+      const devices = Array.from({ length: 5 }, () => deviceOf(scene, 0));
+      for (const { signIn } of devices) await signIn();
+      const guests = await Promise.all(
+        devices.map(({ server, owner, keys }) => returning(server, NETWORK, owner.address, keys)),
+      );
+      expect(guests.map((guest) => guest !== undefined)).to.deep.equal([false, true, true, true, true]);
+    }));
+
+  it("moves a running seat to a second device", () =>
+    withScene(rules, FUNDS, async (scene) => {
+      const [first, second, other] = [deviceOf(scene, 0), deviceOf(scene, 0), deviceOf(scene, 1)];
+      const session = (await scene.api.session(await first.open())) as LedgerSession;
+      await joinTable(other.server, await other.signIn(), session);
+      await takeOverSeat(second.server, NETWORK, second.owner, second.keys, session, {
+        account: accountOf(0),
+        player: 0,
+      });
+      const move = async ({ signIn }: typeof first) => (await signIn()).account.play(session, 0, Uint8Array.of(1));
+      expect(await failureOf(move(first))).not.to.equal("none");
+      await move(second);
+      expect([first.owner.prompts, second.owner.prompts]).to.deep.equal([1, 1]);
+    }));
+
+  it("signs times by layer 1's clock, not the sequencer's", () =>
+    withScene(rules, FUNDS, async (scene) => {
+      const session = (await scene.api.session(await deviceOf(scene, 1).open())) as LedgerSession;
+      const { server, signIn, open } = deviceOf(scene, 0, { lag: 1_000n });
+      expect(await failureOf(joinTable(server, await signIn(), session))).to.equal("WRONG_TIME");
+      expect(await failureOf(open())).to.equal("WRONG_TIME");
+    }));
+
+  it("finds its coins behind a stranger's account, in which it has a key already", () =>
+    withScene(rules, FUNDS, async (scene) => {
+      const [stranger, { address }] = [await scene.account(1), walletOf(7)];
+      const { signIn } = deviceOf(scene, 7);
+      await stranger.transferToNew(balanceOf(1), address, 1n, 0);
+      await signIn();
+      const { leaves } = await stranger.transferToNew(balanceOf(1), address, STAKE, 0);
+      expect(await signIn()).to.include({ balance: leaves[1], budget: BUDGET });
+    }));
+
+  it("cashes out to any address, and is paid when layer 1 has paid this very exit", () =>
+    withScene(rules, FUNDS, async (scene) => {
+      const script: Script = { advanced: keccak256("0x") };
+      const { server, owner, signIn } = deviceOf(scene, 0, script);
+      const [guest, to] = [await signIn(), Wallet.createRandom().address];
+      await cashOut(server, NETWORK, guest, owner, to);
+      const [exit] = (await scene.api.exitsOf(owner.address.toLowerCase())) as [Exit];
+      const payout = { leaf: exit.index, amount: (FUNDS * 999n) / 1_000n - 7n, to };
+      expect(await payoutsOf(server, NETWORK, guest)).to.deep.equal([{ ...payout, state: "waiting" }]);
+      script.advanced = keccak256(exitBytes(exit));
+      expect(await payoutsOf(server, NETWORK, guest)).to.deep.equal([{ ...payout, state: "paid" }]);
+    }));
+
+  it("hands a withdrawal that the sequencer refuses to the sponsor, and is told so", () =>
+    withScene(rules, FUNDS, async (scene) => {
+      const script: Script = { forced: [] };
+      const { server, owner, signIn } = deviceOf(scene, 0, script);
+      const guest = await signIn();
+      script.denies = true;
+      const error = await cashOut(server, NETWORK, guest, owner, owner.address).catch((thrown: unknown) => thrown);
+      expect(error).to.have.property("code", "FORCED");
+      expect(script.forced).to.have.lengthOf(1);
+    }));
+});

@@ -1,0 +1,58 @@
+import { expect } from "chai";
+import { calendarFile } from "../../../web/src/ui/calendar";
+import { exactAmount, figure, parseAmount } from "../../../web/src/ui/text";
+
+const COS = { symbol: "COS", decimals: 18 };
+
+describe("A holder's amount", () => {
+  it("is read as it is written, to the last digit", () => {
+    for (const decimals of [0, 6, 18]) {
+      const unit = { ...COS, decimals };
+      for (const amount of [1n, 10n, 10n ** 18n, 10n ** 18n + 1n])
+        expect(parseAmount(exactAmount(amount, unit), unit)).to.equal(amount);
+    }
+    expect(parseAmount(" .5 ", COS)).to.equal(5n * 10n ** 17n);
+  });
+
+  it("is refused if it is none, or could mean two things", () => {
+    for (const text of [
+      "",
+      ".",
+      "0",
+      "-1",
+      "1e3",
+      "0x10",
+      "1,000",
+      "1 000",
+      "1.2.3",
+      `0.${"1".repeat(19)}`,
+      "9".repeat(21),
+    ]) {
+      expect(() => parseAmount(text, COS), text)
+        .to.throw()
+        .with.property("code", "BAD_AMOUNT");
+    }
+  });
+
+  it("is shown rounded down, and as 0 only if it is 0", () => {
+    const shown = [0n, 1n, 123_456_000_000n, 1_234_999_999n * 10n ** 12n].map((amount) => figure(amount, COS));
+    expect(shown).to.deep.equal(["0", "0.000000000000000001", "0.0000001234", "1,234.9999"]);
+  });
+});
+
+describe("The calendar file of a lock", () => {
+  it("has the end in UTC, short lines, and no line that a title makes", () => {
+    const file = calendarFile(
+      "1,000 A;\r\nEND:VEVENT",
+      { from: 0n, until: 1_860_796_800n },
+      "x".repeat(200),
+      "https://a.example",
+    );
+    expect(file.split("\r\n").filter((line) => line.length > 75)).to.deep.equal([]);
+    expect(file.replaceAll("\r\n ", "").split("\r\n")).to.include.members([
+      "DTSTART:20281219T000000Z",
+      `UID:${"x".repeat(200)}`,
+      "SUMMARY:1\\,000 A\\;\\nEND:VEVENT is unlocked",
+    ]);
+  });
+});

@@ -1,0 +1,92 @@
+import { loadFixture } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { MaxUint256 } from "ethers";
+import { ethers, network } from "hardhat";
+import type { Chain } from "../../../web/src/chain/chain";
+import { checkCrossing, cross, quote, type Crossing } from "../../../web/src/wallet/bridge/crossing";
+import { RpcError, type Rpc } from "../../../web/src/chain/rpc";
+import type { Token } from "../../../web/src/chain/site";
+import { momentText } from "../../../web/src/ui/text";
+import type { Holder } from "../../../web/src/chain/transact";
+import { REMOTE_CHAIN, deployGateway, onRemote } from "../../support/contracts/crosschain";
+import { lockboxRolesOf } from "../../support/contracts/lockbox";
+import { UNLIMITED, actors, paramsOf, rolesOf } from "../../support/contracts/qsc";
+
+const WEI_PER_GAS = 1_000_000n;
+
+const rpc: Rpc = (method, ...params) =>
+  network.provider.send(method, [...params]).catch(({ message, data }: RpcError) => {
+    throw new RpcError(message, data);
+  });
+
+/** A way back into a lockbox. Both ends share one gateway, and each takes the other for the remote chain. */
+async function wayBack() {
+  const [{ gateway }, of] = [await deployGateway(), await actors()];
+  const token = await ethers.deployContract("TaxingERC20Mock", [of.alice, 2n ** 100n]);
+  const params = paramsOf(of, {
+    roles: { ...rolesOf(of), adminDelay: 0n },
+    cap: 0n,
+    holdings: [{ account: of.alice, amount: 2n ** 100n }],
+  });
+  const qsc = await ethers.deployContract("QSC", [params, gateway]);
+  const links = [{ chainId: REMOTE_CHAIN, counterpart: qsc, inbound: UNLIMITED }];
+  const lockbox = await ethers.deployContract("Lockbox", [token, gateway, lockboxRolesOf(of), links]);
+  await qsc.connect(of.linker).link(REMOTE_CHAIN, lockbox, UNLIMITED);
+  await token.connect(of.alice).approve(lockbox, MaxUint256);
+  await lockbox.connect(of.alice).qcpExchange(onRemote(of.alice.address), 1_000n);
+  await gateway.setFees(REMOTE_CHAIN, { base: 0n, perGas: 1n, perByte: 0n });
+
+  const chain: Chain = {
+    chainId: Number(REMOTE_CHAIN),
+    name: "Home",
+    coin: "BNB",
+    walletRpc: "",
+    gateway: `${gateway.target}`,
+    rpc,
+  };
+  const end = (address: unknown, exchange: unknown): Token => ({
+    chain,
+    symbol: "TAX",
+    decimals: 0,
+    address: `${address}`,
+    exchange: `${exchange}`,
+  });
+  const route = { from: end(qsc.target, qsc.target), to: end(token.target, lockbox.target) };
+  const crossing: Crossing = { ...route, ...(await quote(route)), receiver: of.bob.address, amount: 400n };
+  return { token, crossing, lockbox: lockbox.connect(of.linker), sender: of.alice.address };
+}
+
+describe("A crossing, by the pages' code", () => {
+  const codeOf = (attempt: Promise<unknown>) => attempt.catch(({ code }: { code: string }) => code);
+
+  it("names the gas that the token needs, and is not sent at a price that was not shown", async () => {
+    const { token, crossing, sender } = await loadFixture(wayBack);
+    expect(await checkCrossing(sender, crossing)).to.deep.equal({ gasLimit: 250_000n, fee: 250_000n * WEI_PER_GAS });
+    await token.setTransferGas(300_000n);
+    const price = { gasLimit: 500_000n, fee: 500_000n * WEI_PER_GAS };
+    expect(await checkCrossing(sender, crossing)).to.deep.equal(price);
+    expect(await checkCrossing(sender, { ...crossing, ...price })).to.deep.equal(price);
+    expect(await codeOf(cross({ address: sender } as Holder, crossing))).to.equal("MORE_GAS");
+  });
+
+  it("is told the date from which a waiting limit admits it", async () => {
+    const { crossing, lockbox, sender } = await loadFixture(wayBack);
+    const words = () => checkCrossing(sender, crossing).catch(({ message }: Error) => message);
+    await lockbox.setInboundLimit(REMOTE_CHAIN, { capacity: 0n, window: 1n });
+    expect(await words()).not.to.match(/\d/);
+    await lockbox.setInboundLimit(REMOTE_CHAIN, { capacity: 500n, window: 1n });
+    const { from } = await lockbox.inboundLimit(REMOTE_CHAIN);
+    expect(await words())
+      .to.contain(momentText(from))
+      .and.contain("500 TAX");
+  });
+
+  it("is refused if the lane has too little gas for the token, or a message too little room for the amount", async () => {
+    const { token, crossing, sender } = await loadFixture(wayBack);
+    await token.setTransferGas(5_000_000n);
+    expect(await codeOf(checkCrossing(sender, crossing))).to.equal("REVERTED");
+    expect(await codeOf(checkCrossing(sender, { ...crossing, amount: 2n ** 96n }))).to.equal(
+      "ExchangeAmountOutOfRange",
+    );
+  });
+});

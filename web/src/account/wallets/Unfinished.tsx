@@ -1,0 +1,54 @@
+import { useSignal } from "@preact/signals";
+import { useEffect } from "preact/hooks";
+import { isOpen, type Entry } from "../../chain/journal";
+import type { Holder } from "../../chain/transact";
+import { changes, running } from "../../ui/useAction";
+
+const POLL_MS = 1_500;
+/** Age from which a transaction is shown although its button still waits for it. */
+const SLOW_MS = 20_000;
+
+export const ENTRY_STATES: Readonly<Record<Entry["state"], string>> = {
+  asked: "your wallet has not said whether it sent this. Look into it.",
+  sent: "sent, and not in a block yet. If it stays so, speed it up in your wallet.",
+  done: "done.",
+  failed: "failed. It cost only its gas.",
+  replaced: "your wallet has sent a transaction since, maybe this one. The figures here show what it did.",
+};
+
+/** Follows the transactions that no button waits for, such as those of a closed tab, and shows how they end. */
+export function Unfinished({ holder: { journal, site } }: { readonly holder: Holder }) {
+  const shown = useSignal(journal.entries().filter(isOpen));
+  const update = (): void => {
+    const isLeft = (entry: Entry): boolean => isOpen(entry) && (running.value === 0 || Date.now() > entry.at + SLOW_MS);
+    shown.value = journal.entries().filter((entry) => isLeft(entry) || shown.value.some(({ id }) => id === entry.id));
+  };
+  useEffect(() => {
+    const poll = async (): Promise<void> => {
+      for (const { id, chainId } of shown.value.filter(isOpen)) {
+        const entry = await journal.poll(site.chain(chainId), id);
+        if (entry === undefined || !isOpen(entry)) changes.value++;
+      }
+    };
+    const timer = setInterval(() => void poll().then(update, update), POLL_MS);
+    return () => clearInterval(timer);
+  }, [journal]);
+  const forget = (id: string): void => {
+    journal.forget(id);
+    update();
+  };
+  return (
+    <div role="status">
+      {shown.value.map((entry) => (
+        <p key={entry.id} class="note">
+          {entry.label}: {ENTRY_STATES[entry.state]} <code>{entry.hash}</code>{" "}
+          {isOpen(entry) && (
+            <button class="plain" onClick={() => forget(entry.id)}>
+              Stop waiting
+            </button>
+          )}
+        </p>
+      ))}
+    </div>
+  );
+}

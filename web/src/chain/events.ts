@@ -1,0 +1,52 @@
+import type { IndexedChain, IndexedEvent, IndexedMessage, Page } from "../../../protocol/api/indexApi";
+import { ask } from "../shell/server";
+import { timeOf } from "./chain";
+import type { Site } from "./site";
+import { DAY_SECONDS } from "../ui/text";
+
+/** Longer than any listed chain takes to make a block final. */
+const MAX_LAG_SECONDS = 1_800n;
+
+/** A list that may lack rows, which the page must then say. */
+export interface Found<Row> {
+  readonly rows: readonly Row[];
+  readonly isComplete: boolean;
+}
+
+/** Returns the final events that name an account, newest first; incomplete beyond `pages`, or if the index is silent or behind. */
+export async function eventsOf(
+  site: Site,
+  account: string,
+  name: string | undefined,
+  pages: number,
+): Promise<Found<IndexedEvent>> {
+  const query = new URLSearchParams({ address: account.toLowerCase(), ...(name !== undefined && { name }) });
+  const rows: IndexedEvent[] = [];
+  for (let count = 0; count < pages; count++) {
+    const page = await ask<Page<IndexedEvent>>(site.server, `/api/events?${query}`).catch(() => undefined);
+    if (page === undefined) break;
+    rows.push(...page.rows);
+    if (!page.next) return { rows, isComplete: await isCurrent(site).catch(() => false) };
+    query.set("before", page.next);
+  }
+  return { rows, isComplete: false };
+}
+
+/** False while the index is being rebuilt, or is stuck. */
+async function isCurrent({ server, home }: Site): Promise<boolean> {
+  const [chains, now] = await Promise.all([ask<readonly IndexedChain[]>(server, "/api/chains"), timeOf(home)]);
+  return chains.every(({ read }) => read !== undefined && read.time > now - MAX_LAG_SECONDS);
+}
+
+/** Returns the median time from send to delivery of a lane's latest messages; undefined if none arrived today. */
+export async function crossingSeconds(site: Site, source: number, target: number): Promise<bigint | undefined> {
+  const [{ rows }, now] = await Promise.all([
+    ask<Page<IndexedMessage>>(site.server, `/api/messages?lane=${source}-${target}`),
+    timeOf(site.chain(source)),
+  ]);
+  const times = rows
+    .filter((message) => message.sent.time > now - DAY_SECONDS)
+    .flatMap(({ sent, delivered }) => (delivered === undefined ? [] : [Math.max(1, delivered.time - sent.time)]));
+  const median = times.sort((a, b) => a - b)[times.length >> 1];
+  return median === undefined ? undefined : BigInt(median);
+}

@@ -1,0 +1,21 @@
+import { ask } from "../shell/server";
+import { HolderError } from "./holderError";
+import type { Site } from "./site";
+
+const POLL_MS = 500;
+
+/** Asks the local network's faucet for coins and tokens, and waits until they are there. */
+export const askFaucet = (site: Site, address: string): Promise<void> => runJob(site, "faucet", { address });
+
+/** Moves the local chains' clocks, and waits until messages and layer 2 work again. */
+export const passDays = (site: Site, days: number): Promise<void> => runJob(site, "clock", { days });
+
+async function runJob({ server }: Site, name: string, body: object): Promise<void> {
+  const { job } = await ask<{ readonly job: number }>(server, `/local/${name}`, body);
+  for (;;) {
+    await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+    const { isDone, failure } = await ask<{ isDone: boolean; failure?: string }>(server, `/local/jobs/${job}`);
+    if (failure !== undefined) throw new HolderError("LOCAL_NETWORK", `The local network failed: ${failure}`);
+    if (isDone) return;
+  }
+}

@@ -1,0 +1,84 @@
+import { ZeroAddress, type Interface } from "ethers";
+import { isLocalChain } from "../../../protocol/chains";
+import type { HolderContractName, HolderNetwork, ListedToken } from "../../../protocol/api/holderNetwork";
+import type { Server } from "../shell/server";
+import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
+import { Contract, type Chain } from "./chain";
+import { HolderError } from "./holderError";
+import { batchingRpc } from "./rpc";
+import type { Unit } from "../ui/text";
+
+/** A token on one chain; the zero address is the chain's coin. */
+export interface Token extends Unit {
+  readonly chain: Chain;
+  readonly address: string;
+  /** The contract that sends it to other chains. */
+  readonly exchange?: string | undefined;
+  /** Its number on layer 2; on the home chain only. */
+  readonly asset?: number | undefined;
+}
+
+/** The chains, contracts and tokens behind a server of pages. */
+export class Site {
+  readonly chains: readonly Chain[];
+  readonly home: Chain;
+  readonly contracts: HolderNetwork["contracts"];
+  /** Coins and listed tokens of all chains. */
+  readonly tokens: readonly Token[];
+  /** True if no chain can hold anything of value. */
+  readonly isLocal: boolean;
+  /** Ids of messages and exits that were seen finished, and need no more polls. */
+  readonly finished = new Set<string | number>();
+  private readonly constants = new Map<string, unknown>();
+
+  constructor(
+    readonly server: Server,
+    readonly network: ReadyNetwork,
+    { chains, contracts, tokens }: HolderNetwork,
+  ) {
+    this.chains = chains.map((chain) => ({
+      ...chain,
+      rpc: batchingRpc(server, chain.chainId === network.chainId ? "/rpc" : `/rpc/${chain.chainId}`),
+    }));
+    this.home = this.chain(network.chainId);
+    this.contracts = contracts;
+    this.tokens = this.chains.flatMap((chain) => tokensOf(chain, chain === this.home, tokens));
+    this.isLocal = chains.every(({ chainId }) => isLocalChain(BigInt(chainId)));
+  }
+
+  chain(chainId: number): Chain {
+    const found = this.chains.find((chain) => chain.chainId === chainId);
+    if (found === undefined) throw new HolderError("UNKNOWN_CHAIN", `This site does not serve chain ${chainId}.`);
+    return found;
+  }
+
+  contract(name: HolderContractName, abi: Interface, ...passedOn: readonly Interface[]): Contract {
+    return new Contract(this.home, this.contracts[name], abi, passedOn);
+  }
+
+  tokensOn(chain: Chain): readonly Token[] {
+    return this.tokens.filter((token) => token.chain === chain);
+  }
+
+  get cos(): Token {
+    return { chain: this.home, address: this.contracts.COSToken, symbol: "COS", decimals: 18 };
+  }
+
+  /** Reads a value that never changes, once. */
+  async constant<Value = bigint>(contract: Contract, method: string, args: readonly unknown[] = []): Promise<Value> {
+    const key = [contract.chain.chainId, contract.address, method, ...args].join();
+    if (!this.constants.has(key)) this.constants.set(key, await contract.read(method, args));
+    return this.constants.get(key) as Value;
+  }
+}
+
+export const coinOf = (chain: Chain): Token => ({ chain, address: ZeroAddress, symbol: chain.coin, decimals: 18 });
+
+function tokensOf(chain: Chain, isHome: boolean, listed: readonly ListedToken[]): readonly Token[] {
+  const tokens = listed.flatMap(({ symbol, decimals, asset, contracts }) =>
+    contracts
+      .filter(({ chainId }) => chainId === chain.chainId)
+      .map(({ address, exchange }) => ({ chain, address, exchange, symbol, decimals, asset })),
+  );
+  return [{ ...coinOf(chain), asset: 0 }, ...tokens].map((token) => (isHome ? token : { ...token, asset: undefined }));
+}

@@ -1,0 +1,93 @@
+import { ZeroAddress, concat, dataSlice, id, keccak256, toBeHex } from "ethers";
+import { COS_TOKEN } from "../../../protocol/abi/cosToken";
+import { Contract, coinBalance, isContract, simulate, timeOf, type Call } from "./chain";
+import { asReverted, type HolderError } from "./holderError";
+import type { Entry } from "./journal";
+import { coinOf, type Token } from "./site";
+import { amountText } from "../ui/text";
+import { requireFunds, transact, type Action, type Holder } from "./transact";
+import { signTyped, typedFields } from "./wallet";
+
+/** Time for a person to confirm the transaction that carries the permit. */
+const PERMIT_SECONDS = 3_600n;
+/** Versions of the domain that tokens use; most do not tell theirs. */
+const VERSIONS = ["1", "2"];
+const DOMAIN = "EIP712Domain(string name,string version,uint256 chainId,address verifyingContract)";
+const PERMIT = { owner: "address", spender: "address", value: "uint256", nonce: "uint256", deadline: "uint256" };
+
+type Permit = readonly [deadline: bigint, v: number, r: string, s: string];
+
+/** A transaction in which the called contract takes tokens. */
+export interface Spending extends Action {
+  readonly token: Token;
+  readonly amount: bigint;
+  /** Returns the same call with an ERC-2612 permit, if the contract has one. */
+  readonly withPermit?: (permit: Permit) => Call;
+}
+
+const erc20 = ({ chain, address }: Token): Contract => new Contract(chain, address, COS_TOKEN);
+
+export function balanceOf(token: Token, account: string): Promise<bigint> {
+  return token.address === ZeroAddress ? coinBalance(token.chain, account) : erc20(token).read("balanceOf", [account]);
+}
+
+/** Simulates a spending as far as it gets without an allowance. Throws HolderError. */
+export async function checkSpending(from: string, { token, amount, call }: Spending): Promise<void> {
+  const { chain } = token;
+  const [held, coins] = await Promise.all([balanceOf(token, from), coinBalance(chain, from)]);
+  requireFunds(held, amount, token, chain.name);
+  requireFunds(coins, call.value ?? 0n, coinOf(chain), chain.name, " for the fee");
+  await simulate(chain, call, from).catch((error: unknown) => {
+    // Older tokens report a missing allowance in a text.
+    if (!["ERC20InsufficientAllowance", "Error", "REVERTED"].includes(asReverted(error).code)) throw error;
+  });
+}
+
+/** Sends a spending, with an allowance of exactly its amount if it needs one: by a permit, else by an approval. */
+export async function spend(holder: Holder, spending: Spending): Promise<Entry> {
+  const { token, amount, label, call, withPermit } = spending;
+  await checkSpending(holder.address, spending);
+  if (token.address === ZeroAddress || token.address === call.to) return transact(holder, spending);
+  if ((await erc20(token).read("allowance", [holder.address, call.to])) < amount) {
+    const permit = withPermit && (await signPermit(holder, token, call.to, amount));
+    if (permit && withPermit) return transact(holder, { label, call: withPermit(permit) });
+    const approval = erc20(token).call("approve", [call.to, amount]);
+    await transact(holder, { label: `Approve ${amountText(amount, token)}`, call: approval });
+  }
+  return transact(holder, spending);
+}
+
+/** Asks for a permit; undefined if the token or the wallet has none. */
+async function signPermit(holder: Holder, token: Token, spender: string, value: bigint): Promise<Permit | undefined> {
+  const [contract, owner, { chain }] = [erc20(token), holder.address, token];
+  try {
+    const [name, separator, nonce, now, hasNoKey] = await Promise.all([
+      contract.read<string>("name"),
+      contract.read<string>("DOMAIN_SEPARATOR"),
+      contract.read("nonces", [owner]),
+      timeOf(chain),
+      isContract(chain, owner),
+    ]);
+    const place = [toBeHex(chain.chainId, 32), toBeHex(token.address, 32)];
+    const version = VERSIONS.find(
+      (each) => keccak256(concat([id(DOMAIN), id(name), id(each), ...place])) === separator,
+    );
+    if (version === undefined || hasNoKey) return undefined;
+    const deadline = now + PERMIT_SECONDS;
+    const signature = await signTyped(holder, chain, {
+      domain: { name, version, verifyingContract: token.address },
+      types: { Permit: typedFields(PERMIT) },
+      message: { owner, spender, value, nonce, deadline },
+    });
+    // Some hardware wallets count v from 0.
+    const v = 27 + (Number(dataSlice(signature, 64)) % 27);
+    const permit = [deadline, v, dataSlice(signature, 0, 32), dataSlice(signature, 32, 64)] as const;
+    // Some tokens have a domain and nonces, but a permit of another form.
+    await contract.read("permit", [owner, spender, value, ...permit]);
+    return permit;
+  } catch (error) {
+    // BAD_DATA: a token with a fallback function answers with nothing.
+    if (!["UNSUPPORTED", "BAD_DATA"].includes((error as HolderError).code)) asReverted(error);
+    return undefined;
+  }
+}

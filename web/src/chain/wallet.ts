@@ -1,0 +1,112 @@
+import { toQuantity } from "ethers";
+import type { Chain } from "./chain";
+import { HolderError } from "./holderError";
+import { isSameAddress } from "../ui/text";
+
+/** A wallet's provider (EIP-1193). */
+export interface Wallet {
+  request(request: { readonly method: string; readonly params?: readonly unknown[] }): Promise<unknown>;
+  on?(event: string, listener: () => void): void;
+  removeListener?(event: string, listener: () => void): void;
+}
+
+/** An account in a wallet. */
+export interface WalletAccount {
+  readonly wallet: Wallet;
+  readonly address: string;
+}
+
+/** Data to sign (EIP-712), without the type of its domain. */
+export interface TypedData {
+  readonly domain: object;
+  readonly types: Readonly<Record<string, readonly { readonly name: string; readonly type: string }[]>>;
+  readonly message: object;
+}
+
+const LOCKED = ["WALLET_LOCKED", "Your wallet is locked. Unlock it, and try again."] as const;
+const FAILED = ["WALLET_FAILED", "Your wallet failed or went away. Look into it before you try again."] as const;
+/** Codes and sentences by the error codes of EIP-1193, EIP-1474 and EIP-3326. */
+const FAILURES: Readonly<Record<number, readonly [string, string]>> = {
+  4001: ["DECLINED", "You declined in your wallet. Nothing was sent."],
+  4100: LOCKED,
+  4200: ["UNSUPPORTED", "Your wallet cannot do this."],
+  4902: ["CHAIN_NOT_ADDED", "Your wallet does not know this chain."],
+  [-32002]: ["WALLET_BUSY", "Your wallet already waits for an answer. Open it."],
+  [-32601]: ["UNSUPPORTED", "Your wallet cannot do this."],
+};
+
+interface WalletFailure {
+  readonly code?: number;
+  /** Wallets on phones wrap the error. */
+  readonly data?: { readonly originalError?: { readonly code?: number } };
+}
+
+/** Makes a request to a wallet. Throws HolderError; after `WALLET_FAILED` it is unknown what the wallet did. */
+export async function askWallet<Result = string>(
+  wallet: Wallet,
+  method: string,
+  ...params: readonly unknown[]
+): Promise<Result> {
+  try {
+    return (await wallet.request({ method, params })) as Result;
+  } catch (cause) {
+    if (cause instanceof HolderError) throw cause;
+    const { code = 0, data } = (cause ?? {}) as WalletFailure;
+    const [name, sentence] = FAILURES[data?.originalError?.code ?? code] ?? FAILED;
+    throw new HolderError(name, sentence, { cause });
+  }
+}
+
+/** Brings the wallet to a chain, which it adds if needed, and checks that it still has the account selected. */
+export async function prepareWallet({ wallet, address }: WalletAccount, chain: Chain): Promise<void> {
+  const isThere = async (): Promise<boolean> => Number(await askWallet(wallet, "eth_chainId")) === chain.chainId;
+  if (!(await isThere())) {
+    await switchChain(wallet, chain);
+    if (!(await isThere())) throw new HolderError("OTHER_CHAIN", `Choose ${chain.name} in your wallet, and try again.`);
+  }
+  const [selected] = await askWallet<readonly string[]>(wallet, "eth_accounts");
+  if (selected === undefined) throw new HolderError(...LOCKED);
+  if (!isSameAddress(selected, address)) {
+    throw new HolderError("OTHER_ACCOUNT", "Your wallet has changed to another account. Nothing was sent.");
+  }
+}
+
+async function switchChain(wallet: Wallet, { chainId: id, name, coin, walletRpc }: Chain): Promise<void> {
+  const chainId = toQuantity(id);
+  try {
+    await askWallet(wallet, "wallet_switchEthereumChain", { chainId });
+  } catch (error) {
+    if ((error as HolderError).code !== "CHAIN_NOT_ADDED") throw error;
+    const nativeCurrency = { name: coin, symbol: coin, decimals: 18 };
+    await askWallet(wallet, "wallet_addEthereumChain", {
+      chainId,
+      chainName: name,
+      nativeCurrency,
+      rpcUrls: [walletRpc],
+    });
+    await askWallet(wallet, "wallet_switchEthereumChain", { chainId });
+  }
+}
+
+/** Lists the fields of a type of EIP-712, given as types by name. */
+export const typedFields = (fields: Readonly<Record<string, string>>) =>
+  Object.entries(fields).map(([name, type]) => ({ name, type }));
+
+/** Asks for a signature of data with one type, whose domain has name, version, chain and contract. */
+export async function signTyped(account: WalletAccount, chain: Chain, data: TypedData): Promise<string> {
+  await prepareWallet(account, chain);
+  const EIP712Domain = typedFields({
+    name: "string",
+    version: "string",
+    chainId: "uint256",
+    verifyingContract: "address",
+  });
+  const whole = {
+    domain: { ...data.domain, chainId: chain.chainId },
+    types: { EIP712Domain, ...data.types },
+    primaryType: Object.keys(data.types)[0],
+    message: data.message,
+  };
+  const text = JSON.stringify(whole, (_, value: unknown) => (typeof value === "bigint" ? `${value}` : value));
+  return askWallet(account.wallet, "eth_signTypedData_v4", account.address, text);
+}

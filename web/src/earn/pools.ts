@@ -1,0 +1,166 @@
+import { COS_STAKING } from "../../../protocol/abi/cosStaking";
+import { COS_TOKEN } from "../../../protocol/abi/cosToken";
+import { NODE_STAKING } from "../../../protocol/abi/nodeStaking";
+import type { Contract } from "../chain/chain";
+import { HolderError } from "../chain/holderError";
+import { upTo } from "../chain/position";
+import { coinOf, type Site } from "../chain/site";
+import type { Spending } from "../chain/spend";
+import { DAY_SECONDS, amountText, dayText } from "../ui/text";
+import type { Action } from "../chain/transact";
+
+export const BPS = 10_000n;
+/** Names by `NodeKind`. */
+export const NODE_NAMES = ["Cellular node", "Core node"] as const;
+/** `StakePool.MAX_STEPS`. */
+const MAX_STEPS = 100;
+const YEAR_SECONDS = 365n * DAY_SECONDS;
+
+/** The limit of what a pool pays: nodes share as if `floorWeight` were there; pledges get a yearly rate on `earning`. */
+export type Cap = { readonly floorWeight: bigint } | { readonly yearlyBps: bigint; readonly earning: bigint };
+
+/** A new position: its weight, and the wei that it locks. */
+export interface Stake {
+  readonly weight: bigint;
+  readonly amount: bigint;
+}
+
+/** A pool's stream of rewards as of its last sync, read at second `now`. */
+export interface Pool {
+  readonly kind: "node" | "cos";
+  readonly contract: Contract;
+  readonly now: bigint;
+  /** Wei of COS per second, until `fundedUntil`. */
+  readonly rate: bigint;
+  /** Part of `rate` that the present positions share. */
+  readonly paidRate: bigint;
+  readonly cap: Cap;
+  readonly fundedUntil: bigint;
+  readonly weight: bigint;
+  readonly syncedAt: bigint;
+  /** Set if so many positions have ended that pledges and claims need this first. */
+  readonly update: Action | undefined;
+}
+
+export async function readPool(site: Site, kind: Pool["kind"], now: bigint): Promise<Pool> {
+  const contract =
+    kind === "node" ? site.contract("NodeStaking", NODE_STAKING) : site.contract("COSStaking", COS_STAKING, COS_TOKEN);
+  const [rate, paidRate, cap, fundedUntil, weight, syncedAt, isCurrent] = await Promise.all([
+    contract.read("rewardRate"),
+    contract.read("paidRate"),
+    readCap(site, kind, contract),
+    contract.read("emissionEnd"),
+    contract.read("totalWeight"),
+    contract.read("syncedAt"),
+    contract.read<boolean>("poke", [MAX_STEPS]),
+  ]);
+  const update = isCurrent ? undefined : { label: "Update the pool", call: contract.call("poke", [MAX_STEPS]) };
+  return { kind, contract, now, rate, paidRate, cap, fundedUntil, weight, syncedAt, update };
+}
+
+async function readCap(site: Site, kind: Pool["kind"], contract: Contract): Promise<Cap> {
+  if (kind === "node") return { floorWeight: await site.constant(contract, "FLOOR_WEIGHT") };
+  const [yearlyBps, earning] = await Promise.all([
+    site.constant(contract, "MAX_YEARLY_BPS"),
+    contract.read("totalEarning"),
+  ]);
+  return { yearlyBps, earning };
+}
+
+/** Returns the COS that the whole pool would pay a day with a new position, as the contract's `paidRate` does. */
+export function dailyPaid({ now, fundedUntil, rate, cap, weight }: Pool, stake: Stake): bigint {
+  if (now >= fundedUntil) return 0n;
+  if ("floorWeight" in cap) {
+    const total = weight + stake.weight;
+    return (total < cap.floorWeight ? (rate * total) / cap.floorWeight : rate) * DAY_SECONDS;
+  }
+  const most = ((cap.earning + stake.amount) * cap.yearlyBps) / (BPS * YEAR_SECONDS);
+  return (most < rate ? most : rate) * DAY_SECONDS;
+}
+
+/** Returns the COS that a new position would earn a day while no other one begins or ends. */
+export const dailyReward = (pool: Pool, stake: Stake): bigint =>
+  (dailyPaid(pool, stake) * stake.weight) / (pool.weight + stake.weight);
+
+export interface NodeOffer {
+  readonly name: string;
+  readonly stake: Stake;
+  readonly placesLeft: bigint;
+  readonly places: bigint;
+  /** The reason why this account cannot pledge one now. */
+  readonly obstacle: string | undefined;
+  readonly action: Action;
+}
+
+/** Returns the offers of a cellular and a core node. */
+export function nodeOffers(site: Site, pool: Pool, account: string | undefined): Promise<readonly NodeOffer[]> {
+  const { contract, now, fundedUntil } = pool;
+  const offers = NODE_NAMES.map(async (name, kind) => {
+    const isCore = kind === 1;
+    const [price, weight, places, lockSeconds, opensAt, taken, reserved, isOpen, isGenesis] = await Promise.all([
+      site.constant(contract, "priceOf", [kind]),
+      site.constant(contract, "weightOf", [kind]),
+      site.constant(contract, isCore ? "CORE_CAP" : "CELLULAR_CAP"),
+      site.constant(contract, "LOCK_SECONDS"),
+      site.constant(contract, "CORE_OPENS_AT"),
+      contract.read("places", [kind]),
+      isCore ? contract.read("genesisPlaces") : 0n,
+      !isCore || contract.read<boolean>("coreOpen"),
+      isCore && account !== undefined && site.constant<boolean>(contract, "isGenesisOperator", [account]),
+    ]);
+    const placesLeft = places - taken - reserved;
+    const closed = isOpen ? undefined : `Core nodes open once ${opensAt} cellular nodes have been pledged.`;
+    const full = placesLeft > 0n ? undefined : "Every place is taken. One is free again when a node is withdrawn.";
+    const label = `Lock ${amountText(price, coinOf(site.home))} until ${dayText(now + lockSeconds)}`;
+    // The contract checks that rewards are funded as far as the page has shown.
+    const action = { label, call: contract.call("pledge", [kind, fundedUntil], price) };
+    return {
+      name,
+      stake: { weight, amount: price },
+      places,
+      placesLeft,
+      obstacle: isGenesis ? undefined : (closed ?? full),
+      action,
+    };
+  });
+  return Promise.all(offers);
+}
+
+export interface Term {
+  readonly index: bigint;
+  /** 0: until the holder leaves. */
+  readonly seconds: bigint;
+  readonly multiplierBps: bigint;
+}
+
+export interface CosOffer {
+  readonly pool: Pool;
+  readonly minimum: bigint;
+  readonly cooldownSeconds: bigint;
+  readonly terms: readonly Term[];
+}
+
+export async function cosOffer(site: Site, pool: Pool): Promise<CosOffer> {
+  const [minimum, cooldownSeconds, count] = await Promise.all([
+    site.constant(pool.contract, "MINIMUM"),
+    site.constant(pool.contract, "COOLDOWN_SECONDS"),
+    site.constant(pool.contract, "termCount"),
+  ]);
+  const terms = upTo(count).map(async (index) => {
+    const [seconds, multiplierBps] = await pool.contract.read<readonly [bigint, bigint]>("termOf", [index]);
+    return { index, seconds, multiplierBps };
+  });
+  return { pool, minimum, cooldownSeconds, terms: await Promise.all(terms) };
+}
+
+export function cosPledge({ cos }: Site, { pool, minimum }: CosOffer, term: Term, amount: bigint): Spending {
+  if (amount < minimum) throw new HolderError("BAD_AMOUNT", `A pledge is at least ${amountText(minimum, cos)}.`);
+  const args = [term.index, amount, pool.fundedUntil];
+  return {
+    token: cos,
+    amount,
+    label: `Lock ${amountText(amount, cos)} until ${term.seconds === 0n ? "I leave" : dayText(pool.now + term.seconds)}`,
+    call: pool.contract.call("pledge", args),
+    withPermit: (permit) => pool.contract.call("pledgeWithPermit", [...args, permit]),
+  };
+}

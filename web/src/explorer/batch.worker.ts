@@ -1,4 +1,0 @@
-import { replayBatch } from "../proof/replayBatch";
-import { serveProof } from "./proofWorker";
-
-serveProof(replayBatch);

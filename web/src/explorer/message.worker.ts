@@ -1,4 +1,0 @@
-import { proveMessage } from "../proof/proveMessage";
-import { serveProof } from "./proofWorker";
-
-serveProof(proveMessage);

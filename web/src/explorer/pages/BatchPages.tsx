@@ -1,0 +1,141 @@
+import type { Certifiers, IndexedBatch } from "../../../../protocol/api/indexApi";
+import { momentOf } from "../../shell/Halts";
+import { useApi } from "../../shell/useApi";
+import { Events } from "../Events";
+import { List } from "../List";
+import {
+  Address,
+  Ago,
+  At,
+  Badge,
+  Details,
+  Link,
+  NotKnown,
+  Read,
+  Section,
+  Staleness,
+  Title,
+  type WithId,
+} from "../parts";
+import { Proof } from "../proof/ProofCard";
+import { Signers, Timeline } from "../Timeline";
+
+const CERTIFIERS_MS = 600_000;
+
+export const BATCH_MEANINGS: Readonly<Record<IndexedBatch["status"], string>> = {
+  posted: "It is on layer 1, and anybody can prove it false until it is final.",
+  certified: "Two thirds of the validators executed it, and lose from their stakes if it is false.",
+  final: "It cannot be undone, and its withdrawals can be claimed.",
+  false: "This index executed it and got another state than it claims.",
+  dropped: "It, or a batch before it, was proven false. Nothing in it has happened.",
+};
+
+const worker = () => new Worker(new URL("../proof/batch.worker.ts", import.meta.url), { type: "module" });
+
+export function BatchesPage() {
+  return (
+    <>
+      <Title text="Layer 2" />
+      <List<IndexedBatch>
+        title="Batches"
+        path="/batches?limit=10"
+        keyOf={({ hash }) => hash}
+        columns={{
+          Batch: ({ number, hash }) => (
+            <Link to="batches" id={hash}>
+              Batch {number}
+            </Link>
+          ),
+          Status: ({ status }) => <Badge word={status} />,
+          Transactions: ({ execution, number }) => execution?.transactions ?? (number === 0 ? 0 : "not executed here"),
+          Posted: ({ posted }) => <Ago time={posted.time} />,
+          Final: ({ finalAt, status }) => (status === "dropped" ? "never" : finalAt && <Ago time={finalAt} />),
+        }}
+      />
+      <Events title="Games" filter="name=SessionOpen&limit=5" />
+      <Events title="Transactions" filter="chainId=0" />
+    </>
+  );
+}
+
+export const BatchPage = ({ id }: WithId) => (
+  <Read<IndexedBatch> path={`/batches/${id}`} what="batch">
+    {(batch) =>
+      [batch.hash, `${batch.number}`].includes(id) ? <Batch key={batch.hash} {...batch} /> : <NotKnown what="batch" />
+    }
+  </Read>
+);
+
+function Batch({ number, hash, status, posted, certified, finalAt, execution }: IndexedBatch) {
+  return (
+    <>
+      <Title text={`Batch ${number}`} id={hash} />
+      <p class="lead">
+        <Badge word={status} /> {BATCH_MEANINGS[status]}
+      </p>
+      <div class="two">
+        <div>
+          <Timeline
+            steps={[
+              { name: "Posted", isDone: true, time: posted.time, text: <At place={posted} /> },
+              ...(certified || status === "posted"
+                ? [
+                    {
+                      name: "Certified",
+                      isDone: certified !== undefined,
+                      time: certified?.time,
+                      text: certified && <At place={certified} />,
+                    },
+                  ]
+                : []),
+              ...(status === "dropped"
+                ? []
+                : [{ name: "Final", isDone: status === "final", time: finalAt, text: finalAt && momentOf(finalAt) }]),
+            ]}
+          />
+          {execution && (
+            <Details
+              of={{
+                Poster: <Address id={execution.poster} />,
+                Transactions: execution.transactions,
+                Segments: `${execution.segments}, in ${execution.inBlobs ? "blobs" : "calldata"}`,
+                "State root": <code>{execution.root}</code>,
+                Before: (
+                  <Link to="batches" id={number - 1}>
+                    Batch {number - 1}
+                  </Link>
+                ),
+              }}
+            />
+          )}
+        </div>
+        {execution === undefined && number > 0 && status !== "dropped" && (
+          <p>This index has not executed it yet, so it can neither list its transactions nor offer to re-execute it.</p>
+        )}
+        {execution && status !== "dropped" && (
+          <Proof
+            label="Re-execute this batch"
+            worker={worker}
+            subject={{ hash, number, execution }}
+            proven="This browser got the same state as layer 1 has."
+          >
+            Your browser checks every signature, runs every move by the game’s own code, and compares the states with
+            layer 1.
+          </Proof>
+        )}
+      </div>
+      <Events title="Transactions" filter={`subject=batch:${hash}`} />
+      {certified && <CertifiedBy id={hash} />}
+    </>
+  );
+}
+
+function CertifiedBy({ id }: WithId) {
+  const reading = useApi<Certifiers>(`/batches/${id}/certifiers`, CERTIFIERS_MS);
+  return (
+    <Section title="Certified by">
+      <Staleness of={reading} />
+      {reading.value && <Signers {...reading.value} />}
+    </Section>
+  );
+}

@@ -1,0 +1,232 @@
+import { useSignal } from "@preact/signals";
+import type { Diagnosis, WholeMessage } from "../../../../protocol/api/indexApi";
+import { momentOf } from "../../shell/Halts";
+import { Lazy } from "../../shell/Lazy";
+import { useApi } from "../../shell/useApi";
+import { COIN, amountOf } from "../format";
+import type { Remedy } from "../Help";
+import { useKnown } from "../known";
+import { STATUS_WORDS } from "./MessagesPage";
+import { Address, At, Badge, Details, NotKnown, Read, Section, Staleness, Title, type WithId } from "../parts";
+import { Proof } from "../proof/ProofCard";
+import { Signers, Timeline } from "../Timeline";
+
+const POLL_MS = { open: 3_000, settled: 600_000 } as const;
+
+const REASONS: Readonly<Record<NonNullable<Diagnosis["waiting"]>["reason"], (chain: string) => string>> = {
+  NOT_FINAL: (chain) => `Its block on ${chain} is not final yet, and may still be replaced.`,
+  NOT_INDEXED: (chain) => `This index does not see the lane’s end on ${chain}, so it cannot tell why.`,
+  LANE_PAUSED: (chain) =>
+    `The lane is paused on ${chain}. It keeps its place until the multisig resumes the lane, and nothing can be reclaimed before that.`,
+  EPOCH_OVER: (chain) => `The signer set of ${chain} has ended. It goes on when the multisig restores one.`,
+  EPOCH_BEHIND: (chain) => `The signers have changed, and ${chain} has not been handed the new set yet.`,
+  HEADER_NOT_DUE: (chain) => `Signers sign every few blocks of ${chain}, and the next of those is not final yet.`,
+  SIGNERS_SILENT: () => "No signer answers this index, so it cannot tell who has signed.",
+  SIGNATURES_MISSING: () => "Fewer than two thirds of the signers have signed for it.",
+  NOT_CARRIED: (chain) => `It is signed, and nobody has carried it to ${chain} yet. Anybody may.`,
+};
+
+const REMEDIES: Readonly<Record<Remedy, string>> = {
+  deliver: "Deliver it yourself",
+  acknowledge: "Bring its result home",
+  topUp: "Top up its fee",
+  retry: "Retry it",
+  reclaim: "Reclaim the tokens",
+};
+
+const help = () => import("../Help").then(({ Help }) => Help);
+const worker = () => new Worker(new URL("../proof/message.worker.ts", import.meta.url), { type: "module" });
+
+interface MessageProps {
+  readonly message: WholeMessage;
+  readonly diagnosis: Diagnosis | undefined;
+}
+
+export const MessagePage = ({ id }: WithId) => (
+  <Read<WholeMessage> path={`/messages/${id}`} what="message">
+    {(message) => (message.id === id ? <Message message={message} /> : <NotKnown what="message" />)}
+  </Read>
+);
+
+function Message({ message }: Pick<MessageProps, "message">) {
+  const { nameOf, tokenOf } = useKnown();
+  const { id, source, target, status, transfer, sender, deadline, acknowledged } = message;
+  const reading = useApi<Diagnosis>(
+    `/messages/${id}/diagnosis`,
+    acknowledged && status !== "failed" ? POLL_MS.settled : POLL_MS.open,
+  );
+  // The two answers may be of different moments.
+  const leg = acknowledged ? undefined : message.delivered ? "result" : "message";
+  const diagnosis = reading.value && {
+    ...reading.value,
+    waiting: reading.value.waiting?.leg === leg ? reading.value.waiting : undefined,
+  };
+  return (
+    <>
+      <Title text={`Message ${message.seq} from ${nameOf(source)} to ${nameOf(target)}`} id={id} />
+      <p class="lead">
+        <Badge word={status} text={STATUS_WORDS[status]} />{" "}
+        {transfer && (
+          <>
+            <strong>{amountOf(transfer.amount, tokenOf(source, sender))}</strong> from <Address id={transfer.from} /> to{" "}
+            <Address id={transfer.to} />
+          </>
+        )}
+      </p>
+      <div class="two">
+        <Progress message={message} diagnosis={diagnosis} />
+        <div>
+          {(leg !== undefined || status === "failed") && <Waiting message={message} diagnosis={diagnosis} />}
+          <Staleness of={reading} />
+          {status !== "seen" && (
+            <Proof label="Prove it" worker={worker} subject={message} proven="Proven by this browser.">
+              Your browser checks this message against the storage of both chains, its signers and the votes of BSC’s
+              validators.
+            </Proof>
+          )}
+        </div>
+      </div>
+      <Section title="Content">
+        <Details
+          of={{
+            Sender: <Address id={sender} chainId={source} />,
+            Recipient: <Address id={message.recipient} chainId={target} />,
+            Fee: status !== "seen" && amountOf(message.fee, COIN),
+            "Gas limit": message.gasLimit.toLocaleString("en"),
+            Deadline: deadline === 0 ? "none" : momentOf(deadline),
+            "If it fails": message.reclaimable
+              ? "the failure is final, and its sender can reclaim"
+              : "anybody can retry it",
+            Payload: <code>{message.payload}</code>,
+          }}
+        />
+      </Section>
+      {diagnosis?.signed && (
+        <Section title="Signers">
+          <Signers
+            members={diagnosis.signed.members}
+            signers={diagnosis.signed.signatures.map(({ signer }) => signer)}
+          />
+        </Section>
+      )}
+    </>
+  );
+}
+
+function Progress({
+  message: { status, sent, finalAt, delivered, acknowledged, retried, reclaimed, fee },
+  diagnosis,
+}: MessageProps) {
+  const signed = diagnosis?.signed;
+  const hasQuorum = signed !== undefined && 3 * signed.signatures.length >= 2 * signed.members.length;
+  const result = delivered ?? acknowledged;
+  return (
+    <Timeline
+      steps={[
+        { name: "Sent", isDone: true, time: sent.time, text: <At place={sent} /> },
+        {
+          name: "Final",
+          isDone: status !== "seen",
+          text: finalAt !== undefined && `within ${finalAt - sent.time + 1} s`,
+        },
+        {
+          name: "Signed",
+          isDone: hasQuorum || result !== undefined,
+          text: signed && `by ${signed.signatures.length} of ${signed.members.length}, in epoch ${signed.header.epoch}`,
+        },
+        {
+          name: result && status !== "executed" ? "Delivered, and failed" : "Delivered",
+          isDone: result !== undefined,
+          time: delivered?.time,
+          text: delivered && (
+            <>
+              <At place={delivered} />
+              <br />
+              carried by <Address id={delivered.payout} />
+            </>
+          ),
+        },
+        {
+          name: "Result home",
+          isDone: acknowledged !== undefined,
+          time: acknowledged?.time,
+          text: acknowledged && (
+            <>
+              <At place={acknowledged} />
+              <br />
+              its carrier earned {amountOf(fee, COIN)}
+            </>
+          ),
+        },
+        ...Object.entries({ Retried: retried, Reclaimed: reclaimed }).flatMap(([name, place]) =>
+          place ? [{ name, isDone: true, time: place.time, text: <At place={place} /> }] : [],
+        ),
+      ]}
+    />
+  );
+}
+
+function remediesOf({ message: { status, reclaimable, transfer, acknowledged }, diagnosis }: MessageProps): Remedy[] {
+  const { leg, reason } = diagnosis?.waiting ?? {};
+  const possible: Record<Remedy, boolean> = {
+    reclaim: status === "failed" && transfer !== undefined && acknowledged !== undefined,
+    retry: status === "failed" && !reclaimable && diagnosis?.isExpired !== true,
+    topUp: status === "sent",
+    deliver: reason === "NOT_CARRIED" && leg === "message",
+    acknowledge: reason === "NOT_CARRIED" && leg === "result",
+  };
+  return (Object.keys(possible) as Remedy[]).filter((remedy) => possible[remedy]);
+}
+
+function Waiting({ message, diagnosis }: MessageProps) {
+  const { nameOf } = useKnown();
+  const chosen = useSignal<Remedy | undefined>(undefined);
+  const { waiting, isExpired, revert } = diagnosis ?? {};
+  const remedies = remediesOf({ message, diagnosis });
+  const remedy = remedies.find((each) => each === chosen.value);
+  const hasFailed = message.status === "failed";
+  return (
+    <div class="card waiting">
+      <Section
+        title={
+          hasFailed ? "Why it failed" : message.delivered ? "Its result is on the way home" : "Why it is not there yet"
+        }
+      >
+        <div class="reasons" aria-live="polite">
+          {diagnosis === undefined && <p class="muted">Asking the signers…</p>}
+          {waiting && (
+            <p>
+              {hasFailed && "Its result is not home yet. "}
+              {REASONS[waiting.reason](nameOf(waiting.chainId))}{" "}
+              {waiting.since !== undefined && `This is so since ${momentOf(waiting.since)}.`}
+            </p>
+          )}
+          {isExpired && <p>Its deadline has passed, so it can only fail.</p>}
+          {revert !== undefined && (
+            <p>
+              Tried now, its recipient refuses it: <bdi>{revert}</bdi>.
+            </p>
+          )}
+          {diagnosis && hasFailed && !isExpired && revert === undefined && (
+            <p>Its recipient refused it then. A trial now shows no refusal.</p>
+          )}
+          {message.transfer && (hasFailed || isExpired || revert !== undefined) && (
+            <p>Nothing is lost: with the result at home, a reclaim returns the tokens to their holder.</p>
+          )}
+        </div>
+        <div class="actions">
+          {remedies.map((each) => (
+            <button
+              key={each}
+              aria-expanded={each === remedy}
+              onClick={() => (chosen.value = each === remedy ? undefined : each)}
+            >
+              {REMEDIES[each]}
+            </button>
+          ))}
+        </div>
+        {remedy && <Lazy key={remedy} load={help} props={{ remedy, message }} />}
+      </Section>
+    </div>
+  );
+}

@@ -1,0 +1,146 @@
+import { useSignal } from "@preact/signals";
+import { useEffect } from "preact/hooks";
+import { bytesToHex } from "../../../../protocol/hex";
+import type { IndexedEvent, Page } from "../../../../protocol/api/indexApi";
+import { withGame } from "../../play/boards/knownGames";
+import { GAME_PAGES, type GamePageInfo } from "../../play/games";
+import { readyNetwork, server } from "../../shell/networkState";
+import { Events } from "../Events";
+import { playedGame, type PlayedGame } from "../gameFrames";
+import { storyOf, type Story } from "../gameStory";
+import { Address, Details, Link, NotKnown, Read, Title, type WithId } from "../parts";
+
+interface ToldGame extends PlayedGame, Story {
+  /** Undefined if this site has no board for the game. */
+  readonly info: GamePageInfo | undefined;
+}
+
+async function toldGame(id: string): Promise<ToldGame> {
+  const game = await playedGame(server, id);
+  const info = GAME_PAGES.find(({ name }) => readyNetwork()?.games[name] === game.gameId);
+  return { ...game, ...(await storyOf(info?.name, game.frames)), info };
+}
+
+export function SessionPage({ id }: WithId) {
+  return (
+    <Read<Page<IndexedEvent>> path={`/events?subject=session:${id}&limit=1`} what="game">
+      {({ rows: [last] }) =>
+        last === undefined ? (
+          <NotKnown what="game" />
+        ) : (
+          <>
+            <Title text={`A game on layer ${last.chainId === 0 ? 2 : 1}`} id={id} />
+            <Replay id={id} version={last.key} />
+            <Events title="Moves and payments" filter={`subject=session:${id}`} />
+          </>
+        )
+      }
+    </Read>
+  );
+}
+
+function Replay({ id, version }: WithId & { readonly version: string }) {
+  const game = useSignal<ToldGame | string | undefined>(undefined);
+  useEffect(() => {
+    let isShown = true;
+    void toldGame(id)
+      .catch((error: unknown) =>
+        error instanceof RangeError ? error.message : "Its moves or rules did not load: load the page again.",
+      )
+      .then((found) => isShown && (game.value = found));
+    return () => void (isShown = false);
+  }, [version]);
+  if (game.value === undefined) return <p class="muted loading">Loading…</p>;
+  return typeof game.value === "string" ? (
+    <p class="problem">This game cannot be replayed. {game.value}</p>
+  ) : (
+    <Frames {...game.value} />
+  );
+}
+
+function Frames(game: ToldGame) {
+  const { gameId, seats, frames, steps, info } = game;
+  const chosen = useSignal<number | undefined>(undefined);
+  const last = frames.length - 1;
+  const at = chosen.value ?? last;
+  const frame = frames[at];
+  if (frame === undefined) return <p>It has not begun.</p>;
+  const { state, event } = frame;
+  const shares = info && withGame(info.name, ({ board }) => board.result(board.read(state)));
+  return (
+    <div class="two replay">
+      <Position {...game} state={state} at={at} />
+      <div>
+        <h2>{info?.title ?? `Game ${gameId}`}</h2>
+        <label>
+          Move {at} of {last}
+          <input
+            type="range"
+            min={0}
+            max={last}
+            value={at}
+            onInput={({ currentTarget }) => (chosen.value = Number(currentTarget.value))}
+          />
+        </label>
+        <div class="actions">
+          <button disabled={at === 0} onClick={() => (chosen.value = at - 1)}>
+            Back
+          </button>
+          <button disabled={at === last} onClick={() => (chosen.value = at + 1)}>
+            Next
+          </button>
+        </div>
+        <p class="step" aria-live="polite">
+          {steps[at]}
+        </p>
+        <p>
+          Your browser has computed each position from the moves, by the game’s own code. Moves and code are the
+          server’s word.
+        </p>
+        <Details
+          of={{
+            ...Object.fromEntries(
+              seats.map((owner, index) => [
+                `Player ${index + 1}`,
+                <>
+                  <Address id={owner} />
+                  {shares && ` gets ${(shares[index] ?? 0) / 100} % of the pot`}
+                </>,
+              ]),
+            ),
+            Transaction: <Link to="transactions" id={event.transaction} />,
+          }}
+        />
+      </div>
+    </div>
+  );
+}
+
+function Position({
+  info,
+  frames,
+  secrets,
+  state,
+  at,
+}: ToldGame & { readonly state: Uint8Array; readonly at: number }) {
+  return (
+    <div class="board-space">
+      {info === undefined ? (
+        <code>{bytesToHex(state)}</code>
+      ) : (
+        withGame(info.name, ({ Board, board }) => (
+          <Board
+            key={at}
+            game={board.read(state)}
+            earlier={board.read(frames[at - 1]?.state ?? state)}
+            seat={undefined}
+            canChoose={false}
+            choose={() => undefined}
+            pending={undefined}
+            secrets={secrets}
+          />
+        ))
+      )}
+    </div>
+  );
+}

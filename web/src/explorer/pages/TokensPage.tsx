@@ -1,0 +1,75 @@
+import type { ComponentChildren } from "preact";
+import type { Supply } from "../../../../protocol/api/indexApi";
+import { amountOf } from "../format";
+import { useKnown } from "../known";
+import { Badge, Link, Title } from "../parts";
+
+export function TokensPage() {
+  return (
+    <>
+      <Title text="Tokens and their supply" />
+      <p>
+        A token that crosses is burned or locked on one chain and minted on the other. So all that exists, with all that
+        is on its way, must equal what was issued or locked.
+      </p>
+      {useKnown().tokens.map((token) => (
+        <Equation {...token} />
+      ))}
+    </>
+  );
+}
+
+export function Equation({ symbol, name, decimals, contracts, backing, onTheWay, early, excess, verdict }: Supply) {
+  const { nameOf } = useKnown();
+  const term = (sign: string, amount: string, label: ComponentChildren) => (
+    <li>
+      <span class="sign">{sign}</span>{" "}
+      <span>
+        <strong>{amountOf(amount, { decimals, symbol: "" })}</strong> <small>{label}</small>
+      </span>
+    </li>
+  );
+  const lockbox = contracts.find(({ isLockbox }) => isLockbox);
+  return (
+    <div class="card">
+      <h2>
+        <bdi>{symbol}</bdi> <bdi class="muted">{name}</bdi> <Badge word={verdict} />
+      </h2>
+      <ul class="equation">
+        {term(
+          "",
+          backing,
+          lockbox ? (
+            <Link to="addresses" id={lockbox.address}>
+              locked on {nameOf(lockbox.chainId)}
+            </Link>
+          ) : (
+            "issued"
+          ),
+        )}
+        {contracts
+          .filter(({ isLockbox }) => !isLockbox)
+          .map(({ chainId, address, supply, pausedSince }, at) =>
+            term(
+              at > 0 ? "+" : excess === "0" ? "=" : "≠",
+              supply,
+              <>
+                <Link to="addresses" id={address}>
+                  on {nameOf(chainId)}
+                </Link>
+                {pausedSince !== undefined && ", paused"}
+              </>,
+            ),
+          )}
+        {term("+", onTheWay, "on the way, or to be reclaimed")}
+        {early !== "0" && term("−", early, "arrived from blocks not read yet")}
+      </ul>
+      {verdict === "unbalanced" && (
+        <p class="problem">{amountOf(excess, { decimals, symbol })} arrived that nobody sent.</p>
+      )}
+      {verdict === "unknown" && (
+        <p class="muted">It is linked to a contract that this index has not read, so the equation is not complete.</p>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,132 @@
+import { useSignal } from "@preact/signals";
+import type { ComponentChildren } from "preact";
+import { useEffect, useRef } from "preact/hooks";
+import type { Finding, Trust, Verdict } from "./proof";
+import { Section } from "../parts";
+import type { WorkerNews } from "./proofWorker";
+import { NO_TRUST, loadTrust, saveTrust } from "./trustMemory";
+
+/** Explorers of different companies, by chain id. */
+const PLACES: Readonly<Record<number, readonly string[]>> = {
+  56: ["bscscan.com", "bsctrace.com"],
+  97: ["testnet.bscscan.com", "testnet.bsctrace.com"],
+};
+
+interface ProofProps {
+  readonly label: string;
+  readonly worker: () => Worker;
+  readonly subject: unknown;
+  /** Sentence for a proof that succeeds. */
+  readonly proven: string;
+  readonly children: ComponentChildren;
+}
+
+interface Run {
+  /** The subject as it was when the proof began. */
+  readonly of: string;
+  readonly findings: readonly Finding[];
+  readonly end?: { readonly verdict: Verdict; readonly ms: number };
+}
+
+/** Runs a proof in a worker, and shows what it has checked and what it had to trust. */
+export function Proof({ label, worker, subject, proven, children }: ProofProps) {
+  const run = useSignal<Run | undefined>(undefined);
+  const running = useRef<Worker | undefined>(undefined);
+  useEffect(() => () => running.current?.terminate(), []);
+  const start = (trust: Trust): void => {
+    running.current?.terminate();
+    const began = performance.now();
+    const thread = (running.current = worker());
+    let state: Run = (run.value = { of: JSON.stringify(subject), findings: [] });
+    const lasting = () => state.findings.filter(({ kind }) => kind !== "progress");
+    const finish = (verdict: Verdict): void => {
+      thread.terminate();
+      run.value = { ...state, findings: lasting(), end: { verdict, ms: Math.round(performance.now() - began) } };
+    };
+    thread.onerror = () => finish({ kind: "unavailable", text: "The code for it did not load." });
+    thread.onmessage = ({ data }: MessageEvent<WorkerNews>) => {
+      if ("finding" in data) return void (run.value = state = { ...state, findings: [...lasting(), data.finding] });
+      if (data.verdict.kind === "true") saveTrust(data.trust);
+      finish(data.verdict);
+    };
+    thread.postMessage({ subject, trust });
+  };
+  const { of, findings = [], end } = run.value ?? {};
+  const isStuck =
+    end?.verdict.kind === "unavailable" && Object.values(loadTrust()).some((sets) => Object.keys(sets).length > 0);
+  return (
+    <div class="card">
+      <Section title="Check it yourself">
+        <p>{children}</p>
+        <div class="actions">
+          <button class="primary" aria-busy={of !== undefined && !end} onClick={() => start(loadTrust())}>
+            {label}
+          </button>
+          {isStuck && <button onClick={() => start(NO_TRUST)}>Start from the server’s sets</button>}
+        </div>
+        <div role="status">
+          {end && (
+            <p class="outcome" data-verdict={end.verdict.kind} data-ms={end.ms}>
+              {sentenceOf(end.verdict, `${proven} It took ${(end.ms / 1_000).toFixed(1)} s.`)}
+              {of !== JSON.stringify(subject) && " The page has changed since: this is not about what it shows now."}
+            </p>
+          )}
+        </div>
+        <Findings findings={findings} />
+      </Section>
+    </div>
+  );
+}
+
+function sentenceOf(verdict: Verdict, proven: string): string {
+  if (verdict.kind === "true") return proven;
+  if (verdict.kind === "false batch")
+    return `This batch is false: segment ${verdict.segment + 1} does not lead to the state that it claims.`;
+  return verdict.kind === "lie"
+    ? `Do not believe this page. ${verdict.text}`
+    : `Neither proven nor refuted. ${verdict.text}`;
+}
+
+function Findings({ findings }: Pick<Run, "findings">) {
+  const listOf = (...kinds: Finding["kind"][]) =>
+    findings
+      .filter(({ kind }) => kinds.includes(kind))
+      .map((finding) => (
+        <li class={finding.kind}>{finding.kind === "start" ? <Start {...finding} /> : finding.text}</li>
+      ));
+  if (findings.length === 0) return null;
+  return (
+    <>
+      <ul class="findings">{listOf("checked", "progress")}</ul>
+      <h3>What remains trusted</h3>
+      <ul class="findings">
+        {listOf("start", "trusted")}
+        <li>This site also sent the code that checks. Build the pages yourself to do without it.</li>
+      </ul>
+    </>
+  );
+}
+
+function Start({ chainId, name, isRemembered, set }: Extract<Finding, { kind: "start" }>) {
+  const places = PLACES[chainId]?.map((host, at) => (
+    <>
+      {at > 0 && " and "}
+      <a href={`https://${host}/block/${set.number}`} target="_blank" rel="noreferrer">
+        {host}
+      </a>
+    </>
+  ));
+  return (
+    <>
+      The proof starts from the validators of {name}{" "}
+      {isRemembered ? "that this browser trusted before" : "that the server names"}, in block {set.number}:{" "}
+      <code>{set.hash}</code>. Compare this hash at two independent places:{" "}
+      {places ?? (
+        <>
+          ask two nodes for <code>eth_getBlockByNumber("0x{set.number.toString(16)}")</code>
+        </>
+      )}
+      .
+    </>
+  );
+}

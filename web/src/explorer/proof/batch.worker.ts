@@ -1,0 +1,4 @@
+import { replayBatch } from "./replayBatch";
+import { serveProof } from "./proofWorker";
+
+serveProof(replayBatch);

@@ -1,0 +1,4 @@
+import { proveMessage } from "./proveMessage";
+import { serveProof } from "./proofWorker";
+
+serveProof(proveMessage);

@@ -1,0 +1,19 @@
+import type { Finding, Prover, Trust, Verdict } from "./proof";
+import { serverProver } from "./serverProver";
+
+export type WorkerNews = { readonly finding: Finding } | { readonly verdict: Verdict; readonly trust: Trust };
+
+/** Makes this worker run the proof that its page asks for. */
+export function serveProof<Subject>(prove: (prover: Prover, subject: Subject) => Promise<Verdict>): void {
+  const tell = (news: WorkerNews): void => postMessage(news);
+  addEventListener(
+    "message",
+    async ({ data: { subject, trust } }: MessageEvent<{ subject: Subject; trust: Trust }>) => {
+      const prover = serverProver(
+        { origin: location.origin, fetcher: (url, init) => fetch(url, init) },
+        { trust, report: (finding) => tell({ finding }) },
+      );
+      tell({ verdict: await prove(prover, subject), trust });
+    },
+  );
+}

@@ -1,0 +1,228 @@
+import { keccak256 } from "ethers";
+import { extend, resultLeaf } from "../../../../protocol/crosschain/hashChain";
+import { headerDigest } from "../../../../protocol/crosschain/header";
+import { wordToHex } from "../../../../protocol/hex";
+import type { Evidence, SignedHeader, WholeMessage } from "../../../../protocol/api/indexApi";
+import {
+  CHECKPOINT_INTERVAL,
+  hasFailed,
+  headerOf,
+  packMessage,
+  partsOfId,
+  recordOf,
+} from "../../../../protocol/api/indexedMessage";
+import {
+  LANE_FIELD,
+  epochSlot,
+  laneSlot,
+  laneSlots,
+  mappingSlot,
+  readEpoch,
+  readLaneState,
+  readSignerSet,
+} from "../../../../protocol/crosschain/laneStorage";
+import { quorumOf } from "../../../../protocol/crosschain/quorum";
+import { Unavailable, check, isFresh, verdictOf, type Prover, type Verdict } from "./proof";
+import { withChains, type ProvenChain } from "./provenChain";
+import { countSigners, followSigners } from "./signerEpochs";
+
+type End = Awaited<ReturnType<typeof endOf>>;
+
+/** Checks a message as the index shows it against both chains: its content, its signatures and its result. */
+export function proveMessage(prover: Prover, message: WholeMessage): Promise<Verdict> {
+  return verdictOf(async () => {
+    const { id, seq } = message;
+    const { hints: evidence, chains } = await withChains<Evidence>(
+      prover,
+      `/messages/${id}/evidence`,
+      ({ source, target }) => [source, target],
+    );
+    const [from, to] = chains as [ProvenChain, ProvenChain];
+    const named = Object.values(partsOfId(id)).join();
+    const isNamed =
+      named === [message.source, message.target, seq].join() && named === [from.chainId, to.chainId, seq].join();
+    check(isNamed && id.slice(34, 50) === from.gateway.slice(-16), "hash chain", "The id is that of another message.");
+    const [source, target] = await Promise.all([
+      endOf(from, to, LANE_FIELD.checkpoints, seq),
+      endOf(to, from, LANE_FIELD.resultCheckpoints, seq),
+    ]);
+    const accs = proveSent(prover, message, evidence, source);
+    const { signed } = evidence;
+    if (signed === undefined) {
+      prover.report({
+        kind: "trusted",
+        text: "The server shows no quorum of signatures for it, so none were checked.",
+      });
+    } else {
+      const { acc, toSeq, source: signedSource } = signed.header;
+      check(
+        Number(signedSource) === from.chainId && accs[Number(toSeq) - seq] === acc,
+        "signatures",
+        "The signed header is not about this message.",
+      );
+      await proveSigned(prover, signed, source, target);
+    }
+    proveResult(prover, message, evidence, target);
+    prover.report({
+      kind: "trusted",
+      text: `Times, fees, names, which members are marked as signers, all that followed the delivery, and that ${from.gateway} on chain ${from.chainId} is the gateway you mean, are the server’s word.`,
+    });
+    return { kind: "true" };
+  });
+}
+
+/** Proves a gateway's lane to another, with its checkpoint after message `seq`. */
+async function endOf(chain: ProvenChain, other: ProvenChain, checkpoints: bigint, seq: number) {
+  const remote = BigInt(other.chainId);
+  const slots = [
+    laneSlot(remote, LANE_FIELD.remoteGateway),
+    mappingSlot(laneSlot(remote, checkpoints), BigInt(Math.ceil(seq / CHECKPOINT_INTERVAL))),
+  ];
+  const [gateway, checkpoint = 0n, ...lane] = await chain.storage(chain.gateway, [...slots, ...laneSlots(remote)]);
+  check(
+    gateway === BigInt(other.gateway),
+    "storage",
+    `The lane of ${chain.name} does not lead to this gateway of ${other.name}.`,
+  );
+  return { ...chain, lane: readLaneState(lane), checkpoint: checkpoint === 0n ? undefined : wordToHex(checkpoint) };
+}
+
+/** Accumulators after each of some leaves. */
+function accumulate(before: string, leaves: readonly string[]): string[] {
+  // With other lengths, the bytes of one step could be divided in another way.
+  check(
+    [before, ...leaves].every(({ length }) => length === 66),
+    "hash chain",
+    "A hash is not 32 bytes long.",
+  );
+  let acc = before;
+  return leaves.map((leaf) => (acc = extend(acc, leaf)));
+}
+
+function proveSent(
+  { report }: Prover,
+  message: WholeMessage,
+  { accBefore, leavesAfter }: Evidence,
+  source: End,
+): string[] {
+  const { seq, transfer, payload } = message;
+  const accs = accumulate(accBefore, [keccak256(packMessage(message)), ...leavesAfter]);
+  const last = Math.min(Number(source.lane.toSeq), Math.ceil(seq / CHECKPOINT_INTERVAL) * CHECKPOINT_INTERVAL);
+  check(
+    accs[last - seq] === (source.checkpoint ?? source.lane.acc),
+    "hash chain",
+    `This message and those after it do not lead to the hash that ${source.name} stores: one is changed or left out.`,
+  );
+  const moved =
+    transfer && transfer.from + transfer.to.slice(2) + BigInt(transfer.amount).toString(16).padStart(24, "0");
+  const isWhole = transfer?.from.length === 42 && transfer.to.length === 42;
+  check(
+    transfer === undefined || (isWhole && moved === payload),
+    "hash chain",
+    "The message moves other tokens than are shown.",
+  );
+  report({
+    kind: "checked",
+    text: `Hash chain: this message, byte for byte, leads to the hash that the gateway of ${source.name} stores for its first ${last}.`,
+  });
+  return accs;
+}
+
+/** Proves the signers of an epoch in a gateway's storage; empty if it never had that epoch. */
+async function signersAt(chain: ProvenChain, epoch: bigint): Promise<readonly string[]> {
+  const [record = 0n] = await chain.storage(chain.gateway, [epochSlot(epoch)]);
+  return record === 0n
+    ? []
+    : readSignerSet(await chain.code(readEpoch(record).set)).map((signer) => signer.toLowerCase());
+}
+
+async function proveSigned(prover: Prover, signed: SignedHeader, source: End, target: End): Promise<void> {
+  const header = headerOf(signed.header);
+  const [members, there] = await Promise.all([signersAt(source, header.epoch), signersAt(target, header.epoch)]);
+  const isSame = (set: readonly string[]): boolean => set.join() === members.join();
+  check(
+    members.length > 0 && isSame(signed.members),
+    "signer set",
+    `These are not the signers that ${source.name} stores for epoch ${header.epoch}.`,
+  );
+  // The registry's chain has every epoch; another may have skipped it, or not have it yet.
+  check(
+    isSame(there) || (there.length === 0 && !target.hasRegistry),
+    "signer set",
+    `The two chains store different signers for epoch ${header.epoch}.`,
+  );
+  prover.report({
+    kind: "checked",
+    text: `Signer set: epoch ${header.epoch} has these ${members.length} signers in the storage of ${there.length > 0 ? "both chains" : source.name}.`,
+  });
+  for (const end of [source, target])
+    if (end.chainId in prover.trust.signers || (end.votes === undefined && !end.hasRegistry))
+      await followEpochs(prover, end, Number(header.epoch), members);
+  const signatures = signed.signatures.map(({ signature }) => signature);
+  const digest = headerDigest(header, { chainId: BigInt(target.chainId), gateway: target.gateway });
+  const [count, needed] = [countSigners(members, digest, signatures), quorumOf(members.length)];
+  check(count === signatures.length, "signatures", "A signature is not that of another member of the set.");
+  check(count >= needed, "signatures", `Only ${count} of ${members.length} signed; ${needed} are needed.`);
+  prover.report({
+    kind: "checked",
+    text: `Signatures: ${count} of ${members.length} signed a header with this message; ${needed} are needed.`,
+  });
+}
+
+/** Links the signers of a chain without votes to those that this browser has trusted. */
+async function followEpochs(
+  prover: Prover,
+  { chainId, name, gateway, lane, time }: End,
+  epoch: number,
+  signers: readonly string[],
+): Promise<void> {
+  const { trust, now, report } = prover;
+  const known = trust.signers[chainId];
+  if (known !== undefined && isFresh(known, now)) {
+    if (known.epoch > epoch)
+      return report({
+        kind: "trusted",
+        text: `These signers are older than those of ${name} that this browser trusted, and were not linked to them.`,
+      });
+    const followed = await followSigners(prover, { chainId: BigInt(chainId), gateway }, known, epoch);
+    check(
+      followed.signers.join() === signers.join(),
+      "signer set",
+      `These signers do not follow from those of ${name} that you trusted.`,
+    );
+    report({
+      kind: "checked",
+      text: `Signer epochs: they follow from epoch ${known.epoch} of ${name}, which this browser trusted${followed.jumps > 0 ? `; signed handovers: ${followed.jumps}` : ""}.`,
+    });
+  }
+  if (Number(lane.epoch) === epoch) trust.signers[chainId] = { epoch, signers, time: Math.min(time, now) };
+}
+
+function proveResult(
+  { report }: Prover,
+  { seq, status, delivered, acknowledged, reclaimable }: WholeMessage,
+  { results }: Evidence,
+  { name, block, time, lane, checkpoint }: End,
+): void {
+  const isDelivered = lane.ackSeq >= seq;
+  if (delivered === undefined) {
+    if (isDelivered || status !== "sent" || acknowledged !== undefined)
+      throw new Unavailable("The message has moved on since this page showed it. Try again.");
+    return report({
+      kind: "checked",
+      text: `Storage: ${name} has not received it up to its block ${block}, of ${new Date(1_000 * time).toUTCString()}.`,
+    });
+  }
+  check(isDelivered && results !== undefined, "result", `The storage of ${name} does not have this delivery.`);
+  const accs = accumulate(
+    results.accBefore,
+    [delivered, ...results.records.slice(1)].map((record) => resultLeaf(recordOf(record))),
+  );
+  const isStored = accs.includes(checkpoint ?? lane.resAcc) && delivered.first <= seq && seq <= delivered.last;
+  const shown = hasFailed(delivered, seq) ? ["failed", reclaimable ? "reclaimed" : "retried"] : ["executed"];
+  check(isStored && shown.includes(status), "result", `The storage of ${name} has another result.`);
+  report({
+    kind: "checked",
+    text: `Storage: ${name} has recorded that it ${shown[0]} in its delivery, and who carried it.`,
+  });
+}

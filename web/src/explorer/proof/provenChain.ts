@@ -1,0 +1,123 @@
+import { keccak256 } from "ethers";
+import { proveAccount, type ProvenAccount } from "../../../../protocol/proofs/accountProof";
+import { hashesTo, type RpcHeader } from "../../../../protocol/proofs/blockHeader";
+import { isBsc, isLocalChain } from "../../../../protocol/chains";
+import type { Anchor } from "../../../../protocol/api/indexApi";
+import { InvalidProof } from "../../../../protocol/proofs/merkleTrie";
+import { Lie, Unavailable, check, type Prover } from "./proof";
+import { votedHeader } from "./votedHeader";
+
+/** Pauses for which a block that is not there yet is awaited. */
+const PAUSES = 40;
+
+/**
+ * Age in seconds from which a block is refused: since then a message may have arrived, or a batch been dropped. Votes make
+ * a block final in seconds; other chains take up to half an hour.
+ */
+const OLD_SECONDS = { withVotes: 600, without: 3_600 } as const;
+
+interface ProofAnswer {
+  readonly accountProof: readonly string[];
+  readonly storageProof: readonly { readonly proof: readonly string[] }[];
+}
+
+/** A chain's state at one block; each value is proven against that block's header. */
+export interface ProvenChain extends Anchor {
+  /** Unix seconds of the block. */
+  readonly time: number;
+  storage(account: string, slots: readonly string[]): Promise<readonly bigint[]>;
+  code(account: string): Promise<string>;
+}
+
+const quantity = (number: number): string => `0x${number.toString(16)}`;
+
+/** Proves an anchor's block by its validators' votes, or reports that the chain has none. */
+export async function proveChain(prover: Prover, anchor: Anchor): Promise<ProvenChain> {
+  const { chainId, name, block, votes } = anchor;
+  const rpc = async <Value>(method: string, ...params: unknown[]): Promise<Value> =>
+    (await prover.ask<{ readonly result: Value }>(`/chains/${chainId}/rpc`, { method, params })).result;
+  const headerAt = async (number: number): Promise<RpcHeader> => {
+    for (let pauses = 0; pauses < PAUSES; pauses++) {
+      const header = await rpc<RpcHeader | null>("eth_getBlockByNumber", quantity(number), false);
+      check(
+        header === null || Number(header.number) === number,
+        "block",
+        `The server gives another block of ${name} for ${number}.`,
+      );
+      if (header !== null) return header;
+      await prover.pause();
+    }
+    throw new Unavailable(`Block ${number} of ${name} does not come.`);
+  };
+  const hasVotes = isBsc(BigInt(chainId)) || chainId in prover.trust.validators;
+  check(votes !== undefined || !hasVotes, "votes", `The server hides the votes of ${name}.`);
+  check(
+    votes === undefined || hasVotes || isLocalChain(BigInt(chainId)),
+    "votes",
+    `The server invents votes for chain ${chainId}.`,
+  );
+  const header =
+    votes === undefined ? await headerAt(block) : await votedHeader(prover, { ...anchor, votes }, headerAt);
+  if (votes === undefined) {
+    check(hashesTo(header, String(header.hash)), "block", `Block ${block} of ${name} does not have its own hash.`);
+    prover.report({
+      kind: "trusted",
+      text: `The chain ${name} has no votes that a browser can check: only the server says that its block ${block} is ${String(header.hash)}.`,
+    });
+  }
+  refuseOld(prover, anchor, Number(header.timestamp));
+  const account = async (address: string, slots: readonly string[]): Promise<ProvenAccount> => {
+    const { accountProof, storageProof } = await rpc<ProofAnswer>("eth_getProof", address, slots, quantity(block));
+    try {
+      return proveAccount(String(header.stateRoot), address, slots, {
+        account: accountProof,
+        storage: storageProof.flatMap(({ proof }) => proof),
+      });
+    } catch (error) {
+      throw error instanceof InvalidProof
+        ? new Lie("storage", `The storage of ${address} is not that of block ${block} of ${name}.`)
+        : error;
+    }
+  };
+  return {
+    ...anchor,
+    time: Number(header.timestamp),
+    storage: async (address, slots) => (await account(address, slots)).values,
+    async code(address) {
+      const [{ codeHash }, code] = await Promise.all([
+        account(address, []),
+        rpc<string>("eth_getCode", address, "latest"),
+      ]);
+      check(keccak256(code) === codeHash, "storage", `The code of ${address} is not that of ${name}.`);
+      return code;
+    },
+  };
+}
+
+function refuseOld({ now }: Prover, { name, block, votes }: Anchor, time: number): void {
+  if (now - time <= (votes === undefined ? OLD_SECONDS.without : OLD_SECONDS.withVotes)) return;
+  throw new Unavailable(
+    `The server offers block ${block} of ${name}, which is ${Math.floor((now - time) / 60)} minutes old by this device’s clock. So old a block does not prove what is true now.`,
+  );
+}
+
+/**
+ * Asks for hints and proves their chains. Following validators over days takes longer than nodes keep a state, so it
+ * asks again after that.
+ */
+export async function withChains<Hints>(prover: Prover, path: string, anchorsOf: (hints: Hints) => readonly Anchor[]) {
+  const prove = (hints: Hints, by: Prover) => Promise.all(anchorsOf(hints).map((anchor) => proveChain(by, anchor)));
+  let hints = await prover.ask<Hints>(path);
+  const isFar = ({ chainId, votes }: Anchor): boolean =>
+    votes !== undefined && votes.number - (prover.trust.validators[chainId]?.number ?? Infinity) > votes.epochLength;
+  if (!anchorsOf(hints).some(isFar)) return { hints, chains: await prove(hints, prover) };
+  await prove(hints, {
+    ...prover,
+    report: (finding) => ["start", "progress"].includes(finding.kind) && prover.report(finding),
+  });
+  hints = await prover.ask<Hints>(path);
+  return {
+    hints,
+    chains: await prove(hints, { ...prover, report: (finding) => finding.kind !== "start" && prover.report(finding) }),
+  };
+}

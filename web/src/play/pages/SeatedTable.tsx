@@ -1,0 +1,270 @@
+import { useSignal } from "@preact/signals";
+import { useEffect, useRef } from "preact/hooks";
+import { PracticeBoard } from "../boards/PracticeBoard";
+import type { KnownGame } from "../boards/knownGames";
+import { GAME_PAGES } from "../games";
+import { isSilent, server } from "../../shell/networkState";
+import { askToForce, type Guest } from "../guest";
+import { KEEP_EVERY_MS, keepTable } from "../match";
+import { chainSeconds } from "../../shell/server";
+import type { GameName } from "../../../../protocol/api/siteNetwork";
+import { Table, type Forcing, type TableView } from "../table";
+import { money, playOnHere, purse, refreshPurse, requireNetwork, secrets } from "../../account/player";
+import { isPrivate } from "../privateTables";
+import { sentenceOf } from "../../shell/words";
+import { BrowserKeyNote } from "../../account/BrowserKeyNote";
+import { Problem, useAttempt, type Attempt } from "../../ui/useAttempt";
+import { wordToHex } from "../../../../protocol/hex";
+import type { SessionId } from "../../../../sdk/layer2/terms";
+import { tableName } from "../tableName";
+
+/** A restart of the sequencer takes less time. */
+const FORCING: Forcing = { ask: (signed) => askToForce(server, signed), afterMs: 30_000 };
+
+interface SeatedTableProps<View, Choice> {
+  readonly known: KnownGame<View, Choice>;
+  readonly guest: Guest;
+  readonly session: SessionId;
+}
+
+/** A table as a seated player sees it, from waiting to the end. */
+export function SeatedTable<View, Choice>({ known, guest, session }: SeatedTableProps<View, Choice>) {
+  const attempt = useAttempt();
+  const { table, now } = useTable({ known, guest, session }, attempt);
+  const chosen = useSignal<{ readonly choice: Choice } | undefined>(undefined);
+  const info = GAME_PAGES.find(({ name }) => name === known.name) ?? GAME_PAGES[0];
+  const isWaiting = now?.phase === "waiting";
+  useLobby(known.name, session, isWaiting);
+
+  if (now === undefined) return <p class="muted">Looking at the table…</p>;
+  const { Board, board } = known;
+  const { seat, game, refusal, silentSince } = now;
+  const isElsewhere = now.isElsewhere && (isWaiting || now.phase === "playing");
+  return (
+    <>
+      <h1 class="small">{info.title}</h1>
+      {silentSince !== undefined && !isSilent.value && (
+        <p class="problem" role="alert">
+          The game server has not answered since {timeOf(silentSince)}. Your coins and moves are kept; this page goes on
+          by itself.
+        </p>
+      )}
+      {isElsewhere && <PlayOn session={session} />}
+      {refusal !== undefined && !isElsewhere && (
+        <p class="problem" role="alert">
+          {sentenceOf(refusal)}
+        </p>
+      )}
+      <Problem error={attempt.error} />
+      {isWaiting && <Waiting known={known} session={session} view={now} leave={async () => table.current?.leave()} />}
+      {game !== undefined && seat !== undefined && (
+        <div class="board-space">
+          <Board
+            game={game}
+            seat={seat}
+            canChoose={!now.isSending && !isElsewhere && board.choices(game, seat).length > 0}
+            choose={(choice) => {
+              chosen.value = { choice };
+              table.current?.choose(choice);
+            }}
+            pending={now.isSending ? chosen.value?.choice : undefined}
+            secrets={secrets}
+          />
+          <p class="turn" role="status">
+            {now.phase === "playing" &&
+              !isElsewhere &&
+              turnOf(now, board.choices(game, seat).length > 0, board.waitingFor(game).includes(seat))}
+          </p>
+        </div>
+      )}
+      {(now.phase === "over" || now.phase === "gone") && (
+        <Ending
+          session={session}
+          share={game === undefined ? undefined : board.result(game)?.[seat ?? 0]}
+          stake={now.stake}
+          isPaid={!attempt.isBusy}
+          slug={info.slug}
+        />
+      )}
+      {now.phase !== "playing" && <BrowserKeyNote />}
+    </>
+  );
+}
+
+/** Follows a table while the page shows it. */
+function useTable<View, Choice>({ known, guest, session }: SeatedTableProps<View, Choice>, attempt: Attempt) {
+  const view = useSignal<TableView<View> | undefined>(undefined);
+  const table = useRef<Table<View, Choice> | undefined>(undefined);
+  useEffect(() => {
+    const closed = new AbortController();
+    const { signal } = closed;
+    const own = new Table(guest, session, known.board, secrets, (now) => (view.value = now), FORCING);
+    table.current = own;
+    void attempt.run(async () => {
+      await own.follow(signal);
+      await refreshPurse(guest);
+    });
+    // Polls at once after the device wakes up or is online again.
+    const poll = (): void => own.poll();
+    for (const event of ["online", "pageshow", "focus"]) addEventListener(event, poll, { signal });
+    document.addEventListener("visibilitychange", poll, { signal });
+    return () => closed.abort();
+  }, [session.opening]);
+  return { table, now: view.value };
+}
+
+/** Keeps a table in the lobby while it waits for any opponent. */
+function useLobby(game: GameName, session: SessionId, isWaiting: boolean): void {
+  useEffect(() => {
+    if (!isWaiting || isPrivate(session)) return;
+    // If the lobby is full, the table stays open: its link still works.
+    const keep = (): void => void keepTable(server, session, game).catch(() => undefined);
+    keep();
+    const timer = setInterval(keep, KEEP_EVERY_MS);
+    return () => clearInterval(timer);
+  }, [isWaiting]);
+}
+
+/** Takes a seat back from another device. */
+function PlayOn({ session }: { readonly session: SessionId }) {
+  const attempt = useAttempt();
+  return (
+    <>
+      <p class="problem" role="alert">
+        You went on playing on another device.{" "}
+        <button
+          disabled={attempt.isBusy}
+          onClick={() => void attempt.run(() => playOnHere(session).then(() => location.reload()))}
+        >
+          Play on here
+        </button>
+      </p>
+      <Problem error={attempt.error} />
+    </>
+  );
+}
+
+const DAY_MS = 86_400_000;
+
+const fromNow = (milliseconds: number): number => milliseconds - 1_000 * chainSeconds(requireNetwork());
+
+/** Formats a time, with its date if it is half a day ahead: a turn that is given again can last a week. */
+const timeOf = (milliseconds: number): string =>
+  new Date(milliseconds).toLocaleString([], {
+    ...(fromNow(milliseconds) > DAY_MS / 2 && { month: "short", day: "numeric" }),
+    ...{ hour: "2-digit", minute: "2-digit" },
+  });
+
+/** Reasons why a move waits, by layer 2's code. */
+const DELAYS: Readonly<Record<string, string>> = {
+  RATE_LIMITED: "the game server limits how fast you may play",
+  BUSY: "the game server is busy",
+  WRONG_TIME: "games are halted, or this one has run out of time",
+};
+
+function turnOf(
+  { isSending, delay, deadline, isExtended, forcing }: TableView<unknown>,
+  isYours: boolean,
+  isDue: boolean,
+): string {
+  const isLate = fromNow(deadline) < 0;
+  const until = `${isExtended ? "with time given again, " : ""}until ${timeOf(deadline)}`;
+  if (forcing === "accepted") return "The game server does not take your move, so it goes through the blockchain.";
+  if (forcing === "refused")
+    return "Your move waits: neither the game server nor the blockchain takes it yet. Keep this page open.";
+  if (delay !== undefined) {
+    const reason = DELAYS[delay] ?? "the game server has refused it";
+    return `Your move waits: ${reason}. Keep this page open: it tries again. Your turn ${isLate ? "is overdue" : `lasts until ${timeOf(deadline)}`}.`;
+  }
+  if (isSending) return "Sending your move…";
+  if (isYours)
+    return isLate
+      ? "Your move, at once: it is overdue, and counts only until you are timed out"
+      : `Your move, ${until}`;
+  // Moves without a choice are made by the page.
+  if (isDue) return "One moment…";
+  return isLate ? "Their move is overdue. It counts until they are timed out" : `Their move, ${until}`;
+}
+
+interface WaitingProps<View, Choice> {
+  readonly known: KnownGame<View, Choice>;
+  readonly session: SessionId;
+  readonly view: TableView<View>;
+  readonly leave: () => Promise<void>;
+}
+
+function Waiting<View, Choice>({ known, session, view: { stake, deadline }, leave }: WaitingProps<View, Choice>) {
+  const attempt = useAttempt();
+  const isCopied = useSignal(false);
+  const link = `${location.origin}/table/${tableName(session)}`;
+  const share = async (): Promise<void> => {
+    if (typeof navigator.share === "function") {
+      // Closing the share dialog is not an error.
+      return navigator.share({ title: "COS GameNet", url: link }).catch(() => undefined);
+    }
+    await navigator.clipboard.writeText(link);
+    isCopied.value = true;
+  };
+  return (
+    <div class="two">
+      <section class="seat-card">
+        <h2>{isPrivate(session) ? "Send this link to your friend" : "Looking for an opponent…"}</h2>
+        {!isPrivate(session) && <p>Or bring somebody by this link:</p>}
+        <p class="link">
+          <a href={link} target="_blank" rel="noopener" data-invitation>
+            {link}
+          </a>
+        </p>
+        <div class="actions">
+          <button class="primary" onClick={() => void attempt.run(share)}>
+            {isCopied.value ? "Copied" : "Share the link"}
+          </button>
+          <button onClick={() => void attempt.run(leave)}>Leave, and take {money(stake)} back</button>
+        </div>
+        <Problem error={attempt.error} />
+        <p class="muted" role="status">
+          The game begins as soon as somebody sits down, also if you are away. If nobody has by {timeOf(deadline)}, your
+          stake comes back. Each move has an hour: whoever lets it pass can be timed out, and loses.
+        </p>
+      </section>
+      <section class="practice" aria-label="Practice">
+        <PracticeBoard game={known.name} />
+      </section>
+    </div>
+  );
+}
+
+interface EndingProps {
+  readonly session: SessionId;
+  /** The player's share of the pot in basis points; undefined if this page did not see the end. */
+  readonly share: number | undefined;
+  readonly stake: bigint;
+  readonly isPaid: boolean;
+  readonly slug: string;
+}
+
+function Ending({ session, share, stake, isPaid, slug }: EndingProps) {
+  const title =
+    share === undefined
+      ? "This table is over."
+      : share === 5_000
+        ? "A draw. Both have their coins back."
+        : share > 5_000
+          ? `You won ${money((2n * stake * BigInt(share)) / 10_000n)}.`
+          : "They won this one.";
+  return (
+    <section class="ending" role="status">
+      <h2>{title}</h2>
+      <p>{isPaid && purse.value !== undefined ? `You have ${money(purse.value)} now.` : "The pot is being paid…"}</p>
+      <div class="actions">
+        <a class="button primary" href={`/play/${slug}`}>
+          Play again
+        </a>
+        <a class="button" href="/coins">
+          Cash out
+        </a>
+      </div>
+      <a href={`/explorer/sessions/${wordToHex(session.opening)}`}>Was this fair? Replay it in the explorer</a>
+    </section>
+  );
+}

@@ -1,0 +1,208 @@
+import { useSignal } from "@preact/signals";
+import type { ComponentChildren } from "preact";
+import { useEffect, useRef } from "preact/hooks";
+import { withGame } from "../boards/knownGames";
+import { GAME_PAGES } from "../games";
+import { server } from "../../shell/networkState";
+import { apiOf, playsAt, type Guest } from "../guest";
+import { gameAt, gameOf, isObstacle, joinTable, type Obstacle } from "../match";
+import { ServerError } from "../../shell/server";
+import type { GameName } from "../../../../protocol/api/siteNetwork";
+import { becomePlayer, knownGuest, playOnHere, player, requireNetwork } from "../../account/player";
+import { lockSeat, type SeatLock } from "../seatLock";
+import { inWords } from "../../shell/words";
+import { Stakes } from "./GamePage";
+import { KeyChoices } from "../../account/KeyChoices";
+import { SeatedTable } from "./SeatedTable";
+import { Problem, useAttempt, type Attempt } from "../../ui/useAttempt";
+import type { SessionId, ShownSession } from "../../../../sdk/layer2/terms";
+import { tableName } from "../tableName";
+
+/** Clicks are ignored for this time after the page appears: they were meant for the previous page. */
+const ARM_MS = 700;
+const LOOK_AGAIN_MS = 3_000;
+
+/** The states of a table's page. */
+type Scene =
+  | { readonly kind: "loading" }
+  | { readonly kind: "invited"; readonly game: GameName; readonly session: ShownSession }
+  | { readonly kind: "locked"; readonly session: SessionId }
+  | { readonly kind: "elsewhere"; readonly game: GameName; readonly guest: Guest; readonly session: SessionId }
+  | { readonly kind: "seated"; readonly game: GameName; readonly guest: Guest; readonly session: SessionId }
+  | { readonly kind: Obstacle }
+  | { readonly kind: "failed"; readonly why: string };
+
+/** @param name Name of a table (`tableName`), or a leaf for whichever table is there now. */
+export function TablePage({ name }: { readonly name: string }) {
+  const { scene: now, isArmed, seat, refresh } = useScene(name);
+  const attempt = useAttempt();
+  const sit = (session: ShownSession, withPasskey = true): Promise<void> =>
+    attempt.run(async () => {
+      const guest = await becomePlayer({ withPasskey });
+      if (!(await joinTable(server, guest, session))) throw new ServerError("WRONG_PHASE");
+      await refresh();
+    });
+
+  switch (now.kind) {
+    case "loading":
+      return <p class="muted">Looking at the table…</p>;
+    case "seated":
+      return withGame(now.game, (known) => <SeatedTable known={known} guest={now.guest} session={now.session} />);
+    case "elsewhere":
+      return <Elsewhere attempt={attempt} takeOver={() => seat(now.guest, now.game, now.session, true)} />;
+    case "invited":
+      return <Invitation game={now.game} attempt={attempt} isArmed={isArmed} sit={(key) => sit(now.session, key)} />;
+    case "locked":
+      return <Locked attempt={attempt} playOn={() => playOnHere(now.session).then(refresh)} />;
+    case "failed":
+      return <Closed title="This table does not open yet." why={`${now.why} This page tries again by itself.`} />;
+    default: {
+      const [title, why] = OBSTACLES[now.kind];
+      return <Closed title={title} why={why} />;
+    }
+  }
+}
+
+/** Finds out what this player can do at a table, and locks the player's seat for this tab. */
+function useScene(name: string) {
+  const index = Number.parseInt(name);
+  const scene = useSignal<Scene>({ kind: "loading" });
+  const lock = useRef<SeatLock | undefined>(undefined);
+  const isShown = useRef(true);
+  const isArmed = useSignal(false);
+
+  const seat = async (guest: Guest, game: GameName, session: SessionId, takeOver = false): Promise<void> => {
+    const held = await lockSeat(`table-${requireNetwork().id}-${tableName(session)}`, takeOver);
+    if (!isShown.current) return held?.release();
+    lock.current = held;
+    if (held === undefined) return void (scene.value = { kind: "elsewhere", game, guest, session });
+    void held.lost.then(() => (scene.value = { kind: "elsewhere", game, guest, session }));
+    scene.value = { kind: "seated", game, guest, session };
+  };
+
+  /** Reads the table and decides what this player can do here. */
+  const refresh = async (): Promise<void> => {
+    const network = requireNetwork();
+    const found = await apiOf(server).session(index);
+    if (found === undefined || ![`${index}`, tableName(found)].includes(name))
+      return void (scene.value = { kind: "gone" });
+    const game = gameAt(network, found);
+    const own = found.players.find(({ owner }) => owner === player.value?.address.toLowerCase());
+    if (own !== undefined && game !== undefined) {
+      const guest = await knownGuest(own.account);
+      if (guest === undefined || !playsAt(guest, own)) return void (scene.value = { kind: "locked", session: found });
+      return seat(guest, game, found);
+    }
+    const offered = gameOf(network, found);
+    scene.value = isObstacle(offered) ? { kind: offered } : { kind: "invited", game: offered, session: found };
+  };
+
+  useEffect(() => {
+    isShown.current = true;
+    document.title = `Table ${index} · COS GameNet`;
+    let again: ReturnType<typeof setTimeout> | undefined;
+    const tryLook = (): void =>
+      void refresh().catch((error: unknown) => {
+        scene.value = { kind: "failed", why: inWords(error) };
+        if (isShown.current) again = setTimeout(tryLook, LOOK_AGAIN_MS);
+      });
+    tryLook();
+    const arm = setTimeout(() => (isArmed.value = true), ARM_MS);
+    return () => {
+      isShown.current = false;
+      clearTimeout(again);
+      clearTimeout(arm);
+      lock.current?.release();
+    };
+  }, [name]);
+  return { scene: scene.value, isArmed: isArmed.value, seat, refresh };
+}
+
+interface ElsewhereProps {
+  readonly attempt: Attempt;
+  readonly takeOver: () => Promise<void>;
+}
+
+function Elsewhere({ attempt, takeOver }: ElsewhereProps) {
+  return (
+    <Notice title="You sit here in another tab.">
+      <button class="primary" onClick={() => void attempt.run(takeOver)}>
+        Play in this tab
+      </button>
+      <Problem error={attempt.error} />
+    </Notice>
+  );
+}
+
+interface InvitationProps {
+  readonly game: GameName;
+  readonly attempt: Attempt;
+  readonly isArmed: boolean;
+  readonly sit: (withPasskey?: boolean) => Promise<void>;
+}
+
+function Invitation({ game, attempt, isArmed, sit }: InvitationProps) {
+  const title = GAME_PAGES.find(({ name }) => name === game)?.title ?? "";
+  return (
+    <Notice title={`A seat at ${title.toLowerCase()} is open.`}>
+      <Stakes />
+      <button class="primary" disabled={attempt.isBusy || !isArmed} onClick={() => void sit()}>
+        {attempt.isBusy ? "One moment…" : "Take the seat"}
+      </button>
+      <Problem error={attempt.error} />
+      {attempt.error !== undefined && <KeyChoices play={(withPasskey) => void sit(withPasskey)} />}
+    </Notice>
+  );
+}
+
+interface LockedProps {
+  readonly attempt: Attempt;
+  readonly playOn: () => Promise<void>;
+}
+
+function Locked({ attempt, playOn }: LockedProps) {
+  return (
+    <Notice title="You sit at this table.">
+      <p>
+        The seat is not with this browser. Move it here, and the game goes on. A choice that you made in secret can be
+        shown only where you made it.
+      </p>
+      <button class="primary" disabled={attempt.isBusy} onClick={() => void attempt.run(playOn)}>
+        Play on here
+      </button>
+      <Problem error={attempt.error} />
+    </Notice>
+  );
+}
+
+function Closed({ title, why }: { readonly title: string; readonly why: string }) {
+  return (
+    <Notice title={title}>
+      <p>{why}</p>
+      <a class="button primary" href="/">
+        Choose a game
+      </a>
+    </Notice>
+  );
+}
+
+const OBSTACLES: Readonly<Record<Obstacle, readonly [title: string, why: string]>> = {
+  taken: ["This seat is taken.", "Two others play here already. Ask for a new link, or open a table yourself."],
+  gone: [
+    "This table is over.",
+    "The game ended, or whoever invited you waits no longer. Coins that were on it are back with their players.",
+  ],
+  unusual: [
+    "Do not sit down here.",
+    "This table is not played as this site plays: for another stake, with other times, or by other rules.",
+  ],
+};
+
+function Notice({ title, children }: { readonly title: string; readonly children: ComponentChildren }) {
+  return (
+    <section class="notice">
+      <h1>{title}</h1>
+      {children}
+    </section>
+  );
+}

@@ -1,0 +1,64 @@
+import { SdkError } from "../../../sdk/errors";
+import { OtherKeyError } from "../account/owner";
+import { ServerError } from "./server";
+
+/** A sentence for players about each error code of layer 2, the SDK and this site's server: cause and remedy. */
+const SENTENCES: Readonly<Record<string, string>> = {
+  SERVER_SILENT: "The server does not answer. Nothing is lost: try again in a moment.",
+  UPSTREAM_SILENT: "The game server does not answer. Nothing is lost: try again in a moment.",
+  CHAIN_SILENT: "The blockchain’s server does not answer. Nothing is lost: try again in a moment.",
+  SEQUENCER_SILENT: "The game server does not answer. Nothing is lost: try again in a moment.",
+  BUSY: "The game server is starting or busy. Try again in a moment.",
+  RATE_LIMITED: "That was a lot at once. Wait a few seconds and try again.",
+  STILL_SEATED: "You still sit at a table. Finish it first: what you chose in secret is kept in this browser alone.",
+  NOT_DELIVERABLE: "It cannot be delivered now: somebody was faster, or it waits for something else.",
+  NOT_A_FEE: "Give an amount such as 0.0001, with at most twelve decimals.",
+  NO_GAME: "This game is not on this network yet.",
+  NO_COINS: "You have no coins here. The page Coins says how to add some.",
+  SPONSOR_SILENT: "The service that opens accounts and gives coins does not answer. Try again in a moment.",
+  SPONSOR_EMPTY: "This site has run out of coins for its guests. Tell its operator, or add your own on the page Coins.",
+  BUDGET_SPENT:
+    "This site has spent today’s budget for guests. Come back tomorrow, or add your own coins on the page Coins.",
+  ADDRESS_LIMIT:
+    "Your network has had its share for today. Come back tomorrow, or add your own coins on the page Coins.",
+  NOT_AN_ADDRESS: "That is not an address: 0x and 40 more characters. Copy it again.",
+  WRONG_PHASE: "Somebody was faster: this seat is taken.",
+  UNKNOWN_LEAF: "This table is not there any more.",
+  UNKNOWN_LEDGER_LEAF: "This table is not there any more.",
+  UNDERFUNDED: "You do not have enough coins for this table. The page Coins says how to add some.",
+  OTHER_TERMS: "This table is played for something else than was shown. Nothing was paid.",
+  RULES_REFUSED: "The rules do not allow this move.",
+  WRONG_TIME: "It is too late for this table, or games are halted. Choose a game again.",
+  GAME_RETIRED: "This game takes no new stakes.",
+  OVER_BUDGET: "This browser has used up its budget. Press the button again to renew it.",
+  FORGED: "The game server does not accept this browser’s key. Load the page again.",
+  KEY_EXPIRED: "You have not played here for a while. Press the button again.",
+  NONCE_WENT_BACK: "The game server has forgotten what you signed last. Load the page again to go on.",
+  NONCE_MOVED:
+    "The game server did not confirm your last attempt, but may have carried it out. Nothing more was signed. Look at your coins and tables before you try again.",
+  FORCED:
+    "The game server did not take your withdrawal. This site sends it through the blockchain instead, which takes longer.",
+  SECRET_MISSING: "What you chose in secret is kept where you chose it. Open this table in that browser.",
+  BAD_WORDS: "These are not your twelve words in their order. Compare each one with your sheet.",
+};
+
+/** Explains an error in a sentence for players. */
+export function inWords(error: unknown): string {
+  if (error instanceof OtherKeyError) {
+    return "That is not the key of your coins. Use the passkey that you began with, or your twelve words.";
+  }
+  if (error instanceof DOMException && error.name === "NotAllowedError") return "You closed the passkey’s window.";
+  return sentenceOf(codeOf(error));
+}
+
+export function sentenceOf(code: string | undefined): string {
+  return SENTENCES[code ?? ""] ?? "Something went wrong here. Load the page again; your coins and moves are kept.";
+}
+
+/** Returns the innermost error code in a chain of causes. */
+export function codeOf(error: unknown): string | undefined {
+  if (error instanceof ServerError) return error.code;
+  if (!(error instanceof SdkError)) return undefined;
+  const inner = error.context.error;
+  return typeof inner === "string" ? inner : error.code;
+}

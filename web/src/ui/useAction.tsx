@@ -1,0 +1,89 @@
+import { signal, useSignal, type Signal } from "@preact/signals";
+import type { ComponentChildren } from "preact";
+import { mayHaveGone } from "../chain/holderError";
+import { explain } from "../shell/explain";
+
+/** Counts what may have changed the chains: all readings on the page are repeated then. */
+export const changes = signal(0);
+/** Number of actions that run in this tab. */
+export const running = signal(0);
+/** Words about the last action that succeeded. */
+export const lastDone = signal("");
+
+export interface ActionState {
+  readonly isBusy: boolean;
+  readonly problem: string | undefined;
+  /** Runs an action unless one runs already; it may resolve to the words of what it did. */
+  run(action: () => Promise<string | void>): void;
+}
+
+export function useAction(): ActionState {
+  const isBusy = useSignal(false);
+  const problem = useSignal<string | undefined>(undefined);
+  const run = async (action: () => Promise<string | void>): Promise<void> => {
+    if (isBusy.value) return;
+    [isBusy.value, problem.value, lastDone.value] = [true, undefined, ""];
+    running.value++;
+    try {
+      lastDone.value = (await action()) ?? "";
+    } catch (error) {
+      problem.value = await explain(error);
+    }
+    isBusy.value = false;
+    running.value--;
+    changes.value++;
+  };
+  return { isBusy: isBusy.value, problem: problem.value, run: (action) => void run(action) };
+}
+
+export function Failure({ problem }: { readonly problem: string | undefined }) {
+  return problem === undefined ? null : (
+    <p class="problem" role="alert">
+      {problem}
+    </p>
+  );
+}
+
+interface ActionProps {
+  readonly label: string;
+  readonly action: () => Promise<string | void>;
+  readonly look?: "primary" | "plain" | undefined;
+  /** The typed amount. It is emptied once it may have gone, so that another click does not pay twice. */
+  readonly amount?: Signal<string>;
+  /** Fields of the form. */
+  readonly children?: ComponentChildren;
+}
+
+/** A form with one button. The button keeps the focus while it is busy, which a disabled one would lose. */
+export function ActionForm({ label, action, look, amount, children }: ActionProps) {
+  const { isBusy, problem, run } = useAction();
+  const submit = async (): Promise<string | void> => {
+    const done = await action().catch((error: unknown) => {
+      if (amount && mayHaveGone(error)) amount.value = "";
+      throw error;
+    });
+    if (amount) amount.value = "";
+    return done;
+  };
+  return (
+    <form
+      class="action"
+      onSubmit={(event) => {
+        event.preventDefault();
+        run(submit);
+      }}
+    >
+      {children}
+      {/* The second click of a double click would meet the next action, if the first one was fast. */}
+      <button
+        class={look}
+        aria-disabled={isBusy}
+        aria-busy={isBusy}
+        onClick={(event) => event.detail > 1 && event.preventDefault()}
+      >
+        {label}
+      </button>
+      <Failure problem={problem} />
+    </form>
+  );
+}

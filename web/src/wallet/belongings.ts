@@ -1,0 +1,102 @@
+import { ZeroAddress } from "ethers";
+import { GAME_ASSETS } from "../../../protocol/abi/gameAssets";
+import { QSC } from "../../../protocol/abi/qsc";
+import { Contract, type Chain } from "../chain/chain";
+import { eventsOf, type Found } from "../chain/events";
+import { HolderError } from "../chain/holderError";
+import { itemName } from "./itemName";
+import { gather } from "../chain/position";
+import { requireOnBoth } from "../chain/receiver";
+import type { Site } from "../chain/site";
+import { balanceOf } from "../chain/spend";
+import { amountText, shortHex, type Unit } from "../ui/text";
+import { gasOf, transact, type Holder } from "../chain/transact";
+
+/** Pages of the index that are searched for items; strangers can send any number. */
+const PAGES = 4;
+/** Most items that are read, the newest first. */
+const MAX_ITEMS = 100;
+
+/** A coin, a token or an item that an account has in one place. */
+export interface Belonging extends Unit {
+  readonly key: string;
+  /** Name of the chain, or of layer 2. */
+  readonly place: string;
+  readonly amount: bigint;
+  /** The part that can be sent: not frozen, bound or worn. */
+  readonly free: bigint;
+  /** True for the coin that pays for sending the others. */
+  readonly paysGas?: boolean;
+  /** Sends an amount; `all` leaves only what the sending itself may cost. */
+  send(holder: Holder, to: string, amount: bigint | "all"): Promise<unknown>;
+}
+
+const labelOf = (amount: bigint, unit: Unit, to: string): string =>
+  `Send ${amountText(amount, unit)} to ${shortHex(to)}`;
+
+/** Returns an account's coins, listed tokens and items on a chain. */
+export async function belongingsOn(site: Site, chain: Chain, account: string): Promise<Found<Belonging>> {
+  const tokens = site.tokensOn(chain).map(async (token): Promise<Belonging> => {
+    const { symbol, decimals, address, exchange } = token;
+    const contract = new Contract(chain, address, QSC);
+    const [amount, free = amount] = await Promise.all([
+      balanceOf(token, account),
+      exchange === address ? contract.read("spendable", [account]) : undefined,
+    ]);
+    const paysGas = address === ZeroAddress;
+    const send: Belonging["send"] = async (holder, to, wanted) => {
+      for (const origin of site.chains) {
+        // A silent chain must not stop payments on another one.
+        await requireOnBoth(origin, chain, to).catch((error: unknown) => {
+          if (error instanceof HolderError) throw error;
+        });
+      }
+      const payment = { chainId: chain.chainId, to, data: "0x" };
+      let value = wanted === "all" ? free : wanted;
+      if (paysGas && wanted === "all") {
+        const [held, { fee }] = await Promise.all([
+          balanceOf(token, account),
+          gasOf(chain, { ...payment, value: 1n }, account),
+        ]);
+        // Twice the fee, because the price may rise until it is signed.
+        if (held > 2n * fee && held - 2n * fee < value) value = held - 2n * fee;
+      }
+      const call = paysGas ? { ...payment, value } : contract.call("transfer", [to, value]);
+      return transact(holder, { label: labelOf(value, token, to), call });
+    };
+    return { key: `${chain.chainId}-${address}`, place: chain.name, symbol, decimals, amount, free, paysGas, send };
+  });
+  const [held, items] = await Promise.all([
+    Promise.all(tokens),
+    chain === site.home ? itemsOf(site, account) : undefined,
+  ]);
+  return { rows: [...held, ...(items?.rows ?? [])], isComplete: items?.isComplete ?? true };
+}
+
+const isNumber = (text: string): boolean => /^\d+$/.test(text);
+
+async function itemsOf(site: Site, account: string): Promise<Found<Belonging>> {
+  const assets = site.contract("GameAssets", GAME_ASSETS);
+  const found = await Promise.all(
+    ["TransferSingle", "TransferBatch"].map((name) => eventsOf(site, account, name, PAGES)),
+  );
+  // The index leaves out long lists, which any stranger can cause.
+  const named = found.flatMap(({ rows }) => rows.flatMap(({ args }) => (args.ids ?? args.id) as string));
+  const ids = [...new Set(named.filter(isNumber))];
+  const rows = await gather(ids.slice(0, MAX_ITEMS), async (id): Promise<readonly Belonging[]> => {
+    const amount = await assets.read("balanceOf", [account, id]);
+    if (amount === 0n) return [];
+    const free = await assets.read("transferableOf", [account, id]);
+    const unit = { symbol: itemName(BigInt(id)), decimals: 0 };
+    const send: Belonging["send"] = (holder, to, wanted) => {
+      const pieces = wanted === "all" ? free : wanted;
+      const call = assets.call("safeTransferFrom", [account, to, id, pieces, "0x"]);
+      return transact(holder, { label: labelOf(pieces, unit, to), call });
+    };
+    return [{ ...unit, key: `item-${id}`, place: site.home.name, amount, free, send }];
+  });
+  return {
+    rows,
+    isComplete: ids.length <= MAX_ITEMS && named.every(isNumber) && found.every(({ isComplete }) => isComplete),
+  };
+}

@@ -1,0 +1,81 @@
+import { payable } from "../../../sdk/layer2/ledgerAccount";
+import type { LeafNamed } from "../../../sdk/layer2/sequencerApi";
+import type { Belonging } from "./belongings";
+import type { Found } from "../chain/events";
+import { HolderError } from "../chain/holderError";
+import { itemName } from "./itemName";
+import {
+  accountsOf,
+  balancesIn,
+  inParts,
+  ledgerAccount,
+  requireKey,
+  findAccounts,
+  sequencerOf,
+  takeFrom,
+  totalOf,
+  type Balance,
+} from "./layer2";
+import type { Site, Token } from "../chain/site";
+import type { Holder } from "../chain/transact";
+
+const place = "Layer 2";
+/** Pages of an account's items that are read; strangers can add any number. */
+const PAGES = 4;
+
+/** Returns an account's coins, listed tokens and items on layer 2. */
+export async function belongingsOnLayer2(site: Site, account: string): Promise<Found<Belonging>> {
+  const { rows: accounts, isComplete } = await findAccounts(site, account);
+  const held = await Promise.all(accounts.map(({ index }) => itemsOf(site, index)));
+  const tokens = site.tokens
+    .filter(({ asset }) => asset !== undefined)
+    .map((token): Belonging => {
+      const { symbol, decimals, asset } = token;
+      const amount = totalOf(balancesIn(accounts, asset));
+      const send: Belonging["send"] = (holder, to, wanted) =>
+        pay(holder, token, to, wanted === "all" ? amount : wanted);
+      return { key: `asset-${asset}`, place, symbol, decimals, amount, free: amount, send };
+    });
+  const items = held.flatMap(({ rows }) => rows).filter(({ amount }) => amount > 0n);
+  return { rows: [...tokens, ...items.map(itemOf)], isComplete: isComplete && held.every((each) => each.isComplete) };
+}
+
+async function itemsOf(site: Site, account: number): Promise<Found<LeafNamed<"Item">>> {
+  const rows: LeafNamed<"Item">[] = [];
+  let after: number | undefined = 0;
+  for (let count = 0; count < PAGES && after !== undefined; count++) {
+    const page = await sequencerOf(site).itemsOf(account, after);
+    rows.push(...page.leaves.filter((leaf) => leaf.kind === "Item"));
+    after = page.next;
+  }
+  return { rows, isComplete: after === undefined };
+}
+
+async function pay(holder: Holder, token: Token, receiver: string, amount: bigint): Promise<void> {
+  await requireKey(holder.site, receiver);
+  let to = balancesIn(await accountsOf(holder.site, receiver), token.asset)[0]?.index;
+  const parts = (await takeFrom(holder, token, amount)).flatMap(payableParts);
+  await inParts(parts, token, async ({ account, index, asset, amount: part }) => {
+    const client = await ledgerAccount(holder, account);
+    if (to === undefined) [, to] = (await client.transferToNew(index, receiver, part, asset)).leaves;
+    else await client.transfer(index, to, part, { receiver, asset });
+  });
+}
+
+/** A transfer carries about ten digits: an amount with more takes a further one. */
+function payableParts(part: Balance): readonly Balance[] {
+  const amount = payable(part.amount);
+  return amount === 0n ? [] : [{ ...part, amount }, ...payableParts({ ...part, amount: part.amount - amount })];
+}
+
+function itemOf(item: LeafNamed<"Item">): Belonging {
+  const { index, id, amount } = item;
+  const send: Belonging["send"] = async (holder, owner, wanted) => {
+    const [[to]] = await Promise.all([accountsOf(holder.site, owner), requireKey(holder.site, owner)]);
+    if (to === undefined)
+      throw new HolderError("NO_ACCOUNT", "The receiver has no account on layer 2. Send a coin first.");
+    const client = await ledgerAccount(holder, item.account);
+    return client.transferItem(item, { index: to.index, owner }, wanted === "all" ? amount : wanted);
+  };
+  return { key: `leaf-${index}`, place, symbol: itemName(id), decimals: 0, amount, free: amount, send };
+}
