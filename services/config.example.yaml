@@ -50,6 +50,9 @@ web:
   # totalCallsPerSecond: 100
   # Folder with the tree files of airdrop rounds, read at the start. The page Pledge offers their claims.
   # e.g. airdrops: rounds
+  # Domain that new passkeys belong to for ever; default: the page's host name. Give example.com if www.example.com serves the pages too.
+  # Every host below it can ask for the players' keys.
+  # e.g. passkeyDomain: example.com
 
 # The server of /health, /ready and /metrics of all services.
 monitor:

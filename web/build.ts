@@ -1,6 +1,8 @@
 import { existsSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { brotliCompressSync, gzipSync } from "node:zlib";
+import { PAGE_PATHS_FILE } from "../protocol/api/siteNetwork";
+import { ROUTES } from "./src/shell/routes";
 
 const DIST = join(__dirname, "dist");
 /** Build folder of this process: others may serve or build the same pages meanwhile. */
@@ -19,6 +21,7 @@ async function buildPages(): Promise<void> {
     // The content security policy forbids data URLs.
     build: { outDir: DRAFT, emptyOutDir: true, target: "es2022", assetsInlineLimit: 0, reportCompressedSize: false },
   });
+  writeFileSync(join(DRAFT, PAGE_PATHS_FILE), JSON.stringify(["/", ...Object.keys(ROUTES)]));
   compress();
   replacePages();
 }

@@ -7,6 +7,7 @@ import {
   concat,
   id,
   solidityPacked,
+  type BigNumberish,
   type ContractTransactionResponse,
   type InterfaceAbi,
   type Signer,
@@ -47,17 +48,27 @@ export async function createSafe(sender: Signer): Promise<string> {
  */
 export async function executeBatch(sender: Signer, path: string): Promise<void> {
   const { meta, transactions } = JSON.parse(await readFile(path, "utf8")) as SafeBatch;
-  const safe = new Contract(meta.createdFromSafeAddress, (await artifact(SAFE)).abi, sender);
   const multiSend = await create(MULTI_SEND, sender);
   const packed = transactions.map(({ to, value, data }) =>
     solidityPacked(["uint8", "address", "uint256", "uint256", "bytes"], [0, to, value, (data.length - 2) / 2, data]),
   );
   const data = multiSend.interface.encodeFunctionData("multiSend", [concat(packed)]);
-  const call = [await multiSend.getAddress(), 0, data, DELEGATE_CALL, 0, 0, 0, ZeroAddress, ZeroAddress];
+  const call = [await multiSend.getAddress(), 0, data, DELEGATE_CALL, 0] as const;
+  await mined((await signBySafe(sender, meta.createdFromSafeAddress, call)).execute());
+  await rm(path);
+}
+
+/** Has a Safe's owners sign its next call. Returns the Safe's own hash of it, and a function that executes it. */
+export async function signBySafe(
+  sender: Signer,
+  address: string,
+  terms: readonly [to: string, value: BigNumberish, data: string, operation: number, gas: BigNumberish],
+): Promise<{ readonly hash: string; execute(): Promise<ContractTransactionResponse> }> {
+  const safe = new Contract(address, (await artifact(SAFE)).abi, sender);
+  const call = [...terms, 0, 0, ZeroAddress, ZeroAddress];
   const hash = (await safe.getFunction("getTransactionHash")(...call, await safe.getFunction("nonce")())) as string;
   const signatures = concat(OWNERS.slice(0, THRESHOLD).map(({ signingKey }) => signingKey.sign(hash).serialized));
-  await mined(safe.getFunction("execTransaction")(...call, signatures));
-  await rm(path);
+  return { hash, execute: () => safe.getFunction("execTransaction")(...call, signatures) };
 }
 
 async function create(name: string, sender: Signer): Promise<Contract> {

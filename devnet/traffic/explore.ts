@@ -1,5 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { IndexedMessage, Page, WholeMessage } from "../../protocol/api/indexApi";
+import type { ReadyNetwork } from "../../protocol/api/siteNetwork";
 import { within } from "../../runtime/async/abort";
 import { ask, type Server } from "../../web/src/shell/server";
 import { proveMessage } from "../../web/src/explorer/proof/proveMessage";
@@ -25,8 +26,11 @@ export async function findAndProve(
       await delay(POLL_MS, undefined, { signal: limited });
     }
   });
-  const prover = serverProver(server, { trust: { validators: {}, signers: {} }, report: () => undefined });
+  const { chainId, rollup, holders } = await ask<ReadyNetwork>(server, "/network");
+  const site = { chainId, rollup, chains: holders?.chains ?? [] };
+  const prover = serverProver(server, { site, trust: { validators: {}, signers: {} }, report: () => undefined });
   const verdict = await proveMessage(prover, await ask<WholeMessage>(server, `/api/messages/${ids[0]}`));
-  if (verdict.kind !== "true") throw new Error(`message ${ids[0]} is not proven: ${JSON.stringify(verdict)}`);
+  // The chain away has no votes.
+  if (verdict.kind !== "consistent") throw new Error(`message ${ids[0]} is not proven: ${JSON.stringify(verdict)}`);
   return { messages, proven: true };
 }

@@ -6,6 +6,7 @@ import type { TextStore } from "../../web/src/chain/journal";
 import { keyWallet } from "../../web/src/chain/keyWallet";
 import { askFaucet, passDays } from "../../web/src/chain/localNetwork";
 import { readPledges } from "../../web/src/earn/pledgeView";
+import { NO_REVIEW } from "../../web/src/chain/review";
 import { Site } from "../../web/src/chain/site";
 import { balanceOf, spend } from "../../web/src/chain/spend";
 import { holderOf, transact, type Holder } from "../../web/src/chain/transact";
@@ -76,6 +77,7 @@ async function newcomer(server: Server): Promise<Holder> {
     site,
     { address, wallet: keyWallet(site, { address, unlock: async () => privateKey }) },
     memoryTextStore(),
+    NO_REVIEW,
   );
 }
 

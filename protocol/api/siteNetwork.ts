@@ -4,6 +4,9 @@ import type { HolderNetwork } from "./holderNetwork";
 export const GAMES = ["TicTacToe", "RockPaperScissors", "LiarsDice"] as const;
 export type GameName = (typeof GAMES)[number];
 
+/** File of the built pages that lists their paths, such as `/table/:id`. */
+export const PAGE_PATHS_FILE = "paths.json";
+
 /** A site's answer to `GET /network`. */
 export interface ReadyNetwork {
   readonly state: "ready";
@@ -23,6 +26,8 @@ export interface ReadyNetwork {
   readonly exitFee: string;
   /** Game numbers in `GameRegistry`. */
   readonly games: Readonly<Partial<Record<GameName, number>>>;
+  /** Domain that passkeys belong to (WebAuthn's `rp.id`); absent: the page's host name. */
+  readonly passkeyDomain?: string | undefined;
   /** Absent on a site that is for playing only. */
   readonly holders?: HolderNetwork;
   /** Seconds by which a local network's clocks were moved. */

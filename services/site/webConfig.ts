@@ -13,6 +13,10 @@ export const webSettings = z.strictObject({
   pages: z.string().min(1).optional(),
   callsPerSecond: z.int("give a whole number").min(3, "give at least 3").default(20),
   totalCallsPerSecond: z.int("give a whole number").min(6, "give at least 6").default(100),
+  passkeyDomain: z
+    .string()
+    .regex(/^([a-z0-9-]+\.)*[a-z][a-z0-9-]*$/, "give a domain in lower case, such as example.com")
+    .optional(),
   airdrops: z.string().min(1).optional(),
 });
 

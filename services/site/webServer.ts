@@ -1,7 +1,8 @@
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import fastifyStatic from "@fastify/static";
 import fastify, { type FastifyInstance, type FastifyReply } from "fastify";
+import { PAGE_PATHS_FILE } from "../../protocol/api/siteNetwork";
 import { keepAllHeaders } from "../../runtime/http/clientAddress";
 import { answerErrors, answerHttpError, notFound } from "../../runtime/http/httpError";
 import { RelayerError } from "../../runtime/errors";
@@ -15,14 +16,6 @@ import { forward } from "./forward";
 import type { WebConfig } from "./webConfig";
 import { Lobby, addLobbyRoutes } from "./lobby";
 
-/** Page addresses; `web/src/main.tsx` renders them. */
-const PAGES: readonly string[] = ["/", "/play/:game", "/table/:session", "/coins", "/pledge", "/bridge", "/wallet"];
-const EXPLORER_PAGES = [
-  ...["", "/batches", "/tokens", "/validators", "/roles", "/operations", "/search"],
-  ...["messages", "batches", "transactions", "addresses", "leaves", "items", "tables", "sessions", "slashings"].map(
-    (kind) => `/${kind}/:id`,
-  ),
-].map((page) => `/explorer${page}`);
 /** Same limit as the sequencer's, as hex. */
 const MAX_BODY_BYTES = 300_000;
 /** Time limit for receiving a request. */
@@ -51,8 +44,8 @@ const HEADERS = {
 /** Serves the pages and proxies their requests from one address, in a process without keys. Does not listen yet. */
 export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promise<FastifyInstance> {
   const { pages, sequencer, endpoint, sponsor, index, network, proxies } = config;
-  if (!existsSync(join(pages, "index.html"))) {
-    throw new RelayerError("CONFIG_INVALID", `web.pages: ${pages} has no index.html: run npm run build:web`);
+  if (!existsSync(join(pages, PAGE_PATHS_FILE))) {
+    throw new RelayerError("CONFIG_INVALID", `web.pages: ${pages} has no built pages: run npm run build:web`);
   }
   const app = fastify({
     bodyLimit: MAX_BODY_BYTES,
@@ -87,8 +80,11 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
   });
   const show = (reply: FastifyReply, file: string): FastifyReply =>
     reply.sendFile(file, pages, { immutable: false, maxAge: 0 });
-  for (const page of [...PAGES, ...EXPLORER_PAGES]) app.get(page, async (_request, reply) => show(reply, "index.html"));
-  app.get("/icon.svg", async (_request, reply) => show(reply, "icon.svg"));
+  const paths = JSON.parse(readFileSync(join(pages, PAGE_PATHS_FILE), "utf8")) as readonly string[];
+  for (const path of new Set(paths.flatMap((each) => [each, each.replace(/\/?$/, "/")])))
+    app.get(path, async (_request, reply) => show(reply, "index.html"));
+  for (const file of ["icon.svg", "manifest.webmanifest"])
+    app.get(`/${file}`, async (_request, reply) => show(reply, file));
 
   app.get("/health", async () => ({ alive: true }));
   app.get("/network", async (_request, reply) => reply.header("cache-control", "no-store").send(network()));

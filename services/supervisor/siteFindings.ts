@@ -2,6 +2,7 @@ import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { createServer } from "node:net";
 import { join } from "node:path";
+import { PAGE_PATHS_FILE } from "../../protocol/api/siteNetwork";
 import { ChainAccess } from "../../relayer/app/chainAccess";
 import { codeFinding } from "../../relayer/app/doctor/contractFindings";
 import { diagnose, reserveFinding } from "../../relayer/app/doctor/doctor";
@@ -27,7 +28,7 @@ export function machineFindings(site: SiteConfig): Promise<readonly Finding[]> {
       ),
     ),
     find("web", "has the pages", "run npm run build:web, or correct web.pages", async () =>
-      existsSync(join(site.web.pages, "index.html")) ? site.web.pages : fail(`${site.web.pages} has no index.html`),
+      existsSync(join(site.web.pages, PAGE_PATHS_FILE)) ? site.web.pages : fail(`${site.web.pages} has no built pages`),
     ),
     find("web", "can name its chains to wallets", "complete the file", async () =>
       listedChains(site)

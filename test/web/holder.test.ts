@@ -1,8 +1,9 @@
-import { loadFixture, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
+import { loadFixture, mine, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
-import { Wallet, ZeroAddress, ZeroHash, parseEther, toQuantity } from "ethers";
+import { Wallet, ZeroAddress, ZeroHash, id as hashOf, parseEther, toQuantity } from "ethers";
 import { ethers, network } from "hardhat";
 import { LOCAL_AIRDROP } from "../../devnet/economy";
+import { createSafe, signBySafe } from "../../devnet/rehearsal/safe";
 import { belongingsOn } from "../../web/src/wallet/belongings";
 import { delegation } from "../../web/src/earn/delegations";
 import { deposit, depositFee } from "../../web/src/wallet/layer2";
@@ -12,6 +13,7 @@ import { moveAll } from "../../web/src/wallet/moveAll";
 import { owedOn } from "../../web/src/wallet/owed";
 import { readPledges } from "../../web/src/earn/pledgeView";
 import { cosPledge, dailyReward, type Term } from "../../web/src/earn/pools";
+import { askedOf } from "../../web/src/chain/outcome";
 import { parseReceiver } from "../../web/src/chain/receiver";
 import { RpcError } from "../../web/src/chain/rpc";
 import { spend } from "../../web/src/chain/spend";
@@ -48,7 +50,7 @@ describe("A holder, by the pages' code", () => {
   const coins = (account = holder.address) => ethers.provider.getBalance(account);
   const cos = (account = holder.address) => home.token.cos.balanceOf(account);
   const become = (address: string): void =>
-    void (holder = holderOf(scene.site, { address, wallet: walletOf(address) }, holder.store));
+    void (holder = holderOf(scene.site, { address, wallet: walletOf(address) }, holder.store, holder.review));
   const walletOf = (address: string): Holder["wallet"] => ({
     request: async (request) => (request.method === "eth_accounts" ? [address] : network.provider.request(request)),
   });
@@ -124,7 +126,7 @@ describe("A holder, by the pages' code", () => {
     const spending = delegation(scene.site, (await home.validatorRegistry.operators())[0] as string, THOUSAND);
     scene.script.wallet = fail(SIGN, { code: 4001 });
     expect(await codeOf(spend(holder, spending))).to.equal("DECLINED");
-    scene.script.wallet = fail(SIGN, { code: 4200 });
+    scene.script.wallet = fail(SIGN, { code: -32_603, message: "Not supported on this device" });
     await spend(holder, spending);
     expect(scene.prompts).to.deep.equal([SIGN, SIGN, SEND, SEND]);
     expect(await home.token.cos.allowance(holder.address, home.delegation)).to.equal(0n);
@@ -209,7 +211,7 @@ describe("A holder, by the pages' code", () => {
 
   it("sends once from two tabs at the same moment", async () => {
     const action = await node();
-    const tabs = [holder, holderOf(scene.site, holder, holder.store)];
+    const tabs = [holder, holderOf(scene.site, holder, holder.store, holder.review)];
     expect(await Promise.all(tabs.map((tab) => codeOf(transact(tab, action))))).to.have.members(["none", "STILL_OPEN"]);
   });
 
@@ -226,9 +228,110 @@ describe("A holder, by the pages' code", () => {
     ]);
     const states = [];
     for (let polls = 0; polls < 5; polls++) {
-      states.push((await holder.journal.poll(scene.site.home, holder.journal.entries()[0]?.id ?? ""))?.state);
+      states.push((await holder.journal.poll(scene.site, holder.journal.entries()[0]?.id ?? ""))?.state);
     }
-    expect(states).to.deep.equal(["asked", "asked", "asked", "asked", "replaced"]);
+    expect(states).to.deep.equal(["asked", "asked", "asked", "asked", "sent"]);
+  });
+
+  it("reviews each payment once, with all its digits, and signs nothing after a no", async () => {
+    const validator = (await home.validatorRegistry.operators())[0] as string;
+    const spending = delegation(scene.site, validator, THOUSAND + 1n);
+    scene.script.review = () => Promise.reject({ code: "CANCELLED" });
+    for (const attempt of [() => spend(holder, spending), async () => transact(holder, await node())])
+      expect(await codeOf(attempt())).to.equal("CANCELLED");
+    expect([scene.prompts, holder.journal.entries()]).to.deep.equal([[], []]);
+    delete scene.script.review;
+    scene.script.wallet = fail(SIGN, { code: 4200 });
+    const before = await coins();
+    await spend(holder, spending);
+    expect(scene.reviews.map(({ leaves }) => leaves)).to.deep.equal([
+      "1000.000000000000000001 COS",
+      "1 BNB",
+      "1000.000000000000000001 COS",
+    ]);
+    expect(scene.reviews[2]?.to).to.equal(validator);
+    expect(before - (await coins())).to.be.within(1n, scene.reviews[2]?.gas?.wei ?? 0n);
+  });
+
+  it("follows a transaction that its wallet sped up, and is told of one that it cancelled", async () => {
+    const replace = (changes: object): void => {
+      scene.script.wallet = async (method, [request]) => {
+        if (method !== SEND) return;
+        await mine(3);
+        await scene.key.request({ method, params: [{ ...(request as object), ...changes }] });
+        await mine(5);
+        return hashOf("the first transaction, which no block has");
+      };
+    };
+    replace({});
+    const { hash } = await transact(holder, await node());
+    expect((await ethers.provider.getTransaction(hash ?? ""))?.to).to.equal(home.nodeStaking.target);
+    replace({ to: holder.address, data: "0x", value: "0x0" });
+    const pooled = [{ from: holder.address, nonce: await ethers.provider.getTransactionCount(holder.address) }];
+    scene.script.chain = (method) => (method === "eth_getTransactionByHash" ? pooled.pop() : undefined);
+    expect(await codeOf(transact(holder, await node()))).to.equal("WALLET_CANCELLED");
+    // No endpoint has seen this one, so it may have another nonce.
+    expect(await codeOf(transact(holder, await node()))).to.equal("REPLACED");
+  });
+
+  it("pays no higher gas price than it has reviewed, with a key that has no window", async () => {
+    scene.script.review = () => {
+      scene.script.chain = (method) => (method === "eth_gasPrice" ? toQuantity(10n ** 10n) : undefined);
+    };
+    const { hash = "" } = await transact(holder, await node());
+    const { gasPrice, gasLimit } = (await ethers.provider.getTransaction(hash))!;
+    expect(gasPrice * gasLimit).to.equal(scene.reviews[0]?.gas?.wei);
+  });
+
+  it("is told if its wallet has lowered the gas limit", async () => {
+    scene.script.wallet = async (method, [request]) => {
+      if (method !== SEND) return;
+      await scene.key.request({ method, params: [{ ...(request as object), gas: toQuantity(50_000) }] }).catch(String);
+      return (await ethers.provider.getBlock("latest"))?.transactions[0];
+    };
+    expect(await codeOf(transact(holder, await node()))).to.equal("GAS_LOWERED");
+  });
+
+  describe("that is a Safe", () => {
+    type Proposal = Awaited<ReturnType<typeof signBySafe>>;
+
+    /** Makes the holder a Safe with exactly the price of a node, whose wallet answers a transaction by `answer`. */
+    async function becomeSafe(answer: (proposal: Proposal) => Promise<string>): Promise<void> {
+      const { user } = await parts();
+      const address = await createSafe(user);
+      await setBalance(address, parseEther("1"));
+      const request: Holder["wallet"]["request"] = async ({ method, params = [] }) => {
+        if (method !== SEND) return walletOf(address).request({ method, params });
+        const { to, value, data, gas } = params[0] as Record<"to" | "value" | "data" | "gas", string>;
+        return answer(await signBySafe(user, address, [to, value, data, 0, gas]));
+      };
+      holder = holderOf(scene.site, { address, wallet: { request } }, holder.store, holder.review);
+    }
+
+    it("is not told “done” if its call fails inside a transaction that succeeds", async () => {
+      await becomeSafe(async ({ execute }) => {
+        await setBalance(holder.address, 1n);
+        return (await execute()).hash;
+      });
+      expect(await codeOf(transact(holder, await node()))).not.to.equal("none");
+      expect(holder.journal.entries()[0]?.state).to.equal("failed");
+    });
+
+    it("waits for its owners without barring other transactions, and finds the execution by its event", async () => {
+      const proposals: Proposal[] = [];
+      await becomeSafe(async (proposal) => (proposals.push(proposal), proposal.hash));
+      const action = await node();
+      expect([await codeOf(transact(holder, action)), await codeOf(transact(holder, action))]).to.deep.equal([
+        "PROPOSED",
+        "STILL_OPEN",
+      ]);
+      const { id, chainId } = holder.journal.entries()[0]!;
+      holder.journal.requireFree(chainId, askedOf(FRIEND, "0x", 1n));
+      const { hash: transaction, blockNumber: block } = (await (await proposals[0]!.execute()).wait())!;
+      scene.script.events = [Object.assign({ name: "NodePledged", args: {} }, { chainId, transaction, block })];
+      await holder.journal.poll(scene.site, id);
+      expect(await holder.journal.poll(scene.site, id)).to.include({ state: "done", hash: transaction });
+    });
   });
 
   it("does not let an endpoint turn a guest's coins into fees", async () => {

@@ -13,9 +13,20 @@ export const position = (page: Page, title: string | RegExp): Locator =>
 export const see = (within: Page | Locator, text: string | RegExp): Promise<void> =>
   within.getByText(text).first().waitFor();
 
-/** Clicks a button and waits until its action is done; throws the page's words if it fails. */
+/** Confirms the review of a payment. */
+export const confirm = (page: Page): Promise<void> => button(page.getByRole("dialog"), "Confirm").click();
+
+/** Clicks a button and confirms its review. */
+export async function pay(target: Locator): Promise<void> {
+  await target.click();
+  await confirm(target.page());
+}
+
+/** Clicks a button, confirms a review if there is one, and waits until the action is done; throws the page's words if it fails. */
 export async function act(target: Locator): Promise<void> {
   await target.click();
+  await target.page().locator("dialog, .toast, button + .problem").first().waitFor(SLOW);
+  if (await target.page().getByRole("dialog").isVisible()) await confirm(target.page());
   const outcome = await target.page().locator(".toast, button + .problem").first().innerText(SLOW);
   if (!outcome.startsWith("Done")) throw new Error(outcome);
 }
@@ -47,7 +58,7 @@ export async function fillBridge(page: Page, way: string, amount: string): Promi
 
 /** Sends the bridge's form, which becomes the message's page, and goes back to the list of transfers. */
 export async function sendAcross(send: Locator): Promise<void> {
-  await send.click();
+  await pay(send);
   await send.page().waitForURL(/\/explorer\/messages\/0x[0-9a-f]{64}$/);
   await open(send.page(), "Bridge");
 }

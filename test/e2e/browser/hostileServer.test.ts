@@ -51,11 +51,15 @@ describe("A hostile sequencer, index or sponsor", () => {
   const served = (prefix: string, type: string, body: string): string =>
     `${prefix}/x?${new URLSearchParams({ type, body })}`;
 
-  it("cannot clear the storage or break a page by answering its polls, and is named", async () => {
+  it("cannot clear the storage or break the site by answering its polls, and is named", async () => {
     await page.goto("/");
     await page.getByRole("complementary", { name: "Index" }).waitFor();
     await page.getByRole("link", { name: "Coins" }).click();
-    await page.getByRole("heading", { name: "Nobody has played here yet" }).waitFor();
+    await page.getByRole("heading", { name: "Your coins" }).waitFor();
+    await page.getByRole("link", { name: "Explorer" }).click();
+    await page.getByRole("heading", { name: "This page has failed." }).waitFor();
+    await page.getByRole("link", { name: "Play", exact: true }).click();
+    await page.getByRole("heading", { name: "Your table is free." }).waitFor();
   });
 
   it("cannot run a page, a script or a service worker", async () => {

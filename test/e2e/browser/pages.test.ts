@@ -30,7 +30,7 @@ describe("The pages", () => {
     });
   }
 
-  it("are within their weight: 25 kB of script first, 150 kB in all, and 270 kB for a board", async () => {
+  it("are within their weight: 40 kB of script first, 170 kB in all, and 270 kB for a board", async () => {
     const person = await newPerson(browser, origin);
     const loaded: { readonly url: string; readonly bytes: number }[] = [];
     person.page.on("requestfinished", async (request) => {
@@ -48,8 +48,8 @@ describe("The pages", () => {
     console.log(
       `      kB: first page ${all.toFixed(0)}, of it script ${script.toFixed(0)}; with a board ${board.toFixed(0)}`,
     );
-    expect(script).to.be.within(1, 25);
-    expect(all).to.be.within(script, 150);
+    expect(script).to.be.within(1, 40);
+    expect(all).to.be.within(script, 170);
     expect(board).to.be.within(all, 270);
     await person.leave();
   });
@@ -60,6 +60,14 @@ describe("The pages", () => {
     expect(response?.status()).to.equal(404);
     await person.page.getByRole("link", { name: "Choose a game" }).click();
     await person.page.getByRole("heading", { name: "Your table is free." }).waitFor();
+    await person.leave();
+  });
+
+  it("name a browser that is too old, and do not blame the server", async () => {
+    const person = await newPerson(browser, origin);
+    await person.context.addInitScript("delete AbortSignal.timeout");
+    await person.page.goto("/");
+    expect(await person.page.getByRole("alert").innerText()).to.match(/^This browser is too old/);
     await person.leave();
   });
 

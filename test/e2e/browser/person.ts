@@ -31,6 +31,8 @@ export interface Person {
   readonly page: Page;
   /** Makes the player decline passkey prompts, or accept them again. */
   decline(declines: boolean): Promise<void>;
+  /** Returns the names of the device's passkeys. */
+  passkeys(): Promise<readonly (string | undefined)[]>;
   /** Closes the browser; throws if the page had errors or sent requests to other hosts. */
   leave(): Promise<void>;
 }
@@ -77,9 +79,32 @@ export async function newPerson(
     async decline(declines) {
       await session.send("WebAuthn.setUserVerified", { authenticatorId, isUserVerified: !declines });
     },
+    passkeys: async () =>
+      (await session.send("WebAuthn.getCredentials", { authenticatorId })).credentials.map(({ userName }) => userName),
     async leave() {
       await context.close();
       expect(problems, "problems of the pages").to.deep.equal([]);
     },
   };
+}
+
+/** Copies the words that the sheet shows, and types two of them back; returns them. */
+export async function writeWordsDown(page: Page): Promise<string> {
+  await page.locator(".word-list").waitFor();
+  const words = await page.locator(".word-list li").allInnerTexts();
+  await page.getByRole("button", { name: "I have written them down" }).click();
+  await page.getByRole("button", { name: "Finish" }).waitFor();
+  for (const label of await page.getByRole("dialog").locator("label").all())
+    await label.locator("input").fill(words[Number(/\d+/.exec(await label.innerText())) - 1] ?? "");
+  await page.getByRole("button", { name: "Finish" }).click();
+  return words.join(" ");
+}
+
+/** Presses a button that needs an account, and makes one if nobody is signed in. */
+export async function pressAsPlayer(page: Page, name: string): Promise<void> {
+  const isKnown = await page.evaluate("localStorage.player !== undefined");
+  await page.getByRole("button", { name }).click();
+  if (isKnown === true) return;
+  await page.getByRole("button", { name: "I am new here" }).click();
+  if (await page.evaluate("typeof PublicKeyCredential === 'undefined'")) await writeWordsDown(page);
 }

@@ -4,7 +4,7 @@ import { Wallet, parseEther } from "ethers";
 import type { Browser, Page } from "playwright-core";
 import type { Playground } from "../../../devnet/site/playground";
 import { expectAccessible, picture } from "./audit";
-import { SLOW, see } from "./holder";
+import { SLOW, pay, see } from "./holder";
 import { newPerson, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
 import { follow, mark, playDice, showHand, sitDown } from "./table";
@@ -148,7 +148,7 @@ async function cashOut(page: Page, to = ""): Promise<bigint> {
   await page.getByLabel("Pay out to").fill(to);
   await page.locator('button:enabled:text("Cash out")').waitFor();
   const amount = parseEther(await page.locator(".amount strong").innerText());
-  await page.getByRole("button", { name: "Cash out" }).click();
+  await pay(page.getByRole("button", { name: "Cash out" }));
   await page.locator(".payouts li").waitFor();
   return amount;
 }

@@ -1,4 +1,5 @@
 import type { Page } from "playwright-core";
+import { pressAsPlayer } from "./person";
 
 /** Waits for the player's turn at a real table, not at the practice board. */
 async function turn(page: Page): Promise<void> {
@@ -7,13 +8,13 @@ async function turn(page: Page): Promise<void> {
 
 export async function sitDown(page: Page, game: string, button = "Invite a friend"): Promise<string> {
   await page.goto(`/play/${game}`);
-  await page.getByRole("button", { name: button }).click();
+  await pressAsPlayer(page, button);
   return page.locator("[data-invitation]").innerText();
 }
 
 export async function follow(page: Page, link: string): Promise<void> {
   await page.goto(link);
-  await page.getByRole("button", { name: "Take the seat" }).click();
+  await pressAsPlayer(page, "Take the seat");
 }
 
 /** Marks a cell from 0 to 8. */

@@ -1,8 +1,7 @@
-import { expect } from "chai";
 import type { Browser } from "playwright-core";
 import type { Playground } from "../../../devnet/site/playground";
 import { picture } from "./audit";
-import { newPerson, startBrowser, type Passkeys, type Person } from "./person";
+import { newPerson, pressAsPlayer, startBrowser, type Passkeys, type Person } from "./person";
 import { playground } from "./playground";
 import { follow, mark, showHand, sitDown } from "./table";
 
@@ -25,51 +24,6 @@ describe("A player in trouble", () => {
 
   afterEach(async () => {
     for (const person of people.splice(0)) await person.leave();
-  });
-
-  for (const passkeys of ["none", "plain"] as const) {
-    const device = passkeys === "none" ? "without passkeys" : "whose passkeys give no key";
-    it(`plays on a device ${device}, and is told where the key is`, async () => {
-      const { page } = await someone(passkeys);
-      await sitDown(page, "tic-tac-toe");
-      await page.getByText("Your key is kept in this browser alone.").waitFor();
-      await page.goto("/coins");
-      await page.getByRole("button", { name: "Show my twelve words" }).click();
-      const words = await page.locator(".word-list li").allInnerTexts();
-      const address = await page.locator("form code").innerText();
-      // The recovery words give another browser access to the same coins.
-      const other = await someone("none");
-      await other.page.goto("/coins");
-      await other.page.getByLabel("Or type your twelve words").fill(`${words.join("  ").toUpperCase()} `);
-      await other.page.getByRole("button", { name: "Find my coins" }).click();
-      await other.page.getByRole("button", { name: "Unlock" }).click();
-      expect(await other.page.locator("form code").innerText()).to.equal(address);
-    });
-  }
-
-  it("closes the passkey's window, and plays without one", async () => {
-    const { page, decline } = await someone();
-    await decline(true);
-    await page.goto("/play/tic-tac-toe");
-    await page.getByRole("button", { name: "Invite a friend" }).click();
-    await page.getByText("You closed the passkey’s window.").waitFor();
-    await page.getByRole("button", { name: "Play without a passkey" }).click();
-    await page.locator("[data-invitation]").waitFor();
-  });
-
-  it("finds the same coins by the same passkey after the browser has forgotten everything", async () => {
-    const { page } = await someone();
-    await sitDown(page, "tic-tac-toe");
-    await page.goto("/coins");
-    const address = await page.locator("form code").innerText();
-    await page.evaluate(async () => {
-      localStorage.clear();
-      for (const { name = "" } of await indexedDB.databases()) indexedDB.deleteDatabase(name);
-    });
-    await page.reload();
-    await page.getByRole("button", { name: "Use my passkey" }).click();
-    await page.getByRole("button", { name: "Unlock" }).click();
-    expect(await page.locator("form code").innerText()).to.equal(address);
   });
 
   it("loads the page again in the middle of a game, with a secret choice made", async () => {
@@ -141,8 +95,10 @@ describe("A player in trouble", () => {
     await coins.locator(".word-list").waitFor();
     await picture(coins, "cash-out-phone");
     await second.page.goto("/coins");
+    await second.page.getByRole("button", { name: "Sign in, or begin" }).click();
+    await second.page.getByRole("button", { name: "Use my twelve words" }).click();
     await second.page
-      .getByLabel("Or type your twelve words")
+      .getByLabel("Your twelve words")
       .fill((await coins.locator(".word-list li").allInnerTexts()).join(" "));
     await second.page.getByRole("button", { name: "Find my coins" }).click();
     await second.page.getByRole("link", { name: /^go on at table/ }).click();
@@ -166,7 +122,7 @@ describe("A player in trouble", () => {
     await seat.waitFor();
     await follow(bob.page, link);
     await bob.page.getByText(/^Their move/).waitFor();
-    await seat.click();
+    await pressAsPlayer(eve.page, "Take the seat");
     await eve.page.getByText("Somebody was faster: this seat is taken.").waitFor();
     await eve.page.reload();
     await eve.page.getByText("This seat is taken.").waitFor();
@@ -185,12 +141,12 @@ describe("A player in trouble", () => {
   it("is alone, and plays against a program until somebody who looks for a game is seated there", async () => {
     const [ada, bob] = [await someone(), await someone()];
     await ada.page.goto("/play/tic-tac-toe");
-    await ada.page.getByRole("button", { name: "Play now" }).click();
+    await pressAsPlayer(ada.page, "Play now");
     await ada.page.locator("[data-invitation]").waitFor();
     await ada.page.getByRole("button", { name: "Row 2, column 2: free" }).click();
     await ada.page.getByRole("button", { name: /: theirs$/ }).waitFor();
     await bob.page.goto("/play/tic-tac-toe");
-    await bob.page.getByRole("button", { name: "Play now" }).click();
+    await pressAsPlayer(bob.page, "Play now");
     await bob.page.getByText(/^Their move/).waitFor();
     await mark(ada.page, 0);
   });

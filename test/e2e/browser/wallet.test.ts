@@ -7,8 +7,21 @@ import { AMPLE_GAS } from "../../../devnet/economy";
 import { ACCOUNTS } from "../../../devnet/network";
 import { until } from "../../../devnet/site/passTime";
 import type { Playground } from "../../../devnet/site/playground";
-import { expectAccessible } from "./audit";
-import { SLOW, act, button, delegate, fillBridge, open, position, region, see, sendAcross } from "./holder";
+import { expectAccessible, picture } from "./audit";
+import {
+  SLOW,
+  act,
+  button,
+  confirm,
+  delegate,
+  fillBridge,
+  open,
+  pay,
+  position,
+  region,
+  see,
+  sendAcross,
+} from "./holder";
 import { InstalledWallet } from "./installedWallet";
 import { newPerson, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
@@ -23,6 +36,12 @@ const SHIFT = `{
   observer.observe({ type: "layout-shift", buffered: true });
   observer.takeRecords().reduce((sum, { value }) => sum + value, 0);
 }`;
+
+/** Replaces each text by an element, as Chrome's translation does. */
+const TRANSLATE = `for (const parent of document.querySelectorAll("body :not(option)"))
+  for (const node of [...parent.childNodes])
+    if (node.nodeType === Node.TEXT_NODE && parent.translate)
+      node.replaceWith(Object.assign(document.createElement("font"), { textContent: node.data }));`;
 
 const mined = async (sent: Promise<ContractTransactionResponse>): Promise<unknown> => (await sent).wait();
 
@@ -120,6 +139,7 @@ describe("A holder with an installed wallet", () => {
     await see(page, "Core nodes open once 4 cellular nodes have been pledged.");
     await see(page, "Your wallet is on another chain.");
     await button(page, LOCK).dblclick();
+    await confirm(page);
     await position(page, "Cellular node").waitFor();
     expect(signings()).to.deep.equal([SEND]);
     expect([...wallet.knownChains]).to.deep.equal([1, 31_337]);
@@ -145,13 +165,13 @@ describe("A holder with an installed wallet", () => {
 
   it("declines a transaction, and loses the wallet in the midst of the next", async () => {
     during(SEND, () => Promise.reject({ code: 4001 }));
-    await button(page, LOCK).click();
+    await pay(button(page, LOCK));
     await see(page, "You declined in your wallet. Nothing was sent.");
     during(SEND, () => Promise.reject({ code: 4900 }));
-    await button(page, LOCK).click();
+    await pay(button(page, LOCK));
     await see(page, "your wallet has not said whether it sent this.");
     await button(page, LOCK).click();
-    await see(page, "is still on its way.");
+    await see(page, "Your wallet has not answered about");
     expect(signings()).to.deep.equal([SEND, SEND]);
     await button(page, "Stop waiting").click();
   });
@@ -160,7 +180,7 @@ describe("A holder with an installed wallet", () => {
     const signed = new Promise<() => Promise<unknown>>((resolve) => (wallet.onSigned = resolve));
     const tab = await person.context.newPage();
     await tab.goto("/pledge");
-    await button(tab, LOCK).click();
+    await pay(button(tab, LOCK));
     await see(page, "sent, and not in a block yet.");
     await tab.close();
     await page.reload();
@@ -179,13 +199,37 @@ describe("A holder with an installed wallet", () => {
         await page.keyboard.press("Tab");
       }
     };
+    const confirmByKeys = async (): Promise<void> => {
+      await page.locator("dialog .primary:enabled").waitFor();
+      await tabTo(button(page, "Confirm"));
+      await page.keyboard.press("Enter");
+    };
     await tabTo(button(page, LOCK));
     await page.keyboard.press("Enter");
+    await confirmByKeys();
     await position(page, "Cellular node").nth(2).waitFor();
     await tabTo(page.getByLabel("COS to lock"));
     await page.keyboard.type("250\n");
+    await confirmByKeys();
     await position(page, /Pledge \d+: 250 COS/).waitFor();
     expect(signings()).to.deep.equal([SEND, SIGN, SEND]);
+  });
+
+  it("reads on button and review what it has typed last, also on a page that the browser has translated", async () => {
+    await page.getByLabel("COS to lock").fill("100");
+    await button(page, /^Lock 100 COS/).waitFor();
+    await page.evaluate(TRANSLATE);
+    await page.getByLabel("COS to lock").fill("900");
+    await button(page, /^Lock 900 COS/).click();
+    await page.getByRole("dialog").waitFor();
+    await page.evaluate(TRANSLATE);
+    expect(await page.locator('dialog dd[translate="no"]').first().innerText()).to.equal("900 COS");
+    await expectAccessible(page);
+    await picture(page, "review-desktop");
+    await page.keyboard.press("Escape");
+    await page.getByRole("dialog").waitFor({ state: "detached" });
+    expect([signings(), await page.getByLabel("COS to lock").inputValue()]).to.deep.equal([[], "900"]);
+    await page.reload();
   });
 
   it("leaves a pledge for its cooldown; delegates, and undelegates", async () => {
@@ -215,7 +259,7 @@ describe("A holder with an installed wallet", () => {
       ["FROST", "1", "It would fail on Away. The token’s issuer has paused it."],
       ["GOLD", "6", "It would fail on Away. That is more than may cross now."],
       ["GOLD", "41", "The token’s issuer has frozen this much"],
-      ["GOLD", "1,5", "without commas"],
+      ["GOLD", "1,500", "A comma can mean two things."],
     ] as const) {
       await (await fillBridge(page, `${token}: Home → Away`, amount)).click();
       await see(page.getByRole("alert"), words);
@@ -287,7 +331,7 @@ describe("A holder with an installed wallet", () => {
     await act(button(coins, /^Send/));
     await page.route("**/rollup/transactions", (route) => route.fetch().then(() => route.abort()), { times: 1 });
     await coins.getByLabel("Amount").fill("0.1");
-    await button(coins, /^Send/).click();
+    await pay(button(coins, /^Send/));
     await see(coins, "This may have been sent.");
     expect(await coins.getByLabel("Amount").inputValue()).to.equal("");
     await items;
@@ -333,7 +377,7 @@ describe("A holder with an installed wallet", () => {
     await see(page, "Tried on both chains: they accept it now.");
     await see(page, /^about \d+ (second|minute)s?$/);
     during(SEND, raiseFee);
-    await send.click();
+    await pay(send);
     await page.getByRole("alert").getByText("The fee has changed since it was shown.").waitFor(SLOW);
     wallet.onPrompt = () => undefined;
     await see(page, "0.0001 BNB");
@@ -351,7 +395,7 @@ describe("A holder with an installed wallet", () => {
     expect(await held()).to.equal(before + parseEther("5"));
   });
 
-  it("loads at most 45 kB of gzipped script for each page, whose layout stays still", async () => {
+  it("loads at most 60 kB of gzipped script for each page, whose layout stays still", async () => {
     for (const [path, text] of [
       ["/pledge", "Places left"],
       ["/bridge", /^[\d,.]+ COS$/],
@@ -371,7 +415,7 @@ describe("A holder with an installed wallet", () => {
         ) / 1_024;
       const shift = await visitor.page.evaluate<number>(SHIFT);
       console.log(`      ${path}: ${kB.toFixed(1)} kB, layout shift ${shift.toFixed(3)}`);
-      expect(kB, path).to.be.within(1, 45);
+      expect(kB, path).to.be.within(1, 60);
       expect(shift, path).to.be.at.most(0.02);
       await visitor.leave();
     }

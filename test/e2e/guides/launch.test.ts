@@ -13,7 +13,7 @@ import { Terminal } from "../../support/processes/terminal";
 import { startPostgres, type LocalPostgres } from "../../support/store/postgres";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { expectAccessible, picture } from "../browser/audit";
-import { SLOW } from "../browser/holder";
+import { SLOW, pay } from "../browser/holder";
 import { newPerson, startBrowser, type Person } from "../browser/person";
 import { follow, mark, playDice, sitDown } from "../browser/table";
 
@@ -143,7 +143,7 @@ describe("The commands of docs/launch.md, on the rehearsal's chain", function ()
     const [, promised = ""] =
       /You get ([\d.]+) tBNB within a minute/.exec(await page.getByText("You get").innerText()) ?? [];
     await picture(page, "launch-cash-out");
-    await page.getByRole("button", { name: "Cash out" }).click();
+    await pay(page.getByRole("button", { name: "Cash out" }));
     await page.locator(".payouts li").waitFor();
     return [address, parseEther(promised)];
   }

@@ -39,6 +39,7 @@ describe("The server of the pages", () => {
   beforeEach(async () => {
     const folder = temporaryFolder("pages-");
     mkdirSync(join(folder, "assets"));
+    writeFileSync(join(folder, "paths.json"), '["/", "/play/:id", "/pledge"]');
     writeFileSync(join(folder, "index.html"), "<h1>COS GameNet</h1>");
     writeFileSync(join(folder, "assets/main-1.js"), "play()");
     writeFileSync(join(folder, "assets/main-1.js.br"), "small");
@@ -60,7 +61,7 @@ describe("The server of the pages", () => {
   });
 
   it("shows a page at each address that links lead to, and at no other", async () => {
-    for (const url of ["/", "/play/tic-tac-toe", "/table/57", "/coins", "/pledge", "/bridge", "/wallet"]) {
+    for (const url of ["/", "/play/tic-tac-toe", "/pledge", "/pledge/"]) {
       const { statusCode, body, headers } = await web.inject({ url, headers: PAGE });
       expect([statusCode, body], url).to.deep.equal([200, "<h1>COS GameNet</h1>"]);
       expect(headers["content-security-policy"]).to.contain("default-src 'none'").and.contain("'wasm-unsafe-eval'");

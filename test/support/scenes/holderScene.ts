@@ -7,6 +7,7 @@ import { LOCAL_AIRDROP, fundEconomy } from "../../../devnet/economy";
 import { memoryTextStore } from "../../../devnet/traffic/newcomer";
 import type { Fetch } from "../../../sdk/transport/fetch";
 import { keyWallet } from "../../../web/src/chain/keyWallet";
+import type { Review } from "../../../web/src/chain/review";
 import { Site } from "../../../web/src/chain/site";
 import { holderOf } from "../../../web/src/chain/transact";
 import { homeParameters, optionsFor, startValidators } from "./deployment";
@@ -42,6 +43,8 @@ type Interception = (method: string, params: readonly unknown[]) => unknown;
 interface Script {
   chain?: Interception;
   wallet?: Interception;
+  /** Runs while a review is shown; it may throw. */
+  review?: () => unknown;
   /** Seconds by which the index is behind. */
   lag?: number;
   /** The sequencer's answers, by the last part of their paths. */
@@ -82,12 +85,18 @@ export function holderScene({ record, gateway }: Awaited<ReturnType<typeof deplo
     if (/sign|send/.test(method)) prompts.push(method);
     return (await script.wallet?.(method, params)) ?? key.request({ method, params });
   };
+  const reviews: Review[] = [];
+  const review = async (shown: Review): Promise<void> => {
+    reviews.push(shown);
+    await script.review?.();
+  };
   return {
     script,
+    reviews,
     site,
     key,
     prompts,
-    holder: holderOf(site, { address: KEY.address, wallet: { request } }, memoryTextStore()),
+    holder: holderOf(site, { address: KEY.address, wallet: { ...key, request } }, memoryTextStore(), review),
   };
 }
 
@@ -105,7 +114,7 @@ function serverOf(script: Script): Fetch {
     if (pathname.startsWith("/rollup")) return script.sequencer?.[pathname.split("/").at(-1) ?? ""];
     if (pathname === "/api/chains") return [{ read: { time: (await time.latest()) - (script.lag ?? 0) } }];
     if (pathname === "/api/events")
-      return script.events && { rows: script.events.filter(({ name }) => name === searchParams.get("name")) };
+      return script.events && { rows: script.events.filter(({ name }) => name === (searchParams.get("name") ?? name)) };
     const { root, entries } = LOCAL_AIRDROP;
     return entries.filter(({ account }) => pathname === `/airdrops/${account}`).map((entry) => ({ ...entry, root }));
   };

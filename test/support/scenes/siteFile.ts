@@ -6,7 +6,7 @@ import { temporaryFolder } from "../temporaryFolder";
 
 /** Writes a site's file beside a page, and loads it. */
 export function siteOf(file: object, folder = temporaryFolder("site-")): SiteConfig {
-  writeFileSync(join(folder, "index.html"), "");
+  writeFileSync(join(folder, "paths.json"), "[]");
   writeFileSync(join(folder, "site.yaml"), stringify(file));
   return loadSiteConfig(join(folder, "site.yaml"));
 }

@@ -24,9 +24,23 @@ import { proveChain } from "../../../web/src/explorer/proof/provenChain";
 import { replayBatch } from "../../../web/src/explorer/proof/replayBatch";
 import { serverProver } from "../../../web/src/explorer/proof/serverProver";
 import { followSigners } from "../../../web/src/explorer/proof/signerEpochs";
-import { ATTRIBUTE, PAYLOAD, deploy, signDigest, signRotation, signerWallets } from "../../support/contracts/crosschain";
+import {
+  ATTRIBUTE,
+  PAYLOAD,
+  deploy,
+  signDigest,
+  signRotation,
+  signerWallets,
+} from "../../support/contracts/crosschain";
 import { FaultyEndpoint } from "../../support/endpoints/faultyEndpoint";
-import { CARRIER, EPOCH_LENGTH, mined, startIndexScene, type IndexScene } from "../../support/scenes/indexScene";
+import {
+  CARRIER,
+  EPOCH_LENGTH,
+  addressOf,
+  mined,
+  startIndexScene,
+  type IndexScene,
+} from "../../support/scenes/indexScene";
 import { player } from "../../support/layer2/ledger";
 import { postPlayedBatches } from "../../support/layer2/playedBatch";
 import { Layer2, bodyOf, commit } from "../../support/layer2/rollup";
@@ -46,7 +60,8 @@ interface Lies {
 /** Changes the last digit. */
 const changed = (hex: string): string => hex.slice(0, -1) + (hex.endsWith("0") ? "1" : "0");
 const noTrust = (): Trust => ({ validators: {}, signers: {} });
-const TRUE = { kind: "true" };
+/** The chain away has no votes, and nobody has compared the validators of home. */
+const CONSISTENT = { kind: "consistent" };
 /** Time for the index to start its KZG thread on a busy machine. */
 const KZG_START_MS = 120_000;
 const PHRASE = "test test test test test test test test test test test junk";
@@ -58,9 +73,18 @@ describe("Proofs in the browser", () => {
 
   function proverOf(lies: Lies = {}, trust = noTrust(), origin = scene.index.url): Prover {
     findings = [];
-    const honest = serverProver({ origin, fetcher: fetch }, { trust, report: (finding) => findings.push(finding) });
-    async function ask<Value>(path: string, body?: object): Promise<Value> {
-      const answer = await honest.ask<Value>(path, body);
+    const chains = [scene.home, scene.away].map(({ chainId, gateway }) => ({
+      chainId,
+      name: `${chainId}`,
+      gateway: `${gateway.target}`,
+    }));
+    const site = { chainId: 31_337, rollup: `${scene.layer2.fixture.rollup.target}`, chains };
+    const honest = serverProver(
+      { origin, fetcher: fetch },
+      { site, trust, report: (finding) => findings.push(finding) },
+    );
+    async function ask(path: string, body?: object): Promise<unknown> {
+      const answer = await honest.ask(path, body);
       const name = (body && "method" in body ? body.method : path.split("/").at(-1)) as keyof Lies;
       if ((answer as { result?: unknown }).result !== null) lies[name]?.(answer as never, Number(path.split("/")[2]));
       return answer;
@@ -84,14 +108,14 @@ describe("Proofs in the browser", () => {
   after(() => scene.stop());
 
   it("prove an executed, a failed and a waiting message, in both directions, and say what stays trusted", async () => {
-    expect(await prove(first)).to.deep.equal(TRUE);
+    expect(await prove(first)).to.deep.equal(CONSISTENT);
     expect(checked()).to.deep.equal(["Votes", "Hash chain", "Signer set", "Signatures", "Storage"]);
     expect(start()).to.include({ chainId: 31_337, isRemembered: false });
     expect(findings.filter(({ kind }) => kind === "trusted")).to.have.length(2);
-    expect(await prove(await scene.lastId(scene.home))).to.deep.equal(TRUE);
+    expect(await prove(await scene.lastId(scene.home))).to.deep.equal(CONSISTENT);
     const back = await scene.send(scene.away);
     await scene.settle();
-    expect(await prove(back)).to.deep.equal(TRUE);
+    expect(await prove(back)).to.deep.equal(CONSISTENT);
     expect(checked()).to.deep.equal(["Votes", "Hash chain", "Storage"]);
     const { delivered } = await scene.message(first);
     expect(
@@ -101,7 +125,7 @@ describe("Proofs in the browser", () => {
       { kind: "unavailable" },
     );
     await scene.carry(back, scene.away);
-    expect(await prove(back)).to.deep.equal(TRUE);
+    expect(await prove(back)).to.deep.equal(CONSISTENT);
   });
 
   it("find a failed message that is shown as reclaimed, although it can only be retried", async () => {
@@ -113,7 +137,7 @@ describe("Proofs in the browser", () => {
 
   it("find a gas limit whose hex digits are shown as decimal ones", async () => {
     const lies: Lies = { message: (message) => Object.assign(message, { gasLimit: "20000" }) };
-    expect(await prove(await scene.lastId(scene.home), lies)).to.include({ part: "hash chain" });
+    expect(await prove(await scene.lastId(scene.home), lies)).to.include({ part: "format" });
   });
 
   it("refuse a block from before a delivery once it is old: after ten minutes with votes, an hour without", async () => {
@@ -124,7 +148,7 @@ describe("Proofs in the browser", () => {
     await scene.carry(id, scene.away);
     const stale = proverOf({ evidence: (evidence) => Object.assign(evidence, old) });
     const [source, target] = [await proveChain(stale, old.source), await proveChain(stale, old.target)];
-    expect(await proveMessage({ ...stale, now: target.time + 600 }, waiting)).to.deep.equal(TRUE);
+    expect(await proveMessage({ ...stale, now: target.time + 600 }, waiting)).to.deep.equal(CONSISTENT);
     expect(await proveMessage({ ...stale, now: target.time + 601 }, waiting)).to.include({ kind: "unavailable" });
     const withoutVotes = (age: number) =>
       proveChain({ ...stale, now: source.time + age }, old.source).catch((error: unknown) => error);
@@ -136,7 +160,8 @@ describe("Proofs in the browser", () => {
     const { source } = await scene.index.get<Evidence>(`/messages/${first}/evidence`);
     const honest = proverOf();
     const ask: Prover["ask"] = (path, body) => honest.ask(path.replace("/204/", "/31337/"), body);
-    expect(await proveChain({ ...honest, ask }, { ...source, chainId: 204 }).catch((error: unknown) => error))
+    const site = { ...honest.site, chains: [{ ...source, chainId: 204 }] };
+    expect(await proveChain({ ...honest, site, ask }, { ...source, chainId: 204 }).catch((error: unknown) => error))
       .to.be.instanceOf(Lie)
       .and.include({ part: "votes" });
   });
@@ -188,14 +213,15 @@ describe("Proofs in the browser", () => {
     ["another amount", "hash chain", { message: ({ transfer }) => (transfer!.amount = "8") }],
     [
       "a digit moved from receiver to amount",
-      "hash chain",
+      "format",
       {
         message: ({ transfer }) =>
           Object.assign(transfer!, { to: CARRIER.slice(0, -1), amount: `${(10n << 96n) + 7n}` }),
       },
     ],
-    ["another gateway", "hash chain", { evidence: ({ source }) => (source.gateway = CARRIER) }],
-    ["another target", "storage", { evidence: ({ target }) => (target.gateway = CARRIER) }],
+    ["one chain named twice", "subject", { evidence: (evidence) => (evidence.target = evidence.source) }],
+    ["another gateway", "subject", { evidence: ({ source }) => (source.gateway = CARRIER) }],
+    ["another target", "subject", { evidence: ({ target }) => (target.gateway = CARRIER) }],
     ["a message left out", "hash chain", { evidence: ({ leavesAfter }) => leavesAfter.shift() }],
     ["another signer set", "signer set", { evidence: ({ signed }) => (signed!.members[3] = CARRIER) }],
     ["other code of the signer set", "storage", { eth_getCode: (answer) => (answer.result = changed(answer.result)) }],
@@ -248,7 +274,7 @@ describe("Proofs in the browser", () => {
     await commandValidators(scene.home.node, { first: 10 });
     await scene.home.mine(3 * EPOCH_LENGTH);
     await scene.settle();
-    expect(await prove(first, {}, trust)).to.deep.equal(TRUE);
+    expect(await prove(first, {}, trust)).to.deep.equal(CONSISTENT);
     const set = before.validators[31_337]!;
     expect(start()).to.deep.include({ isRemembered: true, set });
     expect(trust.validators[31_337]?.number).to.be.at.least(set.number + 3 * EPOCH_LENGTH);
@@ -258,7 +284,7 @@ describe("Proofs in the browser", () => {
     expect(await prove(first, { evidence: ({ source }) => delete source.votes }, trust)).to.include({ part: "votes" });
     expect(
       await prove(first, {}, { signers: {}, validators: { 31_337: { ...set, time: set.time - 6 * 86_400 } } }),
-    ).to.deep.equal(TRUE);
+    ).to.deep.equal(CONSISTENT);
     expect(start()).to.include({ isRemembered: false });
     expect(await proveMessage({ ...proverOf(), now: set.time + 6 * 86_400 }, await scene.message(first))).to.include({
       kind: "unavailable",
@@ -270,7 +296,7 @@ describe("Proofs in the browser", () => {
     const setOf = (epoch: number) => wallets.slice(epoch - 1, epoch + 5).map(({ address }) => address.toLowerCase());
     const asked: number[] = [];
     const serving = (signing: number): Pick<Prover, "ask"> => ({
-      async ask<Value>(path: string) {
+      async ask(path: string) {
         const epoch = Number(path.split("/").at(-1));
         asked.push(epoch);
         const digest = rotationDigest(
@@ -278,10 +304,11 @@ describe("Proofs in the browser", () => {
           scene.away.target,
         );
         return {
+          epoch,
           validUntil: 1,
           signers: setOf(epoch),
           signatures: wallets.slice(epoch - 1, epoch - 1 + signing).map((wallet) => signDigest(wallet, digest)),
-        } as Value;
+        };
       },
     });
     const from = { epoch: 1, signers: setOf(1) };
@@ -321,13 +348,13 @@ describe("Proofs in the browser", () => {
         signature: signDigest(wallet, rotationDigest(rotation, target)),
       })),
     );
-    expect(await prove(id, {}, trust)).to.deep.equal(TRUE);
+    expect(await prove(id, {}, trust)).to.deep.equal(CONSISTENT);
     expect(checked()).to.include("Signer epochs");
     const unlinked = () => findings.filter((each) => each.kind === "trusted" && each.text.includes("not linked"));
     expect(unlinked()).to.have.length(0);
     expect(
       await prove(first, {}, { ...trust, signers: { 31_338: { ...trust.signers[31_338]!, epoch: 2 } } }),
-    ).to.deep.equal(TRUE);
+    ).to.deep.equal(CONSISTENT);
     expect(unlinked()).to.have.length(1);
     trust.signers[31_338] = { ...trust.signers[31_338]!, signers: [CARRIER] };
     expect(await prove(id, { evidence: ({ source }) => (source.hasRegistry = true) }, trust)).to.include({
@@ -344,12 +371,12 @@ describe("Proofs in the browser", () => {
     while ((await scene.message(last)).status === "sent");
     expect((await scene.index.get<Evidence>(`/messages/${first}/evidence`)).leavesAfter).to.have.length(255);
     for (const id of [first, `${first.slice(0, -3)}100`, `${first.slice(0, -3)}101`])
-      expect(await prove(id)).to.deep.equal(TRUE);
+      expect(await prove(id)).to.deep.equal(CONSISTENT);
   });
 
   describe("of a batch", () => {
     let hashes: string[];
-    async function replay(hash: string, lies: Lies = {}): Promise<Verdict> {
+    async function replay(hash: string, lies: Lies = {}, trust = noTrust()): Promise<Verdict> {
       await scene.settle();
       const batch = await scene.index.until<IndexedBatch>(
         `/batches/${hash}`,
@@ -357,7 +384,7 @@ describe("Proofs in the browser", () => {
         KZG_START_MS,
       );
       lies.batch?.(batch);
-      return replayBatch(proverOf(lies), batch);
+      return replayBatch(proverOf(lies, trust), batch);
     }
     before(async () => void (hashes = (await postPlayedBatches(scene.layer2)).map(({ hash }) => hash)));
 
@@ -369,10 +396,24 @@ describe("Proofs in the browser", () => {
     });
 
     it("execute deposits, games and exits again", async () => {
-      for (const hash of hashes) expect(await replay(hash)).to.deep.equal(TRUE);
+      for (const hash of hashes) expect(await replay(hash)).to.deep.equal(CONSISTENT);
       expect(checked()).to.deep.equal(["Votes", "Batch", "Inputs", "Execution"]);
     });
 
+    it("are proven only from validators that a person has compared, however often the server has named them", async () => {
+      const trust = noTrust();
+      for (const hash of hashes) expect(await replay(hash, {}, trust)).to.deep.equal(CONSISTENT);
+      trust.validators[31_337] = { ...trust.validators[31_337]!, isCompared: true };
+      await scene.home.mine(2 * EPOCH_LENGTH);
+      for (const hash of hashes) expect(await replay(hash, {}, trust)).to.deep.equal({ kind: "true" });
+      expect(await prove(first, {}, trust)).to.deep.equal(CONSISTENT);
+      trust.validators[31_337] = { ...trust.validators[31_337], time: 0 };
+      expect(await replay(hashes[0]!, {}, trust)).to.deep.equal(CONSISTENT);
+    });
+
+    const elsewhere = (chainId: unknown): Lies => ({
+      replay: ({ anchor }) => Object.assign(anchor, { chainId, name: "BSC", votes: undefined }),
+    });
     const BATCH_LIES: readonly (readonly [string, number, Part, Lies])[] = [
       [
         "another transaction",
@@ -380,6 +421,23 @@ describe("Proofs in the browser", () => {
         "batch",
         { replay: ({ segments }) => (segments[0]!.body = changed(segments[0]!.body)) },
       ],
+      ["a chain id in hex, which remembered validators do not have", 1, "format", elsewhere("0x7a69")],
+      ["a chain that the site does not have", 0, "subject", elsewhere(560)],
+      [
+        "another chain of the site",
+        0,
+        "subject",
+        {
+          replay: ({ anchor }) =>
+            Object.assign(anchor, {
+              chainId: 31_338,
+              gateway: addressOf(scene.away.gateway),
+              block: 1,
+              votes: undefined,
+            }),
+        },
+      ],
+      ["another rollup", 1, "subject", { replay: (data) => (data.rollup = CARRIER) }],
       ["another state before", 1, "batch", { replay: ({ parent }) => (parent.state.root = ZeroHash) }],
       [
         "a time beyond 64 bits",
@@ -411,7 +469,7 @@ describe("Proofs in the browser", () => {
       const { layer2 } = scene;
       const { rollup, prover, other } = layer2.fixture;
       const lie = await layer2.post(Layer2.lie(await layer2.draft([pay(1n, 1n), pay(1n, 2n)]), 1));
-      expect(await replay(lie.hash)).to.deep.equal({ kind: "false batch", segment: 1 });
+      expect(await replay(lie.hash)).to.deep.equal({ kind: "false batch", segment: 1, isProven: false });
       await commit(layer2.fixture, lie, 1);
       await mined(rollup.proveFraud(layer2.proofOf(lie, 1, await prover.getAddress())));
       layer2.forgetFrom(lie);
@@ -437,7 +495,7 @@ describe("Proofs in the browser", () => {
       });
 
       it("execute what the index lists, from two blobs with bytes that belong to no segment", async () => {
-        expect(await replay(hash)).to.deep.equal(TRUE);
+        expect(await replay(hash)).to.deep.equal(CONSISTENT);
         expect(checked()).to.deep.equal(["Votes", "Batch", "Inputs", "Blobs", "Execution"]);
         const { index } = scene;
         const { execution } = await index.get<IndexedBatch>(`/batches/${hash}`);
@@ -474,7 +532,7 @@ describe("Proofs in the browser", () => {
         const body = bodyOf(layer2, 0, [player(1).key, { kind: "SessionTimeout", session: 6 }, 0n]);
         const draft = await layer2.draft([body, body, body], { movesHalt: { from, to: from + 3_600n, before: 0n } });
         const lie = await layer2.postBlobs(Layer2.lie(draft, 1), poster, kzg);
-        expect(await replay(lie.hash)).to.deep.equal({ kind: "false batch", segment: 1 });
+        expect(await replay(lie.hash)).to.deep.equal({ kind: "false batch", segment: 1, isProven: false });
         expect(await scene.index.get(`/batches/${lie.hash}`)).to.nested.include({
           status: "false",
           "execution.falseSegment": 1,

@@ -11,7 +11,7 @@ import { enter, returning, takeOverSeat, type KeyStore } from "../../../web/src/
 import { findTable, joinTable, leaveWaiting, openTable } from "../../../web/src/play/match";
 import type { Server } from "../../../web/src/shell/server";
 import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
-import { cashOut, payoutsOf } from "../../../web/src/play/payout";
+import { cashOut, payoutsOf, type PayoutTerms } from "../../../web/src/play/payout";
 import { accountOf, balanceOf, now } from "../../support/layer2/sequencer";
 import { VENUE, walletOf, withScene, type Scene } from "../../support/scenes/layer2Scene";
 
@@ -180,7 +180,9 @@ describe("A guest of the pages", () => {
       const script: Script = { advanced: keccak256("0x") };
       const { server, owner, signIn } = deviceOf(scene, 0, script);
       const [guest, to] = [await signIn(), Wallet.createRandom().address];
-      await cashOut(server, NETWORK, guest, owner, to);
+      const reviews: PayoutTerms[] = [];
+      await cashOut(server, NETWORK, guest, owner, to, async (terms) => void reviews.push(terms));
+      expect(reviews).to.deep.equal([{ to, amount: FUNDS, fee: FUNDS / 1_000n + 7n }]);
       const [exit] = (await scene.api.exitsOf(owner.address.toLowerCase())) as [Exit];
       const payout = { leaf: exit.index, amount: (FUNDS * 999n) / 1_000n - 7n, to };
       expect(await payoutsOf(server, NETWORK, guest)).to.deep.equal([{ ...payout, state: "waiting" }]);
@@ -194,7 +196,9 @@ describe("A guest of the pages", () => {
       const { server, owner, signIn } = deviceOf(scene, 0, script);
       const guest = await signIn();
       script.denies = true;
-      const error = await cashOut(server, NETWORK, guest, owner, owner.address).catch((thrown: unknown) => thrown);
+      const error = await cashOut(server, NETWORK, guest, owner, owner.address, async () => undefined).catch(
+        (thrown: unknown) => thrown,
+      );
       expect(error).to.have.property("code", "FORCED");
       expect(script.forced).to.have.lengthOf(1);
     }));

@@ -11,7 +11,8 @@ describe("A holder's amount", () => {
       for (const amount of [1n, 10n, 10n ** 18n, 10n ** 18n + 1n])
         expect(parseAmount(exactAmount(amount, unit), unit)).to.equal(amount);
     }
-    expect(parseAmount(" .5 ", COS)).to.equal(5n * 10n ** 17n);
+    for (const half of [" .5 ", "0,5", "0,500", "０．５", "0。5"])
+      expect(parseAmount(half, COS), half).to.equal(5n * 10n ** 17n);
   });
 
   it("is refused if it is none, or could mean two things", () => {
@@ -23,6 +24,9 @@ describe("A holder's amount", () => {
       "1e3",
       "0x10",
       "1,000",
+      "1,000,000",
+      "1,000.5",
+      "1²",
       "1 000",
       "1.2.3",
       `0.${"1".repeat(19)}`,

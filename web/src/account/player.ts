@@ -1,10 +1,9 @@
 import { signal } from "@preact/signals";
 import type { Secrets } from "../../../sdk/games/gameBoard";
-import { hasPasskeys } from "./passkey";
-import { forgetPlayer, newBrowserPlayer, newPasskeyPlayer, rememberedPlayer, type PagePlayer } from "./owner";
-import { ProtectedStore } from "./protectedStore";
+import { player, signOut, store } from "./owner";
+import { signIn } from "./SignInSheet";
 import { coins, stakeOf } from "../play/coins";
-import { readyNetwork, server } from "../shell/networkState";
+import { readyNetwork, requireNetwork, server } from "../shell/networkState";
 import type { SessionId } from "../../../sdk/layer2/terms";
 import {
   apiOf,
@@ -18,14 +17,12 @@ import {
   type Guest,
 } from "../play/guest";
 import { ServerError, coinSymbol } from "../shell/server";
-import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
 
-export const store = new ProtectedStore();
-
-/** The player that this browser remembers. */
-export const player = signal<PagePlayer | undefined>(rememberedPlayer(store));
 /** Coins on layer 2, in wei; undefined until first read. */
 export const purse = signal<bigint | undefined>(undefined);
+
+// The next account must not be shown these coins.
+player.subscribe(() => (purse.value = undefined));
 
 /** Store of secret choices, which survives a reload. */
 export const secrets: Secrets = {
@@ -33,22 +30,10 @@ export const secrets: Secrets = {
   find: (publicValue) => store.get(`secret:${publicValue}`),
 };
 
-/** Returns the network. Throws ServerError `BUSY` until it is ready for players. */
-export function requireNetwork(): ReadyNetwork {
-  const ready = readyNetwork();
-  if (ready === undefined) throw new ServerError("BUSY");
-  return ready;
-}
-
-/**
- * Signs the visitor in as a player with coins for a table, using the remembered key, else a new passkey, else a key
- * kept by this browser. Rejects with `NotAllowedError` if the passkey is declined.
- */
-export async function becomePlayer({ withPasskey = true, wantsStake = true } = {}): Promise<Guest> {
+/** Returns the visitor as a player with coins for a table; asks a stranger to sign in. Rejects with `CANCELLED`. */
+export async function becomePlayer({ wantsStake = true } = {}): Promise<Guest> {
   const ready = requireNetwork();
-  player.value ??=
-    (withPasskey && hasPasskeys() ? await newPasskeyPlayer(store) : undefined) ?? (await newBrowserPlayer(store));
-  const guest = await enter(server, ready, player.value, store);
+  const guest = await enter(server, ready, await signIn(), store);
   const [richest] = await balancesOf(guest);
   if ((richest?.amount ?? 0n) < stakeOf(ready) && wantsStake && ready.testCoins)
     await askForCoins(server, guest.address);
@@ -86,15 +71,13 @@ export async function knownGuest(account?: number): Promise<Guest | undefined> {
  * Signs the player out of this browser and revokes its session key. Throws ServerError `STILL_SEATED` during a game,
  * because only this browser has the secret choices needed to finish it.
  */
-export async function forgetGuest(): Promise<void> {
+export async function forgetGuest(address: string): Promise<void> {
   const known = await knownGuest();
   if (known !== undefined && (await tablesOf(known)).length > 0) {
     throw new ServerError("STILL_SEATED");
   }
   await leaveBrowser(requireNetwork(), known, store);
-  await forgetPlayer(store);
-  purse.value = undefined;
-  player.value = undefined;
+  await signOut(address);
 }
 
 export async function refreshPurse(guest: Guest): Promise<void> {

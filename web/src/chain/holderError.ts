@@ -11,7 +11,8 @@ export class HolderError extends Error {
 
 /** True if what was to be sent may have gone, in whole or in part, although it ended in this error. */
 export const mayHaveGone = (error: unknown): boolean =>
-  error instanceof HolderError && ["WALLET_FAILED", "REPLACED", "MAYBE_SENT", "PARTLY_SENT"].includes(error.code);
+  error instanceof HolderError &&
+  ["WALLET_FAILED", "REPLACED", "PROPOSED", "MAYBE_SENT", "PARTLY_SENT"].includes(error.code);
 
 /** Sentences for the errors that holders meet; the catalogue's remedies are for a command line. */
 const SENTENCES: Readonly<Record<string, string>> = {

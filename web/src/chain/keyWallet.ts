@@ -7,15 +7,16 @@ import { RpcError } from "./rpc";
 import type { Site } from "./site";
 import type { TypedData, Wallet } from "./wallet";
 
-/** Highest fee of a transaction, 0.02 coins: no window shows it, so a lying endpoint could turn all coins into fees. */
+/** Highest fee of a transaction, 0.02 coins: a lying endpoint must not turn all coins into fees, also where a payment is reviewed as a whole. */
 const MAX_FEE_WEI = 2n * 10n ** 16n;
 
-type Request = Readonly<Record<"to" | "data" | "value" | "gas", string>>;
+type Request = Readonly<Record<"to" | "data" | "value" | "gas" | "gasPrice", string>>;
 
 /** Returns a wallet over a key that the page can get: a guest's, or the test wallet's. */
 export function keyWallet(site: Site, owner: Owner): Wallet {
   let chain = site.home;
   return {
+    isSilent: true,
     async request({ method, params = [] }) {
       switch (method) {
         case "eth_accounts":
@@ -46,11 +47,12 @@ async function sign(owner: Owner, digest: string): Promise<Signature> {
   return Signature.from(await nobleSignatures.keyOf(await owner.unlock()).sign(digest));
 }
 
-async function send({ rpc, chainId }: Chain, owner: Owner, { to, data, value, gas }: Request): Promise<string> {
-  const [count, gasPrice] = await Promise.all([
-    rpc("eth_getTransactionCount", owner.address, "pending"),
-    rpc("eth_gasPrice"),
-  ]);
+async function send(
+  { rpc, chainId }: Chain,
+  owner: Owner,
+  { to, data, value, gas, gasPrice }: Request,
+): Promise<string> {
+  const count = await rpc("eth_getTransactionCount", owner.address, "pending");
   if (BigInt(gas) * BigInt(gasPrice) > MAX_FEE_WEI) {
     throw new HolderError("GAS_TOO_DEAR", "Gas is unusually expensive now. Nothing was sent: try again later.");
   }

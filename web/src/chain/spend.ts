@@ -1,15 +1,18 @@
 import { ZeroAddress, concat, dataSlice, id, keccak256, toBeHex } from "ethers";
 import { COS_TOKEN } from "../../../protocol/abi/cosToken";
 import { Contract, coinBalance, isContract, simulate, timeOf, type Call } from "./chain";
-import { asReverted, type HolderError } from "./holderError";
+import { HolderError, asReverted } from "./holderError";
 import type { Entry } from "./journal";
+import type { Reviewer } from "./review";
 import { coinOf, type Token } from "./site";
-import { amountText } from "../ui/text";
+import { amountText, exactText } from "../ui/text";
 import { requireFunds, transact, type Action, type Holder } from "./transact";
 import { signTyped, typedFields } from "./wallet";
 
 /** Time for a person to confirm the transaction that carries the permit. */
 const PERMIT_SECONDS = 3_600n;
+/** More gas than an approval and a spending take together. Without an allowance they cannot be estimated. */
+const SPENDING_GAS = 1_200_000n;
 /** Versions of the domain that tokens use; most do not tell theirs. */
 const VERSIONS = ["1", "2"];
 const DOMAIN = "EIP712Domain(string name,string version,uint256 chainId,address verifyingContract)";
@@ -43,21 +46,36 @@ export async function checkSpending(from: string, { token, amount, call }: Spend
   });
 }
 
-/** Sends a spending, with an allowance of exactly its amount if it needs one: by a permit, else by an approval. */
-export async function spend(holder: Holder, spending: Spending): Promise<Entry> {
-  const { token, amount, label, call, withPermit } = spending;
+/**
+ * Sends a spending after one review, with an allowance of exactly its amount if it needs one: by a permit, else by an
+ * approval.
+ */
+export async function spend(holder: Holder, given: Spending): Promise<Entry> {
+  const { token, amount, label, call, withPermit } = given;
+  const spending = { ...given, terms: { leaves: exactText(amount, token), ...given.terms } };
   await checkSpending(holder.address, spending);
-  if (token.address === ZeroAddress || token.address === call.to) return transact(holder, spending);
-  if ((await erc20(token).read("allowance", [holder.address, call.to])) < amount) {
-    const permit = withPermit && (await signPermit(holder, token, call.to, amount));
-    if (permit && withPermit) return transact(holder, { label, call: withPermit(permit) });
-    const approval = erc20(token).call("approve", [call.to, amount]);
-    await transact(holder, { label: `Approve ${amountText(amount, token)}`, call: approval });
-  }
-  return transact(holder, spending);
+  const needsNone = token.address === ZeroAddress || token.address === call.to;
+  if (needsNone || (await erc20(token).read("allowance", [holder.address, call.to])) >= amount)
+    return transact(holder, spending);
+
+  let left = SPENDING_GAS * BigInt(await token.chain.rpc("eth_gasPrice"));
+  await holder.review({ title: label, ...spending.terms, gas: { wei: left, coin: coinOf(token.chain) } });
+  // A step is reviewed again only if it costs more than was shown.
+  const review: Reviewer = async (step) => ((left -= step.gas?.wei ?? 0n) < 0n ? holder.review(step) : undefined);
+  const reviewed = { ...holder, review };
+  const permit = withPermit && (await signPermit(holder, token, call.to, amount));
+  if (permit && withPermit) return transact(reviewed, { ...spending, call: withPermit(permit) });
+  const approval = erc20(token).call("approve", [call.to, amount]);
+  await transact(reviewed, { label: `Approve ${amountText(amount, token)}`, call: approval }).catch(
+    (error: HolderError) => {
+      if (error.code !== "PROPOSED") throw error;
+      throw new HolderError("PROPOSED", "Your account’s owners must sign the approval first. Then send this again.");
+    },
+  );
+  return transact(reviewed, spending);
 }
 
-/** Asks for a permit; undefined if the token or the wallet has none. */
+/** Asks for a permit; undefined if that fails in any way but a refusal, since an approval does the same. */
 async function signPermit(holder: Holder, token: Token, spender: string, value: bigint): Promise<Permit | undefined> {
   const [contract, owner, { chain }] = [erc20(token), holder.address, token];
   try {
@@ -86,8 +104,7 @@ async function signPermit(holder: Holder, token: Token, spender: string, value: 
     await contract.read("permit", [owner, spender, value, ...permit]);
     return permit;
   } catch (error) {
-    // BAD_DATA: a token with a fallback function answers with nothing.
-    if (!["UNSUPPORTED", "BAD_DATA"].includes((error as HolderError).code)) asReverted(error);
+    if (error instanceof HolderError && error.code === "DECLINED") throw error;
     return undefined;
   }
 }

@@ -1,10 +1,12 @@
-import { toQuantity } from "ethers";
+import { isHexString, toQuantity } from "ethers";
 import { withGasMargin } from "../../../protocol/gasMargin";
-import { coinBalance, simulate, type Call, type Chain } from "./chain";
+import { coinBalance, isContract, simulate, type Call, type Chain } from "./chain";
 import { HolderError, Reverted } from "./holderError";
-import { Journal, isOpen, type Entry, type TextStore } from "./journal";
+import { Journal, type Entry, type TextStore } from "./journal";
+import { askedOf, type RpcTransaction } from "./outcome";
+import type { Review, Reviewer } from "./review";
 import { coinOf, type Site } from "./site";
-import { amountText, type Unit } from "../ui/text";
+import { amountText, exactText, type Unit } from "../ui/text";
 import { askWallet, prepareWallet, type WalletAccount } from "./wallet";
 
 const POLL_MS = 700;
@@ -16,16 +18,19 @@ export interface Holder extends WalletAccount {
   readonly site: Site;
   readonly store: TextStore;
   readonly journal: Journal;
+  readonly review: Reviewer;
 }
 
 /** A transaction with the words of its button. */
 export interface Action {
   readonly label: string;
   readonly call: Call;
+  /** Terms for the review, beside gas. Default: the call's value leaves. */
+  readonly terms?: Omit<Review, "title" | "gas">;
 }
 
-export function holderOf(site: Site, account: WalletAccount, store: TextStore): Holder {
-  return { ...account, site, store, journal: new Journal(store, site.network.id, account.address) };
+export function holderOf(site: Site, account: WalletAccount, store: TextStore, review: Reviewer): Holder {
+  return { ...account, site, store, review, journal: new Journal(store, site.network.id, account.address) };
 }
 
 /** Throws `TOO_LITTLE` unless `held` covers `needed`. */
@@ -45,46 +50,71 @@ export async function gasOf(chain: Chain, call: Call, from: string): Promise<{ g
   return { gas, fee: gas * BigInt(price) };
 }
 
-/** Simulates a transaction, has the wallet send it, and waits until it has succeeded. Throws HolderError. */
-export async function transact(holder: Holder, { label, call }: Action): Promise<Entry> {
+/** Simulates a transaction, has it reviewed and sent by the wallet, and waits until it has succeeded. Throws HolderError. */
+export async function transact(holder: Holder, { label, call, terms }: Action): Promise<Entry> {
   const { site, wallet, journal, address: from } = holder;
   const { chainId, to, data, value = 0n } = call;
-  const chain = site.chain(chainId);
-  const held = await coinBalance(chain, from);
-  requireFunds(held, value, coinOf(chain), chain.name);
+  const [chain, wanted] = [site.chain(chainId), askedOf(to, data, value)];
+  const coin = coinOf(chain);
+  journal.requireFree(chainId, wanted);
+  const [held, hasNoKey] = await Promise.all([coinBalance(chain, from), isContract(chain, from)]);
+  requireFunds(held, value, coin, chain.name);
   const { gas, fee } = await gasOf(chain, call, from);
-  requireFunds(held, value + fee, coinOf(chain), chain.name, " for gas");
+  // Others send a contract account's transactions.
+  if (!hasNoKey) requireFunds(held, value + fee, coin, chain.name, " for gas");
+  const leaves = value === 0n ? undefined : exactText(value, coin);
+  await holder.review({ title: label, leaves, ...terms, gas: { wei: fee, coin } });
   await prepareWallet(holder, chain);
 
-  const nonce = Number(await chain.rpc("eth_getTransactionCount", from, "pending"));
-  const asked = journal.begin({ label, chainId, nonce });
+  const [count, { number }] = await Promise.all([
+    chain.rpc("eth_getTransactionCount", from, "pending"),
+    chain.rpc<{ readonly number: string }>("eth_getBlockByNumber", "latest", false),
+  ]);
+  const asked = journal.begin({ ...wanted, label, chainId, nonce: Number(count), block: Number(number) });
   // With `chainId` a wallet refuses if its chain has changed meanwhile.
   const request = { from, to, data, value: toQuantity(value), gas: toQuantity(gas), chainId: toQuantity(chainId) };
-  const hash = await askWallet(wallet, "eth_sendTransaction", request).catch((error: HolderError): never => {
+  const priced = wallet.isSilent ? { ...request, gasPrice: toQuantity(fee / gas) } : request;
+  const hash = await askWallet<unknown>(wallet, "eth_sendTransaction", priced).catch((error: HolderError): never => {
     if (error.code !== "WALLET_FAILED") journal.forget(asked.id);
     throw error;
   });
+  if (!isHexString(hash, 32))
+    throw new HolderError("WALLET_FAILED", "Your wallet has named no transaction. Look into it before you try again.");
 
-  const entry = await outcomeOf(journal, chain, journal.put({ ...asked, state: "sent", hash }));
+  const entry = await outcomeOf(holder, journal.put({ ...asked, state: "sent", hash }));
   if (entry?.state === "done") return entry;
-  if (entry?.state !== "failed") {
-    throw new HolderError(
-      "REPLACED",
-      "This transaction was replaced or given up. If you sped it up, it has probably been made: look into your wallet before you send it again.",
-    );
-  }
-  // A receipt has no reason; the same call usually fails for it again.
-  const reason = await simulate(chain, call, from).catch((error: unknown) => error);
-  throw reason instanceof Reverted
-    ? reason
-    : new HolderError("FAILED", "The transaction failed. It cost only its gas.");
+  if (entry?.state === "failed") throw await failureOf(chain, { ...call, gas }, from, entry);
+  throw new HolderError(...(UNFINISHED[entry?.state ?? ""] ?? REPLACED));
 }
 
-async function outcomeOf(journal: Journal, chain: Chain, sent: Entry): Promise<Entry | undefined> {
+const REPLACED = [
+  "REPLACED",
+  "This transaction was replaced or given up, and may have been made. Look into your wallet before you send it again.",
+] as const;
+const UNFINISHED: Readonly<Record<string, readonly [code: string, sentence: string]>> = {
+  proposed: ["PROPOSED", "Your account’s owners must sign this now. It is made once they have; do not send it again."],
+  cancelled: ["WALLET_CANCELLED", "You cancelled it in your wallet. Only that cost gas."],
+};
+
+async function outcomeOf({ journal, site }: Holder, sent: Entry): Promise<Entry | undefined> {
   for (;;) {
     // An endpoint's silence says nothing about the transaction.
-    const entry = await journal.poll(chain, sent.id).catch(() => sent);
-    if (entry === undefined || !isOpen(entry)) return entry;
+    const entry = await journal.poll(site, sent.id).catch(() => sent);
+    if (entry?.state !== "sent") return entry;
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));
   }
+}
+
+/** Finds the reason of a failure, which a receipt does not have. */
+async function failureOf(chain: Chain, { gas = 0n, ...call }: Call, from: string, { hash }: Entry): Promise<Error> {
+  const [reason, sent] = await Promise.all([
+    // The same call usually fails for it again.
+    simulate(chain, call, from).catch((error: unknown) => error),
+    chain.rpc<RpcTransaction | null>("eth_getTransactionByHash", hash).catch(() => null),
+  ]);
+  if (reason instanceof Reverted) return reason;
+  if (sent === null || BigInt(sent.gas) >= gas)
+    return new HolderError("FAILED", "The transaction failed. It cost only its gas.");
+  const lowered = `Your wallet lowered the gas limit to ${BigInt(sent.gas)}, and the transaction failed.`;
+  return new HolderError("GAS_LOWERED", `${lowered} It cost only its gas. Send it again with a limit of ${gas}.`);
 }

@@ -2,10 +2,13 @@ import { toQuantity } from "ethers";
 import type { Chain } from "./chain";
 import { HolderError } from "./holderError";
 import { isSameAddress } from "../ui/text";
+import { LOCKED, walletFailure } from "./walletFailure";
 
 /** A wallet's provider (EIP-1193). */
 export interface Wallet {
   request(request: { readonly method: string; readonly params?: readonly unknown[] }): Promise<unknown>;
+  /** True if it shows no window of its own, and so must be told the gas price that was reviewed. */
+  readonly isSilent?: true;
   on?(event: string, listener: () => void): void;
   removeListener?(event: string, listener: () => void): void;
 }
@@ -23,24 +26,6 @@ export interface TypedData {
   readonly message: object;
 }
 
-const LOCKED = ["WALLET_LOCKED", "Your wallet is locked. Unlock it, and try again."] as const;
-const FAILED = ["WALLET_FAILED", "Your wallet failed or went away. Look into it before you try again."] as const;
-/** Codes and sentences by the error codes of EIP-1193, EIP-1474 and EIP-3326. */
-const FAILURES: Readonly<Record<number, readonly [string, string]>> = {
-  4001: ["DECLINED", "You declined in your wallet. Nothing was sent."],
-  4100: LOCKED,
-  4200: ["UNSUPPORTED", "Your wallet cannot do this."],
-  4902: ["CHAIN_NOT_ADDED", "Your wallet does not know this chain."],
-  [-32002]: ["WALLET_BUSY", "Your wallet already waits for an answer. Open it."],
-  [-32601]: ["UNSUPPORTED", "Your wallet cannot do this."],
-};
-
-interface WalletFailure {
-  readonly code?: number;
-  /** Wallets on phones wrap the error. */
-  readonly data?: { readonly originalError?: { readonly code?: number } };
-}
-
 /** Makes a request to a wallet. Throws HolderError; after `WALLET_FAILED` it is unknown what the wallet did. */
 export async function askWallet<Result = string>(
   wallet: Wallet,
@@ -50,10 +35,7 @@ export async function askWallet<Result = string>(
   try {
     return (await wallet.request({ method, params })) as Result;
   } catch (cause) {
-    if (cause instanceof HolderError) throw cause;
-    const { code = 0, data } = (cause ?? {}) as WalletFailure;
-    const [name, sentence] = FAILURES[data?.originalError?.code ?? code] ?? FAILED;
-    throw new HolderError(name, sentence, { cause });
+    throw walletFailure(cause);
   }
 }
 

@@ -93,7 +93,7 @@ function Rate({ site: { cos }, pool, stake, more }: RateProps) {
       <Terms of={{ ...more, "Earns now": `${reward} a day`, "Rewards are funded": funded }} />
       <details class="formula">
         <summary>How this is computed</summary>
-        <p>
+        <p key={`${reward} ${stake.weight}`}>
           The pool’s {amountText(dailyPaid(pool, stake), cos)} a day × your weight {figure(stake.weight, cos)} ÷ all
           weights {figure(pool.weight + stake.weight, cos)} = {reward}. {limit} Weights are as of the pool’s last
           transaction. The rate can fall when others pledge, and ends with the funding.

@@ -58,6 +58,7 @@ export function delegation(site: Site, validator: string, amount: bigint): Spend
     token: site.cos,
     amount,
     label: `Delegate ${amountText(amount, site.cos)}`,
+    terms: { to: validator, when: "Bonded until you leave, and have waited. A slashing takes a part." },
     call: contractOf(site).call("delegate", [validator, amount]),
     withPermit: (permit) => contractOf(site).call("delegateWithPermit", [validator, amount, permit]),
   };

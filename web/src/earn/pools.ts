@@ -6,7 +6,7 @@ import { HolderError } from "../chain/holderError";
 import { upTo } from "../chain/position";
 import { coinOf, type Site } from "../chain/site";
 import type { Spending } from "../chain/spend";
-import { DAY_SECONDS, amountText, dayText } from "../ui/text";
+import { DAY_SECONDS, amountText, dayText, durationText } from "../ui/text";
 import type { Action } from "../chain/transact";
 
 export const BPS = 10_000n;
@@ -113,7 +113,12 @@ export function nodeOffers(site: Site, pool: Pool, account: string | undefined):
     const full = placesLeft > 0n ? undefined : "Every place is taken. One is free again when a node is withdrawn.";
     const label = `Lock ${amountText(price, coinOf(site.home))} until ${dayText(now + lockSeconds)}`;
     // The contract checks that rewards are funded as far as the page has shown.
-    const action = { label, call: contract.call("pledge", [kind, fundedUntil], price) };
+    const call = contract.call("pledge", [kind, fundedUntil], price);
+    const action = {
+      label,
+      call,
+      terms: { when: `Locked until ${dayText(now + lockSeconds)}. You cannot leave early.` },
+    };
     return {
       name,
       stake: { weight, amount: price },
@@ -153,13 +158,24 @@ export async function cosOffer(site: Site, pool: Pool): Promise<CosOffer> {
   return { pool, minimum, cooldownSeconds, terms: await Promise.all(terms) };
 }
 
-export function cosPledge({ cos }: Site, { pool, minimum }: CosOffer, term: Term, amount: bigint): Spending {
+export function cosPledge(
+  { cos }: Site,
+  { pool, minimum, cooldownSeconds }: CosOffer,
+  term: Term,
+  amount: bigint,
+): Spending {
   if (amount < minimum) throw new HolderError("BAD_AMOUNT", `A pledge is at least ${amountText(minimum, cos)}.`);
   const args = [term.index, amount, pool.fundedUntil];
   return {
     token: cos,
     amount,
     label: `Lock ${amountText(amount, cos)} until ${term.seconds === 0n ? "I leave" : dayText(pool.now + term.seconds)}`,
+    terms: {
+      when:
+        term.seconds === 0n
+          ? `Free ${durationText(cooldownSeconds)} after you leave.`
+          : `Locked until ${dayText(pool.now + term.seconds)}. You cannot leave early.`,
+    },
     call: pool.contract.call("pledge", args),
     withPermit: (permit) => pool.contract.call("pledgeWithPermit", [...args, permit]),
   };

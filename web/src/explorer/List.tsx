@@ -1,7 +1,7 @@
 import { useSignal } from "@preact/signals";
 import { useRef } from "preact/hooks";
+import { useLocation } from "preact-iso/router";
 import type { Page } from "../../../protocol/api/indexApi";
-import { query } from "../shell/router";
 import { Read, Section, Table, type Columns } from "./parts";
 
 interface ListProps<Row> {
@@ -20,10 +20,11 @@ const withParameter = (path: string, parameter: string): string =>
 /** A list of the index, page by page. The page is in the URL, under the list's title. */
 export function List<Row>(props: ListProps<Row>) {
   const name = props.title.toLowerCase().replaceAll(" ", "-");
-  const before = new URLSearchParams(query.value).get(name);
+  const { query } = useLocation();
+  const before = query[name] ?? null;
   const path = before === null ? props.path : withParameter(props.path, `before=${encodeURIComponent(before)}`);
   const linkTo = (next?: string): string => {
-    const parameters = new URLSearchParams(query.value);
+    const parameters = new URLSearchParams(query);
     if (next === undefined) parameters.delete(name);
     else parameters.set(name, next);
     return `${location.pathname}?${parameters}`;
@@ -78,7 +79,7 @@ function Rows<Row>({ title, path, columns, keyOf, page, linkTo, isFirst }: RowsP
         {!isFirst && <a href={linkTo()}>Newest</a>}
         {shown.current.next !== undefined && <a href={linkTo(shown.current.next)}>Older</a>}
         {rows.length > 0 && (
-          <a href={`/api${withParameter(path, "format=csv")}`} download="">
+          <a href={`/api${withParameter(path, "format=csv")}`} download={`${title}.csv`}>
             CSV{page.next !== undefined && " of up to 1,000"}
           </a>
         )}

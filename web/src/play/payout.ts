@@ -20,6 +20,13 @@ export interface Payout {
   readonly state: "waiting" | "paid" | "refused";
 }
 
+/** A withdrawal before it is signed, in wei. */
+export interface PayoutTerms {
+  readonly to: string;
+  readonly amount: bigint;
+  readonly fee: bigint;
+}
+
 /** Returns the wei of the largest withdrawal that the sponsor pays at once; zero if it does not answer. */
 export const mostAtOnce = (server: Server): Promise<bigint> =>
   askSponsor<SponsorAdvances>(server, "advances")
@@ -27,7 +34,7 @@ export const mostAtOnce = (server: Server): Promise<bigint> =>
     .catch(() => 0n);
 
 /**
- * Withdraws all coins to `to` on layer 1, with the fee for an advance, which is paid only if one is made. Throws ServerError
+ * Withdraws all coins, after a review, to `to` on layer 1, with the fee for an advance, which is paid only if one is made. Throws ServerError
  * `NOT_AN_ADDRESS`, `NO_COINS`, and `FORCED` if the sequencer has not taken the withdrawal and the sponsor has.
  */
 export async function cashOut(
@@ -36,25 +43,33 @@ export async function cashOut(
   guest: Guest,
   owner: Owner,
   to: string,
+  review: (terms: PayoutTerms) => Promise<void>,
 ): Promise<void> {
   const receiver = to.trim();
   if (!isAddress(receiver) || getAddress(receiver) === ZeroAddress) throw new ServerError("NOT_AN_ADDRESS");
   const balances = (await balancesOf(guest)).filter(({ amount }) => amount > 0n);
   if (balances.length === 0) throw new ServerError("NO_COINS");
+  const feeOf = ({ amount }: { readonly amount: bigint }): bigint => exitFee(amount, BigInt(network.exitFee));
+  await review({
+    to: getAddress(receiver),
+    amount: balances.reduce((sum, { amount }) => sum + amount, 0n),
+    fee: balances.reduce((sum, balance) => sum + feeOf(balance), 0n),
+  });
   const signer = signerOf(network, await owner.unlock());
   for (const balance of balances) {
     const account = new LedgerAccount(guest.api, balance.account, signer);
-    const fee = exitFee(balance.amount, BigInt(network.exitFee));
-    await account.withdraw(balance, balance.amount, getAddress(receiver), fee).catch(async (error: unknown) => {
-      const signed = error instanceof SdkError ? error.context.signed : undefined;
-      const isForced =
-        typeof signed === "string" &&
-        (await askToForce(server, signed).then(
-          () => true,
-          () => false,
-        ));
-      throw isForced ? new ServerError("FORCED") : error;
-    });
+    await account
+      .withdraw(balance, balance.amount, getAddress(receiver), feeOf(balance))
+      .catch(async (error: unknown) => {
+        const signed = error instanceof SdkError ? error.context.signed : undefined;
+        const isForced =
+          typeof signed === "string" &&
+          (await askToForce(server, signed).then(
+            () => true,
+            () => false,
+          ));
+        throw isForced ? new ServerError("FORCED") : error;
+      });
   }
 }
 

@@ -7,12 +7,17 @@ interface LazyProps<Props> {
   readonly props: Props;
 }
 
+/** Loaded code by its loader. A page that is shown again is there at once, so that Back finds its position. */
+const loaded = new WeakMap<object, { readonly Page: unknown }>();
+
 /** A page whose code is loaded when it is first shown. */
 export function Lazy<Props extends object>({ load, props }: LazyProps<Props>) {
-  const page = useSignal<{ readonly Page: ComponentType<Props> } | "failed" | undefined>(undefined);
+  type Loaded = { readonly Page: ComponentType<Props> };
+  const page = useSignal<Loaded | "failed" | undefined>(loaded.get(load) as Loaded | undefined);
   useEffect(() => {
+    if (page.value !== undefined) return;
     load().then(
-      (Page) => (page.value = { Page }),
+      (Page) => loaded.set(load, (page.value = { Page })),
       () => (page.value = "failed"),
     );
   }, []);

@@ -1,5 +1,5 @@
 import { signal } from "@preact/signals";
-import { ask, type Server } from "./server";
+import { ServerError, ask, type Server } from "./server";
 import type { ReadyNetwork, Network } from "../../../protocol/api/siteNetwork";
 
 const STARTING_MS = 700;
@@ -22,6 +22,13 @@ export const isSilent = signal(false);
 
 export const readyNetwork = (): ReadyNetwork | undefined =>
   network.value?.state === "ready" ? network.value : undefined;
+
+/** Returns the network. Throws ServerError `BUSY` until it is ready for players. */
+export function requireNetwork(): ReadyNetwork {
+  const ready = readyNetwork();
+  if (ready === undefined) throw new ServerError("BUSY");
+  return ready;
+}
 
 /** Reads the network's description again. Throws ServerError. */
 export async function refreshNetwork(): Promise<void> {

@@ -1,6 +1,5 @@
-import { useSignal } from "@preact/signals";
-import { useEffect } from "preact/hooks";
-import { server } from "./networkState";
+import { QueryClient, useQuery } from "@tanstack/preact-query";
+import { readyNetwork, server } from "./networkState";
 import { ServerError, ask } from "./server";
 
 const POLL_MS = 2_000;
@@ -12,34 +11,27 @@ export interface Reading<Value> {
   readonly failure?: string;
 }
 
-/** Polls a path of the index's API while the page is visible. A failure keeps the last answer, unless that is gone. */
+/** The cache of all pages. It also asks while the browser thinks that it is offline, so that a failure is shown. */
+export const queries = new QueryClient({ defaultOptions: { queries: { networkMode: "always" } } });
+
+/**
+ * Reads a path of the index's API, and again while the page is visible. A failure keeps the last answer, unless that is
+ * gone. It is part of the data, because the cache forgets an error at each new attempt.
+ */
 export function useApi<Value>(path: string, everyMs = POLL_MS): Reading<Value> {
-  const reading = useSignal<Reading<Value>>({});
-  useEffect(() => {
-    let isShown = true;
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    const read = (): Promise<Reading<Value>> =>
+  const queryKey = [readyNetwork()?.id, path];
+  const { data } = useQuery({
+    queryKey,
+    queryFn: (): Promise<Reading<Value>> =>
       ask<Value>(server, `/api${path}`).then(
         (value) => ({ value, at: Date.now() / 1_000 }),
         (error: unknown) => {
           const failure = error instanceof ServerError ? error.code : "SERVER_SILENT";
-          return { ...(failure !== "UNKNOWN" && reading.value), failure };
+          return { ...(failure !== "UNKNOWN" && queries.getQueryData<Reading<Value>>(queryKey)), failure };
         },
-      );
-    const poll = async (isFirst = false): Promise<void> => {
-      const next = isFirst || !document.hidden ? await read() : undefined;
-      if (!isShown) return;
-      if (next !== undefined) reading.value = next;
-      timer = setTimeout(
-        poll,
-        next?.value === undefined && next?.failure !== "NOT_FOUND" ? Math.min(everyMs, 5 * POLL_MS) : everyMs,
-      );
-    };
-    void poll(true);
-    return () => {
-      isShown = false;
-      clearTimeout(timer);
-    };
-  }, [path, everyMs]);
-  return reading.value;
+      ),
+    refetchInterval: ({ state: { data: last } }) =>
+      last?.value === undefined && last?.failure !== "NOT_FOUND" ? Math.min(everyMs, 5 * POLL_MS) : everyMs,
+  });
+  return data ?? {};
 }

@@ -1,5 +1,4 @@
 import { SdkError } from "../../../sdk/errors";
-import { OtherKeyError } from "../account/owner";
 import { ServerError } from "./server";
 
 /** A sentence for players about each error code of layer 2, the SDK and this site's server: cause and remedy. */
@@ -39,15 +38,17 @@ const SENTENCES: Readonly<Record<string, string>> = {
   FORCED:
     "The game server did not take your withdrawal. This site sends it through the blockchain instead, which takes longer.",
   SECRET_MISSING: "What you chose in secret is kept where you chose it. Open this table in that browser.",
+  OTHER_KEY:
+    "That is not the key of your coins. Use the passkey that you began with; or leave this browser on the page Coins, and sign in with your twelve words.",
   BAD_WORDS: "These are not your twelve words in their order. Compare each one with your sheet.",
 };
 
 /** Explains an error in a sentence for players. */
 export function inWords(error: unknown): string {
-  if (error instanceof OtherKeyError) {
-    return "That is not the key of your coins. Use the passkey that you began with, or your twelve words.";
-  }
-  if (error instanceof DOMException && error.name === "NotAllowedError") return "You closed the passkey’s window.";
+  if (error instanceof DOMException && error.name === "NotAllowedError")
+    return "You closed the passkey’s window, or this device has no passkey for this site.";
+  if (error instanceof DOMException && error.name === "SecurityError")
+    return "This site’s passkeys belong to another domain than this page has. Tell the site’s operator.";
   return sentenceOf(codeOf(error));
 }
 

@@ -15,8 +15,9 @@ export function TextField({
     <label>
       {label}
       <input
-        inputMode={isAmount && hasDecimalPoint ? "decimal" : "text"}
+        inputMode={isAmount ? "decimal" : "text"}
         autocomplete="off"
+        autocapitalize="none"
         spellcheck={false}
         placeholder={placeholder}
         value={value.value}
@@ -25,9 +26,6 @@ export function TextField({
     </label>
   );
 }
-
-/** False where a phone's keypad for numbers has only a comma, which amounts must not contain. */
-const hasDecimalPoint = (0.5).toLocaleString().includes(".");
 
 export function SelectField({
   label,
@@ -55,7 +53,7 @@ export function Terms({ of }: { readonly of: Readonly<Record<string, string>> })
       {Object.entries(of).map(([name, value]) => (
         <div key={name}>
           <dt>{name}</dt>
-          <dd>{value}</dd>
+          <dd key={value}>{value}</dd>
         </div>
       ))}
     </dl>

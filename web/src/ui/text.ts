@@ -21,14 +21,29 @@ export function figure(amount: bigint, unit: Unit): string {
   return `${BigInt(whole).toLocaleString("en")}${fraction === "" ? "" : `.${fraction}`}`;
 }
 
+/** Formats an amount with all its digits and its symbol, for a review. */
+export const exactText = (amount: bigint, unit: Unit): string => `${exactAmount(amount, unit)} ${unit.symbol}`;
+
 export const amountText = (amount: bigint, unit: Unit): string => `${figure(amount, unit)} ${unit.symbol}`;
 
-/** Parses a typed amount above zero. Commas are refused: 1,000 is one in some countries and a thousand in others. */
+/**
+ * Parses a typed amount above zero. Some keypads have a comma or Chinese signs in the place of the point. A comma that
+ * could separate thousands is refused: 1,000 is one in some countries and a thousand in others.
+ */
 export function parseAmount(text: string, { decimals }: Unit): bigint {
-  const [, whole = "", fraction = ""] = /^(\d{0,20})(?:\.(\d*))?$/.exec(text.trim()) ?? [];
+  const typed = text
+    .trim()
+    .replace(/[０-９．，]/g, (sign) => sign.normalize("NFKC"))
+    .replace("。", ".");
+  if (/^[1-9]\d{0,2}(,\d{3})+$/.test(typed)) {
+    const [thousands, fraction] = [typed.replaceAll(",", ""), `${typed}0`];
+    const other = typed.split(",").length === 2 ? `, or ${fraction} if that is a decimal comma` : "";
+    throw new HolderError("BAD_AMOUNT", `A comma can mean two things. Type ${thousands}${other}.`);
+  }
+  const [, whole = "", fraction = ""] = /^(\d{0,20})(?:[.,](\d*))?$/.exec(typed) ?? [];
   if (fraction.length > decimals) throw new HolderError("BAD_AMOUNT", `Give at most ${decimals} decimals.`);
   const amount = BigInt(whole + fraction.padEnd(decimals, "0"));
-  if (amount === 0n) throw new HolderError("BAD_AMOUNT", "Give an amount above 0, such as 12.5, without commas.");
+  if (amount === 0n) throw new HolderError("BAD_AMOUNT", "Give an amount above 0, such as 12.5.");
   return amount;
 }
 

@@ -1,6 +1,6 @@
 import { signal, useSignal, type Signal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
-import { mayHaveGone } from "../chain/holderError";
+import { HolderError, mayHaveGone } from "../chain/holderError";
 import { explain } from "../shell/explain";
 
 /** Counts what may have changed the chains: all readings on the page are repeated then. */
@@ -27,7 +27,7 @@ export function useAction(): ActionState {
     try {
       lastDone.value = (await action()) ?? "";
     } catch (error) {
-      problem.value = await explain(error);
+      if (!(error instanceof HolderError && error.code === "CANCELLED")) problem.value = await explain(error);
     }
     isBusy.value = false;
     running.value--;
@@ -38,7 +38,7 @@ export function useAction(): ActionState {
 
 export function Failure({ problem }: { readonly problem: string | undefined }) {
   return problem === undefined ? null : (
-    <p class="problem" role="alert">
+    <p key={problem} class="problem" role="alert">
       {problem}
     </p>
   );
@@ -81,7 +81,8 @@ export function ActionForm({ label, action, look, amount, children }: ActionProp
         aria-busy={isBusy}
         onClick={(event) => event.detail > 1 && event.preventDefault()}
       >
-        {label}
+        {/* A browser's translation replaces text nodes, so a text that changes needs a new element. */}
+        <span key={label}>{label}</span>
       </button>
       <Failure problem={problem} />
     </form>

@@ -3,25 +3,17 @@ import { useEffect } from "preact/hooks";
 import { exitFee } from "../../../protocol/api/siteNetwork";
 import { OpenTables } from "../play/pages/OpenTables";
 import { coins } from "../play/coins";
-import { durationText } from "../ui/text";
-import { knownPasskeyPlayer, playerOfWords, type PagePlayer } from "../account/owner";
-import { hasPasskeys } from "../account/passkey";
-import { network, server } from "../shell/networkState";
+import { durationText, exactText, momentText } from "../ui/text";
+import { player, type PagePlayer } from "../account/owner";
+import { signIn } from "../account/SignInSheet";
+import { WordList } from "../account/WordList";
+import { review } from "../ui/ReviewSheet";
+import { network, requireNetwork, server } from "../shell/networkState";
 import { collect, type Guest } from "../play/guest";
-import type { Payout } from "../play/payout";
-import {
-  becomePlayer,
-  forgetGuest,
-  knownGuest,
-  money,
-  player,
-  purse,
-  refreshPurse,
-  requireNetwork,
-  store,
-  unit,
-} from "../account/player";
-import { Problem, useAttempt } from "../ui/useAttempt";
+import type { Payout, PayoutTerms } from "../play/payout";
+import { chainSeconds } from "../shell/server";
+import { becomePlayer, forgetGuest, knownGuest, money, purse, refreshPurse, unit } from "../account/player";
+import { ActionForm, Failure, useAction } from "../ui/useAction";
 
 const POLL_MS = 2_000;
 
@@ -31,54 +23,22 @@ export function CoinsPage() {
   const owner = player.value;
   if (owner === undefined) return <Stranger />;
   return (
-    <>
+    <div key={owner.address}>
       <h1>Your coins</h1>
       <OpenTables />
       {network.value?.state === "ready" ? <Purse /> : <p class="muted">The network is starting.</p>}
       <Words owner={owner} />
-    </>
+    </div>
   );
 }
 
 function Stranger() {
-  const words = useSignal("");
-  const attempt = useAttempt();
-  const find = (search: () => Promise<PagePlayer>): Promise<void> =>
-    attempt.run(async () => {
-      player.value = await search();
-    });
   return (
     <>
-      <h1>Nobody has played here yet.</h1>
-      <p>
-        <a href="/">Choose a game</a> to begin. If you have played before, your coins are waiting:
-      </p>
-      {hasPasskeys() && (
-        <div class="actions">
-          <button onClick={() => void find(() => knownPasskeyPlayer(store))}>Use my passkey</button>
-        </div>
-      )}
-      <form
-        class="words-form"
-        onSubmit={(event) => {
-          event.preventDefault();
-          void find(() => playerOfWords(words.value, store));
-        }}
-      >
-        <label>
-          Or type your twelve words
-          <textarea
-            rows={3}
-            autocomplete="off"
-            autocapitalize="none"
-            spellcheck={false}
-            value={words.value}
-            onInput={({ currentTarget }) => (words.value = currentTarget.value)}
-          />
-        </label>
-        <button disabled={words.value.trim() === ""}>Find my coins</button>
-      </form>
-      <Problem error={attempt.error} />
+      <h1>Your coins</h1>
+      <ActionForm look="primary" label="Sign in, or begin" action={async () => void (await signIn())}>
+        <p>Nobody is signed in here. If you have played before, your coins are waiting.</p>
+      </ActionForm>
     </>
   );
 }
@@ -89,7 +49,7 @@ function Purse() {
   /** Largest withdrawal that is paid at once; undefined until the sponsor was asked. */
   const most = useSignal<bigint | undefined>(undefined);
   const to = useSignal("");
-  const attempt = useAttempt();
+  const attempt = useAction();
 
   const refresh = async (): Promise<void> => {
     const known = guest.value;
@@ -99,7 +59,7 @@ function Purse() {
     await refreshPurse(known);
     payouts.value = await payoutsOf(server, requireNetwork(), known);
   };
-  const open = (find: () => Promise<Guest | undefined>): Promise<void> =>
+  const open = (find: () => Promise<Guest | undefined>): void =>
     attempt.run(async () => {
       guest.value = await find();
       if (guest.value !== undefined) await collect(guest.value);
@@ -107,7 +67,7 @@ function Purse() {
     });
 
   useEffect(() => {
-    void open(knownGuest);
+    open(knownGuest);
     const timer = setInterval(() => {
       const isDue = payouts.value.some(({ state }) => state === "waiting");
       // If the server does not answer, the last figures stay; the shell shows a notice.
@@ -116,11 +76,11 @@ function Purse() {
     return () => clearInterval(timer);
   }, []);
 
-  const cashOut = (known: Guest, owner: PagePlayer): Promise<void> =>
+  const cashOut = (known: Guest, owner: PagePlayer): void =>
     attempt.run(async () => {
       const { cashOut: takeOut } = await import("../play/payout");
       const receiver = to.value.trim() === "" ? owner.address : to.value;
-      await takeOut(server, requireNetwork(), known, owner, receiver);
+      await takeOut(server, requireNetwork(), known, owner, receiver, (terms) => reviewPayout(terms, most.value ?? 0n));
       to.value = "";
       await refresh();
     });
@@ -128,11 +88,11 @@ function Purse() {
   const [amount, known, owner] = [purse.value, guest.value, player.value];
   return (
     <>
-      <p class="amount">
+      <p class="amount" translate={false}>
         <strong>{amount === undefined ? "…" : coins(amount)}</strong> {unit()}
       </p>
       {known === undefined && !attempt.isBusy && (
-        <button class="primary" onClick={() => void open(() => becomePlayer({ wantsStake: false }))}>
+        <button class="primary" onClick={() => open(() => becomePlayer({ wantsStake: false }))}>
           Unlock
         </button>
       )}
@@ -143,10 +103,10 @@ function Purse() {
           isBusy={attempt.isBusy}
           amount={amount ?? 0n}
           most={most.value}
-          submit={() => void cashOut(known, owner)}
+          submit={() => cashOut(known, owner)}
         />
       )}
-      <Problem error={attempt.error} />
+      <Failure problem={attempt.problem} />
       {payouts.value.length > 0 && <Payouts payouts={payouts.value} most={most.value} />}
       {owner !== undefined && <AddCoins address={owner.address} />}
     </>
@@ -184,7 +144,7 @@ function PayoutForm({ to, own, isBusy, amount, most, submit }: PayoutFormProps) 
           onInput={({ currentTarget }) => (to.value = currentTarget.value)}
         />
       </label>
-      <p class="muted">
+      <p key={`${amount} ${most}`} class="muted">
         Leave it empty for <code>{own}</code>, which any wallet opens with your twelve words.
         {amount > 0n && most !== undefined && ` ${termsOf(amount, most)}`}
       </p>
@@ -203,6 +163,20 @@ function termsOf(amount: bigint, most: bigint): string {
   if (fee !== 0n && amount <= most) return `You get ${money(amount - fee)} within a minute, which costs ${money(fee)}.`;
   const reason = fee === 0n ? "This is too little to be paid at once" : "This site cannot pay that much at once now";
   return `${reason}: it arrives after ${challengeTime()} at the latest.`;
+}
+
+function reviewPayout({ to, amount, fee }: PayoutTerms, most: bigint): Promise<void> {
+  const exactly = (wei: bigint): string => exactText(wei, { symbol: unit(), decimals: 18 });
+  const latest = momentText(BigInt(chainSeconds(requireNetwork()) + requireNetwork().challengeSeconds));
+  const isFast = fee !== 0n && amount <= most;
+  return review({
+    title: `Cash out ${money(amount)}`,
+    leaves: exactly(amount),
+    arrives: exactly(amount - fee),
+    to,
+    when: isFast ? "Within a minute." : `Around ${latest}. It cannot be called back.`,
+    fee: isFast || fee === 0n ? exactly(fee) : `${exactly(fee)}, only if it is paid earlier`,
+  });
 }
 
 function AddCoins({ address }: { readonly address: string }) {
@@ -247,36 +221,30 @@ const PAYOUT_STATES: Readonly<Record<Payout["state"], string>> = {
 
 function Words({ owner }: { readonly owner: PagePlayer }) {
   const words = useSignal<string | undefined>(undefined);
-  const attempt = useAttempt();
+  const attempt = useAction();
   const show = async (): Promise<void> => {
     words.value = await owner.words();
   };
-  const isPasskey = owner.kind === "passkey";
   return (
     <section class="words">
       <h2>Keep your key</h2>
       <p>
-        {isPasskey
+        {owner.hasPasskey
           ? "Your passkey is your key. These twelve words are the same key on paper: whoever has them has your coins."
-          : "Your key is kept in this browser alone. Write these twelve words down: whoever has them has your coins."}
+          : "This browser and your sheet of twelve words are your key: whoever has one has your coins."}
       </p>
       {words.value === undefined ? (
-        <button onClick={() => void attempt.run(show)}>Show my twelve words</button>
+        <button onClick={() => attempt.run(show)}>Show my twelve words</button>
       ) : (
-        <ol class="word-list">
-          {words.value.split(" ").map((word, index) => (
-            <li key={index}>{word}</li>
-          ))}
-        </ol>
+        <WordList words={words.value} />
       )}
-      <Problem error={attempt.error} />
-      {(isPasskey || words.value !== undefined) && (
-        <div class="actions">
-          <button class="plain" onClick={() => void attempt.run(forgetGuest)}>
-            Leave this browser
-          </button>
-        </div>
-      )}
+      <Failure problem={attempt.problem} />
+
+      <div class="actions">
+        <button class="plain" onClick={() => attempt.run(() => forgetGuest(owner.address))}>
+          Leave this browser
+        </button>
+      </div>
     </section>
   );
 }

@@ -4,8 +4,9 @@ import { keyWallet } from "../chain/keyWallet";
 import { moveAll } from "./moveAll";
 import { isSameAddress } from "../ui/text";
 import { holderOf, type Holder } from "../chain/transact";
-import type { PagePlayer } from "../account/owner";
-import { player } from "../account/player";
+import { player, type PagePlayer } from "../account/owner";
+import { WordList } from "../account/WordList";
+import { NO_REVIEW } from "../chain/review";
 import { ActionForm } from "../ui/useAction";
 import type { HolderProps } from "../account/wallets/HolderFrame";
 import { placesOf } from "./places";
@@ -28,13 +29,9 @@ export function GuestKey({ holder }: HolderProps) {
             <p>
               <code>{guest.address}</code>
             </p>
-            <ol class="word-list">
-              {words.value.split(" ").map((word, index) => (
-                <li key={index}>{word}</li>
-              ))}
-            </ol>
+            <WordList words={words.value} />
             <p>
-              Whoever has these words has your coins. To come back, type them in at {location.origin}/coins, or into a
+              Whoever has these words has your coins. To come back, sign in with them at {location.origin}, or into a
               wallet.
             </p>
           </div>
@@ -59,14 +56,21 @@ export function GuestKey({ holder }: HolderProps) {
   );
 }
 
-async function move(guest: PagePlayer, { site, address: to }: Holder): Promise<string> {
+async function move(guest: PagePlayer, { site, address: to, review }: Holder): Promise<string> {
   const { address } = guest;
+  await review({
+    title: "Move everything",
+    leaves: `All coins, tokens and items of ${address}`,
+    to,
+    when: "At once. Each transfer on a chain costs gas.",
+  });
   // One prompt for all signatures.
   const secret = await guest.unlock();
   const from = holderOf(
     site,
     { address, wallet: keyWallet(site, { address, unlock: async () => secret }) },
     localStorage,
+    NO_REVIEW,
   );
   const moves = placesOf(site).map(({ name, read }) =>
     read(address).then(

@@ -7,7 +7,7 @@ import { amountText, exactAmount, figure, parseAmount, shortHex } from "../ui/te
 import { requireFunds, type Holder } from "../chain/transact";
 import { Lazy } from "../shell/Lazy";
 import { ActionForm } from "../ui/useAction";
-import { hasGuest } from "../account/wallets/walletChoices";
+import { remembered } from "../account/remembered";
 import { TextField, ifValid } from "../ui/fields";
 import { History } from "./HistoryList";
 import { HolderFrame, type HolderProps } from "../account/wallets/HolderFrame";
@@ -55,7 +55,7 @@ function Wallet({ site, holder }: HolderProps) {
           <History holder={holder} />
         </>
       )}
-      {hasGuest() && <Lazy load={async () => (await import("./GuestKey")).GuestKey} props={{ site, holder }} />}
+      {remembered.value && <Lazy load={async () => (await import("./GuestKey")).GuestKey} props={{ site, holder }} />}
     </>
   );
 }
@@ -69,7 +69,7 @@ function Holdings({ holder, place }: { readonly holder: Holder; readonly place: 
       {reading.value?.rows.map((each) => (
         <details key={each.key} class="belonging">
           <summary>
-            <span>
+            <span translate={false}>
               <strong>{figure(each.amount, each)}</strong> {each.symbol}
             </span>{" "}
             <span class="opener">Send</span>

@@ -9,8 +9,8 @@ import { gather } from "../chain/position";
 import { requireOnBoth } from "../chain/receiver";
 import type { Site } from "../chain/site";
 import { balanceOf } from "../chain/spend";
-import { amountText, shortHex, type Unit } from "../ui/text";
-import { gasOf, transact, type Holder } from "../chain/transact";
+import { amountText, exactText, shortHex, type Unit } from "../ui/text";
+import { gasOf, transact, type Action, type Holder } from "../chain/transact";
 
 /** Pages of the index that are searched for items; strangers can send any number. */
 const PAGES = 4;
@@ -31,8 +31,10 @@ export interface Belonging extends Unit {
   send(holder: Holder, to: string, amount: bigint | "all"): Promise<unknown>;
 }
 
-const labelOf = (amount: bigint, unit: Unit, to: string): string =>
-  `Send ${amountText(amount, unit)} to ${shortHex(to)}`;
+const paymentOf = (amount: bigint, unit: Unit, to: string, { name }: Chain): Omit<Action, "call"> => ({
+  label: `Send ${amountText(amount, unit)} to ${shortHex(to)}`,
+  terms: { leaves: exactText(amount, unit), to, when: `At once, on ${name}.` },
+});
 
 /** Returns an account's coins, listed tokens and items on a chain. */
 export async function belongingsOn(site: Site, chain: Chain, account: string): Promise<Found<Belonging>> {
@@ -62,7 +64,7 @@ export async function belongingsOn(site: Site, chain: Chain, account: string): P
         if (held > 2n * fee && held - 2n * fee < value) value = held - 2n * fee;
       }
       const call = paysGas ? { ...payment, value } : contract.call("transfer", [to, value]);
-      return transact(holder, { label: labelOf(value, token, to), call });
+      return transact(holder, { ...paymentOf(value, token, to, chain), call });
     };
     return { key: `${chain.chainId}-${address}`, place: chain.name, symbol, decimals, amount, free, paysGas, send };
   });
@@ -91,7 +93,7 @@ async function itemsOf(site: Site, account: string): Promise<Found<Belonging>> {
     const send: Belonging["send"] = (holder, to, wanted) => {
       const pieces = wanted === "all" ? free : wanted;
       const call = assets.call("safeTransferFrom", [account, to, id, pieces, "0x"]);
-      return transact(holder, { label: labelOf(pieces, unit, to), call });
+      return transact(holder, { ...paymentOf(pieces, unit, to, site.home), call });
     };
     return [{ ...unit, key: `item-${id}`, place: site.home.name, amount, free, send }];
   });

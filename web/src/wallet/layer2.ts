@@ -14,9 +14,9 @@ import type { Found } from "../chain/events";
 import { HolderError, Reverted } from "../chain/holderError";
 import { itemName } from "./itemName";
 import { gather, type Position } from "../chain/position";
-import type { Site, Token } from "../chain/site";
+import { coinOf, type Site, type Token } from "../chain/site";
 import { balanceOf, spend } from "../chain/spend";
-import { amountText, momentText, type Unit } from "../ui/text";
+import { amountText, durationText, exactText, momentText, type Unit } from "../ui/text";
 import { requireFunds, type Holder } from "../chain/transact";
 import { signTyped } from "../chain/wallet";
 
@@ -74,6 +74,8 @@ export async function requireKey(site: Site, account: string): Promise<void> {
   throw new HolderError("NOT_A_RECEIVER", "That account is a contract, which cannot sign on layer 2.");
 }
 
+const challengeText = ({ network }: Site): string => durationText(BigInt(network.challengeSeconds));
+
 const rollupOf = ({ home, network }: Site): Contract => new Contract(home, network.rollup, ROLLUP);
 
 /** Returns the most that a deposit costs beside gas, in wei. */
@@ -100,7 +102,12 @@ export async function deposit(holder: Holder, token: Token, amount: bigint, fee:
     (first === undefined ? 0 : (await (await ledgerAccount(holder, first.index)).openBalance(asset)).leaves[0]);
   const value = fee + (token.address === ZeroAddress ? amount : 0n);
   const call = vaultOf(site).call("deposit", [asset, amount, address, balance], value);
-  await spend(holder, { token, amount, call, label: `Send ${amountText(amount, token)} to Layer 2` });
+  const terms = {
+    arrives: `${exactText(amount, token)} on layer 2`,
+    when: `With the next batch. The way back can take ${challengeText(site)}.`,
+    fee: `at most ${amountText(fee, coinOf(site.home))}`,
+  };
+  await spend(holder, { token, amount, call, terms, label: `Send ${amountText(amount, token)} to Layer 2` });
 }
 
 /** Divides an amount among the holder's balances, largest first. Throws `TOO_LITTLE`. */
@@ -115,6 +122,13 @@ export async function takeFrom({ site, address }: Holder, token: Token, amount: 
   });
 }
 
+/** Turns a failure into `MAYBE_SENT` if its transaction was signed: that may have arrived although the answer did not. */
+export function asMaybeSent(cause: unknown): unknown {
+  if (!(cause instanceof SdkError) || cause.code === "LEDGER_REFUSED" || cause.context.hash === undefined) return cause;
+  const sentence = "This may have been sent. Look at your balance before you send it again.";
+  return new HolderError("MAYBE_SENT", sentence, { cause });
+}
+
 /** Sends an amount in parts. If a later one fails, the error says what has gone: it must not be sent again. */
 export async function inParts(
   parts: readonly Balance[],
@@ -123,13 +137,8 @@ export async function inParts(
 ): Promise<void> {
   for (const [count, part] of parts.entries()) {
     await send(part).catch((cause: unknown) => {
-      // A signed transaction has a hash, and may have arrived although the answer did not.
-      if (cause instanceof SdkError && cause.code !== "LEDGER_REFUSED" && cause.context.hash !== undefined) {
-        throw new HolderError("MAYBE_SENT", "This may have been sent. Look at your balance before you send it again.", {
-          cause,
-        });
-      }
-      if (count === 0) throw cause;
+      const error = asMaybeSent(cause);
+      if (count === 0 || error !== cause) throw error;
       const sent = amountText(totalOf(parts.slice(0, count)), unit);
       throw new HolderError("PARTLY_SENT", `${sent} was sent, and the rest failed. Look at your balance.`, { cause });
     });
@@ -138,9 +147,17 @@ export async function inParts(
 
 /** Starts a withdrawal to the holder's address on the home chain. */
 export async function withdraw(holder: Holder, token: Token, amount: bigint): Promise<void> {
-  await inParts(await takeFrom(holder, token, amount), token, async (part) =>
-    (await ledgerAccount(holder, part.account)).withdraw(part, part.amount),
-  );
+  const { site, address } = holder;
+  const parts = await takeFrom(holder, token, amount);
+  await holder.review({
+    title: `Send ${amountText(amount, token)} to ${site.home.name}`,
+    leaves: `${exactText(amount, token)} on layer 2`,
+    arrives: `${exactText(amount, token)} on ${site.home.name}`,
+    to: address,
+    when: `You claim it after ${challengeText(site)}. It cannot be called back.`,
+    fee: "only the gas of the claim",
+  });
+  await inParts(parts, token, async (part) => (await ledgerAccount(holder, part.account)).withdraw(part, part.amount));
 }
 
 /** Returns the holder's deposits that layer 2 has not credited, and the exits that layer 1 has not paid. */

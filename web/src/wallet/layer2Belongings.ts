@@ -6,6 +6,7 @@ import { HolderError } from "../chain/holderError";
 import { itemName } from "./itemName";
 import {
   accountsOf,
+  asMaybeSent,
   balancesIn,
   inParts,
   ledgerAccount,
@@ -18,6 +19,7 @@ import {
 } from "./layer2";
 import type { Site, Token } from "../chain/site";
 import type { Holder } from "../chain/transact";
+import { amountText, exactText, shortHex, type Unit } from "../ui/text";
 
 const place = "Layer 2";
 /** Pages of an account's items that are read; strangers can add any number. */
@@ -51,10 +53,16 @@ async function itemsOf(site: Site, account: number): Promise<Found<LeafNamed<"It
   return { rows, isComplete: after === undefined };
 }
 
+function reviewTransfer({ review }: Holder, amount: bigint, unit: Unit, to: string): Promise<void> {
+  const title = `Send ${amountText(amount, unit)} to ${shortHex(to)}`;
+  return review({ title, leaves: exactText(amount, unit), to, when: "At once, on layer 2.", fee: "none" });
+}
+
 async function pay(holder: Holder, token: Token, receiver: string, amount: bigint): Promise<void> {
   await requireKey(holder.site, receiver);
   let to = balancesIn(await accountsOf(holder.site, receiver), token.asset)[0]?.index;
   const parts = (await takeFrom(holder, token, amount)).flatMap(payableParts);
+  await reviewTransfer(holder, amount, token, receiver);
   await inParts(parts, token, async ({ account, index, asset, amount: part }) => {
     const client = await ledgerAccount(holder, account);
     if (to === undefined) [, to] = (await client.transferToNew(index, receiver, part, asset)).leaves;
@@ -70,12 +78,17 @@ function payableParts(part: Balance): readonly Balance[] {
 
 function itemOf(item: LeafNamed<"Item">): Belonging {
   const { index, id, amount } = item;
+  const unit = { symbol: itemName(id), decimals: 0 };
   const send: Belonging["send"] = async (holder, owner, wanted) => {
     const [[to]] = await Promise.all([accountsOf(holder.site, owner), requireKey(holder.site, owner)]);
     if (to === undefined)
       throw new HolderError("NO_ACCOUNT", "The receiver has no account on layer 2. Send a coin first.");
+    const pieces = wanted === "all" ? amount : wanted;
+    await reviewTransfer(holder, pieces, unit, owner);
     const client = await ledgerAccount(holder, item.account);
-    return client.transferItem(item, { index: to.index, owner }, wanted === "all" ? amount : wanted);
+    return client
+      .transferItem(item, { index: to.index, owner }, pieces)
+      .catch((error: unknown) => Promise.reject(asMaybeSent(error)));
   };
-  return { key: `leaf-${index}`, place, symbol: itemName(id), decimals: 0, amount, free: amount, send };
+  return { key: `leaf-${index}`, place, ...unit, amount, free: amount, send };
 }

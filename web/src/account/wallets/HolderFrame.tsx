@@ -57,7 +57,13 @@ export function HolderFrame({ title, lead, Content }: FrameProps) {
           <Content site={site} holder={holder} />
         </div>
       )}
-      <div role="status">{done && <p class="toast">Done: {done}</p>}</div>
+      <div role="status">
+        {done && (
+          <p key={done} class="toast">
+            Done: {done}
+          </p>
+        )}
+      </div>
     </>
   );
 }

@@ -36,8 +36,8 @@ export function Positions({ holder, rows, now = 0n }: PositionsProps) {
     <ul class="positions">
       {rows.map(({ key, title, state, lock, action, option, link }) => (
         <li key={key}>
-          <h3>{link === undefined ? title : <a href={link}>{title}</a>}</h3>
-          <p>{state}</p>
+          <h3 key={title}>{link === undefined ? title : <a href={link}>{title}</a>}</h3>
+          <p key={state}>{state}</p>
           {lock && (
             <div class="time-axis">
               <progress

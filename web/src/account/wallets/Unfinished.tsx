@@ -5,14 +5,18 @@ import type { Holder } from "../../chain/transact";
 import { changes, running } from "../../ui/useAction";
 
 const POLL_MS = 1_500;
+/** A proposal may wait for days. */
+const POLLS_PER_PROPOSAL = 10;
 /** Age from which a transaction is shown although its button still waits for it. */
 const SLOW_MS = 20_000;
 
 export const ENTRY_STATES: Readonly<Record<Entry["state"], string>> = {
   asked: "your wallet has not said whether it sent this. Look into it.",
   sent: "sent, and not in a block yet. If it stays so, speed it up in your wallet.",
+  proposed: "it waits for the signatures of your account’s owners.",
   done: "done.",
   failed: "failed. It cost only its gas.",
+  cancelled: "cancelled in your wallet.",
   replaced: "your wallet has sent a transaction since, maybe this one. The figures here show what it did.",
 };
 
@@ -24,9 +28,12 @@ export function Unfinished({ holder: { journal, site } }: { readonly holder: Hol
     shown.value = journal.entries().filter((entry) => isLeft(entry) || shown.value.some(({ id }) => id === entry.id));
   };
   useEffect(() => {
+    let polls = 0;
     const poll = async (): Promise<void> => {
-      for (const { id, chainId } of shown.value.filter(isOpen)) {
-        const entry = await journal.poll(site.chain(chainId), id);
+      const isProposalDue = polls++ % POLLS_PER_PROPOSAL === 0;
+      for (const { id, state } of shown.value.filter(isOpen)) {
+        if (state === "proposed" && !isProposalDue) continue;
+        const entry = await journal.poll(site, id);
         if (entry === undefined || !isOpen(entry)) changes.value++;
       }
     };
@@ -40,7 +47,7 @@ export function Unfinished({ holder: { journal, site } }: { readonly holder: Hol
   return (
     <div role="status">
       {shown.value.map((entry) => (
-        <p key={entry.id} class="note">
+        <p key={entry.id + entry.state} class="note">
           {entry.label}: {ENTRY_STATES[entry.state]} <code>{entry.hash}</code>{" "}
           {isOpen(entry) && (
             <button class="plain" onClick={() => forget(entry.id)}>

@@ -19,12 +19,18 @@ export function WalletPicker({ site }: { readonly site: Site }) {
       </div>
       {installedWallets().length === 0 && (
         <p class="muted row">
-          This browser has no wallet. On a phone, open this page in:
+          No wallet was found in this browser. On a phone, open this page in:
           {Object.entries(phoneLinks(location)).map(([name, href]) => (
             <a key={name} href={href}>
               {name}
             </a>
           ))}
+        </p>
+      )}
+      {installedWallets().length === 0 && (
+        <p class="muted">
+          Is this a wallet’s own browser? Some add their script in a way that this site forbids, because it guards keys.
+          Then <a href="/coins">sign in</a>, and send coins from your wallet to that address.
         </p>
       )}
     </div>

@@ -4,6 +4,7 @@ import type { Site } from "../../chain/site";
 import { holderOf, type Holder } from "../../chain/transact";
 import { askWallet, type Wallet } from "../../chain/wallet";
 import { currentSite } from "../../chain/currentSite";
+import { review } from "../../ui/ReviewSheet";
 import { walletChoices, type WalletChoice } from "./walletChoices";
 
 const REMEMBERED = "wallet";
@@ -49,7 +50,7 @@ async function follow(site: Site, choice: WalletChoice, wallet: Wallet): Promise
       connection.value = { choice, chainId };
       isRestoring.value = false;
       if (before?.address === address && before?.wallet === wallet && before.site === site) return;
-      currentHolder.value = address ? holderOf(site, { wallet, address }, localStorage) : undefined;
+      currentHolder.value = address ? holderOf(site, { wallet, address }, localStorage, review) : undefined;
     });
   };
   const following = { site, stop: () => EVENTS.forEach((event) => wallet.removeListener?.(event, read)) };

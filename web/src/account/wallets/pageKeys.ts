@@ -17,7 +17,7 @@ export function testWallet(site: Site): Wallet {
 
 /** Returns the guest's key as a wallet, which asks for the passkey at each signature. */
 export async function guestWallet(site: Site): Promise<Wallet> {
-  const owner = (await import("../player")).player.value;
+  const owner = (await import("../owner")).player.value;
   if (owner === undefined) throw new HolderError("NO_GUEST", "Load this page again to use your player’s key.");
   const unlock = (): Promise<string> =>
     owner.unlock().catch(async (cause: unknown) => {

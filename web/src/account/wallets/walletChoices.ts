@@ -1,6 +1,7 @@
 import { signal } from "@preact/signals";
 import type { Site } from "../../chain/site";
 import type { Wallet } from "../../chain/wallet";
+import { remembered } from "../remembered";
 
 export interface WalletChoice {
   /** The same after a reload. */
@@ -32,14 +33,12 @@ export function installedWallets(): readonly WalletChoice[] {
   return [{ id: "injected", name: "This browser’s wallet", open: async () => ethereum }];
 }
 
-export const hasGuest = (): boolean => localStorage.getItem("player") !== null;
-
 /** Returns the installed wallets, the key of a guest who has played here, and on local chains the test wallet. */
 export function walletChoices(site: Site): readonly WalletChoice[] {
   const keys = () => import("./pageKeys");
   return [
     ...installedWallets(),
-    ...(hasGuest()
+    ...(remembered.value
       ? [{ id: "guest", name: "My player’s key", open: async () => (await keys()).guestWallet(site) }]
       : []),
     ...(site.isLocal ? [{ id: "test", name: "Test wallet", open: async () => (await keys()).testWallet(site) }] : []),

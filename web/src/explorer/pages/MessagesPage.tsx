@@ -1,5 +1,5 @@
+import { useLocation } from "preact-iso/router";
 import type { IndexedLane, IndexedMessage } from "../../../../protocol/api/indexApi";
-import { query } from "../../shell/router";
 import { useApi } from "../../shell/useApi";
 import { COIN, amountOf } from "../format";
 import { useKnown } from "../known";
@@ -16,7 +16,7 @@ export const STATUS_WORDS: Readonly<Record<IndexedMessage["status"], string>> = 
 };
 
 export function MessagesPage() {
-  const lane = new URLSearchParams(query.value).get("lane");
+  const lane = useLocation().query.lane ?? null;
   const { value: seen = [] } = useApi<IndexedMessage[]>("/seen");
   return (
     <>

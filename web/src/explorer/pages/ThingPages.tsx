@@ -1,4 +1,5 @@
 import { useEffect } from "preact/hooks";
+import { useLocation } from "preact-iso/router";
 import { itemOf, readAssetId } from "../../../../protocol/game/assetId";
 import type {
   IndexedBalance,
@@ -10,7 +11,6 @@ import type {
   Page,
 } from "../../../../protocol/api/indexApi";
 import { momentOf } from "../../shell/Halts";
-import { go, query } from "../../shell/router";
 import { BATCH_MEANINGS } from "./BatchPages";
 import { Events, Values } from "../Events";
 import { COS, amountOf, wordsOf } from "../format";
@@ -21,7 +21,7 @@ import { Address, Ago, At, Badge, Details, Link, NotKnown, Read, Title, type Wit
 import { Equation } from "./TokensPage";
 
 export function SearchPage() {
-  const text = new URLSearchParams(query.value).get("q") ?? "";
+  const text = useLocation().query.q ?? "";
   return (
     <Read<Match[]> path={`/search?q=${encodeURIComponent(text)}`} what="thing">
       {(matches) => <Matches matches={matches} text={text} />}
@@ -30,8 +30,9 @@ export function SearchPage() {
 }
 
 function Matches({ matches, text }: { readonly matches: readonly Match[]; readonly text: string }) {
+  const { route } = useLocation();
   const [only, ...others] = new Set(matches.map(({ kind, id }) => `/explorer/${kind}/${id}`));
-  useEffect(() => void (only !== undefined && others.length === 0 && go(only, { replace: true })), [only]);
+  useEffect(() => void (only !== undefined && others.length === 0 && route(only, true)), [only]);
   if (only === undefined) return <NotKnown what="thing" />;
   return (
     <>

@@ -1,6 +1,7 @@
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
+import { requireNetwork } from "../../shell/networkState";
 import type { Finding, Trust, Verdict } from "./proof";
 import { Section } from "../parts";
 import type { WorkerNews } from "./proofWorker";
@@ -25,7 +26,7 @@ interface Run {
   /** The subject as it was when the proof began. */
   readonly of: string;
   readonly findings: readonly Finding[];
-  readonly end?: { readonly verdict: Verdict; readonly ms: number };
+  readonly end?: { readonly verdict: Verdict; readonly ms: number; readonly trust: Trust };
 }
 
 /** Runs a proof in a worker, and shows what it has checked and what it had to trust. */
@@ -39,17 +40,28 @@ export function Proof({ label, worker, subject, proven, children }: ProofProps) 
     const thread = (running.current = worker());
     let state: Run = (run.value = { of: JSON.stringify(subject), findings: [] });
     const lasting = () => state.findings.filter(({ kind }) => kind !== "progress");
-    const finish = (verdict: Verdict): void => {
+    const finish = (verdict: Verdict, reached = trust): void => {
       thread.terminate();
-      run.value = { ...state, findings: lasting(), end: { verdict, ms: Math.round(performance.now() - began) } };
+      run.value = {
+        ...state,
+        findings: lasting(),
+        end: { verdict, ms: Math.round(performance.now() - began), trust: reached },
+      };
     };
     thread.onerror = () => finish({ kind: "unavailable", text: "The code for it did not load." });
     thread.onmessage = ({ data }: MessageEvent<WorkerNews>) => {
       if ("finding" in data) return void (run.value = state = { ...state, findings: [...lasting(), data.finding] });
-      if (data.verdict.kind === "true") saveTrust(data.trust);
-      finish(data.verdict);
+      if (["true", "consistent"].includes(data.verdict.kind)) saveTrust(data.trust);
+      finish(data.verdict, data.trust);
     };
-    thread.postMessage({ subject, trust });
+    const { chainId, rollup, holders } = requireNetwork();
+    thread.postMessage({ subject, trust, site: { chainId, rollup, chains: holders?.chains ?? [] } });
+  };
+  /** Proves again, from validators whose hash the visitor has compared. */
+  const compared = (chainId: number): void => {
+    const trust = run.value?.end?.trust;
+    const set = trust?.validators[chainId];
+    if (trust && set) start({ ...trust, validators: { ...trust.validators, [chainId]: { ...set, isCompared: true } } });
   };
   const { of, findings = [], end } = run.value ?? {};
   const isStuck =
@@ -66,33 +78,51 @@ export function Proof({ label, worker, subject, proven, children }: ProofProps) 
         </div>
         <div role="status">
           {end && (
-            <p class="outcome" data-verdict={end.verdict.kind} data-ms={end.ms}>
+            <p key={end.ms} class="outcome" data-verdict={end.verdict.kind} data-ms={end.ms}>
               {sentenceOf(end.verdict, `${proven} It took ${(end.ms / 1_000).toFixed(1)} s.`)}
               {of !== JSON.stringify(subject) && " The page has changed since: this is not about what it shows now."}
             </p>
           )}
         </div>
-        <Findings findings={findings} />
+        <Findings findings={findings} compared={end && isOpenToComparison(end.verdict) ? compared : undefined} />
       </Section>
     </div>
   );
 }
 
+const isOpenToComparison = (verdict: Verdict): boolean =>
+  verdict.kind === "consistent" || (verdict.kind === "false batch" && !verdict.isProven);
+
 function sentenceOf(verdict: Verdict, proven: string): string {
   if (verdict.kind === "true") return proven;
-  if (verdict.kind === "false batch")
-    return `This batch is false: segment ${verdict.segment + 1} does not lead to the state that it claims.`;
+  if (verdict.kind === "consistent")
+    return "Consistent with the server’s word: all fits, but rests on blocks or validators that only the server has named.";
+  if (verdict.kind === "false batch") {
+    const start = verdict.isProven
+      ? "This batch is false"
+      : "By the server’s word about the chain, this batch is false";
+    return `${start}: segment ${verdict.segment + 1} does not lead to the state that it claims.`;
+  }
   return verdict.kind === "lie"
     ? `Do not believe this page. ${verdict.text}`
     : `Neither proven nor refuted. ${verdict.text}`;
 }
 
-function Findings({ findings }: Pick<Run, "findings">) {
+interface Comparing {
+  /** Undefined while a comparison would change nothing. */
+  readonly compared: ((chainId: number) => void) | undefined;
+}
+
+function Findings({ findings, compared }: Pick<Run, "findings"> & Comparing) {
+  const isReplaced = (one: Finding): boolean =>
+    one.kind === "start" && one !== findings.findLast((each) => each.kind === "start" && each.chainId === one.chainId);
   const listOf = (...kinds: Finding["kind"][]) =>
     findings
-      .filter(({ kind }) => kinds.includes(kind))
+      .filter((finding) => kinds.includes(finding.kind) && !isReplaced(finding))
       .map((finding) => (
-        <li class={finding.kind}>{finding.kind === "start" ? <Start {...finding} /> : finding.text}</li>
+        <li class={finding.kind}>
+          {finding.kind === "start" ? <Start {...finding} compared={compared} /> : finding.text}
+        </li>
       ));
   if (findings.length === 0) return null;
   return (
@@ -101,13 +131,18 @@ function Findings({ findings }: Pick<Run, "findings">) {
       <h3>What remains trusted</h3>
       <ul class="findings">
         {listOf("start", "trusted")}
-        <li>This site also sent the code that checks. Build the pages yourself to do without it.</li>
+        <li>
+          This site also sent the code that checks, and names the contracts. Anybody can compare that code with the
+          source.
+        </li>
       </ul>
     </>
   );
 }
 
-function Start({ chainId, name, isRemembered, set }: Extract<Finding, { kind: "start" }>) {
+function Start({ chainId, name, isRemembered, set, compared }: Extract<Finding, { kind: "start" }> & Comparing) {
+  if (set.isCompared)
+    return <>The proof starts from validators of {name} that follow from a hash which you compared.</>;
   const places = PLACES[chainId]?.map((host, at) => (
     <>
       {at > 0 && " and "}
@@ -119,14 +154,19 @@ function Start({ chainId, name, isRemembered, set }: Extract<Finding, { kind: "s
   return (
     <>
       The proof starts from the validators of {name}{" "}
-      {isRemembered ? "that this browser trusted before" : "that the server names"}, in block {set.number}:{" "}
+      {isRemembered ? "that the server named before" : "that the server names"}, in block {set.number}:{" "}
       <code>{set.hash}</code>. Compare this hash at two independent places:{" "}
       {places ?? (
         <>
           ask two nodes for <code>eth_getBlockByNumber("0x{set.number.toString(16)}")</code>
         </>
       )}
-      .
+      .{" "}
+      {compared && (
+        <button class="plain" onClick={() => compared(chainId)}>
+          Both have this hash
+        </button>
+      )}
     </>
   );
 }

@@ -1,3 +1,4 @@
+import "./withoutEval";
 import { replayBatch } from "./replayBatch";
 import { serveProof } from "./proofWorker";
 

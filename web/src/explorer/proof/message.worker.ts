@@ -1,3 +1,4 @@
+import "./withoutEval";
 import { proveMessage } from "./proveMessage";
 import { serveProof } from "./proofWorker";
 

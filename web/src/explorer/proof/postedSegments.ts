@@ -45,9 +45,8 @@ export function postedSegments(
 
 function inCalldata(crypto: LedgerCrypto, batch: Batch, given: Replay["segments"]): readonly PostedSegment[] {
   const segments = given.map(({ body, claimed }) => ({ body: hexToBytes(body), claimed: hexToBytes(claimed) }));
-  const isWhole = segments.length === batch.segments && segments.every(({ claimed }) => claimed.length === 32);
   check(
-    isWhole &&
+    segments.length === batch.segments &&
       same(calldataCommitment(crypto, segments), batch.data) &&
       same(segments.at(-1)?.claimed ?? new Uint8Array(), claimedState(crypto, batch)),
     "batch",

@@ -1,6 +1,20 @@
+import type * as z from "zod";
+import type { ListedChain } from "../../../../protocol/api/holderNetwork";
+
 /** Parts of a proof; a lie is named by the part that finds it. */
 export type Part =
-  "block" | "votes" | "storage" | "hash chain" | "signer set" | "signatures" | "result" | "batch" | "blob" | "inputs";
+  | "format"
+  | "subject"
+  | "block"
+  | "votes"
+  | "storage"
+  | "hash chain"
+  | "signer set"
+  | "signatures"
+  | "result"
+  | "batch"
+  | "blob"
+  | "inputs";
 
 /** Something that the server said is false. */
 export class Lie extends Error {
@@ -19,11 +33,20 @@ export function check(isTrue: boolean, part: Part, otherwise: string): asserts i
   if (!isTrue) throw new Lie(part, otherwise);
 }
 
+/** Parses an answer of the server. Throws Lie. */
+export function parsed<Value>(schema: z.ZodType<Value>, answer: unknown): Value {
+  const { success, data, error } = schema.safeParse(answer);
+  if (success) return data;
+  throw new Lie("format", `The server’s answer has no valid “${error.issues[0]?.path.join(".").slice(0, 80)}”.`);
+}
+
 /** A header that announces BSC's validators, with its time in Unix seconds. */
 export interface TrustedValidators {
   readonly number: number;
   readonly hash: string;
   readonly time: number;
+  /** True if a person has compared its hash elsewhere, or that of a set which it follows from. */
+  readonly isCompared: boolean;
 }
 
 /** A signer set, and a time at which it was current. */
@@ -57,10 +80,19 @@ export type Finding =
       readonly set: TrustedValidators;
     };
 
+/** The chains and contracts that proofs are about. They come from the site's description, never from the index. */
+export interface ProofSubjects {
+  /** Id of the home chain. */
+  readonly chainId: number;
+  readonly rollup: string;
+  readonly chains: readonly Pick<ListedChain, "chainId" | "name" | "gateway">[];
+}
+
 /** Everything that a proof uses. No answer is believed. */
 export interface Prover {
+  readonly site: ProofSubjects;
   /** Asks the index's API; with a body by POST. Throws Unavailable. */
-  readonly ask: <Value>(path: string, body?: object) => Promise<Value>;
+  readonly ask: (path: string, body?: object) => Promise<unknown>;
   /** Waits for about one block. */
   readonly pause: () => Promise<void>;
   readonly report: (finding: Finding) => void;
@@ -72,11 +104,13 @@ export interface Prover {
 
 export type Verdict =
   | { readonly kind: "true" }
-  | { readonly kind: "false batch"; readonly segment: number }
+  /** All fits, but rests on a block or on validators that only the server has named. */
+  | { readonly kind: "consistent" }
+  | { readonly kind: "false batch"; readonly segment: number; readonly isProven: boolean }
   | { readonly kind: "lie"; readonly part: Part; readonly text: string }
   | { readonly kind: "unavailable"; readonly text: string };
 
-/** Runs a proof. A malformed answer proves nothing either way. */
+/** Runs a proof. An answer that makes it throw proves nothing either way. */
 export async function verdictOf(prove: () => Promise<Verdict>): Promise<Verdict> {
   try {
     return await prove();

@@ -8,10 +8,10 @@ export function serveProof<Subject>(prove: (prover: Prover, subject: Subject) =>
   const tell = (news: WorkerNews): void => postMessage(news);
   addEventListener(
     "message",
-    async ({ data: { subject, trust } }: MessageEvent<{ subject: Subject; trust: Trust }>) => {
+    async ({ data: { subject, site, trust } }: MessageEvent<{ subject: Subject } & Pick<Prover, "site" | "trust">>) => {
       const prover = serverProver(
         { origin: location.origin, fetcher: (url, init) => fetch(url, init) },
-        { trust, report: (finding) => tell({ finding }) },
+        { site, trust, report: (finding) => tell({ finding }) },
       );
       tell({ verdict: await prove(prover, subject), trust });
     },

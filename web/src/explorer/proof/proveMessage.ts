@@ -2,7 +2,13 @@ import { keccak256 } from "ethers";
 import { extend, resultLeaf } from "../../../../protocol/crosschain/hashChain";
 import { headerDigest } from "../../../../protocol/crosschain/header";
 import { wordToHex } from "../../../../protocol/hex";
-import type { Evidence, SignedHeader, WholeMessage } from "../../../../protocol/api/indexApi";
+import {
+  evidenceSchema,
+  wholeMessageSchema,
+  type Evidence,
+  type SignedHeader,
+  type WholeMessage,
+} from "../../../../protocol/api/indexApi";
 import {
   CHECKPOINT_INTERVAL,
   hasFailed,
@@ -22,19 +28,21 @@ import {
   readSignerSet,
 } from "../../../../protocol/crosschain/laneStorage";
 import { quorumOf } from "../../../../protocol/crosschain/quorum";
-import { Unavailable, check, isFresh, verdictOf, type Prover, type Verdict } from "./proof";
+import { Unavailable, check, isFresh, parsed, verdictOf, type Prover, type Verdict } from "./proof";
 import { withChains, type ProvenChain } from "./provenChain";
 import { countSigners, followSigners } from "./signerEpochs";
 
 type End = Awaited<ReturnType<typeof endOf>>;
 
 /** Checks a message as the index shows it against both chains: its content, its signatures and its result. */
-export function proveMessage(prover: Prover, message: WholeMessage): Promise<Verdict> {
+export function proveMessage(prover: Prover, shown: WholeMessage): Promise<Verdict> {
   return verdictOf(async () => {
+    const message = parsed(wholeMessageSchema, shown);
     const { id, seq } = message;
-    const { hints: evidence, chains } = await withChains<Evidence>(
+    const { hints: evidence, chains } = await withChains(
       prover,
       `/messages/${id}/evidence`,
+      evidenceSchema,
       ({ source, target }) => [source, target],
     );
     const [from, to] = chains as [ProvenChain, ProvenChain];
@@ -65,9 +73,9 @@ export function proveMessage(prover: Prover, message: WholeMessage): Promise<Ver
     proveResult(prover, message, evidence, target);
     prover.report({
       kind: "trusted",
-      text: `Times, fees, names, which members are marked as signers, all that followed the delivery, and that ${from.gateway} on chain ${from.chainId} is the gateway you mean, are the server’s word.`,
+      text: "Times, fees, which members are marked as signers, and all that followed the delivery, are the server’s word.",
     });
-    return { kind: "true" };
+    return { kind: from.isProven && to.isProven ? "true" : "consistent" };
   });
 }
 
@@ -89,12 +97,6 @@ async function endOf(chain: ProvenChain, other: ProvenChain, checkpoints: bigint
 
 /** Accumulators after each of some leaves. */
 function accumulate(before: string, leaves: readonly string[]): string[] {
-  // With other lengths, the bytes of one step could be divided in another way.
-  check(
-    [before, ...leaves].every(({ length }) => length === 66),
-    "hash chain",
-    "A hash is not 32 bytes long.",
-  );
   let acc = before;
   return leaves.map((leaf) => (acc = extend(acc, leaf)));
 }
@@ -115,12 +117,7 @@ function proveSent(
   );
   const moved =
     transfer && transfer.from + transfer.to.slice(2) + BigInt(transfer.amount).toString(16).padStart(24, "0");
-  const isWhole = transfer?.from.length === 42 && transfer.to.length === 42;
-  check(
-    transfer === undefined || (isWhole && moved === payload),
-    "hash chain",
-    "The message moves other tokens than are shown.",
-  );
+  check(transfer === undefined || moved === payload, "hash chain", "The message moves other tokens than are shown.");
   report({
     kind: "checked",
     text: `Hash chain: this message, byte for byte, leads to the hash that the gateway of ${source.name} stores for its first ${last}.`,

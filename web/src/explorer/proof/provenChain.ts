@@ -1,10 +1,11 @@
 import { keccak256 } from "ethers";
+import * as z from "zod";
 import { proveAccount, type ProvenAccount } from "../../../../protocol/proofs/accountProof";
 import { hashesTo, type RpcHeader } from "../../../../protocol/proofs/blockHeader";
 import { isBsc, isLocalChain } from "../../../../protocol/chains";
 import type { Anchor } from "../../../../protocol/api/indexApi";
 import { InvalidProof } from "../../../../protocol/proofs/merkleTrie";
-import { Lie, Unavailable, check, type Prover } from "./proof";
+import { Lie, Unavailable, check, parsed, type Prover } from "./proof";
 import { votedHeader } from "./votedHeader";
 
 /** Pauses for which a block that is not there yet is awaited. */
@@ -16,15 +17,17 @@ const PAUSES = 40;
  */
 const OLD_SECONDS = { withVotes: 600, without: 3_600 } as const;
 
-interface ProofAnswer {
-  readonly accountProof: readonly string[];
-  readonly storageProof: readonly { readonly proof: readonly string[] }[];
-}
+const nodes = z.array(z.string().regex(/^0x[0-9a-f]*$/i));
+const proofSchema = z.object({ accountProof: nodes, storageProof: z.array(z.object({ proof: nodes })) });
+/** Hashing a header checks each of its fields. */
+const headerSchema = z.record(z.string(), z.unknown()).nullable();
 
 /** A chain's state at one block; each value is proven against that block's header. */
 export interface ProvenChain extends Anchor {
   /** Unix seconds of the block. */
   readonly time: number;
+  /** True if its block does not rest on the server's word. */
+  readonly isProven: boolean;
   storage(account: string, slots: readonly string[]): Promise<readonly bigint[]>;
   code(account: string): Promise<string>;
 }
@@ -32,13 +35,14 @@ export interface ProvenChain extends Anchor {
 const quantity = (number: number): string => `0x${number.toString(16)}`;
 
 /** Proves an anchor's block by its validators' votes, or reports that the chain has none. */
-export async function proveChain(prover: Prover, anchor: Anchor): Promise<ProvenChain> {
+export async function proveChain(prover: Prover, given: Anchor): Promise<ProvenChain> {
+  const anchor = ownAnchor(prover, given);
   const { chainId, name, block, votes } = anchor;
-  const rpc = async <Value>(method: string, ...params: unknown[]): Promise<Value> =>
-    (await prover.ask<{ readonly result: Value }>(`/chains/${chainId}/rpc`, { method, params })).result;
+  const rpc = async <Value>(result: z.ZodType<Value>, method: string, ...params: unknown[]): Promise<Value> =>
+    parsed(z.object({ result }), await prover.ask(`/chains/${chainId}/rpc`, { method, params })).result;
   const headerAt = async (number: number): Promise<RpcHeader> => {
     for (let pauses = 0; pauses < PAUSES; pauses++) {
-      const header = await rpc<RpcHeader | null>("eth_getBlockByNumber", quantity(number), false);
+      const header = await rpc(headerSchema, "eth_getBlockByNumber", quantity(number), false);
       check(
         header === null || Number(header.number) === number,
         "block",
@@ -67,7 +71,7 @@ export async function proveChain(prover: Prover, anchor: Anchor): Promise<Proven
   }
   refuseOld(prover, anchor, Number(header.timestamp));
   const account = async (address: string, slots: readonly string[]): Promise<ProvenAccount> => {
-    const { accountProof, storageProof } = await rpc<ProofAnswer>("eth_getProof", address, slots, quantity(block));
+    const { accountProof, storageProof } = await rpc(proofSchema, "eth_getProof", address, slots, quantity(block));
     try {
       return proveAccount(String(header.stateRoot), address, slots, {
         account: accountProof,
@@ -82,16 +86,25 @@ export async function proveChain(prover: Prover, anchor: Anchor): Promise<Proven
   return {
     ...anchor,
     time: Number(header.timestamp),
+    isProven: votes !== undefined && prover.trust.validators[chainId]?.isCompared === true,
     storage: async (address, slots) => (await account(address, slots)).values,
     async code(address) {
       const [{ codeHash }, code] = await Promise.all([
         account(address, []),
-        rpc<string>("eth_getCode", address, "latest"),
+        rpc(z.string(), "eth_getCode", address, "latest"),
       ]);
       check(keccak256(code) === codeHash, "storage", `The code of ${address} is not that of ${name}.`);
       return code;
     },
   };
+}
+
+/** Takes only block and votes from the index, and the rest from the site's description. */
+function ownAnchor({ site }: Prover, { chainId, gateway, block, votes }: Anchor): Anchor {
+  const chain = site.chains.find((each) => each.chainId === chainId);
+  check(chain !== undefined, "subject", `The server answers about chain ${chainId}, which this site does not have.`);
+  check(chain.gateway.toLowerCase() === gateway, "subject", `The server names another gateway of ${chain.name}.`);
+  return { chainId, name: chain.name, gateway, hasRegistry: chainId === site.chainId, block, votes };
 }
 
 function refuseOld({ now }: Prover, { name, block, votes }: Anchor, time: number): void {
@@ -105,9 +118,20 @@ function refuseOld({ now }: Prover, { name, block, votes }: Anchor, time: number
  * Asks for hints and proves their chains. Following validators over days takes longer than nodes keep a state, so it
  * asks again after that.
  */
-export async function withChains<Hints>(prover: Prover, path: string, anchorsOf: (hints: Hints) => readonly Anchor[]) {
-  const prove = (hints: Hints, by: Prover) => Promise.all(anchorsOf(hints).map((anchor) => proveChain(by, anchor)));
-  let hints = await prover.ask<Hints>(path);
+export async function withChains<Hints>(
+  prover: Prover,
+  path: string,
+  schema: z.ZodType<Hints>,
+  anchorsOf: (hints: Hints) => readonly Anchor[],
+) {
+  const prove = (hints: Hints, by: Prover) => {
+    const anchors = anchorsOf(hints);
+    // Each proof of a chain replaces its trusted validators, and only those of one are shown for comparison.
+    const areDistinct = new Set(anchors.map(({ chainId }) => chainId)).size === anchors.length;
+    check(areDistinct, "subject", "The server names one chain twice.");
+    return Promise.all(anchors.map((anchor) => proveChain(by, anchor)));
+  };
+  let hints = parsed(schema, await prover.ask(path));
   const isFar = ({ chainId, votes }: Anchor): boolean =>
     votes !== undefined && votes.number - (prover.trust.validators[chainId]?.number ?? Infinity) > votes.epochLength;
   if (!anchorsOf(hints).some(isFar)) return { hints, chains: await prove(hints, prover) };
@@ -115,9 +139,12 @@ export async function withChains<Hints>(prover: Prover, path: string, anchorsOf:
     ...prover,
     report: (finding) => ["start", "progress"].includes(finding.kind) && prover.report(finding),
   });
-  hints = await prover.ask<Hints>(path);
+  hints = parsed(schema, await prover.ask(path));
   return {
     hints,
-    chains: await prove(hints, { ...prover, report: (finding) => finding.kind !== "start" && prover.report(finding) }),
+    chains: await prove(hints, {
+      ...prover,
+      report: (finding) => !(finding.kind === "start" && finding.isRemembered) && prover.report(finding),
+    }),
   };
 }

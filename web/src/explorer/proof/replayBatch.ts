@@ -1,7 +1,7 @@
 import { TypedDataEncoder, keccak256 } from "ethers";
 import { rollupDomain } from "../../../../protocol/layer2/batches/certificate";
 import { bytesToHex, hexToBytes, wordToHex } from "../../../../protocol/hex";
-import type { IndexedBatch, Replay } from "../../../../protocol/api/indexApi";
+import { batchSchema, replaySchema, type IndexedBatch, type Replay } from "../../../../protocol/api/indexApi";
 import { mappingSlot } from "../../../../protocol/crosschain/laneStorage";
 import { same } from "../../../../protocol/layer2/transition/authority";
 import { DATA_MODE, batchHash, type Batch } from "../../../../protocol/layer2/batches/batch";
@@ -19,21 +19,28 @@ import { RuleBook } from "../../../../sdk/rules/ruleBook";
 import { BookAnswers } from "../../../../sdk/rules/rulesAnswers";
 import { decodeLeaf } from "../../../../protocol/layer2/ledger/leaves";
 import { postedSegments } from "./postedSegments";
-import { Lie, check, verdictOf, type Prover, type Verdict } from "./proof";
+import { Lie, check, parsed, verdictOf, type Prover, type Verdict } from "./proof";
 import { withChains, type ProvenChain } from "./provenChain";
 
 /** The parts of a batch's page that are checked. */
 export type ShownBatch = Pick<IndexedBatch, "hash" | "number" | "execution">;
 
+const shownSchema = batchSchema.pick({ hash: true, number: true, execution: true });
+
 /** Reads a proven word of the rollup's storage. */
 type WordAt = (slot: string) => Promise<bigint>;
 
 /** Executes a batch again, from inputs that are proven in layer 1's storage, and compares each state that it claims. */
-export function replayBatch(prover: Prover, { hash, ...shown }: ShownBatch): Promise<Verdict> {
+export function replayBatch(prover: Prover, given: ShownBatch): Promise<Verdict> {
   return verdictOf(async () => {
-    const { report } = prover;
-    const { hints, chains } = await withChains<Replay>(prover, `/batches/${hash}/replay`, ({ anchor }) => [anchor]);
+    const { report, site } = prover;
+    const { hash, ...shown } = parsed(shownSchema, given);
+    const { hints, chains } = await withChains(prover, `/batches/${hash}/replay`, replaySchema, ({ anchor }) => [
+      anchor,
+    ]);
     const chain = chains[0] as ProvenChain;
+    const isOwn = chain.chainId === site.chainId && hints.rollup === site.rollup.toLowerCase();
+    check(isOwn, "subject", "The server answers about another rollup than this site’s.");
     const wordAt: WordAt = async (slot) => (await chain.storage(hints.rollup, [slot]))[0] as bigint;
     const crypto = await createCrypto();
     const [batch, parent] = [batchOf(hints.batch), batchOf(hints.parent)];
@@ -77,15 +84,15 @@ export function replayBatch(prover: Prover, { hash, ...shown }: ShownBatch): Pro
     const segment = firstFalse(replay, crypto, witness);
     report({
       kind: "trusted",
-      text: `Earlier batches were not executed here. Status, certifiers, the list of transactions on this page, and that ${hints.rollup} on chain ${chain.chainId} is the rollup you mean, are the server’s word.`,
+      text: "Earlier batches were not executed here. Status, certifiers and the list of transactions on this page are the server’s word.",
     });
-    if (segment !== undefined) return { kind: "false batch", segment };
+    if (segment !== undefined) return { kind: "false batch", segment, isProven: chain.isProven };
     checkShown(shown, batch, count);
     report({
       kind: "checked",
       text: `Execution: ${count} transactions, with their signatures, lead to each state that the batch claims.`,
     });
-    return { kind: "true" };
+    return { kind: chain.isProven ? "true" : "consistent" };
   });
 }
 
@@ -132,18 +139,19 @@ async function createCrypto(): Promise<LedgerCrypto> {
   };
 }
 
-/** Parses a batch. Its hash takes only 64 bits of a number and 32 bytes of a field, so more are refused. */
+/** Parses a batch. Its hash takes only 64 bits of a number, so more are refused. */
 function batchOf({ state, mode, ...json }: Replay["batch"]): Batch {
   const u64 = (value: string | number): bigint => {
     check(BigInt.asUintN(64, BigInt(value)) === BigInt(value), "batch", "A number of the batch is out of range.");
     return BigInt(value);
   };
-  const bytes = (value: string, length = 32): Uint8Array => {
-    check(value.length === 2 + 2 * length, "batch", "A field of the batch has another length.");
-    return hexToBytes(value);
-  };
   return {
-    ...{ number: u64(json.number), parent: bytes(json.parent), poster: bytes(json.poster, 20), data: bytes(json.data) },
+    ...{
+      number: u64(json.number),
+      parent: hexToBytes(json.parent),
+      poster: hexToBytes(json.poster),
+      data: hexToBytes(json.data),
+    },
     ...{
       time: u64(json.time),
       queueTime: u64(json.queueTime),
@@ -151,7 +159,7 @@ function batchOf({ state, mode, ...json }: Replay["batch"]): Batch {
       blockNumber: u64(json.blockNumber),
     },
     state: {
-      root: bytes(state.root),
+      root: hexToBytes(state.root),
       nextLeaf: Number(u64(state.nextLeaf)),
       queue: u64(state.queue),
       gas: u64(state.gas),

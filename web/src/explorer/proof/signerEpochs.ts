@@ -1,8 +1,8 @@
 import { rotationDigest, type Target } from "../../../../protocol/crosschain/header";
-import type { SignedRotation } from "../../../../protocol/api/indexApi";
+import { rotationSchema } from "../../../../protocol/api/indexApi";
 import { quorumOf } from "../../../../protocol/crosschain/quorum";
 import { recoverByNoble } from "../../../../sdk/keys/nobleSignatures";
-import { Unavailable, type Prover, type TrustedSigners } from "./proof";
+import { Unavailable, parsed, type Prover, type TrustedSigners } from "./proof";
 
 type SignerSet = Pick<TrustedSigners, "epoch" | "signers">;
 
@@ -24,8 +24,9 @@ export async function followSigners(
 ): Promise<SignerSet & { readonly jumps: number }> {
   let trusted = { ...from, jumps: 0 };
   for (let epoch = goal; trusted.epoch < goal;) {
-    const { validUntil, signers, signatures } = await ask<SignedRotation>(
-      `/chains/${target.chainId}/rotations/${epoch}`,
+    const { validUntil, signers, signatures } = parsed(
+      rotationSchema,
+      await ask(`/chains/${target.chainId}/rotations/${epoch}`),
     );
     const digest = rotationDigest({ epoch: BigInt(epoch), validUntil: BigInt(validUntil), signers }, target);
     if (countSigners(trusted.signers, digest, signatures) >= quorumOf(trusted.signers.length)) {

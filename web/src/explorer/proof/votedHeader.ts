@@ -38,7 +38,8 @@ async function follow(
   const { number, hash } = isRemembered ? known : votes;
   const first = await headerAt(number);
   const finality = new BscFinality(first, hash, cachedKeys(), rules);
-  let set = { number, hash, time: Number(first.timestamp) };
+  const isCompared = isRemembered && known.isCompared;
+  let set = { number, hash, time: Number(first.timestamp), isCompared };
   if (!isFresh(set, now))
     throw new Unavailable(`The validators of ${name} that the server names are more than five days old.`);
   report({ kind: "start", chainId, name, isRemembered, set });
@@ -48,7 +49,7 @@ async function follow(
     for (const shown of await Promise.all(epochs.filter((epoch) => epoch <= block).map(withCarrier))) {
       const followed = await byLaterVotes(shown, headerAt, (...proof) => finality.follow(...proof));
       if (finality.epoch <= votes.number)
-        set = { number: finality.epoch, hash: followed, time: Number(shown[0].timestamp) };
+        set = { number: finality.epoch, hash: followed, time: Number(shown[0].timestamp), isCompared };
     }
     report({ kind: "progress", text: `Following the validators of ${name}: block ${finality.epoch} of ${block}` });
   }

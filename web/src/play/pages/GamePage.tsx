@@ -1,43 +1,42 @@
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
+import { useLocation } from "preact-iso/router";
 import type { Network } from "../../../../protocol/api/siteNetwork";
 import { OpenTables } from "./OpenTables";
 import { PracticeBoard } from "../boards/PracticeBoard";
 import { budgetOf, stakeOf } from "../coins";
-import type { GamePageInfo } from "../games";
-import { network, server } from "../../shell/networkState";
+import { GAME_PAGES, type GamePageInfo } from "../games";
+import { NoSuchPage } from "../../shell/NoSuchPage";
+import { network, requireNetwork, server } from "../../shell/networkState";
 import { findTable, leaveWaiting, openTable } from "../match";
-import { becomePlayer, knownGuest, money, requireNetwork } from "../../account/player";
+import { becomePlayer, knownGuest, money } from "../../account/player";
 import { rememberPrivate } from "../privateTables";
-import { go } from "../../shell/router";
-import { BrowserKeyNote } from "../../account/BrowserKeyNote";
-import { KeyChoices } from "../../account/KeyChoices";
 import { Starting } from "../../shell/Starting";
-import { Problem, useAttempt } from "../../ui/useAttempt";
+import { Failure, useAction } from "../../ui/useAction";
 import { tableName } from "../tableName";
 
 /** Page of one game: a practice board, and buttons to play against another person. */
-export function GamePage({ game }: { readonly game: GamePageInfo }) {
-  const attempt = useAttempt();
-  /** True if the player chose to invite a friend. */
-  const invites = useSignal(false);
+export function GamePage({ id }: { readonly id: string }) {
+  const game = GAME_PAGES.find(({ slug }) => slug === id);
+  return game === undefined ? <NoSuchPage /> : <Game game={game} />;
+}
+
+function Game({ game }: { readonly game: GamePageInfo }) {
+  const { route } = useLocation();
+  const attempt = useAction();
   useEffect(() => void (document.title = `${game.title} · COS GameNet`), [game]);
 
-  const sit = (withPasskey = true): Promise<void> =>
+  const sit = (invites: boolean): void =>
     attempt.run(async () => {
-      const guest = await becomePlayer({ withPasskey });
+      const guest = await becomePlayer();
       const ready = requireNetwork();
       // A player waits at one table at a time.
       await leaveWaiting(guest);
-      const found = invites.value ? undefined : await findTable(server, ready, guest, game.name);
-      const table = found ?? (await openTable(server, ready, guest, game.name, invites.value ? "invited" : "open"));
-      if (invites.value) rememberPrivate(table);
-      go(`/table/${tableName(table)}`);
+      const found = invites ? undefined : await findTable(server, ready, guest, game.name);
+      const table = found ?? (await openTable(server, ready, guest, game.name, invites ? "invited" : "open"));
+      if (invites) rememberPrivate(table);
+      route(`/table/${tableName(table)}`);
     });
-  const press = (invitesFriend: boolean): void => {
-    invites.value = invitesFriend;
-    void sit();
-  };
 
   const isReady = network.value?.state === "ready";
   return (
@@ -50,16 +49,14 @@ export function GamePage({ game }: { readonly game: GamePageInfo }) {
           <Stakes />
           <Starting />
           <div class="actions">
-            <button class="primary" disabled={!isReady || attempt.isBusy} onClick={() => press(false)}>
+            <button class="primary" disabled={!isReady || attempt.isBusy} onClick={() => sit(false)}>
               {attempt.isBusy ? "One moment…" : "Play now"}
             </button>
-            <button disabled={!isReady || attempt.isBusy} onClick={() => press(true)}>
+            <button disabled={!isReady || attempt.isBusy} onClick={() => sit(true)}>
               Invite a friend
             </button>
           </div>
-          <Problem error={attempt.error} />
-          {attempt.error !== undefined && <KeyChoices play={(withPasskey) => void sit(withPasskey)} />}
-          <BrowserKeyNote />
+          <Failure problem={attempt.problem} />
         </section>
         <section class="practice" aria-label="Practice">
           <PracticeBoard game={game.name} />

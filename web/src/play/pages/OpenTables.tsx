@@ -1,5 +1,6 @@
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
+import { remembered } from "../../account/remembered";
 import { network, server } from "../../shell/networkState";
 import { ask } from "../../shell/server";
 
@@ -14,8 +15,9 @@ interface Account {
 export function OpenTables() {
   const tables = useSignal<readonly number[]>([]);
   const isReady = network.value?.state === "ready";
+  const owner = remembered.value?.address.toLowerCase();
   useEffect(() => {
-    const owner = rememberedAddress();
+    tables.value = [];
     if (!isReady || owner === undefined) return;
     const poll = async (): Promise<void> => {
       const { accounts } = await ask<{ readonly accounts: readonly Account[] }>(
@@ -33,7 +35,7 @@ export function OpenTables() {
     tryPoll();
     const timer = setInterval(tryPoll, POLL_MS);
     return () => clearInterval(timer);
-  }, [isReady]);
+  }, [isReady, owner]);
   if (tables.value.length === 0) return null;
   return (
     <p class="open-tables">
@@ -45,10 +47,4 @@ export function OpenTables() {
       ))}
     </p>
   );
-}
-
-/** Reads the player's address without loading the code for keys. */
-function rememberedAddress(): string | undefined {
-  const text = localStorage.getItem("player");
-  return text === null ? undefined : (JSON.parse(text) as { readonly address: string }).address.toLowerCase();
 }

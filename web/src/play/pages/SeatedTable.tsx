@@ -3,17 +3,16 @@ import { useEffect, useRef } from "preact/hooks";
 import { PracticeBoard } from "../boards/PracticeBoard";
 import type { KnownGame } from "../boards/knownGames";
 import { GAME_PAGES } from "../games";
-import { isSilent, server } from "../../shell/networkState";
+import { isSilent, requireNetwork, server } from "../../shell/networkState";
 import { askToForce, type Guest } from "../guest";
 import { KEEP_EVERY_MS, keepTable } from "../match";
 import { chainSeconds } from "../../shell/server";
 import type { GameName } from "../../../../protocol/api/siteNetwork";
 import { Table, type Forcing, type TableView } from "../table";
-import { money, playOnHere, purse, refreshPurse, requireNetwork, secrets } from "../../account/player";
+import { money, playOnHere, purse, refreshPurse, secrets } from "../../account/player";
 import { isPrivate } from "../privateTables";
 import { sentenceOf } from "../../shell/words";
-import { BrowserKeyNote } from "../../account/BrowserKeyNote";
-import { Problem, useAttempt, type Attempt } from "../../ui/useAttempt";
+import { Failure, useAction, type ActionState } from "../../ui/useAction";
 import { wordToHex } from "../../../../protocol/hex";
 import type { SessionId } from "../../../../sdk/layer2/terms";
 import { tableName } from "../tableName";
@@ -29,7 +28,7 @@ interface SeatedTableProps<View, Choice> {
 
 /** A table as a seated player sees it, from waiting to the end. */
 export function SeatedTable<View, Choice>({ known, guest, session }: SeatedTableProps<View, Choice>) {
-  const attempt = useAttempt();
+  const attempt = useAction();
   const { table, now } = useTable({ known, guest, session }, attempt);
   const chosen = useSignal<{ readonly choice: Choice } | undefined>(undefined);
   const info = GAME_PAGES.find(({ name }) => name === known.name) ?? GAME_PAGES[0];
@@ -55,7 +54,7 @@ export function SeatedTable<View, Choice>({ known, guest, session }: SeatedTable
           {sentenceOf(refusal)}
         </p>
       )}
-      <Problem error={attempt.error} />
+      <Failure problem={attempt.problem} />
       {isWaiting && <Waiting known={known} session={session} view={now} leave={async () => table.current?.leave()} />}
       {game !== undefined && seat !== undefined && (
         <div class="board-space">
@@ -86,13 +85,12 @@ export function SeatedTable<View, Choice>({ known, guest, session }: SeatedTable
           slug={info.slug}
         />
       )}
-      {now.phase !== "playing" && <BrowserKeyNote />}
     </>
   );
 }
 
 /** Follows a table while the page shows it. */
-function useTable<View, Choice>({ known, guest, session }: SeatedTableProps<View, Choice>, attempt: Attempt) {
+function useTable<View, Choice>({ known, guest, session }: SeatedTableProps<View, Choice>, attempt: ActionState) {
   const view = useSignal<TableView<View> | undefined>(undefined);
   const table = useRef<Table<View, Choice> | undefined>(undefined);
   useEffect(() => {
@@ -100,7 +98,7 @@ function useTable<View, Choice>({ known, guest, session }: SeatedTableProps<View
     const { signal } = closed;
     const own = new Table(guest, session, known.board, secrets, (now) => (view.value = now), FORCING);
     table.current = own;
-    void attempt.run(async () => {
+    attempt.run(async () => {
       await own.follow(signal);
       await refreshPurse(guest);
     });
@@ -127,19 +125,19 @@ function useLobby(game: GameName, session: SessionId, isWaiting: boolean): void 
 
 /** Takes a seat back from another device. */
 function PlayOn({ session }: { readonly session: SessionId }) {
-  const attempt = useAttempt();
+  const attempt = useAction();
   return (
     <>
       <p class="problem" role="alert">
         You went on playing on another device.{" "}
         <button
           disabled={attempt.isBusy}
-          onClick={() => void attempt.run(() => playOnHere(session).then(() => location.reload()))}
+          onClick={() => attempt.run(() => playOnHere(session).then(() => location.reload()))}
         >
           Play on here
         </button>
       </p>
-      <Problem error={attempt.error} />
+      <Failure problem={attempt.problem} />
     </>
   );
 }
@@ -194,7 +192,7 @@ interface WaitingProps<View, Choice> {
 }
 
 function Waiting<View, Choice>({ known, session, view: { stake, deadline }, leave }: WaitingProps<View, Choice>) {
-  const attempt = useAttempt();
+  const attempt = useAction();
   const isCopied = useSignal(false);
   const link = `${location.origin}/table/${tableName(session)}`;
   const share = async (): Promise<void> => {
@@ -216,12 +214,12 @@ function Waiting<View, Choice>({ known, session, view: { stake, deadline }, leav
           </a>
         </p>
         <div class="actions">
-          <button class="primary" onClick={() => void attempt.run(share)}>
+          <button class="primary" onClick={() => attempt.run(share)}>
             {isCopied.value ? "Copied" : "Share the link"}
           </button>
-          <button onClick={() => void attempt.run(leave)}>Leave, and take {money(stake)} back</button>
+          <button onClick={() => attempt.run(leave)}>Leave, and take {money(stake)} back</button>
         </div>
-        <Problem error={attempt.error} />
+        <Failure problem={attempt.problem} />
         <p class="muted" role="status">
           The game begins as soon as somebody sits down, also if you are away. If nobody has by {timeOf(deadline)}, your
           stake comes back. Each move has an hour: whoever lets it pass can be timed out, and loses.

@@ -3,23 +3,23 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import { withGame } from "../boards/knownGames";
 import { GAME_PAGES } from "../games";
-import { server } from "../../shell/networkState";
+import { readyNetwork, requireNetwork, server } from "../../shell/networkState";
+import { NoSuchPage } from "../../shell/NoSuchPage";
 import { apiOf, playsAt, type Guest } from "../guest";
 import { gameAt, gameOf, isObstacle, joinTable, type Obstacle } from "../match";
 import { ServerError } from "../../shell/server";
 import type { GameName } from "../../../../protocol/api/siteNetwork";
-import { becomePlayer, knownGuest, playOnHere, player, requireNetwork } from "../../account/player";
+import { becomePlayer, knownGuest, playOnHere } from "../../account/player";
+import { player } from "../../account/owner";
 import { lockSeat, type SeatLock } from "../seatLock";
 import { inWords } from "../../shell/words";
+import { useArmed } from "../../ui/useArmed";
 import { Stakes } from "./GamePage";
-import { KeyChoices } from "../../account/KeyChoices";
 import { SeatedTable } from "./SeatedTable";
-import { Problem, useAttempt, type Attempt } from "../../ui/useAttempt";
+import { Failure, useAction, type ActionState } from "../../ui/useAction";
 import type { SessionId, ShownSession } from "../../../../sdk/layer2/terms";
 import { tableName } from "../tableName";
 
-/** Clicks are ignored for this time after the page appears: they were meant for the previous page. */
-const ARM_MS = 700;
 const LOOK_AGAIN_MS = 3_000;
 
 /** The states of a table's page. */
@@ -32,13 +32,19 @@ type Scene =
   | { readonly kind: Obstacle }
   | { readonly kind: "failed"; readonly why: string };
 
-/** @param name Name of a table (`tableName`), or a leaf for whichever table is there now. */
-export function TablePage({ name }: { readonly name: string }) {
-  const { scene: now, isArmed, seat, refresh } = useScene(name);
-  const attempt = useAttempt();
-  const sit = (session: ShownSession, withPasskey = true): Promise<void> =>
+/** @param id Name of a table (`tableName`), or a leaf for whichever table is there now. */
+export function TablePage({ id }: { readonly id: string }) {
+  if (!/^\d{1,10}(-\w+)?$/.test(id)) return <NoSuchPage />;
+  const ready = readyNetwork();
+  return ready === undefined ? <p class="muted">Waiting for the network…</p> : <AtTable key={ready.id} name={id} />;
+}
+
+function AtTable({ name }: { readonly name: string }) {
+  const { scene: now, seat, refresh } = useScene(name);
+  const attempt = useAction();
+  const sit = (session: ShownSession): void =>
     attempt.run(async () => {
-      const guest = await becomePlayer({ withPasskey });
+      const guest = await becomePlayer();
       if (!(await joinTable(server, guest, session))) throw new ServerError("WRONG_PHASE");
       await refresh();
     });
@@ -51,7 +57,7 @@ export function TablePage({ name }: { readonly name: string }) {
     case "elsewhere":
       return <Elsewhere attempt={attempt} takeOver={() => seat(now.guest, now.game, now.session, true)} />;
     case "invited":
-      return <Invitation game={now.game} attempt={attempt} isArmed={isArmed} sit={(key) => sit(now.session, key)} />;
+      return <Invitation game={now.game} attempt={attempt} sit={() => sit(now.session)} />;
     case "locked":
       return <Locked attempt={attempt} playOn={() => playOnHere(now.session).then(refresh)} />;
     case "failed":
@@ -69,7 +75,6 @@ function useScene(name: string) {
   const scene = useSignal<Scene>({ kind: "loading" });
   const lock = useRef<SeatLock | undefined>(undefined);
   const isShown = useRef(true);
-  const isArmed = useSignal(false);
 
   const seat = async (guest: Guest, game: GameName, session: SessionId, takeOver = false): Promise<void> => {
     const held = await lockSeat(`table-${requireNetwork().id}-${tableName(session)}`, takeOver);
@@ -107,56 +112,53 @@ function useScene(name: string) {
         if (isShown.current) again = setTimeout(tryLook, LOOK_AGAIN_MS);
       });
     tryLook();
-    const arm = setTimeout(() => (isArmed.value = true), ARM_MS);
     return () => {
       isShown.current = false;
       clearTimeout(again);
-      clearTimeout(arm);
       lock.current?.release();
     };
   }, [name]);
-  return { scene: scene.value, isArmed: isArmed.value, seat, refresh };
+  return { scene: scene.value, seat, refresh };
 }
 
 interface ElsewhereProps {
-  readonly attempt: Attempt;
+  readonly attempt: ActionState;
   readonly takeOver: () => Promise<void>;
 }
 
 function Elsewhere({ attempt, takeOver }: ElsewhereProps) {
   return (
     <Notice title="You sit here in another tab.">
-      <button class="primary" onClick={() => void attempt.run(takeOver)}>
+      <button class="primary" onClick={() => attempt.run(takeOver)}>
         Play in this tab
       </button>
-      <Problem error={attempt.error} />
+      <Failure problem={attempt.problem} />
     </Notice>
   );
 }
 
 interface InvitationProps {
   readonly game: GameName;
-  readonly attempt: Attempt;
-  readonly isArmed: boolean;
-  readonly sit: (withPasskey?: boolean) => Promise<void>;
+  readonly attempt: ActionState;
+  readonly sit: () => void;
 }
 
-function Invitation({ game, attempt, isArmed, sit }: InvitationProps) {
+function Invitation({ game, attempt, sit }: InvitationProps) {
+  const isArmed = useArmed();
   const title = GAME_PAGES.find(({ name }) => name === game)?.title ?? "";
   return (
     <Notice title={`A seat at ${title.toLowerCase()} is open.`}>
       <Stakes />
-      <button class="primary" disabled={attempt.isBusy || !isArmed} onClick={() => void sit()}>
+      <button class="primary" disabled={attempt.isBusy || !isArmed} onClick={sit}>
         {attempt.isBusy ? "One moment…" : "Take the seat"}
       </button>
-      <Problem error={attempt.error} />
-      {attempt.error !== undefined && <KeyChoices play={(withPasskey) => void sit(withPasskey)} />}
+      <Failure problem={attempt.problem} />
     </Notice>
   );
 }
 
 interface LockedProps {
-  readonly attempt: Attempt;
+  readonly attempt: ActionState;
   readonly playOn: () => Promise<void>;
 }
 
@@ -167,10 +169,10 @@ function Locked({ attempt, playOn }: LockedProps) {
         The seat is not with this browser. Move it here, and the game goes on. A choice that you made in secret can be
         shown only where you made it.
       </p>
-      <button class="primary" disabled={attempt.isBusy} onClick={() => void attempt.run(playOn)}>
+      <button class="primary" disabled={attempt.isBusy} onClick={() => attempt.run(playOn)}>
         Play on here
       </button>
-      <Problem error={attempt.error} />
+      <Failure problem={attempt.problem} />
     </Notice>
   );
 }

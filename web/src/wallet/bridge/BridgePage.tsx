@@ -1,14 +1,6 @@
 import { useSignal, type Signal } from "@preact/signals";
-import {
-  checkCrossing,
-  cross,
-  crossingsOf,
-  quote,
-  routesOf,
-  type Crossing,
-  type Price,
-  type Route,
-} from "./crossing";
+import { useLocation } from "preact-iso/router";
+import { checkCrossing, cross, crossingsOf, quote, routesOf, type Crossing, type Price, type Route } from "./crossing";
 import { crossingSeconds } from "../../chain/events";
 import { HolderError } from "../../chain/holderError";
 import { parseReceiver } from "../../chain/receiver";
@@ -17,7 +9,6 @@ import { balanceOf } from "../../chain/spend";
 import { amountText, durationText, parseAmount } from "../../ui/text";
 import type { Holder } from "../../chain/transact";
 import { Lazy } from "../../shell/Lazy";
-import { go, path } from "../../shell/router";
 import { explain } from "../../shell/explain";
 import { ActionForm } from "../../ui/useAction";
 import { SelectField, Terms, TextField, ifValid } from "../../ui/fields";
@@ -87,6 +78,7 @@ function CrossingForm({
   typed,
 }: HolderProps & { readonly route: Route; readonly typed: Signal<string> }) {
   const { from, to } = route;
+  const go = useLocation().route;
   const receiver = useSignal("");
   const reading = useReading(() => Promise.all([quote(route), holder && balanceOf(from, holder.address)]));
   const [quoted, held] = reading.value ?? [];
@@ -104,7 +96,7 @@ function CrossingForm({
   const price = tried?.price ?? quoted;
   const action = async (): Promise<void> => {
     const id = await cross(connected(holder), { ...crossing(), ...price });
-    if (path.value === "/bridge") go(`/explorer/messages/${id}`);
+    if (location.pathname.startsWith("/bridge")) go(`/explorer/messages/${id}`);
   };
   return (
     <ActionForm
@@ -129,7 +121,9 @@ function CrossingForm({
       />
       {reading.hasFailed && <Age of={reading} source="One of the chains" />}
       <p class="verdict" role="status">
-        {tried?.verdict ?? "If the other chain refuses it, you reclaim the tokens here. The fee is spent."}
+        <span key={tried?.verdict}>
+          {tried?.verdict ?? "If the other chain refuses it, you reclaim the tokens here. The fee is spent."}
+        </span>
       </p>
     </ActionForm>
   );

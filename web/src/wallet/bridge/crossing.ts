@@ -10,9 +10,9 @@ import { HolderError, Reverted, asReverted } from "../../chain/holderError";
 import type { Entry } from "../../chain/journal";
 import { gather, type Position } from "../../chain/position";
 import { requireOnBoth } from "../../chain/receiver";
-import type { Site, Token } from "../../chain/site";
+import { coinOf, type Site, type Token } from "../../chain/site";
 import { checkSpending, spend, type Spending } from "../../chain/spend";
-import { amountText, isSameAddress, momentText } from "../../ui/text";
+import { amountText, exactText, isSameAddress, momentText } from "../../ui/text";
 import type { Holder } from "../../chain/transact";
 
 /** Values of `IOutbox.statusOf`. */
@@ -72,6 +72,12 @@ function spendingOf({ from, to, receiver, amount, gasLimit, fee }: Crossing): Sp
     token: from,
     amount,
     label: `Send ${amountText(amount, from)} to ${to.chain.name}`,
+    terms: {
+      arrives: `${exactText(amount, to)} on ${to.chain.name}`,
+      to: receiver,
+      when: "Once the validators have signed and delivered it.",
+      fee: amountText(fee, coinOf(from.chain)),
+    },
     call: exchangeOf(from).call("qcpExchangeWith", args, fee),
     withPermit: (permit) => exchangeOf(from).call("qcpExchangeWithPermit", [...args, permit], fee),
   };

@@ -1,20 +1,14 @@
 import "./explorer.css";
-import type { ComponentType } from "preact";
-import { useEffect, useRef } from "preact/hooks";
+import type { ComponentChildren, ComponentType } from "preact";
+import { useLayoutEffect, useRef } from "preact/hooks";
 import type { IndexedChain, Supply } from "../../../protocol/api/indexApi";
-import { Lazy } from "../shell/Lazy";
+import { useLocation } from "preact-iso/router";
 import { network } from "../shell/networkState";
-import { go, path, query } from "../shell/router";
+import { NoSuchPage } from "../shell/NoSuchPage";
 import { useApi } from "../shell/useApi";
-import { BatchPage, BatchesPage } from "./pages/BatchPages";
 import { durationOf } from "./format";
 import { Known, useKnown } from "./known";
-import { MessagePage } from "./pages/MessagePage";
-import { MessagesPage } from "./pages/MessagesPage";
-import { OperationsPage } from "./pages/OperationsPage";
-import { Ago, Staleness, Title, type WithId } from "./parts";
-import { AddressPage, ItemPage, LeafPage, SearchPage, TablePage, TransactionPage } from "./pages/ThingPages";
-import { TokensPage } from "./pages/TokensPage";
+import { Ago, Staleness, type WithId } from "./parts";
 
 const TOKENS_MS = 5_000;
 /** Age from which the last block that was read is pointed out. */
@@ -29,46 +23,28 @@ const TABS = {
   "/operations": "Operations",
 };
 
-const rolesPage = () => import("./pages/RolesPage").then(({ RolesPage }) => RolesPage);
-const slashingPage = () => import("./pages/SlashingPage").then(({ SlashingPage }) => SlashingPage);
-const validatorsPage = () => import("./pages/ValidatorsPage").then(({ ValidatorsPage }) => ValidatorsPage);
-const sessionPage = () => import("./pages/SessionPage").then(({ SessionPage }) => SessionPage);
+/** Puts a page into the explorer's frame: the search, the tabs, and the chains and tokens by which it names things. */
+export const inExplorer =
+  (Page: ComponentType<WithId>) =>
+  ({ id }: WithId) => {
+    if (!/^\w*$/.test(id)) return <NoSuchPage />;
+    if (network.value?.state !== "ready") return <p class="muted">Waiting for the network…</p>;
+    return (
+      <Explorer key={network.value.id}>
+        <Page id={id.toLowerCase()} />
+      </Explorer>
+    );
+  };
 
-/** Pages by their path below `/explorer`; `services/site` serves the same ones. */
-const PAGES: Readonly<Record<string, ComponentType<WithId>>> = {
-  "/": MessagesPage,
-  "/batches": BatchesPage,
-  "/tokens": TokensPage,
-  "/validators": () => <Lazy load={validatorsPage} props={{}} />,
-  "/roles": () => <Lazy load={rolesPage} props={{}} />,
-  "/operations": OperationsPage,
-  "/search": SearchPage,
-  "/messages/:id": MessagePage,
-  "/batches/:id": BatchPage,
-  "/transactions/:id": TransactionPage,
-  "/addresses/:id": AddressPage,
-  "/leaves/:id": LeafPage,
-  "/items/:id": ItemPage,
-  "/slashings/:id": ({ id }) => <Lazy load={slashingPage} props={{ id }} />,
-  "/tables/:id": TablePage,
-  "/sessions/:id": ({ id }) => <Lazy load={sessionPage} props={{ id }} />,
-};
-
-export function ExplorerPage() {
-  if (network.value?.state !== "ready") return <p class="muted">Waiting for the network…</p>;
-  return <Explorer key={network.value.id} />;
-}
-
-function Explorer() {
-  const [, , kind = "", id = ""] = path.value.toLowerCase().split("/");
-  const Page = /^\w*$/.test(id) ? PAGES[`/${kind}${id && "/:id"}`] : undefined;
+function Explorer({ children }: { readonly children: ComponentChildren }) {
+  const { path, url } = useLocation();
   const [chains, tokens] = [useApi<IndexedChain[]>("/chains"), useApi<Supply[]>("/tokens", TOKENS_MS)];
   return (
     <div class="explorer">
       <Search />
       <div class="tabs" role="navigation" aria-label="Explorer">
         {Object.entries(TABS).map(([tab, name]) => (
-          <a key={tab} href={`/explorer${tab}`} aria-current={path.value === `/explorer${tab}` ? "page" : undefined}>
+          <a key={tab} href={`/explorer${tab}`} aria-current={path === `/explorer${tab}` ? "page" : undefined}>
             {name}
           </a>
         ))}
@@ -80,8 +56,8 @@ function Explorer() {
       {chains.value && tokens.value && (
         <Known.Provider value={{ chains: chains.value, tokens: tokens.value }}>
           <Freshness />
-          <div class="page" key={path.value + query.value}>
-            {Page ? <Page id={id} /> : <Title text="There is no such page" />}
+          <div class="page" key={url}>
+            {children}
           </div>
         </Known.Provider>
       )}
@@ -90,8 +66,9 @@ function Explorer() {
 }
 
 function Search() {
+  const { route } = useLocation();
   const field = useRef<HTMLInputElement>(null);
-  useEffect(() => {
+  useLayoutEffect(() => {
     const focus = (event: KeyboardEvent): void => {
       if (
         event.key !== "/" ||
@@ -109,7 +86,7 @@ function Search() {
   }, []);
   const submit = (event: Event): void => {
     event.preventDefault();
-    go(`/explorer/search?q=${encodeURIComponent(field.current?.value.trim() ?? "")}`);
+    route(`/explorer/search?q=${encodeURIComponent(field.current?.value.trim() ?? "")}`);
   };
   return (
     <form role="search" onSubmit={submit}>

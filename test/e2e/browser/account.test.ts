@@ -1,0 +1,136 @@
+import { expect } from "chai";
+import { Wallet } from "ethers";
+import type { Browser, Page } from "playwright-core";
+import { expectAccessible, picture } from "./audit";
+import { button, see } from "./holder";
+import { newPerson, startBrowser, writeWordsDown, type Passkeys, type Person } from "./person";
+import { playground } from "./playground";
+
+/** Script that changes what passkeys say of their PRF when they are created, or when they are used. */
+const prfAt = (moment: "Attestation" | "Assertion", prf: object): string => `{
+  const results = PublicKeyCredential.prototype.getClientExtensionResults;
+  PublicKeyCredential.prototype.getClientExtensionResults = function () {
+    return this.response instanceof Authenticator${moment}Response ? { prf: ${JSON.stringify(prf)} } : results.call(this);
+  };
+}`;
+
+describe("An account", () => {
+  let browser: Browser;
+  let origin: string;
+  const people: Person[] = [];
+
+  before(async () => {
+    browser = await startBrowser();
+    origin = (await playground()).pages.url;
+  });
+  afterEach(async () => {
+    for (const person of people.splice(0)) await person.leave();
+  });
+  after(() => browser.close());
+
+  async function someone(passkeys: Passkeys, script = ""): Promise<Person> {
+    const person = await newPerson(browser, origin, "phone", passkeys);
+    people.push(person);
+    await person.context.addInitScript(script);
+    await person.page.goto("/");
+    await button(person.page, "Sign in").click();
+    return person;
+  }
+  const accountOf = (page: Page): Promise<string> => page.getByRole("link", { name: /^Your account/ }).innerText();
+  const short = (address: string): string => `${address.slice(0, 6)}…${address.slice(-4)}`;
+
+  it("is found by its passkey after the browser has forgotten everything, and no second one is made", async () => {
+    const { page, passkeys } = await someone("prf");
+    await button(page, "I am new here").waitFor();
+    await expectAccessible(page);
+    await picture(page, "sign-in-phone");
+    await button(page, "I am new here").click();
+    const account = await accountOf(page);
+    await page.evaluate(async () => {
+      localStorage.clear();
+      for (const { name = "" } of await indexedDB.databases()) indexedDB.deleteDatabase(name);
+    });
+    await page.goto("/play/tic-tac-toe");
+    await button(page, "Invite a friend").click();
+    await button(page, "Use my passkey").click();
+    await page.locator("[data-invitation]").waitFor();
+    expect(await accountOf(page)).to.equal(account);
+    const [only, ...others] = await passkeys();
+    expect([only?.slice(0, 13), others]).to.deep.equal([`Player ${account.slice(0, 6)}`, []]);
+  });
+
+  it("has a passkey that shows its PRF only when it is used", async () => {
+    const { page } = await someone("prf", prfAt("Attestation", {}));
+    await button(page, "I am new here").click();
+    await page.getByRole("link", { name: /^Your account/ }).click();
+    await see(page, "Your passkey is your key.");
+  });
+
+  for (const [device, passkeys, script] of [
+    ["without passkeys", "none", ""],
+    ["whose passkeys give no key", "plain", ""],
+    ["whose passkeys give a key only when they are made", "prf", prfAt("Assertion", {})],
+  ] as const) {
+    it(`is twelve words on paper on a device ${device}`, async () => {
+      const { page } = await someone(passkeys, script);
+      await button(page, "I am new here").click();
+      const words = await writeWordsDown(page);
+      expect(await accountOf(page)).to.equal(short(Wallet.fromPhrase(words).address));
+    });
+  }
+
+  it("does not exist until two of its words were typed back, which are never translated", async () => {
+    const { page, decline } = await someone("prf");
+    await decline(true);
+    await button(page, "I am new here").click();
+    await see(page, "You closed the passkey’s window");
+    await button(page, "Begin without a passkey").click();
+    expect(await page.locator(".word-list").getAttribute("translate")).to.equal("no");
+    await expectAccessible(page);
+    await picture(page, "words-phone");
+    await button(page, "I have written them down").click();
+    for (const field of await page.getByLabel(/^Word/).all()) await field.fill("other");
+    await button(page, "Finish").click();
+    await see(page, "These are other words.");
+    await button(page, "Cancel").click();
+    await button(page, "Sign in").waitFor();
+    expect(await page.evaluate("localStorage.length")).to.equal(0);
+  });
+
+  it("is the first tab's if two tabs begin, and its words open it in another browser", async () => {
+    const { page, context } = await someone("none");
+    await button(page, "I am new here").click();
+    const tab = await context.newPage();
+    await tab.goto("/");
+    await button(tab, "Sign in").click();
+    await button(tab, "I am new here").click();
+    await tab.locator(".word-list").waitFor();
+    const words = await writeWordsDown(page);
+    await tab.getByRole("dialog").waitFor({ state: "detached" });
+    await tab.getByRole("link", { name: /^Your account/ }).click();
+    await button(tab, "Show my twelve words").click();
+    await tab.locator(".word-list").waitFor();
+    expect((await tab.locator(".word-list li").allInnerTexts()).join(" ")).to.equal(words);
+
+    const other = await someone("none");
+    await button(other.page, "Use my twelve words").click();
+    await other.page.getByLabel("Your twelve words").fill(`${words.replaceAll(" ", "  ").toUpperCase()} `);
+    await button(other.page, "Find my coins").click();
+    expect(await accountOf(other.page)).to.equal(await accountOf(page));
+  });
+
+  it("gets no passkey for a domain that the page is not under, and says why", async () => {
+    const person = await newPerson(browser, origin);
+    people.push(person);
+    const { page } = person;
+    await page.route("**/network", async (route) =>
+      route.fulfill({ json: { ...(await (await route.fetch()).json()), passkeyDomain: "play.invalid" } }),
+    );
+    await page.goto("/");
+    await see(page, "worth nothing");
+    await button(page, "Sign in").click();
+    await button(page, "I am new here").click();
+    await see(page, "passkeys belong to another domain");
+    await page.unrouteAll({ behavior: "ignoreErrors" });
+  });
+});

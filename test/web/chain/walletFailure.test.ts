@@ -1,0 +1,42 @@
+import { expect } from "chai";
+import { walletFailure } from "../../../web/src/chain/walletFailure";
+
+describe("A wallet's error", () => {
+  const SHAPES: Readonly<Record<string, readonly unknown[]>> = {
+    DECLINED: [
+      { code: 4001 },
+      { code: "4001" },
+      { code: 5000, message: "User rejected." },
+      "User canceled",
+      { code: -32_603, message: "Ledger device: Condition of use not satisfied (0x6985)" },
+      { code: -32_603, data: { originalError: { message: "Action cancelled by user" } } },
+      { message: "用户取消了操作" },
+    ],
+    WALLET_BUSY: [{ code: -32_002, message: "Request already pending for origin. Please wait." }],
+    CHAIN_NOT_ADDED: [
+      { code: -32_603, data: { originalError: { code: 4902 } } },
+      { code: -32_603, message: 'Unrecognized chain ID "0x61".' },
+    ],
+    // After each of these the transaction may be in a pool.
+    WALLET_FAILED: [
+      undefined,
+      7,
+      { code: "constructor" },
+      new Error("canceled"),
+      { code: -32_002, message: "resource unavailable" },
+      "transaction rejected: already known",
+      { message: "request cancelled: timeout" },
+    ],
+  };
+  for (const [code, errors] of Object.entries(SHAPES)) {
+    it(`is ${code} in each shape that wallets give it`, () => {
+      expect(errors.filter((error) => walletFailure(error).code !== code)).to.deep.equal([]);
+    });
+  }
+
+  it("is shown in the wallet's innermost words, also if it contains itself", () => {
+    const error = { message: "Internal error", data: { message: "Enable blind signing" }, cause: {} };
+    error.cause = error;
+    expect(walletFailure(error).message).to.contain("“Enable blind signing”");
+  });
+});

@@ -1,0 +1,50 @@
+import { mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { gzipSync } from "node:zlib";
+import { expect } from "chai";
+import { createLog } from "../../runtime/log/log";
+import { systemClock } from "../../runtime/systemClock";
+import { webSettings } from "../../services/site/webConfig";
+import { buildWeb } from "../../services/site/webServer";
+import { differencesOf } from "../../web/compare";
+import { temporaryFolder } from "../support/temporaryFolder";
+
+const BUILD = { "paths.json": '["/", "/table/:id"]', "index.html": "page", "assets/a.js": "a", "assets/b.js": "b" };
+
+function pagesOf(files: Readonly<Record<string, string | Uint8Array | undefined>>): string {
+  const folder = temporaryFolder("pages-");
+  mkdirSync(join(folder, "assets"));
+  for (const [name, content] of Object.entries(files)) if (content) writeFileSync(join(folder, name), content);
+  return folder;
+}
+
+describe("The comparison of a site with a build", () => {
+  async function compare(changes: Parameters<typeof pagesOf>[0]): Promise<readonly string[]> {
+    const nowhere = "http://127.0.0.1:9";
+    const web = await buildWeb(
+      {
+        ...{ ...webSettings.parse({}), host: "", port: 0, pages: pagesOf({ ...BUILD, ...changes }) },
+        ...{ sequencer: nowhere, sponsor: nowhere, index: nowhere, endpoint: nowhere, otherChains: {} },
+        network: () => ({ state: "starting", name: "", stake: "0", steps: [] }),
+      },
+      systemClock,
+      createLog({ operator: "test", level: "silent" }, process.stdout),
+    );
+    const origin = await web.listen({ host: "127.0.0.1", port: 0 });
+    return differencesOf(origin, pagesOf(BUILD)).finally(() => web.close());
+  }
+
+  it("finds no difference in the same files", async () => {
+    expect(await compare({ "assets/a.js.gz": gzipSync("a") })).to.deep.equal([]);
+  });
+
+  it("finds another page, a missing file, and a file that differs only when it is compressed", async () => {
+    const changes = { "index.html": "theft", "assets/a.js.gz": gzipSync("theft"), "assets/b.js": undefined };
+    expect(await compare(changes)).to.have.members([
+      "/: other content",
+      "/table/1: other content",
+      "/assets/a.js: other content",
+      "/assets/b.js: status 404",
+    ]);
+  });
+});

@@ -1,0 +1,55 @@
+import { readFileSync, readdirSync } from "node:fs";
+import { join, sep } from "node:path";
+import { PAGE_PATHS_FILE } from "../protocol/api/siteNetwork";
+
+/** A site could serve other bytes to browsers that compress. */
+const ENCODINGS = ["br", "gzip", "identity"];
+const TIMEOUT_MS = 30_000;
+
+/**
+ * Compares what a site serves with a build: each file, and the page at each path, in each encoding. Pages load no other
+ * code than these files name. Returns the differences in words.
+ */
+export async function differencesOf(origin: string, build: string): Promise<readonly string[]> {
+  const pages = JSON.parse(readFileSync(join(build, PAGE_PATHS_FILE), "utf8")) as readonly string[];
+  const files = readdirSync(build, { recursive: true, encoding: "utf8" }).filter(
+    (file) => /\.(?!br$|gz$)\w+$/.test(file) && file !== "index.html" && file !== PAGE_PATHS_FILE,
+  );
+  const expected = [
+    ...pages.map((path) => [path.replace(":id", "1"), "index.html"] as const),
+    ...files.map((file) => [`/${file.replaceAll(sep, "/")}`, file] as const),
+  ];
+  const differences = new Set<string>();
+  for (const [path, file] of expected) {
+    for (const encoding of ENCODINGS) {
+      const answer = await fetch(new URL(path, origin), {
+        headers: { "accept-encoding": encoding },
+        redirect: "manual",
+        signal: AbortSignal.timeout(TIMEOUT_MS),
+      });
+      const isSame = Buffer.from(await answer.arrayBuffer()).equals(readFileSync(join(build, file)));
+      if (answer.status !== 200) differences.add(`${path}: status ${answer.status}`);
+      else if (!isSame) differences.add(`${path}: other content`);
+    }
+  }
+  return [...differences];
+}
+
+/** Entry point of `npm run compare:web`. */
+async function main([origin = ""]: readonly string[]): Promise<void> {
+  if (!/^https?:\/\//.test(origin))
+    throw new Error("give the site's address: npm run compare:web -- https://play.example");
+  const differences = await differencesOf(origin, join(__dirname, "dist"));
+  if (differences.length === 0) return console.log(`${origin} serves exactly the pages of this checkout.`);
+  console.log(differences.join("\n"));
+  throw new Error(
+    `${origin} serves other pages. Check out the release that it names; if they still differ, do not use it.`,
+  );
+}
+
+if (require.main === module) {
+  main(process.argv.slice(2)).catch(({ message, cause }: Error) => {
+    console.error(cause === undefined ? message : `The site does not answer: ${String(cause)}`);
+    process.exitCode = 1;
+  });
+}

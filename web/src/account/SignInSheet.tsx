@@ -1,0 +1,117 @@
+import { useSignal, useSignalEffect } from "@preact/signals";
+import { useMemo } from "preact/hooks";
+import { wordsOfEntropy } from "../../../sdk/keys/recoveryWords";
+import { HolderError } from "../chain/holderError";
+import { requireNetwork } from "../shell/networkState";
+import { TextField } from "../ui/fields";
+import { showSheet } from "../ui/Sheet";
+import { ActionForm, Failure, useAction } from "../ui/useAction";
+import { player, signInByPasskey, signInByWords, type PagePlayer } from "./owner";
+import { askPasskey, createPasskey, hasPasskeys } from "./passkey";
+import { WordList } from "./WordList";
+
+type Step = "question" | "known words" | "new words";
+
+/** Returns the player, and asks a visitor to sign in first. Nothing is created unasked. Rejects with `CANCELLED`. */
+export async function signIn(): Promise<PagePlayer> {
+  if (player.value === undefined) await showSheet("Sign in", (done) => <SignIn done={done} />);
+  return player.value as PagePlayer;
+}
+
+function SignIn({ done }: { readonly done: () => void }) {
+  const step = useSignal<Step>("question");
+  // Also if another tab signs in.
+  useSignalEffect(() => void (player.value && done()));
+  if (step.value === "question") return <Question go={(next) => (step.value = next)} />;
+  return step.value === "known words" ? <KnownWords /> : <NewWords />;
+}
+
+const passkeyDomain = (): string => requireNetwork().passkeyDomain ?? location.hostname;
+
+function Question({ go }: { readonly go: (step: Step) => void }) {
+  const { isBusy, problem, run } = useAction();
+  const find = async (): Promise<void> => {
+    const secret = await askPasskey(passkeyDomain());
+    if (secret === undefined)
+      throw new HolderError("NO_SECRET", "That passkey gives no key on this device. Use your twelve words.");
+    await signInByPasskey(secret);
+  };
+  const create = async (): Promise<void> => {
+    const secret = hasPasskeys() ? await createPasskey(passkeyDomain()) : undefined;
+    return secret === undefined ? go("new words") : signInByPasskey(secret);
+  };
+  return (
+    <div class="stack" aria-busy={isBusy}>
+      <p>Have you been here before, also on another device? Then your coins are waiting.</p>
+      {hasPasskeys() && <button onClick={() => run(find)}>Use my passkey</button>}
+      <button onClick={() => go("known words")}>Use my twelve words</button>
+      <button class="primary" onClick={() => run(create)}>
+        I am new here
+      </button>
+      {hasPasskeys() && <p class="muted">Your device asks twice: to make a passkey, and to see that it works.</p>}
+      <Failure problem={problem} />
+      {problem !== undefined && (
+        <button class="plain" onClick={() => go("new words")}>
+          Begin without a passkey
+        </button>
+      )}
+    </div>
+  );
+}
+
+function KnownWords() {
+  const words = useSignal("");
+  return (
+    <ActionForm look="primary" label="Find my coins" action={() => signInByWords(words.value)}>
+      <label>
+        Your twelve words
+        <textarea
+          rows={3}
+          autocomplete="off"
+          autocapitalize="none"
+          spellcheck={false}
+          value={words.value}
+          onInput={({ currentTarget }) => (words.value = currentTarget.value)}
+        />
+      </label>
+    </ActionForm>
+  );
+}
+
+/** Makes a key without a passkey. It has no address until two of its words were typed back from paper. */
+function NewWords() {
+  const words = useMemo(() => wordsOfEntropy(crypto.getRandomValues(new Uint8Array(16))), []);
+  const [first, second] = useMemo(() => [0, 6].map((half) => half + Math.floor(6 * Math.random())), []) as [
+    number,
+    number,
+  ];
+  const [isWritten, one, other] = [useSignal(false), useSignal(""), useSignal("")];
+  const finish = async (): Promise<void> => {
+    const [list, typed] = [words.split(" "), [one, other].map(({ value }) => value.trim().toLowerCase())];
+    if (typed[0] !== list[first] || typed[1] !== list[second])
+      throw new HolderError("OTHER_WORDS", "These are other words. See all twelve again, and correct your sheet.");
+    await signInByWords(words);
+  };
+  if (!isWritten.value) {
+    return (
+      <div class="stack">
+        <p>Without a passkey, these twelve words are your key. Write them on paper: whoever has them has your coins.</p>
+        <WordList words={words} />
+        <button class="primary" onClick={() => (isWritten.value = true)}>
+          I have written them down
+        </button>
+      </div>
+    );
+  }
+  return (
+    <ActionForm look="primary" label="Finish" action={finish}>
+      <TextField label={`Word ${first + 1} on your sheet`} value={one} />
+      <TextField label={`Word ${second + 1} on your sheet`} value={other} />
+      <p>
+        <button type="button" class="plain" onClick={() => (isWritten.value = false)}>
+          See the words again
+        </button>
+      </p>
+    </ActionForm>
+  );
+}

@@ -1,0 +1,20 @@
+import type { Unit } from "../ui/text";
+
+/** A payment as its sender is asked to confirm it. Each value is made from what is signed. */
+export interface Review {
+  readonly title: string;
+  readonly leaves?: string | undefined;
+  readonly arrives?: string | undefined;
+  /** The receiver's whole address. */
+  readonly to?: string | undefined;
+  readonly when?: string | undefined;
+  readonly fee?: string | undefined;
+  /** The most that gas costs, in a chain's coin. */
+  readonly gas?: { readonly wei: bigint; readonly coin: Unit };
+}
+
+/** Asks a person to confirm a payment. Rejects with HolderError `CANCELLED` if they do not. */
+export type Reviewer = (review: Review) => Promise<void>;
+
+/** Confirms everything: for programs, and for the steps of a payment that was reviewed as a whole. */
+export const NO_REVIEW: Reviewer = async () => undefined;

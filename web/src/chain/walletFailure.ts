@@ -1,0 +1,56 @@
+import { HolderError } from "./holderError";
+
+const DECLINED = ["DECLINED", "You declined in your wallet. Nothing was sent."] as const;
+export const LOCKED = ["WALLET_LOCKED", "Your wallet is locked. Unlock it, and try again."] as const;
+const UNSUPPORTED = ["UNSUPPORTED", "Your wallet cannot do this."] as const;
+const NOT_ADDED = ["CHAIN_NOT_ADDED", "Your wallet does not know this chain."] as const;
+const BUSY = ["WALLET_BUSY", "Your wallet already waits for an answer. Open it."] as const;
+
+/** Failures by the codes of EIP-1193, EIP-1474, EIP-3326, WalletConnect (5000) and ethers. */
+const BY_CODE: ReadonlyMap<string, readonly [string, string]> = new Map<string, readonly [string, string]>([
+  ["4001", DECLINED],
+  ["5000", DECLINED],
+  ["ACTION_REJECTED", DECLINED],
+  ["4100", LOCKED],
+  ["4200", UNSUPPORTED],
+  ["4902", NOT_ADDED],
+  ["-32601", UNSUPPORTED],
+]);
+
+/**
+ * Words of a refusal. They must name the person, or be Ledger's status 0x6985: a node also "rejects", and may have sent
+ * the transaction all the same.
+ */
+const REFUSAL =
+  /user (has )?(reject|den[iy]|declin|cancel|disapprov)|(rejected|denied|declined|cancell?ed) by (the )?user|\b0x6985\b|用户(取消|拒绝)/i;
+const DEPTH = 4;
+const WORDS_LENGTH = 160;
+
+interface Layer {
+  readonly code?: unknown;
+  readonly message?: unknown;
+}
+
+/** Lists an error and those that it wraps, the innermost first. */
+function layersOf(error: unknown, depth = 0): readonly Layer[] {
+  if (typeof error === "string") return [{ message: error }];
+  if (typeof error !== "object" || error === null || depth > DEPTH) return [];
+  const { data, originalError, error: inner, cause } = error as Readonly<Record<string, unknown>>;
+  const wrapped = [data, originalError, inner, cause].filter((each) => typeof each === "object");
+  return [...wrapped.flatMap((each) => layersOf(each, depth + 1)), error];
+}
+
+/** Classifies whatever a wallet throws. `WALLET_FAILED` has its own words, and leaves open what it did. */
+export function walletFailure(cause: unknown): HolderError {
+  if (cause instanceof HolderError) return cause;
+  const layers = layersOf(cause);
+  const texts = layers.flatMap(({ message }) => (typeof message === "string" && message !== "" ? [message] : []));
+  const known =
+    layers.map(({ code }) => BY_CODE.get(String(code))).find(Boolean) ??
+    (texts.some((text) => REFUSAL.test(text)) ? DECLINED : undefined) ??
+    (texts.some((text) => /already (pending|processing)/i.test(text)) ? BUSY : undefined) ??
+    (texts.some((text) => /unrecognized chain/i.test(text)) ? NOT_ADDED : undefined);
+  if (known !== undefined) return new HolderError(...known, { cause });
+  const what = texts[0] === undefined ? "failed or went away." : `says: “${texts[0].slice(0, WORDS_LENGTH)}”`;
+  return new HolderError("WALLET_FAILED", `Your wallet ${what} Look into it before you try again.`, { cause });
+}

@@ -1,0 +1,43 @@
+import type { ComponentType } from "preact";
+
+/** The parameter of a page's path; empty if it has none. */
+interface PageProps {
+  readonly id: string;
+}
+
+type Load = () => Promise<ComponentType<PageProps>>;
+
+const explorer =
+  (load: Load): Load =>
+  async () => {
+    const [{ inExplorer }, Page] = await Promise.all([import("../explorer/ExplorerFrame"), load()]);
+    return inExplorer(Page);
+  };
+const batches = () => import("../explorer/pages/BatchPages");
+const things = () => import("../explorer/pages/ThingPages");
+
+/** All pages but the first one, by their paths. The build lists the paths for the server, which serves no others. */
+export const ROUTES: Readonly<Record<string, Load>> = {
+  "/play/:id": async () => (await import("../play/pages/GamePage")).GamePage,
+  "/table/:id": async () => (await import("../play/pages/TablePage")).TablePage,
+  "/coins": async () => (await import("../wallet/CoinsPage")).CoinsPage,
+  "/pledge": async () => (await import("../earn/PledgePage")).PledgePage,
+  "/bridge": async () => (await import("../wallet/bridge/BridgePage")).BridgePage,
+  "/wallet": async () => (await import("../wallet/WalletPage")).WalletPage,
+  "/explorer": explorer(async () => (await import("../explorer/pages/MessagesPage")).MessagesPage),
+  "/explorer/messages/:id": explorer(async () => (await import("../explorer/pages/MessagePage")).MessagePage),
+  "/explorer/batches": explorer(async () => (await batches()).BatchesPage),
+  "/explorer/batches/:id": explorer(async () => (await batches()).BatchPage),
+  "/explorer/tokens": explorer(async () => (await import("../explorer/pages/TokensPage")).TokensPage),
+  "/explorer/validators": explorer(async () => (await import("../explorer/pages/ValidatorsPage")).ValidatorsPage),
+  "/explorer/slashings/:id": explorer(async () => (await import("../explorer/pages/SlashingPage")).SlashingPage),
+  "/explorer/roles": explorer(async () => (await import("../explorer/pages/RolesPage")).RolesPage),
+  "/explorer/operations": explorer(async () => (await import("../explorer/pages/OperationsPage")).OperationsPage),
+  "/explorer/sessions/:id": explorer(async () => (await import("../explorer/pages/SessionPage")).SessionPage),
+  "/explorer/search": explorer(async () => (await things()).SearchPage),
+  "/explorer/transactions/:id": explorer(async () => (await things()).TransactionPage),
+  "/explorer/addresses/:id": explorer(async () => (await things()).AddressPage),
+  "/explorer/leaves/:id": explorer(async () => (await things()).LeafPage),
+  "/explorer/items/:id": explorer(async () => (await things()).ItemPage),
+  "/explorer/tables/:id": explorer(async () => (await things()).TablePage),
+};

@@ -1,0 +1,37 @@
+import type { Review, Reviewer } from "../chain/review";
+import { showSheet } from "./Sheet";
+import { amountText } from "./text";
+import { useArmed } from "./useArmed";
+
+const ROWS = {
+  leaves: "Leaves",
+  arrives: "Arrives",
+  to: "To",
+  when: "When",
+  fee: "Fee",
+  gas: "Gas, at most",
+} as const satisfies Omit<Record<keyof Review, string>, "title">;
+
+/** Shows the sheet that comes before every payment. */
+export const review: Reviewer = (terms) => showSheet(terms.title, (done) => <Content terms={terms} confirm={done} />);
+
+function Content({ terms, confirm }: { readonly terms: Review; readonly confirm: () => void }) {
+  const isArmed = useArmed();
+  const texts = { ...terms, gas: terms.gas && amountText(terms.gas.wei, terms.gas.coin) };
+  const rows = (Object.keys(ROWS) as (keyof typeof ROWS)[]).filter((row) => texts[row] !== undefined);
+  return (
+    <>
+      <dl class="terms">
+        {rows.map((row) => (
+          <div key={row}>
+            <dt>{ROWS[row]}</dt>
+            <dd translate={row === "when"}>{texts[row]}</dd>
+          </div>
+        ))}
+      </dl>
+      <button class="primary" disabled={!isArmed} onClick={confirm}>
+        Confirm
+      </button>
+    </>
+  );
+}

@@ -1,0 +1,38 @@
+import { render, type ComponentChildren } from "preact";
+import { HolderError } from "../chain/holderError";
+
+/**
+ * Shows a modal sheet until its content calls `done`. Rejects with HolderError `CANCELLED` if it is closed otherwise.
+ * Each sheet is rendered anew, so a browser's translation cannot leave an earlier text in it.
+ */
+export function showSheet(title: string, content: (done: () => void) => ComponentChildren): Promise<void> {
+  const dialog = document.body.appendChild(document.createElement("dialog"));
+  dialog.setAttribute("aria-label", title);
+  const cancel = (): void => dialog.close();
+  render(
+    <>
+      <div class="sheet-head">
+        {/* The key that opened the sheet must not press one of its buttons. */}
+        <h2 tabIndex={-1} autofocus>
+          {title}
+        </h2>
+        <button class="plain" onClick={cancel}>
+          Cancel
+        </button>
+      </div>
+      {content(() => dialog.close("done"))}
+    </>,
+    dialog,
+  );
+  addEventListener("popstate", cancel);
+  dialog.showModal();
+  return new Promise((resolve, reject) =>
+    dialog.addEventListener("close", () => {
+      removeEventListener("popstate", cancel);
+      render(null, dialog);
+      dialog.remove();
+      if (dialog.returnValue === "done") resolve();
+      else reject(new HolderError("CANCELLED", "Cancelled."));
+    }),
+  );
+}
