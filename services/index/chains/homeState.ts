@@ -22,8 +22,17 @@ const ROUTINE: ReadonlySet<string> = new Set(["Liveness", "Gateway", "Rollup"]);
 const MOST_EVENTS = 100;
 const NEW_EVENTS = `select key, body from index_events where chain = ? and key > ? order by key desc limit ${MOST_EVENTS}`;
 
+/** The part of the home chain's source that is used here. */
+export interface HomeChain extends Pick<ChainSource, "ask" | "views"> {
+  readonly config: {
+    readonly chainId: number;
+    readonly contracts: Readonly<Record<string, { readonly address: string } | undefined>>;
+  };
+  readonly reader: Pick<ChainSource["reader"], "finalized">;
+}
+
 interface Reading {
-  readonly chain: ChainSource;
+  readonly chain: HomeChain;
   readonly store: IndexStore;
   readonly block: VerifiedBlock;
   readonly signal: AbortSignal;
@@ -35,7 +44,7 @@ export class HomeState {
   private stakes: { readonly event: string; readonly time: bigint; readonly active: number } | undefined;
 
   constructor(
-    private readonly chain: ChainSource,
+    private readonly chain: HomeChain,
     private readonly store: IndexStore,
   ) {}
 

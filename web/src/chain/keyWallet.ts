@@ -16,7 +16,7 @@ type Request = Readonly<Record<"to" | "data" | "value" | "gas" | "gasPrice", str
 export function keyWallet(site: Site, owner: Owner): Wallet {
   let chain = site.home;
   return {
-    isSilent: true,
+    hasNoWindow: true,
     async request({ method, params = [] }) {
       switch (method) {
         case "eth_accounts":

@@ -73,7 +73,7 @@ export async function transact(holder: Holder, { label, call, terms }: Action): 
   const asked = journal.begin({ ...wanted, label, chainId, nonce: Number(count), block: Number(number) });
   // With `chainId` a wallet refuses if its chain has changed meanwhile.
   const request = { from, to, data, value: toQuantity(value), gas: toQuantity(gas), chainId: toQuantity(chainId) };
-  const priced = wallet.isSilent ? { ...request, gasPrice: toQuantity(fee / gas) } : request;
+  const priced = wallet.hasNoWindow ? { ...request, gasPrice: toQuantity(fee / gas) } : request;
   const hash = await askWallet<unknown>(wallet, "eth_sendTransaction", priced).catch((error: HolderError): never => {
     if (error.code !== "WALLET_FAILED") journal.forget(asked.id);
     throw error;

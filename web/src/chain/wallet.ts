@@ -8,7 +8,7 @@ import { LOCKED, walletFailure } from "./walletFailure";
 export interface Wallet {
   request(request: { readonly method: string; readonly params?: readonly unknown[] }): Promise<unknown>;
   /** True if it shows no window of its own, and so must be told the gas price that was reviewed. */
-  readonly isSilent?: true;
+  readonly hasNoWindow?: true;
   on?(event: string, listener: () => void): void;
   removeListener?(event: string, listener: () => void): void;
 }
