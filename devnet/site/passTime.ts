@@ -94,10 +94,10 @@ async function postBatch({ home }: LocalChains): Promise<void> {
 }
 
 /** Polls until `isDone`; throws after two minutes. */
-export async function until(what: string, isDone: () => Promise<boolean>): Promise<void> {
-  const deadline = performance.now() + TIMEOUT_MS;
+export async function until(what: string, isDone: () => Promise<boolean>, timeoutMs = TIMEOUT_MS): Promise<void> {
+  const deadline = performance.now() + timeoutMs;
   while (!(await isDone())) {
-    if (performance.now() > deadline) throw new Error(`not seen within ${TIMEOUT_MS / 1_000} s: ${what}`);
+    if (performance.now() > deadline) throw new Error(`not seen within ${timeoutMs / 1_000} s: ${what}`);
     await delay(POLL_MS);
   }
 }

@@ -19,6 +19,8 @@ import { follow, mark, playDice, sitDown } from "../browser/table";
 
 const REPOSITORY = resolve(__dirname, "../../..");
 const MOST_COMMANDS = 20;
+/** Only ends the wait for a site that never starts: its five processes may share a core with all other tests. */
+const START_MS = 600_000;
 /** Commands that keep running, and those that ask. */
 const STAYS = / run( --config \S+)?$/;
 const ASKS = /hardhat (deploy|fund|validator:register|qcp:rotate)|site -- run/;
@@ -58,7 +60,7 @@ describe("The commands of docs/launch.md, on the rehearsal's chain", function ()
       () => undefined,
     );
   const ready = (port: number): Promise<void> =>
-    until("the site", async () => (await report(port))?.ready === true).catch(async () => {
+    until("the site", async () => (await report(port))?.ready === true, START_MS).catch(async () => {
       const logs = [...terminals].map(([name, { output }]) => `${name}:\n${output.slice(-1_500)}`);
       throw new Error(`${(await report(port))?.reasons.join("; ")}\n${logs.join("\n")}`);
     });
