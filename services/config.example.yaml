@@ -28,6 +28,8 @@ chains:
 
 # Each player's stake at a table.
 # stake: 0.001
+# Above this stake a page reveals a secret choice only once all commitments are certified, which takes a batch each time.
+# certifiedAbove: 0.1
 
 # Numbers of the sample games; default: those that the sponsor's key has registered.
 # e.g. games: { TicTacToe: 1, RockPaperScissors: 2, LiarsDice: 3 }
@@ -48,7 +50,7 @@ web:
   # callsPerSecond: 20
   # The same for all visitors together. Half of them are kept for visitors who use at most a tenth of their own limit.
   # totalCallsPerSecond: 100
-  # Folder with the tree files of airdrop rounds, read at the start. The page Pledge offers their claims.
+  # Folder with the tree files of airdrop rounds, read at the start. The page Earn offers their claims.
   # e.g. airdrops: rounds
   # Domain that new passkeys belong to for ever; default: the page's host name. Give example.com if www.example.com serves the pages too.
   # Every host below it can ask for the players' keys.

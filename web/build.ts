@@ -7,7 +7,7 @@ import { ROUTES } from "./src/shell/routes";
 const DIST = join(__dirname, "dist");
 /** Build folder of this process: others may serve or build the same pages meanwhile. */
 const DRAFT = `${DIST}.${process.pid}`;
-const TEXTS = /\.(js|css|html|svg)$/;
+const TEXTS = /\.(js|json|css|html|svg)$/;
 
 /** Builds the pages into `web/dist`. */
 async function buildPages(): Promise<void> {

@@ -1,8 +1,9 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { Agent, createServer, request, type IncomingMessage, type ServerResponse } from "node:http";
+import { connect } from "node:net";
 import { resolve } from "node:path";
-import { pipeline } from "node:stream";
+import { pipeline, type Duplex } from "node:stream";
 import { parseEther } from "ethers";
 import type { Network, ReadyNetwork } from "../../protocol/api/siteNetwork";
 import { createLog } from "../../runtime/log/log";
@@ -60,6 +61,12 @@ export async function startFront(port = PORT): Promise<Front> {
     if (opened === undefined || /^\/(local\/|network$)/.test(asked.url ?? "")) own.routing(asked, answer);
     else pass(asked, answer, opened.site, agent);
   });
+  const tunnels = new Set<Duplex>();
+  server.on("upgrade", (asked, socket) => {
+    if (opened === undefined) return socket.destroy();
+    tunnels.add(socket.once("close", () => tunnels.delete(socket)));
+    return tunnel(asked, socket, opened.site);
+  });
   await once(server.listen(chosen, "127.0.0.1"), "listening");
   await (await fetch(`http://127.0.0.1:${chosen}`)).text();
   return {
@@ -75,6 +82,7 @@ export async function startFront(port = PORT): Promise<Front> {
     },
     async stop() {
       server.close().closeAllConnections();
+      for (const socket of tunnels) socket.destroy();
       agent.destroy();
       await own.close();
     },
@@ -89,6 +97,15 @@ function pass(asked: IncomingMessage, answer: ServerResponse, site: string, agen
   sent.on("error", () => (answer.headersSent ? answer.destroy() : answer.writeHead(502).end()));
   answer.once("close", () => answer.writableFinished || sent.destroy());
   asked.pipe(sent);
+}
+
+/** Passes a WebSocket on. */
+function tunnel({ url, headers }: IncomingMessage, socket: Duplex, site: string): void {
+  const { hostname, port } = new URL(site);
+  const upstream = connect(Number(port), hostname);
+  const lines = Object.entries(headers).map(([name, value]) => `${name}: ${value}\r\n`);
+  upstream.write(`GET ${url} HTTP/1.1\r\n${lines.join("")}\r\n`);
+  pipeline(socket, upstream, socket, () => undefined);
 }
 
 async function buildPages(): Promise<void> {

@@ -1,7 +1,7 @@
 import { Wallet } from "ethers";
 import { simpleTicTacToe } from "../../sdk/games/simplePlayers";
 import { ticTacToe, type TicTacToeView } from "../../sdk/games/ticTacToe";
-import { enter, type Guest, type KeyStore } from "../../web/src/play/guest";
+import { enter, keyOwner, type Guest, type KeyStore } from "../../web/src/play/guest";
 import { stakeOf } from "../../web/src/play/coins";
 import { findTable, keepTable, openTable } from "../../web/src/play/match";
 import { ask, type Server } from "../../web/src/shell/server";
@@ -34,7 +34,7 @@ export async function playAsGuests(origin: string): Promise<void> {
 
 async function enterAnew(server: Server, network: ReadyNetwork): Promise<Guest> {
   const { address, privateKey } = Wallet.createRandom();
-  return enter(server, network, { address, unlock: async () => privateKey }, memoryStore());
+  return enter(server, network, keyOwner(address, async () => privateKey), memoryStore());
 }
 
 /** Plays from one seat until the table is paid. */

@@ -228,6 +228,7 @@ export const leafSchema = z.object({
   owner: address.optional(),
   batch: count.describe("Last batch that changed the leaf."),
   fields: values,
+  bytes: hex.describe("The leaf as the ledger encodes it; empty if there is none."),
   claimed: place.optional().describe("Payment of an exit on layer 1."),
 });
 export type IndexedLeaf = z.infer<typeof leafSchema>;
@@ -244,6 +245,11 @@ export type IndexedPosition = z.infer<typeof positionSchema>;
 
 export const balanceSchema = z.object({ chainId, token: address, amount });
 export type IndexedBalance = z.infer<typeof balanceSchema>;
+
+export const revenueSchema = z
+  .object({ token: address, amount })
+  .describe("The games' revenue for nodes and pledges so far; the zero address is the coin.");
+export type Revenue = z.infer<typeof revenueSchema>;
 
 const token = z.object({
   chainId,

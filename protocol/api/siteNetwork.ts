@@ -7,6 +7,14 @@ export type GameName = (typeof GAMES)[number];
 /** File of the built pages that lists their paths, such as `/table/:id`. */
 export const PAGE_PATHS_FILE = "paths.json";
 
+/**
+ * Path of a site's WebSocket for changes. A page sends the list of its topics as JSON, and gets lists of those that have
+ * changed. A topic is `index` for any event, an address or a hash in lower case, or `table:` and a session's leaf.
+ */
+export const CHANGES_PATH = "/changes";
+/** Most topics of a page. */
+export const MOST_TOPICS = 16;
+
 /** A site's answer to `GET /network`. */
 export interface ReadyNetwork {
   readonly state: "ready";
@@ -24,6 +32,8 @@ export interface ReadyNetwork {
   readonly stake: string;
   /** Fixed part of the sponsor's fee for an advance, in wei, decimal. */
   readonly exitFee: string;
+  /** Highest stake, in wei, decimal, at which a secret choice is revealed before all commitments are certified. */
+  readonly certifiedAbove?: string;
   /** Game numbers in `GameRegistry`. */
   readonly games: Readonly<Partial<Record<GameName, number>>>;
   /** Domain that passkeys belong to (WebAuthn's `rp.id`); absent: the page's host name. */

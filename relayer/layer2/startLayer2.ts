@@ -8,7 +8,8 @@ import { Checkpoints } from "./follower/replica/checkpoints";
 import type { RollupProgress } from "./follower/peers/nodeMessages";
 import { nodeRoutes } from "./follower/peers/nodeRoutes";
 import { snapshotFilesOf } from "./follower/snapshots/snapshotFiles";
-import { SocketServer } from "./sequencer/api/socketServer";
+import { SOCKET } from "./sequencer/api/requestMessages";
+import { SocketServer } from "../../runtime/http/socketServer";
 import { forwardRequests } from "./thread/forwardRequests";
 import { Layer2Thread } from "./thread/layer2Thread";
 import { mainCalls } from "./thread/mainCalls";
@@ -78,7 +79,7 @@ function progressOf(thread: Layer2Thread): () => Promise<RollupProgress | undefi
 /** Passes the requests and socket messages of players to the sequencer. */
 function forward(app: FastifyInstance, thread: Layer2Thread, proxies: readonly string[]): SocketServer {
   forwardRequests(app, (request) => thread.ask("request", request));
-  const sockets = new SocketServer(app.server, proxies, {
+  const sockets = new SocketServer(app.server, { ...SOCKET, proxies }, {
     received: (client, source, text) => thread.ask("socketMessage", client, source, text),
     closed: (client) => thread.link?.tell("socketClosed", client),
   });

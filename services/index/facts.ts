@@ -125,6 +125,8 @@ export interface Facts {
   validators: Validators;
   /** Time at which this index first read a shortage that still lasts: of `signers`, or of a sequencer's coins, by its address. */
   shortSince: Readonly<Record<string, number>>;
+  /** Revenue that was credited to nodes and pledges, by token. */
+  revenue: string;
   /** End of each contract's funded rewards. */
   rewards: Readonly<Record<string, number>>;
 }

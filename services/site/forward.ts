@@ -1,7 +1,8 @@
 import type { IncomingHttpHeaders } from "node:http";
-import type { Readable } from "node:stream";
+import { pipeline, type Readable } from "node:stream";
+import { createGzip } from "node:zlib";
 import httpProxy from "@fastify/http-proxy";
-import type { FastifyInstance, FastifyReply } from "fastify";
+import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { HttpError, answerHttpError } from "../../runtime/http/httpError";
 import { RateLimit } from "../../runtime/http/rateLimit";
 import type { Log } from "../../runtime/log/log";
@@ -60,7 +61,11 @@ export async function forward(
   };
   const answer = (reply: FastifyReply, { statusCode: status, headers, stream }: Answer): void => {
     const built = headersOf(status, headers, reply.request.url);
-    if (built !== undefined && WITH_BODY.includes(status)) return void reply.headers(built).send(stream);
+    if (built !== undefined && WITH_BODY.includes(status)) {
+      if (!isCompressed(reply.request, built)) return void reply.headers(built).send(stream);
+      const encoded = { ...built, "content-encoding": "gzip", vary: "accept-encoding" };
+      return void reply.headers(encoded).send(pipeline(stream, createGzip(), () => undefined));
+    }
     stream.on("error", () => undefined).destroy();
     if (built !== undefined) return void reply.headers(built).send();
     if (warnings.allows(prefix)) {
@@ -90,6 +95,12 @@ export async function forward(
     },
   });
 }
+
+/** True for the index's JSON, whose lists shrink to a fifth. The other servers' answers are short. */
+const isCompressed = ({ url, headers }: FastifyRequest, built: Record<string, string>): boolean =>
+  /^\/(api|openapi)\b/.test(url) &&
+  /\bgzip\b(?!;)/.test(`${headers["accept-encoding"]}`) &&
+  built["content-type"]?.startsWith("application/json") === true;
 
 /** Builds the headers of an answer to a request for `url`; undefined if its status or type is not allowed. */
 function headersOf(status: number, given: IncomingHttpHeaders, url: string): Record<string, string> | undefined {

@@ -5,7 +5,7 @@ import { HttpError, parseRequest } from "../../runtime/http/httpError";
 import type { Clock } from "../../runtime/ports";
 
 /** Time for which a table is listed after its player's last heartbeat. */
-const SHOWN_MS = 15_000;
+const SHOWN_MS = 30_000;
 const MAX_TABLES = 5_000;
 const MAX_OF_ADDRESS = 32;
 const MAX_SHOWN = 20;

@@ -11,6 +11,7 @@ import type { Clock } from "../../runtime/ports";
 import { WITHOUT_SCHEMAS } from "../../runtime/http/withoutSchemas";
 import { CallLimits } from "./callLimits";
 import { addAirdropRoute } from "./airdropLists";
+import { addChangeStream } from "./changeStream";
 import { addChainProxy } from "./chainProxy";
 import { forward } from "./forward";
 import type { WebConfig } from "./webConfig";
@@ -28,7 +29,8 @@ const HEADERS = {
     "script-src 'self' 'wasm-unsafe-eval'",
     "style-src 'self'",
     "font-src 'self'",
-    "img-src 'self'",
+    // Avatars are drawn by the page. An image runs no script.
+    "img-src 'self' data:",
     "connect-src 'self'",
     "worker-src 'self'",
     "manifest-src 'self'",
@@ -88,6 +90,7 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
 
   app.get("/health", async () => ({ alive: true }));
   app.get("/network", async (_request, reply) => reply.header("cache-control", "no-store").send(network()));
+  addChangeStream(app, config);
   addLobbyRoutes(app, new Lobby(clock));
   const chains = { limits: new CallLimits(config, clock), clock, log };
   addChainProxy(app, "/rpc", endpoint, chains);

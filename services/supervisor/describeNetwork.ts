@@ -53,6 +53,7 @@ export async function describeNetwork(site: SiteConfig, facts: SiteFacts, signal
     ...{ state: "ready", name: site.name ?? (chains[0]?.name as string), ...facts },
     ...{ chainId: home.record.chainId, rollup: getAddress(facts.rollup), testCoins: isTestChain(home.chainId) },
     ...{ stake: `${site.sponsor.stake}`, exitFee: `${site.sponsor.exitFee}` },
+    certifiedAbove: `${site.certifiedAbove}`,
     passkeyDomain: site.web.passkeyDomain,
     // A later token replaces one with its symbol.
     holders: { chains, contracts, tokens: [...new Map(tokens.map((token) => [token.symbol, token])).values()] },

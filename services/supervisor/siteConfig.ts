@@ -49,6 +49,7 @@ export const siteSchema = z.strictObject({
   directory: z.string().min(1).default("data/site"),
   postgres,
   stake: coins.transform(floorAmount).prefault(0.001),
+  certifiedAbove: coins.prefault(0.1),
   games: z.record(z.enum(GAMES), z.int().positive()).optional(),
   tokens: z.array(token).default([]),
   web: webSettings.extend({ ...listening, port: port.max(65_531).default(7_480) }).prefault({}),
@@ -83,6 +84,8 @@ export interface SiteConfig extends Pick<SiteFile, "name" | "games" | "tokens" |
   readonly sequencer: RelayerConfig | undefined;
   readonly sponsor: Omit<SponsorConfig, "games">;
   readonly index: IndexConfig;
+  /** Highest stake, in wei, at which pages reveal a secret without a certificate. */
+  readonly certifiedAbove: bigint;
   readonly web: Omit<WebConfig, "network">;
 }
 
@@ -144,6 +147,7 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
     sponsor,
     index,
     web,
+    certifiedAbove: file.certifiedAbove,
   };
 }
 

@@ -7,7 +7,7 @@ import { RelayerError } from "../../../runtime/errors";
 import { addRollupRoutes } from "./api/layer2Routes";
 import { SubmissionRate } from "./api/submissionRate";
 import { Layer2Socket, type SendText } from "./api/layer2Socket";
-import type { SocketHandler } from "./api/socketServer";
+import type { SocketHandler } from "../../../runtime/http/socketServer";
 import type { BlobProver } from "../kzg/blobProver";
 import { KnownSigners } from "../signatures/knownSigners";
 import { ReplicaArchive } from "./api/replicaArchive";

@@ -1,6 +1,6 @@
 import type { FastifyInstance } from "fastify";
 import { createHttpApi } from "../../../runtime/http/httpApi";
-import type { SocketHandler } from "../sequencer/api/socketServer";
+import type { SocketHandler } from "../../../runtime/http/socketServer";
 import { assembleSequencer, type RunningSequencer, type SequencerRunDeps } from "../sequencer/runSequencer";
 import type { ForwardedAnswer, ForwardedRequest } from "./forwardRequests";
 import type { ThreadPorts } from "./threadPorts";

@@ -8,7 +8,7 @@ import type { RollupProgress } from "../follower/peers/nodeMessages";
 import type { FollowerEvent } from "../follower/followerEvents";
 import type { Layer2Store } from "../layer2Store";
 import type { SendText } from "../sequencer/api/layer2Socket";
-import type { SocketHandler } from "../sequencer/api/socketServer";
+import type { SocketHandler } from "../../../runtime/http/socketServer";
 import type { SequencerEvent } from "../sequencer/sequencerEvents";
 import type { ForwardedAnswer, ForwardedRequest } from "./forwardRequests";
 import type { SenderCalls } from "./remoteSender";

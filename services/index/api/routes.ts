@@ -296,6 +296,14 @@ export const ROUTES: readonly Route[] = [
     answer: ({ store }) => suppliesOf(store),
   }),
   route({
+    path: "/revenue",
+    summary: "Revenue that nodes and pledges have got",
+    cost: "shared",
+    input: {},
+    output: z.array(api.revenueSchema),
+    answer: async ({ store }) => [...(await store.factsUnder("revenue"))].map(([token, amount]) => ({ token, amount })),
+  }),
+  route({
     path: "/validators",
     summary: "Validators, and the spread of nodes and signers",
     cost: "live",

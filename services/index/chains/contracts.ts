@@ -52,7 +52,7 @@ export const CONTRACTS: Readonly<Record<string, { readonly abi: Interface; reado
   InvestorsVesting: { abi: VESTING },
   MerkleAirdrop: { abi: MERKLE_AIRDROP },
   ReleaseSchedule: { abi: RELEASE_SCHEDULE },
-  RevenueSplitter: { abi: REVENUE_SPLITTER },
+  RevenueSplitter: { abi: REVENUE_SPLITTER, handlers: STAKE_HANDLERS },
   Liveness: { abi: LIVENESS },
   GameRegistry: { abi: GAME_REGISTRY },
   GameRevenue: { abi: GAME_REVENUE },

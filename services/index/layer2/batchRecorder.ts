@@ -1,8 +1,9 @@
-import { concat, keccak256, toBeHex } from "ethers";
+import { concat, hexlify, keccak256, toBeHex } from "ethers";
 import { bytesToHex } from "../../../protocol/hex";
 import type { IndexedLeaf, ReplayData } from "../../../protocol/api/indexApi";
 import { DATA_MODE } from "../../../protocol/layer2/batches/batch";
 import { BatchReplay } from "../../../protocol/layer2/batches/batchReplay";
+import { encodeLeaf } from "../../../protocol/layer2/ledger/leaves";
 import { decodeEntry, type Entry } from "../../../protocol/layer2/transactions/entries";
 import type { ExecutedStep } from "../../../protocol/layer2/batches/segment";
 import { encodeTransaction } from "../../../protocol/layer2/transactions/transactions";
@@ -148,7 +149,8 @@ async function execute(
   for (const index of replay.written) {
     const leaf = replay.peek(index);
     const owner = ownerOf(replay, leaf);
-    const body: IndexedLeaf = { index, kind: leaf?.kind ?? "Empty", owner, batch: block, fields: fieldsOf(leaf ?? {}) };
+    const content = { fields: fieldsOf(leaf ?? {}), bytes: leaf === undefined ? "0x" : hexlify(encodeLeaf(leaf)) };
+    const body: IndexedLeaf = { index, kind: leaf?.kind ?? "Empty", owner, batch: block, ...content };
     changes.rows.leaves.push([index, owner ?? "", JSON.stringify(body)]);
   }
   return changes;

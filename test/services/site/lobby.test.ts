@@ -22,7 +22,7 @@ describe("The lobby", () => {
     now = 10_000;
     keep(5);
     expect(lobby.open("TicTacToe")).to.deep.equal([5, 6]);
-    now = 15_000;
+    now = 30_000;
     expect(lobby.open("TicTacToe")).to.deep.equal([5]);
     expect(lobby.open("LiarsDice")).to.deep.equal([]);
   });
@@ -47,7 +47,7 @@ describe("The lobby", () => {
     keep(32);
     keep(33, THERE);
     expect(lobby.open("TicTacToe")[0]).to.equal(33);
-    now = 15_000;
+    now = 30_000;
     keep(34);
     expect(lobby.open("TicTacToe")).to.deep.equal([34]);
   });

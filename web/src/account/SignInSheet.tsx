@@ -1,21 +1,25 @@
 import { useSignal, useSignalEffect } from "@preact/signals";
 import { useMemo } from "preact/hooks";
 import { wordsOfEntropy } from "../../../sdk/keys/recoveryWords";
+import { currentSite } from "../chain/currentSite";
 import { HolderError } from "../chain/holderError";
+import type { Owner } from "../play/guest";
 import { requireNetwork } from "../shell/networkState";
 import { TextField } from "../ui/fields";
 import { showSheet } from "../ui/Sheet";
 import { ActionForm, Failure, useAction } from "../ui/useAction";
-import { player, signInByPasskey, signInByWords, type PagePlayer } from "./owner";
+import { player, signInByPasskey, signInByWords } from "./owner";
 import { askPasskey, createPasskey, hasPasskeys } from "./passkey";
+import { remember } from "./remembered";
+import { WalletPicker } from "./wallets/WalletPicker";
 import { WordList } from "./WordList";
 
 type Step = "question" | "known words" | "new words";
 
 /** Returns the player, and asks a visitor to sign in first. Nothing is created unasked. Rejects with `CANCELLED`. */
-export async function signIn(): Promise<PagePlayer> {
+export async function signIn(): Promise<Owner> {
   if (player.value === undefined) await showSheet("Sign in", (done) => <SignIn done={done} />);
-  return player.value as PagePlayer;
+  return player.value as Owner;
 }
 
 function SignIn({ done }: { readonly done: () => void }) {
@@ -30,6 +34,7 @@ const passkeyDomain = (): string => requireNetwork().passkeyDomain ?? location.h
 
 function Question({ go }: { readonly go: (step: Step) => void }) {
   const { isBusy, problem, run } = useAction();
+  const site = currentSite.value;
   const find = async (): Promise<void> => {
     const secret = await askPasskey(passkeyDomain());
     if (secret === undefined)
@@ -55,6 +60,8 @@ function Question({ go }: { readonly go: (step: Step) => void }) {
           Begin without a passkey
         </button>
       )}
+      {site && <p>Or with a wallet:</p>}
+      {site && <WalletPicker site={site} use={({ address }, wallet) => remember({ address, wallet })} />}
     </div>
   );
 }

@@ -1,7 +1,7 @@
 import { computed } from "@preact/signals";
 import { nobleSignatures } from "../../../sdk/keys/nobleSignatures";
 import { keyOfWords, wordsOfPasskey } from "../../../sdk/keys/recoveryWords";
-import type { Owner } from "../play/guest";
+import { keyOwner, type Owner } from "../play/guest";
 import { ServerError } from "../shell/server";
 import { shortHex } from "../ui/text";
 import { askPasskey, type PasskeySecret } from "./passkey";
@@ -11,17 +11,10 @@ import { forget, remember, remembered, type Remembered } from "./remembered";
 /** Time after signing in for which the first use of a passkey's key needs no further prompt. */
 const FRESH_MS = 30_000;
 
-/** An owner with twelve recovery words. */
-export interface PagePlayer extends Owner {
-  readonly hasPasskey: boolean;
-  /** Returns the recovery words; may prompt for the passkey. Throws ServerError `OTHER_KEY`. */
-  words(): Promise<string>;
-}
-
 export const store = new ProtectedStore();
 
 /** The player who is signed in. */
-export const player = computed(() => remembered.value && playerOf(remembered.value));
+export const player = computed(() => remembered.value && ownerOf(remembered.value));
 
 /** Words that a passkey has just given, by address. */
 const fresh = new Map<string, string>();
@@ -53,7 +46,18 @@ export async function signOut(address: string): Promise<void> {
   await store.remove(nameOfWords(address));
 }
 
-function playerOf({ address, passkey }: Remembered): PagePlayer {
+function ownerOf(account: Remembered): Owner {
+  const { address, wallet } = account;
+  if (wallet === undefined) return keyOwner(address, ownWords(account).unlock);
+  const signer: Owner["signer"] = async () => {
+    const [{ requireHolder }, { ledgerSigner }] = await Promise.all([import("./holder"), import("../wallet/layer2")]);
+    return ledgerSigner(await requireHolder());
+  };
+  return { address, signer };
+}
+
+/** Returns the ways to an account's words and private key. Both may prompt for the passkey, and throw `OTHER_KEY`. */
+export function ownWords({ address, passkey }: Remembered) {
   const find = async (): Promise<string | undefined> => {
     if (passkey === undefined) return store.get(nameOfWords(address));
     const secret = await askPasskey(passkey.rpId, passkey.credential);
@@ -65,7 +69,7 @@ function playerOf({ address, passkey }: Remembered): PagePlayer {
     if (found === undefined || (await addressOf(found)) !== address) throw new ServerError("OTHER_KEY");
     return found;
   };
-  return { address, hasPasskey: passkey !== undefined, words, unlock: async () => keyOfWords(await words()) };
+  return { address, words, unlock: async () => keyOfWords(await words()) };
 }
 
 async function addressOf(words: string): Promise<string> {

@@ -1,14 +1,13 @@
-import { signal } from "@preact/signals";
 import type { Secrets } from "../../../sdk/games/gameBoard";
 import { player, signOut, store } from "./owner";
 import { signIn } from "./SignInSheet";
-import { coins, stakeOf } from "../play/coins";
-import { readyNetwork, requireNetwork, server } from "../shell/networkState";
+import { stakeOf } from "../play/coins";
+import { coin, requireNetwork, server } from "../shell/networkState";
 import type { SessionId } from "../../../sdk/layer2/terms";
 import {
   apiOf,
   askForCoins,
-  balancesOf,
+  richestBalance,
   enter,
   leaveBrowser,
   returning,
@@ -16,13 +15,10 @@ import {
   takeOverSeat,
   type Guest,
 } from "../play/guest";
-import { ServerError, coinSymbol } from "../shell/server";
-
-/** Coins on layer 2, in wei; undefined until first read. */
-export const purse = signal<bigint | undefined>(undefined);
-
-// The next account must not be shown these coins.
-player.subscribe(() => (purse.value = undefined));
+import { ServerError } from "../shell/server";
+import { review } from "../ui/ReviewSheet";
+import { amountText, exactText } from "../ui/text";
+import type { SequencerApi } from "../../../sdk/layer2/sequencerApi";
 
 /** Store of secret choices, which survives a reload. */
 export const secrets: Secrets = {
@@ -30,15 +26,26 @@ export const secrets: Secrets = {
   find: (publicValue) => store.get(`secret:${publicValue}`),
 };
 
-/** Returns the visitor as a player with coins for a table; asks a stranger to sign in. Rejects with `CANCELLED`. */
-export async function becomePlayer({ wantsStake = true } = {}): Promise<Guest> {
-  const ready = requireNetwork();
-  const guest = await enter(server, ready, await signIn(), store);
-  const [richest] = await balancesOf(guest);
-  if ((richest?.amount ?? 0n) < stakeOf(ready) && wantsStake && ready.testCoins)
-    await askForCoins(server, guest.address);
-  await refreshPurse(guest);
-  return guest;
+/**
+ * Returns the visitor as a player who has confirmed the stake of a table; asks a stranger to sign in. Rejects with
+ * `CANCELLED`, and with `UNDERFUNDED` before anything is signed.
+ */
+export async function becomePlayer(): Promise<Guest> {
+  const [ready, owner] = [requireNetwork(), await signIn()];
+  const stake = stakeOf(ready);
+  if ((await richestBalance(apiOf(server), owner.address)) < stake) {
+    if (!ready.testCoins) throw new ServerError("UNDERFUNDED");
+    await askForCoins(server, owner.address);
+  }
+  const [amount, pot] = [exactText(stake, coin()), exactText(2n * stake, coin())];
+  await review({
+    title: `Play for ${amount}`,
+    leaves: amount,
+    arrives: `${pot} if you win`,
+    when: "At once. It comes back if nobody sits down.",
+    fee: "None",
+  });
+  return enter(server, ready, owner, store);
 }
 
 /** Lets this browser play at the player's seat, in the place of another device. */
@@ -50,21 +57,12 @@ export async function playOnHere(session: SessionId): Promise<void> {
   await takeOverSeat(server, requireNetwork(), owner, store, session, seat);
 }
 
-/** Name of this network's coins. Free ones must not pass for BNB. */
-export function unit(): string {
-  const ready = readyNetwork();
-  const symbol = coinSymbol(ready);
-  return symbol === "BNB" && ready?.testCoins !== false ? "test BNB" : symbol;
-}
+/** Formats an amount of layer 1's coin. */
+export const money = (wei: bigint): string => amountText(wei, coin());
 
-/** Formats an amount with the name of this network's coins. */
-export const money = (wei: bigint): string => `${coins(wei)} ${unit()}`;
-
-/** Returns the player by the session key in this browser, without a prompt; undefined if there is none. @param account As in `returning`. */
-export async function knownGuest(account?: number): Promise<Guest | undefined> {
-  const known = player.value && (await returning(server, requireNetwork(), player.value.address, store, account));
-  if (known !== undefined) await refreshPurse(known);
-  return known;
+/** Returns the player by the session key in this browser, without a prompt. Its parameters are those of `returning`. */
+export async function knownGuest(account?: number, reader?: SequencerApi): Promise<Guest | undefined> {
+  return player.value && returning(server, requireNetwork(), player.value.address, store, account, reader);
 }
 
 /**
@@ -76,10 +74,6 @@ export async function forgetGuest(address: string): Promise<void> {
   if (known !== undefined && (await tablesOf(known)).length > 0) {
     throw new ServerError("STILL_SEATED");
   }
-  await leaveBrowser(requireNetwork(), known, store);
+  await leaveBrowser(requireNetwork(), address, known, store);
   await signOut(address);
-}
-
-export async function refreshPurse(guest: Guest): Promise<void> {
-  purse.value = (await balancesOf(guest)).reduce((sum, { amount }) => sum + amount, 0n);
 }

@@ -8,10 +8,12 @@ export interface Passkey {
   readonly rpId: string;
 }
 
-/** The account that is signed in. Without a passkey, this browser keeps its words. */
+/** The account that is signed in. Without a passkey and a wallet, this browser keeps its words. */
 export interface Remembered {
   readonly address: string;
   readonly passkey?: Passkey;
+  /** Id of the wallet that owns it. */
+  readonly wallet?: string;
 }
 
 const read = (): Remembered | undefined => (JSON.parse(localStorage.getItem(KEY) ?? "null") as Remembered) ?? undefined;

@@ -19,8 +19,10 @@ export async function eventsOf(
   account: string,
   name: string | undefined,
   pages: number,
+  limit?: number,
 ): Promise<Found<IndexedEvent>> {
   const query = new URLSearchParams({ address: account.toLowerCase(), ...(name !== undefined && { name }) });
+  if (limit !== undefined) query.set("limit", `${limit}`);
   const rows: IndexedEvent[] = [];
   for (let count = 0; count < pages; count++) {
     const page = await ask<Page<IndexedEvent>>(site.server, `/api/events?${query}`).catch(() => undefined);

@@ -12,7 +12,7 @@ export class HolderError extends Error {
 /** True if what was to be sent may have gone, in whole or in part, although it ended in this error. */
 export const mayHaveGone = (error: unknown): boolean =>
   error instanceof HolderError &&
-  ["WALLET_FAILED", "REPLACED", "PROPOSED", "MAYBE_SENT", "PARTLY_SENT"].includes(error.code);
+  ["WALLET_FAILED", "REPLACED", "PROPOSED", "MAYBE_SENT", "PARTLY_SENT", "FORCED"].includes(error.code);
 
 /** Sentences for the errors that holders meet; the catalogue's remedies are for a command line. */
 const SENTENCES: Readonly<Record<string, string>> = {
@@ -36,7 +36,7 @@ export class Reverted extends HolderError {
   /** @param name Undefined if no known ABI has the error. */
   constructor(name: string | undefined) {
     const sentence = SENTENCES[name ?? ""];
-    super(name ?? "REVERTED", sentence ?? `The contract refuses this${name === undefined ? "" : ` (${name})`}.`);
+    super(name ?? "REVERTED", sentence ?? (name ? `The contract refuses this (${name}).` : "The contract refuses this."));
     this.isExplained = sentence !== undefined;
   }
 }

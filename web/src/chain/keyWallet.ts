@@ -1,6 +1,5 @@
 import { Signature, Transaction, TypedDataEncoder, toQuantity, type TypedDataField } from "ethers";
 import { nobleSignatures } from "../../../sdk/keys/nobleSignatures";
-import type { Owner } from "../play/guest";
 import type { Chain } from "./chain";
 import { HolderError } from "./holderError";
 import { RpcError } from "./rpc";
@@ -9,6 +8,12 @@ import type { TypedData, Wallet } from "./wallet";
 
 /** Highest fee of a transaction, 0.02 coins: a lying endpoint must not turn all coins into fees, also where a payment is reviewed as a whole. */
 const MAX_FEE_WEI = 2n * 10n ** 16n;
+
+interface Owner {
+  readonly address: string;
+  /** Returns the private key, as 0x hex; may prompt for a passkey. */
+  unlock(): Promise<string>;
+}
 
 type Request = Readonly<Record<"to" | "data" | "value" | "gas" | "gasPrice", string>>;
 

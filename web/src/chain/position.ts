@@ -1,4 +1,11 @@
+import type { Unit } from "../ui/text";
 import type { Action } from "./transact";
+
+export interface Amount extends Unit {
+  readonly amount: bigint;
+}
+
+export const amountOf = (amount: bigint, { symbol, decimals }: Unit): Amount => ({ amount, symbol, decimals });
 
 /** Something of a holder that is locked, on its way, or waits to be taken. */
 export interface Position {
@@ -6,6 +13,10 @@ export interface Position {
   readonly title: string;
   /** Its state, in sentences. */
   readonly state: string;
+  /** The part of the holder's total that it has, and no balance shows. */
+  readonly holds?: Amount | undefined;
+  /** True if it changes within moments. */
+  readonly isMoving?: boolean;
   /** Unix seconds from which and until which it is locked. */
   readonly lock?: { readonly from: bigint; readonly until: bigint } | undefined;
   /** The next thing to do. */

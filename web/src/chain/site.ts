@@ -29,6 +29,8 @@ export class Site {
   readonly isLocal: boolean;
   /** Ids of messages and exits that were seen finished, and need no more polls. */
   readonly finished = new Set<string | number>();
+  /** Leaves of the exits that this page has made or seen waiting. They stay listed when they are paid. */
+  readonly awaited = new Set<number>();
   private readonly constants = new Map<string, unknown>();
 
   constructor(

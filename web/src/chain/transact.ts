@@ -34,10 +34,10 @@ export function holderOf(site: Site, account: WalletAccount, store: TextStore, r
 }
 
 /** Throws `TOO_LITTLE` unless `held` covers `needed`. */
-export function requireFunds(held: bigint, needed: bigint, unit: Unit, place: string, purpose = ""): void {
+export function requireFunds(held: bigint, needed: bigint, unit: Unit, place: string, isGas = false): void {
   if (held >= needed) return;
   const [has, lacks] = [amountText(held, unit), amountText(needed - held, unit)];
-  throw new HolderError("TOO_LITTLE", `You have ${has} on ${place}, and need ${lacks} more${purpose}.`);
+  throw new HolderError("TOO_LITTLE", isGas ? `You have ${has} on ${place}, and need ${lacks} more for gas.` : `You have ${has} on ${place}, and need ${lacks} more.`);
 }
 
 /** Returns the gas limit of a call, and the most that it costs now. Throws Reverted. */
@@ -61,7 +61,7 @@ export async function transact(holder: Holder, { label, call, terms }: Action): 
   requireFunds(held, value, coin, chain.name);
   const { gas, fee } = await gasOf(chain, call, from);
   // Others send a contract account's transactions.
-  if (!hasNoKey) requireFunds(held, value + fee, coin, chain.name, " for gas");
+  if (!hasNoKey) requireFunds(held, value + fee, coin, chain.name, true);
   const leaves = value === 0n ? undefined : exactText(value, coin);
   await holder.review({ title: label, leaves, ...terms, gas: { wei: fee, coin } });
   await prepareWallet(holder, chain);
@@ -115,6 +115,6 @@ async function failureOf(chain: Chain, { gas = 0n, ...call }: Call, from: string
   if (reason instanceof Reverted) return reason;
   if (sent === null || BigInt(sent.gas) >= gas)
     return new HolderError("FAILED", "The transaction failed. It cost only its gas.");
-  const lowered = `Your wallet lowered the gas limit to ${BigInt(sent.gas)}, and the transaction failed.`;
-  return new HolderError("GAS_LOWERED", `${lowered} It cost only its gas. Send it again with a limit of ${gas}.`);
+  const lowered = BigInt(sent.gas);
+  return new HolderError("GAS_LOWERED", `Your wallet lowered the gas limit to ${lowered}, and the transaction failed. It cost only its gas. Send it again with a limit of ${gas}.`);
 }

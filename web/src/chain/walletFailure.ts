@@ -51,6 +51,10 @@ export function walletFailure(cause: unknown): HolderError {
     (texts.some((text) => /already (pending|processing)/i.test(text)) ? BUSY : undefined) ??
     (texts.some((text) => /unrecognized chain/i.test(text)) ? NOT_ADDED : undefined);
   if (known !== undefined) return new HolderError(...known, { cause });
-  const what = texts[0] === undefined ? "failed or went away." : `says: “${texts[0].slice(0, WORDS_LENGTH)}”`;
-  return new HolderError("WALLET_FAILED", `Your wallet ${what} Look into it before you try again.`, { cause });
+  const words = texts[0]?.slice(0, WORDS_LENGTH);
+  const sentence =
+    words === undefined
+      ? "Your wallet failed or went away. Look into it before you try again."
+      : `Your wallet says: “${words}” Look into it before you try again.`;
+  return new HolderError("WALLET_FAILED", sentence, { cause });
 }

@@ -2,8 +2,8 @@ import { COS_TOKEN } from "../../../protocol/abi/cosToken";
 import { DELEGATION } from "../../../protocol/abi/delegation";
 import { VALIDATOR_REGISTRY } from "../../../protocol/abi/validatorRegistry";
 import type { Contract } from "../chain/chain";
-import { BPS } from "./pools";
-import { gather, upTo, type Position } from "../chain/position";
+import { BPS, YEAR_SECONDS } from "./pools";
+import { amountOf, gather, upTo, type Position } from "../chain/position";
 import type { Site } from "../chain/site";
 import type { Spending } from "../chain/spend";
 import { amountText, durationText, momentText, percentText, shortHex } from "../ui/text";
@@ -25,32 +25,38 @@ export interface Validator extends Omit<BondPool, "index"> {
   readonly hasSeat: boolean;
   /** Part of its bond that all its slashes have taken. */
   readonly slashedBps: bigint;
+  /** A delegator's reward in a year, at the present stream and bonds, after the commission. */
+  readonly yearlyBps: bigint;
 }
 
 export interface DelegationOffer {
   readonly validators: readonly Validator[];
   readonly unbondingSeconds: bigint;
-  /** Most that all bonds together earn in a year. */
-  readonly yearlyBps: bigint;
 }
 
 const contractOf = (site: Site): Contract => site.contract("Delegation", DELEGATION, COS_TOKEN);
 
-export async function delegationOffer(site: Site): Promise<DelegationOffer> {
+export async function delegationOffer(site: Site, now: bigint): Promise<DelegationOffer> {
   const registry = site.contract("ValidatorRegistry", VALIDATOR_REGISTRY);
-  const [all, seated, unbondingSeconds, yearlyBps] = await Promise.all([
+  const [all, seated, unbondingSeconds, mostBps, rate, fundedUntil] = await Promise.all([
     registry.read<readonly string[]>("operators"),
     registry.read<readonly string[]>("activeOperators"),
     site.constant(contractOf(site), "UNBONDING_SECONDS"),
     site.constant(contractOf(site), "MAX_YEARLY_BPS"),
+    contractOf(site).read("rewardRate"),
+    contractOf(site).read("emissionEnd"),
   ]);
-  const validators = await gather([...all], async (address) => {
+  const pools = await gather([...all], async (address) => {
     const pool = await contractOf(site).read<BondPool & { readonly opened: boolean }>("poolOf", [address]);
     const { opened, closed, index, bond, commissionBps, maxCommissionBps } = pool;
     const [hasSeat, slashedBps] = [seated.includes(address), BPS - (index * BPS) / WHOLE_INDEX];
     return opened ? [{ address, closed, bond, commissionBps, maxCommissionBps, hasSeat, slashedBps }] : [];
   });
-  return { validators, unbondingSeconds, yearlyBps };
+  const earning = pools.reduce((sum, { bond, hasSeat }) => (hasSeat ? sum + bond : sum), 0n);
+  const streamed = earning === 0n ? mostBps : (rate * YEAR_SECONDS * BPS) / earning;
+  const gross = now >= fundedUntil ? 0n : streamed < mostBps ? streamed : mostBps;
+  const validators = pools.map((pool) => ({ ...pool, yearlyBps: pool.hasSeat ? (gross * (BPS - pool.commissionBps)) / BPS : 0n }));
+  return { validators, unbondingSeconds };
 }
 
 export function delegation(site: Site, validator: string, amount: bigint): Spending {
@@ -73,7 +79,7 @@ export function delegationsOf(
 ): Promise<readonly Position[]> {
   const contract = contractOf(site);
   const cos = (amount: bigint): string => amountText(amount, site.cos);
-  return gather(offer.validators, async ({ address, hasSeat, commissionBps, slashedBps }) => {
+  return gather(offer.validators, async ({ address, hasSeat, yearlyBps, slashedBps }) => {
     const [shares, bond, reward, unbondings] = await contract.read<readonly [bigint, bigint, bigint, bigint]>(
       "positionOf",
       [address, account],
@@ -93,6 +99,7 @@ export function delegationsOf(
           key: `unbonding-${address}-${id}`,
           title: `${cos(amount)} leaving ${shortHex(address)}`,
           state: slashed + (now < until ? waiting : "The wait is over."),
+          holds: amountOf(amount, site.cos),
           lock: { from: until - offer.unbondingSeconds, until },
           action: now < until ? undefined : action,
         },
@@ -100,13 +107,14 @@ export function delegationsOf(
     });
     if (shares === 0n && reward === 0n) return leaving;
     const earning = hasSeat
-      ? `It earns, less ${percentText(commissionBps)} commission.`
+      ? `It earns ${percentText(yearlyBps)} a year at present.`
       : "It earns nothing: the validator has no seat.";
     const label = `Undelegate, and wait ${durationText(offer.unbondingSeconds)}`;
     const bonded: Position = {
       key: `bond-${address}`,
-      title: `${shares === 0n ? "Reward" : cos(bond)} with validator ${shortHex(address)}`,
+      title: shares === 0n ? `Reward from validator ${shortHex(address)}` : `${cos(bond)} with validator ${shortHex(address)}`,
       state: shares === 0n ? "Earned before you left." : slashed + earning,
+      holds: amountOf(bond, site.cos),
       action:
         reward === 0n ? undefined : { label: `Claim ${cos(reward)}`, call: contract.call("claim", [address, account]) },
       option: shares === 0n ? undefined : { label, call: contract.call("undelegate", [address, shares]) },

@@ -2,7 +2,7 @@ import { MERKLE_AIRDROP } from "../../../protocol/abi/merkleAirdrop";
 import { VESTING } from "../../../protocol/abi/vesting";
 import type { AirdropFileEntry } from "../../../protocol/token/airdropList";
 import { ask } from "../shell/server";
-import { gather, upTo, type Position } from "../chain/position";
+import { amountOf, gather, upTo, type Position } from "../chain/position";
 import type { Site } from "../chain/site";
 import { balanceOf } from "../chain/spend";
 import { amountText, dayText, isSameAddress, momentText } from "../ui/text";
@@ -22,7 +22,8 @@ export function vestingsOf(site: Site, account: string, now: bigint): Promise<re
     const call = contract.call("release(address)", [site.cos.address]);
     const vesting: Position = {
       key: `vesting-${group}`,
-      title: `${group}’ vesting: ${amountText(held, site.cos)}`,
+      title: `Vesting: ${amountText(held, site.cos)}`,
+      holds: amountOf(held, site.cos),
       state: now < cliff ? `The first part is free on ${dayText(cliff)}.` : `All is free from ${dayText(until)} on.`,
       lock: { from, until },
       action: due === 0n ? undefined : { label: `Release ${amountText(due, site.cos)}`, call },
@@ -50,7 +51,7 @@ export async function airdropsOf(site: Site, account: string, now: bigint): Prom
       {
         key: `airdrop-${round}`,
         title: `Airdrop: ${amount}`,
-        state: `Claim it ${now < start ? `from ${momentText(start)} on, and ` : ""}before ${momentText(end)}.`,
+        state: now < start ? `Claim it between ${momentText(start)} and ${momentText(end)}.` : `Claim it before ${momentText(end)}.`,
         action: now < start ? undefined : { label: `Claim ${amount}`, call },
       },
     ];

@@ -8,7 +8,7 @@ import type { Site } from "../chain/site";
 import { balanceOf } from "../chain/spend";
 import { stakesOf } from "./stakes";
 
-/** Everything that the page Pledge shows. */
+/** Everything that the page Earn shows. */
 export interface PledgeView {
   readonly now: bigint;
   readonly nodePool: Pool;
@@ -25,7 +25,7 @@ export async function readPledges(site: Site, account: string | undefined): Prom
   const [nodePool, cosPool, delegation] = await Promise.all([
     readPool(site, "node", now),
     readPool(site, "cos", now),
-    delegationOffer(site),
+    delegationOffer(site, now),
   ]);
   const positionsOf = async (owner: string): Promise<Found<Position>> => {
     const [nodes, pledges, ...others] = await Promise.all([

@@ -14,7 +14,7 @@ export const BPS = 10_000n;
 export const NODE_NAMES = ["Cellular node", "Core node"] as const;
 /** `StakePool.MAX_STEPS`. */
 const MAX_STEPS = 100;
-const YEAR_SECONDS = 365n * DAY_SECONDS;
+export const YEAR_SECONDS = 365n * DAY_SECONDS;
 
 /** The limit of what a pool pays: nodes share as if `floorWeight` were there; pledges get a yearly rate on `earning`. */
 export type Cap = { readonly floorWeight: bigint } | { readonly yearlyBps: bigint; readonly earning: bigint };
@@ -37,6 +37,8 @@ export interface Pool {
   readonly cap: Cap;
   readonly fundedUntil: bigint;
   readonly weight: bigint;
+  /** Wei of the coin, or of COS, in all positions. */
+  readonly locked: bigint;
   readonly syncedAt: bigint;
   /** Set if so many positions have ended that pledges and claims need this first. */
   readonly update: Action | undefined;
@@ -45,17 +47,18 @@ export interface Pool {
 export async function readPool(site: Site, kind: Pool["kind"], now: bigint): Promise<Pool> {
   const contract =
     kind === "node" ? site.contract("NodeStaking", NODE_STAKING) : site.contract("COSStaking", COS_STAKING, COS_TOKEN);
-  const [rate, paidRate, cap, fundedUntil, weight, syncedAt, isCurrent] = await Promise.all([
+  const [rate, paidRate, cap, fundedUntil, weight, locked, syncedAt, isCurrent] = await Promise.all([
     contract.read("rewardRate"),
     contract.read("paidRate"),
     readCap(site, kind, contract),
     contract.read("emissionEnd"),
     contract.read("totalWeight"),
+    contract.read(kind === "node" ? "totalPrincipal" : "totalStaked"),
     contract.read("syncedAt"),
     contract.read<boolean>("poke", [MAX_STEPS]),
   ]);
   const update = isCurrent ? undefined : { label: "Update the pool", call: contract.call("poke", [MAX_STEPS]) };
-  return { kind, contract, now, rate, paidRate, cap, fundedUntil, weight, syncedAt, update };
+  return { kind, contract, now, rate, paidRate, cap, fundedUntil, weight, locked, syncedAt, update };
 }
 
 async function readCap(site: Site, kind: Pool["kind"], contract: Contract): Promise<Cap> {
@@ -169,7 +172,7 @@ export function cosPledge(
   return {
     token: cos,
     amount,
-    label: `Lock ${amountText(amount, cos)} until ${term.seconds === 0n ? "I leave" : dayText(pool.now + term.seconds)}`,
+    label: term.seconds === 0n ? `Lock ${amountText(amount, cos)} until I leave` : `Lock ${amountText(amount, cos)} until ${dayText(pool.now + term.seconds)}`,
     terms: {
       when:
         term.seconds === 0n

@@ -2,8 +2,9 @@ import { REVENUE_SPLITTER } from "../../../protocol/abi/revenueSplitter";
 import { eventsOf, type Found } from "../chain/events";
 import { asReverted } from "../chain/holderError";
 import { NODE_NAMES, type Pool } from "./pools";
-import { gather, upTo, type Position } from "../chain/position";
+import { amountOf, gather, upTo, type Position } from "../chain/position";
 import { coinOf, type Site } from "../chain/site";
+import { t } from "../ui/language";
 import { amountText, dayText, durationText, isSameAddress, momentText } from "../ui/text";
 import type { Action } from "../chain/transact";
 
@@ -92,9 +93,10 @@ async function stakeOf(site: Site, pool: Pool, account: string, number: bigint):
       key: `${pool.kind}-${number}`,
       title: `${name} ${number}${principal > 0n ? `: ${held}` : ""}`,
       state: sentences.filter(Boolean).join(" "),
+      holds: amountOf(principal, isNode ? coinOf(site.home) : site.cos),
       lock: until === NEVER ? undefined : { from: span.from, until },
       action: claim ?? withdraw,
-      option: renew ?? leave,
+      option: (claim && withdraw) ?? renew ?? leave,
     },
   ];
 }
@@ -123,7 +125,7 @@ async function accrued(pool: Pool, number: bigint, span: Span, end: bigint): Pro
 
 function revenueOf(site: Site, pool: Pool, account: string, numbers: readonly bigint[]): Promise<readonly Position[]> {
   const splitter = site.contract("RevenueSplitter", REVENUE_SPLITTER);
-  const [index, name] = pool.kind === "node" ? [0, "node"] : [1, "pledge"];
+  const [index, name] = pool.kind === "node" ? [0, t("node")] : [1, t("pledge")];
   return gather(pool.update === undefined ? site.tokensOn(site.home) : [], async (token) => {
     if ((await splitter.read("outstanding", [token.address])) === 0n) return [];
     return gather(numbers, async (number): Promise<readonly Position[]> => {

@@ -27,8 +27,8 @@ export interface KeyStore {
 /** The owner of the coins. */
 export interface Owner {
   readonly address: string;
-  /** Returns the owner's private key, as 0x hex; may prompt for the passkey. */
-  unlock(): Promise<string>;
+  /** Returns the owner's signer on layer 2; it or its signatures may prompt. */
+  signer(network: ReadyNetwork): Promise<LedgerSigner>;
 }
 
 /** A signed-in player: an account on layer 2, and a session key for games in this browser. */
@@ -46,11 +46,6 @@ export interface Guest {
 
 export type Seat = LedgerSession["players"][number];
 
-interface KeptKey {
-  readonly owner: string;
-  readonly secret: string;
-}
-
 /** Clients by account and key. They are kept, because each remembers the signatures that were not acknowledged. */
 const clients = new WeakMap<KeyStore, Map<string, LedgerAccount>>();
 
@@ -58,8 +53,14 @@ export const apiOf = ({ origin, fetcher }: Server): SequencerApi => new Sequence
 
 export const venueOf = ({ chainId, rollup }: ReadyNetwork): LedgerVenue => ({ chainId: BigInt(chainId), rollup });
 
-export const signerOf = (network: ReadyNetwork, secret: string): LedgerSigner =>
+const signerOf = (network: ReadyNetwork, secret: string): LedgerSigner =>
   keySigner(nobleSignatures.keyOf(secret), venueOf(network));
+
+/** Returns the owner whose private key, as 0x hex, `unlock` gives. */
+export const keyOwner = (address: string, unlock: () => Promise<string>): Owner => ({
+  address,
+  signer: async (network) => signerOf(network, await unlock()),
+});
 
 /**
  * Signs a player in: lets the sponsor open an account for one without, and grants a session key that can only play games,
@@ -68,7 +69,7 @@ export const signerOf = (network: ReadyNetwork, secret: string): LedgerSigner =>
 export async function enter(server: Server, network: ReadyNetwork, owner: Owner, keys: KeyStore): Promise<Guest> {
   const known = await returning(server, network, owner.address, keys);
   if (known !== undefined && known.budget >= stakeOf(network)) return known;
-  const signer = signerOf(network, await owner.unlock());
+  const signer = await owner.signer(network);
   const account = known?.account.index ?? (await openedAccount(server, owner.address));
   return grant(server, network, keys, {
     address: owner.address,
@@ -85,7 +86,7 @@ export async function takeOverSeat(
   session: SessionId,
   seat: Pick<Seat, "account" | "player">,
 ): Promise<void> {
-  const account = new LedgerAccount(apiOf(server), seat.account, signerOf(network, await owner.unlock()));
+  const account = new LedgerAccount(apiOf(server), seat.account, await owner.signer(network));
   const known = await returning(server, network, owner.address, keys, seat.account);
   const { key } =
     known !== undefined && known.budget >= stakeOf(network)
@@ -98,6 +99,7 @@ export async function takeOverSeat(
  * Returns the player by the session key in this browser; undefined if the account does not have that key.
  * @param account Leaf of the account. Default: one with this key that can pay a stake, else the richest, since
  * strangers can open nearly empty accounts for an address.
+ * @param reader Source of the accounts. Default: the sequencer.
  */
 export async function returning(
   server: Server,
@@ -105,11 +107,12 @@ export async function returning(
   owner: string,
   keys: KeyStore,
   account?: number,
+  reader?: SequencerApi,
 ): Promise<Guest | undefined> {
   const signer = await keptSigner(network, owner, keys);
   if (signer === undefined) return undefined;
   const api = apiOf(server);
-  const accounts = await accountsByCoins(api, owner);
+  const accounts = await accountsByCoins(reader ?? api, owner);
   const chosen =
     account === undefined
       ? (accounts.find((each) => keyIn(each, signer) !== undefined && coinsIn(each) >= stakeOf(network)) ?? accounts[0])
@@ -125,14 +128,20 @@ export async function returning(
 }
 
 /** Revokes the session key on layer 2 and deletes it from this browser. */
-export async function leaveBrowser(network: ReadyNetwork, guest: Guest | undefined, keys: KeyStore): Promise<void> {
+export async function leaveBrowser(network: ReadyNetwork, owner: string, guest: Guest | undefined, keys: KeyStore): Promise<void> {
   await guest?.account.revokeKey(guest.key);
-  await keys.remove(nameOf(network));
+  await keys.remove(nameOf(network, owner));
 }
 
-/** Returns the player's balances of coins, largest first. */
-export async function balancesOf({ api, address }: Guest): Promise<readonly LeafNamed<"Balance">[]> {
-  return (await accountsByCoins(api, address)).flatMap((account) => balanceIn(account) ?? []);
+/** Returns the wei in an owner's richest balance, which pays the stakes. */
+export async function richestBalance(api: SequencerApi, owner: string): Promise<bigint> {
+  const [account] = await accountsByCoins(api, owner);
+  return account === undefined ? 0n : coinsIn(account);
+}
+
+/** Returns the address of this browser's session key for an owner, in lower case. */
+export async function ownKeyOf(network: ReadyNetwork, owner: string, keys: KeyStore): Promise<string | undefined> {
+  return (await keptSigner(network, owner, keys))?.address.toLowerCase();
 }
 
 /** True if the guest may move at a seat: it was taken by this browser's key, or given to it. */
@@ -144,12 +153,6 @@ export async function tablesOf(guest: Guest): Promise<readonly LedgerSession[]> 
   const { api, account } = guest;
   const sessions = await Promise.all((await api.sessionsOf(account.index)).map((index) => api.session(index)));
   return sessions.flatMap((session) => (session?.players.some((seat) => playsAt(guest, seat)) ? [session] : []));
-}
-
-/** Pays out the player's finished games that no page has settled. */
-export async function collect({ api, account }: Guest): Promise<void> {
-  // Refused while a game is running.
-  for (const index of await api.sessionsOf(account.index)) await account.settle({ index }).catch(ignoreRefusal);
 }
 
 export function ignoreRefusal(error: unknown): void {
@@ -204,15 +207,14 @@ async function grant(
 }
 
 async function keptSigner(network: ReadyNetwork, owner: string, keys: KeyStore): Promise<LedgerSigner | undefined> {
-  const text = await keys.get(nameOf(network));
-  const kept = text === undefined ? undefined : (JSON.parse(text) as KeptKey);
-  return kept?.owner === owner ? signerOf(network, kept.secret) : undefined;
+  const secret = await keys.get(nameOf(network, owner));
+  return secret === undefined ? undefined : signerOf(network, secret);
 }
 
 /** Creates a key, and stores it before it is granted: a granted key that was lost would waste a slot. */
 async function newKey(network: ReadyNetwork, owner: string, keys: KeyStore): Promise<LedgerSigner> {
   const secret = hexlify(crypto.getRandomValues(new Uint8Array(32)));
-  await keys.put(nameOf(network), JSON.stringify({ owner, secret } satisfies KeptKey));
+  await keys.put(nameOf(network, owner), secret);
   return signerOf(network, secret);
 }
 
@@ -241,4 +243,4 @@ const coinsIn = (account: LedgerHolder): bigint => balanceIn(account)?.amount ??
 const keyIn = ({ keys }: LedgerHolder, signer: LedgerSigner): LedgerHolder["keys"][number] | undefined =>
   keys.find(({ address }) => address === signer.address.toLowerCase());
 
-const nameOf = ({ id }: ReadyNetwork): string => `game-key:${id}`;
+const nameOf = ({ id }: ReadyNetwork, owner: string): string => `game-key:${id}:${owner}`;

@@ -7,8 +7,8 @@ import { ServerError, ask, type Server } from "../shell/server";
 import type { ReadyNetwork, GameName } from "../../../protocol/api/siteNetwork";
 import type { SessionId, ShownSession } from "../../../sdk/layer2/terms";
 
-/** Interval at which a waiting player renews the table in the lobby, where it expires after fifteen seconds. */
-export const KEEP_EVERY_MS = 5_000;
+/** Interval at which a waiting player renews the table in the lobby, where it expires after half a minute. */
+export const KEEP_EVERY_MS = 13_000;
 
 /** Time for which a table waits for any opponent, and for a friend. Then the sequencer returns its stake. */
 const WAIT_SECONDS = { open: 300, invited: 900 } as const;

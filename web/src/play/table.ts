@@ -4,9 +4,15 @@ import type { GameBoard, Secrets } from "../../../sdk/games/gameBoard";
 import { ignoreRefusal, playsAt, type Guest } from "./guest";
 import type { LedgerSession } from "../../../sdk/layer2/sequencerApi";
 import type { SessionId } from "../../../sdk/layer2/terms";
+import { progressOf, type PostedTable } from "./postedApi";
 
 const POLL_MS = 500;
+/** Pause while changes are told; it only catches one that was lost. */
+const CALM_MS = 30_000;
+const CERTIFICATE_MS = 3_000;
 const MOST_PAUSE_MS = 8_000;
+/** Seconds before a deadline from which a secret is revealed without a certificate: a time-out loses for certain. */
+const LAST_SECONDS = 600n;
 /** Refusals that pass: the move is sent again. */
 const DELAYS = ["NONCE_USED", "NONCE_AHEAD", "BUSY", "RATE_LIMITED", "WRONG_TIME"];
 
@@ -39,6 +45,10 @@ export interface TableView<View> {
   readonly delay: string | undefined;
   /** State of a move that the sequencer does not take: the sponsor forces it, or has refused to. */
   readonly forcing: "accepted" | "refused" | undefined;
+  /** True if the sequencer contradicts the posted batches, by which the table goes then. */
+  readonly differs: boolean;
+  /** True while a secret choice is held back until all commitments are certified. */
+  readonly awaitsCertificate: boolean;
 }
 
 /** The way around the sequencer. */
@@ -47,6 +57,16 @@ export interface Forcing {
   readonly ask: (signed: string) => Promise<void>;
   /** Time for which the sequencer is tried alone. */
   readonly afterMs: number;
+  /** Reads the table from the posted batches; undefined if it does not run there. */
+  readonly posted?: () => Promise<PostedTable | undefined>;
+  /** Highest stake at which secrets are revealed without a certificate, and the chain's Unix seconds. */
+  readonly caution?: { readonly stake: bigint; now(): number };
+}
+
+interface Turn<View> {
+  readonly session: LedgerSession;
+  readonly game: View;
+  readonly seat: number;
 }
 
 interface Wanted<Choice> {
@@ -73,9 +93,20 @@ export class Table<View, Choice> {
     refusal: undefined,
     delay: undefined,
     forcing: undefined,
+    differs: false,
+    awaitsCertificate: false,
   };
+  /** Set it while `poll` and `compare` are called for each change. */
+  isTold = false;
+  private posted: PostedTable | undefined;
+  private isPostedOld = true;
+  private comparedAt = 0;
+  /** The states that the sequencer has shown, by the number of moves. A time-out gives a second one. */
+  private readonly history = new Map<bigint, string[]>();
+  private shownProgress = -1n;
+  private isForceWanted = false;
   /** The running game as it was last seen, unless this player has moved since. */
-  private seen: { readonly session: LedgerSession; readonly game: View; readonly seat: number } | undefined;
+  private seen: Turn<View> | undefined;
   /** The move that the sponsor has got. */
   private forced: { readonly nonce: bigint; readonly signed: string; readonly wanted?: Wanted<Choice> } | undefined;
   private wanted: Wanted<Choice> | undefined;
@@ -99,17 +130,38 @@ export class Table<View, Choice> {
       try {
         again = await this.step();
         failures = 0;
+        this.isForceWanted = false;
         if ((this.view.silentSince ?? this.view.delay) !== undefined)
           this.show({ silentSince: undefined, delay: undefined });
       } catch (error) {
         if (failures++ === 0) failingSince = performance.now();
         this.explain(error);
-        const { forcing } = this;
-        if (forcing !== undefined && performance.now() - failingSince >= forcing.afterMs) await this.force(forcing);
+        await this.goByPosted();
+        const isLate = this.isForceWanted || performance.now() - failingSince >= (this.forcing?.afterMs ?? Infinity);
+        if (isLate) await this.force();
       }
       if (this.view.phase === "gone" || this.view.isPaid) return;
-      if (!again) await this.pause(Math.min(POLL_MS * 2 ** Math.max(0, failures - 1), MOST_PAUSE_MS));
+      if (!again) await this.pause(this.pauseMs(failures));
     }
+  }
+
+  private pauseMs(failures: number): number {
+    const { differs, awaitsCertificate, phase } = this.view;
+    if (failures > 0) return Math.min(POLL_MS * 2 ** (failures - 1), MOST_PAUSE_MS);
+    if (differs || awaitsCertificate) return CERTIFICATE_MS;
+    return this.isTold && phase !== "over" ? CALM_MS : POLL_MS;
+  }
+
+  /** Compares the table with the posted batches anew, for use after a batch has changed it. */
+  compare(): void {
+    this.isPostedOld = true;
+    this.wake();
+  }
+
+  /** Stops waiting for a sequencer that does not take the move. */
+  forceNow(): void {
+    this.isForceWanted = true;
+    this.wake();
   }
 
   /** Sends a choice, and repeats it until layer 2 has it. */
@@ -133,8 +185,60 @@ export class Table<View, Choice> {
 
   /** Polls and acts once. Resolves to true if another step should follow at once. */
   private async step(): Promise<boolean> {
+    // First: an honest sequencer is never behind what was posted before it is asked.
+    await this.readPosted();
     const found = await this.guest.api.session(this.session);
+    const differs = await this.contradicts(found);
+    if (differs !== this.view.differs) this.show({ differs });
+    if (differs) {
+      await this.goByPosted();
+      await this.force();
+      return false;
+    }
     if (found === undefined) return this.end();
+    this.take(found);
+    const { phase, seat } = this.view;
+    if (phase === "over") return seat !== undefined && this.settle();
+    return this.seen !== undefined && this.move(this.seen);
+  }
+
+  private async readPosted(): Promise<void> {
+    const { differs, awaitsCertificate, silentSince, phase } = this.view;
+    const isDue = this.isPostedOld || differs || awaitsCertificate || silentSince !== undefined;
+    if (!isDue && (this.isTold || phase !== "playing" || performance.now() < this.comparedAt + CALM_MS)) return;
+    [this.isPostedOld, this.comparedAt] = [false, performance.now()];
+    // A silent index says nothing against the sequencer.
+    this.posted = await this.forcing?.posted?.().catch(() => undefined);
+  }
+
+  /** True if the sequencer hides a posted move or the table, or has shown another state after the same moves. */
+  private async contradicts(found: LedgerSession | undefined): Promise<boolean> {
+    const { posted, history } = this;
+    const progress = found?.phase === "running" ? progressOf(found.players) : -1n;
+    if (found !== undefined && !history.get(progress)?.includes(found.state))
+      history.set(progress, [...(history.get(progress) ?? []), found.state]);
+    if (posted === undefined) return false;
+    if (found === undefined) return this.view.phase !== "over" && !(await this.guest.api.finished(this.session));
+    // A time-out changes the state without a move, and gives a new deadline.
+    const isOther = history.get(posted.progress)?.includes(posted.state) === false;
+    return progress < posted.progress || (isOther && (progress > posted.progress || !(await this.wasTimedOut(posted, found))));
+  }
+
+  private async wasTimedOut(posted: PostedTable, found: LedgerSession): Promise<boolean> {
+    const [whole, now] = [await posted.whole().catch(() => found), this.forcing?.caution?.now() ?? Infinity];
+    return whole.deadline < now;
+  }
+
+  /** Shows the posted table, if the sequencer contradicts it or has not shown so much. */
+  private async goByPosted(): Promise<void> {
+    const { posted } = this;
+    if (posted === undefined || (!this.view.differs && posted.progress <= this.shownProgress)) return;
+    const whole = await posted.whole().catch(() => undefined);
+    if (whole !== undefined) this.take(whole);
+  }
+
+  /** Shows a session, and notes the move that may be due. */
+  private take(found: LedgerSession): void {
     const own = found.players.find(({ account }) => account === this.guest.account.index);
     const seat = own?.player;
     const isElsewhere = own !== undefined && !playsAt(this.guest, own);
@@ -155,21 +259,36 @@ export class Table<View, Choice> {
       isElsewhere,
       forcing: this.forced && this.view.forcing,
     };
-    if (found.phase === "waiting") {
-      this.show({ phase: "waiting", ...common });
-      return false;
-    }
+    if (found.phase === "waiting") return this.show({ phase: "waiting", ...common });
+    this.shownProgress = progressOf(found.players);
     const game = this.board.read(getBytes(found.state));
     const isOver = this.board.result(game) !== undefined;
     this.show({ phase: isOver ? "over" : "playing", game, ...common });
-    if (seat === undefined) return false;
-    this.seen = isOver || isElsewhere ? undefined : { session: found, game, seat };
-    return isOver ? this.settle() : !isElsewhere && this.move(game, seat);
+    this.seen = isOver || isElsewhere || seat === undefined ? undefined : { session: found, game, seat };
   }
 
-  private async move(game: View, seat: number): Promise<boolean> {
+  /** Returns the move without a choice that is due, unless it reveals a secret too early. */
+  private async followUp({ session, game, seat }: Turn<View>): Promise<Uint8Array | undefined> {
+    let reveals = false;
+    const { secrets, posted } = this;
+    const find: Secrets["find"] = (name) => {
+      reveals = true;
+      return secrets.find(name);
+    };
+    const due = await this.board.followUp(game, seat, { keep: (...given) => secrets.keep(...given), find });
+    const { caution } = this.forcing ?? {};
+    const isCautious = caution !== undefined && session.stake > caution.stake && caution.now() < session.deadline - LAST_SECONDS;
+    const isCertified = async (): Promise<boolean> =>
+      posted?.progress === progressOf(session.players) && posted.isCertified().catch(() => false);
+    const awaitsCertificate = due !== undefined && reveals && isCautious && !(await isCertified());
+    if (awaitsCertificate !== this.view.awaitsCertificate) this.show({ awaitsCertificate });
+    return awaitsCertificate ? undefined : due;
+  }
+
+  private async move(turn: Turn<View>): Promise<boolean> {
+    const { game, seat } = turn;
     if (await this.wasTaken()) return true;
-    const due = await this.board.followUp(game, seat, this.secrets);
+    const due = await this.followUp(turn);
     if (due !== undefined) return this.play(seat, due);
     const { wanted } = this;
     if (wanted !== undefined) {
@@ -210,13 +329,13 @@ export class Table<View, Choice> {
   }
 
   /** Hands the move that is due to the sponsor. It is signed once, without the sequencer. */
-  private async force({ ask }: Forcing): Promise<void> {
-    const { seen, wanted, board, secrets } = this;
-    if (seen === undefined) return;
+  private async force(): Promise<void> {
+    const { seen, wanted, board, secrets, forcing } = this;
+    if (seen === undefined || forcing === undefined) return;
     const { session, game, seat } = seen;
     try {
       if (this.forced === undefined) {
-        const due = await board.followUp(game, seat, secrets);
+        const due = await this.followUp(seen);
         const move = due ?? (wanted && (await board.move(game, seat, wanted.choice, secrets)));
         if (move === undefined) return;
         const signed = hexlify(await this.guest.account.signMove(session, seat, move));
@@ -226,7 +345,7 @@ export class Table<View, Choice> {
           ...(due === undefined && wanted && { wanted }),
         };
       }
-      await ask(this.forced.signed);
+      await forcing.ask(this.forced.signed);
       this.show({ forcing: "accepted" });
     } catch {
       if (this.view.forcing === undefined) this.show({ forcing: "refused" });

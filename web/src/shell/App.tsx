@@ -2,22 +2,23 @@ import { QueryClientProvider } from "@tanstack/preact-query";
 import type { ComponentChildren } from "preact";
 import { useEffect, useErrorBoundary, useRef } from "preact/hooks";
 import { LocationProvider, Route, Router, useLocation, useRoute } from "preact-iso/router";
-import { AccountButton } from "../account/AccountButton";
+import { AccountBar } from "../account/AccountBar";
 import { Home } from "../play/pages/Home";
+import { Icon } from "../ui/Icon";
+import { Toast } from "../ui/Toast";
 import { Halts } from "./Halts";
 import { Lazy } from "./Lazy";
 import { isSilent, network } from "./networkState";
 import { NoSuchPage } from "./NoSuchPage";
+import { queries } from "./readings";
 import { ROUTES } from "./routes";
-import { queries } from "./useApi";
+import { LANGUAGES, choose, language } from "./settings";
 
-const LINKS = [
-  ["/", "Play"],
-  ["/coins", "Coins"],
-  ["/pledge", "Pledge"],
-  ["/bridge", "Bridge"],
-  ["/wallet", "Wallet"],
-  ["/explorer", "Explorer"],
+const TABS = [
+  { href: "/", name: "Play", icon: "play", paths: /^\/($|play|table)/ },
+  { href: "/earn", name: "Earn", icon: "earn", paths: /^\/earn/ },
+  { href: "/wallet", name: "Wallet", icon: "wallet", paths: /^\/wallet/ },
+  { href: "/explorer", name: "Explorer", icon: "explorer", paths: /^\/explorer/ },
 ] as const;
 
 const PAGES = Object.entries(ROUTES).map(([pattern, load]) => {
@@ -38,7 +39,6 @@ export const App = () => (
 
 function Shell() {
   const { path, url } = useLocation();
-  const [current] = LINKS.find(([href]) => href === `/${path.split("/")[1]}`) ?? LINKS[0];
   const [main, shown] = [useRef<HTMLElement>(null), useRef(url)];
   useEffect(() => {
     // A screen reader goes on at the new page.
@@ -51,17 +51,18 @@ function Shell() {
         Skip to content
       </a>
       <header>
-        <a class="brand" href="/">
+        <a class="brand" href="/" translate={false}>
           <img src="/icon.svg" alt="" width="28" height="28" /> COS GameNet
         </a>
-        <nav aria-label="Main">
-          {LINKS.map(([href, name]) => (
-            <a key={href} href={href} aria-current={href === current ? "page" : undefined}>
+        <nav class="main-tabs" aria-label="Main">
+          {TABS.map(({ href, name, icon, paths }) => (
+            <a key={href} href={href} aria-current={paths.test(path) ? "page" : undefined}>
+              <Icon name={icon} />
               {name}
             </a>
           ))}
         </nav>
-        <AccountButton />
+        <AccountBar />
       </header>
       {isSilent.value && (
         <p class="halt" role="alert">
@@ -69,18 +70,34 @@ function Shell() {
         </p>
       )}
       {network.value?.state === "ready" && <Halts />}
-      <main ref={main} id="main" class={current === "/" ? undefined : "tall"} tabIndex={-1}>
+      <main ref={main} id="main" tabIndex={-1}>
         <Boundary>
           <Router>{[<Route path="/" component={Home} />, ...PAGES, <Route default component={NoSuchPage} />]}</Router>
         </Boundary>
+        <Toast path={path} />
       </main>
-      <footer>
-        {network.value === undefined ? "Connecting…" : network.value.name}
-        {network.value?.state === "ready" &&
-          network.value.testCoins &&
-          ": coins here are for trying, and worth nothing"}
-      </footer>
+      <Footer />
     </>
+  );
+}
+
+function Footer() {
+  const now = network.value;
+  const others = Object.entries(LANGUAGES).filter(([tag]) => tag !== language());
+  return (
+    <footer>
+      <span>
+        {now?.name} {now?.state === "ready" && now.testCoins && "(coins here are for trying, and worth nothing)"}
+      </span>
+      <a href="/explorer/roles">Risks</a>
+      <a href="/explorer/operations">Status</a>
+      <a href="/account">Settings</a>
+      {others.map(([tag, name]) => (
+        <button key={tag} class="plain" lang={tag} onClick={() => choose("language", tag)}>
+          {name}
+        </button>
+      ))}
+    </footer>
   );
 }
 

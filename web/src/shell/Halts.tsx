@@ -1,12 +1,8 @@
 import { useErrorBoundary } from "preact/hooks";
 import type { Condition } from "../../../protocol/api/indexApi";
-import { useApi } from "./useApi";
-
-const POLL_MS = 10_000;
-
-/** Formats Unix seconds as date and time. */
-export const momentOf = (time: number): string =>
-  new Date(1_000 * time).toLocaleString("en-GB", { dateStyle: "medium", timeStyle: "medium" });
+import { t } from "../ui/language";
+import { momentText } from "../ui/text";
+import { useApi } from "./readings";
 
 /** The line above every page while something is halted. No answer of the index can break the page below it. */
 export function Halts() {
@@ -20,17 +16,15 @@ export function Halts() {
 }
 
 function FirstHalt() {
-  const { value = [], at = 0, failure } = useApi<Condition[]>("/operations", POLL_MS);
+  const { value = [], at = 0, failure } = useApi<Condition[]>("/operations");
   const [first, ...more] = value.filter(({ level }) => level === "halted");
   if (first === undefined) return null;
   return (
     <aside class="halt" aria-label="Halted">
-      <strong>
-        {first.what}
-        {first.since !== undefined && ` since ${momentOf(first.since)}`}.
-      </strong>{" "}
-      {first.meaning} {failure !== undefined && `Last known at ${momentOf(at)}. `}
-      <a href="/explorer/operations">{more.length > 0 ? `${more.length} more` : "Details"}</a>
+      <strong lang="en">{first.what}.</strong> {t(first.meaning)}{" "}
+      {first.since !== undefined && t("Since {time}.", { time: momentText(first.since) })}{" "}
+      {failure !== undefined && t("Last known at {time}.", { time: momentText(at) })}{" "}
+      <a href="/explorer/operations">{more.length > 0 ? t("{count} more", { count: more.length }) : "Details"}</a>
     </aside>
   );
 }

@@ -1,9 +1,6 @@
 import { signal } from "@preact/signals";
-import { ServerError, ask, type Server } from "./server";
+import { ServerError, ask, coinSymbol, type Server } from "./server";
 import type { ReadyNetwork, Network } from "../../../protocol/api/siteNetwork";
-
-const STARTING_MS = 700;
-const READY_MS = 20_000;
 
 /**
  * The pages' server. POST requests use `keepalive`, so that they arrive even if the page is being closed;
@@ -23,6 +20,9 @@ export const isSilent = signal(false);
 export const readyNetwork = (): ReadyNetwork | undefined =>
   network.value?.state === "ready" ? network.value : undefined;
 
+/** Returns layer 1's coin, in which games are played. */
+export const coin = () => ({ symbol: coinSymbol(readyNetwork()), decimals: 18 });
+
 /** Returns the network. Throws ServerError `BUSY` until it is ready for players. */
 export function requireNetwork(): ReadyNetwork {
   const ready = readyNetwork();
@@ -34,18 +34,4 @@ export function requireNetwork(): ReadyNetwork {
 export async function refreshNetwork(): Promise<void> {
   const now = await ask<Network>(server, "/network");
   if (JSON.stringify(now) !== JSON.stringify(network.value)) network.value = now;
-}
-
-/** Polls the server and updates `network` while the page is open. */
-export async function followNetwork(): Promise<void> {
-  for (;;) {
-    try {
-      await refreshNetwork();
-      isSilent.value = false;
-    } catch {
-      isSilent.value = true;
-    }
-    const isSettled = network.value?.state === "ready" && !isSilent.value;
-    await new Promise((resolve) => setTimeout(resolve, isSettled ? READY_MS : STARTING_MS));
-  }
 }

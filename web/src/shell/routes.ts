@@ -13,6 +13,7 @@ const explorer =
     const [{ inExplorer }, Page] = await Promise.all([import("../explorer/ExplorerFrame"), load()]);
     return inExplorer(Page);
   };
+const earn = () => import("../earn/EarnPage");
 const batches = () => import("../explorer/pages/BatchPages");
 const things = () => import("../explorer/pages/ThingPages");
 
@@ -20,10 +21,16 @@ const things = () => import("../explorer/pages/ThingPages");
 export const ROUTES: Readonly<Record<string, Load>> = {
   "/play/:id": async () => (await import("../play/pages/GamePage")).GamePage,
   "/table/:id": async () => (await import("../play/pages/TablePage")).TablePage,
-  "/coins": async () => (await import("../wallet/CoinsPage")).CoinsPage,
-  "/pledge": async () => (await import("../earn/PledgePage")).PledgePage,
-  "/bridge": async () => (await import("../wallet/bridge/BridgePage")).BridgePage,
+  "/earn": async () => (await earn()).PledgePage,
+  "/earn/nodes": async () => (await earn()).NodesPage,
+  "/earn/validators": async () => (await earn()).DelegatePage,
   "/wallet": async () => (await import("../wallet/WalletPage")).WalletPage,
+  "/wallet/add": async () => (await import("../wallet/AddPage")).AddPage,
+  "/wallet/send": async () => (await import("../wallet/SendPage")).SendPage,
+  "/wallet/bridge": async () => (await import("../wallet/bridge/BridgePage")).BridgePage,
+  "/wallet/cash-out": async () => (await import("../wallet/CashOutPage")).CashOutPage,
+  "/account": async () => (await import("../account/AccountPage")).AccountPage,
+  "/components": async () => (await import("../ui/ComponentsPage")).ComponentsPage,
   "/explorer": explorer(async () => (await import("../explorer/pages/MessagesPage")).MessagesPage),
   "/explorer/messages/:id": explorer(async () => (await import("../explorer/pages/MessagePage")).MessagePage),
   "/explorer/batches": explorer(async () => (await batches()).BatchesPage),
@@ -33,6 +40,7 @@ export const ROUTES: Readonly<Record<string, Load>> = {
   "/explorer/slashings/:id": explorer(async () => (await import("../explorer/pages/SlashingPage")).SlashingPage),
   "/explorer/roles": explorer(async () => (await import("../explorer/pages/RolesPage")).RolesPage),
   "/explorer/operations": explorer(async () => (await import("../explorer/pages/OperationsPage")).OperationsPage),
+  "/explorer/api": explorer(async () => (await import("../explorer/pages/ApiPage")).ApiPage),
   "/explorer/sessions/:id": explorer(async () => (await import("../explorer/pages/SessionPage")).SessionPage),
   "/explorer/search": explorer(async () => (await things()).SearchPage),
   "/explorer/transactions/:id": explorer(async () => (await things()).TransactionPage),

@@ -13,18 +13,17 @@ const SENTENCES: Readonly<Record<string, string>> = {
   NOT_DELIVERABLE: "It cannot be delivered now: somebody was faster, or it waits for something else.",
   NOT_A_FEE: "Give an amount such as 0.0001, with at most twelve decimals.",
   NO_GAME: "This game is not on this network yet.",
-  NO_COINS: "You have no coins here. The page Coins says how to add some.",
+  NO_COINS: "You have no coins here. Add some in your wallet.",
   SPONSOR_SILENT: "The service that opens accounts and gives coins does not answer. Try again in a moment.",
-  SPONSOR_EMPTY: "This site has run out of coins for its guests. Tell its operator, or add your own on the page Coins.",
+  SPONSOR_EMPTY: "This site has run out of coins for its guests. Tell its operator, or add your own in your wallet.",
   BUDGET_SPENT:
-    "This site has spent today’s budget for guests. Come back tomorrow, or add your own coins on the page Coins.",
+    "This site has spent today’s budget for guests. Come back tomorrow, or add your own coins in your wallet.",
   ADDRESS_LIMIT:
-    "Your network has had its share for today. Come back tomorrow, or add your own coins on the page Coins.",
-  NOT_AN_ADDRESS: "That is not an address: 0x and 40 more characters. Copy it again.",
+    "Your network has had its share for today. Come back tomorrow, or add your own coins in your wallet.",
   WRONG_PHASE: "Somebody was faster: this seat is taken.",
   UNKNOWN_LEAF: "This table is not there any more.",
   UNKNOWN_LEDGER_LEAF: "This table is not there any more.",
-  UNDERFUNDED: "You do not have enough coins for this table. The page Coins says how to add some.",
+  UNDERFUNDED: "You do not have enough coins for this table. Add some in your wallet.",
   OTHER_TERMS: "This table is played for something else than was shown. Nothing was paid.",
   RULES_REFUSED: "The rules do not allow this move.",
   WRONG_TIME: "It is too late for this table, or games are halted. Choose a game again.",
@@ -35,11 +34,9 @@ const SENTENCES: Readonly<Record<string, string>> = {
   NONCE_WENT_BACK: "The game server has forgotten what you signed last. Load the page again to go on.",
   NONCE_MOVED:
     "The game server did not confirm your last attempt, but may have carried it out. Nothing more was signed. Look at your coins and tables before you try again.",
-  FORCED:
-    "The game server did not take your withdrawal. This site sends it through the blockchain instead, which takes longer.",
   SECRET_MISSING: "What you chose in secret is kept where you chose it. Open this table in that browser.",
   OTHER_KEY:
-    "That is not the key of your coins. Use the passkey that you began with; or leave this browser on the page Coins, and sign in with your twelve words.",
+    "That is not the key of your coins. Use the passkey that you began with; or sign out, and sign in with your twelve words.",
   BAD_WORDS: "These are not your twelve words in their order. Compare each one with your sheet.",
 };
 

@@ -4,7 +4,7 @@ import { amountText } from "./text";
 import { useArmed } from "./useArmed";
 
 const ROWS = {
-  leaves: "Leaves",
+  leaves: "You pay",
   arrives: "Arrives",
   to: "To",
   when: "When",

@@ -1,4 +1,5 @@
 import type { Signal } from "@preact/signals";
+import { amountText, exactAmount, type Unit } from "./text";
 
 interface FieldProps {
   readonly label: string;
@@ -9,13 +10,11 @@ export function TextField({
   label,
   value,
   placeholder,
-  isAmount,
-}: FieldProps & { readonly placeholder?: string; readonly isAmount?: true }) {
+}: FieldProps & { readonly placeholder?: string }) {
   return (
     <label>
       {label}
       <input
-        inputMode={isAmount ? "decimal" : "text"}
         autocomplete="off"
         autocapitalize="none"
         spellcheck={false}
@@ -24,6 +23,37 @@ export function TextField({
         onInput={({ currentTarget }) => (value.value = currentTarget.value)}
       />
     </label>
+  );
+}
+
+interface AmountProps extends FieldProps {
+  readonly unit: Unit;
+  /** The balance; undefined while it is not known. */
+  readonly held: bigint | undefined;
+  /** The amount that Max fills in. Default: the balance. */
+  readonly most?: bigint | undefined;
+}
+
+/** A field for an amount, with the balance that stays in sight, and Max. */
+export function AmountField({ label, value, unit, held, most = held }: AmountProps) {
+  const amount = held === undefined ? undefined : amountText(held, unit);
+  return (
+    <div class="amount-field">
+      <label>
+        {label}
+        <input
+          inputMode="decimal"
+          autocomplete="off"
+          placeholder="0"
+          value={value.value}
+          onInput={({ currentTarget }) => (value.value = currentTarget.value)}
+        />
+      </label>
+      <small key={amount}>{amount && `You have ${amount}`}</small>
+      <button type="button" disabled={!most} onClick={() => (value.value = exactAmount(most ?? 0n, unit))}>
+        Max
+      </button>
+    </div>
   );
 }
 

@@ -1,4 +1,5 @@
 import { HolderError } from "../chain/holderError";
+import { i18n, t } from "./language";
 
 export interface Unit {
   readonly symbol: string;
@@ -37,8 +38,11 @@ export function parseAmount(text: string, { decimals }: Unit): bigint {
     .replace("。", ".");
   if (/^[1-9]\d{0,2}(,\d{3})+$/.test(typed)) {
     const [thousands, fraction] = [typed.replaceAll(",", ""), `${typed}0`];
-    const other = typed.split(",").length === 2 ? `, or ${fraction} if that is a decimal comma` : "";
-    throw new HolderError("BAD_AMOUNT", `A comma can mean two things. Type ${thousands}${other}.`);
+    const remedy =
+      typed.split(",").length === 2
+        ? t("A comma can mean two things. Type {thousands}, or {fraction} if that is a decimal comma.", { thousands, fraction })
+        : t("A comma can mean two things. Type {thousands}.", { thousands });
+    throw new HolderError("BAD_AMOUNT", remedy);
   }
   const [, whole = "", fraction = ""] = /^(\d{0,20})(?:[.,](\d*))?$/.exec(typed) ?? [];
   if (fraction.length > decimals) throw new HolderError("BAD_AMOUNT", `Give at most ${decimals} decimals.`);
@@ -47,23 +51,28 @@ export function parseAmount(text: string, { decimals }: Unit): bigint {
   return amount;
 }
 
-const dateOf = (seconds: bigint): Date => new Date(1_000 * Number(seconds));
+/** Unix seconds, or a duration. */
+type Seconds = bigint | number;
 
-/** Formats Unix seconds as a day, such as 19 December 2028. */
-export const dayText = (seconds: bigint): string => dateOf(seconds).toLocaleDateString("en-GB", { dateStyle: "long" });
+const dateText = (seconds: Seconds, format: Intl.DateTimeFormatOptions): string =>
+  new Date(1_000 * Number(seconds)).toLocaleString(i18n.locale, format);
 
-export const momentText = (seconds: bigint): string =>
-  dateOf(seconds).toLocaleString("en-GB", { dateStyle: "long", timeStyle: "short" });
+/** Formats a day, such as 19 December 2028. */
+export const dayText = (seconds: Seconds): string => dateText(seconds, { dateStyle: "long" });
 
-export function durationText(seconds: bigint): string {
+export const momentText = (seconds: Seconds): string => dateText(seconds, { dateStyle: "long", timeStyle: "short" });
+
+export const timeText = (seconds: Seconds): string => dateText(seconds, { timeStyle: "short" });
+
+export function durationText(seconds: Seconds): string {
   const units = Object.entries({ day: DAY_SECONDS, hour: 3_600n, minute: 60n });
-  const [name, length] = units.find(([, each]) => seconds >= each) ?? ["second", 1n];
-  const count = (seconds + length / 2n) / length;
-  return `${count} ${name}${count === 1n ? "" : "s"}`;
+  const [unit, length] = units.find(([, each]) => seconds >= each) ?? ["second", 1n];
+  const count = Math.max(0, Math.round(Number(seconds) / Number(length)));
+  return count.toLocaleString(i18n.locale, { style: "unit", unit, unitDisplay: "long" });
 }
 
-export const percentText = (bps: bigint): string => `${(Number(bps) / 100).toLocaleString("en")} %`;
+export const percentText = (bps: bigint | number): string => `${(Number(bps) / 100).toLocaleString("en")} %`;
 
-export const shortHex = (hex: string): string => `${hex.slice(0, 8)}…${hex.slice(-6)}`;
+export const shortHex = (hex: string): string => (hex.length > 20 ? `${hex.slice(0, 8)}…${hex.slice(-6)}` : hex);
 
 export const isSameAddress = (one: unknown, other: string): boolean => `${one}`.toLowerCase() === other.toLowerCase();

@@ -2,13 +2,11 @@ import { signal, useSignal, type Signal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { HolderError, mayHaveGone } from "../chain/holderError";
 import { explain } from "../shell/explain";
+import { readAgain } from "../shell/readings";
+import { lastDone } from "./Toast";
 
-/** Counts what may have changed the chains: all readings on the page are repeated then. */
-export const changes = signal(0);
 /** Number of actions that run in this tab. */
 export const running = signal(0);
-/** Words about the last action that succeeded. */
-export const lastDone = signal("");
 
 export interface ActionState {
   readonly isBusy: boolean;
@@ -22,16 +20,17 @@ export function useAction(): ActionState {
   const problem = useSignal<string | undefined>(undefined);
   const run = async (action: () => Promise<string | void>): Promise<void> => {
     if (isBusy.value) return;
-    [isBusy.value, problem.value, lastDone.value] = [true, undefined, ""];
+    [isBusy.value, problem.value, lastDone.value] = [true, undefined, undefined];
     running.value++;
     try {
-      lastDone.value = (await action()) ?? "";
+      const text = await action();
+      if (text) lastDone.value = { text, path: location.pathname };
     } catch (error) {
       if (!(error instanceof HolderError && error.code === "CANCELLED")) problem.value = await explain(error);
     }
     isBusy.value = false;
     running.value--;
-    changes.value++;
+    void readAgain();
   };
   return { isBusy: isBusy.value, problem: problem.value, run: (action) => void run(action) };
 }

@@ -1,117 +1,141 @@
-import { useSignal } from "@preact/signals";
-import type { Belonging } from "./belongings";
-import type { Chain } from "../chain/chain";
-import { owedOn } from "./owed";
-import { parseReceiver } from "../chain/receiver";
-import { amountText, exactAmount, figure, parseAmount, shortHex } from "../ui/text";
-import { requireFunds, type Holder } from "../chain/transact";
-import { Lazy } from "../shell/Lazy";
-import { ActionForm } from "../ui/useAction";
-import { remembered } from "../account/remembered";
-import { TextField, ifValid } from "../ui/fields";
-import { History } from "./HistoryList";
-import { HolderFrame, type HolderProps } from "../account/wallets/HolderFrame";
-import { placesOf, type Place } from "./places";
+import { HolderFrame, type HolderProps } from "../account/HolderFrame";
 import { Positions } from "../account/wallets/Positions";
-import { Age, useReading } from "../ui/useReading";
+import type { Found } from "../chain/events";
+import { amountOf, type Amount, type Position } from "../chain/position";
+import { coinOf } from "../chain/site";
+import type { Holder } from "../chain/transact";
+import { Lazy } from "../shell/Lazy";
+import { SOON_MS, useReading, type Reading } from "../shell/readings";
+import { chainSeconds } from "../shell/server";
+import { requireNetwork } from "../shell/networkState";
+import { Age, Row, Skeleton } from "../ui/parts";
+import { amountText } from "../ui/text";
+import { useArmed } from "../ui/useArmed";
+import { crossingsOf } from "./bridge/crossing";
+import { owedOn } from "./owed";
+import { useBelongings } from "./useBelongings";
 
-const BALANCES_MS = 5_000;
+/** Time for which the lists wait for each other, so that they appear at once. */
+const PATIENCE_MS = 4_000;
+/** Longest delay of a timer. */
+const MOST_MS = 2 ** 31 - 1;
 
-export function WalletPage() {
-  return <HolderFrame title="Wallet" lead="What you have on each chain and on layer 2." Content={Wallet} />;
+const activity = async () => (await import("./Activity")).Activity;
+
+export const WalletPage = () => <HolderFrame title="Wallet" Content={Wallet} />;
+
+/** Adds up amounts by their symbols, and leaves out those of zero. */
+function sumsOf(amounts: readonly (Amount | undefined)[]): readonly Amount[] {
+  const sums = new Map<string, Amount>();
+  for (const each of amounts) {
+    if (each?.amount) sums.set(each.symbol, amountOf(each.amount + (sums.get(each.symbol)?.amount ?? 0n), each));
+  }
+  return [...sums.values()];
 }
 
-function Wallet({ site, holder }: HolderProps) {
+/** Returns the milliseconds until positions change without an event. */
+function nextChange(found: Found<Position> | undefined): number | undefined {
+  if (found?.rows.some(({ isMoving }) => isMoving)) return SOON_MS;
+  const ends = found?.rows.flatMap(({ lock, action }) => (lock && !action ? [Number(lock.until)] : [])) ?? [];
+  const ms = 1_000 * (Math.min(...ends) - chainSeconds(requireNetwork()));
+  return ms > MOST_MS ? undefined : Math.max(ms, SOON_MS);
+}
+
+/** Reads what is on its way or owed, each source by itself: a silent one hides nothing of the others. */
+function useWaiting(holder: Holder) {
+  const { site, address } = holder;
+  const whole = async (rows: Promise<readonly Position[]>) => ({ rows: await rows, isComplete: true });
+  const sources: readonly (readonly [string, () => Promise<Found<Position>>])[] = [
+    ["Layer 2", () => whole(import("./exits").then(({ inTransit }) => inTransit(holder)))],
+    ["The bridge", () => crossingsOf(holder)],
+    ...site.chains.map((chain) => [chain.name, () => whole(owedOn(site, chain, address))] as const),
+  ];
+  return sources.map(([name, read]) => ({
+    name,
+    ...useReading(`waiting ${name} ${address}`, read, { topics: [address], everyMs: nextChange }),
+  }));
+}
+
+function Wallet({ holder }: HolderProps) {
+  const { site, address } = holder;
+  const [places, waiting] = [useBelongings(holder), useWaiting(holder)];
+  const readLocked = async () => (await (await import("../earn/pledgeView")).readPledges(site, address)).positions;
+  const locked = { name: site.home.name, ...useReading(`locked ${address}`, readLocked, { topics: [address] }) };
+  const readings: readonly (Reading<Found<unknown>> & { readonly name: string })[] = [...places, ...waiting, locked];
+  const isShown = useArmed(PATIENCE_MS) || readings.every(({ value, failure }) => (value ?? failure) !== undefined);
+  const isWhole = readings.every(({ value }) => value !== undefined);
+  const moving = waiting.flatMap(({ value }) => value?.rows ?? []);
+  const lockedAmounts = locked.value?.rows.map(({ holds }) => holds);
+  const held = places.flatMap(({ value }) => value?.rows.filter(({ decimals }) => decimals > 0) ?? []);
+  const [total, others] = split(holder, [...held, ...moving.map(({ holds }) => holds), ...(lockedAmounts ?? [])]);
+  const failed = new Map(readings.filter(({ failure }) => failure !== undefined).map((each) => [each.name, each]));
+  const due = locked.value?.rows.some(({ action }) => action !== undefined);
   return (
-    <>
-      {holder && (
+    <div class="column">
+      <section class="total" aria-label="Total">
+        <small>{isWhole || !isShown ? "All that you have" : "You have at least"}</small>
+        <strong translate={false}>{isShown ? total : <Skeleton />}</strong>
+        <span translate={false}>{isShown && others && `+ ${others}`}</span>
+      </section>
+      <div class="main-actions">
+        <a class="button primary" href="/wallet/add">
+          Add
+        </a>
+        <a class="button" href="/wallet/send">
+          Send
+        </a>
+        <a class="button" href="/wallet/bridge">
+          Bridge
+        </a>
+        <a class="button" href="/wallet/cash-out">
+          Cash out
+        </a>
+      </div>
+      {isShown && (
         <>
-          <div class="panels places">
-            {placesOf(site).map((place) => (
-              <Holdings key={place.name} holder={holder} place={place} />
+          {[...failed].map(([name, reading]) => (
+            <Age key={name} of={reading} source={name} />
+          ))}
+          <Positions rows={moving} now={BigInt(chainSeconds(requireNetwork()))} />
+          <ul class="rows" aria-label="Balances">
+            {places.map(({ name, isLayer2, value }) => (
+              <Balance holder={holder} title={isLayer2 ? "Ready to play" : `On ${name}`} amounts={value?.rows} />
             ))}
-          </div>
-          <section>
-            <h2>Receive</h2>
-            <p>
-              Your address is the same in all these places, unless your wallet is a contract:{" "}
-              <code>{holder.address}</code>
+            <Balance holder={holder} title="Locked" amounts={lockedAmounts} />
+          </ul>
+          {due && (
+            <p class="note">
+              <a href="/earn">You have something to claim.</a>
             </p>
-            <ActionForm
-              label="Copy my address"
-              action={() => navigator.clipboard.writeText(holder.address).then(() => "Copied")}
-            />
-          </section>
-          <section>
-            <h2>Owed to you</h2>
-            <p>
-              Locked coins and their rewards are under <a href="/pledge">Pledge</a>, tokens on their way under{" "}
-              <a href="/bridge">Bridge</a>.
-            </p>
-            {site.chains.map((chain) => (
-              <Owed key={chain.chainId} holder={holder} chain={chain} />
-            ))}
-          </section>
-          <History holder={holder} />
+          )}
+          {readings.some(({ value }) => value?.isComplete === false) && (
+            <p class="note">The index does not answer in full, so you may have more than is listed here.</p>
+          )}
+          <Lazy load={activity} props={{ holder }} />
         </>
       )}
-      {remembered.value && <Lazy load={async () => (await import("./GuestKey")).GuestKey} props={{ site, holder }} />}
-    </>
+    </div>
   );
 }
 
-function Holdings({ holder, place }: { readonly holder: Holder; readonly place: Place }) {
-  const reading = useReading(() => place.read(holder.address), "", BALANCES_MS);
-  return (
-    <section class="panel" aria-label={place.name}>
-      <h2>{place.name}</h2>
-      <Age of={reading} source={place.name} />
-      {reading.value?.rows.map((each) => (
-        <details key={each.key} class="belonging">
-          <summary>
-            <span translate={false}>
-              <strong>{figure(each.amount, each)}</strong> {each.symbol}
-            </span>{" "}
-            <span class="opener">Send</span>
-            {each.free < each.amount && <small>{figure(each.amount - each.free, each)} of it frozen or bound</small>}
-          </summary>
-          <SendForm holder={holder} belonging={each} />
-        </details>
-      ))}
-      {reading.value?.isComplete === false && <p class="muted">You may have more here than can be listed now.</p>}
-    </section>
-  );
+/** Formats the sum in the home chain's coin, and the sums of all else. */
+function split({ site }: Holder, amounts: readonly (Amount | undefined)[]): readonly [string, string] {
+  const [sums, coin] = [sumsOf(amounts), coinOf(site.home)];
+  const others = sums.filter(({ symbol }) => symbol !== coin.symbol).map((each) => amountText(each.amount, each));
+  return [amountText(sums.find(({ symbol }) => symbol === coin.symbol)?.amount ?? 0n, coin), others.join(" · ")];
 }
 
-function SendForm({ holder, belonging }: { readonly holder: Holder; readonly belonging: Belonging }) {
-  const [receiver, typed] = [useSignal(""), useSignal("")];
-  const label = `Send ${ifValid(() => amountText(parseAmount(typed.value, belonging), belonging)) ?? belonging.symbol}`;
-  const action = async (): Promise<string> => {
-    const [to, amount] = [parseReceiver(holder.site, receiver.value), parseAmount(typed.value, belonging)];
-    requireFunds(belonging.amount, amount, belonging, belonging.place);
-    await belonging.send(holder, to, amount === belonging.free ? "all" : amount);
-    return `${label} to ${shortHex(to)}`;
-  };
-  return (
-    <ActionForm look="primary" amount={typed} label={label} action={action}>
-      <TextField label={`Receiver on ${belonging.place}`} value={receiver} placeholder="0x…" />
-      <TextField isAmount label="Amount" value={typed} />
-      <p>
-        <button type="button" class="plain" onClick={() => (typed.value = exactAmount(belonging.free, belonging))}>
-          All of it{belonging.paysGas && ", less gas"}
-        </button>
-      </p>
-    </ActionForm>
-  );
+interface BalanceProps extends HolderProps {
+  readonly title: string;
+  /** Undefined while they are not known. */
+  readonly amounts: readonly (Amount | undefined)[] | undefined;
 }
 
-function Owed({ holder, chain }: { readonly holder: Holder; readonly chain: Chain }) {
-  const reading = useReading(() => owedOn(holder.site, chain, holder.address));
+function Balance({ holder, title, amounts }: BalanceProps) {
+  const [coins, others] = split(holder, amounts ?? []);
   return (
-    <>
-      <Age of={reading} source={chain.name} />
-      {reading.value?.length === 0 && <p class="muted">No other coins or tokens wait on {chain.name}.</p>}
-      <Positions holder={holder} rows={reading.value ?? []} />
-    </>
+    <Row title={title} detail={<span translate={false}>{others}</span>}>
+      <strong translate={false}>{amounts === undefined ? "?" : (others === "" || !coins.startsWith("0 ")) && coins}</strong>
+    </Row>
   );
 }

@@ -4,5 +4,6 @@ import { readAssetId } from "../../../protocol/game/assetId";
 export function itemName(id: bigint): string {
   const item = readAssetId(id);
   if (item === undefined) return `item ${id}`;
-  return `${item.kind} ${item.number}${item.unique ? ` no. ${item.serial}` : ""} of game ${item.gameId}`;
+  const { kind, number, serial, gameId: game } = item;
+  return item.unique ? `${kind} ${number} no. ${serial} of game ${game}` : `${kind} ${number} of game ${game}`;
 }

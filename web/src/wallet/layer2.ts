@@ -1,28 +1,25 @@
-import { ZeroAddress, keccak256 } from "ethers";
+import { ZeroAddress } from "ethers";
 import { COS_TOKEN } from "../../../protocol/abi/cosToken";
 import { ROLLUP } from "../../../protocol/abi/rollup";
 import { ROLLUP_VAULT } from "../../../protocol/abi/rollupVault";
 import { PRICE_MARGIN } from "../../../protocol/layer2/entryPrice";
 import { SdkError } from "../../../sdk/errors";
-import { exitBytes } from "../../../sdk/layer2/exit";
 import type { LeafNamed, LedgerHolder, SequencerApi } from "../../../sdk/layer2/sequencerApi";
 import { LedgerAccount } from "../../../sdk/layer2/ledgerAccount";
-import { walletSigner } from "../../../sdk/layer2/ledgerSigner";
+import { walletSigner, type LedgerSigner } from "../../../sdk/layer2/ledgerSigner";
 import { apiOf, venueOf } from "../play/guest";
 import { Contract, isContract } from "../chain/chain";
 import type { Found } from "../chain/events";
 import { HolderError, Reverted } from "../chain/holderError";
-import { itemName } from "./itemName";
-import { gather, type Position } from "../chain/position";
 import { coinOf, type Site, type Token } from "../chain/site";
 import { balanceOf, spend } from "../chain/spend";
-import { amountText, durationText, exactText, momentText, type Unit } from "../ui/text";
+import { amountText, durationText, exactText, type Unit } from "../ui/text";
 import { requireFunds, type Holder } from "../chain/transact";
 import { signTyped } from "../chain/wallet";
 
 export type Balance = LeafNamed<"Balance">;
 
-const vaultOf = (site: Site): Contract => site.contract("RollupVault", ROLLUP_VAULT, ROLLUP, COS_TOKEN);
+export const vaultOf = (site: Site): Contract => site.contract("RollupVault", ROLLUP_VAULT, ROLLUP, COS_TOKEN);
 export const sequencerOf = (site: Site): SequencerApi => apiOf(site.server);
 
 /** Most accounts that are read beside the sequencer's short list; strangers can open any number. */
@@ -52,18 +49,23 @@ export const totalOf = (balances: readonly Balance[]): bigint => balances.reduce
 /** Clients by holder and leaf. They are kept, because each remembers the signatures that got no answer. */
 const clients = new WeakMap<Holder, Map<number, LedgerAccount>>();
 
-/** Returns the client of one of the holder's accounts, which signs by the wallet. */
-export async function ledgerAccount(holder: Holder, index: number): Promise<LedgerAccount> {
+/** Returns the holder's signer on layer 2. Throws for a contract. */
+export async function ledgerSigner(holder: Holder): Promise<LedgerSigner> {
   const { site, address } = holder;
-  const signer = await walletSigner(
+  await requireKey(site, address);
+  return walletSigner(
     {
       getAddress: async () => address,
       signTypedData: (domain, types, message) => signTyped(holder, site.home, { domain, types, message }),
     },
     venueOf(site.network),
   );
+}
+
+/** Returns the client of one of the holder's accounts, which signs by the wallet. */
+export async function ledgerAccount(holder: Holder, index: number): Promise<LedgerAccount> {
   const known = clients.get(holder) ?? new Map<number, LedgerAccount>();
-  const client = known.get(index) ?? new LedgerAccount(sequencerOf(site), index, signer);
+  const client = known.get(index) ?? new LedgerAccount(sequencerOf(holder.site), index, await ledgerSigner(holder));
   clients.set(holder, known.set(index, client));
   return client;
 }
@@ -76,38 +78,39 @@ export async function requireKey(site: Site, account: string): Promise<void> {
 
 const challengeText = ({ network }: Site): string => durationText(BigInt(network.challengeSeconds));
 
-const rollupOf = ({ home, network }: Site): Contract => new Contract(home, network.rollup, ROLLUP);
+export const rollupOf = ({ home, network }: Site): Contract => new Contract(home, network.rollup, ROLLUP);
 
 /** Returns the most that a deposit costs beside gas, in wei. */
 export const depositFee = async (site: Site): Promise<bigint> =>
   PRICE_MARGIN * (await rollupOf(site).read("depositPrice"));
 
-/** Deposits to the holder's own account. Throws `RollupNotLaunched`. @param fee The highest fee, as it was shown. */
-export async function deposit(holder: Holder, token: Token, amount: bigint, fee: bigint): Promise<void> {
+/** Deposits to an account, whose owner must be the holder unless it is the coin. Throws `RollupNotLaunched`. @param fee The highest fee, as it was shown. */
+export async function deposit(holder: Holder, token: Token, amount: bigint, fee: bigint, to = holder.address): Promise<void> {
   const { site, address } = holder;
   // Before the sequencer is asked, which may not run yet, and before a token is approved.
   const head = await rollupOf(site).read<Readonly<Record<"number" | "queueLength", bigint>>>("head");
   if (head.number === 0n && head.queueLength === 0n) throw new Reverted("RollupNotLaunched");
   const asset = token.asset as number;
   const [accounts, held] = await Promise.all([
-    accountsOf(site, address),
+    accountsOf(site, to),
     balanceOf(token, address),
-    requireKey(site, address),
+    requireKey(site, to),
   ]);
   requireFunds(held, amount, token, site.home.name);
   const [first] = accounts;
   // A deposit that names no balance would open a second account.
   const balance =
     balancesIn(accounts, asset)[0]?.index ??
-    (first === undefined ? 0 : (await (await ledgerAccount(holder, first.index)).openBalance(asset)).leaves[0]);
+    (first === undefined || to !== address ? 0 : (await (await ledgerAccount(holder, first.index)).openBalance(asset)).leaves[0]);
   const value = fee + (token.address === ZeroAddress ? amount : 0n);
-  const call = vaultOf(site).call("deposit", [asset, amount, address, balance], value);
+  const call = vaultOf(site).call("deposit", [asset, amount, to, balance], value);
   const terms = {
     arrives: `${exactText(amount, token)} on layer 2`,
+    to,
     when: `With the next batch. The way back can take ${challengeText(site)}.`,
     fee: `at most ${amountText(fee, coinOf(site.home))}`,
   };
-  await spend(holder, { token, amount, call, terms, label: `Send ${amountText(amount, token)} to Layer 2` });
+  await spend(holder, { token, amount, call, terms, label: `Make ${amountText(amount, token)} ready to play` });
 }
 
 /** Divides an amount among the holder's balances, largest first. Throws `TOO_LITTLE`. */
@@ -145,84 +148,5 @@ export async function inParts(
   }
 }
 
-/** Starts a withdrawal to the holder's address on the home chain. */
-export async function withdraw(holder: Holder, token: Token, amount: bigint): Promise<void> {
-  const { site, address } = holder;
-  const parts = await takeFrom(holder, token, amount);
-  await holder.review({
-    title: `Send ${amountText(amount, token)} to ${site.home.name}`,
-    leaves: `${exactText(amount, token)} on layer 2`,
-    arrives: `${exactText(amount, token)} on ${site.home.name}`,
-    to: address,
-    when: `You claim it after ${challengeText(site)}. It cannot be called back.`,
-    fee: "only the gas of the claim",
-  });
-  await inParts(parts, token, async (part) => (await ledgerAccount(holder, part.account)).withdraw(part, part.amount));
-}
-
-/** Returns the holder's deposits that layer 2 has not credited, and the exits that layer 1 has not paid. */
-export async function inTransit(holder: Holder): Promise<readonly Position[]> {
-  const { site, address, journal } = holder;
-  const api = sequencerOf(site);
-  const [{ pending }, leaves] = await Promise.all([api.info(), api.exitsOf(address.toLowerCase())]);
-  const deposits = journal.entries().flatMap(({ id, logs = [] }) => {
-    const { args } = logs.map((log) => ROLLUP_VAULT.parseLog(log)).find((event) => event?.name === "Deposited") ?? {};
-    if (args === undefined || (args.entry as bigint) < pending.queue) return [];
-    const title = `${amountText(args.amount as bigint, unitOf(site, Number(args.asset)))} to Layer 2`;
-    return [{ key: id, title, state: "Paid in. Layer 2 credits it with its next batch." }];
-  });
-  const exits = await gather(leaves, async (exit) => {
-    if (await isPaid(site, exit)) return [];
-    const amount =
-      exit.kind === "Exit"
-        ? amountText(exit.amount, unitOf(site, exit.asset))
-        : `${exit.amount} × ${itemName(exit.id)}`;
-    return [{ key: `exit-${exit.index}`, title: `${amount} from Layer 2`, ...(await exitState(holder, exit, amount)) }];
-  });
-  return [...deposits, ...exits];
-}
-
-type AnyExit = LeafNamed<"Exit" | "ItemExit">;
-
-/** True if layer 1 has paid an exit's receiver, by a claim or by an advance. */
-async function isPaid(site: Site, exit: AnyExit): Promise<boolean> {
-  const id = exit.kind === "Exit" ? keccak256(exitBytes(exit)) : exit.index;
-  if (site.finished.has(id)) return true;
-  const vault = vaultOf(site);
-  const [payer, isClaimed] =
-    exit.kind === "Exit"
-      ? await vault.read<[string, boolean]>("advanceOf", [id])
-      : [ZeroAddress, await vault.read<boolean>("isClaimed", [id])];
-  if (isClaimed || payer !== ZeroAddress) site.finished.add(id);
-  return site.finished.has(id);
-}
-
-const unitOf = ({ tokens }: Site, asset: number): Unit =>
+export const unitOf = ({ tokens }: Site, asset: number): Unit =>
   tokens.find((token) => token.asset === asset) ?? { symbol: `units of asset ${asset}`, decimals: 0 };
-
-async function exitState(
-  { site, store, address }: Holder,
-  exit: AnyExit,
-  amount: string,
-): Promise<Omit<Position, "key" | "title">> {
-  const api = sequencerOf(site);
-  const leaf = exit.index;
-  const final = await api.proof(leaf, "final");
-  // The vault pays what the proof's leaf says, whichever exit it is shown for.
-  if (final !== undefined && (exit.kind !== "Exit" || final.leaf === exitBytes(exit))) {
-    const receiver = exit.receiver === address.toLowerCase() ? "you" : exit.receiver;
-    const action = { label: `Claim ${amount}`, call: vaultOf(site).call("claimExit", [final.batch, final]) };
-    return { state: `Final. Anybody can send the claim, and it always pays ${receiver}.`, action };
-  }
-  // Proofs are of the newest batch: the first one seen gives the date.
-  const key = `exit:${site.network.id}:${leaf}`;
-  const postedAt = store.getItem(key) ?? (await api.proof(leaf, "posted"))?.batch.postedAt;
-  if (postedAt === undefined)
-    return { state: `It waits for the next batch to ${site.home.name}; then its date stands here.` };
-  store.setItem(key, `${postedAt}`);
-  const [from, until] = [BigInt(postedAt), BigInt(postedAt) + BigInt(site.network.challengeSeconds)];
-  return {
-    state: `Its batch can still be proven false. You can claim it by ${momentText(until)}.`,
-    lock: { from, until },
-  };
-}

@@ -55,7 +55,7 @@ async function itemsOf(site: Site, account: number): Promise<Found<LeafNamed<"It
 
 function reviewTransfer({ review }: Holder, amount: bigint, unit: Unit, to: string): Promise<void> {
   const title = `Send ${amountText(amount, unit)} to ${shortHex(to)}`;
-  return review({ title, leaves: exactText(amount, unit), to, when: "At once, on layer 2.", fee: "none" });
+  return review({ title, leaves: exactText(amount, unit), to, when: "At once, on layer 2.", fee: "None" });
 }
 
 async function pay(holder: Holder, token: Token, receiver: string, amount: bigint): Promise<void> {

@@ -2,7 +2,7 @@ import { ROLLUP_VAULT } from "../../../protocol/abi/rollupVault";
 import { Contract, type Chain } from "../chain/chain";
 import { eventsOf } from "../chain/events";
 import { itemName } from "./itemName";
-import { gather, type Position } from "../chain/position";
+import { amountOf, gather, type Position } from "../chain/position";
 import { coinOf, type Site, type Token } from "../chain/site";
 import { amountText } from "../ui/text";
 
@@ -32,7 +32,7 @@ export async function owedOn(site: Site, chain: Chain, account: string): Promise
         label: `Withdraw ${amountText(amount, token)}`,
         call: payer.call("withdraw", [token.address, account]),
       };
-      return amount === 0n ? [] : [{ key: `${chain.chainId}-${address}-${token.address}`, title, state, action }];
+      return amount === 0n ? [] : [{ key: `${chain.chainId}-${address}-${token.address}`, title, state, action, holds: amountOf(amount, token) }];
     }),
   );
   return (await Promise.all([amounts, chain === site.home ? owedItems(site, account) : []])).flat();

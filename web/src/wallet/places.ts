@@ -5,15 +5,17 @@ import type { Site } from "../chain/site";
 /** A chain, or layer 2. Each is read by itself, so that a silent one hides nothing of the others. */
 export interface Place {
   readonly name: string;
+  readonly isLayer2?: true;
   read(account: string): Promise<Found<Belonging>>;
 }
 
 export function placesOf(site: Site): readonly Place[] {
   return [
-    ...site.chains.map((chain): Place => ({ name: chain.name, read: (account) => belongingsOn(site, chain, account) })),
     {
       name: "Layer 2",
+      isLayer2: true,
       read: async (account) => (await import("./layer2Belongings")).belongingsOnLayer2(site, account),
     },
+    ...site.chains.map((chain): Place => ({ name: chain.name, read: (account) => belongingsOn(site, chain, account) })),
   ];
 }

@@ -8,7 +8,7 @@ import type { JsonValue } from "./leafJson";
 import type { SubmissionRate } from "./submissionRate";
 import { ownersOf, receiptJson, resultJson, sessionJson, type PendingState } from "./apiJson";
 import { clientMessage, type Topics } from "./requestMessages";
-import type { SocketHandler } from "./socketServer";
+import type { SocketHandler } from "../../../../runtime/http/socketServer";
 
 /** Most topics per connection. */
 const MAX_TOPICS = 4_000;

@@ -17,7 +17,7 @@ const NEARLY_FULL = 1_536;
 const LEVELS = ["halted", "late", "low", "notice"];
 
 /** Level of each condition, and its consequence for people's money. */
-const CONDITIONS = {
+export const CONDITIONS = {
   INDEX_BEHIND: ["late", "These pages show the last that was read. The chain and your money may be further on."],
   CHAIN_BEHIND: ["late", "The chain has stopped, or this index is catching up. Messages leave only from final blocks."],
   EPOCH_OVER: [

@@ -5,14 +5,32 @@ import { findMessage, messageAt } from "./messages";
 import type { Index } from "../route";
 
 const MOST_MATCHES = 25;
+const MOST_ADDRESSES = 5;
+/** Kinds by the word that may stand before a number. */
+const KINDS: Readonly<Record<string, Match["kind"]>> = { batch: "batches", table: "tables", message: "messages", game: "sessions", item: "items" };
 
-/** Finds all that a text may mean: an address, a hash, a number, or the name of a token or contract. */
+/** Finds addresses that events name by their start. Each query skips all further rows of the last one. */
+async function addressesFrom({ store }: Index, start: string): Promise<Match[]> {
+  const found: Match[] = [];
+  const text = "select subject from index_subjects where subject > ? order by subject limit 1";
+  while (found.length < MOST_ADDRESSES) {
+    const [row] = await store.query<{ readonly subject: string }>(text, [found.at(-1)?.id ?? start]);
+    if (!row?.subject.startsWith(start)) break;
+    found.push({ kind: "addresses", id: row.subject, label: `Address ${row.subject}` });
+  }
+  return found;
+}
+
+/** Finds all that a text may mean: an address or its start, a hash, a number, or the name of a token or contract. */
 export async function search(index: Index, given: string): Promise<Match[]> {
   const { store, chains } = index;
   const text = given.toLowerCase();
   // The link of a table has its leaf and a suffix.
   const [, table] = /^(?:.*\/table\/)?(\d+)-\w+$/.exec(text) ?? [];
   if (table !== undefined) return (await search(index, table)).filter(({ kind }) => kind === "tables");
+  const [, word = "", number] = /^(batch|table|message|game|item) +#?(\d+)$/.exec(text) ?? [];
+  if (number !== undefined) return (await search(index, number)).filter(({ kind }) => kind === KINDS[word]);
+  if (/^0x[0-9a-f]{4,39}$/.test(text)) return addressesFrom(index, text);
   if (/^0x[0-9a-f]{40}$/.test(text)) return [{ kind: "addresses", id: text, label: "Address" }];
   const found: Match[] = [];
   const nameOf = (id: number): string =>
@@ -52,7 +70,8 @@ export async function search(index: Index, given: string): Promise<Match[]> {
     }
     for (const { config } of chains) {
       for (const [name, { address }] of Object.entries(config.contracts)) {
-        if (name.toLowerCase().includes(text))
+        // The vault holds all BNB of layer 2.
+        if (name.toLowerCase().includes(text) || (name === "RollupVault" && /^t?bnb$/.test(text)))
           found.push({ kind: "addresses", id: address, label: `Contract ${name} on ${config.name}` });
       }
     }

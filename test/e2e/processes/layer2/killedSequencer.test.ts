@@ -5,7 +5,7 @@ import { existsSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { WebSocket } from "ws";
-import { SOCKET_PATH } from "../../../../relayer/layer2/sequencer/api/socketServer";
+import { SOCKET } from "../../../../relayer/layer2/sequencer/api/requestMessages";
 import { until } from "../../../support/scenes/operators";
 import { generator } from "../../../support/random";
 import { Layer1Process, NEVER_MS, PATIENCE_MS, leafOf, type Observer, type SequencerProcess } from "./support";
@@ -168,7 +168,7 @@ describe("a sequencer process that is killed, or started twice", function () {
         .filter((line) => line.includes("by a test")).length;
     await until(() => crashes() === 1, sequencer.said, PATIENCE_MS);
     await payWhile(async () => {
-      const socket = new WebSocket(`${sequencer.url.replace("http", "ws")}${SOCKET_PATH}`);
+      const socket = new WebSocket(`${sequencer.url.replace("http", "ws")}${SOCKET.path}`);
       const news: { readonly event?: string }[] = [];
       socket.on("message", (text) => news.push(JSON.parse(String(text)) as object));
       await once(socket, "open");

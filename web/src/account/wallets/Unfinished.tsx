@@ -2,22 +2,24 @@ import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { isOpen, type Entry } from "../../chain/journal";
 import type { Holder } from "../../chain/transact";
-import { changes, running } from "../../ui/useAction";
+import { readAgain } from "../../shell/readings";
+import { t } from "../../ui/language";
+import { running } from "../../ui/useAction";
 
 const POLL_MS = 1_500;
 /** A proposal may wait for days. */
-const POLLS_PER_PROPOSAL = 10;
+const POLLS_PER_PROPOSAL = 40;
 /** Age from which a transaction is shown although its button still waits for it. */
 const SLOW_MS = 20_000;
 
-export const ENTRY_STATES: Readonly<Record<Entry["state"], string>> = {
-  asked: "your wallet has not said whether it sent this. Look into it.",
-  sent: "sent, and not in a block yet. If it stays so, speed it up in your wallet.",
-  proposed: "it waits for the signatures of your account’s owners.",
-  done: "done.",
-  failed: "failed. It cost only its gas.",
-  cancelled: "cancelled in your wallet.",
-  replaced: "your wallet has sent a transaction since, maybe this one. The figures here show what it did.",
+const ENTRY_STATES: Readonly<Record<Entry["state"], string>> = {
+  asked: t("your wallet has not said whether it sent this. Look into it."),
+  sent: t("sent, and not in a block yet. If it stays so, speed it up in your wallet."),
+  proposed: t("it waits for the signatures of your account’s owners."),
+  done: t("done."),
+  failed: t("failed. It cost only its gas."),
+  cancelled: t("cancelled in your wallet."),
+  replaced: t("your wallet has sent a transaction since, maybe this one. The figures here show what it did."),
 };
 
 /** Follows the transactions that no button waits for, such as those of a closed tab, and shows how they end. */
@@ -34,7 +36,7 @@ export function Unfinished({ holder: { journal, site } }: { readonly holder: Hol
       for (const { id, state } of shown.value.filter(isOpen)) {
         if (state === "proposed" && !isProposalDue) continue;
         const entry = await journal.poll(site, id);
-        if (entry === undefined || !isOpen(entry)) changes.value++;
+        if (entry === undefined || !isOpen(entry)) void readAgain();
       }
     };
     const timer = setInterval(() => void poll().then(update, update), POLL_MS);

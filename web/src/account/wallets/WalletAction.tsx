@@ -1,31 +1,25 @@
 import type { Call } from "../../chain/chain";
 import { transact } from "../../chain/transact";
-import { currentHolder } from "./connection";
-import { currentSite } from "../../chain/currentSite";
-import { Unfinished } from "./Unfinished";
 import { ActionForm } from "../../ui/useAction";
-import { WalletPicker } from "./WalletPicker";
+import { currentHolder, requireHolder } from "../holder";
+import { Unfinished } from "./Unfinished";
 
 interface WalletActionProps {
   readonly label: string;
-  /** The transaction, or a function that makes it for the sender. */
-  readonly call: Call | ((account: string) => Promise<Call>);
-  readonly onDone?: () => void;
+  /** Makes the transaction for its sender. */
+  readonly call: (account: string) => Promise<Call>;
 }
 
-/** A button that sends one transaction, for pages without a wallet of their own; it offers the wallets first. */
-export function WalletAction({ label, call, onDone }: WalletActionProps) {
-  const [site, holder] = [currentSite.value, currentHolder.value];
-  if (site === undefined) return null;
-  if (holder === undefined) return <WalletPicker site={site} />;
+/** A button that sends one transaction, for pages without a holder's frame. */
+export function WalletAction({ label, call }: WalletActionProps) {
   const action = async (): Promise<void> => {
-    await transact(holder, { label, call: typeof call === "function" ? await call(holder.address) : call });
-    onDone?.();
+    const holder = await requireHolder();
+    await transact(holder, { label, call: await call(holder.address) });
   };
   return (
     <>
       <ActionForm look="primary" label={label} action={action} />
-      <Unfinished holder={holder} />
+      {currentHolder.value && <Unfinished holder={currentHolder.value} />}
     </>
   );
 }

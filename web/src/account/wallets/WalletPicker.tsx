@@ -1,37 +1,45 @@
+import { getAddress } from "ethers";
 import type { Site } from "../../chain/site";
-import { connect, connection } from "./connection";
+import { askWallet, type WalletAccount } from "../../chain/wallet";
 import { ActionForm } from "../../ui/useAction";
-import { installedWallets, phoneLinks, walletChoices } from "./walletChoices";
+import { installedWallets, phoneLinks, walletChoices, type WalletChoice } from "./walletChoices";
 
-/** Offers every way to sign. */
-export function WalletPicker({ site }: { readonly site: Site }) {
-  const locked = connection.value?.choice.name;
+interface PickerProps {
+  readonly site: Site;
+  /** Takes the account that the chosen wallet has selected, and the wallet's id. */
+  readonly use: (account: WalletAccount, id: string) => Promise<string | void> | void;
+}
+
+/** Offers this browser's wallets, or links to those on a phone. */
+export function WalletPicker({ site, use }: PickerProps) {
+  const connect = async ({ id, open }: WalletChoice): Promise<string | void> => {
+    const wallet = await open();
+    const [address = ""] = await askWallet<readonly string[]>(wallet, "eth_requestAccounts");
+    return use({ wallet, address: getAddress(address) }, id);
+  };
   return (
     <div role="group" aria-label="Choose a wallet">
-      <p>
-        <strong>{locked === undefined ? "Connect a wallet." : `${locked} is locked.`}</strong>{" "}
-        {site.isLocal && "The test wallet lives in this page: there is nothing to install."}
-      </p>
       <div class="row">
         {walletChoices(site).map((choice) => (
-          <ActionForm key={choice.id} label={choice.name} action={() => connect(site, choice)} />
+          <ActionForm key={choice.id} label={choice.name} action={() => connect(choice)} />
         ))}
       </div>
       {installedWallets().length === 0 && (
-        <p class="muted row">
-          No wallet was found in this browser. On a phone, open this page in:
-          {Object.entries(phoneLinks(location)).map(([name, href]) => (
-            <a key={name} href={href}>
-              {name}
-            </a>
-          ))}
-        </p>
-      )}
-      {installedWallets().length === 0 && (
-        <p class="muted">
-          Is this a wallet’s own browser? Some add their script in a way that this site forbids, because it guards keys.
-          Then <a href="/coins">sign in</a>, and send coins from your wallet to that address.
-        </p>
+        <details class="formula">
+          <summary>My wallet is not listed</summary>
+          <p class="row">
+            On a phone, open this page in:
+            {Object.entries(phoneLinks(location)).map(([name, href]) => (
+              <a key={name} href={href}>
+                {name}
+              </a>
+            ))}
+          </p>
+          <p>
+            Some wallets’ own browsers add their script in a way that this site forbids, because it guards keys. Then
+            begin without the wallet, and send coins from it to your new address.
+          </p>
+        </details>
       )}
     </div>
   );

@@ -5,6 +5,7 @@ import {
   type RockPaperScissorsChoice,
   type RockPaperScissorsView,
 } from "../../../../sdk/games/rockPaperScissors";
+import { t } from "../../ui/language";
 import type { BoardProps } from "./BoardProps";
 
 const SHAPES: Readonly<Record<RockPaperScissorsChoice, string>> = {
@@ -59,7 +60,7 @@ export function RockPaperScissorsBoard({
       <p class="last-round" aria-live="polite">
         {round?.choices === undefined
           ? `Round ${Math.min(game.played + 1, game.rounds)} of ${game.rounds}`
-          : `${name(round.choices[own])} against ${round.choices[other] ?? ""}: ${outcome(round.winner, seat)}`}
+          : `${name(round.choices[own])} against ${name(round.choices[other]).toLowerCase()}: ${outcome(round.winner, seat)}`}
       </p>
       <div class="hand-buttons" role="group" aria-label="Choose">
         {HANDS.map((hand) => (
@@ -103,10 +104,11 @@ function ShownHands({ game: { commitments, choices }, ended }: ShownHandsProps) 
   );
 }
 
-const name = (hand: string | undefined): string => (hand ? `${hand.charAt(0).toUpperCase()}${hand.slice(1)}` : "");
+const name = (hand: RockPaperScissorsChoice | undefined): string =>
+  hand ? { rock: "Rock", paper: "Paper", scissors: "Scissors" }[hand] : "";
 
 function outcome(winner: number | undefined, seat: number | undefined): string {
   if (winner === undefined) return "a draw";
   if (seat === undefined) return `player ${winner + 1} wins it`;
-  return winner === seat ? "yours" : "theirs";
+  return winner === seat ? t("yours") : t("theirs");
 }

@@ -1,4 +1,5 @@
 import type { TicTacToeChoice, TicTacToeView } from "../../../../sdk/games/ticTacToe";
+import { t } from "../../ui/language";
 import type { BoardProps } from "./BoardProps";
 
 const NAMES = ["cross", "ring"] as const;
@@ -18,8 +19,8 @@ export function TicTacToeBoard({ game, seat, canChoose, choose, pending }: Board
     <div class="tic-tac-toe" role="group" aria-label="Board">
       {cells.map((mark, cell) => {
         const place = `Row ${Math.floor(cell / 3) + 1}, column ${(cell % 3) + 1}`;
-        const side = mark === seat ? "yours" : "theirs";
-        const holder = mark === undefined ? "free" : seat === undefined ? NAMES[mark] : side;
+        const side = mark === seat ? t("yours") : t("theirs");
+        const holder = mark === undefined ? t("free") : seat === undefined ? [t("cross"), t("ring")][mark] : side;
         return (
           <button
             key={cell}

@@ -10,6 +10,7 @@ import { NoSuchPage } from "../../shell/NoSuchPage";
 import { network, requireNetwork, server } from "../../shell/networkState";
 import { findTable, leaveWaiting, openTable } from "../match";
 import { becomePlayer, knownGuest, money } from "../../account/player";
+import { useStanding } from "../../account/standing";
 import { rememberPrivate } from "../privateTables";
 import { Starting } from "../../shell/Starting";
 import { Failure, useAction } from "../../ui/useAction";
@@ -70,6 +71,7 @@ function Game({ game }: { readonly game: GamePageInfo }) {
 export function Stakes() {
   const isReady = network.value?.state === "ready";
   const isGiven = network.value?.state !== "ready" || network.value.testCoins;
+  const coins = useStanding().value?.coins;
   const left = useSignal<bigint | undefined>(undefined);
   useEffect(() => {
     if (isReady)
@@ -83,8 +85,16 @@ export function Stakes() {
   return (
     <>
       <p>
-        {money(stakeOf(now))} each, and the winner takes both.{isGiven && " You are given some to begin with."}
+        {money(stakeOf(now))} each, and the winner takes both.
       </p>
+      {isGiven && coins === undefined && <p>You are given some to begin with.</p>}
+      {!isGiven && coins !== undefined && coins < stakeOf(now) && (
+        <p>
+          <a class="button primary" href="/wallet/add">
+            Add coins
+          </a>
+        </p>
+      )}
       <p class="muted">{budgetInWords(left.value, now)}</p>
     </>
   );

@@ -10,10 +10,9 @@ export function Home() {
   useEffect(() => void (document.title = "COS GameNet"), []);
   return (
     <>
-      <h1>Your table is free.</h1>
+      <h1>Play for coins</h1>
       <p class="lead">
-        Play a friend for coins. No wallet, no fees, nothing to install: your fingerprint is the key, and each game’s
-        rules are a contract that neither of you can bend.
+        No fees, and nothing to install. Each game’s rules are a contract that nobody can bend.
       </p>
       <OpenTables />
       <ul class="games">
@@ -35,7 +34,7 @@ export function Home() {
         <h2>Three steps, two people</h2>
         <ol>
           <li>
-            <strong>Sit down.</strong> A passkey makes your key. This site never gets it.
+            <strong>Sit down.</strong> A passkey or your wallet is your key. This site never gets it.
           </li>
           <li>
             <strong>Send the link.</strong> Until somebody comes, you play against a simple program.

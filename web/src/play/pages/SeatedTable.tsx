@@ -4,12 +4,17 @@ import { PracticeBoard } from "../boards/PracticeBoard";
 import type { KnownGame } from "../boards/knownGames";
 import { GAME_PAGES } from "../games";
 import { isSilent, requireNetwork, server } from "../../shell/networkState";
+import { isLive, onChange } from "../../shell/changes";
+import { readAgain } from "../../shell/readings";
+import { useStanding } from "../../account/standing";
+import { momentText, timeText } from "../../ui/text";
+import { PostedApi } from "../postedApi";
 import { askToForce, type Guest } from "../guest";
 import { KEEP_EVERY_MS, keepTable } from "../match";
 import { chainSeconds } from "../../shell/server";
 import type { GameName } from "../../../../protocol/api/siteNetwork";
 import { Table, type Forcing, type TableView } from "../table";
-import { money, playOnHere, purse, refreshPurse, secrets } from "../../account/player";
+import { money, playOnHere, secrets } from "../../account/player";
 import { isPrivate } from "../privateTables";
 import { sentenceOf } from "../../shell/words";
 import { Failure, useAction, type ActionState } from "../../ui/useAction";
@@ -17,8 +22,17 @@ import { wordToHex } from "../../../../protocol/hex";
 import type { SessionId } from "../../../../sdk/layer2/terms";
 import { tableName } from "../tableName";
 
-/** A restart of the sequencer takes less time. */
-const FORCING: Forcing = { ask: (signed) => askToForce(server, signed), afterMs: 30_000 };
+function forcingOf(session: SessionId): Forcing {
+  const { certifiedAbove } = requireNetwork();
+  const now = (): number => chainSeconds(requireNetwork());
+  return {
+    ask: (signed) => askToForce(server, signed),
+    // A restart of the sequencer takes less time.
+    afterMs: 30_000,
+    posted: () => new PostedApi(server).table(session),
+    ...(certifiedAbove !== undefined && { caution: { stake: BigInt(certifiedAbove), now } }),
+  };
+}
 
 interface SeatedTableProps<View, Choice> {
   readonly known: KnownGame<View, Choice>;
@@ -47,6 +61,14 @@ export function SeatedTable<View, Choice>({ known, guest, session }: SeatedTable
           The game server has not answered since {timeOf(silentSince)}. Your coins and moves are kept; this page goes on
           by itself.
         </p>
+      )}
+      {now.differs && (
+        <p class="problem" role="alert">
+          The game server shows another table than the blockchain has. This page goes by the blockchain, and sends your moves there.
+        </p>
+      )}
+      {now.isSending && now.forcing === undefined && (silentSince ?? now.delay) !== undefined && (
+        <button onClick={() => table.current?.forceNow()}>Send my move through the blockchain</button>
       )}
       {isElsewhere && <PlayOn session={session} />}
       {refusal !== undefined && !isElsewhere && (
@@ -96,17 +118,25 @@ function useTable<View, Choice>({ known, guest, session }: SeatedTableProps<View
   useEffect(() => {
     const closed = new AbortController();
     const { signal } = closed;
-    const own = new Table(guest, session, known.board, secrets, (now) => (view.value = now), FORCING);
+    const own = new Table(guest, session, known.board, secrets, (now) => (view.value = now), forcingOf(session));
     table.current = own;
     attempt.run(async () => {
       await own.follow(signal);
-      await refreshPurse(guest);
+      await readAgain();
     });
     // Polls at once after the device wakes up or is online again.
     const poll = (): void => own.poll();
     for (const event of ["online", "pageshow", "focus"]) addEventListener(event, poll, { signal });
     document.addEventListener("visibilitychange", poll, { signal });
-    return () => closed.abort();
+    const ends = [
+      onChange(`table:${session.index}`, poll),
+      onChange(wordToHex(session.opening), () => own.compare()),
+      isLive.subscribe((live) => {
+        own.isTold = live;
+        poll();
+      }),
+    ];
+    return () => [() => closed.abort(), ...ends].forEach((end) => end());
   }, [session.opening]);
   return { table, now: view.value };
 }
@@ -148,10 +178,7 @@ const fromNow = (milliseconds: number): number => milliseconds - 1_000 * chainSe
 
 /** Formats a time, with its date if it is half a day ahead: a turn that is given again can last a week. */
 const timeOf = (milliseconds: number): string =>
-  new Date(milliseconds).toLocaleString([], {
-    ...(fromNow(milliseconds) > DAY_MS / 2 && { month: "short", day: "numeric" }),
-    ...{ hour: "2-digit", minute: "2-digit" },
-  });
+  (fromNow(milliseconds) > DAY_MS / 2 ? momentText : timeText)(milliseconds / 1_000);
 
 /** Reasons why a move waits, by layer 2's code. */
 const DELAYS: Readonly<Record<string, string>> = {
@@ -161,27 +188,28 @@ const DELAYS: Readonly<Record<string, string>> = {
 };
 
 function turnOf(
-  { isSending, delay, deadline, isExtended, forcing }: TableView<unknown>,
+  { isSending, delay, deadline, isExtended, forcing, awaitsCertificate }: TableView<unknown>,
   isYours: boolean,
   isDue: boolean,
 ): string {
   const isLate = fromNow(deadline) < 0;
-  const until = `${isExtended ? "with time given again, " : ""}until ${timeOf(deadline)}`;
+  const time = timeOf(deadline);
+  if (awaitsCertificate) return "Your secret is shown once the validators have certified both choices.";
   if (forcing === "accepted") return "The game server does not take your move, so it goes through the blockchain.";
   if (forcing === "refused")
     return "Your move waits: neither the game server nor the blockchain takes it yet. Keep this page open.";
   if (delay !== undefined) {
     const reason = DELAYS[delay] ?? "the game server has refused it";
-    return `Your move waits: ${reason}. Keep this page open: it tries again. Your turn ${isLate ? "is overdue" : `lasts until ${timeOf(deadline)}`}.`;
+    return isLate ? `Your move waits: ${reason}. Keep this page open: it tries again. Your turn is overdue.` : `Your move waits: ${reason}. Keep this page open: it tries again. Your turn lasts until ${time}.`;
   }
   if (isSending) return "Sending your move…";
   if (isYours)
     return isLate
       ? "Your move, at once: it is overdue, and counts only until you are timed out"
-      : `Your move, ${until}`;
+      : isExtended ? `Your move, with time given again, until ${time}` : `Your move, until ${time}`;
   // Moves without a choice are made by the page.
   if (isDue) return "One moment…";
-  return isLate ? "Their move is overdue. It counts until they are timed out" : `Their move, ${until}`;
+  return isLate ? "Their move is overdue. It counts until they are timed out" : isExtended ? `Their move, with time given again, until ${time}` : `Their move, until ${time}`;
 }
 
 interface WaitingProps<View, Choice> {
@@ -242,23 +270,24 @@ interface EndingProps {
 }
 
 function Ending({ session, share, stake, isPaid, slug }: EndingProps) {
+  const [pot, coins] = [money((2n * stake * BigInt(share ?? 0)) / 10_000n), useStanding().value?.coins];
   const title =
     share === undefined
       ? "This table is over."
       : share === 5_000
         ? "A draw. Both have their coins back."
         : share > 5_000
-          ? `You won ${money((2n * stake * BigInt(share)) / 10_000n)}.`
+          ? `You won the pot of ${pot}.`
           : "They won this one.";
   return (
     <section class="ending" role="status">
       <h2>{title}</h2>
-      <p>{isPaid && purse.value !== undefined ? `You have ${money(purse.value)} now.` : "The pot is being paid…"}</p>
+      <p>{isPaid && coins !== undefined ? `You have ${money(coins)} now.` : "The pot is being paid…"}</p>
       <div class="actions">
         <a class="button primary" href={`/play/${slug}`}>
           Play again
         </a>
-        <a class="button" href="/coins">
+        <a class="button" href="/wallet/cash-out">
           Cash out
         </a>
       </div>

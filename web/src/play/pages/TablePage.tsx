@@ -11,8 +11,10 @@ import { ServerError } from "../../shell/server";
 import type { GameName } from "../../../../protocol/api/siteNetwork";
 import { becomePlayer, knownGuest, playOnHere } from "../../account/player";
 import { player } from "../../account/owner";
+import { PostedApi } from "../postedApi";
 import { lockSeat, type SeatLock } from "../seatLock";
 import { inWords } from "../../shell/words";
+import { t } from "../../ui/language";
 import { useArmed } from "../../ui/useArmed";
 import { Stakes } from "./GamePage";
 import { SeatedTable } from "./SeatedTable";
@@ -64,7 +66,12 @@ function AtTable({ name }: { readonly name: string }) {
       return <Closed title="This table does not open yet." why={`${now.why} This page tries again by itself.`} />;
     default: {
       const [title, why] = OBSTACLES[now.kind];
-      return <Closed title={title} why={why} />;
+      return (
+        <>
+          <Closed title={title} why={why} />
+          {now.kind === "gone" && <a href={`/explorer/tables/${Number.parseInt(name)}`}>See how games at this table ended</a>}
+        </>
+      );
     }
   }
 }
@@ -88,13 +95,19 @@ function useScene(name: string) {
   /** Reads the table and decides what this player can do here. */
   const refresh = async (): Promise<void> => {
     const network = requireNetwork();
-    const found = await apiOf(server).session(index);
+    const posted = new PostedApi(server);
+    const told = await apiOf(server).session(index).catch((error: unknown) => ({ error }));
+    // A sequencer that is silent, or denies a table that has not ended, does not keep its players away.
+    const isTold = told !== undefined && !("error" in told);
+    const isOver = told === undefined && (await apiOf(server).leaf(index))?.kind === "FinishedSession";
+    const found = isTold ? told : isOver ? undefined : await posted.table(index).then((table) => table?.whole(), () => undefined);
+    if (found === undefined && told !== undefined && "error" in told) throw told.error;
     if (found === undefined || ![`${index}`, tableName(found)].includes(name))
       return void (scene.value = { kind: "gone" });
     const game = gameAt(network, found);
     const own = found.players.find(({ owner }) => owner === player.value?.address.toLowerCase());
     if (own !== undefined && game !== undefined) {
-      const guest = await knownGuest(own.account);
+      const guest = await knownGuest(own.account, isTold ? undefined : posted);
       if (guest === undefined || !playsAt(guest, own)) return void (scene.value = { kind: "locked", session: found });
       return seat(guest, game, found);
     }
@@ -104,7 +117,7 @@ function useScene(name: string) {
 
   useEffect(() => {
     isShown.current = true;
-    document.title = `Table ${index} · COS GameNet`;
+    document.title = `${t("Table {index}", { index })} · COS GameNet`;
     let again: ReturnType<typeof setTimeout> | undefined;
     const tryLook = (): void =>
       void refresh().catch((error: unknown) => {
@@ -192,7 +205,7 @@ const OBSTACLES: Readonly<Record<Obstacle, readonly [title: string, why: string]
   taken: ["This seat is taken.", "Two others play here already. Ask for a new link, or open a table yourself."],
   gone: [
     "This table is over.",
-    "The game ended, or whoever invited you waits no longer. Coins that were on it are back with their players.",
+    "Its game has ended, or whoever invited you waits no longer.",
   ],
   unusual: [
     "Do not sit down here.",

@@ -1,131 +1,119 @@
-import { useSignal, type Signal } from "@preact/signals";
+import { useSignal } from "@preact/signals";
 import { useLocation } from "preact-iso/router";
-import { checkCrossing, cross, crossingsOf, quote, routesOf, type Crossing, type Price, type Route } from "./crossing";
+import { HolderFrame, type HolderProps } from "../../account/HolderFrame";
 import { crossingSeconds } from "../../chain/events";
 import { HolderError } from "../../chain/holderError";
 import { parseReceiver } from "../../chain/receiver";
 import { coinOf, type Site, type Token } from "../../chain/site";
 import { balanceOf } from "../../chain/spend";
-import { amountText, durationText, parseAmount } from "../../ui/text";
-import type { Holder } from "../../chain/transact";
-import { Lazy } from "../../shell/Lazy";
 import { explain } from "../../shell/explain";
+import { Lazy } from "../../shell/Lazy";
+import { useReading } from "../../shell/readings";
+import { AmountField, SelectField, Terms, TextField, ifValid } from "../../ui/fields";
+import { Icon } from "../../ui/Icon";
+import { Age } from "../../ui/parts";
+import { amountText, durationText, parseAmount } from "../../ui/text";
 import { ActionForm } from "../../ui/useAction";
-import { SelectField, Terms, TextField, ifValid } from "../../ui/fields";
-import { HolderFrame, connected, type HolderProps } from "../../account/wallets/HolderFrame";
-import { Positions } from "../../account/wallets/Positions";
-import { Age, useReading } from "../../ui/useReading";
+import { checkCrossing, cross, quote, routesOf, type Crossing, type Price, type Route } from "./crossing";
 
-const CROSSINGS_MS = 3_000;
+const LAYER2 = "Layer 2";
 
-type Way = Route | { readonly token: Token; readonly isExit: boolean };
-
-const layer2 = () => import("./Layer2Bridge");
-
-export function BridgePage() {
-  return <HolderFrame title="Bridge" lead="Send tokens to another chain, into layer 2, or back." Content={Bridge} />;
+/** A token's way between two places, which are named as the visitor reads them. */
+interface Way {
+  readonly from: string;
+  readonly to: string;
+  readonly token: Token;
+  /** Absent for the ways into and out of layer 2. */
+  readonly route?: Route;
 }
 
-/** Returns all ways by their names. */
-function waysOf(site: Site): ReadonlyMap<string, Way> {
-  const ways = new Map<string, Way>();
-  for (const { from, to } of routesOf(site))
-    ways.set(`${from.symbol}: ${from.chain.name} → ${to.chain.name}`, { from, to });
-  for (const token of site.tokens.filter(({ asset }) => asset !== undefined)) {
-    ways.set(`${token.symbol}: ${site.home.name} → Layer 2`, { token, isExit: false });
-    ways.set(`${token.symbol}: Layer 2 → ${site.home.name}`, { token, isExit: true });
-  }
-  return ways;
+const depositForm = async () => (await import("../DepositForm")).DepositForm;
+const cashOutForm = async () => (await import("../CashOutPage")).CashOutForm;
+
+export const BridgePage = () => <HolderFrame title="Bridge" back="/wallet" Content={Bridge} />;
+
+function waysOf(site: Site): readonly Way[] {
+  const crossings = routesOf(site).map((route) => ({ from: route.from.chain.name, to: route.to.chain.name, token: route.from, route }));
+  const listed = site.tokens.filter(({ asset }) => asset !== undefined);
+  const home = site.home.name;
+  return [...crossings, ...listed.flatMap((token) => [{ from: home, to: LAYER2, token }, { from: LAYER2, to: home, token }])];
 }
 
-function Bridge({ site, holder }: HolderProps) {
-  const ways = waysOf(site);
-  const [chosen, typed] = [useSignal([...ways.keys()][0] as string), useSignal("")];
-  const way = ways.get(chosen.value) as Way;
+const optionsOf = (names: readonly string[]) => [...new Set(names)].map((name) => [name, name] as const);
+
+function Bridge({ holder }: HolderProps) {
+  const ways = waysOf(holder.site);
+  const [from, to, symbol] = [useSignal(""), useSignal(""), useSignal("")];
+  // Each choice narrows the next one, and one that has become impossible gives way to the first that is left.
+  const narrow = (some: readonly Way[], choice: typeof from, nameOf: (way: Way) => string): readonly Way[] => {
+    if (!some.map(nameOf).includes(choice.value)) choice.value = nameOf(some[0] as Way);
+    return some.filter((way) => nameOf(way) === choice.value);
+  };
+  const leaving = narrow(ways, from, (way) => way.from);
+  const arriving = narrow(leaving, to, (way) => way.to);
+  const { token, route } = narrow(arriving, symbol, (way) => way.token.symbol)[0] as Way;
+  const key = `${from.value} ${to.value} ${symbol.value}`;
   return (
-    <div class="two">
-      <section class="panel" aria-label="Send">
-        <SelectField
-          label="What, and where to"
-          value={chosen}
-          options={[...ways.keys()].sort().map((name) => [name, name])}
-        />
-        {"from" in way ? (
-          <CrossingForm key={chosen.value} site={site} holder={holder} route={way} typed={typed} />
-        ) : (
-          <Lazy
-            key={chosen.value}
-            load={async () => (await layer2()).Layer2Form}
-            props={{ site, holder, typed, ...way }}
-          />
-        )}
-      </section>
-      {holder && (
-        <section>
-          <h2>Your transfers</h2>
-          <Crossings holder={holder} />
-          <Lazy load={async () => (await layer2()).Layer2Transit} props={{ holder }} />
-        </section>
+    <div class="column">
+      <div class="pair way">
+        <SelectField label="From" value={from} options={optionsOf(ways.map((way) => way.from))} />
+        <button aria-label="The other way" onClick={() => ([from.value, to.value] = [to.value, from.value])}>
+          <Icon name="swap" />
+        </button>
+        <SelectField label="To" value={to} options={optionsOf(leaving.map((way) => way.to))} />
+        <SelectField label="Token" value={symbol} options={optionsOf(arriving.map((way) => way.token.symbol))} />
+      </div>
+      {route === undefined ? (
+        <Lazy key={key} load={to.value === LAYER2 ? depositForm : cashOutForm} props={{ holder, token }} />
+      ) : (
+        <CrossingForm key={key} name={key} holder={holder} route={route} />
       )}
     </div>
   );
 }
 
-function CrossingForm({
-  site,
-  holder,
-  route,
-  typed,
-}: HolderProps & { readonly route: Route; readonly typed: Signal<string> }) {
-  const { from, to } = route;
+function CrossingForm({ holder, route, name }: HolderProps & { readonly route: Route; readonly name: string }) {
+  const [{ from, to }, { site, address }] = [route, holder];
   const go = useLocation().route;
-  const receiver = useSignal("");
-  const reading = useReading(() => Promise.all([quote(route), holder && balanceOf(from, holder.address)]));
+  const [typed, receiver] = [useSignal(""), useSignal("")];
+  const read = () => Promise.all([quote(route), balanceOf(from, address)]);
+  const reading = useReading(`quote ${name} ${address}`, read, { topics: [address] });
   const [quoted, held] = reading.value ?? [];
-  const seconds = useReading(() => crossingSeconds(site, from.chain.chainId, to.chain.chainId)).value;
+  const seconds = useReading(`time ${name}`, () => crossingSeconds(site, from.chain.chainId, to.chain.chainId)).value;
   const crossing = (): Crossing => {
-    const address = parseReceiver(site, receiver.value.trim() || connected(holder).address);
+    const target = parseReceiver(site, receiver.value.trim() || address);
     if (quoted === undefined) throw new HolderError("NO_QUOTE", "The fee is not known yet. Try again in a moment.");
-    return { ...route, receiver: address, amount: parseAmount(typed.value, from), ...quoted };
+    return { ...route, receiver: target, amount: parseAmount(typed.value, from), ...quoted };
   };
   const valid = ifValid(crossing);
-  const tried = useReading(
-    async () => holder && valid && tryCrossing(holder.address, valid),
-    `${valid?.receiver} ${valid?.amount} ${valid?.fee}`,
-  ).value;
+  const trial = ["trial", name, address, valid?.receiver, valid?.amount, valid?.fee].join();
+  const tried = useReading(trial, async () => valid && tryCrossing(address, valid)).value;
   const price = tried?.price ?? quoted;
   const action = async (): Promise<void> => {
-    const id = await cross(connected(holder), { ...crossing(), ...price });
-    if (location.pathname.startsWith("/bridge")) go(`/explorer/messages/${id}`);
+    const id = await cross(holder, { ...crossing(), ...price });
+    if (location.pathname.startsWith("/wallet/bridge")) go(`/explorer/messages/${id}`);
   };
+  const [what, chain] = [valid ? amountText(valid.amount, from) : from.symbol, to.chain.name];
   return (
-    <ActionForm
-      look="primary"
-      amount={typed}
-      label={`Send ${valid ? amountText(valid.amount, from) : from.symbol} to ${to.chain.name}`}
-      action={action}
-    >
-      <TextField
-        isAmount
-        label="Amount"
-        value={typed}
-        placeholder={held === undefined ? "" : `You have ${amountText(held, from)}`}
-      />
-      <TextField label="Receiver" value={receiver} placeholder="Your own address" />
-      <Terms
-        of={{
-          "Fee, beside gas": price ? amountText(price.fee, coinOf(from.chain)) : "…",
-          "Time today": seconds === undefined ? "not measured yet" : `about ${durationText(seconds)}`,
-          "May cross now": quoted ? amountText(quoted.available, to) : "…",
-        }}
-      />
-      {reading.hasFailed && <Age of={reading} source="One of the chains" />}
-      <p class="verdict" role="status">
+    <>
+      <ActionForm look="primary" amount={typed} label={`Send ${what} to ${chain}`} action={action}>
+        <AmountField label="Amount" value={typed} unit={from} held={held} />
+        <TextField label={`Receiver on ${chain}`} value={receiver} placeholder="Your own address" />
+        <Terms
+          of={{
+            Arrives: valid ? amountText(valid.amount, to) : "–",
+            "Fee, beside gas": price ? amountText(price.fee, coinOf(from.chain)) : "…",
+            "Time today": seconds === undefined ? "Not measured yet" : `about ${durationText(seconds)}`,
+          }}
+        />
+      </ActionForm>
+      <Age of={reading} source="One of the chains" />
+      <p class="verdict muted" role="status">
         <span key={tried?.verdict}>
-          {tried?.verdict ?? "If the other chain refuses it, you reclaim the tokens here. The fee is spent."}
+          {tried?.verdict ?? "If the other chain refuses it, you reclaim the tokens in your wallet. The fee is spent."}
         </span>
       </p>
-    </ActionForm>
+    </>
   );
 }
 
@@ -133,27 +121,12 @@ function CrossingForm({
 async function tryCrossing(sender: string, crossing: Crossing): Promise<{ verdict: string; price?: Price }> {
   try {
     const price = await checkCrossing(sender, crossing);
-    const more = price.gasLimit > crossing.gasLimit ? " This token needs more gas than most: the fee includes it." : "";
-    return { verdict: `Tried on both chains: they accept it now.${more}`, price };
+    const verdict =
+      price.gasLimit > crossing.gasLimit
+        ? "This token needs more gas than most: the fee includes it."
+        : "Tried on both chains: they accept it now.";
+    return { verdict, price };
   } catch (error) {
     return { verdict: await explain(error) };
   }
-}
-
-function Crossings({ holder }: { readonly holder: Holder }) {
-  const reading = useReading(() => crossingsOf(holder), "", CROSSINGS_MS);
-  const { rows, isComplete } = reading.value ?? {};
-  return (
-    <>
-      <Age of={reading} source="The bridge" />
-      {isComplete && rows?.length === 0 && <p class="muted">You have sent nothing to another chain yet.</p>}
-      <Positions holder={holder} rows={rows ?? []} />
-      {isComplete === false && (
-        <p class="note">
-          Older transfers, and those from other browsers, may be missing:{" "}
-          <a href={`/explorer/addresses/${holder.address}`}>see all</a>.
-        </p>
-      )}
-    </>
-  );
 }

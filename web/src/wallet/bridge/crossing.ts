@@ -8,7 +8,7 @@ import { Contract, simulate, timeOf, type Chain } from "../../chain/chain";
 import { eventsOf, type Found } from "../../chain/events";
 import { HolderError, Reverted, asReverted } from "../../chain/holderError";
 import type { Entry } from "../../chain/journal";
-import { gather, type Position } from "../../chain/position";
+import { amountOf, gather, type Position } from "../../chain/position";
 import { requireOnBoth } from "../../chain/receiver";
 import { coinOf, type Site, type Token } from "../../chain/site";
 import { checkSpending, spend, type Spending } from "../../chain/spend";
@@ -20,7 +20,7 @@ const [UNKNOWN, PENDING, SUCCEEDED] = [0n, 1n, 2n];
 /** Pages of the index that are searched for exchanges. */
 const PAGES = 2;
 /** Newest exchanges that are listed even when they are finished. */
-const SHOWN = 5;
+const SHOWN = 1;
 
 /** A token, and its counterpart on another chain. */
 export interface Route {
@@ -124,7 +124,8 @@ async function deliveryGas(sender: string, crossing: Crossing, most: bigint): Pr
     }
   }
   const waiting = refusal.code === "InboundLimitExceeded" ? await waitingLimit(crossing) : undefined;
-  throw new HolderError(refusal.code, `It would fail on ${to.chain.name}. ${waiting ?? refusal.message}`);
+  const reason = waiting ?? refusal.message;
+  throw new HolderError(refusal.code, `It would fail on ${to.chain.name}. ${reason}`);
 }
 
 /** Says when the target's next limit begins, if the present one never admits the amount: a new link has none. */
@@ -139,8 +140,8 @@ async function waitingLimit({ from, to, amount }: Crossing): Promise<string | un
 export async function cross(holder: Holder, crossing: Crossing): Promise<string> {
   const { gasLimit } = await checkCrossing(holder.address, crossing);
   if (gasLimit !== crossing.gasLimit) {
-    const needs = `This transfer needs more gas on ${crossing.to.chain.name}.`;
-    throw new HolderError("MORE_GAS", `${needs} Your tokens have not moved: look at the new fee, and send again.`);
+    const chain = crossing.to.chain.name;
+    throw new HolderError("MORE_GAS", `This transfer needs more gas on ${chain}. Your tokens have not moved: look at the new fee, and send again.`);
   }
   const [sent] = sentBy(await spend(holder, spendingOf(crossing)));
   if (sent === undefined) throw new HolderError("FAILED", "Your wallet’s transaction has sent no tokens.");
@@ -152,13 +153,16 @@ interface Sent {
   readonly emitter: string;
   readonly id: string;
   readonly amount: bigint;
+  /** The receiver's interoperable address. */
+  readonly to: string;
 }
 
 function sentBy({ chainId, logs = [] }: Entry): readonly Sent[] {
   return logs.flatMap((log) => {
     const event = LOCKBOX.parseLog(log);
     if (event?.name !== "Exchanged") return [];
-    return [{ chainId, emitter: log.address, id: event.args.sendId as string, amount: event.args.amount as bigint }];
+    const [id, , to, amount] = event.args.toArray() as [string, string, string, bigint];
+    return [{ chainId, emitter: log.address, id, amount, to }];
   });
 }
 
@@ -172,11 +176,12 @@ export async function crossingsOf({ site, address, journal }: Holder): Promise<F
       emitter,
       id: `${args.sendId}`,
       amount: BigInt(`${args.amount}`),
+      to: `${args.to}`,
     }));
   const all = [...new Map([...journal.entries().flatMap(sentBy), ...known].map((sent) => [sent.id, sent])).values()];
   const rows = await gather(
     [...all.entries()],
-    async ([age, { chainId, emitter, id, amount }]): Promise<readonly Position[]> => {
+    async ([age, { chainId, emitter, id, amount, to: receiver }]): Promise<readonly Position[]> => {
       const route = routesOf(site).find(
         ({ from, to }) =>
           from.chain.chainId === chainId &&
@@ -184,10 +189,12 @@ export async function crossingsOf({ site, address, journal }: Holder): Promise<F
           to.chain.chainId === Number(dataSlice(id, 8, 16)),
       );
       if (route === undefined || (age >= SHOWN && site.finished.has(id))) return [];
-      const { isFinished, ...progress } = await progressOf(route, id);
+      const { isFinished, isDelivered, ...progress } = await progressOf(route, id);
       if (isFinished) site.finished.add(id);
+      const isOwn = receiver.endsWith(address.slice(2).toLowerCase());
       const title = `${amountText(amount, route.from)} to ${route.to.chain.name}`;
-      return isFinished && age >= SHOWN ? [] : [{ key: id, title, link: `/explorer/messages/${id}`, ...progress }];
+      const holds = isFinished || isDelivered || !(isOwn || progress.action) ? undefined : amountOf(amount, route.from);
+      return isFinished && age >= SHOWN ? [] : [{ key: id, title, link: `/explorer/messages/${id}`, holds, ...progress }];
     },
   );
   return { rows, isComplete: indexed.isComplete };
@@ -197,7 +204,7 @@ export async function crossingsOf({ site, address, journal }: Holder): Promise<F
 export async function progressOf(
   { from, to }: Route,
   id: string,
-): Promise<Pick<Position, "state" | "action"> & { readonly isFinished?: true }> {
+): Promise<Pick<Position, "state" | "action" | "isMoving"> & { readonly isFinished?: true; readonly isDelivered?: true }> {
   const status = await gatewayOf(from.chain).read("statusOf", [id]);
   if (status === SUCCEEDED) return { state: "Arrived.", isFinished: true };
   if (status === UNKNOWN) return { state: `${from.chain.name} does not show it now.` };
@@ -205,8 +212,8 @@ export async function progressOf(
     const { inSeq, paused } = await gatewayOf(to.chain).read<{ inSeq: bigint; paused: boolean }>("laneState", [
       from.chain.chainId,
     ]);
-    if (inSeq >= messageIdSeq(id)) return { state: "Delivered. The result is on its way back." };
-    return { state: paused ? "It waits: messages are paused." : "On its way: the validators sign and deliver it." };
+    if (inSeq >= messageIdSeq(id)) return { state: "Delivered. The result is on its way back.", isDelivered: true, isMoving: true };
+    return { state: paused ? "It waits: messages are paused." : "On its way: the validators sign and deliver it.", isMoving: !paused };
   }
   const { amount } = await exchangeOf(from).read<{ readonly amount: bigint }>("exchangeOf", [id]);
   if (amount === 0n) return { state: "It failed, and you have it back.", isFinished: true };

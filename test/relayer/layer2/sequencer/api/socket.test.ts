@@ -6,7 +6,8 @@ import { hexlify, randomBytes, toBeHex } from "ethers";
 import { WebSocket } from "ws";
 import { SubmissionRate } from "../../../../../relayer/layer2/sequencer/api/submissionRate";
 import { Layer2Socket, type SocketDeps } from "../../../../../relayer/layer2/sequencer/api/layer2Socket";
-import { SOCKET_PATH, SocketServer } from "../../../../../relayer/layer2/sequencer/api/socketServer";
+import { SOCKET } from "../../../../../relayer/layer2/sequencer/api/requestMessages";
+import { SocketServer } from "../../../../../runtime/http/socketServer";
 import { Progress, type Receipt } from "../../../../../relayer/layer2/sequencer/execution/receipts";
 import type { SequencerNews } from "../../../../../relayer/layer2/sequencer/sequencer";
 
@@ -44,7 +45,7 @@ describe("socket of layer 2", () => {
     };
     rate = new SubmissionRate(1, BURST, { monotonic: () => 0 });
     handler = new Layer2Socket({ sequencer, rate, send: (clients, text) => sockets.send(clients, text) });
-    sockets = new SocketServer(server, ["127.0.0.1"], {
+    sockets = new SocketServer(server, { ...SOCKET, proxies: ["127.0.0.1"] }, {
       received: (...given) => {
         passed += 1;
         return taken.then(() => handler.received(...given));
@@ -86,7 +87,7 @@ describe("socket of layer 2", () => {
     let take = (): void => undefined;
     taken = new Promise((resolve) => (take = resolve));
     const accepted = once(server, "connection") as Promise<[Socket]>;
-    const socket = await open(SOCKET_PATH);
+    const socket = await open(SOCKET.path);
     const [served] = await accepted;
     const ids = Array.from({ length: 40 }, (_, id) => id);
     const answers = on(socket, "message");
@@ -104,7 +105,7 @@ describe("socket of layer 2", () => {
     let take = (): void => undefined;
     taken = new Promise((resolve) => (take = resolve));
     const accepted = once(server, "connection") as Promise<[Socket]>;
-    const socket = await open(SOCKET_PATH);
+    const socket = await open(SOCKET.path);
     const [served] = await accepted;
     socket.ping();
     await once(socket, "pong");
@@ -122,7 +123,7 @@ describe("socket of layer 2", () => {
   });
 
   it("charges each message by its length before it parses it, also an empty one", async () => {
-    const socket = await open(SOCKET_PATH, { "x-forwarded-for": "192.0.2.1" });
+    const socket = await open(SOCKET.path, { "x-forwarded-for": "192.0.2.1" });
     const errorOf = async (text: string): Promise<unknown> => {
       socket.send(text);
       return (JSON.parse(String((await once(socket, "message"))[0])) as { error?: string }).error;
@@ -135,7 +136,7 @@ describe("socket of layer 2", () => {
   });
 
   it("tells its clients to connect again if its handler is lost", async () => {
-    const [idle, sending] = await Promise.all([open(SOCKET_PATH), open(SOCKET_PATH)]);
+    const [idle, sending] = await Promise.all([open(SOCKET.path), open(SOCKET.path)]);
     taken = Promise.reject(new Error("the thread has ended"));
     taken.catch(() => undefined);
     sending.send("{}");
@@ -146,13 +147,13 @@ describe("socket of layer 2", () => {
 
   it("closes a connection to another path, and to what is none, and goes on", async () => {
     for (const target of ["//", "//[", "/rollup", "*"]) await upgradeAt(target);
-    const socket = await open(`${SOCKET_PATH}?a=b`);
+    const socket = await open(`${SOCKET.path}?a=b`);
     expect(await ask(socket, { id: 1, subscribe: { batches: true } })).to.deep.equal({ id: 1, subscribed: 0 });
     socket.terminate();
   });
 
   it("says with one number each how far batches have come, also after a start, and from where on they are gone", async () => {
-    const socket = await open(SOCKET_PATH);
+    const socket = await open(SOCKET.path);
     await ask(socket, { id: 1, subscribe: { batches: true } });
     /** Messages that arrive before the answer to a later request. */
     const tellOf = async (now: Partial<Progress>): Promise<readonly unknown[]> => {
@@ -183,7 +184,7 @@ describe("socket of layer 2", () => {
   });
 
   it("encodes a receipt once, for those alone who subscribed to it", async () => {
-    const [first, second, idle] = await Promise.all([open(SOCKET_PATH), open(SOCKET_PATH), open(SOCKET_PATH)]);
+    const [first, second, idle] = await Promise.all([open(SOCKET.path), open(SOCKET.path), open(SOCKET.path)]);
     const [asked, other] = [randomBytes(32), randomBytes(32)];
     for (const socket of [first, second]) {
       const transactions = [hexlify(asked)];
@@ -208,7 +209,7 @@ describe("socket of layer 2", () => {
   });
 
   it("serves 64 connections of an IPv6 /64, and others behind the same proxy", async () => {
-    const behind = (client: string) => open(SOCKET_PATH, { "x-forwarded-for": `192.0.2.1, 2001:db8:0:${client}` });
+    const behind = (client: string) => open(SOCKET.path, { "x-forwarded-for": `192.0.2.1, 2001:db8:0:${client}` });
     const served = await Promise.all(Array.from({ length: 64 }, (_, i) => behind(`1::${i}`)));
     const refused = await behind("1::64");
     const [code] = (await once(refused, "close")) as [number];
@@ -219,10 +220,10 @@ describe("socket of layer 2", () => {
   });
 
   it("goes on when a connection that is one too many sends what is no frame", async () => {
-    const served = await Promise.all(Array.from({ length: 64 }, () => open(SOCKET_PATH)));
+    const served = await Promise.all(Array.from({ length: 64 }, () => open(SOCKET.path)));
     const refused = connect(port, "127.0.0.1");
     refused.write(
-      `GET ${SOCKET_PATH} HTTP/1.1\r\nHost: localhost\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n` +
+      `GET ${SOCKET.path} HTTP/1.1\r\nHost: localhost\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n` +
         "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n",
     );
     await once(refused, "data");
@@ -235,7 +236,7 @@ describe("socket of layer 2", () => {
   });
 
   it("keeps no topic of a subscription that is one too many", async () => {
-    const socket = await open(SOCKET_PATH);
+    const socket = await open(SOCKET.path);
     const owners = (from: number, count: number): readonly string[] =>
       Array.from({ length: count }, (_, i) => toBeHex(from + i, 20));
     for (let i = 0; i < 4; i++) {

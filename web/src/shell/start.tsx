@@ -1,9 +1,6 @@
-import "@fontsource-variable/bricolage-grotesque/wght.css";
-import "./shell/style.css";
-import "./ui/forms.css";
 import { render } from "preact";
-import { App } from "./shell/App";
-import { followNetwork } from "./shell/networkState";
+import { App } from "./App";
+import { followSite } from "./changes";
 
 /** Names what this browser lacks, which would otherwise look like a failure of the server. */
 function obstacle(): string | undefined {
@@ -13,7 +10,7 @@ function obstacle(): string | undefined {
 }
 
 const [root, problem] = [document.getElementById("app") as HTMLElement, obstacle()];
-if (problem === undefined) void followNetwork();
+if (problem === undefined) void followSite();
 render(
   problem === undefined ? (
     <App />

@@ -1,10 +1,8 @@
 import type { Server } from "node:http";
 import proxyAddr from "@fastify/proxy-addr";
 import { WebSocket, WebSocketServer } from "ws";
-import { clientAddress } from "../../../../runtime/http/clientAddress";
-import { MAX_REQUEST_BYTES } from "./requestMessages";
+import { clientAddress } from "./clientAddress";
 
-export const SOCKET_PATH = "/rollup/ws";
 /** Most connections, in total and per network address (`clientAddress`). */
 const MAX_CONNECTIONS = 2_000;
 const MAX_OF_ADDRESS = 64;
@@ -23,6 +21,14 @@ export interface SocketHandler {
   closed(client: number): void;
 }
 
+export interface SocketSettings {
+  readonly path: string;
+  /** Longest message of a client. */
+  readonly mostBytes: number;
+  /** Trusted reverse proxies. */
+  readonly proxies: readonly string[];
+}
+
 interface Connection {
   readonly socket: WebSocket;
   readonly source: string;
@@ -33,24 +39,24 @@ interface Connection {
   taken: Promise<void>;
 }
 
-/** Keeps the WebSocket connections of layer 2's clients within limits. It does not look into their messages. */
+/** Keeps the WebSocket connections of a server's clients within limits. It does not look into their messages. */
 export class SocketServer {
-  private readonly upgrades = new WebSocketServer({ noServer: true, maxPayload: MAX_REQUEST_BYTES, autoPong: false });
+  private readonly upgrades: WebSocketServer;
   private readonly connections = new Map<number, Connection>();
   private readonly pulse = setInterval(() => this.ping(), PING_MS).unref();
   private count = 0;
 
-  /** @param proxies Trusted reverse proxies. */
   constructor(
     server: Server,
-    proxies: readonly string[],
+    { path: served, mostBytes, proxies }: SocketSettings,
     private readonly handler: SocketHandler,
   ) {
+    this.upgrades = new WebSocketServer({ noServer: true, maxPayload: mostBytes, autoPong: false });
     const isProxy = proxyAddr.compile([...proxies]);
     server.on("upgrade", (request, socket, head) => {
       // Not parsed as a URL: an invalid one would throw outside of any handler.
       const [path] = (request.url ?? "/").split("?", 1);
-      if (path !== SOCKET_PATH) return socket.destroy();
+      if (path !== served) return socket.destroy();
       // As `request.ip` of a route, which an upgrade never reaches. A socket that is closed already has no address.
       const source = clientAddress(proxyAddr(request, isProxy) ?? "unknown");
       this.upgrades.handleUpgrade(request, socket, head, (opened) => this.add(opened, source));

@@ -1,0 +1,62 @@
+import { setTimeout as delay } from "node:timers/promises";
+import type { FastifyInstance } from "fastify";
+import { z } from "zod";
+import { CHANGES_PATH, MOST_TOPICS } from "../../protocol/api/siteNetwork";
+import { SocketServer } from "../../runtime/http/socketServer";
+import { IndexFeed } from "./indexFeed";
+import { SequencerFeed } from "./sequencerFeed";
+import type { WebConfig } from "./webConfig";
+
+const TICK_MS = 250;
+/** Ticks between two lists of the index's changes, and between two attempts to reach a service. */
+const SLOW_TICKS = 4;
+/** Ticks between two empty lists, by which a page knows that its connection lives. */
+const HEARTBEAT_TICKS = 100;
+/** Pause after a page's message, which limits their rate. */
+const PAUSE_MS = 100;
+
+const topicList = z.array(z.string().regex(/^(index|0x[0-9a-f]{40}|0x[0-9a-f]{64}|table:\d{1,10})$/)).max(MOST_TOPICS);
+
+/**
+ * Serves `CHANGES_PATH`. All pages share one stream of the index and one socket of the sequencer. A change is only a hint
+ * to read again, so these two servers can make a page late, and never wrong.
+ */
+export function addChangeStream(
+  app: FastifyInstance,
+  { index, sequencer, proxies }: Pick<WebConfig, "index" | "sequencer" | "proxies">,
+): void {
+  const [topicsOf, pagesOf] = [new Map<number, readonly string[]>(), new Map<string, Set<number>>()];
+  const forget = (page: number): void => {
+    for (const topic of topicsOf.get(page) ?? []) {
+      pagesOf.get(topic)?.delete(page);
+      if (pagesOf.get(topic)?.size === 0) pagesOf.delete(topic);
+    }
+    topicsOf.delete(page);
+  };
+  const received = async (page: number, _source: string, text: string): Promise<void> => {
+    const topics = topicList.parse(JSON.parse(text));
+    forget(page);
+    topicsOf.set(page, topics);
+    for (const topic of topics) pagesOf.set(topic, (pagesOf.get(topic) ?? new Set<number>()).add(page));
+    await delay(PAUSE_MS);
+  };
+  const settings = { path: CHANGES_PATH, mostBytes: 80 * MOST_TOPICS, proxies };
+  const sockets = new SocketServer(app.server, settings, { received, closed: forget });
+  const tell = (topics: Iterable<string>): void => {
+    for (const topic of topics) sockets.send([...(pagesOf.get(topic) ?? [])], JSON.stringify([topic]));
+  };
+
+  const [events, leaves] = [new IndexFeed(index, pagesOf), new SequencerFeed(sequencer, pagesOf, tell)];
+  let ticks = 0;
+  const timer = setInterval(() => {
+    leaves.subscribe();
+    if (++ticks % HEARTBEAT_TICKS === 0) sockets.send([...topicsOf.keys()], "[]");
+    if (ticks % SLOW_TICKS !== 0 || topicsOf.size === 0) return;
+    for (const feed of [events, leaves]) feed.connect();
+    tell([...events.takeChanges(), ...leaves.unfollowedTables()]);
+  }, TICK_MS).unref();
+  app.addHook("preClose", async () => {
+    clearInterval(timer);
+    for (const part of [sockets, events, leaves]) part.close();
+  });
+}

@@ -1,0 +1,90 @@
+import { WebSocket } from "ws";
+import { z } from "zod";
+import { SOCKET } from "../../relayer/layer2/sequencer/api/requestMessages";
+
+/** The sequencer's limits on topics: of a connection, and of a message. */
+const MOST = { subscribed: 4_000, atOnce: 1_000 } as const;
+const HANDSHAKE_MS = 5_000;
+/** The sequencer pings twice in this time. */
+const SILENT_MS = 70_000;
+
+const answer = z.union([
+  z.object({ event: z.literal("session"), index: z.int() }),
+  z.object({ event: z.literal("owner"), owner: z.string() }),
+  z.object({ id: z.unknown(), subscribed: z.int().optional() }),
+]);
+
+const isTable = (topic: string): boolean => topic.startsWith("table:");
+const isOwner = (topic: string): boolean => topic.length === 42;
+
+/** Subscribes to the wanted tables and owners at the sequencer, and tells their changes at once. */
+export class SequencerFeed {
+  private socket: WebSocket | undefined;
+  private readonly followed = new Set<string>();
+  /** The request that has no answer yet. */
+  private asked: { readonly way: "subscribe" | "unsubscribe"; readonly topics: readonly string[] } | undefined;
+  /** Topics that were followed when a connection ended. */
+  private missed = new Set<string>();
+
+  constructor(
+    private readonly sequencer: string,
+    private readonly wanted: ReadonlyMap<string, unknown>,
+    private readonly tell: (topics: readonly string[]) => void,
+  ) {}
+
+  /** Opens the socket, unless it is open. */
+  connect(): void {
+    if (this.socket !== undefined) return;
+    const url = new URL(SOCKET.path, this.sequencer.replace(/^http/, "ws"));
+    const socket = new WebSocket(url, { maxPayload: SOCKET.mostBytes, handshakeTimeout: HANDSHAKE_MS });
+    const silence = setTimeout(() => socket.terminate(), SILENT_MS).unref();
+    socket.on("ping", () => silence.refresh());
+    socket.on("error", () => socket.terminate());
+    socket.on("message", (data) => {
+      try {
+        this.take(answer.parse(JSON.parse(String(data))));
+      } catch {
+        socket.terminate();
+      }
+    });
+    socket.on("close", () => {
+      clearTimeout(silence);
+      if (this.followed.size > 0) this.missed = new Set(this.followed);
+      this.followed.clear();
+      this.socket = this.asked = undefined;
+    });
+    this.socket = socket;
+  }
+
+  /** Brings the subscriptions one request nearer to the wanted topics. */
+  subscribe(): void {
+    if (this.socket?.readyState !== WebSocket.OPEN || this.asked !== undefined) return;
+    const fresh = [...this.wanted.keys()].filter((each) => !this.followed.has(each) && (isTable(each) || isOwner(each)));
+    const room = Math.min(MOST.subscribed - this.followed.size, fresh.length);
+    const way = room > 0 ? "subscribe" : "unsubscribe";
+    const all = room > 0 ? fresh.slice(0, room) : [...this.followed].filter((topic) => !this.wanted.has(topic));
+    const topics = all.slice(0, MOST.atOnce);
+    if (topics.length === 0) return;
+    this.asked = { way, topics };
+    const sessions = topics.filter(isTable).map((topic) => Number(topic.slice("table:".length)));
+    this.socket.send(JSON.stringify({ id: 0, [way]: { sessions, owners: topics.filter(isOwner) } }));
+  }
+
+  /** Returns the tables whose changes would go unnoticed. Their pages are told to read anyway: a clock is running. */
+  unfollowedTables(): readonly string[] {
+    return [...this.wanted.keys()].filter((topic) => isTable(topic) && !this.followed.has(topic));
+  }
+
+  close(): void {
+    this.socket?.terminate();
+  }
+
+  private take(message: z.output<typeof answer>): void {
+    if ("event" in message) return this.tell([message.event === "owner" ? message.owner : `table:${message.index}`]);
+    const { way, topics = [] } = this.asked ?? {};
+    this.asked = undefined;
+    if (message.subscribed === undefined) return;
+    for (const topic of topics) this.followed[way === "subscribe" ? "add" : "delete"](topic);
+    if (way === "subscribe") this.tell(topics.filter((topic) => isTable(topic) || this.missed.delete(topic)));
+  }
+}

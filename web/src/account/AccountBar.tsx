@@ -1,0 +1,42 @@
+import { useSignal } from "@preact/signals";
+import { coin, readyNetwork } from "../shell/networkState";
+import { Avatar } from "../ui/Identity";
+import { amountText, shortHex } from "../ui/text";
+import { remembered } from "./remembered";
+import { useStanding } from "./standing";
+
+/** The account in the header, or the way to it. */
+export function AccountBar() {
+  const address = remembered.value?.address;
+  const [standing, hasFailed] = [useStanding().value, useSignal(false)];
+  if (address !== undefined) {
+    const [account, count] = [shortHex(address), standing?.tables.length ?? 0];
+    return (
+      <div class="account" data-account={address}>
+        {standing !== undefined && (
+          <a class="button" href="/wallet" translate={false} title="Ready to play">
+            {amountText(standing.coins, coin())}
+          </a>
+        )}
+        <a href="/account" aria-label={`Your account, ${account}`}>
+          <Avatar address={address} />
+          {count > 0 && <span class="count">{count}</span>}
+        </a>
+      </div>
+    );
+  }
+  const open = (): Promise<unknown> =>
+    import("./SignInSheet").then(
+      // It rejects only if the sheet is closed.
+      ({ signIn }) => signIn().catch(() => undefined),
+      () => (hasFailed.value = true),
+    );
+  // Browsers do not ask again for a module that failed.
+  return (
+    <div class="account">
+      <button disabled={!readyNetwork()} onClick={() => (hasFailed.value ? location.reload() : void open())}>
+        {hasFailed.value ? "No connection: reload" : "Sign in"}
+      </button>
+    </div>
+  );
+}

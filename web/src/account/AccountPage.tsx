@@ -1,0 +1,114 @@
+import { useSignal } from "@preact/signals";
+import { ZeroAddress } from "ethers";
+import { passDays } from "../chain/localNetwork";
+import type { Site } from "../chain/site";
+import { ownKeyOf } from "../play/guest";
+import { OpenTables } from "../play/pages/OpenTables";
+import { refreshNetwork, requireNetwork } from "../shell/networkState";
+import { useReading } from "../shell/readings";
+import { chainSeconds } from "../shell/server";
+import { LANGUAGES, choose, language, theme } from "../shell/settings";
+import { SelectField } from "../ui/fields";
+import { Avatar } from "../ui/Identity";
+import { Age, Row, Section } from "../ui/parts";
+import { amountText, dayText } from "../ui/text";
+import { ActionForm } from "../ui/useAction";
+import { accountsOf, ledgerAccount, unitOf } from "../wallet/layer2";
+import { currentHolder } from "./holder";
+import { SiteFrame, type HolderProps } from "./HolderFrame";
+import { store } from "./owner";
+import { forgetGuest } from "./player";
+import { Recovery } from "./Recovery";
+import { remembered } from "./remembered";
+
+export function AccountPage() {
+  const [holder, account] = [currentHolder.value, remembered.value];
+  return (
+    <SiteFrame title="Account">
+      {holder && account && (
+        <div key={holder.address}>
+          <p class="identity">
+            <Avatar address={holder.address} /> <code>{holder.address}</code>
+          </p>
+          <OpenTables />
+          <Devices holder={holder} />
+          {account.wallet === undefined && <Recovery site={holder.site} account={account} />}
+        </div>
+      )}
+      <Settings />
+      {holder?.site.isLocal && holder.site.network.testCoins && <Clock site={holder.site} />}
+      {holder && <ActionForm label="Sign out" action={() => forgetGuest(holder.address)} />}
+    </SiteFrame>
+  );
+}
+
+/** Lists the session keys of the account. */
+function Devices({ holder }: HolderProps) {
+  const { site, address } = holder;
+  const read = () => Promise.all([accountsOf(site, address), ownKeyOf(site.network, address, store)]);
+  const reading = useReading(`keys ${address}`, read, { topics: [address] });
+  const [accounts, own] = reading.value ?? [];
+  const keys = accounts?.flatMap(({ index, keys: slots }) =>
+    slots.filter((key) => key.address !== ZeroAddress).map((key) => ({ ...key, account: index })),
+  );
+  return (
+    <Section title="Devices and keys">
+      <p class="muted">Each key plays for you within its budget. Revoke the key of a device that you have lost.</p>
+      <Age of={reading} source="Layer 2" />
+      {keys?.length === 0 && <p>No device may play for you yet.</p>}
+      <ul class="rows">
+        {keys?.map(({ address: key, account, budget, asset, expiry }) => {
+          const [amount, day] = [amountText(budget, unitOf(site, asset)), dayText(expiry)];
+          const revoke = async (): Promise<string> => {
+            await (await ledgerAccount(holder, account)).revokeKey(key);
+            return "The key is revoked";
+          };
+          return (
+            <Row
+              key={`${account} ${key}`}
+              title={key === own ? "This browser" : "Another device"}
+              detail={`It may stake ${amount} more, until ${day}.`}
+            >
+              <ActionForm label="Revoke" action={revoke} />
+            </Row>
+          );
+        })}
+      </ul>
+    </Section>
+  );
+}
+
+function Settings() {
+  const [tongue, colours] = [useSignal(language()), useSignal(theme())];
+  const themes = Object.entries({ "": "As this device", light: "Light", dark: "Dark" });
+  return (
+    <Section title="Settings">
+      <div class="pair">
+        <div onChange={() => choose("language", tongue.value)}>
+          <SelectField label="Language" value={tongue} options={Object.entries(LANGUAGES)} />
+        </div>
+        <div onChange={() => choose("theme", colours.value)}>
+          <SelectField label="Theme" value={colours} options={themes} />
+        </div>
+      </div>
+    </Section>
+  );
+}
+
+function Clock({ site }: { readonly site: Site }) {
+  const pass = (days: number) => async (): Promise<string> => {
+    await passDays(site, days);
+    await refreshNetwork();
+    return `${days} days have passed`;
+  };
+  const day = dayText(chainSeconds(requireNetwork()));
+  return (
+    <Section title="This machine’s chains">
+      <p class="muted">Here it is {day}. Time passes for everybody, and ends running games.</p>
+      <div class="row">
+        <ActionForm label="Let 15 days pass" action={pass(15)} />
+        <ActionForm label="Let two years pass" action={pass(730)} />
+      </div>
+    </Section>
+  );
+}

@@ -1,0 +1,49 @@
+import type { ComponentChildren, ComponentType } from "preact";
+import { currentSite } from "../chain/currentSite";
+import type { Holder } from "../chain/transact";
+import { readyNetwork } from "../shell/networkState";
+import { Starting } from "../shell/Starting";
+import { Empty, Title } from "../ui/parts";
+import { ActionForm } from "../ui/useAction";
+import { currentHolder, requireHolder } from "./holder";
+import { Unfinished } from "./wallets/Unfinished";
+
+export interface HolderProps {
+  readonly holder: Holder;
+}
+
+interface FrameProps {
+  readonly title: string;
+  readonly back?: string;
+  readonly children?: ComponentChildren;
+}
+
+/** The frame of a page that sends transactions. It shows those that are unfinished. */
+export function SiteFrame({ children, title, ...link }: FrameProps) {
+  const [site, holder] = [currentSite.value, currentHolder.value];
+  return (
+    <>
+      <Title text={title} {...link} />
+      <Starting />
+      {site === undefined && readyNetwork() !== undefined && <p>This site is for playing only.</p>}
+      {holder && <Unfinished key={holder.address} holder={holder} />}
+      {site && <div key={site.network.id}>{children}</div>}
+    </>
+  );
+}
+
+/** The frame of a page that needs an account. Its content starts anew for each one. */
+export function HolderFrame({ Content, ...frame }: FrameProps & { readonly Content: ComponentType<HolderProps> }) {
+  const holder = currentHolder.value;
+  return (
+    <SiteFrame {...frame}>
+      {holder === undefined ? (
+        <Empty text="Nobody is signed in here. If you have been here before, your coins are waiting.">
+          <ActionForm look="primary" label="Sign in, or begin" action={async () => void (await requireHolder())} />
+        </Empty>
+      ) : (
+        <Content key={holder.address} holder={holder} />
+      )}
+    </SiteFrame>
+  );
+}

@@ -1,0 +1,78 @@
+import { useSignal } from "@preact/signals";
+import { HolderError } from "../chain/holderError";
+import { keyWallet } from "../chain/keyWallet";
+import { NO_REVIEW } from "../chain/review";
+import type { Site } from "../chain/site";
+import { holderOf } from "../chain/transact";
+import { Section } from "../ui/parts";
+import { review } from "../ui/ReviewSheet";
+import { ActionForm } from "../ui/useAction";
+import { moveAll } from "../wallet/moveAll";
+import { placesOf } from "../wallet/places";
+import { ownWords } from "./owner";
+import type { Remembered } from "./remembered";
+import { WalletPicker } from "./wallets/WalletPicker";
+import { WordList } from "./WordList";
+
+/** The recovery sheet of an account without a wallet, and the move from it to one. */
+export function Recovery({ site, account }: { readonly site: Site; readonly account: Remembered }) {
+  const words = useSignal<string | undefined>(undefined);
+  const show = async (): Promise<void> => void (words.value = await ownWords(account).words());
+  return (
+    <>
+      <Section title="Keep your key">
+        <p>
+          {account.passkey
+            ? "Your passkey is your key. These twelve words are the same key on paper: whoever has them has your coins."
+            : "This browser and your sheet of twelve words are your key: whoever has one has your coins."}
+        </p>
+        {words.value === undefined ? (
+          <ActionForm label="Show my twelve words" action={show} />
+        ) : (
+          <>
+            <div class="panel sheet">
+              <h3>Recovery sheet for {location.host}</h3>
+              <p>
+                <code>{account.address}</code>
+              </p>
+              <WordList words={words.value} />
+              <p>To come back, sign in with these words at {location.origin}, or type them into a wallet.</p>
+            </div>
+            <div class="row">
+              <button onClick={() => print()}>Print</button>
+              <button onClick={() => (words.value = undefined)}>Hide</button>
+            </div>
+          </>
+        )}
+      </Section>
+      <Section title="Move everything to a wallet">
+        <p class="muted">Pledges, stakes at tables and payouts on their way stay with this key, so keep its words.</p>
+        <WalletPicker site={site} use={({ address }) => move(site, account, address)} />
+      </Section>
+    </>
+  );
+}
+
+async function move(site: Site, account: Remembered, to: string): Promise<string> {
+  const { address } = account;
+  if (to === address) throw new HolderError("NOT_A_RECEIVER", "That wallet has this very key. Nothing needs to move.");
+  await review({
+    title: "Move everything",
+    leaves: `All coins, tokens and items of ${address}`,
+    to,
+    when: "At once. Each transfer on a chain costs gas.",
+  });
+  // One prompt for all signatures.
+  const secret = await ownWords(account).unlock();
+  const wallet = keyWallet(site, { address, unlock: async () => secret });
+  const from = holderOf(site, { address, wallet }, localStorage, NO_REVIEW);
+  const moves = placesOf(site).map(({ name, read }) =>
+    read(address).then(
+      (found) => moveAll(from, to, found),
+      () => [`all on ${name}, which does not answer`],
+    ),
+  );
+  const left = (await Promise.all(moves)).flat().join("; ");
+  if (left === "") return "Everything has moved";
+  throw new HolderError("LEFT_BEHIND", `This key still has ${left}. Send these singly, to see why.`);
+}

@@ -1,0 +1,74 @@
+import { computed, effect } from "@preact/signals";
+import { getAddress } from "ethers";
+import { currentSite } from "../chain/currentSite";
+import { HolderError } from "../chain/holderError";
+import type { Site } from "../chain/site";
+import { holderOf, type Holder } from "../chain/transact";
+import { askWallet, type Wallet } from "../chain/wallet";
+import { explain } from "../shell/explain";
+import { review } from "../ui/ReviewSheet";
+import { forget, remember, remembered, type Remembered } from "./remembered";
+import { installedWallets, walletChoices } from "./wallets/walletChoices";
+
+/** The account that is signed in, with the wallet or the key that signs for it. */
+export const currentHolder = computed(() => {
+  const [site, account] = [currentSite.value, remembered.value];
+  if (site === undefined || account === undefined) return undefined;
+  return holderOf(site, { address: account.address, wallet: walletOf(site, account) }, localStorage, review);
+});
+
+/** Returns the holder, and asks a visitor to sign in first. Rejects with `CANCELLED`. */
+export async function requireHolder(): Promise<Holder> {
+  if (remembered.value === undefined) await (await import("./SignInSheet")).signIn();
+  if (currentHolder.value === undefined) throw new HolderError("NO_SITE", "This site is for playing only.");
+  return currentHolder.value;
+}
+
+/** Returns a wallet that is opened at its first use, so that looking and playing need neither a window nor its code. */
+function walletOf(site: Site, { wallet: id }: Remembered): Wallet {
+  let opened: Wallet | undefined;
+  const open = async (): Promise<Wallet> => {
+    if (id === undefined) return ownKey(site);
+    const choice = walletChoices(site).find((each) => each.id === id);
+    if (choice !== undefined) return choice.open();
+    throw new HolderError("NO_WALLET", "This account’s wallet is not in this browser. Switch it on, and try again.");
+  };
+  return {
+    ...((id === undefined || id === "test") && { hasNoWindow: true }),
+    async request(request) {
+      const answer = await (opened ??= await open()).request(request);
+      const isLocked = request.method === "eth_accounts" && (answer as readonly string[]).length === 0;
+      return isLocked ? opened.request({ method: "eth_requestAccounts", params: [] }) : answer;
+    },
+  };
+}
+
+/** Returns the key of a passkey or of twelve words as a wallet, which asks for the passkey at each signature. */
+async function ownKey(site: Site): Promise<Wallet> {
+  const [{ keyWallet }, { ownWords }] = await Promise.all([import("../chain/keyWallet"), import("./owner")]);
+  const { address, unlock } = ownWords(remembered.value as Remembered);
+  const declined = async (cause: unknown): Promise<never> => {
+    throw new HolderError("DECLINED", await explain(cause), { cause });
+  };
+  return keyWallet(site, { address, unlock: () => unlock().catch(declined) });
+}
+
+// The account follows its wallet to another address. A locked wallet names none, and the account stays.
+effect(() => {
+  const { wallet: id, address } = remembered.value ?? {};
+  const { provider } = installedWallets().find((each) => each.id === id) ?? {};
+  if (provider === undefined || id === undefined) return undefined;
+  let isFollowed = true;
+  const follow = async (): Promise<void> => {
+    const [selected] = await askWallet<readonly string[]>(provider, "eth_accounts").catch(() => []);
+    if (!isFollowed || selected === undefined || getAddress(selected) === address) return;
+    forget();
+    remember({ address: getAddress(selected), wallet: id });
+  };
+  provider.on?.("accountsChanged", follow);
+  void follow();
+  return () => {
+    isFollowed = false;
+    provider.removeListener?.("accountsChanged", follow);
+  };
+});

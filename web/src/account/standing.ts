@@ -1,0 +1,37 @@
+import { readyNetwork, server } from "../shell/networkState";
+import { useReading, type Reading } from "../shell/readings";
+import { ask } from "../shell/server";
+import { remembered } from "./remembered";
+
+/** An account on layer 2, as far as every page shows it. */
+export interface Standing {
+  /** Wei that are ready to play. */
+  readonly coins: bigint;
+  /** Leaves of the sessions in which it has a seat. */
+  readonly tables: readonly number[];
+}
+
+interface Account {
+  readonly index: number;
+  readonly keys: readonly { readonly expiry: string }[];
+  readonly balances: readonly { readonly asset: number; readonly amount: string }[];
+}
+
+/** Follows the account that is signed in. It does without the SDK's client, which the first page does not load. */
+export function useStanding(): Reading<Standing | undefined> {
+  const owner = readyNetwork() && remembered.value?.address.toLowerCase();
+  return useReading(`standing ${owner}`, async () => (owner ? standingOf(owner) : undefined), { topics: [owner] });
+}
+
+async function standingOf(owner: string): Promise<Standing> {
+  const { accounts } = await ask<{ readonly accounts: Account[] }>(server, `/rollup/owners/${owner}/accounts`);
+  // Accounts that strangers have opened for the player have no key.
+  const pages = accounts
+    .filter(({ keys }) => keys.some(({ expiry }) => expiry !== "0"))
+    .map(({ index }) => ask<{ readonly sessions: number[] }>(server, `/rollup/accounts/${index}/sessions`));
+  const balances = accounts.flatMap((account) => account.balances.filter(({ asset }) => asset === 0));
+  return {
+    coins: balances.reduce((sum, { amount }) => sum + BigInt(amount), 0n),
+    tables: (await Promise.all(pages)).flatMap(({ sessions }) => sessions),
+  };
+}

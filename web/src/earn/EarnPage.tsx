@@ -1,0 +1,235 @@
+import { useSignal } from "@preact/signals";
+import type { ComponentType } from "preact";
+import type { Revenue, Validators } from "../../../protocol/api/indexApi";
+import { currentHolder, requireHolder } from "../account/holder";
+import { SiteFrame } from "../account/HolderFrame";
+import { Positions, Send } from "../account/wallets/Positions";
+import { currentSite } from "../chain/currentSite";
+import { HolderError } from "../chain/holderError";
+import { coinOf, type Site } from "../chain/site";
+import { spend } from "../chain/spend";
+import { useApi, useReading } from "../shell/readings";
+import { AmountField, SelectField, Terms, ifValid } from "../ui/fields";
+import { Identity } from "../ui/Identity";
+import { Age, Section, Skeleton, Tabs } from "../ui/parts";
+import { amountText, dayText, durationText, figure, isSameAddress, parseAmount, percentText } from "../ui/text";
+import { ActionForm } from "../ui/useAction";
+import { delegation, type Validator } from "./delegations";
+import { readPledges, type PledgeView } from "./pledgeView";
+import { BPS, cosPledge, dailyPaid, dailyReward, type Pool, type Stake, type Term } from "./pools";
+
+const YEAR_DAYS = 365n;
+
+interface ViewProps {
+  readonly site: Site;
+  readonly view: PledgeView;
+}
+
+const pageOf = (Offer: ComponentType<ViewProps>) => () => (
+  <SiteFrame title="Earn">
+    <Tabs label="Earn" of={{ "/earn": "Pledge COS", "/earn/nodes": "Nodes", "/earn/validators": "Validators" }} />
+    {currentSite.value && <Earn site={currentSite.value} Offer={Offer} />}
+  </SiteFrame>
+);
+
+export const PledgePage = pageOf(CosForm);
+export const NodesPage = pageOf(Nodes);
+export const DelegatePage = pageOf(DelegationForm);
+
+function Earn({ site, Offer }: { readonly site: Site; readonly Offer: ComponentType<ViewProps> }) {
+  const address = currentHolder.value?.address;
+  const read = async () => ({ ...(await readPledges(site, address)), address });
+  const reading = useReading(`pledges ${address}`, read, { topics: [address], keepsLast: true });
+  const view = reading.value;
+  const age = <Age of={reading} source={site.home.name} />;
+  if (view === undefined) return reading.failure === undefined ? <Skeleton /> : age;
+  const { rows, isComplete } = view.positions;
+  const update = view.nodePool.update ?? view.cos.pool.update;
+  return (
+    <>
+      {age}
+      {update && (
+        <section class="note">
+          <p>Many positions have ended. Somebody has to update their pool before it takes pledges and pays rewards.</p>
+          <Send action={update} />
+        </section>
+      )}
+      <div class="two">
+        <div>
+          <Offer site={site} view={view} />
+        </div>
+        <div>
+          {address !== undefined && view.address === address && (
+            <Section title="Yours">
+              {!isComplete && <p class="note">The index does not answer in full, so older positions may be missing here.</p>}
+              {isComplete && rows.length === 0 && <p class="muted">You have nothing locked, and nothing to claim.</p>}
+              <Positions rows={rows} now={view.now} />
+            </Section>
+          )}
+          <Totals site={site} view={view} />
+        </div>
+      </div>
+    </>
+  );
+}
+
+function Totals({ site, view }: ViewProps) {
+  const revenue = useApi<Revenue[]>("/revenue").value?.flatMap(({ token, amount }) =>
+    site.tokensOn(site.home).flatMap((each) => (isSameAddress(token, each.address) ? [amountText(BigInt(amount), each)] : [])),
+  );
+  const bonds = view.delegation.validators.reduce((sum, { bond }) => sum + bond, 0n);
+  return (
+    <Section title="Everybody together">
+      <Terms
+        of={{
+          "Locked in nodes": amountText(view.nodePool.locked, coinOf(site.home)),
+          Pledged: amountText(view.cos.pool.locked, site.cos),
+          "Bonded with validators": amountText(bonds, site.cos),
+          "Games’ revenue shared so far": revenue === undefined ? "…" : revenue.join(" · ") || "None yet",
+        }}
+      />
+    </Section>
+  );
+}
+
+/** Shows how a reward is computed, and until when it is funded. */
+function Formula({ site: { cos }, pool, stake }: { readonly site: Site; readonly pool: Pool; readonly stake: Stake }) {
+  const [reward, paid] = [amountText(dailyReward(pool, stake), cos), amountText(dailyPaid(pool, stake), cos)];
+  const [own, all, day] = [figure(stake.weight, cos), figure(pool.weight + stake.weight, cos), dayText(pool.fundedUntil)];
+  const limit = "floorWeight" in pool.cap ? figure(pool.cap.floorWeight, cos) : percentText(pool.cap.yearlyBps);
+  return (
+    <details class="formula">
+      <summary>How this is computed</summary>
+      <p key={`${reward} ${own}`}>
+        The pool’s {paid} a day × your weight {own} ÷ all weights {all} = {reward} a day.
+      </p>
+      <p>
+        {"floorWeight" in pool.cap
+          ? `Below a weight of ${limit} the pool pays only that part of its funds.`
+          : `The pool pays at most ${limit} a year of the COS that is locked in it.`}{" "}
+        {pool.now < pool.fundedUntil ? `Rewards are funded until ${day}.` : "Rewards are not funded at present."}
+      </p>
+      <p>The rate falls when others pledge. A share of the games’ revenue comes on top.</p>
+    </details>
+  );
+}
+
+function Nodes({ site, view: { nodes, nodePool } }: ViewProps) {
+  return nodes.map(({ name, stake, places, placesLeft, obstacle, action }) => (
+    <section key={name} class="panel" aria-label={name}>
+      <h2>{name}</h2>
+      <p class="price">{amountText(stake.amount, coinOf(site.home))}</p>
+      <Terms
+        of={{
+          "Earns a year, now": amountText(YEAR_DAYS * dailyReward(nodePool, stake), site.cos),
+          "Places left": `${placesLeft} / ${places}`,
+        }}
+      />
+      {obstacle === undefined ? <Send action={action} /> : <p class="note">{obstacle}</p>}
+      <p class="muted">You cannot leave early. The reward is paid at the end.</p>
+      <Formula site={site} pool={nodePool} stake={stake} />
+    </section>
+  ));
+}
+
+function CosForm({ site, view }: ViewProps) {
+  const { terms, pool, minimum, cooldownSeconds } = view.cos;
+  const [typed, chosen] = [useSignal(""), useSignal("0")];
+  const term = terms[Number(chosen.value)] as Term;
+  const pledge = () => cosPledge(site, view.cos, term, parseAmount(typed.value, site.cos));
+  const valid = ifValid(pledge);
+  const amount = valid?.amount ?? minimum;
+  const stakeOf = ({ multiplierBps }: Term): Stake => ({ amount, weight: (amount * multiplierBps) / BPS });
+  const yearly = (each: Term): bigint => YEAR_DAYS * dailyReward(pool, stakeOf(each));
+  const options = terms.map((each) => {
+    const length = each.seconds === 0n ? "Until I leave" : durationText(each.seconds);
+    const rate = percentText((BPS * yearly(each)) / amount);
+    return [`${each.index}`, `${length}: ${rate} a year`] as const;
+  });
+  const action = async (): Promise<string> => (await spend(await requireHolder(), pledge())).label;
+  const wait = durationText(cooldownSeconds);
+  return (
+    <section class="panel" aria-label="Pledge COS">
+      <ActionForm look="primary" amount={typed} label={valid?.label ?? "Lock COS"} action={action}>
+        <AmountField label="COS to lock" value={typed} unit={site.cos} held={view.cosHeld} />
+        <SelectField label="Term" value={chosen} options={options} />
+        <Terms
+          of={{
+            "Yearly rate, now": percentText((BPS * yearly(term)) / amount),
+            "Earns a year, now": valid ? amountText(yearly(term), site.cos) : "–",
+          }}
+        />
+      </ActionForm>
+      <p class="muted">
+        {term.seconds === 0n
+          ? `After leaving you wait ${wait}. The reward is paid at the end.`
+          : "You cannot leave early. The reward is paid at the end."}
+      </p>
+      <Formula site={site} pool={pool} stake={stakeOf(term)} />
+    </section>
+  );
+}
+
+function DelegationForm({ site, view }: ViewProps) {
+  const open = view.delegation.validators.filter(({ closed }) => !closed);
+  const indexed = useApi<Validators>("/validators").value?.validators;
+  const [typed, chosen] = [useSignal(""), useSignal("")];
+  const spending = () => {
+    if (!open.some(({ address }) => address === chosen.value)) throw new HolderError("NO_VALIDATOR", "Choose a validator.");
+    return delegation(site, chosen.value, parseAmount(typed.value, site.cos));
+  };
+  const action = async (): Promise<string> => {
+    const wanted = spending();
+    return (await spend(await requireHolder(), wanted)).label;
+  };
+  const wait = durationText(view.delegation.unbondingSeconds);
+  return (
+    <section class="panel" aria-label="Delegate COS">
+      <ActionForm look="primary" amount={typed} label={ifValid(spending)?.label ?? "Delegate COS"} action={action}>
+        <div class="choices" role="radiogroup" aria-label="Validator">
+          {open
+            .toSorted((a, b) => Number(b.yearlyBps - a.yearlyBps))
+            .map((validator) => (
+              <label key={validator.address}>
+                <input type="radio" name="validator" onChange={() => (chosen.value = validator.address)} />
+                <Candidate site={site} validator={validator} indexed={indexed?.find(({ operator }) => isSameAddress(operator, validator.address))} />
+              </label>
+            ))}
+        </div>
+        <AmountField label="COS to delegate" value={typed} unit={site.cos} held={view.cosHeld} />
+      </ActionForm>
+      <p class="muted">
+        You share the validator’s rewards, and its risk: you lose 20 % if it signs something false, and 0.01 % if it stays
+        away. Leaving takes {wait}, in which that risk remains.
+      </p>
+    </section>
+  );
+}
+
+interface CandidateProps {
+  readonly site: Site;
+  readonly validator: Validator;
+  readonly indexed: Validators["validators"][number] | undefined;
+}
+
+function Candidate({ site, validator, indexed }: CandidateProps) {
+  const { address, hasSeat, slashedBps } = validator;
+  const [rate, commission, most] = [validator.yearlyBps, validator.commissionBps, validator.maxCommissionBps].map(percentText);
+  const [bond, slashed] = [amountText(validator.bond, site.cos), percentText(slashedBps)];
+  const { sampled = 0, missed = 0, endpoint = "" } = indexed ?? {};
+  const attendance = percentText(Math.floor((Number(BPS) * (sampled - missed)) / sampled));
+  const facts = [
+    `commission ${commission}, never above ${most}`,
+    `bond ${bond}`,
+    sampled > 0 && `signed ${attendance}`,
+    slashedBps > 0n && `slashed by ${slashed}`,
+    ifValid(() => new URL(endpoint).host),
+  ];
+  return (
+    <>
+      <Identity address={address} />
+      <strong>{hasSeat ? `${rate} a year` : "No seat"}</strong>
+      <small>{facts.filter(Boolean).join(" · ")}</small>
+    </>
+  );
+}

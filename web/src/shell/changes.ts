@@ -1,0 +1,79 @@
+import { signal } from "@preact/signals";
+import { CHANGES_PATH, MOST_TOPICS } from "../../../protocol/api/siteNetwork";
+import { isSilent, readyNetwork, refreshNetwork } from "./networkState";
+
+const STARTING_MS = 700;
+const MOST_PAUSE_MS = 30_000;
+/** The server sends something every 25 seconds. */
+const SILENT_MS = 60_000;
+
+/** True while the server tells this page of changes. Otherwise its readers poll. */
+export const isLive = signal(false);
+
+const listeners = new Set<{ readonly topic: string; readonly listener: () => void }>();
+let socket: WebSocket | undefined;
+let subscribed = "";
+
+/** Calls `listener` when a topic of `CHANGES_PATH` may have changed. Returns the function that ends this. */
+export function onChange(topic: string, listener: () => void): () => void {
+  const entry = { topic: topic.toLowerCase(), listener };
+  listeners.add(entry);
+  setTimeout(subscribe);
+  return () => {
+    listeners.delete(entry);
+    setTimeout(subscribe);
+  };
+}
+
+function subscribe(): void {
+  const topics = JSON.stringify([...new Set([...listeners].map(({ topic }) => topic))].slice(-MOST_TOPICS));
+  if (socket?.readyState === WebSocket.OPEN && topics !== subscribed) socket.send((subscribed = topics));
+}
+
+/** Keeps the network's description and the stream of changes, while the page is open. */
+export async function followSite(): Promise<void> {
+  for (let [failures, hasMissed] = [0, false]; ;) {
+    isSilent.value = await refreshNetwork().then(
+      () => false,
+      () => true,
+    );
+    if (isSilent.value || readyNetwork() === undefined) failures = 0;
+    else {
+      failures = (await listen(hasMissed)) ? 0 : failures + 1;
+      hasMissed = true;
+    }
+    await new Promise((resolve) => setTimeout(resolve, Math.min(STARTING_MS * 2 ** failures, MOST_PAUSE_MS)));
+  }
+}
+
+/** Listens until the connection ends; resolves to true if it has lasted. */
+function listen(hasMissed: boolean): Promise<boolean> {
+  const [own, began] = [new WebSocket(location.origin.replace("http", "ws") + CHANGES_PATH), performance.now()];
+  const tell = (topics?: readonly string[]): void => {
+    for (const { topic, listener } of [...listeners]) if (topics?.includes(topic) ?? true) listener();
+  };
+  return new Promise((resolve) => {
+    let silence = setTimeout(end, SILENT_MS);
+    // A dead connection takes minutes to close, so its end is not awaited.
+    function end(): void {
+      clearTimeout(silence);
+      removeEventListener("offline", end);
+      own.onclose = own.onmessage = null;
+      own.close();
+      isLive.value = false;
+      resolve(performance.now() - began > MOST_PAUSE_MS);
+    }
+    addEventListener("offline", end);
+    own.onclose = end;
+    own.onopen = () => {
+      [socket, subscribed, isLive.value] = [own, "", true];
+      subscribe();
+      if (hasMissed) tell();
+    };
+    own.onmessage = ({ data }: MessageEvent<string>) => {
+      clearTimeout(silence);
+      silence = setTimeout(end, SILENT_MS);
+      tell(JSON.parse(data) as readonly string[]);
+    };
+  });
+}

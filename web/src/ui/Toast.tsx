@@ -1,0 +1,24 @@
+import { signal } from "@preact/signals";
+import { useEffect } from "preact/hooks";
+
+const SHOWN_MS = 8_000;
+
+/** Words about the last action that succeeded, and the path of the page that shows them. */
+export const lastDone = signal<{ readonly text: string; readonly path: string } | undefined>(undefined);
+
+export function Toast({ path }: { readonly path: string }) {
+  const done = lastDone.value;
+  useEffect(() => {
+    const timer = setTimeout(() => (lastDone.value = undefined), SHOWN_MS);
+    return () => clearTimeout(timer);
+  }, [done]);
+  return (
+    <div aria-live="polite">
+      {done?.path === path && (
+        <p key={done.text} class="toast">
+          Done: {done.text}
+        </p>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,26 @@
+import { setupI18n, type Messages } from "@lingui/core";
+
+/**
+ * A text's id is its English wording, as in gettext; each feature's `zh.json` has the Chinese one. Of ICU's syntax only
+ * `{name}` is used, so that no page loads its parser.
+ */
+export const i18n = setupI18n({ locale: "en-GB", messages: { "en-GB": {} } }).setMessagesCompiler((text) =>
+  text.split(/\{(\w+)\}/).map((part, at) => (at % 2 === 0 ? part : [part])),
+);
+
+export const setLanguage = (locale: string, messages: Messages): void => i18n.loadAndActivate({ locale, messages });
+
+/** Translates a text, and fills in its placeholders. */
+export const t = (text: string, values: Readonly<Record<string, unknown>> = {}): string =>
+  i18n._(text, Object.fromEntries(Object.entries(values).map(([name, value]) => [name, String(value ?? "")])));
+
+/** Like `t`, for a sentence with elements in it. */
+export function rich<Part>(text: string, parts: Readonly<Record<string, Part>>): (string | Part | undefined)[] {
+  const marks = Object.fromEntries(Object.keys(parts).map((name) => [name, `\0${name}\0`]));
+  return t(text, marks)
+    .split("\0")
+    .map((part, at) => (at % 2 === 0 ? part : parts[part]));
+}
+
+/** Marks a table of texts that are translated where they are used. */
+export const untranslated = <Table extends Readonly<Record<string, string>>>(table: Table): Table => table;

@@ -1,0 +1,44 @@
+import type { IndexedEvent } from "../../../protocol/api/indexApi";
+import type { HolderProps } from "../account/HolderFrame";
+import { eventsOf } from "../chain/events";
+import { gainsOf, sentenceOf } from "../explorer/sentence";
+import { useReading } from "../shell/readings";
+import { Row, Section } from "../ui/parts";
+import { isSameAddress, momentText } from "../ui/text";
+
+const [READ, SHOWN] = [100, 12];
+/** Events that tell a holder nothing beside the others of their transaction, or are too many. */
+const LEFT_OUT = /^(SessionMove|MoveMade|Approval|DelegateVotesChanged|MessageSent|OpenBalance)$/;
+
+/** Lists the holder's newest transactions, each by its most telling event. */
+export function Activity({ holder: { site, address } }: HolderProps) {
+  const { value } = useReading(`activity ${address}`, () => eventsOf(site, address, undefined, 1, READ), {
+    topics: [address],
+  });
+  const events = new Map<string, IndexedEvent>();
+  for (const event of value?.rows ?? []) {
+    const known = events.get(event.transaction);
+    if (LEFT_OUT.test(event.name) || (known !== undefined && known.name !== "Transfer")) continue;
+    events.set(event.transaction, event);
+  }
+  // Other parties have no address here: thieves send dust from look-alike ones, to be copied from a history.
+  const who = (party: string, contract?: string): string =>
+    isSameAddress(party, address) ? "you" : (contract ?? "another account");
+  return (
+    <Section title="Activity">
+      {value?.isComplete && events.size === 0 && <p class="muted">Nothing yet. What you do shows here once it is final.</p>}
+      <ul class="rows activity">
+        {[...events.values()].slice(0, SHOWN).map((event) => (
+          <Row
+            key={event.key}
+            title={<a href={`/explorer/transactions/${event.transaction}`}>{sentenceOf(event, who)}</a>}
+            detail={momentText(event.time)}
+          >
+            <strong translate={false}>{gainsOf(event, address)}</strong>
+          </Row>
+        ))}
+      </ul>
+      {value && <a href={`/explorer/addresses/${address}`}>The whole history</a>}
+    </Section>
+  );
+}

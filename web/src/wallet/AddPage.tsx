@@ -1,0 +1,75 @@
+import { useSignal } from "@preact/signals";
+import { HolderFrame, type HolderProps } from "../account/HolderFrame";
+import { remembered } from "../account/remembered";
+import { Unfinished } from "../account/wallets/Unfinished";
+import { WalletPicker } from "../account/wallets/WalletPicker";
+import { coinBalance } from "../chain/chain";
+import { askFaucet } from "../chain/localNetwork";
+import { holderOf, type Holder } from "../chain/transact";
+import { askForCoins } from "../play/guest";
+import { useReading } from "../shell/readings";
+import { Section, Skeleton } from "../ui/parts";
+import { QrCode } from "../ui/QrCode";
+import { ActionForm } from "../ui/useAction";
+import { DepositForm } from "./DepositForm";
+
+/** No event tells that coins have arrived at an address. */
+const ARRIVAL_MS = 8_000;
+
+export const AddPage = () => <HolderFrame title="Add coins" back="/wallet" Content={Add} />;
+
+function Add({ holder }: HolderProps) {
+  const { site, address, store, review } = holder;
+  const { name: chain, coin } = site.home;
+  const token = site.tokens.find(({ asset }) => asset === 0);
+  const payer = useSignal<Holder | undefined>(undefined);
+  const held = useReading(`coins ${address}`, () => coinBalance(site.home, address), { everyMs: () => ARRIVAL_MS });
+  if (token === undefined || (held.value ?? held.failure) === undefined) return <Skeleton />;
+  const giveCoins = async (): Promise<string> => {
+    await (site.isLocal ? askFaucet(site, address) : askForCoins(site.server, address));
+    return "Test coins are here";
+  };
+  return (
+    <div class="column">
+      {(held.value ?? 0n) > 0n && (
+        <Section title={`From your ${coin} on ${chain}`}>
+          <DepositForm holder={holder} token={token} receiver={address} />
+        </Section>
+      )}
+      <Section title="By address">
+        <div class="receive">
+          <QrCode text={address} label="Your address as a QR code" />
+          <div class="stack">
+            <code>{address}</code>
+            <ActionForm
+              look={held.value ? undefined : "primary"}
+              label="Copy my address"
+              action={() => navigator.clipboard.writeText(address).then(() => "Copied")}
+            />
+          </div>
+        </div>
+        <p>
+          Send {coin} to this address from an exchange or a wallet, on {chain} and on no other network. When it has
+          arrived, make it ready to play here.
+        </p>
+      </Section>
+      {remembered.value?.wallet === undefined && (
+        <Section title="From a wallet">
+          {payer.value === undefined ? (
+            <WalletPicker site={site} use={(account) => void (payer.value = holderOf(site, account, store, review))} />
+          ) : (
+            <>
+              <Unfinished holder={payer.value} />
+              <DepositForm holder={payer.value} token={token} receiver={address} />
+            </>
+          )}
+        </Section>
+      )}
+      {site.network.testCoins && (
+        <Section title="For trying">
+          <ActionForm label="Get test coins" action={giveCoins} />
+        </Section>
+      )}
+    </div>
+  );
+}

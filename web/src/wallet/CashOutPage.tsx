@@ -1,0 +1,54 @@
+import { useSignal } from "@preact/signals";
+import { useLocation } from "preact-iso/router";
+import { HolderFrame, type HolderProps } from "../account/HolderFrame";
+import { parseReceiver } from "../chain/receiver";
+import type { Token } from "../chain/site";
+import { useReading } from "../shell/readings";
+import { AmountField, Terms, TextField, ifValid } from "../ui/fields";
+import { Age } from "../ui/parts";
+import { amountText, parseAmount } from "../ui/text";
+import { ActionForm } from "../ui/useAction";
+import { cashOut, exitTerms, forceOut, mostAtOnce } from "./exits";
+import { accountsOf, balancesIn, totalOf } from "./layer2";
+
+export const CashOutPage = () => <HolderFrame title="Cash out" back="/wallet" Content={CashOut} />;
+
+function CashOut({ holder }: HolderProps) {
+  const token = holder.site.tokens.find(({ asset }) => asset === 0);
+  return <div class="column">{token && <CashOutForm holder={holder} token={token} />}</div>;
+}
+
+/** The way out of layer 2. */
+export function CashOutForm({ holder, token }: HolderProps & { readonly token: Token }) {
+  const { site, address } = holder;
+  const [typed, receiver, { route }] = [useSignal(""), useSignal(""), useLocation()];
+  const read = () => Promise.all([accountsOf(site, address), mostAtOnce(site)]);
+  const reading = useReading(`cash out ${address}`, read, { topics: [address] });
+  const [accounts, most = 0n] = reading.value ?? [];
+  const amount = ifValid(() => parseAmount(typed.value, token));
+  const terms = accounts && amount !== undefined ? exitTerms(site, token, [amount], most) : undefined;
+  const what = amount === undefined ? token.symbol : amountText(amount, token);
+  const [label, chain] = [`Cash out ${what}`, site.home.name];
+  const to = (): string => parseReceiver(site, receiver.value.trim() || address);
+  const action = async (): Promise<string> => {
+    await cashOut(holder, token, parseAmount(typed.value, token), to());
+    if (location.pathname.startsWith("/wallet")) route("/wallet");
+    return label;
+  };
+  const force = (): Promise<string> => forceOut(holder, token, to()).then(() => "It is on its way");
+  return (
+    <>
+      <ActionForm look="primary" amount={typed} label={label} action={action}>
+        <AmountField label="Amount" value={typed} unit={token} held={accounts && totalOf(balancesIn(accounts, token.asset))} />
+        <TextField label={`Receiver on ${chain}`} value={receiver} placeholder="Your own address" />
+        <Terms of={{ Arrives: terms?.arrives ?? "–", Fee: terms?.fee ?? "–", When: terms?.when ?? "–" }} />
+        <Age of={reading} source="Layer 2" />
+      </ActionForm>
+      <details class="formula" open={reading.failure !== undefined}>
+        <summary>If the game server fails you</summary>
+        <p>You can take out all that the last batch on {chain} shows as yours. The game server cannot refuse that.</p>
+        <ActionForm label="Cash out through the blockchain" action={force} />
+      </details>
+    </>
+  );
+}

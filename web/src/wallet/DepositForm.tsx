@@ -1,0 +1,54 @@
+import { useSignal } from "@preact/signals";
+import { useLocation } from "preact-iso/router";
+import type { HolderProps } from "../account/HolderFrame";
+import { HolderError } from "../chain/holderError";
+import { coinOf, type Token } from "../chain/site";
+import { balanceOf } from "../chain/spend";
+import { useReading } from "../shell/readings";
+import { AmountField, Terms, ifValid } from "../ui/fields";
+import { Age } from "../ui/parts";
+import { amountText, parseAmount } from "../ui/text";
+import { ActionForm } from "../ui/useAction";
+import { deposit, depositFee } from "./layer2";
+
+/** Gas that Max leaves behind: for this deposit, and for a few later transactions. */
+const KEPT_GAS = 1_000_000n;
+
+interface DepositProps extends HolderProps {
+  readonly token: Token;
+  /** Owner of the account on layer 2. */
+  readonly receiver?: string;
+}
+
+/** The way into layer 2. */
+export function DepositForm({ holder, token, receiver = holder.address }: DepositProps) {
+  const { site, address } = holder;
+  const [typed, { route }] = [useSignal(""), useLocation()];
+  const read = () => Promise.all([depositFee(site), balanceOf(token, address), site.home.rpc("eth_gasPrice")]);
+  const reading = useReading(`deposit ${token.address} ${address}`, read, { topics: [address] });
+  const [fee, held = undefined, gasPrice = "0"] = reading.value ?? [];
+  const kept = token.asset === 0 ? (fee ?? 0n) + KEPT_GAS * BigInt(gasPrice) : 0n;
+  const amount = ifValid(() => amountText(parseAmount(typed.value, token), token));
+  const what = amount ?? token.symbol;
+  const label = `Make ${what} ready to play`;
+  const action = async (): Promise<string> => {
+    if (fee === undefined) throw new HolderError("NO_QUOTE", "The fee is not known yet. Try again in a moment.");
+    await deposit(holder, token, parseAmount(typed.value, token), fee, receiver);
+    if (location.pathname.startsWith("/wallet")) route("/wallet");
+    return label;
+  };
+  const most = held !== undefined && held > kept ? held - kept : 0n;
+  return (
+    <ActionForm look="primary" amount={typed} label={label} action={action}>
+      <AmountField label="Amount" value={typed} unit={token} held={held} most={most} />
+      <Terms
+        of={{
+          "Arrives on layer 2": amount ?? "–",
+          "Fee, at most": fee === undefined ? "…" : amountText(fee, coinOf(site.home)),
+        }}
+      />
+      <Age of={reading} source={site.home.name} />
+      {token.asset !== 0 && <p class="muted">This takes two transactions: you approve the amount, then you send it.</p>}
+    </ActionForm>
+  );
+}

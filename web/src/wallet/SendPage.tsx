@@ -1,0 +1,53 @@
+import { useSignal } from "@preact/signals";
+import { HolderFrame, type HolderProps } from "../account/HolderFrame";
+import { parseReceiver } from "../chain/receiver";
+import { requireFunds } from "../chain/transact";
+import { AmountField, SelectField, TextField, ifValid } from "../ui/fields";
+import { Age, Empty, Skeleton } from "../ui/parts";
+import { amountText, parseAmount, shortHex } from "../ui/text";
+import { ActionForm } from "../ui/useAction";
+import { useBelongings } from "./useBelongings";
+
+export const SendPage = () => <HolderFrame title="Send" back="/wallet" Content={Send} />;
+
+function Send({ holder }: HolderProps) {
+  const places = useBelongings(holder);
+  const [chosen, receiver, typed] = [useSignal(""), useSignal(""), useSignal("")];
+  const ages = places.map((place) => <Age key={place.name} of={place} source={place.name} />);
+  if (places.some(({ value, failure }) => (value ?? failure) === undefined)) return <Skeleton />;
+  // A choice stays when its balance is gone, so that the form never turns to another asset by itself.
+  const held = places.flatMap(({ value }) => value?.rows ?? []).filter((each) => each.amount || each.key === chosen.value);
+  const belonging = held.find(({ key }) => key === (chosen.value ||= held[0]?.key ?? ""));
+  const options = held.map(({ key, symbol, place }) => [key, `${symbol} on ${place}`] as const);
+  if (belonging === undefined) {
+    return (
+      <Empty text="There is nothing to send here.">
+        {ages}
+        <a class="button primary" href="/wallet/add">
+          Add
+        </a>
+      </Empty>
+    );
+  }
+  const { symbol, place, free, amount: all } = belonging;
+  const what = ifValid(() => amountText(parseAmount(typed.value, belonging), belonging)) ?? symbol;
+  const action = async (): Promise<string> => {
+    const [to, amount] = [parseReceiver(holder.site, receiver.value), parseAmount(typed.value, belonging)];
+    requireFunds(all, amount, belonging, place);
+    await belonging.send(holder, to, amount === free ? "all" : amount);
+    const address = shortHex(to);
+    return `Send ${what} to ${address}`;
+  };
+  const frozen = amountText(all - free, belonging);
+  return (
+    <div class="column">
+      <ActionForm look="primary" amount={typed} label={`Send ${what}`} action={action}>
+        <SelectField label="Asset" value={chosen} options={options} />
+        <TextField label={`Receiver on ${place}`} value={receiver} placeholder="0x…" />
+        <AmountField label="Amount" value={typed} unit={belonging} held={all} most={free} />
+        {free < all && <p class="muted">{frozen} of it is frozen or bound.</p>}
+      </ActionForm>
+      {ages}
+    </div>
+  );
+}

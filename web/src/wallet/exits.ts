@@ -1,0 +1,155 @@
+import { ZeroAddress, getBytes, hexlify, keccak256 } from "ethers";
+import { ROLLUP_VAULT } from "../../../protocol/abi/rollupVault";
+import { exitFee, type SponsorAdvances } from "../../../protocol/api/siteNetwork";
+import { PRICE_MARGIN } from "../../../protocol/layer2/entryPrice";
+import { SdkError } from "../../../sdk/errors";
+import { exitBytes } from "../../../sdk/layer2/exit";
+import { LedgerAccount } from "../../../sdk/layer2/ledgerAccount";
+import type { LeafNamed } from "../../../sdk/layer2/sequencerApi";
+import { HolderError } from "../chain/holderError";
+import { amountOf, gather, type Position } from "../chain/position";
+import type { Site, Token } from "../chain/site";
+import { transact, type Holder } from "../chain/transact";
+import { askSponsor, askToForce } from "../play/guest";
+import { PostedApi } from "../play/postedApi";
+import { chainSeconds } from "../shell/server";
+import { amountText, exactText, isSameAddress, momentText } from "../ui/text";
+import { itemName } from "./itemName";
+import { balancesIn, inParts, ledgerAccount, ledgerSigner, rollupOf, sequencerOf, takeFrom, unitOf, vaultOf } from "./layer2";
+
+type AnyExit = LeafNamed<"Exit" | "ItemExit">;
+
+const sum = (amounts: readonly bigint[]): bigint => amounts.reduce((total, amount) => total + amount, 0n);
+
+/** Returns the wei of the largest withdrawal that the sponsor pays at once; zero if it does not answer. */
+export const mostAtOnce = ({ server }: Site): Promise<bigint> =>
+  askSponsor<SponsorAdvances>(server, "advances")
+    .then(({ most }) => BigInt(most))
+    .catch(() => 0n);
+
+/** The fee for an advance, which is paid only if one is made. */
+const feeOf = ({ network }: Site, { asset }: Token, amount: bigint): bigint =>
+  asset === 0 ? exitFee(amount, BigInt(network.exitFee)) : 0n;
+
+/** Says what arrives of withdrawals, when, and at what cost. @param most As `mostAtOnce` gives it. */
+export function exitTerms(site: Site, token: Token, parts: readonly bigint[], most: bigint) {
+  const [amount, fees] = [sum(parts), parts.map((part) => feeOf(site, token, part))];
+  const [fee, time] = [exactText(sum(fees), token), momentText(chainSeconds(site.network) + site.network.challengeSeconds)];
+  const isFast = !fees.includes(0n) && amount <= most;
+  return {
+    arrives: exactText(amount - sum(fees), token),
+    fee: isFast ? fee : sum(fees) === 0n ? "Only the gas of the claim" : `${fee}, only if it is paid earlier`,
+    when: isFast ? "Within a minute" : `Around ${time}. It cannot be called back.`,
+  };
+}
+
+async function reviewExit({ site, review }: Holder, token: Token, parts: readonly bigint[], to: string, most: bigint) {
+  const what = amountText(sum(parts), token);
+  await review({ title: `Cash out ${what}`, leaves: exactText(sum(parts), token), to, ...exitTerms(site, token, parts, most) });
+}
+
+/** Withdraws to the home chain, after a review. Throws `FORCED` if the sequencer has not taken it and the sponsor has. */
+export async function cashOut(holder: Holder, token: Token, amount: bigint, to: string): Promise<void> {
+  const { site } = holder;
+  const [parts, most] = await Promise.all([takeFrom(holder, token, amount), mostAtOnce(site)]);
+  await reviewExit(holder, token, parts.map((part) => part.amount), to, most);
+  await inParts(parts, token, async (part) => {
+    const account = await ledgerAccount(holder, part.account);
+    try {
+      site.awaited.add((await account.withdraw(part, part.amount, to, feeOf(site, token, part.amount))).exit.index);
+    } catch (error) {
+      const signed = error instanceof SdkError ? error.context.signed : undefined;
+      if (typeof signed !== "string" || !(await isSponsored(site, signed))) throw error;
+      throw new HolderError("FORCED", "The game server did not take your withdrawal. This site sends it through the blockchain instead, which takes longer.");
+    }
+  });
+}
+
+const isSponsored = ({ server }: Site, signed: string): Promise<boolean> =>
+  askToForce(server, signed).then(
+    () => true,
+    () => false,
+  );
+
+/**
+ * Withdraws the largest balance of the last posted batch without asking the sequencer. The sponsor queues it on layer 1;
+ * if it will not, the holder does.
+ */
+export async function forceOut(holder: Holder, token: Token, to: string): Promise<void> {
+  const { site, address } = holder;
+  const posted = new PostedApi(site.server);
+  const [balance] = balancesIn(await posted.accountsOf(address), token.asset);
+  if (!balance?.amount) throw new HolderError("TOO_LITTLE", "The last batch shows nothing of this as yours.");
+  const { index: from, amount, asset } = balance;
+  await reviewExit(holder, token, [amount], to, 0n);
+  const withdrawal = { kind: "Withdraw", from, amount, receiver: getBytes(to), fee: feeOf(site, token, amount) } as const;
+  const account = new LedgerAccount(posted, balance.account, await ledgerSigner(holder));
+  const signed = hexlify(await account.signOnly(withdrawal, { asset }));
+  if (await isSponsored(site, signed)) return;
+  const price = PRICE_MARGIN * (await rollupOf(site).read("forcePrice", [signed]));
+  await transact(holder, { label: "Cash out through the blockchain", call: rollupOf(site).call("force", [signed], price) });
+}
+
+/** Returns the holder's deposits that layer 2 has not credited, and the exits that layer 1 has not paid. */
+export async function inTransit(holder: Holder): Promise<readonly Position[]> {
+  const { site, address, journal } = holder;
+  const api = sequencerOf(site);
+  const [{ pending }, leaves] = await Promise.all([api.info(), api.exitsOf(address.toLowerCase())]);
+  const deposits = journal.entries().flatMap(({ id, logs = [] }): Position[] => {
+    const { args } = logs.map((log) => ROLLUP_VAULT.parseLog(log)).find((event) => event?.name === "Deposited") ?? {};
+    if (args === undefined || (args.entry as bigint) < pending.queue || !isSameAddress(args.to, address)) return [];
+    const holds = amountOf(args.amount as bigint, unitOf(site, Number(args.asset)));
+    const amount = amountText(holds.amount, holds);
+    return [{ key: id, title: `${amount} to Layer 2`, state: "Paid in. It is ready to play in a moment.", holds, isMoving: true }];
+  });
+  return [...deposits, ...(await gather(leaves.toReversed(), (exit) => exitPosition(holder, exit)))];
+}
+
+async function exitPosition(holder: Holder, exit: AnyExit): Promise<readonly Position[]> {
+  const { site, address } = holder;
+  const holds = exit.kind === "Exit" ? amountOf(exit.amount - exit.fee, unitOf(site, exit.asset)) : undefined;
+  const amount = exit.kind === "Exit" ? amountText(exit.amount, unitOf(site, exit.asset)) : `${exit.amount} × ${itemName(exit.id)}`;
+  const names = { key: `exit-${exit.index}`, title: `${amount} from Layer 2`, link: `/explorer/leaves/${exit.index}` };
+  if (await isPaid(site, exit)) return site.awaited.has(exit.index) ? [{ ...names, state: "Paid" }] : [];
+  site.awaited.add(exit.index);
+  const progress = await exitState(holder, exit, amount);
+  // Refused until the exit is posted.
+  if (exit.kind === "Exit" && exit.asset === 0) askSponsor(site.server, "claims", { leaf: exit.index }).catch(() => undefined);
+  return [{ ...names, ...progress, holds: isSameAddress(exit.receiver, address) ? holds : undefined }];
+}
+
+/** True if layer 1 has paid an exit's receiver, by a claim or by an advance. */
+async function isPaid(site: Site, exit: AnyExit): Promise<boolean> {
+  const id = exit.kind === "Exit" ? keccak256(exitBytes(exit)) : exit.index;
+  if (site.finished.has(id)) return true;
+  const vault = vaultOf(site);
+  const [payer, isClaimed] =
+    exit.kind === "Exit"
+      ? await vault.read<[string, boolean]>("advanceOf", [id])
+      : [ZeroAddress, await vault.read<boolean>("isClaimed", [id])];
+  if (isClaimed || payer !== ZeroAddress) site.finished.add(id);
+  return site.finished.has(id);
+}
+
+/** Time after its batch in which an exit's advance is expected. */
+const ADVANCE_SECONDS = 120n;
+
+async function exitState({ site, store }: Holder, exit: AnyExit, amount: string): Promise<Omit<Position, "key" | "title">> {
+  const api = sequencerOf(site);
+  const { index: leaf, receiver } = exit;
+  const final = await api.proof(leaf, "final");
+  // The vault pays what the proof's leaf says, whichever exit it is shown for.
+  if (final !== undefined && (exit.kind !== "Exit" || final.leaf === exitBytes(exit))) {
+    const action = { label: `Claim ${amount}`, call: vaultOf(site).call("claimExit", [final.batch, final]) };
+    return { state: `Final. Anybody can send the claim, and it always pays ${receiver}.`, action };
+  }
+  // Proofs are of the newest batch: the first one seen gives the date.
+  const key = `exit:${site.network.id}:${leaf}`;
+  const postedAt = store.getItem(key) ?? (await api.proof(leaf, "posted"))?.batch.postedAt;
+  if (postedAt === undefined) return { state: "On its way, also with this page closed.", isMoving: true };
+  store.setItem(key, `${postedAt}`);
+  const [from, until] = [BigInt(postedAt), BigInt(postedAt) + BigInt(site.network.challengeSeconds)];
+  const isMoving = exit.kind === "Exit" && exit.fee > 0n && chainSeconds(site.network) < from + ADVANCE_SECONDS;
+  const time = momentText(until);
+  return { state: `On its way. It is due by ${time}.`, lock: { from, until }, isMoving };
+}

@@ -1,0 +1,10 @@
+import type { Holder } from "../chain/transact";
+import { useReading } from "../shell/readings";
+import { placesOf } from "./places";
+
+/** Follows what a holder has in each place. */
+export const useBelongings = ({ site, address }: Holder) =>
+  placesOf(site).map((place) => ({
+    ...place,
+    ...useReading(`belongings ${place.name} ${address}`, () => place.read(address), { topics: [address] }),
+  }));
