@@ -19,7 +19,7 @@ describe("The lobby", () => {
     keep(5);
     keep(6);
     keep(7, HERE, "LiarsDice");
-    now = 10_000;
+    now = 20_000;
     keep(5);
     expect(lobby.open("TicTacToe")).to.deep.equal([5, 6]);
     now = 30_000;

@@ -1,9 +1,11 @@
 import type { ComponentChildren } from "preact";
 import type { IndexedEvent, Match } from "../../../protocol/api/indexApi";
-import { amountOf, assetOf, shortened, wordsOf } from "./format";
+import { amountOf, assetOf, wordsOf } from "./format";
 import { useKnown } from "./known";
+import { sentenceOf } from "./sentence";
 import { List } from "./List";
 import { Address, Ago, Link } from "./parts";
+import { shortHex } from "../ui/text";
 
 /** Pages that arguments of these names lead to. */
 const LINKS: Readonly<Record<string, Match["kind"]>> = {
@@ -53,11 +55,11 @@ export function Values({ of, chainId, isWhole = false }: ValuesProps) {
     const isLeaf = typeof value === "number" && value > 0 && LEAVES.includes(name);
     const to = isLeaf ? "leaves" : name === "id" && text.length >= ITEM_DIGITS ? "items" : LINKS[name];
     if (to !== undefined) return <Link to={to} id={text} />;
-    return text.startsWith("0x") ? <code>{isWhole ? text : shortened(text)}</code> : <bdi>{text}</bdi>;
+    return text.startsWith("0x") ? <code>{isWhole ? text : shortHex(text)}</code> : <bdi>{text}</bdi>;
   };
   return (
     <span class="values">
-      {Object.entries(of).map(([name, value]) => (
+      {Object.entries(of).filter(([, value]) => value !== undefined).map(([name, value]) => (
         <span key={name}>
           <span class="muted">{wordsOf(name)}</span> {show(name, value)}{" "}
         </span>
@@ -95,10 +97,14 @@ export function Events({
       path={`/events?${filter}`}
       keyOf={({ key }) => key}
       columns={{
-        Event: ({ name, transaction }) => (
-          <Link to="transactions" id={transaction}>
-            {wordsOf(name)}
-          </Link>
+        Details: (event) => (
+          <>
+            <div class="sentence">{sentenceOf(event, (id) => <Address id={id} chainId={event.chainId} />, tokenOf)}</div>
+            <details open={isWhole}>
+              <summary>Raw fields</summary>
+              {event.name} <Values of={argsOf(event)} chainId={event.chainId} isWhole={isWhole} />
+            </details>
+          </>
         ),
         Where: ({ chainId, block, emitter, contract }) =>
           chainId === 0 ? (
@@ -113,8 +119,7 @@ export function Events({
               on {nameOf(chainId)}
             </>
           ),
-        Details: (event) => <Values of={argsOf(event)} chainId={event.chainId} isWhole={isWhole} />,
-        When: ({ time }) => <Ago time={time} />,
+        When: ({ time, transaction }) => (<Link to="transactions" id={transaction}><Ago time={time} /></Link>),
       }}
     />
   );

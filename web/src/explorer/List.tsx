@@ -2,7 +2,8 @@ import { useSignal } from "@preact/signals";
 import { useRef } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import type { Page } from "../../../protocol/api/indexApi";
-import { Read, Section, Table, type Columns } from "./parts";
+import { Read } from "./parts";
+import { Section, Table, type Columns } from "../ui/parts";
 
 interface ListProps<Row> {
   readonly title: string;
@@ -17,9 +18,9 @@ interface ListProps<Row> {
 const withParameter = (path: string, parameter: string): string =>
   `${path}${path.includes("?") ? "&" : "?"}${parameter}`;
 
-/** A list of the index, page by page. The page is in the URL, under the list's title. */
+/** A list of the index, page by page. The page is in the URL, under the letters of the list's path. */
 export function List<Row>(props: ListProps<Row>) {
-  const name = props.title.toLowerCase().replaceAll(" ", "-");
+  const name = props.path.replace(/0x\w+|[^a-z]/g, "");
   const { query } = useLocation();
   const before = query[name] ?? null;
   const path = before === null ? props.path : withParameter(props.path, `before=${encodeURIComponent(before)}`);
@@ -80,7 +81,7 @@ function Rows<Row>({ title, path, columns, keyOf, page, linkTo, isFirst }: RowsP
         {shown.current.next !== undefined && <a href={linkTo(shown.current.next)}>Older</a>}
         {rows.length > 0 && (
           <a href={`/api${withParameter(path, "format=csv")}`} download={`${title}.csv`}>
-            CSV{page.next !== undefined && " of up to 1,000"}
+            {page.next === undefined ? "CSV" : "CSV of up to 1,000"}
           </a>
         )}
       </p>

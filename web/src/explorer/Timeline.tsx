@@ -1,6 +1,7 @@
 import type { ComponentChildren } from "preact";
-import { durationOf } from "./format";
-import { Address, Badge, Section } from "./parts";
+import { Address, Status } from "./parts";
+import { Section } from "../ui/parts";
+import { durationText } from "../ui/text";
 
 interface Step {
   readonly name: string;
@@ -20,7 +21,7 @@ export function Timeline({ steps }: { readonly steps: readonly Step[] }) {
           return (
             <li key={name} class={isDone ? "done" : ""}>
               <strong>{name}</strong>{" "}
-              <span class="muted">{isDone ? time && before && `+${durationOf(time - before)}` : "not yet"}</span>
+              <span class="muted">{isDone ? time && before && `+${durationText(time - before)}` : "not yet"}</span>
               <div class="muted">{text}</div>
             </li>
           );
@@ -36,7 +37,7 @@ export function Signers({ members, signers }: Readonly<Record<"members" | "signe
     <ul class="signers">
       {members.map((member) => (
         <li key={member}>
-          <Address id={member} /> <Badge word={signers.includes(member) ? "signed" : "not among them"} />
+          <Address id={member} /> <Status word={signers.includes(member) ? "signed" : "absent"} />
         </li>
       ))}
     </ul>

@@ -1,38 +1,35 @@
 import { readyNetwork } from "../shell/networkState";
-import { coinSymbol } from "../shell/server";
-
-const UNITS = [
-  [86_400, "days"],
-  [3_600, "hours"],
-  [60, "min"],
-] as const;
-
-export function durationOf(seconds: number): string {
-  const [size, name] = UNITS.find(([each]) => seconds >= 2 * each) ?? [1, "s"];
-  return `${Math.max(0, Math.floor(seconds / size))} ${name}`;
-}
+import { t } from "../ui/language";
+import { exactAmount, isSameAddress, type Unit } from "../ui/text";
 
 /** Formats an amount exactly: the figures of an equation must add up. */
-export function amountOf(
-  amount: string,
-  { decimals, symbol }: { readonly decimals: number; readonly symbol: string } = { decimals: 0, symbol: "units" },
-): string {
-  const digits = amount.replace("-", "").padStart(decimals + 1, "0");
-  const point = digits.length - decimals;
-  const fraction = digits.slice(point).replace(/0+$/, "");
-  return `${amount.startsWith("-") ? "−" : ""}${BigInt(digits.slice(0, point)).toLocaleString("en")}${fraction && `.${fraction}`} ${symbol}`.trim();
+export function amountOf(amount: string, unit: Unit = { decimals: 0, symbol: t("units") }): string {
+  const [whole = "", fraction] = exactAmount(BigInt(amount.replace("-", "")), unit).split(".");
+  return `${amount.startsWith("-") ? "−" : ""}${BigInt(whole).toLocaleString("en")}${fraction ? `.${fraction}` : ""} ${unit.symbol}`.trim();
 }
 
-export const bnb = () => ({ decimals: 18, symbol: coinSymbol(readyNetwork()) });
 export const COS = { decimals: 18, symbol: "COS" } as const;
-/** The coin in which a chain's gas is paid. */
-export const COIN = { decimals: 18, symbol: "coins" } as const;
 
-/** Formats an amount of layer 2, whose asset 0 is BNB. */
-export const assetOf = (amount: unknown, asset: unknown): string =>
-  amountOf(String(amount), asset === 0 ? bnb() : { decimals: 0, symbol: `units of asset ${asset}` });
+const listedChain = (id: number) => readyNetwork()?.holders?.chains.find(({ chainId }) => chainId === id);
 
-export const shortened = (text: string): string => (text.length > 20 ? `${text.slice(0, 8)}…${text.slice(-6)}` : text);
+/** Names a chain as the wallet does. */
+export const chainName = (id: number, otherwise = t("chain {id}", { id })): string =>
+  id === 0 ? t("layer 2") : (listedChain(id)?.name ?? otherwise);
+
+/** Returns the coin in which a chain's gas is paid. Default: the home chain's. */
+export const coinOn = (id = readyNetwork()?.chainId ?? 0): Unit => ({ decimals: 18, symbol: listedChain(id)?.coin ?? t("coins") });
+
+/** Finds a token of the site by its own address on a chain, or by that of its lockbox. */
+export const listedToken = (id: number, wanted: string): Unit | undefined =>
+  readyNetwork()?.holders?.tokens.find(({ contracts }) =>
+    contracts.some(({ chainId, address, exchange }) => chainId === id && [address, exchange].some((each) => isSameAddress(each, wanted))),
+  );
+
+/** Formats an amount of layer 2, whose asset 0 is the home chain's coin. */
+export function assetOf(amount: unknown, asset: unknown): string {
+  const unit = asset === 0 ? coinOn() : readyNetwork()?.holders?.tokens.find((token) => token.asset === asset);
+  return amountOf(String(amount), unit ?? { decimals: 0, symbol: t("units of asset {asset}", { asset }) });
+}
 
 /** Turns a name such as `SessionOpen` into words. */
 export const wordsOf = (name: string): string =>

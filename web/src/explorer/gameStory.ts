@@ -1,7 +1,7 @@
 import { bytesToHex } from "../../../protocol/hex";
 import type { Secrets } from "../../../sdk/games/gameBoard";
 import { liarsDice, ownDice } from "../../../sdk/games/liarsDice";
-import { HANDS, endedRound, rockPaperScissors } from "../../../sdk/games/rockPaperScissors";
+import { endedRound, rockPaperScissors } from "../../../sdk/games/rockPaperScissors";
 import type { GameName } from "../../../protocol/api/siteNetwork";
 import type { Frame } from "./gameFrames";
 
@@ -30,7 +30,7 @@ export async function storyOf(name: GameName | undefined, frames: readonly Frame
     const before = frames[at - 1]?.state;
     if (before === undefined) return "The game begins.";
     if (seat === undefined) return "A move was missed.";
-    return `${player(seat)} ${name === undefined ? "moves." : await TELL[name]({ before, after, seat, move, secrets })}`;
+    return `${player(seat)} ${name === undefined ? t("moves.") : await TELL[name]({ before, after, seat, move, secrets })}`;
   });
   return { steps: await Promise.all(steps), secrets };
 }
@@ -44,10 +44,10 @@ const TELL: Readonly<Record<GameName, (step: Step) => string | Promise<string>>>
 function tellHands({ before, after, move }: Step): string {
   const view = rockPaperScissors.read(before);
   if (view.commitments.includes(undefined)) return "chooses a hand in secret.";
-  const shows = `shows ${HANDS[(move[0] ?? 0) - 1]}.`;
+  const shows = `shows ${[t("rock"), t("paper"), t("scissors")][(move[0] ?? 0) - 1]}.`;
   const round = endedRound(view, rockPaperScissors.read(after));
   if (round === undefined) return shows;
-  return `${shows} ${round.winner === undefined ? "The round is a draw" : `${player(round.winner)} wins the round`}.`;
+  return [shows, round.winner === undefined ? "The round is a draw." : `${player(round.winner)} wins the round.`].join(" ");
 }
 
 async function tellDice({ before, after, seat, move, secrets }: Step): Promise<string> {

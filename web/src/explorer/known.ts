@@ -1,6 +1,8 @@
 import { createContext } from "preact";
 import { useContext } from "preact/hooks";
 import type { IndexedChain, Supply } from "../../../protocol/api/indexApi";
+import type { Unit } from "../ui/text";
+import { chainName, listedToken } from "./format";
 
 /** Chains and tokens, by which all pages name things. */
 export const Known = createContext<{ readonly chains: readonly IndexedChain[]; readonly tokens: readonly Supply[] }>({
@@ -15,8 +17,9 @@ export function useKnown() {
     chains,
     tokens,
     chainOf,
-    nameOf: (id: number): string => (id === 0 ? "layer 2" : (chainOf(id)?.name ?? `chain ${id}`)),
-    tokenOf: (id: number, wanted: string) =>
+    nameOf: (id: number): string => chainName(id, chainOf(id)?.name),
+    tokenOf: (id: number, wanted: string): Unit | undefined =>
+      listedToken(id, wanted) ??
       tokens.find(({ contracts }) => contracts.some(({ chainId, address }) => chainId === id && address === wanted)),
     /** Unix seconds; a local chain's clock may be ahead of this device's. */
     now: Math.max(Date.now() / 1_000, ...chains.map(({ read }) => read?.time ?? 0)),

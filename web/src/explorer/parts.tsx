@@ -1,36 +1,13 @@
 import type { ComponentChildren } from "preact";
-import { useEffect } from "preact/hooks";
 import type { Match, Place } from "../../../protocol/api/indexApi";
-import { momentOf } from "../shell/Halts";
-import { useApi, type Reading } from "../shell/useApi";
-import { durationOf, shortened } from "./format";
+import { useApi, type Reading } from "../shell/readings";
+import { t, untranslated } from "../ui/language";
+import { Badge, Title } from "../ui/parts";
 import { useKnown } from "./known";
+import { durationText, momentText, shortHex } from "../ui/text";
 
 export interface WithId {
   readonly id: string;
-}
-
-export function Title({ text, id }: { readonly text: string; readonly id?: string }) {
-  useEffect(() => void (document.title = `${text} · COS GameNet`), [text]);
-  return (
-    <>
-      <h1>{text}</h1>
-      {id !== undefined && (
-        <p class="muted id">
-          <code>{id}</code>
-        </p>
-      )}
-    </>
-  );
-}
-
-export function Section({ title, children }: { readonly title: string; readonly children: ComponentChildren }) {
-  return (
-    <section aria-label={title}>
-      <h2>{title}</h2>
-      {children}
-    </section>
-  );
 }
 
 export function Link({
@@ -42,7 +19,7 @@ export function Link({
   readonly id: unknown;
   readonly children?: ComponentChildren;
 }) {
-  return <a href={`/explorer/${to}/${id}`}>{children ?? <code>{shortened(String(id))}</code>}</a>;
+  return <a href={`/explorer/${to}/${id}`}>{children ?? <code>{shortHex(String(id))}</code>}</a>;
 }
 
 /** A link to an address, by the contract's name if the chain's deployment has it. */
@@ -59,8 +36,8 @@ export function Address({ id, chainId = 0 }: WithId & { readonly chainId?: numbe
 export function Ago({ time }: { readonly time: number }) {
   const seconds = useKnown().now - time;
   return (
-    <span class="ago" title={momentOf(time)}>
-      {seconds < -2 ? `in ${durationOf(-seconds)}` : `${durationOf(seconds)} ago`}
+    <span class="ago" title={momentText(time)}>
+      {seconds < -2 ? t("in {time}", { time: durationText(-seconds) }) : t("{time} ago", { time: durationText(seconds) })}
     </span>
   );
 }
@@ -68,15 +45,21 @@ export function Ago({ time }: { readonly time: number }) {
 export function At({ place: { time, block, transaction } }: { readonly place: Place }) {
   return (
     <>
-      {momentOf(time)}, block {block}, <Link to="transactions" id={transaction} />
+      {momentText(time)}, block {block}, <Link to="transactions" id={transaction} />
     </>
   );
 }
 
-export const Badge = ({ word, text = word }: { readonly word: string; readonly text?: string }) => (
-  <span class="badge" data-word={word}>
-    {text}
-  </span>
+/** Words of the API's states. */
+const STATES: Readonly<Record<string, string>> = untranslated({
+  ...{ open: "open", closed: "closed", paused: "paused", paid: "paid", signed: "signed", absent: "not among them" },
+  ...{ posted: "posted", certified: "certified", final: "final", false: "false", dropped: "dropped" },
+  ...{ balanced: "balanced", unbalanced: "unbalanced", unknown: "unknown", active: "active", slashed: "slashed" },
+  ...{ halted: "halted", late: "late", low: "low", notice: "notice", jailed: "jailed" },
+});
+
+export const Status = ({ word, text = t(STATES[word] ?? word) }: { readonly word: string; readonly text?: string }) => (
+  <Badge word={word} text={text} />
 );
 
 /** Named values; those without a value are left out. */
@@ -94,44 +77,13 @@ export function Details({ of }: { readonly of: Readonly<Record<string, Component
   );
 }
 
-export type Columns<Row> = Readonly<Record<string, (row: Row) => ComponentChildren>>;
-
-/** A table; on a phone each row is a card. */
-export function Table<Row>({ rows, columns }: { readonly rows: readonly Row[]; readonly columns: Columns<Row> }) {
-  if (rows.length === 0) return <p class="muted">None so far.</p>;
-  return (
-    <table>
-      <thead>
-        <tr>
-          {Object.keys(columns).map((name) => (
-            <th key={name} scope="col" data-name={name}>
-              {name}
-            </th>
-          ))}
-        </tr>
-      </thead>
-      <tbody>
-        {rows.map((row, at) => (
-          <tr key={at}>
-            {Object.entries(columns).map(([name, cell]) => (
-              <td key={name} data-name={name}>
-                <div>{cell(row)}</div>
-              </td>
-            ))}
-          </tr>
-        ))}
-      </tbody>
-    </table>
-  );
-}
-
 export function NotKnown({ what }: { readonly what: string }) {
   return (
     <>
       <Title text={`No such ${what} is known`} />
       <p>
         If it is new, it appears here by itself: within seconds from a chain, and from layer 2 once its batch is posted.
-        Old games and transactions of layer 2 are not kept.
+        Old games and transactions of layer 2 are not kept, and blocks have no pages here.
       </p>
     </>
   );
@@ -154,7 +106,7 @@ export function Staleness({ of: { failure, at } }: { readonly of: Reading<unknow
       {FAILURES[failure] ?? "The index does not answer."}{" "}
       {at === undefined
         ? "This page keeps asking."
-        : `This is what it said ${durationOf(Date.now() / 1_000 - at)} ago.`}
+        : `This is what it said ${durationText(Date.now() / 1_000 - at)} ago.`}
     </p>
   );
 }
@@ -163,14 +115,17 @@ interface ReadProps<Value> {
   readonly path: string;
   /** Name of the thing that a whole page is about. */
   readonly what?: string;
+  /** Shown in the place of a thing that the index does not have. */
+  readonly otherwise?: ComponentChildren;
+  readonly everyMs?: (value: Value | undefined) => number;
   readonly children: (value: Value) => ComponentChildren;
 }
 
 /** Shows an answer of the index and keeps it fresh. */
-export function Read<Value>({ path, what, children }: ReadProps<Value>) {
-  const reading = useApi<Value>(path);
+export function Read<Value>({ path, what, otherwise, everyMs, children }: ReadProps<Value>) {
+  const reading = useApi<Value>(path, everyMs);
   const { value, failure } = reading;
-  if (what !== undefined && (failure === "UNKNOWN" || failure === "BAD_REQUEST")) return <NotKnown what={what} />;
+  if (what !== undefined && (failure === "UNKNOWN" || failure === "BAD_REQUEST")) return <>{otherwise ?? <NotKnown what={what} />}</>;
   if (value === undefined && failure === undefined) return <p class="muted loading">Loading…</p>;
   return (
     <>

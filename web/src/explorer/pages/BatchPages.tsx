@@ -1,26 +1,12 @@
 import type { Certifiers, IndexedBatch } from "../../../../protocol/api/indexApi";
-import { momentOf } from "../../shell/Halts";
-import { useApi } from "../../shell/useApi";
+import { useApi } from "../../shell/readings";
 import { Events } from "../Events";
 import { List } from "../List";
-import {
-  Address,
-  Ago,
-  At,
-  Badge,
-  Details,
-  Link,
-  NotKnown,
-  Read,
-  Section,
-  Staleness,
-  Title,
-  type WithId,
-} from "../parts";
+import { Address, Ago, At, Status, Details, Link, NotKnown, Read, Staleness, type WithId } from "../parts";
+import { Section, Title } from "../../ui/parts";
 import { Proof } from "../proof/ProofCard";
 import { Signers, Timeline } from "../Timeline";
-
-const CERTIFIERS_MS = 600_000;
+import { momentText } from "../../ui/text";
 
 export const BATCH_MEANINGS: Readonly<Record<IndexedBatch["status"], string>> = {
   posted: "It is on layer 1, and anybody can prove it false until it is final.",
@@ -46,10 +32,10 @@ export function BatchesPage() {
               Batch {number}
             </Link>
           ),
-          Status: ({ status }) => <Badge word={status} />,
+          Status: ({ status }) => <Status word={status} />,
           Transactions: ({ execution, number }) => execution?.transactions ?? (number === 0 ? 0 : "not executed here"),
           Posted: ({ posted }) => <Ago time={posted.time} />,
-          Final: ({ finalAt, status }) => (status === "dropped" ? "never" : finalAt && <Ago time={finalAt} />),
+          Final: ({ finalAt, status }) => (status === "dropped" ? t("never") : finalAt && <Ago time={finalAt} />),
         }}
       />
       <Events title="Games" filter="name=SessionOpen&limit=5" />
@@ -71,7 +57,7 @@ function Batch({ number, hash, status, posted, certified, finalAt, execution }: 
     <>
       <Title text={`Batch ${number}`} id={hash} />
       <p class="lead">
-        <Badge word={status} /> {BATCH_MEANINGS[status]}
+        <Status word={status} /> {BATCH_MEANINGS[status]}
       </p>
       <div class="two">
         <div>
@@ -90,7 +76,7 @@ function Batch({ number, hash, status, posted, certified, finalAt, execution }: 
                 : []),
               ...(status === "dropped"
                 ? []
-                : [{ name: "Final", isDone: status === "final", time: finalAt, text: finalAt && momentOf(finalAt) }]),
+                : [{ name: "Final", isDone: status === "final", time: finalAt, text: finalAt && momentText(finalAt) }]),
             ]}
           />
           {execution && (
@@ -98,7 +84,7 @@ function Batch({ number, hash, status, posted, certified, finalAt, execution }: 
               of={{
                 Poster: <Address id={execution.poster} />,
                 Transactions: execution.transactions,
-                Segments: `${execution.segments}, in ${execution.inBlobs ? "blobs" : "calldata"}`,
+                Segments: `${execution.segments} (${execution.inBlobs ? "blobs" : "calldata"})`,
                 "State root": <code>{execution.root}</code>,
                 Before: (
                   <Link to="batches" id={number - 1}>
@@ -131,7 +117,7 @@ function Batch({ number, hash, status, posted, certified, finalAt, execution }: 
 }
 
 function CertifiedBy({ id }: WithId) {
-  const reading = useApi<Certifiers>(`/batches/${id}/certifiers`, CERTIFIERS_MS);
+  const reading = useApi<Certifiers>(`/batches/${id}/certifiers`, () => undefined);
   return (
     <Section title="Certified by">
       <Staleness of={reading} />

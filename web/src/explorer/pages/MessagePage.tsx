@@ -1,17 +1,19 @@
 import { useSignal } from "@preact/signals";
 import type { Diagnosis, WholeMessage } from "../../../../protocol/api/indexApi";
-import { momentOf } from "../../shell/Halts";
 import { Lazy } from "../../shell/Lazy";
-import { useApi } from "../../shell/useApi";
-import { COIN, amountOf } from "../format";
+import { MINUTE_MS, SOON_MS, useApi } from "../../shell/readings";
+import { amountOf, coinOn } from "../format";
 import type { Remedy } from "../Help";
 import { useKnown } from "../known";
 import { STATUS_WORDS } from "./MessagesPage";
-import { Address, At, Badge, Details, NotKnown, Read, Section, Staleness, Title, type WithId } from "../parts";
+import { Address, At, Status, Details, NotKnown, Read, Staleness, type WithId } from "../parts";
+import { Section, Title } from "../../ui/parts";
 import { Proof } from "../proof/ProofCard";
 import { Signers, Timeline } from "../Timeline";
+import { momentText } from "../../ui/text";
 
-const POLL_MS = { open: 3_000, settled: 600_000 } as const;
+/** No event tells that a message was seen or signed. */
+const whileOpen = (message: WholeMessage | undefined): number => (message?.acknowledged ? MINUTE_MS : SOON_MS);
 
 const REASONS: Readonly<Record<NonNullable<Diagnosis["waiting"]>["reason"], (chain: string) => string>> = {
   NOT_FINAL: (chain) => `Its block on ${chain} is not final yet, and may still be replaced.`,
@@ -43,7 +45,7 @@ interface MessageProps {
 }
 
 export const MessagePage = ({ id }: WithId) => (
-  <Read<WholeMessage> path={`/messages/${id}`} what="message">
+  <Read<WholeMessage> path={`/messages/${id}`} what="message" everyMs={whileOpen}>
     {(message) => (message.id === id ? <Message message={message} /> : <NotKnown what="message" />)}
   </Read>
 );
@@ -53,7 +55,7 @@ function Message({ message }: Pick<MessageProps, "message">) {
   const { id, source, target, status, transfer, sender, deadline, acknowledged } = message;
   const reading = useApi<Diagnosis>(
     `/messages/${id}/diagnosis`,
-    acknowledged && status !== "failed" ? POLL_MS.settled : POLL_MS.open,
+    () => whileOpen(message),
   );
   // The two answers may be of different moments.
   const leg = acknowledged ? undefined : message.delivered ? "result" : "message";
@@ -65,7 +67,7 @@ function Message({ message }: Pick<MessageProps, "message">) {
     <>
       <Title text={`Message ${message.seq} from ${nameOf(source)} to ${nameOf(target)}`} id={id} />
       <p class="lead">
-        <Badge word={status} text={STATUS_WORDS[status]} />{" "}
+        <Status word={status} text={STATUS_WORDS[status]} />{" "}
         {transfer && (
           <>
             <strong>{amountOf(transfer.amount, tokenOf(source, sender))}</strong> from <Address id={transfer.from} /> to{" "}
@@ -91,9 +93,9 @@ function Message({ message }: Pick<MessageProps, "message">) {
           of={{
             Sender: <Address id={sender} chainId={source} />,
             Recipient: <Address id={message.recipient} chainId={target} />,
-            Fee: status !== "seen" && amountOf(message.fee, COIN),
+            Fee: status !== "seen" && amountOf(message.fee, coinOn(source)),
             "Gas limit": message.gasLimit.toLocaleString("en"),
-            Deadline: deadline === 0 ? "none" : momentOf(deadline),
+            Deadline: deadline === 0 ? "none" : momentText(deadline),
             "If it fails": message.reclaimable
               ? "the failure is final, and its sender can reclaim"
               : "anybody can retry it",
@@ -114,7 +116,7 @@ function Message({ message }: Pick<MessageProps, "message">) {
 }
 
 function Progress({
-  message: { status, sent, finalAt, delivered, acknowledged, retried, reclaimed, fee },
+  message: { status, sent, finalAt, delivered, acknowledged, retried, reclaimed, fee, source },
   diagnosis,
 }: MessageProps) {
   const signed = diagnosis?.signed;
@@ -154,11 +156,11 @@ function Progress({
             <>
               <At place={acknowledged} />
               <br />
-              its carrier earned {amountOf(fee, COIN)}
+              its carrier earned {amountOf(fee, coinOn(source))}
             </>
           ),
         },
-        ...Object.entries({ Retried: retried, Reclaimed: reclaimed }).flatMap(([name, place]) =>
+        ...Object.entries({ [t("Retried")]: retried, [t("Reclaimed")]: reclaimed }).flatMap(([name, place]) =>
           place ? [{ name, isDone: true, time: place.time, text: <At place={place} /> }] : [],
         ),
       ]}
@@ -198,7 +200,7 @@ function Waiting({ message, diagnosis }: MessageProps) {
             <p>
               {hasFailed && "Its result is not home yet. "}
               {REASONS[waiting.reason](nameOf(waiting.chainId))}{" "}
-              {waiting.since !== undefined && `This is so since ${momentOf(waiting.since)}.`}
+              {waiting.since !== undefined && `This is so since ${momentText(waiting.since)}.`}
             </p>
           )}
           {isExpired && <p>Its deadline has passed, so it can only fail.</p>}

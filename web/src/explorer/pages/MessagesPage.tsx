@@ -1,18 +1,19 @@
 import { useLocation } from "preact-iso/router";
 import type { IndexedLane, IndexedMessage } from "../../../../protocol/api/indexApi";
-import { useApi } from "../../shell/useApi";
-import { COIN, amountOf } from "../format";
+import { useApi } from "../../shell/readings";
+import { amountOf, coinOn } from "../format";
 import { useKnown } from "../known";
 import { List } from "../List";
-import { Address, Ago, Badge, Details, Link, Read, Title } from "../parts";
+import { Address, Ago, Status, Details, Link, Read } from "../parts";
+import { Title } from "../../ui/parts";
 
 export const STATUS_WORDS: Readonly<Record<IndexedMessage["status"], string>> = {
   seen: "seen, not final",
   sent: "on its way",
-  executed: "arrived",
-  failed: "failed",
+  executed: t("arrived"),
+  failed: t("failed"),
   retried: "arrived by a retry",
-  reclaimed: "reclaimed",
+  reclaimed: t("reclaimed"),
 };
 
 export function MessagesPage() {
@@ -60,7 +61,7 @@ function Lane({ lane, chosen }: { readonly lane: IndexedLane; readonly chosen: s
         <a href={`/explorer?lane=${id}`} aria-current={id === chosen}>
           {nameOf(source)} → {nameOf(target)}
         </a>{" "}
-        <Badge word={lane.pausedSince === undefined ? "open" : "paused"} />
+        <Status word={lane.pausedSince === undefined ? "open" : "paused"} />
       </h2>
       <svg
         class="bars"
@@ -78,7 +79,7 @@ function Lane({ lane, chosen }: { readonly lane: IndexedLane; readonly chosen: s
           Sent: lane.sent,
           "Last minute": lane.lastMinute,
           Waiting: lane.sent - lane.delivered,
-          Fee: amountOf(lane.fee, COIN),
+          Fee: amountOf(lane.fee, coinOn(source)),
           "Last delivery": lastDelivery ? <Ago time={lastDelivery.time} /> : "none",
           Epoch: epoch && `${epoch.epoch} (${epoch.signers.length} signers)`,
         }}
@@ -101,7 +102,7 @@ export function Messages({ filter, isOptional = false }: { readonly filter: stri
             {nameOf(source)} → {nameOf(target)} #{seq}
           </Link>
         ),
-        Status: ({ status }) => <Badge word={status} text={STATUS_WORDS[status]} />,
+        Status: ({ status }) => <Status word={status} text={STATUS_WORDS[status]} />,
         Carries: ({ transfer, source, sender }) =>
           transfer ? amountOf(transfer.amount, tokenOf(source, sender)) : "a call",
         From: ({ transfer, sender }) => <Address id={transfer?.from ?? sender} />,

@@ -1,7 +1,9 @@
 import type { Condition, Validators } from "../../../../protocol/api/indexApi";
-import { momentOf } from "../../shell/Halts";
+import { chainName } from "../format";
 import { useKnown } from "../known";
-import { Ago, Badge, Read, Section, Table, Title } from "../parts";
+import { Ago, Status, Read } from "../parts";
+import { Section, Table, Title } from "../../ui/parts";
+import { momentText } from "../../ui/text";
 
 export function OperationsPage() {
   return (
@@ -14,11 +16,11 @@ export function OperationsPage() {
             {conditions.map(({ level, what, since, meaning }) => (
               <div class="card">
                 <h2>
-                  <Badge word={level} /> {what}
+                  <Status word={level} /> <span lang="en">{what}</span>
                 </h2>
                 <p>
-                  {since !== undefined && `Since ${momentOf(since)}. `}
-                  {meaning}
+                  {since !== undefined && `Since ${momentText(since)}. `}
+                  {t(meaning)}
                 </p>
               </div>
             ))}
@@ -29,7 +31,7 @@ export function OperationsPage() {
         <Table
           rows={useKnown().chains}
           columns={{
-            Chain: ({ name, chainId }) => `${name} (${chainId})`,
+            Chain: ({ name, chainId }) => `${chainName(chainId, name)} (${chainId})`,
             "Final block": ({ read }) =>
               read ? (
                 <>
@@ -39,7 +41,7 @@ export function OperationsPage() {
                 "not read yet"
               ),
             Signers: ({ epoch }) => (epoch ? `${epoch.signers.length} in epoch ${epoch.epoch}` : "none"),
-            "Valid until": ({ epoch }) => epoch && momentOf(epoch.validUntil),
+            "Valid until": ({ epoch }) => epoch && momentText(epoch.validUntil),
           }}
         />
       </Section>

@@ -1,9 +1,9 @@
 import type { Roles } from "../../../../protocol/api/indexApi";
-import { momentOf } from "../../shell/Halts";
-import { durationOf } from "../format";
 import { useKnown } from "../known";
-import { Address, Ago, Read, Section, Table, Title } from "../parts";
+import { Address, Ago, Read } from "../parts";
+import { Section, Table, Title } from "../../ui/parts";
 import { ROLE_WORDS } from "../roleWords";
+import { durationText, momentText } from "../../ui/text";
 
 export function RolesPage() {
   return (
@@ -70,8 +70,8 @@ function ChainRoles({ chainId, roles, scheduled }: Roles) {
                 : holders.map(({ account, delaySeconds, since }) => (
                     <div>
                       <Address id={account} chainId={chainId} />,{" "}
-                      {delaySeconds === 0 ? "at once" : `after a notice of ${durationOf(delaySeconds)}`}
-                      {since > now && `, from ${momentOf(since)}`}
+                      {delaySeconds === 0 ? "at once" : `after a notice of ${durationText(delaySeconds)}`}
+                      {since > now && `, from ${momentText(since)}`}
                     </div>
                   )),
           }}

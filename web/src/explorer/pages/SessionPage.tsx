@@ -8,7 +8,8 @@ import { readyNetwork, server } from "../../shell/networkState";
 import { Events } from "../Events";
 import { playedGame, type PlayedGame } from "../gameFrames";
 import { storyOf, type Story } from "../gameStory";
-import { Address, Details, Link, NotKnown, Read, Title, type WithId } from "../parts";
+import { Address, Details, Link, Read, type WithId } from "../parts";
+import { Title } from "../../ui/parts";
 
 interface ToldGame extends PlayedGame, Story {
   /** Undefined if this site has no board for the game. */
@@ -26,10 +27,10 @@ export function SessionPage({ id }: WithId) {
     <Read<Page<IndexedEvent>> path={`/events?subject=session:${id}&limit=1`} what="game">
       {({ rows: [last] }) =>
         last === undefined ? (
-          <NotKnown what="game" />
+          <><Title text="No batch has this game yet" id={id} /><p>A game that was just played is not posted yet, and appears here by itself. Old games are not kept.</p></>
         ) : (
           <>
-            <Title text={`A game on layer ${last.chainId === 0 ? 2 : 1}`} id={id} />
+            <Title text={last.chainId === 0 ? "A game on layer 2" : "A game on layer 1"} id={id} />
             <Replay id={id} version={last.key} />
             <Events title="Moves and payments" filter={`subject=session:${id}`} />
           </>
@@ -64,7 +65,7 @@ function Frames(game: ToldGame) {
   const last = frames.length - 1;
   const at = chosen.value ?? last;
   const frame = frames[at];
-  if (frame === undefined) return <p>It has not begun.</p>;
+  if (frame === undefined) return <p>The posted batches have no move of it yet. They follow within moments, and appear here by themselves.</p>;
   const { state, event } = frame;
   const shares = info && withGame(info.name, ({ board }) => board.result(board.read(state)));
   return (
@@ -104,7 +105,7 @@ function Frames(game: ToldGame) {
                 `Player ${index + 1}`,
                 <>
                   <Address id={owner} />
-                  {shares && ` gets ${(shares[index] ?? 0) / 100} % of the pot`}
+                  {" "}{shares && t("gets {share} % of the pot", { share: (shares[index] ?? 0) / 100 })}
                 </>,
               ]),
             ),

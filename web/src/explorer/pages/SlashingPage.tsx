@@ -1,8 +1,9 @@
 import type { IndexedSlashing, Statements } from "../../../../protocol/api/indexApi";
-import { useApi } from "../../shell/useApi";
-import { COS, amountOf, bnb } from "../format";
+import { useApi } from "../../shell/readings";
+import { COS, amountOf, coinOn } from "../format";
 import { List } from "../List";
-import { Address, Ago, At, Badge, Details, Link, Read, Section, Staleness, Title, type WithId } from "../parts";
+import { Address, Ago, At, Status, Details, Link, Read, Staleness, type WithId } from "../parts";
+import { Section, Title } from "../../ui/parts";
 
 /** Words for the registry's `Offence`, in its order. */
 const OFFENCES = [
@@ -36,7 +37,7 @@ const FIELDS: Readonly<Record<string, string>> = {
 const STATEMENTS_MS = 600_000;
 
 const lossOf = ({ deposit, bond }: IndexedSlashing): string =>
-  `${amountOf(deposit, bnb())}${bond === "0" ? "" : ` and ${amountOf(bond, COS)}`}`;
+  `${amountOf(deposit, coinOn())}${bond === "0" ? "" : ` and ${amountOf(bond, COS)}`}`;
 
 export const Slashings = () => (
   <List<IndexedSlashing>
@@ -97,7 +98,7 @@ function Signed({ id }: WithId) {
                   Object.entries(content).map(([name, value]) => [
                     FIELDS[name] ?? name,
                     <>
-                      {differs(name) && <Badge word="false" text="differs" />} {shown(name, value)}
+                      {differs(name) && <Status word="false" text="differs" />} {shown(name, value)}
                     </>,
                   ]),
                 ),

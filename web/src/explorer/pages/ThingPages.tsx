@@ -10,42 +10,41 @@ import type {
   Match,
   Page,
 } from "../../../../protocol/api/indexApi";
-import { momentOf } from "../../shell/Halts";
 import { BATCH_MEANINGS } from "./BatchPages";
 import { Events, Values } from "../Events";
-import { COS, amountOf, wordsOf } from "../format";
+import { COS, amountOf, chainName, coinOn, wordsOf } from "../format";
 import { useKnown } from "../known";
 import { List } from "../List";
+import { NotPosted } from "../NotPosted";
+import { Matches, pagesOf, searchPath } from "../Search";
+import { readyNetwork, server } from "../../shell/networkState";
+import { SOON_MS, MINUTE_MS, useReading } from "../../shell/readings";
+import { askLayer1 } from "../../play/layer1";
 import { Messages } from "./MessagesPage";
-import { Address, Ago, At, Badge, Details, Link, NotKnown, Read, Title, type WithId } from "../parts";
+import { Address, Ago, At, Status, Details, Link, NotKnown, Read, type WithId } from "../parts";
+import { Title } from "../../ui/parts";
 import { Equation } from "./TokensPage";
+import { momentText } from "../../ui/text";
 
 export function SearchPage() {
   const text = useLocation().query.q ?? "";
   return (
-    <Read<Match[]> path={`/search?q=${encodeURIComponent(text)}`} what="thing">
-      {(matches) => <Matches matches={matches} text={text} />}
+    <Read<Match[]> path={searchPath(text)} what="thing">
+      {(matches) => <Results matches={matches} text={text} />}
     </Read>
   );
 }
 
-function Matches({ matches, text }: { readonly matches: readonly Match[]; readonly text: string }) {
+function Results({ matches, text }: { readonly matches: readonly Match[]; readonly text: string }) {
   const { route } = useLocation();
-  const [only, ...others] = new Set(matches.map(({ kind, id }) => `/explorer/${kind}/${id}`));
+  const pages = pagesOf(text, matches);
+  const [only, ...others] = new Set(pages.map(({ href }) => href));
   useEffect(() => void (only !== undefined && others.length === 0 && route(only, true)), [only]);
   if (only === undefined) return <NotKnown what="thing" />;
   return (
     <>
       <Title text="This may mean" id={text} />
-      <ul class="matches">
-        {matches.map(({ kind, id, label }) => (
-          <li>
-            <Link to={kind} id={id}>
-              {label}
-            </Link>
-          </li>
-        ))}
-      </ul>
+      <Matches pages={pages} />
     </>
   );
 }
@@ -53,15 +52,16 @@ function Matches({ matches, text }: { readonly matches: readonly Match[]; readon
 export function AddressPage({ id }: WithId) {
   const { chains, tokens, nameOf, tokenOf } = useKnown();
   if (!/^0x[0-9a-f]{40}$/.test(id)) return <NotKnown what="address" />;
-  const names = chains.flatMap(({ name, contracts }) =>
+  const names = chains.flatMap(({ chainId, contracts }) =>
     Object.keys(contracts)
       .filter((contract) => contracts[contract] === id)
-      .map((contract) => `${contract} on ${name}`),
+      .map((contract) => `${contract} on ${nameOf(chainId)}`),
   );
   const token = tokens.find(({ contracts }) => contracts.some(({ address }) => address === id));
   return (
     <>
       <Title text={names.join(", ") || (token ? `Token ${token.symbol}` : "Address")} id={id} />
+      <Coins id={id} />
       {token && <Equation {...token} />}
       <List<IndexedBalance>
         title="Tokens"
@@ -86,7 +86,7 @@ export function AddressPage({ id }: WithId) {
           Details: ({ fields }) => <Values of={fields} chainId={0} />,
           State: ({ claimed, batch }) =>
             claimed ? (
-              <Badge word="paid" />
+              <Status word="paid" />
             ) : (
               <>
                 since{" "}
@@ -104,6 +104,14 @@ export function AddressPage({ id }: WithId) {
   );
 }
 
+function Coins({ id }: WithId) {
+  const read = () => askLayer1(server, "eth_getBalance", [id, "latest"]);
+  const { value, failure } = useReading(`balance ${id}`, read, { topics: [id] });
+  if (value === undefined) return failure === undefined && <p class="muted loading">Loading…</p>;
+  const [amount, chain] = [amountOf(`${BigInt(value)}`, coinOn()), chainName(readyNetwork()?.chainId ?? 0)];
+  return <p class="lead">{`It has ${amount} on ${chain}.`}</p>;
+}
+
 function InBatch({ number }: { readonly number: number }) {
   return (
     <Read<IndexedBatch> path={`/batches/${number}`}>
@@ -112,7 +120,7 @@ function InBatch({ number }: { readonly number: number }) {
           <Link to="batches" id={number}>
             Batch {number}
           </Link>{" "}
-          is <Badge word={status} /> {BATCH_MEANINGS[status]}{" "}
+          is <Status word={status} /> {BATCH_MEANINGS[status]}{" "}
           {status !== "final" && finalAt && (
             <>
               Final <Ago time={finalAt} />.
@@ -131,7 +139,7 @@ export function TransactionPage({ id }: WithId) {
       {({ rows: [event] }) =>
         event === undefined ? (
           <>
-            <NotKnown what="transaction" />
+            <NotPosted what="transaction" path={`/rollup/transactions/${id}`} />
             <p>A transaction that failed, or that concerns none of this network’s contracts, is not shown here.</p>
           </>
         ) : (
@@ -141,7 +149,7 @@ export function TransactionPage({ id }: WithId) {
               <InBatch number={event.block} />
             ) : (
               <p>
-                <Badge word="final" /> in block {event.block}, {momentOf(event.time)}
+                <Status word="final" /> in block {event.block}, {momentText(event.time)}
               </p>
             )}
             <Events title="What it did" filter={`transaction=${id}`} isWhole />
@@ -154,7 +162,7 @@ export function TransactionPage({ id }: WithId) {
 
 export function LeafPage({ id }: WithId) {
   return (
-    <Read<IndexedLeaf> path={`/leaves/${id}`} what="account, item or exit">
+    <Read<IndexedLeaf> path={`/leaves/${id}`} what="account, item or exit" everyMs={(leaf) => (leaf ? MINUTE_MS : 3 * SOON_MS)} otherwise={<NotPosted what="account, item or exit" path={`/rollup/leaves/${id}`} />}>
       {({ kind, index, owner, fields, batch, claimed }) => (
         <>
           <Title text={`${wordsOf(kind)} ${index} on layer 2`} />
@@ -167,7 +175,7 @@ export function LeafPage({ id }: WithId) {
                 <At place={claimed} />
               ) : (
                 kind.endsWith("Exit") &&
-                `not yet: anybody can claim it once its batch is final${kind === "Exit" ? ". Its receiver may have been paid in advance" : ""}`
+                "Not yet: anybody can claim it once its batch is final. Its receiver may have been paid in advance."
               ),
             }}
           />
@@ -193,7 +201,7 @@ export function ItemPage({ id }: WithId) {
             <Title text={`Item ${number} of game ${gameId}`} id={id} />
             <Details
               of={{
-                Kind: `${kind}, ${unique ? "each piece unique" : "all pieces alike"}, ${bound ? "bound to its holder" : "transferable"}`,
+                Kind: [kind, unique ? "each piece unique" : "all pieces alike", bound ? "bound to its holder" : t("transferable")].join(", "),
                 Piece: serial > 0n && (
                   <>
                     {`${serial}`} of{" "}
@@ -230,7 +238,7 @@ function Positions({ id }: WithId) {
       columns={{
         Position: ({ contract, id, isCore, amount = "0" }) =>
           ({
-            NodeStaking: `${isCore ? "Core" : "Cellular"} node ${id}`,
+            NodeStaking: isCore ? `Core node ${id}` : `Cellular node ${id}`,
             COSStaking: `Pledge ${id} of ${amountOf(amount, COS)}`,
             Delegation: (
               <>
@@ -238,8 +246,8 @@ function Positions({ id }: WithId) {
               </>
             ),
           })[contract],
-        State: ({ isClosed }) => <Badge word={isClosed ? "closed" : "open"} />,
-        "Term ends": ({ end }) => (end ? momentOf(end) : "no term"),
+        State: ({ isClosed }) => <Status word={isClosed ? "closed" : "open"} />,
+        "Term ends": ({ end }) => (end ? momentText(end) : "no term"),
       }}
     />
   );

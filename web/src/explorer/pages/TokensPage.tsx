@@ -2,7 +2,8 @@ import type { ComponentChildren } from "preact";
 import type { Supply } from "../../../../protocol/api/indexApi";
 import { amountOf } from "../format";
 import { useKnown } from "../known";
-import { Badge, Link, Title } from "../parts";
+import { Status, Link } from "../parts";
+import { Title } from "../../ui/parts";
 
 export function TokensPage() {
   return (
@@ -33,7 +34,7 @@ export function Equation({ symbol, name, decimals, contracts, backing, onTheWay,
   return (
     <div class="card">
       <h2>
-        <bdi>{symbol}</bdi> <bdi class="muted">{name}</bdi> <Badge word={verdict} />
+        <bdi>{symbol}</bdi> <bdi class="muted">{name}</bdi> <Status word={verdict} />
       </h2>
       <ul class="equation">
         {term(
@@ -44,7 +45,7 @@ export function Equation({ symbol, name, decimals, contracts, backing, onTheWay,
               locked on {nameOf(lockbox.chainId)}
             </Link>
           ) : (
-            "issued"
+            t("issued")
           ),
         )}
         {contracts
@@ -57,7 +58,7 @@ export function Equation({ symbol, name, decimals, contracts, backing, onTheWay,
                 <Link to="addresses" id={address}>
                   on {nameOf(chainId)}
                 </Link>
-                {pausedSince !== undefined && ", paused"}
+                {pausedSince !== undefined && `, ${t("paused")}`}
               </>,
             ),
           )}

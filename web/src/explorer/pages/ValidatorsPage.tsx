@@ -1,7 +1,8 @@
 import type { IndexedEvent, Validators } from "../../../../protocol/api/indexApi";
-import { COS, amountOf, bnb } from "../format";
+import { COS, amountOf, coinOn } from "../format";
 import { List } from "../List";
-import { Address, Ago, Badge, Link, Read, Table, Title } from "../parts";
+import { Address, Ago, Status, Link, Read } from "../parts";
+import { Table, Title } from "../../ui/parts";
 import { Slashings } from "./SlashingPage";
 
 export function ValidatorsPage() {
@@ -19,9 +20,9 @@ export function ValidatorsPage() {
               rows={validators}
               columns={{
                 Operator: ({ operator }) => <Address id={operator} />,
-                Status: ({ status }) => <Badge word={status} />,
+                Status: ({ status }) => <Status word={status} />,
                 Signer: ({ signer }) => <Address id={signer} />,
-                Deposit: ({ deposit }) => amountOf(deposit, bnb()),
+                Deposit: ({ deposit }) => amountOf(deposit, coinOn()),
                 Bond: ({ bond }) => amountOf(`${BigInt(bond) / 10n ** 16n}`, { ...COS, decimals: 2 }),
                 Commission: ({ commissionBps }) => `${commissionBps / 100} %`,
                 Attendance: ({ sampled, missed }) =>

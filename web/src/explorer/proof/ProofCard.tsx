@@ -2,8 +2,9 @@ import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import { requireNetwork } from "../../shell/networkState";
+import { i18n } from "../../ui/language";
 import type { Finding, Trust, Verdict } from "./proof";
-import { Section } from "../parts";
+import { Section } from "../../ui/parts";
 import type { WorkerNews } from "./proofWorker";
 import { NO_TRUST, loadTrust, saveTrust } from "./trustMemory";
 
@@ -55,7 +56,7 @@ export function Proof({ label, worker, subject, proven, children }: ProofProps) 
       finish(data.verdict, data.trust);
     };
     const { chainId, rollup, holders } = requireNetwork();
-    thread.postMessage({ subject, trust, site: { chainId, rollup, chains: holders?.chains ?? [] } });
+    thread.postMessage({ subject, trust, language: [i18n.locale, i18n.messages], site: { chainId, rollup, chains: holders?.chains ?? [] } });
   };
   /** Proves again, from validators whose hash the visitor has compared. */
   const compared = (chainId: number): void => {

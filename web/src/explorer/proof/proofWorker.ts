@@ -1,3 +1,4 @@
+import { setLanguage } from "../../ui/language";
 import type { Finding, Prover, Trust, Verdict } from "./proof";
 import { serverProver } from "./serverProver";
 
@@ -8,7 +9,8 @@ export function serveProof<Subject>(prove: (prover: Prover, subject: Subject) =>
   const tell = (news: WorkerNews): void => postMessage(news);
   addEventListener(
     "message",
-    async ({ data: { subject, site, trust } }: MessageEvent<{ subject: Subject } & Pick<Prover, "site" | "trust">>) => {
+    async ({ data: { subject, site, trust, language } }: MessageEvent<{ subject: Subject; language: Parameters<typeof setLanguage> } & Pick<Prover, "site" | "trust">>) => {
+      setLanguage(...language);
       const prover = serverProver(
         { origin: location.origin, fetcher: (url, init) => fetch(url, init) },
         { site, trust, report: (finding) => tell({ finding }) },

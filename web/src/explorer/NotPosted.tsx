@@ -1,0 +1,28 @@
+import { server } from "../shell/networkState";
+import { useReading } from "../shell/readings";
+import { ask } from "../shell/server";
+import { Badge, Title } from "../ui/parts";
+import { Values } from "./Events";
+import { NotKnown } from "./parts";
+
+interface NotPostedProps {
+  readonly what: string;
+  /** Path of the same thing in the sequencer's API. */
+  readonly path: string;
+}
+
+/** Shows what the sequencer has of something that the index has not. */
+export function NotPosted({ what, path }: NotPostedProps) {
+  const { value, failure } = useReading(path, () => ask<object>(server, path));
+  if (value === undefined) return failure === undefined ? <p class="muted loading">Loading…</p> : <NotKnown what={what} />;
+  return (
+    <>
+      <Title text="Not posted yet" />
+      <p>
+        <Badge word="sent" text="not posted" /> The game server has this, and no batch on the blockchain has it yet. So far
+        it is only the game server’s word. This page goes on by itself.
+      </p>
+      <Values of={{ ...value, bytes: undefined }} chainId={0} />
+    </>
+  );
+}

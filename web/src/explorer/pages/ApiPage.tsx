@@ -1,0 +1,78 @@
+import { useSignal } from "@preact/signals";
+import { server } from "../../shell/networkState";
+import { useReading } from "../../shell/readings";
+import { ask } from "../../shell/server";
+import { Title } from "../../ui/parts";
+import { ActionForm } from "../../ui/useAction";
+import { Staleness } from "../parts";
+
+const SHOWN_CHARACTERS = 20_000;
+
+/** The parts of OpenAPI that are shown. */
+interface Operation {
+  readonly summary: string;
+  readonly parameters: readonly {
+    readonly name: string;
+    readonly in: string;
+    readonly required?: boolean;
+    readonly schema: { readonly description?: string };
+  }[];
+}
+
+export function ApiPage() {
+  const reading = useReading("openapi", () =>
+    ask<{ readonly paths: Record<string, { readonly get?: Operation }> }>(server, "/openapi.json"),
+  );
+  const paths = Object.entries(reading.value?.paths ?? {}).filter(([path]) => /^\/api\/(?!stream)/.test(path));
+  return (
+    <>
+      <Title text="API" />
+      <p>
+        All that the explorer shows is there for programs too, without a key. <code>/api/stream</code> sends each new event,
+        and{" "}
+        <a href="/openapi.json" target="_blank">
+          openapi.json
+        </a>{" "}
+        describes each answer.
+      </p>
+      <Staleness of={reading} />
+      {paths.map(([path, { get }]) => get && <Route key={path} path={path} {...get} />)}
+    </>
+  );
+}
+
+function Route({ path, summary, parameters }: Operation & { readonly path: string }) {
+  const [values, answer] = [useSignal<Readonly<Record<string, string>>>({}), useSignal("")];
+  const given = parameters.flatMap((each) => (each.in === "query" && values.value[each.name] ? [each.name] : []));
+  const query = new URLSearchParams(given.map((name) => [name, values.value[name] ?? ""]));
+  const filled = path.replace(/\{(\w+)\}/g, (whole, name: string) => encodeURIComponent(values.value[name] ?? "") || whole);
+  const url = given.length === 0 ? filled : `${filled}?${query}`;
+  const send = async (): Promise<void> => {
+    const response = await fetch(url);
+    answer.value = `${response.status}\n${JSON.stringify(await response.json(), undefined, 2).slice(0, SHOWN_CHARACTERS)}`;
+  };
+  return (
+    <details class="route">
+      <summary lang="en">
+        <code>{path}</code> <span class="muted">{summary}</span>
+      </summary>
+      <ActionForm label="Try it" action={send}>
+        {parameters
+          .filter(({ name }) => name !== "format")
+          .map(({ name, required, schema }) => (
+            <label key={name} lang="en">
+              {name} <small>{schema.description}</small>
+              <input
+                required={required}
+                onInput={({ currentTarget }) => (values.value = { ...values.value, [name]: currentTarget.value.trim() })}
+              />
+            </label>
+          ))}
+        <p>
+          <code>{location.origin + url}</code>
+        </p>
+      </ActionForm>
+      {answer.value !== "" && <pre tabIndex={0}>{answer.value}</pre>}
+    </details>
+  );
+}
