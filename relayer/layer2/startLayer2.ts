@@ -79,10 +79,14 @@ function progressOf(thread: Layer2Thread): () => Promise<RollupProgress | undefi
 /** Passes the requests and socket messages of players to the sequencer. */
 function forward(app: FastifyInstance, thread: Layer2Thread, proxies: readonly string[]): SocketServer {
   forwardRequests(app, (request) => thread.ask("request", request));
-  const sockets = new SocketServer(app.server, { ...SOCKET, proxies }, {
-    received: (client, source, text) => thread.ask("socketMessage", client, source, text),
-    closed: (client) => thread.link?.tell("socketClosed", client),
-  });
+  const sockets = new SocketServer(
+    app.server,
+    { ...SOCKET, proxies },
+    {
+      received: (client, source, text) => thread.ask("socketMessage", client, source, text),
+      closed: (client) => thread.link?.tell("socketClosed", client),
+    },
+  );
   app.addHook("preClose", async () => sockets.close());
   return sockets;
 }

@@ -59,7 +59,9 @@ export class SequencerFeed {
   /** Brings the subscriptions one request nearer to the wanted topics. */
   subscribe(): void {
     if (this.socket?.readyState !== WebSocket.OPEN || this.asked !== undefined) return;
-    const fresh = [...this.wanted.keys()].filter((each) => !this.followed.has(each) && (isTable(each) || isOwner(each)));
+    const fresh = [...this.wanted.keys()].filter(
+      (each) => !this.followed.has(each) && (isTable(each) || isOwner(each)),
+    );
     const room = Math.min(MOST.subscribed - this.followed.size, fresh.length);
     const way = room > 0 ? "subscribe" : "unsubscribe";
     const all = room > 0 ? fresh.slice(0, room) : [...this.followed].filter((topic) => !this.wanted.has(topic));

@@ -42,7 +42,11 @@ function delegate({ changes, text }: Occurrence, sign: bigint): void {
 /** Handlers of nodes, pledges, delegations and the validator registry. */
 export const STAKE_HANDLERS: Handlers = {
   RevenueCredited: ({ changes, text }) =>
-    changes.update("revenue", text("token"), (sum = "0") => `${BigInt(sum) + BigInt(text("nodes")) + BigInt(text("pledges"))}`),
+    changes.update(
+      "revenue",
+      text("token"),
+      (sum = "0") => `${BigInt(sum) + BigInt(text("nodes")) + BigInt(text("pledges"))}`,
+    ),
   NodePledged: (event) => open(event, { contract: "NodeStaking", isCore: event.number("kind") === 1 }),
   NodeRenewed: close,
   NodeWithdrawn: close,

@@ -1,8 +1,8 @@
 import { expect } from "chai";
 import { Wallet } from "ethers";
-import type { Browser, Page } from "playwright-core";
+import type { Browser } from "playwright-core";
 import { expectAccessible, picture } from "./audit";
-import { button, see } from "./holder";
+import { accountOf, button, confirm, see } from "./holder";
 import { newPerson, startBrowser, writeWordsDown, type Passkeys, type Person } from "./person";
 import { playground } from "./playground";
 
@@ -36,8 +36,6 @@ describe("An account", () => {
     await button(person.page, "Sign in").click();
     return person;
   }
-  const accountOf = (page: Page): Promise<string> => page.getByRole("link", { name: /^Your account/ }).innerText();
-  const short = (address: string): string => `${address.slice(0, 6)}…${address.slice(-4)}`;
 
   it("is found by its passkey after the browser has forgotten everything, and no second one is made", async () => {
     const { page, passkeys } = await someone("prf");
@@ -53,6 +51,7 @@ describe("An account", () => {
     await page.goto("/play/tic-tac-toe");
     await button(page, "Invite a friend").click();
     await button(page, "Use my passkey").click();
+    await confirm(page);
     await page.locator("[data-invitation]").waitFor();
     expect(await accountOf(page)).to.equal(account);
     const [only, ...others] = await passkeys();
@@ -75,7 +74,7 @@ describe("An account", () => {
       const { page } = await someone(passkeys, script);
       await button(page, "I am new here").click();
       const words = await writeWordsDown(page);
-      expect(await accountOf(page)).to.equal(short(Wallet.fromPhrase(words).address));
+      expect(await accountOf(page)).to.equal(Wallet.fromPhrase(words).address);
     });
   }
 

@@ -18,7 +18,7 @@ import { interoperableAddress } from "../../../protocol/crosschain/message";
 import { keystoreAddress } from "../../../runtime/config/keystore";
 import { ROLE_WORDS } from "../../../web/src/explorer/roleWords";
 import { expectAccessible, picture } from "./audit";
-import { button, pay, region, see, useTestWallet } from "./holder";
+import { button, pay, region, see, useWallet, whileWatching } from "./holder";
 import { newPerson, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
 
@@ -150,7 +150,7 @@ describe("The explorer", () => {
       ),
     );
     await phone.page.goto("/explorer");
-    await see(phone.page, "home → away #1");
+    await see(phone.page, "Home → Away #1");
     await phone.page.evaluate("document.fonts.ready");
     const weight = async (pattern: RegExp): Promise<number> =>
       (await Promise.all([...loaded].flatMap(([url, kB]) => (pattern.test(url) ? [kB] : [])))).reduce(
@@ -232,10 +232,10 @@ describe("The explorer", () => {
     it(`shows each page to everybody on a ${device}, without jumps, and markup as text`, async () => {
       const visitor = await newPerson(browser, site.pages.url, device);
       const pages = {
-        "": "home → away #1",
+        "": "Home → Away #1",
         [`/messages/${arrived}`]: "by 3 of 4",
         "/batches": "Batch 1",
-        [`/batches/${settled.block}`]: "Session settle",
+        [`/batches/${settled.block}`]: "The pot of table",
         [`/transactions/${settled.transaction}`]: "Transaction on layer 2",
         [`/sessions/${settled.args.sessionId}`]: "% of the pot",
         [`/addresses/${await home.account(ACCOUNTS.operators).getAddress()}`]: "Core node",
@@ -243,6 +243,7 @@ describe("The explorer", () => {
         "/tokens": MARKUP,
         "/validators": "100 BNB",
         "/roles": "after a notice of",
+        "/api": "/api/lanes",
         "/operations": "has paused FROST on away",
       };
       const faults: string[] = [];
@@ -283,12 +284,12 @@ describe("The explorer", () => {
     await page.goto("/explorer");
     await see(page, "Messages between chains");
     const cases = {
-      [arrived]: /^Message \d+ from home/,
+      [arrived]: /^Message \d+ from Home/,
       [settled.transaction]: /^Transaction on/,
       [String(settled.args.sessionId)]: /^A game on/,
       [item]: /^Item 1 of/,
       [ZeroHash]: /^No such thing/,
-      rollupvault: /^RollupVault on home/,
+      rollupvault: /^RollupVault on Home/,
       [player]: /^Address/,
     };
     for (const [text, name] of Object.entries(cases)) {
@@ -302,11 +303,26 @@ describe("The explorer", () => {
       .click();
     await page.getByRole("heading", { name: /^Balance \d+ on layer 2/ }).waitFor();
     await page.goto(`/explorer/tables/${settled.args.session}`);
-    await see(page, "Session open");
+    await see(page, /^Table \d+ was opened/);
     await page.goto(`/explorer/messages/${ZeroHash}`);
     await see(page, "No such message is known");
     expect((await page.goto("/explorer/nothing"))?.status()).to.equal(404);
     expect(await (await page.request.get("/openapi.json")).json()).to.have.property("openapi");
+  });
+
+  it("suggests while one types, shows what is not posted yet as such, and lets one try the API", async () => {
+    const [player] = settled.args.seats as [string];
+    await page.goto("/explorer/api");
+    await page.getByText("/api/chains", { exact: true }).click();
+    await button(page, "Try it").click();
+    await see(page.locator("pre"), '"chainId": 31337');
+    for (const [text, name] of [["batch 1", "Batch 1"], ["BNB", "RollupVault"], ["tic-tac", "Tic-tac-toe"], [player.slice(0, 8), player]] as const) {
+      await page.getByRole("searchbox").fill(text);
+      await page.getByRole("search").getByRole("link", { name }).waitFor();
+    }
+    await page.route("**/api/leaves/*", (route) => route.fulfill({ status: 404, json: { error: "UNKNOWN" } }));
+    await page.goto("/explorer/leaves/1");
+    await page.getByRole("heading", { name: "Not posted yet" }).waitFor();
   });
 
   it("keeps the position for Back", async () => {
@@ -323,21 +339,21 @@ describe("The explorer", () => {
 
   it("keeps a filter in the URL, holds rows that are being read, and streams and exports them", async () => {
     await page.goto("/explorer");
-    await page.getByRole("link", { name: "home → away", exact: true }).click();
+    await page.getByRole("link", { name: "Home → Away", exact: true }).click();
     await page.reload();
     const top = page.locator("tbody a").first();
     const before = await top.innerText();
-    expect(before).to.match(/^home → away/);
+    expect(before).to.match(/^Home → Away/);
     await page.setViewportSize({ width: 1_280, height: 300 });
     await page.locator("footer").scrollIntoViewIfNeeded();
     await page.evaluate(
       `new Promise((onopen) => Object.assign(new EventSource("/api/stream"), { onopen, onmessage: ({ data }) => (window.streamed += data) }))`,
     );
     const id = await sendGold();
-    await button(page, "Show newer").waitFor();
+    await whileWatching(page, button(page, "Show newer").waitFor());
     expect(await top.innerText()).to.equal(before);
     await button(page, "Show newer").click();
-    await page.locator(`tbody a[href$="${id}"]`).waitFor();
+    await whileWatching(page, page.locator(`tbody a[href$="${id}"]`).waitFor());
     await page.waitForFunction((wanted) => String(Reflect.get(window, "streamed")).includes(wanted), id);
     const [download] = await Promise.all([
       page.waitForEvent("download"),
@@ -348,9 +364,11 @@ describe("The explorer", () => {
 
   it("shows what it knew and how old that is while the index is overrun or gone, and goes on", async () => {
     await page.goto("/explorer/tokens");
-    await see(page, "locked on home");
+    await see(page, "locked on Home");
+    await page.waitForTimeout(600);
     await page.route("**/api/**", (route) => route.fulfill({ status: 429, json: { error: "RATE_LIMITED" } }));
-    await see(page, /The index is overrun. This is what it said \d+ s ago/);
+    await page.evaluate("dispatchEvent(new Event('visibilitychange'))");
+    await see(page, /The index is overrun. This is what it said \d+ seconds? ago/);
     await site.site.without("index", async () => {
       await page.unrouteAll();
       await see(page, /The index does not answer. This is what it said/);
@@ -364,7 +382,7 @@ describe("The explorer", () => {
     const { logs } = await mined(
       home.deployment.gateway.connect(home.account(ACCOUNTS.alice)).sendMessage(recipient, "0x", []),
     );
-    await useTestWallet(page);
+    await useWallet(page);
     await page.goto(`/explorer/messages/${logs.at(-1)?.topics[1]}`);
     await status("failed");
     await see(page, "not a contract that takes messages");
@@ -386,7 +404,7 @@ describe("The explorer", () => {
       Promise.all(
         senders.map((sender) => away.node.rpc("hardhat_setBalance", [sender, toQuantity(parseEther(coins))])),
       );
-    const account = await useTestWallet(page);
+    const account = await useWallet(page);
     const alice = home.account(ACCOUNTS.alice);
     // A lying index names another gateway, and builds a delivery that pays another account.
     const chains = (await (await page.request.get("/api/chains")).json()) as IndexedChain[];
@@ -405,11 +423,11 @@ describe("The explorer", () => {
     await mined(gateway.connect(away.account(ACCOUNTS.guardian)).pauseLane(home.node.chainId));
     try {
       await page.goto(`/explorer/messages/${(await exchange(site.tokens.frost, home, away, site.network)).sendId}`);
-      await see(page, "The lane is paused on away");
-      await see(page.getByRole("complementary", { name: "Halted" }), "The lane between home and away is paused since");
+      await see(page, "The lane is paused on Away");
+      await whileWatching(page, see(page.getByRole("complementary", { name: "Halted" }), "The lane between home and away is paused"));
       await picture(page, "paused-desktop");
       await help("Top up its fee", "Top up");
-      await see(region(page, "Content"), "0.0001 coins");
+      await see(region(page, "Content"), "0.0001 BNB");
       await expectAccessible(page);
       // Relayers go on signing, and cannot deliver.
       await fundRelayers("0");

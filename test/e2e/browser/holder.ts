@@ -1,3 +1,4 @@
+import { parseEther } from "ethers";
 import type { Locator, Page } from "playwright-core";
 
 /** Time for what relayers and sequencer do on a busy machine. */
@@ -31,34 +32,72 @@ export async function act(target: Locator): Promise<void> {
   if (!outcome.startsWith("Done")) throw new Error(outcome);
 }
 
-export const open = (page: Page, name: "Pledge" | "Bridge" | "Wallet"): Promise<void> =>
-  page.getByRole("navigation", { name: "Main" }).getByRole("link", { name }).click();
+export const link = (within: Page | Locator, name: string | RegExp): Locator =>
+  within.getByRole("link", { name, exact: true });
 
-/** Connects the test wallet and gets coins for it; returns its address. */
-export async function useTestWallet(page: Page): Promise<string> {
-  await page.goto("/wallet");
-  await button(page, "Test wallet").click();
-  await act(button(page, "Get test coins"));
-  return page.locator("[data-account]").innerText();
+/** Returns the row of a balance on the wallet's page. */
+export const balance = (page: Page, title: string): Locator =>
+  page.getByRole("list", { name: "Balances" }).locator("li", { hasText: title });
+
+/** Opens a tab, and a page in it. */
+export async function open(page: Page, tab: "Earn" | "Wallet", below?: string): Promise<void> {
+  await link(page.getByRole("navigation", { name: "Main" }), tab).click();
+  if (below !== undefined) await link(page.getByRole("main"), below).click();
 }
 
-export async function delegate(page: Page, amount: string): Promise<void> {
+/** Returns the address that is signed in. */
+export const accountOf = async (page: Page): Promise<string> =>
+  (await page.locator("[data-account]").getAttribute("data-account")) ?? "";
+
+/** Signs in by a wallet, and gets coins for it; returns its address. */
+export async function useWallet(page: Page, name = "Test wallet"): Promise<string> {
+  await page.goto("/wallet/add");
+  await button(page, "Sign in").click();
+  await button(page, name).click();
+  await act(button(page, "Get test coins"));
+  return accountOf(page);
+}
+
+export async function delegate(page: Page, amount: string, validator?: string): Promise<void> {
+  await open(page, "Earn", "Validators");
   await page.getByLabel("COS to delegate").fill(amount);
-  await page.getByRole("combobox", { name: "Validator" }).selectOption({ index: 1 });
+  await page.getByRole("radio", { name: validator?.slice(0, 8) ?? "a year" }).first().check();
   await act(button(page, /^Delegate/));
 }
 
-/** Fills in the bridge's form, and returns its button. */
+/** Fills in the bridge's form, and returns its button. @param way Such as `COS: Home → Away`. */
 export async function fillBridge(page: Page, way: string, amount: string): Promise<Locator> {
-  await open(page, "Bridge");
-  await page.getByLabel("What, and where to").selectOption(way);
-  await page.getByLabel("Amount").and(page.getByPlaceholder("You have")).fill(amount);
-  return button(page, /^Send/);
+  const [token = "", from = "", to = ""] = way.split(/: | → /);
+  await open(page, "Wallet", "Bridge");
+  for (const [name, option] of Object.entries({ From: from, To: to, Token: token }))
+    await page.getByRole("combobox", { name, exact: true }).selectOption(option);
+  await see(page, /^You have [\d,.]+ \w+$/);
+  await page.getByLabel("Amount").fill(amount);
+  return page.locator("form.action > .primary");
+}
+
+/** Cashes out all coins, to the account's own address by default; returns the amount, and what is to arrive. */
+export async function cashOut(page: Page, to = ""): Promise<readonly [bigint, bigint]> {
+  await page.goto("/wallet/cash-out");
+  await page.getByLabel("Receiver").fill(to);
+  await button(page, "Max").click();
+  const amount = await page.getByLabel("Amount").inputValue();
+  await button(page, /^Cash out \d/).click();
+  const [arrives = ""] = (await page.locator("dialog dd").nth(1).innerText()).split(" ");
+  await confirm(page);
+  await position(page, "from Layer 2").waitFor();
+  return [parseEther(amount), parseEther(arrives)];
 }
 
 /** Sends the bridge's form, which becomes the message's page, and goes back to the list of transfers. */
 export async function sendAcross(send: Locator): Promise<void> {
   await pay(send);
   await send.page().waitForURL(/\/explorer\/messages\/0x[0-9a-f]{64}$/);
-  await open(send.page(), "Bridge");
+  await open(send.page(), "Wallet");
+}
+
+/** Waits as a visitor who is there: lists follow the index only while somebody touches the page. */
+export async function whileWatching(page: Page, waiting: Promise<unknown>): Promise<void> {
+  const timer = setInterval(() => page.keyboard.press("Shift").catch(() => undefined), 1_000);
+  await waiting.finally(() => clearInterval(timer));
 }

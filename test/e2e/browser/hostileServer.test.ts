@@ -54,12 +54,12 @@ describe("A hostile sequencer, index or sponsor", () => {
   it("cannot clear the storage or break the site by answering its polls, and is named", async () => {
     await page.goto("/");
     await page.getByRole("complementary", { name: "Index" }).waitFor();
-    await page.getByRole("link", { name: "Coins" }).click();
-    await page.getByRole("heading", { name: "Your coins" }).waitFor();
+    await page.getByRole("link", { name: "Wallet" }).click();
+    await page.getByRole("heading", { name: "Wallet" }).waitFor();
     await page.getByRole("link", { name: "Explorer" }).click();
     await page.getByRole("heading", { name: "This page has failed." }).waitFor();
     await page.getByRole("link", { name: "Play", exact: true }).click();
-    await page.getByRole("heading", { name: "Your table is free." }).waitFor();
+    await page.getByRole("heading", { name: "Play for coins" }).waitFor();
   });
 
   it("cannot run a page, a script or a service worker", async () => {
@@ -68,7 +68,7 @@ describe("A hostile sequencer, index or sponsor", () => {
       for (const type of ["text/html", "application/json"])
         await page.goto(served(prefix, type, `<script src="${script}"></script>`));
     }
-    await page.goto("/coins");
+    await page.goto("/wallet");
     for (const type of ["text/javascript", "application/json"]) {
       const url = JSON.stringify(served("/rollup", type, "0"));
       for (const load of [`import(${url})`, `navigator.serviceWorker.register(${url})`])

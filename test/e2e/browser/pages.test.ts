@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import type { Browser } from "playwright-core";
-import { expectAccessible } from "./audit";
+import { expectAccessible, picture } from "./audit";
 import { DEVICES, newPerson, startBrowser } from "./person";
 import { playground } from "./playground";
 
@@ -20,11 +20,12 @@ describe("The pages", () => {
   for (const device of Object.keys(DEVICES) as (keyof typeof DEVICES)[]) {
     it(`can be used by everybody on a ${device}, each of them`, async () => {
       const person = await newPerson(browser, origin, device);
-      for (const path of ["/", "/play/tic-tac-toe", "/play/rock-paper-scissors", "/play/liars-dice", "/coins"]) {
+      for (const path of ["/", "/play/tic-tac-toe", "/play/rock-paper-scissors", "/play/liars-dice", "/wallet", "/components"]) {
         await person.page.goto(path);
         await person.page.getByRole("heading", { level: 1 }).waitFor();
         if (path.startsWith("/play")) await person.page.getByText("Practice: your move").waitFor();
         await expectAccessible(person.page);
+        await picture(person.page, `${path.split("/").at(-1)}-${device}`);
       }
       await person.leave();
     });
@@ -59,7 +60,7 @@ describe("The pages", () => {
     const response = await person.page.goto("/nowhere");
     expect(response?.status()).to.equal(404);
     await person.page.getByRole("link", { name: "Choose a game" }).click();
-    await person.page.getByRole("heading", { name: "Your table is free." }).waitFor();
+    await person.page.getByRole("heading", { name: "Play for coins" }).waitFor();
     await person.leave();
   });
 

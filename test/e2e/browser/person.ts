@@ -1,12 +1,13 @@
 import { expect } from "chai";
 import { chromium, type Browser, type BrowserContext, type Page } from "playwright-core";
 import { findChromium } from "./chromium";
+import { confirm } from "./holder";
 
 /** Devices with different sizes and settings. */
 export const DEVICES = {
   desktop: { viewport: { width: 1280, height: 900 }, colorScheme: "light" },
   phone: {
-    viewport: { width: 390, height: 844 },
+    viewport: { width: 390, height: 664 },
     colorScheme: "dark",
     deviceScaleFactor: 2,
     isMobile: true,
@@ -48,11 +49,11 @@ export async function newPerson(
   const problems: string[] = [];
   context.on("weberror", (error) => problems.push(error.error().message));
   context.on("request", (request) => {
-    if (new URL(request.url()).origin !== origin && !request.url().startsWith("blob:")) problems.push(request.url());
+    if (new URL(request.url()).origin !== origin && !/^(blob|data):/.test(request.url())) problems.push(request.url());
   });
   context.on("console", (message) => {
     // Failed requests are expected: the server answers 404 for a finished table, and some tests stop the server.
-    const isAnswer = message.text().startsWith("Failed to load resource");
+    const isAnswer = /^(Failed to load resource|WebSocket connection)/.test(message.text());
     if (message.type() === "error" && !isAnswer) problems.push(message.text());
   });
   const page = await context.newPage();
@@ -100,11 +101,13 @@ export async function writeWordsDown(page: Page): Promise<string> {
   return words.join(" ");
 }
 
-/** Presses a button that needs an account, and makes one if nobody is signed in. */
+/** Presses a button that stakes coins, makes an account if nobody is signed in, and confirms the stake. */
 export async function pressAsPlayer(page: Page, name: string): Promise<void> {
   const isKnown = await page.evaluate("localStorage.player !== undefined");
   await page.getByRole("button", { name }).click();
-  if (isKnown === true) return;
-  await page.getByRole("button", { name: "I am new here" }).click();
-  if (await page.evaluate("typeof PublicKeyCredential === 'undefined'")) await writeWordsDown(page);
+  if (isKnown !== true) {
+    await page.getByRole("button", { name: "I am new here" }).click();
+    if (await page.evaluate("typeof PublicKeyCredential === 'undefined'")) await writeWordsDown(page);
+  }
+  await confirm(page);
 }

@@ -1,6 +1,6 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
-import { act, button, delegate, fillBridge, open, position, region, see, useTestWallet } from "./holder";
+import { act, button, delegate, fillBridge, open, position, see, useWallet } from "./holder";
 import { newPerson, startBrowser, type DEVICES } from "./person";
 import { playground } from "./playground";
 import { follow, mark, sitDown } from "./table";
@@ -39,23 +39,22 @@ async function main(): Promise<void> {
   await take(evening, "dice-desktop-dark");
   await take(morning, "dice-phone-light");
 
-  await useTestWallet(desktop.page);
-  await open(desktop.page, "Pledge");
-  await act(button(desktop.page, /^Lock 1 BNB/));
-  await delegate(desktop.page, "1000");
-  await desktop.page.setViewportSize({ width: 1280, height: 1500 });
-  await desktop.page.goto("/pledge");
-  await position(desktop.page, "with validator").waitFor();
-  await take(desktop, "pledge-desktop-light");
-  await useTestWallet(phone.page);
-  await phone.page.reload();
-  await see(phone.page, "110 BNB");
-  await region(phone.page, "Home").evaluate((node) => node.scrollIntoView());
-  await take(phone, "wallet-phone-dark");
-  await fillBridge(phone.page, "GOLD: Home → Away", "40");
-  await see(phone.page, "Tried on both chains");
-  await region(phone.page, "Send").evaluate((node) => node.scrollIntoView());
-  await take(phone, "bridge-phone-dark");
+  const [holder, mobile] = [await person("desktop", "light"), await person("phone", "dark")];
+  await useWallet(holder.page);
+  await open(holder.page, "Earn", "Nodes");
+  await act(button(holder.page, /^Lock 1 BNB/));
+  await delegate(holder.page, "1000");
+  await holder.page.setViewportSize({ width: 1280, height: 900 });
+  await holder.page.goto("/earn/validators");
+  await position(holder.page, "with validator").waitFor();
+  await take(holder, "earn-desktop-light");
+  await useWallet(mobile.page);
+  await mobile.page.goto("/wallet");
+  await see(mobile.page, "110 BNB");
+  await take(mobile, "wallet-phone-dark");
+  await fillBridge(mobile.page, "GOLD: Home → Away", "40");
+  await see(mobile.page, "Tried on both chains");
+  await take(mobile, "bridge-phone-dark");
 
   await browser.close();
   await stop();

@@ -1,10 +1,10 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { expect } from "chai";
 import { Wallet, parseEther } from "ethers";
-import type { Browser, Page } from "playwright-core";
+import type { Browser } from "playwright-core";
 import type { Playground } from "../../../devnet/site/playground";
 import { expectAccessible, picture } from "./audit";
-import { SLOW, pay, see } from "./holder";
+import { SLOW, accountOf, cashOut, see } from "./holder";
 import { newPerson, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
 import { follow, mark, playDice, showHand, sitDown } from "./table";
@@ -52,7 +52,7 @@ describe("Two people without a wallet", () => {
     ] as const) {
       await mark(person.page, cell);
     }
-    await expectEnds([/^You won 0\.2 test BNB/, /^They won/]);
+    await expectEnds([/^You won the pot of 0\.2 BNB/, /^They won/]);
     for (const { page } of [ada, bob]) await expectAccessible(page);
   });
 
@@ -69,7 +69,7 @@ describe("Two people without a wallet", () => {
     await page.getByText("Paper against rock: yours").waitFor();
     await showHand(ada.page, "Scissors");
     await showHand(page, "Rock");
-    await expectEnds([/^They won/, /^You won 0\.2 test BNB/]);
+    await expectEnds([/^They won/, /^You won the pot of 0\.2 BNB/]);
   });
 
   it("play liar's dice to its end", async () => {
@@ -109,11 +109,11 @@ describe("Two people without a wallet", () => {
   it("are paid out on the chain: to any address, and to their own", async () => {
     const { provider, deployment } = local.network.home;
     const anywhere = Wallet.createRandom().address;
-    const amounts = [await cashOut(ada.page, anywhere), await cashOut(bob.page)];
+    const amounts = [await cashOut(ada.page, anywhere), await cashOut(bob.page)].map(([amount]) => amount);
     expect(amounts.reduce((sum, amount) => sum + amount, 0n)).to.equal(parseEther("2"));
-    const own = await bob.page.locator("form code").innerText();
+    const own = await accountOf(bob.page);
     for (const { page } of [ada, bob]) {
-      await page.getByText("Paid", { exact: true }).waitFor();
+      await page.getByText("Paid", { exact: true }).waitFor(SLOW);
       await expectAccessible(page);
     }
     await picture(bob.page, "coins-phone");
@@ -121,7 +121,7 @@ describe("Two people without a wallet", () => {
     expect(received).to.deep.equal(amounts.map((amount) => amount - amount / 1_000n - parseEther("0.00003")));
     // The sponsor collects each advance once it is final.
     const vault = deployment.rollup?.vault;
-    for (const link of [ada, bob].map(({ page }) => page.getByRole("link", { name: /^Follow it/ }))) {
+    for (const link of [ada, bob].map(({ page }) => page.getByRole("link", { name: /from Layer 2$/ }))) {
       const leaf = (await link.getAttribute("href"))?.split("/").at(-1) ?? "";
       const limit = AbortSignal.timeout(FINAL_MS);
       while ((await vault?.isClaimed(leaf)) !== true) await delay(500, undefined, { signal: limit });
@@ -131,9 +131,11 @@ describe("Two people without a wallet", () => {
 
   it("find their key on paper, which any wallet imports", async () => {
     const { page } = ada;
+    await page.goto("/account");
     await page.getByRole("button", { name: "Show my twelve words" }).click();
+    await page.locator(".word-list").waitFor();
     const words = await page.locator(".word-list li").allInnerTexts();
-    expect(Wallet.fromPhrase(words.join(" ")).address).to.equal(await page.locator("form code").innerText());
+    expect(Wallet.fromPhrase(words.join(" ")).address).to.equal(await accountOf(page));
   });
 
   it("leave without an error of the pages', nor a request to anybody else", async () => {
@@ -141,14 +143,3 @@ describe("Two people without a wallet", () => {
     await bob.leave();
   });
 });
-
-/** Withdraws all coins; resolves to the amount. */
-async function cashOut(page: Page, to = ""): Promise<bigint> {
-  await page.goto("/coins");
-  await page.getByLabel("Pay out to").fill(to);
-  await page.locator('button:enabled:text("Cash out")').waitFor();
-  const amount = parseEther(await page.locator(".amount strong").innerText());
-  await pay(page.getByRole("button", { name: "Cash out" }));
-  await page.locator(".payouts li").waitFor();
-  return amount;
-}

@@ -90,18 +90,18 @@ describe("A player in trouble", () => {
     await mark(ada.page, 4);
     await mark(bob.page, 0);
     const coins = await ada.context.newPage();
-    await coins.goto("/coins");
+    await coins.goto("/account");
     await coins.getByRole("button", { name: "Show my twelve words" }).click();
     await coins.locator(".word-list").waitFor();
-    await picture(coins, "cash-out-phone");
-    await second.page.goto("/coins");
-    await second.page.getByRole("button", { name: "Sign in, or begin" }).click();
+    await picture(coins, "account-phone");
+    await second.page.goto("/account");
+    await second.page.getByRole("button", { name: "Sign in" }).click();
     await second.page.getByRole("button", { name: "Use my twelve words" }).click();
     await second.page
       .getByLabel("Your twelve words")
       .fill((await coins.locator(".word-list li").allInnerTexts()).join(" "));
     await second.page.getByRole("button", { name: "Find my coins" }).click();
-    await second.page.getByRole("link", { name: /^go on at table/ }).click();
+    await second.page.getByRole("link", { name: "Return" }).click();
     await second.page.getByRole("button", { name: "Play on here" }).click();
     await mark(second.page, 8);
     await mark(bob.page, 1);

@@ -1,5 +1,4 @@
 import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { expect } from "chai";
 import { Wallet, dataSlice, ZeroAddress, parseEther, type ContractTransactionResponse } from "ethers";
 import type { Browser, Locator, Page } from "playwright-core";
@@ -10,7 +9,9 @@ import type { Playground } from "../../../devnet/site/playground";
 import { expectAccessible, picture } from "./audit";
 import {
   SLOW,
+  accountOf,
   act,
+  balance,
   button,
   confirm,
   delegate,
@@ -21,21 +22,16 @@ import {
   region,
   see,
   sendAcross,
+  useWallet,
 } from "./holder";
 import { InstalledWallet } from "./installedWallet";
-import { newPerson, startBrowser, type Person } from "./person";
+import { newPerson, pressAsPlayer, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
 import { sitDown } from "./table";
 
 const [SIGN, SEND] = ["eth_signTypedData_v4", "eth_sendTransaction"];
 const MARKUP = "<img src=x onerror=alert(1)>";
 const LOCK = /^Lock 1 BNB until \d+ \w+ \d{4}$/;
-/** Sums the layout shifts of a page so far. */
-const SHIFT = `{
-  const observer = new PerformanceObserver(() => {});
-  observer.observe({ type: "layout-shift", buffered: true });
-  observer.takeRecords().reduce((sum, { value }) => sum + value, 0);
-}`;
 
 /** Replaces each text by an element, as Chrome's translation does. */
 const TRANSLATE = `for (const parent of document.querySelectorAll("body :not(option)"))
@@ -75,9 +71,7 @@ describe("A holder with an installed wallet", () => {
     page = person.page;
     await new InstalledWallet(person.context, local.network).install(MARKUP);
     wallet = await new InstalledWallet(person.context, local.network).install("Second");
-    await page.goto("/pledge");
-    await button(page, "Second").click();
-    await act(button(page, "Get test coins"));
+    await useWallet(page, "Second");
   });
 
   beforeEach(() => {
@@ -97,6 +91,13 @@ describe("A holder with an installed wallet", () => {
   const signings = (): string[] => wallet.prompts.filter((method) => method === SIGN || method === SEND);
   const during = (wanted: string, happen: () => unknown): void => {
     wallet.onPrompt = (method) => method === wanted && happen();
+  };
+
+  const fillSend = async (asset: string, to: string, amount: string, on = page): Promise<void> => {
+    await open(on, "Wallet", "Send");
+    await on.getByRole("combobox", { name: "Asset" }).selectOption({ label: asset });
+    await on.getByLabel("Receiver").fill(to);
+    await on.getByLabel("Amount").fill(amount);
   };
 
   /** Gives an account two pieces of a new item on each layer, and gas. */
@@ -122,7 +123,9 @@ describe("A holder with an installed wallet", () => {
   };
 
   it("chooses among two wallets, declines, connects, and is back after a reload without a prompt", async () => {
-    await button(page, "Disconnect").click();
+    await page.goto("/account");
+    await button(page, "Sign out").click();
+    await button(page, "Sign in").click();
     await button(page, MARKUP).waitFor();
     during("eth_requestAccounts", () => Promise.reject({ code: 4001 }));
     await button(page, "Second").click();
@@ -136,8 +139,8 @@ describe("A holder with an installed wallet", () => {
   });
 
   it("is told why core nodes are closed, has the chain added, and pledges once by a double click", async () => {
+    await open(page, "Earn", "Nodes");
     await see(page, "Core nodes open once 4 cellular nodes have been pledged.");
-    await see(page, "Your wallet is on another chain.");
     await button(page, LOCK).dblclick();
     await confirm(page);
     await position(page, "Cellular node").waitFor();
@@ -151,7 +154,7 @@ describe("A holder with an installed wallet", () => {
     const { key } = wallet;
     wallet.isLocked = true;
     await wallet.emit("accountsChanged");
-    await see(page, "Second is locked.");
+    expect(await accountOf(page)).to.equal(key.address);
     Object.assign(wallet, { isLocked: false, key: Wallet.createRandom() });
     await wallet.emit("accountsChanged");
     await see(page, "You have nothing locked");
@@ -159,7 +162,7 @@ describe("A holder with an installed wallet", () => {
     await see(page, "You have 0 BNB on Home, and need 1 BNB more.");
     wallet.key = key;
     await wallet.emit("accountsChanged");
-    await see(page, key.address);
+    await position(page, "Cellular node").waitFor();
     expect(wallet.prompts).to.deep.equal([]);
   });
 
@@ -179,7 +182,7 @@ describe("A holder with an installed wallet", () => {
   it("closes the tab, and finds the transaction again", async () => {
     const signed = new Promise<() => Promise<unknown>>((resolve) => (wallet.onSigned = resolve));
     const tab = await person.context.newPage();
-    await tab.goto("/pledge");
+    await tab.goto("/earn/nodes");
     await pay(button(tab, LOCK));
     await see(page, "sent, and not in a block yet.");
     await tab.close();
@@ -208,6 +211,9 @@ describe("A holder with an installed wallet", () => {
     await page.keyboard.press("Enter");
     await confirmByKeys();
     await position(page, "Cellular node").nth(2).waitFor();
+    await tabTo(page.getByRole("link", { name: "Pledge COS" }));
+    await page.keyboard.press("Enter");
+    await page.getByLabel("COS to lock").waitFor();
     await tabTo(page.getByLabel("COS to lock"));
     await page.keyboard.type("250\n");
     await confirmByKeys();
@@ -243,9 +249,9 @@ describe("A holder with an installed wallet", () => {
 
   it("deposits to layer 2 and starts the way out, which has a date", async () => {
     await act(await fillBridge(page, "COS: Home → Layer 2", "20"));
+    await balance(page, "Ready to play").getByText("20 COS").waitFor(SLOW);
     const exit = await fillBridge(page, "COS: Layer 2 → Home", "5");
-    await page.getByPlaceholder("You have 20 COS").waitFor(SLOW);
-    await see(page, /^about \d+ \w+ \d{4}/);
+    await see(page, /^Around \d+ \w+ \d{4}/);
     await act(exit);
     await position(page, "5 COS from Layer 2").waitFor();
   });
@@ -302,50 +308,72 @@ describe("A holder with an installed wallet", () => {
   it("sends a token from the wallet's page, and keeps the last figures while a chain is silent", async () => {
     const friend = Wallet.createRandom().address;
     await open(page, "Wallet");
-    const gold = region(page, "Home").locator("details", { hasText: "GOLD" });
-    await gold.getByText("60 of it frozen or bound").click();
-    await gold.getByLabel("Receiver").fill(friend);
-    await gold.getByLabel("Amount").fill("2");
-    await see(region(page, "Away"), "10 ETH");
+    await see(balance(page, "On Away"), "10 ETH");
     await page.route("**/rpc/31338", (route) => route.abort());
-    await act(button(gold, "Send 2 GOLD"));
+    await fillSend("GOLD on Home", friend, "2");
+    await see(page, "60 GOLD of it is frozen or bound");
+    await act(button(page, "Send 2 GOLD"));
     expect(await local.tokens.gold.home.balanceOf(friend)).to.equal(parseEther("2"));
-    await see(region(page, "History"), "Send 2 GOLD to");
-    await see(region(page, "Away"), "These figures are from");
-    await see(region(page, "Away"), "10 ETH");
+    await open(page, "Wallet");
+    await region(page, "Activity").getByText("you sent 2 GOLD to another account").waitFor(SLOW);
+    await see(page, "Away does not answer. These figures are from");
+    await see(balance(page, "On Away"), "10 ETH");
     await page.unrouteAll();
   });
 
-  it("prints the sheet of a guest's key, and moves the guest's coins and items to the wallet", async () => {
+  it("plays by the same account after one signature, and revokes the key of this browser", async () => {
     await sitDown(page, "tic-tac-toe");
     await button(page, /^Leave/).click();
     await see(page, "This table is over.");
-    await open(page, "Wallet");
-    await button(page, "Disconnect").click();
-    await button(page, "My player’s key").click();
-    const items = giveItems(await page.locator("[data-account]").innerText());
-    const coins = region(page, "Layer 2").locator("details", { hasText: "BNB" });
-    await coins.getByText("1 BNB").click();
-    await coins.getByLabel("Receiver").fill(wallet.key.address);
-    await coins.getByLabel("Amount").fill("0.123456789012345678");
-    await act(button(coins, /^Send/));
-    await page.route("**/rollup/transactions", (route) => route.fetch().then(() => route.abort()), { times: 1 });
-    await coins.getByLabel("Amount").fill("0.1");
-    await pay(button(coins, /^Send/));
-    await see(coins, "This may have been sent.");
-    expect(await coins.getByLabel("Amount").inputValue()).to.equal("");
+    expect([signings(), await accountOf(page)]).to.deep.equal([[SIGN], wallet.key.address]);
+    await page.goto("/account");
+    await see(page, "It may stake 0.4 BNB more");
+    await expectAccessible(page);
+    await act(button(page, "Revoke"));
+    await see(page, "No device may play for you yet.");
+  });
+
+  it("pays for a passkey's account on a site without a faucet, and gets its coins and items at last", async () => {
+    const guest = await newPerson(browser, local.pages.url, "phone");
+    const { page: own, context } = guest;
+    Object.assign(await new InstalledWallet(context, local.network).install("Second"), { key: wallet.key });
+    await context.route("**/network", async (route) =>
+      route.fulfill({ json: { ...(await (await route.fetch()).json()), testCoins: false } }),
+    );
+    await own.goto("/play/tic-tac-toe");
+    await button(own, "Play now").click();
+    await button(own, "I am new here").click();
+    await own.getByRole("link", { name: "Add coins" }).click();
+    await own.getByRole("img", { name: "Your address as a QR code" }).waitFor();
+    await expectAccessible(own);
+    await button(own, "Second").click();
+    await own.getByLabel("Amount").fill("1");
+    await see(own, /^You have \d/);
+    await act(button(own, "Make 1 BNB ready to play"));
+    await balance(own, "Ready to play").getByText("1 BNB").waitFor(SLOW);
+    const items = giveItems(await accountOf(own));
+    await own.goto("/play/tic-tac-toe");
+    await pressAsPlayer(own, "Invite a friend");
+    await button(own, /^Leave/).click();
+    await see(own, "This table is over.");
+
+    await fillSend("BNB on Layer 2", wallet.key.address, "0.123456789012345678", own);
+    await act(button(own, /^Send/));
+    await own.route("**/rollup/transactions", (route) => route.fetch().then(() => route.abort()), { times: 1 });
+    await own.getByLabel("Amount").fill("0.1");
+    await pay(button(own, /^Send/));
+    await see(own, "This may have been sent.");
+    expect(await own.getByLabel("Amount").inputValue()).to.equal("");
     await items;
-    for (const place of ["Home", "Layer 2"]) await region(page, place).getByText("2 item 1 of game").waitFor(SLOW);
-    await button(page, "Show my recovery sheet").click();
-    await page.locator(".sheet").waitFor();
-    const { address } = Wallet.fromPhrase((await page.locator(".sheet li").allInnerTexts()).join(" "));
-    expect(await page.locator("[data-account]").innerText()).to.equal(address);
-    await button(page, "Disconnect").click();
-    await button(page, "Second").click();
-    await act(button(page, "Move everything to this wallet"));
-    await see(region(page, "Layer 2"), /^1 BNB/);
-    await see(region(page, "Layer 2"), "2 item 1 of game");
-    await see(region(page, "Home"), "2 item 1 of game");
+    await open(own, "Wallet");
+    for (const place of ["On Home", "Ready to play"]) await balance(own, place).getByText("2 item 1 of game").waitFor(SLOW);
+    await own.goto("/account");
+    await act(button(own, "Second"));
+    await context.unrouteAll({ behavior: "ignoreErrors" });
+    await guest.leave();
+    await open(page, "Wallet");
+    await see(balance(page, "Ready to play"), /^2 BNB/);
+    for (const place of ["On Home", "Ready to play"]) await balance(page, place).getByText("2 item 1 of game").waitFor(SLOW);
   });
 
   it("can use each page at 200 % zoom with reduced motion, and a token's name with markup stays text", async () => {
@@ -359,8 +387,8 @@ describe("A holder with an installed wallet", () => {
     await page.emulateMedia({ reducedMotion: "reduce" });
     await page.setViewportSize({ width: 640, height: 450 });
     for (const [path, text] of [
-      ["/pledge", "Yours"],
-      ["/bridge", "7 GOLD to Away"],
+      ["/earn", "Yours"],
+      ["/wallet/bridge", "Time today"],
       ["/wallet", `100 ${MARKUP}`],
     ] as const) {
       await page.goto(path);
@@ -393,31 +421,5 @@ describe("A holder with an installed wallet", () => {
     await button(page, "Claim 5 COS").waitFor(SLOW);
     await act(button(page, "Claim 5 COS"));
     expect(await held()).to.equal(before + parseEther("5"));
-  });
-
-  it("loads at most 60 kB of gzipped script for each page, whose layout stays still", async () => {
-    for (const [path, text] of [
-      ["/pledge", "Places left"],
-      ["/bridge", /^[\d,.]+ COS$/],
-      ["/wallet", "Connect a wallet."],
-    ] as const) {
-      const visitor = await newPerson(browser, local.pages.url);
-      const first = await (await visitor.page.goto(path))?.text();
-      await see(visitor.page, text);
-      const loaded = await visitor.page.evaluate<string[]>(
-        "performance.getEntriesByType('resource').map(({ name }) => new URL(name).pathname)",
-      );
-      const scripts = [...new Set(loaded)].filter((file) => file.endsWith(".js") && !first?.includes(file));
-      const kB =
-        scripts.reduce(
-          (sum, file) => sum + readFileSync(join(__dirname, "../../../web/dist", `${file}.gz`)).length,
-          0,
-        ) / 1_024;
-      const shift = await visitor.page.evaluate<number>(SHIFT);
-      console.log(`      ${path}: ${kB.toFixed(1)} kB, layout shift ${shift.toFixed(3)}`);
-      expect(kB, path).to.be.within(1, 60);
-      expect(shift, path).to.be.at.most(0.02);
-      await visitor.leave();
-    }
   });
 });

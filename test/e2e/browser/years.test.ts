@@ -13,6 +13,7 @@ import { expectAccessible, picture } from "./audit";
 import {
   SLOW,
   act,
+  balance,
   button,
   delegate,
   fillBridge,
@@ -21,7 +22,8 @@ import {
   region,
   see,
   sendAcross,
-  useTestWallet,
+  useWallet,
+  whileWatching,
 } from "./holder";
 import { newPerson, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
@@ -56,6 +58,8 @@ describe("A newcomer with nothing but a phone's browser", () => {
       route.fulfill({ body: (await (await route.fetch()).text()).replaceAll(":31338", ":56") }),
     );
     await page.goto("/wallet");
+    await button(page, "Sign in").click();
+    await page.getByText("My wallet is not listed").click();
     expect(await page.getByRole("link", { name: "MetaMask" }).getAttribute("href")).to.match(
       /\/dapp\/localhost:\d+\/wallet$/,
     );
@@ -64,20 +68,19 @@ describe("A newcomer with nothing but a phone's browser", () => {
   });
 
   it("pledges a node, delegates COS, and sends a token to the other chain", async () => {
-    address = await useTestWallet(page);
-    await see(region(page, "Home"), "110 BNB");
+    address = await useWallet(page);
+    await open(page, "Wallet");
+    await see(balance(page, "On Home"), "110 BNB");
     await expectAccessible(page);
     await sendAcross(await fillBridge(page, "GOLD: Home → Away", "40"));
     await position(page, "40 GOLD to Away").waitFor();
     await expectAccessible(page);
-    await open(page, "Pledge");
+    await open(page, "Earn", "Nodes");
     await act(button(page, /^Lock 1 BNB/));
-    await delegate(page, "1000");
+    expect(await button(page, /^Lock 100 BNB/).count()).to.equal(Number(await local.network.home.deployment.nodeStaking?.coreOpen()));
+    await delegate(page, "1000", (await local.network.home.deployment.validatorRegistry?.operators())?.[0]);
     await position(page, "1,000 COS with validator").waitFor();
     await expectAccessible(page);
-    expect(await button(page, /^Lock 100 BNB/).count()).to.equal(
-      Number(await local.network.home.deployment.nodeStaking?.coreOpen()),
-    );
   });
 
   it("lets two years pass, claims both rewards, and withdraws the node", async () => {
@@ -104,23 +107,27 @@ describe("A newcomer with nothing but a phone's browser", () => {
     });
     // Leaves the sequencer a batch of the old time.
     await page.request.post("/sponsor/coins", { data: { address } });
+    await page.goto("/account");
     await act(button(page, "Let two years pass"));
+    await open(page, "Earn");
     const closed = await liveness.queryFilter(liveness.filters.PeriodClosed(), paused);
     const paying = closed.find(({ args }) => args.period > periodBefore + A_DAY_OF_PERIODS && args.signed.length > 0);
     expect(paying?.args.signed).to.have.lengthOf(relayers.length);
     const node = position(page, "Cellular node");
-    await button(node, /^Lock again until/).waitFor();
+    await button(node, "Withdraw 1 BNB").waitFor();
     await act(button(node, /^Claim/));
+    await button(node, /^Lock again until/).waitFor();
     await act(button(node, "Withdraw 1 BNB"));
     await act(button(position(page, "with validator"), /^Claim/));
     await act(button(page, /^Undelegate/));
     expect(Number(formatEther(await home.provider.getBalance(address)))).to.be.within(109.99, 110);
     await open(page, "Wallet");
-    await see(region(page, "Layer 2"), /^1 BNB/);
-    await see(region(page, "History"), "+1 BNB");
+    await see(balance(page, "Ready to play"), /^1 BNB/);
+    await see(region(page, "Activity"), "+1 BNB");
   });
 
   it("lets 15 more days pass, and still brings the token back and plays on layer 2", async () => {
+    await page.goto("/account");
     await act(button(page, "Let 15 days pass"));
     await sendAcross(await fillBridge(page, "GOLD: Away → Home", "40"));
     const friend = await newPerson(browser, local.pages.url);
@@ -128,7 +135,7 @@ describe("A newcomer with nothing but a phone's browser", () => {
     await mark(friend.page, 4);
     await see(page, /^Your move, until/);
     await friend.leave();
-    await open(page, "Bridge");
+    await open(page, "Wallet");
     await position(page, "40 GOLD to Home").getByText("Arrived.").waitFor(SLOW);
     expect(await local.tokens.gold.home.balanceOf(address)).to.equal(parseEther("100"));
   });
@@ -149,7 +156,7 @@ describe("A newcomer with nothing but a phone's browser", () => {
     };
     const slashing = home.deployment.slashing!.connect(home.account(ACCOUNTS.bob));
     await (await slashing.proveMessages(target, signed(id("one")), signed(id("other")), AMPLE_GAS)).wait();
-    await open(page, "Pledge");
+    await open(page, "Earn");
     await see(position(page, "800 COS leaving"), "This validator was slashed by 20 %");
     await act(button(page, "Withdraw 800 COS"));
     await position(page, "leaving").waitFor({ state: "detached" });
@@ -157,9 +164,7 @@ describe("A newcomer with nothing but a phone's browser", () => {
 
   it("finds the slash in the explorer, with both headers that the validator signed", async () => {
     await page.goto("/explorer/validators");
-    await region(page, "Slashings")
-      .getByText(/^100 BNB and [\d,.]+ COS$/)
-      .waitFor(SLOW);
+    await whileWatching(page, region(page, "Slashings").getByText(/^100 BNB and [\d,.]+ COS$/).waitFor(SLOW));
     await region(page, "Validators").getByText("slashed", { exact: true }).waitFor(SLOW);
     await expectAccessible(page);
     await region(page, "Slashings").scrollIntoViewIfNeeded();

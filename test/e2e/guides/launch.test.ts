@@ -3,7 +3,7 @@ import { cpSync, existsSync, readFileSync, symlinkSync, writeFileSync } from "no
 import { join, resolve } from "node:path";
 import { expect } from "chai";
 import { JsonRpcProvider, Wallet, id, parseEther, toQuantity } from "ethers";
-import type { Browser, Page } from "playwright-core";
+import type { Browser } from "playwright-core";
 import { parse, stringify } from "yaml";
 import { freePort } from "../../../devnet/nodes/nodes";
 import { until } from "../../../devnet/site/passTime";
@@ -12,8 +12,8 @@ import type { SiteReport } from "../../../services/supervisor/supervise";
 import { Terminal } from "../../support/processes/terminal";
 import { startPostgres, type LocalPostgres } from "../../support/store/postgres";
 import { temporaryFolder } from "../../support/temporaryFolder";
-import { expectAccessible, picture } from "../browser/audit";
-import { SLOW, pay } from "../browser/holder";
+import { expectAccessible } from "../browser/audit";
+import { SLOW, cashOut } from "../browser/holder";
 import { newPerson, startBrowser, type Person } from "../browser/person";
 import { follow, mark, playDice, sitDown } from "../browser/table";
 
@@ -137,19 +137,6 @@ describe("The commands of docs/launch.md, on the rehearsal's chain", function ()
     expect(await metrics(first)).to.contain('site_service_ready{service="sponsor"} 1');
   });
 
-  /** Cashes out all coins to a new address; returns that, with what the page has promised. */
-  async function cashOut(page: Page): Promise<readonly [string, bigint]> {
-    const { address } = Wallet.createRandom();
-    await page.goto("/coins");
-    await page.getByLabel("Pay out to").fill(address);
-    const [, promised = ""] =
-      /You get ([\d.]+) tBNB within a minute/.exec(await page.getByText("You get").innerText()) ?? [];
-    await picture(page, "launch-cash-out");
-    await pay(page.getByRole("button", { name: "Cash out" }));
-    await page.locator(".payouts li").waitFor();
-    return [address, parseEther(promised)];
-  }
-
   it("let two strangers get an account over TLS, play liar's dice to its end, and cash out", async () => {
     const origin = `https://${variables.DOMAIN}`;
     people = [await newPerson(browser, origin, "phone"), await newPerson(browser, origin)];
@@ -157,7 +144,8 @@ describe("The commands of docs/launch.md, on the rehearsal's chain", function ()
     await follow(bob, await sitDown(ada, "liars-dice"));
     await playDice([ada, bob]);
     await ada.getByText(/^You have .* now/).waitFor();
-    const [receiver, promised] = await cashOut(ada);
+    const receiver = Wallet.createRandom().address;
+    const [, promised] = await cashOut(ada, receiver);
     const began = performance.now();
     await ada.getByText("Paid", { exact: true }).waitFor(SLOW);
     console.log(`      from "Cash out" to coins on layer 1: ${Math.round((performance.now() - began) / 1_000)} s`);
@@ -198,7 +186,7 @@ describe("The commands of docs/launch.md, on the rehearsal's chain", function ()
       [ada, 2],
     ] as const)
       await mark(page, cell);
-    await ada.getByText(/^You won 0\.002 tBNB/).waitFor();
+    await ada.getByText(/^You won the pot of 0\.002 tBNB/).waitFor();
 
     // A service that dies is started again. Meanwhile the second site's sponsor takes the lease back.
     doomed = startSecond();
@@ -207,7 +195,8 @@ describe("The commands of docs/launch.md, on the rehearsal's chain", function ()
     await doomed.says('"kind":"sending"');
     await ready(first);
     expect(await metrics(first)).to.contain('site_service_restarts_total{service="sponsor"} 1');
-    const [receiver, promised] = await cashOut(bob);
+    const receiver = Wallet.createRandom().address;
+    const [, promised] = await cashOut(bob, receiver);
     await doomed.kill();
     await bob.getByText("Paid", { exact: true }).waitFor(SLOW);
     expect(await provider.getBalance(receiver)).to.equal(promised);

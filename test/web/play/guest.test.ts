@@ -1,17 +1,23 @@
 import { expect } from "chai";
-import { Wallet, ZeroAddress, keccak256, toQuantity } from "ethers";
-import { ROLLUP } from "../../../protocol/abi/rollup";
+import { Wallet, ZeroAddress, getBytes, hexlify, keccak256, toQuantity } from "ethers";
 import { ROLLUP_VAULT } from "../../../protocol/abi/rollupVault";
 import type { RulesAnswer } from "../../../protocol/layer2/transition/rulesCall";
 import type { SdkError } from "../../../sdk/errors";
 import { exitBytes, type Exit } from "../../../sdk/layer2/exit";
 import type { LedgerSession } from "../../../sdk/layer2/sequencerApi";
 import type { Fetch } from "../../../sdk/transport/fetch";
-import { enter, returning, takeOverSeat, type KeyStore } from "../../../web/src/play/guest";
+import { enter, keyOwner, returning, takeOverSeat, type KeyStore, type Owner } from "../../../web/src/play/guest";
 import { findTable, joinTable, leaveWaiting, openTable } from "../../../web/src/play/match";
 import type { Server } from "../../../web/src/shell/server";
 import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
-import { cashOut, payoutsOf, type PayoutTerms } from "../../../web/src/play/payout";
+import { HOLDER_CONTRACT_NAMES, type HolderNetwork } from "../../../protocol/api/holderNetwork";
+import { memoryTextStore } from "../../../devnet/traffic/newcomer";
+import { encodeLeaf } from "../../../protocol/layer2/ledger/leaves";
+import { keyWallet } from "../../../web/src/chain/keyWallet";
+import type { Review } from "../../../web/src/chain/review";
+import { Site, type Token } from "../../../web/src/chain/site";
+import { holderOf } from "../../../web/src/chain/transact";
+import { cashOut, forceOut, inTransit } from "../../../web/src/wallet/exits";
 import { accountOf, balanceOf, now } from "../../support/layer2/sequencer";
 import { VENUE, walletOf, withScene, type Scene } from "../../support/scenes/layer2Scene";
 
@@ -32,31 +38,42 @@ interface Script {
   lobby?: readonly number[];
   /** True if the sequencer executes each transaction, says that it was refused, and hides the seat. */
   denies?: boolean;
+  isSilent?: boolean;
   /** Seconds by which layer 1 is behind the sequencer. */
   lag?: bigint;
   /** Hash of the exit that layer 1 has advanced. */
   advanced?: string;
   /** Requests to the sponsor to force a transaction. */
-  forced?: object[];
+  forced?: { signed: string }[];
 }
 
-function serverOf({ endpoint }: Scene, script: Script): Server {
+function serverOf({ endpoint, api }: Scene, script: Script): Server {
   const layer1 = ({ method, params }: { method: string; params: [{ data: string }] }): unknown => {
+    if (method === "eth_getCode") return "0x";
     if (method !== "eth_call") return { timestamp: toQuantity(now() - (script.lag ?? 0n)) };
     const call = ROLLUP_VAULT.parseTransaction(params[0]);
-    if (call?.name === "owed") return ROLLUP_VAULT.encodeFunctionResult("owed", [0]);
-    if (call?.name !== "advanceOf") return ROLLUP.encodeFunctionResult("vault", [VENUE.rollup]);
     return ROLLUP_VAULT.encodeFunctionResult("advanceOf", [
-      call.args[0] === script.advanced ? VENUE.rollup : ZeroAddress,
+      call?.args[0] === script.advanced ? VENUE.rollup : ZeroAddress,
       false,
     ]);
   };
   const fetcher: Fetch = async (url, init) => {
     const { pathname } = new URL(url);
     if (pathname === "/lobby") return Response.json({ sessions: script.lobby });
-    if (pathname === "/sponsor/forces") script.forced?.push(JSON.parse(init.body ?? "") as object);
+    if (pathname === "/sponsor/forces") script.forced?.push(JSON.parse(init.body ?? "") as { signed: string });
     if (pathname.startsWith("/sponsor")) return Response.json({});
-    if (pathname === "/rpc") return Response.json({ result: layer1(JSON.parse(init.body ?? "") as never) });
+    if (pathname === "/rpc") {
+      const calls = JSON.parse(init.body ?? "") as Parameters<typeof layer1>[0];
+      const result = (call: typeof calls, id = 0) => ({ id, result: layer1(call) });
+      return Response.json(Array.isArray(calls) ? calls.map(result) : result(calls));
+    }
+    if (pathname.startsWith("/api")) {
+      const leaves = await Promise.all(
+        [accountOf(0), balanceOf(0)].map(async (index) => ({ index, bytes: hexlify(encodeLeaf((await api.stateOf(index))!)) })),
+      );
+      return Response.json(leaves.find(({ index }) => pathname === `/api/leaves/${index}`) ?? { rows: leaves });
+    }
+    if (script.isSilent === true) throw new TypeError("no answer");
     const response = await fetch(url, init);
     if (script.denies !== true) return response;
     const answer = (await response.clone().json()) as { phase?: string; results?: { hash: string }[] };
@@ -76,17 +93,25 @@ function deviceOf(scene: Scene, number: number, script: Script = {}) {
     put: async (name, value) => void kept.set(name, value),
     remove: async (name) => void kept.delete(name),
   };
-  const owner = {
-    address,
-    prompts: 0,
-    async unlock(): Promise<string> {
-      owner.prompts++;
-      return privateKey;
-    },
+  const unlock = async (): Promise<string> => {
+    owner.prompts++;
+    return privateKey;
   };
+  const owner: Owner & { prompts: number } = { ...keyOwner(address, unlock), prompts: 0 };
   const server = serverOf(scene, script);
   const signIn = () => enter(server, NETWORK, owner, keys);
   return { server, owner, keys, signIn, open: async () => openTable(server, NETWORK, await signIn(), GAME) };
+}
+
+/** The first player as a holder, with the coin and the reviews that it was shown. */
+function holderAt(scene: Scene, script: Script) {
+  const { address, privateKey } = walletOf(0);
+  const contracts = Object.fromEntries(HOLDER_CONTRACT_NAMES.map((name) => [name, VENUE.rollup])) as HolderNetwork["contracts"];
+  const chains = [{ chainId: NETWORK.chainId, name: "Home", coin: "BNB", walletRpc: "", gateway: VENUE.rollup }];
+  const site = new Site(serverOf(scene, script), NETWORK, { chains, contracts, tokens: [] });
+  const [wallet, reviews] = [keyWallet(site, { address, unlock: async () => privateKey }), [] as Review[]];
+  const holder = holderOf(site, { address, wallet }, memoryTextStore(), async (shown) => void reviews.push(shown));
+  return { holder, reviews, coin: site.tokens[0] as Token };
 }
 
 /** The sequencer's code for a refusal, else the SDK's. */
@@ -178,28 +203,33 @@ describe("A guest of the pages", () => {
   it("cashes out to any address, and is paid when layer 1 has paid this very exit", () =>
     withScene(rules, FUNDS, async (scene) => {
       const script: Script = { advanced: keccak256("0x") };
-      const { server, owner, signIn } = deviceOf(scene, 0, script);
-      const [guest, to] = [await signIn(), Wallet.createRandom().address];
-      const reviews: PayoutTerms[] = [];
-      await cashOut(server, NETWORK, guest, owner, to, async (terms) => void reviews.push(terms));
-      expect(reviews).to.deep.equal([{ to, amount: FUNDS, fee: FUNDS / 1_000n + 7n }]);
-      const [exit] = (await scene.api.exitsOf(owner.address.toLowerCase())) as [Exit];
-      const payout = { leaf: exit.index, amount: (FUNDS * 999n) / 1_000n - 7n, to };
-      expect(await payoutsOf(server, NETWORK, guest)).to.deep.equal([{ ...payout, state: "waiting" }]);
+      const [{ holder, reviews, coin }, to] = [holderAt(scene, script), Wallet.createRandom().address];
+      await cashOut(holder, coin, FUNDS / 2n, to);
+      expect(reviews).to.have.lengthOf(1);
+      expect(reviews[0]).to.include({ to, leaves: "5 BNB", arrives: "4.994999999999999993 BNB" });
+      const [exit] = (await scene.api.exitsOf(holder.address.toLowerCase())) as [Exit];
+      expect(exit).to.include({ receiver: to.toLowerCase(), amount: FUNDS / 2n, fee: FUNDS / 2_000n + 7n });
+      const isPaid = async () => (await inTransit(holder)).map(({ state }) => state === "Paid");
+      expect(await isPaid()).to.deep.equal([false]);
       script.advanced = keccak256(exitBytes(exit));
-      expect(await payoutsOf(server, NETWORK, guest)).to.deep.equal([{ ...payout, state: "paid" }]);
+      expect(await isPaid()).to.deep.equal([true]);
     }));
 
   it("hands a withdrawal that the sequencer refuses to the sponsor, and is told so", () =>
     withScene(rules, FUNDS, async (scene) => {
-      const script: Script = { forced: [] };
-      const { server, owner, signIn } = deviceOf(scene, 0, script);
-      const guest = await signIn();
-      script.denies = true;
-      const error = await cashOut(server, NETWORK, guest, owner, owner.address, async () => undefined).catch(
-        (thrown: unknown) => thrown,
-      );
+      const script: Script = { forced: [], denies: true };
+      const { holder, coin } = holderAt(scene, script);
+      const error = await cashOut(holder, coin, FUNDS, holder.address).catch((thrown: unknown) => thrown);
       expect(error).to.have.property("code", "FORCED");
       expect(script.forced).to.have.lengthOf(1);
+    }));
+
+  it("signs a valid withdrawal of the posted balance while the sequencer is silent", () =>
+    withScene(rules, FUNDS, async (scene) => {
+      const script: Script = { forced: [], isSilent: true };
+      const { holder, coin } = holderAt(scene, script);
+      await forceOut(holder, coin, holder.address);
+      await scene.api.submit(script.forced!.map(({ signed }) => getBytes(signed)));
+      expect(await scene.api.exitsOf(holder.address.toLowerCase())).to.have.nested.property("0.amount", FUNDS);
     }));
 });

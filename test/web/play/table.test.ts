@@ -7,6 +7,7 @@ import { LedgerAccount } from "../../../sdk/layer2/ledgerAccount";
 import { walletSigner } from "../../../sdk/layer2/ledgerSigner";
 import type { Fetch } from "../../../sdk/transport/fetch";
 import type { Guest } from "../../../web/src/play/guest";
+import { progressOf, type PostedTable } from "../../../web/src/play/postedApi";
 import { Table, type TableView } from "../../../web/src/play/table";
 import { accountOf, balanceOf, now } from "../../support/layer2/sequencer";
 import { VENUE, walletOf, withScene, type Scene } from "../../support/scenes/layer2Scene";
@@ -148,6 +149,66 @@ describe("A seat at a table of the pages", () => {
       table.poll();
       await until(() => table.view.game?.cells[4] === 0);
       expect(table.view).to.include({ forcing: undefined, isSending: false });
+      closed.abort();
+      await following;
+    }));
+
+  /** Takes the sequencer's present table for the posted one. */
+  async function post({ api }: Scene, session: SessionId, isCertified = () => false): Promise<PostedTable> {
+    const whole = (await api.session(session))!;
+    return { progress: progressOf(whole.players), state: whole.state, isCertified: async () => isCertified(), whole: async () => whole };
+  }
+
+  for (const lie of ["an old state", "another state", "no table"]) {
+    it(`goes by the posted table and forces its move, if the sequencer shows ${lie}`, () =>
+      withScene(rules, FUNDS, async (scene) => {
+        let told: object | undefined;
+        const lying: Fetch = async (url, init) =>
+          told && url.includes("/sessions/") ? Response.json(told, { status: lie === "no table" ? 404 : 200 }) : fetch(url, init);
+        const [ada, bob, session] = await seat(scene, lying);
+        const shown = async () => (await (await fetch(`${scene.endpoint}/rollup/sessions/${session.index}`)).json()) as object;
+        await ada.account.play(session, 0, Uint8Array.of(4));
+        const old = await shown();
+        await bob.account.play(session, 1, Uint8Array.of(0));
+        told = lie === "another state" ? { ...(await shown()), state: "0x000410" } : old;
+        const handed: string[] = [];
+        const table = new Table(ada, session, ticTacToe, memorySecrets(), () => undefined, {
+          ...{ ask: async (signed) => void handed.push(signed), afterMs: Infinity, posted: () => post(scene, session) },
+          caution: { stake: STAKE, now: () => Number(now()) },
+        });
+        const closed = new AbortController();
+        const following = table.follow(closed.signal);
+        await until(() => table.view.differs && table.view.game?.cells[0] === 1);
+        table.choose(8);
+        await until(() => handed.length > 0);
+        await scene.api.submit([getBytes(handed[0] ?? "")]);
+        told = undefined;
+        table.compare();
+        await until(() => !table.view.differs && table.view.game?.cells[8] === 0);
+        closed.abort();
+        await following;
+      }));
+  }
+
+  it("reveals a secret above the site's stake only once the table is certified", () =>
+    withScene(rules, FUNDS, async (scene) => {
+      const [ada, , session] = await seat(scene, fetch);
+      const revealing: typeof ticTacToe = {
+        ...ticTacToe,
+        followUp: async ({ cells }, _seat, secrets) => (cells[4] === undefined ? secrets.find("cell").then(() => Uint8Array.of(4)) : undefined),
+      };
+      let isCertified = false;
+      const table = new Table(ada, session, revealing, memorySecrets(), () => undefined, {
+        ...{ ask: async () => undefined, afterMs: Infinity, posted: () => post(scene, session, () => isCertified) },
+        caution: { stake: STAKE - 1n, now: () => Number(now()) },
+      });
+      const closed = new AbortController();
+      const following = table.follow(closed.signal);
+      await until(() => table.view.awaitsCertificate);
+      expect((await scene.api.session(session))?.state).to.equal("0x000000");
+      isCertified = true;
+      table.compare();
+      await until(() => table.view.game?.cells[4] === 0);
       closed.abort();
       await following;
     }));

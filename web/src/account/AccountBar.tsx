@@ -4,6 +4,7 @@ import { Avatar } from "../ui/Identity";
 import { amountText, shortHex } from "../ui/text";
 import { remembered } from "./remembered";
 import { useStanding } from "./standing";
+import { t } from "../ui/language";
 
 /** The account in the header, or the way to it. */
 export function AccountBar() {
@@ -14,11 +15,11 @@ export function AccountBar() {
     return (
       <div class="account" data-account={address}>
         {standing !== undefined && (
-          <a class="button" href="/wallet" translate={false} title="Ready to play">
+          <a class="button" href="/wallet" translate={false} title={t("Ready to play")}>
             {amountText(standing.coins, coin())}
           </a>
         )}
-        <a href="/account" aria-label={`Your account, ${account}`}>
+        <a href="/account" aria-label={t("Your account, {account}", { account })}>
           <Avatar address={address} />
           {count > 0 && <span class="count">{count}</span>}
         </a>
@@ -35,7 +36,7 @@ export function AccountBar() {
   return (
     <div class="account">
       <button disabled={!readyNetwork()} onClick={() => (hasFailed.value ? location.reload() : void open())}>
-        {hasFailed.value ? "No connection: reload" : "Sign in"}
+        {hasFailed.value ? t("No connection: reload") : t("Sign in")}
       </button>
     </div>
   );

@@ -20,11 +20,12 @@ import { store } from "./owner";
 import { forgetGuest } from "./player";
 import { Recovery } from "./Recovery";
 import { remembered } from "./remembered";
+import { t } from "../ui/language";
 
 export function AccountPage() {
   const [holder, account] = [currentHolder.value, remembered.value];
   return (
-    <SiteFrame title="Account">
+    <SiteFrame title={t("Account")}>
       {holder && account && (
         <div key={holder.address}>
           <p class="identity">
@@ -37,7 +38,7 @@ export function AccountPage() {
       )}
       <Settings />
       {holder?.site.isLocal && holder.site.network.testCoins && <Clock site={holder.site} />}
-      {holder && <ActionForm label="Sign out" action={() => forgetGuest(holder.address)} />}
+      {holder && <ActionForm label={t("Sign out")} action={() => forgetGuest(holder.address)} />}
     </SiteFrame>
   );
 }
@@ -52,24 +53,26 @@ function Devices({ holder }: HolderProps) {
     slots.filter((key) => key.address !== ZeroAddress).map((key) => ({ ...key, account: index })),
   );
   return (
-    <Section title="Devices and keys">
-      <p class="muted">Each key plays for you within its budget. Revoke the key of a device that you have lost.</p>
-      <Age of={reading} source="Layer 2" />
-      {keys?.length === 0 && <p>No device may play for you yet.</p>}
+    <Section title={t("Devices and keys")}>
+      <p class="muted">
+        {t("Each key plays for you within its budget. Revoke the key of a device that you have lost.")}
+      </p>
+      <Age of={reading} source={t("Layer 2")} />
+      {keys?.length === 0 && <p>{t("No device may play for you yet.")}</p>}
       <ul class="rows">
         {keys?.map(({ address: key, account, budget, asset, expiry }) => {
           const [amount, day] = [amountText(budget, unitOf(site, asset)), dayText(expiry)];
           const revoke = async (): Promise<string> => {
             await (await ledgerAccount(holder, account)).revokeKey(key);
-            return "The key is revoked";
+            return t("The key is revoked");
           };
           return (
             <Row
               key={`${account} ${key}`}
-              title={key === own ? "This browser" : "Another device"}
-              detail={`It may stake ${amount} more, until ${day}.`}
+              title={key === own ? t("This browser") : t("Another device")}
+              detail={t("It may stake {amount} more, until {day}.", { amount, day })}
             >
-              <ActionForm label="Revoke" action={revoke} />
+              <ActionForm label={t("Revoke")} action={revoke} />
             </Row>
           );
         })}
@@ -80,15 +83,15 @@ function Devices({ holder }: HolderProps) {
 
 function Settings() {
   const [tongue, colours] = [useSignal(language()), useSignal(theme())];
-  const themes = Object.entries({ "": "As this device", light: "Light", dark: "Dark" });
+  const themes = Object.entries({ "": t("As this device"), light: t("Light"), dark: t("Dark") });
   return (
-    <Section title="Settings">
+    <Section title={t("Settings")}>
       <div class="pair">
         <div onChange={() => choose("language", tongue.value)}>
-          <SelectField label="Language" value={tongue} options={Object.entries(LANGUAGES)} />
+          <SelectField label={t("Language")} value={tongue} options={Object.entries(LANGUAGES)} />
         </div>
         <div onChange={() => choose("theme", colours.value)}>
-          <SelectField label="Theme" value={colours} options={themes} />
+          <SelectField label={t("Theme")} value={colours} options={themes} />
         </div>
       </div>
     </Section>
@@ -99,15 +102,15 @@ function Clock({ site }: { readonly site: Site }) {
   const pass = (days: number) => async (): Promise<string> => {
     await passDays(site, days);
     await refreshNetwork();
-    return `${days} days have passed`;
+    return t("{days} days have passed", { days });
   };
   const day = dayText(chainSeconds(requireNetwork()));
   return (
-    <Section title="This machine’s chains">
-      <p class="muted">Here it is {day}. Time passes for everybody, and ends running games.</p>
+    <Section title={t("This machine’s chains")}>
+      <p class="muted">{t("Here it is {day}. Time passes for everybody, and ends running games.", { day })}</p>
       <div class="row">
-        <ActionForm label="Let 15 days pass" action={pass(15)} />
-        <ActionForm label="Let two years pass" action={pass(730)} />
+        <ActionForm label={t("Let 15 days pass")} action={pass(15)} />
+        <ActionForm label={t("Let two years pass")} action={pass(730)} />
       </div>
     </Section>
   );

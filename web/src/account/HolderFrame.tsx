@@ -7,6 +7,7 @@ import { Empty, Title } from "../ui/parts";
 import { ActionForm } from "../ui/useAction";
 import { currentHolder, requireHolder } from "./holder";
 import { Unfinished } from "./wallets/Unfinished";
+import { t } from "../ui/language";
 
 export interface HolderProps {
   readonly holder: Holder;
@@ -25,7 +26,7 @@ export function SiteFrame({ children, title, ...link }: FrameProps) {
     <>
       <Title text={title} {...link} />
       <Starting />
-      {site === undefined && readyNetwork() !== undefined && <p>This site is for playing only.</p>}
+      {site === undefined && readyNetwork() !== undefined && <p>{t("This site is for playing only.")}</p>}
       {holder && <Unfinished key={holder.address} holder={holder} />}
       {site && <div key={site.network.id}>{children}</div>}
     </>
@@ -38,8 +39,8 @@ export function HolderFrame({ Content, ...frame }: FrameProps & { readonly Conte
   return (
     <SiteFrame {...frame}>
       {holder === undefined ? (
-        <Empty text="Nobody is signed in here. If you have been here before, your coins are waiting.">
-          <ActionForm look="primary" label="Sign in, or begin" action={async () => void (await requireHolder())} />
+        <Empty text={t("Nobody is signed in here. If you have been here before, your coins are waiting.")}>
+          <ActionForm look="primary" label={t("Sign in, or begin")} action={async () => void (await requireHolder())} />
         </Empty>
       ) : (
         <Content key={holder.address} holder={holder} />

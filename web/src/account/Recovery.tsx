@@ -13,6 +13,7 @@ import { ownWords } from "./owner";
 import type { Remembered } from "./remembered";
 import { WalletPicker } from "./wallets/WalletPicker";
 import { WordList } from "./WordList";
+import { t } from "../ui/language";
 
 /** The recovery sheet of an account without a wallet, and the move from it to one. */
 export function Recovery({ site, account }: { readonly site: Site; readonly account: Remembered }) {
@@ -20,33 +21,41 @@ export function Recovery({ site, account }: { readonly site: Site; readonly acco
   const show = async (): Promise<void> => void (words.value = await ownWords(account).words());
   return (
     <>
-      <Section title="Keep your key">
+      <Section title={t("Keep your key")}>
         <p>
           {account.passkey
-            ? "Your passkey is your key. These twelve words are the same key on paper: whoever has them has your coins."
-            : "This browser and your sheet of twelve words are your key: whoever has one has your coins."}
+            ? t(
+                "Your passkey is your key. These twelve words are the same key on paper: whoever has them has your coins.",
+              )
+            : t("This browser and your sheet of twelve words are your key: whoever has one has your coins.")}
         </p>
         {words.value === undefined ? (
-          <ActionForm label="Show my twelve words" action={show} />
+          <ActionForm label={t("Show my twelve words")} action={show} />
         ) : (
           <>
             <div class="panel sheet">
-              <h3>Recovery sheet for {location.host}</h3>
+              <h3>{t("Recovery sheet for {host}", { host: location.host })}</h3>
               <p>
                 <code>{account.address}</code>
               </p>
               <WordList words={words.value} />
-              <p>To come back, sign in with these words at {location.origin}, or type them into a wallet.</p>
+              <p>
+                {t("To come back, sign in with these words at {origin}, or type them into a wallet.", {
+                  origin: location.origin,
+                })}
+              </p>
             </div>
             <div class="row">
-              <button onClick={() => print()}>Print</button>
-              <button onClick={() => (words.value = undefined)}>Hide</button>
+              <button onClick={() => print()}>{t("Print")}</button>
+              <button onClick={() => (words.value = undefined)}>{t("Hide")}</button>
             </div>
           </>
         )}
       </Section>
-      <Section title="Move everything to a wallet">
-        <p class="muted">Pledges, stakes at tables and payouts on their way stay with this key, so keep its words.</p>
+      <Section title={t("Move everything to a wallet")}>
+        <p class="muted">
+          {t("Pledges, stakes at tables and payouts on their way stay with this key, so keep its words.")}
+        </p>
         <WalletPicker site={site} use={({ address }) => move(site, account, address)} />
       </Section>
     </>
@@ -55,12 +64,13 @@ export function Recovery({ site, account }: { readonly site: Site; readonly acco
 
 async function move(site: Site, account: Remembered, to: string): Promise<string> {
   const { address } = account;
-  if (to === address) throw new HolderError("NOT_A_RECEIVER", "That wallet has this very key. Nothing needs to move.");
+  if (to === address)
+    throw new HolderError("NOT_A_RECEIVER", t("That wallet has this very key. Nothing needs to move."));
   await review({
-    title: "Move everything",
-    leaves: `All coins, tokens and items of ${address}`,
+    title: t("Move everything"),
+    leaves: t("All coins, tokens and items of {address}", { address }),
     to,
-    when: "At once. Each transfer on a chain costs gas.",
+    when: t("At once. Each transfer on a chain costs gas."),
   });
   // One prompt for all signatures.
   const secret = await ownWords(account).unlock();
@@ -69,10 +79,10 @@ async function move(site: Site, account: Remembered, to: string): Promise<string
   const moves = placesOf(site).map(({ name, read }) =>
     read(address).then(
       (found) => moveAll(from, to, found),
-      () => [`all on ${name}, which does not answer`],
+      () => [t("all on {name}, which does not answer", { name })],
     ),
   );
   const left = (await Promise.all(moves)).flat().join("; ");
-  if (left === "") return "Everything has moved";
-  throw new HolderError("LEFT_BEHIND", `This key still has ${left}. Send these singly, to see why.`);
+  if (left === "") return t("Everything has moved");
+  throw new HolderError("LEFT_BEHIND", t("This key still has {left}. Send these singly, to see why.", { left }));
 }

@@ -13,12 +13,13 @@ import { askPasskey, createPasskey, hasPasskeys } from "./passkey";
 import { remember } from "./remembered";
 import { WalletPicker } from "./wallets/WalletPicker";
 import { WordList } from "./WordList";
+import { t } from "../ui/language";
 
 type Step = "question" | "known words" | "new words";
 
 /** Returns the player, and asks a visitor to sign in first. Nothing is created unasked. Rejects with `CANCELLED`. */
 export async function signIn(): Promise<Owner> {
-  if (player.value === undefined) await showSheet("Sign in", (done) => <SignIn done={done} />);
+  if (player.value === undefined) await showSheet(t("Sign in"), (done) => <SignIn done={done} />);
   return player.value as Owner;
 }
 
@@ -38,7 +39,7 @@ function Question({ go }: { readonly go: (step: Step) => void }) {
   const find = async (): Promise<void> => {
     const secret = await askPasskey(passkeyDomain());
     if (secret === undefined)
-      throw new HolderError("NO_SECRET", "That passkey gives no key on this device. Use your twelve words.");
+      throw new HolderError("NO_SECRET", t("That passkey gives no key on this device. Use your twelve words."));
     await signInByPasskey(secret);
   };
   const create = async (): Promise<void> => {
@@ -47,20 +48,22 @@ function Question({ go }: { readonly go: (step: Step) => void }) {
   };
   return (
     <div class="stack" aria-busy={isBusy}>
-      <p>Have you been here before, also on another device? Then your coins are waiting.</p>
-      {hasPasskeys() && <button onClick={() => run(find)}>Use my passkey</button>}
-      <button onClick={() => go("known words")}>Use my twelve words</button>
+      <p>{t("Have you been here before, also on another device? Then your coins are waiting.")}</p>
+      {hasPasskeys() && <button onClick={() => run(find)}>{t("Use my passkey")}</button>}
+      <button onClick={() => go("known words")}>{t("Use my twelve words")}</button>
       <button class="primary" onClick={() => run(create)}>
-        I am new here
+        {t("I am new here")}
       </button>
-      {hasPasskeys() && <p class="muted">Your device asks twice: to make a passkey, and to see that it works.</p>}
+      {hasPasskeys() && (
+        <p class="muted">{t("Your device asks twice: to make a passkey, and to see that it works.")}</p>
+      )}
       <Failure problem={problem} />
       {problem !== undefined && (
         <button class="plain" onClick={() => go("new words")}>
-          Begin without a passkey
+          {t("Begin without a passkey")}
         </button>
       )}
-      {site && <p>Or with a wallet:</p>}
+      {site && <p>{t("Or with a wallet:")}</p>}
       {site && <WalletPicker site={site} use={({ address }, wallet) => remember({ address, wallet })} />}
     </div>
   );
@@ -69,9 +72,9 @@ function Question({ go }: { readonly go: (step: Step) => void }) {
 function KnownWords() {
   const words = useSignal("");
   return (
-    <ActionForm look="primary" label="Find my coins" action={() => signInByWords(words.value)}>
+    <ActionForm look="primary" label={t("Find my coins")} action={() => signInByWords(words.value)}>
       <label>
-        Your twelve words
+        {t("Your twelve words")}
         <textarea
           rows={3}
           autocomplete="off"
@@ -96,27 +99,31 @@ function NewWords() {
   const finish = async (): Promise<void> => {
     const [list, typed] = [words.split(" "), [one, other].map(({ value }) => value.trim().toLowerCase())];
     if (typed[0] !== list[first] || typed[1] !== list[second])
-      throw new HolderError("OTHER_WORDS", "These are other words. See all twelve again, and correct your sheet.");
+      throw new HolderError("OTHER_WORDS", t("These are other words. See all twelve again, and correct your sheet."));
     await signInByWords(words);
   };
   if (!isWritten.value) {
     return (
       <div class="stack">
-        <p>Without a passkey, these twelve words are your key. Write them on paper: whoever has them has your coins.</p>
+        <p>
+          {t(
+            "Without a passkey, these twelve words are your key. Write them on paper: whoever has them has your coins.",
+          )}
+        </p>
         <WordList words={words} />
         <button class="primary" onClick={() => (isWritten.value = true)}>
-          I have written them down
+          {t("I have written them down")}
         </button>
       </div>
     );
   }
   return (
-    <ActionForm look="primary" label="Finish" action={finish}>
-      <TextField label={`Word ${first + 1} on your sheet`} value={one} />
-      <TextField label={`Word ${second + 1} on your sheet`} value={other} />
+    <ActionForm look="primary" label={t("Finish")} action={finish}>
+      <TextField label={t("Word {first} on your sheet", { first: first + 1 })} value={one} />
+      <TextField label={t("Word {second} on your sheet", { second: second + 1 })} value={other} />
       <p>
         <button type="button" class="plain" onClick={() => (isWritten.value = false)}>
-          See the words again
+          {t("See the words again")}
         </button>
       </p>
     </ActionForm>

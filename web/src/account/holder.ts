@@ -9,6 +9,7 @@ import { explain } from "../shell/explain";
 import { review } from "../ui/ReviewSheet";
 import { forget, remember, remembered, type Remembered } from "./remembered";
 import { installedWallets, walletChoices } from "./wallets/walletChoices";
+import { t } from "../ui/language";
 
 /** The account that is signed in, with the wallet or the key that signs for it. */
 export const currentHolder = computed(() => {
@@ -20,7 +21,7 @@ export const currentHolder = computed(() => {
 /** Returns the holder, and asks a visitor to sign in first. Rejects with `CANCELLED`. */
 export async function requireHolder(): Promise<Holder> {
   if (remembered.value === undefined) await (await import("./SignInSheet")).signIn();
-  if (currentHolder.value === undefined) throw new HolderError("NO_SITE", "This site is for playing only.");
+  if (currentHolder.value === undefined) throw new HolderError("NO_SITE", t("This site is for playing only."));
   return currentHolder.value;
 }
 
@@ -31,7 +32,7 @@ function walletOf(site: Site, { wallet: id }: Remembered): Wallet {
     if (id === undefined) return ownKey(site);
     const choice = walletChoices(site).find((each) => each.id === id);
     if (choice !== undefined) return choice.open();
-    throw new HolderError("NO_WALLET", "This account’s wallet is not in this browser. Switch it on, and try again.");
+    throw new HolderError("NO_WALLET", t("This account’s wallet is not in this browser. Switch it on, and try again."));
   };
   return {
     ...((id === undefined || id === "test") && { hasNoWindow: true }),

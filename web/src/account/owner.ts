@@ -7,6 +7,7 @@ import { shortHex } from "../ui/text";
 import { askPasskey, type PasskeySecret } from "./passkey";
 import { ProtectedStore } from "./protectedStore";
 import { forget, remember, remembered, type Remembered } from "./remembered";
+import { t } from "../ui/language";
 
 /** Time after signing in for which the first use of a passkey's key needs no further prompt. */
 const FRESH_MS = 30_000;
@@ -24,7 +25,7 @@ const nameOfWords = (address: string): string => `recovery-words:${address}`;
 export async function signInByPasskey({ passkey, prfOutput, rename }: PasskeySecret): Promise<void> {
   const words = await wordsOfPasskey(prfOutput);
   const address = await addressOf(words);
-  rename(`Player ${shortHex(address)}`);
+  rename(t("Player {address}", { address: shortHex(address) }));
   fresh.set(address, words);
   setTimeout(() => fresh.delete(address), FRESH_MS);
   remember({ address, passkey });

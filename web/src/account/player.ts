@@ -19,6 +19,7 @@ import { ServerError } from "../shell/server";
 import { review } from "../ui/ReviewSheet";
 import { amountText, exactText } from "../ui/text";
 import type { SequencerApi } from "../../../sdk/layer2/sequencerApi";
+import { t } from "../ui/language";
 
 /** Store of secret choices, which survives a reload. */
 export const secrets: Secrets = {
@@ -39,11 +40,11 @@ export async function becomePlayer(): Promise<Guest> {
   }
   const [amount, pot] = [exactText(stake, coin()), exactText(2n * stake, coin())];
   await review({
-    title: `Play for ${amount}`,
+    title: t("Play for {amount}", { amount }),
     leaves: amount,
-    arrives: `${pot} if you win`,
-    when: "At once. It comes back if nobody sits down.",
-    fee: "None",
+    arrives: t("{pot} if you win", { pot }),
+    when: t("At once. It comes back if nobody sits down."),
+    fee: t("None"),
   });
   return enter(server, ready, owner, store);
 }

@@ -1,3 +1,5 @@
+import { t } from "../ui/language";
+
 /** A failure with a sentence for the holder. `code` is the name of a contract's error, or a code in capitals. */
 export class HolderError extends Error {
   constructor(
@@ -16,16 +18,18 @@ export const mayHaveGone = (error: unknown): boolean =>
 
 /** Sentences for the errors that holders meet; the catalogue's remedies are for a command line. */
 const SENTENCES: Readonly<Record<string, string>> = {
-  WrongFee: "The fee has changed since it was shown. Your tokens have not moved: look at the new fee, and send again.",
-  WrongDepositPayment: "The fee has risen above the one that was shown. Look at the new fee, and send again.",
-  RollupNotLaunched: "Layer 2 has not started yet, and takes no deposits before its first batch. Nothing was sent.",
-  ERC7943InsufficientUnfrozenBalance: "The token’s issuer has frozen this much of your balance. Ask the issuer.",
-  EnforcedPause: "The token’s issuer has paused it.",
-  InboundLimitExceeded: "That is more than may cross now. Send less, or wait: the limit refills steadily.",
-  ExchangeAmountOutOfRange: "That is more than one transfer can carry. Send it in parts.",
-  LanePaused: "Messages between these chains are paused. Try again when they are resumed.",
-  PokeFirst: "Many positions have just ended. Update the pool first.",
-  PoolClosed: "This validator takes no more COS. Choose another one.",
+  WrongFee: t(
+    "The fee has changed since it was shown. Your tokens have not moved: look at the new fee, and send again.",
+  ),
+  WrongDepositPayment: t("The fee has risen above the one that was shown. Look at the new fee, and send again."),
+  RollupNotLaunched: t("Layer 2 has not started yet, and takes no deposits before its first batch. Nothing was sent."),
+  ERC7943InsufficientUnfrozenBalance: t("The token’s issuer has frozen this much of your balance. Ask the issuer."),
+  EnforcedPause: t("The token’s issuer has paused it."),
+  InboundLimitExceeded: t("That is more than may cross now. Send less, or wait: the limit refills steadily."),
+  ExchangeAmountOutOfRange: t("That is more than one transfer can carry. Send it in parts."),
+  LanePaused: t("Messages between these chains are paused. Try again when they are resumed."),
+  PokeFirst: t("Many positions have just ended. Update the pool first."),
+  PoolClosed: t("This validator takes no more COS. Choose another one."),
 };
 
 /** A call that a contract refuses. */
@@ -36,7 +40,10 @@ export class Reverted extends HolderError {
   /** @param name Undefined if no known ABI has the error. */
   constructor(name: string | undefined) {
     const sentence = SENTENCES[name ?? ""];
-    super(name ?? "REVERTED", sentence ?? (name ? `The contract refuses this (${name}).` : "The contract refuses this."));
+    super(
+      name ?? "REVERTED",
+      sentence ?? (name ? t("The contract refuses this ({name}).", { name }) : t("The contract refuses this.")),
+    );
     this.isExplained = sentence !== undefined;
   }
 }

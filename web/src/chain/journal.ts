@@ -12,6 +12,7 @@ import {
   type RpcTransaction,
 } from "./outcome";
 import type { Site } from "./site";
+import { t } from "../ui/language";
 
 /** Finished entries that are kept. */
 const KEPT = 50;
@@ -75,8 +76,10 @@ export class Journal {
     if (open === undefined) return;
     const sentence =
       open.state === "asked"
-        ? `Your wallet has not answered about “${open.label}”. Look into it; if it sent nothing, press “Stop waiting”.`
-        : `“${open.label}” is still on its way. Wait for it.`;
+        ? t("Your wallet has not answered about “{label}”. Look into it; if it sent nothing, press “Stop waiting”.", {
+            label: open.label,
+          })
+        : t("“{label}” is still on its way. Wait for it.", { label: open.label });
     throw new HolderError("STILL_OPEN", sentence);
   }
 

@@ -5,6 +5,7 @@ import { HolderError } from "./holderError";
 import { RpcError } from "./rpc";
 import type { Site } from "./site";
 import type { TypedData, Wallet } from "./wallet";
+import { t } from "../ui/language";
 
 /** Highest fee of a transaction, 0.02 coins: a lying endpoint must not turn all coins into fees, also where a payment is reviewed as a whole. */
 const MAX_FEE_WEI = 2n * 10n ** 16n;
@@ -42,7 +43,7 @@ export function keyWallet(site: Site, owner: Owner): Wallet {
           return send(site.chain(Number(request.chainId)), owner, request);
         }
         default:
-          throw new HolderError("UNSUPPORTED", "This key cannot do that.");
+          throw new HolderError("UNSUPPORTED", t("This key cannot do that."));
       }
     },
   };
@@ -59,7 +60,7 @@ async function send(
 ): Promise<string> {
   const count = await rpc("eth_getTransactionCount", owner.address, "pending");
   if (BigInt(gas) * BigInt(gasPrice) > MAX_FEE_WEI) {
-    throw new HolderError("GAS_TOO_DEAR", "Gas is unusually expensive now. Nothing was sent: try again later.");
+    throw new HolderError("GAS_TOO_DEAR", t("Gas is unusually expensive now. Nothing was sent: try again later."));
   }
   const transaction = Transaction.from({
     type: 0,
@@ -75,7 +76,9 @@ async function send(
   await rpc("eth_sendRawTransaction", transaction.serialized).catch((cause: unknown) => {
     // Without an answer its hash will show. A refusal proves nothing either: the endpoint has the signed transaction.
     if (!(cause instanceof RpcError)) return;
-    const sentence = `The chain’s server refuses it (${cause.message.slice(0, 200)}), but may still have sent it.`;
+    const sentence = t("The chain’s server refuses it ({message}), but may still have sent it.", {
+      message: cause.message.slice(0, 200),
+    });
     throw new HolderError("WALLET_FAILED", sentence, { cause });
   });
   return transaction.hash as string;

@@ -1,6 +1,7 @@
 import { ask } from "../shell/server";
 import { HolderError } from "./holderError";
 import type { Site } from "./site";
+import { t } from "../ui/language";
 
 const POLL_MS = 500;
 
@@ -15,7 +16,8 @@ async function runJob({ server }: Site, name: string, body: object): Promise<voi
   for (;;) {
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));
     const { isDone, failure } = await ask<{ isDone: boolean; failure?: string }>(server, `/local/jobs/${job}`);
-    if (failure !== undefined) throw new HolderError("LOCAL_NETWORK", `The local network failed: ${failure}`);
+    if (failure !== undefined)
+      throw new HolderError("LOCAL_NETWORK", t("The local network failed: {failure}", { failure }));
     if (isDone) return;
   }
 }

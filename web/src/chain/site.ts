@@ -7,6 +7,7 @@ import { Contract, type Chain } from "./chain";
 import { HolderError } from "./holderError";
 import { batchingRpc } from "./rpc";
 import type { Unit } from "../ui/text";
+import { t } from "../ui/language";
 
 /** A token on one chain; the zero address is the chain's coin. */
 export interface Token extends Unit {
@@ -50,7 +51,8 @@ export class Site {
 
   chain(chainId: number): Chain {
     const found = this.chains.find((chain) => chain.chainId === chainId);
-    if (found === undefined) throw new HolderError("UNKNOWN_CHAIN", `This site does not serve chain ${chainId}.`);
+    if (found === undefined)
+      throw new HolderError("UNKNOWN_CHAIN", t("This site does not serve chain {chainId}.", { chainId }));
     return found;
   }
 

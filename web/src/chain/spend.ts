@@ -8,6 +8,7 @@ import { coinOf, type Token } from "./site";
 import { amountText, exactText } from "../ui/text";
 import { requireFunds, transact, type Action, type Holder } from "./transact";
 import { signTyped, typedFields } from "./wallet";
+import { t } from "../ui/language";
 
 /** Time for a person to confirm the transaction that carries the permit. */
 const PERMIT_SECONDS = 3_600n;
@@ -15,7 +16,7 @@ const PERMIT_SECONDS = 3_600n;
 const SPENDING_GAS = 1_200_000n;
 /** Versions of the domain that tokens use; most do not tell theirs. */
 const VERSIONS = ["1", "2"];
-const DOMAIN = "EIP712Domain(string name,string version,uint256 chainId,address verifyingContract)";
+const DOMAIN = t("EIP712Domain(string name,string version,uint256 chainId,address verifyingContract)");
 const PERMIT = { owner: "address", spender: "address", value: "uint256", nonce: "uint256", deadline: "uint256" };
 
 type Permit = readonly [deadline: bigint, v: number, r: string, s: string];
@@ -39,7 +40,7 @@ export async function checkSpending(from: string, { token, amount, call }: Spend
   const { chain } = token;
   const [held, coins] = await Promise.all([balanceOf(token, from), coinBalance(chain, from)]);
   requireFunds(held, amount, token, chain.name);
-  requireFunds(coins, call.value ?? 0n, coinOf(chain), chain.name, " for the fee");
+  requireFunds(coins, call.value ?? 0n, coinOf(chain), chain.name, t("for the fee"));
   await simulate(chain, call, from).catch((error: unknown) => {
     // Older tokens report a missing allowance in a text.
     if (!["ERC20InsufficientAllowance", "Error", "REVERTED"].includes(asReverted(error).code)) throw error;
@@ -66,12 +67,13 @@ export async function spend(holder: Holder, given: Spending): Promise<Entry> {
   const permit = withPermit && (await signPermit(holder, token, call.to, amount));
   if (permit && withPermit) return transact(reviewed, { ...spending, call: withPermit(permit) });
   const approval = erc20(token).call("approve", [call.to, amount]);
-  await transact(reviewed, { label: `Approve ${amountText(amount, token)}`, call: approval }).catch(
-    (error: HolderError) => {
-      if (error.code !== "PROPOSED") throw error;
-      throw new HolderError("PROPOSED", "Your account’s owners must sign the approval first. Then send this again.");
-    },
-  );
+  await transact(reviewed, {
+    label: t("Approve {amount}", { amount: amountText(amount, token) }),
+    call: approval,
+  }).catch((error: HolderError) => {
+    if (error.code !== "PROPOSED") throw error;
+    throw new HolderError("PROPOSED", t("Your account’s owners must sign the approval first. Then send this again."));
+  });
   return transact(reviewed, spending);
 }
 

@@ -8,6 +8,7 @@ import type { Review, Reviewer } from "./review";
 import { coinOf, type Site } from "./site";
 import { amountText, exactText, type Unit } from "../ui/text";
 import { askWallet, prepareWallet, type WalletAccount } from "./wallet";
+import { t } from "../ui/language";
 
 const POLL_MS = 700;
 /** Gas of a payment to an account without code, which never varies. */
@@ -34,10 +35,15 @@ export function holderOf(site: Site, account: WalletAccount, store: TextStore, r
 }
 
 /** Throws `TOO_LITTLE` unless `held` covers `needed`. */
-export function requireFunds(held: bigint, needed: bigint, unit: Unit, place: string, isGas = false): void {
+export function requireFunds(held: bigint, needed: bigint, unit: Unit, place: string, purpose?: string): void {
   if (held >= needed) return;
   const [has, lacks] = [amountText(held, unit), amountText(needed - held, unit)];
-  throw new HolderError("TOO_LITTLE", isGas ? `You have ${has} on ${place}, and need ${lacks} more for gas.` : `You have ${has} on ${place}, and need ${lacks} more.`);
+  throw new HolderError(
+    "TOO_LITTLE",
+    purpose
+      ? t("You have {has} on {place}, and need {lacks} more {purpose}.", { has, place, lacks, purpose })
+      : t("You have {has} on {place}, and need {lacks} more.", { has, place, lacks }),
+  );
 }
 
 /** Returns the gas limit of a call, and the most that it costs now. Throws Reverted. */
@@ -61,7 +67,7 @@ export async function transact(holder: Holder, { label, call, terms }: Action): 
   requireFunds(held, value, coin, chain.name);
   const { gas, fee } = await gasOf(chain, call, from);
   // Others send a contract account's transactions.
-  if (!hasNoKey) requireFunds(held, value + fee, coin, chain.name, true);
+  if (!hasNoKey) requireFunds(held, value + fee, coin, chain.name, t("for gas"));
   const leaves = value === 0n ? undefined : exactText(value, coin);
   await holder.review({ title: label, leaves, ...terms, gas: { wei: fee, coin } });
   await prepareWallet(holder, chain);
@@ -79,7 +85,10 @@ export async function transact(holder: Holder, { label, call, terms }: Action): 
     throw error;
   });
   if (!isHexString(hash, 32))
-    throw new HolderError("WALLET_FAILED", "Your wallet has named no transaction. Look into it before you try again.");
+    throw new HolderError(
+      "WALLET_FAILED",
+      t("Your wallet has named no transaction. Look into it before you try again."),
+    );
 
   const entry = await outcomeOf(holder, journal.put({ ...asked, state: "sent", hash }));
   if (entry?.state === "done") return entry;
@@ -89,11 +98,16 @@ export async function transact(holder: Holder, { label, call, terms }: Action): 
 
 const REPLACED = [
   "REPLACED",
-  "This transaction was replaced or given up, and may have been made. Look into your wallet before you send it again.",
+  t(
+    "This transaction was replaced or given up, and may have been made. Look into your wallet before you send it again.",
+  ),
 ] as const;
 const UNFINISHED: Readonly<Record<string, readonly [code: string, sentence: string]>> = {
-  proposed: ["PROPOSED", "Your account’s owners must sign this now. It is made once they have; do not send it again."],
-  cancelled: ["WALLET_CANCELLED", "You cancelled it in your wallet. Only that cost gas."],
+  proposed: [
+    "PROPOSED",
+    t("Your account’s owners must sign this now. It is made once they have; do not send it again."),
+  ],
+  cancelled: ["WALLET_CANCELLED", t("You cancelled it in your wallet. Only that cost gas.")],
 };
 
 async function outcomeOf({ journal, site }: Holder, sent: Entry): Promise<Entry | undefined> {
@@ -114,7 +128,13 @@ async function failureOf(chain: Chain, { gas = 0n, ...call }: Call, from: string
   ]);
   if (reason instanceof Reverted) return reason;
   if (sent === null || BigInt(sent.gas) >= gas)
-    return new HolderError("FAILED", "The transaction failed. It cost only its gas.");
+    return new HolderError("FAILED", t("The transaction failed. It cost only its gas."));
   const lowered = BigInt(sent.gas);
-  return new HolderError("GAS_LOWERED", `Your wallet lowered the gas limit to ${lowered}, and the transaction failed. It cost only its gas. Send it again with a limit of ${gas}.`);
+  return new HolderError(
+    "GAS_LOWERED",
+    t(
+      "Your wallet lowered the gas limit to {lowered}, and the transaction failed. It cost only its gas. Send it again with a limit of {gas}.",
+      { lowered, gas },
+    ),
+  );
 }

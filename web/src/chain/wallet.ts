@@ -3,6 +3,7 @@ import type { Chain } from "./chain";
 import { HolderError } from "./holderError";
 import { isSameAddress } from "../ui/text";
 import { LOCKED, walletFailure } from "./walletFailure";
+import { t } from "../ui/language";
 
 /** A wallet's provider (EIP-1193). */
 export interface Wallet {
@@ -44,12 +45,13 @@ export async function prepareWallet({ wallet, address }: WalletAccount, chain: C
   const isThere = async (): Promise<boolean> => Number(await askWallet(wallet, "eth_chainId")) === chain.chainId;
   if (!(await isThere())) {
     await switchChain(wallet, chain);
-    if (!(await isThere())) throw new HolderError("OTHER_CHAIN", `Choose ${chain.name} in your wallet, and try again.`);
+    if (!(await isThere()))
+      throw new HolderError("OTHER_CHAIN", t("Choose {name} in your wallet, and try again.", { name: chain.name }));
   }
   const [selected] = await askWallet<readonly string[]>(wallet, "eth_accounts");
   if (selected === undefined) throw new HolderError(...LOCKED);
   if (!isSameAddress(selected, address)) {
-    throw new HolderError("OTHER_ACCOUNT", "Your wallet has changed to another account. Nothing was sent.");
+    throw new HolderError("OTHER_ACCOUNT", t("Your wallet has changed to another account. Nothing was sent."));
   }
 }
 

@@ -1,10 +1,11 @@
 import { HolderError } from "./holderError";
+import { t } from "../ui/language";
 
-const DECLINED = ["DECLINED", "You declined in your wallet. Nothing was sent."] as const;
-export const LOCKED = ["WALLET_LOCKED", "Your wallet is locked. Unlock it, and try again."] as const;
-const UNSUPPORTED = ["UNSUPPORTED", "Your wallet cannot do this."] as const;
-const NOT_ADDED = ["CHAIN_NOT_ADDED", "Your wallet does not know this chain."] as const;
-const BUSY = ["WALLET_BUSY", "Your wallet already waits for an answer. Open it."] as const;
+const DECLINED = ["DECLINED", t("You declined in your wallet. Nothing was sent.")] as const;
+export const LOCKED = ["WALLET_LOCKED", t("Your wallet is locked. Unlock it, and try again.")] as const;
+const UNSUPPORTED = ["UNSUPPORTED", t("Your wallet cannot do this.")] as const;
+const NOT_ADDED = ["CHAIN_NOT_ADDED", t("Your wallet does not know this chain.")] as const;
+const BUSY = ["WALLET_BUSY", t("Your wallet already waits for an answer. Open it.")] as const;
 
 /** Failures by the codes of EIP-1193, EIP-1474, EIP-3326, WalletConnect (5000) and ethers. */
 const BY_CODE: ReadonlyMap<string, readonly [string, string]> = new Map<string, readonly [string, string]>([
@@ -54,7 +55,7 @@ export function walletFailure(cause: unknown): HolderError {
   const words = texts[0]?.slice(0, WORDS_LENGTH);
   const sentence =
     words === undefined
-      ? "Your wallet failed or went away. Look into it before you try again."
-      : `Your wallet says: “${words}” Look into it before you try again.`;
+      ? t("Your wallet failed or went away. Look into it before you try again.")
+      : t("Your wallet says: “{words}” Look into it before you try again.", { words });
   return new HolderError("WALLET_FAILED", sentence, { cause });
 }

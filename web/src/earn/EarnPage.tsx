@@ -17,6 +17,7 @@ import { ActionForm } from "../ui/useAction";
 import { delegation, type Validator } from "./delegations";
 import { readPledges, type PledgeView } from "./pledgeView";
 import { BPS, cosPledge, dailyPaid, dailyReward, type Pool, type Stake, type Term } from "./pools";
+import { t } from "../ui/language";
 
 const YEAR_DAYS = 365n;
 
@@ -26,8 +27,11 @@ interface ViewProps {
 }
 
 const pageOf = (Offer: ComponentType<ViewProps>) => () => (
-  <SiteFrame title="Earn">
-    <Tabs label="Earn" of={{ "/earn": "Pledge COS", "/earn/nodes": "Nodes", "/earn/validators": "Validators" }} />
+  <SiteFrame title={t("Earn")}>
+    <Tabs
+      label={t("Earn")}
+      of={{ "/earn": t("Pledge COS"), "/earn/nodes": t("Nodes"), "/earn/validators": t("Validators") }}
+    />
     {currentSite.value && <Earn site={currentSite.value} Offer={Offer} />}
   </SiteFrame>
 );
@@ -50,7 +54,11 @@ function Earn({ site, Offer }: { readonly site: Site; readonly Offer: ComponentT
       {age}
       {update && (
         <section class="note">
-          <p>Many positions have ended. Somebody has to update their pool before it takes pledges and pays rewards.</p>
+          <p>
+            {t(
+              "Many positions have ended. Somebody has to update their pool before it takes pledges and pays rewards.",
+            )}
+          </p>
           <Send action={update} />
         </section>
       )}
@@ -60,9 +68,13 @@ function Earn({ site, Offer }: { readonly site: Site; readonly Offer: ComponentT
         </div>
         <div>
           {address !== undefined && view.address === address && (
-            <Section title="Yours">
-              {!isComplete && <p class="note">The index does not answer in full, so older positions may be missing here.</p>}
-              {isComplete && rows.length === 0 && <p class="muted">You have nothing locked, and nothing to claim.</p>}
+            <Section title={t("Yours")}>
+              {!isComplete && (
+                <p class="note">{t("The index does not answer in full, so older positions may be missing here.")}</p>
+              )}
+              {isComplete && rows.length === 0 && (
+                <p class="muted">{t("You have nothing locked, and nothing to claim.")}</p>
+              )}
               <Positions rows={rows} now={view.now} />
             </Section>
           )}
@@ -75,17 +87,19 @@ function Earn({ site, Offer }: { readonly site: Site; readonly Offer: ComponentT
 
 function Totals({ site, view }: ViewProps) {
   const revenue = useApi<Revenue[]>("/revenue").value?.flatMap(({ token, amount }) =>
-    site.tokensOn(site.home).flatMap((each) => (isSameAddress(token, each.address) ? [amountText(BigInt(amount), each)] : [])),
+    site
+      .tokensOn(site.home)
+      .flatMap((each) => (isSameAddress(token, each.address) ? [amountText(BigInt(amount), each)] : [])),
   );
   const bonds = view.delegation.validators.reduce((sum, { bond }) => sum + bond, 0n);
   return (
-    <Section title="Everybody together">
+    <Section title={t("Everybody together")}>
       <Terms
         of={{
-          "Locked in nodes": amountText(view.nodePool.locked, coinOf(site.home)),
-          Pledged: amountText(view.cos.pool.locked, site.cos),
-          "Bonded with validators": amountText(bonds, site.cos),
-          "Games’ revenue shared so far": revenue === undefined ? "…" : revenue.join(" · ") || "None yet",
+          [t("Locked in nodes")]: amountText(view.nodePool.locked, coinOf(site.home)),
+          [t("Pledged")]: amountText(view.cos.pool.locked, site.cos),
+          [t("Bonded with validators")]: amountText(bonds, site.cos),
+          [t("Games’ revenue shared so far")]: revenue === undefined ? "…" : revenue.join(" · ") || t("None yet"),
         }}
       />
     </Section>
@@ -95,21 +109,32 @@ function Totals({ site, view }: ViewProps) {
 /** Shows how a reward is computed, and until when it is funded. */
 function Formula({ site: { cos }, pool, stake }: { readonly site: Site; readonly pool: Pool; readonly stake: Stake }) {
   const [reward, paid] = [amountText(dailyReward(pool, stake), cos), amountText(dailyPaid(pool, stake), cos)];
-  const [own, all, day] = [figure(stake.weight, cos), figure(pool.weight + stake.weight, cos), dayText(pool.fundedUntil)];
+  const [own, all, day] = [
+    figure(stake.weight, cos),
+    figure(pool.weight + stake.weight, cos),
+    dayText(pool.fundedUntil),
+  ];
   const limit = "floorWeight" in pool.cap ? figure(pool.cap.floorWeight, cos) : percentText(pool.cap.yearlyBps);
   return (
     <details class="formula">
-      <summary>How this is computed</summary>
+      <summary>{t("How this is computed")}</summary>
       <p key={`${reward} ${own}`}>
-        The pool’s {paid} a day × your weight {own} ÷ all weights {all} = {reward} a day.
+        {t("The pool’s {paid} a day × your weight {own} ÷ all weights {all} = {reward} a day.", {
+          paid,
+          own,
+          all,
+          reward,
+        })}
       </p>
       <p>
         {"floorWeight" in pool.cap
-          ? `Below a weight of ${limit} the pool pays only that part of its funds.`
-          : `The pool pays at most ${limit} a year of the COS that is locked in it.`}{" "}
-        {pool.now < pool.fundedUntil ? `Rewards are funded until ${day}.` : "Rewards are not funded at present."}
+          ? t("Below a weight of {limit} the pool pays only that part of its funds.", { limit })
+          : t("The pool pays at most {limit} a year of the COS that is locked in it.", { limit })}{" "}
+        {pool.now < pool.fundedUntil
+          ? t("Rewards are funded until {day}.", { day })
+          : t("Rewards are not funded at present.")}
       </p>
-      <p>The rate falls when others pledge. A share of the games’ revenue comes on top.</p>
+      <p>{t("The rate falls when others pledge. A share of the games’ revenue comes on top.")}</p>
     </details>
   );
 }
@@ -121,12 +146,12 @@ function Nodes({ site, view: { nodes, nodePool } }: ViewProps) {
       <p class="price">{amountText(stake.amount, coinOf(site.home))}</p>
       <Terms
         of={{
-          "Earns a year, now": amountText(YEAR_DAYS * dailyReward(nodePool, stake), site.cos),
-          "Places left": `${placesLeft} / ${places}`,
+          [t("Earns a year, now")]: amountText(YEAR_DAYS * dailyReward(nodePool, stake), site.cos),
+          [t("Places left")]: `${placesLeft} / ${places}`,
         }}
       />
       {obstacle === undefined ? <Send action={action} /> : <p class="note">{obstacle}</p>}
-      <p class="muted">You cannot leave early. The reward is paid at the end.</p>
+      <p class="muted">{t("You cannot leave early. The reward is paid at the end.")}</p>
       <Formula site={site} pool={nodePool} stake={stake} />
     </section>
   ));
@@ -142,28 +167,28 @@ function CosForm({ site, view }: ViewProps) {
   const stakeOf = ({ multiplierBps }: Term): Stake => ({ amount, weight: (amount * multiplierBps) / BPS });
   const yearly = (each: Term): bigint => YEAR_DAYS * dailyReward(pool, stakeOf(each));
   const options = terms.map((each) => {
-    const length = each.seconds === 0n ? "Until I leave" : durationText(each.seconds);
+    const length = each.seconds === 0n ? t("Until I leave") : durationText(each.seconds);
     const rate = percentText((BPS * yearly(each)) / amount);
-    return [`${each.index}`, `${length}: ${rate} a year`] as const;
+    return [`${each.index}`, t("{length}: {rate} a year", { length, rate })] as const;
   });
   const action = async (): Promise<string> => (await spend(await requireHolder(), pledge())).label;
   const wait = durationText(cooldownSeconds);
   return (
-    <section class="panel" aria-label="Pledge COS">
-      <ActionForm look="primary" amount={typed} label={valid?.label ?? "Lock COS"} action={action}>
-        <AmountField label="COS to lock" value={typed} unit={site.cos} held={view.cosHeld} />
-        <SelectField label="Term" value={chosen} options={options} />
+    <section class="panel" aria-label={t("Pledge COS")}>
+      <ActionForm look="primary" amount={typed} label={valid?.label ?? t("Lock COS")} action={action}>
+        <AmountField label={t("COS to lock")} value={typed} unit={site.cos} held={view.cosHeld} />
+        <SelectField label={t("Term")} value={chosen} options={options} />
         <Terms
           of={{
-            "Yearly rate, now": percentText((BPS * yearly(term)) / amount),
-            "Earns a year, now": valid ? amountText(yearly(term), site.cos) : "–",
+            [t("Yearly rate, now")]: percentText((BPS * yearly(term)) / amount),
+            [t("Earns a year, now")]: valid ? amountText(yearly(term), site.cos) : "–",
           }}
         />
       </ActionForm>
       <p class="muted">
         {term.seconds === 0n
-          ? `After leaving you wait ${wait}. The reward is paid at the end.`
-          : "You cannot leave early. The reward is paid at the end."}
+          ? t("After leaving you wait {wait}. The reward is paid at the end.", { wait })
+          : t("You cannot leave early. The reward is paid at the end.")}
       </p>
       <Formula site={site} pool={pool} stake={stakeOf(term)} />
     </section>
@@ -175,7 +200,8 @@ function DelegationForm({ site, view }: ViewProps) {
   const indexed = useApi<Validators>("/validators").value?.validators;
   const [typed, chosen] = [useSignal(""), useSignal("")];
   const spending = () => {
-    if (!open.some(({ address }) => address === chosen.value)) throw new HolderError("NO_VALIDATOR", "Choose a validator.");
+    if (!open.some(({ address }) => address === chosen.value))
+      throw new HolderError("NO_VALIDATOR", t("Choose a validator."));
     return delegation(site, chosen.value, parseAmount(typed.value, site.cos));
   };
   const action = async (): Promise<string> => {
@@ -184,23 +210,29 @@ function DelegationForm({ site, view }: ViewProps) {
   };
   const wait = durationText(view.delegation.unbondingSeconds);
   return (
-    <section class="panel" aria-label="Delegate COS">
-      <ActionForm look="primary" amount={typed} label={ifValid(spending)?.label ?? "Delegate COS"} action={action}>
-        <div class="choices" role="radiogroup" aria-label="Validator">
+    <section class="panel" aria-label={t("Delegate COS")}>
+      <ActionForm look="primary" amount={typed} label={ifValid(spending)?.label ?? t("Delegate COS")} action={action}>
+        <div class="choices" role="radiogroup" aria-label={t("Validator")}>
           {open
             .toSorted((a, b) => Number(b.yearlyBps - a.yearlyBps))
             .map((validator) => (
               <label key={validator.address}>
                 <input type="radio" name="validator" onChange={() => (chosen.value = validator.address)} />
-                <Candidate site={site} validator={validator} indexed={indexed?.find(({ operator }) => isSameAddress(operator, validator.address))} />
+                <Candidate
+                  site={site}
+                  validator={validator}
+                  indexed={indexed?.find(({ operator }) => isSameAddress(operator, validator.address))}
+                />
               </label>
             ))}
         </div>
-        <AmountField label="COS to delegate" value={typed} unit={site.cos} held={view.cosHeld} />
+        <AmountField label={t("COS to delegate")} value={typed} unit={site.cos} held={view.cosHeld} />
       </ActionForm>
       <p class="muted">
-        You share the validator’s rewards, and its risk: you lose 20 % if it signs something false, and 0.01 % if it stays
-        away. Leaving takes {wait}, in which that risk remains.
+        {t(
+          "You share the validator’s rewards, and its risk: you lose 20 % if it signs something false, and 0.01 % if it stays away. Leaving takes {wait}, in which that risk remains.",
+          { wait },
+        )}
       </p>
     </section>
   );
@@ -214,21 +246,23 @@ interface CandidateProps {
 
 function Candidate({ site, validator, indexed }: CandidateProps) {
   const { address, hasSeat, slashedBps } = validator;
-  const [rate, commission, most] = [validator.yearlyBps, validator.commissionBps, validator.maxCommissionBps].map(percentText);
+  const [rate, commission, most] = [validator.yearlyBps, validator.commissionBps, validator.maxCommissionBps].map(
+    percentText,
+  );
   const [bond, slashed] = [amountText(validator.bond, site.cos), percentText(slashedBps)];
   const { sampled = 0, missed = 0, endpoint = "" } = indexed ?? {};
   const attendance = percentText(Math.floor((Number(BPS) * (sampled - missed)) / sampled));
   const facts = [
-    `commission ${commission}, never above ${most}`,
-    `bond ${bond}`,
-    sampled > 0 && `signed ${attendance}`,
-    slashedBps > 0n && `slashed by ${slashed}`,
+    t("commission {commission}, never above {most}", { commission, most }),
+    t("bond {bond}", { bond }),
+    sampled > 0 && t("signed {attendance}", { attendance }),
+    slashedBps > 0n && t("slashed by {slashed}", { slashed }),
     ifValid(() => new URL(endpoint).host),
   ];
   return (
     <>
       <Identity address={address} />
-      <strong>{hasSeat ? `${rate} a year` : "No seat"}</strong>
+      <strong>{hasSeat ? t("{rate} a year", { rate }) : t("No seat")}</strong>
       <small>{facts.filter(Boolean).join(" · ")}</small>
     </>
   );

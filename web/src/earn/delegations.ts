@@ -7,6 +7,7 @@ import { amountOf, gather, upTo, type Position } from "../chain/position";
 import type { Site } from "../chain/site";
 import type { Spending } from "../chain/spend";
 import { amountText, durationText, momentText, percentText, shortHex } from "../ui/text";
+import { t } from "../ui/language";
 
 /** Value of a share that was never slashed. */
 const WHOLE_INDEX = 10n ** 27n;
@@ -55,7 +56,10 @@ export async function delegationOffer(site: Site, now: bigint): Promise<Delegati
   const earning = pools.reduce((sum, { bond, hasSeat }) => (hasSeat ? sum + bond : sum), 0n);
   const streamed = earning === 0n ? mostBps : (rate * YEAR_SECONDS * BPS) / earning;
   const gross = now >= fundedUntil ? 0n : streamed < mostBps ? streamed : mostBps;
-  const validators = pools.map((pool) => ({ ...pool, yearlyBps: pool.hasSeat ? (gross * (BPS - pool.commissionBps)) / BPS : 0n }));
+  const validators = pools.map((pool) => ({
+    ...pool,
+    yearlyBps: pool.hasSeat ? (gross * (BPS - pool.commissionBps)) / BPS : 0n,
+  }));
   return { validators, unbondingSeconds };
 }
 
@@ -63,8 +67,8 @@ export function delegation(site: Site, validator: string, amount: bigint): Spend
   return {
     token: site.cos,
     amount,
-    label: `Delegate ${amountText(amount, site.cos)}`,
-    terms: { to: validator, when: "Bonded until you leave, and have waited. A slashing takes a part." },
+    label: t("Delegate {amount}", { amount: amountText(amount, site.cos) }),
+    terms: { to: validator, when: t("Bonded until you leave, and have waited. A slashing takes a part.") },
     call: contractOf(site).call("delegate", [validator, amount]),
     withPermit: (permit) => contractOf(site).call("delegateWithPermit", [validator, amount, permit]),
   };
@@ -84,7 +88,10 @@ export function delegationsOf(
       "positionOf",
       [address, account],
     );
-    const slashed = slashedBps === 0n ? "" : `This validator was slashed by ${percentText(slashedBps)} in all. `;
+    const slashed =
+      slashedBps === 0n
+        ? ""
+        : `${t("This validator was slashed by {percent} in all.", { percent: percentText(slashedBps) })} `;
     const leaving = await gather(upTo(unbondings), async (id): Promise<readonly Position[]> => {
       const [, amount, until] = await contract.read<readonly [bigint, bigint, bigint]>("unbondingOf", [
         address,
@@ -92,13 +99,16 @@ export function delegationsOf(
         id,
       ]);
       if (amount === 0n) return [];
-      const action = { label: `Withdraw ${cos(amount)}`, call: contract.call("withdraw", [address, id, account]) };
-      const waiting = `It can still be slashed, and is free on ${momentText(until)}.`;
+      const action = {
+        label: t("Withdraw {amount}", { amount: cos(amount) }),
+        call: contract.call("withdraw", [address, id, account]),
+      };
+      const waiting = t("It can still be slashed, and is free on {time}.", { time: momentText(until) });
       return [
         {
           key: `unbonding-${address}-${id}`,
-          title: `${cos(amount)} leaving ${shortHex(address)}`,
-          state: slashed + (now < until ? waiting : "The wait is over."),
+          title: t("{amount} leaving {address}", { amount: cos(amount), address: shortHex(address) }),
+          state: slashed + (now < until ? waiting : t("The wait is over.")),
           holds: amountOf(amount, site.cos),
           lock: { from: until - offer.unbondingSeconds, until },
           action: now < until ? undefined : action,
@@ -107,16 +117,21 @@ export function delegationsOf(
     });
     if (shares === 0n && reward === 0n) return leaving;
     const earning = hasSeat
-      ? `It earns ${percentText(yearlyBps)} a year at present.`
-      : "It earns nothing: the validator has no seat.";
-    const label = `Undelegate, and wait ${durationText(offer.unbondingSeconds)}`;
+      ? t("It earns {percent} a year at present.", { percent: percentText(yearlyBps) })
+      : t("It earns nothing: the validator has no seat.");
+    const label = t("Undelegate, and wait {duration}", { duration: durationText(offer.unbondingSeconds) });
     const bonded: Position = {
       key: `bond-${address}`,
-      title: shares === 0n ? `Reward from validator ${shortHex(address)}` : `${cos(bond)} with validator ${shortHex(address)}`,
-      state: shares === 0n ? "Earned before you left." : slashed + earning,
+      title:
+        shares === 0n
+          ? t("Reward from validator {address}", { address: shortHex(address) })
+          : t("{amount} with validator {address}", { amount: cos(bond), address: shortHex(address) }),
+      state: shares === 0n ? t("Earned before you left.") : slashed + earning,
       holds: amountOf(bond, site.cos),
       action:
-        reward === 0n ? undefined : { label: `Claim ${cos(reward)}`, call: contract.call("claim", [address, account]) },
+        reward === 0n
+          ? undefined
+          : { label: t("Claim {amount}", { amount: cos(reward) }), call: contract.call("claim", [address, account]) },
       option: shares === 0n ? undefined : { label, call: contract.call("undelegate", [address, shares]) },
     };
     return [bonded, ...leaving];

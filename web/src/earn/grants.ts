@@ -6,6 +6,7 @@ import { amountOf, gather, upTo, type Position } from "../chain/position";
 import type { Site } from "../chain/site";
 import { balanceOf } from "../chain/spend";
 import { amountText, dayText, isSameAddress, momentText } from "../ui/text";
+import { t } from "../ui/language";
 
 /** Returns the COS that vests for an account. */
 export function vestingsOf(site: Site, account: string, now: bigint): Promise<readonly Position[]> {
@@ -22,11 +23,14 @@ export function vestingsOf(site: Site, account: string, now: bigint): Promise<re
     const call = contract.call("release(address)", [site.cos.address]);
     const vesting: Position = {
       key: `vesting-${group}`,
-      title: `Vesting: ${amountText(held, site.cos)}`,
+      title: t("Vesting: {amount}", { amount: amountText(held, site.cos) }),
       holds: amountOf(held, site.cos),
-      state: now < cliff ? `The first part is free on ${dayText(cliff)}.` : `All is free from ${dayText(until)} on.`,
+      state:
+        now < cliff
+          ? t("The first part is free on {day}.", { day: dayText(cliff) })
+          : t("All is free from {day} on.", { day: dayText(until) }),
       lock: { from, until },
-      action: due === 0n ? undefined : { label: `Release ${amountText(due, site.cos)}`, call },
+      action: due === 0n ? undefined : { label: t("Release {amount}", { amount: amountText(due, site.cos) }), call },
     };
     return held === 0n ? [] : [vesting];
   });
@@ -50,9 +54,12 @@ export async function airdropsOf(site: Site, account: string, now: bigint): Prom
     return [
       {
         key: `airdrop-${round}`,
-        title: `Airdrop: ${amount}`,
-        state: now < start ? `Claim it between ${momentText(start)} and ${momentText(end)}.` : `Claim it before ${momentText(end)}.`,
-        action: now < start ? undefined : { label: `Claim ${amount}`, call },
+        title: t("Airdrop: {amount}", { amount }),
+        state:
+          now < start
+            ? t("Claim it between {time} and {time2}.", { time: momentText(start), time2: momentText(end) })
+            : t("Claim it before {time}.", { time: momentText(end) }),
+        action: now < start ? undefined : { label: t("Claim {amount}", { amount }), call },
       },
     ];
   });

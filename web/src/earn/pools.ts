@@ -8,10 +8,11 @@ import { coinOf, type Site } from "../chain/site";
 import type { Spending } from "../chain/spend";
 import { DAY_SECONDS, amountText, dayText, durationText } from "../ui/text";
 import type { Action } from "../chain/transact";
+import { t } from "../ui/language";
 
 export const BPS = 10_000n;
 /** Names by `NodeKind`. */
-export const NODE_NAMES = ["Cellular node", "Core node"] as const;
+export const NODE_NAMES = [t("Cellular node"), t("Core node")] as const;
 /** `StakePool.MAX_STEPS`. */
 const MAX_STEPS = 100;
 export const YEAR_SECONDS = 365n * DAY_SECONDS;
@@ -57,7 +58,7 @@ export async function readPool(site: Site, kind: Pool["kind"], now: bigint): Pro
     contract.read("syncedAt"),
     contract.read<boolean>("poke", [MAX_STEPS]),
   ]);
-  const update = isCurrent ? undefined : { label: "Update the pool", call: contract.call("poke", [MAX_STEPS]) };
+  const update = isCurrent ? undefined : { label: t("Update the pool"), call: contract.call("poke", [MAX_STEPS]) };
   return { kind, contract, now, rate, paidRate, cap, fundedUntil, weight, locked, syncedAt, update };
 }
 
@@ -112,15 +113,20 @@ export function nodeOffers(site: Site, pool: Pool, account: string | undefined):
       isCore && account !== undefined && site.constant<boolean>(contract, "isGenesisOperator", [account]),
     ]);
     const placesLeft = places - taken - reserved;
-    const closed = isOpen ? undefined : `Core nodes open once ${opensAt} cellular nodes have been pledged.`;
-    const full = placesLeft > 0n ? undefined : "Every place is taken. One is free again when a node is withdrawn.";
-    const label = `Lock ${amountText(price, coinOf(site.home))} until ${dayText(now + lockSeconds)}`;
+    const closed = isOpen
+      ? undefined
+      : t("Core nodes open once {opensAt} cellular nodes have been pledged.", { opensAt });
+    const full = placesLeft > 0n ? undefined : t("Every place is taken. One is free again when a node is withdrawn.");
+    const label = t("Lock {amount} until {day}", {
+      amount: amountText(price, coinOf(site.home)),
+      day: dayText(now + lockSeconds),
+    });
     // The contract checks that rewards are funded as far as the page has shown.
     const call = contract.call("pledge", [kind, fundedUntil], price);
     const action = {
       label,
       call,
-      terms: { when: `Locked until ${dayText(now + lockSeconds)}. You cannot leave early.` },
+      terms: { when: t("Locked until {day}. You cannot leave early.", { day: dayText(now + lockSeconds) }) },
     };
     return {
       name,
@@ -167,17 +173,21 @@ export function cosPledge(
   term: Term,
   amount: bigint,
 ): Spending {
-  if (amount < minimum) throw new HolderError("BAD_AMOUNT", `A pledge is at least ${amountText(minimum, cos)}.`);
+  if (amount < minimum)
+    throw new HolderError("BAD_AMOUNT", t("A pledge is at least {amount}.", { amount: amountText(minimum, cos) }));
   const args = [term.index, amount, pool.fundedUntil];
   return {
     token: cos,
     amount,
-    label: term.seconds === 0n ? `Lock ${amountText(amount, cos)} until I leave` : `Lock ${amountText(amount, cos)} until ${dayText(pool.now + term.seconds)}`,
+    label:
+      term.seconds === 0n
+        ? t("Lock {amount} until I leave", { amount: amountText(amount, cos) })
+        : t("Lock {amount} until {day}", { amount: amountText(amount, cos), day: dayText(pool.now + term.seconds) }),
     terms: {
       when:
         term.seconds === 0n
-          ? `Free ${durationText(cooldownSeconds)} after you leave.`
-          : `Locked until ${dayText(pool.now + term.seconds)}. You cannot leave early.`,
+          ? t("Free {duration} after you leave.", { duration: durationText(cooldownSeconds) })
+          : t("Locked until {day}. You cannot leave early.", { day: dayText(pool.now + term.seconds) }),
     },
     call: pool.contract.call("pledge", args),
     withPermit: (permit) => pool.contract.call("pledgeWithPermit", [...args, permit]),

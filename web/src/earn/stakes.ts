@@ -66,7 +66,7 @@ async function stakeOf(site: Site, pool: Pool, account: string, number: bigint):
     contract.read("endOf", [number]),
     contract.read("withdrawableAt", [number]),
     isNode ? contract.read("stateOf", [number]) : undefined,
-    isNode ? site.constant(contract, "kindOf", [number]).then((kind) => NODE_NAMES[Number(kind)]) : "Pledge",
+    isNode ? site.constant(contract, "kindOf", [number]).then((kind) => NODE_NAMES[Number(kind)]) : t("Pledge"),
     site.constant(contract, isNode ? "LOCK_SECONDS" : "COOLDOWN_SECONDS"),
   ]);
   const isClaimable = now >= end && (span.to !== 0n || pool.update === undefined);
@@ -77,15 +77,18 @@ async function stakeOf(site: Site, pool: Pool, account: string, number: bigint):
   const [held, earned] = [amountText(principal, isNode ? coinOf(site.home) : site.cos), amountText(reward, site.cos)];
   const act = (isPossible: boolean, label: string, method: string, ...args: readonly unknown[]): Action | undefined =>
     isPossible ? { label, call: contract.call(method, [number, ...args]) } : undefined;
-  const claim = act(isClaimable && reward > 0n, `Claim ${earned}`, "claim", account);
-  const withdraw = act(principal > 0n && now >= freeAt, `Withdraw ${held}`, "withdraw", account);
-  const renewal = `Lock again until ${dayText(now + waitSeconds)}`;
+  const claim = act(isClaimable && reward > 0n, t("Claim {earned}", { earned }), "claim", account);
+  const withdraw = act(principal > 0n && now >= freeAt, t("Withdraw {held}", { held }), "withdraw", account);
+  const renewal = t("Lock again until {day}", { day: dayText(now + waitSeconds) });
   const renew = act(nodeState === HELD && now >= end, renewal, "repledge", pool.fundedUntil);
-  const leave = act(end === NEVER, `Leave, and wait ${durationText(waitSeconds)}`, "leave");
+  const leave = act(end === NEVER, t("Leave, and wait {duration}", { duration: durationText(waitSeconds) }), "leave");
   const sentences = [
-    isSlashed && `Slashed: its validator signed something false, and the ${site.home.coin} is lost.`,
+    isSlashed && t("Slashed: its validator signed something false, and the {coin} is lost.", { coin: site.home.coin }),
     principal > 0n && lockText(isNode, now, freeAt),
-    reward > 0n && (isClaimable ? `It has earned ${earned}.` : `It has earned about ${earned}, paid at its end.`),
+    reward > 0n &&
+      (isClaimable
+        ? t("It has earned {earned}.", { earned })
+        : t("It has earned about {earned}, paid at its end.", { earned })),
   ];
   const until = freeAt === NEVER ? end : freeAt;
   return [
@@ -102,8 +105,8 @@ async function stakeOf(site: Site, pool: Pool, account: string, number: bigint):
 }
 
 function lockText(isNode: boolean, now: bigint, freeAt: bigint): string {
-  if (freeAt === NEVER) return isNode ? "Locked while it is a validator’s deposit." : "Earns until you leave.";
-  return now < freeAt ? `Locked until ${momentText(freeAt)}.` : "The lock is over.";
+  if (freeAt === NEVER) return isNode ? t("Locked while it is a validator’s deposit.") : t("Earns until you leave.");
+  return now < freeAt ? t("Locked until {time}.", { time: momentText(freeAt) }) : t("The lock is over.");
 }
 
 /** Returns exactly what a claim would pay. */
@@ -131,19 +134,26 @@ function revenueOf(site: Site, pool: Pool, account: string, numbers: readonly bi
     return gather(numbers, async (number): Promise<readonly Position[]> => {
       const args = [index, number, token.address, account];
       const due = await splitter.read("claim", args, account).catch(asReverted);
-      const names = { key: `revenue-${args.join()}`, title: `Revenue in ${token.symbol} of ${name} ${number}` };
+      const names = {
+        key: `revenue-${args.join()}`,
+        title: t("Revenue in {symbol} of {name} {number}", { symbol: token.symbol, name, number }),
+      };
       if (typeof due === "bigint") {
-        const action = { label: `Collect ${amountText(due, token)}`, call: splitter.call("claim", args) };
-        return [{ ...names, state: "Your share of what the games have earned.", action }];
+        const action = {
+          label: t("Collect {amount}", { amount: amountText(due, token) }),
+          call: splitter.call("claim", args),
+        };
+        return [{ ...names, state: t("Your share of what the games have earned."), action }];
       }
       if (due.code === "NothingOwed") return [];
-      if (due.code !== "EpochsOpen") return [{ ...names, state: `It cannot be paid now. ${due.message}` }];
+      if (due.code !== "EpochsOpen")
+        return [{ ...names, state: t("It cannot be paid now. {message}", { message: due.message }) }];
       const call = splitter.call("closeEpoch", [index, token.address, WEEKS_AT_ONCE]);
       return [
         {
           ...names,
-          state: "Your share shows once past weeks are settled.",
-          action: { label: "Settle past weeks", call },
+          state: t("Your share shows once past weeks are settled."),
+          action: { label: t("Settle past weeks"), call },
         },
       ];
     });

@@ -6,6 +6,7 @@ import { sentenceOf } from "./sentence";
 import { List } from "./List";
 import { Address, Ago, Link } from "./parts";
 import { shortHex } from "../ui/text";
+import { rich, t } from "../ui/language";
 
 /** Pages that arguments of these names lead to. */
 const LINKS: Readonly<Record<string, Match["kind"]>> = {
@@ -59,11 +60,13 @@ export function Values({ of, chainId, isWhole = false }: ValuesProps) {
   };
   return (
     <span class="values">
-      {Object.entries(of).filter(([, value]) => value !== undefined).map(([name, value]) => (
-        <span key={name}>
-          <span class="muted">{wordsOf(name)}</span> {show(name, value)}{" "}
-        </span>
-      ))}
+      {Object.entries(of)
+        .filter(([, value]) => value !== undefined)
+        .map(([name, value]) => (
+          <span key={name}>
+            <span class="muted">{wordsOf(name)}</span> {show(name, value)}{" "}
+          </span>
+        ))}
     </span>
   );
 }
@@ -97,29 +100,45 @@ export function Events({
       path={`/events?${filter}`}
       keyOf={({ key }) => key}
       columns={{
-        Details: (event) => (
+        [t("Details")]: (event) => (
           <>
-            <div class="sentence">{sentenceOf(event, (id) => <Address id={id} chainId={event.chainId} />, tokenOf)}</div>
+            <div class="sentence">
+              {sentenceOf(
+                event,
+                (id) => (
+                  <Address id={id} chainId={event.chainId} />
+                ),
+                tokenOf,
+              )}
+            </div>
             <details open={isWhole}>
-              <summary>Raw fields</summary>
+              <summary>{t("Raw fields")}</summary>
               {event.name} <Values of={argsOf(event)} chainId={event.chainId} isWhole={isWhole} />
             </details>
           </>
         ),
-        Where: ({ chainId, block, emitter, contract }) =>
+        [t("Where")]: ({ chainId, block, emitter, contract }) =>
           chainId === 0 ? (
             <Link to="batches" id={block}>
-              layer 2, batch {block}
+              {t("layer 2, batch {block}", { block })}
             </Link>
           ) : (
             <>
-              <Link to="addresses" id={emitter}>
-                {contract}
-              </Link>{" "}
-              on {nameOf(chainId)}
+              {rich("{link} on {chain}", {
+                link: (
+                  <Link to="addresses" id={emitter}>
+                    {contract}
+                  </Link>
+                ),
+                chain: nameOf(chainId),
+              })}
             </>
           ),
-        When: ({ time, transaction }) => (<Link to="transactions" id={transaction}><Ago time={time} /></Link>),
+        [t("When")]: ({ time, transaction }) => (
+          <Link to="transactions" id={transaction}>
+            <Ago time={time} />
+          </Link>
+        ),
       }}
     />
   );

@@ -10,17 +10,18 @@ import { Search } from "./Search";
 import { Known, useKnown } from "./known";
 import { Ago, Staleness, type WithId } from "./parts";
 import { durationText } from "../ui/text";
+import { rich, t } from "../ui/language";
 
 /** Age from which the last block that was read is pointed out. */
 const OLD_SECONDS = 120;
 
 const TABS = {
-  "/explorer": "Messages",
-  "/explorer/batches": "Layer 2",
-  "/explorer/tokens": "Tokens",
-  "/explorer/validators": "Validators",
-  "/explorer/roles": "Roles",
-  "/explorer/operations": "Operations",
+  "/explorer": t("Messages"),
+  "/explorer/batches": t("Layer 2"),
+  "/explorer/tokens": t("Tokens"),
+  "/explorer/validators": t("Validators"),
+  "/explorer/roles": t("Roles"),
+  "/explorer/operations": t("Operations"),
   "/explorer/api": "API",
 };
 
@@ -29,7 +30,7 @@ export const inExplorer =
   (Page: ComponentType<WithId>) =>
   ({ id }: WithId) => {
     if (!/^\w*$/.test(id)) return <NoSuchPage />;
-    if (network.value?.state !== "ready") return <p class="muted">Waiting for the network…</p>;
+    if (network.value?.state !== "ready") return <p class="muted">{t("Waiting for the network…")}</p>;
     return (
       <Explorer key={network.value.id}>
         <Page id={id.toLowerCase()} />
@@ -43,7 +44,7 @@ function Explorer({ children }: { readonly children: ComponentChildren }) {
   return (
     <div class="explorer">
       <Search />
-      <Tabs label="Explorer" of={TABS} />
+      <Tabs label={t("Explorer")} of={TABS} />
       <Staleness of={chains.failure === undefined ? tokens : chains} />
       {chains.value && tokens.value && (
         <Known.Provider value={{ chains: chains.value, tokens: tokens.value }}>
@@ -65,11 +66,16 @@ function Freshness() {
       {chains.map(({ chainId, read }) =>
         read && now - read.time < OLD_SECONDS ? (
           <span class="muted">
-            {nameOf(chainId)}: block {read.block}, <Ago time={read.time} />
+            {rich("{chain}: block {block}, {ago}", {
+              chain: nameOf(chainId),
+              block: read.block,
+              ago: <Ago time={read.time} />,
+            })}
           </span>
         ) : (
           <span class="problem">
-            {nameOf(chainId)}: {read ? t("all that is shown is {time} old", { time: durationText(now - read.time) }) : t("not read yet")}
+            {nameOf(chainId)}:{" "}
+            {read ? t("all that is shown is {time} old", { time: durationText(now - read.time) }) : t("not read yet")}
           </span>
         ),
       )}

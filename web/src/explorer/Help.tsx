@@ -10,6 +10,7 @@ import { server } from "../shell/networkState";
 import { ServerError, ask } from "../shell/server";
 import { currentSite } from "../chain/currentSite";
 import { WalletAction } from "../account/wallets/WalletAction";
+import { t } from "../ui/language";
 
 export type Remedy = "deliver" | "acknowledge" | "topUp" | "retry" | "reclaim";
 
@@ -18,16 +19,20 @@ const AMOUNT = /^\d{1,7}(\.\d{1,12})?$/;
 
 const WORDS: Readonly<Record<Remedy, readonly [button: string, explanation: string]>> = {
   deliver: [
-    "Deliver",
-    "You send it with the published signatures, after those that wait before it. You pay the gas and earn their fees: your wallet page shows them once the result is home.",
+    t("Deliver"),
+    t(
+      "You send it with the published signatures, after those that wait before it. You pay the gas and earn their fees: your wallet page shows them once the result is home.",
+    ),
   ],
   acknowledge: [
-    "Send the result",
-    "You send the signed result to the source. That credits the carrier’s fee, and allows a reclaim after a failure.",
+    t("Send the result"),
+    t(
+      "You send the signed result to the source. That credits the carrier’s fee, and allows a reclaim after a failure.",
+    ),
   ],
-  topUp: ["Top up", "Its carrier earns this too. You do not get it back, and it does not lift a pause."],
-  retry: ["Retry", "The gateway calls its recipient again, with your gas."],
-  reclaim: ["Reclaim", "The tokens go back to the holder who sent them, whoever pays for this transaction."],
+  topUp: [t("Top up"), t("Its carrier earns this too. You do not get it back, and it does not lift a pause.")],
+  retry: [t("Retry"), t("The gateway calls its recipient again, with your gas.")],
+  reclaim: [t("Reclaim"), t("The tokens go back to the holder who sent them, whoever pays for this transaction.")],
 };
 
 /** Lets anybody with a wallet do for a message what it waits for. */
@@ -60,7 +65,7 @@ export function Help({ remedy, message }: { readonly remedy: Remedy; readonly me
       <p>{explanation}</p>
       {remedy === "topUp" && (
         <label>
-          Coins to add
+          {t("Coins to add")}
           <input
             inputMode="decimal"
             value={amount.value}

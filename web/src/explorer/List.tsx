@@ -4,6 +4,7 @@ import { useLocation } from "preact-iso/router";
 import type { Page } from "../../../protocol/api/indexApi";
 import { Read } from "./parts";
 import { Section, Table, type Columns } from "../ui/parts";
+import { t } from "../ui/language";
 
 interface ListProps<Row> {
   readonly title: string;
@@ -70,18 +71,18 @@ function Rows<Row>({ title, path, columns, keyOf, page, linkTo, isFirst }: RowsP
         <div class="news">
           {isHeld && (
             <button class="primary" onClick={showNews}>
-              Show newer
+              {t("Show newer")}
             </button>
           )}
         </div>
         <Table rows={rows} columns={columns} />
       </div>
       <p class="paging">
-        {!isFirst && <a href={linkTo()}>Newest</a>}
-        {shown.current.next !== undefined && <a href={linkTo(shown.current.next)}>Older</a>}
+        {!isFirst && <a href={linkTo()}>{t("Newest")}</a>}
+        {shown.current.next !== undefined && <a href={linkTo(shown.current.next)}>{t("Older")}</a>}
         {rows.length > 0 && (
           <a href={`/api${withParameter(path, "format=csv")}`} download={`${title}.csv`}>
-            {page.next === undefined ? "CSV" : "CSV of up to 1,000"}
+            {page.next === undefined ? "CSV" : t("CSV of up to 1,000")}
           </a>
         )}
       </p>

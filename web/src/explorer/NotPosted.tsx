@@ -4,6 +4,7 @@ import { ask } from "../shell/server";
 import { Badge, Title } from "../ui/parts";
 import { Values } from "./Events";
 import { NotKnown } from "./parts";
+import { rich, t } from "../ui/language";
 
 interface NotPostedProps {
   readonly what: string;
@@ -14,13 +15,16 @@ interface NotPostedProps {
 /** Shows what the sequencer has of something that the index has not. */
 export function NotPosted({ what, path }: NotPostedProps) {
   const { value, failure } = useReading(path, () => ask<object>(server, path));
-  if (value === undefined) return failure === undefined ? <p class="muted loading">Loading…</p> : <NotKnown what={what} />;
+  if (value === undefined)
+    return failure === undefined ? <p class="muted loading">{t("Loading…")}</p> : <NotKnown what={what} />;
   return (
     <>
-      <Title text="Not posted yet" />
+      <Title text={t("Not posted yet")} />
       <p>
-        <Badge word="sent" text="not posted" /> The game server has this, and no batch on the blockchain has it yet. So far
-        it is only the game server’s word. This page goes on by itself.
+        {rich(
+          "{badge} The game server has this, and no batch on the blockchain has it yet. So far it is only the game server’s word. This page goes on by itself.",
+          { badge: <Badge word="sent" text={t("not posted")} /> },
+        )}
       </p>
       <Values of={{ ...value, bytes: undefined }} chainId={0} />
     </>

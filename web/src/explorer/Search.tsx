@@ -4,6 +4,7 @@ import { useLocation } from "preact-iso/router";
 import type { Match } from "../../../protocol/api/indexApi";
 import { GAME_PAGES } from "../play/games";
 import { useApi } from "../shell/readings";
+import { t } from "../ui/language";
 
 const TYPING_MS = 250;
 const SUGGESTED = 6;
@@ -80,12 +81,12 @@ export function Search() {
         required
         maxLength={100}
         autocomplete="off"
-        aria-label="Search"
+        aria-label={t("Search")}
         aria-keyshortcuts="/"
-        placeholder="Address, hash, batch 9, table, token"
+        placeholder={t("Address, hash, batch 9, table, token")}
         onInput={({ currentTarget }) => suggest(currentTarget.value.trim(), TYPING_MS)}
       />
-      <button>Search</button>
+      <button>{t("Search")}</button>
       {typed.value !== "" && <Suggestions text={typed.value} />}
     </form>
   );

@@ -2,6 +2,7 @@ import type { ComponentChildren } from "preact";
 import { Address, Status } from "./parts";
 import { Section } from "../ui/parts";
 import { durationText } from "../ui/text";
+import { t } from "../ui/language";
 
 interface Step {
   readonly name: string;
@@ -14,14 +15,14 @@ interface Step {
 /** Steps in order, with the time between them. */
 export function Timeline({ steps }: { readonly steps: readonly Step[] }) {
   return (
-    <Section title="Timeline">
+    <Section title={t("Timeline")}>
       <ol class="timeline">
         {steps.map(({ name, isDone, time, text }, at) => {
           const before = steps.slice(0, at).findLast((step) => step.time !== undefined)?.time;
           return (
             <li key={name} class={isDone ? "done" : ""}>
               <strong>{name}</strong>{" "}
-              <span class="muted">{isDone ? time && before && `+${durationText(time - before)}` : "not yet"}</span>
+              <span class="muted">{isDone ? time && before && `+${durationText(time - before)}` : t("not yet")}</span>
               <div class="muted">{text}</div>
             </li>
           );

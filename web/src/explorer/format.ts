@@ -17,12 +17,18 @@ export const chainName = (id: number, otherwise = t("chain {id}", { id })): stri
   id === 0 ? t("layer 2") : (listedChain(id)?.name ?? otherwise);
 
 /** Returns the coin in which a chain's gas is paid. Default: the home chain's. */
-export const coinOn = (id = readyNetwork()?.chainId ?? 0): Unit => ({ decimals: 18, symbol: listedChain(id)?.coin ?? t("coins") });
+export const coinOn = (id = readyNetwork()?.chainId ?? 0): Unit => ({
+  decimals: 18,
+  symbol: listedChain(id)?.coin ?? t("coins"),
+});
 
 /** Finds a token of the site by its own address on a chain, or by that of its lockbox. */
 export const listedToken = (id: number, wanted: string): Unit | undefined =>
   readyNetwork()?.holders?.tokens.find(({ contracts }) =>
-    contracts.some(({ chainId, address, exchange }) => chainId === id && [address, exchange].some((each) => isSameAddress(each, wanted))),
+    contracts.some(
+      ({ chainId, address, exchange }) =>
+        chainId === id && [address, exchange].some((each) => isSameAddress(each, wanted)),
+    ),
   );
 
 /** Formats an amount of layer 2, whose asset 0 is the home chain's coin. */

@@ -2,6 +2,7 @@ import { hexToBytes } from "../../../protocol/hex";
 import type { IndexedEvent, Page } from "../../../protocol/api/indexApi";
 import { rulesOfCode } from "../../../sdk/rules/ruleBook";
 import { ask, type Server } from "../shell/server";
+import { t } from "../ui/language";
 
 /** Most events of a session that are replayed. */
 const MOST_EVENTS = 2_000;
@@ -30,7 +31,7 @@ export async function playedGame(server: Server, id: string): Promise<PlayedGame
   const eventsOf = (query: string) => ask<Page<IndexedEvent>>(server, `/api/events?${query}`);
   const events: IndexedEvent[] = [];
   for (let before: string | undefined = ""; before !== undefined;) {
-    if (events.length >= MOST_EVENTS) throw new RangeError("It has too many moves for this page.");
+    if (events.length >= MOST_EVENTS) throw new RangeError(t("It has too many moves for this page."));
     const { rows, next }: Page<IndexedEvent> = await eventsOf(
       `subject=session:${id}&limit=100${before && `&before=${before}`}`,
     );
@@ -38,7 +39,7 @@ export async function playedGame(server: Server, id: string): Promise<PlayedGame
     before = next;
   }
   if (events[0]?.contract === "Layer2" && events[0].name !== "SessionOpen") {
-    throw new RangeError("Its beginning is no longer kept.");
+    throw new RangeError(t("Its beginning is no longer kept."));
   }
   const gameId = Number(events[0]?.args.gameId);
   const seats = (events.map(({ args }) => args.seats ?? args.accounts).findLast(Boolean) ?? []) as string[];
@@ -62,7 +63,7 @@ export async function playedGame(server: Server, id: string): Promise<PlayedGame
     } else if (seat !== undefined || isMissed) {
       const state = await (seat === undefined ? rules.expire(before) : rules.play(before, BigInt(seat), move));
       if (state === undefined || `${state}` !== `${told ?? state}`)
-        throw new RangeError(`Move ${frames.length} is not by the game’s rules.`);
+        throw new RangeError(t("Move {frames} is not by the game’s rules.", { frames: frames.length }));
       frames.push({ state, event, seat, move });
     }
   }

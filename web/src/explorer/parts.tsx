@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
 import type { Match, Place } from "../../../protocol/api/indexApi";
 import { useApi, type Reading } from "../shell/readings";
-import { t, untranslated } from "../ui/language";
+import { rich, t, untranslated } from "../ui/language";
 import { Badge, Title } from "../ui/parts";
 import { useKnown } from "./known";
 import { durationText, momentText, shortHex } from "../ui/text";
@@ -37,7 +37,9 @@ export function Ago({ time }: { readonly time: number }) {
   const seconds = useKnown().now - time;
   return (
     <span class="ago" title={momentText(time)}>
-      {seconds < -2 ? t("in {time}", { time: durationText(-seconds) }) : t("{time} ago", { time: durationText(seconds) })}
+      {seconds < -2
+        ? t("in {time}", { time: durationText(-seconds) })
+        : t("{time} ago", { time: durationText(seconds) })}
     </span>
   );
 }
@@ -45,7 +47,11 @@ export function Ago({ time }: { readonly time: number }) {
 export function At({ place: { time, block, transaction } }: { readonly place: Place }) {
   return (
     <>
-      {momentText(time)}, block {block}, <Link to="transactions" id={transaction} />
+      {rich("{time}, block {block}, {link}", {
+        time: momentText(time),
+        block,
+        link: <Link to="transactions" id={transaction} />,
+      })}
     </>
   );
 }
@@ -80,22 +86,23 @@ export function Details({ of }: { readonly of: Readonly<Record<string, Component
 export function NotKnown({ what }: { readonly what: string }) {
   return (
     <>
-      <Title text={`No such ${what} is known`} />
+      <Title text={t("No such {what} is known", { what })} />
       <p>
-        If it is new, it appears here by itself: within seconds from a chain, and from layer 2 once its batch is posted.
-        Old games and transactions of layer 2 are not kept, and blocks have no pages here.
+        {t(
+          "If it is new, it appears here by itself: within seconds from a chain, and from layer 2 once its batch is posted. Old games and transactions of layer 2 are not kept, and blocks have no pages here.",
+        )}
       </p>
     </>
   );
 }
 
 const FAILURES: Readonly<Record<string, string>> = {
-  RATE_LIMITED: "The index is overrun.",
-  BUSY: "The index is overrun.",
-  CHAIN_SILENT: "The chain’s endpoints do not answer.",
-  NOT_FOUND: "This site has no index.",
-  UNKNOWN: "The index does not have this.",
-  BAD_REQUEST: "This link is not valid.",
+  RATE_LIMITED: t("The index is overrun."),
+  BUSY: t("The index is overrun."),
+  CHAIN_SILENT: t("The chain’s endpoints do not answer."),
+  NOT_FOUND: t("This site has no index."),
+  UNKNOWN: t("The index does not have this."),
+  BAD_REQUEST: t("This link is not valid."),
 };
 
 /** Says why an answer is missing or old. */
@@ -103,10 +110,10 @@ export function Staleness({ of: { failure, at } }: { readonly of: Reading<unknow
   if (failure === undefined) return null;
   return (
     <p class="problem">
-      {FAILURES[failure] ?? "The index does not answer."}{" "}
+      {FAILURES[failure] ?? t("The index does not answer.")}{" "}
       {at === undefined
-        ? "This page keeps asking."
-        : `This is what it said ${durationText(Date.now() / 1_000 - at)} ago.`}
+        ? t("This page keeps asking.")
+        : t("This is what it said {duration} ago.", { duration: durationText(Date.now() / 1_000 - at) })}
     </p>
   );
 }
@@ -125,8 +132,9 @@ interface ReadProps<Value> {
 export function Read<Value>({ path, what, otherwise, everyMs, children }: ReadProps<Value>) {
   const reading = useApi<Value>(path, everyMs);
   const { value, failure } = reading;
-  if (what !== undefined && (failure === "UNKNOWN" || failure === "BAD_REQUEST")) return <>{otherwise ?? <NotKnown what={what} />}</>;
-  if (value === undefined && failure === undefined) return <p class="muted loading">Loading…</p>;
+  if (what !== undefined && (failure === "UNKNOWN" || failure === "BAD_REQUEST"))
+    return <>{otherwise ?? <NotKnown what={what} />}</>;
+  if (value === undefined && failure === undefined) return <p class="muted loading">{t("Loading…")}</p>;
   return (
     <>
       <Staleness of={reading} />

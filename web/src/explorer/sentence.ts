@@ -34,9 +34,12 @@ export function sentenceOf<Part>(
   tokenOf: typeof listedToken = listedToken,
 ): readonly (Part | string | undefined)[] {
   const { chainId, contract, name, emitter } = event;
-  const sentence = [`${contract}.${name}`, name].flatMap((key) => (Object.hasOwn(SENTENCES, key) ? [SENTENCES[key]] : []))[0];
+  const sentence = [`${contract}.${name}`, name].flatMap((key) =>
+    Object.hasOwn(SENTENCES, key) ? [SENTENCES[key]] : [],
+  )[0];
   const { result = "Applied" } = event.args;
-  if (result !== "Applied") return [t("A transaction had no effect: {name}, {result}", { name: wordsOf(name), result })];
+  if (result !== "Applied")
+    return [t("A transaction had no effect: {name}, {result}", { name: wordsOf(name), result })];
   if (sentence === undefined) return [wordsOf(name)];
   const gains = gainsIn(event);
   const receiver = gains.find(({ amount }) => !amount.startsWith("-"))?.owner ?? event.args.signer;

@@ -128,7 +128,12 @@ export async function returning(
 }
 
 /** Revokes the session key on layer 2 and deletes it from this browser. */
-export async function leaveBrowser(network: ReadyNetwork, owner: string, guest: Guest | undefined, keys: KeyStore): Promise<void> {
+export async function leaveBrowser(
+  network: ReadyNetwork,
+  owner: string,
+  guest: Guest | undefined,
+  keys: KeyStore,
+): Promise<void> {
   await guest?.account.revokeKey(guest.key);
   await keys.remove(nameOf(network, owner));
 }

@@ -62,7 +62,8 @@ export class PostedApi extends SequencerApi {
     return {
       progress: progressOf(leaf.seats),
       state: hexlify(leaf.state),
-      isCertified: async () => /^(certified|final)$/.test((await ask<IndexedBatch>(this.server, `/api/batches/${batch}`)).status),
+      isCertified: async () =>
+        /^(certified|final)$/.test((await ask<IndexedBatch>(this.server, `/api/batches/${batch}`)).status),
       whole: () => this.sessionOf(index, leaf),
     };
   }

@@ -96,6 +96,8 @@ export class Practice<View, Choice> {
       refusal: undefined,
       delay: undefined,
       forcing: undefined,
+      differs: false,
+      awaitsCertificate: false,
     });
   }
 }

@@ -221,7 +221,10 @@ export class Table<View, Choice> {
     if (found === undefined) return this.view.phase !== "over" && !(await this.guest.api.finished(this.session));
     // A time-out changes the state without a move, and gives a new deadline.
     const isOther = history.get(posted.progress)?.includes(posted.state) === false;
-    return progress < posted.progress || (isOther && (progress > posted.progress || !(await this.wasTimedOut(posted, found))));
+    return (
+      progress < posted.progress ||
+      (isOther && (progress > posted.progress || !(await this.wasTimedOut(posted, found))))
+    );
   }
 
   private async wasTimedOut(posted: PostedTable, found: LedgerSession): Promise<boolean> {
@@ -277,7 +280,8 @@ export class Table<View, Choice> {
     };
     const due = await this.board.followUp(game, seat, { keep: (...given) => secrets.keep(...given), find });
     const { caution } = this.forcing ?? {};
-    const isCautious = caution !== undefined && session.stake > caution.stake && caution.now() < session.deadline - LAST_SECONDS;
+    const isCautious =
+      caution !== undefined && session.stake > caution.stake && caution.now() < session.deadline - LAST_SECONDS;
     const isCertified = async (): Promise<boolean> =>
       posted?.progress === progressOf(session.players) && posted.isCertified().catch(() => false);
     const awaitsCertificate = due !== undefined && reveals && isCautious && !(await isCertified());

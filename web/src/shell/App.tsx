@@ -13,12 +13,13 @@ import { NoSuchPage } from "./NoSuchPage";
 import { queries } from "./readings";
 import { ROUTES } from "./routes";
 import { LANGUAGES, choose, language } from "./settings";
+import { t } from "../ui/language";
 
 const TABS = [
-  { href: "/", name: "Play", icon: "play", paths: /^\/($|play|table)/ },
-  { href: "/earn", name: "Earn", icon: "earn", paths: /^\/earn/ },
-  { href: "/wallet", name: "Wallet", icon: "wallet", paths: /^\/wallet/ },
-  { href: "/explorer", name: "Explorer", icon: "explorer", paths: /^\/explorer/ },
+  { href: "/", name: t("Play"), icon: "play", paths: /^\/($|play|table)/ },
+  { href: "/earn", name: t("Earn"), icon: "earn", paths: /^\/earn/ },
+  { href: "/wallet", name: t("Wallet"), icon: "wallet", paths: /^\/wallet/ },
+  { href: "/explorer", name: t("Explorer"), icon: "explorer", paths: /^\/explorer/ },
 ] as const;
 
 const PAGES = Object.entries(ROUTES).map(([pattern, load]) => {
@@ -48,13 +49,13 @@ function Shell() {
   return (
     <>
       <a class="skip" href="#main">
-        Skip to content
+        {t("Skip to content")}
       </a>
       <header>
         <a class="brand" href="/" translate={false}>
           <img src="/icon.svg" alt="" width="28" height="28" /> COS GameNet
         </a>
-        <nav class="main-tabs" aria-label="Main">
+        <nav class="main-tabs" aria-label={t("Main")}>
           {TABS.map(({ href, name, icon, paths }) => (
             <a key={href} href={href} aria-current={paths.test(path) ? "page" : undefined}>
               <Icon name={icon} />
@@ -66,7 +67,9 @@ function Shell() {
       </header>
       {isSilent.value && (
         <p class="halt" role="alert">
-          This site’s server does not answer. Your coins and moves are kept, and this page connects again by itself.
+          {t(
+            "This site’s server does not answer. Your coins and moves are kept, and this page connects again by itself.",
+          )}
         </p>
       )}
       {network.value?.state === "ready" && <Halts />}
@@ -87,11 +90,11 @@ function Footer() {
   return (
     <footer>
       <span>
-        {now?.name} {now?.state === "ready" && now.testCoins && "(coins here are for trying, and worth nothing)"}
+        {now?.name} {now?.state === "ready" && now.testCoins && t("(coins here are for trying, and worth nothing)")}
       </span>
-      <a href="/explorer/roles">Risks</a>
-      <a href="/explorer/operations">Status</a>
-      <a href="/account">Settings</a>
+      <a href="/explorer/roles">{t("Risks")}</a>
+      <a href="/explorer/operations">{t("Status")}</a>
+      <a href="/account">{t("Settings")}</a>
       {others.map(([tag, name]) => (
         <button key={tag} class="plain" lang={tag} onClick={() => choose("language", tag)}>
           {name}
@@ -109,10 +112,14 @@ function Boundary({ children }: { readonly children: ComponentChildren }) {
   if (error === undefined) return <>{children}</>;
   return (
     <section class="notice" role="alert">
-      <h1>This page has failed.</h1>
-      <p>Your coins and moves are kept. If it fails again, tell the site’s operator: {String(error).slice(0, 200)}</p>
+      <h1>{t("This page has failed.")}</h1>
+      <p>
+        {t("Your coins and moves are kept. If it fails again, tell the site’s operator: {error}", {
+          error: String(error).slice(0, 200),
+        })}
+      </p>
       <button class="primary" onClick={() => location.reload()}>
-        Load it again
+        {t("Load it again")}
       </button>
     </section>
   );

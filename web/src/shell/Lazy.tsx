@@ -1,6 +1,7 @@
 import { useSignal } from "@preact/signals";
 import type { ComponentType } from "preact";
 import { useEffect } from "preact/hooks";
+import { t } from "../ui/language";
 
 interface LazyProps<Props> {
   readonly load: () => Promise<ComponentType<Props>>;
@@ -24,11 +25,12 @@ export function Lazy<Props extends object>({ load, props }: LazyProps<Props>) {
   if (page.value === "failed") {
     return (
       <p class="problem" role="alert">
-        This page did not load. Check your connection, then <button onClick={() => location.reload()}>try again</button>
+        {t("This page did not load. Check your connection, then")}{" "}
+        <button onClick={() => location.reload()}>{t("try again")}</button>
       </p>
     );
   }
-  if (page.value === undefined) return <p class="muted">Loading…</p>;
+  if (page.value === undefined) return <p class="muted">{t("Loading…")}</p>;
   const { Page } = page.value;
   return <Page {...props} />;
 }

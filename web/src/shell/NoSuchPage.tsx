@@ -1,9 +1,11 @@
+import { t } from "../ui/language";
+
 export function NoSuchPage() {
   return (
     <section class="notice">
-      <h1>There is no such page.</h1>
+      <h1>{t("There is no such page.")}</h1>
       <a class="button primary" href="/">
-        Choose a game
+        {t("Choose a game")}
       </a>
     </section>
   );

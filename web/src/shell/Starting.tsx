@@ -1,4 +1,5 @@
 import { network } from "./networkState";
+import { t } from "../ui/language";
 
 /** Shows the progress of a network that is starting; empty once it is ready. */
 export function Starting() {
@@ -9,9 +10,10 @@ export function Starting() {
   return (
     <section class="starting" role="status">
       <p>
-        <strong>The {now.name} is starting.</strong> {next && `Now: ${next.name}.`} You can practise meanwhile.
+        <strong>{t("The {name} is starting.", { name: now.name })}</strong>{" "}
+        {next && t("Now: {name}.", { name: next.name })} {t("You can practise meanwhile.")}
       </p>
-      <progress max={now.steps.length} value={done} aria-label="Start of the network" />
+      <progress max={now.steps.length} value={done} aria-label={t("Start of the network")} />
     </section>
   );
 }

@@ -1,17 +1,19 @@
 import { HolderError, Reverted } from "../chain/holderError";
 import { RpcError } from "../chain/rpc";
+import { t } from "../ui/language";
 
-const SILENT = "The server does not answer. Nothing is lost: try again in a moment.";
+const SILENT = t("The server does not answer. Nothing is lost: try again in a moment.");
 
 /** Explains an error in a sentence for holders. The words of rare errors are loaded only now. */
 export async function explain(error: unknown): Promise<string> {
   if (error instanceof Reverted && !error.isExplained) {
     const catalogue = await import("../../../protocol/contractErrors/all").catch(() => undefined);
     const [means] = catalogue?.CONTRACT_ERRORS[error.code] ?? [];
-    if (means !== undefined) return `The contract refuses this: ${means}.`;
+    if (means !== undefined) return t("The contract refuses this: {means}.", { means });
   }
   if (error instanceof HolderError) return error.message;
-  if (error instanceof RpcError) return `The blockchain’s server refuses: ${error.message.slice(0, 200)}`;
+  if (error instanceof RpcError)
+    return t("The blockchain’s server refuses: {message}", { message: error.message.slice(0, 200) });
   return import("./words").then(
     ({ inWords }) => inWords(error),
     () => SILENT,

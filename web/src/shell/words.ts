@@ -1,56 +1,61 @@
 import { SdkError } from "../../../sdk/errors";
 import { ServerError } from "./server";
+import { t } from "../ui/language";
 
 /** A sentence for players about each error code of layer 2, the SDK and this site's server: cause and remedy. */
 const SENTENCES: Readonly<Record<string, string>> = {
-  SERVER_SILENT: "The server does not answer. Nothing is lost: try again in a moment.",
-  UPSTREAM_SILENT: "The game server does not answer. Nothing is lost: try again in a moment.",
-  CHAIN_SILENT: "The blockchain’s server does not answer. Nothing is lost: try again in a moment.",
-  SEQUENCER_SILENT: "The game server does not answer. Nothing is lost: try again in a moment.",
-  BUSY: "The game server is starting or busy. Try again in a moment.",
-  RATE_LIMITED: "That was a lot at once. Wait a few seconds and try again.",
-  STILL_SEATED: "You still sit at a table. Finish it first: what you chose in secret is kept in this browser alone.",
-  NOT_DELIVERABLE: "It cannot be delivered now: somebody was faster, or it waits for something else.",
-  NOT_A_FEE: "Give an amount such as 0.0001, with at most twelve decimals.",
-  NO_GAME: "This game is not on this network yet.",
-  NO_COINS: "You have no coins here. Add some in your wallet.",
-  SPONSOR_SILENT: "The service that opens accounts and gives coins does not answer. Try again in a moment.",
-  SPONSOR_EMPTY: "This site has run out of coins for its guests. Tell its operator, or add your own in your wallet.",
-  BUDGET_SPENT:
+  SERVER_SILENT: t("The server does not answer. Nothing is lost: try again in a moment."),
+  UPSTREAM_SILENT: t("The game server does not answer. Nothing is lost: try again in a moment."),
+  CHAIN_SILENT: t("The blockchain’s server does not answer. Nothing is lost: try again in a moment."),
+  SEQUENCER_SILENT: t("The game server does not answer. Nothing is lost: try again in a moment."),
+  BUSY: t("The game server is starting or busy. Try again in a moment."),
+  RATE_LIMITED: t("That was a lot at once. Wait a few seconds and try again."),
+  STILL_SEATED: t("You still sit at a table. Finish it first: what you chose in secret is kept in this browser alone."),
+  NOT_DELIVERABLE: t("It cannot be delivered now: somebody was faster, or it waits for something else."),
+  NOT_A_FEE: t("Give an amount such as 0.0001, with at most twelve decimals."),
+  NO_GAME: t("This game is not on this network yet."),
+  NO_COINS: t("You have no coins here. Add some in your wallet."),
+  SPONSOR_SILENT: t("The service that opens accounts and gives coins does not answer. Try again in a moment."),
+  SPONSOR_EMPTY: t("This site has run out of coins for its guests. Tell its operator, or add your own in your wallet."),
+  BUDGET_SPENT: t(
     "This site has spent today’s budget for guests. Come back tomorrow, or add your own coins in your wallet.",
-  ADDRESS_LIMIT:
+  ),
+  ADDRESS_LIMIT: t(
     "Your network has had its share for today. Come back tomorrow, or add your own coins in your wallet.",
-  WRONG_PHASE: "Somebody was faster: this seat is taken.",
-  UNKNOWN_LEAF: "This table is not there any more.",
-  UNKNOWN_LEDGER_LEAF: "This table is not there any more.",
-  UNDERFUNDED: "You do not have enough coins for this table. Add some in your wallet.",
-  OTHER_TERMS: "This table is played for something else than was shown. Nothing was paid.",
-  RULES_REFUSED: "The rules do not allow this move.",
-  WRONG_TIME: "It is too late for this table, or games are halted. Choose a game again.",
-  GAME_RETIRED: "This game takes no new stakes.",
-  OVER_BUDGET: "This browser has used up its budget. Press the button again to renew it.",
-  FORGED: "The game server does not accept this browser’s key. Load the page again.",
-  KEY_EXPIRED: "You have not played here for a while. Press the button again.",
-  NONCE_WENT_BACK: "The game server has forgotten what you signed last. Load the page again to go on.",
-  NONCE_MOVED:
+  ),
+  WRONG_PHASE: t("Somebody was faster: this seat is taken."),
+  UNKNOWN_LEAF: t("This table is not there any more."),
+  UNKNOWN_LEDGER_LEAF: t("This table is not there any more."),
+  UNDERFUNDED: t("You do not have enough coins for this table. Add some in your wallet."),
+  OTHER_TERMS: t("This table is played for something else than was shown. Nothing was paid."),
+  RULES_REFUSED: t("The rules do not allow this move."),
+  WRONG_TIME: t("It is too late for this table, or games are halted. Choose a game again."),
+  GAME_RETIRED: t("This game takes no new stakes."),
+  OVER_BUDGET: t("This browser has used up its budget. Press the button again to renew it."),
+  FORGED: t("The game server does not accept this browser’s key. Load the page again."),
+  KEY_EXPIRED: t("You have not played here for a while. Press the button again."),
+  NONCE_WENT_BACK: t("The game server has forgotten what you signed last. Load the page again to go on."),
+  NONCE_MOVED: t(
     "The game server did not confirm your last attempt, but may have carried it out. Nothing more was signed. Look at your coins and tables before you try again.",
-  SECRET_MISSING: "What you chose in secret is kept where you chose it. Open this table in that browser.",
-  OTHER_KEY:
+  ),
+  SECRET_MISSING: t("What you chose in secret is kept where you chose it. Open this table in that browser."),
+  OTHER_KEY: t(
     "That is not the key of your coins. Use the passkey that you began with; or sign out, and sign in with your twelve words.",
-  BAD_WORDS: "These are not your twelve words in their order. Compare each one with your sheet.",
+  ),
+  BAD_WORDS: t("These are not your twelve words in their order. Compare each one with your sheet."),
 };
 
 /** Explains an error in a sentence for players. */
 export function inWords(error: unknown): string {
   if (error instanceof DOMException && error.name === "NotAllowedError")
-    return "You closed the passkey’s window, or this device has no passkey for this site.";
+    return t("You closed the passkey’s window, or this device has no passkey for this site.");
   if (error instanceof DOMException && error.name === "SecurityError")
-    return "This site’s passkeys belong to another domain than this page has. Tell the site’s operator.";
+    return t("This site’s passkeys belong to another domain than this page has. Tell the site’s operator.");
   return sentenceOf(codeOf(error));
 }
 
 export function sentenceOf(code: string | undefined): string {
-  return SENTENCES[code ?? ""] ?? "Something went wrong here. Load the page again; your coins and moves are kept.";
+  return SENTENCES[code ?? ""] ?? t("Something went wrong here. Load the page again; your coins and moves are kept.");
 }
 
 /** Returns the innermost error code in a chain of causes. */

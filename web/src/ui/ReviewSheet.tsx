@@ -2,14 +2,15 @@ import type { Review, Reviewer } from "../chain/review";
 import { showSheet } from "./Sheet";
 import { amountText } from "./text";
 import { useArmed } from "./useArmed";
+import { t } from "./language";
 
 const ROWS = {
-  leaves: "You pay",
-  arrives: "Arrives",
-  to: "To",
-  when: "When",
-  fee: "Fee",
-  gas: "Gas, at most",
+  leaves: t("You pay"),
+  arrives: t("Arrives"),
+  to: t("To"),
+  when: t("When"),
+  fee: t("Fee"),
+  gas: t("Gas, at most"),
 } as const satisfies Omit<Record<keyof Review, string>, "title">;
 
 /** Shows the sheet that comes before every payment. */
@@ -30,7 +31,7 @@ function Content({ terms, confirm }: { readonly terms: Review; readonly confirm:
         ))}
       </dl>
       <button class="primary" disabled={!isArmed} onClick={confirm}>
-        Confirm
+        {t("Confirm")}
       </button>
     </>
   );

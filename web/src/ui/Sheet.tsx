@@ -1,5 +1,6 @@
 import { render, type ComponentChildren } from "preact";
 import { HolderError } from "../chain/holderError";
+import { t } from "./language";
 
 /**
  * Shows a modal sheet until its content calls `done`. Rejects with HolderError `CANCELLED` if it is closed otherwise.
@@ -17,7 +18,7 @@ export function showSheet(title: string, content: (done: () => void) => Componen
           {title}
         </h2>
         <button class="plain" onClick={cancel}>
-          Cancel
+          {t("Cancel")}
         </button>
       </div>
       {content(() => dialog.close("done"))}
@@ -32,7 +33,7 @@ export function showSheet(title: string, content: (done: () => void) => Componen
       render(null, dialog);
       dialog.remove();
       if (dialog.returnValue === "done") resolve();
-      else reject(new HolderError("CANCELLED", "Cancelled."));
+      else reject(new HolderError("CANCELLED", t("Cancelled.")));
     }),
   );
 }

@@ -1,5 +1,6 @@
 import { signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
+import { t } from "./language";
 
 const SHOWN_MS = 8_000;
 
@@ -16,7 +17,7 @@ export function Toast({ path }: { readonly path: string }) {
     <div aria-live="polite">
       {done?.path === path && (
         <p key={done.text} class="toast">
-          Done: {done.text}
+          {t("Done: {text}", { text: done.text })}
         </p>
       )}
     </div>

@@ -1,11 +1,12 @@
 import type { Position } from "../chain/position";
+import { t } from "./language";
 
 const stamp = (seconds: bigint): string => new Date(1_000 * Number(seconds)).toISOString().replace(/[-:]|\.\d+/g, "");
 const escaped = (text: string): string => text.replace(/[\\;,]/g, "\\$&").replace(/[\r\n]+/g, "\\n");
 
 /** Returns a calendar file (RFC 5545) with a reminder at the end of a lock. @param uid Unique for the position. */
 export function calendarFile(title: string, lock: NonNullable<Position["lock"]>, uid: string, url: string): string {
-  const summary = escaped(`${title} is unlocked`);
+  const summary = escaped(t("{title} is unlocked", { title }));
   const lines = [
     ...["BEGIN:VCALENDAR", "VERSION:2.0", "PRODID:-//COS GameNet//Pledge//EN", "BEGIN:VEVENT"],
     ...[`UID:${escaped(uid)}`, `DTSTAMP:${stamp(lock.from)}`, `DTSTART:${stamp(lock.until)}`, "DURATION:PT30M"],

@@ -1,16 +1,13 @@
 import type { Signal } from "@preact/signals";
 import { amountText, exactAmount, type Unit } from "./text";
+import { t } from "./language";
 
 interface FieldProps {
   readonly label: string;
   readonly value: Signal<string>;
 }
 
-export function TextField({
-  label,
-  value,
-  placeholder,
-}: FieldProps & { readonly placeholder?: string }) {
+export function TextField({ label, value, placeholder }: FieldProps & { readonly placeholder?: string }) {
   return (
     <label>
       {label}
@@ -49,9 +46,9 @@ export function AmountField({ label, value, unit, held, most = held }: AmountPro
           onInput={({ currentTarget }) => (value.value = currentTarget.value)}
         />
       </label>
-      <small key={amount}>{amount && `You have ${amount}`}</small>
+      <small key={amount}>{amount && t("You have {amount}", { amount })}</small>
       <button type="button" disabled={!most} onClick={() => (value.value = exactAmount(most ?? 0n, unit))}>
-        Max
+        {t("Max")}
       </button>
     </div>
   );

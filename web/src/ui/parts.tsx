@@ -25,7 +25,7 @@ export function Title({ text, id, back }: TitleProps) {
     <>
       <div class="title">
         {back !== undefined && (
-          <a href={back} aria-label="Back">
+          <a href={back} aria-label={t("Back")}>
             <Icon name="back" />
           </a>
         )}
@@ -69,7 +69,7 @@ export const Badge = ({ word, text }: { readonly word: string; readonly text: st
 );
 
 /** Holds the place of a text that is not known yet. */
-export const Skeleton = () => <span class="skeleton" role="img" aria-label="Loading…" />;
+export const Skeleton = () => <span class="skeleton" role="img" aria-label={t("Loading…")} />;
 
 /** Says that there is nothing, with the way to change that. */
 export const Empty = ({ text, children }: Children & { readonly text: string }) => (
@@ -99,7 +99,7 @@ export type Columns<Value> = Readonly<Record<string, (row: Value) => ComponentCh
 
 /** A table; on a phone each row is a card. */
 export function Table<Value>({ rows, columns }: { readonly rows: readonly Value[]; readonly columns: Columns<Value> }) {
-  if (rows.length === 0) return <p class="muted">None so far.</p>;
+  if (rows.length === 0) return <p class="muted">{t("None so far.")}</p>;
   return (
     <table>
       <thead>
@@ -133,8 +133,8 @@ export function Age({ of: { at, failure }, source }: { readonly of: Reading<unkn
   return (
     <p class="problem" role="alert">
       {time === undefined
-        ? `${source} does not answer. Nothing is lost: this page tries again by itself.`
-        : `${source} does not answer. These figures are from ${time}.`}
+        ? t("{source} does not answer. Nothing is lost: this page tries again by itself.", { source })
+        : t("{source} does not answer. These figures are from {time}.", { source, time })}
     </p>
   );
 }

@@ -40,14 +40,18 @@ export function parseAmount(text: string, { decimals }: Unit): bigint {
     const [thousands, fraction] = [typed.replaceAll(",", ""), `${typed}0`];
     const remedy =
       typed.split(",").length === 2
-        ? t("A comma can mean two things. Type {thousands}, or {fraction} if that is a decimal comma.", { thousands, fraction })
+        ? t("A comma can mean two things. Type {thousands}, or {fraction} if that is a decimal comma.", {
+            thousands,
+            fraction,
+          })
         : t("A comma can mean two things. Type {thousands}.", { thousands });
     throw new HolderError("BAD_AMOUNT", remedy);
   }
   const [, whole = "", fraction = ""] = /^(\d{0,20})(?:[.,](\d*))?$/.exec(typed) ?? [];
-  if (fraction.length > decimals) throw new HolderError("BAD_AMOUNT", `Give at most ${decimals} decimals.`);
+  if (fraction.length > decimals)
+    throw new HolderError("BAD_AMOUNT", t("Give at most {decimals} decimals.", { decimals }));
   const amount = BigInt(whole + fraction.padEnd(decimals, "0"));
-  if (amount === 0n) throw new HolderError("BAD_AMOUNT", "Give an amount above 0, such as 12.5.");
+  if (amount === 0n) throw new HolderError("BAD_AMOUNT", t("Give an amount above 0, such as 12.5."));
   return amount;
 }
 

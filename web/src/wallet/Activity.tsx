@@ -5,6 +5,7 @@ import { gainsOf, sentenceOf } from "../explorer/sentence";
 import { useReading } from "../shell/readings";
 import { Row, Section } from "../ui/parts";
 import { isSameAddress, momentText } from "../ui/text";
+import { t } from "../ui/language";
 
 const [READ, SHOWN] = [100, 12];
 /** Events that tell a holder nothing beside the others of their transaction, or are too many. */
@@ -23,10 +24,12 @@ export function Activity({ holder: { site, address } }: HolderProps) {
   }
   // Other parties have no address here: thieves send dust from look-alike ones, to be copied from a history.
   const who = (party: string, contract?: string): string =>
-    isSameAddress(party, address) ? "you" : (contract ?? "another account");
+    isSameAddress(party, address) ? "you" : (contract ?? t("another account"));
   return (
-    <Section title="Activity">
-      {value?.isComplete && events.size === 0 && <p class="muted">Nothing yet. What you do shows here once it is final.</p>}
+    <Section title={t("Activity")}>
+      {value?.isComplete && events.size === 0 && (
+        <p class="muted">{t("Nothing yet. What you do shows here once it is final.")}</p>
+      )}
       <ul class="rows activity">
         {[...events.values()].slice(0, SHOWN).map((event) => (
           <Row
@@ -38,7 +41,7 @@ export function Activity({ holder: { site, address } }: HolderProps) {
           </Row>
         ))}
       </ul>
-      {value && <a href={`/explorer/addresses/${address}`}>The whole history</a>}
+      {value && <a href={`/explorer/addresses/${address}`}>{t("The whole history")}</a>}
     </Section>
   );
 }

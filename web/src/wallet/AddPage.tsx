@@ -1,3 +1,4 @@
+import "./wallet.css";
 import { useSignal } from "@preact/signals";
 import { HolderFrame, type HolderProps } from "../account/HolderFrame";
 import { remembered } from "../account/remembered";
@@ -12,11 +13,12 @@ import { Section, Skeleton } from "../ui/parts";
 import { QrCode } from "../ui/QrCode";
 import { ActionForm } from "../ui/useAction";
 import { DepositForm } from "./DepositForm";
+import { t } from "../ui/language";
 
 /** No event tells that coins have arrived at an address. */
 const ARRIVAL_MS = 8_000;
 
-export const AddPage = () => <HolderFrame title="Add coins" back="/wallet" Content={Add} />;
+export const AddPage = () => <HolderFrame title={t("Add coins")} back="/wallet" Content={Add} />;
 
 function Add({ holder }: HolderProps) {
   const { site, address, store, review } = holder;
@@ -27,34 +29,36 @@ function Add({ holder }: HolderProps) {
   if (token === undefined || (held.value ?? held.failure) === undefined) return <Skeleton />;
   const giveCoins = async (): Promise<string> => {
     await (site.isLocal ? askFaucet(site, address) : askForCoins(site.server, address));
-    return "Test coins are here";
+    return t("Test coins are here");
   };
   return (
     <div class="column">
       {(held.value ?? 0n) > 0n && (
-        <Section title={`From your ${coin} on ${chain}`}>
+        <Section title={t("From your {coin} on {chain}", { coin, chain })}>
           <DepositForm holder={holder} token={token} receiver={address} />
         </Section>
       )}
-      <Section title="By address">
+      <Section title={t("By address")}>
         <div class="receive">
-          <QrCode text={address} label="Your address as a QR code" />
+          <QrCode text={address} label={t("Your address as a QR code")} />
           <div class="stack">
             <code>{address}</code>
             <ActionForm
               look={held.value ? undefined : "primary"}
-              label="Copy my address"
-              action={() => navigator.clipboard.writeText(address).then(() => "Copied")}
+              label={t("Copy my address")}
+              action={() => navigator.clipboard.writeText(address).then(() => t("Copied"))}
             />
           </div>
         </div>
         <p>
-          Send {coin} to this address from an exchange or a wallet, on {chain} and on no other network. When it has
-          arrived, make it ready to play here.
+          {t(
+            "Send {coin} to this address from an exchange or a wallet, on {chain} and on no other network. When it has arrived, make it ready to play here.",
+            { coin, chain },
+          )}
         </p>
       </Section>
       {remembered.value?.wallet === undefined && (
-        <Section title="From a wallet">
+        <Section title={t("From a wallet")}>
           {payer.value === undefined ? (
             <WalletPicker site={site} use={(account) => void (payer.value = holderOf(site, account, store, review))} />
           ) : (
@@ -66,8 +70,8 @@ function Add({ holder }: HolderProps) {
         </Section>
       )}
       {site.network.testCoins && (
-        <Section title="For trying">
-          <ActionForm label="Get test coins" action={giveCoins} />
+        <Section title={t("For trying")}>
+          <ActionForm label={t("Get test coins")} action={giveCoins} />
         </Section>
       )}
     </div>

@@ -10,8 +10,9 @@ import { amountText, parseAmount } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
 import { cashOut, exitTerms, forceOut, mostAtOnce } from "./exits";
 import { accountsOf, balancesIn, totalOf } from "./layer2";
+import { t } from "../ui/language";
 
-export const CashOutPage = () => <HolderFrame title="Cash out" back="/wallet" Content={CashOut} />;
+export const CashOutPage = () => <HolderFrame title={t("Cash out")} back="/wallet" Content={CashOut} />;
 
 function CashOut({ holder }: HolderProps) {
   const token = holder.site.tokens.find(({ asset }) => asset === 0);
@@ -28,26 +29,38 @@ export function CashOutForm({ holder, token }: HolderProps & { readonly token: T
   const amount = ifValid(() => parseAmount(typed.value, token));
   const terms = accounts && amount !== undefined ? exitTerms(site, token, [amount], most) : undefined;
   const what = amount === undefined ? token.symbol : amountText(amount, token);
-  const [label, chain] = [`Cash out ${what}`, site.home.name];
+  const [label, chain] = [t("Cash out {what}", { what }), site.home.name];
   const to = (): string => parseReceiver(site, receiver.value.trim() || address);
   const action = async (): Promise<string> => {
     await cashOut(holder, token, parseAmount(typed.value, token), to());
     if (location.pathname.startsWith("/wallet")) route("/wallet");
     return label;
   };
-  const force = (): Promise<string> => forceOut(holder, token, to()).then(() => "It is on its way");
+  const force = (): Promise<string> => forceOut(holder, token, to()).then(() => t("It is on its way"));
   return (
     <>
       <ActionForm look="primary" amount={typed} label={label} action={action}>
-        <AmountField label="Amount" value={typed} unit={token} held={accounts && totalOf(balancesIn(accounts, token.asset))} />
-        <TextField label={`Receiver on ${chain}`} value={receiver} placeholder="Your own address" />
-        <Terms of={{ Arrives: terms?.arrives ?? "–", Fee: terms?.fee ?? "–", When: terms?.when ?? "–" }} />
-        <Age of={reading} source="Layer 2" />
+        <AmountField
+          label={t("Amount")}
+          value={typed}
+          unit={token}
+          held={accounts && totalOf(balancesIn(accounts, token.asset))}
+        />
+        <TextField label={t("Receiver on {chain}", { chain })} value={receiver} placeholder={t("Your own address")} />
+        <Terms
+          of={{ [t("Arrives")]: terms?.arrives ?? "–", [t("Fee")]: terms?.fee ?? "–", [t("When")]: terms?.when ?? "–" }}
+        />
+        <Age of={reading} source={t("Layer 2")} />
       </ActionForm>
       <details class="formula" open={reading.failure !== undefined}>
-        <summary>If the game server fails you</summary>
-        <p>You can take out all that the last batch on {chain} shows as yours. The game server cannot refuse that.</p>
-        <ActionForm label="Cash out through the blockchain" action={force} />
+        <summary>{t("If the game server fails you")}</summary>
+        <p>
+          {t(
+            "You can take out all that the last batch on {chain} shows as yours. The game server cannot refuse that.",
+            { chain },
+          )}
+        </p>
+        <ActionForm label={t("Cash out through the blockchain")} action={force} />
       </details>
     </>
   );

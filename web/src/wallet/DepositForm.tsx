@@ -10,6 +10,7 @@ import { Age } from "../ui/parts";
 import { amountText, parseAmount } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
 import { deposit, depositFee } from "./layer2";
+import { t } from "../ui/language";
 
 /** Gas that Max leaves behind: for this deposit, and for a few later transactions. */
 const KEPT_GAS = 1_000_000n;
@@ -30,9 +31,9 @@ export function DepositForm({ holder, token, receiver = holder.address }: Deposi
   const kept = token.asset === 0 ? (fee ?? 0n) + KEPT_GAS * BigInt(gasPrice) : 0n;
   const amount = ifValid(() => amountText(parseAmount(typed.value, token), token));
   const what = amount ?? token.symbol;
-  const label = `Make ${what} ready to play`;
+  const label = t("Make {what} ready to play", { what });
   const action = async (): Promise<string> => {
-    if (fee === undefined) throw new HolderError("NO_QUOTE", "The fee is not known yet. Try again in a moment.");
+    if (fee === undefined) throw new HolderError("NO_QUOTE", t("The fee is not known yet. Try again in a moment."));
     await deposit(holder, token, parseAmount(typed.value, token), fee, receiver);
     if (location.pathname.startsWith("/wallet")) route("/wallet");
     return label;
@@ -40,15 +41,17 @@ export function DepositForm({ holder, token, receiver = holder.address }: Deposi
   const most = held !== undefined && held > kept ? held - kept : 0n;
   return (
     <ActionForm look="primary" amount={typed} label={label} action={action}>
-      <AmountField label="Amount" value={typed} unit={token} held={held} most={most} />
+      <AmountField label={t("Amount")} value={typed} unit={token} held={held} most={most} />
       <Terms
         of={{
-          "Arrives on layer 2": amount ?? "–",
-          "Fee, at most": fee === undefined ? "…" : amountText(fee, coinOf(site.home)),
+          [t("Arrives on layer 2")]: amount ?? "–",
+          [t("Fee, at most")]: fee === undefined ? "…" : amountText(fee, coinOf(site.home)),
         }}
       />
       <Age of={reading} source={site.home.name} />
-      {token.asset !== 0 && <p class="muted">This takes two transactions: you approve the amount, then you send it.</p>}
+      {token.asset !== 0 && (
+        <p class="muted">{t("This takes two transactions: you approve the amount, then you send it.")}</p>
+      )}
     </ActionForm>
   );
 }

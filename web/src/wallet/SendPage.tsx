@@ -7,8 +7,9 @@ import { Age, Empty, Skeleton } from "../ui/parts";
 import { amountText, parseAmount, shortHex } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
 import { useBelongings } from "./useBelongings";
+import { t } from "../ui/language";
 
-export const SendPage = () => <HolderFrame title="Send" back="/wallet" Content={Send} />;
+export const SendPage = () => <HolderFrame title={t("Send")} back="/wallet" Content={Send} />;
 
 function Send({ holder }: HolderProps) {
   const places = useBelongings(holder);
@@ -16,15 +17,17 @@ function Send({ holder }: HolderProps) {
   const ages = places.map((place) => <Age key={place.name} of={place} source={place.name} />);
   if (places.some(({ value, failure }) => (value ?? failure) === undefined)) return <Skeleton />;
   // A choice stays when its balance is gone, so that the form never turns to another asset by itself.
-  const held = places.flatMap(({ value }) => value?.rows ?? []).filter((each) => each.amount || each.key === chosen.value);
+  const held = places
+    .flatMap(({ value }) => value?.rows ?? [])
+    .filter((each) => each.amount || each.key === chosen.value);
   const belonging = held.find(({ key }) => key === (chosen.value ||= held[0]?.key ?? ""));
-  const options = held.map(({ key, symbol, place }) => [key, `${symbol} on ${place}`] as const);
+  const options = held.map(({ key, symbol, place }) => [key, t("{symbol} on {place}", { symbol, place })] as const);
   if (belonging === undefined) {
     return (
-      <Empty text="There is nothing to send here.">
+      <Empty text={t("There is nothing to send here.")}>
         {ages}
         <a class="button primary" href="/wallet/add">
-          Add
+          {t("Add")}
         </a>
       </Empty>
     );
@@ -36,16 +39,16 @@ function Send({ holder }: HolderProps) {
     requireFunds(all, amount, belonging, place);
     await belonging.send(holder, to, amount === free ? "all" : amount);
     const address = shortHex(to);
-    return `Send ${what} to ${address}`;
+    return t("Send {what} to {address}", { what, address });
   };
   const frozen = amountText(all - free, belonging);
   return (
     <div class="column">
-      <ActionForm look="primary" amount={typed} label={`Send ${what}`} action={action}>
-        <SelectField label="Asset" value={chosen} options={options} />
-        <TextField label={`Receiver on ${place}`} value={receiver} placeholder="0x…" />
-        <AmountField label="Amount" value={typed} unit={belonging} held={all} most={free} />
-        {free < all && <p class="muted">{frozen} of it is frozen or bound.</p>}
+      <ActionForm look="primary" amount={typed} label={t("Send {what}", { what })} action={action}>
+        <SelectField label={t("Asset")} value={chosen} options={options} />
+        <TextField label={t("Receiver on {place}", { place })} value={receiver} placeholder="0x…" />
+        <AmountField label={t("Amount")} value={typed} unit={belonging} held={all} most={free} />
+        {free < all && <p class="muted">{t("{frozen} of it is frozen or bound.", { frozen })}</p>}
       </ActionForm>
       {ages}
     </div>

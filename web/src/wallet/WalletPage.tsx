@@ -1,3 +1,4 @@
+import "./wallet.css";
 import { HolderFrame, type HolderProps } from "../account/HolderFrame";
 import { Positions } from "../account/wallets/Positions";
 import type { Found } from "../chain/events";
@@ -14,6 +15,7 @@ import { useArmed } from "../ui/useArmed";
 import { crossingsOf } from "./bridge/crossing";
 import { owedOn } from "./owed";
 import { useBelongings } from "./useBelongings";
+import { t } from "../ui/language";
 
 /** Time for which the lists wait for each other, so that they appear at once. */
 const PATIENCE_MS = 4_000;
@@ -22,7 +24,7 @@ const MOST_MS = 2 ** 31 - 1;
 
 const activity = async () => (await import("./Activity")).Activity;
 
-export const WalletPage = () => <HolderFrame title="Wallet" Content={Wallet} />;
+export const WalletPage = () => <HolderFrame title={t("Wallet")} Content={Wallet} />;
 
 /** Adds up amounts by their symbols, and leaves out those of zero. */
 function sumsOf(amounts: readonly (Amount | undefined)[]): readonly Amount[] {
@@ -46,8 +48,8 @@ function useWaiting(holder: Holder) {
   const { site, address } = holder;
   const whole = async (rows: Promise<readonly Position[]>) => ({ rows: await rows, isComplete: true });
   const sources: readonly (readonly [string, () => Promise<Found<Position>>])[] = [
-    ["Layer 2", () => whole(import("./exits").then(({ inTransit }) => inTransit(holder)))],
-    ["The bridge", () => crossingsOf(holder)],
+    [t("Layer 2"), () => whole(import("./exits").then(({ inTransit }) => inTransit(holder)))],
+    [t("The bridge"), () => crossingsOf(holder)],
     ...site.chains.map((chain) => [chain.name, () => whole(owedOn(site, chain, address))] as const),
   ];
   return sources.map(([name, read]) => ({
@@ -72,23 +74,23 @@ function Wallet({ holder }: HolderProps) {
   const due = locked.value?.rows.some(({ action }) => action !== undefined);
   return (
     <div class="column">
-      <section class="total" aria-label="Total">
-        <small>{isWhole || !isShown ? "All that you have" : "You have at least"}</small>
+      <section class="total" aria-label={t("Total")}>
+        <small>{isWhole || !isShown ? t("All that you have") : t("You have at least")}</small>
         <strong translate={false}>{isShown ? total : <Skeleton />}</strong>
         <span translate={false}>{isShown && others && `+ ${others}`}</span>
       </section>
       <div class="main-actions">
         <a class="button primary" href="/wallet/add">
-          Add
+          {t("Add")}
         </a>
         <a class="button" href="/wallet/send">
-          Send
+          {t("Send")}
         </a>
         <a class="button" href="/wallet/bridge">
-          Bridge
+          {t("Bridge")}
         </a>
         <a class="button" href="/wallet/cash-out">
-          Cash out
+          {t("Cash out")}
         </a>
       </div>
       {isShown && (
@@ -97,19 +99,19 @@ function Wallet({ holder }: HolderProps) {
             <Age key={name} of={reading} source={name} />
           ))}
           <Positions rows={moving} now={BigInt(chainSeconds(requireNetwork()))} />
-          <ul class="rows" aria-label="Balances">
+          <ul class="rows" aria-label={t("Balances")}>
             {places.map(({ name, isLayer2, value }) => (
-              <Balance holder={holder} title={isLayer2 ? "Ready to play" : `On ${name}`} amounts={value?.rows} />
+              <Balance holder={holder} title={isLayer2 ? t("Ready to play") : `On ${name}`} amounts={value?.rows} />
             ))}
-            <Balance holder={holder} title="Locked" amounts={lockedAmounts} />
+            <Balance holder={holder} title={t("Locked")} amounts={lockedAmounts} />
           </ul>
           {due && (
             <p class="note">
-              <a href="/earn">You have something to claim.</a>
+              <a href="/earn">{t("You have something to claim.")}</a>
             </p>
           )}
           {readings.some(({ value }) => value?.isComplete === false) && (
-            <p class="note">The index does not answer in full, so you may have more than is listed here.</p>
+            <p class="note">{t("The index does not answer in full, so you may have more than is listed here.")}</p>
           )}
           <Lazy load={activity} props={{ holder }} />
         </>
@@ -135,7 +137,9 @@ function Balance({ holder, title, amounts }: BalanceProps) {
   const [coins, others] = split(holder, amounts ?? []);
   return (
     <Row title={title} detail={<span translate={false}>{others}</span>}>
-      <strong translate={false}>{amounts === undefined ? "?" : (others === "" || !coins.startsWith("0 ")) && coins}</strong>
+      <strong translate={false}>
+        {amounts === undefined ? "?" : (others === "" || !coins.startsWith("0 ")) && coins}
+      </strong>
     </Row>
   );
 }

@@ -11,6 +11,7 @@ import type { Site } from "../chain/site";
 import { balanceOf } from "../chain/spend";
 import { amountText, exactText, shortHex, type Unit } from "../ui/text";
 import { gasOf, transact, type Action, type Holder } from "../chain/transact";
+import { t } from "../ui/language";
 
 /** Pages of the index that are searched for items; strangers can send any number. */
 const PAGES = 4;
@@ -32,8 +33,8 @@ export interface Belonging extends Unit {
 }
 
 const paymentOf = (amount: bigint, unit: Unit, to: string, { name }: Chain): Omit<Action, "call"> => ({
-  label: `Send ${amountText(amount, unit)} to ${shortHex(to)}`,
-  terms: { leaves: exactText(amount, unit), to, when: `At once, on ${name}.` },
+  label: t("Send {amount} to {address}", { amount: amountText(amount, unit), address: shortHex(to) }),
+  terms: { leaves: exactText(amount, unit), to, when: t("At once, on {name}.", { name }) },
 });
 
 /** Returns an account's coins, listed tokens and items on a chain. */

@@ -15,7 +15,18 @@ import { PostedApi } from "../play/postedApi";
 import { chainSeconds } from "../shell/server";
 import { amountText, exactText, isSameAddress, momentText } from "../ui/text";
 import { itemName } from "./itemName";
-import { balancesIn, inParts, ledgerAccount, ledgerSigner, rollupOf, sequencerOf, takeFrom, unitOf, vaultOf } from "./layer2";
+import {
+  balancesIn,
+  inParts,
+  ledgerAccount,
+  ledgerSigner,
+  rollupOf,
+  sequencerOf,
+  takeFrom,
+  unitOf,
+  vaultOf,
+} from "./layer2";
+import { t } from "../ui/language";
 
 type AnyExit = LeafNamed<"Exit" | "ItemExit">;
 
@@ -34,25 +45,43 @@ const feeOf = ({ network }: Site, { asset }: Token, amount: bigint): bigint =>
 /** Says what arrives of withdrawals, when, and at what cost. @param most As `mostAtOnce` gives it. */
 export function exitTerms(site: Site, token: Token, parts: readonly bigint[], most: bigint) {
   const [amount, fees] = [sum(parts), parts.map((part) => feeOf(site, token, part))];
-  const [fee, time] = [exactText(sum(fees), token), momentText(chainSeconds(site.network) + site.network.challengeSeconds)];
+  const [fee, time] = [
+    exactText(sum(fees), token),
+    momentText(chainSeconds(site.network) + site.network.challengeSeconds),
+  ];
   const isFast = !fees.includes(0n) && amount <= most;
   return {
     arrives: exactText(amount - sum(fees), token),
-    fee: isFast ? fee : sum(fees) === 0n ? "Only the gas of the claim" : `${fee}, only if it is paid earlier`,
-    when: isFast ? "Within a minute" : `Around ${time}. It cannot be called back.`,
+    fee: isFast
+      ? fee
+      : sum(fees) === 0n
+        ? t("Only the gas of the claim")
+        : t("{fee}, only if it is paid earlier", { fee }),
+    when: isFast ? t("Within a minute") : t("Around {time}. It cannot be called back.", { time }),
   };
 }
 
 async function reviewExit({ site, review }: Holder, token: Token, parts: readonly bigint[], to: string, most: bigint) {
   const what = amountText(sum(parts), token);
-  await review({ title: `Cash out ${what}`, leaves: exactText(sum(parts), token), to, ...exitTerms(site, token, parts, most) });
+  await review({
+    title: t("Cash out {what}", { what }),
+    leaves: exactText(sum(parts), token),
+    to,
+    ...exitTerms(site, token, parts, most),
+  });
 }
 
 /** Withdraws to the home chain, after a review. Throws `FORCED` if the sequencer has not taken it and the sponsor has. */
 export async function cashOut(holder: Holder, token: Token, amount: bigint, to: string): Promise<void> {
   const { site } = holder;
   const [parts, most] = await Promise.all([takeFrom(holder, token, amount), mostAtOnce(site)]);
-  await reviewExit(holder, token, parts.map((part) => part.amount), to, most);
+  await reviewExit(
+    holder,
+    token,
+    parts.map((part) => part.amount),
+    to,
+    most,
+  );
   await inParts(parts, token, async (part) => {
     const account = await ledgerAccount(holder, part.account);
     try {
@@ -60,7 +89,12 @@ export async function cashOut(holder: Holder, token: Token, amount: bigint, to: 
     } catch (error) {
       const signed = error instanceof SdkError ? error.context.signed : undefined;
       if (typeof signed !== "string" || !(await isSponsored(site, signed))) throw error;
-      throw new HolderError("FORCED", "The game server did not take your withdrawal. This site sends it through the blockchain instead, which takes longer.");
+      throw new HolderError(
+        "FORCED",
+        t(
+          "The game server did not take your withdrawal. This site sends it through the blockchain instead, which takes longer.",
+        ),
+      );
     }
   });
 }
@@ -79,15 +113,24 @@ export async function forceOut(holder: Holder, token: Token, to: string): Promis
   const { site, address } = holder;
   const posted = new PostedApi(site.server);
   const [balance] = balancesIn(await posted.accountsOf(address), token.asset);
-  if (!balance?.amount) throw new HolderError("TOO_LITTLE", "The last batch shows nothing of this as yours.");
+  if (!balance?.amount) throw new HolderError("TOO_LITTLE", t("The last batch shows nothing of this as yours."));
   const { index: from, amount, asset } = balance;
   await reviewExit(holder, token, [amount], to, 0n);
-  const withdrawal = { kind: "Withdraw", from, amount, receiver: getBytes(to), fee: feeOf(site, token, amount) } as const;
+  const withdrawal = {
+    kind: "Withdraw",
+    from,
+    amount,
+    receiver: getBytes(to),
+    fee: feeOf(site, token, amount),
+  } as const;
   const account = new LedgerAccount(posted, balance.account, await ledgerSigner(holder));
   const signed = hexlify(await account.signOnly(withdrawal, { asset }));
   if (await isSponsored(site, signed)) return;
   const price = PRICE_MARGIN * (await rollupOf(site).read("forcePrice", [signed]));
-  await transact(holder, { label: "Cash out through the blockchain", call: rollupOf(site).call("force", [signed], price) });
+  await transact(holder, {
+    label: t("Cash out through the blockchain"),
+    call: rollupOf(site).call("force", [signed], price),
+  });
 }
 
 /** Returns the holder's deposits that layer 2 has not credited, and the exits that layer 1 has not paid. */
@@ -100,7 +143,15 @@ export async function inTransit(holder: Holder): Promise<readonly Position[]> {
     if (args === undefined || (args.entry as bigint) < pending.queue || !isSameAddress(args.to, address)) return [];
     const holds = amountOf(args.amount as bigint, unitOf(site, Number(args.asset)));
     const amount = amountText(holds.amount, holds);
-    return [{ key: id, title: `${amount} to Layer 2`, state: "Paid in. It is ready to play in a moment.", holds, isMoving: true }];
+    return [
+      {
+        key: id,
+        title: t("{amount} to Layer 2", { amount }),
+        state: t("Paid in. It is ready to play in a moment."),
+        holds,
+        isMoving: true,
+      },
+    ];
   });
   return [...deposits, ...(await gather(leaves.toReversed(), (exit) => exitPosition(holder, exit)))];
 }
@@ -108,13 +159,19 @@ export async function inTransit(holder: Holder): Promise<readonly Position[]> {
 async function exitPosition(holder: Holder, exit: AnyExit): Promise<readonly Position[]> {
   const { site, address } = holder;
   const holds = exit.kind === "Exit" ? amountOf(exit.amount - exit.fee, unitOf(site, exit.asset)) : undefined;
-  const amount = exit.kind === "Exit" ? amountText(exit.amount, unitOf(site, exit.asset)) : `${exit.amount} × ${itemName(exit.id)}`;
-  const names = { key: `exit-${exit.index}`, title: `${amount} from Layer 2`, link: `/explorer/leaves/${exit.index}` };
-  if (await isPaid(site, exit)) return site.awaited.has(exit.index) ? [{ ...names, state: "Paid" }] : [];
+  const amount =
+    exit.kind === "Exit" ? amountText(exit.amount, unitOf(site, exit.asset)) : `${exit.amount} × ${itemName(exit.id)}`;
+  const names = {
+    key: `exit-${exit.index}`,
+    title: t("{amount} from Layer 2", { amount }),
+    link: `/explorer/leaves/${exit.index}`,
+  };
+  if (await isPaid(site, exit)) return site.awaited.has(exit.index) ? [{ ...names, state: t("Paid") }] : [];
   site.awaited.add(exit.index);
   const progress = await exitState(holder, exit, amount);
   // Refused until the exit is posted.
-  if (exit.kind === "Exit" && exit.asset === 0) askSponsor(site.server, "claims", { leaf: exit.index }).catch(() => undefined);
+  if (exit.kind === "Exit" && exit.asset === 0)
+    askSponsor(site.server, "claims", { leaf: exit.index }).catch(() => undefined);
   return [{ ...names, ...progress, holds: isSameAddress(exit.receiver, address) ? holds : undefined }];
 }
 
@@ -134,22 +191,29 @@ async function isPaid(site: Site, exit: AnyExit): Promise<boolean> {
 /** Time after its batch in which an exit's advance is expected. */
 const ADVANCE_SECONDS = 120n;
 
-async function exitState({ site, store }: Holder, exit: AnyExit, amount: string): Promise<Omit<Position, "key" | "title">> {
+async function exitState(
+  { site, store }: Holder,
+  exit: AnyExit,
+  amount: string,
+): Promise<Omit<Position, "key" | "title">> {
   const api = sequencerOf(site);
   const { index: leaf, receiver } = exit;
   const final = await api.proof(leaf, "final");
   // The vault pays what the proof's leaf says, whichever exit it is shown for.
   if (final !== undefined && (exit.kind !== "Exit" || final.leaf === exitBytes(exit))) {
-    const action = { label: `Claim ${amount}`, call: vaultOf(site).call("claimExit", [final.batch, final]) };
-    return { state: `Final. Anybody can send the claim, and it always pays ${receiver}.`, action };
+    const action = {
+      label: t("Claim {amount}", { amount }),
+      call: vaultOf(site).call("claimExit", [final.batch, final]),
+    };
+    return { state: t("Final. Anybody can send the claim, and it always pays {receiver}.", { receiver }), action };
   }
   // Proofs are of the newest batch: the first one seen gives the date.
   const key = `exit:${site.network.id}:${leaf}`;
   const postedAt = store.getItem(key) ?? (await api.proof(leaf, "posted"))?.batch.postedAt;
-  if (postedAt === undefined) return { state: "On its way, also with this page closed.", isMoving: true };
+  if (postedAt === undefined) return { state: t("On its way, also with this page closed."), isMoving: true };
   store.setItem(key, `${postedAt}`);
   const [from, until] = [BigInt(postedAt), BigInt(postedAt) + BigInt(site.network.challengeSeconds)];
   const isMoving = exit.kind === "Exit" && exit.fee > 0n && chainSeconds(site.network) < from + ADVANCE_SECONDS;
   const time = momentText(until);
-  return { state: `On its way. It is due by ${time}.`, lock: { from, until }, isMoving };
+  return { state: t("On its way. It is due by {time}.", { time }), lock: { from, until }, isMoving };
 }

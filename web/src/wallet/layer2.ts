@@ -16,6 +16,7 @@ import { balanceOf, spend } from "../chain/spend";
 import { amountText, durationText, exactText, type Unit } from "../ui/text";
 import { requireFunds, type Holder } from "../chain/transact";
 import { signTyped } from "../chain/wallet";
+import { t } from "../ui/language";
 
 export type Balance = LeafNamed<"Balance">;
 
@@ -73,7 +74,7 @@ export async function ledgerAccount(holder: Holder, index: number): Promise<Ledg
 /** Throws for an account that could not sign on layer 2. */
 export async function requireKey(site: Site, account: string): Promise<void> {
   if (!(await isContract(site.home, account))) return;
-  throw new HolderError("NOT_A_RECEIVER", "That account is a contract, which cannot sign on layer 2.");
+  throw new HolderError("NOT_A_RECEIVER", t("That account is a contract, which cannot sign on layer 2."));
 }
 
 const challengeText = ({ network }: Site): string => durationText(BigInt(network.challengeSeconds));
@@ -85,38 +86,48 @@ export const depositFee = async (site: Site): Promise<bigint> =>
   PRICE_MARGIN * (await rollupOf(site).read("depositPrice"));
 
 /** Deposits to an account, whose owner must be the holder unless it is the coin. Throws `RollupNotLaunched`. @param fee The highest fee, as it was shown. */
-export async function deposit(holder: Holder, token: Token, amount: bigint, fee: bigint, to = holder.address): Promise<void> {
+export async function deposit(
+  holder: Holder,
+  token: Token,
+  amount: bigint,
+  fee: bigint,
+  to = holder.address,
+): Promise<void> {
   const { site, address } = holder;
   // Before the sequencer is asked, which may not run yet, and before a token is approved.
   const head = await rollupOf(site).read<Readonly<Record<"number" | "queueLength", bigint>>>("head");
   if (head.number === 0n && head.queueLength === 0n) throw new Reverted("RollupNotLaunched");
   const asset = token.asset as number;
-  const [accounts, held] = await Promise.all([
-    accountsOf(site, to),
-    balanceOf(token, address),
-    requireKey(site, to),
-  ]);
+  const [accounts, held] = await Promise.all([accountsOf(site, to), balanceOf(token, address), requireKey(site, to)]);
   requireFunds(held, amount, token, site.home.name);
   const [first] = accounts;
   // A deposit that names no balance would open a second account.
   const balance =
     balancesIn(accounts, asset)[0]?.index ??
-    (first === undefined || to !== address ? 0 : (await (await ledgerAccount(holder, first.index)).openBalance(asset)).leaves[0]);
+    (first === undefined || to !== address
+      ? 0
+      : (await (await ledgerAccount(holder, first.index)).openBalance(asset)).leaves[0]);
   const value = fee + (token.address === ZeroAddress ? amount : 0n);
   const call = vaultOf(site).call("deposit", [asset, amount, to, balance], value);
   const terms = {
-    arrives: `${exactText(amount, token)} on layer 2`,
+    arrives: t("{amount} on layer 2", { amount: exactText(amount, token) }),
     to,
-    when: `With the next batch. The way back can take ${challengeText(site)}.`,
-    fee: `at most ${amountText(fee, coinOf(site.home))}`,
+    when: t("With the next batch. The way back can take {site}.", { site: challengeText(site) }),
+    fee: t("at most {amount}", { amount: amountText(fee, coinOf(site.home)) }),
   };
-  await spend(holder, { token, amount, call, terms, label: `Make ${amountText(amount, token)} ready to play` });
+  await spend(holder, {
+    token,
+    amount,
+    call,
+    terms,
+    label: t("Make {amount} ready to play", { amount: amountText(amount, token) }),
+  });
 }
 
 /** Divides an amount among the holder's balances, largest first. Throws `TOO_LITTLE`. */
 export async function takeFrom({ site, address }: Holder, token: Token, amount: bigint): Promise<readonly Balance[]> {
   const balances = balancesIn(await accountsOf(site, address), token.asset);
-  requireFunds(totalOf(balances), amount, token, "Layer 2");
+  requireFunds(totalOf(balances), amount, token, t("Layer 2"));
   let left = amount;
   return balances.flatMap((balance) => {
     const part = balance.amount < left ? balance.amount : left;
@@ -128,7 +139,7 @@ export async function takeFrom({ site, address }: Holder, token: Token, amount: 
 /** Turns a failure into `MAYBE_SENT` if its transaction was signed: that may have arrived although the answer did not. */
 export function asMaybeSent(cause: unknown): unknown {
   if (!(cause instanceof SdkError) || cause.code === "LEDGER_REFUSED" || cause.context.hash === undefined) return cause;
-  const sentence = "This may have been sent. Look at your balance before you send it again.";
+  const sentence = t("This may have been sent. Look at your balance before you send it again.");
   return new HolderError("MAYBE_SENT", sentence, { cause });
 }
 
@@ -143,10 +154,12 @@ export async function inParts(
       const error = asMaybeSent(cause);
       if (count === 0 || error !== cause) throw error;
       const sent = amountText(totalOf(parts.slice(0, count)), unit);
-      throw new HolderError("PARTLY_SENT", `${sent} was sent, and the rest failed. Look at your balance.`, { cause });
+      throw new HolderError("PARTLY_SENT", t("{sent} was sent, and the rest failed. Look at your balance.", { sent }), {
+        cause,
+      });
     });
   }
 }
 
 export const unitOf = ({ tokens }: Site, asset: number): Unit =>
-  tokens.find((token) => token.asset === asset) ?? { symbol: `units of asset ${asset}`, decimals: 0 };
+  tokens.find((token) => token.asset === asset) ?? { symbol: t("units of asset {asset}", { asset }), decimals: 0 };

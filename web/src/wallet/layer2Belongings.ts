@@ -20,8 +20,9 @@ import {
 import type { Site, Token } from "../chain/site";
 import type { Holder } from "../chain/transact";
 import { amountText, exactText, shortHex, type Unit } from "../ui/text";
+import { t } from "../ui/language";
 
-const place = "Layer 2";
+const place = t("Layer 2");
 /** Pages of an account's items that are read; strangers can add any number. */
 const PAGES = 4;
 
@@ -54,8 +55,8 @@ async function itemsOf(site: Site, account: number): Promise<Found<LeafNamed<"It
 }
 
 function reviewTransfer({ review }: Holder, amount: bigint, unit: Unit, to: string): Promise<void> {
-  const title = `Send ${amountText(amount, unit)} to ${shortHex(to)}`;
-  return review({ title, leaves: exactText(amount, unit), to, when: "At once, on layer 2.", fee: "None" });
+  const title = t("Send {amount} to {address}", { amount: amountText(amount, unit), address: shortHex(to) });
+  return review({ title, leaves: exactText(amount, unit), to, when: t("At once, on layer 2."), fee: t("None") });
 }
 
 async function pay(holder: Holder, token: Token, receiver: string, amount: bigint): Promise<void> {
@@ -82,7 +83,7 @@ function itemOf(item: LeafNamed<"Item">): Belonging {
   const send: Belonging["send"] = async (holder, owner, wanted) => {
     const [[to]] = await Promise.all([accountsOf(holder.site, owner), requireKey(holder.site, owner)]);
     if (to === undefined)
-      throw new HolderError("NO_ACCOUNT", "The receiver has no account on layer 2. Send a coin first.");
+      throw new HolderError("NO_ACCOUNT", t("The receiver has no account on layer 2. Send a coin first."));
     const pieces = wanted === "all" ? amount : wanted;
     await reviewTransfer(holder, pieces, unit, owner);
     const client = await ledgerAccount(holder, item.account);

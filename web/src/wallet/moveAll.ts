@@ -2,6 +2,7 @@ import type { Belonging } from "./belongings";
 import type { Found } from "../chain/events";
 import { amountText } from "../ui/text";
 import type { Holder } from "../chain/transact";
+import { t } from "../ui/language";
 
 /**
  * Sends all that an account has in one place to another account, and returns what stays behind, in words. The coin for
@@ -12,7 +13,7 @@ export async function moveAll(
   to: string,
   { rows, isComplete }: Found<Belonging>,
 ): Promise<readonly string[]> {
-  const left = isComplete ? [] : ["whatever cannot be listed now"];
+  const left = isComplete ? [] : [t("whatever cannot be listed now")];
   const held = rows.filter(({ amount }) => amount > 0n);
   for (const each of [...held.filter(({ paysGas }) => !paysGas), ...held.filter(({ paysGas }) => paysGas)]) {
     const stays = each.free === 0n || (each.paysGas && left.length > 0);
@@ -22,7 +23,8 @@ export async function moveAll(
           () => each.free,
           () => 0n,
         );
-    if (moved < each.amount) left.push(`${amountText(each.amount - moved, each)} on ${each.place}`);
+    if (moved < each.amount)
+      left.push(t("{amount} on {place}", { amount: amountText(each.amount - moved, each), place: each.place }));
   }
   return left;
 }

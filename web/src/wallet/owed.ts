@@ -5,21 +5,22 @@ import { itemName } from "./itemName";
 import { amountOf, gather, type Position } from "../chain/position";
 import { coinOf, type Site, type Token } from "../chain/site";
 import { amountText } from "../ui/text";
+import { t } from "../ui/language";
 
 /** Returns what contracts on a chain keep for an account until it withdraws. */
 export async function owedOn(site: Site, chain: Chain, account: string): Promise<readonly Position[]> {
   const [coin, all, { contracts }] = [[coinOf(chain)], site.tokensOn(chain), site];
   const payers: (readonly [address: string, tokens: readonly Token[], reason: string])[] = [
-    [chain.gateway, coin, "Fees of messages that you delivered."],
+    [chain.gateway, coin, t("Fees of messages that you delivered.")],
   ];
   if (chain === site.home) {
     payers.push(
-      [contracts.GameEngine, all, "From games on the chain."],
-      [contracts.StateChannels, all, "From games in channels."],
-      [contracts.Marketplace, all, "From the market."],
-      [contracts.RevenueSplitter, all, "Revenue of your games."],
-      [contracts.RollupVault, all, "From layer 2: the payment did not reach you."],
-      [site.network.rollup, coin, "Reward for proving a batch false."],
+      [contracts.GameEngine, all, t("From games on the chain.")],
+      [contracts.StateChannels, all, t("From games in channels.")],
+      [contracts.Marketplace, all, t("From the market.")],
+      [contracts.RevenueSplitter, all, t("Revenue of your games.")],
+      [contracts.RollupVault, all, t("From layer 2: the payment did not reach you.")],
+      [site.network.rollup, coin, t("Reward for proving a batch false.")],
     );
   }
   const amounts = gather(payers, ([address, tokens, state]) =>
@@ -27,12 +28,22 @@ export async function owedOn(site: Site, chain: Chain, account: string): Promise
       // All have the same functions of `Payouts` as the vault.
       const payer = new Contract(chain, address, ROLLUP_VAULT);
       const amount = await payer.read("owed", [account, token.address]);
-      const title = `${amountText(amount, token)} on ${chain.name}`;
+      const title = t("{amount} on {name}", { amount: amountText(amount, token), name: chain.name });
       const action = {
-        label: `Withdraw ${amountText(amount, token)}`,
+        label: t("Withdraw {amount}", { amount: amountText(amount, token) }),
         call: payer.call("withdraw", [token.address, account]),
       };
-      return amount === 0n ? [] : [{ key: `${chain.chainId}-${address}-${token.address}`, title, state, action, holds: amountOf(amount, token) }];
+      return amount === 0n
+        ? []
+        : [
+            {
+              key: `${chain.chainId}-${address}-${token.address}`,
+              title,
+              state,
+              action,
+              holds: amountOf(amount, token),
+            },
+          ];
     }),
   );
   return (await Promise.all([amounts, chain === site.home ? owedItems(site, account) : []])).flat();
@@ -44,9 +55,9 @@ async function owedItems(site: Site, account: string): Promise<readonly Position
   return gather([...new Set(rows.map(({ args }) => BigInt(`${args.id}`)))], async (id) => {
     const amount = await vault.read("owedItems", [account, id]);
     const title = `${amount} × ${itemName(id)}`;
-    const action = { label: `Withdraw ${title}`, call: vault.call("withdrawOwedItems", [id, account]) };
+    const action = { label: t("Withdraw {title}", { title }), call: vault.call("withdrawOwedItems", [id, account]) };
     return amount === 0n
       ? []
-      : [{ key: `owed-${id}`, title, state: "From layer 2: the transfer did not reach you.", action }];
+      : [{ key: `owed-${id}`, title, state: t("From layer 2: the transfer did not reach you."), action }];
   });
 }

@@ -1,6 +1,7 @@
 import { belongingsOn, type Belonging } from "./belongings";
 import type { Found } from "../chain/events";
 import type { Site } from "../chain/site";
+import { t } from "../ui/language";
 
 /** A chain, or layer 2. Each is read by itself, so that a silent one hides nothing of the others. */
 export interface Place {
@@ -12,7 +13,7 @@ export interface Place {
 export function placesOf(site: Site): readonly Place[] {
   return [
     {
-      name: "Layer 2",
+      name: t("Layer 2"),
       isLayer2: true,
       read: async (account) => (await import("./layer2Belongings")).belongingsOnLayer2(site, account),
     },

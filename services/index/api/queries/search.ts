@@ -7,7 +7,13 @@ import type { Index } from "../route";
 const MOST_MATCHES = 25;
 const MOST_ADDRESSES = 5;
 /** Kinds by the word that may stand before a number. */
-const KINDS: Readonly<Record<string, Match["kind"]>> = { batch: "batches", table: "tables", message: "messages", game: "sessions", item: "items" };
+const KINDS: Readonly<Record<string, Match["kind"]>> = {
+  batch: "batches",
+  table: "tables",
+  message: "messages",
+  game: "sessions",
+  item: "items",
+};
 
 /** Finds addresses that events name by their start. Each query skips all further rows of the last one. */
 async function addressesFrom({ store }: Index, start: string): Promise<Match[]> {

@@ -4,6 +4,7 @@ import { dayText } from "../../ui/text";
 import { transact, type Action } from "../../chain/transact";
 import { ActionForm } from "../../ui/useAction";
 import { requireHolder } from "../holder";
+import { t } from "../../ui/language";
 
 interface SendProps {
   readonly action: Action;
@@ -41,7 +42,7 @@ export function Positions({ rows, now = 0n }: PositionsProps) {
               <progress
                 max={Number(lock.until - lock.from)}
                 value={Number(now - lock.from)}
-                aria-label={`Time passed: ${title}`}
+                aria-label={t("Time passed: {title}", { title })}
               />
               <span>{dayText(lock.from)}</span>
               <span>{dayText(lock.until)}</span>
@@ -57,7 +58,7 @@ export function Positions({ rows, now = 0n }: PositionsProps) {
                   download(calendarFile(title, lock, `${key}-${lock.from}@${location.host}`, location.href))
                 }
               >
-                Add to calendar
+                {t("Add to calendar")}
               </button>
             )}
           </div>

@@ -53,7 +53,7 @@ export function Unfinished({ holder: { journal, site } }: { readonly holder: Hol
           {entry.label}: {ENTRY_STATES[entry.state]} <code>{entry.hash}</code>{" "}
           {isOpen(entry) && (
             <button class="plain" onClick={() => forget(entry.id)}>
-              Stop waiting
+              {t("Stop waiting")}
             </button>
           )}
         </p>

@@ -3,6 +3,7 @@ import type { Site } from "../../chain/site";
 import { askWallet, type WalletAccount } from "../../chain/wallet";
 import { ActionForm } from "../../ui/useAction";
 import { installedWallets, phoneLinks, walletChoices, type WalletChoice } from "./walletChoices";
+import { t } from "../../ui/language";
 
 interface PickerProps {
   readonly site: Site;
@@ -18,7 +19,7 @@ export function WalletPicker({ site, use }: PickerProps) {
     return use({ wallet, address: getAddress(address) }, id);
   };
   return (
-    <div role="group" aria-label="Choose a wallet">
+    <div role="group" aria-label={t("Choose a wallet")}>
       <div class="row">
         {walletChoices(site).map((choice) => (
           <ActionForm key={choice.id} label={choice.name} action={() => connect(choice)} />
@@ -26,9 +27,9 @@ export function WalletPicker({ site, use }: PickerProps) {
       </div>
       {installedWallets().length === 0 && (
         <details class="formula">
-          <summary>My wallet is not listed</summary>
+          <summary>{t("My wallet is not listed")}</summary>
           <p class="row">
-            On a phone, open this page in:
+            {t("On a phone, open this page in:")}
             {Object.entries(phoneLinks(location)).map(([name, href]) => (
               <a key={name} href={href}>
                 {name}
@@ -36,8 +37,9 @@ export function WalletPicker({ site, use }: PickerProps) {
             ))}
           </p>
           <p>
-            Some wallets’ own browsers add their script in a way that this site forbids, because it guards keys. Then
-            begin without the wallet, and send coins from it to your new address.
+            {t(
+              "Some wallets’ own browsers add their script in a way that this site forbids, because it guards keys. Then begin without the wallet, and send coins from it to your new address.",
+            )}
           </p>
         </details>
       )}

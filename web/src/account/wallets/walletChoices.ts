@@ -1,6 +1,7 @@
 import { signal } from "@preact/signals";
 import type { Site } from "../../chain/site";
 import type { Wallet } from "../../chain/wallet";
+import { t } from "../../ui/language";
 
 export interface WalletChoice {
   /** The same after a reload. */
@@ -31,13 +32,13 @@ dispatchEvent(new Event("eip6963:requestProvider"));
 export function installedWallets(): readonly WalletChoice[] {
   const { ethereum } = globalThis as { readonly ethereum?: Wallet };
   if (announced.value.length > 0 || ethereum === undefined) return announced.value;
-  return [{ id: "injected", name: "This browser’s wallet", provider: ethereum, open: async () => ethereum }];
+  return [{ id: "injected", name: t("This browser’s wallet"), provider: ethereum, open: async () => ethereum }];
 }
 
 /** Returns the installed wallets, and on local chains the test wallet. */
 export function walletChoices(site: Site): readonly WalletChoice[] {
   const open = async (): Promise<Wallet> => (await import("./testWallet")).testWallet(site);
-  return [...installedWallets(), ...(site.isLocal ? [{ id: "test", name: "Test wallet", open }] : [])];
+  return [...installedWallets(), ...(site.isLocal ? [{ id: "test", name: t("Test wallet"), open }] : [])];
 }
 
 /** Returns links that open a page in the browsers of wallets on a phone, by the wallet's name. */

@@ -5,6 +5,7 @@ import { ask } from "../../shell/server";
 import { Title } from "../../ui/parts";
 import { ActionForm } from "../../ui/useAction";
 import { Staleness } from "../parts";
+import { rich, t } from "../../ui/language";
 
 const SHOWN_CHARACTERS = 20_000;
 
@@ -26,14 +27,19 @@ export function ApiPage() {
   const paths = Object.entries(reading.value?.paths ?? {}).filter(([path]) => /^\/api\/(?!stream)/.test(path));
   return (
     <>
-      <Title text="API" />
+      <Title text={t("API")} />
       <p>
-        All that the explorer shows is there for programs too, without a key. <code>/api/stream</code> sends each new event,
-        and{" "}
-        <a href="/openapi.json" target="_blank">
-          openapi.json
-        </a>{" "}
-        describes each answer.
+        {rich(
+          "All that the explorer shows is there for programs too, without a key. {code} sends each new event, and {link} describes each answer.",
+          {
+            code: <code>/api/stream</code>,
+            link: (
+              <a href="/openapi.json" target="_blank">
+                openapi.json
+              </a>
+            ),
+          },
+        )}
       </p>
       <Staleness of={reading} />
       {paths.map(([path, { get }]) => get && <Route key={path} path={path} {...get} />)}
@@ -45,7 +51,10 @@ function Route({ path, summary, parameters }: Operation & { readonly path: strin
   const [values, answer] = [useSignal<Readonly<Record<string, string>>>({}), useSignal("")];
   const given = parameters.flatMap((each) => (each.in === "query" && values.value[each.name] ? [each.name] : []));
   const query = new URLSearchParams(given.map((name) => [name, values.value[name] ?? ""]));
-  const filled = path.replace(/\{(\w+)\}/g, (whole, name: string) => encodeURIComponent(values.value[name] ?? "") || whole);
+  const filled = path.replace(
+    /\{(\w+)\}/g,
+    (whole, name: string) => encodeURIComponent(values.value[name] ?? "") || whole,
+  );
   const url = given.length === 0 ? filled : `${filled}?${query}`;
   const send = async (): Promise<void> => {
     const response = await fetch(url);
@@ -56,7 +65,7 @@ function Route({ path, summary, parameters }: Operation & { readonly path: strin
       <summary lang="en">
         <code>{path}</code> <span class="muted">{summary}</span>
       </summary>
-      <ActionForm label="Try it" action={send}>
+      <ActionForm label={t("Try it")} action={send}>
         {parameters
           .filter(({ name }) => name !== "format")
           .map(({ name, required, schema }) => (
@@ -64,7 +73,9 @@ function Route({ path, summary, parameters }: Operation & { readonly path: strin
               {name} <small>{schema.description}</small>
               <input
                 required={required}
-                onInput={({ currentTarget }) => (values.value = { ...values.value, [name]: currentTarget.value.trim() })}
+                onInput={({ currentTarget }) =>
+                  (values.value = { ...values.value, [name]: currentTarget.value.trim() })
+                }
               />
             </label>
           ))}

@@ -7,13 +7,14 @@ import { Section, Title } from "../../ui/parts";
 import { Proof } from "../proof/ProofCard";
 import { Signers, Timeline } from "../Timeline";
 import { momentText } from "../../ui/text";
+import { t } from "../../ui/language";
 
 export const BATCH_MEANINGS: Readonly<Record<IndexedBatch["status"], string>> = {
-  posted: "It is on layer 1, and anybody can prove it false until it is final.",
-  certified: "Two thirds of the validators executed it, and lose from their stakes if it is false.",
-  final: "It cannot be undone, and its withdrawals can be claimed.",
-  false: "This index executed it and got another state than it claims.",
-  dropped: "It, or a batch before it, was proven false. Nothing in it has happened.",
+  posted: t("It is on layer 1, and anybody can prove it false until it is final."),
+  certified: t("Two thirds of the validators executed it, and lose from their stakes if it is false."),
+  final: t("It cannot be undone, and its withdrawals can be claimed."),
+  false: t("This index executed it and got another state than it claims."),
+  dropped: t("It, or a batch before it, was proven false. Nothing in it has happened."),
 };
 
 const worker = () => new Worker(new URL("../proof/batch.worker.ts", import.meta.url), { type: "module" });
@@ -21,33 +22,39 @@ const worker = () => new Worker(new URL("../proof/batch.worker.ts", import.meta.
 export function BatchesPage() {
   return (
     <>
-      <Title text="Layer 2" />
+      <Title text={t("Layer 2")} />
       <List<IndexedBatch>
-        title="Batches"
+        title={t("Batches")}
         path="/batches?limit=10"
         keyOf={({ hash }) => hash}
         columns={{
-          Batch: ({ number, hash }) => (
+          [t("Batch")]: ({ number, hash }) => (
             <Link to="batches" id={hash}>
-              Batch {number}
+              {t("Batch {number}", { number })}
             </Link>
           ),
-          Status: ({ status }) => <Status word={status} />,
-          Transactions: ({ execution, number }) => execution?.transactions ?? (number === 0 ? 0 : "not executed here"),
-          Posted: ({ posted }) => <Ago time={posted.time} />,
-          Final: ({ finalAt, status }) => (status === "dropped" ? t("never") : finalAt && <Ago time={finalAt} />),
+          [t("Status")]: ({ status }) => <Status word={status} />,
+          [t("Transactions")]: ({ execution, number }) =>
+            execution?.transactions ?? (number === 0 ? 0 : t("not executed here")),
+          [t("Posted")]: ({ posted }) => <Ago time={posted.time} />,
+          [t("Final")]: ({ finalAt, status }) =>
+            status === "dropped" ? t("never") : finalAt && <Ago time={finalAt} />,
         }}
       />
-      <Events title="Games" filter="name=SessionOpen&limit=5" />
-      <Events title="Transactions" filter="chainId=0" />
+      <Events title={t("Games")} filter="name=SessionOpen&limit=5" />
+      <Events title={t("Transactions")} filter="chainId=0" />
     </>
   );
 }
 
 export const BatchPage = ({ id }: WithId) => (
-  <Read<IndexedBatch> path={`/batches/${id}`} what="batch">
+  <Read<IndexedBatch> path={`/batches/${id}`} what={t("batch")}>
     {(batch) =>
-      [batch.hash, `${batch.number}`].includes(id) ? <Batch key={batch.hash} {...batch} /> : <NotKnown what="batch" />
+      [batch.hash, `${batch.number}`].includes(id) ? (
+        <Batch key={batch.hash} {...batch} />
+      ) : (
+        <NotKnown what={t("batch")} />
+      )
     }
   </Read>
 );
@@ -55,7 +62,7 @@ export const BatchPage = ({ id }: WithId) => (
 function Batch({ number, hash, status, posted, certified, finalAt, execution }: IndexedBatch) {
   return (
     <>
-      <Title text={`Batch ${number}`} id={hash} />
+      <Title text={t("Batch {number}", { number })} id={hash} />
       <p class="lead">
         <Status word={status} /> {BATCH_MEANINGS[status]}
       </p>
@@ -63,11 +70,11 @@ function Batch({ number, hash, status, posted, certified, finalAt, execution }: 
         <div>
           <Timeline
             steps={[
-              { name: "Posted", isDone: true, time: posted.time, text: <At place={posted} /> },
+              { name: t("Posted"), isDone: true, time: posted.time, text: <At place={posted} /> },
               ...(certified || status === "posted"
                 ? [
                     {
-                      name: "Certified",
+                      name: t("Certified"),
                       isDone: certified !== undefined,
                       time: certified?.time,
                       text: certified && <At place={certified} />,
@@ -76,19 +83,26 @@ function Batch({ number, hash, status, posted, certified, finalAt, execution }: 
                 : []),
               ...(status === "dropped"
                 ? []
-                : [{ name: "Final", isDone: status === "final", time: finalAt, text: finalAt && momentText(finalAt) }]),
+                : [
+                    {
+                      name: t("Final"),
+                      isDone: status === "final",
+                      time: finalAt,
+                      text: finalAt && momentText(finalAt),
+                    },
+                  ]),
             ]}
           />
           {execution && (
             <Details
               of={{
-                Poster: <Address id={execution.poster} />,
-                Transactions: execution.transactions,
-                Segments: `${execution.segments} (${execution.inBlobs ? "blobs" : "calldata"})`,
-                "State root": <code>{execution.root}</code>,
-                Before: (
+                [t("Poster")]: <Address id={execution.poster} />,
+                [t("Transactions")]: execution.transactions,
+                [t("Segments")]: `${execution.segments} (${execution.inBlobs ? "blobs" : "calldata"})`,
+                [t("State root")]: <code>{execution.root}</code>,
+                [t("Before")]: (
                   <Link to="batches" id={number - 1}>
-                    Batch {number - 1}
+                    {t("Batch {number}", { number: number - 1 })}
                   </Link>
                 ),
               }}
@@ -96,21 +110,26 @@ function Batch({ number, hash, status, posted, certified, finalAt, execution }: 
           )}
         </div>
         {execution === undefined && number > 0 && status !== "dropped" && (
-          <p>This index has not executed it yet, so it can neither list its transactions nor offer to re-execute it.</p>
+          <p>
+            {t(
+              "This index has not executed it yet, so it can neither list its transactions nor offer to re-execute it.",
+            )}
+          </p>
         )}
         {execution && status !== "dropped" && (
           <Proof
-            label="Re-execute this batch"
+            label={t("Re-execute this batch")}
             worker={worker}
             subject={{ hash, number, execution }}
-            proven="This browser got the same state as layer 1 has."
+            proven={t("This browser got the same state as layer 1 has.")}
           >
-            Your browser checks every signature, runs every move by the game’s own code, and compares the states with
-            layer 1.
+            {t(
+              "Your browser checks every signature, runs every move by the game’s own code, and compares the states with layer 1.",
+            )}
           </Proof>
         )}
       </div>
-      <Events title="Transactions" filter={`subject=batch:${hash}`} />
+      <Events title={t("Transactions")} filter={`subject=batch:${hash}`} />
       {certified && <CertifiedBy id={hash} />}
     </>
   );
@@ -119,7 +138,7 @@ function Batch({ number, hash, status, posted, certified, finalAt, execution }: 
 function CertifiedBy({ id }: WithId) {
   const reading = useApi<Certifiers>(`/batches/${id}/certifiers`, () => undefined);
   return (
-    <Section title="Certified by">
+    <Section title={t("Certified by")}>
       <Staleness of={reading} />
       {reading.value && <Signers {...reading.value} />}
     </Section>

@@ -11,29 +11,35 @@ import { Section, Title } from "../../ui/parts";
 import { Proof } from "../proof/ProofCard";
 import { Signers, Timeline } from "../Timeline";
 import { momentText } from "../../ui/text";
+import { rich, t } from "../../ui/language";
 
 /** No event tells that a message was seen or signed. */
 const whileOpen = (message: WholeMessage | undefined): number => (message?.acknowledged ? MINUTE_MS : SOON_MS);
 
 const REASONS: Readonly<Record<NonNullable<Diagnosis["waiting"]>["reason"], (chain: string) => string>> = {
-  NOT_FINAL: (chain) => `Its block on ${chain} is not final yet, and may still be replaced.`,
-  NOT_INDEXED: (chain) => `This index does not see the lane’s end on ${chain}, so it cannot tell why.`,
+  NOT_FINAL: (chain) => t("Its block on {chain} is not final yet, and may still be replaced.", { chain }),
+  NOT_INDEXED: (chain) => t("This index does not see the lane’s end on {chain}, so it cannot tell why.", { chain }),
   LANE_PAUSED: (chain) =>
-    `The lane is paused on ${chain}. It keeps its place until the multisig resumes the lane, and nothing can be reclaimed before that.`,
-  EPOCH_OVER: (chain) => `The signer set of ${chain} has ended. It goes on when the multisig restores one.`,
-  EPOCH_BEHIND: (chain) => `The signers have changed, and ${chain} has not been handed the new set yet.`,
-  HEADER_NOT_DUE: (chain) => `Signers sign every few blocks of ${chain}, and the next of those is not final yet.`,
-  SIGNERS_SILENT: () => "No signer answers this index, so it cannot tell who has signed.",
-  SIGNATURES_MISSING: () => "Fewer than two thirds of the signers have signed for it.",
-  NOT_CARRIED: (chain) => `It is signed, and nobody has carried it to ${chain} yet. Anybody may.`,
+    t(
+      "The lane is paused on {chain}. It keeps its place until the multisig resumes the lane, and nothing can be reclaimed before that.",
+      { chain },
+    ),
+  EPOCH_OVER: (chain) =>
+    t("The signer set of {chain} has ended. It goes on when the multisig restores one.", { chain }),
+  EPOCH_BEHIND: (chain) => t("The signers have changed, and {chain} has not been handed the new set yet.", { chain }),
+  HEADER_NOT_DUE: (chain) =>
+    t("Signers sign every few blocks of {chain}, and the next of those is not final yet.", { chain }),
+  SIGNERS_SILENT: () => t("No signer answers this index, so it cannot tell who has signed."),
+  SIGNATURES_MISSING: () => t("Fewer than two thirds of the signers have signed for it."),
+  NOT_CARRIED: (chain) => t("It is signed, and nobody has carried it to {chain} yet. Anybody may.", { chain }),
 };
 
 const REMEDIES: Readonly<Record<Remedy, string>> = {
-  deliver: "Deliver it yourself",
-  acknowledge: "Bring its result home",
-  topUp: "Top up its fee",
-  retry: "Retry it",
-  reclaim: "Reclaim the tokens",
+  deliver: t("Deliver it yourself"),
+  acknowledge: t("Bring its result home"),
+  topUp: t("Top up its fee"),
+  retry: t("Retry it"),
+  reclaim: t("Reclaim the tokens"),
 };
 
 const help = () => import("../Help").then(({ Help }) => Help);
@@ -45,18 +51,15 @@ interface MessageProps {
 }
 
 export const MessagePage = ({ id }: WithId) => (
-  <Read<WholeMessage> path={`/messages/${id}`} what="message" everyMs={whileOpen}>
-    {(message) => (message.id === id ? <Message message={message} /> : <NotKnown what="message" />)}
+  <Read<WholeMessage> path={`/messages/${id}`} what={t("message")} everyMs={whileOpen}>
+    {(message) => (message.id === id ? <Message message={message} /> : <NotKnown what={t("message")} />)}
   </Read>
 );
 
 function Message({ message }: Pick<MessageProps, "message">) {
   const { nameOf, tokenOf } = useKnown();
   const { id, source, target, status, transfer, sender, deadline, acknowledged } = message;
-  const reading = useApi<Diagnosis>(
-    `/messages/${id}/diagnosis`,
-    () => whileOpen(message),
-  );
+  const reading = useApi<Diagnosis>(`/messages/${id}/diagnosis`, () => whileOpen(message));
   // The two answers may be of different moments.
   const leg = acknowledged ? undefined : message.delivered ? "result" : "message";
   const diagnosis = reading.value && {
@@ -65,13 +68,23 @@ function Message({ message }: Pick<MessageProps, "message">) {
   };
   return (
     <>
-      <Title text={`Message ${message.seq} from ${nameOf(source)} to ${nameOf(target)}`} id={id} />
+      <Title
+        text={t("Message {seq} from {chain} to {chain2}", {
+          seq: message.seq,
+          chain: nameOf(source),
+          chain2: nameOf(target),
+        })}
+        id={id}
+      />
       <p class="lead">
         <Status word={status} text={STATUS_WORDS[status]} />{" "}
         {transfer && (
           <>
-            <strong>{amountOf(transfer.amount, tokenOf(source, sender))}</strong> from <Address id={transfer.from} /> to{" "}
-            <Address id={transfer.to} />
+            {rich("{strong} from {address} to {address2}", {
+              strong: <strong>{amountOf(transfer.amount, tokenOf(source, sender))}</strong>,
+              address: <Address id={transfer.from} />,
+              address2: <Address id={transfer.to} />,
+            })}
           </>
         )}
       </p>
@@ -81,30 +94,31 @@ function Message({ message }: Pick<MessageProps, "message">) {
           {(leg !== undefined || status === "failed") && <Waiting message={message} diagnosis={diagnosis} />}
           <Staleness of={reading} />
           {status !== "seen" && (
-            <Proof label="Prove it" worker={worker} subject={message} proven="Proven by this browser.">
-              Your browser checks this message against the storage of both chains, its signers and the votes of BSC’s
-              validators.
+            <Proof label={t("Prove it")} worker={worker} subject={message} proven={t("Proven by this browser.")}>
+              {t(
+                "Your browser checks this message against the storage of both chains, its signers and the votes of BSC’s validators.",
+              )}
             </Proof>
           )}
         </div>
       </div>
-      <Section title="Content">
+      <Section title={t("Content")}>
         <Details
           of={{
-            Sender: <Address id={sender} chainId={source} />,
-            Recipient: <Address id={message.recipient} chainId={target} />,
-            Fee: status !== "seen" && amountOf(message.fee, coinOn(source)),
-            "Gas limit": message.gasLimit.toLocaleString("en"),
-            Deadline: deadline === 0 ? "none" : momentText(deadline),
-            "If it fails": message.reclaimable
-              ? "the failure is final, and its sender can reclaim"
-              : "anybody can retry it",
-            Payload: <code>{message.payload}</code>,
+            [t("Sender")]: <Address id={sender} chainId={source} />,
+            [t("Recipient")]: <Address id={message.recipient} chainId={target} />,
+            [t("Fee")]: status !== "seen" && amountOf(message.fee, coinOn(source)),
+            [t("Gas limit")]: message.gasLimit.toLocaleString("en"),
+            [t("Deadline")]: deadline === 0 ? t("none") : momentText(deadline),
+            [t("If it fails")]: message.reclaimable
+              ? t("the failure is final, and its sender can reclaim")
+              : t("anybody can retry it"),
+            [t("Payload")]: <code>{message.payload}</code>,
           }}
         />
       </Section>
       {diagnosis?.signed && (
-        <Section title="Signers">
+        <Section title={t("Signers")}>
           <Signers
             members={diagnosis.signed.members}
             signers={diagnosis.signed.signatures.map(({ signer }) => signer)}
@@ -125,38 +139,44 @@ function Progress({
   return (
     <Timeline
       steps={[
-        { name: "Sent", isDone: true, time: sent.time, text: <At place={sent} /> },
+        { name: t("Sent"), isDone: true, time: sent.time, text: <At place={sent} /> },
         {
-          name: "Final",
+          name: t("Final"),
           isDone: status !== "seen",
-          text: finalAt !== undefined && `within ${finalAt - sent.time + 1} s`,
+          text: finalAt !== undefined && t("within {finalAt} s", { finalAt: finalAt - sent.time + 1 }),
         },
         {
-          name: "Signed",
+          name: t("Signed"),
           isDone: hasQuorum || result !== undefined,
-          text: signed && `by ${signed.signatures.length} of ${signed.members.length}, in epoch ${signed.header.epoch}`,
+          text:
+            signed &&
+            t("by {signatures} of {members}, in epoch {epoch}", {
+              signatures: signed.signatures.length,
+              members: signed.members.length,
+              epoch: signed.header.epoch,
+            }),
         },
         {
-          name: result && status !== "executed" ? "Delivered, and failed" : "Delivered",
+          name: result && status !== "executed" ? t("Delivered, and failed") : t("Delivered"),
           isDone: result !== undefined,
           time: delivered?.time,
           text: delivered && (
             <>
               <At place={delivered} />
               <br />
-              carried by <Address id={delivered.payout} />
+              {rich("carried by {address}", { address: <Address id={delivered.payout} /> })}
             </>
           ),
         },
         {
-          name: "Result home",
+          name: t("Result home"),
           isDone: acknowledged !== undefined,
           time: acknowledged?.time,
           text: acknowledged && (
             <>
               <At place={acknowledged} />
               <br />
-              its carrier earned {amountOf(fee, coinOn(source))}
+              {t("its carrier earned {amount}", { amount: amountOf(fee, coinOn(source)) })}
             </>
           ),
         },
@@ -191,29 +211,31 @@ function Waiting({ message, diagnosis }: MessageProps) {
     <div class="card waiting">
       <Section
         title={
-          hasFailed ? "Why it failed" : message.delivered ? "Its result is on the way home" : "Why it is not there yet"
+          hasFailed
+            ? t("Why it failed")
+            : message.delivered
+              ? t("Its result is on the way home")
+              : t("Why it is not there yet")
         }
       >
         <div class="reasons" aria-live="polite">
-          {diagnosis === undefined && <p class="muted">Asking the signers…</p>}
+          {diagnosis === undefined && <p class="muted">{t("Asking the signers…")}</p>}
           {waiting && (
             <p>
-              {hasFailed && "Its result is not home yet. "}
+              {hasFailed && `${t("Its result is not home yet.")} `}
               {REASONS[waiting.reason](nameOf(waiting.chainId))}{" "}
-              {waiting.since !== undefined && `This is so since ${momentText(waiting.since)}.`}
+              {waiting.since !== undefined && t("This is so since {time}.", { time: momentText(waiting.since) })}
             </p>
           )}
-          {isExpired && <p>Its deadline has passed, so it can only fail.</p>}
+          {isExpired && <p>{t("Its deadline has passed, so it can only fail.")}</p>}
           {revert !== undefined && (
-            <p>
-              Tried now, its recipient refuses it: <bdi>{revert}</bdi>.
-            </p>
+            <p>{rich("Tried now, its recipient refuses it: {bdi}.", { bdi: <bdi>{revert}</bdi> })}</p>
           )}
           {diagnosis && hasFailed && !isExpired && revert === undefined && (
-            <p>Its recipient refused it then. A trial now shows no refusal.</p>
+            <p>{t("Its recipient refused it then. A trial now shows no refusal.")}</p>
           )}
           {message.transfer && (hasFailed || isExpired || revert !== undefined) && (
-            <p>Nothing is lost: with the result at home, a reclaim returns the tokens to their holder.</p>
+            <p>{t("Nothing is lost: with the result at home, a reclaim returns the tokens to their holder.")}</p>
           )}
         </div>
         <div class="actions">

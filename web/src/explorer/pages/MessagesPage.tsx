@@ -6,13 +6,14 @@ import { useKnown } from "../known";
 import { List } from "../List";
 import { Address, Ago, Status, Details, Link, Read } from "../parts";
 import { Title } from "../../ui/parts";
+import { rich, t } from "../../ui/language";
 
 export const STATUS_WORDS: Readonly<Record<IndexedMessage["status"], string>> = {
-  seen: "seen, not final",
-  sent: "on its way",
+  seen: t("seen, not final"),
+  sent: t("on its way"),
   executed: t("arrived"),
   failed: t("failed"),
-  retried: "arrived by a retry",
+  retried: t("arrived by a retry"),
   reclaimed: t("reclaimed"),
 };
 
@@ -21,7 +22,7 @@ export function MessagesPage() {
   const { value: seen = [] } = useApi<IndexedMessage[]>("/seen");
   return (
     <>
-      <Title text="Messages between chains" />
+      <Title text={t("Messages between chains")} />
       <Read<IndexedLane[]> path="/lanes">
         {(lanes) => (
           <div class="cards">
@@ -32,17 +33,18 @@ export function MessagesPage() {
         )}
       </Read>
       <p class="muted seen">
-        {lane !== null && <a href="/explorer">Show all lanes</a>}{" "}
+        {lane !== null && <a href="/explorer">{t("Show all lanes")}</a>}{" "}
         {seen.length > 0 && (
           <>
-            Seen, not final:{" "}
-            {seen.slice(0, 5).map(({ id, seq }) => (
-              <>
-                <Link to="messages" id={id}>
-                  #{seq}
-                </Link>{" "}
-              </>
-            ))}
+            {rich("Seen, not final: {seen}", {
+              seen: seen.slice(0, 5).map(({ id, seq }) => (
+                <>
+                  <Link to="messages" id={id}>
+                    #{seq}
+                  </Link>{" "}
+                </>
+              )),
+            })}
           </>
         )}
       </p>
@@ -68,7 +70,7 @@ function Lane({ lane, chosen }: { readonly lane: IndexedLane; readonly chosen: s
         viewBox="0 0 240 32"
         preserveAspectRatio="none"
         role="img"
-        aria-label={`${hours.reduce((sum, count) => sum + count, 0)} messages in the last 24 hours`}
+        aria-label={t("{hours} messages in the last 24 hours", { hours: hours.reduce((sum, count) => sum + count, 0) })}
       >
         {hours.map((count, hour) => (
           <rect key={hour} x={10 * hour} width="8" y={31 - (31 * count) / most} height="32" />
@@ -76,12 +78,13 @@ function Lane({ lane, chosen }: { readonly lane: IndexedLane; readonly chosen: s
       </svg>
       <Details
         of={{
-          Sent: lane.sent,
-          "Last minute": lane.lastMinute,
-          Waiting: lane.sent - lane.delivered,
-          Fee: amountOf(lane.fee, coinOn(source)),
-          "Last delivery": lastDelivery ? <Ago time={lastDelivery.time} /> : "none",
-          Epoch: epoch && `${epoch.epoch} (${epoch.signers.length} signers)`,
+          [t("Sent")]: lane.sent,
+          [t("Last minute")]: lane.lastMinute,
+          [t("Waiting")]: lane.sent - lane.delivered,
+          [t("Fee")]: amountOf(lane.fee, coinOn(source)),
+          [t("Last delivery")]: lastDelivery ? <Ago time={lastDelivery.time} /> : t("none"),
+          [t("Epoch")]:
+            epoch && t("{epoch} ({signers} signers)", { epoch: epoch.epoch, signers: epoch.signers.length }),
         }}
       />
     </div>
@@ -92,22 +95,22 @@ export function Messages({ filter, isOptional = false }: { readonly filter: stri
   const { nameOf, tokenOf } = useKnown();
   return (
     <List<IndexedMessage>
-      title="Messages"
+      title={t("Messages")}
       path={`/messages${filter}`}
       isOptional={isOptional}
       keyOf={({ id }) => id}
       columns={{
-        Message: ({ id, source, target, seq }) => (
+        [t("Message")]: ({ id, source, target, seq }) => (
           <Link to="messages" id={id}>
             {nameOf(source)} → {nameOf(target)} #{seq}
           </Link>
         ),
-        Status: ({ status }) => <Status word={status} text={STATUS_WORDS[status]} />,
-        Carries: ({ transfer, source, sender }) =>
-          transfer ? amountOf(transfer.amount, tokenOf(source, sender)) : "a call",
-        From: ({ transfer, sender }) => <Address id={transfer?.from ?? sender} />,
-        To: ({ transfer, recipient }) => <Address id={transfer?.to ?? recipient} />,
-        When: ({ sent }) => <Ago time={sent.time} />,
+        [t("Status")]: ({ status }) => <Status word={status} text={STATUS_WORDS[status]} />,
+        [t("Carries")]: ({ transfer, source, sender }) =>
+          transfer ? amountOf(transfer.amount, tokenOf(source, sender)) : t("a call"),
+        [t("From")]: ({ transfer, sender }) => <Address id={transfer?.from ?? sender} />,
+        [t("To")]: ({ transfer, recipient }) => <Address id={transfer?.to ?? recipient} />,
+        [t("When")]: ({ sent }) => <Ago time={sent.time} />,
       }}
     />
   );

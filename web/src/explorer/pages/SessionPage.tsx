@@ -10,6 +10,7 @@ import { playedGame, type PlayedGame } from "../gameFrames";
 import { storyOf, type Story } from "../gameStory";
 import { Address, Details, Link, Read, type WithId } from "../parts";
 import { Title } from "../../ui/parts";
+import { t } from "../../ui/language";
 
 interface ToldGame extends PlayedGame, Story {
   /** Undefined if this site has no board for the game. */
@@ -24,15 +25,20 @@ async function toldGame(id: string): Promise<ToldGame> {
 
 export function SessionPage({ id }: WithId) {
   return (
-    <Read<Page<IndexedEvent>> path={`/events?subject=session:${id}&limit=1`} what="game">
+    <Read<Page<IndexedEvent>> path={`/events?subject=session:${id}&limit=1`} what={t("game")}>
       {({ rows: [last] }) =>
         last === undefined ? (
-          <><Title text="No batch has this game yet" id={id} /><p>A game that was just played is not posted yet, and appears here by itself. Old games are not kept.</p></>
+          <>
+            <Title text={t("No batch has this game yet")} id={id} />
+            <p>
+              {t("A game that was just played is not posted yet, and appears here by itself. Old games are not kept.")}
+            </p>
+          </>
         ) : (
           <>
-            <Title text={last.chainId === 0 ? "A game on layer 2" : "A game on layer 1"} id={id} />
+            <Title text={last.chainId === 0 ? t("A game on layer 2") : t("A game on layer 1")} id={id} />
             <Replay id={id} version={last.key} />
-            <Events title="Moves and payments" filter={`subject=session:${id}`} />
+            <Events title={t("Moves and payments")} filter={`subject=session:${id}`} />
           </>
         )
       }
@@ -46,14 +52,14 @@ function Replay({ id, version }: WithId & { readonly version: string }) {
     let isShown = true;
     void toldGame(id)
       .catch((error: unknown) =>
-        error instanceof RangeError ? error.message : "Its moves or rules did not load: load the page again.",
+        error instanceof RangeError ? error.message : t("Its moves or rules did not load: load the page again."),
       )
       .then((found) => isShown && (game.value = found));
     return () => void (isShown = false);
   }, [version]);
-  if (game.value === undefined) return <p class="muted loading">Loading…</p>;
+  if (game.value === undefined) return <p class="muted loading">{t("Loading…")}</p>;
   return typeof game.value === "string" ? (
-    <p class="problem">This game cannot be replayed. {game.value}</p>
+    <p class="problem">{t("This game cannot be replayed. {game}", { game: game.value })}</p>
   ) : (
     <Frames {...game.value} />
   );
@@ -65,16 +71,21 @@ function Frames(game: ToldGame) {
   const last = frames.length - 1;
   const at = chosen.value ?? last;
   const frame = frames[at];
-  if (frame === undefined) return <p>The posted batches have no move of it yet. They follow within moments, and appear here by themselves.</p>;
+  if (frame === undefined)
+    return (
+      <p>
+        {t("The posted batches have no move of it yet. They follow within moments, and appear here by themselves.")}
+      </p>
+    );
   const { state, event } = frame;
   const shares = info && withGame(info.name, ({ board }) => board.result(board.read(state)));
   return (
     <div class="two replay">
       <Position {...game} state={state} at={at} />
       <div>
-        <h2>{info?.title ?? `Game ${gameId}`}</h2>
+        <h2>{info?.title ?? t("Game {gameId}", { gameId })}</h2>
         <label>
-          Move {at} of {last}
+          {t("Move {at} of {last}", { at, last })}
           <input
             type="range"
             min={0}
@@ -85,31 +96,32 @@ function Frames(game: ToldGame) {
         </label>
         <div class="actions">
           <button disabled={at === 0} onClick={() => (chosen.value = at - 1)}>
-            Back
+            {t("Back")}
           </button>
           <button disabled={at === last} onClick={() => (chosen.value = at + 1)}>
-            Next
+            {t("Next")}
           </button>
         </div>
         <p class="step" aria-live="polite">
           {steps[at]}
         </p>
         <p>
-          Your browser has computed each position from the moves, by the game’s own code. Moves and code are the
-          server’s word.
+          {t(
+            "Your browser has computed each position from the moves, by the game’s own code. Moves and code are the server’s word.",
+          )}
         </p>
         <Details
           of={{
             ...Object.fromEntries(
               seats.map((owner, index) => [
-                `Player ${index + 1}`,
+                t("Player {index}", { index: index + 1 }),
                 <>
-                  <Address id={owner} />
-                  {" "}{shares && t("gets {share} % of the pot", { share: (shares[index] ?? 0) / 100 })}
+                  <Address id={owner} />{" "}
+                  {shares && t("gets {share} % of the pot", { share: (shares[index] ?? 0) / 100 })}
                 </>,
               ]),
             ),
-            Transaction: <Link to="transactions" id={event.transaction} />,
+            [t("Transaction")]: <Link to="transactions" id={event.transaction} />,
           }}
         />
       </div>

@@ -4,67 +4,67 @@ import { COS, amountOf, coinOn } from "../format";
 import { List } from "../List";
 import { Address, Ago, At, Status, Details, Link, Read, Staleness, type WithId } from "../parts";
 import { Section, Title } from "../../ui/parts";
+import { t } from "../../ui/language";
 
 /** Words for the registry's `Offence`, in its order. */
 const OFFENCES = [
-  "signed two different sequences of messages",
-  "signed two different sequences of results",
-  "signed two headers for one block",
-  "signed two signer sets for one epoch",
-  "signed messages that were never sent",
-  "signed results that were never recorded",
-  "signed a signer set that was never published",
-  "certified a false batch",
+  t("signed two different sequences of messages"),
+  t("signed two different sequences of results"),
+  t("signed two headers for one block"),
+  t("signed two signer sets for one epoch"),
+  t("signed messages that were never sent"),
+  t("signed results that were never recorded"),
+  t("signed a signer set that was never published"),
+  t("certified a false batch"),
 ];
 
 /** Words for the fields of headers, signer sets and certificates. */
 const FIELDS: Readonly<Record<string, string>> = {
-  source: "About chain",
-  sourceBlock: "At its block",
-  epoch: "Epoch",
-  toSeq: "Messages sent",
-  acc: "Their hash",
-  ackSeq: "Results recorded",
-  resAcc: "Hash of the results",
-  validUntil: "Valid until, in Unix seconds",
-  signers: "Signers",
-  batchHash: "Batch",
-  number: "Its number",
-  chainId: "For chain",
-  gateway: "For gateway",
-  rollup: "For rollup",
+  source: t("About chain"),
+  sourceBlock: t("At its block"),
+  epoch: t("Epoch"),
+  toSeq: t("Messages sent"),
+  acc: t("Their hash"),
+  ackSeq: t("Results recorded"),
+  resAcc: t("Hash of the results"),
+  validUntil: t("Valid until, in Unix seconds"),
+  signers: t("Signers"),
+  batchHash: t("Batch"),
+  number: t("Its number"),
+  chainId: t("For chain"),
+  gateway: t("For gateway"),
+  rollup: t("For rollup"),
 };
-const STATEMENTS_MS = 600_000;
 
 const lossOf = ({ deposit, bond }: IndexedSlashing): string =>
-  `${amountOf(deposit, coinOn())}${bond === "0" ? "" : ` and ${amountOf(bond, COS)}`}`;
+  `${amountOf(deposit, coinOn())}${bond === "0" ? "" : ` ${t("and {amount}", { amount: amountOf(bond, COS) })}`}`;
 
 export const Slashings = () => (
   <List<IndexedSlashing>
-    title="Slashings"
+    title={t("Slashings")}
     path="/slashings"
     columns={{
-      Operator: ({ operator }) => <Address id={operator} />,
-      Offence: ({ offence }) => OFFENCES[offence],
-      Lost: lossOf,
-      Evidence: ({ key }) => <a href={`/explorer/slashings/${key}`}>What it signed</a>,
-      When: ({ time }) => <Ago time={time} />,
+      [t("Operator")]: ({ operator }) => <Address id={operator} />,
+      [t("Offence")]: ({ offence }) => OFFENCES[offence],
+      [t("Lost")]: lossOf,
+      [t("Evidence")]: ({ key }) => <a href={`/explorer/slashings/${key}`}>{t("What it signed")}</a>,
+      [t("When")]: ({ time }) => <Ago time={time} />,
     }}
   />
 );
 
 export const SlashingPage = ({ id }: WithId) => (
-  <Read<IndexedSlashing> path={`/slashings/${id}`} what="slashing">
+  <Read<IndexedSlashing> path={`/slashings/${id}`} what={t("slashing")}>
     {(slashing) => (
       <>
-        <Title text={`A validator ${OFFENCES[slashing.offence]}`} />
+        <Title text={t("A validator {offences}", { offences: OFFENCES[slashing.offence] })} />
         <Details
           of={{
-            Operator: <Address id={slashing.operator} />,
-            "Its key": <Address id={slashing.signer} />,
-            Lost: lossOf(slashing),
-            Proven: <At place={slashing} />,
-            Evidence: <code>{slashing.evidence}</code>,
+            [t("Operator")]: <Address id={slashing.operator} />,
+            [t("Its key")]: <Address id={slashing.signer} />,
+            [t("Lost")]: lossOf(slashing),
+            [t("Proven")]: <At place={slashing} />,
+            [t("Evidence")]: <code>{slashing.evidence}</code>,
           }}
         />
         <Signed id={id} />
@@ -81,9 +81,13 @@ function shown(name: string, value: unknown) {
 }
 
 function Signed({ id }: WithId) {
-  const reading = useApi<Statements>(`/slashings/${id}/statements`, STATEMENTS_MS);
+  const reading = useApi<Statements>(`/slashings/${id}/statements`, () => undefined);
   if (reading.failure === "UNKNOWN")
-    return <p>The index cannot read the statements from the proof’s transaction: another contract may have sent it.</p>;
+    return (
+      <p>
+        {t("The index cannot read the statements from the proof’s transaction: another contract may have sent it.")}
+      </p>
+    );
   const statements = reading.value ?? [];
   const differs = (name: string): boolean => new Set(statements.map(({ content }) => `${content[name]}`)).size > 1;
   return (
@@ -91,18 +95,20 @@ function Signed({ id }: WithId) {
       <Staleness of={reading} />
       <div class="two">
         {statements.map(({ content, signature }, at) => (
-          <Section title={statements.length === 1 ? "It signed this" : at === 0 ? "It signed this…" : "…and this"}>
+          <Section
+            title={statements.length === 1 ? t("It signed this") : at === 0 ? t("It signed this…") : t("…and this")}
+          >
             <Details
               of={{
                 ...Object.fromEntries(
                   Object.entries(content).map(([name, value]) => [
                     FIELDS[name] ?? name,
                     <>
-                      {differs(name) && <Status word="false" text="differs" />} {shown(name, value)}
+                      {differs(name) && <Status word="false" text={t("differs")} />} {shown(name, value)}
                     </>,
                   ]),
                 ),
-                Signature: <code>{signature}</code>,
+                [t("Signature")]: <code>{signature}</code>,
               }}
             />
           </Section>

@@ -25,11 +25,12 @@ import { Address, Ago, At, Status, Details, Link, NotKnown, Read, type WithId } 
 import { Title } from "../../ui/parts";
 import { Equation } from "./TokensPage";
 import { momentText } from "../../ui/text";
+import { rich, t } from "../../ui/language";
 
 export function SearchPage() {
   const text = useLocation().query.q ?? "";
   return (
-    <Read<Match[]> path={searchPath(text)} what="thing">
+    <Read<Match[]> path={searchPath(text)} what={t("thing")}>
       {(matches) => <Results matches={matches} text={text} />}
     </Read>
   );
@@ -40,10 +41,10 @@ function Results({ matches, text }: { readonly matches: readonly Match[]; readon
   const pages = pagesOf(text, matches);
   const [only, ...others] = new Set(pages.map(({ href }) => href));
   useEffect(() => void (only !== undefined && others.length === 0 && route(only, true)), [only]);
-  if (only === undefined) return <NotKnown what="thing" />;
+  if (only === undefined) return <NotKnown what={t("thing")} />;
   return (
     <>
-      <Title text="This may mean" id={text} />
+      <Title text={t("This may mean")} id={text} />
       <Matches pages={pages} />
     </>
   );
@@ -51,55 +52,61 @@ function Results({ matches, text }: { readonly matches: readonly Match[]; readon
 
 export function AddressPage({ id }: WithId) {
   const { chains, tokens, nameOf, tokenOf } = useKnown();
-  if (!/^0x[0-9a-f]{40}$/.test(id)) return <NotKnown what="address" />;
+  if (!/^0x[0-9a-f]{40}$/.test(id)) return <NotKnown what={t("address")} />;
   const names = chains.flatMap(({ chainId, contracts }) =>
     Object.keys(contracts)
       .filter((contract) => contracts[contract] === id)
-      .map((contract) => `${contract} on ${nameOf(chainId)}`),
+      .map((contract) => t("{contract} on {chain}", { contract, chain: nameOf(chainId) })),
   );
   const token = tokens.find(({ contracts }) => contracts.some(({ address }) => address === id));
   return (
     <>
-      <Title text={names.join(", ") || (token ? `Token ${token.symbol}` : "Address")} id={id} />
+      <Title
+        text={names.join(", ") || (token ? t("Token {symbol}", { symbol: token.symbol }) : t("Address"))}
+        id={id}
+      />
       <Coins id={id} />
       {token && <Equation {...token} />}
       <List<IndexedBalance>
-        title="Tokens"
+        title={t("Tokens")}
         path={`/addresses/${id}/balances`}
         isOptional
         columns={{
-          Balance: ({ chainId, token, amount }) => amountOf(amount, tokenOf(chainId, token)),
-          Chain: ({ chainId }) => nameOf(chainId),
-          Token: ({ token }) => <Address id={token} />,
+          [t("Balance")]: ({ chainId, token, amount }) => amountOf(amount, tokenOf(chainId, token)),
+          [t("Chain")]: ({ chainId }) => nameOf(chainId),
+          [t("Token")]: ({ token }) => <Address id={token} />,
         }}
       />
       <List<IndexedLeaf>
-        title="On layer 2"
+        title={t("On layer 2")}
         path={`/addresses/${id}/leaves`}
         isOptional
         columns={{
-          What: ({ index, kind }) => (
+          [t("What")]: ({ index, kind }) => (
             <Link to="leaves" id={index}>
               {wordsOf(kind)} {index}
             </Link>
           ),
-          Details: ({ fields }) => <Values of={fields} chainId={0} />,
-          State: ({ claimed, batch }) =>
+          [t("Details")]: ({ fields }) => <Values of={fields} chainId={0} />,
+          [t("State")]: ({ claimed, batch }) =>
             claimed ? (
               <Status word="paid" />
             ) : (
               <>
-                since{" "}
-                <Link to="batches" id={batch}>
-                  batch {batch}
-                </Link>
+                {rich("since {link}", {
+                  link: (
+                    <Link to="batches" id={batch}>
+                      {t("batch {batch}", { batch })}
+                    </Link>
+                  ),
+                })}
               </>
             ),
         }}
       />
       <Positions id={id} />
       <Messages filter={`?address=${id}`} isOptional />
-      <Events title="History" filter={`address=${id}`} />
+      <Events title={t("History")} filter={`address=${id}`} />
     </>
   );
 }
@@ -107,9 +114,9 @@ export function AddressPage({ id }: WithId) {
 function Coins({ id }: WithId) {
   const read = () => askLayer1(server, "eth_getBalance", [id, "latest"]);
   const { value, failure } = useReading(`balance ${id}`, read, { topics: [id] });
-  if (value === undefined) return failure === undefined && <p class="muted loading">Loading…</p>;
+  if (value === undefined) return failure === undefined && <p class="muted loading">{t("Loading…")}</p>;
   const [amount, chain] = [amountOf(`${BigInt(value)}`, coinOn()), chainName(readyNetwork()?.chainId ?? 0)];
-  return <p class="lead">{`It has ${amount} on ${chain}.`}</p>;
+  return <p class="lead">{t("It has {amount} on {chain}.", { amount, chain })}</p>;
 }
 
 function InBatch({ number }: { readonly number: number }) {
@@ -117,15 +124,16 @@ function InBatch({ number }: { readonly number: number }) {
     <Read<IndexedBatch> path={`/batches/${number}`}>
       {({ status, finalAt }) => (
         <p>
-          <Link to="batches" id={number}>
-            Batch {number}
-          </Link>{" "}
-          is <Status word={status} /> {BATCH_MEANINGS[status]}{" "}
-          {status !== "final" && finalAt && (
-            <>
-              Final <Ago time={finalAt} />.
-            </>
-          )}
+          {rich("{link} is {status} {meaning}", {
+            link: (
+              <Link to="batches" id={number}>
+                {t("Batch {number}", { number })}
+              </Link>
+            ),
+            status: <Status word={status} />,
+            meaning: BATCH_MEANINGS[status],
+          })}{" "}
+          {status !== "final" && finalAt && <>{rich("Final {ago}.", { ago: <Ago time={finalAt} /> })}</>}
         </p>
       )}
     </Read>
@@ -135,24 +143,30 @@ function InBatch({ number }: { readonly number: number }) {
 export function TransactionPage({ id }: WithId) {
   const { nameOf } = useKnown();
   return (
-    <Read<Page<IndexedEvent>> path={`/events?transaction=${id}&limit=1`} what="transaction">
+    <Read<Page<IndexedEvent>> path={`/events?transaction=${id}&limit=1`} what={t("transaction")}>
       {({ rows: [event] }) =>
         event === undefined ? (
           <>
-            <NotPosted what="transaction" path={`/rollup/transactions/${id}`} />
-            <p>A transaction that failed, or that concerns none of this network’s contracts, is not shown here.</p>
+            <NotPosted what={t("transaction")} path={`/rollup/transactions/${id}`} />
+            <p>
+              {t("A transaction that failed, or that concerns none of this network’s contracts, is not shown here.")}
+            </p>
           </>
         ) : (
           <>
-            <Title text={`Transaction on ${nameOf(event.chainId)}`} id={id} />
+            <Title text={t("Transaction on {chain}", { chain: nameOf(event.chainId) })} id={id} />
             {event.chainId === 0 ? (
               <InBatch number={event.block} />
             ) : (
               <p>
-                <Status word="final" /> in block {event.block}, {momentText(event.time)}
+                {rich("{status} in block {block}, {time}", {
+                  status: <Status word="final" />,
+                  block: event.block,
+                  time: momentText(event.time),
+                })}
               </p>
             )}
-            <Events title="What it did" filter={`transaction=${id}`} isWhole />
+            <Events title={t("What it did")} filter={`transaction=${id}`} isWhole />
           </>
         )
       }
@@ -162,24 +176,29 @@ export function TransactionPage({ id }: WithId) {
 
 export function LeafPage({ id }: WithId) {
   return (
-    <Read<IndexedLeaf> path={`/leaves/${id}`} what="account, item or exit" everyMs={(leaf) => (leaf ? MINUTE_MS : 3 * SOON_MS)} otherwise={<NotPosted what="account, item or exit" path={`/rollup/leaves/${id}`} />}>
+    <Read<IndexedLeaf>
+      path={`/leaves/${id}`}
+      what={t("account, item or exit")}
+      everyMs={(leaf) => (leaf ? MINUTE_MS : 3 * SOON_MS)}
+      otherwise={<NotPosted what={t("account, item or exit")} path={`/rollup/leaves/${id}`} />}
+    >
       {({ kind, index, owner, fields, batch, claimed }) => (
         <>
-          <Title text={`${wordsOf(kind)} ${index} on layer 2`} />
+          <Title text={t("{kind} {index} on layer 2", { kind: wordsOf(kind), index })} />
           <InBatch number={batch} />
           <Details
             of={{
-              Owner: owner && <Address id={owner} />,
-              Content: <Values of={fields} chainId={0} isWhole />,
-              "Claimed on layer 1": claimed ? (
+              [t("Owner")]: owner && <Address id={owner} />,
+              [t("Content")]: <Values of={fields} chainId={0} isWhole />,
+              [t("Claimed on layer 1")]: claimed ? (
                 <At place={claimed} />
               ) : (
                 kind.endsWith("Exit") &&
-                "Not yet: anybody can claim it once its batch is final. Its receiver may have been paid in advance."
+                t("Not yet: anybody can claim it once its batch is final. Its receiver may have been paid in advance.")
               ),
             }}
           />
-          <Events title="History" filter={`subject=leaf:${index}`} />
+          <Events title={t("History")} filter={`subject=leaf:${index}`} />
         </>
       )}
     </Read>
@@ -188,33 +207,41 @@ export function LeafPage({ id }: WithId) {
 
 export function ItemPage({ id }: WithId) {
   const asset = /^\d{1,78}$/.test(id) ? readAssetId(BigInt(id)) : undefined;
-  if (asset === undefined) return <NotKnown what="item" />;
+  if (asset === undefined) return <NotKnown what={t("item")} />;
   const { gameId, kind, number, serial, unique, bound } = asset;
   const item = itemOf(BigInt(id));
   return (
     <Read<Page<IndexedEvent>> path={`/events?subject=item:${item}&name=ItemDefined`}>
       {({ rows: [defined] }) =>
         defined === undefined ? (
-          <NotKnown what="item" />
+          <NotKnown what={t("item")} />
         ) : (
           <>
-            <Title text={`Item ${number} of game ${gameId}`} id={id} />
+            <Title text={t("Item {number} of game {gameId}", { number, gameId })} id={id} />
             <Details
               of={{
-                Kind: [kind, unique ? "each piece unique" : "all pieces alike", bound ? "bound to its holder" : t("transferable")].join(", "),
-                Piece: serial > 0n && (
+                [t("Kind")]: [
+                  kind,
+                  unique ? t("each piece unique") : t("all pieces alike"),
+                  bound ? t("bound to its holder") : t("transferable"),
+                ].join(", "),
+                [t("Piece")]: serial > 0n && (
                   <>
-                    {`${serial}`} of{" "}
-                    <Link to="items" id={item}>
-                      this item
-                    </Link>
+                    {rich("{value} of {link}", {
+                      value: `${serial}`,
+                      link: (
+                        <Link to="items" id={item}>
+                          {t("this item")}
+                        </Link>
+                      ),
+                    })}
                   </>
                 ),
-                Defined: <At place={defined} />,
-                Description: <bdi>{String(defined.args.uri)}</bdi>,
+                [t("Defined")]: <At place={defined} />,
+                [t("Description")]: <bdi>{String(defined.args.uri)}</bdi>,
               }}
             />
-            <Events title="History" filter={`subject=item:${id}`} />
+            <Events title={t("History")} filter={`subject=item:${id}`} />
           </>
         )
       }
@@ -224,30 +251,26 @@ export function ItemPage({ id }: WithId) {
 
 export const TablePage = ({ id }: WithId) => (
   <>
-    <Title text={`Table ${id}`} />
-    <Events title="Games at this table" filter={`subject=table:${id}`} />
+    <Title text={t("Table {id}", { id })} />
+    <Events title={t("Games at this table")} filter={`subject=table:${id}`} />
   </>
 );
 
 function Positions({ id }: WithId) {
   return (
     <List<IndexedPosition>
-      title="Positions"
+      title={t("Positions")}
       path={`/addresses/${id}/positions`}
       isOptional
       columns={{
-        Position: ({ contract, id, isCore, amount = "0" }) =>
+        [t("Position")]: ({ contract, id, isCore, amount = "0" }) =>
           ({
-            NodeStaking: isCore ? `Core node ${id}` : `Cellular node ${id}`,
-            COSStaking: `Pledge ${id} of ${amountOf(amount, COS)}`,
-            Delegation: (
-              <>
-                Delegation to <Address id={id} />
-              </>
-            ),
+            NodeStaking: isCore ? t("Core node {id}", { id }) : t("Cellular node {id}", { id }),
+            COSStaking: t("Pledge {id} of {amount}", { id, amount: amountOf(amount, COS) }),
+            Delegation: <>{rich("Delegation to {address}", { address: <Address id={id} /> })}</>,
           })[contract],
-        State: ({ isClosed }) => <Status word={isClosed ? "closed" : "open"} />,
-        "Term ends": ({ end }) => (end ? momentText(end) : "no term"),
+        [t("State")]: ({ isClosed }) => <Status word={isClosed ? "closed" : "open"} />,
+        [t("Term ends")]: ({ end }) => (end ? momentText(end) : t("no term")),
       }}
     />
   );

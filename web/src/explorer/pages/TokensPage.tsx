@@ -4,14 +4,16 @@ import { amountOf } from "../format";
 import { useKnown } from "../known";
 import { Status, Link } from "../parts";
 import { Title } from "../../ui/parts";
+import { t } from "../../ui/language";
 
 export function TokensPage() {
   return (
     <>
-      <Title text="Tokens and their supply" />
+      <Title text={t("Tokens and their supply")} />
       <p>
-        A token that crosses is burned or locked on one chain and minted on the other. So all that exists, with all that
-        is on its way, must equal what was issued or locked.
+        {t(
+          "A token that crosses is burned or locked on one chain and minted on the other. So all that exists, with all that is on its way, must equal what was issued or locked.",
+        )}
       </p>
       {useKnown().tokens.map((token) => (
         <Equation {...token} />
@@ -42,7 +44,7 @@ export function Equation({ symbol, name, decimals, contracts, backing, onTheWay,
           backing,
           lockbox ? (
             <Link to="addresses" id={lockbox.address}>
-              locked on {nameOf(lockbox.chainId)}
+              {t("locked on {chain}", { chain: nameOf(lockbox.chainId) })}
             </Link>
           ) : (
             t("issued")
@@ -56,20 +58,24 @@ export function Equation({ symbol, name, decimals, contracts, backing, onTheWay,
               supply,
               <>
                 <Link to="addresses" id={address}>
-                  on {nameOf(chainId)}
+                  {t("on {chain}", { chain: nameOf(chainId) })}
                 </Link>
                 {pausedSince !== undefined && `, ${t("paused")}`}
               </>,
             ),
           )}
-        {term("+", onTheWay, "on the way, or to be reclaimed")}
-        {early !== "0" && term("−", early, "arrived from blocks not read yet")}
+        {term("+", onTheWay, t("on the way, or to be reclaimed"))}
+        {early !== "0" && term("−", early, t("arrived from blocks not read yet"))}
       </ul>
       {verdict === "unbalanced" && (
-        <p class="problem">{amountOf(excess, { decimals, symbol })} arrived that nobody sent.</p>
+        <p class="problem">
+          {t("{amount} arrived that nobody sent.", { amount: amountOf(excess, { decimals, symbol }) })}
+        </p>
       )}
       {verdict === "unknown" && (
-        <p class="muted">It is linked to a contract that this index has not read, so the equation is not complete.</p>
+        <p class="muted">
+          {t("It is linked to a contract that this index has not read, so the equation is not complete.")}
+        </p>
       )}
     </div>
   );

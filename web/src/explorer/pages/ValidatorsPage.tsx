@@ -4,29 +4,34 @@ import { List } from "../List";
 import { Address, Ago, Status, Link, Read } from "../parts";
 import { Table, Title } from "../../ui/parts";
 import { Slashings } from "./SlashingPage";
+import { rich, t } from "../../ui/language";
 
 export function ValidatorsPage() {
   return (
     <>
-      <Title text="Validators" />
+      <Title text={t("Validators")} />
       <Read<Validators> path="/validators">
         {({ time, validators }) => (
-          <section aria-label="Validators">
+          <section aria-label={t("Validators")}>
             <p>
-              They sign messages and certify batches, with a deposit of their own and the COS that is delegated to them
-              at stake. Read <Ago time={time} />.
+              {rich(
+                "They sign messages and certify batches, with a deposit of their own and the COS that is delegated to them at stake. Read {ago}.",
+                { ago: <Ago time={time} /> },
+              )}
             </p>
             <Table
               rows={validators}
               columns={{
-                Operator: ({ operator }) => <Address id={operator} />,
-                Status: ({ status }) => <Status word={status} />,
-                Signer: ({ signer }) => <Address id={signer} />,
-                Deposit: ({ deposit }) => amountOf(deposit, coinOn()),
-                Bond: ({ bond }) => amountOf(`${BigInt(bond) / 10n ** 16n}`, { ...COS, decimals: 2 }),
-                Commission: ({ commissionBps }) => `${commissionBps / 100} %`,
-                Attendance: ({ sampled, missed }) =>
-                  sampled === 0 ? "not sampled yet" : `${sampled - missed} of ${sampled} samples`,
+                [t("Operator")]: ({ operator }) => <Address id={operator} />,
+                [t("Status")]: ({ status }) => <Status word={status} />,
+                [t("Signer")]: ({ signer }) => <Address id={signer} />,
+                [t("Deposit")]: ({ deposit }) => amountOf(deposit, coinOn()),
+                [t("Bond")]: ({ bond }) => amountOf(`${BigInt(bond) / 10n ** 16n}`, { ...COS, decimals: 2 }),
+                [t("Commission")]: ({ commissionBps }) => `${commissionBps / 100} %`,
+                [t("Attendance")]: ({ sampled, missed }) =>
+                  sampled === 0
+                    ? t("not sampled yet")
+                    : t("{sampled} of {sampled2} samples", { sampled: sampled - missed, sampled2: sampled }),
               }}
             />
           </section>
@@ -34,17 +39,17 @@ export function ValidatorsPage() {
       </Read>
       <Slashings />
       <List<IndexedEvent>
-        title="Absences"
+        title={t("Absences")}
         path="/events?name=AttendanceMissed"
         isOptional
         columns={{
-          Operator: ({ args }) => <Address id={String(args.operator)} />,
-          "Samples missed": ({ args, transaction }) => (
+          [t("Operator")]: ({ args }) => <Address id={String(args.operator)} />,
+          [t("Samples missed")]: ({ args, transaction }) => (
             <Link to="transactions" id={transaction}>
               {String(args.missed)}
             </Link>
           ),
-          When: ({ time }) => <Ago time={time} />,
+          [t("When")]: ({ time }) => <Ago time={time} />,
         }}
       />
     </>

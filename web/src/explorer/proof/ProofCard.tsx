@@ -2,7 +2,7 @@ import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import { requireNetwork } from "../../shell/networkState";
-import { i18n } from "../../ui/language";
+import { i18n, rich, t } from "../../ui/language";
 import type { Finding, Trust, Verdict } from "./proof";
 import { Section } from "../../ui/parts";
 import type { WorkerNews } from "./proofWorker";
@@ -49,14 +49,19 @@ export function Proof({ label, worker, subject, proven, children }: ProofProps) 
         end: { verdict, ms: Math.round(performance.now() - began), trust: reached },
       };
     };
-    thread.onerror = () => finish({ kind: "unavailable", text: "The code for it did not load." });
+    thread.onerror = () => finish({ kind: "unavailable", text: t("The code for it did not load.") });
     thread.onmessage = ({ data }: MessageEvent<WorkerNews>) => {
       if ("finding" in data) return void (run.value = state = { ...state, findings: [...lasting(), data.finding] });
       if (["true", "consistent"].includes(data.verdict.kind)) saveTrust(data.trust);
       finish(data.verdict, data.trust);
     };
     const { chainId, rollup, holders } = requireNetwork();
-    thread.postMessage({ subject, trust, language: [i18n.locale, i18n.messages], site: { chainId, rollup, chains: holders?.chains ?? [] } });
+    thread.postMessage({
+      subject,
+      trust,
+      language: [i18n.locale, i18n.messages],
+      site: { chainId, rollup, chains: holders?.chains ?? [] },
+    });
   };
   /** Proves again, from validators whose hash the visitor has compared. */
   const compared = (chainId: number): void => {
@@ -69,19 +74,20 @@ export function Proof({ label, worker, subject, proven, children }: ProofProps) 
     end?.verdict.kind === "unavailable" && Object.values(loadTrust()).some((sets) => Object.keys(sets).length > 0);
   return (
     <div class="card">
-      <Section title="Check it yourself">
+      <Section title={t("Check it yourself")}>
         <p>{children}</p>
         <div class="actions">
           <button class="primary" aria-busy={of !== undefined && !end} onClick={() => start(loadTrust())}>
             {label}
           </button>
-          {isStuck && <button onClick={() => start(NO_TRUST)}>Start from the server’s sets</button>}
+          {isStuck && <button onClick={() => start(NO_TRUST)}>{t("Start from the server’s sets")}</button>}
         </div>
         <div role="status">
           {end && (
             <p key={end.ms} class="outcome" data-verdict={end.verdict.kind} data-ms={end.ms}>
-              {sentenceOf(end.verdict, `${proven} It took ${(end.ms / 1_000).toFixed(1)} s.`)}
-              {of !== JSON.stringify(subject) && " The page has changed since: this is not about what it shows now."}
+              {sentenceOf(end.verdict, t("{proven} It took {ms} s.", { proven, ms: (end.ms / 1_000).toFixed(1) }))}
+              {of !== JSON.stringify(subject) &&
+                ` ${t("The page has changed since: this is not about what it shows now.")}`}
             </p>
           )}
         </div>
@@ -97,16 +103,21 @@ const isOpenToComparison = (verdict: Verdict): boolean =>
 function sentenceOf(verdict: Verdict, proven: string): string {
   if (verdict.kind === "true") return proven;
   if (verdict.kind === "consistent")
-    return "Consistent with the server’s word: all fits, but rests on blocks or validators that only the server has named.";
+    return t(
+      "Consistent with the server’s word: all fits, but rests on blocks or validators that only the server has named.",
+    );
   if (verdict.kind === "false batch") {
     const start = verdict.isProven
-      ? "This batch is false"
-      : "By the server’s word about the chain, this batch is false";
-    return `${start}: segment ${verdict.segment + 1} does not lead to the state that it claims.`;
+      ? t("This batch is false")
+      : t("By the server’s word about the chain, this batch is false");
+    return t("{start}: segment {segment} does not lead to the state that it claims.", {
+      start,
+      segment: verdict.segment + 1,
+    });
   }
   return verdict.kind === "lie"
-    ? `Do not believe this page. ${verdict.text}`
-    : `Neither proven nor refuted. ${verdict.text}`;
+    ? t("Do not believe this page. {text}", { text: verdict.text })
+    : t("Neither proven nor refuted. {text}", { text: verdict.text });
 }
 
 interface Comparing {
@@ -129,12 +140,13 @@ function Findings({ findings, compared }: Pick<Run, "findings"> & Comparing) {
   return (
     <>
       <ul class="findings">{listOf("checked", "progress")}</ul>
-      <h3>What remains trusted</h3>
+      <h3>{t("What remains trusted")}</h3>
       <ul class="findings">
         {listOf("start", "trusted")}
         <li>
-          This site also sent the code that checks, and names the contracts. Anybody can compare that code with the
-          source.
+          {t(
+            "This site also sent the code that checks, and names the contracts. Anybody can compare that code with the source.",
+          )}
         </li>
       </ul>
     </>
@@ -143,7 +155,7 @@ function Findings({ findings, compared }: Pick<Run, "findings"> & Comparing) {
 
 function Start({ chainId, name, isRemembered, set, compared }: Extract<Finding, { kind: "start" }> & Comparing) {
   if (set.isCompared)
-    return <>The proof starts from validators of {name} that follow from a hash which you compared.</>;
+    return <>{t("The proof starts from validators of {name} that follow from a hash which you compared.", { name })}</>;
   const places = PLACES[chainId]?.map((host, at) => (
     <>
       {at > 0 && " and "}
@@ -154,18 +166,25 @@ function Start({ chainId, name, isRemembered, set, compared }: Extract<Finding, 
   ));
   return (
     <>
-      The proof starts from the validators of {name}{" "}
-      {isRemembered ? "that the server named before" : "that the server names"}, in block {set.number}:{" "}
-      <code>{set.hash}</code>. Compare this hash at two independent places:{" "}
-      {places ?? (
-        <>
-          ask two nodes for <code>eth_getBlockByNumber("0x{set.number.toString(16)}")</code>
-        </>
-      )}
-      .{" "}
+      {rich(
+        "The proof starts from the validators of {name} {value}, in block {number}: {code}. Compare this hash at two independent places: {places}.",
+        {
+          name,
+          value: isRemembered ? t("that the server named before") : t("that the server names"),
+          number: set.number,
+          code: <code>{set.hash}</code>,
+          places: places ?? (
+            <>
+              {rich("ask two nodes for {code}", {
+                code: <code>eth_getBlockByNumber("0x{set.number.toString(16)}")</code>,
+              })}
+            </>
+          ),
+        },
+      )}{" "}
       {compared && (
         <button class="plain" onClick={() => compared(chainId)}>
-          Both have this hash
+          {t("Both have this hash")}
         </button>
       )}
     </>

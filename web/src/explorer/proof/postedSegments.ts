@@ -13,8 +13,9 @@ import { versionedHash } from "../../../../protocol/layer2/batches/versionedHash
 import { BLOB_BYTES, blobsCommitment, decodeBlobs } from "../../../../protocol/layer2/batches/blobs";
 import type { LedgerCrypto } from "../../../../protocol/layer2/crypto";
 import { check, type Prover } from "./proof";
+import { t } from "../../ui/language";
 
-const NOT_POSTED = "These are not the transactions that were posted.";
+const notPosted = (): string => t("These are not the transactions that were posted.");
 
 /** Returns the segments of a proven batch, from the server's data if the batch commits to it. */
 export function postedSegments(
@@ -25,20 +26,22 @@ export function postedSegments(
 ): readonly PostedSegment[] {
   if (batch.mode === DATA_MODE.Calldata) return inCalldata(crypto, batch, hints.segments);
   const hashes = hints.blobs.map(({ commitment }) => hexToBytes(versionedHash(hexToBytes(commitment))));
-  check(same(blobsCommitment(crypto, hashes), batch.data), "batch", NOT_POSTED);
+  check(same(blobsCommitment(crypto, hashes), batch.data), "batch", notPosted());
   const blobs = hints.blobs.map(({ blob, commitment, proof }, at) => {
-    report({ kind: "progress", text: `Checking blob ${at + 1} of ${hashes.length}` });
+    report({ kind: "progress", text: t("Checking blob {at} of {hashes}", { at: at + 1, hashes: hashes.length }) });
     const whole = hexToBytes(blob.padEnd(2 + 2 * BLOB_BYTES, "0"));
     check(
       isBlobOf(whole, hexToBytes(commitment), hexToBytes(proof)),
       "blob",
-      `Blob ${at + 1} is not the one that was posted.`,
+      t("Blob {at} is not the one that was posted.", { at: at + 1 }),
     );
     return whole;
   });
   report({
     kind: "checked",
-    text: `Blobs: each byte of its ${blobs.length === 1 ? "blob" : `${blobs.length} blobs`} is what the batch commits to, by a KZG proof.`,
+    text: t("Blobs: each byte of its {value} is what the batch commits to, by a KZG proof.", {
+      value: blobs.length === 1 ? "blob" : t("{blobs} blobs", { blobs: blobs.length }),
+    }),
   });
   return decodeBlobs(blobs, batch.segments, claimedState(crypto, batch));
 }
@@ -50,7 +53,7 @@ function inCalldata(crypto: LedgerCrypto, batch: Batch, given: Replay["segments"
       same(calldataCommitment(crypto, segments), batch.data) &&
       same(segments.at(-1)?.claimed ?? new Uint8Array(), claimedState(crypto, batch)),
     "batch",
-    NOT_POSTED,
+    notPosted(),
   );
   return segments;
 }

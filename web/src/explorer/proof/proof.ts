@@ -1,5 +1,6 @@
 import type * as z from "zod";
 import type { ListedChain } from "../../../../protocol/api/holderNetwork";
+import { t } from "../../ui/language";
 
 /** Parts of a proof; a lie is named by the part that finds it. */
 export type Part =
@@ -37,7 +38,10 @@ export function check(isTrue: boolean, part: Part, otherwise: string): asserts i
 export function parsed<Value>(schema: z.ZodType<Value>, answer: unknown): Value {
   const { success, data, error } = schema.safeParse(answer);
   if (success) return data;
-  throw new Lie("format", `The server’s answer has no valid “${error.issues[0]?.path.join(".").slice(0, 80)}”.`);
+  throw new Lie(
+    "format",
+    t("The server’s answer has no valid “{path}”.", { path: error.issues[0]?.path.join(".").slice(0, 80) }),
+  );
 }
 
 /** A header that announces BSC's validators, with its time in Unix seconds. */
@@ -118,7 +122,10 @@ export async function verdictOf(prove: () => Promise<Verdict>): Promise<Verdict>
     if (error instanceof Lie) return { kind: "lie", part: error.part, text: error.message };
     return {
       kind: "unavailable",
-      text: error instanceof Unavailable ? error.message : `An answer cannot be read (${String(error).slice(0, 200)}).`,
+      text:
+        error instanceof Unavailable
+          ? error.message
+          : t("An answer cannot be read ({error}).", { error: String(error).slice(0, 200) }),
     };
   }
 }

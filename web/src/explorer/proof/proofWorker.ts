@@ -9,7 +9,11 @@ export function serveProof<Subject>(prove: (prover: Prover, subject: Subject) =>
   const tell = (news: WorkerNews): void => postMessage(news);
   addEventListener(
     "message",
-    async ({ data: { subject, site, trust, language } }: MessageEvent<{ subject: Subject; language: Parameters<typeof setLanguage> } & Pick<Prover, "site" | "trust">>) => {
+    async ({
+      data: { subject, site, trust, language },
+    }: MessageEvent<
+      { subject: Subject; language: Parameters<typeof setLanguage> } & Pick<Prover, "site" | "trust">
+    >) => {
       setLanguage(...language);
       const prover = serverProver(
         { origin: location.origin, fetcher: (url, init) => fetch(url, init) },

@@ -31,6 +31,7 @@ import { quorumOf } from "../../../../protocol/crosschain/quorum";
 import { Unavailable, check, isFresh, parsed, verdictOf, type Prover, type Verdict } from "./proof";
 import { withChains, type ProvenChain } from "./provenChain";
 import { countSigners, followSigners } from "./signerEpochs";
+import { t } from "../../ui/language";
 
 type End = Awaited<ReturnType<typeof endOf>>;
 
@@ -49,7 +50,11 @@ export function proveMessage(prover: Prover, shown: WholeMessage): Promise<Verdi
     const named = Object.values(partsOfId(id)).join();
     const isNamed =
       named === [message.source, message.target, seq].join() && named === [from.chainId, to.chainId, seq].join();
-    check(isNamed && id.slice(34, 50) === from.gateway.slice(-16), "hash chain", "The id is that of another message.");
+    check(
+      isNamed && id.slice(34, 50) === from.gateway.slice(-16),
+      "hash chain",
+      t("The id is that of another message."),
+    );
     const [source, target] = await Promise.all([
       endOf(from, to, LANE_FIELD.checkpoints, seq),
       endOf(to, from, LANE_FIELD.resultCheckpoints, seq),
@@ -59,21 +64,23 @@ export function proveMessage(prover: Prover, shown: WholeMessage): Promise<Verdi
     if (signed === undefined) {
       prover.report({
         kind: "trusted",
-        text: "The server shows no quorum of signatures for it, so none were checked.",
+        text: t("The server shows no quorum of signatures for it, so none were checked."),
       });
     } else {
       const { acc, toSeq, source: signedSource } = signed.header;
       check(
         Number(signedSource) === from.chainId && accs[Number(toSeq) - seq] === acc,
         "signatures",
-        "The signed header is not about this message.",
+        t("The signed header is not about this message."),
       );
       await proveSigned(prover, signed, source, target);
     }
     proveResult(prover, message, evidence, target);
     prover.report({
       kind: "trusted",
-      text: "Times, fees, which members are marked as signers, and all that followed the delivery, are the server’s word.",
+      text: t(
+        "Times, fees, which members are marked as signers, and all that followed the delivery, are the server’s word.",
+      ),
     });
     return { kind: from.isProven && to.isProven ? "true" : "consistent" };
   });
@@ -90,7 +97,7 @@ async function endOf(chain: ProvenChain, other: ProvenChain, checkpoints: bigint
   check(
     gateway === BigInt(other.gateway),
     "storage",
-    `The lane of ${chain.name} does not lead to this gateway of ${other.name}.`,
+    t("The lane of {name} does not lead to this gateway of {name2}.", { name: chain.name, name2: other.name }),
   );
   return { ...chain, lane: readLaneState(lane), checkpoint: checkpoint === 0n ? undefined : wordToHex(checkpoint) };
 }
@@ -113,14 +120,23 @@ function proveSent(
   check(
     accs[last - seq] === (source.checkpoint ?? source.lane.acc),
     "hash chain",
-    `This message and those after it do not lead to the hash that ${source.name} stores: one is changed or left out.`,
+    t("This message and those after it do not lead to the hash that {name} stores: one is changed or left out.", {
+      name: source.name,
+    }),
   );
   const moved =
     transfer && transfer.from + transfer.to.slice(2) + BigInt(transfer.amount).toString(16).padStart(24, "0");
-  check(transfer === undefined || moved === payload, "hash chain", "The message moves other tokens than are shown.");
+  check(
+    transfer === undefined || moved === payload,
+    "hash chain",
+    t("The message moves other tokens than are shown."),
+  );
   report({
     kind: "checked",
-    text: `Hash chain: this message, byte for byte, leads to the hash that the gateway of ${source.name} stores for its first ${last}.`,
+    text: t(
+      "Hash chain: this message, byte for byte, leads to the hash that the gateway of {name} stores for its first {last}.",
+      { name: source.name, last },
+    ),
   });
   return accs;
 }
@@ -140,17 +156,21 @@ async function proveSigned(prover: Prover, signed: SignedHeader, source: End, ta
   check(
     members.length > 0 && isSame(signed.members),
     "signer set",
-    `These are not the signers that ${source.name} stores for epoch ${header.epoch}.`,
+    t("These are not the signers that {name} stores for epoch {epoch}.", { name: source.name, epoch: header.epoch }),
   );
   // The registry's chain has every epoch; another may have skipped it, or not have it yet.
   check(
     isSame(there) || (there.length === 0 && !target.hasRegistry),
     "signer set",
-    `The two chains store different signers for epoch ${header.epoch}.`,
+    t("The two chains store different signers for epoch {epoch}.", { epoch: header.epoch }),
   );
   prover.report({
     kind: "checked",
-    text: `Signer set: epoch ${header.epoch} has these ${members.length} signers in the storage of ${there.length > 0 ? "both chains" : source.name}.`,
+    text: t("Signer set: epoch {epoch} has these {members} signers in the storage of {value}.", {
+      epoch: header.epoch,
+      members: members.length,
+      value: there.length > 0 ? t("both chains") : source.name,
+    }),
   });
   for (const end of [source, target])
     if (end.chainId in prover.trust.signers || (end.votes === undefined && !end.hasRegistry))
@@ -158,11 +178,19 @@ async function proveSigned(prover: Prover, signed: SignedHeader, source: End, ta
   const signatures = signed.signatures.map(({ signature }) => signature);
   const digest = headerDigest(header, { chainId: BigInt(target.chainId), gateway: target.gateway });
   const [count, needed] = [countSigners(members, digest, signatures), quorumOf(members.length)];
-  check(count === signatures.length, "signatures", "A signature is not that of another member of the set.");
-  check(count >= needed, "signatures", `Only ${count} of ${members.length} signed; ${needed} are needed.`);
+  check(count === signatures.length, "signatures", t("A signature is not that of another member of the set."));
+  check(
+    count >= needed,
+    "signatures",
+    t("Only {count} of {members} signed; {needed} are needed.", { count, members: members.length, needed }),
+  );
   prover.report({
     kind: "checked",
-    text: `Signatures: ${count} of ${members.length} signed a header with this message; ${needed} are needed.`,
+    text: t("Signatures: {count} of {members} signed a header with this message; {needed} are needed.", {
+      count,
+      members: members.length,
+      needed,
+    }),
   });
 }
 
@@ -179,17 +207,24 @@ async function followEpochs(
     if (known.epoch > epoch)
       return report({
         kind: "trusted",
-        text: `These signers are older than those of ${name} that this browser trusted, and were not linked to them.`,
+        text: t(
+          "These signers are older than those of {name} that this browser trusted, and were not linked to them.",
+          { name },
+        ),
       });
     const followed = await followSigners(prover, { chainId: BigInt(chainId), gateway }, known, epoch);
     check(
       followed.signers.join() === signers.join(),
       "signer set",
-      `These signers do not follow from those of ${name} that you trusted.`,
+      t("These signers do not follow from those of {name} that you trusted.", { name }),
     );
     report({
       kind: "checked",
-      text: `Signer epochs: they follow from epoch ${known.epoch} of ${name}, which this browser trusted${followed.jumps > 0 ? `; signed handovers: ${followed.jumps}` : ""}.`,
+      text: t("Signer epochs: they follow from epoch {epoch} of {name}, which this browser trusted{value}.", {
+        epoch: known.epoch,
+        name,
+        value: followed.jumps > 0 ? t("; signed handovers: {jumps}", { jumps: followed.jumps }) : "",
+      }),
     });
   }
   if (Number(lane.epoch) === epoch) trust.signers[chainId] = { epoch, signers, time: Math.min(time, now) };
@@ -204,22 +239,33 @@ function proveResult(
   const isDelivered = lane.ackSeq >= seq;
   if (delivered === undefined) {
     if (isDelivered || status !== "sent" || acknowledged !== undefined)
-      throw new Unavailable("The message has moved on since this page showed it. Try again.");
+      throw new Unavailable(t("The message has moved on since this page showed it. Try again."));
     return report({
       kind: "checked",
-      text: `Storage: ${name} has not received it up to its block ${block}, of ${new Date(1_000 * time).toUTCString()}.`,
+      text: t("Storage: {name} has not received it up to its block {block}, of {value}.", {
+        name,
+        block,
+        value: new Date(1_000 * time).toUTCString(),
+      }),
     });
   }
-  check(isDelivered && results !== undefined, "result", `The storage of ${name} does not have this delivery.`);
+  check(
+    isDelivered && results !== undefined,
+    "result",
+    t("The storage of {name} does not have this delivery.", { name }),
+  );
   const accs = accumulate(
     results.accBefore,
     [delivered, ...results.records.slice(1)].map((record) => resultLeaf(recordOf(record))),
   );
   const isStored = accs.includes(checkpoint ?? lane.resAcc) && delivered.first <= seq && seq <= delivered.last;
   const shown = hasFailed(delivered, seq) ? ["failed", reclaimable ? "reclaimed" : "retried"] : ["executed"];
-  check(isStored && shown.includes(status), "result", `The storage of ${name} has another result.`);
+  check(isStored && shown.includes(status), "result", t("The storage of {name} has another result.", { name }));
   report({
     kind: "checked",
-    text: `Storage: ${name} has recorded that it ${shown[0]} in its delivery, and who carried it.`,
+    text: t("Storage: {name} has recorded that it {shown} in its delivery, and who carried it.", {
+      name,
+      shown: shown[0],
+    }),
   });
 }

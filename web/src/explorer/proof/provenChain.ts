@@ -7,6 +7,7 @@ import type { Anchor } from "../../../../protocol/api/indexApi";
 import { InvalidProof } from "../../../../protocol/proofs/merkleTrie";
 import { Lie, Unavailable, check, parsed, type Prover } from "./proof";
 import { votedHeader } from "./votedHeader";
+import { t } from "../../ui/language";
 
 /** Pauses for which a block that is not there yet is awaited. */
 const PAUSES = 40;
@@ -46,27 +47,34 @@ export async function proveChain(prover: Prover, given: Anchor): Promise<ProvenC
       check(
         header === null || Number(header.number) === number,
         "block",
-        `The server gives another block of ${name} for ${number}.`,
+        t("The server gives another block of {name} for {number}.", { name, number }),
       );
       if (header !== null) return header;
       await prover.pause();
     }
-    throw new Unavailable(`Block ${number} of ${name} does not come.`);
+    throw new Unavailable(t("Block {number} of {name} does not come.", { number, name }));
   };
   const hasVotes = isBsc(BigInt(chainId)) || chainId in prover.trust.validators;
-  check(votes !== undefined || !hasVotes, "votes", `The server hides the votes of ${name}.`);
+  check(votes !== undefined || !hasVotes, "votes", t("The server hides the votes of {name}.", { name }));
   check(
     votes === undefined || hasVotes || isLocalChain(BigInt(chainId)),
     "votes",
-    `The server invents votes for chain ${chainId}.`,
+    t("The server invents votes for chain {chainId}.", { chainId }),
   );
   const header =
     votes === undefined ? await headerAt(block) : await votedHeader(prover, { ...anchor, votes }, headerAt);
   if (votes === undefined) {
-    check(hashesTo(header, String(header.hash)), "block", `Block ${block} of ${name} does not have its own hash.`);
+    check(
+      hashesTo(header, String(header.hash)),
+      "block",
+      t("Block {block} of {name} does not have its own hash.", { block, name }),
+    );
     prover.report({
       kind: "trusted",
-      text: `The chain ${name} has no votes that a browser can check: only the server says that its block ${block} is ${String(header.hash)}.`,
+      text: t(
+        "The chain {name} has no votes that a browser can check: only the server says that its block {block} is {hash}.",
+        { name, block, hash: String(header.hash) },
+      ),
     });
   }
   refuseOld(prover, anchor, Number(header.timestamp));
@@ -79,7 +87,10 @@ export async function proveChain(prover: Prover, given: Anchor): Promise<ProvenC
       });
     } catch (error) {
       throw error instanceof InvalidProof
-        ? new Lie("storage", `The storage of ${address} is not that of block ${block} of ${name}.`)
+        ? new Lie(
+            "storage",
+            t("The storage of {address} is not that of block {block} of {name}.", { address, block, name }),
+          )
         : error;
     }
   };
@@ -93,7 +104,11 @@ export async function proveChain(prover: Prover, given: Anchor): Promise<ProvenC
         account(address, []),
         rpc(z.string(), "eth_getCode", address, "latest"),
       ]);
-      check(keccak256(code) === codeHash, "storage", `The code of ${address} is not that of ${name}.`);
+      check(
+        keccak256(code) === codeHash,
+        "storage",
+        t("The code of {address} is not that of {name}.", { address, name }),
+      );
       return code;
     },
   };
@@ -102,15 +117,26 @@ export async function proveChain(prover: Prover, given: Anchor): Promise<ProvenC
 /** Takes only block and votes from the index, and the rest from the site's description. */
 function ownAnchor({ site }: Prover, { chainId, gateway, block, votes }: Anchor): Anchor {
   const chain = site.chains.find((each) => each.chainId === chainId);
-  check(chain !== undefined, "subject", `The server answers about chain ${chainId}, which this site does not have.`);
-  check(chain.gateway.toLowerCase() === gateway, "subject", `The server names another gateway of ${chain.name}.`);
+  check(
+    chain !== undefined,
+    "subject",
+    t("The server answers about chain {chainId}, which this site does not have.", { chainId }),
+  );
+  check(
+    chain.gateway.toLowerCase() === gateway,
+    "subject",
+    t("The server names another gateway of {name}.", { name: chain.name }),
+  );
   return { chainId, name: chain.name, gateway, hasRegistry: chainId === site.chainId, block, votes };
 }
 
 function refuseOld({ now }: Prover, { name, block, votes }: Anchor, time: number): void {
   if (now - time <= (votes === undefined ? OLD_SECONDS.without : OLD_SECONDS.withVotes)) return;
   throw new Unavailable(
-    `The server offers block ${block} of ${name}, which is ${Math.floor((now - time) / 60)} minutes old by this device’s clock. So old a block does not prove what is true now.`,
+    t(
+      "The server offers block {block} of {name}, which is {minutes} minutes old by this device’s clock. So old a block does not prove what is true now.",
+      { block, name, minutes: Math.floor((now - time) / 60) },
+    ),
   );
 }
 
@@ -128,7 +154,7 @@ export async function withChains<Hints>(
     const anchors = anchorsOf(hints);
     // Each proof of a chain replaces its trusted validators, and only those of one are shown for comparison.
     const areDistinct = new Set(anchors.map(({ chainId }) => chainId)).size === anchors.length;
-    check(areDistinct, "subject", "The server names one chain twice.");
+    check(areDistinct, "subject", t("The server names one chain twice."));
     return Promise.all(anchors.map((anchor) => proveChain(by, anchor)));
   };
   let hints = parsed(schema, await prover.ask(path));

@@ -21,6 +21,7 @@ import { decodeLeaf } from "../../../../protocol/layer2/ledger/leaves";
 import { postedSegments } from "./postedSegments";
 import { Lie, check, parsed, verdictOf, type Prover, type Verdict } from "./proof";
 import { withChains, type ProvenChain } from "./provenChain";
+import { t } from "../../ui/language";
 
 /** The parts of a batch's page that are checked. */
 export type ShownBatch = Pick<IndexedBatch, "hash" | "number" | "execution">;
@@ -40,7 +41,7 @@ export function replayBatch(prover: Prover, given: ShownBatch): Promise<Verdict>
     ]);
     const chain = chains[0] as ProvenChain;
     const isOwn = chain.chainId === site.chainId && hints.rollup === site.rollup.toLowerCase();
-    check(isOwn, "subject", "The server answers about another rollup than this site’s.");
+    check(isOwn, "subject", t("The server answers about another rollup than this site’s."));
     const wordAt: WordAt = async (slot) => (await chain.storage(hints.rollup, [slot]))[0] as bigint;
     const crypto = await createCrypto();
     const [batch, parent] = [batchOf(hints.batch), batchOf(hints.parent)];
@@ -59,7 +60,11 @@ export function replayBatch(prover: Prover, given: ShownBatch): Promise<Verdict>
     const rules = await rulesOf(chain, [...entries, ...[...leaves.values()].map(decodeLeaf)]);
     report({
       kind: "checked",
-      text: `Inputs: ${leaves.size} leaves, ${entries.length} queue entries, halts and the code of games are those of ${chain.name}.`,
+      text: t("Inputs: {size} leaves, {entries} queue entries, halts and the code of games are those of {name}.", {
+        size: leaves.size,
+        entries: entries.length,
+        name: chain.name,
+      }),
     });
     // After the last read of the chain: blobs take long on a phone, and nodes keep few states.
     const segments = postedSegments(prover, crypto, batch, hints);
@@ -77,20 +82,27 @@ export function replayBatch(prover: Prover, given: ShownBatch): Promise<Verdict>
     };
     let count = 0;
     for (const [at, segment] of segments.entries()) {
-      report({ kind: "progress", text: `Executing segment ${at + 1} of ${segments.length}` });
+      report({
+        kind: "progress",
+        text: t("Executing segment {at} of {segments}", { at: at + 1, segments: segments.length }),
+      });
       const steps = replay.execute(segment, entries, context, () => count++);
       for (let step = steps.next(); step.done !== true;) step = steps.next(await rules.answer(step.value));
     }
     const segment = firstFalse(replay, crypto, witness);
     report({
       kind: "trusted",
-      text: "Earlier batches were not executed here. Status, certifiers and the list of transactions on this page are the server’s word.",
+      text: t(
+        "Earlier batches were not executed here. Status, certifiers and the list of transactions on this page are the server’s word.",
+      ),
     });
     if (segment !== undefined) return { kind: "false batch", segment, isProven: chain.isProven };
     checkShown(shown, batch, count);
     report({
       kind: "checked",
-      text: `Execution: ${count} transactions, with their signatures, lead to each state that the batch claims.`,
+      text: t("Execution: {count} transactions, with their signatures, lead to each state that the batch claims.", {
+        count,
+      }),
     });
     return { kind: chain.isProven ? "true" : "consistent" };
   });
@@ -104,7 +116,7 @@ async function proveStored(
   check(
     bytesToHex(batchHash(crypto, batch)) === hash && same(batchHash(crypto, parent), batch.parent),
     "batch",
-    "The server gives another batch.",
+    t("The server gives another batch."),
   );
   const [head, stored] = await Promise.all([
     wordAt(wordToHex(ROLLUP_SLOT._head)),
@@ -113,11 +125,14 @@ async function proveStored(
   check(
     batch.number <= BigInt.asUintN(40, head) && stored === BigInt(hash),
     "batch",
-    `The storage of ${chain.name} does not have this batch.`,
+    t("The storage of {name} does not have this batch.", { name: chain.name }),
   );
   report({
     kind: "checked",
-    text: `Batch: the storage of ${chain.name} has it as number ${batch.number}, with the states before and after it.`,
+    text: t("Batch: the storage of {name} has it as number {number}, with the states before and after it.", {
+      name: chain.name,
+      number: batch.number,
+    }),
   });
 }
 
@@ -125,7 +140,7 @@ function firstFalse(replay: BatchReplay, crypto: LedgerCrypto, witness: Witness)
   try {
     return replay.firstFalse(crypto, witness);
   } catch {
-    throw new Lie("inputs", "The leaves are not those of the state before the batch.");
+    throw new Lie("inputs", t("The leaves are not those of the state before the batch."));
   }
 }
 
@@ -142,7 +157,7 @@ async function createCrypto(): Promise<LedgerCrypto> {
 /** Parses a batch. Its hash takes only 64 bits of a number, so more are refused. */
 function batchOf({ state, mode, ...json }: Replay["batch"]): Batch {
   const u64 = (value: string | number): bigint => {
-    check(BigInt.asUintN(64, BigInt(value)) === BigInt(value), "batch", "A number of the batch is out of range.");
+    check(BigInt.asUintN(64, BigInt(value)) === BigInt(value), "batch", t("A number of the batch is out of range."));
     return BigInt(value);
   };
   return {
@@ -177,7 +192,7 @@ async function entriesOf(hints: Replay, parent: Batch, batch: Batch, wordAt: Wor
   check(
     entries.reduce(nextQueueHash, before) === after,
     "inputs",
-    "The deposits and forced transactions are not those of the queue.",
+    t("The deposits and forced transactions are not those of the queue."),
   );
   return entries.map((entry) => decodeEntry(entry) as Entry);
 }
@@ -215,6 +230,6 @@ function checkShown(shown: Omit<ShownBatch, "hash">, batch: Batch, count: number
       inBlobs === (batch.mode === DATA_MODE.Blobs) &&
       falseSegment === undefined,
     "batch",
-    "The batch is true, and this page describes it wrongly.",
+    t("The batch is true, and this page describes it wrongly."),
   );
 }

@@ -1,5 +1,6 @@
 import { ServerError, ask, type Server } from "../../shell/server";
 import { Unavailable, type Prover } from "./proof";
+import { t } from "../../ui/language";
 
 const PAUSE_MS = 250;
 /** Attempts of a request that the server finds too many. */
@@ -29,7 +30,9 @@ export function serverProver({ origin, fetcher }: Server, parts: Pick<Prover, "s
 }
 
 function sentenceOf(code: string, body: object | undefined): string {
-  if (code === "UNKNOWN") return "The server does not have the data for it, or not any more.";
-  if (code !== "CHAIN_SILENT") return "The server does not answer.";
-  return `The server’s endpoints of the chain do not answer${body && "method" in body ? ` ${body.method}` : ""}.`;
+  if (code === "UNKNOWN") return t("The server does not have the data for it, or not any more.");
+  if (code !== "CHAIN_SILENT") return t("The server does not answer.");
+  return t("The server’s endpoints of the chain do not answer{value}.", {
+    value: body && "method" in body ? ` ${body.method}` : "",
+  });
 }

@@ -3,6 +3,7 @@ import { rotationSchema } from "../../../../protocol/api/indexApi";
 import { quorumOf } from "../../../../protocol/crosschain/quorum";
 import { recoverByNoble } from "../../../../sdk/keys/nobleSignatures";
 import { Unavailable, parsed, type Prover, type TrustedSigners } from "./proof";
+import { t } from "../../ui/language";
 
 type SignerSet = Pick<TrustedSigners, "epoch" | "signers">;
 
@@ -36,7 +37,10 @@ export async function followSigners(
       epoch = Math.floor((trusted.epoch + epoch) / 2);
     } else {
       throw new Unavailable(
-        `The server shows too few signatures of the signers of epoch ${trusted.epoch} for those of epoch ${epoch}.`,
+        t("The server shows too few signatures of the signers of epoch {epoch} for those of epoch {epoch2}.", {
+          epoch: trusted.epoch,
+          epoch2: epoch,
+        }),
       );
     }
   }

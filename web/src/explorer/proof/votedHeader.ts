@@ -6,6 +6,7 @@ import { FinalityError, provesNothing } from "../../../../protocol/bsc/finalityE
 import { isBsc } from "../../../../protocol/chains";
 import type { Anchor } from "../../../../protocol/api/indexApi";
 import { Lie, Unavailable, check, isFresh, type Prover } from "./proof";
+import { t } from "../../ui/language";
 
 const EPOCHS_AT_ONCE = 4;
 
@@ -41,7 +42,7 @@ async function follow(
   const isCompared = isRemembered && known.isCompared;
   let set = { number, hash, time: Number(first.timestamp), isCompared };
   if (!isFresh(set, now))
-    throw new Unavailable(`The validators of ${name} that the server names are more than five days old.`);
+    throw new Unavailable(t("The validators of {name} that the server names are more than five days old.", { name }));
   report({ kind: "start", chainId, name, isRemembered, set });
   const withCarrier = (at: number) => Promise.all([headerAt(at), headerAt(at + 2)]);
   while (finality.nextEpoch <= block) {
@@ -51,18 +52,24 @@ async function follow(
       if (finality.epoch <= votes.number)
         set = { number: finality.epoch, hash: followed, time: Number(shown[0].timestamp), isCompared };
     }
-    report({ kind: "progress", text: `Following the validators of ${name}: block ${finality.epoch} of ${block}` });
+    report({
+      kind: "progress",
+      text: t("Following the validators of {name}: block {epoch} of {block}", { name, epoch: finality.epoch, block }),
+    });
   }
   check(
     set.number !== votes.number || set.hash === votes.hash,
     "votes",
-    `The server names other validators of ${name} than those that follow from the ones you trusted.`,
+    t("The server names other validators of {name} than those that follow from the ones you trusted.", { name }),
   );
   const [header, carrier] = await withCarrier(block);
   await byLaterVotes([header, carrier], headerAt, (...proof) => finality.prove(...proof));
   // A time in the future would never grow old.
   trust.validators[chainId] = { ...set, time: Math.min(set.time, now, known?.hash === set.hash ? known.time : now) };
-  report({ kind: "checked", text: `Votes: two thirds of the validators of ${name} made its block ${block} final.` });
+  report({
+    kind: "checked",
+    text: t("Votes: two thirds of the validators of {name} made its block {block} final.", { name, block }),
+  });
   return header;
 }
 

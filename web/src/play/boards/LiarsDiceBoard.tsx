@@ -8,6 +8,7 @@ import {
   type LiarsDiceView,
 } from "../../../../sdk/games/liarsDice";
 import type { BoardProps } from "./BoardProps";
+import { t } from "../../ui/language";
 
 /** Pips of each face on a grid of three by three. */
 const PIPS: readonly (readonly number[])[] = [
@@ -54,10 +55,14 @@ export function LiarsDiceBoard({ game, seat, canChoose, choose, secrets }: Board
       <Cups counts={game.dice} own={seat} dice={dice.value} />
       <p class="bid" aria-live="polite">
         {bid === undefined ? (
-          "No bid yet"
+          t("No bid yet")
         ) : (
           <>
-            {seat === undefined ? `Player ${bid.bidder + 1} bids` : bid.bidder === own ? "You bid" : "They bid"}{" "}
+            {seat === undefined
+              ? t("Player {bidder} bids", { bidder: bid.bidder + 1 })
+              : bid.bidder === own
+                ? t("You bid")
+                : t("They bid")}{" "}
             <strong>{bid.quantity} ×</strong> <Die face={bid.face} />
             <span class="visually-hidden">{spoken(bid)}</span>
           </>
@@ -82,13 +87,17 @@ function Cups({ counts, own, dice }: CupsProps) {
       {counts.map((count, player) => (
         <li key={player} class={player === own ? "own" : ""}>
           <span>
-            {player === own ? "You" : counts.length === 2 && own !== undefined ? "Them" : `Player ${player + 1}`}
+            {player === own
+              ? t("You")
+              : counts.length === 2 && own !== undefined
+                ? t("Them")
+                : t("Player {player}", { player: player + 1 })}
           </span>
           <span class="dice">
             {Array.from({ length: count }, (_, index) => (
               <Die key={index} face={dice[player]?.[index]} />
             ))}
-            <span class="visually-hidden">{dice[player]?.join(", ") ?? `${count} hidden dice`}</span>
+            <span class="visually-hidden">{dice[player]?.join(", ") ?? t("{count} hidden dice", { count })}</span>
           </span>
         </li>
       ))}
@@ -107,7 +116,7 @@ function Bidding({ game: { bid, dice }, canChoose, choose }: BiddingProps) {
   const isPossible = least(face.value) <= total;
   return (
     <div class="bidding">
-      <div class="faces" role="group" aria-label="Face">
+      <div class="faces" role="group" aria-label={t("Face")}>
         {FACES.map((each) => (
           <button
             key={each}
@@ -120,11 +129,11 @@ function Bidding({ game: { bid, dice }, canChoose, choose }: BiddingProps) {
         ))}
       </div>
       <div class="quantity">
-        <button aria-label="Fewer" onClick={() => (quantity.value = Math.max(wanted - 1, least(face.value)))}>
+        <button aria-label={t("Fewer")} onClick={() => (quantity.value = Math.max(wanted - 1, least(face.value)))}>
           −
         </button>
         <output aria-live="polite">{wanted}</output>
-        <button aria-label="More" onClick={() => (quantity.value = Math.min(wanted + 1, total))}>
+        <button aria-label={t("More")} onClick={() => (quantity.value = Math.min(wanted + 1, total))}>
           +
         </button>
       </div>
@@ -133,10 +142,10 @@ function Bidding({ game: { bid, dice }, canChoose, choose }: BiddingProps) {
         disabled={!canChoose || !isPossible}
         onClick={() => choose({ quantity: wanted, face: face.value })}
       >
-        Bid {spoken({ quantity: wanted, face: face.value })}
+        {t("Bid {value}", { value: spoken({ quantity: wanted, face: face.value }) })}
       </button>
       <button disabled={!canChoose || bid === undefined} onClick={() => choose("doubt")}>
-        Doubt it
+        {t("Doubt it")}
       </button>
     </div>
   );

@@ -4,6 +4,7 @@ import type { GameName } from "../../../../protocol/api/siteNetwork";
 import { Practice } from "../practice";
 import type { TableView } from "../table";
 import { withGame, type KnownGame } from "./knownGames";
+import { t } from "../../ui/language";
 
 /** A free game against a program, which starts at once. */
 export function PracticeBoard({ game }: { readonly game: GameName }) {
@@ -28,7 +29,7 @@ function PracticeOf<View, Choice>({ known }: { readonly known: KnownGame<View, C
   }, [known]);
 
   const { game, phase } = view.value ?? {};
-  if (hasFailed.value) return <p class="problem">The practice board did not load. Load the page again.</p>;
+  if (hasFailed.value) return <p class="problem">{t("The practice board did not load. Load the page again.")}</p>;
   if (game === undefined || practice.current === undefined) return <div class="board-space" aria-busy="true" />;
   const { Board, board } = known;
   const result = board.result(game);
@@ -44,15 +45,15 @@ function PracticeOf<View, Choice>({ known }: { readonly known: KnownGame<View, C
         secrets={practice.current.ownSecrets}
       />
       <p class="turn" role="status">
-        {phase === "over" ? ending(result) : isYourTurn ? "Practice: your move" : "Practice: the program thinks"}
+        {phase === "over" ? ending(result) : isYourTurn ? t("Practice: your move") : t("Practice: the program thinks")}
       </p>
-      {phase === "over" && <button onClick={() => void practice.current?.begin()}>Again</button>}
+      {phase === "over" && <button onClick={() => void practice.current?.begin()}>{t("Again")}</button>}
     </div>
   );
 }
 
 function ending(result: readonly number[] | undefined): string {
   const [you = 0, program = 0] = result ?? [];
-  if (you === program) return "A draw";
-  return you > program ? "You beat the program" : "The program wins";
+  if (you === program) return t("A draw");
+  return you > program ? t("You beat the program") : t("The program wins");
 }

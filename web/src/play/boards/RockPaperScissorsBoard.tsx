@@ -48,21 +48,25 @@ export function RockPaperScissorsBoard({
     <div class="hands">
       <dl class="score">
         <div>
-          <dt>{seat === undefined ? "Player 1" : "You"}</dt>
+          <dt>{seat === undefined ? t("Player 1") : t("You")}</dt>
           <dd>{wins(own)}</dd>
         </div>
         <div>
-          <dt>{seat === undefined ? "Player 2" : "Them"}</dt>
+          <dt>{seat === undefined ? t("Player 2") : t("Them")}</dt>
           <dd>{wins(other)}</dd>
         </div>
       </dl>
       {seat === undefined && <ShownHands game={game} ended={round?.choices} />}
       <p class="last-round" aria-live="polite">
         {round?.choices === undefined
-          ? `Round ${Math.min(game.played + 1, game.rounds)} of ${game.rounds}`
-          : `${name(round.choices[own])} against ${name(round.choices[other]).toLowerCase()}: ${outcome(round.winner, seat)}`}
+          ? t("Round {round} of {rounds}", { round: Math.min(game.played + 1, game.rounds), rounds: game.rounds })
+          : t("{choices} against {choices2}: {winner}", {
+              choices: name(round.choices[own]),
+              choices2: name(round.choices[other]).toLowerCase(),
+              winner: outcome(round.winner, seat),
+            })}
       </p>
-      <div class="hand-buttons" role="group" aria-label="Choose">
+      <div class="hand-buttons" role="group" aria-label={t("Choose")}>
         {HANDS.map((hand) => (
           <button
             key={hand}
@@ -97,7 +101,7 @@ function ShownHands({ game: { commitments, choices }, ended }: ShownHandsProps) 
       {hands.map((hand, player) => (
         <li key={player}>
           {hand && <Hand hand={hand} />}
-          {name(hand) || (commitments[player] === undefined ? "Not chosen" : "Hidden")}
+          {name(hand) || (commitments[player] === undefined ? t("Not chosen") : t("Hidden"))}
         </li>
       ))}
     </ul>
@@ -105,10 +109,10 @@ function ShownHands({ game: { commitments, choices }, ended }: ShownHandsProps) 
 }
 
 const name = (hand: RockPaperScissorsChoice | undefined): string =>
-  hand ? { rock: "Rock", paper: "Paper", scissors: "Scissors" }[hand] : "";
+  hand ? { rock: t("Rock"), paper: t("Paper"), scissors: t("Scissors") }[hand] : "";
 
 function outcome(winner: number | undefined, seat: number | undefined): string {
-  if (winner === undefined) return "a draw";
-  if (seat === undefined) return `player ${winner + 1} wins it`;
+  if (winner === undefined) return t("a draw");
+  if (seat === undefined) return t("player {winner} wins it", { winner: winner + 1 });
   return winner === seat ? t("yours") : t("theirs");
 }

@@ -16,9 +16,9 @@ export function TicTacToeBoard({ game, seat, canChoose, choose, pending }: Board
   const { cells, line } = game;
   const winning: readonly number[] = line ?? [];
   return (
-    <div class="tic-tac-toe" role="group" aria-label="Board">
+    <div class="tic-tac-toe" role="group" aria-label={t("Board")}>
       {cells.map((mark, cell) => {
-        const place = `Row ${Math.floor(cell / 3) + 1}, column ${(cell % 3) + 1}`;
+        const place = t("Row {row}, column {cell}", { row: Math.floor(cell / 3) + 1, cell: (cell % 3) + 1 });
         const side = mark === seat ? t("yours") : t("theirs");
         const holder = mark === undefined ? t("free") : seat === undefined ? [t("cross"), t("ring")][mark] : side;
         return (

@@ -15,6 +15,7 @@ import { rememberPrivate } from "../privateTables";
 import { Starting } from "../../shell/Starting";
 import { Failure, useAction } from "../../ui/useAction";
 import { tableName } from "../tableName";
+import { t } from "../../ui/language";
 
 /** Page of one game: a practice board, and buttons to play against another person. */
 export function GamePage({ id }: { readonly id: string }) {
@@ -46,20 +47,20 @@ function Game({ game }: { readonly game: GamePageInfo }) {
       <OpenTables />
       <div class="two">
         <section class="seat-card">
-          <h2>Play a person</h2>
+          <h2>{t("Play a person")}</h2>
           <Stakes />
           <Starting />
           <div class="actions">
             <button class="primary" disabled={!isReady || attempt.isBusy} onClick={() => sit(false)}>
-              {attempt.isBusy ? "One moment…" : "Play now"}
+              {attempt.isBusy ? t("One moment…") : t("Play now")}
             </button>
             <button disabled={!isReady || attempt.isBusy} onClick={() => sit(true)}>
-              Invite a friend
+              {t("Invite a friend")}
             </button>
           </div>
           <Failure problem={attempt.problem} />
         </section>
-        <section class="practice" aria-label="Practice">
+        <section class="practice" aria-label={t("Practice")}>
           <PracticeBoard game={game.name} />
         </section>
       </div>
@@ -81,17 +82,15 @@ export function Stakes() {
       );
   }, [isReady]);
   const now = network.value;
-  if (now === undefined) return <p class="muted">Connecting…</p>;
+  if (now === undefined) return <p class="muted">{t("Connecting…")}</p>;
   return (
     <>
-      <p>
-        {money(stakeOf(now))} each, and the winner takes both.
-      </p>
-      {isGiven && coins === undefined && <p>You are given some to begin with.</p>}
+      <p>{t("{amount} each, and the winner takes both.", { amount: money(stakeOf(now)) })}</p>
+      {isGiven && coins === undefined && <p>{t("You are given some to begin with.")}</p>}
       {!isGiven && coins !== undefined && coins < stakeOf(now) && (
         <p>
           <a class="button primary" href="/wallet/add">
-            Add coins
+            {t("Add coins")}
           </a>
         </p>
       )}
@@ -102,7 +101,7 @@ export function Stakes() {
 
 function budgetInWords(left: bigint | undefined, now: Network): string {
   const whole = money(budgetOf(now));
-  if (left === undefined) return `By playing you allow this browser to stake ${whole} in all.`;
-  if (left >= stakeOf(now)) return `This browser may stake ${money(left)} more.`;
-  return `This browser’s budget is used up or has expired. By playing on you allow it another ${whole}.`;
+  if (left === undefined) return t("By playing you allow this browser to stake {whole} in all.", { whole });
+  if (left >= stakeOf(now)) return t("This browser may stake {amount} more.", { amount: money(left) });
+  return t("This browser’s budget is used up or has expired. By playing on you allow it another {whole}.", { whole });
 }

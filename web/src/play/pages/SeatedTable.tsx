@@ -21,6 +21,7 @@ import { Failure, useAction, type ActionState } from "../../ui/useAction";
 import { wordToHex } from "../../../../protocol/hex";
 import type { SessionId } from "../../../../sdk/layer2/terms";
 import { tableName } from "../tableName";
+import { t } from "../../ui/language";
 
 function forcingOf(session: SessionId): Forcing {
   const { certifiedAbove } = requireNetwork();
@@ -49,7 +50,7 @@ export function SeatedTable<View, Choice>({ known, guest, session }: SeatedTable
   const isWaiting = now?.phase === "waiting";
   useLobby(known.name, session, isWaiting);
 
-  if (now === undefined) return <p class="muted">Looking at the table…</p>;
+  if (now === undefined) return <p class="muted">{t("Looking at the table…")}</p>;
   const { Board, board } = known;
   const { seat, game, refusal, silentSince } = now;
   const isElsewhere = now.isElsewhere && (isWaiting || now.phase === "playing");
@@ -58,17 +59,21 @@ export function SeatedTable<View, Choice>({ known, guest, session }: SeatedTable
       <h1 class="small">{info.title}</h1>
       {silentSince !== undefined && !isSilent.value && (
         <p class="problem" role="alert">
-          The game server has not answered since {timeOf(silentSince)}. Your coins and moves are kept; this page goes on
-          by itself.
+          {t(
+            "The game server has not answered since {time}. Your coins and moves are kept; this page goes on by itself.",
+            { time: timeOf(silentSince) },
+          )}
         </p>
       )}
       {now.differs && (
         <p class="problem" role="alert">
-          The game server shows another table than the blockchain has. This page goes by the blockchain, and sends your moves there.
+          {t(
+            "The game server shows another table than the blockchain has. This page goes by the blockchain, and sends your moves there.",
+          )}
         </p>
       )}
       {now.isSending && now.forcing === undefined && (silentSince ?? now.delay) !== undefined && (
-        <button onClick={() => table.current?.forceNow()}>Send my move through the blockchain</button>
+        <button onClick={() => table.current?.forceNow()}>{t("Send my move through the blockchain")}</button>
       )}
       {isElsewhere && <PlayOn session={session} />}
       {refusal !== undefined && !isElsewhere && (
@@ -159,12 +164,12 @@ function PlayOn({ session }: { readonly session: SessionId }) {
   return (
     <>
       <p class="problem" role="alert">
-        You went on playing on another device.{" "}
+        {t("You went on playing on another device.")}{" "}
         <button
           disabled={attempt.isBusy}
           onClick={() => attempt.run(() => playOnHere(session).then(() => location.reload()))}
         >
-          Play on here
+          {t("Play on here")}
         </button>
       </p>
       <Failure problem={attempt.problem} />
@@ -182,9 +187,9 @@ const timeOf = (milliseconds: number): string =>
 
 /** Reasons why a move waits, by layer 2's code. */
 const DELAYS: Readonly<Record<string, string>> = {
-  RATE_LIMITED: "the game server limits how fast you may play",
-  BUSY: "the game server is busy",
-  WRONG_TIME: "games are halted, or this one has run out of time",
+  RATE_LIMITED: t("the game server limits how fast you may play"),
+  BUSY: t("the game server is busy"),
+  WRONG_TIME: t("games are halted, or this one has run out of time"),
 };
 
 function turnOf(
@@ -194,22 +199,33 @@ function turnOf(
 ): string {
   const isLate = fromNow(deadline) < 0;
   const time = timeOf(deadline);
-  if (awaitsCertificate) return "Your secret is shown once the validators have certified both choices.";
-  if (forcing === "accepted") return "The game server does not take your move, so it goes through the blockchain.";
+  if (awaitsCertificate) return t("Your secret is shown once the validators have certified both choices.");
+  if (forcing === "accepted") return t("The game server does not take your move, so it goes through the blockchain.");
   if (forcing === "refused")
-    return "Your move waits: neither the game server nor the blockchain takes it yet. Keep this page open.";
+    return t("Your move waits: neither the game server nor the blockchain takes it yet. Keep this page open.");
   if (delay !== undefined) {
-    const reason = DELAYS[delay] ?? "the game server has refused it";
-    return isLate ? `Your move waits: ${reason}. Keep this page open: it tries again. Your turn is overdue.` : `Your move waits: ${reason}. Keep this page open: it tries again. Your turn lasts until ${time}.`;
+    const reason = DELAYS[delay] ?? t("the game server has refused it");
+    return isLate
+      ? t("Your move waits: {reason}. Keep this page open: it tries again. Your turn is overdue.", { reason })
+      : t("Your move waits: {reason}. Keep this page open: it tries again. Your turn lasts until {time}.", {
+          reason,
+          time,
+        });
   }
-  if (isSending) return "Sending your move…";
+  if (isSending) return t("Sending your move…");
   if (isYours)
     return isLate
-      ? "Your move, at once: it is overdue, and counts only until you are timed out"
-      : isExtended ? `Your move, with time given again, until ${time}` : `Your move, until ${time}`;
+      ? t("Your move, at once: it is overdue, and counts only until you are timed out")
+      : isExtended
+        ? t("Your move, with time given again, until {time}", { time })
+        : t("Your move, until {time}", { time });
   // Moves without a choice are made by the page.
-  if (isDue) return "One moment…";
-  return isLate ? "Their move is overdue. It counts until they are timed out" : isExtended ? `Their move, with time given again, until ${time}` : `Their move, until ${time}`;
+  if (isDue) return t("One moment…");
+  return isLate
+    ? t("Their move is overdue. It counts until they are timed out")
+    : isExtended
+      ? t("Their move, with time given again, until {time}", { time })
+      : t("Their move, until {time}", { time });
 }
 
 interface WaitingProps<View, Choice> {
@@ -234,8 +250,8 @@ function Waiting<View, Choice>({ known, session, view: { stake, deadline }, leav
   return (
     <div class="two">
       <section class="seat-card">
-        <h2>{isPrivate(session) ? "Send this link to your friend" : "Looking for an opponent…"}</h2>
-        {!isPrivate(session) && <p>Or bring somebody by this link:</p>}
+        <h2>{isPrivate(session) ? t("Send this link to your friend") : t("Looking for an opponent…")}</h2>
+        {!isPrivate(session) && <p>{t("Or bring somebody by this link:")}</p>}
         <p class="link">
           <a href={link} target="_blank" rel="noopener" data-invitation>
             {link}
@@ -243,17 +259,21 @@ function Waiting<View, Choice>({ known, session, view: { stake, deadline }, leav
         </p>
         <div class="actions">
           <button class="primary" onClick={() => attempt.run(share)}>
-            {isCopied.value ? "Copied" : "Share the link"}
+            {isCopied.value ? t("Copied") : t("Share the link")}
           </button>
-          <button onClick={() => attempt.run(leave)}>Leave, and take {money(stake)} back</button>
+          <button onClick={() => attempt.run(leave)}>
+            {t("Leave, and take {amount} back", { amount: money(stake) })}
+          </button>
         </div>
         <Failure problem={attempt.problem} />
         <p class="muted" role="status">
-          The game begins as soon as somebody sits down, also if you are away. If nobody has by {timeOf(deadline)}, your
-          stake comes back. Each move has an hour: whoever lets it pass can be timed out, and loses.
+          {t(
+            "The game begins as soon as somebody sits down, also if you are away. If nobody has by {time}, your stake comes back. Each move has an hour: whoever lets it pass can be timed out, and loses.",
+            { time: timeOf(deadline) },
+          )}
         </p>
       </section>
-      <section class="practice" aria-label="Practice">
+      <section class="practice" aria-label={t("Practice")}>
         <PracticeBoard game={known.name} />
       </section>
     </div>
@@ -273,25 +293,29 @@ function Ending({ session, share, stake, isPaid, slug }: EndingProps) {
   const [pot, coins] = [money((2n * stake * BigInt(share ?? 0)) / 10_000n), useStanding().value?.coins];
   const title =
     share === undefined
-      ? "This table is over."
+      ? t("This table is over.")
       : share === 5_000
-        ? "A draw. Both have their coins back."
+        ? t("A draw. Both have their coins back.")
         : share > 5_000
-          ? `You won the pot of ${pot}.`
-          : "They won this one.";
+          ? t("You won the pot of {pot}.", { pot })
+          : t("They won this one.");
   return (
     <section class="ending" role="status">
       <h2>{title}</h2>
-      <p>{isPaid && coins !== undefined ? `You have ${money(coins)} now.` : "The pot is being paid…"}</p>
+      <p>
+        {isPaid && coins !== undefined
+          ? t("You have {amount} now.", { amount: money(coins) })
+          : t("The pot is being paid…")}
+      </p>
       <div class="actions">
         <a class="button primary" href={`/play/${slug}`}>
-          Play again
+          {t("Play again")}
         </a>
         <a class="button" href="/wallet/cash-out">
-          Cash out
+          {t("Cash out")}
         </a>
       </div>
-      <a href={`/explorer/sessions/${wordToHex(session.opening)}`}>Was this fair? Replay it in the explorer</a>
+      <a href={`/explorer/sessions/${wordToHex(session.opening)}`}>{t("Was this fair? Replay it in the explorer")}</a>
     </section>
   );
 }

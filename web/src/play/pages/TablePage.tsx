@@ -38,7 +38,11 @@ type Scene =
 export function TablePage({ id }: { readonly id: string }) {
   if (!/^\d{1,10}(-\w+)?$/.test(id)) return <NoSuchPage />;
   const ready = readyNetwork();
-  return ready === undefined ? <p class="muted">Waiting for the network…</p> : <AtTable key={ready.id} name={id} />;
+  return ready === undefined ? (
+    <p class="muted">{t("Waiting for the network…")}</p>
+  ) : (
+    <AtTable key={ready.id} name={id} />
+  );
 }
 
 function AtTable({ name }: { readonly name: string }) {
@@ -53,7 +57,7 @@ function AtTable({ name }: { readonly name: string }) {
 
   switch (now.kind) {
     case "loading":
-      return <p class="muted">Looking at the table…</p>;
+      return <p class="muted">{t("Looking at the table…")}</p>;
     case "seated":
       return withGame(now.game, (known) => <SeatedTable known={known} guest={now.guest} session={now.session} />);
     case "elsewhere":
@@ -63,13 +67,20 @@ function AtTable({ name }: { readonly name: string }) {
     case "locked":
       return <Locked attempt={attempt} playOn={() => playOnHere(now.session).then(refresh)} />;
     case "failed":
-      return <Closed title="This table does not open yet." why={`${now.why} This page tries again by itself.`} />;
+      return (
+        <Closed
+          title={t("This table does not open yet.")}
+          why={t("{why} This page tries again by itself.", { why: now.why })}
+        />
+      );
     default: {
       const [title, why] = OBSTACLES[now.kind];
       return (
         <>
           <Closed title={title} why={why} />
-          {now.kind === "gone" && <a href={`/explorer/tables/${Number.parseInt(name)}`}>See how games at this table ended</a>}
+          {now.kind === "gone" && (
+            <a href={`/explorer/tables/${Number.parseInt(name)}`}>{t("See how games at this table ended")}</a>
+          )}
         </>
       );
     }
@@ -96,11 +107,20 @@ function useScene(name: string) {
   const refresh = async (): Promise<void> => {
     const network = requireNetwork();
     const posted = new PostedApi(server);
-    const told = await apiOf(server).session(index).catch((error: unknown) => ({ error }));
+    const told = await apiOf(server)
+      .session(index)
+      .catch((error: unknown) => ({ error }));
     // A sequencer that is silent, or denies a table that has not ended, does not keep its players away.
     const isTold = told !== undefined && !("error" in told);
     const isOver = told === undefined && (await apiOf(server).leaf(index))?.kind === "FinishedSession";
-    const found = isTold ? told : isOver ? undefined : await posted.table(index).then((table) => table?.whole(), () => undefined);
+    const found = isTold
+      ? told
+      : isOver
+        ? undefined
+        : await posted.table(index).then(
+            (table) => table?.whole(),
+            () => undefined,
+          );
     if (found === undefined && told !== undefined && "error" in told) throw told.error;
     if (found === undefined || ![`${index}`, tableName(found)].includes(name))
       return void (scene.value = { kind: "gone" });
@@ -141,9 +161,9 @@ interface ElsewhereProps {
 
 function Elsewhere({ attempt, takeOver }: ElsewhereProps) {
   return (
-    <Notice title="You sit here in another tab.">
+    <Notice title={t("You sit here in another tab.")}>
       <button class="primary" onClick={() => attempt.run(takeOver)}>
-        Play in this tab
+        {t("Play in this tab")}
       </button>
       <Failure problem={attempt.problem} />
     </Notice>
@@ -160,10 +180,10 @@ function Invitation({ game, attempt, sit }: InvitationProps) {
   const isArmed = useArmed();
   const title = GAME_PAGES.find(({ name }) => name === game)?.title ?? "";
   return (
-    <Notice title={`A seat at ${title.toLowerCase()} is open.`}>
+    <Notice title={t("A seat at {title} is open.", { title: title.toLowerCase() })}>
       <Stakes />
       <button class="primary" disabled={attempt.isBusy || !isArmed} onClick={sit}>
-        {attempt.isBusy ? "One moment…" : "Take the seat"}
+        {attempt.isBusy ? t("One moment…") : t("Take the seat")}
       </button>
       <Failure problem={attempt.problem} />
     </Notice>
@@ -177,13 +197,14 @@ interface LockedProps {
 
 function Locked({ attempt, playOn }: LockedProps) {
   return (
-    <Notice title="You sit at this table.">
+    <Notice title={t("You sit at this table.")}>
       <p>
-        The seat is not with this browser. Move it here, and the game goes on. A choice that you made in secret can be
-        shown only where you made it.
+        {t(
+          "The seat is not with this browser. Move it here, and the game goes on. A choice that you made in secret can be shown only where you made it.",
+        )}
       </p>
       <button class="primary" disabled={attempt.isBusy} onClick={() => attempt.run(playOn)}>
-        Play on here
+        {t("Play on here")}
       </button>
       <Failure problem={attempt.problem} />
     </Notice>
@@ -195,21 +216,18 @@ function Closed({ title, why }: { readonly title: string; readonly why: string }
     <Notice title={title}>
       <p>{why}</p>
       <a class="button primary" href="/">
-        Choose a game
+        {t("Choose a game")}
       </a>
     </Notice>
   );
 }
 
 const OBSTACLES: Readonly<Record<Obstacle, readonly [title: string, why: string]>> = {
-  taken: ["This seat is taken.", "Two others play here already. Ask for a new link, or open a table yourself."],
-  gone: [
-    "This table is over.",
-    "Its game has ended, or whoever invited you waits no longer.",
-  ],
+  taken: [t("This seat is taken."), t("Two others play here already. Ask for a new link, or open a table yourself.")],
+  gone: [t("This table is over."), t("Its game has ended, or whoever invited you waits no longer.")],
   unusual: [
-    "Do not sit down here.",
-    "This table is not played as this site plays: for another stake, with other times, or by other rules.",
+    t("Do not sit down here."),
+    t("This table is not played as this site plays: for another stake, with other times, or by other rules."),
   ],
 };
 

@@ -1,3 +1,4 @@
+import "../wallet.css";
 import { useSignal } from "@preact/signals";
 import { useLocation } from "preact-iso/router";
 import { HolderFrame, type HolderProps } from "../../account/HolderFrame";
@@ -15,8 +16,9 @@ import { Age } from "../../ui/parts";
 import { amountText, durationText, parseAmount } from "../../ui/text";
 import { ActionForm } from "../../ui/useAction";
 import { checkCrossing, cross, quote, routesOf, type Crossing, type Price, type Route } from "./crossing";
+import { t } from "../../ui/language";
 
-const LAYER2 = "Layer 2";
+const LAYER2 = t("Layer 2");
 
 /** A token's way between two places, which are named as the visitor reads them. */
 interface Way {
@@ -30,13 +32,24 @@ interface Way {
 const depositForm = async () => (await import("../DepositForm")).DepositForm;
 const cashOutForm = async () => (await import("../CashOutPage")).CashOutForm;
 
-export const BridgePage = () => <HolderFrame title="Bridge" back="/wallet" Content={Bridge} />;
+export const BridgePage = () => <HolderFrame title={t("Bridge")} back="/wallet" Content={Bridge} />;
 
 function waysOf(site: Site): readonly Way[] {
-  const crossings = routesOf(site).map((route) => ({ from: route.from.chain.name, to: route.to.chain.name, token: route.from, route }));
+  const crossings = routesOf(site).map((route) => ({
+    from: route.from.chain.name,
+    to: route.to.chain.name,
+    token: route.from,
+    route,
+  }));
   const listed = site.tokens.filter(({ asset }) => asset !== undefined);
   const home = site.home.name;
-  return [...crossings, ...listed.flatMap((token) => [{ from: home, to: LAYER2, token }, { from: LAYER2, to: home, token }])];
+  return [
+    ...crossings,
+    ...listed.flatMap((token) => [
+      { from: home, to: LAYER2, token },
+      { from: LAYER2, to: home, token },
+    ]),
+  ];
 }
 
 const optionsOf = (names: readonly string[]) => [...new Set(names)].map((name) => [name, name] as const);
@@ -56,12 +69,12 @@ function Bridge({ holder }: HolderProps) {
   return (
     <div class="column">
       <div class="pair way">
-        <SelectField label="From" value={from} options={optionsOf(ways.map((way) => way.from))} />
-        <button aria-label="The other way" onClick={() => ([from.value, to.value] = [to.value, from.value])}>
+        <SelectField label={t("From")} value={from} options={optionsOf(ways.map((way) => way.from))} />
+        <button aria-label={t("The other way")} onClick={() => ([from.value, to.value] = [to.value, from.value])}>
           <Icon name="swap" />
         </button>
-        <SelectField label="To" value={to} options={optionsOf(leaving.map((way) => way.to))} />
-        <SelectField label="Token" value={symbol} options={optionsOf(arriving.map((way) => way.token.symbol))} />
+        <SelectField label={t("To")} value={to} options={optionsOf(leaving.map((way) => way.to))} />
+        <SelectField label={t("Token")} value={symbol} options={optionsOf(arriving.map((way) => way.token.symbol))} />
       </div>
       {route === undefined ? (
         <Lazy key={key} load={to.value === LAYER2 ? depositForm : cashOutForm} props={{ holder, token }} />
@@ -82,7 +95,7 @@ function CrossingForm({ holder, route, name }: HolderProps & { readonly route: R
   const seconds = useReading(`time ${name}`, () => crossingSeconds(site, from.chain.chainId, to.chain.chainId)).value;
   const crossing = (): Crossing => {
     const target = parseReceiver(site, receiver.value.trim() || address);
-    if (quoted === undefined) throw new HolderError("NO_QUOTE", "The fee is not known yet. Try again in a moment.");
+    if (quoted === undefined) throw new HolderError("NO_QUOTE", t("The fee is not known yet. Try again in a moment."));
     return { ...route, receiver: target, amount: parseAmount(typed.value, from), ...quoted };
   };
   const valid = ifValid(crossing);
@@ -96,21 +109,25 @@ function CrossingForm({ holder, route, name }: HolderProps & { readonly route: R
   const [what, chain] = [valid ? amountText(valid.amount, from) : from.symbol, to.chain.name];
   return (
     <>
-      <ActionForm look="primary" amount={typed} label={`Send ${what} to ${chain}`} action={action}>
-        <AmountField label="Amount" value={typed} unit={from} held={held} />
-        <TextField label={`Receiver on ${chain}`} value={receiver} placeholder="Your own address" />
+      <ActionForm look="primary" amount={typed} label={t("Send {what} to {chain}", { what, chain })} action={action}>
+        <AmountField label={t("Amount")} value={typed} unit={from} held={held} />
+        <TextField label={t("Receiver on {chain}", { chain })} value={receiver} placeholder={t("Your own address")} />
         <Terms
           of={{
-            Arrives: valid ? amountText(valid.amount, to) : "–",
-            "Fee, beside gas": price ? amountText(price.fee, coinOf(from.chain)) : "…",
-            "Time today": seconds === undefined ? "Not measured yet" : `about ${durationText(seconds)}`,
+            [t("Arrives")]: valid ? amountText(valid.amount, to) : "–",
+            [t("Fee, beside gas")]: price ? amountText(price.fee, coinOf(from.chain)) : "…",
+            [t("Time today")]:
+              seconds === undefined
+                ? t("Not measured yet")
+                : t("about {duration}", { duration: durationText(seconds) }),
           }}
         />
       </ActionForm>
-      <Age of={reading} source="One of the chains" />
+      <Age of={reading} source={t("One of the chains")} />
       <p class="verdict muted" role="status">
         <span key={tried?.verdict}>
-          {tried?.verdict ?? "If the other chain refuses it, you reclaim the tokens in your wallet. The fee is spent."}
+          {tried?.verdict ??
+            t("If the other chain refuses it, you reclaim the tokens in your wallet. The fee is spent.")}
         </span>
       </p>
     </>
@@ -123,8 +140,8 @@ async function tryCrossing(sender: string, crossing: Crossing): Promise<{ verdic
     const price = await checkCrossing(sender, crossing);
     const verdict =
       price.gasLimit > crossing.gasLimit
-        ? "This token needs more gas than most: the fee includes it."
-        : "Tried on both chains: they accept it now.";
+        ? t("This token needs more gas than most: the fee includes it.")
+        : t("Tried on both chains: they accept it now.");
     return { verdict, price };
   } catch (error) {
     return { verdict: await explain(error) };

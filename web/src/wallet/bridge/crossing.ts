@@ -14,6 +14,7 @@ import { coinOf, type Site, type Token } from "../../chain/site";
 import { checkSpending, spend, type Spending } from "../../chain/spend";
 import { amountText, exactText, isSameAddress, momentText } from "../../ui/text";
 import type { Holder } from "../../chain/transact";
+import { t } from "../../ui/language";
 
 /** Values of `IOutbox.statusOf`. */
 const [UNKNOWN, PENDING, SUCCEEDED] = [0n, 1n, 2n];
@@ -71,11 +72,11 @@ function spendingOf({ from, to, receiver, amount, gasLimit, fee }: Crossing): Sp
   return {
     token: from,
     amount,
-    label: `Send ${amountText(amount, from)} to ${to.chain.name}`,
+    label: t("Send {amount} to {name}", { amount: amountText(amount, from), name: to.chain.name }),
     terms: {
-      arrives: `${exactText(amount, to)} on ${to.chain.name}`,
+      arrives: t("{amount} on {name}", { amount: exactText(amount, to), name: to.chain.name }),
       to: receiver,
-      when: "Once the validators have signed and delivered it.",
+      when: t("Once the validators have signed and delivered it."),
       fee: amountText(fee, coinOf(from.chain)),
     },
     call: exchangeOf(from).call("qcpExchangeWith", args, fee),
@@ -100,7 +101,10 @@ export async function checkCrossing(sender: string, crossing: Crossing): Promise
   ]);
   if (outbox.paused || inbox.paused) throw new Reverted("LanePaused");
   if (now > validUntil) {
-    throw new HolderError("EPOCH_OVER", `${to.chain.name} accepts no messages until its signers are renewed.`);
+    throw new HolderError(
+      "EPOCH_OVER",
+      t("{name} accepts no messages until its signers are renewed.", { name: to.chain.name }),
+    );
   }
   const gasLimit = await deliveryGas(sender, crossing, outbox.maxGas);
   if (gasLimit === crossing.gasLimit) return { gasLimit, fee };
@@ -125,7 +129,7 @@ async function deliveryGas(sender: string, crossing: Crossing, most: bigint): Pr
   }
   const waiting = refusal.code === "InboundLimitExceeded" ? await waitingLimit(crossing) : undefined;
   const reason = waiting ?? refusal.message;
-  throw new HolderError(refusal.code, `It would fail on ${to.chain.name}. ${reason}`);
+  throw new HolderError(refusal.code, t("It would fail on {name}. {reason}", { name: to.chain.name, reason }));
 }
 
 /** Says when the target's next limit begins, if the present one never admits the amount: a new link has none. */
@@ -133,7 +137,10 @@ async function waitingLimit({ from, to, amount }: Crossing): Promise<string | un
   type Limits = Readonly<Record<"inbound" | "next", { readonly capacity: bigint }>> & { readonly from: bigint };
   const limits = await exchangeOf(to).read<Limits>("inboundLimit", [from.chain.chainId]);
   if (limits.from === 0n || amount <= limits.inbound.capacity) return undefined;
-  return `That is more than may cross now. From ${momentText(limits.from)} on, up to ${amountText(limits.next.capacity, to)} may cross.`;
+  return t("That is more than may cross now. From {time} on, up to {amount} may cross.", {
+    time: momentText(limits.from),
+    amount: amountText(limits.next.capacity, to),
+  });
 }
 
 /** Sends tokens to another chain if both ends would accept them; returns the id of the message. */
@@ -141,10 +148,15 @@ export async function cross(holder: Holder, crossing: Crossing): Promise<string>
   const { gasLimit } = await checkCrossing(holder.address, crossing);
   if (gasLimit !== crossing.gasLimit) {
     const chain = crossing.to.chain.name;
-    throw new HolderError("MORE_GAS", `This transfer needs more gas on ${chain}. Your tokens have not moved: look at the new fee, and send again.`);
+    throw new HolderError(
+      "MORE_GAS",
+      t("This transfer needs more gas on {chain}. Your tokens have not moved: look at the new fee, and send again.", {
+        chain,
+      }),
+    );
   }
   const [sent] = sentBy(await spend(holder, spendingOf(crossing)));
-  if (sent === undefined) throw new HolderError("FAILED", "Your wallet’s transaction has sent no tokens.");
+  if (sent === undefined) throw new HolderError("FAILED", t("Your wallet’s transaction has sent no tokens."));
   return sent.id;
 }
 
@@ -192,9 +204,11 @@ export async function crossingsOf({ site, address, journal }: Holder): Promise<F
       const { isFinished, isDelivered, ...progress } = await progressOf(route, id);
       if (isFinished) site.finished.add(id);
       const isOwn = receiver.endsWith(address.slice(2).toLowerCase());
-      const title = `${amountText(amount, route.from)} to ${route.to.chain.name}`;
+      const title = t("{amount} to {name}", { amount: amountText(amount, route.from), name: route.to.chain.name });
       const holds = isFinished || isDelivered || !(isOwn || progress.action) ? undefined : amountOf(amount, route.from);
-      return isFinished && age >= SHOWN ? [] : [{ key: id, title, link: `/explorer/messages/${id}`, holds, ...progress }];
+      return isFinished && age >= SHOWN
+        ? []
+        : [{ key: id, title, link: `/explorer/messages/${id}`, holds, ...progress }];
     },
   );
   return { rows, isComplete: indexed.isComplete };
@@ -204,19 +218,28 @@ export async function crossingsOf({ site, address, journal }: Holder): Promise<F
 export async function progressOf(
   { from, to }: Route,
   id: string,
-): Promise<Pick<Position, "state" | "action" | "isMoving"> & { readonly isFinished?: true; readonly isDelivered?: true }> {
+): Promise<
+  Pick<Position, "state" | "action" | "isMoving"> & { readonly isFinished?: true; readonly isDelivered?: true }
+> {
   const status = await gatewayOf(from.chain).read("statusOf", [id]);
-  if (status === SUCCEEDED) return { state: "Arrived.", isFinished: true };
-  if (status === UNKNOWN) return { state: `${from.chain.name} does not show it now.` };
+  if (status === SUCCEEDED) return { state: t("Arrived."), isFinished: true };
+  if (status === UNKNOWN) return { state: t("{name} does not show it now.", { name: from.chain.name }) };
   if (status === PENDING) {
     const { inSeq, paused } = await gatewayOf(to.chain).read<{ inSeq: bigint; paused: boolean }>("laneState", [
       from.chain.chainId,
     ]);
-    if (inSeq >= messageIdSeq(id)) return { state: "Delivered. The result is on its way back.", isDelivered: true, isMoving: true };
-    return { state: paused ? "It waits: messages are paused." : "On its way: the validators sign and deliver it.", isMoving: !paused };
+    if (inSeq >= messageIdSeq(id))
+      return { state: t("Delivered. The result is on its way back."), isDelivered: true, isMoving: true };
+    return {
+      state: paused ? t("It waits: messages are paused.") : t("On its way: the validators sign and deliver it."),
+      isMoving: !paused,
+    };
   }
   const { amount } = await exchangeOf(from).read<{ readonly amount: bigint }>("exchangeOf", [id]);
-  if (amount === 0n) return { state: "It failed, and you have it back.", isFinished: true };
-  const action = { label: `Reclaim ${amountText(amount, from)}`, call: exchangeOf(from).call("qcpReclaim", [id]) };
-  return { state: `It failed on ${to.chain.name}. Nothing is lost.`, action };
+  if (amount === 0n) return { state: t("It failed, and you have it back."), isFinished: true };
+  const action = {
+    label: t("Reclaim {amount}", { amount: amountText(amount, from) }),
+    call: exchangeOf(from).call("qcpReclaim", [id]),
+  };
+  return { state: t("It failed on {name}. Nothing is lost.", { name: to.chain.name }), action };
 }

@@ -45,13 +45,17 @@ describe("socket of layer 2", () => {
     };
     rate = new SubmissionRate(1, BURST, { monotonic: () => 0 });
     handler = new Layer2Socket({ sequencer, rate, send: (clients, text) => sockets.send(clients, text) });
-    sockets = new SocketServer(server, { ...SOCKET, proxies: ["127.0.0.1"] }, {
-      received: (...given) => {
-        passed += 1;
-        return taken.then(() => handler.received(...given));
+    sockets = new SocketServer(
+      server,
+      { ...SOCKET, proxies: ["127.0.0.1"] },
+      {
+        received: (...given) => {
+          passed += 1;
+          return taken.then(() => handler.received(...given));
+        },
+        closed: (client) => handler.closed(client),
       },
-      closed: (client) => handler.closed(client),
-    });
+    );
     server.listen(0, "127.0.0.1");
     await once(server, "listening");
     ({ port } = server.address() as AddressInfo);

@@ -1,0 +1,120 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import { expect } from "chai";
+import type { Browser, Page } from "playwright-core";
+import { expectAccessible, picture } from "./audit";
+import { accountOf, button, see, useWallet } from "./holder";
+import { DEVICES, newPerson, startBrowser, type Person } from "./person";
+import { playground } from "./playground";
+import { sitDown } from "./table";
+
+const KB = 1_024;
+/** Pages, each with its main action, and the kilobytes of script that it may add to the first page. */
+const PAGES = [
+  ["/play/tic-tac-toe", "main .primary", 130],
+  ["/earn", "form .primary", 60],
+  ["/earn/nodes", "form .primary", 60],
+  ["/earn/validators", "form .primary", 60],
+  ["/wallet", "main .primary", 130],
+  ["/wallet/add", "form .primary", 130],
+  ["/wallet/send", "form .primary", 130],
+  ["/wallet/bridge", "form .primary", 60],
+  ["/wallet/cash-out", "form .primary", 130],
+] as const;
+/** Sums the layout shifts of a page so far. */
+const SHIFT = `{
+  const observer = new PerformanceObserver(() => {});
+  observer.observe({ type: "layout-shift", buffered: true });
+  observer.takeRecords().reduce((sum, { value }) => sum + value, 0);
+}`;
+
+/** Returns the gzipped kilobytes of each script that a page has loaded. */
+async function scriptsOf(page: Page): Promise<ReadonlyMap<string, number>> {
+  const paths = await page.evaluate<string[]>(
+    "performance.getEntriesByType('resource').map(({ name }) => new URL(name).pathname)",
+  );
+  const weigh = (path: string): number => readFileSync(join(__dirname, "../../../web/dist", `${path}.gz`)).length / KB;
+  return new Map(paths.filter((path) => path.endsWith(".js")).map((path) => [path, weigh(path)]));
+}
+
+describe("The budgets of a phone that is signed in", () => {
+  let browser: Browser;
+  let person: Person;
+
+  before(async () => {
+    browser = await startBrowser();
+    person = await newPerson(browser, (await playground()).pages.url, "phone");
+    await useWallet(person.page);
+  });
+  after(() => person.leave().finally(() => browser.close()));
+
+  for (const language of ["en", "zh-Hans"]) {
+    it(`hold for script, layout and the main action, in the language ${language}`, async () => {
+      const { page } = person;
+      await page.evaluate(`localStorage.language = "${language}"`);
+      await page.goto("/", { waitUntil: "networkidle" });
+      const [first, faults] = [await scriptsOf(page), [] as string[]];
+      for (const [path, action, most] of PAGES) {
+        await page.goto(path, { waitUntil: "networkidle" });
+        const { y = 0, height = 0 } = (await page.locator(action).first().boundingBox()) ?? {};
+        const tabs = (await page.locator(".main-tabs").boundingBox())?.y ?? 0;
+        const kB = [...(await scriptsOf(page))].reduce((sum, [file, size]) => sum + (first.has(file) ? 0 : size), 0);
+        const shift = await page.evaluate<number>(SHIFT);
+        const width = await page.evaluate<number>("document.documentElement.scrollWidth");
+        if (language === "en") console.log(`      ${path}: ${kB.toFixed(1)} kB, layout shift ${shift.toFixed(3)}`);
+        if (kB > most || shift > 0.02 || y + height > tabs || width > DEVICES.phone.viewport.width)
+          faults.push(`${path}: ${kB} kB, shift ${shift}, action ends at ${y + height}, width ${width}`);
+        expect(await page.locator("html").getAttribute("lang")).to.equal(language);
+        await expectAccessible(page).catch((error: { actual: string[] }) => faults.push(`${path} ${error.actual}`));
+        await picture(page, `${path.replaceAll("/", "-")}-${language}`);
+      }
+      await page.evaluate("delete localStorage.language");
+      expect(faults).to.deep.equal([]);
+    });
+  }
+
+  it("hold for an idle minute: 10 requests and 20 kB on each page, with a waiting table among them", async () => {
+    const { page: table, context } = person;
+    const address = await accountOf(table);
+    await sitDown(table, "tic-tac-toe", "Play now");
+    const pages = [table];
+    for (const path of [
+      "/",
+      "/earn",
+      "/wallet",
+      "/wallet/add",
+      "/wallet/bridge",
+      "/explorer",
+      "/explorer/batches",
+      `/explorer/addresses/${address}`,
+    ]) {
+      pages.push(await context.newPage());
+      await pages.at(-1)?.goto(path, { waitUntil: "networkidle" });
+    }
+    // A page is not idle while its own table is being posted.
+    await see(pages.at(-1) as Page, /^Table \d+ was opened/);
+    await delay(5_000);
+    const counts = pages.map(async (page) => {
+      const [session, count] = [
+        await context.newCDPSession(page),
+        { path: new URL(page.url()).pathname, requests: 0, kB: 0 },
+      ];
+      page.on("requestfinished", async (request) => {
+        count.requests++;
+        const sizes = await request.sizes().catch(() => ({}));
+        count.kB += Object.values<number>(sizes).reduce((sum, bytes) => sum + bytes, 0) / KB;
+      });
+      session.on("Network.webSocketFrameReceived", ({ response }) => (count.kB += response.payloadData.length / KB));
+      await session.send("Network.enable");
+      await delay(60_000);
+      return { ...count };
+    });
+    const counted = await Promise.all(counts);
+    for (const { path, requests, kB } of counted)
+      console.log(`      ${path.slice(0, 20)}: ${requests} requests, ${kB.toFixed(1)} kB`);
+    await button(table, /^Leave/).click();
+    await see(table, "This table is over.");
+    expect(counted.filter(({ requests, kB }) => requests > 10 || kB > 20)).to.deep.equal([]);
+  });
+});

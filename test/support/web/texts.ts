@@ -1,0 +1,26 @@
+import { readFileSync, readdirSync } from "node:fs";
+import { join } from "node:path";
+import ts from "typescript";
+
+export const SOURCES = join(__dirname, "../../../web/src");
+
+/** Finds the pages' texts by their files: those that are translated, and words in markup that are not. */
+export function findTexts(): Readonly<Record<"marked" | "bare", readonly (readonly [file: string, text: string])[]>> {
+  const found = { marked: [] as [string, string][], bare: [] as [string, string][] };
+  for (const file of readdirSync(SOURCES, { recursive: true, encoding: "utf8" }).sort()) {
+    if (!/\.tsx?$/.test(file)) continue;
+    const visit = (node: ts.Node, isTable: boolean): void => {
+      const called = ts.isCallExpression(node) ? node.expression.getText() : "";
+      const [first] = /^(t|rich)$/.test(called) ? (node as ts.CallExpression).arguments : [];
+      const isValue = isTable && ts.isPropertyAssignment(node.parent) && node.parent.initializer === node;
+      const text = isValue ? node : first;
+      if (text !== undefined && ts.isStringLiteral(text)) found.marked.push([file, text.text]);
+      const isLabel =
+        ts.isStringLiteral(node) && /^(aria-label|placeholder|label|title|text)=/.test(node.parent.getText());
+      if ((ts.isJsxText(node) || isLabel) && /[A-Za-z]{2}/.test(node.text)) found.bare.push([file, node.text.trim()]);
+      ts.forEachChild(node, (child) => visit(child, isTable || called === "untranslated"));
+    };
+    visit(ts.createSourceFile(file, readFileSync(join(SOURCES, file), "utf8"), ts.ScriptTarget.Latest, true), false);
+  }
+  return found;
+}
