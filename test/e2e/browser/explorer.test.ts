@@ -316,7 +316,12 @@ describe("The explorer", () => {
     await page.getByText("/api/chains", { exact: true }).click();
     await button(page, "Try it").click();
     await see(page.locator("pre"), '"chainId": 31337');
-    for (const [text, name] of [["batch 1", "Batch 1"], ["BNB", "RollupVault"], ["tic-tac", "Tic-tac-toe"], [player.slice(0, 8), player]] as const) {
+    for (const [text, name] of [
+      ["batch 1", "Batch 1"],
+      ["BNB", "RollupVault"],
+      ["tic-tac", "Tic-tac-toe"],
+      [player.slice(0, 8), player],
+    ] as const) {
       await page.getByRole("searchbox").fill(text);
       await page.getByRole("search").getByRole("link", { name }).waitFor();
     }
@@ -424,7 +429,10 @@ describe("The explorer", () => {
     try {
       await page.goto(`/explorer/messages/${(await exchange(site.tokens.frost, home, away, site.network)).sendId}`);
       await see(page, "The lane is paused on Away");
-      await whileWatching(page, see(page.getByRole("complementary", { name: "Halted" }), "The lane between home and away is paused"));
+      await whileWatching(
+        page,
+        see(page.getByRole("complementary", { name: "Halted" }), "The lane between home and away is paused"),
+      );
       await picture(page, "paused-desktop");
       await help("Top up its fee", "Top up");
       await see(region(page, "Content"), "0.0001 BNB");

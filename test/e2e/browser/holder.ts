@@ -61,7 +61,10 @@ export async function useWallet(page: Page, name = "Test wallet"): Promise<strin
 export async function delegate(page: Page, amount: string, validator?: string): Promise<void> {
   await open(page, "Earn", "Validators");
   await page.getByLabel("COS to delegate").fill(amount);
-  await page.getByRole("radio", { name: validator?.slice(0, 8) ?? "a year" }).first().check();
+  await page
+    .getByRole("radio", { name: validator?.slice(0, 8) ?? "a year" })
+    .first()
+    .check();
   await act(button(page, /^Delegate/));
 }
 

@@ -20,7 +20,14 @@ describe("The pages", () => {
   for (const device of Object.keys(DEVICES) as (keyof typeof DEVICES)[]) {
     it(`can be used by everybody on a ${device}, each of them`, async () => {
       const person = await newPerson(browser, origin, device);
-      for (const path of ["/", "/play/tic-tac-toe", "/play/rock-paper-scissors", "/play/liars-dice", "/wallet", "/components"]) {
+      for (const path of [
+        "/",
+        "/play/tic-tac-toe",
+        "/play/rock-paper-scissors",
+        "/play/liars-dice",
+        "/wallet",
+        "/components",
+      ]) {
         await person.page.goto(path);
         await person.page.getByRole("heading", { level: 1 }).waitFor();
         if (path.startsWith("/play")) await person.page.getByText("Practice: your move").waitFor();

@@ -366,14 +366,16 @@ describe("A holder with an installed wallet", () => {
     expect(await own.getByLabel("Amount").inputValue()).to.equal("");
     await items;
     await open(own, "Wallet");
-    for (const place of ["On Home", "Ready to play"]) await balance(own, place).getByText("2 item 1 of game").waitFor(SLOW);
+    for (const place of ["On Home", "Ready to play"])
+      await balance(own, place).getByText("2 item 1 of game").waitFor(SLOW);
     await own.goto("/account");
     await act(button(own, "Second"));
     await context.unrouteAll({ behavior: "ignoreErrors" });
     await guest.leave();
     await open(page, "Wallet");
     await see(balance(page, "Ready to play"), /^2 BNB/);
-    for (const place of ["On Home", "Ready to play"]) await balance(page, place).getByText("2 item 1 of game").waitFor(SLOW);
+    for (const place of ["On Home", "Ready to play"])
+      await balance(page, place).getByText("2 item 1 of game").waitFor(SLOW);
   });
 
   it("can use each page at 200 % zoom with reduced motion, and a token's name with markup stays text", async () => {

@@ -77,7 +77,9 @@ describe("A newcomer with nothing but a phone's browser", () => {
     await expectAccessible(page);
     await open(page, "Earn", "Nodes");
     await act(button(page, /^Lock 1 BNB/));
-    expect(await button(page, /^Lock 100 BNB/).count()).to.equal(Number(await local.network.home.deployment.nodeStaking?.coreOpen()));
+    expect(await button(page, /^Lock 100 BNB/).count()).to.equal(
+      Number(await local.network.home.deployment.nodeStaking?.coreOpen()),
+    );
     await delegate(page, "1000", (await local.network.home.deployment.validatorRegistry?.operators())?.[0]);
     await position(page, "1,000 COS with validator").waitFor();
     await expectAccessible(page);
@@ -164,7 +166,12 @@ describe("A newcomer with nothing but a phone's browser", () => {
 
   it("finds the slash in the explorer, with both headers that the validator signed", async () => {
     await page.goto("/explorer/validators");
-    await whileWatching(page, region(page, "Slashings").getByText(/^100 BNB and [\d,.]+ COS$/).waitFor(SLOW));
+    await whileWatching(
+      page,
+      region(page, "Slashings")
+        .getByText(/^100 BNB and [\d,.]+ COS$/)
+        .waitFor(SLOW),
+    );
     await region(page, "Validators").getByText("slashed", { exact: true }).waitFor(SLOW);
     await expectAccessible(page);
     await region(page, "Slashings").scrollIntoViewIfNeeded();

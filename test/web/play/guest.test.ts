@@ -69,7 +69,10 @@ function serverOf({ endpoint, api }: Scene, script: Script): Server {
     }
     if (pathname.startsWith("/api")) {
       const leaves = await Promise.all(
-        [accountOf(0), balanceOf(0)].map(async (index) => ({ index, bytes: hexlify(encodeLeaf((await api.stateOf(index))!)) })),
+        [accountOf(0), balanceOf(0)].map(async (index) => ({
+          index,
+          bytes: hexlify(encodeLeaf((await api.stateOf(index))!)),
+        })),
       );
       return Response.json(leaves.find(({ index }) => pathname === `/api/leaves/${index}`) ?? { rows: leaves });
     }
@@ -106,7 +109,9 @@ function deviceOf(scene: Scene, number: number, script: Script = {}) {
 /** The first player as a holder, with the coin and the reviews that it was shown. */
 function holderAt(scene: Scene, script: Script) {
   const { address, privateKey } = walletOf(0);
-  const contracts = Object.fromEntries(HOLDER_CONTRACT_NAMES.map((name) => [name, VENUE.rollup])) as HolderNetwork["contracts"];
+  const contracts = Object.fromEntries(
+    HOLDER_CONTRACT_NAMES.map((name) => [name, VENUE.rollup]),
+  ) as HolderNetwork["contracts"];
   const chains = [{ chainId: NETWORK.chainId, name: "Home", coin: "BNB", walletRpc: "", gateway: VENUE.rollup }];
   const site = new Site(serverOf(scene, script), NETWORK, { chains, contracts, tokens: [] });
   const [wallet, reviews] = [keyWallet(site, { address, unlock: async () => privateKey }), [] as Review[]];

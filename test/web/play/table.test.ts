@@ -156,7 +156,12 @@ describe("A seat at a table of the pages", () => {
   /** Takes the sequencer's present table for the posted one. */
   async function post({ api }: Scene, session: SessionId, isCertified = () => false): Promise<PostedTable> {
     const whole = (await api.session(session))!;
-    return { progress: progressOf(whole.players), state: whole.state, isCertified: async () => isCertified(), whole: async () => whole };
+    return {
+      progress: progressOf(whole.players),
+      state: whole.state,
+      isCertified: async () => isCertified(),
+      whole: async () => whole,
+    };
   }
 
   for (const lie of ["an old state", "another state", "no table"]) {
@@ -164,9 +169,12 @@ describe("A seat at a table of the pages", () => {
       withScene(rules, FUNDS, async (scene) => {
         let told: object | undefined;
         const lying: Fetch = async (url, init) =>
-          told && url.includes("/sessions/") ? Response.json(told, { status: lie === "no table" ? 404 : 200 }) : fetch(url, init);
+          told && url.includes("/sessions/")
+            ? Response.json(told, { status: lie === "no table" ? 404 : 200 })
+            : fetch(url, init);
         const [ada, bob, session] = await seat(scene, lying);
-        const shown = async () => (await (await fetch(`${scene.endpoint}/rollup/sessions/${session.index}`)).json()) as object;
+        const shown = async () =>
+          (await (await fetch(`${scene.endpoint}/rollup/sessions/${session.index}`)).json()) as object;
         await ada.account.play(session, 0, Uint8Array.of(4));
         const old = await shown();
         await bob.account.play(session, 1, Uint8Array.of(0));
@@ -195,7 +203,8 @@ describe("A seat at a table of the pages", () => {
       const [ada, , session] = await seat(scene, fetch);
       const revealing: typeof ticTacToe = {
         ...ticTacToe,
-        followUp: async ({ cells }, _seat, secrets) => (cells[4] === undefined ? secrets.find("cell").then(() => Uint8Array.of(4)) : undefined),
+        followUp: async ({ cells }, _seat, secrets) =>
+          cells[4] === undefined ? secrets.find("cell").then(() => Uint8Array.of(4)) : undefined,
       };
       let isCertified = false;
       const table = new Table(ada, session, revealing, memorySecrets(), () => undefined, {

@@ -16,7 +16,7 @@ const PERMIT_SECONDS = 3_600n;
 const SPENDING_GAS = 1_200_000n;
 /** Versions of the domain that tokens use; most do not tell theirs. */
 const VERSIONS = ["1", "2"];
-const DOMAIN = t("EIP712Domain(string name,string version,uint256 chainId,address verifyingContract)");
+const DOMAIN = "EIP712Domain(string name,string version,uint256 chainId,address verifyingContract)";
 const PERMIT = { owner: "address", spender: "address", value: "uint256", nonce: "uint256", deadline: "uint256" };
 
 type Permit = readonly [deadline: bigint, v: number, r: string, s: string];

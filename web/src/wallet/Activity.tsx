@@ -24,7 +24,7 @@ export function Activity({ holder: { site, address } }: HolderProps) {
   }
   // Other parties have no address here: thieves send dust from look-alike ones, to be copied from a history.
   const who = (party: string, contract?: string): string =>
-    isSameAddress(party, address) ? "you" : (contract ?? t("another account"));
+    isSameAddress(party, address) ? t("you") : (contract ?? t("another account"));
   return (
     <Section title={t("Activity")}>
       {value?.isComplete && events.size === 0 && (

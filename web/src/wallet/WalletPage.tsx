@@ -101,7 +101,11 @@ function Wallet({ holder }: HolderProps) {
           <Positions rows={moving} now={BigInt(chainSeconds(requireNetwork()))} />
           <ul class="rows" aria-label={t("Balances")}>
             {places.map(({ name, isLayer2, value }) => (
-              <Balance holder={holder} title={isLayer2 ? t("Ready to play") : `On ${name}`} amounts={value?.rows} />
+              <Balance
+                holder={holder}
+                title={isLayer2 ? t("Ready to play") : t("On {name}", { name })}
+                amounts={value?.rows}
+              />
             ))}
             <Balance holder={holder} title={t("Locked")} amounts={lockedAmounts} />
           </ul>

@@ -34,7 +34,7 @@ export function ApiPage() {
           {
             code: <code>/api/stream</code>,
             link: (
-              <a href="/openapi.json" target="_blank">
+              <a href="/openapi.json" target="_blank" translate={false}>
                 openapi.json
               </a>
             ),

@@ -126,11 +126,7 @@ function proveSent(
   );
   const moved =
     transfer && transfer.from + transfer.to.slice(2) + BigInt(transfer.amount).toString(16).padStart(24, "0");
-  check(
-    transfer === undefined || moved === payload,
-    "hash chain",
-    t("The message moves other tokens than are shown."),
-  );
+  check(transfer === undefined || moved === payload, "hash chain", t("The message moves other tokens than are shown."));
   report({
     kind: "checked",
     text: t(

@@ -1,0 +1,77 @@
+import { on, once } from "node:events";
+import { createServer, type Server, type ServerResponse } from "node:http";
+import type { AddressInfo } from "node:net";
+import { expect } from "chai";
+import fastify, { type FastifyInstance } from "fastify";
+import { WebSocket, WebSocketServer } from "ws";
+import { CHANGES_PATH, MOST_TOPICS } from "../../../protocol/api/siteNetwork";
+import { addChangeStream } from "../../../services/site/changeStream";
+
+const [ADA, BOB] = ["a", "b"].map((digit) => `0x${digit.repeat(40)}`) as [string, string];
+
+describe("The stream of changes", () => {
+  /** Index and sequencer in one. */
+  let upstream: Server;
+  let sequencer: WebSocketServer;
+  let web: FastifyInstance;
+
+  beforeEach(async () => {
+    upstream = createServer().listen(0, "127.0.0.1");
+    sequencer = new WebSocketServer({ server: upstream });
+    await once(upstream, "listening");
+    const url = `http://127.0.0.1:${(upstream.address() as AddressInfo).port}`;
+    web = fastify();
+    addChangeStream(web, { index: url, sequencer: url, proxies: [] });
+    await web.listen({ host: "127.0.0.1", port: 0 });
+  });
+  afterEach(async () => {
+    await web.close();
+    upstream.close().closeAllConnections();
+  });
+
+  async function page(topics: readonly string[]) {
+    const socket = new WebSocket(`${web.listeningOrigin.replace("http", "ws")}${CHANGES_PATH}`);
+    const messages = on(socket, "message");
+    await once(socket, "open");
+    socket.send(JSON.stringify(topics));
+    return { socket, next: async () => JSON.parse(String((await messages.next()).value[0])) as string[] };
+  }
+
+  it("tells each page the addresses that events name, also across chunks, and no others", async () => {
+    const asked = once(upstream, "request");
+    const [ada, bob] = [await page([ADA]), await page([BOB, "index"])];
+    const [, stream] = (await asked) as [unknown, ServerResponse];
+    stream.write(`data: {"hash":"${BOB}${"0".repeat(24)}","to":"${ADA.slice(0, 20)}`);
+    expect(await bob.next()).to.deep.equal(["index"]);
+    stream.write(`${ADA.slice(20)}"}\n\n`);
+    expect(await ada.next()).to.deep.equal([ADA]);
+    stream.write("data: {}\n\n");
+    expect(await bob.next()).to.deep.equal(["index"]);
+  });
+
+  it("subscribes once for all pages, passes the sequencer's news on, and unsubscribes when they have gone", async () => {
+    const connected = once(sequencer, "connection");
+    const pages = [await page([ADA]), await page([ADA])];
+    const [socket] = (await connected) as [WebSocket];
+    const answer = async (): Promise<unknown> => {
+      const [text] = (await once(socket, "message")) as [Buffer];
+      socket.send(JSON.stringify({ id: 0, subscribed: 1 }));
+      return JSON.parse(String(text));
+    };
+    expect(await answer()).to.deep.include({ subscribe: { sessions: [], owners: [ADA] } });
+    socket.send(JSON.stringify({ event: "owner", owner: ADA, leaves: [1] }));
+    for (const each of pages) expect(await each.next()).to.deep.equal([ADA]);
+    for (const each of pages) each.socket.close();
+    expect(await answer()).to.deep.include({ unsubscribe: { sessions: [], owners: [ADA] } });
+  });
+
+  it("keeps a table reading while the sequencer confirms nothing", async () => {
+    const table = await page(["table:7"]);
+    expect([await table.next(), await table.next()]).to.deep.equal([["table:7"], ["table:7"]]);
+  });
+
+  it("disconnects a page with too many topics, or unknown ones", async () => {
+    for (const topics of [Array<string>(MOST_TOPICS + 1).fill("index"), ["all"]])
+      await once((await page(topics)).socket, "close");
+  });
+});

@@ -1,0 +1,23 @@
+import { expect } from "chai";
+import { TRANSACTIONS } from "../../../protocol/layer2/transactions/transactions";
+import { CONTRACTS } from "../../../services/index/chains/contracts";
+import { SENTENCES } from "../../../web/src/explorer/sentences";
+
+describe("The sentences of events", () => {
+  it("exist for each event that the index reads, and name only its arguments", () => {
+    const events = Object.entries(TRANSACTIONS).map(([name, { fields }]) => {
+      return { contract: "Layer2", name, args: [...Object.keys(fields), "signer", "receiver", "session"] };
+    });
+    for (const [contract, { abi }] of Object.entries(CONTRACTS))
+      abi.forEachEvent(
+        ({ name, inputs }) => void events.push({ contract, name, args: inputs.map((each) => each.name) }),
+      );
+    const wrong = events.filter(({ contract, name, args }) => {
+      const sentence = SENTENCES[`${contract}.${name}`] ?? SENTENCES[name];
+      return (
+        sentence === undefined || [...sentence.matchAll(/\{([^_}]+)/g)].some(([, arg = ""]) => !args.includes(arg))
+      );
+    });
+    expect(wrong).to.deep.equal([]);
+  });
+});

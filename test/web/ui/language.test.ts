@@ -1,0 +1,43 @@
+import { readFileSync, readdirSync } from "node:fs";
+import { join } from "node:path";
+import { expect } from "chai";
+import { CONDITIONS } from "../../../services/index/api/queries/conditions";
+import { rich, setLanguage, t } from "../../../web/src/ui/language";
+import { dayText, durationText } from "../../../web/src/ui/text";
+import { SOURCES, findTexts } from "../../support/web/texts";
+
+const placeholdersOf = (text: string): string => [...new Set(text.match(/\{\w+\}/g))].sort().join();
+
+describe("The pages' texts", () => {
+  const chinese = readdirSync(SOURCES, { recursive: true, encoding: "utf8" })
+    .filter((file) => file.endsWith("zh.json"))
+    .flatMap((file) => Object.entries(JSON.parse(readFileSync(join(SOURCES, file), "utf8")) as Record<string, string>));
+  afterEach(() => setLanguage("en-GB", {}));
+
+  it("are all in Chinese, once and with their placeholders, and none stands bare in markup", () => {
+    const { marked, bare } = findTexts();
+    const used = new Set([
+      ...marked.map(([, text]) => text),
+      ...Object.values(CONDITIONS).map(([, meaning]) => meaning),
+    ]);
+    const ids = chinese.map(([id]) => id);
+    expect(
+      [...used].filter((text) => !ids.includes(text)),
+      "missing",
+    ).to.deep.equal([]);
+    expect(
+      ids.filter((id, at) => !used.has(id) || ids.indexOf(id) !== at),
+      "unused or twice",
+    ).to.deep.equal([]);
+    expect(chinese.filter(([id, text]) => placeholdersOf(id) !== placeholdersOf(text))).to.deep.equal([]);
+    expect(bare.filter(([file]) => !file.endsWith("ComponentsPage.tsx"))).to.deep.equal([]);
+  });
+
+  it("follow the language in words, their order and dates, and never read a value as a placeholder", () => {
+    expect(t("Send {what} to {chain}", { what: "{chain} $&", chain: "Away" })).to.equal("Send {chain} $& to Away");
+    setLanguage("zh-Hans", Object.fromEntries(chinese));
+    const link = { element: "a" };
+    expect(rich<unknown>("{link} on {chain}", { link, chain: "BSC" })).to.deep.equal(["", "BSC", " 上的 ", link, ""]);
+    expect([durationText(900), dayText(1_860_840_000).slice(0, 8)]).to.deep.equal(["15分钟", "2028年12月"]);
+  });
+});
