@@ -4,7 +4,7 @@
 # Name on the pages; default: the home chain's.
 # e.g. name: My arcade
 
-# The home chain first, then those of the page Bridge. They take the keys of relayer/config.example.yaml, and the ones below.
+# The home chain first, then those of the wallet's bridge. They take the keys of relayer/config.example.yaml, and the ones below.
 # Chains, their order and their lockboxes belong to the index's store: after a change, give the index a new one.
 chains:
   - name: bsc

@@ -44,7 +44,7 @@ export interface ListedToken {
   readonly contracts: readonly TokenContract[];
 }
 
-/** The part of a network's description for the pages Pledge, Bridge and Wallet. */
+/** The part of a network's description for the pages Earn and Wallet. */
 export interface HolderNetwork {
   readonly chains: readonly ListedChain[];
   readonly contracts: Readonly<Record<HolderContractName, string>>;
