@@ -34,7 +34,12 @@ export async function playAsGuests(origin: string): Promise<void> {
 
 async function enterAnew(server: Server, network: ReadyNetwork): Promise<Guest> {
   const { address, privateKey } = Wallet.createRandom();
-  return enter(server, network, keyOwner(address, async () => privateKey), memoryStore());
+  return enter(
+    server,
+    network,
+    keyOwner(address, async () => privateKey),
+    memoryStore(),
+  );
 }
 
 /** Plays from one seat until the table is paid. */

@@ -6,6 +6,7 @@ export const HOLDER_CONTRACT_NAMES = [
   "Delegation",
   "ValidatorRegistry",
   "RevenueSplitter",
+  "ReleaseSchedule",
   "MerkleAirdrop",
   "ContributorsVesting",
   "AdvisorsVesting",

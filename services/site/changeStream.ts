@@ -12,10 +12,14 @@ const TICK_MS = 250;
 const SLOW_TICKS = 4;
 /** Ticks between two empty lists, by which a page knows that its connection lives. */
 const HEARTBEAT_TICKS = 100;
+/** Time in which changes are collected, so that a flood of them costs each page one list. */
+const FLUSH_MS = 20;
 /** Pause after a page's message, which limits their rate. */
 const PAUSE_MS = 100;
 
-const topicList = z.array(z.string().regex(/^(index|0x[0-9a-f]{40}|0x[0-9a-f]{64}|table:\d{1,10})$/)).max(MOST_TOPICS);
+const topicList = z
+  .array(z.string().regex(/^(index|0x[0-9a-f]{40}|0x[0-9a-f]{64}|table:[1-9]\d{0,9})$/))
+  .max(MOST_TOPICS);
 
 /**
  * Serves `CHANGES_PATH`. All pages share one stream of the index and one socket of the sequencer. A change is only a hint
@@ -42,8 +46,18 @@ export function addChangeStream(
   };
   const settings = { path: CHANGES_PATH, mostBytes: 80 * MOST_TOPICS, proxies };
   const sockets = new SocketServer(app.server, settings, { received, closed: forget });
-  const tell = (topics: Iterable<string>): void => {
-    for (const topic of topics) sockets.send([...(pagesOf.get(topic) ?? [])], JSON.stringify([topic]));
+  const changed = new Set<string>();
+  const flush = (): void => {
+    const lists = new Map<number, string[]>();
+    for (const topic of changed)
+      for (const page of pagesOf.get(topic) ?? []) lists.set(page, [...(lists.get(page) ?? []), topic]);
+    changed.clear();
+    for (const [page, list] of lists) sockets.send([page], JSON.stringify(list));
+  };
+  const tell = (topics: readonly string[]): void => {
+    const wasEmpty = changed.size === 0;
+    for (const topic of topics) if (pagesOf.has(topic)) changed.add(topic);
+    if (wasEmpty && changed.size > 0) setTimeout(flush, FLUSH_MS).unref();
   };
 
   const [events, leaves] = [new IndexFeed(index, pagesOf), new SequencerFeed(sequencer, pagesOf, tell)];

@@ -4,6 +4,8 @@ import { httpRequest } from "../../runtime/http/httpRequest";
 const NAMES = /"(0x[0-9a-f]{40}(?:[0-9a-f]{24})?)"/g;
 /** Characters of a chunk that are read again with the next one, since a name may lie across both. */
 const OVERLAP = 67;
+/** The index writes every five seconds. */
+const SILENT_MS = 30_000;
 
 /** Collects the wanted topics that the index's events name. */
 export class IndexFeed {
@@ -20,9 +22,13 @@ export class IndexFeed {
   connect(): void {
     if (this.connection !== undefined) return;
     this.connection = new AbortController();
-    void this.read(this.connection.signal)
+    const silence = setTimeout(() => this.close(), SILENT_MS).unref();
+    void this.read(this.connection.signal, silence)
       .catch(() => undefined)
-      .then(() => ([this.connection, this.wasLost] = [undefined, true]));
+      .then(() => {
+        clearTimeout(silence);
+        [this.connection, this.wasLost] = [undefined, true];
+      });
   }
 
   takeChanges(): readonly string[] {
@@ -35,13 +41,14 @@ export class IndexFeed {
     this.connection?.abort();
   }
 
-  private async read(signal: AbortSignal): Promise<void> {
+  private async read(signal: AbortSignal, silence: NodeJS.Timeout): Promise<void> {
     const { status, body } = await httpRequest(new URL("/api/stream", this.index), signal);
     if (status !== 200) return void body.destroy();
     // Anything may have happened meanwhile.
     if (this.wasLost) for (const topic of this.wanted.keys()) this.changed.add(topic);
     let text = "";
     for await (const chunk of body as AsyncIterable<Buffer>) {
+      silence.refresh();
       if (chunk.includes("data:")) this.changed.add("index");
       text = text.slice(-OVERLAP) + chunk.toString("latin1");
       for (const [, name = ""] of text.matchAll(NAMES)) if (this.wanted.has(name)) this.changed.add(name);

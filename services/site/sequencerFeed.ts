@@ -10,7 +10,7 @@ const SILENT_MS = 70_000;
 
 const answer = z.union([
   z.object({ event: z.literal("session"), index: z.int() }),
-  z.object({ event: z.literal("owner"), owner: z.string() }),
+  z.object({ event: z.literal("owner"), owner: z.string().length(42) }),
   z.object({ id: z.unknown(), subscribed: z.int().optional() }),
 ]);
 

@@ -132,6 +132,11 @@ describe("A holder, by the pages' code", () => {
     expect(await home.token.cos.allowance(holder.address, home.delegation)).to.equal(0n);
   });
 
+  it("is offered the capped yearly rate of bonds, less the commission, while the schedule releases more", async () => {
+    const [validator] = (await view()).delegation.validators;
+    expect(validator?.yearlyBps).to.equal((5_000n * (10_000n - (validator?.commissionBps ?? 0n))) / 10_000n);
+  });
+
   it("gets back what a slash has left of a bond, and sees a slashed node without a withdrawal", async () => {
     const [[validator = ""], before] = [await home.validatorRegistry.operators(), await cos()];
     await spend(holder, delegation(scene.site, validator, THOUSAND));

@@ -12,15 +12,15 @@ import { sitDown } from "./table";
 const KB = 1_024;
 /** Pages, each with its main action, and the kilobytes of script that it may add to the first page. */
 const PAGES = [
-  ["/play/tic-tac-toe", "main .primary", 130],
+  ["/play/tic-tac-toe", "main .primary", 140],
   ["/earn", "form .primary", 60],
   ["/earn/nodes", "form .primary", 60],
   ["/earn/validators", "form .primary", 60],
-  ["/wallet", "main .primary", 130],
-  ["/wallet/add", "form .primary", 130],
-  ["/wallet/send", "form .primary", 130],
+  ["/wallet", "main .primary", 140],
+  ["/wallet/add", "form .primary", 140],
+  ["/wallet/send", "form .primary", 140],
   ["/wallet/bridge", "form .primary", 60],
-  ["/wallet/cash-out", "form .primary", 130],
+  ["/wallet/cash-out", "form .primary", 140],
 ] as const;
 /** Sums the layout shifts of a page so far. */
 const SHIFT = `{

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
-import { Wallet, ZeroHash, formatEther, id, parseEther } from "ethers";
+import { Wallet, ZeroAddress, ZeroHash, id, parseEther } from "ethers";
 import type { Browser, Page } from "playwright-core";
 import { AMPLE_GAS } from "../../../devnet/economy";
 import { ACCOUNTS } from "../../../devnet/network";
@@ -9,6 +9,7 @@ import { until } from "../../../devnet/site/passTime";
 import type { Playground } from "../../../devnet/site/playground";
 import { headerDigest } from "../../../protocol/crosschain/header";
 import { interoperableAddress } from "../../../protocol/crosschain/message";
+import { accountOf } from "../../support/localAccounts";
 import { expectAccessible, picture } from "./audit";
 import {
   SLOW,
@@ -25,6 +26,7 @@ import {
   useWallet,
   whileWatching,
 } from "./holder";
+import { InstalledWallet } from "./installedWallet";
 import { newPerson, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
 import { follow, mark, sitDown } from "./table";
@@ -85,7 +87,7 @@ describe("A newcomer with nothing but a phone's browser", () => {
     await expectAccessible(page);
   });
 
-  it("lets two years pass, claims both rewards, and withdraws the node", async () => {
+  it("lets two years pass, claims both rewards and its revenue, and locks the node again", async () => {
     // A validator misses the last sample, and has no time to add its signature. Moving the clock resumes its relayer.
     const { home, away, relayers } = local.network;
     const liveness = home.deployment.liveness!;
@@ -107,6 +109,13 @@ describe("A newcomer with nothing but a phone's browser", () => {
       sentIn = epoch;
       return false;
     });
+    const { registry, revenue } = home.deployment.games!;
+    const [studio, value] = [home.account(ACCOUNTS.bob), parseEther("10")];
+    studio.reset();
+    await (await registry.connect(studio).registerGame((await registry.gameOf(1)).rules, 0, 100_000, "", 0)).wait();
+    await (
+      await revenue.connect(studio).credit(await registry.gameCount(), ZeroAddress, value, { ...AMPLE_GAS, value })
+    ).wait();
     // Leaves the sequencer a batch of the old time.
     await page.request.post("/sponsor/coins", { data: { address } });
     await page.goto("/account");
@@ -118,19 +127,28 @@ describe("A newcomer with nothing but a phone's browser", () => {
     const node = position(page, "Cellular node");
     await button(node, "Withdraw 1 BNB").waitFor();
     await act(button(node, /^Claim/));
-    await button(node, /^Lock again until/).waitFor();
-    await act(button(node, "Withdraw 1 BNB"));
+    await act(button(page, "Settle past weeks"));
+    const before = await home.provider.getBalance(address);
+    await act(button(page, /^Collect [\d.]+ BNB$/));
+    expect((await home.provider.getBalance(address)) > before).to.equal(true);
+    await see(region(page, "Everybody together").locator("div", { hasText: "revenue" }), /BNB$/);
+    await act(button(node, /^Lock again until/));
+    await see(node, "Locked until");
     await act(button(position(page, "with validator"), /^Claim/));
     await act(button(page, /^Undelegate/));
-    expect(Number(formatEther(await home.provider.getBalance(address)))).to.be.within(109.99, 110);
     await open(page, "Wallet");
     await see(balance(page, "Ready to play"), /^1 BNB/);
     await see(region(page, "Activity"), "+1 BNB");
   });
 
-  it("lets 15 more days pass, and still brings the token back and plays on layer 2", async () => {
+  it("lets two more years pass, withdraws the node, and still brings the token back and plays on layer 2", async () => {
     await page.goto("/account");
-    await act(button(page, "Let 15 days pass"));
+    await act(button(page, "Let two years pass"));
+    await open(page, "Earn");
+    const { provider } = local.network.home;
+    const before = await provider.getBalance(address);
+    await act(button(page, "Withdraw 1 BNB"));
+    expect((await provider.getBalance(address)) - before > parseEther("0.999")).to.equal(true);
     await sendAcross(await fillBridge(page, "GOLD: Away → Home", "40"));
     const friend = await newPerson(browser, local.pages.url);
     await follow(page, await sitDown(friend.page, "tic-tac-toe"));
@@ -140,6 +158,26 @@ describe("A newcomer with nothing but a phone's browser", () => {
     await open(page, "Wallet");
     await position(page, "40 GOLD to Home").getByText("Arrived.").waitFor(SLOW);
     expect(await local.tokens.gold.home.balanceOf(address)).to.equal(parseEther("100"));
+  });
+
+  it("sees others claim an airdrop and release what has vested", async () => {
+    const { home } = local.network;
+    for (const [index, label] of [
+      [8, "Claim 500 COS"],
+      [ACCOUNTS.multisig, /^Release/],
+    ] as const) {
+      const other = await newPerson(browser, local.pages.url, "phone");
+      const key = accountOf(index);
+      Object.assign(await new InstalledWallet(other.context, local.network).install("Own"), { key });
+      await other.page.goto("/earn");
+      await button(other.page, "Sign in").click();
+      await button(other.page, "Own").click();
+      const before = await local.tokens.cos.home.balanceOf(key.address);
+      await act(button(other.page, label).first());
+      expect((await local.tokens.cos.home.balanceOf(key.address)) - before >= parseEther("500")).to.equal(true);
+      home.account(index).reset();
+      await other.leave();
+    }
   });
 
   it("is told of a slash, and withdraws what is left", async () => {

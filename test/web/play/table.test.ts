@@ -159,6 +159,7 @@ describe("A seat at a table of the pages", () => {
     return {
       progress: progressOf(whole.players),
       state: whole.state,
+      deadline: whole.deadline,
       isCertified: async () => isCertified(),
       whole: async () => whole,
     };
@@ -182,7 +183,6 @@ describe("A seat at a table of the pages", () => {
         const handed: string[] = [];
         const table = new Table(ada, session, ticTacToe, memorySecrets(), () => undefined, {
           ...{ ask: async (signed) => void handed.push(signed), afterMs: Infinity, posted: () => post(scene, session) },
-          caution: { stake: STAKE, now: () => Number(now()) },
         });
         const closed = new AbortController();
         const following = table.follow(closed.signal);
@@ -198,6 +198,36 @@ describe("A seat at a table of the pages", () => {
       }));
   }
 
+  it("forces a move that the sequencer refuses, or shows and does not post", () =>
+    withScene(rules, FUNDS, async (scene) => {
+      let [refuses, late] = [false, 0];
+      const refusing: Fetch = async (url, init) => {
+        if (init.method !== "POST" || !refuses) return fetch(url, init);
+        const { transactions } = JSON.parse(init.body ?? "") as { transactions: string[] };
+        return Response.json({
+          results: transactions.map((each) => ({ hash: keccak256(each), error: "RULES_REFUSED", message: "" })),
+        });
+      };
+      const [ada, , session] = await seat(scene, refusing);
+      const [handed, first] = [[] as string[], await post(scene, session)];
+      const table = new Table(ada, session, ticTacToe, memorySecrets(), () => undefined, {
+        ...{ ask: async (signed) => void handed.push(signed), afterMs: 0, posted: async () => first },
+        now: () => Number(now()) + late,
+      });
+      const closed = new AbortController();
+      const following = table.follow(closed.signal);
+      refuses = true;
+      table.choose(4);
+      await until(() => handed.length > 0);
+      await scene.api.submit([getBytes(handed[0] ?? "")]);
+      await until(() => table.view.game?.cells[4] === 0);
+      expect(table.view).to.include({ differs: false, refusal: undefined });
+      late = 700;
+      await until(() => table.view.differs && table.view.game?.cells[4] === undefined);
+      closed.abort();
+      await following;
+    }));
+
   it("reveals a secret above the site's stake only once the table is certified", () =>
     withScene(rules, FUNDS, async (scene) => {
       const [ada, , session] = await seat(scene, fetch);
@@ -209,7 +239,7 @@ describe("A seat at a table of the pages", () => {
       let isCertified = false;
       const table = new Table(ada, session, revealing, memorySecrets(), () => undefined, {
         ...{ ask: async () => undefined, afterMs: Infinity, posted: () => post(scene, session, () => isCertified) },
-        caution: { stake: STAKE - 1n, now: () => Number(now()) },
+        isCautious: true,
       });
       const closed = new AbortController();
       const following = table.follow(closed.signal);

@@ -19,7 +19,8 @@ export function AccountBar() {
             {amountText(standing.coins, coin())}
           </a>
         )}
-        <a href="/account" aria-label={t("Your account, {account}", { account })}>
+        <a href="/account">
+          <span class="visually-hidden">{t("Your account, {account}", { account })}</span>
           <Avatar address={address} />
           {count > 0 && <span class="count">{count}</span>}
         </a>

@@ -11,6 +11,7 @@ import { LANGUAGES, choose, language, theme } from "../shell/settings";
 import { SelectField } from "../ui/fields";
 import { Avatar } from "../ui/Identity";
 import { Age, Row, Section } from "../ui/parts";
+import { showSheet } from "../ui/Sheet";
 import { amountText, dayText } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
 import { accountsOf, ledgerAccount, unitOf } from "../wallet/layer2";
@@ -19,7 +20,7 @@ import { SiteFrame, type HolderProps } from "./HolderFrame";
 import { store } from "./owner";
 import { forgetGuest } from "./player";
 import { Recovery } from "./Recovery";
-import { remembered } from "./remembered";
+import { remembered, type Remembered } from "./remembered";
 import { t } from "../ui/language";
 
 export function AccountPage() {
@@ -38,9 +39,25 @@ export function AccountPage() {
       )}
       <Settings />
       {holder?.site.isLocal && holder.site.network.testCoins && <Clock site={holder.site} />}
-      {holder && <ActionForm label={t("Sign out")} action={() => forgetGuest(holder.address)} />}
+      {account && <ActionForm label={t("Sign out")} action={() => signOut(account)} />}
     </SiteFrame>
   );
+}
+
+async function signOut({ address, passkey, wallet }: Remembered): Promise<void> {
+  if ((passkey ?? wallet) === undefined) {
+    await showSheet(t("Sign out"), (done) => (
+      <>
+        <p>
+          {t("This deletes your twelve words from this browser. Without your sheet, your coins are lost for good.")}
+        </p>
+        <button class="primary" onClick={done}>
+          {t("I have my sheet")}
+        </button>
+      </>
+    ));
+  }
+  await forgetGuest(address);
 }
 
 /** Lists the session keys of the account. */

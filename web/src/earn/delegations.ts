@@ -1,5 +1,6 @@
 import { COS_TOKEN } from "../../../protocol/abi/cosToken";
 import { DELEGATION } from "../../../protocol/abi/delegation";
+import { RELEASE_SCHEDULE } from "../../../protocol/abi/releaseSchedule";
 import { VALIDATOR_REGISTRY } from "../../../protocol/abi/validatorRegistry";
 import type { Contract } from "../chain/chain";
 import { BPS, YEAR_SECONDS } from "./pools";
@@ -11,6 +12,9 @@ import { t } from "../ui/language";
 
 /** Value of a share that was never slashed. */
 const WHOLE_INDEX = 10n ** 27n;
+
+/** `PHASES` of `EmissionSchedule`. */
+const PHASES = 7n;
 
 interface BondPool {
   readonly closed: boolean;
@@ -37,15 +41,27 @@ export interface DelegationOffer {
 
 const contractOf = (site: Site): Contract => site.contract("Delegation", DELEGATION, COS_TOKEN);
 
+/** Returns the wei of COS a second for all bonds: the vault's stream, and the release schedule's present phase. */
+async function rewardRate(site: Site, now: bigint): Promise<bigint> {
+  const schedule = site.contract("ReleaseSchedule", RELEASE_SCHEDULE);
+  const [rate, fundedUntil, recipient, ...phases] = await Promise.all([
+    contractOf(site).read("rewardRate"),
+    contractOf(site).read("emissionEnd"),
+    schedule.read<string>("recipient"),
+    ...upTo(PHASES).map((phase) => schedule.read<readonly [bigint, bigint, bigint]>("phaseOf", [phase])),
+  ]);
+  const [total = 0n, start = 0n, end = 1n] = phases.find(([, from, until]) => from <= now && now < until) ?? [];
+  return (now < fundedUntil ? rate : 0n) + (recipient === site.contracts.Delegation ? total / (end - start) : 0n);
+}
+
 export async function delegationOffer(site: Site, now: bigint): Promise<DelegationOffer> {
   const registry = site.contract("ValidatorRegistry", VALIDATOR_REGISTRY);
-  const [all, seated, unbondingSeconds, mostBps, rate, fundedUntil] = await Promise.all([
+  const [all, seated, unbondingSeconds, mostBps, rate] = await Promise.all([
     registry.read<readonly string[]>("operators"),
     registry.read<readonly string[]>("activeOperators"),
     site.constant(contractOf(site), "UNBONDING_SECONDS"),
     site.constant(contractOf(site), "MAX_YEARLY_BPS"),
-    contractOf(site).read("rewardRate"),
-    contractOf(site).read("emissionEnd"),
+    rewardRate(site, now),
   ]);
   const pools = await gather([...all], async (address) => {
     const pool = await contractOf(site).read<BondPool & { readonly opened: boolean }>("poolOf", [address]);
@@ -54,8 +70,8 @@ export async function delegationOffer(site: Site, now: bigint): Promise<Delegati
     return opened ? [{ address, closed, bond, commissionBps, maxCommissionBps, hasSeat, slashedBps }] : [];
   });
   const earning = pools.reduce((sum, { bond, hasSeat }) => (hasSeat ? sum + bond : sum), 0n);
-  const streamed = earning === 0n ? mostBps : (rate * YEAR_SECONDS * BPS) / earning;
-  const gross = now >= fundedUntil ? 0n : streamed < mostBps ? streamed : mostBps;
+  const streamed = (rate * YEAR_SECONDS * BPS) / (earning || 1n);
+  const gross = streamed < mostBps ? streamed : mostBps;
   const validators = pools.map((pool) => ({
     ...pool,
     yearlyBps: pool.hasSeat ? (gross * (BPS - pool.commissionBps)) / BPS : 0n,

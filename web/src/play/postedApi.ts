@@ -14,6 +14,8 @@ export interface PostedTable {
   readonly progress: bigint;
   /** The game's state, in hex. */
   readonly state: string;
+  /** Unix second in which its turn ends; too early after a halt of all games. */
+  readonly deadline: bigint;
   /** Resolves to true if validators have certified the batch that last changed it. */
   isCertified(): Promise<boolean>;
   whole(): Promise<LedgerSession>;
@@ -62,6 +64,7 @@ export class PostedApi extends SequencerApi {
     return {
       progress: progressOf(leaf.seats),
       state: hexlify(leaf.state),
+      deadline: leaf.deadline,
       isCertified: async () =>
         /^(certified|final)$/.test((await ask<IndexedBatch>(this.server, `/api/batches/${batch}`)).status),
       whole: () => this.sessionOf(index, leaf),

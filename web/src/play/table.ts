@@ -11,8 +11,11 @@ const POLL_MS = 500;
 const CALM_MS = 30_000;
 const CERTIFICATE_MS = 3_000;
 const MOST_PAUSE_MS = 8_000;
-/** Seconds before a deadline from which a secret is revealed without a certificate: a time-out loses for certain. */
-const LAST_SECONDS = 600n;
+/**
+ * Seconds that the posted table may stay behind with this player to move. Also the margin before a deadline from which a
+ * secret is revealed without a certificate: a time-out loses for certain.
+ */
+const PATIENCE_SECONDS = 600;
 /** Refusals that pass: the move is sent again. */
 const DELAYS = ["NONCE_USED", "NONCE_AHEAD", "BUSY", "RATE_LIMITED", "WRONG_TIME"];
 
@@ -59,8 +62,10 @@ export interface Forcing {
   readonly afterMs: number;
   /** Reads the table from the posted batches; undefined if it does not run there. */
   readonly posted?: () => Promise<PostedTable | undefined>;
-  /** Highest stake at which secrets are revealed without a certificate, and the chain's Unix seconds. */
-  readonly caution?: { readonly stake: bigint; now(): number };
+  /** Returns the chain's Unix seconds. */
+  readonly now?: () => number;
+  /** True if secrets are revealed only in a certified state. */
+  readonly isCautious?: boolean;
 }
 
 interface Turn<View> {
@@ -104,6 +109,11 @@ export class Table<View, Choice> {
   /** The states that the sequencer has shown, by the number of moves. A time-out gives a second one. */
   private readonly history = new Map<bigint, string[]>();
   private shownProgress = -1n;
+  /** Number of moves before the last one that was acknowledged. */
+  private playedAt = -1n;
+  /** The posted table that waits for this player while the sequencer is further, and since when. */
+  private behind: { readonly progress: bigint; readonly since: number } | undefined;
+  private heldSince: number | undefined;
   private isForceWanted = false;
   /** The running game as it was last seen, unless this player has moved since. */
   private seen: Turn<View> | undefined;
@@ -131,8 +141,8 @@ export class Table<View, Choice> {
         again = await this.step();
         failures = 0;
         this.isForceWanted = false;
-        if ((this.view.silentSince ?? this.view.delay) !== undefined)
-          this.show({ silentSince: undefined, delay: undefined });
+        if ((this.view.silentSince ?? this.view.delay ?? this.view.refusal) !== undefined)
+          this.show({ silentSince: undefined, delay: undefined, refusal: undefined });
       } catch (error) {
         if (failures++ === 0) failingSince = performance.now();
         this.explain(error);
@@ -205,13 +215,15 @@ export class Table<View, Choice> {
   private async readPosted(): Promise<void> {
     const { differs, awaitsCertificate, silentSince, phase } = this.view;
     const isDue = this.isPostedOld || differs || awaitsCertificate || silentSince !== undefined;
-    if (!isDue && (this.isTold || phase !== "playing" || performance.now() < this.comparedAt + CALM_MS)) return;
+    if (!isDue && (phase !== "playing" || performance.now() < this.comparedAt + CALM_MS)) return;
     [this.isPostedOld, this.comparedAt] = [false, performance.now()];
-    // A silent index says nothing against the sequencer.
-    this.posted = await this.forcing?.posted?.().catch(() => undefined);
+    this.posted = await this.forcing?.posted?.().catch(() => {
+      this.isPostedOld = true;
+      return this.posted;
+    });
   }
 
-  /** True if the sequencer hides a posted move or the table, or has shown another state after the same moves. */
+  /** True if the sequencer hides a posted move or the table, has shown another state, or does not post this player's move. */
   private async contradicts(found: LedgerSession | undefined): Promise<boolean> {
     const { posted, history } = this;
     const progress = found?.phase === "running" ? progressOf(found.players) : -1n;
@@ -219,17 +231,22 @@ export class Table<View, Choice> {
       history.set(progress, [...(history.get(progress) ?? []), found.state]);
     if (posted === undefined) return false;
     if (found === undefined) return this.view.phase !== "over" && !(await this.guest.api.finished(this.session));
+    const isDue =
+      progress > posted.progress && this.board.waitingFor(this.gameOf(posted)).includes(this.view.seat ?? -1);
+    if (!isDue) this.behind = undefined;
+    else if (this.behind?.progress !== posted.progress) this.behind = { progress: posted.progress, since: this.now() };
+    else if (this.now() > this.behind.since + PATIENCE_SECONDS) return true;
     // A time-out changes the state without a move, and gives a new deadline.
     const isOther = history.get(posted.progress)?.includes(posted.state) === false;
-    return (
-      progress < posted.progress ||
-      (isOther && (progress > posted.progress || !(await this.wasTimedOut(posted, found))))
-    );
+    return progress < posted.progress || (isOther && (progress > posted.progress || this.now() <= posted.deadline));
   }
 
-  private async wasTimedOut(posted: PostedTable, found: LedgerSession): Promise<boolean> {
-    const [whole, now] = [await posted.whole().catch(() => found), this.forcing?.caution?.now() ?? Infinity];
-    return whole.deadline < now;
+  private gameOf({ state }: PostedTable): View {
+    return this.board.read(getBytes(state));
+  }
+
+  private now(): number {
+    return this.forcing?.now?.() ?? Date.now() / 1_000;
   }
 
   /** Shows the posted table, if the sequencer contradicts it or has not shown so much. */
@@ -271,22 +288,28 @@ export class Table<View, Choice> {
   }
 
   /** Returns the move without a choice that is due, unless it reveals a secret too early. */
-  private async followUp({ session, game, seat }: Turn<View>): Promise<Uint8Array | undefined> {
+  private async followUp({ game, seat }: Turn<View>): Promise<Uint8Array | undefined> {
     let reveals = false;
-    const { secrets, posted } = this;
+    const { secrets } = this;
     const find: Secrets["find"] = (name) => {
       reveals = true;
       return secrets.find(name);
     };
     const due = await this.board.followUp(game, seat, { keep: (...given) => secrets.keep(...given), find });
-    const { caution } = this.forcing ?? {};
-    const isCautious =
-      caution !== undefined && session.stake > caution.stake && caution.now() < session.deadline - LAST_SECONDS;
-    const isCertified = async (): Promise<boolean> =>
-      posted?.progress === progressOf(session.players) && posted.isCertified().catch(() => false);
-    const awaitsCertificate = due !== undefined && reveals && isCautious && !(await isCertified());
+    const awaitsCertificate =
+      due !== undefined && reveals && this.forcing?.isCautious === true && !(await this.mayReveal(seat, due));
+    if (!awaitsCertificate) this.heldSince = undefined;
     if (awaitsCertificate !== this.view.awaitsCertificate) this.show({ awaitsCertificate });
     return awaitsCertificate ? undefined : due;
+  }
+
+  /** True if this very move is due in a certified state, or time runs out. Nothing here is the sequencer's word. */
+  private async mayReveal(seat: number, move: Uint8Array): Promise<boolean> {
+    const { posted, board, secrets } = this;
+    if (posted === undefined) return this.now() > (this.heldSince ??= this.now()) + PATIENCE_SECONDS;
+    if (this.now() > Number(posted.deadline) - PATIENCE_SECONDS) return true;
+    const due = await board.followUp(this.gameOf(posted), seat, secrets);
+    return due !== undefined && hexlify(due) === hexlify(move) && posted.isCertified().catch(() => false);
   }
 
   private async move(turn: Turn<View>): Promise<boolean> {
@@ -329,7 +352,10 @@ export class Table<View, Choice> {
     }
     // Still shown as sent until the state contains the move.
     this.wanted = this.seen = undefined;
-    return true;
+    // A sequencer that acknowledges and shows nothing must not keep the page sending.
+    const isNew = this.playedAt !== this.shownProgress;
+    this.playedAt = this.shownProgress;
+    return isNew;
   }
 
   /** Hands the move that is due to the sponsor. It is signed once, without the sequencer. */
@@ -383,7 +409,7 @@ export class Table<View, Choice> {
     if (error.code === "LEDGER_REFUSED") {
       const refusal = String(error.context.error);
       if (DELAYS.includes(refusal)) return this.show({ delay: refusal, silentSince: undefined });
-      this.drop();
+      // The choice stays while the board allows it: a refusal is not believed, and ends in forcing.
       this.show({ refusal, delay: undefined });
     } else if (error.code === "SECRET_MISSING") this.show({ refusal: error.code });
     else if (this.view.silentSince === undefined) this.show({ silentSince: Date.now() });

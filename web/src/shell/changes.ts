@@ -3,6 +3,8 @@ import { CHANGES_PATH, MOST_TOPICS } from "../../../protocol/api/siteNetwork";
 import { isSilent, readyNetwork, refreshNetwork } from "./networkState";
 
 const STARTING_MS = 700;
+/** A silent server is asked every few seconds, so that the page is back soon after it. */
+const SILENT_DOUBLINGS = 3;
 const MOST_PAUSE_MS = 30_000;
 /** The server sends something every 25 seconds. */
 const SILENT_MS = 60_000;
@@ -37,7 +39,8 @@ export async function followSite(): Promise<void> {
       () => false,
       () => true,
     );
-    if (isSilent.value || readyNetwork() === undefined) failures = 0;
+    if (isSilent.value) failures = Math.min(failures + 1, SILENT_DOUBLINGS);
+    else if (readyNetwork() === undefined) failures = 0;
     else {
       failures = (await listen(hasMissed)) ? 0 : failures + 1;
       hasMissed = true;

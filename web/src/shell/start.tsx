@@ -1,12 +1,13 @@
 import { render } from "preact";
+import { t } from "../ui/language";
 import { App } from "./App";
 import { followSite } from "./changes";
 
 /** Names what this browser lacks, which would otherwise look like a failure of the server. */
 function obstacle(): string | undefined {
-  if (!isSecureContext) return "Open this site by https://: browsers keep keys only there.";
+  if (!isSecureContext) return t("Open this site by https://: browsers keep keys only there.");
   if ("timeout" in AbortSignal && "locks" in navigator) return undefined;
-  return "This browser is too old for these pages. Update it; on an iPhone, update iOS.";
+  return t("This browser is too old for these pages. Update it; on an iPhone, update iOS.");
 }
 
 const [root, problem] = [document.getElementById("app") as HTMLElement, obstacle()];

@@ -56,7 +56,7 @@ export function CashOutForm({ holder, token }: HolderProps & { readonly token: T
         <summary>{t("If the game server fails you")}</summary>
         <p>
           {t(
-            "You can take out all that the last batch on {chain} shows as yours. The game server cannot refuse that.",
+            "This takes out your balance as the last batch on {chain} shows it; of several, the largest. The game server cannot refuse that.",
             { chain },
           )}
         </p>

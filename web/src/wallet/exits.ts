@@ -82,6 +82,7 @@ export async function cashOut(holder: Holder, token: Token, amount: bigint, to: 
     to,
     most,
   );
+  let isForced = false;
   await inParts(parts, token, async (part) => {
     const account = await ledgerAccount(holder, part.account);
     try {
@@ -89,14 +90,16 @@ export async function cashOut(holder: Holder, token: Token, amount: bigint, to: 
     } catch (error) {
       const signed = error instanceof SdkError ? error.context.signed : undefined;
       if (typeof signed !== "string" || !(await isSponsored(site, signed))) throw error;
-      throw new HolderError(
-        "FORCED",
-        t(
-          "The game server did not take your withdrawal. This site sends it through the blockchain instead, which takes longer.",
-        ),
-      );
+      isForced = true;
     }
   });
+  if (isForced)
+    throw new HolderError(
+      "FORCED",
+      t(
+        "The game server did not take your withdrawal. This site sends it through the blockchain instead, which takes longer.",
+      ),
+    );
 }
 
 const isSponsored = ({ server }: Site, signed: string): Promise<boolean> =>
@@ -125,7 +128,14 @@ export async function forceOut(holder: Holder, token: Token, to: string): Promis
   } as const;
   const account = new LedgerAccount(posted, balance.account, await ledgerSigner(holder));
   const signed = hexlify(await account.signOnly(withdrawal, { asset }));
-  if (await isSponsored(site, signed)) return;
+  const refusal = await askToForce(site.server, signed).catch(({ code }: { readonly code: string }) => code);
+  if (refusal === undefined) return;
+  // A second entry for the same nonce would cost its price, and do nothing.
+  if (["FORCING_ANOTHER", "NOT_APPLICABLE"].includes(refusal))
+    throw new HolderError(
+      refusal,
+      t("An earlier transaction of yours is still on its way. Try again after the next batch."),
+    );
   const price = PRICE_MARGIN * (await rollupOf(site).read("forcePrice", [signed]));
   await transact(holder, {
     label: t("Cash out through the blockchain"),

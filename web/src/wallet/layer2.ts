@@ -11,6 +11,7 @@ import { apiOf, venueOf } from "../play/guest";
 import { Contract, isContract } from "../chain/chain";
 import type { Found } from "../chain/events";
 import { HolderError, Reverted } from "../chain/holderError";
+import { Journal } from "../chain/journal";
 import { coinOf, type Site, type Token } from "../chain/site";
 import { balanceOf, spend } from "../chain/spend";
 import { amountText, durationText, exactText, type Unit } from "../ui/text";
@@ -115,13 +116,15 @@ export async function deposit(
     when: t("With the next batch. The way back can take {site}.", { site: challengeText(site) }),
     fee: t("at most {amount}", { amount: amountText(fee, coinOf(site.home)) }),
   };
-  await spend(holder, {
+  const entry = await spend(holder, {
     token,
     amount,
     call,
     terms,
     label: t("Make {amount} ready to play", { amount: amountText(amount, token) }),
   });
+  // The receiver's page shows it as on its way.
+  if (to !== address) new Journal(holder.store, site.network.id, to).put(entry);
 }
 
 /** Divides an amount among the holder's balances, largest first. Throws `TOO_LITTLE`. */

@@ -35,7 +35,7 @@ export function Positions({ rows, now = 0n }: PositionsProps) {
     <ul class="positions">
       {rows.map(({ key, title, state, lock, action, option, link }) => (
         <li key={key} class={action && "due"}>
-          <h3 key={title}>{link === undefined ? title : <a href={link}>{title}</a>}</h3>
+          <h2 key={title}>{link === undefined ? title : <a href={link}>{title}</a>}</h2>
           <p key={state}>{state}</p>
           {lock && (
             <div class="time-axis">

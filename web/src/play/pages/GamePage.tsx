@@ -10,6 +10,7 @@ import { NoSuchPage } from "../../shell/NoSuchPage";
 import { network, requireNetwork, server } from "../../shell/networkState";
 import { findTable, leaveWaiting, openTable } from "../match";
 import { becomePlayer, knownGuest, money } from "../../account/player";
+import { remembered } from "../../account/remembered";
 import { useStanding } from "../../account/standing";
 import { rememberPrivate } from "../privateTables";
 import { Starting } from "../../shell/Starting";
@@ -86,7 +87,7 @@ export function Stakes() {
   return (
     <>
       <p>{t("{amount} each, and the winner takes both.", { amount: money(stakeOf(now)) })}</p>
-      {isGiven && coins === undefined && <p>{t("You are given some to begin with.")}</p>}
+      {isGiven && remembered.value === undefined && <p>{t("You are given some to begin with.")}</p>}
       {!isGiven && coins !== undefined && coins < stakeOf(now) && (
         <p>
           <a class="button primary" href="/wallet/add">

@@ -8,6 +8,7 @@ import { isLive, onChange } from "../../shell/changes";
 import { readAgain } from "../../shell/readings";
 import { useStanding } from "../../account/standing";
 import { momentText, timeText } from "../../ui/text";
+import { stakeOf } from "../coins";
 import { PostedApi } from "../postedApi";
 import { askToForce, type Guest } from "../guest";
 import { KEEP_EVERY_MS, keepTable } from "../match";
@@ -31,7 +32,8 @@ function forcingOf(session: SessionId): Forcing {
     // A restart of the sequencer takes less time.
     afterMs: 30_000,
     posted: () => new PostedApi(server).table(session),
-    ...(certifiedAbove !== undefined && { caution: { stake: BigInt(certifiedAbove), now } }),
+    now,
+    isCautious: certifiedAbove !== undefined && stakeOf(requireNetwork()) > BigInt(certifiedAbove),
   };
 }
 
@@ -72,7 +74,7 @@ export function SeatedTable<View, Choice>({ known, guest, session }: SeatedTable
           )}
         </p>
       )}
-      {now.isSending && now.forcing === undefined && (silentSince ?? now.delay) !== undefined && (
+      {now.isSending && now.forcing === undefined && (silentSince ?? now.delay ?? refusal) !== undefined && (
         <button onClick={() => table.current?.forceNow()}>{t("Send my move through the blockchain")}</button>
       )}
       {isElsewhere && <PlayOn session={session} />}
