@@ -79,9 +79,8 @@ describe("A newcomer with nothing but a phone's browser", () => {
     await expectAccessible(page);
     await open(page, "Earn", "Nodes");
     await act(button(page, /^Lock 1 BNB/));
-    expect(await button(page, /^Lock 100 BNB/).count()).to.equal(
-      Number(await local.network.home.deployment.nodeStaking?.coreOpen()),
-    );
+    const isOpen = await local.network.home.deployment.nodeStaking?.coreOpen();
+    await see(region(page, "Core node"), isOpen ? "Lock 100 BNB" : "Core nodes open once");
     await delegate(page, "1000", (await local.network.home.deployment.validatorRegistry?.operators())?.[0]);
     await position(page, "1,000 COS with validator").waitFor();
     await expectAccessible(page);
@@ -210,7 +209,7 @@ describe("A newcomer with nothing but a phone's browser", () => {
         .getByText(/^100 BNB and [\d,.]+ COS$/)
         .waitFor(SLOW),
     );
-    await region(page, "Validators").getByText("slashed", { exact: true }).waitFor(SLOW);
+    await whileWatching(page, region(page, "Validators").getByText("slashed", { exact: true }).waitFor(SLOW));
     await expectAccessible(page);
     await region(page, "Slashings").scrollIntoViewIfNeeded();
     await picture(page, "slashings-phone");

@@ -60,6 +60,8 @@ describe("A forwarded answer", () => {
       headers: {
         "content-type": "application/json; charset=utf-8",
         "content-disposition": 'inline; filename="events.json"',
+        "content-encoding": "gzip",
+        vary: "accept-encoding",
         "content-security-policy": SANDBOX,
         "cache-control": "no-store",
       },

@@ -3,30 +3,29 @@ import { useMemo } from "preact/hooks";
 import { wordsOfEntropy } from "../../../sdk/keys/recoveryWords";
 import { currentSite } from "../chain/currentSite";
 import { HolderError } from "../chain/holderError";
-import type { Owner } from "../play/guest";
 import { requireNetwork } from "../shell/networkState";
 import { TextField } from "../ui/fields";
 import { showSheet } from "../ui/Sheet";
 import { ActionForm, Failure, useAction } from "../ui/useAction";
-import { player, signInByPasskey, signInByWords } from "./owner";
+import { signInByPasskey, signInByWords } from "./owner";
 import { askPasskey, createPasskey, hasPasskeys } from "./passkey";
-import { remember } from "./remembered";
+import { remember, remembered, type Remembered } from "./remembered";
 import { WalletPicker } from "./wallets/WalletPicker";
 import { WordList } from "./WordList";
 import { t } from "../ui/language";
 
 type Step = "question" | "known words" | "new words";
 
-/** Returns the player, and asks a visitor to sign in first. Nothing is created unasked. Rejects with `CANCELLED`. */
-export async function signIn(): Promise<Owner> {
-  if (player.value === undefined) await showSheet(t("Sign in"), (done) => <SignIn done={done} />);
-  return player.value as Owner;
+/** Returns the account, and asks a visitor to sign in first. Nothing is created unasked. Rejects with `CANCELLED`. */
+export async function signIn(): Promise<Remembered> {
+  if (remembered.value === undefined) await showSheet(t("Sign in"), (done) => <SignIn done={done} />);
+  return remembered.value as Remembered;
 }
 
 function SignIn({ done }: { readonly done: () => void }) {
   const step = useSignal<Step>("question");
   // Also if another tab signs in.
-  useSignalEffect(() => void (player.value && done()));
+  useSignalEffect(() => void (remembered.value && done()));
   if (step.value === "question") return <Question go={(next) => (step.value = next)} />;
   return step.value === "known words" ? <KnownWords /> : <NewWords />;
 }

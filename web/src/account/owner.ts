@@ -1,21 +1,16 @@
-import { computed } from "@preact/signals";
 import { nobleSignatures } from "../../../sdk/keys/nobleSignatures";
 import { keyOfWords, wordsOfPasskey } from "../../../sdk/keys/recoveryWords";
-import { keyOwner, type Owner } from "../play/guest";
 import { ServerError } from "../shell/server";
 import { shortHex } from "../ui/text";
 import { askPasskey, type PasskeySecret } from "./passkey";
 import { ProtectedStore } from "./protectedStore";
-import { forget, remember, remembered, type Remembered } from "./remembered";
+import { forget, remember, type Remembered } from "./remembered";
 import { t } from "../ui/language";
 
 /** Time after signing in for which the first use of a passkey's key needs no further prompt. */
 const FRESH_MS = 30_000;
 
 export const store = new ProtectedStore();
-
-/** The player who is signed in. */
-export const player = computed(() => remembered.value && ownerOf(remembered.value));
 
 /** Words that a passkey has just given, by address. */
 const fresh = new Map<string, string>();
@@ -45,16 +40,6 @@ export async function signOut(address: string): Promise<void> {
   forget();
   fresh.delete(address);
   await store.remove(nameOfWords(address));
-}
-
-function ownerOf(account: Remembered): Owner {
-  const { address, wallet } = account;
-  if (wallet === undefined) return keyOwner(address, ownWords(account).unlock);
-  const signer: Owner["signer"] = async () => {
-    const [{ requireHolder }, { ledgerSigner }] = await Promise.all([import("./holder"), import("../wallet/layer2")]);
-    return ledgerSigner(await requireHolder());
-  };
-  return { address, signer };
 }
 
 /** Returns the ways to an account's words and private key. Both may prompt for the passkey, and throw `OTHER_KEY`. */

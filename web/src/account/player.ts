@@ -1,5 +1,7 @@
+import { computed } from "@preact/signals";
 import type { Secrets } from "../../../sdk/games/gameBoard";
-import { player, signOut, store } from "./owner";
+import { ownWords, signOut, store } from "./owner";
+import { remembered, type Remembered } from "./remembered";
 import { signIn } from "./SignInSheet";
 import { stakeOf } from "../play/coins";
 import { coin, requireNetwork, server } from "../shell/networkState";
@@ -13,13 +15,28 @@ import {
   returning,
   tablesOf,
   takeOverSeat,
+  keyOwner,
   type Guest,
+  type Owner,
 } from "../play/guest";
 import { ServerError } from "../shell/server";
 import { review } from "../ui/ReviewSheet";
 import { amountText, exactText } from "../ui/text";
 import type { SequencerApi } from "../../../sdk/layer2/sequencerApi";
 import { t } from "../ui/language";
+
+/** The player who is signed in. */
+export const player = computed(() => remembered.value && ownerOf(remembered.value));
+
+function ownerOf(account: Remembered): Owner {
+  const { address, wallet } = account;
+  if (wallet === undefined) return keyOwner(address, ownWords(account).unlock);
+  const signer: Owner["signer"] = async () => {
+    const [{ requireHolder }, { ledgerSigner }] = await Promise.all([import("./holder"), import("../wallet/layer2")]);
+    return ledgerSigner(await requireHolder());
+  };
+  return { address, signer };
+}
 
 /** Store of secret choices, which survives a reload. */
 export const secrets: Secrets = {
@@ -32,7 +49,8 @@ export const secrets: Secrets = {
  * `CANCELLED`, and with `UNDERFUNDED` before anything is signed.
  */
 export async function becomePlayer(): Promise<Guest> {
-  const [ready, owner] = [requireNetwork(), await signIn()];
+  const ready = requireNetwork();
+  const owner = ownerOf(await signIn());
   const stake = stakeOf(ready);
   if ((await richestBalance(apiOf(server), owner.address)) < stake) {
     if (!ready.testCoins) throw new ServerError("UNDERFUNDED");

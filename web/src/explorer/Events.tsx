@@ -71,16 +71,15 @@ export function Values({ of, chainId, isWhole = false }: ValuesProps) {
   );
 }
 
-/** Lists the events that a filter of `/api/events` finds. */
-export function Events({
-  title,
-  filter,
-  isWhole = false,
-}: {
+interface EventsProps {
   readonly title: string;
   readonly filter: string;
+  /** True to unfold the raw fields, and show all of them. */
   readonly isWhole?: boolean;
-}) {
+}
+
+/** Lists the events that a filter of `/api/events` finds. */
+export function Events({ title, filter, isWhole = false }: EventsProps) {
   const { nameOf, tokenOf } = useKnown();
   const argsOf = ({ chainId, emitter, args }: IndexedEvent): object => {
     const token = tokenOf(chainId, emitter);

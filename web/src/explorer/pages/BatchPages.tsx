@@ -59,7 +59,38 @@ export const BatchPage = ({ id }: WithId) => (
   </Read>
 );
 
-function Batch({ number, hash, status, posted, certified, finalAt, execution }: IndexedBatch) {
+function Progress({ status, posted, certified, finalAt }: IndexedBatch) {
+  return (
+    <Timeline
+      steps={[
+        { name: t("Posted"), isDone: true, time: posted.time, text: <At place={posted} /> },
+        ...(certified || status === "posted"
+          ? [
+              {
+                name: t("Certified"),
+                isDone: certified !== undefined,
+                time: certified?.time,
+                text: certified && <At place={certified} />,
+              },
+            ]
+          : []),
+        ...(status === "dropped"
+          ? []
+          : [
+              {
+                name: t("Final"),
+                isDone: status === "final",
+                time: finalAt,
+                text: finalAt && momentText(finalAt),
+              },
+            ]),
+      ]}
+    />
+  );
+}
+
+function Batch(batch: IndexedBatch) {
+  const { number, hash, status, certified, execution } = batch;
   return (
     <>
       <Title text={t("Batch {number}", { number })} id={hash} />
@@ -68,31 +99,7 @@ function Batch({ number, hash, status, posted, certified, finalAt, execution }: 
       </p>
       <div class="two">
         <div>
-          <Timeline
-            steps={[
-              { name: t("Posted"), isDone: true, time: posted.time, text: <At place={posted} /> },
-              ...(certified || status === "posted"
-                ? [
-                    {
-                      name: t("Certified"),
-                      isDone: certified !== undefined,
-                      time: certified?.time,
-                      text: certified && <At place={certified} />,
-                    },
-                  ]
-                : []),
-              ...(status === "dropped"
-                ? []
-                : [
-                    {
-                      name: t("Final"),
-                      isDone: status === "final",
-                      time: finalAt,
-                      text: finalAt && momentText(finalAt),
-                    },
-                  ]),
-            ]}
-          />
+          <Progress {...batch} />
           {execution && (
             <Details
               of={{

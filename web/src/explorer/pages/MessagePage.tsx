@@ -58,7 +58,7 @@ export const MessagePage = ({ id }: WithId) => (
 
 function Message({ message }: Pick<MessageProps, "message">) {
   const { nameOf, tokenOf } = useKnown();
-  const { id, source, target, status, transfer, sender, deadline, acknowledged } = message;
+  const { id, source, target, status, transfer, sender, acknowledged } = message;
   const reading = useApi<Diagnosis>(`/messages/${id}/diagnosis`, () => whileOpen(message));
   // The two answers may be of different moments.
   const leg = acknowledged ? undefined : message.delivered ? "result" : "message";
@@ -102,21 +102,7 @@ function Message({ message }: Pick<MessageProps, "message">) {
           )}
         </div>
       </div>
-      <Section title={t("Content")}>
-        <Details
-          of={{
-            [t("Sender")]: <Address id={sender} chainId={source} />,
-            [t("Recipient")]: <Address id={message.recipient} chainId={target} />,
-            [t("Fee")]: status !== "seen" && amountOf(message.fee, coinOn(source)),
-            [t("Gas limit")]: message.gasLimit.toLocaleString("en"),
-            [t("Deadline")]: deadline === 0 ? t("none") : momentText(deadline),
-            [t("If it fails")]: message.reclaimable
-              ? t("the failure is final, and its sender can reclaim")
-              : t("anybody can retry it"),
-            [t("Payload")]: <code>{message.payload}</code>,
-          }}
-        />
-      </Section>
+      <Content {...message} />
       {diagnosis?.signed && (
         <Section title={t("Signers")}>
           <Signers
@@ -126,6 +112,27 @@ function Message({ message }: Pick<MessageProps, "message">) {
         </Section>
       )}
     </>
+  );
+}
+
+function Content(message: WholeMessage) {
+  const { sender, source, target, status, deadline } = message;
+  return (
+    <Section title={t("Content")}>
+      <Details
+        of={{
+          [t("Sender")]: <Address id={sender} chainId={source} />,
+          [t("Recipient")]: <Address id={message.recipient} chainId={target} />,
+          [t("Fee")]: status !== "seen" && amountOf(message.fee, coinOn(source)),
+          [t("Gas limit")]: message.gasLimit.toLocaleString("en"),
+          [t("Deadline")]: deadline === 0 ? t("none") : momentText(deadline),
+          [t("If it fails")]: message.reclaimable
+            ? t("the failure is final, and its sender can reclaim")
+            : t("anybody can retry it"),
+          [t("Payload")]: <code>{message.payload}</code>,
+        }}
+      />
+    </Section>
   );
 }
 

@@ -63,20 +63,7 @@ export async function proveChain(prover: Prover, given: Anchor): Promise<ProvenC
   );
   const header =
     votes === undefined ? await headerAt(block) : await votedHeader(prover, { ...anchor, votes }, headerAt);
-  if (votes === undefined) {
-    check(
-      hashesTo(header, String(header.hash)),
-      "block",
-      t("Block {block} of {name} does not have its own hash.", { block, name }),
-    );
-    prover.report({
-      kind: "trusted",
-      text: t(
-        "The chain {name} has no votes that a browser can check: only the server says that its block {block} is {hash}.",
-        { name, block, hash: String(header.hash) },
-      ),
-    });
-  }
+  if (votes === undefined) takeAtWord(prover, anchor, header);
   refuseOld(prover, anchor, Number(header.timestamp));
   const account = async (address: string, slots: readonly string[]): Promise<ProvenAccount> => {
     const { accountProof, storageProof } = await rpc(proofSchema, "eth_getProof", address, slots, quantity(block));
@@ -112,6 +99,22 @@ export async function proveChain(prover: Prover, given: Anchor): Promise<ProvenC
       return code;
     },
   };
+}
+
+/** Reports that only the server names a block, whose header must at least have its hash. */
+function takeAtWord(prover: Prover, { name, block }: Anchor, header: RpcHeader): void {
+  check(
+    hashesTo(header, String(header.hash)),
+    "block",
+    t("Block {block} of {name} does not have its own hash.", { block, name }),
+  );
+  prover.report({
+    kind: "trusted",
+    text: t(
+      "The chain {name} has no votes that a browser can check: only the server says that its block {block} is {hash}.",
+      { name, block, hash: String(header.hash) },
+    ),
+  });
 }
 
 /** Takes only block and votes from the index, and the rest from the site's description. */

@@ -68,18 +68,7 @@ export function replayBatch(prover: Prover, given: ShownBatch): Promise<Verdict>
     });
     // After the last read of the chain: blobs take long on a phone, and nodes keep few states.
     const segments = postedSegments(prover, crypto, batch, hints);
-    const separator = TypedDataEncoder.hashDomain(
-      rollupDomain({ chainId: BigInt(chain.chainId), rollup: hints.rollup }),
-    );
-    const digests = new TransactionDigests(crypto, hexToBytes(separator));
-    const context = {
-      time: batch.time,
-      queueTime: batch.queueTime,
-      queueTo: batch.state.queue,
-      movesHalt,
-      digests,
-      crypto,
-    };
+    const context = contextOf(crypto, { chainId: BigInt(chain.chainId), rollup: hints.rollup }, batch, movesHalt);
     let count = 0;
     for (const [at, segment] of segments.entries()) {
       report({
@@ -232,4 +221,14 @@ function checkShown(shown: Omit<ShownBatch, "hash">, batch: Batch, count: number
     "batch",
     t("The batch is true, and this page describes it wrongly."),
   );
+}
+
+function contextOf<Halt>(
+  crypto: Awaited<ReturnType<typeof createCrypto>>,
+  venue: Parameters<typeof rollupDomain>[0],
+  batch: ReturnType<typeof batchOf>,
+  movesHalt: Halt,
+) {
+  const digests = new TransactionDigests(crypto, hexToBytes(TypedDataEncoder.hashDomain(rollupDomain(venue))));
+  return { time: batch.time, queueTime: batch.queueTime, queueTo: batch.state.queue, movesHalt, digests, crypto };
 }

@@ -1,7 +1,6 @@
 import { isLocalChain } from "../../../../protocol/chains";
 import { readyNetwork } from "../../shell/networkState";
 import type { Trust } from "./proof";
-import { t } from "../../ui/language";
 
 export const NO_TRUST: Trust = { validators: {}, signers: {} };
 

@@ -59,21 +59,7 @@ export function SeatedTable<View, Choice>({ known, guest, session }: SeatedTable
   return (
     <>
       <h1 class="small">{info.title}</h1>
-      {silentSince !== undefined && !isSilent.value && (
-        <p class="problem" role="alert">
-          {t(
-            "The game server has not answered since {time}. Your coins and moves are kept; this page goes on by itself.",
-            { time: timeOf(silentSince) },
-          )}
-        </p>
-      )}
-      {now.differs && (
-        <p class="problem" role="alert">
-          {t(
-            "The game server shows another table than the blockchain has. This page goes by the blockchain, and sends your moves there.",
-          )}
-        </p>
-      )}
+      <Trouble {...now} />
       {now.isSending && now.forcing === undefined && (silentSince ?? now.delay ?? refusal) !== undefined && (
         <button onClick={() => table.current?.forceNow()}>{t("Send my move through the blockchain")}</button>
       )}
@@ -113,6 +99,29 @@ export function SeatedTable<View, Choice>({ known, guest, session }: SeatedTable
           isPaid={!attempt.isBusy}
           slug={info.slug}
         />
+      )}
+    </>
+  );
+}
+
+/** Says that the sequencer is silent, or contradicts the blockchain. */
+function Trouble({ silentSince, differs }: TableView<unknown>) {
+  return (
+    <>
+      {silentSince !== undefined && !isSilent.value && (
+        <p class="problem" role="alert">
+          {t(
+            "The game server has not answered since {time}. Your coins and moves are kept; this page goes on by itself.",
+            { time: timeOf(silentSince) },
+          )}
+        </p>
+      )}
+      {differs && (
+        <p class="problem" role="alert">
+          {t(
+            "The game server shows another table than the blockchain has. This page goes by the blockchain, and sends your moves there.",
+          )}
+        </p>
       )}
     </>
   );
