@@ -1,5 +1,6 @@
 import { useSignal } from "@preact/signals";
 import { coin, readyNetwork } from "../shell/networkState";
+import { Icon } from "../ui/Icon";
 import { Avatar } from "../ui/Identity";
 import { amountText, shortHex } from "../ui/text";
 import { remembered } from "./remembered";
@@ -16,6 +17,7 @@ export function AccountBar() {
       <div class="account" data-account={address}>
         {standing !== undefined && (
           <a class="button" href="/wallet" translate={false} title={t("Ready to play")}>
+            <Icon name="play" />
             {amountText(standing.coins, coin())}
           </a>
         )}

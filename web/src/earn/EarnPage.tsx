@@ -150,8 +150,8 @@ function Nodes({ site, view: { nodes, nodePool } }: ViewProps) {
           [t("Places left")]: `${placesLeft} / ${places}`,
         }}
       />
+      <p>{t("You cannot leave early. The reward is paid at the end.")}</p>
       {obstacle === undefined ? <Send action={action} /> : <p class="note">{obstacle}</p>}
-      <p class="muted">{t("You cannot leave early. The reward is paid at the end.")}</p>
       <Formula site={site} pool={nodePool} stake={stake} />
     </section>
   ));
@@ -227,6 +227,7 @@ function DelegationForm({ site, view }: ViewProps) {
             ))}
         </div>
         <AmountField label={t("COS to delegate")} value={typed} unit={site.cos} held={view.cosHeld} />
+        <Terms of={{ [t("You can lose")]: percentText(2_000) }} />
       </ActionForm>
       <p class="muted">
         {t(

@@ -37,6 +37,8 @@ export const queries = new QueryClient({
   defaultOptions: { queries: { networkMode: "always", structuralSharing: false, staleTime: GAP_MS.own } },
 });
 
+/** Readings with a change that came while nobody looked. */
+const missed = new WeakSet<object>();
 let touchedAt = -Infinity;
 const idleMs = (): number => performance.now() - touchedAt;
 
@@ -47,7 +49,10 @@ for (const event of ["pointerdown", "pointermove", "keydown", "wheel"]) {
     touchedAt = performance.now();
     if (idle < ATTENTION_MS.index) return;
     if (Math.min(idle, touchedAt) > MINUTE_MS) refreshNetwork().catch(() => undefined);
-    void queries.refetchQueries({ type: "active", predicate: (query) => query.isStaleByTime(MINUTE_MS) });
+    void queries.refetchQueries({
+      type: "active",
+      predicate: (query) => missed.delete(query) || query.isStaleByTime(MINUTE_MS),
+    });
   };
   addEventListener(event, touch, { passive: true });
 }
@@ -61,7 +66,7 @@ const waiting = new Set<object>();
 async function reread(queryKey: readonly unknown[], topic: string): Promise<void> {
   const query = queries.getQueryCache().find({ queryKey });
   if (query === undefined || waiting.has(query)) return;
-  if (document.hidden || (topic === "index" && idleMs() > ATTENTION_MS.index)) return query.invalidate();
+  if (document.hidden || (topic === "index" && idleMs() > ATTENTION_MS.index)) return void missed.add(query);
   waiting.add(query);
   await query.promise?.catch(() => undefined);
   const due = query.state.dataUpdatedAt + (topic === "index" ? GAP_MS.index : GAP_MS.own);

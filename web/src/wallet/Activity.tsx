@@ -11,6 +11,9 @@ const [READ, SHOWN] = [100, 12];
 /** Events that tell a holder nothing beside the others of their transaction, or are too many. */
 const LEFT_OUT = /^(SessionMove|MoveMade|Approval|DelegateVotesChanged|MessageSent|OpenBalance)$/;
 
+/** Chinese has spaces around an address, and none around a word in its place. */
+const withoutGaps = (text: string): string => text.replace(/(\p{sc=Han}) (?=\p{sc=Han})/gu, "$1");
+
 /** Lists the holder's newest transactions, each by its most telling event. */
 export function Activity({ holder: { site, address } }: HolderProps) {
   const { value } = useReading(`activity ${address}`, () => eventsOf(site, address, undefined, 1, READ), {
@@ -34,7 +37,9 @@ export function Activity({ holder: { site, address } }: HolderProps) {
         {[...events.values()].slice(0, SHOWN).map((event) => (
           <Row
             key={event.key}
-            title={<a href={`/explorer/transactions/${event.transaction}`}>{sentenceOf(event, who)}</a>}
+            title={
+              <a href={`/explorer/transactions/${event.transaction}`}>{withoutGaps(sentenceOf(event, who).join(""))}</a>
+            }
             detail={momentText(event.time)}
           >
             <strong translate={false}>{gainsOf(event, address)}</strong>

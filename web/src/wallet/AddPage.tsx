@@ -39,6 +39,12 @@ function Add({ holder }: HolderProps) {
         </Section>
       )}
       <Section title={t("By address")}>
+        <p class="note">
+          {t(
+            "Send {coin} to this address from an exchange or a wallet, on {chain} and on no other network. When it has arrived, make it ready to play here.",
+            { coin, chain },
+          )}
+        </p>
         <div class="receive">
           <QrCode text={address} label={t("Your address as a QR code")} />
           <div class="stack">
@@ -50,12 +56,6 @@ function Add({ holder }: HolderProps) {
             />
           </div>
         </div>
-        <p>
-          {t(
-            "Send {coin} to this address from an exchange or a wallet, on {chain} and on no other network. When it has arrived, make it ready to play here.",
-            { coin, chain },
-          )}
-        </p>
       </Section>
       {remembered.value?.wallet === undefined && (
         <Section title={t("From a wallet")}>

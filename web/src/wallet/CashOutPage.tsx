@@ -6,7 +6,7 @@ import type { Token } from "../chain/site";
 import { useReading } from "../shell/readings";
 import { AmountField, Terms, TextField, ifValid } from "../ui/fields";
 import { Age } from "../ui/parts";
-import { amountText, parseAmount } from "../ui/text";
+import { amountText, durationText, parseAmount } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
 import { cashOut, exitTerms, forceOut, mostAtOnce } from "./exits";
 import { accountsOf, balancesIn, totalOf } from "./layer2";
@@ -46,9 +46,18 @@ export function CashOutForm({ holder, token }: HolderProps & { readonly token: T
           unit={token}
           held={accounts && totalOf(balancesIn(accounts, token.asset))}
         />
-        <TextField label={t("Receiver on {chain}", { chain })} value={receiver} placeholder={t("Your own address")} />
+        <TextField
+          label={t("Receiver on {chain}", { chain })}
+          value={receiver}
+          placeholder={t("Leave empty for your own address")}
+        />
         <Terms
-          of={{ [t("Arrives")]: terms?.arrives ?? "–", [t("Fee")]: terms?.fee ?? "–", [t("When")]: terms?.when ?? "–" }}
+          of={{
+            [t("Arrives")]: terms?.arrives ?? "–",
+            [t("Fee")]: terms?.fee ?? "–",
+            [t("When")]:
+              terms?.when ?? t("{duration} at most", { duration: durationText(site.network.challengeSeconds) }),
+          }}
         />
         <Age of={reading} source={t("Layer 2")} />
       </ActionForm>

@@ -111,7 +111,11 @@ function CrossingForm({ holder, route, name }: HolderProps & { readonly route: R
     <>
       <ActionForm look="primary" amount={typed} label={t("Send {what} to {chain}", { what, chain })} action={action}>
         <AmountField label={t("Amount")} value={typed} unit={from} held={held} />
-        <TextField label={t("Receiver on {chain}", { chain })} value={receiver} placeholder={t("Your own address")} />
+        <TextField
+          label={t("Receiver on {chain}", { chain })}
+          value={receiver}
+          placeholder={t("Leave empty for your own address")}
+        />
         <Terms
           of={{
             [t("Arrives")]: valid ? amountText(valid.amount, to) : "–",

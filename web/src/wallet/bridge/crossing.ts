@@ -241,5 +241,8 @@ export async function progressOf(
     label: t("Reclaim {amount}", { amount: amountText(amount, from) }),
     call: exchangeOf(from).call("qcpReclaim", [id]),
   };
-  return { state: t("It failed on {name}. Nothing is lost.", { name: to.chain.name }), action };
+  return {
+    state: t("It failed on {name}. Reclaim your tokens: only the fee is spent.", { name: to.chain.name }),
+    action,
+  };
 }
