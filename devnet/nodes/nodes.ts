@@ -130,13 +130,18 @@ async function start(
   };
 }
 
-export async function startAnvil(options: AnvilOptions): Promise<LocalNode> {
+/** @param attempts Another process may take the free port before anvil listens. */
+export async function startAnvil(options: AnvilOptions, attempts = 3): Promise<LocalNode> {
   const port = await freePort();
   const args = ["--silent", "--port", `${port}`, "--chain-id", `${options.chainId}`];
   args.push("--hardfork", options.hardfork ?? "prague");
   if (options.blockTime !== undefined) args.push("--block-time", `${options.blockTime}`);
   if (options.slotsInAnEpoch !== undefined) args.push("--slots-in-an-epoch", `${options.slotsInAnEpoch}`);
-  return start(anvilPath(), [...args, ...(options.args ?? [])], port, options.chainId, {});
+  return start(anvilPath(), [...args, ...(options.args ?? [])], port, options.chainId, {}).catch((error: Error) =>
+    attempts > 1 && /address already in use/i.test(error.message)
+      ? startAnvil(options, attempts - 1)
+      : Promise.reject(error),
+  );
 }
 
 /**
