@@ -39,6 +39,8 @@ interface Script {
   /** True if the sequencer executes each transaction, says that it was refused, and hides the seat. */
   denies?: boolean;
   isSilent?: boolean;
+  /** Wei that the vault keeps for the receiver. */
+  owed?: bigint;
   /** Seconds by which layer 1 is behind the sequencer. */
   lag?: bigint;
   /** Hash of the exit that layer 1 has advanced. */
@@ -52,6 +54,7 @@ function serverOf({ endpoint, api }: Scene, script: Script): Server {
     if (method === "eth_getCode") return "0x";
     if (method !== "eth_call") return { timestamp: toQuantity(now() - (script.lag ?? 0n)) };
     const call = ROLLUP_VAULT.parseTransaction(params[0]);
+    if (call?.name === "owed") return ROLLUP_VAULT.encodeFunctionResult("owed", [script.owed ?? 0n]);
     return ROLLUP_VAULT.encodeFunctionResult("advanceOf", [
       call?.args[0] === script.advanced ? VENUE.rollup : ZeroAddress,
       false,
@@ -218,6 +221,8 @@ describe("A guest of the pages", () => {
       expect(await isPaid()).to.deep.equal([false]);
       script.advanced = keccak256(exitBytes(exit));
       expect(await isPaid()).to.deep.equal([true]);
+      script.owed = exit.amount;
+      expect(await isPaid()).to.deep.equal([false]);
     }));
 
   it("hands a withdrawal that the sequencer refuses to the sponsor, and is told so", () =>

@@ -176,13 +176,21 @@ async function exitPosition(holder: Holder, exit: AnyExit): Promise<readonly Pos
     title: t("{amount} from Layer 2", { amount }),
     link: `/explorer/leaves/${exit.index}`,
   };
-  if (await isPaid(site, exit)) return site.awaited.has(exit.index) ? [{ ...names, state: t("Paid") }] : [];
+  if (await isPaid(site, exit))
+    return site.awaited.has(exit.index) ? [{ ...names, state: await paidState(site, exit) }] : [];
   site.awaited.add(exit.index);
   const progress = await exitState(holder, exit, amount);
   // Refused until the exit is posted.
   if (exit.kind === "Exit" && exit.asset === 0)
     askSponsor(site.server, "claims", { leaf: exit.index }).catch(() => undefined);
   return [{ ...names, ...progress, holds: isSameAddress(exit.receiver, address) ? holds : undefined }];
+}
+
+/** The vault keeps coins that their receiver does not accept. */
+async function paidState(site: Site, exit: AnyExit): Promise<string> {
+  const isCoin = exit.kind === "Exit" && exit.asset === 0;
+  if (!isCoin || (await vaultOf(site).read("owed", [exit.receiver, ZeroAddress])) === 0n) return t("Paid");
+  return t("This receiver has refused a payment, and must withdraw it from the vault.");
 }
 
 /** True if layer 1 has paid an exit's receiver, by a claim or by an advance. */
