@@ -78,6 +78,32 @@ describe("An account", () => {
     });
   }
 
+  it("keeps its words until the visitor says that they are on paper", async () => {
+    const { page } = await someone("none");
+    await button(page, "I am new here").click();
+    await writeWordsDown(page);
+    await page.getByRole("link", { name: /^Your account/ }).click();
+    for (const [answer, stays] of [
+      ["Cancel", true],
+      ["I have my sheet", false],
+    ] as const) {
+      await button(page, "Sign out").click();
+      await button(page.getByRole("dialog"), answer).click();
+      await button(page, stays ? "Sign out" : "Sign in").waitFor();
+    }
+  });
+
+  it("is offered another way if the page's policy blocks a wallet's inline script", async () => {
+    const inject = `addEventListener("DOMContentLoaded", () =>
+      document.head.append(Object.assign(document.createElement("script"), { text: "window.ethereum = {}" })))`;
+    const { page, context } = await someone("prf", inject);
+    people.pop();
+    await page.getByText("My wallet is not listed").click();
+    await see(page, /add their script in a way that this site forbids.*send coins from it/);
+    expect(await page.evaluate("typeof ethereum")).to.equal("undefined");
+    await context.close();
+  });
+
   it("does not exist until two of its words were typed back, which are never translated", async () => {
     const { page, decline } = await someone("prf");
     await decline(true);

@@ -228,6 +228,35 @@ describe("A seat at a table of the pages", () => {
       await following;
     }));
 
+  it("goes on with a table whose ending the sequencer shows and does not post", () =>
+    withScene(rules, FUNDS, async (scene) => {
+      let late = 0;
+      const inventing: Fetch = async (url, init) => {
+        if (late === 0) return fetch(url, init);
+        if (url.includes("/sessions/")) return Response.json({}, { status: 404 });
+        const { index, opening } = session;
+        const ending = { index, kind: "FinishedSession", opening: `${opening}`, game: 1, seats: [], state: "0x000e18" };
+        return url.endsWith(`/leaves/${index}`) ? Response.json(ending) : fetch(url, init);
+      };
+      const [ada, , session] = await seat(scene, inventing);
+      const [handed, first] = [[] as string[], await post(scene, session)];
+      const table = new Table(ada, session, ticTacToe, memorySecrets(), () => undefined, {
+        ...{ ask: async (signed) => void handed.push(signed), afterMs: Infinity, posted: async () => first },
+        now: () => Number(now()) + late,
+      });
+      late = 1;
+      const closed = new AbortController();
+      const following = table.follow(closed.signal);
+      await until(() => table.view.isPaid);
+      late = 700;
+      await until(() => table.view.differs && table.view.phase === "playing");
+      expect(table.view.isPaid).to.equal(false);
+      table.choose(4);
+      await until(() => handed.length > 0);
+      closed.abort();
+      await following;
+    }));
+
   it("reveals a secret above the site's stake only once the table is certified", () =>
     withScene(rules, FUNDS, async (scene) => {
       const [ada, , session] = await seat(scene, fetch);

@@ -132,7 +132,7 @@ export class Table<View, Choice> {
     private readonly forcing?: Forcing,
   ) {}
 
-  /** Follows the session until it is paid or `signal` aborts. Failures are retried. */
+  /** Follows the session until it has ended, also in the posted batches, or `signal` aborts. Failures are retried. */
   async follow(signal: AbortSignal): Promise<void> {
     signal.addEventListener("abort", () => this.wake(), { once: true });
     for (let failures = 0, failingSince = 0; !signal.aborted;) {
@@ -150,16 +150,16 @@ export class Table<View, Choice> {
         const isLate = this.isForceWanted || performance.now() - failingSince >= (this.forcing?.afterMs ?? Infinity);
         if (isLate) await this.force();
       }
-      if (this.view.phase === "gone" || this.view.isPaid) return;
+      if ((this.view.phase === "gone" || this.view.isPaid) && this.posted === undefined) return;
       if (!again) await this.pause(this.pauseMs(failures));
     }
   }
 
   private pauseMs(failures: number): number {
-    const { differs, awaitsCertificate, phase } = this.view;
+    const { differs, awaitsCertificate, phase, isPaid } = this.view;
     if (failures > 0) return Math.min(POLL_MS * 2 ** (failures - 1), MOST_PAUSE_MS);
     if (differs || awaitsCertificate) return CERTIFICATE_MS;
-    return this.isTold && phase !== "over" ? CALM_MS : POLL_MS;
+    return this.isTold && (phase !== "over" || isPaid) ? CALM_MS : POLL_MS;
   }
 
   /** Compares the table with the posted batches anew, for use after a batch has changed it. */
@@ -215,7 +215,7 @@ export class Table<View, Choice> {
   private async readPosted(): Promise<void> {
     const { differs, awaitsCertificate, silentSince, phase } = this.view;
     const isDue = this.isPostedOld || differs || awaitsCertificate || silentSince !== undefined;
-    if (!isDue && (phase !== "playing" || performance.now() < this.comparedAt + CALM_MS)) return;
+    if (!isDue && (phase === "waiting" || performance.now() < this.comparedAt + CALM_MS)) return;
     [this.isPostedOld, this.comparedAt] = [false, performance.now()];
     this.posted = await this.forcing?.posted?.().catch(() => {
       this.isPostedOld = true;
@@ -223,19 +223,22 @@ export class Table<View, Choice> {
     });
   }
 
-  /** True if the sequencer hides a posted move or the table, has shown another state, or does not post this player's move. */
+  /** True if the sequencer hides a posted move or the table, has shown another state, or does not post what it shows. */
   private async contradicts(found: LedgerSession | undefined): Promise<boolean> {
     const { posted, history } = this;
     const progress = found?.phase === "running" ? progressOf(found.players) : -1n;
     if (found !== undefined && !history.get(progress)?.includes(found.state))
       history.set(progress, [...(history.get(progress) ?? []), found.state]);
     if (posted === undefined) return false;
-    if (found === undefined) return this.view.phase !== "over" && !(await this.guest.api.finished(this.session));
-    const isDue =
-      progress > posted.progress && this.board.waitingFor(this.gameOf(posted)).includes(this.view.seat ?? -1);
+    const isEnded = found === undefined;
+    if (isEnded && this.view.phase !== "over" && !(await this.guest.api.finished(this.session))) return true;
+    if (isEnded && this.view.seat === undefined) this.take(await posted.whole());
+    const isAhead = isEnded || progress > posted.progress;
+    const isDue = isAhead && this.board.waitingFor(this.gameOf(posted)).includes(this.view.seat ?? -1);
     if (!isDue) this.behind = undefined;
     else if (this.behind?.progress !== posted.progress) this.behind = { progress: posted.progress, since: this.now() };
     else if (this.now() > this.behind.since + PATIENCE_SECONDS) return true;
+    if (isEnded) return false;
     // A time-out changes the state without a move, and gives a new deadline.
     const isOther = history.get(posted.progress)?.includes(posted.state) === false;
     return progress < posted.progress || (isOther && (progress > posted.progress || this.now() <= posted.deadline));
@@ -277,6 +280,7 @@ export class Table<View, Choice> {
       deadline: Number(found.phase === "waiting" ? found.startBy : found.deadline) * 1_000,
       isExtended: found.extensions > 0,
       isElsewhere,
+      isPaid: false,
       forcing: this.forced && this.view.forcing,
     };
     if (found.phase === "waiting") return this.show({ phase: "waiting", ...common });

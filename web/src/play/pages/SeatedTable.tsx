@@ -96,7 +96,7 @@ export function SeatedTable<View, Choice>({ known, guest, session }: SeatedTable
           session={session}
           share={game === undefined ? undefined : board.result(game)?.[seat ?? 0]}
           stake={now.stake}
-          isPaid={!attempt.isBusy}
+          isPaid={now.isPaid || now.phase === "gone"}
           slug={info.slug}
         />
       )}
@@ -136,10 +136,7 @@ function useTable<View, Choice>({ known, guest, session }: SeatedTableProps<View
     const { signal } = closed;
     const own = new Table(guest, session, known.board, secrets, (now) => (view.value = now), forcingOf(session));
     table.current = own;
-    attempt.run(async () => {
-      await own.follow(signal);
-      await readAgain();
-    });
+    attempt.run(() => own.follow(signal));
     // Polls at once after the device wakes up or is online again.
     const poll = (): void => own.poll();
     for (const event of ["online", "pageshow", "focus"]) addEventListener(event, poll, { signal });
@@ -302,6 +299,8 @@ interface EndingProps {
 
 function Ending({ session, share, stake, isPaid, slug }: EndingProps) {
   const [pot, coins] = [money((2n * stake * BigInt(share ?? 0)) / 10_000n), useStanding().value?.coins];
+  const isRead = useSignal(false);
+  useEffect(() => void (isPaid && readAgain().then(() => (isRead.value = true))), [isPaid]);
   const title =
     share === undefined
       ? t("This table is over.")
@@ -314,7 +313,7 @@ function Ending({ session, share, stake, isPaid, slug }: EndingProps) {
     <section class="ending" role="status">
       <h2>{title}</h2>
       <p>
-        {isPaid && coins !== undefined
+        {isRead.value && coins !== undefined
           ? t("You have {amount} now.", { amount: money(coins) })
           : t("The pot is being paid…")}
       </p>

@@ -109,17 +109,14 @@ function useScene(name: string) {
     const told = await apiOf(server)
       .session(index)
       .catch((error: unknown) => ({ error }));
-    // A sequencer that is silent, or denies a table that has not ended, does not keep its players away.
+    // A sequencer that is silent, or denies a table that runs in the posted batches, does not keep its players away.
     const isTold = told !== undefined && !("error" in told);
-    const isOver = told === undefined && (await apiOf(server).leaf(index))?.kind === "FinishedSession";
     const found = isTold
       ? told
-      : isOver
-        ? undefined
-        : await posted.table(index).then(
-            (table) => table?.whole(),
-            () => undefined,
-          );
+      : await posted.table(index).then(
+          (table) => table?.whole(),
+          () => undefined,
+        );
     if (found === undefined && told !== undefined && "error" in told) throw told.error;
     if (found === undefined || ![`${index}`, tableName(found)].includes(name))
       return void (scene.value = { kind: "gone" });

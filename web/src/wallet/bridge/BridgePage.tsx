@@ -102,6 +102,7 @@ function CrossingForm({ holder, route, name }: HolderProps & { readonly route: R
   const trial = ["trial", name, address, valid?.receiver, valid?.amount, valid?.fee].join();
   const tried = useReading(trial, async () => valid && tryCrossing(address, valid)).value;
   const price = tried?.price ?? quoted;
+  const isLimited = quoted !== undefined && held !== undefined && quoted.available < held;
   const action = async (): Promise<void> => {
     const id = await cross(holder, { ...crossing(), ...price });
     if (location.pathname.startsWith("/wallet/bridge")) go(`/explorer/messages/${id}`);
@@ -131,7 +132,9 @@ function CrossingForm({ holder, route, name }: HolderProps & { readonly route: R
       <p class="verdict muted" role="status">
         <span key={tried?.verdict}>
           {tried?.verdict ??
-            t("If the other chain refuses it, you reclaim the tokens in your wallet. The fee is spent.")}
+            (isLimited
+              ? t("At most {amount} may cross now.", { amount: amountText(quoted.available, to) })
+              : t("If the other chain refuses it, you reclaim the tokens in your wallet. The fee is spent."))}
         </span>
       </p>
     </>
