@@ -88,15 +88,14 @@ export async function cashOut(page: Page, to = ""): Promise<readonly [bigint, bi
   await button(page, /^Cash out \d/).click();
   const [arrives = ""] = (await page.locator("dialog dd").nth(1).innerText()).split(" ");
   await confirm(page);
-  await position(page, "from Layer 2").waitFor();
+  await position(page, "Cash-out of").waitFor();
   return [parseEther(amount), parseEther(arrives)];
 }
 
-/** Sends the bridge's form, which becomes the message's page, and goes back to the list of transfers. */
+/** Sends the bridge's form, which leads to the list of transfers. */
 export async function sendAcross(send: Locator): Promise<void> {
   await pay(send);
-  await send.page().waitForURL(/\/explorer\/messages\/0x[0-9a-f]{64}$/);
-  await open(send.page(), "Wallet");
+  await send.page().waitForURL(/\/wallet$/);
 }
 
 /** Waits as a visitor who is there: lists follow the index only while somebody touches the page. */

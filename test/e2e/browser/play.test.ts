@@ -121,7 +121,7 @@ describe("Two people without a wallet", () => {
     expect(received).to.deep.equal(amounts.map((amount) => amount - amount / 1_000n - parseEther("0.00003")));
     // The sponsor collects each advance once it is final.
     const vault = deployment.rollup?.vault;
-    for (const link of [ada, bob].map(({ page }) => page.getByRole("link", { name: /from Layer 2$/ }))) {
+    for (const link of [ada, bob].map(({ page }) => page.getByRole("link", { name: /^Cash-out of/ }))) {
       const leaf = (await link.getAttribute("href"))?.split("/").at(-1) ?? "";
       const limit = AbortSignal.timeout(FINAL_MS);
       while ((await vault?.isClaimed(leaf)) !== true) await delay(500, undefined, { signal: limit });

@@ -253,7 +253,7 @@ describe("A holder with an installed wallet", () => {
     const exit = await fillBridge(page, "COS: Layer 2 → Home", "5");
     await see(page, /^Around \d+ \w+ \d{4}/);
     await act(exit);
-    await position(page, "5 COS from Layer 2").waitFor();
+    await position(page, "Cash-out of 5 COS").waitFor();
   });
 
   it("is not asked to sign for a paused counterpart, above the limit, or with a frozen account", async () => {
@@ -390,7 +390,7 @@ describe("A holder with an installed wallet", () => {
     await page.setViewportSize({ width: 640, height: 450 });
     for (const [path, text] of [
       ["/earn", "Yours"],
-      ["/wallet/bridge", "Time today"],
+      ["/wallet/bridge", "Usually takes"],
       ["/wallet", `100 ${MARKUP}`],
     ] as const) {
       await page.goto(path);

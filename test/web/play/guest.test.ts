@@ -18,6 +18,7 @@ import type { Review } from "../../../web/src/chain/review";
 import { Site, type Token } from "../../../web/src/chain/site";
 import { holderOf } from "../../../web/src/chain/transact";
 import { cashOut, forceOut, inTransit } from "../../../web/src/wallet/exits";
+import { belongingsOnLayer2 } from "../../../web/src/wallet/layer2Belongings";
 import { accountOf, balanceOf, now } from "../../support/layer2/sequencer";
 import { VENUE, walletOf, withScene, type Scene } from "../../support/scenes/layer2Scene";
 
@@ -206,6 +207,14 @@ describe("A guest of the pages", () => {
       await signIn();
       const { leaves } = await stranger.transferToNew(balanceOf(1), address, STAKE, 0);
       expect(await signIn()).to.include({ balance: leaves[1], budget: BUDGET });
+    }));
+
+  it("is warned before it sends coins to an address that has no account", () =>
+    withScene(rules, FUNDS, async (scene) => {
+      const { holder, reviews } = holderAt(scene, {});
+      const [coins] = (await belongingsOnLayer2(holder.site, holder.address)).rows;
+      for (const { address } of [walletOf(1), Wallet.createRandom()]) await coins?.send(holder, address, STAKE);
+      expect(reviews.map(({ warning }) => warning !== undefined)).to.deep.equal([false, true]);
     }));
 
   it("cashes out to any address, and is paid when layer 1 has paid this very exit", () =>

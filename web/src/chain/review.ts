@@ -11,6 +11,8 @@ export interface Review {
   readonly fee?: string | undefined;
   /** The most that gas costs, in a chain's coin. */
   readonly gas?: { readonly wei: bigint; readonly coin: Unit };
+  /** A likely mistake. */
+  readonly warning?: string;
 }
 
 /** Asks a person to confirm a payment. Rejects with HolderError `CANCELLED` if they do not. */

@@ -16,7 +16,7 @@ import { amountText, dayText, durationText, figure, isSameAddress, parseAmount, 
 import { ActionForm } from "../ui/useAction";
 import { delegation, type Validator } from "./delegations";
 import { readPledges, type PledgeView } from "./pledgeView";
-import { BPS, cosPledge, dailyPaid, dailyReward, type Pool, type Stake, type Term } from "./pools";
+import { BPS, YEAR_SECONDS, cosPledge, dailyPaid, dailyReward, type Pool, type Stake, type Term } from "./pools";
 import { t } from "../ui/language";
 
 const YEAR_DAYS = 365n;
@@ -129,12 +129,15 @@ function Formula({ site: { cos }, pool, stake }: { readonly site: Site; readonly
       <p>
         {"floorWeight" in pool.cap
           ? t("Below a weight of {limit} the pool pays only that part of its funds.", { limit })
-          : t("The pool pays at most {limit} a year of the COS that is locked in it.", { limit })}{" "}
+          : t(
+              "The whole pool pays at most {limit} a year of its COS. Longer terms get a larger part of that, so one rate can be higher; alone in the pool, all terms get the same.",
+              { limit },
+            )}{" "}
         {pool.now < pool.fundedUntil
           ? t("Rewards are funded until {day}.", { day })
           : t("Rewards are not funded at present.")}
       </p>
-      <p>{t("The rate falls when others pledge. A share of the games’ revenue comes on top.")}</p>
+      <p>{t("The rate changes when others pledge. A share of the games’ revenue comes on top.")}</p>
     </details>
   );
 }
@@ -152,6 +155,9 @@ function Nodes({ site, view: { nodes, nodePool } }: ViewProps) {
       />
       <p>{t("You cannot leave early. The reward is paid at the end.")}</p>
       {obstacle === undefined ? <Send action={action} /> : <p class="note">{obstacle}</p>}
+      <p class="muted">
+        {t("A node is a deposit that earns COS and a share of the games’ revenue. You run no computer.")}
+      </p>
       <Formula site={site} pool={nodePool} stake={stake} />
     </section>
   ));
@@ -181,7 +187,9 @@ function CosForm({ site, view }: ViewProps) {
         <Terms
           of={{
             [t("Yearly rate, now")]: percentText((BPS * yearly(term)) / amount),
-            [t("Earns a year, now")]: valid ? amountText(yearly(term), site.cos) : "–",
+            [term.seconds === 0n ? t("Earns a year, now") : t("Earns in this term, at that rate")]: valid
+              ? amountText((yearly(term) * (term.seconds || YEAR_SECONDS)) / YEAR_SECONDS, site.cos)
+              : "–",
           }}
         />
       </ActionForm>
@@ -189,6 +197,12 @@ function CosForm({ site, view }: ViewProps) {
         {term.seconds === 0n
           ? t("After leaving you wait {wait}. The reward is paid at the end.", { wait })
           : t("You cannot leave early. The reward is paid at the end.")}
+      </p>
+      <p class="muted">
+        {t(
+          "COS is this network’s token: nodes earn it, and others can send it to you. A pledge takes at least {least}, for which the rates are shown until you type an amount.",
+          { least: amountText(minimum, site.cos) },
+        )}
       </p>
       <Formula site={site} pool={pool} stake={stakeOf(term)} />
     </section>
@@ -212,6 +226,7 @@ function DelegationForm({ site, view }: ViewProps) {
   return (
     <section class="panel" aria-label={t("Delegate COS")}>
       <ActionForm look="primary" amount={typed} label={ifValid(spending)?.label ?? t("Delegate COS")} action={action}>
+        <small>{t("Choose one of {count} validators, highest rate first", { count: open.length })}</small>
         <div class="choices" role="radiogroup" aria-label={t("Validator")}>
           {open
             .toSorted((a, b) => Number(b.yearlyBps - a.yearlyBps))

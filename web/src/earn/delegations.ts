@@ -84,7 +84,10 @@ export function delegation(site: Site, validator: string, amount: bigint): Spend
     token: site.cos,
     amount,
     label: t("Delegate {amount}", { amount: amountText(amount, site.cos) }),
-    terms: { to: validator, when: t("Bonded until you leave, and have waited. A slashing takes a part.") },
+    terms: {
+      to: validator,
+      when: t("Bonded until you leave, and have waited. You lose 20 % if the validator signs something false."),
+    },
     call: contractOf(site).call("delegate", [validator, amount]),
     withPermit: (permit) => contractOf(site).call("delegateWithPermit", [validator, amount, permit]),
   };

@@ -108,6 +108,11 @@ export function Events({ title, filter, isWhole = false }: EventsProps) {
                   <Address id={id} chainId={event.chainId} />
                 ),
                 tokenOf,
+              )}{" "}
+              {event.chainId === 0 && /^Session(Open|Settle)$/.test(event.name) && event.args.sessionId && (
+                <Link to="sessions" id={`${event.args.sessionId}`}>
+                  {t("Replay")}
+                </Link>
               )}
             </div>
             <details open={isWhole}>

@@ -83,7 +83,7 @@ export function Search() {
         autocomplete="off"
         aria-label={t("Search")}
         aria-keyshortcuts="/"
-        placeholder={t("Address, hash, batch 9, table, token")}
+        placeholder={t("Address, hash, name")}
         onInput={({ currentTarget }) => suggest(currentTarget.value.trim(), TYPING_MS)}
       />
       <button>{t("Search")}</button>

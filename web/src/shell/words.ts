@@ -26,7 +26,7 @@ const SENTENCES: Readonly<Record<string, string>> = {
   WRONG_PHASE: t("Somebody was faster: this seat is taken."),
   UNKNOWN_LEAF: t("This table is not there any more."),
   UNKNOWN_LEDGER_LEAF: t("This table is not there any more."),
-  UNDERFUNDED: t("You do not have enough coins for this table. Add some in your wallet."),
+  UNDERFUNDED: t("Too few of your coins are ready to play. Press Add in your wallet."),
   OTHER_TERMS: t("This table is played for something else than was shown. Nothing was paid."),
   RULES_REFUSED: t("The rules do not allow this move."),
   WRONG_TIME: t("It is too late for this table, or games are halted. Choose a game again."),

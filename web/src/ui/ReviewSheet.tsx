@@ -11,7 +11,7 @@ const ROWS = {
   when: t("When"),
   fee: t("Fee"),
   gas: t("Gas, at most"),
-} as const satisfies Omit<Record<keyof Review, string>, "title">;
+} as const satisfies Omit<Record<keyof Review, string>, "title" | "warning">;
 
 /** Shows the sheet that comes before every payment. */
 export const review: Reviewer = (terms) => showSheet(terms.title, (done) => <Content terms={terms} confirm={done} />);
@@ -30,6 +30,7 @@ function Content({ terms, confirm }: { readonly terms: Review; readonly confirm:
           </div>
         ))}
       </dl>
+      {terms.warning && <p class="problem">{terms.warning}</p>}
       <button class="primary" disabled={!isArmed} onClick={confirm}>
         {t("Confirm")}
       </button>

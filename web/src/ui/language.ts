@@ -10,9 +10,14 @@ export const i18n = setupI18n({ locale: "en-GB", messages: { "en-GB": {} } }).se
 
 export const setLanguage = (locale: string, messages: Messages): void => i18n.loadAndActivate({ locale, messages });
 
+/** Chinese has spaces around a Latin name, and none around a Chinese word in its place. */
+export const withoutGaps = (text: string): string => text.replace(/(\p{sc=Han}) (?=\p{sc=Han})/gu, "$1");
+
 /** Translates a text, and fills in its placeholders. */
 export const t = (text: string, values: Readonly<Record<string, unknown>> = {}): string =>
-  i18n._(text, Object.fromEntries(Object.entries(values).map(([name, value]) => [name, String(value ?? "")])));
+  withoutGaps(
+    i18n._(text, Object.fromEntries(Object.entries(values).map(([name, value]) => [name, `${value ?? ""}`]))),
+  );
 
 /** Like `t`, for a sentence with elements in it. */
 export function rich<Part>(text: string, parts: Readonly<Record<string, Part>>): (string | Part | undefined)[] {

@@ -5,14 +5,24 @@ import { gainsOf, sentenceOf } from "../explorer/sentence";
 import { useReading } from "../shell/readings";
 import { Row, Section } from "../ui/parts";
 import { isSameAddress, momentText } from "../ui/text";
-import { t } from "../ui/language";
+import { t, withoutGaps } from "../ui/language";
 
 const [READ, SHOWN] = [100, 12];
 /** Events that tell a holder nothing beside the others of their transaction, or are too many. */
-const LEFT_OUT = /^(SessionMove|MoveMade|Approval|DelegateVotesChanged|MessageSent|OpenBalance)$/;
+const LEFT_OUT = /^(SessionMove|MoveMade|Approval|DelegateVotesChanged|MessageSent|OpenBalance|ExitAdvanced)$/;
+/** Events that stand for their transaction only if it has no other. */
+const LESSER = /^(Transfer|DelegateChanged)$/;
 
-/** Chinese has spaces around an address, and none around a word in its place. */
-const withoutGaps = (text: string): string => text.replace(/(\p{sc=Han}) (?=\p{sc=Han})/gu, "$1");
+/** Tells what a table meant for the holder, where the explorer's sentence names nobody. */
+function ownSentence(event: IndexedEvent, address: string): string | undefined {
+  const [{ name, args }, table] = [event, event.args.session];
+  if (/^Session(Open|Join)$/.test(name) && isSameAddress((args.seats as string[] | undefined)?.at(-1), address))
+    return t("You sat down at table {table}", { table });
+  return name === "SessionSettle" && !gainsOf(event, address) ? t("Table {table} ended", { table }) : undefined;
+}
+
+const pageOf = ({ chainId, transaction, args: { sessionId } }: IndexedEvent): string =>
+  chainId === 0 && sessionId ? `/explorer/sessions/${sessionId}` : `/explorer/transactions/${transaction}`;
 
 /** Lists the holder's newest transactions, each by its most telling event. */
 export function Activity({ holder: { site, address } }: HolderProps) {
@@ -22,7 +32,7 @@ export function Activity({ holder: { site, address } }: HolderProps) {
   const events = new Map<string, IndexedEvent>();
   for (const event of value?.rows ?? []) {
     const known = events.get(event.transaction);
-    if (LEFT_OUT.test(event.name) || (known !== undefined && known.name !== "Transfer")) continue;
+    if (LEFT_OUT.test(event.name) || (known !== undefined && !LESSER.test(known.name))) continue;
     events.set(event.transaction, event);
   }
   // Other parties have no address here: thieves send dust from look-alike ones, to be copied from a history.
@@ -38,7 +48,7 @@ export function Activity({ holder: { site, address } }: HolderProps) {
           <Row
             key={event.key}
             title={
-              <a href={`/explorer/transactions/${event.transaction}`}>{withoutGaps(sentenceOf(event, who).join(""))}</a>
+              <a href={pageOf(event)}>{ownSentence(event, address) ?? withoutGaps(sentenceOf(event, who).join(""))}</a>
             }
             detail={momentText(event.time)}
           >

@@ -11,6 +11,7 @@ import { askForCoins } from "../play/guest";
 import { useReading } from "../shell/readings";
 import { Section, Skeleton } from "../ui/parts";
 import { QrCode } from "../ui/QrCode";
+import { amountText } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
 import { DepositForm } from "./DepositForm";
 import { t } from "../ui/language";
@@ -34,7 +35,7 @@ function Add({ holder }: HolderProps) {
   return (
     <div class="column">
       {(held.value ?? 0n) > 0n && (
-        <Section title={t("From your {coin} on {chain}", { coin, chain })}>
+        <Section title={t("{amount} has arrived on {chain}", { amount: amountText(held.value ?? 0n, token), chain })}>
           <DepositForm holder={holder} token={token} receiver={address} />
         </Section>
       )}

@@ -1,12 +1,13 @@
 import { useSignal } from "@preact/signals";
 import { useLocation } from "preact-iso/router";
 import { HolderFrame, type HolderProps } from "../account/HolderFrame";
+import { remembered } from "../account/remembered";
 import { parseReceiver } from "../chain/receiver";
 import type { Token } from "../chain/site";
 import { useReading } from "../shell/readings";
 import { AmountField, Terms, TextField, ifValid } from "../ui/fields";
 import { Age } from "../ui/parts";
-import { amountText, durationText, parseAmount } from "../ui/text";
+import { amountText, parseAmount } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
 import { cashOut, exitTerms, forceOut, mostAtOnce } from "./exits";
 import { accountsOf, balancesIn, totalOf } from "./layer2";
@@ -31,10 +32,11 @@ export function CashOutForm({ holder, token }: HolderProps & { readonly token: T
   const what = amount === undefined ? token.symbol : amountText(amount, token);
   const [label, chain] = [t("Cash out {what}", { what }), site.home.name];
   const to = (): string => parseReceiver(site, receiver.value.trim() || address);
+  const hasWallet = remembered.value?.wallet !== undefined;
   const action = async (): Promise<string> => {
     await cashOut(holder, token, parseAmount(typed.value, token), to());
     if (location.pathname.startsWith("/wallet")) route("/wallet");
-    return label;
+    return t("{what} is on its way", { what });
   };
   const force = (): Promise<string> => forceOut(holder, token, to()).then(() => t("It is on its way"));
   return (
@@ -49,14 +51,13 @@ export function CashOutForm({ holder, token }: HolderProps & { readonly token: T
         <TextField
           label={t("Receiver on {chain}", { chain })}
           value={receiver}
-          placeholder={t("Leave empty for your own address")}
+          placeholder={hasWallet ? t("Leave empty for your own address") : t("An exchange’s or a wallet’s address")}
         />
         <Terms
           of={{
             [t("Arrives")]: terms?.arrives ?? "–",
             [t("Fee")]: terms?.fee ?? "–",
-            [t("When")]:
-              terms?.when ?? t("{duration} at most", { duration: durationText(site.network.challengeSeconds) }),
+            [t("When")]: terms?.when ?? "–",
           }}
         />
         <Age of={reading} source={t("Layer 2")} />

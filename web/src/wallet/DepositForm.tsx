@@ -34,9 +34,12 @@ export function DepositForm({ holder, token, receiver = holder.address }: Deposi
   const label = t("Make {what} ready to play", { what });
   const action = async (): Promise<string> => {
     if (fee === undefined) throw new HolderError("NO_QUOTE", t("The fee is not known yet. Try again in a moment."));
-    await deposit(holder, token, parseAmount(typed.value, token), fee, receiver);
+    const wanted = parseAmount(typed.value, token);
+    if (token.asset === 0 && held !== undefined && wanted <= held && wanted + fee > held)
+      throw new HolderError("TOO_LITTLE", t("The fee comes on top. Press Max for all that is left beside it."));
+    await deposit(holder, token, wanted, fee, receiver);
     if (location.pathname.startsWith("/wallet")) route("/wallet");
-    return label;
+    return t("{what} is on its way", { what });
   };
   const most = held !== undefined && held > kept ? held - kept : 0n;
   return (
@@ -44,8 +47,8 @@ export function DepositForm({ holder, token, receiver = holder.address }: Deposi
       <AmountField label={t("Amount")} value={typed} unit={token} held={held} most={most} />
       <Terms
         of={{
-          [t("Arrives on layer 2")]: amount ?? "–",
-          [t("Fee, at most")]: fee === undefined ? "…" : amountText(fee, coinOf(site.home)),
+          [t("Ready to play")]: amount ?? "–",
+          [t("Fee beside gas, at most")]: fee === undefined ? "…" : amountText(fee, coinOf(site.home)),
         }}
       />
       <Age of={reading} source={site.home.name} />

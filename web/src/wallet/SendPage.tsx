@@ -1,5 +1,6 @@
 import { useSignal } from "@preact/signals";
 import { HolderFrame, type HolderProps } from "../account/HolderFrame";
+import { HolderError } from "../chain/holderError";
 import { parseReceiver } from "../chain/receiver";
 import { requireFunds } from "../chain/transact";
 import { AmountField, SelectField, TextField, ifValid } from "../ui/fields";
@@ -36,6 +37,7 @@ function Send({ holder }: HolderProps) {
   const what = ifValid(() => amountText(parseAmount(typed.value, belonging), belonging)) ?? symbol;
   const action = async (): Promise<string> => {
     const [to, amount] = [parseReceiver(holder.site, receiver.value), parseAmount(typed.value, belonging)];
+    if (to === holder.address) throw new HolderError("NOT_A_RECEIVER", t("That is your own address."));
     requireFunds(all, amount, belonging, place);
     await belonging.send(holder, to, amount === free ? "all" : amount);
     const address = shortHex(to);

@@ -71,7 +71,8 @@ function Wallet({ holder }: HolderProps) {
   const held = places.flatMap(({ value }) => value?.rows.filter(({ decimals }) => decimals > 0) ?? []);
   const [total, others] = split(holder, [...held, ...moving.map(({ holds }) => holds), ...(lockedAmounts ?? [])]);
   const failed = new Map(readings.filter(({ failure }) => failure !== undefined).map((each) => [each.name, each]));
-  const due = locked.value?.rows.some(({ action }) => action !== undefined);
+  const due = locked.value?.rows.filter(({ action }) => action !== undefined) ?? [];
+  const now = BigInt(chainSeconds(requireNetwork()));
   return (
     <div class="column">
       <section class="total" aria-label={t("Total")}>
@@ -98,7 +99,8 @@ function Wallet({ holder }: HolderProps) {
           {[...failed].map(([name, reading]) => (
             <Age key={name} of={reading} source={name} />
           ))}
-          <Positions rows={moving} now={BigInt(chainSeconds(requireNetwork()))} />
+          <Positions rows={moving} now={now} />
+          {moving.length === 0 && <Arrived holder={holder} places={places} />}
           <ul class="rows" aria-label={t("Balances")}>
             {places.map(({ name, isLayer2, value }) => (
               <Balance
@@ -109,11 +111,7 @@ function Wallet({ holder }: HolderProps) {
             ))}
             <Balance holder={holder} title={t("Locked")} amounts={lockedAmounts} />
           </ul>
-          {due && (
-            <p class="note">
-              <a href="/earn">{t("You have something to claim.")}</a>
-            </p>
-          )}
+          <Positions rows={due} now={now} />
           {readings.some(({ value }) => value?.isComplete === false) && (
             <p class="note">{t("The index does not answer in full, so you may have more than is listed here.")}</p>
           )}
@@ -121,6 +119,20 @@ function Wallet({ holder }: HolderProps) {
         </>
       )}
     </div>
+  );
+}
+
+/** Leads on from coins that an exchange has paid, which cannot be played with yet. */
+function Arrived({ holder, places }: HolderProps & { readonly places: ReturnType<typeof useBelongings> }) {
+  const coin = coinOf(holder.site.home);
+  const [ready, home] = places.map(({ value }) => value?.rows.find(({ symbol }) => symbol === coin.symbol)?.amount);
+  if (ready === undefined || home === undefined) return null;
+  const stake = BigInt(holder.site.network.stake);
+  if (ready >= stake || home <= stake) return null;
+  return (
+    <p class="note">
+      <a href="/wallet/add">{t("{amount} has arrived. Make it ready to play.", { amount: amountText(home, coin) })}</a>
+    </p>
   );
 }
 

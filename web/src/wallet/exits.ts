@@ -55,7 +55,7 @@ export function exitTerms(site: Site, token: Token, parts: readonly bigint[], mo
     fee: isFast
       ? fee
       : sum(fees) === 0n
-        ? t("Only the gas of the claim")
+        ? t("None, or gas if you collect it yourself")
         : t("{fee}, only if it is paid earlier", { fee }),
     when: isFast ? t("Within a minute") : t("Around {time}. It cannot be called back.", { time }),
   };
@@ -156,7 +156,7 @@ export async function inTransit(holder: Holder): Promise<readonly Position[]> {
     return [
       {
         key: id,
-        title: t("{amount} to Layer 2", { amount }),
+        title: t("Deposit of {amount}", { amount }),
         state: t("Paid in. It is ready to play in a moment."),
         holds,
         isMoving: true,
@@ -173,7 +173,7 @@ async function exitPosition(holder: Holder, exit: AnyExit): Promise<readonly Pos
     exit.kind === "Exit" ? amountText(exit.amount, unitOf(site, exit.asset)) : `${exit.amount} × ${itemName(exit.id)}`;
   const names = {
     key: `exit-${exit.index}`,
-    title: t("{amount} from Layer 2", { amount }),
+    title: t("Cash-out of {amount}", { amount }),
     link: `/explorer/leaves/${exit.index}`,
   };
   if (await isPaid(site, exit))
@@ -223,7 +223,7 @@ async function exitState(
       label: t("Claim {amount}", { amount }),
       call: vaultOf(site).call("claimExit", [final.batch, final]),
     };
-    return { state: t("Final. Anybody can send the claim, and it always pays {receiver}.", { receiver }), action };
+    return { state: t("Ready to be collected. It is paid to {receiver}, and to nobody else.", { receiver }), action };
   }
   // Proofs are of the newest batch: the first one seen gives the date.
   const key = `exit:${site.network.id}:${leaf}`;

@@ -111,9 +111,9 @@ export async function deposit(
   const value = fee + (token.address === ZeroAddress ? amount : 0n);
   const call = vaultOf(site).call("deposit", [asset, amount, to, balance], value);
   const terms = {
-    arrives: t("{amount} on layer 2", { amount: exactText(amount, token) }),
+    arrives: t("{amount}, ready to play", { amount: exactText(amount, token) }),
     to,
-    when: t("With the next batch. The way back can take {site}.", { site: challengeText(site) }),
+    when: t("Within about a minute. Cashing out later can take {site}.", { site: challengeText(site) }),
     fee: t("at most {amount}", { amount: amountText(fee, coinOf(site.home)) }),
   };
   const entry = await spend(holder, {

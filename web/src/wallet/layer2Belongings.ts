@@ -54,16 +54,20 @@ async function itemsOf(site: Site, account: number): Promise<Found<LeafNamed<"It
   return { rows, isComplete: after === undefined };
 }
 
-function reviewTransfer({ review }: Holder, amount: bigint, unit: Unit, to: string): Promise<void> {
+function reviewTransfer({ review }: Holder, amount: bigint, unit: Unit, to: string, isNew = false): Promise<void> {
   const title = t("Send {amount} to {address}", { amount: amountText(amount, unit), address: shortHex(to) });
-  return review({ title, leaves: exactText(amount, unit), to, when: t("At once, on layer 2."), fee: t("None") });
+  const warning = t(
+    "This address has never been used here. An exchange would not see the coins: use Cash out for one.",
+  );
+  const terms = { title, leaves: exactText(amount, unit), to, when: t("At once, on layer 2."), fee: t("None") };
+  return review({ ...terms, ...(isNew && { warning }) });
 }
 
 async function pay(holder: Holder, token: Token, receiver: string, amount: bigint): Promise<void> {
   await requireKey(holder.site, receiver);
   let to = balancesIn(await accountsOf(holder.site, receiver), token.asset)[0]?.index;
   const parts = (await takeFrom(holder, token, amount)).flatMap(payableParts);
-  await reviewTransfer(holder, amount, token, receiver);
+  await reviewTransfer(holder, amount, token, receiver, to === undefined);
   await inParts(parts, token, async ({ account, index, asset, amount: part }) => {
     const client = await ledgerAccount(holder, account);
     if (to === undefined) [, to] = (await client.transferToNew(index, receiver, part, asset)).leaves;

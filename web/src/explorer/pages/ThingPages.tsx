@@ -77,6 +77,7 @@ export function AddressPage({ id }: WithId) {
           [t("Token")]: ({ token }) => <Address id={token} />,
         }}
       />
+      <Events title={t("History")} filter={`address=${id}`} />
       <List<IndexedLeaf>
         title={t("On layer 2")}
         path={`/addresses/${id}/leaves`}
@@ -106,7 +107,6 @@ export function AddressPage({ id }: WithId) {
       />
       <Positions id={id} />
       <Messages filter={`?address=${id}`} isOptional />
-      <Events title={t("History")} filter={`address=${id}`} />
     </>
   );
 }

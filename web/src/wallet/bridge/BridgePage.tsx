@@ -104,8 +104,8 @@ function CrossingForm({ holder, route, name }: HolderProps & { readonly route: R
   const price = tried?.price ?? quoted;
   const isLimited = quoted !== undefined && held !== undefined && quoted.available < held;
   const action = async (): Promise<void> => {
-    const id = await cross(holder, { ...crossing(), ...price });
-    if (location.pathname.startsWith("/wallet/bridge")) go(`/explorer/messages/${id}`);
+    await cross(holder, { ...crossing(), ...price });
+    if (location.pathname.startsWith("/wallet/bridge")) go("/wallet");
   };
   const [what, chain] = [valid ? amountText(valid.amount, from) : from.symbol, to.chain.name];
   return (
@@ -121,7 +121,7 @@ function CrossingForm({ holder, route, name }: HolderProps & { readonly route: R
           of={{
             [t("Arrives")]: valid ? amountText(valid.amount, to) : "–",
             [t("Fee, beside gas")]: price ? amountText(price.fee, coinOf(from.chain)) : "…",
-            [t("Time today")]:
+            [t("Usually takes")]:
               seconds === undefined
                 ? t("Not measured yet")
                 : t("about {duration}", { duration: durationText(seconds) }),
