@@ -1,6 +1,7 @@
 // Boards of the sample games, and simple players.
 export type { GameBoard, Secrets, SimplePlayer } from "../games/gameBoard";
+export { heist } from "../games/heist";
 export { liarsDice } from "../games/liarsDice";
 export { rockPaperScissors } from "../games/rockPaperScissors";
-export { simpleLiarsDice, simpleRockPaperScissors, simpleTicTacToe } from "../games/simplePlayers";
+export { simpleHeist, simpleLiarsDice, simpleRockPaperScissors, simpleTicTacToe } from "../games/simplePlayers";
 export { ticTacToe } from "../games/ticTacToe";

@@ -34,6 +34,16 @@ export interface LiarsDiceView {
   readonly moved: readonly number[];
   /** Each player's commitment; replaced by its preimage when the player mixes. */
   readonly hashes: readonly string[];
+  /** The last doubted bid with all dice; undefined before the first one, and from the next doubt until all have shown. */
+  readonly showdown: LiarsDiceShowdown | undefined;
+}
+
+export interface LiarsDiceShowdown extends LiarsDiceBid {
+  readonly bidder: number;
+  /** The player who lost a die. */
+  readonly loser: number;
+  /** The dice of each player. */
+  readonly hands: readonly (readonly number[])[];
 }
 
 export const liarsDice: GameBoard<LiarsDiceView, LiarsDiceChoice> = {
@@ -53,6 +63,7 @@ export const liarsDice: GameBoard<LiarsDiceView, LiarsDiceChoice> = {
         const from = HEAD_BYTES + players.length + HASH_BYTES * player;
         return hexlify(state.slice(from, from + HASH_BYTES));
       }),
+      showdown: showdownOf(state.slice(HEAD_BYTES + (1 + HASH_BYTES) * players.length), players),
     };
   },
 
@@ -73,7 +84,7 @@ export const liarsDice: GameBoard<LiarsDiceView, LiarsDiceChoice> = {
   },
 
   async move(_view, _player, choice) {
-    return choice === "doubt" ? new Uint8Array() : Uint8Array.of(choice.quantity, choice.face);
+    return choice === "doubt" ? Uint8Array.of(0) : Uint8Array.of(choice.quantity, choice.face);
   },
 
   async followUp(view, player, secrets) {
@@ -111,6 +122,15 @@ export async function ownDice(
     digits /= BigInt(FACES.length);
     return die;
   });
+}
+
+function showdownOf(bytes: Uint8Array, players: readonly number[]): LiarsDiceShowdown | undefined {
+  const [quantity = 0, face = 0, bidder = 0, loser = 0] = bytes;
+  const hands = players.map((player) => {
+    const [high = 0, low = 0] = bytes.slice(4 + 2 * player);
+    return [0, 3, 6, 9, 12].map((shift) => ((256 * high + low) >> shift) & 7).filter(Boolean);
+  });
+  return quantity === 0 ? undefined : { quantity, face, bidder, loser, hands };
 }
 
 async function commit(view: LiarsDiceView, player: number, secrets: Secrets): Promise<string> {

@@ -20,7 +20,7 @@ export interface RockPaperScissorsView {
   readonly commitments: readonly (string | undefined)[];
   /** Each player's choice, once revealed in this round; when both have revealed, the next round begins. */
   readonly choices: readonly (RockPaperScissorsChoice | undefined)[];
-  /** The players who missed the deadline, which ended the game. */
+  /** The players who missed the deadline or resigned, which ended the game. */
   readonly late: readonly number[];
 }
 

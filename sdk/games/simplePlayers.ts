@@ -1,5 +1,6 @@
 import { SdkError } from "../errors";
 import type { SimplePlayer } from "./gameBoard";
+import { heist, type HeistChoice, type HeistView } from "./heist";
 import { FACES, liarsDice, ownDice, type LiarsDiceChoice, type LiarsDiceView } from "./liarsDice";
 import { rockPaperScissors, type RockPaperScissorsChoice, type RockPaperScissorsView } from "./rockPaperScissors";
 import { lineIn, ticTacToe, type TicTacToeChoice, type TicTacToeView } from "./ticTacToe";
@@ -43,6 +44,13 @@ export const simpleLiarsDice: SimplePlayer<LiarsDiceView, LiarsDiceChoice> = asy
   const likely = choices.filter((choice) => choice !== "doubt" && choice.quantity <= expected(choice.face));
   if (likely.length > 0) return pick(likely, random);
   return canDoubt ? "doubt" : pick(choices, random);
+};
+
+/** Sends a thief whose rank in the crew is within two of the loot's among the safes that are left. */
+export const simpleHeist: SimplePlayer<HeistView, HeistChoice> = async (view, player, { random }) => {
+  const thieves = heist.choices(view, player);
+  const rank = view.safes.filter((value) => value < view.loot).length + Math.round(4 * random() - 2);
+  return thieves[Math.max(0, Math.min(rank, thieves.length - 1))] ?? pick(thieves, random);
 };
 
 function pick<Choice>(choices: readonly Choice[], random: () => number): Choice {

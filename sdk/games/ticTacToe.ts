@@ -21,7 +21,7 @@ export interface TicTacToeView {
   readonly cells: readonly (number | undefined)[];
   /** The cells of the winning line; the first if one move completes two. */
   readonly line: Line | undefined;
-  /** The player who lost by missing the deadline. */
+  /** The player who missed the deadline, or resigned. */
   readonly late: number | undefined;
 }
 

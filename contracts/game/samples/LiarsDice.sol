@@ -16,7 +16,7 @@ import {GameErrors} from "../libraries/GameErrors.sol";
 /// secret random bytes.
 /// 2. Mix: 32 bytes, the image. The hash of all images, 0 for players who are out, is the seed.
 /// 3. Bid, in turns: two bytes, a number of dice and a face from 1 to 6. A bid is higher by number, or by face for the
-/// same number. An empty move challenges the previous bid.
+/// same number. The single byte 0 challenges the previous bid.
 /// 4. Show: 32 bytes, the secret. If at least as many dice show the face as were bid, the challenger loses a die, else
 /// the bidder. The loser begins the next round, or the next player if the loser has no dice left.
 ///
@@ -28,12 +28,17 @@ import {GameErrors} from "../libraries/GameErrors.sol";
 /// A late player is out, and the round is void: the others begin a new one with new secrets, so that a delay has no
 /// predictable result. If all players are late, they share the pot; the last of them gets the rounding remainder.
 ///
+/// An empty move resigns, which is like being late. With more than two players left only the player to bid may resign:
+/// a void round would give another meaning to the others' moves that are on their way.
+///
 /// With five dice each and every possible bid made, two players make up to 387 moves, six up to 3,305. A session or a
 /// channel should last that long: all stakes are returned at its end, which a losing player would otherwise wait for.
 ///
-/// A state is 9 + 33n bytes for n players: number of players, phase, round, player to move (in the last phase: the
+/// A state is 13 + 35n bytes for n players: number of players, phase, round, player to move (in the last phase: the
 /// challenger), the bid's number, face and player, matching dice so far, players who have moved (one bit each); the
-/// dice of each player; the commitment of each player, replaced by its image once mixed.
+/// dice of each player; the commitment of each player, replaced by its image once mixed; and the last showdown, which
+/// only boards read: the bid's number (0 until all have shown), face and player, the loser, and two bytes for each
+/// player with three bits for each die.
 contract LiarsDice is IGame {
     enum Phase {
         Commit,
@@ -49,6 +54,7 @@ contract LiarsDice is IGame {
     uint256 private constant FACES = 6;
     uint256 private constant HEAD_BYTES = 9;
     uint256 private constant HASH_BYTES = 32;
+    uint256 private constant VERDICT_BYTES = 4;
 
     struct Table {
         Phase phase;
@@ -63,6 +69,7 @@ contract LiarsDice is IGame {
         uint256 done;
         uint256[] dice;
         bytes32[] hashes;
+        bytes showdown;
     }
 
     /// @inheritdoc IGame
@@ -76,6 +83,7 @@ contract LiarsDice is IGame {
         Table memory table;
         table.dice = new uint256[](players);
         table.hashes = new bytes32[](players);
+        table.showdown = new bytes(VERDICT_BYTES + 2 * players);
         for (uint256 i = 0; i < players; ++i) {
             table.dice[i] = dice;
         }
@@ -86,12 +94,17 @@ contract LiarsDice is IGame {
     function play(bytes calldata state, uint256 player, bytes calldata move) external pure returns (bytes memory next) {
         Table memory table = _read(state);
         if (table.phase == Phase.Over) revert GameErrors.GameIsOver();
+        if (move.length == 0 && _mayResign(table, player)) {
+            table.dice[player] = 0;
+            _newRound(table);
+            return _write(table);
+        }
         uint256 waiting = _waiting(table);
         if (player >= table.dice.length || waiting & (1 << player) == 0) {
             revert GameErrors.NotYourTurn(player, _turn(waiting));
         }
         if (table.phase == Phase.Bid) {
-            if (move.length == 0) _doubt(table, move);
+            if (move.length == 1) _doubt(table, move);
             else _bid(table, move);
         } else {
             if (move.length != HASH_BYTES) revert GameErrors.IllegalMove(move);
@@ -163,17 +176,23 @@ contract LiarsDice is IGame {
     }
 
     function _doubt(Table memory table, bytes calldata move) private pure {
-        if (table.quantity == 0) revert GameErrors.IllegalMove(move);
+        if (move[0] != 0 || table.quantity == 0) revert GameErrors.IllegalMove(move);
         table.phase = Phase.Show;
+        table.showdown = new bytes(table.showdown.length);
     }
 
     function _show(Table memory table, uint256 player, bytes calldata move) private pure {
         if (_hash(bytes32(move), table.round, player) != table.hashes[player]) revert GameErrors.IllegalMove(move);
         uint256 digits = uint256(keccak256(abi.encodePacked(move, _seed(table))));
+        uint256 hand = 0;
         for (uint256 i = 0; i < table.dice[player]; ++i) {
-            if ((digits % FACES) + 1 == table.face) ++table.found;
+            uint256 die = (digits % FACES) + 1;
+            if (die == table.face) ++table.found;
+            hand |= die << (3 * i);
             digits /= FACES;
         }
+        table.showdown[VERDICT_BYTES + 2 * player] = bytes1(uint8(hand >> 8));
+        table.showdown[VERDICT_BYTES + 2 * player + 1] = bytes1(uint8(hand));
     }
 
     function _endPhase(Table memory table) private pure {
@@ -183,6 +202,10 @@ contract LiarsDice is IGame {
             (table.phase, table.done) = (Phase.Bid, 0);
         } else {
             uint256 loser = table.found >= table.quantity ? table.turn : table.bidder;
+            uint256[VERDICT_BYTES] memory verdict = [table.quantity, table.face, table.bidder, loser];
+            for (uint256 i = 0; i < VERDICT_BYTES; ++i) {
+                table.showdown[i] = bytes1(uint8(verdict[i]));
+            }
             --table.dice[loser];
             table.turn = loser;
             _newRound(table);
@@ -199,6 +222,11 @@ contract LiarsDice is IGame {
         table.phase = phase;
         (table.quantity, table.face, table.bidder, table.found, table.done) = (0, 0, 0, 0, 0);
         table.hashes = new bytes32[](table.dice.length);
+    }
+
+    function _mayResign(Table memory table, uint256 player) private pure returns (bool) {
+        if (player >= table.dice.length || table.dice[player] == 0) return false;
+        return _count(_living(table)) == MIN_PLAYERS || (table.phase == Phase.Bid && table.turn == player);
     }
 
     /// @dev Players who must move, one bit each; 0 once the game is over.
@@ -252,7 +280,8 @@ contract LiarsDice is IGame {
         uint256 players = uint8(state[0]);
         if (players < MIN_PLAYERS || players > MAX_PLAYERS) revert GameErrors.IllegalState(state);
         uint256 hashesAt = HEAD_BYTES + players;
-        if (state.length != hashesAt + players * HASH_BYTES) revert GameErrors.IllegalState(state);
+        uint256 showdownAt = hashesAt + players * HASH_BYTES;
+        if (state.length != showdownAt + VERDICT_BYTES + 2 * players) revert GameErrors.IllegalState(state);
         if (uint8(state[1]) > uint8(Phase.Over)) revert GameErrors.IllegalState(state);
         table.phase = Phase(uint8(state[1]));
         table.round = uint8(state[2]);
@@ -269,6 +298,7 @@ contract LiarsDice is IGame {
             uint256 at = hashesAt + i * HASH_BYTES;
             table.hashes[i] = bytes32(state[at:at + HASH_BYTES]);
         }
+        table.showdown = state[showdownAt:];
         if (!_isSound(table)) revert GameErrors.IllegalState(state);
     }
 
@@ -334,6 +364,6 @@ contract LiarsDice is IGame {
         for (uint256 i = 0; i < players; ++i) {
             dice[i] = bytes1(uint8(table.dice[i]));
         }
-        return abi.encodePacked(state, dice, table.hashes);
+        return abi.encodePacked(state, dice, table.hashes, table.showdown);
     }
 }

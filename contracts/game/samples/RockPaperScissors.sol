@@ -8,7 +8,7 @@ import {GameErrors} from "../libraries/GameErrors.sol";
 /// @notice Both players choose at the same time: each commits to a choice, and opens it once both have committed. A
 /// setup is one byte, the number of rounds from 1 to 24; empty is 3. A drawn round counts for neither player. The game
 /// ends once a player cannot catch up, or after the last round. The player with more wins gets the pot; a draw splits
-/// it. A late player loses the game; if both are late, they split the pot.
+/// it. A late player loses the game; if both are late, they split the pot. An empty move resigns, also out of turn.
 ///
 /// A move is either a commitment, 32 bytes, not 0: `keccak256(abi.encodePacked(round, player, choice, salt))` with a
 /// byte each for the round (from 0), the player and the choice (1 rock, 2 paper, 3 scissors), and 32 secret random
@@ -52,6 +52,7 @@ contract RockPaperScissors is IGame {
     function play(bytes calldata state, uint256 player, bytes calldata move) external pure returns (bytes memory next) {
         Match memory game = _read(state);
         if (_isOver(game)) revert GameErrors.GameIsOver();
+        if (move.length == 0 && player < PLAYERS) return _forfeit(game, 1 << player);
         uint256 waiting = _waiting(game);
         if (player >= PLAYERS || waiting & (1 << player) == 0) revert GameErrors.NotYourTurn(player, _turn(waiting));
         if (_isCommitted(game)) _open(game, player, move);
@@ -68,9 +69,7 @@ contract RockPaperScissors is IGame {
     function expire(bytes calldata state) external pure returns (bytes memory next) {
         Match memory game = _read(state);
         if (_isOver(game)) revert GameErrors.GameIsOver();
-        game.late = _waiting(game);
-        _clear(game);
-        return _write(game);
+        return _forfeit(game, _waiting(game));
     }
 
     /// @inheritdoc IGame
@@ -85,6 +84,13 @@ contract RockPaperScissors is IGame {
             bool second = game.late == 0 ? game.wins[1] > game.wins[0] : game.late == 1;
             shareBps[second ? 1 : 0] = 10_000;
         }
+    }
+
+    /// @dev Ends the game against these players, one bit each.
+    function _forfeit(Match memory game, uint256 players) private pure returns (bytes memory) {
+        game.late = players;
+        _clear(game);
+        return _write(game);
     }
 
     function _commit(Match memory game, uint256 player, bytes calldata move) private pure {

@@ -7,7 +7,8 @@ import {GameErrors} from "../libraries/GameErrors.sol";
 /// @title Tic-tac-toe
 /// @notice Player 0 begins. A move is one byte, the cell from 0 to 8, row by row. A state is three bytes, which take
 /// one storage slot: the cells of player 0 in bits 0 to 8, those of player 1 in bits 9 to 17, and in bits 18 and 19 the
-/// late player's number plus 1, or 0. A draw splits the pot; a late player loses.
+/// late player's number plus 1, or 0. A draw splits the pot; a late player loses. An empty move resigns, also out of turn,
+/// and counts as being late.
 contract TicTacToe is IGame {
     uint256 private constant PLAYERS = 2;
     uint256 private constant STATE_BYTES = 3;
@@ -37,6 +38,10 @@ contract TicTacToe is IGame {
     function play(bytes calldata state, uint256 player, bytes calldata move) external pure returns (bytes memory next) {
         Board memory board = _read(state);
         if (_isOver(board)) revert GameErrors.GameIsOver();
+        if (move.length == 0 && player < PLAYERS) {
+            board.late = player + 1;
+            return _write(board);
+        }
         uint256 mover = _mover(board);
         if (player != mover) revert GameErrors.NotYourTurn(player, mover);
         if (move.length != 1) revert GameErrors.IllegalMove(move);
@@ -106,8 +111,8 @@ contract TicTacToe is IGame {
         // The player with a line moved last.
         if (_hasLine(board.first)) legal = legal && first != second && !_hasLine(board.second) && board.late == 0;
         if (_hasLine(board.second)) legal = legal && first == second && board.late == 0;
-        // Only the player to move can be late, and only before the board is full.
-        if (board.late != 0) legal = legal && board.late == first - second + 1 && first + second != CELLS;
+        // One player can be late, before the board is full.
+        if (board.late != 0) legal = legal && board.late <= PLAYERS && first + second != CELLS;
         if (!legal) revert GameErrors.IllegalState(state);
     }
 

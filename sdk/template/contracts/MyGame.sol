@@ -6,7 +6,7 @@ import {GameErrors} from "cos-gamenet/contracts/game/libraries/GameErrors.sol";
 
 /// @title MyGame
 /// @notice 21 stones lie on the table. Two players take turns, and each takes one, two or three stones. The player who
-/// takes the last one wins the pot. A move is one byte: how many stones the player takes.
+/// takes the last one wins the pot. A move is one byte: how many stones the player takes. An empty move resigns.
 contract MyGame is IGame {
     uint256 private constant PLAYERS = 2;
     uint256 private constant STONES = 21;
@@ -19,7 +19,7 @@ contract MyGame is IGame {
         uint256 turn;
         // Stones that are left.
         uint256 stones;
-        // 1 if that player has missed the deadline.
+        // 1 if that player has missed the deadline, or has resigned.
         uint256 late;
     }
 
@@ -34,6 +34,7 @@ contract MyGame is IGame {
     function play(bytes calldata state, uint256 player, bytes calldata move) external pure returns (bytes memory next) {
         Table memory table = _read(state);
         if (_isOver(table)) revert GameErrors.GameIsOver();
+        if (move.length == 0 && player < PLAYERS) return _write(Table({turn: player, stones: table.stones, late: 1}));
         if (player != table.turn) revert GameErrors.NotYourTurn(player, table.turn);
         if (move.length != 1) revert GameErrors.IllegalMove(move);
         uint256 taken = uint8(move[0]);
@@ -84,7 +85,7 @@ contract MyGame is IGame {
         table = Table({turn: uint8(state[0]), stones: uint8(state[1]), late: uint8(state[2])});
         bool inRange = table.turn < PLAYERS && table.stones <= STONES && table.late <= 1;
         // Player 0 begins, and nobody can be late after the last stone.
-        bool isImpossible = (table.stones == STONES && table.turn != 0) || (table.stones == 0 && table.late == 1);
+        bool isImpossible = table.late == 1 ? table.stones == 0 : table.stones == STONES && table.turn != 0;
         if (!inRange || isImpossible) revert GameErrors.IllegalState(state);
     }
 }

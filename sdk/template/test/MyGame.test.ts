@@ -60,6 +60,11 @@ describe("MyGame", () => {
     assert.equal(await rules.expire(late(BOB, 5)), undefined);
   });
 
+  it("lets a player resign by an empty move, also out of turn", async () => {
+    assert.deepEqual(await rules.play(table(ALICE, 21), BigInt(BOB), new Uint8Array()), late(BOB, 21));
+    assert.deepEqual(await rules.outcome(late(BOB, 21), 2n), { over: true, shareBps: [10_000n, 0n] });
+  });
+
   it("refuses states that no game leads to", async () => {
     for (const state of [table(2, 5), table(ALICE, 22), table(BOB, 21), late(ALICE, 0), Uint8Array.of(0, 5)]) {
       assert.equal(await rules.turn(state), undefined);

@@ -42,6 +42,8 @@ class Model {
   readonly dice: number[];
   moved = new Set<number>();
   secrets: (string | undefined)[] = [];
+  verdict = [0, 0, 0, 0];
+  shown: number[][] = [];
 
   constructor(players: number, dice: number) {
     this.dice = Array.from({ length: players }, () => dice);
@@ -104,14 +106,16 @@ class Model {
   }
 
   doubt(): void {
-    this.phase = "show";
+    [this.phase, this.verdict, this.shown] = ["show", [0, 0, 0, 0], []];
   }
 
   show(player: number): void {
     this.found += this.handOf(player).filter((face) => face === this.bid?.face).length;
+    this.shown[player] = this.handOf(player);
     this.moved.add(player);
     if (this.waiting.length > 0 || this.bid === undefined) return;
     const loser = this.found >= this.bid.quantity ? this.turn : this.bid.player;
+    this.verdict = [this.bid.quantity, this.bid.face, this.bid.player, loser];
     this.dice[loser] = (this.dice[loser] ?? 0) - 1;
     this.turn = loser;
     this.next();
@@ -158,7 +162,9 @@ class Model {
     const { quantity = 0, face = 0, player = 0 } = this.bid ?? {};
     const moved = [...this.moved].reduce((bits, who) => bits + 2 ** who, 0);
     const head = [this.dice.length, PHASES.indexOf(this.phase), this.round, this.turn, quantity, face, player];
-    return concat([...[...head, this.found, moved, ...this.dice].map(byte), ...hashes]);
+    const hands = this.dice.map((_, who) => (this.shown[who] ?? []).reduce((sum, die, at) => sum + die * 8 ** at, 0));
+    const showdown = [...this.verdict.map(byte), ...hands.map((hand) => toBeHex(hand, 2))];
+    return concat([...[...head, this.found, moved, ...this.dice].map(byte), ...hashes, ...showdown]);
   }
 
   /** Next move of `player` outside of the bids: its commitment, its image or its secret. */
@@ -245,7 +251,7 @@ describe("LiarsDice", () => {
 
     it("reverts for a commitment of 0 or of another length", async () => {
       const rules = await loadFixture(deployed);
-      for (const bad of [ZeroHash, "0x", "0x0101", `0x${"11".repeat(33)}`])
+      for (const bad of [ZeroHash, "0x00", "0x0101", `0x${"11".repeat(33)}`])
         await illegal(rules, new Model(2, 1), 0, bad);
     });
 
@@ -254,7 +260,7 @@ describe("LiarsDice", () => {
       const model = new Model(2, 1);
       for (const player of [0, 1]) model.commit(player, secretOf(model, player));
       const secret = model.secrets[0] ?? "";
-      for (const bad of [secret, model.image(1), hash(secret, 1, 0), "0x", dataSlice(model.image(0), 1)]) {
+      for (const bad of [secret, model.image(1), hash(secret, 1, 0), "0x00", dataSlice(model.image(0), 1)]) {
         await illegal(rules, model, 0, bad);
       }
     });
@@ -275,10 +281,10 @@ describe("LiarsDice", () => {
     it("reverts for a bid that is none, or no higher, or more than there are dice", async () => {
       const rules = await loadFixture(deployed);
       const model = toBids(new Model(2, 2));
-      for (const bad of ["0x", "0x01", "0x010101", "0x0001", "0x0100", "0x0107", "0x0501"])
+      for (const bad of ["0x00", "0x01", "0x010101", "0x0001", "0x0100", "0x0107", "0x0501"])
         await illegal(rules, model, 0, bad);
       model.raise(2, 3);
-      for (const bad of ["0x0203", "0x0202", "0x0106", "0x0501", "0x0307"]) await illegal(rules, model, 1, bad);
+      for (const bad of ["0x01", "0x0203", "0x0202", "0x0106", "0x0501", "0x0307"]) await illegal(rules, model, 1, bad);
       for (const good of ["0x0204", "0x0301", "0x0406"]) await rules.play(model.encode(), 1, good);
     });
 
@@ -287,7 +293,7 @@ describe("LiarsDice", () => {
       const model = toBids(new Model(2, 1));
       model.raise(1, 1);
       model.doubt();
-      for (const bad of [model.secrets[1] ?? "", model.image(0), "0x", ZeroHash]) await illegal(rules, model, 0, bad);
+      for (const bad of [model.secrets[1] ?? "", model.image(0), "0x00", ZeroHash]) await illegal(rules, model, 0, bad);
     });
 
     it("reverts once the game is over", async () => {
@@ -312,7 +318,7 @@ describe("LiarsDice", () => {
       const quantity = countOf(model, face) + over;
       let state = model.encode();
       state = await rules.play(state, 0, concat([byte(quantity), byte(face)]));
-      state = await rules.play(state, 1, "0x");
+      state = await rules.play(state, 1, "0x00");
       for (const player of [2, 0, 1]) state = await rules.play(state, player, model.secrets[player] ?? "");
       const expected = over > 0 ? [4, 5, 5] : [5, 4, 5];
       expect(dataSlice(state, 9, 12)).to.equal(concat(expected.map(byte)));
@@ -326,9 +332,21 @@ describe("LiarsDice", () => {
     const model = toBids(new Model(2, 1));
     const face = model.handOf(0)[0] ?? 0;
     let state = await rules.play(model.encode(), 0, concat([byte(1), byte(face)]));
-    state = await rules.play(state, 1, "0x");
+    state = await rules.play(state, 1, "0x00");
     for (const player of [0, 1]) state = await rules.play(state, player, model.secrets[player] ?? "");
     expect(await rules.outcome(state)).to.deep.equal([true, [10_000n, 0n]]);
+  });
+
+  it("lets one of three resign only in place of a bid, and then voids the round", async () => {
+    const rules = await loadFixture(deployed);
+    const model = new Model(3, 2);
+    await illegal(rules, model, 0, "0x");
+    const before = toBids(model).encode();
+    for (const other of [1, 3])
+      await expect(rules.play(before, other, "0x")).to.be.revertedWithCustomError(ERRORS, "NotYourTurn");
+    model.expire();
+    expect(await rules.play(before, 0, "0x")).to.equal(model.encode());
+    await expect(rules.play(model.encode(), 0, "0x")).to.be.revertedWithCustomError(ERRORS, "NotYourTurn");
   });
 
   it("makes another seed of any other secret, and so other dice for all", async () => {
@@ -408,7 +426,7 @@ describe("LiarsDice", () => {
       concat([dataSlice(state, 0, at), byte(value), dataSlice(state, at + 1)]);
     // The state without the third player's dice and commitment.
     const withoutThird = (state: string): string =>
-      concat([dataSlice(put(state, 11, 0), 0, dataLength(state) - 32), ZeroHash]);
+      concat([dataSlice(put(state, 11, 0), 0, 12 + 64), ZeroHash, dataSlice(state, 12 + 96)]);
     expect((await rules.outcome(withoutThird(bidding))).over).to.equal(false);
     const states = [
       "0x",
@@ -475,7 +493,7 @@ describe("LiarsDice", () => {
       }
       const before = model.encode();
       const player = random.pick(model.waiting);
-      let move = "0x";
+      let move = "0x00";
       if (random.below(60) === 0) {
         model.expire();
         ++seen.late;
@@ -483,7 +501,7 @@ describe("LiarsDice", () => {
       } else if (random.below(8) === 0) {
         const other = random.below(7);
         if (model.waiting.includes(other)) {
-          await illegal(rules, model, other, hexlify(random.bytes(random.pick([1, 3, 31, 33]))));
+          await illegal(rules, model, other, hexlify(random.bytes(random.pick([3, 31, 33]))));
         } else {
           await expect(rules.play(before, other, "0x0101"))
             .to.be.revertedWithCustomError(ERRORS, "NotYourTurn")

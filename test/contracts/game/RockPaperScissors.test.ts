@@ -182,7 +182,7 @@ describe("RockPaperScissors", () => {
     it("reverts for a commitment of 0 or of another length", async () => {
       const rules = await loadFixture(deployed);
       const state = await rules.start("0x", 2);
-      for (const bad of [ZeroHash, "0x", "0x01", opening(ROCK, SALT[0])]) {
+      for (const bad of [ZeroHash, "0x01", opening(ROCK, SALT[0])]) {
         await expect(rules.play(state, 0, bad))
           .to.be.revertedWithCustomError(ERRORS, "IllegalMove")
           .withArgs(bad);
@@ -196,7 +196,7 @@ describe("RockPaperScissors", () => {
       const other = commitment(1, 1, ROCK, SALT[1]);
       const wrongRound = await rules.play(state, 1, other);
       const openings = [opening(PAPER, SALT[0]), opening(ROCK, SALT[1]), opening(0, SALT[0]), opening(4, SALT[0])];
-      for (const bad of [...openings, "0x", SALT[0], concat([opening(ROCK, SALT[0]), "0x00"])]) {
+      for (const bad of [...openings, SALT[0], concat([opening(ROCK, SALT[0]), "0x00"])]) {
         await expect(rules.play(wrongRound, 0, bad))
           .to.be.revertedWithCustomError(ERRORS, "IllegalMove")
           .withArgs(bad);
@@ -328,7 +328,7 @@ describe("RockPaperScissors", () => {
         ++seen.refused;
         continue;
       } else if (random.below(10) === 0) {
-        const bad = random.pick([hexlify(random.bytes(33)), hexlify(random.bytes(31)), "0x"]);
+        const bad = random.pick([hexlify(random.bytes(33)), hexlify(random.bytes(31)), "0x00"]);
         await expect(rules.play(before, player, bad))
           .to.be.revertedWithCustomError(ERRORS, "IllegalMove")
           .withArgs(bad);

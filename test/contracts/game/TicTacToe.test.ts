@@ -68,7 +68,7 @@ function reachable(): ReadonlyMap<string, Position> {
   for (let position = queue.pop(); position !== undefined; position = queue.pop()) {
     const cells = [0, 1, 2, 3, 4, 5, 6, 7, 8];
     for (const next of [
-      expire(position),
+      ...([0, 1] as const).map((late) => (isOver(position as Position) ? undefined : { ...(position as Position), late })),
       ...cells.map((cell) => move(position as Position, mover(position as Position), cell)),
     ]) {
       if (next === undefined || seen.has(encode(next))) continue;
@@ -153,7 +153,7 @@ describe("TicTacToe", () => {
     it("reverts for a cell that is taken or is none, and for any other number of bytes", async () => {
       const rules = await loadFixture(deployed);
       const state = await rules.play("0x000000", 0, "0x04");
-      for (const bad of ["0x04", "0x09", "0xff", "0x", "0x0004", `0x${"00".repeat(32)}`]) {
+      for (const bad of ["0x04", "0x09", "0xff", "0x0004", `0x${"00".repeat(32)}`]) {
         await expect(rules.play(state, 1, bad))
           .to.be.revertedWithCustomError(ERRORS, "IllegalMove")
           .withArgs(bad);

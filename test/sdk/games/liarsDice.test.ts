@@ -63,7 +63,7 @@ describe("liarsDice", () => {
           if (next !== undefined) taken.push({ quantity, face });
         }
       }
-      if ((await rules.play(table.state, BigInt(player), new Uint8Array())) !== undefined) taken.push("doubt");
+      if ((await rules.play(table.state, BigInt(player), Uint8Array.of(0))) !== undefined) taken.push("doubt");
       expect(liarsDice.choices(viewOf(table), player)).to.deep.equal(taken);
       expect(liarsDice.choices(viewOf(table), 1 - player)).to.deep.equal([]);
     }
@@ -74,7 +74,7 @@ describe("liarsDice", () => {
     const table = await mixed(rules, [0, 1, 2], 5);
     const counts: number[][] = [];
     for (const face of FACES) {
-      const doubted = await played(rules, await played(rules, table, 0, Uint8Array.of(1, face)), 1, new Uint8Array());
+      const doubted = await played(rules, await played(rules, table, 0, Uint8Array.of(1, face)), 1, Uint8Array.of(0));
       const shown = await Promise.all([0, 1, 2].map((player) => followedUp(rules, doubted, [player])));
       counts.push(shown.map((each) => viewOf(each).found));
     }

@@ -1,9 +1,10 @@
 import { expect } from "chai";
 import { getBytes, hexlify } from "ethers";
 import type { GameBoard, Secrets, SimplePlayer } from "../../../sdk/games/gameBoard";
+import { heist } from "../../../sdk/games/heist";
 import { liarsDice } from "../../../sdk/games/liarsDice";
 import { rockPaperScissors } from "../../../sdk/games/rockPaperScissors";
-import { simpleLiarsDice, simpleRockPaperScissors, simpleTicTacToe } from "../../../sdk/games/simplePlayers";
+import { simpleHeist, simpleLiarsDice, simpleRockPaperScissors, simpleTicTacToe } from "../../../sdk/games/simplePlayers";
 import { ticTacToe } from "../../../sdk/games/ticTacToe";
 import { ANYONE, type Rules } from "../../../sdk/rules/rules";
 import { Random } from "../../support/random";
@@ -31,7 +32,16 @@ class SampleGame<View, Choice> {
       expect(expired === undefined, hexlify(state)).to.equal(result !== undefined);
       if (expired === undefined) return result ?? [];
       await this.compare(expired);
+      if (players === 2) await this.resignEach(state);
       state = await this.moveOfOne(state);
+    }
+  }
+
+  /** Checks that either player may resign, and loses by it. */
+  private async resignEach(state: Uint8Array): Promise<void> {
+    for (const player of [0, 1]) {
+      const resigned = await this.rules.play(state, BigInt(player), new Uint8Array());
+      expect(resigned && (await this.compareResult(resigned))?.[player], hexlify(state)).to.equal(0);
     }
   }
 
@@ -120,6 +130,13 @@ describe("the boards of the sample games", () => {
     const setups = ["0x", "0x01", "0x02"];
     for (const setup of [...setups, ...setups, ...setups]) results.add((await game.play(2, setup)).join());
     expect([...results]).to.have.members(["10000,0", "0,10000", "5000,5000"]);
+  });
+
+  it("agree with the rules in whole games of Heist", async () => {
+    const game = new SampleGame(await rulesOf("Heist"), heist, simpleHeist);
+    const results = new Set<string>();
+    for (let count = 0; count < 12; ++count) results.add((await game.play(2, "0x")).join());
+    expect([...results]).to.include.members(["10000,0", "0,10000"]);
   });
 
   for (const [players, setup] of [

@@ -65,7 +65,7 @@ export const SAMPLES: readonly SampleGame[] = [
       const image = keccak256(concat([SECRET, byte(round), byte(player)]));
       if (phase === 0) return keccak256(concat([image, byte(round), byte(player)]));
       if (phase === 1) return image;
-      if (phase === 2) return roll(4) === 0 ? "0x" : concat([byte(1 + roll(3)), byte(1 + roll(6))]);
+      if (phase === 2) return roll(4) === 0 ? "0x00" : concat([byte(1 + roll(3)), byte(1 + roll(6))]);
       return SECRET;
     },
   },

@@ -1,0 +1,155 @@
+import { loadFixture } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { MaxUint256, ZeroHash, concat, dataSlice, getBytes, hexlify, id, keccak256, toBeHex } from "ethers";
+import { artifacts, ethers, network } from "hardhat";
+import { assetId } from "../../../protocol/game/assetId";
+import { withGameId } from "../../../protocol/game/ownItems";
+import { SAMPLE_CALL_GAS } from "../../../protocol/game/sampleCallGas";
+import { heist } from "../../../sdk/games/heist";
+import { simpleHeist } from "../../../sdk/games/simplePlayers";
+import { rulesOfCode } from "../../../sdk/rules/ruleBook";
+import { GameErrors__factory, type Heist } from "../../../typechain-types";
+import { Random } from "../../support/random";
+
+const ERRORS = { interface: GameErrors__factory.createInterface() };
+const GAME = 7n;
+const [GIANT, TWINS] = [1n, 2n];
+
+const byte = (value: number): string => toBeHex(value, 1);
+const item = (number: bigint, gameId = GAME): bigint =>
+  assetId({ gameId, number, kind: "equipment", unique: false, bound: false, serial: 0n });
+const opening = (place: number, salt = ZeroHash): string => concat([byte(place), salt]);
+const sealOf = (state: string, player: number, move: string): string =>
+  keccak256(concat([byte(player), dataSlice(state, 10, 11), move]));
+const put = (state: string, at: number, value: number): string =>
+  concat([dataSlice(state, 0, at), byte(value), dataSlice(state, at + 1)]);
+const read = (state: string) => heist.read(getBytes(state));
+
+async function deployed(): Promise<Heist> {
+  const rules = await ethers.deployContract("Heist");
+  await network.provider.send("hardhat_setCode", [rules.target, withGameId(await ethers.provider.getCode(rules), GAME)]);
+  return rules;
+}
+
+/** Sends a thief of each player to the present safe. */
+async function round(rules: Heist, state: string, places: readonly number[], salt = ZeroHash): Promise<string> {
+  for (const [at, place] of places.entries()) state = await rules.play(state, at, sealOf(state, at, opening(place, salt)));
+  for (const [at, place] of places.entries()) state = await rules.play(state, at, opening(place, salt));
+  return state;
+}
+
+describe("Heist", () => {
+  let rules: Heist;
+  let fresh: string;
+
+  beforeEach(async () => {
+    rules = await loadFixture(deployed);
+    fresh = await rules.start("0x", 2);
+  });
+
+  it("is for two players, without options, and begins at the safe of 4", async () => {
+    await expect(rules.start("0x00", 2)).to.be.revertedWithCustomError(ERRORS, "IllegalSetup").withArgs("0x00");
+    await expect(rules.start("0x", 3)).to.be.revertedWithCustomError(ERRORS, "PlayersOutOfRange").withArgs(3, 2, 2);
+    expect(read(fresh)).to.deep.include({ loot: 4, safes: [1, 2, 3, 5, 6, 7] });
+    expect(await rules.turn(fresh)).to.equal(MaxUint256);
+  });
+
+  it("changes a crew by its own two items, and by no other game's", async () => {
+    const state = await round(rules, await rules.startWithItems("0x", [item(GIANT), item(TWINS)]), [6, 1]);
+    expect(read(state).players.map(({ last }) => last)).to.deep.equal([8, 1]);
+    expect(await rules.startWithItems("0x", [item(GIANT, GAME + 1n), item(3n)])).to.equal(fresh);
+  });
+
+  it("gives the loot to the stronger thief, and adds it to the next safe after a tie", async () => {
+    const tied = await round(rules, fresh, [2, 2]);
+    const { loot, safes } = read(tied);
+    expect([1, 2, 3, 5, 6, 7].filter((value) => !safes.includes(value))).to.deep.equal([loot - 4]);
+    expect(read(await round(rules, tied, [0, 1])).players.map(({ score }) => score)).to.deep.equal([0, loot]);
+  });
+
+  it("lets the salts choose any of the closed safes", async () => {
+    const next = new Set<number>();
+    for (let salt = 0; salt < 24; salt++) next.add(read(await round(rules, fresh, [1, 0], id(`${salt}`))).loot);
+    expect([...next]).to.have.members([1, 2, 3, 5, 6, 7]);
+  });
+
+  it("ends above 14, and in a draw if all safes are tied", async () => {
+    let [won, tied] = [fresh, fresh];
+    for (let place = 0; place < 7; place++) {
+      if (!(await rules.outcome(won)).over) won = await round(rules, won, [(place + 1) % 7, place]);
+      tied = await round(rules, tied, [place, place]);
+    }
+    expect(read(won).players[0]?.thieves).not.to.deep.equal([]);
+    expect(await rules.outcome(won)).to.deep.equal([true, [10_000n, 0n]]);
+    expect(await rules.outcome(tied)).to.deep.equal([true, [5_000n, 5_000n]]);
+    await expect(rules.play(won, 1, "0x")).to.be.revertedWithCustomError(ERRORS, "GameIsOver");
+    await expect(rules.expire(tied)).to.be.revertedWithCustomError(ERRORS, "GameIsOver");
+  });
+
+  it("is lost by a player who is late or resigns, and split if both are late", async () => {
+    const shares = async (state: Promise<string>) => (await rules.outcome(await state)).shareBps;
+    expect(await shares(rules.expire(fresh))).to.deep.equal([5_000n, 5_000n]);
+    expect(await shares(rules.expire(await rules.play(fresh, 1, id("seal"))))).to.deep.equal([0n, 10_000n]);
+    expect(await shares(rules.play(fresh, 1, "0x"))).to.deep.equal([10_000n, 0n]);
+  });
+
+  it("refuses a second commitment, a stranger, a copied commitment, and a thief who is gone", async () => {
+    const illegal = (state: string, player: number, move: string) =>
+      expect(rules.play(state, player, move)).to.be.revertedWithCustomError(ERRORS, "IllegalMove").withArgs(move);
+    for (const move of [ZeroHash, opening(1)]) await illegal(fresh, 0, move);
+    const state = await round(rules, fresh, [3, 0]);
+    for (const place of [3, 7]) {
+      const seal = sealOf(state, 0, opening(place));
+      const committed = await rules.play(state, 0, seal);
+      for (const player of [0, 2])
+        await expect(rules.play(committed, player, seal))
+          .to.be.revertedWithCustomError(ERRORS, "NotYourTurn")
+          .withArgs(player, 1);
+      for (const player of [0, 1]) await illegal(await rules.play(committed, 1, seal), player, opening(place));
+    }
+  });
+
+  it("refuses states that no game comes to", async () => {
+    const sealed = put(put(fresh, 13, 1), 45, 1);
+    for (const bad of [
+      dataSlice(fresh, 1),
+      put(fresh, 0, 3), // no such crew
+      put(fresh, 1, 0xfe), // an eighth thief
+      put(fresh, 6, 0x3f), // crews of different sizes
+      put(fresh, 2, 1), // loot from nowhere
+      put(fresh, 12, 4), // a third player is late
+      put(fresh, 3, 1), // opened without commitments
+      put(put(sealed, 3, 1), 8, 1), // both open
+      put(sealed, 8, 9), // no such thief
+    ])
+      await expect(rules.turn(bad), bad).to.be.revertedWithCustomError(ERRORS, "IllegalState").withArgs(bad);
+  });
+
+  it("lets each crew win 42 to 58 % between simple programs, within its gas [gas]", async () => {
+    const local = await rulesOfCode(withGameId((await artifacts.readArtifact("Heist")).deployedBytecode, GAME));
+    const [dice, GAMES] = [new Random(36), 400];
+    const random = (): number => dice.below(2 ** 32) / 2 ** 32;
+    const secrets = { keep: async () => undefined, find: async () => undefined };
+    let heaviest = 0n;
+    const shareOf = async (items: readonly bigint[]): Promise<number> => {
+      for (let state = (await local.startWithItems(new Uint8Array(), items)) as Uint8Array; ; ) {
+        const view = heist.read(state);
+        const [share] = heist.result(view) ?? [];
+        if (share !== undefined) return share / 100;
+        const places = [await simpleHeist(view, 0, { secrets, random }), await simpleHeist(view, 1, { secrets, random })];
+        const openings = places.map((place) => opening(place, hexlify(dice.bytes(32))));
+        for (const [at, move] of [...openings.map((each, player) => sealOf(hexlify(state), player, each)), ...openings].entries()) {
+          const meter = { used: 0n };
+          state = (await local.play(state, BigInt(at % 2), getBytes(move), meter)) as Uint8Array;
+          if (meter.used > heaviest) heaviest = meter.used;
+        }
+      }
+    };
+    for (const items of [[item(GIANT), 0n], [item(TWINS), 0n], [item(GIANT), item(TWINS)]]) {
+      let sum = 0;
+      for (let game = 0; game < GAMES; game++) sum += await shareOf(items);
+      expect(sum / GAMES).to.be.within(42, 58);
+    }
+    expect(1.5 * Number(heaviest)).to.be.at.most(SAMPLE_CALL_GAS.Heist);
+  });
+});
