@@ -16,6 +16,8 @@ export const LOCAL = {
   /** All visitors have one network address, here and in the next two. */
   sponsor: { gift: 1, dailyGifts: 2_000, dailyGas: 100, mostAdvance: 1_000, addressPercent: 100 },
   web: { callsPerSecond: 1_000, totalCallsPerSecond: 2_000 },
+  /** A published game needs no operator. */
+  files: { listsAll: true },
   /** The clock can be moved by years. */
   index: { requestsPerSecond: 1_000, layer2Days: 36_500 },
   /** Waiting time: a batch is sealed after five seconds, not fifteen. */

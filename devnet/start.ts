@@ -8,7 +8,7 @@ import { compileContracts } from "./compileContracts";
 import { playOnLayer2, standOf } from "./traffic/layer2";
 import type { LocalNetwork } from "./network";
 import { findAndProve } from "./traffic/explore";
-import { playAsGuests } from "./traffic/guests";
+import { playAsGuests, playAsPrograms } from "./traffic/guests";
 import { holdAsNewcomer } from "./traffic/newcomer";
 import { Observer, summarize } from "./traffic/observer";
 import type { Front } from "./site/front";
@@ -62,7 +62,7 @@ async function run(once: boolean, signal: AbortSignal): Promise<void> {
       say(`${reason}: compiling the contracts`);
       await compileContracts();
     });
-  const { network, pages, tokens, stop } = await startPlayground({
+  const { network, pages, tokens, stockShop, stop } = await startPlayground({
     directory: resolve(DATA, "local"),
     artifacts,
     onProgress: say,
@@ -70,7 +70,11 @@ async function run(once: boolean, signal: AbortSignal): Promise<void> {
   try {
     signal.removeEventListener("abort", quit);
     if (once) await runOnce(network, pages, tokens, signal);
-    else await runLive(network, pages, tokens, signal);
+    else {
+      for (const work of [stockShop(), playAsPrograms(pages, signal)])
+        work.catch((error: unknown) => signal.aborted || say(`the shop or the programs have failed: ${String(error)}`));
+      await runLive(network, pages, tokens, signal);
+    }
   } finally {
     await stop();
   }

@@ -26,19 +26,22 @@ chains:
 # Database of index and sponsor, which several sites can share; also by DATABASE_URL. Default: SQLite files.
 # e.g. postgres: postgres://user:password@host:5432/database
 
-# Each player's stake at a table.
+# Highest stake at a table. Players choose between no stake, a fast table (at most the sequencer's fastStakes), and this.
 # stake: 0.001
 # Above this stake a page reveals a secret choice only once all commitments are certified, which takes a batch each time.
 # certifiedAbove: 0.1
 
 # Numbers of the sample games; default: those that the sponsor's key has registered.
-# e.g. games: { TicTacToe: 1, RockPaperScissors: 2, LiarsDice: 3 }
+# e.g. games: { TicTacToe: 1, RockPaperScissors: 2, LiarsDice: 3, Heist: 4 }
+
+# Address that may define and sell the samples' items, by `cos-gamenet items`. It is admitted at the first start.
+# e.g. shopkeeper: "0x1111111111111111111111111111111111111111"
 
 # Tokens of the holders' pages, beside COS and those of the record's lockboxes. Each has symbol, decimals, asset (its number on
 # layer 2, if any), and contracts: for each chain its chainId, address and exchange, which is the QSC itself or the lockbox.
 # tokens: []
 
-# The pages' server, the only one for the public. The other services listen on the four ports after its own.
+# The pages' server, the only one for the public. The other services listen on the five ports after its own.
 web:
   host: 127.0.0.1
   # port: 7480
@@ -102,6 +105,15 @@ sponsor:
   # mostAdvance: 0.25
   # Time that the sequencer gets to post a transaction before that is forced.
   # forceAfterSeconds: 60
+
+files:
+  # e.g. port: 7485
+  # Games that the first page shows and the site sponsors, each with the manifest that you have tried. Only they have stakes.
+  # e.g. listed: { 7: bafkreidogqfzz75tpkmjzjke425xqcrmpcib2p5tg44hnbirumdbpl5adu }
+  # True lists whatever anybody publishes: for a network of your own.
+  # listsAll: false
+  # Space for the files of games. Listed ones are always taken.
+  maxBytes: 2000000000
 
 # Interval at which sequencer and sponsor poll the rollup.
 # pollMs: 2000

@@ -1,5 +1,6 @@
 import { readFileSync, readdirSync } from "node:fs";
-import { join, sep } from "node:path";
+import { basename, join, sep } from "node:path";
+import { SAMPLES_FILE } from "../protocol/api/hostedGames";
 import { PAGE_PATHS_FILE } from "../protocol/api/siteNetwork";
 
 /** A site could serve other bytes to browsers that compress. */
@@ -13,11 +14,12 @@ const TIMEOUT_MS = 30_000;
 export async function differencesOf(origin: string, build: string): Promise<readonly string[]> {
   const pages = JSON.parse(readFileSync(join(build, PAGE_PATHS_FILE), "utf8")) as readonly string[];
   const files = readdirSync(build, { recursive: true, encoding: "utf8" }).filter(
-    (file) => /\.(?!br$|gz$)\w+$/.test(file) && file !== "index.html" && file !== PAGE_PATHS_FILE,
+    (file) => /\.(?!br$|gz$)\w+$|\bbaf\w+$/.test(file) && !["index.html", PAGE_PATHS_FILE, SAMPLES_FILE].includes(file),
   );
   const expected = [
     ...pages.map((path) => [path.replace(":id", "1"), "index.html"] as const),
     ...files.map((file) => [`/${file.replaceAll(sep, "/")}`, file] as const),
+    ...files.filter((file) => /\bbaf\w+$/.test(file)).map((file) => [`/boards/${basename(file)}`, file] as const),
   ];
   const differences = new Set<string>();
   for (const [path, file] of expected) {

@@ -10,8 +10,8 @@ export interface GameParameters {
   readonly treasuryBps: bigint;
   /** Part of a sale of items that is the item's game's revenue, in basis points. */
   readonly marketFeeBps: bigint;
-  /** Games to create and register, in this order. */
-  readonly samples: readonly (keyof typeof SAMPLE_CALL_GAS)[];
+  /** Games to create and register, in this order. Heist must be linked with its number, which a site's launch does. */
+  readonly samples: readonly Exclude<keyof typeof SAMPLE_CALL_GAS, "Heist">[];
 }
 
 /** The white paper leaves the parts open; the environment may say otherwise. */

@@ -36,6 +36,8 @@ export interface Front {
   open(site: string, controls: Controls): Promise<void>;
   /** Tells the pages that the chains' clocks were moved. */
   moved(seconds: number): void;
+  /** Tells the pages that an owner is a program. */
+  markProgram(owner: string): void;
   stop(): Promise<void>;
 }
 
@@ -48,7 +50,7 @@ export async function startFront(port = PORT): Promise<Front> {
   const own = await buildWeb(
     {
       ...{ ...webSettings.parse({}), host: "", port: 0, pages: BUILT_PAGES, network: () => network },
-      ...{ sequencer: NOWHERE, sponsor: NOWHERE, index: NOWHERE, endpoint: NOWHERE, otherChains: {} },
+      ...{ sequencer: NOWHERE, sponsor: NOWHERE, index: NOWHERE, files: NOWHERE, endpoint: NOWHERE, otherChains: {} },
     },
     systemClock,
     createLog({ operator: "front", level: "silent" }, process.stdout),
@@ -79,6 +81,10 @@ export async function startFront(port = PORT): Promise<Front> {
     },
     moved(seconds) {
       if (network.state === "ready") network = { ...network, secondsAhead: (network.secondsAhead ?? 0) + seconds };
+    },
+    markProgram(owner) {
+      if (network.state === "ready")
+        network = { ...network, programs: [...(network.programs ?? []), owner.toLowerCase()] };
     },
     async stop() {
       server.close().closeAllConnections();

@@ -29,25 +29,27 @@ export interface LocalSite {
 export async function startLocalSite(
   chains: LocalChains,
   tokens: LocalTokens,
-  options: LocalNetworkOptions & { readonly sitePort: number },
+  options: LocalNetworkOptions & { readonly sitePort: number; readonly shopkeeper: string },
 ): Promise<LocalSite> {
   const { home, away } = chains;
   const directory = join(options.directory, "site");
   mkdirSync(join(directory, "airdrops"), { recursive: true });
   writeFileSync(join(directory, "airdrops/local.json"), writeAirdropFile(LOCAL_AIRDROP));
-  const [web, monitor, index, sponsor] = await Promise.all([freePort(), freePort(), freePort(), freePort()]);
+  const [web, monitor, index, sponsor, files] = await Promise.all(Array.from({ length: 5 }, () => freePort()));
   const senderOf = (account: number) => ({ privateKey: (home.account(account).signer as Wallet).privateKey });
   const chainOf = async (chain: LocalChain, names: object) => ({
     ...{ ...(await chainFile("site", chain, options)), ...names, walletRpc: chain.node.url },
   });
   const file = {
     ...{ name: NAME, stake: LOCAL.stake, tokens: listed(chains, tokens), monitor: { port: monitor } },
+    shopkeeper: options.shopkeeper,
     chains: [
       await chainOf(home, { ...LOCAL.chains.names.home, lockboxes: [tokens.cos.lockbox.target] }),
       await chainOf(away, LOCAL.chains.names.away),
     ],
     web: { ...LOCAL.web, port: web, airdrops: "airdrops" },
     index: { ...LOCAL.index, port: index },
+    files: { ...LOCAL.files, port: files },
     sequencer: { ...LOCAL.sequencer, port: options.sitePort, sender: senderOf(ACCOUNTS.sequencer) },
     sponsor: { ...LOCAL.sponsor, port: sponsor, sender: senderOf(ACCOUNTS.sponsor) },
   };

@@ -1,4 +1,9 @@
+import { resolve } from "node:path";
+import { Wallet } from "ethers";
 import type { ArtifactSource } from "../../deploy/contracts";
+import { readGameFile } from "../../sdk/command/packGame";
+import { stockShop } from "../../sdk/command/stockShop";
+import { withStudio } from "../../sdk/command/studio";
 import { LOCAL } from "../differences";
 import { deployLocalNetwork, type LocalNetwork, type LocalNetworkOptions } from "../network";
 import { freePort } from "../nodes/nodes";
@@ -26,6 +31,8 @@ export interface Playground {
   readonly pages: Front;
   readonly site: LocalSite;
   readonly tokens: LocalTokens;
+  /** Offers the samples' items, once, as `cos-gamenet items` does. */
+  stockShop(): Promise<void>;
   stop(): Promise<void>;
 }
 
@@ -38,9 +45,10 @@ export async function startPlayground({ artifacts, port, ...given }: PlaygroundO
   const stop = async (): Promise<void> => {
     for (const one of stops.splice(0).reverse()) await one();
   };
+  const shopkeeper = Wallet.createRandom();
   try {
     const options = {
-      ...{ ...given, artifacts: await artifacts(), sitePort: await freePort() },
+      ...{ ...given, artifacts: await artifacts(), sitePort: await freePort(), shopkeeper: shopkeeper.address },
       ...{ operators: OPERATORS, blockTime: LOCAL.chains.blockSeconds, isFunded: true },
     };
     const deployed = await deployLocalNetwork(options);
@@ -54,16 +62,31 @@ export async function startPlayground({ artifacts, port, ...given }: PlaygroundO
     const starting = startLocalSite(deployed, tokens, options);
     stops.push(async () => (await starting.catch(() => undefined))?.stop());
     const [network, site] = await Promise.all([deployed.start(), starting]);
-    onProgress("site: bond paid, games registered; sequencer, sponsor, index and web start");
+    onProgress("site: bond paid, games registered; sequencer, sponsor, index, files and web start");
     await site.ready();
     await pages.open(site.url, {
       giveTestCoins: (address) => giveTestCoins(network, tokens, address),
       passDays: (days) => passTime(network, days * 86_400, pages.moved),
     });
     onProgress(`${pages.url}: ready for players`);
-    return { network, pages, site, tokens, stop };
+    let stocked: Promise<void> | undefined;
+    return {
+      network,
+      pages,
+      site,
+      tokens,
+      stop,
+      stockShop: () => (stocked ??= stockHeist(pages.url, shopkeeper.privateKey)),
+    };
   } catch (error) {
     await stop();
     throw error;
   }
+}
+
+function stockHeist(site: string, key: string): Promise<void> {
+  const { items } = readGameFile(resolve(__dirname, "../../web/samples/heist"));
+  return withStudio({ site, key, say: () => undefined }, (studio) =>
+    stockShop(studio, studio.network.games.Heist ?? 0, items),
+  );
 }

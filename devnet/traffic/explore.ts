@@ -2,7 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { IndexedMessage, Page, WholeMessage } from "../../protocol/api/indexApi";
 import type { ReadyNetwork } from "../../protocol/api/siteNetwork";
 import { within } from "../../runtime/async/abort";
-import { ask, type Server } from "../../web/src/shell/server";
+import { ask, type Server } from "../../sdk/site/server";
 import { proveMessage } from "../../web/src/explorer/proof/proveMessage";
 import { serverProver } from "../../web/src/explorer/proof/serverProver";
 

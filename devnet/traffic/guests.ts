@@ -1,74 +1,147 @@
 import { Wallet } from "ethers";
-import { simpleTicTacToe } from "../../sdk/games/simplePlayers";
-import { ticTacToe, type TicTacToeView } from "../../sdk/games/ticTacToe";
-import { enter, keyOwner, type Guest, type KeyStore } from "../../web/src/play/guest";
-import { stakeOf } from "../../web/src/play/coins";
-import { findTable, keepTable, openTable } from "../../web/src/play/match";
-import { ask, type Server } from "../../web/src/shell/server";
-import type { ReadyNetwork } from "../../protocol/api/siteNetwork";
-import { Table, type TableView } from "../../web/src/play/table";
-import type { SessionId } from "../../sdk/layer2/terms";
+import type { GameWithRules } from "../../protocol/api/hostedGames";
+import { termsOf, type WaitingPlayers, type Wish } from "../../protocol/api/lobby";
+import type { GameName, ReadyNetwork } from "../../protocol/api/siteNetwork";
+import { tableName } from "../../protocol/layer2/tableName";
+import { moveUnasked } from "../../sdk/board/choices";
+import { boardClient, type BoardTable } from "../../sdk/board/connect";
+import { BoardHost } from "../../sdk/board/host";
+import { pause } from "../../sdk/chain/pause";
+import { networkOf, serverAt } from "../../sdk/command/studio";
+import {
+  heist,
+  liarsDice,
+  rockPaperScissors,
+  simpleHeist,
+  simpleLiarsDice,
+  simpleRockPaperScissors,
+  simpleTicTacToe,
+  ticTacToe,
+} from "../../sdk/exports/games";
+import { rulesOfCode } from "../../sdk/rules/ruleBook";
+import { askForCoins, enter, keyOwner, memoryKeyStore, type Guest } from "../../sdk/site/guest";
+import { findTable } from "../../sdk/site/lobby";
+import { ask, type Server } from "../../sdk/site/server";
+import { Table, type TableView } from "../../sdk/site/table";
+import { tablesOffered } from "../../sdk/site/tableTerms";
+import { watch } from "../../sdk/site/watch";
+import type { Front } from "../site/front";
 
 const TIMEOUT_MS = 60_000;
+/** Enough for one person at a table of six. */
+const PROGRAMS = 5;
+/** Seconds for which a person waits for another one, before programs sit down. */
+const ALONE_SECONDS = 4;
+const LOOK_MS = 2_000;
+/** Time for which a program's wish waits: for the person who was seen, or for a rematch. */
+const WISH_MS = 25_000;
 
-/**
- * Plays tic-tac-toe through the pages' own code and server: two guests get coins, meet in the lobby, play and are paid.
- * Throws if their coins do not match the result.
- */
+const PLAYERS: Readonly<Record<GameName, (table: BoardTable, thinkMs?: number) => Promise<void>>> = {
+  TicTacToe: (table, ms) => moveUnasked(ticTacToe, table, simpleTicTacToe, ms),
+  RockPaperScissors: (table, ms) => moveUnasked(rockPaperScissors, table, simpleRockPaperScissors, ms),
+  LiarsDice: (table, ms) => moveUnasked(liarsDice, table, simpleLiarsDice, ms),
+  Heist: (table, ms) => moveUnasked(heist, table, simpleHeist, ms),
+};
+
+const sampleOf = ({ games }: ReadyNetwork, gameId: number): GameName | undefined =>
+  (Object.keys(PLAYERS) as GameName[]).find((name) => games[name] === gameId);
+
+/** A guest that plays the sample games through a site, by the code of its pages and boards. */
+export class Program {
+  private readonly key = Wallet.createRandom();
+  private readonly store = memoryKeyStore();
+  readonly address = this.key.address.toLowerCase();
+
+  constructor(
+    private readonly server: Server,
+    private readonly thinkMs?: number,
+  ) {}
+
+  async enter(stake: bigint): Promise<Guest> {
+    if (stake > 0n) await askForCoins(this.server, this.address);
+    const owner = keyOwner(this.address, async () => this.key.privateKey);
+    return enter(this.server, await networkOf(this.server), owner, this.store, stake);
+  }
+
+  /** Wishes for a table, and plays it until it is paid; undefined if none was found in time. */
+  async play(wish: Wish, signal: AbortSignal): Promise<TableView | undefined> {
+    const { server, store } = this;
+    const [network, guest] = [await networkOf(server), await this.enter(BigInt(wish.stake))];
+    const { code, callGas } = await ask<GameWithRules>(server, `/games/${wish.gameId}`);
+    const session = await findTable({
+      server,
+      guest,
+      wish,
+      signal: AbortSignal.any([signal, AbortSignal.timeout(WISH_MS)]),
+    });
+    if (session === undefined) return undefined;
+    const move = PLAYERS[sampleOf(network, wish.gameId) as GameName];
+    const board = boardClient(
+      (request) => void host.receive(request),
+      (shown) => void move(shown, this.thinkMs).catch(() => undefined),
+    );
+    const host: BoardHost = new BoardHost(board, (given) => table.play(given), { isProgram: true, language: "en" });
+    const onView = ({ position }: TableView): void => position && host.show(position);
+    const table: Table = new Table({
+      api: guest.api,
+      guest,
+      session,
+      rules: await rulesOfCode(code, callGas),
+      store,
+      onView,
+    });
+    await watch(server, table, session, signal);
+    return table.view;
+  }
+}
+
+/** Lets two guests get coins, meet in the lobby, and play tic-tac-toe for the site's stake. Throws unless they are paid by the result. */
 export async function playAsGuests(origin: string): Promise<void> {
-  const server: Server = { origin, fetcher: fetch };
-  const network = await ask<ReadyNetwork>(server, "/network");
-  const guests = [await enterAnew(server, network), await enterAnew(server, network)] as const;
-  const session = await openTable(server, network, guests[0], "TicTacToe");
-  await keepTable(server, session, "TicTacToe");
-  const found = await findTable(server, network, guests[1], "TicTacToe");
-  if (found?.opening !== session.opening)
-    throw new Error(`the lobby leads to ${found?.index ?? "no table"}, not to ${session.index}`);
-  const before = await coinsOnTable(guests);
-  const views = await Promise.all(guests.map((guest) => play(guest, session)));
-  const shares = ticTacToe.result(views[0]?.game as TicTacToeView);
-  const gained = (await coinsOnTable(guests)).map((coins, i) => coins - (before[i] as bigint));
-  const due = shares?.map((share) => (2n * stakeOf(network) * BigInt(share)) / 10_000n);
+  const server = serverAt(origin);
+  const [stake, programs] = [BigInt((await networkOf(server)).stake), [new Program(server, 0), new Program(server, 0)]];
+  const wish = {
+    ...(tablesOffered(await ask(server, "/games/tic-tac-toe"), 2, { most: stake, fast: 0n }).at(-1) as Wish),
+    room: programs[0]?.address,
+  };
+  const coins = async (): Promise<bigint[]> => {
+    const found = [];
+    for (const program of programs) found.push((await (await program.enter(0n)).account.balance(0))?.amount ?? 0n);
+    return found;
+  };
+  const before = await coins();
+  const views = await Promise.all(programs.map((program) => program.play(wish, AbortSignal.timeout(TIMEOUT_MS))));
+  const due = views.map(
+    (view) => view?.isPaid && (2n * stake * BigInt(view.position?.shares?.[view.seat ?? 0] ?? 0)) / 10_000n - stake,
+  );
+  const gained = (await coins()).map((amount, at) => amount - (before[at] as bigint));
   if (`${gained}` !== `${due}`) throw new Error(`the game paid ${gained}, and not ${due}`);
 }
 
-async function enterAnew(server: Server, network: ReadyNetwork): Promise<Guest> {
-  const { address, privateKey } = Wallet.createRandom();
-  return enter(
-    server,
-    network,
-    keyOwner(address, async () => privateKey),
-    memoryStore(),
-  );
-}
-
-/** Plays from one seat until the table is paid. */
-async function play(guest: Guest, session: SessionId): Promise<TableView<TicTacToeView>> {
-  const secrets = { keep: async () => undefined, find: async () => undefined };
-  const table: Table<TicTacToeView, number> = new Table(
-    guest,
-    session,
-    ticTacToe,
-    secrets,
-    ({ game, seat, isSending }) => {
-      if (game === undefined || seat === undefined || isSending || ticTacToe.choices(game, seat).length === 0) return;
-      void simpleTicTacToe(game, seat, { secrets, random: Math.random }).then((cell) => table.choose(cell));
-    },
-  );
-  await table.follow(AbortSignal.timeout(TIMEOUT_MS));
-  if (!table.view.isPaid) throw new Error(`table ${session.index} was not paid: it is ${table.view.phase}`);
-  return table.view;
-}
-
-async function coinsOnTable(guests: readonly Guest[]): Promise<readonly bigint[]> {
-  return Promise.all(guests.map(async ({ account }) => (await account.balance(0))?.amount ?? 0n));
-}
-
-function memoryStore(): KeyStore {
-  const kept = new Map<string, string>();
-  return {
-    get: async (name) => kept.get(name),
-    put: async (name, value) => void kept.set(name, value),
-    remove: async (name) => void kept.delete(name),
+/** Gives opponents to people who wait alone at a sample game, and takes their rematches, until `signal`. */
+export async function playAsPrograms(pages: Pick<Front, "url" | "markProgram">, signal: AbortSignal): Promise<void> {
+  const server = serverAt(pages.url);
+  const [network, idle] = [await networkOf(server), Array.from({ length: PROGRAMS }, () => new Program(server))];
+  for (const { address } of idle) pages.markProgram(address);
+  /** Terms for which programs are on their way, and until when. */
+  const taken = new Map<string, number>();
+  const keepPlaying = async (program: Program, first: Wish): Promise<void> => {
+    for (let wish = first; ;) {
+      const { session } = (await program.play(wish, signal).catch(() => undefined)) ?? {};
+      if (session === undefined) return void idle.push(program);
+      const owners = session.players.map(({ owner }) => owner);
+      // Programs do not go on among themselves.
+      if (owners.every((owner) => all.includes(owner))) return void idle.push(program);
+      wish = { ...first, room: tableName(session), players: [...owners.slice(1), ...owners.slice(0, 1)] };
+    }
   };
+  const all = idle.map(({ address }) => address);
+  for (; !signal.aborted; await pause(LOOK_MS, signal)) {
+    for (const row of await ask<WaitingPlayers[]>(server, "/lobby").catch(() => [])) {
+      const [key, missing] = [JSON.stringify(termsOf(row)), row.seats - row.count];
+      const isDue = row.seconds >= ALONE_SECONDS && (taken.get(key) ?? 0) < performance.now();
+      if (!isDue || missing < 1 || missing > idle.length || sampleOf(network, row.gameId) === undefined) continue;
+      taken.set(key, performance.now() + ALONE_SECONDS * LOOK_MS);
+      for (const program of idle.splice(0, missing)) void keepPlaying(program, termsOf(row));
+    }
+  }
 }

@@ -10,7 +10,7 @@ import { NO_REVIEW } from "../../web/src/chain/review";
 import { Site } from "../../web/src/chain/site";
 import { balanceOf, spend } from "../../web/src/chain/spend";
 import { holderOf, transact, type Holder } from "../../web/src/chain/transact";
-import { ask, type Server } from "../../web/src/shell/server";
+import { ask, type Server } from "../../sdk/site/server";
 import type { ReadyNetwork } from "../../protocol/api/siteNetwork";
 import { until } from "../site/passTime";
 

@@ -343,3 +343,29 @@ export const matchSchema = z.object({
   label: z.string(),
 });
 export type Match = z.infer<typeof matchSchema>;
+
+export const resultSchema = z
+  .object({
+    table: z.string().describe("The table's name in links."),
+    sessionId: hash,
+    gameId: count,
+    time,
+    seats: z.array(address),
+    shares: z.array(count).describe("Basis points of the pot."),
+    stake: amount,
+    paid: z.array(amount).describe("The seats' parts of the pot, without the rake."),
+    asset: count,
+    moveSeconds: count,
+    state: hex,
+  })
+  .describe("A game of layer 2 that was paid by its outcome.");
+export type GameResult = z.infer<typeof resultSchema>;
+
+export const ratingSchema = z.object({ gameId: count, owner: address, rating: count, games: count, wins: count });
+export type Rating = z.infer<typeof ratingSchema>;
+
+export const playerSchema = z.object({
+  ratings: z.array(ratingSchema),
+  missed: count.describe("Deadlines that it has missed in the last day."),
+});
+export type Player = z.infer<typeof playerSchema>;

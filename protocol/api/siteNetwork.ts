@@ -1,7 +1,7 @@
 import type { HolderNetwork } from "./holderNetwork";
 
 /** Contract names of the sample games. */
-export const GAMES = ["TicTacToe", "RockPaperScissors", "LiarsDice"] as const;
+export const GAMES = ["TicTacToe", "RockPaperScissors", "LiarsDice", "Heist"] as const;
 export type GameName = (typeof GAMES)[number];
 
 /** File of the built pages that lists their paths, such as `/table/:id`. */
@@ -12,6 +12,8 @@ export const PAGE_PATHS_FILE = "paths.json";
  * changed. A topic is `index` for any event, an address or a hash in lower case, or `table:` and a session's leaf.
  */
 export const CHANGES_PATH = "/changes";
+/** A topic that has changed; a table's may come with its session, in the sequencer's JSON. */
+export type Change = string | readonly [topic: string, session: unknown];
 /** Most topics of a page. */
 export const MOST_TOPICS = 16;
 
@@ -28,7 +30,7 @@ export interface ReadyNetwork {
   readonly challengeSeconds: number;
   /** True if coins are worth nothing, and the sponsor gives some. */
   readonly testCoins: boolean;
-  /** Each player's stake, in wei, decimal. */
+  /** Highest stake of a player at a table, in wei, decimal. */
   readonly stake: string;
   /** Fixed part of the sponsor's fee for an advance, in wei, decimal. */
   readonly exitFee: string;
@@ -42,6 +44,8 @@ export interface ReadyNetwork {
   readonly holders?: HolderNetwork;
   /** Seconds by which a local network's clocks were moved. */
   readonly secondsAhead?: number;
+  /** Owners that are programs of a local network, in lower case. */
+  readonly programs?: readonly string[];
 }
 
 /** The answer of a local network before its site runs. */

@@ -39,3 +39,14 @@ export function readAssetId(id: bigint): AssetId | undefined {
 export function itemOf(id: bigint): bigint {
   return id & ~SERIAL_MASK;
 }
+
+/** Id of an item of a game's manifest. */
+export const equipmentId = (gameId: number, number: number): bigint =>
+  assetId({
+    gameId: BigInt(gameId),
+    number: BigInt(number),
+    kind: "equipment",
+    unique: false,
+    bound: false,
+    serial: 0n,
+  });

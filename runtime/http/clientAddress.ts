@@ -19,6 +19,9 @@ export function clientAddress(address: string): string {
   return `${network.join(":")}::/48 part ${((subnet >> 8) + subnet) % CLIENTS_PER_48}`;
 }
 
+/** Returns an IP address that counts as a client, for a request that is made in its name. */
+export const addressWithin = (client: string): string => client.replace(/::\/48 part (\d)$/, ":$1::");
+
 /** Returns a client's whole IPv6 /48, or its IPv4 address: the name for limits of which eight would be too many. */
 export const subscriberOf = (client: string): string => client.replace(/ part \d$/, "");
 

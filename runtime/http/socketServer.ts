@@ -14,6 +14,9 @@ const PING_MS = 30_000;
 const TOO_MANY = 1_013;
 const RESTARTING = 1_012;
 
+/** The paths at which each server has a `SocketServer`. */
+const pathsOf = new WeakMap<Server, Set<string>>();
+
 /** Takes what the clients of a `SocketServer` do. A client is a number that is never used again. */
 export interface SocketHandler {
   /** A client's next message waits until the promise resolves; if it rejects, the client is disconnected. */
@@ -53,10 +56,12 @@ export class SocketServer {
   ) {
     this.upgrades = new WebSocketServer({ noServer: true, maxPayload: mostBytes, autoPong: false });
     const isProxy = proxyAddr.compile([...proxies]);
+    const paths = (pathsOf.get(server) ?? new Set<string>()).add(served);
+    pathsOf.set(server, paths);
     server.on("upgrade", (request, socket, head) => {
       // Not parsed as a URL: an invalid one would throw outside of any handler.
       const [path] = (request.url ?? "/").split("?", 1);
-      if (path !== served) return socket.destroy();
+      if (path !== served) return void (paths.has(path ?? "") || socket.destroy());
       // As `request.ip` of a route, which an upgrade never reaches. A socket that is closed already has no address.
       const source = clientAddress(proxyAddr(request, isProxy) ?? "unknown");
       this.upgrades.handleUpgrade(request, socket, head, (opened) => this.add(opened, source));

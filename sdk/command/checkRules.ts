@@ -39,7 +39,8 @@ export async function checkRules(path: string): Promise<string> {
   return `${admitted}\n${describeCallGas(callGas)}`;
 }
 
-function readRules(path: string): Artifact & { readonly code: string } {
+/** Reads compiled rules. Throws CommandError. */
+export function readRules(path: string): Artifact & { readonly code: string } {
   const text = read(path).trim();
   if (!text.startsWith("{")) return { code: withPrefix(text) };
   const { deployedBytecode, ...rest } = parse(path, text);

@@ -1,27 +1,84 @@
 #!/usr/bin/env node
 import { realpathSync } from "node:fs";
-import { resolve } from "node:path";
+import { dirname } from "node:path";
+import { Command, InvalidArgumentError } from "commander";
+import { SdkError } from "../errors";
+import { ServerError } from "../site/server";
+import { bridge } from "./bridge";
 import { checkRules } from "./checkRules";
-import { createGame } from "./createGame";
 import { CommandError } from "./commandError";
+import { createGame } from "./createGame";
+import { dev } from "./dev";
+import { readGameFile } from "./packGame";
+import { publish } from "./publish";
+import { stockShop } from "./stockShop";
+import { keyOf, publishedIn, withStudio, type Studio } from "./studio";
 
-const USAGE = `cos-gamenet create my-game                  makes a game of your own in a new folder
-cos-gamenet check build/MyGame.json         says whether the registry admits compiled rules: the artifact of
-                                            Hardhat or Foundry, or a file with the deployed bytecode as hex.
-                                            Fails rules that accept a move after the end of a trial game`;
+/** The package has this file in `dist`, beside `template`. */
+const INSTALLED = dirname(realpathSync(process.argv[1] ?? ""));
+const HERE = ".";
+const say = console.log;
 
-/** Runs the package's command, `cos-gamenet`; returns what it prints. */
-async function run([command, path, ...rest]: readonly string[]): Promise<string> {
-  if (command === undefined || command === "--help") return USAGE;
-  if (path === undefined || rest.length > 0) throw new CommandError(USAGE);
-  if (command === "check") return checkRules(path);
-  // The package has this file in `dist`, beside `template`.
-  if (command === "create") return createGame(resolve(realpathSync(process.argv[1] ?? ""), "../.."), path);
-  throw new CommandError(USAGE);
+interface SiteOptions {
+  readonly site: string;
+  readonly rpc?: string;
 }
 
-run(process.argv.slice(2)).then(console.log, (error: unknown) => {
-  if (!(error instanceof CommandError)) throw error;
-  console.error(error.message);
-  process.exitCode = 1;
+function url(text: string): string {
+  if (/^https?:\/\//.test(text) && URL.canParse(text)) return text;
+  throw new InvalidArgumentError("give a URL, such as https://play.example");
+}
+
+function whole(text: string): number {
+  if (/^\d{1,9}$/.test(text)) return Number(text);
+  throw new InvalidArgumentError("give a whole number");
+}
+
+const program = new Command("cos-gamenet");
+const atSite = (name: string, description: string): Command =>
+  program.command(name).description(description).option("--site <url>", "the site", url, "http://localhost:7480");
+const onChain = (name: string, description: string): Command =>
+  atSite(name, description).option("--rpc <url>", "an endpoint of its chain; default: the one that it names", url);
+const asStudio = (options: SiteOptions, work: (studio: Studio) => Promise<unknown>): Promise<void> =>
+  withStudio({ ...options, say, key: keyOf(HERE, say) }, work).then(() => undefined);
+
+program
+  .command("create <folder>")
+  .description("make a game of your own in a new folder")
+  .action((folder: string) => say(createGame(dirname(INSTALLED), folder)));
+program
+  .command("dev")
+  .description("show all seats side by side, and reload on a change")
+  .option("--port <number>", "of the page; 0 for any", whole, 7_490)
+  .action(async ({ port }: { readonly port: number }) => say(`Open ${await dev(HERE, INSTALLED, port, say)}`));
+program
+  .command("check <artifact>")
+  .description(
+    "say if the registry admits compiled rules, and measure their gas: Hardhat's or Foundry's artifact, or hex",
+  )
+  .action(async (path: string) => say(await checkRules(path)));
+onChain("publish", "deploy, register, list on layer 2 and upload this folder's game; it can be repeated").action(
+  (options: SiteOptions) => asStudio(options, (studio) => publish(studio, HERE)),
+);
+onChain("items", "define, mint, deposit and offer the items of game.json; it can be repeated")
+  .option("--game <number>", "default: the one that publish has registered", whole)
+  .action(({ game, ...options }: SiteOptions & { readonly game?: number }) =>
+    asStudio(options, (studio) => {
+      const id = game ?? publishedIn(HERE)[studio.network.id];
+      if (id === undefined) throw new CommandError("this game is not on that site: run cos-gamenet publish first");
+      return stockShop(studio, id, readGameFile(HERE).items);
+    }),
+  );
+atSite("bridge <game>", "let an engine on this machine play a game, by its number or its path on the site")
+  .option("--data <folder>", "of the bridge's key and secrets", ".bridge")
+  .option("--port <number>", "for the engine; 0 for any", whole, 0)
+  .action(async (game: string, options: SiteOptions & { readonly data: string; readonly port: number }) =>
+    say(`The engine connects to ${await bridge({ ...options, game, say, signal: new AbortController().signal })}`),
+  );
+
+program.parseAsync().catch((error: unknown) => {
+  if (error instanceof ServerError) console.error(`the site answers ${error.code}: try again`);
+  else if (error instanceof CommandError || error instanceof SdkError) console.error(error.message);
+  else throw error;
+  process.exit(1);
 });

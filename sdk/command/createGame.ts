@@ -22,7 +22,8 @@ export function createGame(installed: string, folder: string): string {
     // npm leaves `.gitignore` out of packages.
     const target = join(folder, rename(file).replace(/^gitignore$/, ".gitignore"));
     mkdirSync(dirname(target), { recursive: true });
-    writeFileSync(target, rename(readFileSync(join(template, file), "utf8")));
+    const content = readFileSync(join(template, file));
+    writeFileSync(target, file.endsWith(".png") ? content : rename(content.toString()));
   }
   takeFrom(tarballOf(installed), join(folder, "package.json"));
   return `${folder} is there. Next:\n\n  cd ${folder}\n  npm install\n  npm start`;

@@ -159,6 +159,9 @@ const SESSION = z.object({
  */
 export type LedgerSession = z.infer<typeof SESSION>;
 
+/** Parses a session that a socket has pushed; undefined if it is none. */
+export const parseSession = (json: unknown): LedgerSession | undefined => SESSION.safeParse(json).data;
+
 const BATCH = z.object({
   number: whole,
   parent: hex,

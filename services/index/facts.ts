@@ -1,9 +1,11 @@
 import type {
   Execution,
+  GameResult,
   IndexedBalance,
   IndexedEpoch,
   IndexedPosition,
   Place,
+  Rating,
   ReplayData,
   Validators,
 } from "../../protocol/api/indexApi";
@@ -117,6 +119,20 @@ export interface Facts {
   replay: ReplayData;
   /** By leaf. */
   claim: Place;
+  /** By the table's name. */
+  result: GameResult;
+  /** Name of a table, by owner and the key of its last event. */
+  played: string;
+  /** By owner and game. @property opponents The first ten different ones. */
+  rating: Rating & { readonly opponents: readonly string[] };
+  /** Players with ten opponents, by game, rating and owner. */
+  rank: Rating;
+  /** Rated games by day, game and two owners. */
+  pair: number;
+  /** Running sessions with a missed deadline, by their ids. */
+  expired: true;
+  /** Times of an owner's last missed deadlines. */
+  missed: readonly number[];
   /** The rest has one value each, under the id {@link ONLY}. */
   head: string;
   frozen: number;

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { FastifyInstance } from "fastify";
 import { z } from "zod";
-import { CHANGES_PATH, MOST_TOPICS } from "../../protocol/api/siteNetwork";
+import { CHANGES_PATH, MOST_TOPICS, type Change } from "../../protocol/api/siteNetwork";
 import { SocketServer } from "../../runtime/http/socketServer";
 import { IndexFeed } from "./indexFeed";
 import { SequencerFeed } from "./sequencerFeed";
@@ -22,8 +22,8 @@ const topicList = z
   .max(MOST_TOPICS);
 
 /**
- * Serves `CHANGES_PATH`. All pages share one stream of the index and one socket of the sequencer. A change is only a hint
- * to read again, so these two servers can make a page late, and never wrong.
+ * Serves `CHANGES_PATH`. All pages share one stream of the index and one socket of the sequencer. A change is a hint to
+ * read again, or the sequencer's word about a table, which a page checks as it does any other.
  */
 export function addChangeStream(
   app: FastifyInstance,
@@ -46,17 +46,17 @@ export function addChangeStream(
   };
   const settings = { path: CHANGES_PATH, mostBytes: 80 * MOST_TOPICS, proxies };
   const sockets = new SocketServer(app.server, settings, { received, closed: forget });
-  const changed = new Set<string>();
+  const changed = new Map<string, Change>();
   const flush = (): void => {
-    const lists = new Map<number, string[]>();
-    for (const topic of changed)
-      for (const page of pagesOf.get(topic) ?? []) lists.set(page, [...(lists.get(page) ?? []), topic]);
+    const lists = new Map<number, Change[]>();
+    for (const [topic, change] of changed)
+      for (const page of pagesOf.get(topic) ?? []) lists.set(page, [...(lists.get(page) ?? []), change]);
     changed.clear();
     for (const [page, list] of lists) sockets.send([page], JSON.stringify(list));
   };
-  const tell = (topics: readonly string[]): void => {
+  const tell = (topics: readonly string[], session?: unknown): void => {
     const wasEmpty = changed.size === 0;
-    for (const topic of topics) if (pagesOf.has(topic)) changed.add(topic);
+    for (const topic of topics) if (pagesOf.has(topic)) changed.set(topic, session ? [topic, session] : topic);
     if (wasEmpty && changed.size > 0) setTimeout(flush, FLUSH_MS).unref();
   };
 

@@ -9,7 +9,7 @@ const HANDSHAKE_MS = 5_000;
 const SILENT_MS = 70_000;
 
 const answer = z.union([
-  z.object({ event: z.literal("session"), index: z.int() }),
+  z.object({ event: z.literal("session"), index: z.int(), session: z.unknown().optional() }),
   z.object({ event: z.literal("owner"), owner: z.string().length(42) }),
   z.object({ id: z.unknown(), subscribed: z.int().optional() }),
 ]);
@@ -29,7 +29,7 @@ export class SequencerFeed {
   constructor(
     private readonly sequencer: string,
     private readonly wanted: ReadonlyMap<string, unknown>,
-    private readonly tell: (topics: readonly string[]) => void,
+    private readonly tell: (topics: readonly string[], session?: unknown) => void,
   ) {}
 
   /** Opens the socket, unless it is open. */
@@ -82,7 +82,10 @@ export class SequencerFeed {
   }
 
   private take(message: z.output<typeof answer>): void {
-    if ("event" in message) return this.tell([message.event === "owner" ? message.owner : `table:${message.index}`]);
+    if ("event" in message)
+      return message.event === "owner"
+        ? this.tell([message.owner])
+        : this.tell([`table:${message.index}`], message.session);
     const { way, topics = [] } = this.asked ?? {};
     this.asked = undefined;
     if (message.subscribed === undefined) return;

@@ -30,6 +30,7 @@ export interface WebConfig extends Readonly<z.output<typeof webSettings>>, Liste
   readonly sequencer: string;
   readonly sponsor: string;
   readonly index: string;
+  readonly files: string;
   /** URL of an RPC endpoint of layer 1. */
   readonly endpoint: string;
   /** URLs of the other chains' endpoints, by chain id. */

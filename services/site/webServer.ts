@@ -15,13 +15,17 @@ import { addChangeStream } from "./changeStream";
 import { addChainProxy } from "./chainProxy";
 import { forward } from "./forward";
 import type { WebConfig } from "./webConfig";
-import { Lobby, addLobbyRoutes } from "./lobby";
+import { addGameRoutes } from "./gameRoutes";
+import { addLobby } from "./lobby/lobbySocket";
 
 /** Same limit as the sequencer's, as hex. */
 const MAX_BODY_BYTES = 300_000;
 /** Time limit for receiving a request. */
 const REQUEST_MS = 10_000;
 const YEAR_MS = 31_536_000_000;
+
+/** Paths that a studio's own page may use. The sequencer and the index allow that by themselves. */
+const OPEN_PATHS = /^\/(network|games|lobby|sponsor|rpc)\b/;
 
 const HEADERS = {
   "content-security-policy": [
@@ -34,6 +38,8 @@ const HEADERS = {
     "connect-src 'self'",
     "worker-src 'self'",
     "manifest-src 'self'",
+    // A path would need the public host name. Every answer but a board's forbids framing.
+    "frame-src 'self'",
     "base-uri 'none'",
     "form-action 'none'",
     "frame-ancestors 'none'",
@@ -66,8 +72,11 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
     return answerHttpError(reply, notFound("NOT_FOUND", message));
   });
   answerErrors(app, log);
-  app.addHook("onRequest", async (_request, reply) => {
+  app.addHook("onRequest", async ({ method, url }, reply) => {
     reply.headers(HEADERS);
+    if (!OPEN_PATHS.test(url)) return;
+    reply.headers({ "access-control-allow-origin": "*", "access-control-allow-headers": "content-type" });
+    if (method === "OPTIONS") return reply.status(204).send();
   });
 
   // Looked up per request: a new build may replace the pages at any time.
@@ -91,7 +100,8 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
   app.get("/health", async () => ({ alive: true }));
   app.get("/network", async (_request, reply) => reply.header("cache-control", "no-store").send(network()));
   addChangeStream(app, config);
-  addLobbyRoutes(app, new Lobby(clock));
+  addLobby(app, config, clock);
+  await addGameRoutes(app, config);
   const chains = { limits: new CallLimits(config, clock), clock, log };
   addChainProxy(app, "/rpc", endpoint, chains);
   for (const [chainId, url] of Object.entries(config.otherChains)) addChainProxy(app, `/rpc/${chainId}`, url, chains);

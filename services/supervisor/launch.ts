@@ -1,10 +1,11 @@
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { Wallet, ZeroHash, concat, dataLength, formatEther, getCreate2Address, keccak256, toBeHex } from "ethers";
+import { Wallet, ZeroHash, concat, formatEther, getCreate2Address, keccak256 } from "ethers";
 import { GAME_REGISTRY } from "../../protocol/abi/gameRegistry";
 import { ROLLUP } from "../../protocol/abi/rollup";
 import { GAMES, type GameName } from "../../protocol/api/siteNetwork";
 import { CREATE2_PROXY } from "../../protocol/chains";
+import { creationOf, needsGameId, withGameId } from "../../protocol/game/ownItems";
 import { SAMPLE_CALL_GAS } from "../../protocol/game/sampleCallGas";
 import { SAMPLE_RULES } from "../../protocol/game/sampleRules";
 import { ChainAccess } from "../../relayer/app/chainAccess";
@@ -18,6 +19,7 @@ import { refuse } from "../../runtime/config/settings";
 import { RelayerError } from "../../runtime/errors";
 import { NonceSender } from "../../runtime/sender/sender";
 import { systemClock as clock } from "../../runtime/systemClock";
+import { samplesIn } from "../site/gameRoutes";
 import type { SiteConfig } from "./siteConfig";
 import { findGames, registryOf, siteFacts } from "./siteFacts";
 
@@ -110,23 +112,30 @@ async function register(
   signal: AbortSignal,
 ): Promise<void> {
   const [access, registry] = [new ChainAccess(site.chains[0]), registryOf(site)];
-  const deployed = games.map(async (game) => {
-    const code = SAMPLE_RULES[game];
-    // Creation code that returns all bytes behind its own ten.
-    const creation = concat(["0x61", toBeHex(dataLength(code), 2), "0x80600a3d393df3", code]);
+  const deploy = async (code: string): Promise<string> => {
+    const creation = creationOf(code);
     const rules = getCreate2Address(CREATE2_PROXY, ZeroHash, keccak256(creation));
     if ((await access.request("eth_getCode", [rules, "latest"], signal)) === "0x") {
       await send(async () => [`deploy ${rules}`, { to: CREATE2_PROXY, data: concat([ZeroHash, creation]) }]);
     }
-    return { game, rules };
-  });
-  for (const { game, rules } of await Promise.all(deployed)) {
-    const uri = `data:application/json,${encodeURIComponent(JSON.stringify({ name: game }))}`;
+    return rules;
+  };
+  const codes = games.map((game) => SAMPLE_RULES[game]);
+  await Promise.all(codes.filter((code) => !needsGameId(code)).map(deploy));
+  for (const game of games) {
+    const sample = samplesIn(site.web.pages).find(({ contract }) => contract === game);
+    const uri = sample === undefined ? "" : `ipfs://${sample.cid}`;
+    let id = 0n;
     await send(async () => {
-      const id = ((await access.view(GAME_REGISTRY, registry, "gameCount", [], signal)) as bigint) + 1n;
+      id = ((await access.view(GAME_REGISTRY, registry, "gameCount", [], signal)) as bigint) + 1n;
+      const rules = await deploy(withGameId(SAMPLE_RULES[game], id));
       const data = GAME_REGISTRY.encodeFunctionData("registerGame", [rules, 0, SAMPLE_CALL_GAS[game], uri, id]);
       return [`register ${game} as ${id} in ${registry}`, { to: registry, data }];
     });
+    if (site.shopkeeper !== undefined && sample?.manifest.items.length) {
+      const data = GAME_REGISTRY.encodeFunctionData("setOperator", [id, site.shopkeeper, true]);
+      await send(async () => [`shopkeeper of ${id} in ${registry}`, { to: registry, data }]);
+    }
     say(`${game} registered`);
   }
 }

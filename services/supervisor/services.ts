@@ -5,8 +5,8 @@ import type { Log } from "../../runtime/log/log";
 import { systemClock } from "../../runtime/systemClock";
 import { refuse } from "../../runtime/config/settings";
 import { describeNetwork } from "./describeNetwork";
-import type { SiteConfig, SiteGames } from "./siteConfig";
-import { siteFacts } from "./siteFacts";
+import type { SiteConfig } from "./siteConfig";
+import { registryOf, siteFacts } from "./siteFacts";
 
 /** A process of a site. Each loads only its own code. */
 export interface Service {
@@ -28,7 +28,7 @@ export const SERVICES: Readonly<Record<string, Service>> = {
     async start(site, log, signal) {
       if (site.sequencer === undefined) throw refuse(["sequencer: this file names another site's: give its sender"]);
       const { startRelayer } = await import("../../relayer/app/startRelayer");
-      return startRelayer(sponsoring(site.sequencer, (await siteFacts(site, signal)).games), log, undefined);
+      return startRelayer(sponsoring(site.sequencer, await listedGames(site, signal)), log, undefined);
     },
   },
   sponsor: {
@@ -36,7 +36,7 @@ export const SERVICES: Readonly<Record<string, Service>> = {
     server: ({ sponsor }) => sponsor.relayer.api,
     ...{ ready: "/ready", hasMetrics: true },
     async start(site, log, signal) {
-      const games = Object.values((await siteFacts(site, signal)).games);
+      const games = await listedGames(site, signal);
       return (await import("../sponsor/startSponsor")).startSponsor({ ...site.sponsor, games }, log);
     },
   },
@@ -45,6 +45,13 @@ export const SERVICES: Readonly<Record<string, Service>> = {
     server: ({ index }) => index,
     ...{ ready: "/ready", hasMetrics: false },
     start: async (site, log) => (await import("../index/startIndex")).startIndex(site.index, log, systemClock),
+  },
+  files: {
+    description: "keep and serve the boards and pictures of registered games",
+    server: ({ files }) => files,
+    ...{ ready: "/health", hasMetrics: false },
+    start: async (site, log) =>
+      (await import("../files/startFiles")).startFiles(site.files, site.chains[0], registryOf(site), log),
   },
   web: {
     description: "serve the pages and all their requests",
@@ -65,11 +72,16 @@ export function servicesOf(site: SiteConfig): readonly (Service & Listening & { 
   });
 }
 
+/** Returns the numbers of the samples, and of the games that the operator lists. */
+async function listedGames(site: SiteConfig, signal: AbortSignal): Promise<readonly number[]> {
+  return [...Object.values((await siteFacts(site, signal)).games), ...Object.keys(site.files.listed).map(Number)];
+}
+
 /** Adds the site's games to those that a sequencer sponsors. */
-function sponsoring(config: RelayerConfig, games: SiteGames): RelayerConfig {
+function sponsoring(config: RelayerConfig, games: readonly number[]): RelayerConfig {
   const { rollup } = config;
   if (rollup?.sequencer === undefined) return config;
   const { quotas } = rollup.sequencer;
-  const sponsored = new Set([...quotas.sponsored, ...Object.values(games).map(BigInt)]);
+  const sponsored = new Set([...quotas.sponsored, ...games.map(BigInt)]);
   return { ...config, rollup: { ...rollup, sequencer: { ...rollup.sequencer, quotas: { ...quotas, sponsored } } } };
 }

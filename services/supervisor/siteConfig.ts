@@ -13,6 +13,7 @@ import { parseSettings, readSettings, refuse } from "../../runtime/config/settin
 import { trustedProxies } from "../../runtime/config/trustedProxies";
 import type { Listening } from "../../runtime/http/listen";
 import { address } from "../../runtime/json";
+import { filesSettings, type FilesConfig } from "../files/filesConfig";
 import { indexChainOf, indexSettings, type IndexConfig } from "../index/indexConfig";
 import { BUILT_PAGES, webSettings, type WebConfig } from "../site/webConfig";
 import { sponsorSettings, type SponsorConfig } from "../sponsor/sponsorConfig";
@@ -51,12 +52,14 @@ export const siteSchema = z.strictObject({
   stake: coins.transform(floorAmount).prefault(0.001),
   certifiedAbove: coins.prefault(0.1),
   games: z.record(z.enum(GAMES), z.int().positive()).optional(),
+  shopkeeper: address.optional(),
   tokens: z.array(token).default([]),
-  web: webSettings.extend({ ...listening, port: port.max(65_531).default(7_480) }).prefault({}),
+  web: webSettings.extend({ ...listening, port: port.max(65_530).default(7_480) }).prefault({}),
   monitor: z.strictObject(listening).prefault({}),
   sequencer: z.union([httpUrl, ownSequencer], "give its sender, or the URL of another site's sequencer"),
   index: indexSettings.extend({ port: listening.port }).prefault({}),
   sponsor: sponsorSettings.extend({ sender: sender.unwrap(), port: listening.port, postgres }),
+  files: filesSettings.extend({ port: listening.port }).prefault({}),
   pollMs: rollup.unwrap().shape.pollMs,
   peers: peers.unwrap().default({ static: [], fromRegistry: true }),
   logLevel,
@@ -73,7 +76,7 @@ export interface SiteChain extends ChainConfig, Pick<SiteFile["chains"][number],
 export type SiteGames = Readonly<Record<GameName, number>>;
 
 /** A site's file, as the configurations of its services. Games are known only from the chain, so none has them yet. */
-export interface SiteConfig extends Pick<SiteFile, "name" | "games" | "tokens" | "logLevel"> {
+export interface SiteConfig extends Pick<SiteFile, "name" | "games" | "shopkeeper" | "tokens" | "logLevel"> {
   readonly path: string;
   readonly directory: string;
   /** The home chain comes first. */
@@ -84,6 +87,7 @@ export interface SiteConfig extends Pick<SiteFile, "name" | "games" | "tokens" |
   readonly sequencer: RelayerConfig | undefined;
   readonly sponsor: Omit<SponsorConfig, "games">;
   readonly index: IndexConfig;
+  readonly files: FilesConfig;
   /** Highest stake, in wei, at which pages reveal a secret without a certificate. */
   readonly certifiedAbove: bigint;
   readonly web: Omit<WebConfig, "network">;
@@ -127,12 +131,13 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
     ),
     vault: chains[0].record.contracts.RollupVault?.address as string,
   };
+  const files = { ...file.files, ...place(5, file.files), proxies: [LOOPBACK], directory: join(directory, "files") };
   const [endpoint, ...others] = chains.map(({ chainId, endpoints }, at) => {
     return [`${chainId}`, file.chains[at]?.visitorEndpoint ?? (endpoints[0]?.url as string)] as const;
   });
   const web = {
     ...{ ...file.web, endpoint: endpoint?.[1] as string, otherChains: Object.fromEntries(others) },
-    ...{ sequencer: sequencerUrl, index: urlOf(index), sponsor: urlOf(sponsor.relayer.api) },
+    ...{ sequencer: sequencerUrl, index: urlOf(index), sponsor: urlOf(sponsor.relayer.api), files: urlOf(files) },
     pages: file.web.pages === undefined ? BUILT_PAGES : resolve(folder, file.web.pages),
     airdrops: file.web.airdrops && resolve(folder, file.web.airdrops),
   };
@@ -143,11 +148,7 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
     chains,
     rollup: sponsor.relayer.rollup as RollupConfig,
     monitor: place(1, file.monitor),
-    sequencer,
-    sponsor,
-    index,
-    web,
-    certifiedAbove: file.certifiedAbove,
+    ...{ sequencer, sponsor, index, files, web },
   };
 }
 

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { GAME_REGISTRY } from "../../protocol/abi/gameRegistry";
 import { ROLLUP } from "../../protocol/abi/rollup";
 import { GAMES, type GameName, type ReadyNetwork } from "../../protocol/api/siteNetwork";
+import { withGameId } from "../../protocol/game/ownItems";
 import { SAMPLE_RULES } from "../../protocol/game/sampleRules";
 import { ChainAccess } from "../../relayer/app/chainAccess";
 import { fields, toQuantity } from "../../runtime/chain/endpoints/quantity";
@@ -72,7 +73,7 @@ export async function findGames(site: SiteConfig, signal: AbortSignal): Promise<
       const { rules, developer, retired } = (await ask("gameOf", id)) as Registered;
       if (developer !== own || retired) return undefined;
       const code = await access.request("eth_getCode", [rules, "latest"], limited);
-      return GAMES.find((game) => SAMPLE_RULES[game] === code);
+      return GAMES.find((game) => withGameId(SAMPLE_RULES[game], id) === code);
     };
     const count = Number(await ask("gameCount"));
     const found: Partial<Record<GameName, number>> = {};

@@ -16,8 +16,14 @@ const ROOT = resolve(__dirname, "../..");
 const ENTRIES = join(ROOT, "sdk/exports");
 const OUT = join(ROOT, ".data/sdk");
 const COMMAND = join(ROOT, "sdk/command/cosGamenet.ts");
+const DEV_PAGE = join(ROOT, "sdk/command/devPage.ts");
 /** Contracts that rules import. */
-const CONTRACTS = ["game/IGame.sol", "game/IGameItems.sol", "game/libraries/GameErrors.sol"];
+const CONTRACTS = [
+  "game/IGame.sol",
+  "game/IGameItems.sol",
+  "game/libraries/GameErrors.sol",
+  "game/libraries/OwnItems.sol",
+];
 /** Contracts that a local chain needs for sessions. */
 const SESSION_CONTRACTS = ["AccessManager", "GameRegistry", "RevenueSplitter", "GameRevenue", "GameEngine"] as const;
 
@@ -40,12 +46,14 @@ interface Manifest {
 async function main(): Promise<void> {
   const entries = readdirSync(ENTRIES).map((file) => join(ENTRIES, file));
   rmSync(OUT, { recursive: true, force: true });
-  const imported = await compile([...entries, COMMAND]);
+  const imported = await compile([...entries, COMMAND, DEV_PAGE]);
   declare(entries);
   for (const contract of CONTRACTS) cpSync(join(ROOT, "contracts", contract), join(OUT, "contracts", contract));
   writeFileSync(join(OUT, "contracts/sessions.json"), JSON.stringify(await sessionContracts()));
   for (const [from, to] of [
     ["sdk/template", "template"],
+    ["sdk/godot", "godot"],
+    ["sdk/BOARDS.md", "BOARDS.md"],
     ["LICENSE", "LICENSE"],
     ["sdk/GUIDE.md", "README.md"],
   ] as const) {
@@ -145,7 +153,7 @@ function manifest(names: readonly string[], imported: ReadonlySet<string>): obje
       "./contracts/*": "./contracts/*",
       "./package.json": "./package.json",
     },
-    files: ["dist", "types", "contracts", "template"],
+    files: ["dist", "types", "contracts", "template", "godot", "BOARDS.md"],
     sideEffects: false,
     dependencies: needed(root.dependencies),
     optionalDependencies: needed(root.optionalDependencies),

@@ -138,7 +138,15 @@ export function grantCall(view: LedgerView, { rules, callGas }: Game): Pick<Game
   return { rules, callGas };
 }
 
-/** Pays the pot minus the rake by shares; the last player gets the rounding. The session stays as a finished one. */
+/** Divides the pot minus the rake by each player's share; the last player gets the rounding. */
+export function paidOf(stake: bigint, rakeBps: number, shareBps: readonly bigint[]): readonly bigint[] {
+  const pot = stake * BigInt(shareBps.length);
+  const prize = pot - (pot * BigInt(rakeBps)) / BPS;
+  const parts = shareBps.slice(0, -1).map((bps) => (prize * bps) / BPS);
+  return [...parts, parts.reduce((left, part) => left - part, prize)];
+}
+
+/** Pays the pot. The session stays as a finished one. */
 function payOutcome(
   { view, context }: Step,
   index: number,
@@ -146,11 +154,8 @@ function payOutcome(
   game: Game,
   shareBps: readonly bigint[],
 ): void {
-  const pot = session.stake * BigInt(session.players);
-  const rake = (pot * BigInt(game.rakeBps)) / BPS;
-  const prize = pot - rake;
-  const parts = shareBps.slice(0, -1).map((bps) => (prize * bps) / BPS);
-  parts.push(parts.reduce((left, part) => left - part, prize));
+  const parts = paidOf(session.stake, game.rakeBps, shareBps);
+  const rake = parts.reduce((left, part) => left - part, session.stake * BigInt(session.players));
   view.put(session.game, { ...game, fees: plus(game.fees, rake) });
   session.seats.forEach(({ balance }, player) => credit(view, balance, parts[player] as bigint));
   view.put(index, { ...session, kind: "FinishedSession", endsBy: context.time });

@@ -9,6 +9,7 @@ import { eventsOf } from "./queries/events";
 import { anchorOf, evidenceOf } from "./queries/evidence";
 import { findMessage, lanesOf, messagesOf } from "./queries/messages";
 import { rolesOf } from "./queries/roles";
+import { PLAY_ROUTES } from "./playRoutes";
 import { PAGING, PARAMETER, known, paged, route, type Index, type Paging, type Route } from "./route";
 import { search } from "./queries/search";
 import { certifiersOf, rotationOf } from "./queries/signatures";
@@ -354,4 +355,5 @@ export const ROUTES: readonly Route[] = [
     output: z.array(api.conditionSchema),
     answer: operationsOf,
   }),
+  ...PLAY_ROUTES,
 ];

@@ -19,7 +19,8 @@ import { Changes } from "../changes";
 import { LAYER2, LAYER2_POSITION, ONLY, eventKey, replayId } from "../facts";
 import type { IndexConfig } from "../indexConfig";
 import type { IndexStore } from "../indexStore";
-import { describeStep, fieldsOf, ownerOf } from "./layer2Events";
+import { describeStep, fieldsOf, ownerOf, resultOf } from "./layer2Events";
+import { recordResults, type Ending } from "./results";
 
 /** Expired events that a batch deletes beyond the number of its own, so that no write takes long. */
 const MORE_DELETED = 10_000;
@@ -46,7 +47,8 @@ export async function recordBatch(
   const { batch, hash } = ready.posted;
   if ((await store.fact("execution", hash)) !== undefined) return;
   const replay = new BatchReplay(at.batch.state, (index) => ledger.bytes(index));
-  const executed = await execute(readers, replay, ready, signal);
+  const endings: Ending[] = [];
+  const executed = await execute(readers, replay, ready, endings, signal);
   for (const index of replay.touched.keys()) ledger.leaf(index);
   ledger.state();
   const witness = ledger.witness();
@@ -78,6 +80,7 @@ export async function recordBatch(
       throw new RelayerError("STORE_INCOMPATIBLE", message, { alert: true });
     }
     await changes.write(inner);
+    if (falseSegment === undefined) await recordResults(inner, endings);
     const daysAgo = (days: number): number => Math.max(0, time - days * 86_400);
     await inner.query("delete from index_facts where kind = 'replay' and id < ?", [
       replayId(daysAgo(config.replayDays), ""),
@@ -105,6 +108,7 @@ async function execute(
   readers: RollupReaders,
   replay: BatchReplay,
   { posted, inputs }: ReadyBatch,
+  endings: Ending[],
   signal: AbortSignal,
 ): Promise<Changes> {
   const { batch, hash } = posted;
@@ -121,6 +125,8 @@ async function execute(
   const entries = inputs.entries.map((bytes) => decodeEntry(bytes) as Entry);
   const changes = new Changes();
   const [block, time] = [Number(batch.number), Number(batch.postedAt)];
+  /** The shares that the rules have answered last. */
+  let shares: readonly bigint[] = [];
   const observe = (step: ExecutedStep): void => {
     const { name, args, subjects } = describeStep(replay, step);
     const position = changes.rows.events.length;
@@ -137,12 +143,18 @@ async function execute(
       transaction: keccak256(concat(parts)),
     };
     changes.add({ ...place, contract: "Layer2", emitter: view.address, name, args }, [...subjects, `batch:${hash}`]);
+    if (args.isExpired === true) changes.set("expired", `${args.sessionId}`, true);
+    const result = resultOf(replay, name, args, shares);
+    if (result !== undefined) endings.push({ ...result, time, key: place.key });
   };
   const turns = new Turns();
   for (const segment of posted.segments) {
     const steps = replay.execute(segment, entries, context, observe);
-    for (let step = steps.next(); step.done !== true;)
-      step = steps.next(await readers.rules.ofFollower.answer(step.value));
+    for (let step = steps.next(); step.done !== true;) {
+      const answer = await readers.rules.ofFollower.answer(step.value);
+      if (answer !== undefined && "over" in answer) shares = answer.shareBps;
+      step = steps.next(answer);
+    }
     await turns.next();
     signal.throwIfAborted();
   }

@@ -2,10 +2,13 @@ import { keccak256 } from "ethers";
 import { bytesToHex, wordToHex } from "../../../protocol/hex";
 import type { BatchReplay } from "../../../protocol/layer2/batches/batchReplay";
 import { encodeLeaf, type Leaf } from "../../../protocol/layer2/ledger/leaves";
+import { tableName } from "../../../protocol/layer2/tableName";
+import { paidOf } from "../../../protocol/layer2/transition/turns";
 import { signingOf } from "../../../protocol/layer2/transactions/signing";
 import { RESULT } from "../../../protocol/layer2/transition/result";
 import type { ExecutedStep } from "../../../protocol/layer2/batches/segment";
 import { jsonOf } from "../../../relayer/layer2/sequencer/api/leafJson";
+import type { Ending } from "./results";
 
 const RESULT_NAMES = new Map<number, string>(Object.entries(RESULT).map(([name, value]) => [value, name]));
 
@@ -62,9 +65,33 @@ export function describeStep(replay: BatchReplay, step: ExecutedStep) {
         ...{ sessionId, session: index },
         gameId: game?.kind === "Game" ? `${game.gameId}` : undefined,
         seats: leaf.seats.flatMap(({ balance }) => ownerOf(replay, replay.peek(balance)) ?? []),
+        ...(action.kind === "SessionTimeout" &&
+          before?.kind === "Session" &&
+          `${before.state}` !== `${leaf.state}` && { isExpired: true }),
         state: leaf.joined === leaf.players ? bytesToHex(leaf.state) : undefined,
       });
     }
   }
   return { name: action.kind, args: gains.length > 0 ? { ...args, gains } : args, subjects };
+}
+
+/** Returns the game that a described step has just paid by its outcome, if any. @param shares The rules' last ones. */
+export function resultOf(
+  replay: BatchReplay,
+  name: string,
+  args: Readonly<Record<string, unknown>>,
+  shares: readonly bigint[],
+): Omit<Ending, "time" | "key"> | undefined {
+  if (args.sessionId === undefined || !/^Session(Settle|Timeout)$/.test(name)) return undefined;
+  const index = args.session as number;
+  const session = replay.peek(index);
+  const game = session?.kind === "FinishedSession" ? replay.peek(session.game) : undefined;
+  if (session?.kind !== "FinishedSession" || game?.kind !== "Game") return undefined;
+  const { opening, stake, moveSeconds, state } = session;
+  return {
+    ...{ table: tableName({ index, opening }), sessionId: wordToHex(opening), gameId: Number(game.gameId) },
+    ...{ seats: args.seats as string[], shares: shares.map(Number), stake: `${stake}`, asset: game.asset, moveSeconds },
+    paid: paidOf(stake, game.rakeBps, shares).map(String),
+    state: bytesToHex(state),
+  };
 }

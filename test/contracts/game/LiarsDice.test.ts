@@ -382,6 +382,7 @@ describe("LiarsDice", () => {
         const expected = new Model(3, 2);
         Object.assign(expected, { round: 1, turn: phase === "show" ? 2 : 0 });
         expected.dice[1] = 0;
+        if (phase === "show") expected.shown = [model.handOf(0), [], model.handOf(2)];
         expect(state).to.equal(expected.encode());
       });
     }

@@ -38,7 +38,7 @@ async function played(rules: Rules, table: Table, player: number, move: Uint8Arr
 describe("liarsDice", () => {
   it("reads phase, round, turn, bid and dice", () => {
     const hashes = [`0x${"11".repeat(32)}`, ZeroHash, `0x${"33".repeat(32)}`];
-    const state = `0x030304020405000104050002${hashes.map((hash) => hash.slice(2)).join("")}`;
+    const state = `0x030304020405000104050002${hashes.map((hash) => hash.slice(2)).join("")}01060200003100000002`;
     expect(liarsDice.read(getBytes(state))).to.deep.equal({
       phase: "show",
       round: 4,
@@ -48,6 +48,7 @@ describe("liarsDice", () => {
       moved: [2],
       dice: [5, 0, 2],
       hashes,
+      showdown: { quantity: 1, face: 6, bidder: 2, loser: 0, hands: [[1, 6], [], [2]] },
     });
   });
 
@@ -94,7 +95,7 @@ describe("liarsDice", () => {
       expect(await liarsDice.followUp(view, 2, table.secrets)).to.equal(undefined);
       if (phase === "bid") {
         expect(await liarsDice.followUp(view, 0, table.secrets)).to.equal(undefined);
-        table = await played(rules, await played(rules, table, 0, Uint8Array.of(1, 1)), 1, new Uint8Array());
+        table = await played(rules, await played(rules, table, 0, Uint8Array.of(1, 1)), 1, Uint8Array.of(0));
         continue;
       }
       expect(liarsDice.choices(view, 0)).to.deep.equal([]);
@@ -109,7 +110,7 @@ describe("liarsDice", () => {
     const rules = await rulesOf("LiarsDice");
     const committed = await followedUp(rules, await begun(rules, 2, 1), [0, 1]);
     const bidding = await followedUp(rules, committed, [0, 1]);
-    const shown = await played(rules, await played(rules, bidding, 0, Uint8Array.of(1, 1)), 1, new Uint8Array());
+    const shown = await played(rules, await played(rules, bidding, 0, Uint8Array.of(1, 1)), 1, Uint8Array.of(0));
     const elsewhere = memorySecrets();
     for (const table of [committed, shown]) {
       await expectCode(liarsDice.followUp(viewOf(table), 0, elsewhere), "SECRET_MISSING");

@@ -58,6 +58,7 @@ describe("simpleLiarsDice", () => {
     dice: [1, 1],
     turn: 0,
     bid: undefined,
+    showdown: undefined,
     found: 0,
     moved: [],
     hashes: [`0x${"11".repeat(32)}`, `0x${"22".repeat(32)}`],

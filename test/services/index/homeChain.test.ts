@@ -13,7 +13,6 @@ import { liarsDice, ownDice } from "../../../sdk/games/liarsDice";
 import { rockPaperScissors } from "../../../sdk/games/rockPaperScissors";
 import type { OperatorMock } from "../../../typechain-types";
 import { playedGame } from "../../../web/src/explorer/gameFrames";
-import { storyOf } from "../../../web/src/explorer/gameStory";
 import { deploy, signDigest } from "../../support/contracts/crosschain";
 import { REMOTE_CHAIN, attesters, deployRunningHome, parts } from "../../support/scenes/deployment";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
@@ -182,17 +181,11 @@ describe("The index of a whole home chain", () => {
       await table.choose(0, "rock");
       await table.miss();
       const frames = await table.frames();
-      const secret = (player: number): string => `Player ${player} chooses a hand in secret.`;
-      expect((await storyOf("RockPaperScissors", frames)).steps).to.deep.equal([
-        "The game begins.",
-        ...[secret(1), secret(2), "Player 1 shows rock.", "Player 2 shows paper. Player 2 wins the round."],
-        ...[secret(2), secret(1), "Player 1 shows scissors.", "Player 2 shows scissors. The round is a draw."],
-        ...[secret(1), "A move was missed."],
-      ]);
-      expect(rockPaperScissors.result(rockPaperScissors.read(frames.at(-1)!.state))).to.deep.equal([10_000, 0]);
+      expect(frames.map(({ seat }) => seat)).to.deep.equal([undefined, 0, 1, 0, 1, 1, 0, 0, 1, 0, undefined]);
+      expect(frames.slice(-2).map(({ shares }) => shares)).to.deep.equal([null, [10_000, 0]]);
     });
 
-    it("has the moves of liar's dice for three, and reveals only the dice of a round that was shown", async () => {
+    it("has the moves of liar's dice for three, with the dice of a showdown", async () => {
       const table = await sitDown(3, liarsDice, 3, "0x02");
       const bidding = await table.view();
       const dice = await Promise.all([0, 1, 2].map(async (seat) => (await ownDice(bidding, seat, secrets))!));
@@ -200,17 +193,7 @@ describe("The index of a whole home chain", () => {
       await table.choose(1, "doubt");
       await table.miss();
       const frames = await table.frames();
-      const story = await storyOf("LiarsDice", frames);
-      const found = dice.flat().filter((die) => die === 4).length;
-      expect(story.steps.slice(7, 12)).to.deep.equal([
-        "Player 1 bids 2 × 4.",
-        "Player 2 doubts the bid.",
-        `Player 1 shows ${dice[0]?.join(", ")}.`,
-        `Player 2 shows ${dice[1]?.join(", ")}.`,
-        `Player 3 shows ${dice[2]?.join(", ")}. The bid was 2 × 4, and the table has ${found}: Player ${found >= 2 ? 2 : 1} loses a die.`,
-      ]);
-      const diceAt = (at: number) => ownDice(liarsDice.read(frames.at(at)!.state), 2, story.secrets);
-      expect([await diceAt(7), await diceAt(-2)]).to.deep.equal([dice[2], undefined]);
+      expect(liarsDice.read(frames.at(11)!.state).showdown).to.deep.include({ quantity: 2, face: 4, hands: dice });
       expect(liarsDice.read(frames.at(-1)!.state)).to.deep.equal(await table.view());
     });
   });

@@ -1,54 +1,134 @@
 import { expect } from "chai";
-import { HttpError } from "../../../runtime/http/httpError";
-import { Lobby } from "../../../services/site/lobby";
+import fastify from "fastify";
+import { WebSocket } from "ws";
+import { SIT_MS, type FromLobby, type Wish } from "../../../protocol/api/lobby";
+import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
+import { systemClock } from "../../../runtime/systemClock";
+import type { LedgerSession } from "../../../sdk/layer2/sequencerApi";
+import { enter, keyOwner, memoryKeyStore } from "../../../sdk/site/guest";
+import { findTable } from "../../../sdk/site/lobby";
+import type { Server } from "../../../sdk/site/server";
+import { Lobby, type Wisher } from "../../../services/site/lobby/lobby";
+import { addLobby } from "../../../services/site/lobby/lobbySocket";
+import { now as chainTime } from "../../support/layer2/sequencer";
+import { VENUE, walletOf, withScene } from "../../support/scenes/layer2Scene";
 
-const [HERE, THERE] = ["203.0.113.7", "203.0.113.8"];
+const WISH: Wish = { gameId: 1, stake: "0", seats: 2, moveSeconds: 60, lifeSeconds: 6_000, allowsItems: false };
 
 describe("The lobby", () => {
-  let now: number;
+  let [now, told, sessions] = [0, new Map<number, FromLobby>(), new Map<number, object>()];
   let lobby: Lobby;
 
   beforeEach(() => {
-    now = 0;
-    lobby = new Lobby({ monotonic: () => now });
+    [now, told, sessions] = [0, new Map(), new Map()];
+    const session = async (index: number) => sessions.get(index) as LedgerSession | undefined;
+    lobby = new Lobby({ clock: { monotonic: () => now }, send: (client, message) => told.set(client, message), session, draw: () => 0 });
   });
 
-  const keep = (session: number, from = HERE, game = "TicTacToe"): void => lobby.keep({ game, session }, from);
+  const wish = (client: number, more: Partial<Wisher> = {}, terms: Partial<Wish> = {}): void =>
+    lobby.add(client, { wish: { ...WISH, ...terms }, owner: `p${client}`, source: `a${client}`, rating: 1_500, missed: 0, ...more });
+  /** Returns each opener with its guests. */
+  const tables = (): string[] => [...told].flatMap(([client, message]) => (message.type === "open" ? [`p${client} ${message.guests}`] : []));
+  /** Lets a client open a table at the leaf of its number. */
+  const open = (client: number, guests: readonly string[], more = {}): Promise<void> => {
+    const terms = { ...WISH, game: { gameId: 1n, asset: 0 }, seats: guests.length + 1, items: [], state: "0x" };
+    sessions.set(client, { ...terms, phase: "waiting", guests, players: [{ owner: `p${client}` }], ...more });
+    return lobby.seated(client, client);
+  };
+  const pass = (ms: number): Promise<void> => {
+    now += ms;
+    return lobby.step();
+  };
 
-  it("names the tables of a game whose players have just said to wait for anybody", () => {
-    keep(5);
-    keep(6);
-    keep(7, HERE, "LiarsDice");
-    now = 20_000;
-    keep(5);
-    expect(lobby.open("TicTacToe")).to.deep.equal([5, 6]);
-    now = 30_000;
-    expect(lobby.open("TicTacToe")).to.deep.equal([5]);
-    expect(lobby.open("LiarsDice")).to.deep.equal([]);
+  it("makes 50 tables of 100 wishes, with nobody twice", async () => {
+    for (let client = 0; client < 100; client++) wish(client);
+    await Promise.all([lobby.step(), lobby.step()]);
+    expect([tables().length, new Set(tables().join(" ").split(" ")).size]).to.deep.equal([50, 100]);
   });
 
-  it("keeps a table, whatever strangers say of it", () => {
-    keep(5);
-    keep(5, THERE, "LiarsDice");
-    expect(lobby.open("TicTacToe")).to.deep.equal([5]);
+  it("pairs the longest waiting with the nearest rating, within 100 and 50 for each second", async () => {
+    for (const [client, rating] of [1_500, 1_590, 1_450, 1_790].entries()) wish(client, { rating });
+    await pass(0);
+    await pass(1_900);
+    expect(tables()).to.deep.equal(["p0 p2"]);
+    await pass(100);
+    expect(tables()).to.deep.equal(["p0 p2", "p1 p3"]);
   });
 
-  it("lets no address hide the table of another one", () => {
-    keep(99, THERE);
-    for (let session = 1; session <= 32; session++) keep(session);
-    expect(lobby.open("TicTacToe").slice(0, 3)).to.deep.equal([32, 99, 31]);
+  it("keeps terms, rooms and players who stall apart, and lets a rematch's first player open", async () => {
+    wish(0);
+    wish(1, {}, { stake: "1" });
+    wish(2, {}, { room: "secret" });
+    wish(3, { missed: 3 });
+    for (const client of [4, 5]) wish(client, { rating: 1_000 * client }, { room: "table", players: ["p5", "p4"] });
+    wish(6, { missed: 4 });
+    await pass(0);
+    expect(tables()).to.deep.equal(["p3 p6", "p5 p4"]);
+    expect([lobby.waiting().map(({ stake }) => stake), lobby.waiting("secret").length]).to.deep.equal([["0", "1"], 1]);
   });
 
-  it("takes 32 tables of one address, and leaves room for others", () => {
-    for (let session = 1; session <= 32; session++) keep(session);
-    expect(() => keep(33))
-      .to.throw(HttpError)
-      .with.property("code", "LOBBY_FULL");
-    keep(32);
-    keep(33, THERE);
-    expect(lobby.open("TicTacToe")[0]).to.equal(33);
-    now = 30_000;
-    keep(34);
-    expect(lobby.open("TicTacToe")).to.deep.equal([34]);
+  it("has one wish of an owner, and none of a closed socket", async () => {
+    wish(0);
+    wish(1, { owner: "p0" });
+    wish(2, {}, { seats: 3 });
+    lobby.remove(2);
+    await pass(0);
+    expect([told.get(0), tables(), lobby.waiting().length]).to.deep.equal([{ type: "refused", error: "REPLACED" }, [], 1]);
   });
+
+  it("drops whoever does not sit down, and the others keep their places", async () => {
+    for (const client of [0, 1, 2]) wish(client, {}, { seats: 3 });
+    await pass(0);
+    wish(3, {}, { seats: 3 });
+    await open(0, ["p1", "p2"]);
+    expect(told.get(2)).to.deep.equal({ type: "join", session: 0 });
+    Object.assign(sessions.get(0)!, { players: [{ owner: "p0" }, { owner: "p2" }] });
+    for (const client of [1, 2]) await lobby.seated(client, 0);
+    await pass(SIT_MS);
+    expect([0, 1, 2].map((client) => told.get(client)?.type)).to.deep.equal(["waiting", "refused", "waiting"]);
+    wish(4, {}, { seats: 3 });
+    await pass(0);
+    expect(tables()).to.deep.equal(["p0 p2,p3"]);
+  });
+
+  it("blames an opener who names another table or leaves, and after three times pairs it with its kind", async () => {
+    for (const fault of [{ stake: "1" }, { guests: [] }, undefined]) {
+      for (const client of [1, 0, 1]) wish(client);
+      await pass(0);
+      await open(0, ["p1"], fault);
+      expect(told.get(1)?.type).to.equal(fault ? "waiting" : "join");
+      sessions.clear();
+      await pass(SIT_MS);
+      expect([told.get(0), told.get(1)]).to.deep.equal([{ type: "refused", error: "TOO_SLOW" }, { type: "waiting" }]);
+    }
+    wish(0);
+    await pass(0);
+    expect(tables()).to.deep.equal([]);
+  });
+});
+
+describe("The lobby's socket", () => {
+  it("seats two players, and takes no wish in another's name or beyond a key's budget", () =>
+    withScene(() => ({ state: new Uint8Array(3) }), 1_000n, async ({ endpoint }) => {
+      const app = fastify({ forceCloseConnections: true });
+      addLobby(app, { sequencer: endpoint, index: "http://127.0.0.1:9", proxies: [] }, systemClock);
+      const lobby = `${(await app.listen({ host: "127.0.0.1" })).replace("http", "ws")}/lobby`;
+      const server: Server = {
+        ...{ origin: endpoint, connect: () => new WebSocket(lobby) },
+        fetcher: async (url, init) => (url.endsWith("/rpc") ? Response.json({ result: { timestamp: `${chainTime()}` } }) : fetch(url, init)),
+      };
+      const network = { id: "test", chainId: Number(VENUE.chainId), rollup: VENUE.rollup } as ReadyNetwork;
+      const [ada, bob] = await Promise.all(
+        [walletOf(0), walletOf(1)].map(({ address, privateKey }) => enter(server, network, keyOwner(address, async () => privateKey), memoryKeyStore(), 10n)),
+      );
+      const seek = (guest = ada!, stake = "10") =>
+        findTable({ server, guest, wish: { ...WISH, stake }, signal: new AbortController().signal }).catch(({ code }: { code: string }) => code);
+      try {
+        expect([await seek({ ...ada!, signText: bob!.signText }), await seek(ada, "51")]).to.deep.equal(["FORGED", "UNDERFUNDED"]);
+        const [one, other] = await Promise.all([seek(ada), seek(bob)]);
+        expect(one).to.deep.equal(other).and.have.property("opening");
+      } finally {
+        await app.close();
+      }
+    }));
 });

@@ -48,7 +48,7 @@ describe("The server of the pages", () => {
     upstream = app;
     config = {
       ...{ host: "127.0.0.1", port: 0, pages: folder, network: () => STARTING },
-      ...{ sequencer: url, endpoint: url, sponsor: url, index: url, proxies: [] },
+      ...{ sequencer: url, endpoint: url, sponsor: url, index: url, files: url, proxies: [] },
       ...{ otherChains: { 5611: url }, callsPerSecond: 3, totalCallsPerSecond: 100 },
     };
     now = 0;
@@ -199,10 +199,12 @@ describe("The server of the pages", () => {
     }
     expect(asked.at(-1)).to.equal(429);
     expect((await web.inject({ ...from("2::1"), url: "/rpc", payload })).statusCode).to.equal(200);
-    const keep = async (session: number, host: string): Promise<number> =>
-      (await web.inject({ ...from(host), url: "/lobby", payload: { game: "TicTacToe", session } })).statusCode;
-    for (let session = 1; session <= 32; session++) expect(await keep(session, `1::${session}`)).to.equal(200);
-    expect([await keep(33, "1::33"), await keep(33, "2::1")]).to.deep.equal([429, 200]);
+  });
+
+  it("lets a studio's own page use sponsor and lobby, and nothing that it does not need", async () => {
+    const allowed = async (method: "GET" | "OPTIONS", url: string) => (await web.inject({ method, url })).headers["access-control-allow-origin"];
+    for (const url of ["/network", "/lobby", "/sponsor/advances"]) expect(await allowed("GET", url), url).to.equal("*");
+    expect([await allowed("OPTIONS", "/sponsor/coins"), await allowed("GET", "/")]).to.deep.equal(["*", undefined]);
   });
 
   it("asks layer 1 what pages need, and nothing else", async () => {

@@ -49,7 +49,7 @@ describe("The start of a site", () => {
     const place = async (more = {}) => ({ port: await freePort(), ...more });
     return siteOf({
       chains: [{ ...hardhatChain(record, endpoint.url), ...chain }],
-      ...{ web: await place({ pages: "." }), monitor: await place(), index: await place() },
+      ...{ web: await place({ pages: "." }), monitor: await place(), index: await place(), files: await place() },
       sequencer: await place({ sender: { privateKey: SEQUENCER.privateKey } }),
       sponsor: await place({ sender: { privateKey: sponsor.privateKey } }),
     });
@@ -78,7 +78,7 @@ describe("The start of a site", () => {
     // The first three are the deployer's.
     const facts = await siteFacts(config, signal);
     const { games } = facts;
-    expect(games).to.deep.equal({ TicTacToe: 4, RockPaperScissors: 5, LiarsDice: 6 });
+    expect(games).to.deep.equal({ TicTacToe: 4, RockPaperScissors: 5, LiarsDice: 6, Heist: 7 });
     const block = await ethers.provider.getBlockNumber();
     await prepareSite(await site(), false, () => undefined);
     expect(await ethers.provider.getBlockNumber()).to.equal(block);

@@ -6,9 +6,11 @@ import type { SdkError } from "../../../sdk/errors";
 import { exitBytes, type Exit } from "../../../sdk/layer2/exit";
 import type { LedgerSession } from "../../../sdk/layer2/sequencerApi";
 import type { Fetch } from "../../../sdk/transport/fetch";
-import { enter, keyOwner, returning, takeOverSeat, type KeyStore, type Owner } from "../../../web/src/play/guest";
-import { findTable, joinTable, leaveWaiting, openTable } from "../../../web/src/play/match";
-import type { Server } from "../../../web/src/shell/server";
+import { enter, keyOwner, returning, takeOverSeat, type Guest, type KeyStore, type Owner } from "../../../sdk/site/guest";
+import { findTable } from "../../../sdk/site/lobby";
+import type { FromLobby, Wish } from "../../../protocol/api/lobby";
+import type { SocketLike } from "../../../sdk/transport/webSocketTransport";
+import type { Server } from "../../../sdk/site/server";
 import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
 import { HOLDER_CONTRACT_NAMES, type HolderNetwork } from "../../../protocol/api/holderNetwork";
 import { memoryTextStore } from "../../../devnet/traffic/newcomer";
@@ -25,10 +27,10 @@ import { VENUE, walletOf, withScene, type Scene } from "../../support/scenes/lay
 const STAKE = 10n ** 17n;
 const BUDGET = 5n * STAKE;
 const FUNDS = 100n * STAKE;
-const GAME = "TicTacToe";
+const WISH: Wish = { gameId: 1, stake: `${STAKE}`, seats: 2, moveSeconds: 3_600, lifeSeconds: 360_000, allowsItems: false };
 const NETWORK: ReadyNetwork = {
   ...{ state: "ready", name: "test", id: "test", chainId: Number(VENUE.chainId), rollup: VENUE.rollup },
-  ...{ challengeSeconds: 60, testCoins: false, games: { [GAME]: 1 }, stake: `${STAKE}`, exitFee: "7" },
+  ...{ challengeSeconds: 60, testCoins: false, games: {}, stake: `${STAKE}`, exitFee: "7" },
 };
 
 /** Rules of a game that accepts every move. */
@@ -36,7 +38,8 @@ const rules = (): RulesAnswer => ({ state: new Uint8Array(3) });
 
 /** Answers of the site and of layer 1. */
 interface Script {
-  lobby?: readonly number[];
+  /** The lobby's messages after a wish. */
+  lobby?: readonly FromLobby[];
   /** True if the sequencer executes each transaction, says that it was refused, and hides the seat. */
   denies?: boolean;
   isSilent?: boolean;
@@ -63,7 +66,6 @@ function serverOf({ endpoint, api }: Scene, script: Script): Server {
   };
   const fetcher: Fetch = async (url, init) => {
     const { pathname } = new URL(url);
-    if (pathname === "/lobby") return Response.json({ sessions: script.lobby });
     if (pathname === "/sponsor/forces") script.forced?.push(JSON.parse(init.body ?? "") as { signed: string });
     if (pathname.startsWith("/sponsor")) return Response.json({});
     if (pathname === "/rpc") {
@@ -88,7 +90,18 @@ function serverOf({ endpoint, api }: Scene, script: Script): Server {
     if (answer.results === undefined) return response;
     return Response.json({ results: answer.results.map(({ hash }) => ({ hash, error: "WRONG_PHASE", message: "" })) });
   };
-  return { origin: endpoint, fetcher };
+  return { origin: endpoint, fetcher, connect: () => lobbySaying(script.lobby ?? []) };
+}
+
+/** A socket of a lobby that says all of its messages at once, then closes. */
+function lobbySaying(messages: readonly FromLobby[]): SocketLike {
+  const events = new EventTarget();
+  setImmediate(() => {
+    for (const message of messages) events.dispatchEvent(new MessageEvent("message", { data: JSON.stringify(message) }));
+    events.dispatchEvent(new Event("close"));
+  });
+  const addEventListener = events.addEventListener.bind(events) as SocketLike["addEventListener"];
+  return { readyState: 1, send: () => undefined, close: () => undefined, addEventListener };
 }
 
 /** A browser of a funded player, which counts the uses of the owner's key. */
@@ -106,9 +119,24 @@ function deviceOf(scene: Scene, number: number, script: Script = {}) {
   };
   const owner: Owner & { prompts: number } = { ...keyOwner(address, unlock), prompts: 0 };
   const server = serverOf(scene, script);
-  const signIn = () => enter(server, NETWORK, owner, keys);
-  return { server, owner, keys, signIn, open: async () => openTable(server, NETWORK, await signIn(), GAME) };
+  const signIn = (stake = STAKE) => enter(server, NETWORK, owner, keys, stake);
+  /** Lets the lobby say these messages, once. */
+  const seek = async (lobby: readonly FromLobby[], wish = WISH, guest?: Guest) => {
+    const ended = new AbortController();
+    script.lobby = lobby;
+    const onStage = (stage: string): void => void (stage === "offline" && ended.abort());
+    return findTable({ server, guest: guest ?? (await signIn()), wish, onStage, signal: ended.signal });
+  };
+  const open = async (more = {}): Promise<LedgerSession> => {
+    const { account, balance } = await signIn();
+    const terms = { ...WISH, game: scene.game, stake: STAKE, players: 2, setup: new Uint8Array(), startBy: now() + 600n };
+    return (await scene.api.session((await account.openSession(balance, { ...terms, ...more })).session)) as LedgerSession;
+  };
+  return { server, owner, keys, signIn, seek, open };
 }
+
+const OPEN: FromLobby = { type: "open", guests: [walletOf(1).address.toLowerCase()] };
+const join = ({ index }: LedgerSession): FromLobby => ({ type: "join", session: index });
 
 /** The first player as a holder, with the coin and the reviews that it was shown. */
 function holderAt(scene: Scene, script: Script) {
@@ -135,35 +163,55 @@ describe("A guest of the pages", () => {
     withScene(rules, FUNDS, async (scene) => {
       const accomplice = deviceOf(scene, 1);
       const tables = [await accomplice.open(), await accomplice.open(), await accomplice.open()];
-      const script: Script = { lobby: tables.map(({ index }) => index) };
-      const { server, signIn } = deviceOf(scene, 0, script);
+      const script: Script = {};
+      const { seek, signIn } = deviceOf(scene, 0, script);
       const guest = await signIn();
       script.denies = true;
-      expect(await failureOf(findTable(server, NETWORK, guest, GAME))).to.equal("NONCE_MOVED");
+      expect(await failureOf(seek(tables.flatMap((table) => [join(table), { type: "waiting" }])))).to.equal("NOBODY_SAT");
       expect(await guest.account.balance(0)).to.include({ amount: FUNDS - STAKE });
+    }));
+
+  it("joins no table on other terms than its wish, whatever the lobby says", () =>
+    withScene(rules, FUNDS, async (scene) => {
+      const [{ open }, { seek }] = [deviceOf(scene, 1), deviceOf(scene, 0)];
+      const others = [{ stake: STAKE / 2n }, { moveSeconds: 3_601, lifeSeconds: 360_100 }, { setup: Uint8Array.of(1) }, { allowsItems: true }];
+      for (const other of others) expect(await seek([join(await open(other))]), Object.keys(other).join()).to.equal(undefined);
+      const table = await open();
+      expect(await seek([join(table)], { ...WISH, players: [0, 2].map((number) => walletOf(number).address.toLowerCase()) })).to.equal(undefined);
+      expect(await seek([join(table)])).to.include({ opening: table.opening });
+    }));
+
+  it("leaves a table that the others do not join, and keeps its place only at a free one", () =>
+    withScene(rules, FUNDS, async (scene) => {
+      const { seek, signIn } = deviceOf(scene, 0);
+      const messages: readonly FromLobby[] = [OPEN, { type: "waiting" }, OPEN];
+      expect(await failureOf(seek(messages))).to.equal("NOBODY_SAT");
+      expect(await seek(messages, { ...WISH, stake: "0" })).to.equal(undefined);
+      const { account, budget } = await signIn();
+      expect([(await account.balance(0))?.amount, budget]).to.deep.equal([FUNDS, BUDGET - STAKE]);
+      expect(await scene.api.sessionsOf(account.index)).to.deep.equal([]);
     }));
 
   it("is told at the next press that a denied opening was executed", () =>
     withScene(rules, FUNDS, async (scene) => {
       const script: Script = {};
-      const { signIn, open } = deviceOf(scene, 0, script);
+      const { signIn, seek } = deviceOf(scene, 0, script);
       await signIn();
       script.denies = true;
-      expect([await failureOf(open()), await failureOf(open())]).to.deep.equal(["WRONG_PHASE", "NONCE_MOVED"]);
+      expect([await failureOf(seek([OPEN])), await failureOf(seek([OPEN]))]).to.deep.equal(["WRONG_PHASE", "NONCE_MOVED"]);
     }));
 
-  it("stakes its budget without the owner, who then renews the same key", () =>
+  it("has no budget for free tables, and stakes its budget without the owner, who then renews the same key", () =>
     withScene(rules, FUNDS, async (scene) => {
-      const { server, owner, signIn, open } = deviceOf(scene, 0);
-      const first = await signIn();
-      for (let staked = 0n; staked < BUDGET; staked += STAKE) {
-        await open();
-        await leaveWaiting(first);
-      }
-      expect(owner.prompts).to.equal(1);
-      expect(await failureOf(openTable(server, NETWORK, first, GAME))).to.equal("OVER_BUDGET");
-      expect(await signIn()).to.include({ key: first.key, budget: BUDGET });
+      const { owner, signIn, open, seek } = deviceOf(scene, 0);
+      const first = await signIn(0n);
+      expect(await failureOf(seek([OPEN], WISH, first))).to.equal("OVER_BUDGET");
+      await first.account.revokeKey(first.key);
+      const { key } = await signIn();
+      for (let staked = 0n; staked < BUDGET; staked += STAKE) await open();
       expect(owner.prompts).to.equal(2);
+      expect(await signIn()).to.include({ key, budget: BUDGET });
+      expect(owner.prompts).to.equal(3);
     }));
 
   it("keeps four devices signed in, and a fifth replaces the first", () =>
@@ -179,8 +227,8 @@ describe("A guest of the pages", () => {
   it("moves a running seat to a second device", () =>
     withScene(rules, FUNDS, async (scene) => {
       const [first, second, other] = [deviceOf(scene, 0), deviceOf(scene, 0), deviceOf(scene, 1)];
-      const session = (await scene.api.session(await first.open())) as LedgerSession;
-      await joinTable(other.server, await other.signIn(), session);
+      const session = await first.open();
+      await other.seek([join(session)]);
       await takeOverSeat(second.server, NETWORK, second.owner, second.keys, session, {
         account: accountOf(0),
         player: 0,
@@ -193,10 +241,8 @@ describe("A guest of the pages", () => {
 
   it("signs times by layer 1's clock, not the sequencer's", () =>
     withScene(rules, FUNDS, async (scene) => {
-      const session = (await scene.api.session(await deviceOf(scene, 1).open())) as LedgerSession;
-      const { server, signIn, open } = deviceOf(scene, 0, { lag: 1_000n });
-      expect(await failureOf(joinTable(server, await signIn(), session))).to.equal("WRONG_TIME");
-      expect(await failureOf(open())).to.equal("WRONG_TIME");
+      const { seek } = deviceOf(scene, 0, { lag: 1_000n });
+      expect(await failureOf(seek([OPEN]))).to.equal("WRONG_TIME");
     }));
 
   it("finds its coins behind a stranger's account, in which it has a key already", () =>

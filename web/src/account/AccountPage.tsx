@@ -2,11 +2,10 @@ import { useSignal } from "@preact/signals";
 import { ZeroAddress } from "ethers";
 import { passDays } from "../chain/localNetwork";
 import type { Site } from "../chain/site";
-import { ownKeyOf } from "../play/guest";
-import { OpenTables } from "../play/pages/OpenTables";
+import { ownKeyOf } from "../../../sdk/site/guest";
 import { refreshNetwork, requireNetwork } from "../shell/networkState";
 import { useReading } from "../shell/readings";
-import { chainSeconds } from "../shell/server";
+import { chainSeconds } from "../../../sdk/site/server";
 import { LANGUAGES, choose, language, theme } from "../shell/settings";
 import { SelectField } from "../ui/fields";
 import { Avatar } from "../ui/Identity";
@@ -32,7 +31,9 @@ export function AccountPage() {
           <p class="identity">
             <Avatar address={holder.address} /> <code>{holder.address}</code>
           </p>
-          <OpenTables />
+          <p>
+            <a href={`/players/${holder.address}`}>{t("My ratings, items and games")}</a>
+          </p>
           <Devices holder={holder} />
           {account.wallet === undefined && <Recovery site={holder.site} account={account} />}
         </div>

@@ -49,7 +49,15 @@ function Question({ go }: { readonly go: (step: Step) => void }) {
     <div class="stack" aria-busy={isBusy}>
       <p>{t("Have you been here before, also on another device? Then your coins are waiting.")}</p>
       {hasPasskeys() && <button onClick={() => run(find)}>{t("Use my passkey")}</button>}
-      <button onClick={() => go("known words")}>{t("Use my twelve words")}</button>
+      {/* Words are never typed on a page with a board. The sheet stays open over the next page. */}
+      <a
+        class="button"
+        role="button"
+        href={document.querySelector("iframe") ? "/account" : location.href}
+        onClick={() => go("known words")}
+      >
+        {t("Use my twelve words")}
+      </a>
       <button class="primary" onClick={() => run(create)}>
         {t("I am new here")}
       </button>

@@ -1,6 +1,6 @@
 import { nobleSignatures } from "../../../sdk/keys/nobleSignatures";
 import { keyOfWords, wordsOfPasskey } from "../../../sdk/keys/recoveryWords";
-import { ServerError } from "../shell/server";
+import { ServerError } from "../../../sdk/site/server";
 import { shortHex } from "../ui/text";
 import { askPasskey, type PasskeySecret } from "./passkey";
 import { ProtectedStore } from "./protectedStore";

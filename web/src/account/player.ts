@@ -1,12 +1,13 @@
 import { computed } from "@preact/signals";
-import type { Secrets } from "../../../sdk/games/gameBoard";
+import type { TableTerms } from "../../../protocol/api/lobby";
+import { paidOf } from "../../../protocol/layer2/transition/turns";
 import { ownWords, signOut, store } from "./owner";
 import { remembered, type Remembered } from "./remembered";
 import { signIn } from "./SignInSheet";
-import { stakeOf } from "../play/coins";
 import { coin, requireNetwork, server } from "../shell/networkState";
 import type { SessionId } from "../../../sdk/layer2/terms";
 import {
+  BUDGET_STAKES,
   apiOf,
   askForCoins,
   richestBalance,
@@ -16,13 +17,14 @@ import {
   tablesOf,
   takeOverSeat,
   keyOwner,
+  type Choosing,
   type Guest,
   type Owner,
-} from "../play/guest";
-import { ServerError } from "../shell/server";
+} from "../../../sdk/site/guest";
+import { ServerError } from "../../../sdk/site/server";
+import { HolderError } from "../chain/holderError";
 import { review } from "../ui/ReviewSheet";
-import { amountText, exactText } from "../ui/text";
-import type { SequencerApi } from "../../../sdk/layer2/sequencerApi";
+import { amountText, exactText, percentText } from "../ui/text";
 import { t } from "../ui/language";
 
 /** The player who is signed in. */
@@ -38,33 +40,38 @@ function ownerOf(account: Remembered): Owner {
   return { address, signer };
 }
 
-/** Store of secret choices, which survives a reload. */
-export const secrets: Secrets = {
-  keep: (publicValue, secret) => store.put(`secret:${publicValue}`, secret),
-  find: (publicValue) => store.get(`secret:${publicValue}`),
-};
-
 /**
- * Returns the visitor as a player who has confirmed the stake of a table; asks a stranger to sign in. Rejects with
- * `CANCELLED`, and with `UNDERFUNDED` before anything is signed.
+ * Returns the visitor as a player who has confirmed a table's stake, if it has one; asks a stranger to sign in. Rejects
+ * with `CANCELLED`, also after `signal`, and with `UNDERFUNDED` before anything is signed.
  */
-export async function becomePlayer(): Promise<Guest> {
-  const ready = requireNetwork();
+export async function becomePlayer(terms: TableTerms, signal: AbortSignal): Promise<Guest> {
+  const [ready, api, stake] = [requireNetwork(), apiOf(server), BigInt(terms.stake)];
   const owner = ownerOf(await signIn());
-  const stake = stakeOf(ready);
-  if ((await richestBalance(apiOf(server), owner.address)) < stake) {
+  if (signal.aborted) throw new HolderError("CANCELLED", t("Cancelled."));
+  if (stake === 0n) return enter(server, ready, owner, store, stake);
+  const [held, games, known] = await Promise.all([
+    richestBalance(api, owner.address),
+    api.games(),
+    knownGuest({ stake }),
+  ]);
+  if (held < stake) {
     if (!ready.testCoins) throw new ServerError("UNDERFUNDED");
     await askForCoins(server, owner.address);
   }
-  const [amount, pot] = [exactText(stake, coin()), exactText(2n * stake, coin())];
+  const game = games.find(({ gameId, asset }) => asset === 0 && gameId === BigInt(terms.gameId));
+  if (game === undefined) throw new ServerError("NO_GAME");
+  const [pot = 0n] = paidOf(stake, game.rakeBps, [10_000n, ...Array<bigint>(terms.seats - 1).fill(0n)]);
+  const [amount, whole] = [exactText(stake, coin()), money(BUDGET_STAKES * stake)];
+  const grant = t("You also allow this browser to stake {whole} in all.", { whole });
   await review({
     title: t("Play for {amount}", { amount }),
     leaves: amount,
-    arrives: t("{pot} if you win", { pot }),
-    when: t("At once. It comes back if nobody sits down."),
-    fee: t("None"),
+    arrives: t("{pot} if you win", { pot: exactText(pot, coin()) }),
+    when: `${t("Once all players are here.")} ${(known?.budget ?? 0n) < stake ? grant : ""}`,
+    fee:
+      game.rakeBps === 0 ? t("None") : t("The studio keeps {share} of the pot.", { share: percentText(game.rakeBps) }),
   });
-  return enter(server, ready, owner, store);
+  return enter(server, ready, owner, store, stake);
 }
 
 /** Lets this browser play at the player's seat, in the place of another device. */
@@ -72,16 +79,16 @@ export async function playOnHere(session: SessionId): Promise<void> {
   const owner = player.value;
   const found = await apiOf(server).session(session);
   const seat = found?.players.find((each) => each.owner === owner?.address.toLowerCase());
-  if (owner === undefined || seat === undefined) throw new ServerError("UNKNOWN_LEAF");
-  await takeOverSeat(server, requireNetwork(), owner, store, session, seat);
+  if (owner === undefined || found === undefined || seat === undefined) throw new ServerError("UNKNOWN_LEAF");
+  await takeOverSeat(server, requireNetwork(), owner, store, found, seat);
 }
 
 /** Formats an amount of layer 1's coin. */
 export const money = (wei: bigint): string => amountText(wei, coin());
 
-/** Returns the player by the session key in this browser, without a prompt. Its parameters are those of `returning`. */
-export async function knownGuest(account?: number, reader?: SequencerApi): Promise<Guest | undefined> {
-  return player.value && returning(server, requireNetwork(), player.value.address, store, account, reader);
+/** Returns the player by the session key in this browser, without a prompt. */
+export async function knownGuest(choosing?: Choosing): Promise<Guest | undefined> {
+  return player.value && returning(server, requireNetwork(), player.value.address, store, choosing);
 }
 
 /**

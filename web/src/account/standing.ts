@@ -1,6 +1,6 @@
 import { readyNetwork, server } from "../shell/networkState";
 import { useReading, type Reading } from "../shell/readings";
-import { ask } from "../shell/server";
+import { ask } from "../../../sdk/site/server";
 import { remembered } from "./remembered";
 
 /** An account on layer 2, as far as every page shows it. */

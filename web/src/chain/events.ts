@@ -1,5 +1,5 @@
 import type { IndexedChain, IndexedEvent, IndexedMessage, Page } from "../../../protocol/api/indexApi";
-import { ask } from "../shell/server";
+import { ask } from "../../../sdk/site/server";
 import { timeOf } from "./chain";
 import type { Site } from "./site";
 import { DAY_SECONDS } from "../ui/text";

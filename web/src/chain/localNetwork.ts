@@ -1,4 +1,4 @@
-import { ask } from "../shell/server";
+import { ask } from "../../../sdk/site/server";
 import { HolderError } from "./holderError";
 import type { Site } from "./site";
 import { t } from "../ui/language";

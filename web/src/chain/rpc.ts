@@ -1,4 +1,4 @@
-import { ServerError, ask, type Server } from "../shell/server";
+import { ServerError, ask, type Server } from "../../../sdk/site/server";
 
 /** Most calls per request that the server accepts. */
 const BATCH = 50;

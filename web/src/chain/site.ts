@@ -1,7 +1,7 @@
 import { ZeroAddress, type Interface } from "ethers";
 import { isLocalChain } from "../../../protocol/chains";
 import type { HolderContractName, HolderNetwork, ListedToken } from "../../../protocol/api/holderNetwork";
-import type { Server } from "../shell/server";
+import type { Server } from "../../../sdk/site/server";
 import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
 import { Contract, type Chain } from "./chain";
 import { HolderError } from "./holderError";

@@ -1,7 +1,7 @@
 import { MERKLE_AIRDROP } from "../../../protocol/abi/merkleAirdrop";
 import { VESTING } from "../../../protocol/abi/vesting";
 import type { AirdropFileEntry } from "../../../protocol/token/airdropList";
-import { ask } from "../shell/server";
+import { ask } from "../../../sdk/site/server";
 import { amountOf, gather, upTo, type Position } from "../chain/position";
 import type { Site } from "../chain/site";
 import { balanceOf } from "../chain/spend";

@@ -7,7 +7,7 @@ import type { DeliveryCall, WholeMessage } from "../../../protocol/api/indexApi"
 import { packMessage } from "../../../protocol/api/indexedMessage";
 import type { Call } from "../chain/chain";
 import { server } from "../shell/networkState";
-import { ServerError, ask } from "../shell/server";
+import { ServerError, ask } from "../../../sdk/site/server";
 import { currentSite } from "../chain/currentSite";
 import { WalletAction } from "../account/wallets/WalletAction";
 import { t } from "../ui/language";

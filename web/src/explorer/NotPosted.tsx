@@ -1,6 +1,6 @@
 import { server } from "../shell/networkState";
 import { useReading } from "../shell/readings";
-import { ask } from "../shell/server";
+import { ask } from "../../../sdk/site/server";
 import { Badge, Title } from "../ui/parts";
 import { Values } from "./Events";
 import { NotKnown } from "./parts";

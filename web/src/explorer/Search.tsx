@@ -2,7 +2,8 @@ import { useSignal } from "@preact/signals";
 import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import type { Match } from "../../../protocol/api/indexApi";
-import { GAME_PAGES } from "../play/games";
+import type { HostedGame } from "../../../protocol/api/hostedGames";
+import { useGames, wordsOf } from "../play/games";
 import { useApi } from "../shell/readings";
 import { t } from "../ui/language";
 
@@ -17,10 +18,10 @@ export interface Found {
 export const searchPath = (text: string): string => `/search?q=${encodeURIComponent(text)}`;
 
 /** Returns the pages that a text may mean: the index's matches, and this site's games. */
-export function pagesOf(text: string, matches: readonly Match[]): readonly Found[] {
-  const games = GAME_PAGES.filter(({ title, slug }) => `${title} ${slug}`.toLowerCase().includes(text.toLowerCase()));
+export function pagesOf(text: string, matches: readonly Match[], games: readonly HostedGame[] = []): readonly Found[] {
+  const pages = games.map(({ path, manifest }) => ({ href: `/play/${path}`, label: wordsOf(manifest).name }));
   return [
-    ...games.map(({ slug, title }) => ({ href: `/play/${slug}`, label: title })),
+    ...pages.filter(({ label }) => label.toLowerCase().includes(text.toLowerCase())),
     ...matches.map(({ kind, id, label }) => ({ href: `/explorer/${kind}/${id}`, label })),
   ];
 }
@@ -36,7 +37,7 @@ export const Matches = ({ pages }: { readonly pages: readonly Found[] }) => (
 );
 
 function Suggestions({ text }: { readonly text: string }) {
-  const pages = pagesOf(text, useApi<Match[]>(searchPath(text), () => undefined).value ?? []);
+  const pages = pagesOf(text, useApi<Match[]>(searchPath(text), () => undefined).value ?? [], useGames().value);
   return pages.length > 0 && <Matches pages={pages.slice(0, SUGGESTED)} />;
 }
 

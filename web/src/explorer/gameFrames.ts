@@ -1,7 +1,8 @@
-import { hexToBytes } from "../../../protocol/hex";
+import { bytesToHex, hexToBytes } from "../../../protocol/hex";
 import type { IndexedEvent, Page } from "../../../protocol/api/indexApi";
+import { sharesOf } from "../../../sdk/board/localTable";
 import { rulesOfCode } from "../../../sdk/rules/ruleBook";
-import { ask, type Server } from "../shell/server";
+import { ask, type Server } from "../../../sdk/site/server";
 import { t } from "../ui/language";
 
 /** Most events of a session that are replayed. */
@@ -13,8 +14,8 @@ export interface Frame {
   readonly event: IndexedEvent;
   /** Seat of the player who moved. */
   readonly seat: number | undefined;
-  /** The move; empty without one. */
-  readonly move: Uint8Array;
+  /** Null before the end. */
+  readonly shares: readonly number[] | null;
 }
 
 export interface PlayedGame {
@@ -59,12 +60,12 @@ export async function playedGame(server: Server, id: string): Promise<PlayedGame
     const isMissed = name === "MoveMissed" || (name === "SessionTimeout" && `${told}` !== `${before}`);
     const move = hexToBytes(seat === undefined ? "0x" : (args.move as string));
     if (before === undefined) {
-      if (told !== undefined) frames.push({ state: told, event, seat, move });
+      if (told !== undefined) frames.push({ state: told, event, seat, shares: null });
     } else if (seat !== undefined || isMissed) {
       const state = await (seat === undefined ? rules.expire(before) : rules.play(before, BigInt(seat), move));
       if (state === undefined || `${state}` !== `${told ?? state}`)
         throw new RangeError(t("Move {frames} is not by the game’s rules.", { frames: frames.length }));
-      frames.push({ state, event, seat, move });
+      frames.push({ state, event, seat, shares: await sharesOf(rules, bytesToHex(state), seats.length) });
     }
   }
   return { gameId, seats, frames };

@@ -1,21 +1,38 @@
-import type { GameName } from "../../../protocol/api/siteNetwork";
-import { t } from "../ui/language";
+import type { GameWithRules, HostedGame } from "../../../protocol/api/hostedGames";
+import type { WaitingPlayers } from "../../../protocol/api/lobby";
+import type { FileId } from "../../../protocol/files/cid";
+import { ask } from "../../../sdk/site/server";
+import { network, server } from "../shell/networkState";
+import { useReading, type Reading } from "../shell/readings";
+import { language } from "../shell/settings";
 
-/** Names and texts of the sample games on the pages. */
-export const GAME_PAGES = [
-  { name: "TicTacToe", slug: "tic-tac-toe", title: t("Tic-tac-toe"), line: t("Three in a row takes it all.") },
-  {
-    name: "RockPaperScissors",
-    slug: "rock-paper-scissors",
-    title: t("Rock, paper, scissors"),
-    line: t("Both choose in secret. Best of three."),
-  },
-  { name: "LiarsDice", slug: "liars-dice", title: t("Liar’s dice"), line: t("Hidden dice. Bid, bluff, doubt.") },
-] as const satisfies readonly {
-  readonly name: GameName;
-  readonly slug: string;
-  readonly title: string;
-  readonly line: string;
-}[];
+/** No change tells who waits. */
+const LOBBY_MS = 20_000;
 
-export type GamePageInfo = (typeof GAME_PAGES)[number];
+/** Reads the games that the site lists. */
+export const useGames = (): Reading<readonly HostedGame[]> =>
+  useReading("games", () => ask<HostedGame[]>(server, "/games"), { keepsLast: true });
+
+export const readGame = (path: string | number | bigint): Promise<GameWithRules> =>
+  ask(server, `/games/${encodeURIComponent(`${path}`)}`);
+
+/** Reads a game by its path or number, listed or not. */
+export const useGame = (path: string | number): Reading<GameWithRules> =>
+  useReading(`game ${path}`, () => readGame(path), { keepsLast: true });
+
+/** Reads who waits for anybody: for one game, or for all. */
+export function useWaiting(gameId?: number): readonly WaitingPlayers[] {
+  const path = gameId === undefined ? "/lobby" : `/lobby?game=${gameId}`;
+  const read = async () => (network.value?.state === "ready" ? ask<WaitingPlayers[]>(server, path) : []);
+  return useReading(path, read, { everyMs: () => LOBBY_MS }).value ?? [];
+}
+
+/** Returns the words of a manifest or of its item in the visitor's language. */
+export const wordsOf = <Words>(
+  of: Words & { readonly translations: Readonly<Record<string, NoInfer<Partial<Words>>>> },
+): Words => ({
+  ...of,
+  ...of.translations[language()],
+});
+
+export const fileUrl = ({ cid }: FileId): string => `/files/${cid}`;

@@ -3,6 +3,7 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useErrorBoundary, useRef } from "preact/hooks";
 import { LocationProvider, Route, Router, useLocation, useRoute } from "preact-iso/router";
 import { AccountBar } from "../account/AccountBar";
+import { OpenTables } from "../play/OpenTables";
 import { Home } from "../play/pages/Home";
 import { Icon } from "../ui/Icon";
 import { Toast } from "../ui/Toast";
@@ -17,6 +18,7 @@ import { t } from "../ui/language";
 
 const TABS = [
   { href: "/", name: t("Play"), icon: "play", paths: /^\/($|play|table)/ },
+  { href: "/market", name: t("Market"), icon: "market", paths: /^\/market/ },
   { href: "/earn", name: t("Earn"), icon: "earn", paths: /^\/earn/ },
   { href: "/wallet", name: t("Wallet"), icon: "wallet", paths: /^\/wallet/ },
   { href: "/explorer", name: t("Explorer"), icon: "explorer", paths: /^\/explorer/ },
@@ -75,6 +77,7 @@ function Shell() {
       {network.value?.state === "ready" && <Halts />}
       <main ref={main} id="main" tabIndex={-1}>
         <Boundary>
+          <OpenTables />
           <Router>{[<Route path="/" component={Home} />, ...PAGES, <Route default component={NoSuchPage} />]}</Router>
         </Boundary>
         <Toast path={path} />

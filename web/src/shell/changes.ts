@@ -1,5 +1,5 @@
 import { signal } from "@preact/signals";
-import { CHANGES_PATH, MOST_TOPICS } from "../../../protocol/api/siteNetwork";
+import { CHANGES_PATH, MOST_TOPICS, type Change } from "../../../protocol/api/siteNetwork";
 import { isSilent, readyNetwork, refreshNetwork } from "./networkState";
 
 const STARTING_MS = 700;
@@ -12,12 +12,15 @@ const SILENT_MS = 60_000;
 /** True while the server tells this page of changes. Otherwise its readers poll. */
 export const isLive = signal(false);
 
-const listeners = new Set<{ readonly topic: string; readonly listener: () => void }>();
+/** @param pushed A table's session, if the change has brought it. */
+type Listener = (pushed?: unknown) => void;
+
+const listeners = new Set<{ readonly topic: string; readonly listener: Listener }>();
 let socket: WebSocket | undefined;
 let subscribed = "";
 
 /** Calls `listener` when a topic of `CHANGES_PATH` may have changed. Returns the function that ends this. */
-export function onChange(topic: string, listener: () => void): () => void {
+export function onChange(topic: string, listener: Listener): () => void {
   const entry = { topic: topic.toLowerCase(), listener };
   listeners.add(entry);
   setTimeout(subscribe);
@@ -52,8 +55,9 @@ export async function followSite(): Promise<void> {
 /** Listens until the connection ends; resolves to true if it has lasted. */
 function listen(hasMissed: boolean): Promise<boolean> {
   const [own, began] = [new WebSocket(location.origin.replace("http", "ws") + CHANGES_PATH), performance.now()];
-  const tell = (topics?: readonly string[]): void => {
-    for (const { topic, listener } of [...listeners]) if (topics?.includes(topic) ?? true) listener();
+  const tell = (changes?: readonly Change[]): void => {
+    const told = changes && new Map(changes.map((each) => (typeof each === "string" ? [each, undefined] : each)));
+    for (const { topic, listener } of [...listeners]) if (told?.has(topic) ?? true) listener(told?.get(topic));
   };
   return new Promise((resolve) => {
     let silence = setTimeout(end, SILENT_MS);
@@ -76,7 +80,7 @@ function listen(hasMissed: boolean): Promise<boolean> {
     own.onmessage = ({ data }: MessageEvent<string>) => {
       clearTimeout(silence);
       silence = setTimeout(end, SILENT_MS);
-      tell(JSON.parse(data) as readonly string[]);
+      tell(JSON.parse(data) as readonly Change[]);
     };
   });
 }

@@ -1,5 +1,5 @@
 import { signal } from "@preact/signals";
-import { ServerError, ask, coinSymbol, type Server } from "./server";
+import { ServerError, ask, coinSymbol, type Server } from "../../../sdk/site/server";
 import type { ReadyNetwork, Network } from "../../../protocol/api/siteNetwork";
 
 /**

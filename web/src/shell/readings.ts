@@ -2,7 +2,7 @@ import { QueryClient, useQuery } from "@tanstack/preact-query";
 import { useEffect } from "preact/hooks";
 import { isLive, onChange } from "./changes";
 import { readyNetwork, refreshNetwork, server } from "./networkState";
-import { ask } from "./server";
+import { ask } from "../../../sdk/site/server";
 
 /** A little more than a minute, so that no minute has two rounds. */
 export const MINUTE_MS = 61_000;

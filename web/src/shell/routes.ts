@@ -13,6 +13,7 @@ const explorer =
     const [{ inExplorer }, Page] = await Promise.all([import("../explorer/ExplorerFrame"), load()]);
     return inExplorer(Page);
   };
+const market = async () => (await import("../market/MarketPage")).MarketPage;
 const earn = () => import("../earn/EarnPage");
 const batches = () => import("../explorer/pages/BatchPages");
 const things = () => import("../explorer/pages/ThingPages");
@@ -21,6 +22,9 @@ const things = () => import("../explorer/pages/ThingPages");
 export const ROUTES: Readonly<Record<string, Load>> = {
   "/play/:id": async () => (await import("../play/pages/GamePage")).GamePage,
   "/table/:id": async () => (await import("../play/pages/TablePage")).TablePage,
+  "/players/:id": async () => (await import("../play/pages/PlayerPage")).PlayerPage,
+  "/market": market,
+  "/market/:id": market,
   "/earn": async () => (await earn()).PledgePage,
   "/earn/nodes": async () => (await earn()).NodesPage,
   "/earn/validators": async () => (await earn()).DelegatePage,
@@ -30,6 +34,7 @@ export const ROUTES: Readonly<Record<string, Load>> = {
   "/wallet/bridge": async () => (await import("../wallet/bridge/BridgePage")).BridgePage,
   "/wallet/cash-out": async () => (await import("../wallet/CashOutPage")).CashOutPage,
   "/account": async () => (await import("../account/AccountPage")).AccountPage,
+  "/account/grant": async () => (await import("../account/GrantPage")).GrantPage,
   "/components": async () => (await import("../ui/ComponentsPage")).ComponentsPage,
   "/explorer": explorer(async () => (await import("../explorer/pages/MessagesPage")).MessagesPage),
   "/explorer/messages/:id": explorer(async () => (await import("../explorer/pages/MessagePage")).MessagePage),

@@ -1,5 +1,5 @@
 import { SdkError } from "../../../sdk/errors";
-import { ServerError } from "./server";
+import { ServerError } from "../../../sdk/site/server";
 import { t } from "../ui/language";
 
 /** A sentence for players about each error code of layer 2, the SDK and this site's server: cause and remedy. */
@@ -14,6 +14,12 @@ const SENTENCES: Readonly<Record<string, string>> = {
   NOT_DELIVERABLE: t("It cannot be delivered now: somebody was faster, or it waits for something else."),
   NOT_A_FEE: t("Give an amount such as 0.0001, with at most twelve decimals."),
   NO_GAME: t("This game is not on this network yet."),
+  NOBODY_SAT: t("The others did not sit down. Your stake comes back within a minute."),
+  TOO_SLOW: t("Your seat was not taken in time. Check your connection, and try again."),
+  REPLACED: t("You are waiting for a table in another tab now."),
+  NO_MARKET: t("This item has no market on layer 2 yet. Its studio can open one."),
+  NO_ITEM: t("That item is not in the account that plays. Choose none, or another."),
+  FILES_SILENT: t("The server of the games’ boards does not answer. Try again in a moment."),
   NO_COINS: t("You have no coins here. Add some in your wallet."),
   SPONSOR_SILENT: t("The service that opens accounts and gives coins does not answer. Try again in a moment."),
   SPONSOR_EMPTY: t("This site has run out of coins for its guests. Tell its operator, or add your own in your wallet."),

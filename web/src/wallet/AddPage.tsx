@@ -7,7 +7,7 @@ import { WalletPicker } from "../account/wallets/WalletPicker";
 import { coinBalance } from "../chain/chain";
 import { askFaucet } from "../chain/localNetwork";
 import { holderOf, type Holder } from "../chain/transact";
-import { askForCoins } from "../play/guest";
+import { askForCoins } from "../../../sdk/site/guest";
 import { useReading } from "../shell/readings";
 import { Section, Skeleton } from "../ui/parts";
 import { QrCode } from "../ui/QrCode";

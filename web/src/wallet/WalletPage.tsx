@@ -7,7 +7,7 @@ import { coinOf } from "../chain/site";
 import type { Holder } from "../chain/transact";
 import { Lazy } from "../shell/Lazy";
 import { SOON_MS, useReading, type Reading } from "../shell/readings";
-import { chainSeconds } from "../shell/server";
+import { chainSeconds } from "../../../sdk/site/server";
 import { requireNetwork } from "../shell/networkState";
 import { Age, Row, Skeleton } from "../ui/parts";
 import { amountText } from "../ui/text";

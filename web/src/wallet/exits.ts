@@ -10,9 +10,9 @@ import { HolderError } from "../chain/holderError";
 import { amountOf, gather, type Position } from "../chain/position";
 import type { Site, Token } from "../chain/site";
 import { transact, type Holder } from "../chain/transact";
-import { askSponsor, askToForce } from "../play/guest";
-import { PostedApi } from "../play/postedApi";
-import { chainSeconds } from "../shell/server";
+import { askSponsor, askToForce } from "../../../sdk/site/guest";
+import { PostedApi } from "../../../sdk/site/postedApi";
+import { chainSeconds } from "../../../sdk/site/server";
 import { amountText, exactText, isSameAddress, momentText } from "../ui/text";
 import { itemName } from "./itemName";
 import {

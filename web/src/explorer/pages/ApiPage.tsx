@@ -1,7 +1,7 @@
 import { useSignal } from "@preact/signals";
 import { server } from "../../shell/networkState";
 import { useReading } from "../../shell/readings";
-import { ask } from "../../shell/server";
+import { ask } from "../../../../sdk/site/server";
 import { Title } from "../../ui/parts";
 import { ActionForm } from "../../ui/useAction";
 import { Staleness } from "../parts";

@@ -2,25 +2,24 @@ import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { bytesToHex } from "../../../../protocol/hex";
 import type { IndexedEvent, Page } from "../../../../protocol/api/indexApi";
-import { withGame } from "../../play/boards/knownGames";
-import { GAME_PAGES, type GamePageInfo } from "../../play/games";
-import { readyNetwork, server } from "../../shell/networkState";
+import type { HostedGame } from "../../../../protocol/api/hostedGames";
+import { BoardFrame } from "../../play/board/BoardFrame";
+import { readGame, wordsOf } from "../../play/games";
+import { server } from "../../shell/networkState";
 import { Events } from "../Events";
 import { playedGame, type PlayedGame } from "../gameFrames";
-import { storyOf, type Story } from "../gameStory";
 import { Address, Details, Link, Read, type WithId } from "../parts";
 import { Title } from "../../ui/parts";
 import { t } from "../../ui/language";
 
-interface ToldGame extends PlayedGame, Story {
+interface ToldGame extends PlayedGame {
   /** Undefined if this site has no board for the game. */
-  readonly info: GamePageInfo | undefined;
+  readonly info: HostedGame | undefined;
 }
 
 async function toldGame(id: string): Promise<ToldGame> {
   const game = await playedGame(server, id);
-  const info = GAME_PAGES.find(({ name }) => readyNetwork()?.games[name] === game.gameId);
-  return { ...game, ...(await storyOf(info?.name, game.frames)), info };
+  return { ...game, info: await readGame(game.gameId).catch(() => undefined) };
 }
 
 export function SessionPage({ id }: WithId) {
@@ -66,7 +65,7 @@ function Replay({ id, version }: WithId & { readonly version: string }) {
 }
 
 function Frames(game: ToldGame) {
-  const { gameId, seats, frames, steps, info } = game;
+  const { gameId, seats, frames, info } = game;
   const chosen = useSignal<number | undefined>(undefined);
   const last = frames.length - 1;
   const at = chosen.value ?? last;
@@ -77,13 +76,18 @@ function Frames(game: ToldGame) {
         {t("The posted batches have no move of it yet. They follow within moments, and appear here by themselves.")}
       </p>
     );
-  const { state, event } = frame;
-  const shares = info && withGame(info.name, ({ board }) => board.result(board.read(state)));
+  const { event, shares, seat } = frame;
+  const step =
+    seat === undefined
+      ? at === 0
+        ? t("The game begins.")
+        : t("A move was missed.")
+      : t("Player {seat} has moved.", { seat: seat + 1 });
   return (
     <div class="two replay">
-      <Position {...game} state={state} at={at} />
+      <Position {...game} at={at} />
       <div>
-        <h2>{info?.title ?? t("Game {gameId}", { gameId })}</h2>
+        <h2>{info ? wordsOf(info.manifest).name : t("Game {gameId}", { gameId })}</h2>
         <label>
           {t("Move {at} of {last}", { at, last })}
           <input
@@ -103,7 +107,7 @@ function Frames(game: ToldGame) {
           </button>
         </div>
         <p class="step" aria-live="polite">
-          {steps[at]}
+          {step}
         </p>
         <p>
           {t(
@@ -129,31 +133,21 @@ function Frames(game: ToldGame) {
   );
 }
 
-function Position({
-  info,
-  frames,
-  secrets,
-  state,
-  at,
-}: ToldGame & { readonly state: Uint8Array; readonly at: number }) {
-  return (
-    <div class="board-space">
-      {info === undefined ? (
-        <code>{bytesToHex(state)}</code>
-      ) : (
-        withGame(info.name, ({ Board, board }) => (
-          <Board
-            key={at}
-            game={board.read(state)}
-            earlier={board.read(frames[at - 1]?.state ?? state)}
-            seat={undefined}
-            canChoose={false}
-            choose={() => undefined}
-            pending={undefined}
-            secrets={secrets}
-          />
-        ))
-      )}
-    </div>
+function Position({ info, frames, seats, at }: ToldGame & { readonly at: number }) {
+  const [earlier, position] = [frames[at - 1], frames[at]].map(
+    (frame) =>
+      frame && {
+        seat: null,
+        seats: seats.length,
+        state: bytesToHex(frame.state),
+        note: null,
+        shares: frame.shares,
+        canPlay: false,
+      },
+  );
+  return info === undefined ? (
+    <code>{position?.state}</code>
+  ) : (
+    <BoardFrame board={info.manifest.board.cid} {...{ earlier, position }} />
   );
 }

@@ -19,7 +19,8 @@ import { NotPosted } from "../NotPosted";
 import { Matches, pagesOf, searchPath } from "../Search";
 import { readyNetwork, server } from "../../shell/networkState";
 import { SOON_MS, MINUTE_MS, useReading } from "../../shell/readings";
-import { askLayer1 } from "../../play/layer1";
+import { askLayer1 } from "../../../../sdk/site/layer1";
+import { useGames } from "../../play/games";
 import { Messages } from "./MessagesPage";
 import { Address, Ago, At, Status, Details, Link, NotKnown, Read, type WithId } from "../parts";
 import { Title } from "../../ui/parts";
@@ -38,10 +39,11 @@ export function SearchPage() {
 
 function Results({ matches, text }: { readonly matches: readonly Match[]; readonly text: string }) {
   const { route } = useLocation();
-  const pages = pagesOf(text, matches);
+  const games = useGames();
+  const pages = pagesOf(text, matches, games.value);
   const [only, ...others] = new Set(pages.map(({ href }) => href));
   useEffect(() => void (only !== undefined && others.length === 0 && route(only, true)), [only]);
-  if (only === undefined) return <NotKnown what={t("thing")} />;
+  if (only === undefined) return (games.value ?? games.failure) && <NotKnown what={t("thing")} />;
   return (
     <>
       <Title text={t("This may mean")} id={text} />

@@ -1,4 +1,4 @@
-import { ServerError, ask, type Server } from "../../shell/server";
+import { ServerError, ask, type Server } from "../../../../sdk/site/server";
 import { Unavailable, type Prover } from "./proof";
 import { t } from "../../ui/language";
 

@@ -1,28 +1,28 @@
 import { useEffect } from "preact/hooks";
-import { LiarsDiceArt, RockPaperScissorsArt, TicTacToeArt } from "./art";
-import { GAME_PAGES } from "../games";
-import { OpenTables } from "./OpenTables";
 import { Starting } from "../../shell/Starting";
 import { rich, t } from "../../ui/language";
-
-const ART = { TicTacToe: TicTacToeArt, RockPaperScissors: RockPaperScissorsArt, LiarsDice: LiarsDiceArt } as const;
+import { Age } from "../../ui/parts";
+import { fileUrl, useGames, useWaiting, wordsOf } from "../games";
 
 export function Home() {
   useEffect(() => void (document.title = "COS GameNet"), []);
+  const [games, waiting] = [useGames(), useWaiting()];
   return (
     <>
-      <h1>{t("Play for coins")}</h1>
-      <p class="lead">{t("No fees, and nothing to install. Each game’s rules are a contract that nobody can bend.")}</p>
-      <OpenTables />
+      <h1>{t("Play for fun, or for coins")}</h1>
+      <p class="lead">{t("No gas, and nothing to install. Each game’s rules are a contract that nobody can bend.")}</p>
+      <Age of={games} source={t("This site’s server")} />
       <ul class="games">
-        {GAME_PAGES.map(({ name, slug, title, line }) => {
-          const Art = ART[name];
+        {games.value?.map(({ id, path, manifest }) => {
+          const count = waiting.reduce((sum, each) => sum + (each.gameId === id ? each.count : 0), 0);
+          const { name, line } = wordsOf(manifest);
           return (
-            <li key={name}>
-              <a href={`/play/${slug}`}>
-                <Art />
-                <h2>{title}</h2>
+            <li key={path}>
+              <a href={`/play/${path}`}>
+                <img src={fileUrl(manifest.picture)} alt="" />
+                <h2>{name}</h2>
                 <p>{line}</p>
+                {count > 0 && <span class="badge waiting">{t("{count} waiting", { count })}</span>}
               </a>
             </li>
           );
@@ -30,7 +30,7 @@ export function Home() {
       </ul>
       <Starting />
       <section class="how">
-        <h2>{t("Three steps, two people")}</h2>
+        <h2>{t("Three steps")}</h2>
         <ol>
           <li>
             {rich("{strong} A passkey or your wallet is your key. This site never gets it.", {

@@ -1,41 +1,41 @@
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
-import { withGame } from "../boards/knownGames";
-import { GAME_PAGES } from "../games";
+import type { GameWithRules } from "../../../../protocol/api/hostedGames";
+import { tableName } from "../../../../protocol/layer2/tableName";
+import type { LedgerSession } from "../../../../sdk/layer2/sequencerApi";
+import { apiOf, playsAt, type Guest } from "../../../../sdk/site/guest";
+import { PostedApi } from "../../../../sdk/site/postedApi";
+import type { ServerError } from "../../../../sdk/site/server";
+import { knownGuest, playOnHere, player } from "../../account/player";
 import { readyNetwork, requireNetwork, server } from "../../shell/networkState";
 import { NoSuchPage } from "../../shell/NoSuchPage";
-import { apiOf, playsAt, type Guest } from "../guest";
-import { gameAt, gameOf, isObstacle, joinTable, type Obstacle } from "../match";
-import { ServerError } from "../../shell/server";
-import type { GameName } from "../../../../protocol/api/siteNetwork";
-import { becomePlayer, knownGuest, playOnHere, player } from "../../account/player";
-import { PostedApi } from "../postedApi";
-import { lockSeat, type SeatLock } from "../seatLock";
 import { inWords } from "../../shell/words";
 import { t } from "../../ui/language";
-import { useArmed } from "../../ui/useArmed";
-import { Stakes } from "./GamePage";
-import { SeatedTable } from "./SeatedTable";
-import { Failure, useAction, type ActionState } from "../../ui/useAction";
-import type { SessionId, ShownSession } from "../../../../sdk/layer2/terms";
-import { tableName } from "../tableName";
+import { ActionForm } from "../../ui/useAction";
+import { readGame } from "../games";
+import { FinishedTable } from "../table/FinishedTable";
+import { LiveTable } from "../table/LiveTable";
+import { lockSeat, type SeatLock } from "../table/seatLock";
 
 const LOOK_AGAIN_MS = 3_000;
 
-/** The states of a table's page. */
+interface Found {
+  readonly game: GameWithRules;
+  readonly session: LedgerSession;
+  /** Undefined for a spectator. */
+  readonly guest: Guest | undefined;
+}
+
+/** The states of a table's page. `locked`: another device has the seat; `elsewhere`: another tab. */
 type Scene =
-  | { readonly kind: "loading" }
-  | { readonly kind: "invited"; readonly game: GameName; readonly session: ShownSession }
-  | { readonly kind: "locked"; readonly session: SessionId }
-  | { readonly kind: "elsewhere"; readonly game: GameName; readonly guest: Guest; readonly session: SessionId }
-  | { readonly kind: "seated"; readonly game: GameName; readonly guest: Guest; readonly session: SessionId }
-  | { readonly kind: Obstacle }
+  | { readonly kind: "loading" | "over" | "foreign" }
+  | ({ readonly kind: "live" | "locked" | "elsewhere" } & Found)
   | { readonly kind: "failed"; readonly why: string };
 
 /** @param id Name of a table (`tableName`), or a leaf for whichever table is there now. */
 export function TablePage({ id }: { readonly id: string }) {
-  if (!/^\d{1,10}(-\w+)?$/.test(id)) return <NoSuchPage />;
+  if (!/^\d{1,10}(-\w{1,13})?$/.test(id)) return <NoSuchPage />;
   const ready = readyNetwork();
   return ready === undefined ? (
     <p class="muted">{t("Waiting for the network…")}</p>
@@ -45,95 +45,89 @@ export function TablePage({ id }: { readonly id: string }) {
 }
 
 function AtTable({ name }: { readonly name: string }) {
-  const { scene: now, seat, refresh } = useScene(name);
-  const attempt = useAction();
-  const sit = (session: ShownSession): void =>
-    attempt.run(async () => {
-      const guest = await becomePlayer();
-      if (!(await joinTable(server, guest, session))) throw new ServerError("WRONG_PHASE");
-      await refresh();
-    });
-
-  switch (now.kind) {
+  const { scene, enter, refresh } = useScene(name);
+  switch (scene.kind) {
     case "loading":
       return <p class="muted">{t("Looking at the table…")}</p>;
-    case "seated":
-      return withGame(now.game, (known) => <SeatedTable known={known} guest={now.guest} session={now.session} />);
+    case "live":
+      return <LiveTable {...scene} />;
+    case "over":
+      return <FinishedTable name={name} />;
     case "elsewhere":
-      return <Elsewhere attempt={attempt} takeOver={() => seat(now.guest, now.game, now.session, true)} />;
-    case "invited":
-      return <Invitation game={now.game} attempt={attempt} sit={() => sit(now.session)} />;
+      return (
+        <Notice title={t("You sit here in another tab.")}>
+          <ActionForm look="primary" label={t("Play in this tab")} action={() => enter(scene, true)} />
+        </Notice>
+      );
     case "locked":
-      return <Locked attempt={attempt} playOn={() => playOnHere(now.session).then(refresh)} />;
+      return (
+        <Notice title={t("You sit at this table.")}>
+          <p>
+            {t(
+              "The seat is not with this browser. Move it here, and the game goes on. A choice that you made in secret can be shown only where you made it.",
+            )}
+          </p>
+          <ActionForm look="primary" label={t("Play on here")} action={() => playOnHere(scene.session).then(refresh)} />
+        </Notice>
+      );
+    case "foreign":
+      return (
+        <Notice title={t("This site cannot show this table.")}>
+          <p>{t("It has no board for its game, or the table is not played for coins.")}</p>
+        </Notice>
+      );
     case "failed":
       return (
-        <Closed
-          title={t("This table does not open yet.")}
-          why={t("{why} This page tries again by itself.", { why: now.why })}
-        />
+        <Notice title={t("This table does not open yet.")}>
+          <p>{t("{why} This page tries again by itself.", { why: scene.why })}</p>
+        </Notice>
       );
-    default: {
-      const [title, why] = OBSTACLES[now.kind];
-      return (
-        <>
-          <Closed title={title} why={why} />
-          {now.kind === "gone" && (
-            <a href={`/explorer/tables/${Number.parseInt(name)}`}>{t("See how games at this table ended")}</a>
-          )}
-        </>
-      );
-    }
   }
 }
 
-/** Finds out what this player can do at a table, and locks the player's seat for this tab. */
-function useScene(name: string) {
-  const index = Number.parseInt(name);
-  const scene = useSignal<Scene>({ kind: "loading" });
-  const lock = useRef<SeatLock | undefined>(undefined);
-  const isShown = useRef(true);
+/** Reads a table, and decides what this visitor can do there. */
+async function sceneOf(name: string): Promise<Scene> {
+  const [index, posted] = [Number.parseInt(name), new PostedApi(server)];
+  const told = await apiOf(server)
+    .session(index)
+    .catch((error: unknown) => ({ error }));
+  // A sequencer that is silent, or denies a table that runs in the posted batches, does not keep its players away.
+  const isTold = told !== undefined && !("error" in told);
+  const session = isTold
+    ? told
+    : await posted.table(index).then(
+        (table) => table?.whole(),
+        () => undefined,
+      );
+  if (session === undefined && told !== undefined && "error" in told) throw told.error;
+  if (session === undefined || ![`${index}`, tableName(session)].includes(name)) return { kind: "over" };
+  const game = await readGame(session.game.gameId).catch((error: ServerError) => {
+    if (error.code !== "UNKNOWN") throw error;
+  });
+  if (game === undefined || session.game.asset !== 0) return { kind: "foreign" };
+  const own = session.players.find(({ owner }) => owner === player.value?.address.toLowerCase());
+  const guest = own && (await knownGuest({ account: own.account, reader: isTold ? undefined : posted }));
+  return { kind: own === undefined || (guest && playsAt(guest, own)) ? "live" : "locked", game, session, guest };
+}
 
-  const seat = async (guest: Guest, game: GameName, session: SessionId, takeOver = false): Promise<void> => {
-    const held = await lockSeat(`table-${requireNetwork().id}-${tableName(session)}`, takeOver);
+/** Keeps a table's scene, and locks the player's seat for this tab. */
+function useScene(name: string) {
+  const scene = useSignal<Scene>({ kind: "loading" });
+  const [lock, isShown] = [useRef<SeatLock | undefined>(undefined), useRef(true)];
+  const enter = async (found: Found, takeOver = false): Promise<void> => {
+    const held = await lockSeat(`table-${requireNetwork().id}-${tableName(found.session)}`, takeOver);
     if (!isShown.current) return held?.release();
     lock.current = held;
-    if (held === undefined) return void (scene.value = { kind: "elsewhere", game, guest, session });
-    void held.lost.then(() => (scene.value = { kind: "elsewhere", game, guest, session }));
-    scene.value = { kind: "seated", game, guest, session };
+    void held?.lost.then(() => (scene.value = { ...found, kind: "elsewhere" }));
+    scene.value = { ...found, kind: held === undefined ? "elsewhere" : "live" };
   };
-
-  /** Reads the table and decides what this player can do here. */
   const refresh = async (): Promise<void> => {
-    const network = requireNetwork();
-    const posted = new PostedApi(server);
-    const told = await apiOf(server)
-      .session(index)
-      .catch((error: unknown) => ({ error }));
-    // A sequencer that is silent, or denies a table that runs in the posted batches, does not keep its players away.
-    const isTold = told !== undefined && !("error" in told);
-    const found = isTold
-      ? told
-      : await posted.table(index).then(
-          (table) => table?.whole(),
-          () => undefined,
-        );
-    if (found === undefined && told !== undefined && "error" in told) throw told.error;
-    if (found === undefined || ![`${index}`, tableName(found)].includes(name))
-      return void (scene.value = { kind: "gone" });
-    const game = gameAt(network, found);
-    const own = found.players.find(({ owner }) => owner === player.value?.address.toLowerCase());
-    if (own !== undefined && game !== undefined) {
-      const guest = await knownGuest(own.account, isTold ? undefined : posted);
-      if (guest === undefined || !playsAt(guest, own)) return void (scene.value = { kind: "locked", session: found });
-      return seat(guest, game, found);
-    }
-    const offered = gameOf(network, found);
-    scene.value = isObstacle(offered) ? { kind: offered } : { kind: "invited", game: offered, session: found };
+    const found = await sceneOf(name);
+    return found.kind === "live" && found.guest !== undefined ? enter(found) : void (scene.value = found);
   };
-
   useEffect(() => {
     isShown.current = true;
-    document.title = `${t("Table {index}", { index })} · COS GameNet`;
+    document.title = `${t("Table {index}", { index: Number.parseInt(name) })} · COS GameNet`;
     let again: ReturnType<typeof setTimeout> | undefined;
     const tryLook = (): void =>
       void refresh().catch((error: unknown) => {
@@ -147,91 +141,12 @@ function useScene(name: string) {
       lock.current?.release();
     };
   }, [name]);
-  return { scene: scene.value, seat, refresh };
+  return { scene: scene.value, enter, refresh };
 }
 
-interface ElsewhereProps {
-  readonly attempt: ActionState;
-  readonly takeOver: () => Promise<void>;
-}
-
-function Elsewhere({ attempt, takeOver }: ElsewhereProps) {
-  return (
-    <Notice title={t("You sit here in another tab.")}>
-      <button class="primary" onClick={() => attempt.run(takeOver)}>
-        {t("Play in this tab")}
-      </button>
-      <Failure problem={attempt.problem} />
-    </Notice>
-  );
-}
-
-interface InvitationProps {
-  readonly game: GameName;
-  readonly attempt: ActionState;
-  readonly sit: () => void;
-}
-
-function Invitation({ game, attempt, sit }: InvitationProps) {
-  const isArmed = useArmed();
-  const title = GAME_PAGES.find(({ name }) => name === game)?.title ?? "";
-  return (
-    <Notice title={t("A seat at {title} is open.", { title: title.toLowerCase() })}>
-      <Stakes />
-      <button class="primary" disabled={attempt.isBusy || !isArmed} onClick={sit}>
-        {attempt.isBusy ? t("One moment…") : t("Take the seat")}
-      </button>
-      <Failure problem={attempt.problem} />
-    </Notice>
-  );
-}
-
-interface LockedProps {
-  readonly attempt: ActionState;
-  readonly playOn: () => Promise<void>;
-}
-
-function Locked({ attempt, playOn }: LockedProps) {
-  return (
-    <Notice title={t("You sit at this table.")}>
-      <p>
-        {t(
-          "The seat is not with this browser. Move it here, and the game goes on. A choice that you made in secret can be shown only where you made it.",
-        )}
-      </p>
-      <button class="primary" disabled={attempt.isBusy} onClick={() => attempt.run(playOn)}>
-        {t("Play on here")}
-      </button>
-      <Failure problem={attempt.problem} />
-    </Notice>
-  );
-}
-
-function Closed({ title, why }: { readonly title: string; readonly why: string }) {
-  return (
-    <Notice title={title}>
-      <p>{why}</p>
-      <a class="button primary" href="/">
-        {t("Choose a game")}
-      </a>
-    </Notice>
-  );
-}
-
-const OBSTACLES: Readonly<Record<Obstacle, readonly [title: string, why: string]>> = {
-  taken: [t("This seat is taken."), t("Two others play here already. Ask for a new link, or open a table yourself.")],
-  gone: [t("This table is over."), t("Its game has ended, or whoever invited you waits no longer.")],
-  unusual: [
-    t("Do not sit down here."),
-    t("This table is not played as this site plays: for another stake, with other times, or by other rules."),
-  ],
-};
-
-function Notice({ title, children }: { readonly title: string; readonly children: ComponentChildren }) {
-  return (
-    <section class="notice">
-      <h1>{title}</h1>
-      {children}
-    </section>
-  );
-}
+const Notice = ({ title, children }: { readonly title: string; readonly children: ComponentChildren }) => (
+  <section class="notice">
+    <h1>{title}</h1>
+    {children}
+  </section>
+);

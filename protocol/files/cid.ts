@@ -1,0 +1,76 @@
+import { getBytes, sha256 } from "ethers";
+
+/* Files under the names that IPFS gives them by its profile `unixfs-v1-2025` (IPIP-499). */
+
+/** Size of a leaf. A file of up to this size is one raw block; a larger one is a root over raw leaves. */
+export const BLOCK_BYTES = 2 ** 20;
+/** A CIDv1 in base 32 of a raw or a dag-pb block, by SHA-256. */
+export const CID = /^baf(krei|ybei)[a-h][a-z2-7]{50}[aeimquy4]$/;
+
+const [RAW, DAG_PB] = [0x55, 0x70];
+const CID_BYTES = 36;
+const BASE_32 = "abcdefghijklmnopqrstuvwxyz234567";
+
+/** A file's identity. @property size In bytes. */
+export interface FileId {
+  readonly cid: string;
+  readonly size: number;
+}
+
+export interface Block {
+  readonly cid: string;
+  readonly bytes: Uint8Array;
+}
+
+const binaryCid = (codec: number, block: Uint8Array): number[] => [1, codec, 0x12, 32, ...getBytes(sha256(block))];
+
+function textOf(cid: Iterable<number>): string {
+  const bits = [...cid].map((byte) => byte.toString(2).padStart(8, "0")).join("");
+  return `b${bits.replace(/.{1,5}/g, (five) => BASE_32[parseInt(five.padEnd(5, "0"), 2)] as string)}`;
+}
+
+const varint = (value: number): number[] => (value < 128 ? [value] : [(value & 127) | 128, ...varint(value >>> 7)]);
+/** Fields of Protocol Buffers. */
+const numberField = (field: number, value: number): number[] => [field << 3, ...varint(value)];
+const bytesField = (field: number, bytes: readonly number[]): number[] => [
+  (field << 3) | 2,
+  ...varint(bytes.length),
+  ...bytes,
+];
+
+/** Cuts a file into blocks. The last one has the file's CID. */
+export function blocksOf(file: Uint8Array): readonly Block[] {
+  const leaves = Array.from({ length: Math.max(1, Math.ceil(file.length / BLOCK_BYTES)) }, (_, at) => {
+    const bytes = file.subarray(at * BLOCK_BYTES, (at + 1) * BLOCK_BYTES);
+    return { bytes, binary: binaryCid(RAW, bytes) };
+  });
+  const blocks = leaves.map(({ bytes, binary }) => ({ cid: textOf(binary), bytes }));
+  if (blocks.length === 1) return blocks;
+  const links = leaves.flatMap(({ bytes, binary }) =>
+    bytesField(2, [...bytesField(1, binary), ...bytesField(2, []), ...numberField(3, bytes.length)]),
+  );
+  const sizes = leaves.flatMap(({ bytes }) => numberField(4, bytes.length));
+  // UnixFS: the type "file", its size, and those of its leaves.
+  const root = Uint8Array.from([
+    ...links,
+    ...bytesField(1, [...numberField(1, 2), ...numberField(3, file.length), ...sizes]),
+  ]);
+  return [...blocks, { cid: textOf(binaryCid(DAG_PB, root)), bytes: root }];
+}
+
+export const fileIdOf = (file: Uint8Array): FileId => ({
+  cid: (blocksOf(file).at(-1) as Block).cid,
+  size: file.length,
+});
+
+/** True if a CID names a root, whose leaves have the content. */
+export const isRoot = (cid: string): boolean => cid.startsWith("bafybei");
+
+/** Returns the CIDs of the leaves of a root that `blocksOf` has made. */
+export function leavesOf(root: Uint8Array): readonly string[] {
+  const leaves: string[] = [];
+  // Each link has its length in the second byte, and its CID from the fifth.
+  for (let at = 0; root[at] === 0x12; at += 2 + (root[at + 1] as number))
+    leaves.push(textOf(root.subarray(at + 4, at + 4 + CID_BYTES)));
+  return leaves;
+}

@@ -1,0 +1,56 @@
+import * as z from "zod";
+import { CID, type FileId } from "../files/cid";
+
+/** Most bytes of a game's files. */
+export const MOST_BYTES = { manifest: 16_384, board: 8_000_000, picture: 256_000 } as const;
+
+const text = (most: number) => z.string().trim().min(1).max(most);
+const file = (most: number) => z.object({ cid: z.string().regex(CID), size: z.int().min(1).max(most) });
+
+const itemWords = z.object({ name: text(40), line: text(120) });
+const words = itemWords.extend({ rules: z.array(text(300)).max(6).default([]) });
+/** The same words in other languages, by their tags of BCP 47, such as `zh-Hans`. */
+const translated = <Words extends z.ZodType>(each: Words) => z.record(z.string().max(16), each).default({});
+
+/** Schema of a game's manifest: the JSON file that its `uri` in `GameRegistry` names, as `ipfs://<cid>`. */
+export const manifestSchema = words.extend({
+  translations: translated(words),
+  /** PNG or WebP, three wide and two high. */
+  picture: file(MOST_BYTES.picture),
+  /** One HTML file that speaks the table protocol. */
+  board: file(MOST_BYTES.board),
+  /** The sizes of its tables, each with the moves of its longest game: a table must outlive a loser who stalls. */
+  tables: z
+    .array(z.object({ seats: z.int().min(2).max(8), moves: z.int().min(1).max(100_000) }))
+    .min(1)
+    .max(7),
+  /** True if the board plays a seat by itself when it is told `isProgram`. */
+  practice: z.boolean().default(false),
+  /** Equipment whose pieces are alike and transferable, by its number in `GameAssets`. A player may show one at a table, whose rules must implement `IGameItems`. */
+  items: z
+    .array(
+      itemWords.extend({
+        number: z.int().min(1),
+        picture: file(MOST_BYTES.picture),
+        translations: translated(itemWords),
+      }),
+    )
+    .max(32)
+    .default([]),
+});
+export type Manifest = z.output<typeof manifestSchema>;
+
+export const picturesOf = ({ picture, items }: Manifest): readonly FileId[] => [
+  picture,
+  ...items.map((item) => item.picture),
+];
+
+/** Returns the CID of the manifest that a game's `uri` names; undefined if it names none. */
+export const manifestCid = (uri: string): string | undefined =>
+  uri.startsWith("ipfs://") && CID.test(uri.slice(7)) ? uri.slice(7) : undefined;
+
+/** True for the bytes of a PNG or a WebP file. */
+export function isPicture(bytes: Uint8Array): boolean {
+  const head = String.fromCharCode(...bytes.subarray(0, 12));
+  return head.startsWith("\x89PNG\r\n\x1a\n") || (head.startsWith("RIFF") && head.endsWith("WEBP"));
+}

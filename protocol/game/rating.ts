@@ -1,0 +1,22 @@
+/* Elo ratings (A. Elo, "The Rating of Chessplayers, Past and Present", 1978). */
+
+export const FIRST_RATING = 1_500;
+const K = 32;
+
+/**
+ * Returns each seat's rating after a game: it has played each other seat, and the larger share has won.
+ * @param counts Tells if two seats' game counts.
+ */
+export function ratingsAfter(
+  ratings: readonly number[],
+  shares: readonly number[],
+  counts: (seat: number, other: number) => boolean,
+): readonly number[] {
+  return ratings.map((own, seat) => {
+    const gains = ratings.map((theirs, other) => {
+      const score = (1 + Math.sign((shares[seat] ?? 0) - (shares[other] ?? 0))) / 2;
+      return other !== seat && counts(seat, other) ? score - 1 / (1 + 10 ** ((theirs - own) / 400)) : 0;
+    });
+    return Math.round(own + (K * gains.reduce((sum, gain) => sum + gain)) / (ratings.length - 1));
+  });
+}

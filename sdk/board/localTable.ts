@@ -1,0 +1,60 @@
+import type { BoardError } from "../../protocol/game/tableProtocol";
+import { bytesToHex, hexToBytes } from "../../protocol/hex";
+import type { Rules } from "../rules/rules";
+import { Turns } from "../turns";
+import type { Move, Position } from "./host";
+
+/** Returns the shares of a state in basis points; null before the end. */
+export async function sharesOf(rules: Rules, state: string, seats: number): Promise<readonly number[] | null> {
+  const outcome = await rules.outcome(hexToBytes(state), BigInt(seats));
+  return outcome?.over === true ? outcome.shareBps.map(Number) : null;
+}
+
+/** A game in memory, by the rules' bytecode: for practice, and while a studio works on its board. */
+export class LocalTable {
+  private readonly notes: (string | undefined)[] = [];
+  private readonly turns = new Turns();
+
+  private constructor(
+    private readonly rules: Rules,
+    private state: string,
+    private readonly seats: number,
+    private readonly onChange: (positions: readonly Position[], turn: bigint | undefined) => void,
+  ) {}
+
+  /**
+   * Starts a game; undefined if the rules refuse.
+   * @param items The id of each seat's item, or 0.
+   * @param onChange Gets each seat's position, and the rules' `turn`.
+   */
+  static async start(
+    rules: Rules,
+    items: readonly bigint[],
+    onChange: LocalTable["onChange"],
+  ): Promise<LocalTable | undefined> {
+    const setup = new Uint8Array();
+    const state = await (items.some(Boolean)
+      ? rules.startWithItems(setup, items)
+      : rules.start(setup, BigInt(items.length)));
+    const table = state && new LocalTable(rules, bytesToHex(state), items.length, onChange);
+    await table?.show();
+    return table;
+  }
+
+  play(seat: number, { move, note }: Move): Promise<BoardError | undefined> {
+    return this.turns.next(async () => {
+      const next = await this.rules.play(hexToBytes(this.state), BigInt(seat), hexToBytes(move));
+      if (next === undefined) return "ILLEGAL";
+      [this.state, this.notes[seat]] = [bytesToHex(next), note ?? this.notes[seat]];
+      return void (await this.show());
+    });
+  }
+
+  private async show(): Promise<void> {
+    const { rules, state, seats } = this;
+    const shares = await sharesOf(rules, state, seats);
+    const common = { seats, state, shares, canPlay: shares === null };
+    const positions = Array.from({ length: seats }, (_, seat) => ({ ...common, seat, note: this.notes[seat] ?? null }));
+    this.onChange(positions, await rules.turn(hexToBytes(state)));
+  }
+}

@@ -1,0 +1,71 @@
+import { exec } from "node:child_process";
+import { once } from "node:events";
+import { watch } from "node:fs";
+import { createServer, type ServerResponse } from "node:http";
+import type { AddressInfo } from "node:net";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { BOARD_HEADERS } from "../../protocol/game/tableProtocol";
+import { Turns } from "../turns";
+import { readRules } from "./checkRules";
+import { CommandError } from "./commandError";
+import type { DevGame } from "./devGame";
+import { bundle, packGame } from "./packGame";
+
+/** Time in which an editor's writes are collected. */
+const SETTLE_MS = 100;
+const IGNORED = /^(node_modules|\.)|^published\.json$/;
+
+/**
+ * Serves a page with all seats of a folder's game side by side, in the sandbox of a site, and reloads it after each
+ * change. A change of a Solidity file runs `npm run compile`. Returns the page's URL.
+ * @param installed Folder of the package's modules.
+ */
+export async function dev(
+  folder: string,
+  installed: string,
+  port: number,
+  say: (line: string) => void,
+): Promise<string> {
+  const [page, listeners, turns] = [await bundle(installed, "./devPage.js"), new Set<ServerResponse>(), new Turns()];
+  let [game, board, timer, isUncompiled] = [
+    {} as DevGame,
+    new Uint8Array() as Uint8Array,
+    undefined as NodeJS.Timeout | undefined,
+    false,
+  ];
+  const rebuild = async (): Promise<void> => {
+    const before = JSON.stringify(game);
+    try {
+      if (isUncompiled) await promisify(exec)("npm run --silent compile", { cwd: folder });
+      isUncompiled = false;
+      const { source, manifest, files } = await packGame(folder);
+      const { code, callGas } = readRules(join(folder, source.contract));
+      [game, board] = [{ manifest, code, callGas }, files.get(manifest.board.cid) as Uint8Array];
+    } catch (error) {
+      game = { problem: (error as Error).message };
+      say((error as Error).message);
+    }
+    if (JSON.stringify(game) !== before) for (const listener of listeners) listener.write("data: changed\n\n");
+  };
+  await rebuild();
+  watch(folder, { recursive: true }, (_event, file) => {
+    if (file === null || IGNORED.test(file)) return;
+    isUncompiled ||= file.endsWith(".sol");
+    clearTimeout(timer);
+    timer = setTimeout(() => void turns.next(rebuild), SETTLE_MS);
+  });
+  const server = createServer(({ url = "", headers }, answer) => {
+    // Another site could give its own name this machine's address.
+    if (!/^(localhost|127\.0\.0\.1):/.test(headers.host ?? "")) return answer.writeHead(403).end();
+    if (url === "/board") return answer.writeHead(200, BOARD_HEADERS).end(board);
+    if (url === "/game") return answer.writeHead(200, { "content-type": "application/json" }).end(JSON.stringify(game));
+    if (url !== "/changes") return answer.writeHead(200, { "content-type": "text/html" }).end(page);
+    listeners.add(answer.once("close", () => listeners.delete(answer)));
+    return answer.writeHead(200, { "content-type": "text/event-stream" }).flushHeaders();
+  });
+  await once(server.listen(port, "127.0.0.1"), "listening").catch((cause: unknown) => {
+    throw new CommandError(`port ${port} is taken: give another by --port`, { cause });
+  });
+  return `http://localhost:${(server.address() as AddressInfo).port}`;
+}

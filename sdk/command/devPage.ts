@@ -1,0 +1,92 @@
+/* The page of `cos-gamenet dev`. Its query has the choices, so that they survive a reload. */
+import { equipmentId } from "../../protocol/game/assetId";
+import { withGameId } from "../../protocol/game/ownItems";
+import { frameBoard, type Frame } from "../board/frame";
+import { LocalTable } from "../board/localTable";
+import { rulesOfCode } from "../rules/ruleBook";
+import type { DevGame } from "./devGame";
+
+const GAME_ID = 1;
+const STYLE = `:root { color-scheme: light dark; font-family: system-ui } form, main { display: flex; flex-wrap: wrap; gap: 1rem }
+  iframe { display: block; width: 358px; height: 440px; margin-top: 0.5rem; border: 1px solid; border-radius: 1rem }`;
+
+const query = new URLSearchParams(location.search);
+
+function add<Tag extends keyof HTMLElementTagNameMap>(
+  parent: Element,
+  tag: Tag,
+  textContent = "",
+): HTMLElementTagNameMap[Tag] {
+  return parent.appendChild(Object.assign(document.createElement(tag), { textContent }));
+}
+
+/** Adds a menu, and returns the value that is chosen. */
+function menu(parent: Element, name: string, options: readonly (readonly [value: unknown, label: string])[]): string {
+  const select = Object.assign(add(add(parent, "label", `${name} `), "select"), { name });
+  for (const [value, label] of options)
+    select.add(new Option(label, `${value}`, false, query.get(name) === `${value}`));
+  select.onchange = () => {
+    query.set(name, select.value);
+    location.search = `${query}`;
+  };
+  return select.value;
+}
+
+async function show(): Promise<void> {
+  const game = (await (await fetch("/game")).json()) as DevGame;
+  if ("problem" in game) return void add(document.body, "pre", game.problem);
+  const { manifest, code, callGas } = game;
+  document.title = add(document.body, "h1", manifest.name).textContent;
+  const [form, status, main] = [add(document.body, "form"), add(document.body, "p"), add(document.body, "main")];
+  const seats = Number(
+    menu(
+      form,
+      "Seats",
+      manifest.tables.map((each) => [each.seats, `${each.seats}`]),
+    ),
+  );
+  const language = menu(
+    form,
+    "Language",
+    ["en", ...Object.keys(manifest.translations)].map((tag) => [tag, tag]),
+  );
+  Object.assign(add(form, "button", "New game"), { type: "button", onclick: () => location.reload() });
+  const items: bigint[] = [];
+  // The last one is a spectator's.
+  const boards = Array.from({ length: seats + 1 }, (_, seat) => {
+    const [box, name] = [add(main, "section"), seat < seats ? `Seat ${seat + 1}` : "Spectator"];
+    if (seat === seats) add(box, "span", name);
+    const isProgram =
+      seat < seats &&
+      menu(box, name, [
+        ["", "person"],
+        ["program", "program"],
+      ]) !== "";
+    const owned = manifest.items.map((item) => [equipmentId(GAME_ID, item.number), item.name] as const);
+    if (seat < seats) items.push(BigInt(owned.length > 0 && menu(box, `Item ${seat + 1}`, [[0, "none"], ...owned])));
+    const frame = Object.assign(document.createElement("iframe"), { title: name });
+    const framed = frameBoard(frame as Frame, {
+      ...{ url: "/board", isProgram, language },
+      async play(move) {
+        const error = seat < seats ? await table?.play(seat, move) : "BUSY";
+        if (error !== undefined) status.textContent = `${name}: ${move.move} is refused: ${error}`;
+        return error;
+      },
+    });
+    box.append(frame);
+    return framed;
+  });
+  const table = await LocalTable.start(await rulesOfCode(withGameId(code, GAME_ID), callGas), items, (positions) => {
+    const [first] = positions as [(typeof positions)[number]];
+    status.textContent = `State ${first.state}${first.shares ? `; over, with the shares ${first.shares.join(" : ")}` : ""}`;
+    boards.forEach((board, seat) =>
+      board.show(positions[seat] ?? { ...first, seat: null, note: null, canPlay: false }),
+    );
+  });
+  if (table === undefined)
+    status.textContent = "The rules do not start this table: check start, startWithItems and the gas of a call.";
+}
+
+add(document.head, "style", STYLE);
+new EventSource("/changes").onmessage = () => location.reload();
+show().catch((error: Error) => add(document.body, "pre", error.message));

@@ -1,0 +1,107 @@
+import { join } from "node:path";
+import { ROLLUP_VAULT } from "../../protocol/abi/rollupVault";
+import { creationOf, withGameId } from "../../protocol/game/ownItems";
+import { ContractClient } from "../chain/contractClient";
+import { ASSET, RollupClient } from "../layer2/rollupClient";
+import { rulesOfCode } from "../rules/ruleBook";
+import { apiOf } from "../site/guest";
+import { checkRules, readRules } from "./checkRules";
+import { CommandError } from "./commandError";
+import { GAME_FILE, packGame, type PackedGame } from "./packGame";
+import { notePublished, publishedIn, waitFor, type Studio } from "./studio";
+
+const UPLOAD_MS = 120_000;
+
+/** A game as the registry is to have it. */
+interface Rules {
+  readonly code: string;
+  readonly callGas: number;
+  readonly rakeBps: number;
+}
+
+/**
+ * Deploys and registers a folder's game, lists it on layer 2, and uploads its files; each only if that is missing. Rules
+ * never change, so other rules are a new game. Returns its number.
+ */
+export async function publish(studio: Studio, folder: string): Promise<number> {
+  const { server, network, provider, wallet, registry, contracts, say } = studio;
+  const game = await packGame(folder);
+  const [rules, uri] = [await rulesOf(folder, game), `ipfs://${game.cid}`];
+  let id = publishedIn(folder)[network.id];
+  if (id === undefined || !(await isRegistered(studio, id, rules))) {
+    id = Number((await registry.read("gameCount", []))[0]) + 1;
+    const deployed = await (await wallet.sendTransaction({ data: creationOf(withGameId(rules.code, id)) })).wait();
+    // Before the registration, whose answer may be lost.
+    notePublished(folder, network, id);
+    await registry.write(wallet, "registerGame", [deployed?.contractAddress, rules.rakeBps, rules.callGas, uri, id]);
+    say(`registered as game ${id}`);
+  } else if ((await registry.read("metadataOf", [id]))[0] !== uri) {
+    await registry.write(wallet, "setMetadata", [id, uri]);
+    say(`game ${id} has a new manifest; a site that listed the old one offers no stakes until it lists this`);
+  }
+  const [gameId, vault] = [BigInt(id), new ContractClient(contracts.RollupVault, ROLLUP_VAULT, provider)];
+  if ((await vault.read("isListed", [id, ASSET.BNB]))[0] !== true)
+    await new RollupClient({ rollup: network.rollup, vault: vault.address }, provider).listGame(
+      wallet,
+      gameId,
+      ASSET.BNB,
+    );
+  for (const [cid, body] of game.files) await upload(`${server.origin}/files/${cid}?game=${id}`, body);
+  say("files uploaded; waiting for layer 2");
+  await waitFor("the game on layer 2", async () =>
+    (await apiOf(server).games()).some((each) => each.gameId === gameId),
+  );
+  say(`Play it at ${server.origin}/play/${id}\nFor stakes, the operator adds to files.listed: ${id}: ${game.cid}`);
+  return id;
+}
+
+/** Reads the compiled rules. Throws CommandError unless they are admitted, and start each table of the manifest. */
+async function rulesOf(folder: string, { source, manifest }: PackedGame): Promise<Rules> {
+  const path = join(folder, source.contract);
+  await checkRules(path);
+  const { code, callGas } = readRules(path);
+  if (callGas === undefined) throw new CommandError(`${path} has no callGas: add the gas of each call of the rules`);
+  const rules = await rulesOfCode(code, callGas);
+  for (const { seats } of manifest.tables) {
+    const [setup, hasItems] = [new Uint8Array(), manifest.items.length > 0];
+    const state = await (hasItems
+      ? rules.startWithItems(setup, Array<bigint>(seats).fill(0n))
+      : rules.start(setup, BigInt(seats)));
+    if (state === undefined)
+      throw new CommandError(
+        `${GAME_FILE} has a table of ${seats}, which ${hasItems ? "startWithItems" : "start"} refuses`,
+      );
+  }
+  return { code, callGas, rakeBps: source.rakeBps };
+}
+
+async function isRegistered(
+  { registry, provider, wallet }: Studio,
+  id: number,
+  { code, callGas, rakeBps }: Rules,
+): Promise<boolean> {
+  if (id > Number((await registry.read("gameCount", []))[0])) return false;
+  const [[rules, rake, gas, isRetired, developer]] = (await registry.read("gameOf", [id])) as [
+    [string, bigint, bigint, boolean, string],
+  ];
+  if (
+    (await provider.getCode(rules)) !== withGameId(code, id) ||
+    `${[rake, gas, isRetired]}` !== `${[rakeBps, callGas, false]}`
+  )
+    return false;
+  if (developer === wallet.address) return true;
+  throw new CommandError(
+    `game ${id} belongs to ${developer}: use that key, or delete published.json to publish a game of your own`,
+  );
+}
+
+async function upload(url: string, body: Uint8Array): Promise<void> {
+  const init = {
+    method: "PUT",
+    body: body as Uint8Array<ArrayBuffer>,
+    headers: { "content-type": "application/octet-stream" },
+  };
+  const answer = await fetch(url, { ...init, signal: AbortSignal.timeout(UPLOAD_MS) }).catch(() => undefined);
+  if (answer?.ok !== true)
+    throw new CommandError(`${url} was not stored: ${(await answer?.text()) ?? "no answer"}. Run this again`);
+}

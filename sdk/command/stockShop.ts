@@ -1,0 +1,83 @@
+import { parseEther } from "ethers";
+import { KIND, equipmentId } from "../../protocol/game/assetId";
+import type { LedgerAccount } from "../layer2/ledgerAccount";
+import { Layer2 } from "../layer2/layer2";
+import { ASSET } from "../layer2/rollupClient";
+import { CommandError } from "./commandError";
+import { GAME_FILE, type GameSource } from "./packGame";
+import { waitFor, type Studio } from "./studio";
+
+/** The studio's part of each later sale, in basis points. */
+const ROYALTY_BPS = 500;
+const OFFER_SECONDS = 365 * 86_400;
+const DEPOSIT_MS = 300_000;
+/** Wei that open an account on layer 2. */
+const FIRST_DEPOSIT = 10n ** 9n;
+
+type Item = GameSource["items"][number];
+
+/**
+ * Defines a game's items, mints their stock, brings it to layer 2, and offers it at their prices; each only if that is
+ * missing. The wallet is the game's developer or operator. An item's stock is its cap for ever.
+ */
+export async function stockShop(studio: Studio, gameId: number, items: readonly Item[]): Promise<void> {
+  const { server, network, provider, wallet, assets, contracts, say } = studio;
+  if (items.length === 0 || items.some(({ number }, at) => number !== at + 1))
+    throw new CommandError(`${GAME_FILE}: give items, and number them 1, 2, 3 in their order`);
+  const layer2 = await Layer2.connect(network.rollup, server.origin, provider, fetch);
+  const account =
+    (await layer2.account(wallet)) ??
+    (await layer2.deposit(wallet, ASSET.BNB, FIRST_DEPOSIT, AbortSignal.timeout(DEPOSIT_MS)));
+  if ((await assets.read("isApprovedForAll", [wallet.address, contracts.RollupVault]))[0] !== true)
+    await assets.write(wallet, "setApprovalForAll", [contracts.RollupVault, true]);
+  const marketOf = async (id: bigint) =>
+    (await layer2.sequencer.marketsOf(id)).find(({ asset }) => asset === ASSET.BNB);
+  let entry = -1n;
+  for (const item of items) {
+    const id = equipmentId(gameId, item.number);
+    const held = await mint(studio, gameId, item);
+    if (held > 0n) entry = await layer2.contracts.depositItems(wallet, id, held, wallet.address, account.index);
+    if ((await marketOf(id)) === undefined) entry = await layer2.contracts.listItem(wallet, id, ASSET.BNB);
+  }
+  await waitFor("the stock on layer 2", async () => (await layer2.sequencer.info()).pending.queue > entry);
+  for (const { number, price } of items) {
+    const id = equipmentId(gameId, number);
+    const [market, stock, receive] = [
+      await waitFor("the market", () => marketOf(id)),
+      await stockOf(account, id),
+      await account.balance(ASSET.BNB),
+    ];
+    if (stock !== undefined)
+      await account.offerItem(stock, market, receive?.index ?? 0, {
+        amount: stock.amount,
+        price: parseEther(price),
+        until: await layer2.after(OFFER_SECONDS),
+      });
+    say(`item ${number}: ${stock === undefined ? "sold out" : `${stock.amount} offered at ${price}, for a year`}`);
+  }
+  say(`The shop is at ${server.origin}/market/${gameId}`);
+}
+
+/** Returns the pieces of an item that the wallet has on layer 1, once all are minted. */
+async function mint({ assets, wallet, registry }: Studio, gameId: number, { number, stock }: Item): Promise<bigint> {
+  const id = equipmentId(gameId, number);
+  if (Number((await assets.read("itemCount", [gameId]))[0]) < number) {
+    const [uri] = await registry.read("metadataOf", [gameId]);
+    const terms = {
+      cap: stock,
+      royaltyReceiver: wallet.address,
+      royaltyBps: ROYALTY_BPS,
+      uri: `${uri}#/items/${number - 1}`,
+    };
+    await assets.write(wallet, "defineItem", [gameId, { kind: KIND.equipment, unique: false, bound: false, ...terms }]);
+  }
+  const [[cap, minted]] = (await assets.read("itemOf", [id])) as [[bigint, bigint]];
+  if (minted < cap) await assets.write(wallet, "mint", [wallet.address, id, cap - minted]);
+  return (await assets.read("balanceOf", [wallet.address, id]))[0] as bigint;
+}
+
+/** Finds the account's leaf with most pieces: strangers can give it others. */
+async function stockOf(account: LedgerAccount, id: bigint) {
+  const items = (await account.items()).leaves.filter((leaf) => leaf.kind === "Item");
+  return items.filter((item) => item.id === id && item.amount > 0n).sort((a, b) => Number(b.amount - a.amount))[0];
+}

@@ -1,0 +1,108 @@
+import type { GameWithRules } from "../../protocol/api/hostedGames";
+import type { ReadyNetwork } from "../../protocol/api/siteNetwork";
+import type { HostMessage } from "../../protocol/game/tableProtocol";
+import { BoardHost } from "../board/host";
+import type { SessionId } from "../layer2/terms";
+import { rulesOfCode } from "../rules/ruleBook";
+import { tablesOf, type Guest, type KeyStore } from "./guest";
+import { findTable } from "./lobby";
+import type { Server } from "./server";
+import { Table, type TableView } from "./table";
+import { tablesOffered } from "./tableTerms";
+import { forcingAt, watch } from "./watch";
+
+export interface EngineOptions {
+  readonly server: Server;
+  readonly network: ReadyNetwork;
+  readonly game: GameWithRules;
+  readonly guest: Guest;
+  readonly store: KeyStore;
+  readonly signal: AbortSignal;
+}
+
+type Request = Readonly<Record<string, unknown>>;
+
+/** Plays one table at a time for an engine, which comes and goes: the table protocol, with `wish` and `resign`. */
+export class EngineSeat {
+  private host: BoardHost | undefined;
+  private table: Table | undefined;
+  private wishing: AbortController | undefined;
+
+  constructor(private readonly options: EngineOptions) {}
+
+  /** Goes on with a table of this key and game that is running, if there is one. */
+  async resume(): Promise<void> {
+    const { guest, game } = this.options;
+    const running = (await tablesOf(guest)).find((each) => each.game.gameId === BigInt(game.id));
+    if (running !== undefined) await this.sit(running);
+  }
+
+  /** Makes this engine the seat's, and shows it the table. Returns the functions for its messages and for its end. */
+  attach(send: (message: HostMessage | object) => void) {
+    const host = new BoardHost(send, async (move) => (this.table ? this.table.play(move) : "BUSY"), {
+      isProgram: false,
+      language: "en",
+    });
+    this.host = host;
+    this.wishing?.abort();
+    if (this.table?.view.phase === "playing") this.show(this.table.view);
+    return {
+      receive: async (message: unknown): Promise<void> => {
+        const request = (message ?? {}) as Request;
+        if (request.type !== "wish" && request.type !== "resign") return host.receive(message);
+        const acting = request.type === "wish" ? this.wish(request) : this.resign();
+        const error = await acting.catch(({ code = "FAILED" }: { readonly code?: string }) => code);
+        send({ type: "answer", id: request.id, error });
+      },
+      close: (): void => void (this.host === host && this.wishing?.abort()),
+    };
+  }
+
+  /** Waits for a table with one of the site's terms; resolves once the game has begun, or to the reason why not. */
+  private async wish({ stake = "0", seats, moveSeconds, room }: Request): Promise<string | undefined> {
+    const { server, network, game, guest, signal } = this.options;
+    if (this.wishing !== undefined || this.table?.view.phase === "playing" || this.table?.view.phase === "waiting")
+      return "BUSY";
+    const wishing = (this.wishing = new AbortController());
+    try {
+      const fast = (await guest.api.info()).fastStakes.find(({ asset }) => asset === 0)?.stake ?? 0n;
+      const offered = tablesOffered(game, Number(seats ?? game.manifest.tables[0]?.seats), {
+        most: BigInt(network.stake),
+        fast,
+      });
+      const terms = offered.find(
+        (each) => each.stake === stake && each.moveSeconds === (moveSeconds ?? each.moveSeconds),
+      );
+      if (terms === undefined) return "NOT_OFFERED";
+      const wish = { ...terms, room: typeof room === "string" ? room : undefined };
+      const session = await findTable({ server, guest, wish, signal: AbortSignal.any([signal, wishing.signal]) });
+      return session === undefined ? "CANCELLED" : void (await this.sit(session));
+    } finally {
+      this.wishing = undefined;
+    }
+  }
+
+  private async resign(): Promise<string | undefined> {
+    return this.table?.view.canResign === true ? this.table.play({ move: "0x" }) : "ILLEGAL";
+  }
+
+  private async sit(session: SessionId): Promise<void> {
+    const { server, network, game, guest, store, signal } = this.options;
+    const [rules, forcing] = [await rulesOfCode(game.code, game.callGas), forcingAt(server, network, session)];
+    const table: Table = new Table({
+      api: guest.api,
+      guest,
+      session,
+      rules,
+      store,
+      forcing,
+      onView: (view) => this.table === table && this.show(view),
+    });
+    this.table = table;
+    void watch(server, table, session, signal);
+  }
+
+  private show({ position }: TableView): void {
+    if (position !== undefined) this.host?.show(position);
+  }
+}

@@ -1,0 +1,143 @@
+import { LOBBY_PATH, SIT_MS, wishText, type FromLobby, type ToLobby, type Wish } from "../../protocol/api/lobby";
+import { pause } from "../chain/pause";
+import { SdkError } from "../errors";
+import { NO_ITEM, type ItemId, type SessionId } from "../layer2/terms";
+import { Turns } from "../turns";
+import { ignoreRefusal, type Guest } from "./guest";
+import { after } from "./layer1";
+import { ServerError, socketAt, type Server } from "./server";
+import { waitsOn } from "./tableTerms";
+
+/** Time in which a table can start, and a join be used. After it the sequencer returns the stakes. */
+const START_SECONDS = 60;
+const RETRY_MS = 700;
+const MOST_PAUSE_MS = 8_000;
+
+export interface Seeking {
+  readonly server: Server;
+  readonly guest: Guest;
+  readonly wish: Wish;
+  /** The item that the player shows. */
+  readonly item?: ItemId | undefined;
+  /** Told when the lobby keeps the wish, when the players are found, and when the connection is lost. */
+  readonly onStage?: (stage: "waiting" | "sitting" | "offline") => void;
+  /** Ends the wish. */
+  readonly signal: AbortSignal;
+}
+
+/**
+ * Waits in a site's lobby, and sits down once all players are there. Resolves to the running table; undefined after
+ * `signal`. The lobby is not trusted: only a table on the wish's terms is joined, and one call risks one stake. Throws
+ * ServerError with the lobby's refusal, `NO_GAME`, `NOBODY_SAT` once a stake was returned, and as `LedgerAccount.send`.
+ */
+export async function findTable(seeking: Seeking): Promise<SessionId | undefined> {
+  const seat = new Seat(seeking);
+  for (let failures = 0; !seeking.signal.aborted; failures++) {
+    const failure = await visit(seeking, seat).catch((error: unknown) => error);
+    const table = await seat.resolve();
+    if (table !== undefined) return table;
+    if (failure !== undefined) throw failure;
+    seeking.onStage?.("offline");
+    await pause(Math.min(RETRY_MS * 2 ** failures, MOST_PAUSE_MS), seeking.signal);
+  }
+  return undefined;
+}
+
+/** Talks to the lobby until the socket closes, the game has begun, or a step fails. */
+async function visit({ server, guest, wish, onStage, signal }: Seeking, seat: Seat): Promise<void> {
+  const [socket, turns] = [socketAt(server, LOBBY_PATH), new Turns()];
+  const send = (message: ToLobby): void => void (socket.readyState === 1 && socket.send(JSON.stringify(message)));
+  let [isOver, end] = [false, (): void => undefined];
+  const take = async (message: FromLobby): Promise<void> => {
+    if (isOver) return;
+    if (message.type === "refused") throw new ServerError(message.error);
+    if (message.type === "challenge") {
+      const signature = await guest.signText(wishText(message.challenge, wish));
+      send({ type: "wish", wish, account: guest.account.index, signature });
+    } else if (message.type === "open" || message.type === "join") {
+      onStage?.("sitting");
+      const session = await (message.type === "open" ? seat.open(message.guests) : seat.join(message.session));
+      if (session !== undefined) send({ type: "seated", session });
+    } else if (message.type === "begun" || (await seat.resolve()) !== undefined) end();
+    else onStage?.("waiting");
+  };
+  try {
+    await new Promise<void>((resolve, reject) => {
+      end = resolve;
+      signal.addEventListener("abort", end);
+      for (const type of ["close", "error"] as const) socket.addEventListener(type, () => void turns.ended().then(end));
+      socket.addEventListener("open", () => send({ type: "hello" }));
+      socket.addEventListener("message", ({ data }) =>
+        turns.next(async () => take(JSON.parse(String(data)) as FromLobby)).catch(reject),
+      );
+    });
+  } finally {
+    isOver = true;
+    signal.removeEventListener("abort", end);
+    socket.close();
+    await turns.ended();
+  }
+}
+
+/** The one seat of a wish. */
+class Seat {
+  /** The table at which the player may sit. */
+  private table: SessionId | undefined;
+
+  constructor(private readonly seeking: Seeking) {}
+
+  /** Opens a table for these guests, and returns its leaf. */
+  async open(guests: readonly string[]): Promise<number | undefined> {
+    const { server, guest, wish, item = NO_ITEM } = this.seeking;
+    if (this.table !== undefined || !this.areWanted(guests)) return undefined;
+    const [games, startBy] = await Promise.all([guest.api.games(), after(server, START_SECONDS)]);
+    const game = games.find(({ asset, gameId }) => asset === 0 && gameId === BigInt(wish.gameId));
+    if (game === undefined) throw new ServerError("NO_GAME");
+    const terms = { ...wish, game, stake: BigInt(wish.stake), players: wish.seats, setup: new Uint8Array() };
+    this.table = (await guest.account.openSession(guest.balance, { ...terms, startBy, guests, item })).session;
+    return this.table.index;
+  }
+
+  /** Joins the table at a leaf, if it has the wish's terms. */
+  async join(index: number): Promise<number | undefined> {
+    const { server, guest, wish, item, signal } = this.seeking;
+    const validUntil = await after(server, START_SECONDS);
+    for (const until = performance.now() + SIT_MS; performance.now() < until; await pause(RETRY_MS, signal)) {
+      const found = await guest.api.session(index);
+      if (found === undefined || signal.aborted || (this.table ?? found).opening !== found.opening) return undefined;
+      if (!waitsOn(found, wish) || !this.areWanted([...found.guests, found.players[0]?.owner ?? ""])) return undefined;
+      this.table = found;
+      try {
+        await guest.account.joinSession(found, guest.balance, validUntil, item);
+        return index;
+      } catch (error) {
+        // Another player's item changes the terms, and a table starts only while the queue is taken.
+        const code = error instanceof SdkError ? (error.context.error ?? error.code) : undefined;
+        if (!["OTHER_TERMS", "FORGED", "WRONG_TIME"].includes(String(code))) throw error;
+      }
+    }
+    return undefined;
+  }
+
+  /** Returns the table if it runs with this player; else leaves it. Throws `NOBODY_SAT` after a stake has been at risk. */
+  async resolve(): Promise<SessionId | undefined> {
+    const [{ guest, wish }, { table }] = [this.seeking, this];
+    if (table === undefined) return undefined;
+    for (const isLast of [false, true]) {
+      const found = await guest.api.session(table);
+      if (!found?.players.some(({ account }) => account === guest.account.index)) break;
+      if (found.phase === "running") return { index: found.index, opening: found.opening };
+      // Refused if the last player has just sat down.
+      if (!isLast) await guest.account.leaveSession(table, guest.balance).catch(ignoreRefusal);
+    }
+    // That it has come back is the sequencer's word.
+    if (wish.stake !== "0") throw new ServerError("NOBODY_SAT");
+    return (this.table = undefined);
+  }
+
+  /** True unless the wish names its players, and one of these is not among them. */
+  private areWanted(owners: readonly string[]): boolean {
+    const { players } = this.seeking.wish;
+    return players === undefined || owners.every((owner) => players.includes(owner));
+  }
+}

@@ -1,0 +1,104 @@
+import { getBytes, hexlify } from "ethers";
+import type { IndexedBatch, IndexedLeaf, Page } from "../../protocol/api/indexApi";
+import { RUNNING, decodeLeaf, type Leaf, type LeafOf } from "../../protocol/layer2/ledger/leaves";
+import { SequencerApi, type LedgerHolder, type LedgerSession } from "../layer2/sequencerApi";
+import type { SessionId } from "../layer2/terms";
+import { ServerError, ask, type Server } from "./server";
+
+/** Pages of an owner's leaves that are read; strangers can add any number. */
+const PAGES = 4;
+
+/** A running session as the last posted batch has it. */
+export interface PostedTable {
+  /** Number of moves, as `progressOf` counts them. */
+  readonly progress: bigint;
+  /** The next nonce of each seat. */
+  readonly nonces: readonly bigint[];
+  /** The game's state, in hex. */
+  readonly state: string;
+  /** Unix second in which its turn ends; too early after a halt of all games. */
+  readonly deadline: bigint;
+  /** Resolves to true if validators have certified the batch that last changed it. */
+  isCertified(): Promise<boolean>;
+  whole(): Promise<LedgerSession>;
+}
+
+export const progressOf = (seats: readonly { readonly nonce: bigint }[]): bigint =>
+  seats.reduce((sum, { nonce }) => sum + nonce, 0n);
+
+/** Reads layer 2 from the batches that the site's index has executed, so that signing needs no sequencer. */
+export class PostedApi extends SequencerApi {
+  constructor(private readonly server: Server) {
+    super(server.origin, server.fetcher);
+  }
+
+  override async stateOf(index: number): Promise<Leaf | undefined> {
+    return (await this.read(index))?.leaf;
+  }
+
+  override async nonce(account: number, slot = 0): Promise<bigint> {
+    const { nonce, keys } = await this.require("Account", account);
+    return slot === 0 ? nonce : (keys[slot - 1]?.nonce ?? 0n);
+  }
+
+  override async accountsOf(address: string): Promise<readonly LedgerHolder[]> {
+    const [owner, rows] = [address.toLowerCase(), [] as IndexedLeaf[]];
+    for (let [count, before] = [0, "" as string | undefined]; count < PAGES && before !== undefined; count++) {
+      const page: Page<IndexedLeaf> = await ask(this.server, `/api/addresses/${owner}/leaves?limit=100${before}`);
+      rows.push(...page.rows);
+      before = page.next && `&before=${page.next}`;
+    }
+    const leaves = rows.map(({ index, bytes }) => ({ index, leaf: decodeLeaf(getBytes(bytes)) }));
+    const balances = leaves.flatMap(({ index, leaf }) => (leaf?.kind === "Balance" ? [{ ...leaf, index }] : []));
+    return leaves.flatMap(({ index, leaf }) => {
+      if (leaf?.kind !== "Account") return [];
+      const keys = leaf.keys.map((key) => ({ ...key, address: hexlify(key.address) }));
+      return [{ ...leaf, index, owner, keys, balances: balances.filter(({ account }) => account === index) }];
+    });
+  }
+
+  /** Returns a session that runs; undefined otherwise. @param id Its identity, or a leaf. */
+  async table(id: SessionId | number): Promise<PostedTable | undefined> {
+    const index = typeof id === "number" ? id : id.index;
+    const { leaf, batch } = (await this.read(index)) ?? {};
+    if (leaf?.kind !== "Session" || leaf.phase !== RUNNING) return undefined;
+    if (typeof id !== "number" && leaf.opening !== id.opening) return undefined;
+    return {
+      progress: progressOf(leaf.seats),
+      nonces: leaf.seats.map(({ nonce }) => nonce),
+      state: hexlify(leaf.state),
+      deadline: leaf.deadline,
+      isCertified: async () =>
+        /^(certified|final)$/.test((await ask<IndexedBatch>(this.server, `/api/batches/${batch}`)).status),
+      whole: () => this.sessionOf(index, leaf),
+    };
+  }
+
+  /** Its deadlines leave out halts of all games, so they may be too early, and are never too late. */
+  private async sessionOf(index: number, session: LeafOf<"Session">): Promise<LedgerSession> {
+    const players = session.seats.map(async ({ balance, key: bytes, nonce }, player) => {
+      const [{ account }, key] = [await this.require("Balance", balance), hexlify(bytes)];
+      const { owner, keys } = await this.require("Account", account);
+      const slot = keys.findIndex(({ address, expiry }) => expiry !== 0n && hexlify(address) === key) + 1;
+      return { player, balance, account, owner: hexlify(owner), key, slot, nonce };
+    });
+    const [game, seated] = await Promise.all([this.require("Game", session.game), Promise.all(players)]);
+    return {
+      ...{ ...session, index, phase: "running", seats: session.players, players: seated, guests: [], items: [] },
+      ...{ state: hexlify(session.state), game: { ...game, index: session.game, rules: hexlify(game.rules) } },
+    };
+  }
+
+  private async require<Kind extends "Account" | "Balance" | "Game">(kind: Kind, index: number): Promise<LeafOf<Kind>> {
+    const leaf = await this.stateOf(index);
+    if (leaf?.kind !== kind) throw new ServerError("UNKNOWN_LEAF");
+    return leaf as LeafOf<Kind>;
+  }
+
+  private async read(index: number) {
+    const found = await ask<IndexedLeaf>(this.server, `/api/leaves/${index}`).catch((error: ServerError) => {
+      if (error.code !== "UNKNOWN") throw error;
+    });
+    return found ? { batch: found.batch, leaf: decodeLeaf(getBytes(found.bytes)) } : undefined;
+  }
+}

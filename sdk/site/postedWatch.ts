@@ -1,0 +1,67 @@
+import { getBytes } from "ethers";
+import type { LedgerSession } from "../layer2/sequencerApi";
+import { ANYONE, type Rules } from "../rules/rules";
+import { progressOf, type PostedTable } from "./postedApi";
+
+/**
+ * Seconds that the posted table may stay behind with this player to move. Also the margin before a deadline from which a
+ * secret is revealed without a certificate: a time-out loses for certain.
+ */
+export const PATIENCE_SECONDS = 600;
+/** Interval at which a running table is compared although no batch was told. */
+const COMPARE_MS = 30_000;
+
+/** Compares what the sequencer shows of a table with the posted batches. */
+export class PostedWatch {
+  /** Undefined if the table does not run in the posted batches. */
+  table: PostedTable | undefined;
+  isOld = true;
+  private readAt = 0;
+  /** The states that the sequencer has shown, by the number of moves. A time-out gives a second one. */
+  private readonly history = new Map<bigint, string[]>();
+  /** The posted table that waits for this player while the sequencer is further, and since when. */
+  private behind: { readonly progress: bigint; readonly since: number } | undefined;
+
+  /** @param now Returns the chain's Unix seconds. */
+  constructor(
+    private readonly rules: Rules,
+    private readonly source: (() => Promise<PostedTable | undefined>) | undefined,
+    private readonly now: () => number,
+  ) {}
+
+  /** Reads the posted table if that is due; resolves to true if it has a state that the sequencer has not shown. */
+  async read(isUrgent: boolean, hasBegun: boolean): Promise<boolean> {
+    if (!this.isOld && !isUrgent && (!hasBegun || performance.now() < this.readAt + COMPARE_MS)) return false;
+    const before = this.table;
+    [this.isOld, this.readAt] = [false, performance.now()];
+    this.table = await this.source?.().catch(() => {
+      this.isOld = true;
+      return before;
+    });
+    return this.table !== undefined && !this.history.get(this.table.progress)?.includes(this.table.state);
+  }
+
+  /**
+   * True if the sequencer hides a posted move or the table, has shown another state, or does not post what it shows.
+   * @param found The sequencer's session; undefined if it has none.
+   * @param hasEnded True if it has shown the game's end.
+   */
+  async contradicts(found: LedgerSession | undefined, hasEnded: boolean, seat: number | undefined): Promise<boolean> {
+    const { table, history } = this;
+    const progress = found?.phase === "running" ? progressOf(found.players) : -1n;
+    if (found !== undefined && !history.get(progress)?.includes(found.state))
+      history.set(progress, [...(history.get(progress) ?? []), found.state]);
+    if (table === undefined) return false;
+    if (found === undefined && !hasEnded) return true;
+    const turn = await this.rules.turn(getBytes(table.state));
+    const isDue =
+      (found === undefined || progress > table.progress) && (turn === ANYONE || turn === BigInt(seat ?? -1));
+    if (!isDue) this.behind = undefined;
+    else if (this.behind?.progress !== table.progress) this.behind = { progress: table.progress, since: this.now() };
+    else if (this.now() > this.behind.since + PATIENCE_SECONDS) return true;
+    if (found === undefined) return false;
+    // A time-out changes the state without a move, and gives a new deadline.
+    const isOther = history.get(table.progress)?.includes(table.state) === false;
+    return progress < table.progress || (isOther && (progress > table.progress || this.now() <= table.deadline));
+  }
+}

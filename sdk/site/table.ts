@@ -1,0 +1,378 @@
+import { getBytes, hexlify } from "ethers";
+import type { BoardError } from "../../protocol/game/tableProtocol";
+import type { Move, Position } from "../board/host";
+import { sharesOf } from "../board/localTable";
+import { SdkError } from "../errors";
+import { parseSession, type LedgerSession, type SequencerApi } from "../layer2/sequencerApi";
+import type { SessionId } from "../layer2/terms";
+import { ANYONE, type Rules } from "../rules/rules";
+import { Turns } from "../turns";
+import { ignoreRefusal, playsAt, type Guest, type KeyStore } from "./guest";
+import { PATIENCE_SECONDS, PostedWatch } from "./postedWatch";
+import { progressOf, type PostedTable } from "./postedApi";
+
+const POLL_MS = 500;
+/** Pause while changes are told; it only catches one that was lost. */
+const CALM_MS = 30_000;
+const CERTIFICATE_MS = 3_000;
+const MOST_PAUSE_MS = 8_000;
+const KEPT_MOVES = 64;
+/** Refusals that pass: the move is sent again. */
+const DELAYS = ["NONCE_USED", "NONCE_AHEAD", "BUSY", "RATE_LIMITED", "WRONG_TIME"];
+
+/** A table as a player or a spectator sees it. */
+export interface TableView {
+  /** `gone`: the session ended without an outcome or long ago, or never existed. */
+  readonly phase: "waiting" | "playing" | "over" | "gone";
+  /** The session as it was last seen. */
+  readonly session?: LedgerSession;
+  readonly seat?: number | undefined;
+  /** The board's view; undefined before the game begins. */
+  readonly position?: Position;
+  /** Seats that the rules may be waiting for. */
+  readonly due: readonly number[];
+  /** True if the rules take an empty move as this seat's resignation. */
+  readonly canResign: boolean;
+  /** True once the pot has been paid. */
+  readonly isPaid: boolean;
+  /** True if the seat belongs to another session key than this one. */
+  readonly isElsewhere: boolean;
+  /** True while this player's move is being sent. */
+  readonly isSending: boolean;
+  /** Start of the server's silence, in Unix milliseconds; undefined while it answers. */
+  readonly silentSince?: number | undefined;
+  /** Layer 2's code for the refusal of the last action. */
+  readonly refusal?: string | undefined;
+  /** Layer 2's code for the refusal of a move that is being sent again. */
+  readonly delay?: string | undefined;
+  /** State of a move that the sequencer does not take: the sponsor forces it, or has refused to. */
+  readonly forcing?: "accepted" | "refused" | undefined;
+  /** True if the sequencer contradicts the posted batches, by which the table goes then. */
+  readonly differs: boolean;
+  /** True while a secret is held back until all commitments are certified. */
+  readonly awaitsCertificate: boolean;
+}
+
+/** The way around the sequencer. */
+export interface Forcing {
+  /** Hands a signed move, in hex, to the sponsor. */
+  readonly ask: (signed: string) => Promise<void>;
+  /** Time for which the sequencer is tried alone. */
+  readonly afterMs: number;
+  /** Reads the table from the posted batches; undefined if it does not run there. */
+  readonly posted?: () => Promise<PostedTable | undefined>;
+  /** Returns the chain's Unix seconds. */
+  readonly now?: () => number;
+  /** Highest stake, in wei, at which a secret is revealed in a state that is not certified. */
+  readonly certifiedAbove?: bigint | undefined;
+}
+
+export interface TableOptions {
+  readonly api: SequencerApi;
+  /** Absent for a spectator. */
+  readonly guest?: Pick<Guest, "account" | "key"> | undefined;
+  readonly session: SessionId;
+  readonly rules: Rules;
+  /** Keeps the seat's note and its move on the way, so that they survive a reload. */
+  readonly store: KeyStore;
+  readonly onView: (view: TableView) => void;
+  readonly forcing?: Forcing | undefined;
+}
+
+/**
+ * A stored move with its seat's nonce, and the note that holds after it. One move is signed for each nonce, so the note
+ * belongs to the move that counts, also if the sequencer takes back what it has shown.
+ */
+interface Kept extends Move {
+  readonly nonce: number;
+}
+
+/** Follows a session on layer 2, and plays one seat: each move that the rules allow is sent until layer 2 has it. */
+export class Table {
+  view: TableView = {
+    ...{ phase: "waiting", due: [], canResign: false, isPaid: false, isElsewhere: false, isSending: false },
+    ...{ differs: false, awaitsCertificate: false },
+  };
+  /** Set it while `poll` and `compare` are called for each change. */
+  isTold = false;
+  private readonly posted: PostedWatch;
+  /** Orders the changes of `kept` and of the view. */
+  private readonly turns = new Turns();
+  /** In the order of their nonces. */
+  private kept: readonly Kept[] = [];
+  private pending: Kept | undefined;
+  private pushed: LedgerSession | undefined;
+  private signed: { readonly for: Kept; readonly bytes: Uint8Array; acknowledgedAt?: number } | undefined;
+  private heldSince: number | undefined;
+  private isForceWanted = false;
+  /** False while the last change was this player's own, so that the session need not be read. */
+  private isOld = true;
+  private isDue = false;
+  private endPause: () => void = () => undefined;
+
+  constructor(private readonly options: TableOptions) {
+    this.posted = new PostedWatch(options.rules, options.forcing?.posted, () => this.now());
+  }
+
+  /** Follows the session until it has ended, also in the posted batches, or `signal` aborts. Failures are retried. */
+  async follow(signal: AbortSignal): Promise<void> {
+    signal.addEventListener("abort", () => this.wake(), { once: true });
+    this.kept = JSON.parse((await this.options.store.get(this.name)) ?? "[]") as Kept[];
+    for (let failures = 0, failingSince = 0; !signal.aborted;) {
+      let again = false;
+      try {
+        again = await this.step();
+        [failures, this.isForceWanted] = [0, false];
+        if ((this.view.silentSince ?? this.view.delay ?? this.view.refusal) !== undefined)
+          this.show({ silentSince: undefined, delay: undefined, refusal: undefined });
+      } catch (error) {
+        if (failures++ === 0) failingSince = performance.now();
+        this.explain(error);
+        await this.goByPosted();
+        const isLate = performance.now() - failingSince >= (this.options.forcing?.afterMs ?? Infinity);
+        if (isLate || this.isForceWanted) await this.force();
+      }
+      if ((this.view.phase === "gone" || this.view.isPaid) && this.posted.table === undefined) return;
+      if (!again) await this.pause(this.pauseMs(failures));
+    }
+  }
+
+  /** Takes a move if the rules allow it, and stores it with its note before it is signed. */
+  play(move: Move): Promise<BoardError | undefined> {
+    return this.turns.next(async () => {
+      const { session, seat, position } = this.view;
+      if (session === undefined || seat === undefined || position?.canPlay !== true) return "BUSY";
+      if ((await this.after(session, seat, move.move)) === undefined) return "ILLEGAL";
+      const nonce = Number(session.players[seat]?.nonce);
+      const earlier = this.kept.filter((each) => each.nonce < nonce).slice(1 - KEPT_MOVES);
+      const kept = [...earlier, { ...move, nonce, note: move.note ?? earlier.at(-1)?.note }];
+      const stored = this.options.store.put(this.name, JSON.stringify(kept));
+      if (
+        !(await stored.then(
+          () => true,
+          () => false,
+        ))
+      )
+        return "NOT_STORED";
+      this.kept = kept;
+      await this.describe(session);
+      return void this.wake();
+    });
+  }
+
+  /** Reads the session at once. @param pushed The session in the sequencer's JSON, if a socket has brought it. */
+  poll(pushed?: unknown): void {
+    const session = parseSession(pushed);
+    const last = this.pushed ?? this.view.session;
+    // Never an older state after a newer one. A time-out makes no move, so it is read.
+    if (last && session?.opening === last.opening && progressOf(session.players) > progressOf(last.players))
+      this.pushed = session;
+    else this.isOld = true;
+    this.wake();
+  }
+
+  /** Compares the table with the posted batches anew, for use after a batch has changed it. */
+  compare(): void {
+    this.posted.isOld = true;
+    this.wake();
+  }
+
+  /** Stops waiting for a sequencer that does not take the move. */
+  forceNow(): void {
+    this.isForceWanted = true;
+    this.wake();
+  }
+
+  private get name(): string {
+    return `table:${this.options.session.opening}:${this.options.guest?.account.index}`;
+  }
+
+  private now(): number {
+    return this.options.forcing?.now?.() ?? Date.now() / 1_000;
+  }
+
+  private pauseMs(failures: number): number {
+    const { differs, awaitsCertificate, phase, isPaid } = this.view;
+    if (failures > 0) return Math.min(POLL_MS * 2 ** (failures - 1), MOST_PAUSE_MS);
+    if (differs || awaitsCertificate || this.signed?.acknowledgedAt) return this.isTold ? CERTIFICATE_MS : POLL_MS;
+    return this.isTold && (phase !== "over" || isPaid) ? CALM_MS : POLL_MS;
+  }
+
+  /** Polls and acts once. Resolves to true if another step should follow at once. */
+  private async step(): Promise<boolean> {
+    const { api, session, guest } = this.options;
+    const { differs, awaitsCertificate, silentSince, phase } = this.view;
+    // First: an honest sequencer is never behind what was posted before it is asked.
+    const isUrgent = differs || awaitsCertificate || silentSince !== undefined;
+    const isPostedNew = guest !== undefined && (await this.posted.read(isUrgent, phase !== "waiting"));
+    const known = this.isOld || isPostedNew || isUrgent ? undefined : (this.pushed ?? this.view.session);
+    [this.pushed, this.isOld] = [undefined, false];
+    const found = known ?? (await api.session(session));
+    const finished = found === undefined ? await api.finished(session) : undefined;
+    if (found === undefined && this.view.session === undefined) await this.goByPosted();
+    const isOther = await this.posted.contradicts(found, finished !== undefined || phase === "over", this.view.seat);
+    if (isOther !== differs) this.show({ differs: isOther });
+    if (isOther) {
+      await this.goByPosted();
+      await this.force();
+    } else if (found === undefined) await this.end(finished?.state);
+    else {
+      const wasMover = this.pending !== undefined;
+      await this.take(found);
+      // The last mover pays at once; the others do it only if that player has gone.
+      if (this.view.phase === "over" && (wasMover || phase === "over")) return this.settle();
+      await this.send();
+    }
+    return false;
+  }
+
+  /** Shows the posted table, if the sequencer contradicts it or has not shown so much. */
+  private async goByPosted(): Promise<void> {
+    const [{ table }, { differs, session }] = [this.posted, this.view];
+    if (table === undefined || (!differs && session && table.progress <= progressOf(session.players))) return;
+    const whole = await table.whole().catch(() => undefined);
+    if (whole !== undefined) await this.take(whole);
+  }
+
+  private take(session: LedgerSession): Promise<void> {
+    return this.turns.next(() => this.describe(session));
+  }
+
+  /** Shows a session, with this player's move if one is on its way; only within a turn. */
+  private async describe(session: LedgerSession): Promise<void> {
+    const { guest, rules } = this.options;
+    const own = session.players.find(({ account }) => account === guest?.account.index);
+    const [seat, isElsewhere] = [own?.player, own !== undefined && guest !== undefined && !playsAt(guest, own)];
+    if (session.phase === "waiting") return this.show({ phase: "waiting", session, seat, isElsewhere });
+    const nonce = Number(own?.nonce);
+    const open = isElsewhere ? undefined : this.kept.find((each) => each.nonce === nonce);
+    const next = open && (await this.after(session, seat as number, open.move));
+    this.pending = next === undefined ? undefined : open;
+    if (next === undefined) [this.signed, this.heldSince] = [undefined, undefined];
+    const note = (this.pending ?? this.kept.findLast((each) => each.nonce < nonce))?.note ?? null;
+    const [{ seats }, state] = [session, next ?? session.state];
+    const [shares, turn] = [await sharesOf(rules, session.state, seats), await rules.turn(getBytes(session.state))];
+    const canPlay = seat !== undefined && !isElsewhere && next === undefined && shares === null;
+    this.show({
+      ...{ phase: shares === null ? "playing" : "over", session, seat, isElsewhere, isPaid: false },
+      position: { seat: seat ?? null, seats, state, note, shares, canPlay },
+      due:
+        shares === null ? [...session.players.keys()].filter((each) => turn === ANYONE || turn === BigInt(each)) : [],
+      canResign: canPlay && (await this.resigns(session, seat)),
+      isSending: next !== undefined,
+      ...(next === undefined && { forcing: undefined, awaitsCertificate: false }),
+    });
+  }
+
+  /** Returns the state after a move; undefined if the rules refuse it. */
+  private async after(
+    { state }: Pick<LedgerSession, "state">,
+    seat: number,
+    move: string,
+  ): Promise<string | undefined> {
+    const next = await this.options.rules.play(getBytes(state), BigInt(seat), getBytes(move));
+    return next && hexlify(next);
+  }
+
+  /** In a game for two, an empty move that does not lose means something else, such as passing. */
+  private async resigns(session: LedgerSession, seat: number): Promise<boolean> {
+    const next = await this.after(session, seat, "0x");
+    return next !== undefined && (session.seats > 2 || (await sharesOf(this.options.rules, next, 2))?.[seat] === 0);
+  }
+
+  /** Signs the move on its way, once; undefined if there is none, or it would reveal a secret too early. */
+  private async sign(): Promise<Table["signed"]> {
+    const [pending, { session, seat }, { guest }] = [this.pending, this.view, this.options];
+    if (pending === undefined || session === undefined || seat === undefined || guest === undefined) return undefined;
+    if (this.signed?.for === pending) return this.signed;
+    const awaitsCertificate = pending.reveals === true && !(await this.mayReveal(session, seat, pending.move));
+    if (awaitsCertificate !== this.view.awaitsCertificate) this.show({ awaitsCertificate });
+    if (awaitsCertificate) return undefined;
+    return (this.signed = { for: pending, bytes: await guest.account.signMove(session, seat, getBytes(pending.move)) });
+  }
+
+  /** True at a low stake, if this very move is legal in a certified state, or if time runs out. Nothing here is the sequencer's word. */
+  private async mayReveal({ stake }: LedgerSession, seat: number, move: string): Promise<boolean> {
+    const { table } = this.posted;
+    if (stake <= (this.options.forcing?.certifiedAbove ?? stake)) return true;
+    if (table === undefined) return this.now() > (this.heldSince ??= this.now()) + PATIENCE_SECONDS;
+    if (this.now() > Number(table.deadline) - PATIENCE_SECONDS) return true;
+    const isDue = table.nonces[seat] === BigInt(this.pending?.nonce ?? -1);
+    return isDue && (await this.after(table, seat, move)) !== undefined && table.isCertified().catch(() => false);
+  }
+
+  private async send(): Promise<void> {
+    const signed = await this.sign();
+    if (signed === undefined) return;
+    if (signed.acknowledgedAt) {
+      // A sequencer that acknowledges a move and does not show it is treated as one that refuses it.
+      if (performance.now() < signed.acknowledgedAt + CERTIFICATE_MS) return;
+      throw new SdkError("LEDGER_REFUSED", { context: { error: "BUSY" } });
+    }
+    const [result] = await this.options.api.submit([signed.bytes]);
+    if (result === undefined || !("status" in result)) throw new SdkError("LEDGER_REFUSED", { context: { ...result } });
+    signed.acknowledgedAt = performance.now();
+  }
+
+  /** Hands the move on its way to the sponsor. */
+  private async force(): Promise<void> {
+    const { forcing } = this.options;
+    try {
+      const signed = await this.sign();
+      if (signed === undefined || forcing === undefined) return;
+      await forcing.ask(hexlify(signed.bytes));
+      this.show({ forcing: "accepted" });
+    } catch {
+      if (this.view.forcing === undefined) this.show({ forcing: "refused" });
+    }
+  }
+
+  /** Pays out the pot; one player's call pays all. */
+  private async settle(): Promise<boolean> {
+    const { guest, session } = this.options;
+    if (this.view.seat === undefined) return false;
+    this.isOld = true;
+    // Refused if another player was faster, or while moves are halted.
+    return (await guest?.account.settle(session).catch(ignoreRefusal)) !== undefined;
+  }
+
+  /** Shows a session that is closed. @param state Its last state, if it was paid by its outcome. */
+  private async end(state: string | undefined): Promise<void> {
+    const { session, phase } = this.view;
+    if (state !== undefined && session !== undefined) await this.take({ ...session, phase: "running", state });
+    const isOver = state !== undefined && session !== undefined ? this.view.phase === "over" : phase === "over";
+    this.show(isOver ? { isPaid: true, isSending: false } : { phase: "gone", isSending: false });
+    this.isOld = true;
+  }
+
+  private explain(error: unknown): void {
+    if (!(error instanceof SdkError)) throw error;
+    this.isOld = true;
+    if (error.code === "LEDGER_REFUSED") {
+      const code = String(error.context.error);
+      // The move stays while the rules allow it: a refusal is not believed, and ends in forcing.
+      const [delay, refusal] = DELAYS.includes(code) ? [code] : [undefined, code];
+      this.show({ delay, refusal, silentSince: undefined });
+    } else if (this.view.silentSince === undefined) this.show({ silentSince: Date.now() });
+  }
+
+  private show(change: Partial<TableView>): void {
+    this.view = { ...this.view, ...change };
+    this.options.onView(this.view);
+  }
+
+  private wake(): void {
+    this.isDue = true;
+    this.endPause();
+  }
+
+  private async pause(milliseconds: number): Promise<void> {
+    if (!this.isDue) {
+      await new Promise<void>((resolve) => {
+        const timer = setTimeout(() => resolve(void (this.isOld = true)), milliseconds);
+        this.endPause = () => resolve(clearTimeout(timer));
+      });
+    }
+    this.isDue = false;
+  }
+}

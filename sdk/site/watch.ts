@@ -1,0 +1,63 @@
+import { CHANGES_PATH, type Change, type ReadyNetwork } from "../../protocol/api/siteNetwork";
+import { wordToHex } from "../../protocol/hex";
+import { pause } from "../chain/pause";
+import type { SessionId } from "../layer2/terms";
+import { askToForce } from "./guest";
+import { PostedApi } from "./postedApi";
+import { chainSeconds, socketAt, type Server } from "./server";
+import type { Forcing, Table } from "./table";
+
+const RETRY_MS = 1_000;
+/** The server sends something every 25 seconds. */
+const SILENT_MS = 60_000;
+
+/** Returns the way around a site's sequencer: its index for the posted table, and its sponsor for a move. */
+export const forcingAt = (server: Server, network: ReadyNetwork, session: SessionId): Forcing => ({
+  ask: (signed) => askToForce(server, signed),
+  // A restart of the sequencer takes less time.
+  afterMs: 30_000,
+  posted: () => new PostedApi(server).table(session),
+  now: () => chainSeconds(network),
+  certifiedAbove: network.certifiedAbove === undefined ? undefined : BigInt(network.certifiedAbove),
+});
+
+/** Follows a table until it has ended, by the changes that a site pushes. Without the socket it polls, and reconnects. */
+export async function watch(server: Server, table: Table, session: SessionId, signal: AbortSignal): Promise<void> {
+  const ended = new AbortController();
+  const listening = async (): Promise<void> => {
+    while (!ended.signal.aborted) {
+      await listen(server, table, session, ended.signal);
+      table.isTold = false;
+      table.poll();
+      await pause(RETRY_MS, ended.signal);
+    }
+  };
+  await Promise.all([table.follow(signal).finally(() => ended.abort()), listening()]);
+}
+
+function listen(server: Server, table: Table, { index, opening }: SessionId, signal: AbortSignal): Promise<void> {
+  const [socket, posted] = [socketAt(server, CHANGES_PATH), wordToHex(opening)];
+  return new Promise((resolve) => {
+    let silence = setTimeout(end, SILENT_MS);
+    function end(): void {
+      clearTimeout(silence);
+      signal.removeEventListener("abort", end);
+      socket.close();
+      resolve();
+    }
+    signal.addEventListener("abort", end);
+    for (const type of ["close", "error"] as const) socket.addEventListener(type, end);
+    socket.addEventListener("open", () => {
+      socket.send(JSON.stringify([`table:${index}`, posted]));
+      table.isTold = true;
+    });
+    socket.addEventListener("message", ({ data }) => {
+      clearTimeout(silence);
+      silence = setTimeout(end, SILENT_MS);
+      for (const change of JSON.parse(String(data)) as readonly Change[]) {
+        if (change === posted) table.compare();
+        else table.poll(typeof change === "string" ? undefined : change[1]);
+      }
+    });
+  });
+}

@@ -1,0 +1,21 @@
+import { z } from "zod";
+import { CID } from "../../protocol/files/cid";
+import type { Listening } from "../../runtime/http/listen";
+
+/** Schema of the service's own settings, documented in `../config.example.yaml`. */
+export const filesSettings = z.strictObject({
+  listed: z
+    .record(
+      z.string().regex(/^[1-9]\d{0,9}$/),
+      z.string().regex(CID, "give the manifest's CID, as `cos-gamenet publish` prints it"),
+    )
+    .default({}),
+  listsAll: z.boolean().default(false),
+  maxBytes: z.int("give a whole number").min(0).default(2_000_000_000),
+});
+
+export interface FilesConfig extends Readonly<z.output<typeof filesSettings>>, Listening {
+  readonly directory: string;
+  /** Trusted reverse proxies. */
+  readonly proxies: readonly string[];
+}

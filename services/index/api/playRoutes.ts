@@ -1,0 +1,68 @@
+import { z } from "zod";
+import * as api from "../../../protocol/api/indexApi";
+import { LAYER2 } from "../facts";
+import { DAY_SECONDS, LEAST_OPPONENTS, withoutOpponents } from "../layer2/results";
+import { PAGING, PARAMETER, known, paged, route, type Route } from "./route";
+
+const { whole, address } = PARAMETER;
+/** Ratings in a player's answer. Strangers cannot add one: it takes the player's seat. */
+const MOST_GAMES = 100;
+
+/** The GET routes of players and their games. */
+export const PLAY_ROUTES: readonly Route[] = [
+  route({
+    path: "/results/:table",
+    summary: "The result of a table of layer 2, by its name in links",
+    cost: "stored",
+    input: { table: z.string().regex(/^\d{1,10}-\w{1,13}$/, "give the end of a table's link, such as 26-3k9f1") },
+    output: api.resultSchema,
+    answer: async ({ store }, { table }) => known(await store.fact("result", table), `result of table ${table}`),
+  }),
+  route({
+    path: "/players/:address",
+    summary: "A player's ratings, by game",
+    cost: "stored",
+    input: { address },
+    output: api.playerSchema,
+    async answer({ store }, { address }) {
+      const ratings = await store.factsUnder("rating", `${address}:`, undefined, MOST_GAMES);
+      const since = ((await store.fact("cursor", LAYER2))?.time ?? 0) - DAY_SECONDS;
+      const missed = ((await store.fact("missed", address)) ?? []).filter((time) => time > since).length;
+      return { ratings: [...ratings.values()].map(withoutOpponents), missed };
+    },
+  }),
+  route({
+    path: "/players/:address/results",
+    summary: "A player's games on layer 2, newest first",
+    cost: "stored",
+    input: { address, ...PAGING },
+    output: api.pageOf(api.resultSchema),
+    async answer({ store }, { address, before, limit }) {
+      const { rows, next } = paged(
+        [...(await store.factsUnder("played", `${address}:`, before, limit + 1))],
+        limit,
+        ([id]) => id,
+      );
+      const results = await store.facts(
+        "result",
+        rows.map(([, table]) => table),
+      );
+      return { rows: rows.flatMap(([, table]) => results.get(table) ?? []), next };
+    },
+  }),
+  route({
+    path: "/games/:gameId/ranking",
+    summary: `A game's players with ${LEAST_OPPONENTS} different opponents, highest rating first`,
+    cost: "stored",
+    input: { gameId: whole, ...PAGING },
+    output: api.pageOf(api.ratingSchema),
+    async answer({ store }, { gameId, before, limit }) {
+      const { rows, next } = paged(
+        [...(await store.factsUnder("rank", `${gameId}:`, before, limit + 1))],
+        limit,
+        ([id]) => id,
+      );
+      return { rows: rows.map(([, rating]) => rating), next };
+    },
+  }),
+];

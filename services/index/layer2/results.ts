@@ -1,0 +1,98 @@
+import type { GameResult } from "../../../protocol/api/indexApi";
+import { FIRST_RATING, ratingsAfter } from "../../../protocol/game/rating";
+import { Changes } from "../changes";
+import { sortable, type Facts } from "../facts";
+import type { IndexStore } from "../indexStore";
+
+export const DAY_SECONDS = 86_400;
+/** Rated games of two owners in a day. */
+const DAILY_GAMES = 3;
+/** Different opponents that the leaderboard asks for. */
+export const LEAST_OPPONENTS = 10;
+const KEPT_MISSES = 3;
+
+/** A game that has ended. */
+export interface Ending extends GameResult {
+  /** Key of its last event. */
+  readonly key: string;
+}
+
+type Standing = Facts["rating"];
+
+const rankId = ({ gameId, rating, owner }: Standing): string =>
+  `${gameId}:${sortable(Math.max(0, rating), 4)}:${owner}`;
+
+/** Stores a batch's results, and rates them in their order. It depends on the batches alone. */
+export async function recordResults(store: IndexStore, endings: readonly Ending[]): Promise<void> {
+  const [first] = endings;
+  if (first === undefined) return;
+  const day = sortable(Math.floor(first.time / DAY_SECONDS), 6);
+  const pairId = (gameId: number, ...owners: unknown[]): string => [day, gameId, ...owners.sort()].join(":");
+  const standings = await store.facts(
+    "rating",
+    endings.flatMap(({ gameId, seats }) => seats.map((owner) => `${owner}:${gameId}`)),
+  );
+  const pairIds = endings.flatMap(({ gameId, seats }) =>
+    seats.flatMap((one, at) => seats.slice(at + 1).map((other) => pairId(gameId, one, other))),
+  );
+  const [pairs, changes] = [await store.facts("pair", pairIds), new Changes()];
+  const expired = await store.facts(
+    "expired",
+    endings.map(({ sessionId }) => sessionId),
+  );
+  for (const { key, ...result } of endings) {
+    const { gameId, seats, shares, table, time } = result;
+    changes.set("result", table, result);
+    changes.set("expired", result.sessionId, undefined);
+    // Among more players the shares do not tell who was late.
+    const isTimeout = expired.has(result.sessionId) && seats.length === 2;
+    for (const [seat, owner] of seats.entries()) {
+      changes.set("played", `${owner}:${key}`, table);
+      if (isTimeout && shares[seat] === 0)
+        changes.update("missed", owner, (times = []) => [...times, time].slice(-KEPT_MISSES));
+    }
+    if (new Set(seats).size < seats.length) continue;
+    const counts = (seat: number, other: number): boolean =>
+      (pairs.get(pairId(gameId, seats[seat], seats[other])) ?? 0) < DAILY_GAMES;
+    const before = seats.map(
+      (owner): Standing =>
+        standings.get(`${owner}:${gameId}`) ?? {
+          gameId,
+          owner,
+          rating: FIRST_RATING,
+          games: 0,
+          wins: 0,
+          opponents: [],
+        },
+    );
+    const ratings = ratingsAfter(
+      before.map(({ rating }) => rating),
+      shares,
+      counts,
+    );
+    for (const [seat, old] of before.entries()) {
+      const others = seats.filter((owner) => owner !== old.owner);
+      const hasWon = shares.every((share, at) => at === seat || share < (shares[seat] ?? 0));
+      const opponents = [...new Set([...old.opponents, ...others])].slice(0, LEAST_OPPONENTS);
+      const standing = {
+        ...old,
+        rating: ratings[seat] as number,
+        games: old.games + 1,
+        wins: old.wins + Number(hasWon),
+        opponents,
+      };
+      standings.set(`${old.owner}:${gameId}`, standing);
+      changes.set("rating", `${old.owner}:${gameId}`, standing);
+      changes.set("rank", rankId(old), undefined);
+      if (opponents.length === LEAST_OPPONENTS) changes.set("rank", rankId(standing), withoutOpponents(standing));
+      for (const id of seats.slice(seat + 1).map((other) => pairId(gameId, old.owner, other))) {
+        pairs.set(id, (pairs.get(id) ?? 0) + 1);
+        changes.set("pair", id, pairs.get(id));
+      }
+    }
+  }
+  await changes.write(store);
+  await store.query("delete from index_facts where kind = 'pair' and id < ?", [day]);
+}
+
+export const withoutOpponents = ({ opponents: _, ...rating }: Standing): Facts["rank"] => rating;

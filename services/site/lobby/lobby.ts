@@ -1,0 +1,179 @@
+import {
+  SIT_MS,
+  termsOf,
+  type FromLobby,
+  type TableTerms,
+  type WaitingPlayers,
+  type Wish,
+} from "../../../protocol/api/lobby";
+import type { Clock } from "../../../runtime/ports";
+import type { LedgerSession } from "../../../sdk/layer2/sequencerApi";
+import { waitsOn } from "../../../sdk/site/tableTerms";
+import { Strikes } from "./strikes";
+
+/** Widest gap between two ratings: at once, and more for each second waited. */
+const RANGE = { first: 100, perSecond: 50 } as const;
+/** Missed deadlines and seats in a day from which a player meets only such players; and those of a network address. */
+const STRIKES = { owner: 3, address: 30 } as const;
+
+/** A wish whose signature and funds were checked. */
+export interface Wisher {
+  readonly wish: Wish;
+  /** In lower case. */
+  readonly owner: string;
+  /** Name under which its network address is limited (`clientAddress`). */
+  readonly source: string;
+  readonly rating: number;
+  /** Deadlines that the owner has missed today. */
+  readonly missed: number;
+}
+
+export interface LobbyPorts {
+  readonly clock: Pick<Clock, "monotonic">;
+  send(client: number, message: FromLobby): void;
+  /** Reads a session, at the expense of a network address. */
+  session(index: number, source: string): Promise<LedgerSession | undefined>;
+  /** Returns a whole number below `bound`. */
+  draw(bound: number): number;
+}
+
+interface Entry extends Wisher {
+  readonly client: number;
+  readonly since: number;
+  /** Wishes meet only if this is the same. */
+  readonly pool: string;
+  match: Match | undefined;
+}
+
+interface Match {
+  /** The opener comes first. */
+  readonly entries: readonly [Entry, ...Entry[]];
+  readonly seated: Set<Entry>;
+  session: number | undefined;
+  until: number;
+}
+
+/** Pairs the wishes of players who are present, and sees them to their seats. */
+export class Lobby {
+  /** By client, the longest waiting first. */
+  private readonly entries = new Map<number, Entry>();
+  private readonly owners = new Map<string, Entry>();
+  private readonly matches = new Set<Match>();
+  private readonly strikes: Strikes;
+
+  constructor(private readonly ports: LobbyPorts) {
+    this.strikes = new Strikes(ports.clock);
+  }
+
+  /** Keeps a wish in place of the owner's earlier one. */
+  add(client: number, wisher: Wisher): void {
+    const { wish, owner, source, missed } = wisher;
+    const earlier = this.owners.get(owner);
+    if (earlier?.match !== undefined) return this.ports.send(client, { type: "refused", error: "BUSY" });
+    if (earlier !== undefined) this.refuse(earlier, "REPLACED");
+    const stalls = missed + this.strikes.of(owner) >= STRIKES.owner || this.strikes.of(source) >= STRIKES.address;
+    const pool = JSON.stringify([termsOf(wish), wish.room ?? stalls, wish.players]);
+    const entry = { ...wisher, client, pool, since: this.ports.clock.monotonic(), match: undefined };
+    this.entries.set(client, entry);
+    this.owners.set(owner, entry);
+    this.ports.send(client, { type: "waiting" });
+  }
+
+  /** Ends a client's wish. A match that waits for it goes on until its time is over: it may have sat down. */
+  remove(client: number): void {
+    const entry = this.entries.get(client);
+    if (this.entries.delete(client)) this.owners.delete(entry?.owner ?? "");
+  }
+
+  /** Takes a client's word that it sits at a table. */
+  async seated(client: number, index: number): Promise<void> {
+    const entry = this.entries.get(client);
+    const match = entry?.match;
+    if (entry === undefined || match === undefined || match.seated.has(entry)) return;
+    match.seated.add(entry);
+    const [opener, ...guests] = match.entries;
+    if (entry !== opener) return match.seated.size === match.entries.length ? this.conclude(match, false) : undefined;
+    const session = await this.ports.session(index, entry.source).catch(() => undefined);
+    const isRight = session !== undefined && waitsOn(session, entry.wish) && session.players[0]?.owner === entry.owner;
+    if (!isRight || `${session.guests}` !== `${guests.map(({ owner }) => owner)}` || !this.matches.has(match)) return;
+    [match.session, match.until] = [index, this.ports.clock.monotonic() + SIT_MS];
+    for (const guest of guests) this.ports.send(guest.client, { type: "join", session: index });
+  }
+
+  /** Pairs those who fit, and ends the matches whose time is over. */
+  async step(): Promise<void> {
+    const now = this.ports.clock.monotonic();
+    const pools = new Map<string, Set<Entry>>();
+    for (const entry of this.entries.values())
+      if (entry.match === undefined) pools.set(entry.pool, (pools.get(entry.pool) ?? new Set<Entry>()).add(entry));
+    for (const pool of pools.values()) this.pair(pool, now);
+    await Promise.all([...this.matches].filter(({ until }) => until <= now).map((match) => this.conclude(match, true)));
+  }
+
+  /** Counts the players who wait in a room, or for anybody, by their terms. */
+  waiting(room?: string): readonly WaitingPlayers[] {
+    const [found, now] = [
+      new Map<string, TableTerms & { count: number; seconds: number }>(),
+      this.ports.clock.monotonic(),
+    ];
+    for (const { wish, match, since } of this.entries.values()) {
+      if (match !== undefined || wish.room !== room || (room === undefined && wish.players)) continue;
+      const key = JSON.stringify(termsOf(wish));
+      const row = found.get(key) ?? { ...termsOf(wish), count: 0, seconds: Math.floor((now - since) / 1_000) };
+      found.set(key, { ...row, count: row.count + 1 });
+    }
+    return [...found.values()];
+  }
+
+  private pair(pool: Set<Entry>, now: number): void {
+    for (const first of pool) {
+      const { seats, room, players } = first.wish;
+      pool.delete(first);
+      const range =
+        (room ?? players) === undefined ? RANGE.first + (RANGE.perSecond * (now - first.since)) / 1_000 : Infinity;
+      const gap = ({ rating }: Entry): number => Math.abs(rating - first.rating);
+      const others = [...pool]
+        .filter((each) => gap(each) <= range)
+        .sort((a, b) => gap(a) - gap(b))
+        .slice(0, seats - 1);
+      if (others.length < seats - 1) continue;
+      for (const other of others) pool.delete(other);
+      const all = [first, ...others];
+      const opener = all.find(({ owner }) => owner === players?.[0]) ?? (all[this.ports.draw(seats)] as Entry);
+      const guests = all.filter((each) => each !== opener);
+      const match: Match = { entries: [opener, ...guests], seated: new Set(), session: undefined, until: now + SIT_MS };
+      for (const entry of all) entry.match = match;
+      this.matches.add(match);
+      this.ports.send(opener.client, { type: "open", guests: guests.map(({ owner }) => owner) });
+    }
+  }
+
+  /** Lets the game begin if it runs. Otherwise, once it is late, drops those without a seat; the others keep their places. */
+  private async conclude(match: Match, isLate: boolean): Promise<void> {
+    const [opener] = match.entries;
+    if (isLate) match.until = Infinity;
+    const session =
+      match.session === undefined
+        ? undefined
+        : await this.ports.session(match.session, opener.source).catch(() => undefined);
+    const sits = ({ owner }: Entry): boolean => session?.players.some((seat) => seat.owner === owner) === true;
+    const hasBegun = session?.phase === "running" && match.entries.every(sits);
+    if (!(hasBegun || isLate) || !this.matches.delete(match)) return;
+    for (const entry of match.entries) {
+      entry.match = undefined;
+      if (hasBegun) this.remove(entry.client);
+      // Nobody could join an opener who has left.
+      if (hasBegun || (entry === opener ? sits(opener) : sits(entry) || !sits(opener)))
+        this.ports.send(entry.client, { type: hasBegun ? "begun" : "waiting" });
+      else {
+        for (const name of [entry.owner, entry.source]) this.strikes.add(name);
+        this.refuse(entry, "TOO_SLOW");
+      }
+    }
+  }
+
+  private refuse({ client }: Entry, error: "REPLACED" | "TOO_SLOW"): void {
+    this.remove(client);
+    this.ports.send(client, { type: "refused", error });
+  }
+}

@@ -1,0 +1,125 @@
+import { randomInt, randomUUID } from "node:crypto";
+import { hashMessage } from "ethers";
+import type { FastifyInstance } from "fastify";
+import { z } from "zod";
+import type { Player } from "../../../protocol/api/indexApi";
+import { LOBBY_PATH, wishText, type FromLobby, type ToLobby } from "../../../protocol/api/lobby";
+import { FIRST_RATING } from "../../../protocol/game/rating";
+import { addressWithin } from "../../../runtime/http/clientAddress";
+import { parseRequest } from "../../../runtime/http/httpError";
+import { RateLimit } from "../../../runtime/http/rateLimit";
+import { SocketServer } from "../../../runtime/http/socketServer";
+import type { Clock } from "../../../runtime/ports";
+import { nobleSignatures } from "../../../sdk/keys/nobleSignatures";
+import { SequencerApi } from "../../../sdk/layer2/sequencerApi";
+import { ask } from "../../../sdk/site/server";
+import type { Fetch } from "../../../sdk/transport/fetch";
+import type { WebConfig } from "../webConfig";
+import { Lobby, type Wisher } from "./lobby";
+
+const STEP_MS = 200;
+const MOST_BYTES = 2_048;
+/** Messages of one network address: a second, and at once. */
+const RATE = [10, 300] as const;
+/** Rows of a game's list. Strangers choose terms, so the fullest ones are shown. */
+const MOST_SHOWN = 30;
+
+const whole = z
+  .int()
+  .min(1)
+  .max(2 ** 32 - 1);
+const wish = z.strictObject({
+  ...{ gameId: whole, stake: z.string().regex(/^(0|[1-9]\d{0,38})$/), seats: z.int().min(2).max(8) },
+  ...{ moveSeconds: whole, lifeSeconds: whole, allowsItems: z.boolean() },
+  room: z.string().max(80).optional(),
+  players: z
+    .array(z.string().regex(/^0x[0-9a-f]{40}$/))
+    .max(8)
+    .optional(),
+});
+const message = z.discriminatedUnion("type", [
+  z.object({ type: z.literal("hello") }),
+  z.object({ type: z.literal("wish"), wish, account: whole, signature: z.string().regex(/^0x[0-9a-f]{128}$/) }),
+  z.object({ type: z.literal("seated"), session: whole }),
+]);
+const query = z.strictObject({ game: z.coerce.number().optional(), room: z.string().optional() });
+
+type Upstreams = Pick<WebConfig, "sequencer" | "index">;
+type Refusal = Extract<FromLobby, { type: "refused" }>["error"];
+
+/** Asks in a client's name, so that nobody uses up limits that others share. */
+const fetchFor =
+  (source: string): Fetch =>
+  (url, init) =>
+    fetch(url, { ...init, headers: { "x-forwarded-for": addressWithin(source) } });
+
+/** Serves `LOBBY_PATH`. */
+export function addLobby(
+  app: FastifyInstance,
+  config: Upstreams & Pick<WebConfig, "proxies">,
+  clock: Pick<Clock, "monotonic">,
+): void {
+  const [challenges, rate] = [new Map<number, string | undefined>(), new RateLimit(...RATE, clock)];
+  const send = (client: number, answer: FromLobby): void => sockets.send([client], JSON.stringify(answer));
+  const session = (index: number, source: string) =>
+    new SequencerApi(config.sequencer, fetchFor(source)).session(index);
+  const lobby = new Lobby({ clock, send, session, draw: (bound) => randomInt(bound) });
+  const received = async (client: number, source: string, text: string): Promise<void> => {
+    if (!rate.allows(source)) throw new RangeError("too many messages");
+    const given = message.parse(JSON.parse(text));
+    if (given.type === "seated") return lobby.seated(client, given.session);
+    const challenge = challenges.get(client);
+    // A socket has one wish.
+    if (given.type === "hello" && !challenges.has(client)) {
+      challenges.set(client, randomUUID());
+      return send(client, { type: "challenge", challenge: challenges.get(client) as string });
+    }
+    if (given.type === "hello" || challenge === undefined) throw new RangeError("out of order");
+    challenges.set(client, undefined);
+    const wisher = await check(config, source, challenge, given);
+    if (typeof wisher === "string") send(client, { type: "refused", error: wisher });
+    else lobby.add(client, wisher);
+  };
+  const closed = (client: number): void => {
+    challenges.delete(client);
+    lobby.remove(client);
+  };
+  const sockets = new SocketServer(
+    app.server,
+    { path: LOBBY_PATH, mostBytes: MOST_BYTES, proxies: config.proxies },
+    { received, closed },
+  );
+  const timer = setInterval(() => void lobby.step(), STEP_MS).unref();
+  app.get(LOBBY_PATH, async (request, reply) => {
+    const { game, room } = parseRequest(query, request.query);
+    const rows = lobby.waiting(room).filter(({ gameId }) => gameId === (game ?? gameId));
+    return reply.header("cache-control", "no-store").send(rows.sort((a, b) => b.count - a.count).slice(0, MOST_SHOWN));
+  });
+  app.addHook("preClose", async () => {
+    clearInterval(timer);
+    sockets.close();
+  });
+}
+
+/** Checks that a key of the account has signed a wish, and can pay its stake. Throws if the sequencer is silent. */
+async function check(
+  { sequencer, index }: Upstreams,
+  source: string,
+  challenge: string,
+  { wish, account, signature }: Extract<ToLobby, { type: "wish" }>,
+): Promise<Wisher | Refusal> {
+  const [signer, fetcher] = [
+    nobleSignatures.recover(hashMessage(wishText(challenge, wish)), signature),
+    fetchFor(source),
+  ];
+  const holder = await new SequencerApi(sequencer, fetcher).account(account);
+  const key = holder?.keys.find(({ address }) => address === signer);
+  if (holder === undefined || key === undefined || wish.players?.includes(holder.owner) === false) return "FORGED";
+  const stake = BigInt(wish.stake);
+  if (key.budget < stake || !holder.balances.some(({ asset, amount }) => asset === 0 && amount >= stake))
+    return "UNDERFUNDED";
+  const { owner } = holder;
+  const player = await ask<Player>({ origin: index, fetcher }, `/api/players/${owner}`).catch(() => undefined);
+  const rating = player?.ratings?.find(({ gameId }) => gameId === wish.gameId)?.rating ?? FIRST_RATING;
+  return { wish, owner, source, rating, missed: player?.missed ?? 0 };
+}

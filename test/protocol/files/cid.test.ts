@@ -1,0 +1,27 @@
+import { expect } from "chai";
+import { CID, blocksOf, fileIdOf, leavesOf } from "../../../protocol/files/cid";
+
+/** Printed by Kubo 0.40.1 with the profile `unixfs-v1-2025`, for files whose byte `i` is `i` modulo 251. */
+const KUBO = {
+  1: "bafkreidogqfzz75tpkmjzjke425xqcrmpcib2p5tg44hnbirumdbpl5adu",
+  1_048_576: "bafkreidddocae7lltzjlkooe5a3tmiwsgazn7logjvqk7bzttsidpzhxne",
+  1_048_577: "bafybeidjogjfwuhbzwopgd4bn3skcf5m6oz72xshywcndzxgqb623nfclu",
+  2_097_152: "bafybeihakzyqh6ih4iwgqily25hqovthaujdkbcfybornyhhbpoa63jwri",
+  8_000_000: "bafybeifg22z5fo7dfizt763ydz6odtc4wzg3ttbuvhgasfqquhds5xnhuy",
+};
+
+const fileOf = (size: number): Uint8Array => new Uint8Array(size).map((_, at) => at % 251);
+
+describe("A file's CID", () => {
+  it("is the one that Kubo gives", () => {
+    for (const [size, cid] of Object.entries(KUBO)) {
+      expect(fileIdOf(fileOf(Number(size)))).to.deep.equal({ cid, size: Number(size) });
+      expect(cid).to.match(CID);
+    }
+  });
+
+  it("names a root that leads to the leaves", () => {
+    const [first, second, root] = blocksOf(fileOf(1_048_577));
+    expect(leavesOf(root!.bytes)).to.deep.equal([first?.cid, second?.cid]);
+  });
+});

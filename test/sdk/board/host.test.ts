@@ -1,0 +1,38 @@
+import { expect } from "chai";
+import { keccak256 } from "ethers";
+import type { HostMessage } from "../../../protocol/game/tableProtocol";
+import { BoardHost, type Move } from "../../../sdk/board/host";
+
+describe("The host of a board", () => {
+  let [now, sent, played] = [0, [] as HostMessage[], [] as Move[]];
+  let host: BoardHost;
+
+  beforeEach(() => {
+    [now, sent, played] = [0, [], []];
+    host = new BoardHost((message) => sent.push(message), async (move) => void played.push(move), { isProgram: false, language: "en" }, () => now);
+  });
+
+  it("passes on a move and its note, hashes, and refuses all else", async () => {
+    const bytes = (count: number): string => `0x${"11".repeat(count)}`;
+    for (const request of [
+      { type: "transfer", to: 1 },
+      { type: "play", move: bytes(257) },
+      { type: "play", move: "0x1" },
+      { type: "play", move: [1] },
+      { type: "play", move: "0x", note: bytes(1_025) },
+      { type: "hash", data: bytes(2_049) },
+    ])
+      await host.receive({ ...request, id: 1 });
+    for (const junk of [null, undefined, "play", 7, { type: "play", move: "0x01" }]) await host.receive(junk);
+    expect(sent).to.deep.equal(Array(6).fill({ type: "answer", id: 1, error: "MALFORMED" }));
+    await host.receive({ type: "play", id: 2, move: bytes(256), note: bytes(1_024), seat: 1, session: 9 });
+    await host.receive({ type: "hash", id: 3, data: "0x01" });
+    expect(played).to.deep.equal([{ move: bytes(256), note: bytes(1_024), reveals: false }]);
+    expect(sent.at(-1)).to.deep.equal({ type: "answer", id: 3, hash: keccak256("0x01") });
+  });
+
+  it("takes ten requests a second", async () => {
+    for (now = 0; now < 2_000; now += 10) await host.receive({ type: "play", id: now, move: "0x01" });
+    expect(played).to.have.lengthOf(20);
+  });
+});

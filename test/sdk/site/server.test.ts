@@ -1,0 +1,18 @@
+import { expect } from "chai";
+import type { HolderNetwork } from "../../../protocol/api/holderNetwork";
+import { coinSymbol } from "../../../sdk/site/server";
+
+describe("The symbol of a network's coin", () => {
+  it("is the one that the holder's pages show, and tBNB on the testnet without them", () => {
+    const chains = [
+      { chainId: 1, coin: "ETH" },
+      { chainId: 97, coin: "TEST" },
+    ];
+    const holders = { chains } as unknown as HolderNetwork;
+    expect([{ chainId: 97, holders }, { chainId: 97 }, { chainId: 56 }].map(coinSymbol)).to.deep.equal([
+      "TEST",
+      "tBNB",
+      "BNB",
+    ]);
+  });
+});

@@ -1,0 +1,118 @@
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect } from "chai";
+import fastify, { type FastifyInstance } from "fastify";
+import type { HostedGame } from "../../../protocol/api/hostedGames";
+import { blocksOf, fileIdOf } from "../../../protocol/files/cid";
+import { BOARD_HEADERS } from "../../../protocol/game/tableProtocol";
+import { answerErrors } from "../../../runtime/http/httpError";
+import { systemClock } from "../../../runtime/systemClock";
+import type { FilesConfig } from "../../../services/files/filesConfig";
+import { buildFiles } from "../../../services/files/filesServer";
+import { GameFiles } from "../../../services/files/gameFiles";
+import { addGameRoutes } from "../../../services/site/gameRoutes";
+import { temporaryFolder } from "../../support/temporaryFolder";
+
+const PICTURE = readFileSync(join(__dirname, "../../../sdk/template/picture.png"));
+const LOG = { error: () => undefined };
+
+/** A game whose board has so many bytes of one pattern. */
+function gameOf(size: number, fill: number | string = 60, picture: Uint8Array = PICTURE) {
+  const board = Buffer.alloc(size, fill);
+  const content = { name: "Game", line: "A line.", picture: fileIdOf(picture), board: fileIdOf(board), tables: [{ seats: 2, moves: 9 }] };
+  const manifest = Buffer.from(JSON.stringify(content));
+  return { manifest, board, picture, cid: fileIdOf(manifest).cid };
+}
+
+describe("The files of games, through a site", () => {
+  let [uris, directory, origin] = [new Map<number, string>(), "", ""];
+  const servers: FastifyInstance[] = [];
+
+  async function start(config: Partial<FilesConfig> = {}): Promise<void> {
+    await stop();
+    const registry = { uriOf: async (id: number) => uris.get(id) ?? "", rulesOf: async () => ({ code: "0x00", callGas: 10_000 }) };
+    const files = buildFiles(new GameFiles({ directory, listed: {}, listsAll: false, maxBytes: 1e8, ...config }, registry), [], systemClock, LOG);
+    const web = fastify({ forceCloseConnections: true });
+    answerErrors(web, LOG);
+    const network = () => ({ state: "starting", name: "", stake: "1", steps: [] }) as const;
+    await addGameRoutes(web, { pages: directory, files: await files.listen({ host: "127.0.0.1" }), network });
+    origin = await web.listen({ host: "127.0.0.1" });
+    servers.push(web, files);
+  }
+  async function stop(): Promise<void> {
+    for (const server of servers.splice(0)) await server.close();
+  }
+  const put = async (id: number, body: Uint8Array, cid = fileIdOf(body).cid): Promise<number> =>
+    (await fetch(`${origin}/files/${cid}?game=${id}`, { method: "PUT", body, headers: { "content-type": "application/octet-stream" } })).status;
+  async function publish(id: number, { cid, manifest, picture, board }: ReturnType<typeof gameOf>): Promise<number[]> {
+    uris.set(id, `ipfs://${cid}`);
+    return [await put(id, manifest), await put(id, picture), await put(id, board)];
+  }
+  const read = async <Value>(path: string) => (await (await fetch(origin + path)).json()) as Value;
+  const has = async (file: Uint8Array): Promise<boolean> => (await fetch(`${origin}/files/${fileIdOf(file).cid}`, { method: "HEAD" })).ok;
+
+  beforeEach(() => {
+    [uris, directory] = [new Map(), temporaryFolder("files-")];
+    return start();
+  });
+  afterEach(stop);
+
+  it("stores only what a registered game names, with its hash and size", async () => {
+    const game = gameOf(100);
+    expect(await put(1, game.manifest)).to.equal(403);
+    uris.set(1, `ipfs://${game.cid}`);
+    expect([await put(1, game.board), await put(2, game.manifest), await put(1, game.board, game.cid)]).to.deep.equal([403, 403, 422]);
+    await put(1, game.manifest);
+    const { cid } = fileIdOf(game.board);
+    expect([await put(1, game.board.subarray(1), cid), await put(1, Buffer.alloc(100), cid)]).to.deep.equal([422, 422]);
+    expect(await read("/games/1")).to.include({ error: "UNKNOWN" });
+    expect(await publish(2, gameOf(1, 1, Buffer.from("<svg onload=alert(1)>")))).to.deep.equal([200, 422, 200]);
+    uris.set(3, `ipfs://${cid}`);
+    expect(await put(3, game.board)).to.equal(422);
+  });
+
+  it("serves a large board in its sandbox, as a download, by range and by block", async () => {
+    const game = gameOf(2_500_000, "abcdefg");
+    expect(await publish(1, game)).to.deep.equal([200, 200, 200]);
+    const { cid } = fileIdOf(game.board);
+    const [board, file] = [await fetch(`${origin}/boards/${cid}`), await fetch(`${origin}/files/${cid}`, { headers: { range: "bytes=1048573-1048578" } })];
+    expect(Object.fromEntries(board.headers)).to.include(BOARD_HEADERS);
+    expect(game.board.equals(Buffer.from(await board.arrayBuffer()))).to.equal(true);
+    expect([file.status, await file.text()]).to.deep.equal([206, `${game.board.subarray(1_048_573, 1_048_579)}`]);
+    expect(Object.fromEntries(file.headers)).to.include({ "content-type": "application/octet-stream", "content-disposition": "attachment" });
+    for (const block of [...blocksOf(game.board), { cid: "bafkqaaa", bytes: new Uint8Array() }])
+      expect(Buffer.from(await (await fetch(`${origin}/ipfs/${block.cid}?format=raw`)).arrayBuffer()).equals(block.bytes)).to.equal(true);
+    expect((await fetch(`${origin}/files/..%2Fgames.json`)).status).to.equal(400);
+  });
+
+  it("lists a game only with the manifest that the operator has named, and keeps the board of running tables", async () => {
+    const [first, second] = [gameOf(100, 1), gameOf(100, 2)];
+    await start({ listed: { 1: first.cid } });
+    for (const id of [1, 2]) await publish(id, first);
+    expect((await read<HostedGame[]>("/games")).map(({ id }) => id)).to.deep.equal([1]);
+    expect(await read("/games/2")).to.include({ isListed: false, code: "0x00" });
+    uris.set(1, `ipfs://${second.cid}`);
+    await put(1, second.manifest);
+    expect(await read("/games/1")).to.include({ cid: first.cid, isListed: false });
+    await publish(1, second);
+    expect([await read("/games"), await has(first.board)]).to.deep.equal([[], true]);
+    expect(await read("/games/1")).to.include({ cid: second.cid, isListed: false });
+  });
+
+  it("makes room from earlier manifests alone, and takes a listed game also when it is full", async () => {
+    const [old, older, next, stranger, listed] = [1, 2, 3, 4, 5].map((fill) => gameOf(100_000, fill)) as ReturnType<typeof gameOf>[];
+    await start({ maxBytes: 250_000, listed: { 4: listed!.cid } });
+    for (const game of [older!, old!]) await publish(1, game);
+    await publish(2, next!);
+    expect([await has(older!.board), await has(old!.board), await has(next!.board)]).to.deep.equal([false, true, true]);
+    expect([(await publish(3, stranger!)).at(-1), (await publish(4, listed!)).at(-1)]).to.deep.equal([507, 200]);
+  });
+
+  it("has its games after a restart, and no file that was half written", async () => {
+    await publish(1, gameOf(100));
+    writeFileSync(join(directory, "blocks/partial"), "half");
+    await start({ listsAll: true });
+    expect(await read<HostedGame[]>("/games")).to.have.lengthOf(1);
+    expect(() => readFileSync(join(directory, "blocks/partial"))).to.throw();
+  });
+});

@@ -1,0 +1,58 @@
+import { join } from "node:path";
+import { expect } from "chai";
+import { ratingsAfter } from "../../../protocol/game/rating";
+import { Changes } from "../../../services/index/changes";
+import { IndexStore } from "../../../services/index/indexStore";
+import { DAY_SECONDS, recordResults, type Ending } from "../../../services/index/layer2/results";
+import { temporaryFolder } from "../../support/temporaryFolder";
+
+describe("Ratings", () => {
+  let store: IndexStore;
+  let count = 0;
+
+  beforeEach(async () => {
+    store = await IndexStore.open({ sqlite: join(temporaryFolder("results-"), "index.sqlite") }, "test", () => undefined);
+  });
+  afterEach(() => store.close());
+
+  const win = (winner: string, loser: string, time = 1): Ending => ({
+    ...{ key: `${++count}`, table: `1-${count}`, sessionId: `0x${count}`, gameId: 1, time, seats: [winner, loser] },
+    ...{ shares: [10_000, 0], stake: "0", paid: ["0", "0"], asset: 0, moveSeconds: 60, state: "0x" },
+  });
+  const ratings = async (...owners: string[]) =>
+    Promise.all(owners.map(async (owner) => (await store.fact("rating", `${owner}:1`))?.rating));
+
+  it("are 1,516 and 1,484 after a first game, and unchanged by a game against oneself", async () => {
+    await recordResults(store, [win("a", "b"), win("c", "c")]);
+    expect(await ratings("a", "b", "c")).to.deep.equal([1_516, 1_484, undefined]);
+  });
+
+  it("are pairwise by shares, divided by the number of opponents", () => {
+    expect(ratingsAfter([1_500, 1_500, 1_500], [10_000, 0, 0], () => true)).to.deep.equal([1_516, 1_492, 1_492]);
+    expect(ratingsAfter([1_900, 1_500], [5_000, 5_000], () => true)).to.deep.equal([1_887, 1_513]);
+  });
+
+  it("count a pair three times a day, however the games fall into batches", async () => {
+    await recordResults(store, Array.from({ length: 5 }, () => win("a", "b")));
+    for (let game = 0; game < 5; game++) await recordResults(store, [win("c", "d")]);
+    expect(await ratings("a", "c")).to.deep.equal([1_544, 1_544]);
+    await recordResults(store, [win("b", "a", DAY_SECONDS)]);
+    expect(await ratings("a")).to.deep.equal([1_524]);
+  });
+
+  it("rank a player once, from the tenth different opponent on", async () => {
+    const ranked = async () => [...(await store.factsUnder("rank", "1:")).values()].map(({ owner, games }) => [owner, games]);
+    await recordResults(store, [..."bcdefghijj"].map((loser) => win("a", loser)));
+    expect(await ranked()).to.deep.equal([]);
+    await recordResults(store, [win("a", "k"), win("l", "a")]);
+    expect(await ranked()).to.deep.equal([["a", 12]]);
+  });
+
+  it("note a missed deadline of the loser", async () => {
+    const [endings, changes] = [[win("a", "b", 5), win("a", "b", 5)], new Changes()];
+    changes.set("expired", endings[0]!.sessionId, true);
+    await changes.write(store);
+    await recordResults(store, endings);
+    expect([await store.fact("missed", "a"), await store.fact("missed", "b")]).to.deep.equal([undefined, [5]]);
+  });
+});

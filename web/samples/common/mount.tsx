@@ -1,0 +1,52 @@
+import "./board.css";
+import { render, type ComponentType } from "preact";
+import { choose, moveUnasked } from "../../../sdk/board/choices";
+import { connect, type BoardTable } from "../../../sdk/board/connect";
+import type { GameBoard, SimplePlayer } from "../../../sdk/games/gameBoard";
+
+export interface BoardProps<View, Choice> {
+  readonly table: BoardTable;
+  readonly view: View;
+  /** The views that this board has been shown, the present one last. */
+  readonly seen: readonly View[];
+  /** Empty while the player cannot choose. */
+  readonly choices: readonly Choice[];
+  readonly choose: (choice: Choice) => void;
+}
+
+/** Picks a text by the player's language. */
+export const say = (english: string, chinese: string): string =>
+  document.documentElement.lang.startsWith("zh") ? chinese : english;
+
+/** Names a seat as the player at `seat` would. */
+export function nameOf(player: number, { seat, seats }: BoardTable): string {
+  if (player === seat) return say("You", "你");
+  return seats === 2 && seat !== null ? say("Them", "对方") : say(`Player ${player + 1}`, `玩家 ${player + 1}`);
+}
+
+/** Draws each table by a component, and makes the moves that need no person. */
+export function mount<View, Choice>(
+  game: GameBoard<View, Choice>,
+  program: SimplePlayer<View, Choice>,
+  Board: ComponentType<BoardProps<View, Choice>>,
+): void {
+  const seen: View[] = [];
+  connect((table) => {
+    document.documentElement.lang = table.language;
+    moveUnasked(game, table, program).catch(() => {
+      const text = say(
+        "You chose on another device. Only there it can be shown.",
+        "你的选择是在另一台设备上做出的，只能在那里揭示。",
+      );
+      render(<p role="alert">{text}</p>, document.body);
+    });
+    if (table.isProgram) return;
+    const view = game.read(table.state);
+    seen.push(view);
+    const choices = table.canPlay ? game.choices(view, table.seat ?? -1) : [];
+    render(
+      <Board {...{ table, view, seen, choices }} choose={(choice) => void choose(game, table, choice)} />,
+      document.body,
+    );
+  });
+}

@@ -1,0 +1,152 @@
+import { useSignal } from "@preact/signals";
+import { GAME_ASSETS } from "../../../protocol/abi/gameAssets";
+import type { HostedGame } from "../../../protocol/api/hostedGames";
+import { apiOf } from "../../../sdk/site/guest";
+import { chainSeconds } from "../../../sdk/site/server";
+import { currentHolder, requireHolder } from "../account/holder";
+import { SiteFrame, type HolderProps } from "../account/HolderFrame";
+import { money } from "../account/player";
+import { useGame, useGames } from "../play/games";
+import { useItems, type HeldItem } from "../play/items";
+import { coin, requireNetwork, server } from "../shell/networkState";
+import { useReading } from "../shell/readings";
+import { AmountField } from "../ui/fields";
+import { t } from "../ui/language";
+import { Age, Empty, Section, Skeleton } from "../ui/parts";
+import { showSheet } from "../ui/Sheet";
+import { parseAmount } from "../ui/text";
+import { ActionForm } from "../ui/useAction";
+import { waresOf, type Ware } from "./catalogue";
+import { Shelf } from "./Shelf";
+import { Tile } from "./Tile";
+import { bringIn, buy, offer, offersOf, takeOut } from "./trade";
+
+/** Shop and shelf: of the listed games, or of one game by its path. */
+export const MarketPage = ({ id }: { readonly id: string }) => (
+  <SiteFrame title={t("Market")} {...(id !== "" && { back: `/play/${id}` })}>
+    {id === "" ? <Listed /> : <OneGame path={id} />}
+  </SiteFrame>
+);
+
+function Listed() {
+  const games = useGames();
+  return games.value ? (
+    <Market games={games.value} />
+  ) : games.failure ? (
+    <Age of={games} source={t("This site’s server")} />
+  ) : (
+    <Skeleton />
+  );
+}
+
+function OneGame({ path }: { readonly path: string }) {
+  const { value, failure } = useGame(path);
+  if (value === undefined) return failure ? <Market games={[]} /> : <Skeleton />;
+  return (
+    <>
+      {!value.isListed && <p class="note">{t("This site has not tried this game. Its items may be worth nothing.")}</p>}
+      <Market games={[value]} />
+    </>
+  );
+}
+
+function Market({ games }: { readonly games: readonly HostedGame[] }) {
+  const [wares, holder] = [games.flatMap(waresOf), currentHolder.value];
+  if (wares.length === 0) return <Empty text={t("No items are sold here yet.")} />;
+  return (
+    <>
+      <Section title={t("Shop")}>
+        <ul class="games">
+          {wares.map((ware) => (
+            <Tile key={`${ware.id}`} ware={ware}>
+              <Cheapest ware={ware} />
+            </Tile>
+          ))}
+        </ul>
+      </Section>
+      {holder && (
+        <Shelf
+          owner={holder.address.toLowerCase()}
+          games={games}
+          actions={(item, ware) => <Owned {...{ holder, item, ware }} />}
+        />
+      )}
+      {holder && <OnLayer1 holder={holder} wares={wares} />}
+    </>
+  );
+}
+
+function Cheapest({ ware: { id, name } }: { readonly ware: Ware }) {
+  const { value, failure } = useReading(`offers ${id}`, () =>
+    offersOf(apiOf(server), id, chainSeconds(requireNetwork())),
+  );
+  const own = useItems().value?.map(({ index }) => index);
+  const offers = value?.filter(({ index }) => !own?.includes(index));
+  const [cheapest] = offers ?? [];
+  if (offers === undefined) return failure ? <p>{t("Its price is not known now.")}</p> : <Skeleton />;
+  if (cheapest === undefined) return <p>{t("Nobody offers it now.")}</p>;
+  const action = async (): Promise<string> => {
+    await buy(await requireHolder(), cheapest, name);
+    return t("{name} is on your shelf", { name });
+  };
+  return (
+    <ActionForm look="primary" label={t("Buy for {price}", { price: money(cheapest.offer.price) })} action={action} />
+  );
+}
+
+function Owned({ holder, item, ware: { name } }: HolderProps & { readonly item: HeldItem; readonly ware: Ware }) {
+  const [typed, { amount = 0n, price = 0n, until = 0n }] = [useSignal(""), item.offer ?? {}];
+  const sell = async (): Promise<string> => {
+    await showSheet(t("Sell {name}", { name }), (done) => (
+      <ActionForm
+        look="primary"
+        label={t("Go on")}
+        action={async () => void (parseAmount(typed.value, coin()) && done())}
+      >
+        <AmountField label={t("Price")} value={typed} unit={coin()} held={undefined} />
+      </ActionForm>
+    ));
+    await offer(holder, item, parseAmount(typed.value, coin()), name);
+    return t("{name} is offered", { name });
+  };
+  const out = () => takeOut(holder, item, name).then(() => t("{what} is on its way", { what: name }));
+  return amount > 0n && until > chainSeconds(requireNetwork()) ? (
+    <ActionForm
+      label={t("End the offer of {price}", { price: money(price) })}
+      action={() => offer(holder, item, 0n, name).then(() => t("The offer has ended"))}
+    />
+  ) : (
+    <>
+      <ActionForm label={t("Sell")} action={sell} />
+      <ActionForm look="plain" label={t("Move to {chain}", { chain: holder.site.home.name })} action={out} />
+    </>
+  );
+}
+
+function OnLayer1({ holder, wares }: HolderProps & { readonly wares: readonly Ware[] }) {
+  const { site, address } = holder;
+  const read = () =>
+    site
+      .contract("GameAssets", GAME_ASSETS)
+      .read<readonly bigint[]>("balanceOfBatch", [wares.map(() => address), wares.map(({ id }) => id)]);
+  const amounts = useReading(`pieces ${address} ${wares.map(({ id }) => id)}`, read, { topics: [address] }).value;
+  const tiles = wares.flatMap((ware, at) => {
+    const amount = amounts?.[at] ?? 0n;
+    const action = () =>
+      bringIn(holder, ware.id, amount, ware.name).then(() => t("{what} is on its way", { what: ware.name }));
+    return amount === 0n
+      ? []
+      : [
+          <Tile key={`${ware.id}`} ware={ware}>
+            <ActionForm label={t("Make {what} ready to play", { what: amount })} action={action} />
+          </Tile>,
+        ];
+  });
+  return (
+    tiles.length > 0 && (
+      <Section title={t("On {name}", { name: site.home.name })}>
+        <ul class="games">{tiles}</ul>
+      </Section>
+    )
+  );
+}

@@ -1,0 +1,128 @@
+import { GAME_ASSETS } from "../../../protocol/abi/gameAssets";
+import type { LeafNamed, SequencerApi } from "../../../sdk/layer2/sequencerApi";
+import { askForCoins } from "../../../sdk/site/guest";
+import { after } from "../../../sdk/site/layer1";
+import { ServerError } from "../../../sdk/site/server";
+import { HolderError } from "../chain/holderError";
+import { coinOf } from "../chain/site";
+import { requireFunds, transact, type Holder } from "../chain/transact";
+import { t } from "../ui/language";
+import { exactText, momentText, percentText } from "../ui/text";
+import { accountsOf, asMaybeSent, balancesIn, depositFee, ledgerAccount, sequencerOf, vaultOf } from "../wallet/layer2";
+
+/** Pages of an item's offers that are read; strangers can make any number. */
+const PAGES = 4;
+const BUY_SECONDS = 120;
+const OFFER_SECONDS = 30 * 86_400;
+const BPS = 10_000n;
+
+type Item = LeafNamed<"Item">;
+/** An item with an offer. */
+export type Offered = Item & { readonly offer: NonNullable<Item["offer"]> };
+
+const marketOf = async (api: SequencerApi, id: bigint) => (await api.marketsOf(id)).find(({ asset }) => asset === 0);
+
+const orMaybeSent = (sending: Promise<unknown>) =>
+  sending.catch((error: unknown) => Promise.reject(asMaybeSent(error)));
+
+/** Returns the offers of an item for coins that anybody may take, the cheapest first. @param now Unix seconds. */
+export async function offersOf(api: SequencerApi, id: bigint, now: number): Promise<readonly Offered[]> {
+  const [market, found] = [await marketOf(api, id), [] as Item[]];
+  for (let [count, next] = [0, 0 as number | undefined]; market && count < PAGES && next !== undefined; count++) {
+    const page = await api.offersOf(id, next);
+    found.push(...page.leaves.filter((leaf) => leaf.kind === "Item"));
+    next = page.next;
+  }
+  const isOpen = (item: Item): item is Offered =>
+    item.offer?.market === market?.index &&
+    item.offer !== undefined &&
+    item.offer.amount > 0n &&
+    item.offer.until > now &&
+    BigInt(item.offer.buyer) === 0n;
+  return found.filter(isOpen).sort((a, b) => Number(a.offer.price - b.offer.price));
+}
+
+/** Buys one piece at the price that was shown; at another price nothing is paid. */
+export async function buy(holder: Holder, item: Offered, name: string): Promise<void> {
+  const [{ site, address, review }, { price }] = [holder, item.offer];
+  const richest = async () => balancesIn(await accountsOf(site, address), 0)[0];
+  if ((await richest()) === undefined && site.network.testCoins) await askForCoins(site.server, address);
+  const [balance, coin] = [await richest(), coinOf(site.home)];
+  requireFunds(balance?.amount ?? 0n, price, coin, t("Layer 2"));
+  await review({
+    title: t("Buy {name}", { name }),
+    leaves: exactText(price, coin),
+    arrives: `1 × ${name}`,
+    when: t("At once, on layer 2."),
+    fee: t("None"),
+  });
+  const now = await sequencerOf(site).leaf(item.index);
+  if (balance === undefined || now?.kind !== "Item" || now.offer?.price !== price || now.offer.amount === 0n)
+    throw new HolderError("OFFER_CHANGED", t("This offer has changed, or is sold. Nothing was paid."));
+  const account = await ledgerAccount(holder, balance.account);
+  const into = (await account.items()).leaves.find((leaf) => leaf.kind === "Item" && leaf.id === item.id)?.index;
+  await orMaybeSent(
+    account.buyItem(item, { amount: 1n, price, validUntil: await after(site.server, BUY_SECONDS) }, balance, into),
+  );
+}
+
+/** Offers one piece for thirty days, in place of an earlier offer; with a price of 0 it only ends that. */
+export async function offer(holder: Holder, item: Item, price: bigint, name: string): Promise<void> {
+  const [{ site, review }, account] = [holder, await ledgerAccount(holder, item.account)];
+  const [market, until, coin] = [
+    await marketOf(sequencerOf(site), item.id),
+    await after(site.server, OFFER_SECONDS),
+    coinOf(site.home),
+  ];
+  if (market === undefined) throw new ServerError("NO_MARKET");
+  if (price > 0n) {
+    const left = [market.royaltyBps, market.feeBps].reduce((rest, bps) => rest - (price * BigInt(bps)) / BPS, price);
+    await review({
+      title: t("Sell {name} for {price}", { name, price: exactText(price, coin) }),
+      leaves: `1 × ${name}`,
+      arrives: exactText(left, coin),
+      when: t("Once somebody buys it, until {time}.", { time: momentText(until) }),
+      fee: percentText(market.royaltyBps + market.feeBps),
+    });
+  }
+  const receive = (await account.balance(0))?.index ?? ((await account.openBalance(0)).leaves[0] as number);
+  await account.offerItem(item, market, receive, {
+    amount: price > 0n ? 1n : 0n,
+    price: price || (item.offer?.price ?? 1n),
+    until,
+  });
+}
+
+/** Withdraws one piece to the holder's address on layer 1. */
+export async function takeOut(holder: Holder, item: Item, name: string): Promise<void> {
+  const { site, review, address } = holder;
+  const time = momentText(await after(site.server, site.network.challengeSeconds));
+  await review({
+    title: t("Move {name} to {chain}", { name, chain: site.home.name }),
+    leaves: `1 × ${name}`,
+    to: address,
+    when: t("Around {time}. It cannot be called back.", { time }),
+    fee: t("You collect it in your wallet, for gas."),
+  });
+  await orMaybeSent((await ledgerAccount(holder, item.account)).withdrawItem(item, 1n));
+}
+
+/** Deposits pieces into the holder's richest account on layer 2. */
+export async function bringIn(holder: Holder, id: bigint, amount: bigint, name: string): Promise<void> {
+  const { site, address } = holder;
+  const [assets, vault] = [site.contract("GameAssets", GAME_ASSETS), vaultOf(site)];
+  if (!(await assets.read<boolean>("isApprovedForAll", [address, vault.address])))
+    await transact(holder, {
+      label: t("Let layer 2 take the items that you send it"),
+      call: assets.call("setApprovalForAll", [vault.address, true]),
+    });
+  const [[balance], fee] = await Promise.all([
+    accountsOf(site, address).then((all) => balancesIn(all, 0)),
+    depositFee(site),
+  ]);
+  await transact(holder, {
+    label: t("Make {what} ready to play", { what: name }),
+    call: vault.call("depositItems", [id, amount, address, balance?.account ?? 0], fee),
+    terms: { leaves: `${amount} × ${name}`, fee: t("at most {amount}", { amount: exactText(fee, coinOf(site.home)) }) },
+  });
+}

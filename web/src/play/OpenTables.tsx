@@ -1,0 +1,15 @@
+import { useLocation } from "preact-iso/router";
+import { useStanding } from "../account/standing";
+import { Lazy } from "../shell/Lazy";
+
+/** Each one takes two topics of the page's socket. */
+const MOST_TABLES = 3;
+
+const openTable = async () => (await import("./table/OpenTable")).OpenTable;
+
+/** The tables at which the account has a seat, but for the one that is shown. */
+export function OpenTables() {
+  const [, shown] = /^\/table\/(\d+)/.exec(useLocation().path) ?? [];
+  const tables = useStanding().value?.tables.filter((index) => index !== Number(shown));
+  return tables?.slice(0, MOST_TABLES).map((index) => <Lazy key={index} load={openTable} props={{ index }} />);
+}

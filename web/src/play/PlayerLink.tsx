@@ -1,0 +1,18 @@
+import { remembered } from "../account/remembered";
+import { readyNetwork } from "../shell/networkState";
+import { Identity } from "../ui/Identity";
+import { t } from "../ui/language";
+import { isSameAddress } from "../ui/text";
+
+/** Returns a player's name: the start of the address, until there are names. */
+export function nameOf(owner: string): string {
+  if (isSameAddress(remembered.value?.address, owner)) return t("You");
+  const name = owner.slice(0, 6);
+  return readyNetwork()?.programs?.includes(owner) ? t("Program {name}", { name }) : name;
+}
+
+export const PlayerLink = ({ owner }: { readonly owner: string }) => (
+  <a class="player" href={`/players/${owner}`}>
+    <Identity address={owner} name={nameOf(owner)} />
+  </a>
+);

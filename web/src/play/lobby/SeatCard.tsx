@@ -1,0 +1,122 @@
+import { useSignal, type Signal } from "@preact/signals";
+import { useLocation } from "preact-iso/router";
+import type { HostedGame } from "../../../../protocol/api/hostedGames";
+import type { TableTerms } from "../../../../protocol/api/lobby";
+import { equipmentId } from "../../../../protocol/game/assetId";
+import { useStanding } from "../../account/standing";
+import { readyNetwork } from "../../shell/networkState";
+import { Starting } from "../../shell/Starting";
+import { t } from "../../ui/language";
+import { Failure } from "../../ui/useAction";
+import { useWaiting, wordsOf } from "../games";
+import { useItems } from "../items";
+import { clockText, keyOf, stakeText, useOffered } from "./terms";
+import { useSeeking } from "./useSeeking";
+import { Waiting } from "./Waiting";
+
+/** The choice of a table, and the wait for it. With `room` and `table` in the page's query it is an invitation. */
+export function SeatCard({ game }: { readonly game: HostedGame }) {
+  const { room, table = "" } = useLocation().query;
+  const sizes = game.manifest.tables.map(({ seats }) => `${seats}`);
+  const [seats, chosen, item] = [
+    useSignal(room ? `${Number.parseInt(table)}` : (sizes[0] as string)),
+    useSignal(table),
+    useSignal("0"),
+  ];
+  const [offered, seeking, waiting] = [useOffered(game, Number(seats.value)), useSeeking(), useWaiting(game.id)];
+  const terms = offered?.find((each) => keyOf(each) === chosen.value) ?? (room ? undefined : offered?.[0]);
+  const { wish, stage, isBusy } = seeking;
+  if (stage !== undefined) {
+    const link = wish?.room && `${location.origin}/play/${game.path}?room=${wish.room}&table=${keyOf(wish)}`;
+    return <Waiting seeking={seeking} link={link} />;
+  }
+  if (room && offered && !terms)
+    return <p class="problem">{t("This invitation is for a table that this site does not offer.")}</p>;
+  const isReady = terms !== undefined && terms.gameId !== 0 && readyNetwork() !== undefined && !isBusy;
+  const seek = (name?: string) => () => terms && seeking.seek({ ...terms, room: name }, BigInt(item.value));
+  const label = (each: TableTerms): string => {
+    const count = waiting.find((row) => keyOf(row) === keyOf(each))?.count;
+    const isTwice = offered?.some((other) => other !== each && other.stake === each.stake) && each.moveSeconds > 60;
+    return [stakeText(each), isTwice && t("protected"), count && t("{count} waiting", { count })]
+      .filter(Boolean)
+      .join(" · ");
+  };
+  return (
+    <>
+      {room ? (
+        <h2>
+          {t("You are invited: {stake}, {seats} players", { stake: terms && stakeText(terms), seats: seats.value })}
+        </h2>
+      ) : (
+        <>
+          <Pills
+            label={t("Stake")}
+            value={chosen}
+            selected={terms && keyOf(terms)}
+            of={offered?.map((each) => [keyOf(each), label(each)]) ?? []}
+          />
+          {sizes.length > 1 && <Pills label={t("Players")} value={seats} of={sizes.map((size) => [size, size])} />}
+        </>
+      )}
+      {game.manifest.items.length > 0 && <Equip game={game} value={item} />}
+      <div class="actions">
+        <button class="primary" disabled={!isReady} onClick={seek(room)}>
+          {isBusy ? t("One moment…") : room ? t("Take the seat") : t("Play now")}
+        </button>
+        {!room && (
+          <button disabled={!isReady} onClick={seek(crypto.randomUUID().slice(-12))}>
+            {t("Invite a friend")}
+          </button>
+        )}
+      </div>
+      <Failure problem={seeking.problem} />
+      <p class="muted clock-text">{terms && clockText(terms)}</p>
+      {!game.isListed && <p class="note">{t("This site has not tried this game, so it is played without stakes.")}</p>}
+      <AddCoins stake={BigInt(terms?.stake ?? 0)} />
+      <Starting />
+    </>
+  );
+}
+
+function AddCoins({ stake }: { readonly stake: bigint }) {
+  const coins = useStanding().value?.coins;
+  if (readyNetwork()?.testCoins !== false || coins === undefined || coins >= stake) return null;
+  return (
+    <a class="button primary" href="/wallet/add">
+      {t("Add coins")}
+    </a>
+  );
+}
+
+function Equip({ game, value }: { readonly game: HostedGame; readonly value: Signal<string> }) {
+  const held = useItems().value;
+  const owned = game.manifest.items
+    .map((item) => [`${equipmentId(game.id, item.number)}`, wordsOf(item).name] as const)
+    .filter(([id]) => held?.some((each) => `${each.id}` === id));
+  return (
+    <div class="equip">
+      <Pills label={t("Item")} value={value} of={[["0", t("None")], ...owned]} />
+      <a href={`/market/${game.path}`}>{t("Shop")}</a>
+    </div>
+  );
+}
+
+interface PillsProps {
+  readonly label: string;
+  readonly value: Signal<string>;
+  /** Default: the value. */
+  readonly selected?: string | undefined;
+  readonly of: readonly (readonly [value: string, label: string])[];
+}
+
+const Pills = ({ label, value, selected = value.value, of }: PillsProps) => (
+  <div class="pills" role="radiogroup" aria-label={label}>
+    <small>{label}</small>
+    {of.map(([each, text]) => (
+      <label key={each}>
+        <input type="radio" name={label} checked={each === selected} onChange={() => (value.value = each)} />
+        <span key={text}>{text}</span>
+      </label>
+    ))}
+  </div>
+);

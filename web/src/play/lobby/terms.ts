@@ -1,0 +1,32 @@
+import type { HostedGame } from "../../../../protocol/api/hostedGames";
+import type { TableTerms } from "../../../../protocol/api/lobby";
+import { apiOf } from "../../../../sdk/site/guest";
+import { isFast, tablesOffered } from "../../../../sdk/site/tableTerms";
+import { money } from "../../account/player";
+import { network, readyNetwork, server } from "../../shell/networkState";
+import { useReading } from "../../shell/readings";
+import { t } from "../../ui/language";
+
+/** Returns the tables that the site offers for a game and a number of seats; undefined until that is known. */
+export function useOffered(game: HostedGame, seats: number): readonly TableTerms[] | undefined {
+  const read = async () =>
+    (readyNetwork() && (await apiOf(server).info()).fastStakes.find(({ asset }) => asset === 0)?.stake) ?? 0n;
+  const { value, failure } = useReading("fast stake", read);
+  if (network.value === undefined || (value ?? failure) === undefined) return undefined;
+  return tablesOffered(game, seats, { most: BigInt(network.value.stake), fast: value ?? 0n });
+}
+
+export const stakeText = ({ stake }: { readonly stake: string | bigint }): string =>
+  BigInt(stake) === 0n ? t("Free") : money(BigInt(stake));
+
+/** Says what a table's clock means. */
+export function clockText(terms: Pick<TableTerms, "moveSeconds"> & { readonly stake: string | bigint }): string {
+  if (!isFast(terms)) return t("Protected: an hour for each move. Not even this site can take your stake.");
+  return BigInt(terms.stake) === 0n
+    ? t("A minute for each move.")
+    : t("Fast: a minute for each move. You trust the game server with this one stake.");
+}
+
+/** Tells terms apart among those of one game. */
+export const keyOf = ({ seats, stake, moveSeconds }: Pick<TableTerms, "seats" | "stake" | "moveSeconds">): string =>
+  `${seats}-${stake}-${moveSeconds}`;

@@ -1,0 +1,97 @@
+import { useEffect } from "preact/hooks";
+import type { HostedGame } from "../../../../protocol/api/hostedGames";
+import type { GameResult } from "../../../../protocol/api/indexApi";
+import type { WaitingPlayers } from "../../../../protocol/api/lobby";
+import { ask } from "../../../../sdk/site/server";
+import { money } from "../../account/player";
+import { server } from "../../shell/networkState";
+import { useReading } from "../../shell/readings";
+import { t } from "../../ui/language";
+import { Failure } from "../../ui/useAction";
+import { useArmed } from "../../ui/useArmed";
+import { useOffered } from "../lobby/terms";
+import { useSeeking } from "../lobby/useSeeking";
+import { nameOf } from "../PlayerLink";
+import { sound } from "./attention";
+import { placeOf } from "./words";
+
+/** Interval at which the others' wish for a rematch is looked for, and the time for which that goes on. */
+const REMATCH_MS = { every: 6_000, most: 45_000 } as const;
+
+interface EndingProps {
+  readonly game: HostedGame;
+  readonly result: Pick<GameResult, "table" | "sessionId" | "seats" | "shares" | "stake" | "paid" | "moveSeconds">;
+  readonly seat: number | undefined;
+  readonly isPaid: boolean;
+  /** True if the game has ended on this page. */
+  readonly isFresh?: boolean;
+}
+
+/** The result with what was paid, and the ways on. */
+export function Ending({ game, result, seat, isPaid, isFresh = false }: EndingProps) {
+  const { shares, seats, paid, stake, sessionId } = result;
+  const place = seat === undefined ? undefined : placeOf(shares, seat);
+  useEffect(() => void (isFresh && place && sound(place === "lost" ? "lost" : "won")), []);
+  const winner = seats.findIndex((_, at) => placeOf(shares, at) === "won");
+  const title =
+    place === "won"
+      ? t("You won.")
+      : winner < 0 && place !== "lost"
+        ? t("A draw.")
+        : winner < 0
+          ? t("You lost.")
+          : t("{name} won.", { name: nameOf(seats[winner] ?? "") });
+  const [amount, staked] = [money(BigInt(paid[seat ?? Math.max(winner, 0)] ?? 0)), money(BigInt(stake))];
+  const payment =
+    seat === undefined
+      ? t("{amount} was paid, for a stake of {staked}.", { amount, staked })
+      : t("You staked {staked}, and got {amount}.", { amount, staked });
+  return (
+    <section class="ending" role="status">
+      <h2>{title}</h2>
+      {stake !== "0" && <p key={isPaid}>{isPaid ? payment : t("The pot is being paid…")}</p>}
+      <div class="actions">
+        {seat !== undefined && isPaid && <Rematch game={game} result={result} isFresh={isFresh} />}
+        <a class="button" href={`/play/${game.path}`}>
+          {t("New game")}
+        </a>
+        <a class="button" href={`/explorer/sessions/${sessionId}`}>
+          {t("Replay")}
+        </a>
+      </div>
+    </section>
+  );
+}
+
+function Rematch({
+  game,
+  result: { table, seats, stake, moveSeconds },
+  isFresh,
+}: Pick<EndingProps, "game" | "result" | "isFresh">) {
+  const [seeking, isArmed, isLate] = [useSeeking(), useArmed(), useArmed(REMATCH_MS.most)];
+  const terms = useOffered(game, seats.length)?.find(
+    (each) => each.stake === stake && each.moveSeconds === moveSeconds,
+  );
+  const read = () => ask<WaitingPlayers[]>(server, `/lobby?room=${table}`);
+  const isAsked = useReading(`rematch ${table}`, read, {
+    everyMs: () => (isFresh && !isLate ? REMATCH_MS.every : undefined),
+  }).value?.length;
+  if (terms === undefined) return null;
+  // The next player opens.
+  const wish = { ...terms, room: table, players: [...seats.slice(1), ...seats.slice(0, 1)] };
+  const item = BigInt(sessionStorage.getItem(`item ${game.id}`) ?? 0);
+  return (
+    <>
+      {seeking.stage === undefined ? (
+        <button class="primary" disabled={!isArmed || seeking.isBusy} onClick={() => seeking.seek(wish, item)}>
+          {isAsked ? t("Accept the rematch") : t("Rematch")}
+        </button>
+      ) : (
+        <button aria-busy onClick={seeking.cancel}>
+          {t("Stop waiting")}
+        </button>
+      )}
+      <Failure problem={seeking.problem} />
+    </>
+  );
+}

@@ -1,0 +1,55 @@
+import type { GameWithRules } from "../../../../protocol/api/hostedGames";
+import { tableName } from "../../../../protocol/layer2/tableName";
+import type { LedgerSession } from "../../../../sdk/layer2/sequencerApi";
+import { apiOf } from "../../../../sdk/site/guest";
+import { remembered } from "../../account/remembered";
+import { server } from "../../shell/networkState";
+import { useReading } from "../../shell/readings";
+import { t } from "../../ui/language";
+import { isSameAddress } from "../../ui/text";
+import { readGame, wordsOf } from "../games";
+import { useTurnAlert } from "./attention";
+import { Clock } from "./Clock";
+import { useTable } from "./useTable";
+
+/** A line on each page for a table at which the account sits. */
+export function OpenTable({ index }: { readonly index: number }) {
+  const { value } = useReading(`open table ${index}`, async () => {
+    const session = await apiOf(server).session(index);
+    return session && { session, game: await readGame(session.game.gameId) };
+  });
+  return value === undefined ? (
+    <Line href={`/table/${index}`} text={t("You still sit at table {table}.", { table: index })} />
+  ) : (
+    <Turn {...value} />
+  );
+}
+
+function Turn({ game, session }: { readonly game: GameWithRules; readonly session: LedgerSession }) {
+  const { view } = useTable(game, session, undefined);
+  const seat = session.players.findIndex(({ owner }) => isSameAddress(remembered.value?.address, owner));
+  const [{ name }, isDue] = [wordsOf(game.manifest), view?.phase === "playing" && view.due.includes(seat)];
+  useTurnAlert(isDue, name);
+  const text = isDue ? t("Your move at {name}", { name }) : t("You still play {name}.", { name });
+  return (
+    <Line href={`/table/${tableName(session)}`} text={text} deadline={isDue ? view?.session?.deadline : undefined} />
+  );
+}
+
+const Line = ({
+  href,
+  text,
+  deadline,
+}: {
+  readonly href: string;
+  readonly text: string;
+  readonly deadline?: bigint | undefined;
+}) => (
+  <p class="open-table">
+    <strong key={text}>{text}</strong>
+    {deadline !== undefined && <Clock deadline={deadline} />}
+    <a class="button primary" href={href}>
+      {t("Return")}
+    </a>
+  </p>
+);
