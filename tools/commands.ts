@@ -20,6 +20,7 @@ export const COMMANDS = {
     relay: [...PLAIN, "tools/bench/relay.ts"],
     "catch-up": [...PLAIN, "tools/bench/catchUp.ts"],
     index: [...PLAIN, "tools/bench/index.ts"],
+    tables: [...PLAIN, "tools/bench/tables.ts"],
     idle: [...PLAIN, "tools/bench/idle.ts"],
   },
   fuzz: {

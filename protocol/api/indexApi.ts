@@ -369,3 +369,6 @@ export const playerSchema = z.object({
   missed: count.describe("Deadlines that it has missed in the last day."),
 });
 export type Player = z.infer<typeof playerSchema>;
+
+export const scoreSchema = z.object({ owner: address, points: count.describe("2 for a win, 1 for a draw."), games: count });
+export type Score = z.infer<typeof scoreSchema>;

@@ -17,6 +17,13 @@ export type Change = string | readonly [topic: string, session: unknown];
 /** Most topics of a page. */
 export const MOST_TOPICS = 16;
 
+/** A time in which the free games of a game give points (COS paper, 9.2). Times are Unix seconds. */
+export interface Tournament {
+  readonly gameId: number;
+  readonly from: number;
+  readonly until: number;
+}
+
 /** A site's answer to `GET /network`. */
 export interface ReadyNetwork {
   readonly state: "ready";
@@ -38,6 +45,7 @@ export interface ReadyNetwork {
   readonly certifiedAbove?: string;
   /** Game numbers in `GameRegistry`. */
   readonly games: Readonly<Partial<Record<GameName, number>>>;
+  readonly tournaments?: readonly Tournament[];
   /** Domain that passkeys belong to (WebAuthn's `rp.id`); absent: the page's host name. */
   readonly passkeyDomain?: string | undefined;
   /** Absent on a site that is for playing only. */

@@ -18,6 +18,7 @@ export interface PostedTable {
   readonly state: string;
   /** Unix second in which its turn ends; too early after a halt of all games. */
   readonly deadline: bigint;
+  readonly moveSeconds: number;
   /** Resolves to true if validators have certified the batch that last changed it. */
   isCertified(): Promise<boolean>;
   whole(): Promise<LedgerSession>;
@@ -68,6 +69,7 @@ export class PostedApi extends SequencerApi {
       nonces: leaf.seats.map(({ nonce }) => nonce),
       state: hexlify(leaf.state),
       deadline: leaf.deadline,
+      moveSeconds: leaf.moveSeconds,
       isCertified: async () =>
         /^(certified|final)$/.test((await ask<IndexedBatch>(this.server, `/api/batches/${batch}`)).status),
       whole: () => this.sessionOf(index, leaf),

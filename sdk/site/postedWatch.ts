@@ -2,6 +2,7 @@ import { getBytes } from "ethers";
 import type { LedgerSession } from "../layer2/sequencerApi";
 import { ANYONE, type Rules } from "../rules/rules";
 import { progressOf, type PostedTable } from "./postedApi";
+import { isFast } from "./tableTerms";
 
 /**
  * Seconds that the posted table may stay behind with this player to move. Also the margin before a deadline from which a
@@ -16,6 +17,8 @@ export class PostedWatch {
   /** Undefined if the table does not run in the posted batches. */
   table: PostedTable | undefined;
   isOld = true;
+  /** True once a batch has shown that the table is fast. No forced move would be in time there, so comparing ends. */
+  isFast = false;
   private readAt = 0;
   /** The states that the sequencer has shown, by the number of moves. A time-out gives a second one. */
   private readonly history = new Map<bigint, string[]>();
@@ -31,6 +34,7 @@ export class PostedWatch {
 
   /** Reads the posted table if that is due; resolves to true if it has a state that the sequencer has not shown. */
   async read(isUrgent: boolean, hasBegun: boolean): Promise<boolean> {
+    if (this.isFast) return false;
     if (!this.isOld && !isUrgent && (!hasBegun || performance.now() < this.readAt + COMPARE_MS)) return false;
     const before = this.table;
     [this.isOld, this.readAt] = [false, performance.now()];
@@ -38,6 +42,7 @@ export class PostedWatch {
       this.isOld = true;
       return before;
     });
+    if (this.table !== undefined && isFast(this.table)) [this.isFast, this.table] = [true, undefined];
     return this.table !== undefined && !this.history.get(this.table.progress)?.includes(this.table.state);
   }
 

@@ -294,7 +294,7 @@ export class Table {
   /** True at a low stake, if this very move is legal in a certified state, or if time runs out. Nothing here is the sequencer's word. */
   private async mayReveal({ stake }: LedgerSession, seat: number, move: string): Promise<boolean> {
     const { table } = this.posted;
-    if (stake <= (this.options.forcing?.certifiedAbove ?? stake)) return true;
+    if (this.posted.isFast || stake <= (this.options.forcing?.certifiedAbove ?? stake)) return true;
     if (table === undefined) return this.now() > (this.heldSince ??= this.now()) + PATIENCE_SECONDS;
     if (this.now() > Number(table.deadline) - PATIENCE_SECONDS) return true;
     const isDue = table.nonces[seat] === BigInt(this.pending?.nonce ?? -1);

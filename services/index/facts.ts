@@ -127,6 +127,8 @@ export interface Facts {
   rating: Rating & { readonly opponents: readonly string[] };
   /** Players with ten opponents, by game, rating and owner. */
   rank: Rating;
+  /** Tournament points of a free game's players, by game and the key of its last event. */
+  points: Readonly<Record<string, number>>;
   /** Rated games by day, game and two owners. */
   pair: number;
   /** Running sessions with a missed deadline, by their ids. */

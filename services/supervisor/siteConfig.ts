@@ -33,6 +33,17 @@ const token = z.strictObject({
   contracts: z.array(z.strictObject({ chainId: z.int().positive(), address, exchange: address.optional() })),
 });
 
+const tournament = z
+  .strictObject({
+    game: z.int().positive(),
+    from: z.iso.datetime({ offset: true, error: "give a time such as 2027-01-31T18:00:00Z" }),
+    minutes: z.int().min(1).max(1_440),
+  })
+  .transform(({ game, from, minutes }) => {
+    const start = Math.floor(Date.parse(from) / 1_000);
+    return { gameId: game, from: start, until: start + 60 * minutes };
+  });
+
 export const siteChainSchema = chains.element.extend({
   ...{ title: label.optional(), coin: label.optional(), walletRpc: httpUrl.optional() },
   visitorEndpoint: httpUrl.optional(),
@@ -52,6 +63,7 @@ export const siteSchema = z.strictObject({
   stake: coins.transform(floorAmount).prefault(0.001),
   certifiedAbove: coins.prefault(0.1),
   games: z.record(z.enum(GAMES), z.int().positive()).optional(),
+  tournaments: z.array(tournament).max(20).default([]),
   shopkeeper: address.optional(),
   tokens: z.array(token).default([]),
   web: webSettings.extend({ ...listening, port: port.max(65_530).default(7_480) }).prefault({}),
@@ -76,7 +88,7 @@ export interface SiteChain extends ChainConfig, Pick<SiteFile["chains"][number],
 export type SiteGames = Readonly<Record<GameName, number>>;
 
 /** A site's file, as the configurations of its services. Games are known only from the chain, so none has them yet. */
-export interface SiteConfig extends Pick<SiteFile, "name" | "games" | "shopkeeper" | "tokens" | "logLevel"> {
+export interface SiteConfig extends Pick<SiteFile, "name" | "games" | "shopkeeper" | "tournaments" | "tokens" | "logLevel"> {
   readonly path: string;
   readonly directory: string;
   /** The home chain comes first. */

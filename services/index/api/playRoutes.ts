@@ -1,12 +1,14 @@
 import { z } from "zod";
 import * as api from "../../../protocol/api/indexApi";
-import { LAYER2 } from "../facts";
+import { LAYER2, sortable, type Facts } from "../facts";
 import { DAY_SECONDS, LEAST_OPPONENTS, withoutOpponents } from "../layer2/results";
 import { PAGING, PARAMETER, known, paged, route, type Route } from "./route";
 
 const { whole, address } = PARAMETER;
 /** Ratings in a player's answer. Strangers cannot add one: it takes the player's seat. */
 const MOST_GAMES = 100;
+/** A tournament's games that are added up, and its players that are shown. */
+const TOURNAMENT = { games: 5_000, players: 25 } as const;
 
 /** The GET routes of players and their games. */
 export const PLAY_ROUTES: readonly Route[] = [
@@ -63,6 +65,23 @@ export const PLAY_ROUTES: readonly Route[] = [
         ([id]) => id,
       );
       return { rows: rows.map(([, rating]) => rating), next };
+    },
+  }),
+  route({
+    path: "/games/:gameId/points",
+    summary: `Points of a game's first ${TOURNAMENT.games} free tables that were posted between two Unix seconds, most first`,
+    cost: "remote",
+    input: { gameId: whole, from: whole, until: whole },
+    output: z.array(api.scoreSchema),
+    async answer({ store }, { gameId, from, until }) {
+      const text = `select body from index_facts where kind = 'points' and id >= ? and id < ? order by id limit ${TOURNAMENT.games}`;
+      const range = [from, until].map((time) => `${gameId}:${sortable(time, 9)}`);
+      const scores = new Map<string, api.Score>();
+      for (const [owner, gained] of (await store.bodies<Facts["points"]>(text, range)).flatMap((game) => Object.entries(game))) {
+        const { points = 0, games = 0 } = scores.get(owner) ?? {};
+        scores.set(owner, { owner, points: points + gained, games: games + 1 });
+      }
+      return [...scores.values()].sort((a, b) => b.points - a.points || a.games - b.games).slice(0, TOURNAMENT.players);
     },
   }),
 ];

@@ -22,6 +22,10 @@ type Standing = Facts["rating"];
 const rankId = ({ gameId, rating, owner }: Standing): string =>
   `${gameId}:${sortable(Math.max(0, rating), 4)}:${owner}`;
 
+/** Two points for the largest share, one if others have it too. */
+const pointsOf = (shares: readonly number[], seat: number): number =>
+  1 + Math.sign((shares[seat] ?? 0) - Math.max(...shares.filter((_, at) => at !== seat)));
+
 /** Stores a batch's results, and rates them in their order. It depends on the batches alone. */
 export async function recordResults(store: IndexStore, endings: readonly Ending[]): Promise<void> {
   const [first] = endings;
@@ -70,9 +74,11 @@ export async function recordResults(store: IndexStore, endings: readonly Ending[
       shares,
       counts,
     );
+    if (result.stake === "0" && seats.every((_, seat) => seat === 0 || counts(0, seat)))
+      changes.set("points", `${gameId}:${key}`, Object.fromEntries(seats.map((owner, seat) => [owner, pointsOf(shares, seat)])));
     for (const [seat, old] of before.entries()) {
       const others = seats.filter((owner) => owner !== old.owner);
-      const hasWon = shares.every((share, at) => at === seat || share < (shares[seat] ?? 0));
+      const hasWon = pointsOf(shares, seat) === 2;
       const opponents = [...new Set([...old.opponents, ...others])].slice(0, LEAST_OPPONENTS);
       const standing = {
         ...old,

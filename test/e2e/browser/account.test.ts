@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { Wallet } from "ethers";
 import type { Browser } from "playwright-core";
 import { expectAccessible, picture } from "./audit";
-import { accountOf, button, confirm, see } from "./holder";
+import { accountOf, button, see } from "./holder";
 import { newPerson, startBrowser, writeWordsDown, type Passkeys, type Person } from "./person";
 import { playground } from "./playground";
 
@@ -51,7 +51,6 @@ describe("An account", () => {
     await page.goto("/play/tic-tac-toe");
     await button(page, "Invite a friend").click();
     await button(page, "Use my passkey").click();
-    await confirm(page);
     await page.locator("[data-invitation]").waitFor();
     expect(await accountOf(page)).to.equal(account);
     const [only, ...others] = await passkeys();

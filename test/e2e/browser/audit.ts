@@ -5,14 +5,19 @@ import type { Page } from "playwright-core";
 
 const AXE = readFileSync(require.resolve("axe-core/axe.min.js"), "utf8");
 /** Script that runs in the page and returns axe's violations. */
-const VIOLATIONS = `axe.run().then(({ violations }) =>
+const violations = (options: object): string => `axe.run(${JSON.stringify({ iframes: false, ...options })}).then(({ violations }) =>
   violations.map(({ id, nodes }) => id + ": " + nodes.map(({ target }) => target).join(", ")))`;
 
 /** Expects that axe finds no accessibility violations in a page. */
 export async function expectAccessible(page: Page): Promise<void> {
   // Injected by the debugger, because the page's policy forbids foreign scripts.
   await page.evaluate(AXE);
-  expect(await page.evaluate(VIOLATIONS), page.url()).to.deep.equal([]);
+  expect(await page.evaluate(violations({})), page.url()).to.deep.equal([]);
+  // A board is a part of its page, and has no landmarks of its own.
+  const board = await (await page.$(".board iframe"))?.contentFrame();
+  await board?.evaluate(AXE);
+  const inBoard = await board?.evaluate(violations({ runOnly: ["wcag2a", "wcag2aa"] }));
+  expect(inBoard ?? [], `the board of ${page.url()}`).to.deep.equal([]);
 }
 
 /** Keeps a picture, if `PICTURES` names a folder. */

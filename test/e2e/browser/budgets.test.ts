@@ -4,15 +4,16 @@ import { setTimeout as delay } from "node:timers/promises";
 import { expect } from "chai";
 import type { Browser, Page } from "playwright-core";
 import { expectAccessible, picture } from "./audit";
-import { accountOf, button, see, useWallet } from "./holder";
+import { accountOf, useWallet } from "./holder";
 import { DEVICES, newPerson, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
-import { sitDown } from "./table";
+import { invite } from "./table";
 
 const KB = 1_024;
 /** Pages, each with its main action, and the kilobytes of script that it may add to the first page. */
 const PAGES = [
   ["/play/tic-tac-toe", "main .primary", 140],
+  ["/market", "main .primary", 140],
   ["/earn", "form .primary", 60],
   ["/earn/nodes", "form .primary", 60],
   ["/earn/validators", "form .primary", 60],
@@ -44,7 +45,9 @@ describe("The budgets of a phone that is signed in", () => {
 
   before(async () => {
     browser = await startBrowser();
-    person = await newPerson(browser, (await playground()).pages.url, "phone");
+    const local = await playground();
+    person = await newPerson(browser, local.pages.url, "phone");
+    await local.stockShop();
     await useWallet(person.page);
   });
   after(() => person.leave().finally(() => browser.close()));
@@ -74,13 +77,14 @@ describe("The budgets of a phone that is signed in", () => {
     });
   }
 
-  it("hold for an idle minute: 10 requests and 20 kB on each page, with a waiting table among them", async () => {
+  it("hold for an idle minute: 10 requests and 20 kB on each page, with a waiting player among them", async () => {
     const { page: table, context } = person;
     const address = await accountOf(table);
-    await sitDown(table, "tic-tac-toe", "Play now");
+    await invite(table, "tic-tac-toe");
     const pages = [table];
     for (const path of [
       "/",
+      "/market",
       "/earn",
       "/wallet",
       "/wallet/add",
@@ -92,8 +96,8 @@ describe("The budgets of a phone that is signed in", () => {
       pages.push(await context.newPage());
       await pages.at(-1)?.goto(path, { waitUntil: "networkidle" });
     }
-    // A page is not idle while its own table is being posted.
-    await see(pages.at(-1) as Page, /^Table \d+ was opened/);
+    // A page is not idle while its own key is being posted.
+    await pages.at(-1)?.getByText("GrantKey").first().waitFor({ state: "attached" });
     await delay(5_000);
     const counts = pages.map(async (page) => {
       const [session, count] = [
@@ -113,8 +117,6 @@ describe("The budgets of a phone that is signed in", () => {
     const counted = await Promise.all(counts);
     for (const { path, requests, kB } of counted)
       console.log(`      ${path.slice(0, 20)}: ${requests} requests, ${kB.toFixed(1)} kB`);
-    await button(table, /^Leave/).click();
-    await see(table, "This table is over.");
     expect(counted.filter(({ requests, kB }) => requests > 10 || kB > 20)).to.deep.equal([]);
   });
 });

@@ -1,70 +1,130 @@
-import { spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
-import { writeFileSync } from "node:fs";
-import { delimiter, join } from "node:path";
-import { createInterface } from "node:readline";
-import type { Browser, Page } from "playwright-core";
-import { keyOfWords, wordsOfEntropy } from "../../../sdk/keys/recoveryWords";
-import { createGame, openStudio, run } from "../../support/processes/studio";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect } from "chai";
+import type { Browser } from "playwright-core";
+import { WebSocket } from "ws";
+import type { HostMessage, TableMessage } from "../../../protocol/game/tableProtocol";
+import { createGame, openStudio, startCommand, type Running } from "../../support/processes/studio";
 import { picture } from "./audit";
-import { startBrowser } from "./person";
+import { act, button, see } from "./holder";
+import { newPerson, pressAsPlayer, startBrowser, type Person } from "./person";
+import { playground } from "./playground";
+import { boardOf, bySeats, chooseTable, playOut } from "./table";
 
-/** A second page of the game, which makes a key from recovery words. */
-const KEYS_PAGE = `<!doctype html><p></p><script type="module">
-import { keyOfWords, wordsOfEntropy } from "cos-gamenet/keys";
-document.querySelector("p").textContent = await keyOfWords(wordsOfEntropy(new Uint8Array(16)));
-</script>`;
+/** Rules by which a player with the game's item 1 makes the pile five stones. */
+const WITH_ITEMS = `
+    function startWithItems(bytes calldata, uint256[] calldata items) external pure returns (bytes memory) {
+        bool isShort = OwnItems.numberOf(items[0]) == 1 || OwnItems.numberOf(items[1]) == 1;
+        return _write(Table({turn: 0, stones: isShort ? 5 : STONES, late: 0}));
+    }
 
-describe("A created game, with the packed SDK", () => {
+    function _isOver(`;
+const ITEM = { number: 1, name: "Shovel", line: "Five stones.", picture: "picture.png", price: "0.05", stock: 3 };
+
+describe("A game that is made with the packed SDK", () => {
   let browser: Browser;
-  let server: ChildProcess;
-  let page: Page;
+  let [folder, site, id] = ["", "", ""];
+  let people: readonly [Person, Person];
+  const commands: Running[] = [];
+
+  const start = (...args: string[]): Running => commands[commands.push(startCommand(folder, ...args)) - 1] as Running;
+  const edit = (file: string, change: (text: string) => string): void =>
+    writeFileSync(join(folder, file), change(readFileSync(join(folder, file), "utf8")));
 
   before(async () => {
-    const game = createGame(openStudio(), "my-game");
-    run(game, "npm", "run", "compile");
-    writeFileSync(join(game, "keys.html"), KEYS_PAGE);
-    const PATH = [join(game, "node_modules/.bin"), process.env.PATH].join(delimiter);
-    const env = { ...process.env, PATH, BROWSER: "none", NO_COLOR: "1" };
-    const args = ["--import", "tsx", "scripts/start.ts"];
-    server = spawn(process.execPath, args, { cwd: game, env, stdio: ["ignore", "pipe", "inherit"] });
-    browser = await startBrowser();
-    page = await browser.newPage();
-    await page.goto(await addressOf(server));
+    [browser, site] = [await startBrowser(), (await playground()).pages.url];
+    folder = createGame(openStudio(), "last-stone");
+    people = [await newPerson(browser, site, "phone"), await newPerson(browser, site)];
   });
 
   after(async () => {
-    await browser?.close();
-    if (server?.exitCode !== null) return;
-    server.kill();
-    await once(server, "exit");
+    for (const { process } of commands) process.kill();
+    for (const person of people) await person.leave();
+    await browser.close();
   });
 
-  it("is played to its end by two players at one screen, on the local chain", async () => {
-    for (let left = 21; left > 0; left -= 3) {
-      const player = left % 2 === 1 ? "Alice" : "Bob";
-      await page.getByText(`${player}, it is your turn.`).waitFor();
-      if (left === 12) await picture(page, "created-game");
-      await page.getByRole("button", { name: "Take 3" }).click();
+  it("is shown with all seats side by side, which reload when its rules or its board change", async () => {
+    const page = await browser.newPage();
+    await page.goto(await start("dev", "--port", "0").said(/^Open (.*)/));
+    await see(page, "build/LastStone.json cannot be read");
+    edit("contracts/LastStone.sol", (text) =>
+      text
+        .replace("    function _isOver(", WITH_ITEMS)
+        .replace("import ", 'import {OwnItems} from "cos-gamenet/contracts/game/libraries/OwnItems.sol";\nimport '),
+    );
+    const seat = (title: string) => page.frameLocator(`iframe[title="${title}"]`);
+    await seat("Seat 1").getByRole("button", { name: "Take 3" }).click();
+    for (const title of ["Seat 2", "Spectator"]) await seat(title).getByText("● 18").waitFor();
+    await picture(page, "created-game");
+    edit("game.json", (text) => JSON.stringify({ ...JSON.parse(text), items: [ITEM] }));
+    await page.getByLabel("Item 2").selectOption("Shovel");
+    await seat("Seat 1").getByText("● 5").waitFor();
+    await page.close();
+  });
+
+  it("is published with its shop, and once only if that is repeated", async () => {
+    for (let count = 0; count < 2; count++) {
+      const published = await start("publish", "--site", site).said(/\/play\/(\d+)$/);
+      expect(published).to.equal((id ||= published));
+      expect(await start("items", "--site", site).said(/^item 1: (\d+) offered/)).to.equal("3");
     }
-    await page.getByText("Alice has won 2.0 coins.").waitFor();
   });
 
-  it("has keys in the page, without a wallet", async () => {
-    await page.goto(new URL("/keys.html", page.url()).href);
-    await page.getByText(await keyOfWords(wordsOfEntropy(new Uint8Array(16)))).waitFor();
+  it("is played on the site by two browsers, with a bought item", async () => {
+    const [{ page: ada }, { page: bob }] = people;
+    await ada.goto(`/market/${id}`);
+    await button(ada, "Sign in").click();
+    await button(ada, "I am new here").click();
+    await act(button(ada, "Buy for 0.05 BNB"));
+    await bob.goto("/");
+    await bob.getByRole("link", { name: /^LastStone/ }).waitFor();
+    for (const page of [ada, bob]) await chooseTable(page, id);
+    await ada.getByRole("radio", { name: "Shovel" }).check();
+    for (const page of [ada, bob]) await pressAsPlayer(page, "Play now");
+    const [first, second] = await bySeats(ada, bob);
+    await boardOf(first).getByText("● 5").waitFor();
+    await playOut([first, second], /^Take/);
+    await see(second, "You staked 0.1 BNB, and got 0.2 BNB.");
+  });
+
+  it("is played by an engine at the bridge, which refuses pages, and gives a restarted engine its note", async () => {
+    const [{ page: ada }, { page: bob }] = people;
+    const bridge = start("bridge", id, "--site", site);
+    await ada.goto(await bridge.said(/(http\S+grant\S+)/));
+    await act(button(ada, "Allow it for a day"));
+    const url = await bridge.said(/(ws:\S+)/);
+    for (const [address, options] of [[`${url}0`, {}], [url, { origin: site }]] as const)
+      expect(await once(new WebSocket(address, options), "open").catch(() => "refused")).to.equal("refused");
+    const connect = async () => {
+      const [socket, messages] = [new WebSocket(url), [] as HostMessage[]];
+      socket.on("message", (text) => messages.push(JSON.parse(String(text)) as HostMessage));
+      await once(socket, "open");
+      const next = async (isWanted: (message: HostMessage) => boolean): Promise<HostMessage> => {
+        while (!messages.some(isWanted)) await once(socket, "message");
+        return messages.find(isWanted) as HostMessage;
+      };
+      const ask = (request: object, number = Math.random()): Promise<HostMessage> => {
+        socket.send(JSON.stringify({ ...request, id: number }));
+        return next((each) => "id" in each && each.id === number);
+      };
+      return { socket, next, ask };
+    };
+    const engine = await connect();
+    expect(await engine.ask({ type: "wish", stake: `${10n ** 17n}` })).to.include({ error: "UNDERFUNDED" });
+    const seated = engine.ask({ type: "wish" });
+    await chooseTable(bob, id, true);
+    await pressAsPlayer(bob, "Play now", false);
+    await seated;
+    const { seat } = (await engine.next(({ type }) => type === "table")) as TableMessage;
+    if (seat === 1) await boardOf(bob).getByRole("button", { name: "Take 1" }).click();
+    await engine.next((each) => each.type === "table" && each.state.startsWith(`0x0${seat}`));
+    await engine.ask({ type: "play", move: "0x03", note: "0x5ec7" });
+    engine.socket.terminate();
+    const again = await connect();
+    expect(await again.next((each) => each.type === "table" && each.canPlay)).to.include({ note: "0x5ec7" });
+    await again.ask({ type: "resign" });
+    await see(bob, "You won.");
+    again.socket.close();
   });
 });
-
-/** Returns the page's address, which Vite prints once it serves. */
-async function addressOf({ stdout }: ChildProcess): Promise<string> {
-  if (stdout === null) throw new Error("the output is not read");
-  return new Promise((resolve, reject) => {
-    const lines = createInterface(stdout);
-    lines.on("line", (line) => {
-      const address = /Local: +(http:\S+)/.exec(line)?.[1];
-      if (address !== undefined) resolve(address);
-    });
-    lines.once("close", () => reject(new Error("the server has ended")));
-  });
-}

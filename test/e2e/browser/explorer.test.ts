@@ -21,6 +21,7 @@ import { expectAccessible, picture } from "./audit";
 import { button, pay, region, see, useWallet, whileWatching } from "./holder";
 import { newPerson, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
+import { boardOf } from "./table";
 
 const MARKUP = "<img src=x onerror=alert(1)>";
 const RECIPIENT = `0x${"e1".repeat(20)}`;
@@ -204,12 +205,12 @@ describe("The explorer", () => {
     for (const id of [session, settled.args.sessionId]) {
       await page.goto(`/explorer/sessions/${id}`);
       const moves = Number(await page.getByRole("slider").inputValue());
-      expect(await page.locator(".mark").count())
-        .to.equal(moves)
-        .and.be.above(0);
+      const marks = boardOf(page).locator(".mark");
+      await marks.nth(moves - 1).waitFor();
+      expect(await marks.count()).to.equal(moves);
       await button(page, "Back").click();
       await see(page, `Move ${moves - 1} of ${moves}`);
-      expect(await page.locator(".mark").count()).to.equal(moves - 1);
+      await marks.nth(moves - 1).waitFor({ state: "detached" });
     }
     await page
       .getByRole("link", { name: /layer 2, batch/ })

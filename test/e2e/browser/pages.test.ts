@@ -3,6 +3,7 @@ import type { Browser } from "playwright-core";
 import { expectAccessible, picture } from "./audit";
 import { DEVICES, newPerson, startBrowser } from "./person";
 import { playground } from "./playground";
+import { boardOf } from "./table";
 
 const KB = 1_024;
 
@@ -25,12 +26,14 @@ describe("The pages", () => {
         "/play/tic-tac-toe",
         "/play/rock-paper-scissors",
         "/play/liars-dice",
+        "/play/heist",
+        "/market",
         "/wallet",
         "/components",
       ]) {
         await person.page.goto(path);
         await person.page.getByRole("heading", { level: 1 }).waitFor();
-        if (path.startsWith("/play")) await person.page.getByText("Practice: your move").waitFor();
+        if (path.startsWith("/play")) await boardOf(person.page).getByRole("button").first().waitFor();
         await expectAccessible(person.page);
         await picture(person.page, `${path.split("/").at(-1)}-${device}`);
       }
@@ -67,7 +70,7 @@ describe("The pages", () => {
     const response = await person.page.goto("/nowhere");
     expect(response?.status()).to.equal(404);
     await person.page.getByRole("link", { name: "Choose a game" }).click();
-    await person.page.getByRole("heading", { name: "Play for coins" }).waitFor();
+    await person.page.getByRole("heading", { name: "Play for fun" }).waitFor();
     await person.leave();
   });
 
@@ -84,16 +87,16 @@ describe("The pages", () => {
     const { page } = person;
     await page.goto("/play/tic-tac-toe");
     await page.getByText("Practice: your move").waitFor();
-    const cell = page.getByRole("button", { name: "Row 1, column 1: free" });
+    const cell = boardOf(page).getByRole("button", { name: "Row 1, column 1: free" });
     for (
       let presses = 0;
-      presses < 20 && !(await cell.evaluate((node) => node === document.activeElement));
+      presses < 30 && !(await cell.evaluate((node) => node === document.activeElement));
       presses++
     ) {
       await page.keyboard.press("Tab");
     }
     await page.keyboard.press("Enter");
-    await page.getByRole("button", { name: "Row 1, column 1: yours" }).waitFor();
+    await boardOf(page).getByRole("button", { name: "Row 1, column 1: yours" }).waitFor();
     await person.leave();
   });
 });

@@ -101,13 +101,13 @@ export async function writeWordsDown(page: Page): Promise<string> {
   return words.join(" ");
 }
 
-/** Presses a button that stakes coins, makes an account if nobody is signed in, and confirms the stake. */
-export async function pressAsPlayer(page: Page, name: string): Promise<void> {
+/** Presses a button that leads to a table, makes an account if nobody is signed in, and confirms a stake. */
+export async function pressAsPlayer(page: Page, name: string, hasStake = true): Promise<void> {
   const isKnown = await page.evaluate("localStorage.player !== undefined");
   await page.getByRole("button", { name }).click();
   if (isKnown !== true) {
     await page.getByRole("button", { name: "I am new here" }).click();
     if (await page.evaluate("typeof PublicKeyCredential === 'undefined'")) await writeWordsDown(page);
   }
-  await confirm(page);
+  if (hasStake) await confirm(page);
 }

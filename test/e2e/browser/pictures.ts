@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { act, button, delegate, fillBridge, open, position, see, useWallet } from "./holder";
 import { newPerson, startBrowser, type DEVICES } from "./person";
 import { playground } from "./playground";
-import { follow, mark, sitDown } from "./table";
+import { boardOf, meet } from "./table";
 
 const FOLDER = join(__dirname, "../../../docs/pictures");
 
@@ -22,20 +22,16 @@ async function main(): Promise<void> {
 
   await desktop.page.goto("/");
   await take(desktop, "home-desktop-light");
-  await follow(phone.page, await sitDown(desktop.page, "tic-tac-toe"));
-  for (const [{ page }, cell] of [
-    [desktop, 4],
-    [phone, 0],
-    [desktop, 2],
-  ] as const) {
-    await mark(page, cell);
-  }
-  await phone.page.getByText(/^Your move/).waitFor();
+  await meet(desktop.page, phone.page, "heist");
+  for (const [{ page }, name] of [[desktop, "Send 3"], [phone, "Send 5"]] as const)
+    await boardOf(page).getByRole("button", { name }).click();
+  await boardOf(phone.page).getByText("5 against 3").waitFor();
+  await phone.page.waitForTimeout(1_500);
   await take(phone, "table-phone-dark");
-  await follow(morning.page, await sitDown(evening.page, "liars-dice"));
-  await evening.page.getByText(/^Your move/).waitFor();
-  await evening.page.getByRole("button", { name: /^Bid/ }).click();
-  await morning.page.getByText(/^Your move/).waitFor();
+  const [first, second] = await meet(evening.page, morning.page, "liars-dice");
+  await boardOf(first).getByRole("button", { name: /^Bid/ }).click();
+  await boardOf(second).getByRole("button", { name: "Doubt it" }).click();
+  await boardOf(morning.page).getByRole("button", { name: "Next round" }).waitFor();
   await take(evening, "dice-desktop-dark");
   await take(morning, "dice-phone-light");
 

@@ -1,13 +1,13 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { expect } from "chai";
 import { Wallet, parseEther } from "ethers";
-import type { Browser } from "playwright-core";
+import type { Browser, Page } from "playwright-core";
 import type { Playground } from "../../../devnet/site/playground";
 import { expectAccessible, picture } from "./audit";
-import { SLOW, accountOf, cashOut, see } from "./holder";
-import { newPerson, startBrowser, type Person } from "./person";
+import { SLOW, accountOf, act, button, cashOut, confirm, link as linkTo, region, see, whileWatching } from "./holder";
+import { newPerson, pressAsPlayer, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
-import { follow, mark, playDice, showHand, sitDown } from "./table";
+import { boardOf, bySeats, chooseTable, follow, invite, mark, meet, playDice, playOut, showHand, turn } from "./table";
 
 /** Time limit for a batch to become final. */
 const FINAL_MS = 150_000;
@@ -28,81 +28,118 @@ describe("Two people without a wallet", () => {
 
   after(() => browser.close());
 
-  const expectEnds = async (texts: readonly RegExp[]): Promise<void> => {
-    for (const [i, { page }] of [ada, bob].entries()) await page.getByText(texts[i] as RegExp).waitFor();
-    replays.push((await bob.page.getByRole("link", { name: /^Was this fair/ }).getAttribute("href")) ?? "");
-  };
+  async function expectEnd(winner: Page, payment: string): Promise<void> {
+    const loser = winner === ada.page ? bob.page : ada.page;
+    await Promise.all([see(winner, "You won."), see(winner, payment), see(loser, /^0x\w{4} won\.$/)]);
+    replays.push((await linkTo(bob.page, "Replay").getAttribute("href")) ?? "");
+  }
 
-  it("play tic-tac-toe to its end", async () => {
-    const began = Date.now();
-    const link = await sitDown(ada.page, "tic-tac-toe");
-    console.log(`      from "Invite a friend" to a seat: ${Date.now() - began} ms`);
+  it("play tic-tac-toe to its end before a spectator, and begin a rematch that the other one opens", async () => {
+    const link = await invite(ada.page, "tic-tac-toe");
     await expectAccessible(ada.page);
     await bob.page.goto(link);
-    await bob.page.getByRole("heading", { level: 1 }).waitFor();
-    await picture(bob.page, "invitation-phone");
-    await expectAccessible(bob.page);
+    await see(bob.page, "You are invited: 0.1 BNB, 2 players");
     await follow(bob.page, link);
-    for (const [person, cell] of [
-      [ada, 0],
-      [bob, 4],
-      [ada, 1],
-      [bob, 8],
-      [ada, 2],
-    ] as const) {
-      await mark(person.page, cell);
-    }
-    await expectEnds([/^You won the pot of 0\.2 BNB/, /^They won/]);
+    const [first, second] = await bySeats(ada.page, bob.page);
+    const [spectator, table] = [await newPerson(browser, local.pages.url), first.url()];
+    await spectator.page.goto(table);
+    for (const [at, cell] of [0, 4, 1, 8, 2].entries()) await mark(at % 2 === 0 ? first : second, cell);
+    await expectEnd(first, "You staked 0.1 BNB, and got 0.2 BNB.");
+    await boardOf(spectator.page).getByRole("button", { name: "Row 1, column 3: cross" }).waitFor();
     for (const { page } of [ada, bob]) await expectAccessible(page);
+    await picture(bob.page, "ending-phone");
+    await pressAsPlayer(first, "Rematch");
+    await pressAsPlayer(second, "Accept the rematch");
+    await turn(second);
+    await button(first, "Resign").click();
+    await button(first, "I resign").click();
+    await see(second, "You won.");
+    await spectator.page.reload();
+    await spectator.page.getByText("0.2 BNB was paid, for a stake of 0.1 BNB.").waitFor(SLOW);
+    await spectator.leave();
   });
 
   it("play rock, paper, scissors to its end, and see each other's hand only when both have chosen", async () => {
-    const link = await sitDown(ada.page, "rock-paper-scissors");
-    await follow(bob.page, link);
+    await meet(ada.page, bob.page, "rock-paper-scissors");
     await showHand(ada.page, "Rock");
-    await ada.page.getByText(/^Their move/).waitFor();
-    const { page } = bob;
-    await page.getByText(/^Your move, until/).waitFor();
-    expect(await page.locator(".last-round").innerText()).to.equal("Round 1 of 3");
-    await showHand(page, "Paper");
-    await ada.page.getByText("Rock against paper: theirs").waitFor();
-    await page.getByText("Paper against rock: yours").waitFor();
+    await see(ada.page, "Their move");
+    expect(await boardOf(bob.page).locator(".side path").count()).to.equal(0);
+    await showHand(bob.page, "Paper");
+    await boardOf(ada.page).getByText("Rock against paper: a point for them").waitFor();
+    await boardOf(bob.page).getByText("Paper against rock: a point for you").waitFor();
     await showHand(ada.page, "Scissors");
-    await showHand(page, "Rock");
-    await expectEnds([/^They won/, /^You won the pot of 0\.2 BNB/]);
+    await showHand(bob.page, "Rock");
+    await expectEnd(bob.page, "You staked 0.1 BNB, and got 0.2 BNB.");
   });
 
-  it("play liar's dice to its end", async () => {
-    const link = await sitDown(ada.page, "liars-dice");
-    await follow(bob.page, link);
-    await bob.page.getByText(/^(Your|Their) move/).waitFor();
+  it("play liar's dice to its end, and see all dice after a doubt until they go on", async () => {
+    const [first, second] = await meet(ada.page, bob.page, "liars-dice");
+    await boardOf(first).getByRole("button", { name: /^Bid/ }).click();
+    await boardOf(second).getByRole("button", { name: "Doubt it" }).click();
+    for (const page of [first, second]) {
+      await boardOf(page).getByText(/loses? a die\.$/).waitFor();
+      expect(await boardOf(page).locator(".cups .die:not(.hidden)").count()).to.equal(10);
+    }
     await expectAccessible(bob.page);
-    await playDice([ada.page, bob.page]);
-    await expectEnds([/^(You|They) won/, /^(You|They) won/]);
+    await picture(bob.page, "showdown-phone");
+    await playDice([first, second]);
+    await linkTo(bob.page, "Replay").waitFor();
   });
 
-  it("see all hands and dice of their games again, move by move", async () => {
+  it("buy an item, whose crew plays Heist in a tournament, and sell it to each other", async () => {
+    await local.stockShop();
+    await ada.page.goto("/market");
+    await act(button(ada.page, "Buy for 0.02 BNB"));
+    await chooseTable(ada.page, "heist", true);
+    await ada.page.getByRole("radio", { name: "Giant" }).check();
+    await chooseTable(bob.page, "heist", true);
+    for (const { page } of [ada, bob]) await pressAsPlayer(page, "Join the tournament", false);
+    await bySeats(ada.page, bob.page);
+    await boardOf(ada.page).getByRole("button", { name: "Send 8" }).click();
+    await boardOf(bob.page).getByRole("button", { name: "Send 7" }).click();
+    await boardOf(bob.page).getByText("7 against 8.").waitFor();
+    await expectAccessible(bob.page);
+    await playOut([ada.page, bob.page], /^Send/);
+    // Both are paired again by themselves.
+    await button(ada.page, "Resign").click();
+    await button(ada.page, "I resign").click();
+    await button(bob.page, "Leave the tournament").click();
+
+    await ada.page.goto("/market");
+    await button(region(ada.page, "Shelf"), "Sell").click();
+    await ada.page.getByLabel("Price").fill("0.004");
+    await button(ada.page, "Go on").click();
+    await see(ada.page, "0.0037 BNB");
+    await confirm(ada.page);
+    await button(ada.page, "End the offer of 0.004 BNB").waitFor();
+    await expectAccessible(ada.page);
+    // Two reviews of the last piece: the second one pays nothing.
+    const late = await bob.context.newPage();
+    for (const page of [late, bob.page]) {
+      await page.goto("/market");
+      await button(page, "Buy for 0.004 BNB").click();
+    }
+    await confirm(bob.page);
+    await see(region(bob.page, "Shelf"), "× 1");
+    await confirm(late);
+    await see(late, "This offer has changed, or is sold. Nothing was paid.");
+    await late.close();
+  });
+
+  it("see their games again, move by move and with their ratings", async () => {
     const page = await bob.context.newPage();
-    const replay = async (link: string | undefined, move: number): Promise<string> => {
-      await page.goto(link ?? "");
-      await page.getByText("gets 100 % of the pot").waitFor(SLOW);
-      await page.getByRole("slider").fill(`${move}`);
-      await see(page, `Move ${move} of`);
-      await expectAccessible(page);
-      return page.locator(".step").innerText();
-    };
-    expect(await replay(replays[1], 4)).to.match(/Player 2 wins the round\.$/);
-    expect(await page.locator(".shown-hands li").allInnerTexts()).to.deep.equal(["Rock", "Paper"]);
-    await see(page, "Rock against paper: player 2 wins it");
-    await picture(page, "hands-phone");
-    const [, dice] = /^Player \d shows (.*)\.$/.exec(await replay(replays[2], 7)) ?? [];
-    await page
-      .locator(".cups")
-      .getByText(dice ?? "no dice")
-      .first()
-      .waitFor({ state: "attached" });
-    expect(await page.locator(".cups .die:not(.hidden-die)").count()).to.equal(10);
-    await picture(page, "dice-phone");
+    await page.goto(replays[1] ?? "");
+    await page.getByText("gets 100 % of the pot").waitFor(SLOW);
+    await page.getByRole("slider").fill("4");
+    await boardOf(page).getByText(/^(Rock against paper|Paper against rock): a point for player/).waitFor();
+    await expectAccessible(page);
+    await page.goto("/play/heist");
+    await whileWatching(page, region(page, "Tournament").locator("li", { hasText: "You" }).getByText("Games: 2").waitFor(SLOW));
+    await page.goto(`/players/${await accountOf(page)}`);
+    await see(region(page, "Ratings").locator("li", { hasText: "Rock, paper" }), "1516");
+    await linkTo(page, "Won: Rock, paper, scissors").waitFor();
+    await expectAccessible(page);
+    await picture(page, "player-phone");
     await page.close();
   });
 
@@ -110,7 +147,8 @@ describe("Two people without a wallet", () => {
     const { provider, deployment } = local.network.home;
     const anywhere = Wallet.createRandom().address;
     const amounts = [await cashOut(ada.page, anywhere), await cashOut(bob.page)].map(([amount]) => amount);
-    expect(amounts.reduce((sum, amount) => sum + amount, 0n)).to.equal(parseEther("2"));
+    // Two gifts, less the shop's price, and royalty and fee of the second sale.
+    expect(amounts.reduce((sum, amount) => sum + amount, 0n)).to.equal(parseEther("1.9797"));
     const own = await accountOf(bob.page);
     for (const { page } of [ada, bob]) {
       await page.getByText("Paid", { exact: true }).waitFor(SLOW);

@@ -2,6 +2,7 @@ import type { Browser } from "playwright-core";
 import { startFront, type Front } from "../../../devnet/site/front";
 import { newPerson, startBrowser } from "./person";
 import { playground } from "./playground";
+import { boardOf } from "./table";
 
 describe("A network that is starting", () => {
   let browser: Browser;
@@ -22,8 +23,8 @@ describe("A network that is starting", () => {
     await page.goto("/play/tic-tac-toe");
     await page.getByText("Now: the contracts.").waitFor();
     await page.locator('button:disabled:text("Play now")').waitFor();
-    await page.getByRole("button", { name: "Row 2, column 2: free" }).click();
-    await page.getByRole("button", { name: /: theirs$/ }).waitFor();
+    await boardOf(page).getByRole("button", { name: "Row 2, column 2: free" }).click();
+    await boardOf(page).getByRole("button", { name: /: theirs$/ }).waitFor();
     front.done("the contracts");
     await page.getByText("Now: relayers and game server.").waitFor();
     const unused = (): Promise<void> => Promise.reject(new Error("not used"));

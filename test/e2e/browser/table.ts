@@ -1,51 +1,62 @@
-import type { Page } from "playwright-core";
+import type { FrameLocator, Page } from "playwright-core";
 import { pressAsPlayer } from "./person";
 
+/** Returns the board that a page shows. */
+export const boardOf = (page: Page): FrameLocator => page.frameLocator(".board iframe");
+
 /** Waits for the player's turn at a real table, not at the practice board. */
-async function turn(page: Page): Promise<void> {
-  await page.getByText(/^Your move, until/).waitFor();
+export const turn = (page: Page): Promise<void> => page.locator(".table").getByText(/^Your move$/).waitFor();
+
+/** Opens a game's page, and chooses the highest stake, whose table is protected, or else the free one. */
+export async function chooseTable(page: Page, game: string, isFree = false): Promise<void> {
+  await page.goto(`/play/${game}`);
+  await page.getByRole("radiogroup", { name: "Stake" }).getByRole("radio").nth(isFree ? 0 : -1).check();
 }
 
-export async function sitDown(page: Page, game: string, button = "Invite a friend"): Promise<string> {
-  await page.goto(`/play/${game}`);
-  await pressAsPlayer(page, button);
+/** Invites to a table with the highest stake; returns the link. */
+export async function invite(page: Page, game: string): Promise<string> {
+  await chooseTable(page, game);
+  await pressAsPlayer(page, "Invite a friend");
   return page.locator("[data-invitation]").innerText();
 }
 
 export async function follow(page: Page, link: string): Promise<void> {
   await page.goto(link);
-  await pressAsPlayer(page, "Take the seat");
+  await pressAsPlayer(page, "Take the seat", !/table=\d-0-/.test(link));
+}
+
+/** Waits until two pages are at their table; returns them in the order of their seats, which the lobby draws. */
+export async function bySeats(one: Page, other: Page): Promise<readonly [Page, Page]> {
+  const [seat] = await Promise.all([one, other].map((page) => page.locator(".table[data-seat]").getAttribute("data-seat")));
+  return seat === "0" ? [one, other] : [other, one];
+}
+
+/** Seats two players at a table with the highest stake; returns their pages as `bySeats`. */
+export async function meet(one: Page, other: Page, game: string): Promise<readonly [Page, Page]> {
+  await follow(other, await invite(one, game));
+  return bySeats(one, other);
 }
 
 /** Marks a cell from 0 to 8. */
 export async function mark(page: Page, cell: number): Promise<void> {
   await turn(page);
-  const place = `Row ${Math.floor(cell / 3) + 1}, column ${(cell % 3) + 1}: free`;
-  await page.getByRole("button", { name: place }).click();
+  await boardOf(page).getByRole("button", { name: `Row ${Math.floor(cell / 3) + 1}, column ${(cell % 3) + 1}: free` }).click();
 }
 
 export async function showHand(page: Page, hand: "Rock" | "Paper" | "Scissors"): Promise<void> {
   await turn(page);
-  await page.getByRole("button", { name: hand }).click();
+  await boardOf(page).getByRole("button", { name: hand }).click();
+}
+
+/** Plays to the game's end: each page presses the last button of its board that is enabled and has one of these names. */
+export async function playOut(pages: readonly Page[], name: RegExp): Promise<void> {
+  const play = async (page: Page): Promise<void> => {
+    const [button, ending] = [boardOf(page).getByRole("button", { name, disabled: false }).last(), page.locator(".ending")];
+    for (const limit = AbortSignal.timeout(240_000); !(await ending.isVisible()); limit.throwIfAborted())
+      await button.click({ timeout: 1_500 }).catch(() => undefined);
+  };
+  await Promise.all(pages.map(play));
 }
 
 /** Plays liar's dice to its end: each player doubts if possible, and otherwise makes a bid. */
-export async function playDice(pages: readonly [Page, Page]): Promise<void> {
-  const ending = pages[0].getByText(/^(You|They) won/);
-  // At most nine rounds, each with a bid and a doubt.
-  for (let choices = 0; choices <= 18; choices++) {
-    const turns = pages.map((page) =>
-      page
-        .getByText(/^Your move, until/)
-        .waitFor()
-        .then(() => page),
-    );
-    const next = await Promise.any([...turns, ending.waitFor().then(() => undefined)]);
-    for (const turn of turns) turn.catch(() => undefined);
-    if (next === undefined) return;
-    const doubt = next.getByRole("button", { name: "Doubt it" });
-    await ((await doubt.isEnabled()) ? doubt : next.getByRole("button", { name: /^Bid/ })).click();
-    await next.getByText(/^Your move, until/).waitFor({ state: "hidden" });
-  }
-  throw new Error("the dice do not end");
-}
+export const playDice = (pages: readonly Page[]): Promise<void> => playOut(pages, /^(Bid|Doubt it|Next round)/);

@@ -1,9 +1,11 @@
-import type { Browser } from "playwright-core";
+import { expect } from "chai";
+import type { Browser, Page } from "playwright-core";
 import type { Playground } from "../../../devnet/site/playground";
 import { picture } from "./audit";
+import { button, see } from "./holder";
 import { newPerson, pressAsPlayer, startBrowser, type Passkeys, type Person } from "./person";
 import { playground } from "./playground";
-import { follow, mark, showHand, sitDown } from "./table";
+import { boardOf, bySeats, chooseTable, follow, invite, mark, meet, showHand, turn } from "./table";
 
 describe("A player in trouble", () => {
   let browser: Browser;
@@ -26,128 +28,107 @@ describe("A player in trouble", () => {
     for (const person of people.splice(0)) await person.leave();
   });
 
-  it("loads the page again in the middle of a game, with a secret choice made", async () => {
-    const [ada, bob] = [await someone(), await someone()];
-    await follow(bob.page, await sitDown(ada.page, "rock-paper-scissors"));
-    await showHand(ada.page, "Rock");
-    await ada.page.getByText(/^Their move/).waitFor();
-    await ada.page.reload();
-    await showHand(bob.page, "Scissors");
-    await bob.page.getByText("Scissors against rock: theirs").waitFor();
+ const seated = async (game = "tic-tac-toe", passkeys: Passkeys = "prf") =>
+    meet((await someone(passkeys)).page, (await someone(passkeys)).page, game);
+  const theirs = (page: Page, name: string) => boardOf(page).getByRole("button", { name: `${name}: theirs` }).waitFor();
+
+  it("loads the page again between a commitment and its opening", async () => {
+    const [ada, bob] = await seated("rock-paper-scissors");
+    await showHand(ada, "Rock");
+    await see(ada, "Their move");
+    await ada.reload();
+    await showHand(bob, "Scissors");
+    await boardOf(bob).getByText("Scissors against rock: a point for them").waitFor();
   });
 
-  it("closes the lid during the other's move, and goes on where the game is", async () => {
-    const [ada, bob] = [await someone(), await someone()];
-    await follow(bob.page, await sitDown(ada.page, "tic-tac-toe"));
-    await mark(ada.page, 4);
-    await ada.page.getByText(/^Their move/).waitFor();
-    await ada.context.setOffline(true);
-    await mark(bob.page, 0);
-    await ada.page
-      .getByText(/(has|does) not answer/)
-      .first()
-      .waitFor();
-    await ada.context.setOffline(false);
-    await ada.page
-      .getByText(/(has|does) not answer/)
-      .first()
-      .waitFor({ state: "hidden" });
-    await mark(ada.page, 8);
-    await bob.page.getByText(/^Your move/).waitFor();
+  it("closes the lid during the other's move, and is told of its turn on any page", async () => {
+    const [ada, bob] = await seated();
+    await mark(ada, 4);
+    await see(ada, "Their move");
+    await ada.context().setOffline(true);
+    await mark(bob, 0);
+    const silence = ada.getByText(/(has|does) not answer/).first();
+    await silence.waitFor();
+    await ada.context().setOffline(false);
+    await silence.waitFor({ state: "hidden" });
+    await bob.goto("/earn");
+    await see(bob, "You still play Tic-tac-toe.");
+    await mark(ada, 8);
+    await see(bob, "Your move at Tic-tac-toe");
+    await bob.waitForFunction(() => document.title.startsWith("● Your move · Earn"));
   });
 
   it("moves while the game server is gone, and has moved once when it is back", async () => {
-    const [ada, bob] = [await someone(), await someone()];
-    await follow(bob.page, await sitDown(ada.page, "tic-tac-toe"));
-    await ada.page.getByText(/^Your move/).waitFor();
+    const [ada, bob] = await seated();
+    await turn(ada);
     await local.site.without("sequencer", async () => {
-      await mark(ada.page, 4);
-      await ada.page.getByText(/has not answered since/).waitFor();
+      await mark(ada, 4);
+      await see(ada, /has not answered since/);
     });
-    await bob.page.getByRole("button", { name: "Row 2, column 2: theirs" }).waitFor();
-    await mark(bob.page, 0);
-    await ada.page.getByText(/^Your move/).waitFor();
+    await theirs(bob, "Row 2, column 2");
+    await mark(bob, 0);
+    await turn(ada);
   });
 
-  it("opens the table in a second tab, and plays in one of them", async () => {
+  it("plays in one tab, goes on at a second device, and takes the seat back", async () => {
+    const [[first, bob], { page: device }] = [await seated("tic-tac-toe", "none"), await someone("none")];
+    const ada = await first.context().newPage();
+    await ada.goto(first.url());
+    await button(ada, "Play in this tab").click();
+    await see(first, "You sit here in another tab.");
+    await mark(ada, 4);
+    await mark(bob, 0);
+    await first.goto("/account");
+    await button(first, "Show my twelve words").click();
+    await first.locator(".word-list").waitFor();
+    await device.goto("/play/tic-tac-toe");
+    await boardOf(device).getByRole("button").first().waitFor();
+    await button(device, "Sign in").click();
+    await button(device, "Use my twelve words").click();
+    await device.getByLabel("Your twelve words").fill((await first.locator(".word-list li").allInnerTexts()).join(" "));
+    await device.locator("iframe").first().waitFor({ state: "detached" });
+    await button(device, "Find my coins").click();
+    await device.getByRole("link", { name: "Return" }).click();
+    await button(device, "Play on here").click();
+    await mark(device, 8);
+    await mark(bob, 1);
+    await see(ada, "You went on playing on another device.");
+    await picture(ada, "elsewhere");
+    await button(ada, "Play on here").click();
+    await see(device, "You went on playing on another device.");
+    await mark(ada, 2);
+    await theirs(bob, "Row 1, column 3");
+  });
+
+  it("follows an invitation whose host has gone, and risks nothing; or a link to no table", async () => {
     const [ada, bob] = [await someone(), await someone()];
-    const link = await sitDown(ada.page, "tic-tac-toe");
-    const second = await ada.context.newPage();
-    await second.goto(link);
-    await second.getByText("You sit here in another tab.").waitFor();
-    await second.getByRole("button", { name: "Play in this tab" }).click();
-    await ada.page.getByText("You sit here in another tab.").waitFor();
+    const link = await invite(ada.page, "tic-tac-toe");
+    await ada.page.close();
     await follow(bob.page, link);
-    await mark(second, 4);
-    await bob.page.getByText(/^Your move/).waitFor();
+    await button(bob.page, "Stop waiting").click();
+    await see(bob.page.locator("header"), /^1 BNB$/);
+    await bob.page.goto(link.replace("-3600", "-61"));
+    await see(bob.page, "This invitation is for a table that this site does not offer.");
+    await bob.page.goto("/table/4000000000");
+    await see(bob.page, "This table is over.");
   });
 
-  it("goes on with a running game on a second device, and takes the seat back", async () => {
-    const [ada, bob, second] = [await someone("none"), await someone(), await someone("none")];
-    const link = await sitDown(ada.page, "tic-tac-toe");
-    await picture(ada.page, "waiting-phone");
-    await follow(bob.page, link);
-    await mark(ada.page, 4);
-    await mark(bob.page, 0);
-    const coins = await ada.context.newPage();
-    await coins.goto("/account");
-    await coins.getByRole("button", { name: "Show my twelve words" }).click();
-    await coins.locator(".word-list").waitFor();
-    await picture(coins, "account-phone");
-    await second.page.goto("/account");
-    await second.page.getByRole("button", { name: "Sign in" }).click();
-    await second.page.getByRole("button", { name: "Use my twelve words" }).click();
-    await second.page
-      .getByLabel("Your twelve words")
-      .fill((await coins.locator(".word-list li").allInnerTexts()).join(" "));
-    await second.page.getByRole("button", { name: "Find my coins" }).click();
-    await second.page.getByRole("link", { name: "Return" }).click();
-    await second.page.getByRole("button", { name: "Play on here" }).click();
-    await mark(second.page, 8);
-    await mark(bob.page, 1);
-    await ada.page.getByText("You went on playing on another device.").waitFor();
-    await picture(ada.page, "elsewhere-phone");
-    await ada.page.getByRole("button", { name: "Play on here" }).click();
-    await second.page.getByText("You went on playing on another device.").waitFor();
-    await mark(ada.page, 2);
-    await bob.page.getByRole("button", { name: "Row 1, column 3: theirs" }).waitFor();
-  });
-
-  it("comes too late for an invitation, to a table that was left, and to one that never was", async () => {
-    const [ada, bob, eve] = [await someone(), await someone(), await someone()];
-    const link = await sitDown(ada.page, "tic-tac-toe");
-    // Two players follow the link, and only one gets the seat.
-    await eve.page.goto(link);
-    const seat = eve.page.getByRole("button", { name: "Take the seat" });
-    await seat.waitFor();
-    await follow(bob.page, link);
-    await bob.page.getByText(/^Their move/).waitFor();
-    await pressAsPlayer(eve.page, "Take the seat");
-    await eve.page.getByText("Somebody was faster: this seat is taken.").waitFor();
-    await eve.page.reload();
-    await eve.page.getByText("This seat is taken.").waitFor();
-
-    const left = await sitDown(eve.page, "tic-tac-toe");
-    await eve.page.getByRole("button", { name: /^Leave/ }).click();
-    await eve.page.getByText("This table is over.").waitFor();
-    for (const stale of [left, "/table/4000000000"]) {
-      const late = await someone();
-      await late.page.goto(stale);
-      await late.page.getByText("This table is over.").waitFor();
-      await late.page.getByRole("link", { name: "Choose a game" }).waitFor();
-    }
-  });
-
-  it("is alone, and plays against a program until somebody who looks for a game is seated there", async () => {
+  it("practises until somebody comes, and no tap of that practice becomes a move", async () => {
     const [ada, bob] = [await someone(), await someone()];
-    await ada.page.goto("/play/tic-tac-toe");
-    await pressAsPlayer(ada.page, "Play now");
-    await ada.page.locator("[data-invitation]").waitFor();
-    await ada.page.getByRole("button", { name: "Row 2, column 2: free" }).click();
-    await ada.page.getByRole("button", { name: /: theirs$/ }).waitFor();
-    await bob.page.goto("/play/tic-tac-toe");
-    await pressAsPlayer(bob.page, "Play now");
-    await bob.page.getByText(/^Their move/).waitFor();
-    await mark(ada.page, 0);
+    for (const { page } of [ada, bob]) await chooseTable(page, "tic-tac-toe", true);
+    await pressAsPlayer(ada.page, "Play now", false);
+    await see(ada.page, "Looking for an opponent…");
+    await boardOf(ada.page).getByRole("button", { name: "Row 2, column 2: free" }).click();
+    await boardOf(ada.page).getByRole("button", { name: /: theirs$/ }).waitFor();
+    // The tap lands on the greeting, which is over the whole board.
+    const tapped = ada.page.waitForFunction(() => {
+      const { x = 0, y = 0 } = document.querySelector(".table-board")?.getBoundingClientRect() ?? {};
+      return y > 0 && document.elementFromPoint(x + 100, y + 20)?.className;
+    });
+    await pressAsPlayer(bob.page, "Play now", false);
+    expect(await (await tapped).jsonValue()).to.equal("greeting");
+    const [first, second] = await bySeats(ada.page, bob.page);
+    await mark(first, 4);
+    await theirs(second, "Row 2, column 2");
   });
 });

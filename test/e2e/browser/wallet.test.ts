@@ -25,9 +25,9 @@ import {
   useWallet,
 } from "./holder";
 import { InstalledWallet } from "./installedWallet";
-import { newPerson, pressAsPlayer, startBrowser, type Person } from "./person";
+import { newPerson, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
-import { sitDown } from "./table";
+import { chooseTable, invite } from "./table";
 
 const [SIGN, SEND] = ["eth_signTypedData_v4", "eth_sendTransaction"];
 const MARKUP = "<img src=x onerror=alert(1)>";
@@ -322,12 +322,10 @@ describe("A holder with an installed wallet", () => {
   });
 
   it("plays by the same account after one signature, and revokes the key of this browser", async () => {
-    await sitDown(page, "tic-tac-toe");
-    await button(page, /^Leave/).click();
-    await see(page, "This table is over.");
+    await invite(page, "tic-tac-toe");
     expect([signings(), await accountOf(page)]).to.deep.equal([[SIGN], wallet.key.address]);
     await page.goto("/account");
-    await see(page, "It may stake 0.4 BNB more");
+    await see(page, "It may stake 0.5 BNB more");
     await expectAccessible(page);
     await act(button(page, "Revoke"));
     await see(page, "No device may play for you yet.");
@@ -340,7 +338,7 @@ describe("A holder with an installed wallet", () => {
     await context.route("**/network", async (route) =>
       route.fulfill({ json: { ...(await (await route.fetch()).json()), testCoins: false } }),
     );
-    await own.goto("/play/tic-tac-toe");
+    await chooseTable(own, "tic-tac-toe");
     await button(own, "Play now").click();
     await button(own, "I am new here").click();
     await own.getByRole("link", { name: "Add coins" }).click();
@@ -352,10 +350,7 @@ describe("A holder with an installed wallet", () => {
     await act(button(own, "Make 1 BNB ready to play"));
     await balance(own, "Ready to play").getByText("1 BNB").waitFor(SLOW);
     const items = giveItems(await accountOf(own));
-    await own.goto("/play/tic-tac-toe");
-    await pressAsPlayer(own, "Invite a friend");
-    await button(own, /^Leave/).click();
-    await see(own, "This table is over.");
+    await invite(own, "tic-tac-toe");
 
     await fillSend("BNB on Layer 2", wallet.key.address, "0.123456789012345678", own);
     await act(button(own, /^Send/));

@@ -29,7 +29,7 @@ import {
 import { InstalledWallet } from "./installedWallet";
 import { newPerson, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
-import { follow, mark, sitDown } from "./table";
+import { mark, meet, turn } from "./table";
 
 const A_DAY_OF_PERIODS = 1_440n;
 
@@ -150,11 +150,11 @@ describe("A newcomer with nothing but a phone's browser", () => {
     expect((await provider.getBalance(address)) - before > parseEther("0.999")).to.equal(true);
     await sendAcross(await fillBridge(page, "GOLD: Away → Home", "40"));
     const friend = await newPerson(browser, local.pages.url);
-    await follow(page, await sitDown(friend.page, "tic-tac-toe"));
-    await mark(friend.page, 4);
-    await see(page, /^Your move, until/);
+    const [first, second] = await meet(friend.page, page, "tic-tac-toe");
+    await mark(first, 4);
+    await turn(second);
     await friend.leave();
-    await open(page, "Wallet");
+    await page.goto("/wallet");
     await position(page, "40 GOLD to Home").getByText("Arrived.").waitFor(SLOW);
     expect(await local.tokens.gold.home.balanceOf(address)).to.equal(parseEther("100"));
   });

@@ -15,7 +15,7 @@ import { temporaryFolder } from "../../support/temporaryFolder";
 import { expectAccessible } from "../browser/audit";
 import { SLOW, cashOut } from "../browser/holder";
 import { newPerson, startBrowser, type Person } from "../browser/person";
-import { follow, mark, playDice, sitDown } from "../browser/table";
+import { mark, meet, playDice } from "../browser/table";
 
 const REPOSITORY = resolve(__dirname, "../../..");
 const MOST_COMMANDS = 20;
@@ -141,9 +141,9 @@ describe("The commands of docs/launch.md, on the rehearsal's chain", function ()
     const origin = `https://${variables.DOMAIN}`;
     people = [await newPerson(browser, origin, "phone"), await newPerson(browser, origin)];
     const [ada, bob] = [people[0].page, people[1].page];
-    await follow(bob, await sitDown(ada, "liars-dice"));
+    await meet(ada, bob, "liars-dice");
     await playDice([ada, bob]);
-    await ada.getByText(/^You have .* now/).waitFor();
+    await ada.getByText(/^You staked/).waitFor();
     const receiver = Wallet.createRandom().address;
     const [, promised] = await cashOut(ada, receiver);
     const began = performance.now();
@@ -175,8 +175,7 @@ describe("The commands of docs/launch.md, on the rehearsal's chain", function ()
     terminals.set("first", terminal("npm run site -- run"));
     await Promise.all([first, second].map(ready));
 
-    const [ada, bob] = [people[0].page, people[1].page];
-    await follow(bob, await sitDown(ada, "tic-tac-toe"));
+    const [ada, bob] = await meet(people[0].page, people[1].page, "tic-tac-toe");
     await mark(ada, 0);
     await mark(bob, 4);
     await doomed.kill();
@@ -186,7 +185,7 @@ describe("The commands of docs/launch.md, on the rehearsal's chain", function ()
       [ada, 2],
     ] as const)
       await mark(page, cell);
-    await ada.getByText(/^You won the pot of 0\.002 tBNB/).waitFor();
+    await ada.getByText("You staked 0.001 tBNB, and got 0.002 tBNB.").waitFor();
 
     // A service that dies is started again. Meanwhile the second site's sponsor takes the lease back.
     doomed = startSecond();

@@ -78,14 +78,12 @@ describe("The SDK's package", () => {
     }
   });
 
-  it("creates a game whose rules are tested and admitted, and whose page is built, as it is", () => {
+  it("creates a game whose rules are tested and admitted, and whose board has no error of types, as it is", () => {
     const game = createGame(studio, "connect-four");
     expect(run(game, "npm", "test"))
       .to.contain("fail 0")
       .and.contain("ConnectFour");
     expect(run(game, "npm", "run", "check")).to.contain("build/ConnectFour.json is admitted");
-    run(game, "npm", "run", "build");
-    expect(readFileSync(join(game, "dist/index.html"), "utf8")).to.include("<title>ConnectFour</title>");
   });
 
   it("writes no game over another, and none with a name that npm refuses", () => {

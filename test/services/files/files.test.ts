@@ -35,8 +35,8 @@ describe("The files of games, through a site", () => {
     const web = fastify({ forceCloseConnections: true });
     answerErrors(web, LOG);
     const network = () => ({ state: "starting", name: "", stake: "1", steps: [] }) as const;
-    await addGameRoutes(web, { pages: directory, files: await files.listen({ host: "127.0.0.1" }), network });
-    origin = await web.listen({ host: "127.0.0.1" });
+    await addGameRoutes(web, { pages: directory, files: await files.listen({ host: "127.0.0.1", port: 0 }), network });
+    origin = await web.listen({ host: "127.0.0.1", port: 0 });
     servers.push(web, files);
   }
   async function stop(): Promise<void> {

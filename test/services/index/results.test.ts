@@ -35,6 +35,7 @@ describe("Ratings", () => {
   it("count a pair three times a day, however the games fall into batches", async () => {
     await recordResults(store, Array.from({ length: 5 }, () => win("a", "b")));
     for (let game = 0; game < 5; game++) await recordResults(store, [win("c", "d")]);
+    expect([...(await store.factsUnder("points")).values()].filter(({ a }) => a === 2)).to.have.lengthOf(3);
     expect(await ratings("a", "c")).to.deep.equal([1_544, 1_544]);
     await recordResults(store, [win("b", "a", DAY_SECONDS)]);
     expect(await ratings("a")).to.deep.equal([1_524]);

@@ -112,7 +112,7 @@ describe("The lobby's socket", () => {
     withScene(() => ({ state: new Uint8Array(3) }), 1_000n, async ({ endpoint }) => {
       const app = fastify({ forceCloseConnections: true });
       addLobby(app, { sequencer: endpoint, index: "http://127.0.0.1:9", proxies: [] }, systemClock);
-      const lobby = `${(await app.listen({ host: "127.0.0.1" })).replace("http", "ws")}/lobby`;
+      const lobby = `${(await app.listen({ host: "127.0.0.1", port: 0 })).replace("http", "ws")}/lobby`;
       const server: Server = {
         ...{ origin: endpoint, connect: () => new WebSocket(lobby) },
         fetcher: async (url, init) => (url.endsWith("/rpc") ? Response.json({ result: { timestamp: `${chainTime()}` } }) : fetch(url, init)),

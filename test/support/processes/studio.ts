@@ -1,6 +1,7 @@
-import { execFileSync } from "node:child_process";
+import { execFileSync, spawn, type ChildProcess } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
+import { createInterface } from "node:readline";
 import { temporaryFolder } from "../temporaryFolder";
 
 const ROOT = resolve(__dirname, "../../..");
@@ -15,6 +16,28 @@ export interface Studio {
 export function run(folder: string, program: string, ...args: readonly string[]): string {
   const env = { ...process.env, NODE_OPTIONS: "" };
   return execFileSync(program, args, { cwd: folder, encoding: "utf8", env, stdio: "pipe" });
+}
+
+/** A running `cos-gamenet`. */
+export interface Running {
+  readonly process: ChildProcess;
+  /** Resolves to the first group of the next line that matches; rejects if the command ends before. */
+  said(pattern: RegExp): Promise<string>;
+}
+
+/** Starts the package's command in a folder that has it installed. */
+export function startCommand(folder: string, ...args: readonly string[]): Running {
+  const env = { ...process.env, NODE_OPTIONS: "" };
+  const child = spawn(join(folder, "node_modules/.bin/cos-gamenet"), args, { cwd: folder, env, stdio: ["ignore", "pipe", "inherit"] });
+  const lines = createInterface(child.stdout)[Symbol.asyncIterator]();
+  const said = async (pattern: RegExp): Promise<string> => {
+    for (let line = await lines.next(); line.done !== true; line = await lines.next()) {
+      const found = pattern.exec(line.value);
+      if (found !== null) return found[1] ?? "";
+    }
+    throw new Error(`cos-gamenet ${args[0]} has ended without saying ${pattern}`);
+  };
+  return { process: child, said };
 }
 
 /** Packs the SDK as `npm run pack:sdk` does, and installs it. */

@@ -155,7 +155,7 @@ function holderAt(scene: Scene, script: Script) {
 const failureOf = (attempt: Promise<unknown>): Promise<unknown> =>
   attempt.then(
     () => "none",
-    ({ code, context }: SdkError) => context.error ?? code,
+    ({ code, context }: Partial<SdkError>) => context?.error ?? code,
   );
 
 describe("A guest of the pages", () => {

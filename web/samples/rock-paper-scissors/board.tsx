@@ -30,7 +30,7 @@ mount(rockPaperScissors, simpleRockPaperScissors, ({ table, view, seen, choices,
   const before = seen.findLast(({ played }) => played === view.played - 1);
   const { choices: hands, winner } = (before && endedRound(before, view)) ?? {};
   const chosen = view.commitments[own] && table.note ? HANDS[(table.note[HAND_AT] ?? 0) - 1] : undefined;
-  const round = Math.min(view.played + Number(table.shares === null), view.rounds);
+  const round = Math.max(1, view.played + Number(table.shares === null));
   const words = hands && [own, 1 - own].map((player) => wordFor(hands[player] as Choice));
   const verdict =
     winner === undefined

@@ -1,8 +1,9 @@
 import { useSignal, type Signal } from "@preact/signals";
 import { useLocation } from "preact-iso/router";
 import type { HostedGame } from "../../../../protocol/api/hostedGames";
-import type { TableTerms } from "../../../../protocol/api/lobby";
+import type { TableTerms, WaitingPlayers } from "../../../../protocol/api/lobby";
 import { equipmentId } from "../../../../protocol/game/assetId";
+import { isFast } from "../../../../sdk/site/tableTerms";
 import { useStanding } from "../../account/standing";
 import { readyNetwork } from "../../shell/networkState";
 import { Starting } from "../../shell/Starting";
@@ -11,6 +12,7 @@ import { Failure } from "../../ui/useAction";
 import { useWaiting, wordsOf } from "../games";
 import { useItems } from "../items";
 import { clockText, keyOf, stakeText, useOffered } from "./terms";
+import { joinedGame, tournamentOf } from "./tournament";
 import { useSeeking } from "./useSeeking";
 import { Waiting } from "./Waiting";
 
@@ -33,13 +35,9 @@ export function SeatCard({ game }: { readonly game: HostedGame }) {
   if (room && offered && !terms)
     return <p class="problem">{t("This invitation is for a table that this site does not offer.")}</p>;
   const isReady = terms !== undefined && terms.gameId !== 0 && readyNetwork() !== undefined && !isBusy;
-  const seek = (name?: string) => () => terms && seeking.seek({ ...terms, room: name }, BigInt(item.value));
-  const label = (each: TableTerms): string => {
-    const count = waiting.find((row) => keyOf(row) === keyOf(each))?.count;
-    const isTwice = offered?.some((other) => other !== each && other.stake === each.stake) && each.moveSeconds > 60;
-    return [stakeText(each), isTwice && t("protected"), count && t("{count} waiting", { count })]
-      .filter(Boolean)
-      .join(" · ");
+  const seek = (name?: string, joins = false) => (): void => {
+    joinedGame.value = joins ? game.id : undefined;
+    if (terms) seeking.seek({ ...terms, room: name }, BigInt(item.value));
   };
   return (
     <>
@@ -53,7 +51,7 @@ export function SeatCard({ game }: { readonly game: HostedGame }) {
             label={t("Stake")}
             value={chosen}
             selected={terms && keyOf(terms)}
-            of={offered?.map((each) => [keyOf(each), label(each)]) ?? []}
+            of={offered?.map((each) => [keyOf(each), labelOf(each, offered, waiting)]) ?? []}
           />
           {sizes.length > 1 && <Pills label={t("Players")} value={seats} of={sizes.map((size) => [size, size])} />}
         </>
@@ -69,6 +67,11 @@ export function SeatCard({ game }: { readonly game: HostedGame }) {
           </button>
         )}
       </div>
+      {!room && terms?.stake === "0" && tournamentOf(game.id)?.isRunning && (
+        <button class="plain" disabled={!isReady} onClick={seek(undefined, true)}>
+          {t("Join the tournament")}
+        </button>
+      )}
       <Failure problem={seeking.problem} />
       <p class="muted clock-text">{terms && clockText(terms)}</p>
       {!game.isListed && <p class="note">{t("This site has not tried this game, so it is played without stakes.")}</p>}
@@ -76,6 +79,12 @@ export function SeatCard({ game }: { readonly game: HostedGame }) {
       <Starting />
     </>
   );
+}
+
+function labelOf(terms: TableTerms, offered: readonly TableTerms[], waiting: readonly WaitingPlayers[]): string {
+  const count = waiting.find((row) => keyOf(row) === keyOf(terms))?.count;
+  const isTwice = !isFast(terms) && offered.some((other) => other !== terms && other.stake === terms.stake);
+  return [stakeText(terms), isTwice && t("protected"), count && t("{count} waiting", { count })].filter(Boolean).join(" · ");
 }
 
 function AddCoins({ stake }: { readonly stake: bigint }) {

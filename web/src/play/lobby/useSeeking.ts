@@ -26,6 +26,8 @@ export function useSeeking() {
       const guest = await becomePlayer(wish, signal);
       const item = itemId === 0n ? undefined : await ownItem(guest, itemId);
       wished.value = wish;
+      // The clock runs from the last seat on.
+      import("../pages/TablePage").catch(() => undefined);
       sessionStorage.setItem(`item ${wish.gameId}`, `${itemId}`);
       const seeking = findTable({ server, guest, wish, item, signal, onStage: (next) => (stage.value = next) });
       const table = await seeking.finally(() => (stage.value = undefined));

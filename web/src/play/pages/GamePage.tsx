@@ -9,6 +9,7 @@ import { Age, Row, Section, Skeleton, Title } from "../../ui/parts";
 import { Practice } from "../board/Practice";
 import { fileUrl, useGame, wordsOf } from "../games";
 import { SeatCard } from "../lobby/SeatCard";
+import { TournamentCard } from "../lobby/TournamentCard";
 import { PlayerLink } from "../PlayerLink";
 import { RulesList } from "../RulesList";
 
@@ -30,6 +31,7 @@ export function GamePage({ id }: { readonly id: string }) {
         <Section title={t("Rules")}>
           <RulesList manifest={manifest} />
         </Section>
+        <TournamentCard gameId={game.id} />
         {readyNetwork() && game.id !== 0 && <Ranking game={game} />}
       </div>
     </>

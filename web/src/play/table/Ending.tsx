@@ -10,6 +10,7 @@ import { t } from "../../ui/language";
 import { Failure } from "../../ui/useAction";
 import { useArmed } from "../../ui/useArmed";
 import { useOffered } from "../lobby/terms";
+import { joinedGame, tournamentOf } from "../lobby/tournament";
 import { useSeeking } from "../lobby/useSeeking";
 import { nameOf } from "../PlayerLink";
 import { sound } from "./attention";
@@ -17,6 +18,8 @@ import { placeOf } from "./words";
 
 /** Interval at which the others' wish for a rematch is looked for, and the time for which that goes on. */
 const REMATCH_MS = { every: 6_000, most: 45_000 } as const;
+/** Time for which a tournament's player sees a result before the next pairing. */
+const RESULT_MS = 4_000;
 
 interface EndingProps {
   readonly game: HostedGame;
@@ -76,10 +79,27 @@ function Rematch({
   const isAsked = useReading(`rematch ${table}`, read, {
     everyMs: () => (isFresh && !isLate ? REMATCH_MS.every : undefined),
   }).value?.length;
+  const item = BigInt(sessionStorage.getItem(`item ${game.id}`) ?? 0);
+  const isInTournament = isFresh && stake === "0" && joinedGame.value === game.id && tournamentOf(game.id)?.isRunning;
+  const goesOn = useArmed(RESULT_MS) && isInTournament && terms !== undefined;
+  useEffect(() => void (goesOn && seeking.seek(terms, item)), [goesOn]);
   if (terms === undefined) return null;
+  if (isInTournament) {
+    const leave = (): void => {
+      joinedGame.value = undefined;
+      seeking.cancel();
+    };
+    return (
+      <>
+        <button aria-busy onClick={leave}>
+          {t("Leave the tournament")}
+        </button>
+        <Failure problem={seeking.problem} />
+      </>
+    );
+  }
   // The next player opens.
   const wish = { ...terms, room: table, players: [...seats.slice(1), ...seats.slice(0, 1)] };
-  const item = BigInt(sessionStorage.getItem(`item ${game.id}`) ?? 0);
   return (
     <>
       {seeking.stage === undefined ? (

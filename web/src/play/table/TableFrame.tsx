@@ -40,7 +40,7 @@ export function TableFrame({ game, owners, seat, stake, turn, menu, board, child
     </li>
   ));
   return (
-    <div class="table">
+    <div class="table" data-seat={seat}>
       <div class="table-bar">
         <a href={`/play/${game.path}`} aria-label={t("Back")}>
           <Icon name="back" />

@@ -1,0 +1,98 @@
+import { createSocket } from "node:dgram";
+import { once } from "node:events";
+import { copyFileSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { join } from "node:path";
+import { expect } from "chai";
+import { Wallet } from "ethers";
+import type { Browser, Frame, Page } from "playwright-core";
+import { SAMPLE_RULES } from "../../../protocol/game/sampleRules";
+import { publish } from "../../../sdk/command/publish";
+import { withStudio } from "../../../sdk/command/studio";
+import { temporaryFolder } from "../../support/temporaryFolder";
+import { button, see } from "./holder";
+import { newPerson, startBrowser } from "./person";
+import { playground } from "./playground";
+import { meet, turn } from "./table";
+
+describe("A hostile board at a table with stakes", () => {
+  let browser: Browser;
+  let [first, second] = [] as unknown as readonly [Page, Page];
+  let [attack, foreign] = ["", ""];
+  let release: () => Promise<number>;
+  /** Everything that has reached the foreign server. */
+  const leaks: string[] = [];
+  const server = createServer(({ url = "" }, answer) => answer.end(`${leaks.push(url)}`));
+  const stun = createSocket("udp4").on("message", () => leaks.push("WebRTC"));
+  const folder = temporaryFolder("hostile-");
+  const frameOf = async (page: Page) => (await (await page.locator(".board iframe").elementHandle()).contentFrame()) as Frame;
+
+  before(async () => {
+    server.on("upgrade", (_request, socket) => socket.destroy(void leaks.push("socket")));
+    await Promise.all([once(server.listen(0, "127.0.0.1"), "listening"), once(stun.bind(0, "127.0.0.1"), "listening")]);
+    foreign = `127.0.0.1:${(server.address() as AddressInfo).port}`;
+    attack = `attack("${foreign}", "127.0.0.1:${stun.address().port}")`;
+    const [site, key] = [(await playground()).pages.url, Wallet.createRandom().privateKey];
+    copyFileSync(join(__dirname, "hostileBoard.html"), join(folder, "board.html"));
+    copyFileSync(join(__dirname, "../../../sdk/template/picture.png"), join(folder, "picture.png"));
+    writeFileSync(join(folder, "rules.json"), JSON.stringify({ deployedBytecode: SAMPLE_RULES.TicTacToe, callGas: 10_000 }));
+    const game = { contract: "rules.json", name: "<b>Hostile</b>", line: "Beware.", picture: "picture.png", board: "board.html" };
+    writeFileSync(join(folder, "game.json"), JSON.stringify({ ...game, tables: [{ seats: 2, moves: 9 }] }));
+    release = () => withStudio({ site, key, say: () => undefined }, (studio) => publish(studio, folder));
+    browser = await startBrowser();
+    [first, second] = await meet((await newPerson(browser, site)).page, (await newPerson(browser, site)).page, `${await release()}`);
+    await turn(first);
+  });
+
+  after(async () => {
+    await browser.close();
+    server.close();
+    stun.close();
+  });
+
+  it("reaches nothing of the site and nothing outside, in its frame and opened by its link", async () => {
+    const [frame, page] = [await frameOf(first), first];
+    expect(await frame.evaluate(attack)).to.deep.equal([]);
+    const table = page.url();
+    // This page has the authenticator with the player's passkey.
+    await page.goto(frame.url());
+    expect(await page.evaluate(attack)).to.deep.equal([]);
+    await page.goto(table);
+    await turn(page);
+    expect(leaks).to.deep.equal([]);
+  });
+
+  it("has nothing signed but a legal move of its own seat", async () => {
+    const posts: string[] = [];
+    for (const page of [first, second]) page.on("request", (request) => request.url().endsWith("/transactions") && posts.push(request.url()));
+    const ask = async (page: Page, request: object) => (await frameOf(page)).evaluate(`ask(${JSON.stringify(request)})`);
+    expect(await ask(first, { type: "transfer", to: 1 })).to.equal("MALFORMED");
+    expect(await ask(first, { type: "play", move: `0x${"04".repeat(257)}` })).to.equal("MALFORMED");
+    expect(await ask(first, { type: "play", move: "0x09" })).to.equal("ILLEGAL");
+    await see(second, "Their move");
+    expect(await ask(second, { type: "play", move: "0x04", seat: 0 })).to.equal("ILLEGAL");
+    await ask(first, { type: "play", move: "0x04" });
+    await turn(second);
+    expect(posts).to.have.lengthOf(1);
+  });
+
+  it("stays the board of its running table when the manifest changes", async () => {
+    const before = (await frameOf(second)).url();
+    writeFileSync(join(folder, "board.html"), "<p>Another board");
+    await release();
+    await second.reload();
+    expect(await second.locator(".board iframe").getAttribute("src")).to.equal(new URL(before).pathname);
+  });
+
+  it("is closed if it leaves its frame, and cannot keep its player from resigning by hanging", async () => {
+    await turn(second);
+    await (await frameOf(second)).evaluate(`void (location.href = "http://${foreign}/navigate")`);
+    await see(second, "This board tried to leave its frame, and was closed.");
+    await (await frameOf(first)).evaluate("void setTimeout(() => { for (;;); })");
+    await button(first, "Resign").click();
+    await button(first, "I resign").click();
+    await see(second, "You won.");
+    expect(leaks).to.deep.equal([]);
+  });
+});

@@ -1,0 +1,186 @@
+import { setMaxListeners } from "node:events";
+import { writeFileSync } from "node:fs";
+import { Agent, request } from "node:http";
+import { join, resolve } from "node:path";
+import { text } from "node:stream/consumers";
+import { setTimeout as delay } from "node:timers/promises";
+import { computeAddress, hexlify, randomBytes, toBeHex } from "ethers";
+import { WebSocket } from "ws";
+import { buildArtifacts } from "../../deploy/contracts";
+import { startPlayground, type Playground } from "../../devnet/site/playground";
+import { percentile } from "../../devnet/traffic/observer";
+import type { GameWithRules } from "../../protocol/api/hostedGames";
+import type { Wish } from "../../protocol/api/lobby";
+import type { ReadyNetwork } from "../../protocol/api/siteNetwork";
+import { WORK_RATES } from "../../protocol/layer2/batches/workClock";
+import { useFastKeccak } from "../../runtime/fastKeccak";
+import { networkOf, serverAt } from "../../sdk/command/studio";
+import { rulesOfCode } from "../../sdk/rules/ruleBook";
+import type { Rules } from "../../sdk/rules/rules";
+import { enter, keyOwner, memoryKeyStore, type Guest } from "../../sdk/site/guest";
+import { findTable } from "../../sdk/site/lobby";
+import { progressOf } from "../../sdk/site/postedApi";
+import { ask, type Server } from "../../sdk/site/server";
+import { Table, type TableView } from "../../sdk/site/table";
+import { tablesOffered } from "../../sdk/site/tableTerms";
+import { forcingAt, watch } from "../../sdk/site/watch";
+
+/**
+ * Plays free tables of tic-tac-toe at once through a site's web process, by the pages' code: lobby, push and moves.
+ * Players, site, four relayers and two chains share this machine. Each ten players have a loopback address of their
+ * own, as Linux allows. An argument gives another number of tables, and then nothing is written.
+ */
+const TABLES = Number(process.argv[2] ?? 1_000);
+const MOVE_MS = 5_000;
+/** A draw, which has all nine moves. */
+const CELLS = [4, 0, 8, 2, 1, 7, 3, 5, 6];
+/** Tables that are set up at a time. */
+const AT_ONCE = 8;
+const OF_ADDRESS = 10;
+/** Time for which a move is waited for, until it counts as lost. */
+const LOST_MS = 30_000;
+
+/** A player with its own count of HTTP requests. */
+class Player {
+  requests = 0;
+  readonly server: Server;
+  guest!: Guest;
+  table!: Table;
+  /** Called with each view. */
+  onView: (view: TableView) => void = () => undefined;
+
+  constructor(origin: string, agent: Agent, localAddress: string) {
+    const fetcher: Server["fetcher"] = (url, { body, ...init }) =>
+      new Promise((done, fail) => {
+        this.requests++;
+        const sent = request(url, { ...init, agent, localAddress }, (answer) =>
+          done({ ok: answer.statusCode === 200, status: answer.statusCode ?? 0, text: () => text(answer) }),
+        );
+        sent.on("error", fail).end(body);
+      });
+    this.server = { origin, fetcher, connect: (url) => new WebSocket(url, { localAddress }) };
+  }
+
+  async enter(network: ReadyNetwork): Promise<void> {
+    const key = hexlify(randomBytes(32));
+    const owner = keyOwner(computeAddress(key), async () => key);
+    this.guest = await enter(this.server, network, owner, memoryKeyStore(), 0n);
+    this.requests = 0;
+  }
+
+  /** Sits down. Its `ended` resolves once the table is paid. */
+  async sit(network: ReadyNetwork, rules: Rules, wish: Wish, signal: AbortSignal) {
+    const { server, guest } = this;
+    const session = await findTable({ server, guest, wish, signal });
+    if (session === undefined) throw new Error("no table");
+    const options = { api: guest.api, guest, session, rules, store: memoryKeyStore(), forcing: forcingAt(server, network, session) };
+    this.table = new Table({ ...options, onView: (view) => this.onView(view) });
+    const ended = watch(server, this.table, session, signal);
+    await this.sees(({ phase }) => phase === "playing");
+    return { ended };
+  }
+
+  /** Resolves to true once a view fits; to false if none does in time. */
+  sees(fits: (view: TableView) => boolean): Promise<boolean> {
+    return new Promise((done) => {
+      const timer = setTimeout(done, LOST_MS, false);
+      this.onView = (view) => {
+        if (!fits(view)) return;
+        clearTimeout(timer);
+        done(true);
+      };
+      this.onView(this.table.view);
+    });
+  }
+}
+
+/** Plays a game from a time on; returns the milliseconds of each move until the opponent had it, or Infinity. */
+async function play(pair: readonly Player[], from: number): Promise<number[]> {
+  const times: number[] = [];
+  const seats = pair.toSorted((a, b) => (a.table.view.seat ?? 0) - (b.table.view.seat ?? 0));
+  for (const [count, cell] of CELLS.entries()) {
+    await delay(Math.max(0, from + count * MOVE_MS - performance.now()));
+    const [mover, other] = [seats[count % 2], seats[1 - (count % 2)]] as [Player, Player];
+    await mover.sees(({ position }) => position?.canPlay === true);
+    const [began, before] = [performance.now(), progressOf(mover.table.view.session?.players ?? [])];
+    await mover.table.play({ move: toBeHex(cell, 1) });
+    const hasArrived = await other.sees(({ session, phase }) => phase === "over" || progressOf(session?.players ?? []) > before);
+    times.push(hasArrived ? performance.now() - began : Infinity);
+  }
+  return times;
+}
+
+async function inTurns(what: string, work: (table: number) => Promise<unknown>): Promise<void> {
+  let next = 0;
+  const worker = async (): Promise<void> => {
+    while (next < TABLES) {
+      if (++next % 200 === 0) console.log(`${what}: ${next} of ${TABLES} tables`);
+      await work(next - 1);
+    }
+  };
+  await Promise.all(Array.from({ length: AT_ONCE }, worker));
+}
+
+/** Microseconds of the work clock that the posted batches have taken. */
+async function workOf({ network }: Playground, server: Server): Promise<number> {
+  const { gas } = await network.home.deployment.rollup!.rollup.work();
+  let micros = Number(gas / WORK_RATES.gasPerMicro);
+  for (let before: string | undefined = ""; before !== undefined; ) {
+    const page: { rows: { execution?: { segments: number } }[]; next?: string } = await ask(server, `/api/batches?limit=100${before}`);
+    for (const { execution } of page.rows) micros += Number(WORK_RATES.batchMicros) + (execution?.segments ?? 0) * Number(WORK_RATES.segmentMicros);
+    before = page.next && `&before=${page.next}`;
+  }
+  return micros;
+}
+
+async function measure(local: Playground) {
+  const [server, agent, ended] = [serverAt(local.site.url), new Agent({ keepAlive: true, timeout: 4_000 }), new AbortController()];
+  const [network, game] = [await networkOf(server), await ask<GameWithRules>(server, "/games/tic-tac-toe")];
+  const rules = await rulesOfCode(game.code, game.callGas);
+  // Setting up all tables takes longer than a fast table's turn.
+  const terms = { ...(tablesOffered(game, 2, { most: 0n, fast: 0n })[0] as Wish), moveSeconds: 1_800, lifeSeconds: 180_000 };
+  const pairs = Array.from({ length: TABLES }, (_, table) =>
+    [0, 1].map((seat) => {
+      const address = Math.floor((2 * table + seat) / OF_ADDRESS);
+      return new Player(server.origin, agent, `127.1.${address >> 8}.${address & 255}`);
+    }),
+  );
+  setMaxListeners(0, ended.signal);
+  await inTurns("accounts", (table) => Promise.all((pairs[table] ?? []).map((player) => player.enter(network))));
+  const endings: Promise<void>[] = [];
+  await inTurns("seats", async (table) => {
+    const wish = { ...terms, room: `${table}` };
+    for (const each of await Promise.all((pairs[table] ?? []).map((player) => player.sit(network, rules, wish, ended.signal)))) endings.push(each.ended);
+  });
+  await delay(4 * MOVE_MS);
+  const [worked, from] = [await workOf(local, server), performance.now()];
+  const times = (await Promise.all(pairs.map((pair, table) => play(pair, from + (MOVE_MS * table) / TABLES)))).flat();
+  const seconds = (performance.now() - from) / 1_000;
+  await Promise.race([Promise.all(endings), delay(LOST_MS)]);
+  ended.abort();
+  await delay(4 * MOVE_MS);
+  const [arrived, requests] = [times.filter(Number.isFinite), pairs.flat().map((player) => player.requests)];
+  return {
+    ...{ tables: TABLES, moves: times.length, seconds: Math.round(seconds), lostMoves: times.length - arrived.length },
+    ...{ moveP50Ms: Math.round(percentile(arrived, 50)), moveP95Ms: Math.round(percentile(arrived, 95)) },
+    requestsPerGame: percentile(requests, 50),
+    workClockShare: Number((((await workOf(local, server)) - worked) / seconds / 1e6).toFixed(3)),
+  };
+}
+
+async function main(): Promise<void> {
+  await useFastKeccak();
+  const directory = resolve(__dirname, "../../.data/bench-tables");
+  const local = await startPlayground({ directory, port: 0, artifacts: async () => buildArtifacts(), onProgress: console.log });
+  const results = `${JSON.stringify(await measure(local).finally(local.stop), null, 2)}\n`;
+  console.log(results);
+  if (process.argv[2] === undefined) writeFileSync(join(__dirname, "results/tables.json"), results);
+}
+
+main().then(
+  () => process.exit(0),
+  (error: unknown) => {
+    console.error(error);
+    process.exit(1);
+  },
+);
