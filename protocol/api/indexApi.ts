@@ -370,5 +370,9 @@ export const playerSchema = z.object({
 });
 export type Player = z.infer<typeof playerSchema>;
 
-export const scoreSchema = z.object({ owner: address, points: count.describe("2 for a win, 1 for a draw."), games: count });
+export const scoreSchema = z.object({
+  owner: address,
+  points: count.describe("2 for a win, 1 for a draw."),
+  games: count,
+});
 export type Score = z.infer<typeof scoreSchema>;

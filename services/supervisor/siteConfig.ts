@@ -88,7 +88,10 @@ export interface SiteChain extends ChainConfig, Pick<SiteFile["chains"][number],
 export type SiteGames = Readonly<Record<GameName, number>>;
 
 /** A site's file, as the configurations of its services. Games are known only from the chain, so none has them yet. */
-export interface SiteConfig extends Pick<SiteFile, "name" | "games" | "shopkeeper" | "tournaments" | "tokens" | "logLevel"> {
+export interface SiteConfig extends Pick<
+  SiteFile,
+  "name" | "games" | "shopkeeper" | "tournaments" | "tokens" | "logLevel"
+> {
   readonly path: string;
   readonly directory: string;
   /** The home chain comes first. */

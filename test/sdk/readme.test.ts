@@ -6,7 +6,7 @@ import ts from "typescript";
 const REPOSITORY = join(__dirname, "../..");
 const SDK = join(REPOSITORY, "sdk");
 /** Documents with TypeScript examples, and the paths of the modules made from them. */
-const DOCUMENTS = ["README.md", "GUIDE.md"].map((name) => ({ name, path: join(SDK, `${name}.ts`) }));
+const DOCUMENTS = ["README.md", "BOARDS.md", "GUIDE.md"].map((name) => ({ name, path: join(SDK, `${name}.ts`) }));
 
 /** Declarations of the values that readers must provide, as the documents describe them. */
 const BROUGHT = `
@@ -22,6 +22,7 @@ declare const aliceAddress: string;
 declare const token: string;
 declare const channel: import("cos-gamenet/channel").Channel;
 declare const sessionSecret: string;
+declare const ownerSecret: string;
 declare const stake: bigint;
 declare const most: bigint;
 declare const account: import("ethers").Signer;

@@ -73,7 +73,14 @@ class Player {
     const { server, guest } = this;
     const session = await findTable({ server, guest, wish, signal });
     if (session === undefined) throw new Error("no table");
-    const options = { api: guest.api, guest, session, rules, store: memoryKeyStore(), forcing: forcingAt(server, network, session) };
+    const options = {
+      api: guest.api,
+      guest,
+      session,
+      rules,
+      store: memoryKeyStore(),
+      forcing: forcingAt(server, network, session),
+    };
     this.table = new Table({ ...options, onView: (view) => this.onView(view) });
     const ended = watch(server, this.table, session, signal);
     await this.sees(({ phase }) => phase === "playing");
@@ -104,7 +111,9 @@ async function play(pair: readonly Player[], from: number): Promise<number[]> {
     await mover.sees(({ position }) => position?.canPlay === true);
     const [began, before] = [performance.now(), progressOf(mover.table.view.session?.players ?? [])];
     await mover.table.play({ move: toBeHex(cell, 1) });
-    const hasArrived = await other.sees(({ session, phase }) => phase === "over" || progressOf(session?.players ?? []) > before);
+    const hasArrived = await other.sees(
+      ({ session, phase }) => phase === "over" || progressOf(session?.players ?? []) > before,
+    );
     times.push(hasArrived ? performance.now() - began : Infinity);
   }
   return times;
@@ -125,20 +134,32 @@ async function inTurns(what: string, work: (table: number) => Promise<unknown>):
 async function workOf({ network }: Playground, server: Server): Promise<number> {
   const { gas } = await network.home.deployment.rollup!.rollup.work();
   let micros = Number(gas / WORK_RATES.gasPerMicro);
-  for (let before: string | undefined = ""; before !== undefined; ) {
-    const page: { rows: { execution?: { segments: number } }[]; next?: string } = await ask(server, `/api/batches?limit=100${before}`);
-    for (const { execution } of page.rows) micros += Number(WORK_RATES.batchMicros) + (execution?.segments ?? 0) * Number(WORK_RATES.segmentMicros);
+  for (let before: string | undefined = ""; before !== undefined;) {
+    const page: { rows: { execution?: { segments: number } }[]; next?: string } = await ask(
+      server,
+      `/api/batches?limit=100${before}`,
+    );
+    for (const { execution } of page.rows)
+      micros += Number(WORK_RATES.batchMicros) + (execution?.segments ?? 0) * Number(WORK_RATES.segmentMicros);
     before = page.next && `&before=${page.next}`;
   }
   return micros;
 }
 
 async function measure(local: Playground) {
-  const [server, agent, ended] = [serverAt(local.site.url), new Agent({ keepAlive: true, timeout: 4_000 }), new AbortController()];
+  const [server, agent, ended] = [
+    serverAt(local.site.url),
+    new Agent({ keepAlive: true, timeout: 4_000 }),
+    new AbortController(),
+  ];
   const [network, game] = [await networkOf(server), await ask<GameWithRules>(server, "/games/tic-tac-toe")];
   const rules = await rulesOfCode(game.code, game.callGas);
   // Setting up all tables takes longer than a fast table's turn.
-  const terms = { ...(tablesOffered(game, 2, { most: 0n, fast: 0n })[0] as Wish), moveSeconds: 1_800, lifeSeconds: 180_000 };
+  const terms = {
+    ...(tablesOffered(game, 2, { most: 0n, fast: 0n })[0] as Wish),
+    moveSeconds: 1_800,
+    lifeSeconds: 180_000,
+  };
   const pairs = Array.from({ length: TABLES }, (_, table) =>
     [0, 1].map((seat) => {
       const address = Math.floor((2 * table + seat) / OF_ADDRESS);
@@ -150,7 +171,10 @@ async function measure(local: Playground) {
   const endings: Promise<void>[] = [];
   await inTurns("seats", async (table) => {
     const wish = { ...terms, room: `${table}` };
-    for (const each of await Promise.all((pairs[table] ?? []).map((player) => player.sit(network, rules, wish, ended.signal)))) endings.push(each.ended);
+    for (const each of await Promise.all(
+      (pairs[table] ?? []).map((player) => player.sit(network, rules, wish, ended.signal)),
+    ))
+      endings.push(each.ended);
   });
   await delay(4 * MOVE_MS);
   const [worked, from] = [await workOf(local, server), performance.now()];
@@ -171,7 +195,12 @@ async function measure(local: Playground) {
 async function main(): Promise<void> {
   await useFastKeccak();
   const directory = resolve(__dirname, "../../.data/bench-tables");
-  const local = await startPlayground({ directory, port: 0, artifacts: async () => buildArtifacts(), onProgress: console.log });
+  const local = await startPlayground({
+    directory,
+    port: 0,
+    artifacts: async () => buildArtifacts(),
+    onProgress: console.log,
+  });
   const results = `${JSON.stringify(await measure(local).finally(local.stop), null, 2)}\n`;
   console.log(results);
   if (process.argv[2] === undefined) writeFileSync(join(__dirname, "results/tables.json"), results);

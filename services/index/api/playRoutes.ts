@@ -77,7 +77,9 @@ export const PLAY_ROUTES: readonly Route[] = [
       const text = `select body from index_facts where kind = 'points' and id >= ? and id < ? order by id limit ${TOURNAMENT.games}`;
       const range = [from, until].map((time) => `${gameId}:${sortable(time, 9)}`);
       const scores = new Map<string, api.Score>();
-      for (const [owner, gained] of (await store.bodies<Facts["points"]>(text, range)).flatMap((game) => Object.entries(game))) {
+      for (const [owner, gained] of (await store.bodies<Facts["points"]>(text, range)).flatMap((game) =>
+        Object.entries(game),
+      )) {
         const { points = 0, games = 0 } = scores.get(owner) ?? {};
         scores.set(owner, { owner, points: points + gained, games: games + 1 });
       }

@@ -75,7 +75,11 @@ export async function recordResults(store: IndexStore, endings: readonly Ending[
       counts,
     );
     if (result.stake === "0" && seats.every((_, seat) => seat === 0 || counts(0, seat)))
-      changes.set("points", `${gameId}:${key}`, Object.fromEntries(seats.map((owner, seat) => [owner, pointsOf(shares, seat)])));
+      changes.set(
+        "points",
+        `${gameId}:${key}`,
+        Object.fromEntries(seats.map((owner, seat) => [owner, pointsOf(shares, seat)])),
+      );
     for (const [seat, old] of before.entries()) {
       const others = seats.filter((owner) => owner !== old.owner);
       const hasWon = pointsOf(shares, seat) === 2;

@@ -27,13 +27,17 @@ const read = (state: string) => heist.read(getBytes(state));
 
 async function deployed(): Promise<Heist> {
   const rules = await ethers.deployContract("Heist");
-  await network.provider.send("hardhat_setCode", [rules.target, withGameId(await ethers.provider.getCode(rules), GAME)]);
+  await network.provider.send("hardhat_setCode", [
+    rules.target,
+    withGameId(await ethers.provider.getCode(rules), GAME),
+  ]);
   return rules;
 }
 
 /** Sends a thief of each player to the present safe. */
 async function round(rules: Heist, state: string, places: readonly number[], salt = ZeroHash): Promise<string> {
-  for (const [at, place] of places.entries()) state = await rules.play(state, at, sealOf(state, at, opening(place, salt)));
+  for (const [at, place] of places.entries())
+    state = await rules.play(state, at, sealOf(state, at, opening(place, salt)));
   for (const [at, place] of places.entries()) state = await rules.play(state, at, opening(place, salt));
   return state;
 }
@@ -95,7 +99,9 @@ describe("Heist", () => {
 
   it("refuses a second commitment, a stranger, a copied commitment, and a thief who is gone", async () => {
     const illegal = (state: string, player: number, move: string) =>
-      expect(rules.play(state, player, move)).to.be.revertedWithCustomError(ERRORS, "IllegalMove").withArgs(move);
+      expect(rules.play(state, player, move))
+        .to.be.revertedWithCustomError(ERRORS, "IllegalMove")
+        .withArgs(move);
     for (const move of [ZeroHash, opening(1)]) await illegal(fresh, 0, move);
     const state = await round(rules, fresh, [3, 0]);
     for (const place of [3, 7]) {
@@ -132,20 +138,30 @@ describe("Heist", () => {
     const secrets = { keep: async () => undefined, find: async () => undefined };
     let heaviest = 0n;
     const shareOf = async (items: readonly bigint[]): Promise<number> => {
-      for (let state = (await local.startWithItems(new Uint8Array(), items)) as Uint8Array; ; ) {
+      for (let state = (await local.startWithItems(new Uint8Array(), items)) as Uint8Array; ;) {
         const view = heist.read(state);
         const [share] = heist.result(view) ?? [];
         if (share !== undefined) return share / 100;
-        const places = [await simpleHeist(view, 0, { secrets, random }), await simpleHeist(view, 1, { secrets, random })];
+        const places = [
+          await simpleHeist(view, 0, { secrets, random }),
+          await simpleHeist(view, 1, { secrets, random }),
+        ];
         const openings = places.map((place) => opening(place, hexlify(dice.bytes(32))));
-        for (const [at, move] of [...openings.map((each, player) => sealOf(hexlify(state), player, each)), ...openings].entries()) {
+        for (const [at, move] of [
+          ...openings.map((each, player) => sealOf(hexlify(state), player, each)),
+          ...openings,
+        ].entries()) {
           const meter = { used: 0n };
           state = (await local.play(state, BigInt(at % 2), getBytes(move), meter)) as Uint8Array;
           if (meter.used > heaviest) heaviest = meter.used;
         }
       }
     };
-    for (const items of [[item(GIANT), 0n], [item(TWINS), 0n], [item(GIANT), item(TWINS)]]) {
+    for (const items of [
+      [item(GIANT), 0n],
+      [item(TWINS), 0n],
+      [item(GIANT), item(TWINS)],
+    ]) {
       let sum = 0;
       for (let game = 0; game < GAMES; game++) sum += await shareOf(items);
       expect(sum / GAMES).to.be.within(42, 58);

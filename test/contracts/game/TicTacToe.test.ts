@@ -68,7 +68,9 @@ function reachable(): ReadonlyMap<string, Position> {
   for (let position = queue.pop(); position !== undefined; position = queue.pop()) {
     const cells = [0, 1, 2, 3, 4, 5, 6, 7, 8];
     for (const next of [
-      ...([0, 1] as const).map((late) => (isOver(position as Position) ? undefined : { ...(position as Position), late })),
+      ...([0, 1] as const).map((late) =>
+        isOver(position as Position) ? undefined : { ...(position as Position), late },
+      ),
       ...cells.map((cell) => move(position as Position, mover(position as Position), cell)),
     ]) {
       if (next === undefined || seen.has(encode(next))) continue;

@@ -5,7 +5,9 @@ import type { Page } from "playwright-core";
 
 const AXE = readFileSync(require.resolve("axe-core/axe.min.js"), "utf8");
 /** Script that runs in the page and returns axe's violations. */
-const violations = (options: object): string => `axe.run(${JSON.stringify({ iframes: false, ...options })}).then(({ violations }) =>
+const violations = (
+  options: object,
+): string => `axe.run(${JSON.stringify({ iframes: false, ...options })}).then(({ violations }) =>
   violations.map(({ id, nodes }) => id + ": " + nodes.map(({ target }) => target).join(", ")))`;
 
 /** Expects that axe finds no accessibility violations in a page. */

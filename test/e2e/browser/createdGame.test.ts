@@ -94,7 +94,10 @@ describe("A game that is made with the packed SDK", () => {
     await ada.goto(await bridge.said(/(http\S+grant\S+)/));
     await act(button(ada, "Allow it for a day"));
     const url = await bridge.said(/(ws:\S+)/);
-    for (const [address, options] of [[`${url}0`, {}], [url, { origin: site }]] as const)
+    for (const [address, options] of [
+      [`${url}0`, {}],
+      [url, { origin: site }],
+    ] as const)
       expect(await once(new WebSocket(address, options), "open").catch(() => "refused")).to.equal("refused");
     const connect = async () => {
       const [socket, messages] = [new WebSocket(url), [] as HostMessage[]];

@@ -16,7 +16,10 @@ const PATIENCE_MS = 180_000;
 async function playUntil(godot: string, url: string, pattern: RegExp): Promise<string> {
   const project = temporaryFolder("godot-");
   cpSync(join(__dirname, "../../../sdk/godot"), project, { recursive: true });
-  const engine = spawn(godot, ["--headless", "--path", project, "--", url, "--auto"], { stdio: ["ignore", "pipe", "inherit"], timeout: PATIENCE_MS });
+  const engine = spawn(godot, ["--headless", "--path", project, "--", url, "--auto"], {
+    stdio: ["ignore", "pipe", "inherit"],
+    timeout: PATIENCE_MS,
+  });
   await once(engine, "spawn");
   try {
     for await (const line of createInterface(engine.stdout)) {

@@ -26,7 +26,8 @@ describe("A hostile board at a table with stakes", () => {
   const server = createServer(({ url = "" }, answer) => answer.end(`${leaks.push(url)}`));
   const stun = createSocket("udp4").on("message", () => leaks.push("WebRTC"));
   const folder = temporaryFolder("hostile-");
-  const frameOf = async (page: Page) => (await (await page.locator(".board iframe").elementHandle()).contentFrame()) as Frame;
+  const frameOf = async (page: Page) =>
+    (await (await page.locator(".board iframe").elementHandle()).contentFrame()) as Frame;
 
   before(async () => {
     server.on("upgrade", (_request, socket) => socket.destroy(void leaks.push("socket")));
@@ -36,12 +37,25 @@ describe("A hostile board at a table with stakes", () => {
     const [site, key] = [(await playground()).pages.url, Wallet.createRandom().privateKey];
     copyFileSync(join(__dirname, "hostileBoard.html"), join(folder, "board.html"));
     copyFileSync(join(__dirname, "../../../sdk/template/picture.png"), join(folder, "picture.png"));
-    writeFileSync(join(folder, "rules.json"), JSON.stringify({ deployedBytecode: SAMPLE_RULES.TicTacToe, callGas: 10_000 }));
-    const game = { contract: "rules.json", name: "<b>Hostile</b>", line: "Beware.", picture: "picture.png", board: "board.html" };
+    writeFileSync(
+      join(folder, "rules.json"),
+      JSON.stringify({ deployedBytecode: SAMPLE_RULES.TicTacToe, callGas: 10_000 }),
+    );
+    const game = {
+      contract: "rules.json",
+      name: "<b>Hostile</b>",
+      line: "Beware.",
+      picture: "picture.png",
+      board: "board.html",
+    };
     writeFileSync(join(folder, "game.json"), JSON.stringify({ ...game, tables: [{ seats: 2, moves: 9 }] }));
     release = () => withStudio({ site, key, say: () => undefined }, (studio) => publish(studio, folder));
     browser = await startBrowser();
-    [first, second] = await meet((await newPerson(browser, site)).page, (await newPerson(browser, site)).page, `${await release()}`);
+    [first, second] = await meet(
+      (await newPerson(browser, site)).page,
+      (await newPerson(browser, site)).page,
+      `${await release()}`,
+    );
     await turn(first);
   });
 
@@ -65,8 +79,10 @@ describe("A hostile board at a table with stakes", () => {
 
   it("has nothing signed but a legal move of its own seat", async () => {
     const posts: string[] = [];
-    for (const page of [first, second]) page.on("request", (request) => request.url().endsWith("/transactions") && posts.push(request.url()));
-    const ask = async (page: Page, request: object) => (await frameOf(page)).evaluate(`ask(${JSON.stringify(request)})`);
+    for (const page of [first, second])
+      page.on("request", (request) => request.url().endsWith("/transactions") && posts.push(request.url()));
+    const ask = async (page: Page, request: object) =>
+      (await frameOf(page)).evaluate(`ask(${JSON.stringify(request)})`);
     expect(await ask(first, { type: "transfer", to: 1 })).to.equal("MALFORMED");
     expect(await ask(first, { type: "play", move: `0x${"04".repeat(257)}` })).to.equal("MALFORMED");
     expect(await ask(first, { type: "play", move: "0x09" })).to.equal("ILLEGAL");

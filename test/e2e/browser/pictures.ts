@@ -23,7 +23,10 @@ async function main(): Promise<void> {
   await desktop.page.goto("/");
   await take(desktop, "home-desktop-light");
   await meet(desktop.page, phone.page, "heist");
-  for (const [{ page }, name] of [[desktop, "Send 3"], [phone, "Send 5"]] as const)
+  for (const [{ page }, name] of [
+    [desktop, "Send 3"],
+    [phone, "Send 5"],
+  ] as const)
     await boardOf(page).getByRole("button", { name }).click();
   await boardOf(phone.page).getByText("5 against 3").waitFor();
   await phone.page.waitForTimeout(1_500);

@@ -77,7 +77,9 @@ describe("Two people without a wallet", () => {
     await boardOf(first).getByRole("button", { name: /^Bid/ }).click();
     await boardOf(second).getByRole("button", { name: "Doubt it" }).click();
     for (const page of [first, second]) {
-      await boardOf(page).getByText(/loses? a die\.$/).waitFor();
+      await boardOf(page)
+        .getByText(/loses? a die\.$/)
+        .waitFor();
       expect(await boardOf(page).locator(".cups .die:not(.hidden)").count()).to.equal(10);
     }
     await expectAccessible(bob.page);
@@ -131,10 +133,15 @@ describe("Two people without a wallet", () => {
     await page.goto(replays[1] ?? "");
     await page.getByText("gets 100 % of the pot").waitFor(SLOW);
     await page.getByRole("slider").fill("4");
-    await boardOf(page).getByText(/^(Rock against paper|Paper against rock): a point for player/).waitFor();
+    await boardOf(page)
+      .getByText(/^(Rock against paper|Paper against rock): a point for player/)
+      .waitFor();
     await expectAccessible(page);
     await page.goto("/play/heist");
-    await whileWatching(page, region(page, "Tournament").locator("li", { hasText: "You" }).getByText("Games: 2").waitFor(SLOW));
+    await whileWatching(
+      page,
+      region(page, "Tournament").locator("li", { hasText: "You" }).getByText("Games: 2").waitFor(SLOW),
+    );
     await page.goto(`/players/${await accountOf(page)}`);
     await see(region(page, "Ratings").locator("li", { hasText: "Rock, paper" }), "1516");
     await linkTo(page, "Won: Rock, paper, scissors").waitFor();

@@ -24,7 +24,9 @@ describe("A network that is starting", () => {
     await page.getByText("Now: the contracts.").waitFor();
     await page.locator('button:disabled:text("Play now")').waitFor();
     await boardOf(page).getByRole("button", { name: "Row 2, column 2: free" }).click();
-    await boardOf(page).getByRole("button", { name: /: theirs$/ }).waitFor();
+    await boardOf(page)
+      .getByRole("button", { name: /: theirs$/ })
+      .waitFor();
     front.done("the contracts");
     await page.getByText("Now: relayers and game server.").waitFor();
     const unused = (): Promise<void> => Promise.reject(new Error("not used"));

@@ -5,12 +5,20 @@ import { pressAsPlayer } from "./person";
 export const boardOf = (page: Page): FrameLocator => page.frameLocator(".board iframe");
 
 /** Waits for the player's turn at a real table, not at the practice board. */
-export const turn = (page: Page): Promise<void> => page.locator(".table").getByText(/^Your move$/).waitFor();
+export const turn = (page: Page): Promise<void> =>
+  page
+    .locator(".table")
+    .getByText(/^Your move$/)
+    .waitFor();
 
 /** Opens a game's page, and chooses the highest stake, whose table is protected, or else the free one. */
 export async function chooseTable(page: Page, game: string, isFree = false): Promise<void> {
   await page.goto(`/play/${game}`);
-  await page.getByRole("radiogroup", { name: "Stake" }).getByRole("radio").nth(isFree ? 0 : -1).check();
+  await page
+    .getByRole("radiogroup", { name: "Stake" })
+    .getByRole("radio")
+    .nth(isFree ? 0 : -1)
+    .check();
 }
 
 /** Invites to a table with the highest stake; returns the link. */
@@ -27,7 +35,9 @@ export async function follow(page: Page, link: string): Promise<void> {
 
 /** Waits until two pages are at their table; returns them in the order of their seats, which the lobby draws. */
 export async function bySeats(one: Page, other: Page): Promise<readonly [Page, Page]> {
-  const [seat] = await Promise.all([one, other].map((page) => page.locator(".table[data-seat]").getAttribute("data-seat")));
+  const [seat] = await Promise.all(
+    [one, other].map((page) => page.locator(".table[data-seat]").getAttribute("data-seat")),
+  );
   return seat === "0" ? [one, other] : [other, one];
 }
 
@@ -40,7 +50,9 @@ export async function meet(one: Page, other: Page, game: string): Promise<readon
 /** Marks a cell from 0 to 8. */
 export async function mark(page: Page, cell: number): Promise<void> {
   await turn(page);
-  await boardOf(page).getByRole("button", { name: `Row ${Math.floor(cell / 3) + 1}, column ${(cell % 3) + 1}: free` }).click();
+  await boardOf(page)
+    .getByRole("button", { name: `Row ${Math.floor(cell / 3) + 1}, column ${(cell % 3) + 1}: free` })
+    .click();
 }
 
 export async function showHand(page: Page, hand: "Rock" | "Paper" | "Scissors"): Promise<void> {
@@ -51,7 +63,10 @@ export async function showHand(page: Page, hand: "Rock" | "Paper" | "Scissors"):
 /** Plays to the game's end: each page presses the last button of its board that is enabled and has one of these names. */
 export async function playOut(pages: readonly Page[], name: RegExp): Promise<void> {
   const play = async (page: Page): Promise<void> => {
-    const [button, ending] = [boardOf(page).getByRole("button", { name, disabled: false }).last(), page.locator(".ending")];
+    const [button, ending] = [
+      boardOf(page).getByRole("button", { name, disabled: false }).last(),
+      page.locator(".ending"),
+    ];
     for (const limit = AbortSignal.timeout(240_000); !(await ending.isVisible()); limit.throwIfAborted())
       await button.click({ timeout: 1_500 }).catch(() => undefined);
   };

@@ -28,9 +28,12 @@ describe("A player in trouble", () => {
     for (const person of people.splice(0)) await person.leave();
   });
 
- const seated = async (game = "tic-tac-toe", passkeys: Passkeys = "prf") =>
+  const seated = async (game = "tic-tac-toe", passkeys: Passkeys = "prf") =>
     meet((await someone(passkeys)).page, (await someone(passkeys)).page, game);
-  const theirs = (page: Page, name: string) => boardOf(page).getByRole("button", { name: `${name}: theirs` }).waitFor();
+  const theirs = (page: Page, name: string) =>
+    boardOf(page)
+      .getByRole("button", { name: `${name}: theirs` })
+      .waitFor();
 
   it("loads the page again between a commitment and its opening", async () => {
     const [ada, bob] = await seated("rock-paper-scissors");
@@ -119,7 +122,9 @@ describe("A player in trouble", () => {
     await pressAsPlayer(ada.page, "Play now", false);
     await see(ada.page, "Looking for an opponent…");
     await boardOf(ada.page).getByRole("button", { name: "Row 2, column 2: free" }).click();
-    await boardOf(ada.page).getByRole("button", { name: /: theirs$/ }).waitFor();
+    await boardOf(ada.page)
+      .getByRole("button", { name: /: theirs$/ })
+      .waitFor();
     // The tap lands on the greeting, which is over the whole board.
     const tapped = ada.page.waitForFunction(() => {
       const { x = 0, y = 0 } = document.querySelector(".table-board")?.getBoundingClientRect() ?? {};

@@ -9,7 +9,12 @@ describe("The host of a board", () => {
 
   beforeEach(() => {
     [now, sent, played] = [0, [], []];
-    host = new BoardHost((message) => sent.push(message), async (move) => void played.push(move), { isProgram: false, language: "en" }, () => now);
+    host = new BoardHost(
+      (message) => sent.push(message),
+      async (move) => void played.push(move),
+      { isProgram: false, language: "en" },
+      () => now,
+    );
   });
 
   it("passes on a move and its note, hashes, and refuses all else", async () => {

@@ -4,7 +4,12 @@ import type { GameBoard, Secrets, SimplePlayer } from "../../../sdk/games/gameBo
 import { heist } from "../../../sdk/games/heist";
 import { liarsDice } from "../../../sdk/games/liarsDice";
 import { rockPaperScissors } from "../../../sdk/games/rockPaperScissors";
-import { simpleHeist, simpleLiarsDice, simpleRockPaperScissors, simpleTicTacToe } from "../../../sdk/games/simplePlayers";
+import {
+  simpleHeist,
+  simpleLiarsDice,
+  simpleRockPaperScissors,
+  simpleTicTacToe,
+} from "../../../sdk/games/simplePlayers";
 import { ticTacToe } from "../../../sdk/games/ticTacToe";
 import { ANYONE, type Rules } from "../../../sdk/rules/rules";
 import { Random } from "../../support/random";

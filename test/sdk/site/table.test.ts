@@ -64,7 +64,12 @@ class Game {
     const table = new Table({
       ...{ api, session: this.session, store: this.store, rules: await rulesOfCode(SAMPLE_RULES.TicTacToe) },
       guest: { account: new LedgerAccount(api, accountOf(0), signer), key: signer.address.toLowerCase() },
-      forcing: { ask: async (signed) => void this.handed.push(signed), afterMs: Infinity, now: () => Number(now()) + this.late, ...forcing },
+      forcing: {
+        ask: async (signed) => void this.handed.push(signed),
+        afterMs: Infinity,
+        now: () => Number(now()) + this.late,
+        ...forcing,
+      },
       ...{ onView: () => undefined, ...more },
     });
     const closed = new AbortController();
@@ -105,11 +110,13 @@ class Game {
 /** Returns the mark in a cell of the session that a table goes by, without a move on its way. */
 const markAt = ({ view }: Table, cell: number) => ticTacToe.read(getBytes(view.session?.state ?? "0x")).cells[cell];
 
-const refusing = (error: string): Fetch => async (url, init) => {
-  if (init.method !== "POST") return fetch(url, init);
-  const { transactions } = JSON.parse(init.body ?? "") as { transactions: string[] };
-  return Response.json({ results: transactions.map((each) => ({ hash: keccak256(each), error, message: "" })) });
-};
+const refusing =
+  (error: string): Fetch =>
+  async (url, init) => {
+    if (init.method !== "POST") return fetch(url, init);
+    const { transactions } = JSON.parse(init.body ?? "") as { transactions: string[] };
+    return Response.json({ results: transactions.map((each) => ({ hash: keccak256(each), error, message: "" })) });
+  };
 const silent: Fetch = () => Promise.reject(new TypeError("no answer"));
 
 const withGame = (test: (game: Game) => Promise<void>) => () =>
@@ -120,142 +127,196 @@ const withGame = (test: (game: Game) => Promise<void>) => () =>
   });
 
 describe("A seat at a table", () => {
-  it("signs nothing for an illegal move, for a second one, and without a stored note", withGame(async (game) => {
-    const full = await game.open({}, { store: { ...memoryKeyStore(), put: () => Promise.reject(new Error("full")) } });
-    expect([await full.play({ move: "0x09" }), await full.play({ move: "0x04" })]).to.deep.equal(["ILLEGAL", "NOT_STORED"]);
-    const table = await game.open();
-    expect(await Promise.all(["0x00", "0x01"].map((move) => table.play({ move })))).to.deep.equal([undefined, "BUSY"]);
-    await until(() => markAt(table, 0) === 0);
-    expect(table.view.session?.state).to.equal("0x000001");
-  }));
+  it(
+    "signs nothing for an illegal move, for a second one, and without a stored note",
+    withGame(async (game) => {
+      const full = await game.open(
+        {},
+        { store: { ...memoryKeyStore(), put: () => Promise.reject(new Error("full")) } },
+      );
+      expect([await full.play({ move: "0x09" }), await full.play({ move: "0x04" })]).to.deep.equal([
+        "ILLEGAL",
+        "NOT_STORED",
+      ]);
+      const table = await game.open();
+      expect(await Promise.all(["0x00", "0x01"].map((move) => table.play({ move })))).to.deep.equal([
+        undefined,
+        "BUSY",
+      ]);
+      await until(() => markAt(table, 0) === 0);
+      expect(table.view.session?.state).to.equal("0x000001");
+    }),
+  );
 
-  it("makes a move once where the answer is lost, and shows it meanwhile", withGame(async (game) => {
-    const table = await game.open();
-    let posts = 0;
-    game.fetcher = async (url, init) => {
-      const response = await fetch(url, init);
-      return init.method === "POST" && ++posts === 1 ? silent(url, init) : response;
-    };
-    await table.play({ move: "0x04" });
-    expect(table.view.position).to.include({ state: "0x000010", canPlay: false });
-    await until(() => !table.view.isSending);
-    expect([posts, markAt(table, 4)]).to.deep.equal([1, 0]);
-  }));
+  it(
+    "makes a move once where the answer is lost, and shows it meanwhile",
+    withGame(async (game) => {
+      const table = await game.open();
+      let posts = 0;
+      game.fetcher = async (url, init) => {
+        const response = await fetch(url, init);
+        return init.method === "POST" && ++posts === 1 ? silent(url, init) : response;
+      };
+      await table.play({ move: "0x04" });
+      expect(table.view.position).to.include({ state: "0x000010", canPlay: false });
+      await until(() => !table.view.isSending);
+      expect([posts, markAt(table, 4)]).to.deep.equal([1, 0]);
+    }),
+  );
 
-  it("sends the same move after a reload, and gives its note back", withGame(async (game) => {
-    const first = await game.open();
-    game.fetcher = silent;
-    await first.play({ move: "0x04", note: "0x5ec7" });
-    await game.close();
-    game.fetcher = fetch;
-    const second = await game.open();
-    await until(() => markAt(second, 4) === 0);
-    await game.mark(1, 0);
-    await until(() => markAt(second, 0) === 1);
-    await second.play({ move: "0x08" });
-    expect(second.view.position?.note).to.equal("0x5ec7");
-  }));
-
-  it("takes a pushed session without a request, and no older one after it", withGame(async (game) => {
-    const table = await game.open();
-    table.isTold = true;
-    await game.mark(0, 4);
-    const older = await game.json();
-    await game.mark(1, 0);
-    const newer = await game.json();
-    game.fetcher = silent;
-    table.poll(newer);
-    await until(() => markAt(table, 0) === 1);
-    table.poll(older);
-    await until(() => table.view.silentSince !== undefined);
-    expect(markAt(table, 0)).to.equal(1);
-  }));
-
-  it("says why a refused move waits, and sends it again", withGame(async (game) => {
-    const table = await game.open();
-    game.fetcher = refusing("RATE_LIMITED");
-    await table.play({ move: "0x04" });
-    await until(() => table.view.delay !== undefined);
-    expect(table.view).to.include({ delay: "RATE_LIMITED", isSending: true, refusal: undefined });
-    game.fetcher = fetch;
-    await until(() => markAt(table, 4) === 0 && table.view.delay === undefined);
-  }));
-
-  it("hands one signed move to the sponsor while the sequencer is silent, which is a valid one", withGame(async (game) => {
-    const table = await game.open({ afterMs: 0 });
-    game.fetcher = silent;
-    await table.play({ move: "0x04" });
-    await until(() => game.handed.length === 2);
-    expect([new Set(game.handed).size, table.view.forcing]).to.deep.equal([1, "accepted"]);
-    await game.scene.api.submit([getBytes(game.handed[0] ?? "")]);
-    game.fetcher = fetch;
-    table.poll();
-    await until(() => markAt(table, 4) === 0);
-    expect(table.view).to.include({ forcing: undefined, isSending: false });
-  }));
-
-  for (const lie of ["an old state", "another state", "no table"]) {
-    it(`goes by the posted table and forces its move, if the sequencer shows ${lie}`, withGame(async (game) => {
-      await game.mark(0, 4);
-      const old = await game.json();
+  it(
+    "sends the same move after a reload, and gives its note back",
+    withGame(async (game) => {
+      const first = await game.open();
+      game.fetcher = silent;
+      await first.play({ move: "0x04", note: "0x5ec7" });
+      await game.close();
+      game.fetcher = fetch;
+      const second = await game.open();
+      await until(() => markAt(second, 4) === 0);
       await game.mark(1, 0);
-      const told = lie === "another state" ? { ...(await game.json()), state: "0x000410" } : old;
-      game.fetcher = async (url, init) => (url.includes("/sessions/") ? Response.json(told, { status: lie === "no table" ? 404 : 200 }) : fetch(url, init));
-      const table = await game.open({ posted: () => game.post() });
-      await until(() => table.view.differs && markAt(table, 0) === 1);
-      await table.play({ move: "0x08" });
-      await until(() => game.handed.length > 0);
+      await until(() => markAt(second, 0) === 1);
+      await second.play({ move: "0x08" });
+      expect(second.view.position?.note).to.equal("0x5ec7");
+    }),
+  );
+
+  it(
+    "takes a pushed session without a request, and no older one after it",
+    withGame(async (game) => {
+      const table = await game.open();
+      table.isTold = true;
+      await game.mark(0, 4);
+      const older = await game.json();
+      await game.mark(1, 0);
+      const newer = await game.json();
+      game.fetcher = silent;
+      table.poll(newer);
+      await until(() => markAt(table, 0) === 1);
+      table.poll(older);
+      await until(() => table.view.silentSince !== undefined);
+      expect(markAt(table, 0)).to.equal(1);
+    }),
+  );
+
+  it(
+    "says why a refused move waits, and sends it again",
+    withGame(async (game) => {
+      const table = await game.open();
+      game.fetcher = refusing("RATE_LIMITED");
+      await table.play({ move: "0x04" });
+      await until(() => table.view.delay !== undefined);
+      expect(table.view).to.include({ delay: "RATE_LIMITED", isSending: true, refusal: undefined });
+      game.fetcher = fetch;
+      await until(() => markAt(table, 4) === 0 && table.view.delay === undefined);
+    }),
+  );
+
+  it(
+    "hands one signed move to the sponsor while the sequencer is silent, which is a valid one",
+    withGame(async (game) => {
+      const table = await game.open({ afterMs: 0 });
+      game.fetcher = silent;
+      await table.play({ move: "0x04" });
+      await until(() => game.handed.length === 2);
+      expect([new Set(game.handed).size, table.view.forcing]).to.deep.equal([1, "accepted"]);
       await game.scene.api.submit([getBytes(game.handed[0] ?? "")]);
       game.fetcher = fetch;
-      table.compare();
-      await until(() => !table.view.differs && markAt(table, 8) === 0);
-    }));
+      table.poll();
+      await until(() => markAt(table, 4) === 0);
+      expect(table.view).to.include({ forcing: undefined, isSending: false });
+    }),
+  );
+
+  for (const lie of ["an old state", "another state", "no table"]) {
+    it(
+      `goes by the posted table and forces its move, if the sequencer shows ${lie}`,
+      withGame(async (game) => {
+        await game.mark(0, 4);
+        const old = await game.json();
+        await game.mark(1, 0);
+        const told = lie === "another state" ? { ...(await game.json()), state: "0x000410" } : old;
+        game.fetcher = async (url, init) =>
+          url.includes("/sessions/")
+            ? Response.json(told, { status: lie === "no table" ? 404 : 200 })
+            : fetch(url, init);
+        const table = await game.open({ posted: () => game.post() });
+        await until(() => table.view.differs && markAt(table, 0) === 1);
+        await table.play({ move: "0x08" });
+        await until(() => game.handed.length > 0);
+        await game.scene.api.submit([getBytes(game.handed[0] ?? "")]);
+        game.fetcher = fetch;
+        table.compare();
+        await until(() => !table.view.differs && markAt(table, 8) === 0);
+      }),
+    );
   }
 
-  it("forces a move that the sequencer refuses, or shows and does not post", withGame(async (game) => {
-    const first = await game.post();
-    const table = await game.open({ afterMs: 0, posted: async () => first });
-    game.fetcher = refusing("RULES_REFUSED");
-    await table.play({ move: "0x04" });
-    await until(() => game.handed.length > 0);
-    await game.scene.api.submit(game.handed.splice(0).slice(0, 1).map((signed) => getBytes(signed)));
-    await until(() => markAt(table, 4) === 0 && table.view.refusal === undefined);
-    game.handed.length = 0;
-    game.late = 700;
-    await until(() => table.view.differs && markAt(table, 4) === undefined && game.handed.length > 0);
-  }));
+  it(
+    "forces a move that the sequencer refuses, or shows and does not post",
+    withGame(async (game) => {
+      const first = await game.post();
+      const table = await game.open({ afterMs: 0, posted: async () => first });
+      game.fetcher = refusing("RULES_REFUSED");
+      await table.play({ move: "0x04" });
+      await until(() => game.handed.length > 0);
+      await game.scene.api.submit(
+        game.handed
+          .splice(0)
+          .slice(0, 1)
+          .map((signed) => getBytes(signed)),
+      );
+      await until(() => markAt(table, 4) === 0 && table.view.refusal === undefined);
+      game.handed.length = 0;
+      game.late = 700;
+      await until(() => table.view.differs && markAt(table, 4) === undefined && game.handed.length > 0);
+    }),
+  );
 
-  it("goes on with a table whose ending the sequencer shows and does not post", withGame(async (game) => {
-    const [first, { index, opening }] = [await game.post(), game.session];
-    const ending = { index, kind: "FinishedSession", opening: `${opening}`, game: 1, seats: [], state: "0x040000" };
-    game.fetcher = async (url, init) =>
-      url.includes("/sessions/") ? Response.json({}, { status: 404 }) : url.endsWith(`/leaves/${index}`) ? Response.json(ending) : fetch(url, init);
-    const table = await game.open({ posted: async () => first });
-    await until(() => table.view.isPaid);
-    game.late = 700;
-    await until(() => table.view.differs && table.view.phase === "playing");
-    await table.play({ move: "0x04" });
-    await until(() => game.handed.length > 0);
-  }));
+  it(
+    "goes on with a table whose ending the sequencer shows and does not post",
+    withGame(async (game) => {
+      const [first, { index, opening }] = [await game.post(), game.session];
+      const ending = { index, kind: "FinishedSession", opening: `${opening}`, game: 1, seats: [], state: "0x040000" };
+      game.fetcher = async (url, init) =>
+        url.includes("/sessions/")
+          ? Response.json({}, { status: 404 })
+          : url.endsWith(`/leaves/${index}`)
+            ? Response.json(ending)
+            : fetch(url, init);
+      const table = await game.open({ posted: async () => first });
+      await until(() => table.view.isPaid);
+      game.late = 700;
+      await until(() => table.view.differs && table.view.phase === "playing");
+      await table.play({ move: "0x04" });
+      await until(() => game.handed.length > 0);
+    }),
+  );
 
-  it("reveals a secret above the site's stake only once the table is certified", withGame(async (game) => {
-    let isCertified = false;
-    const table = await game.open({ certifiedAbove: STAKE - 1n, posted: () => game.post(() => isCertified) });
-    await table.play({ move: "0x04", reveals: true });
-    await until(() => table.view.awaitsCertificate);
-    expect((await game.scene.api.session(game.session))?.state).to.equal("0x000000");
-    isCertified = true;
-    table.compare();
-    await until(() => markAt(table, 4) === 0);
-  }));
+  it(
+    "reveals a secret above the site's stake only once the table is certified",
+    withGame(async (game) => {
+      let isCertified = false;
+      const table = await game.open({ certifiedAbove: STAKE - 1n, posted: () => game.post(() => isCertified) });
+      await table.play({ move: "0x04", reveals: true });
+      await until(() => table.view.awaitsCertificate);
+      expect((await game.scene.api.session(game.session))?.state).to.equal("0x000000");
+      isCertified = true;
+      table.compare();
+      await until(() => markAt(table, 4) === 0);
+    }),
+  );
 
-  it("has the pot paid by the last mover, and offers a spectator no move", withGame(async (game) => {
-    await game.mark(0, 0, 4, 1, 8);
-    const [table, spectator] = [await game.open(), await game.open({}, { guest: undefined })];
-    expect([table.view.canResign, await spectator.play({ move: "0x02" })]).to.deep.equal([true, "BUSY"]);
-    await table.play({ move: "0x02" });
-    await until(() => table.view.isPaid && spectator.view.isPaid);
-    expect(spectator.view.position).to.deep.include({ seat: null, shares: [10_000, 0] });
-    expect(await (await game.scene.account(0)).balance(0)).to.include({ amount: FUNDS + STAKE });
-  }));
+  it(
+    "has the pot paid by the last mover, and offers a spectator no move",
+    withGame(async (game) => {
+      await game.mark(0, 0, 4, 1, 8);
+      const [table, spectator] = [await game.open(), await game.open({}, { guest: undefined })];
+      expect([table.view.canResign, await spectator.play({ move: "0x02" })]).to.deep.equal([true, "BUSY"]);
+      await table.play({ move: "0x02" });
+      await until(() => table.view.isPaid && spectator.view.isPaid);
+      expect(spectator.view.position).to.deep.include({ seat: null, shares: [10_000, 0] });
+      expect(await (await game.scene.account(0)).balance(0)).to.include({ amount: FUNDS + STAKE });
+    }),
+  );
 });

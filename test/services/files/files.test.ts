@@ -19,7 +19,13 @@ const LOG = { error: () => undefined };
 /** A game whose board has so many bytes of one pattern. */
 function gameOf(size: number, fill: number | string = 60, picture: Uint8Array = PICTURE) {
   const board = Buffer.alloc(size, fill);
-  const content = { name: "Game", line: "A line.", picture: fileIdOf(picture), board: fileIdOf(board), tables: [{ seats: 2, moves: 9 }] };
+  const content = {
+    name: "Game",
+    line: "A line.",
+    picture: fileIdOf(picture),
+    board: fileIdOf(board),
+    tables: [{ seats: 2, moves: 9 }],
+  };
   const manifest = Buffer.from(JSON.stringify(content));
   return { manifest, board, picture, cid: fileIdOf(manifest).cid };
 }
@@ -30,8 +36,16 @@ describe("The files of games, through a site", () => {
 
   async function start(config: Partial<FilesConfig> = {}): Promise<void> {
     await stop();
-    const registry = { uriOf: async (id: number) => uris.get(id) ?? "", rulesOf: async () => ({ code: "0x00", callGas: 10_000 }) };
-    const files = buildFiles(new GameFiles({ directory, listed: {}, listsAll: false, maxBytes: 1e8, ...config }, registry), [], systemClock, LOG);
+    const registry = {
+      uriOf: async (id: number) => uris.get(id) ?? "",
+      rulesOf: async () => ({ code: "0x00", callGas: 10_000 }),
+    };
+    const files = buildFiles(
+      new GameFiles({ directory, listed: {}, listsAll: false, maxBytes: 1e8, ...config }, registry),
+      [],
+      systemClock,
+      LOG,
+    );
     const web = fastify({ forceCloseConnections: true });
     answerErrors(web, LOG);
     const network = () => ({ state: "starting", name: "", stake: "1", steps: [] }) as const;
@@ -43,13 +57,20 @@ describe("The files of games, through a site", () => {
     for (const server of servers.splice(0)) await server.close();
   }
   const put = async (id: number, body: Uint8Array, cid = fileIdOf(body).cid): Promise<number> =>
-    (await fetch(`${origin}/files/${cid}?game=${id}`, { method: "PUT", body, headers: { "content-type": "application/octet-stream" } })).status;
+    (
+      await fetch(`${origin}/files/${cid}?game=${id}`, {
+        method: "PUT",
+        body,
+        headers: { "content-type": "application/octet-stream" },
+      })
+    ).status;
   async function publish(id: number, { cid, manifest, picture, board }: ReturnType<typeof gameOf>): Promise<number[]> {
     uris.set(id, `ipfs://${cid}`);
     return [await put(id, manifest), await put(id, picture), await put(id, board)];
   }
   const read = async <Value>(path: string) => (await (await fetch(origin + path)).json()) as Value;
-  const has = async (file: Uint8Array): Promise<boolean> => (await fetch(`${origin}/files/${fileIdOf(file).cid}`, { method: "HEAD" })).ok;
+  const has = async (file: Uint8Array): Promise<boolean> =>
+    (await fetch(`${origin}/files/${fileIdOf(file).cid}`, { method: "HEAD" })).ok;
 
   beforeEach(() => {
     [uris, directory] = [new Map(), temporaryFolder("files-")];
@@ -61,7 +82,9 @@ describe("The files of games, through a site", () => {
     const game = gameOf(100);
     expect(await put(1, game.manifest)).to.equal(403);
     uris.set(1, `ipfs://${game.cid}`);
-    expect([await put(1, game.board), await put(2, game.manifest), await put(1, game.board, game.cid)]).to.deep.equal([403, 403, 422]);
+    expect([await put(1, game.board), await put(2, game.manifest), await put(1, game.board, game.cid)]).to.deep.equal([
+      403, 403, 422,
+    ]);
     await put(1, game.manifest);
     const { cid } = fileIdOf(game.board);
     expect([await put(1, game.board.subarray(1), cid), await put(1, Buffer.alloc(100), cid)]).to.deep.equal([422, 422]);
@@ -75,13 +98,21 @@ describe("The files of games, through a site", () => {
     const game = gameOf(2_500_000, "abcdefg");
     expect(await publish(1, game)).to.deep.equal([200, 200, 200]);
     const { cid } = fileIdOf(game.board);
-    const [board, file] = [await fetch(`${origin}/boards/${cid}`), await fetch(`${origin}/files/${cid}`, { headers: { range: "bytes=1048573-1048578" } })];
+    const [board, file] = [
+      await fetch(`${origin}/boards/${cid}`),
+      await fetch(`${origin}/files/${cid}`, { headers: { range: "bytes=1048573-1048578" } }),
+    ];
     expect(Object.fromEntries(board.headers)).to.include(BOARD_HEADERS);
     expect(game.board.equals(Buffer.from(await board.arrayBuffer()))).to.equal(true);
     expect([file.status, await file.text()]).to.deep.equal([206, `${game.board.subarray(1_048_573, 1_048_579)}`]);
-    expect(Object.fromEntries(file.headers)).to.include({ "content-type": "application/octet-stream", "content-disposition": "attachment" });
+    expect(Object.fromEntries(file.headers)).to.include({
+      "content-type": "application/octet-stream",
+      "content-disposition": "attachment",
+    });
     for (const block of [...blocksOf(game.board), { cid: "bafkqaaa", bytes: new Uint8Array() }])
-      expect(Buffer.from(await (await fetch(`${origin}/ipfs/${block.cid}?format=raw`)).arrayBuffer()).equals(block.bytes)).to.equal(true);
+      expect(
+        Buffer.from(await (await fetch(`${origin}/ipfs/${block.cid}?format=raw`)).arrayBuffer()).equals(block.bytes),
+      ).to.equal(true);
     expect((await fetch(`${origin}/files/..%2Fgames.json`)).status).to.equal(400);
   });
 
@@ -100,7 +131,9 @@ describe("The files of games, through a site", () => {
   });
 
   it("makes room from earlier manifests alone, and takes a listed game also when it is full", async () => {
-    const [old, older, next, stranger, listed] = [1, 2, 3, 4, 5].map((fill) => gameOf(100_000, fill)) as ReturnType<typeof gameOf>[];
+    const [old, older, next, stranger, listed] = [1, 2, 3, 4, 5].map((fill) => gameOf(100_000, fill)) as ReturnType<
+      typeof gameOf
+    >[];
     await start({ maxBytes: 250_000, listed: { 4: listed!.cid } });
     for (const game of [older!, old!]) await publish(1, game);
     await publish(2, next!);

@@ -11,7 +11,11 @@ describe("Ratings", () => {
   let count = 0;
 
   beforeEach(async () => {
-    store = await IndexStore.open({ sqlite: join(temporaryFolder("results-"), "index.sqlite") }, "test", () => undefined);
+    store = await IndexStore.open(
+      { sqlite: join(temporaryFolder("results-"), "index.sqlite") },
+      "test",
+      () => undefined,
+    );
   });
   afterEach(() => store.close());
 
@@ -33,7 +37,10 @@ describe("Ratings", () => {
   });
 
   it("count a pair three times a day, however the games fall into batches", async () => {
-    await recordResults(store, Array.from({ length: 5 }, () => win("a", "b")));
+    await recordResults(
+      store,
+      Array.from({ length: 5 }, () => win("a", "b")),
+    );
     for (let game = 0; game < 5; game++) await recordResults(store, [win("c", "d")]);
     expect([...(await store.factsUnder("points")).values()].filter(({ a }) => a === 2)).to.have.lengthOf(3);
     expect(await ratings("a", "c")).to.deep.equal([1_544, 1_544]);
@@ -42,8 +49,12 @@ describe("Ratings", () => {
   });
 
   it("rank a player once, from the tenth different opponent on", async () => {
-    const ranked = async () => [...(await store.factsUnder("rank", "1:")).values()].map(({ owner, games }) => [owner, games]);
-    await recordResults(store, [..."bcdefghijj"].map((loser) => win("a", loser)));
+    const ranked = async () =>
+      [...(await store.factsUnder("rank", "1:")).values()].map(({ owner, games }) => [owner, games]);
+    await recordResults(
+      store,
+      [..."bcdefghijj"].map((loser) => win("a", loser)),
+    );
     expect(await ranked()).to.deep.equal([]);
     await recordResults(store, [win("a", "k"), win("l", "a")]);
     expect(await ranked()).to.deep.equal([["a", 12]]);

@@ -22,13 +22,26 @@ describe("The lobby", () => {
   beforeEach(() => {
     [now, told, sessions] = [0, new Map(), new Map()];
     const session = async (index: number) => sessions.get(index) as LedgerSession | undefined;
-    lobby = new Lobby({ clock: { monotonic: () => now }, send: (client, message) => told.set(client, message), session, draw: () => 0 });
+    lobby = new Lobby({
+      clock: { monotonic: () => now },
+      send: (client, message) => told.set(client, message),
+      session,
+      draw: () => 0,
+    });
   });
 
   const wish = (client: number, more: Partial<Wisher> = {}, terms: Partial<Wish> = {}): void =>
-    lobby.add(client, { wish: { ...WISH, ...terms }, owner: `p${client}`, source: `a${client}`, rating: 1_500, missed: 0, ...more });
+    lobby.add(client, {
+      wish: { ...WISH, ...terms },
+      owner: `p${client}`,
+      source: `a${client}`,
+      rating: 1_500,
+      missed: 0,
+      ...more,
+    });
   /** Returns each opener with its guests. */
-  const tables = (): string[] => [...told].flatMap(([client, message]) => (message.type === "open" ? [`p${client} ${message.guests}`] : []));
+  const tables = (): string[] =>
+    [...told].flatMap(([client, message]) => (message.type === "open" ? [`p${client} ${message.guests}`] : []));
   /** Lets a client open a table at the leaf of its number. */
   const open = (client: number, guests: readonly string[], more = {}): Promise<void> => {
     const terms = { ...WISH, game: { gameId: 1n, asset: 0 }, seats: guests.length + 1, items: [], state: "0x" };
@@ -73,7 +86,11 @@ describe("The lobby", () => {
     wish(2, {}, { seats: 3 });
     lobby.remove(2);
     await pass(0);
-    expect([told.get(0), tables(), lobby.waiting().length]).to.deep.equal([{ type: "refused", error: "REPLACED" }, [], 1]);
+    expect([told.get(0), tables(), lobby.waiting().length]).to.deep.equal([
+      { type: "refused", error: "REPLACED" },
+      [],
+      1,
+    ]);
   });
 
   it("drops whoever does not sit down, and the others keep their places", async () => {
@@ -109,26 +126,44 @@ describe("The lobby", () => {
 
 describe("The lobby's socket", () => {
   it("seats two players, and takes no wish in another's name or beyond a key's budget", () =>
-    withScene(() => ({ state: new Uint8Array(3) }), 1_000n, async ({ endpoint }) => {
-      const app = fastify({ forceCloseConnections: true });
-      addLobby(app, { sequencer: endpoint, index: "http://127.0.0.1:9", proxies: [] }, systemClock);
-      const lobby = `${(await app.listen({ host: "127.0.0.1", port: 0 })).replace("http", "ws")}/lobby`;
-      const server: Server = {
-        ...{ origin: endpoint, connect: () => new WebSocket(lobby) },
-        fetcher: async (url, init) => (url.endsWith("/rpc") ? Response.json({ result: { timestamp: `${chainTime()}` } }) : fetch(url, init)),
-      };
-      const network = { id: "test", chainId: Number(VENUE.chainId), rollup: VENUE.rollup } as ReadyNetwork;
-      const [ada, bob] = await Promise.all(
-        [walletOf(0), walletOf(1)].map(({ address, privateKey }) => enter(server, network, keyOwner(address, async () => privateKey), memoryKeyStore(), 10n)),
-      );
-      const seek = (guest = ada!, stake = "10") =>
-        findTable({ server, guest, wish: { ...WISH, stake }, signal: new AbortController().signal }).catch(({ code }: { code: string }) => code);
-      try {
-        expect([await seek({ ...ada!, signText: bob!.signText }), await seek(ada, "51")]).to.deep.equal(["FORGED", "UNDERFUNDED"]);
-        const [one, other] = await Promise.all([seek(ada), seek(bob)]);
-        expect(one).to.deep.equal(other).and.have.property("opening");
-      } finally {
-        await app.close();
-      }
-    }));
+    withScene(
+      () => ({ state: new Uint8Array(3) }),
+      1_000n,
+      async ({ endpoint }) => {
+        const app = fastify({ forceCloseConnections: true });
+        addLobby(app, { sequencer: endpoint, index: "http://127.0.0.1:9", proxies: [] }, systemClock);
+        const lobby = `${(await app.listen({ host: "127.0.0.1", port: 0 })).replace("http", "ws")}/lobby`;
+        const server: Server = {
+          ...{ origin: endpoint, connect: () => new WebSocket(lobby) },
+          fetcher: async (url, init) =>
+            url.endsWith("/rpc") ? Response.json({ result: { timestamp: `${chainTime()}` } }) : fetch(url, init),
+        };
+        const network = { id: "test", chainId: Number(VENUE.chainId), rollup: VENUE.rollup } as ReadyNetwork;
+        const [ada, bob] = await Promise.all(
+          [walletOf(0), walletOf(1)].map(({ address, privateKey }) =>
+            enter(
+              server,
+              network,
+              keyOwner(address, async () => privateKey),
+              memoryKeyStore(),
+              10n,
+            ),
+          ),
+        );
+        const seek = (guest = ada!, stake = "10") =>
+          findTable({ server, guest, wish: { ...WISH, stake }, signal: new AbortController().signal }).catch(
+            ({ code }: { code: string }) => code,
+          );
+        try {
+          expect([await seek({ ...ada!, signText: bob!.signText }), await seek(ada, "51")]).to.deep.equal([
+            "FORGED",
+            "UNDERFUNDED",
+          ]);
+          const [one, other] = await Promise.all([seek(ada), seek(bob)]);
+          expect(one).to.deep.equal(other).and.have.property("opening");
+        } finally {
+          await app.close();
+        }
+      },
+    ));
 });

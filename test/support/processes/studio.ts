@@ -28,7 +28,11 @@ export interface Running {
 /** Starts the package's command in a folder that has it installed. */
 export function startCommand(folder: string, ...args: readonly string[]): Running {
   const env = { ...process.env, NODE_OPTIONS: "" };
-  const child = spawn(join(folder, "node_modules/.bin/cos-gamenet"), args, { cwd: folder, env, stdio: ["ignore", "pipe", "inherit"] });
+  const child = spawn(join(folder, "node_modules/.bin/cos-gamenet"), args, {
+    cwd: folder,
+    env,
+    stdio: ["ignore", "pipe", "inherit"],
+  });
   const lines = createInterface(child.stdout)[Symbol.asyncIterator]();
   const said = async (pattern: RegExp): Promise<string> => {
     for (let line = await lines.next(); line.done !== true; line = await lines.next()) {

@@ -6,7 +6,15 @@ import type { SdkError } from "../../../sdk/errors";
 import { exitBytes, type Exit } from "../../../sdk/layer2/exit";
 import type { LedgerSession } from "../../../sdk/layer2/sequencerApi";
 import type { Fetch } from "../../../sdk/transport/fetch";
-import { enter, keyOwner, returning, takeOverSeat, type Guest, type KeyStore, type Owner } from "../../../sdk/site/guest";
+import {
+  enter,
+  keyOwner,
+  returning,
+  takeOverSeat,
+  type Guest,
+  type KeyStore,
+  type Owner,
+} from "../../../sdk/site/guest";
 import { findTable } from "../../../sdk/site/lobby";
 import type { FromLobby, Wish } from "../../../protocol/api/lobby";
 import type { SocketLike } from "../../../sdk/transport/webSocketTransport";
@@ -27,7 +35,14 @@ import { VENUE, walletOf, withScene, type Scene } from "../../support/scenes/lay
 const STAKE = 10n ** 17n;
 const BUDGET = 5n * STAKE;
 const FUNDS = 100n * STAKE;
-const WISH: Wish = { gameId: 1, stake: `${STAKE}`, seats: 2, moveSeconds: 3_600, lifeSeconds: 360_000, allowsItems: false };
+const WISH: Wish = {
+  gameId: 1,
+  stake: `${STAKE}`,
+  seats: 2,
+  moveSeconds: 3_600,
+  lifeSeconds: 360_000,
+  allowsItems: false,
+};
 const NETWORK: ReadyNetwork = {
   ...{ state: "ready", name: "test", id: "test", chainId: Number(VENUE.chainId), rollup: VENUE.rollup },
   ...{ challengeSeconds: 60, testCoins: false, games: {}, stake: `${STAKE}`, exitFee: "7" },
@@ -97,7 +112,8 @@ function serverOf({ endpoint, api }: Scene, script: Script): Server {
 function lobbySaying(messages: readonly FromLobby[]): SocketLike {
   const events = new EventTarget();
   setImmediate(() => {
-    for (const message of messages) events.dispatchEvent(new MessageEvent("message", { data: JSON.stringify(message) }));
+    for (const message of messages)
+      events.dispatchEvent(new MessageEvent("message", { data: JSON.stringify(message) }));
     events.dispatchEvent(new Event("close"));
   });
   const addEventListener = events.addEventListener.bind(events) as SocketLike["addEventListener"];
@@ -129,8 +145,17 @@ function deviceOf(scene: Scene, number: number, script: Script = {}) {
   };
   const open = async (more = {}): Promise<LedgerSession> => {
     const { account, balance } = await signIn();
-    const terms = { ...WISH, game: scene.game, stake: STAKE, players: 2, setup: new Uint8Array(), startBy: now() + 600n };
-    return (await scene.api.session((await account.openSession(balance, { ...terms, ...more })).session)) as LedgerSession;
+    const terms = {
+      ...WISH,
+      game: scene.game,
+      stake: STAKE,
+      players: 2,
+      setup: new Uint8Array(),
+      startBy: now() + 600n,
+    };
+    return (await scene.api.session(
+      (await account.openSession(balance, { ...terms, ...more })).session,
+    )) as LedgerSession;
   };
   return { server, owner, keys, signIn, seek, open };
 }
@@ -167,17 +192,27 @@ describe("A guest of the pages", () => {
       const { seek, signIn } = deviceOf(scene, 0, script);
       const guest = await signIn();
       script.denies = true;
-      expect(await failureOf(seek(tables.flatMap((table) => [join(table), { type: "waiting" }])))).to.equal("NOBODY_SAT");
+      expect(await failureOf(seek(tables.flatMap((table) => [join(table), { type: "waiting" }])))).to.equal(
+        "NOBODY_SAT",
+      );
       expect(await guest.account.balance(0)).to.include({ amount: FUNDS - STAKE });
     }));
 
   it("joins no table on other terms than its wish, whatever the lobby says", () =>
     withScene(rules, FUNDS, async (scene) => {
       const [{ open }, { seek }] = [deviceOf(scene, 1), deviceOf(scene, 0)];
-      const others = [{ stake: STAKE / 2n }, { moveSeconds: 3_601, lifeSeconds: 360_100 }, { setup: Uint8Array.of(1) }, { allowsItems: true }];
-      for (const other of others) expect(await seek([join(await open(other))]), Object.keys(other).join()).to.equal(undefined);
+      const others = [
+        { stake: STAKE / 2n },
+        { moveSeconds: 3_601, lifeSeconds: 360_100 },
+        { setup: Uint8Array.of(1) },
+        { allowsItems: true },
+      ];
+      for (const other of others)
+        expect(await seek([join(await open(other))]), Object.keys(other).join()).to.equal(undefined);
       const table = await open();
-      expect(await seek([join(table)], { ...WISH, players: [0, 2].map((number) => walletOf(number).address.toLowerCase()) })).to.equal(undefined);
+      expect(
+        await seek([join(table)], { ...WISH, players: [0, 2].map((number) => walletOf(number).address.toLowerCase()) }),
+      ).to.equal(undefined);
       expect(await seek([join(table)])).to.include({ opening: table.opening });
     }));
 
@@ -198,7 +233,10 @@ describe("A guest of the pages", () => {
       const { signIn, seek } = deviceOf(scene, 0, script);
       await signIn();
       script.denies = true;
-      expect([await failureOf(seek([OPEN])), await failureOf(seek([OPEN]))]).to.deep.equal(["WRONG_PHASE", "NONCE_MOVED"]);
+      expect([await failureOf(seek([OPEN])), await failureOf(seek([OPEN]))]).to.deep.equal([
+        "WRONG_PHASE",
+        "NONCE_MOVED",
+      ]);
     }));
 
   it("has no budget for free tables, and stakes its budget without the owner, who then renews the same key", () =>

@@ -35,10 +35,12 @@ export function SeatCard({ game }: { readonly game: HostedGame }) {
   if (room && offered && !terms)
     return <p class="problem">{t("This invitation is for a table that this site does not offer.")}</p>;
   const isReady = terms !== undefined && terms.gameId !== 0 && readyNetwork() !== undefined && !isBusy;
-  const seek = (name?: string, joins = false) => (): void => {
-    joinedGame.value = joins ? game.id : undefined;
-    if (terms) seeking.seek({ ...terms, room: name }, BigInt(item.value));
-  };
+  const seek =
+    (name?: string, joins = false) =>
+    (): void => {
+      joinedGame.value = joins ? game.id : undefined;
+      if (terms) seeking.seek({ ...terms, room: name }, BigInt(item.value));
+    };
   return (
     <>
       {room ? (
@@ -84,7 +86,9 @@ export function SeatCard({ game }: { readonly game: HostedGame }) {
 function labelOf(terms: TableTerms, offered: readonly TableTerms[], waiting: readonly WaitingPlayers[]): string {
   const count = waiting.find((row) => keyOf(row) === keyOf(terms))?.count;
   const isTwice = !isFast(terms) && offered.some((other) => other !== terms && other.stake === terms.stake);
-  return [stakeText(terms), isTwice && t("protected"), count && t("{count} waiting", { count })].filter(Boolean).join(" · ");
+  return [stakeText(terms), isTwice && t("protected"), count && t("{count} waiting", { count })]
+    .filter(Boolean)
+    .join(" · ");
 }
 
 function AddCoins({ stake }: { readonly stake: bigint }) {

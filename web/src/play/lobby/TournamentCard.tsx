@@ -13,7 +13,12 @@ export function TournamentCard({ gameId }: { readonly gameId: number }) {
   const [from, until] = [found.from, found.until].map(momentText);
   return (
     <Section title={t("Tournament")}>
-      <p>{t("From {from} to {until}, at free tables: two points for a win, one for a draw. The same opponent counts three times a day.", { from, until })}</p>
+      <p>
+        {t(
+          "From {from} to {until}, at free tables: two points for a win, one for a draw. The same opponent counts three times a day.",
+          { from, until },
+        )}
+      </p>
       {found.hasBegun && <Scores path={`/games/${gameId}/points?from=${found.from}&until=${found.until}`} />}
     </Section>
   );

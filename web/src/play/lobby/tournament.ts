@@ -10,7 +10,9 @@ const SHOWN_SECONDS = 86_400;
 export const joinedGame = signal<number | undefined>(undefined);
 
 /** Returns a game's running or next tournament, or else one that has just ended. */
-export function tournamentOf(id: number): (Tournament & { readonly isRunning: boolean; readonly hasBegun: boolean }) | undefined {
+export function tournamentOf(
+  id: number,
+): (Tournament & { readonly isRunning: boolean; readonly hasBegun: boolean }) | undefined {
   const network = readyNetwork();
   const now = network === undefined ? 0 : chainSeconds(network);
   const all = (network?.tournaments ?? []).filter(({ gameId }) => gameId === id).toSorted((a, b) => a.from - b.from);
