@@ -13,7 +13,7 @@ import {
 import { GAME_REGISTRY } from "../protocol/abi/gameRegistry";
 import { anvilInstalled, nodeRpc, startAnvil, startHardhatNode } from "../devnet/nodes/nodes";
 import { DeploymentRecord } from "../sdk/deploymentRecord";
-import { deployLocally, type SessionContracts } from "../sdk/localGame";
+import { deployLocally, type SessionContracts } from "./localGame";
 import { SAMPLE_CALL_GAS } from "../protocol/game/sampleCallGas";
 
 /** The usual test mnemonic, whose accounts have coins on local nodes only. */

@@ -98,7 +98,7 @@ sponsor:
   # which counts as a ten-thousandth of dailyGifts.
   # gift: 0.005
   # dailyGifts: 0.2
-  # A day's budget for claims and for advances whose fee does not cover their gas; and as much again for forced transactions.
+  # A day's budget for claims and for advances whose fee does not cover their gas; as much again for forced transactions, and for quests.
   # dailyGas: 0.02
   # Part of each budget that one network address may use.
   # addressPercent: 20

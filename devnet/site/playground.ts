@@ -85,8 +85,8 @@ export async function startPlayground({ artifacts, port, ...given }: PlaygroundO
 }
 
 function stockHeist(site: string, key: string): Promise<void> {
-  const { items } = readGameFile(resolve(__dirname, "../../web/samples/heist"));
+  const source = readGameFile(resolve(__dirname, "../../web/samples/heist"));
   return withStudio({ site, key, say: () => undefined }, (studio) =>
-    stockShop(studio, studio.network.games.Heist ?? 0, items),
+    stockShop(studio, studio.network.games.Heist ?? 0, source),
   );
 }

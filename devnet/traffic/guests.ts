@@ -1,6 +1,6 @@
 import { Wallet } from "ethers";
 import type { GameWithRules } from "../../protocol/api/hostedGames";
-import { termsOf, type WaitingPlayers, type Wish } from "../../protocol/api/lobby";
+import { rematchOf, termsOf, type WaitingPlayers, type Wish } from "../../protocol/api/lobby";
 import type { GameName, ReadyNetwork } from "../../protocol/api/siteNetwork";
 import { tableName } from "../../protocol/layer2/tableName";
 import { moveUnasked } from "../../sdk/board/choices";
@@ -131,7 +131,7 @@ export async function playAsPrograms(pages: Pick<Front, "url" | "markProgram">, 
       const owners = session.players.map(({ owner }) => owner);
       // Programs do not go on among themselves.
       if (owners.every((owner) => all.includes(owner))) return void idle.push(program);
-      wish = { ...first, room: tableName(session), players: [...owners.slice(1), ...owners.slice(0, 1)] };
+      wish = rematchOf(first, tableName(session), owners);
     }
   };
   const all = idle.map(({ address }) => address);

@@ -16,6 +16,7 @@ export const HOLDER_CONTRACT_NAMES = [
   "GameEngine",
   "StateChannels",
   "Marketplace",
+  "GameQuests",
 ] as const;
 export type HolderContractName = (typeof HOLDER_CONTRACT_NAMES)[number];
 

@@ -22,6 +22,8 @@ export interface GameWithRules extends HostedGame {
   /** Deployed bytecode of the rules, in hex. */
   readonly code: string;
   readonly callGas: number;
+  /** CID of the board that the operator has listed, if that is not the manifest's. Tables with a stake show this one. */
+  readonly listedBoard?: string | undefined;
 }
 
 /** An entry of `SAMPLES_FILE`. */

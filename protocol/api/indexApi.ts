@@ -376,3 +376,30 @@ export const scoreSchema = z.object({
   games: count,
 });
 export type Score = z.infer<typeof scoreSchema>;
+
+export const orderSchema = z
+  .object({
+    hash,
+    order: z.object({
+      ...{ side: count, maker: address, taker: address, id: amount, amount, token: address, unitPrice: amount },
+      ...{ maxFeeBps: amount, expiry: amount, salt: amount, counter: amount },
+    }),
+    signature: hex,
+  })
+  .describe("A signed ask for coins, as `Marketplace.fill` takes it.");
+export type IndexedOrder = z.infer<typeof orderSchema>;
+
+export const questSchema = z
+  .object({
+    ...{ id: count, until: time, played: count, won: count, achievements: amount.describe("Bits.") },
+    ...{ item: amount, amount, left: count.describe("Players who can still claim it.") },
+  })
+  .describe("A quest of `GameQuests`.");
+export type IndexedQuest = z.infer<typeof questSchema>;
+
+export const questsSchema = z.object({
+  quests: z.array(questSchema),
+  claimed: z.array(count).describe("Those of them that the player has claimed."),
+  achievements: amount.describe("The player's bits in this game."),
+});
+export type GameQuests = z.infer<typeof questsSchema>;

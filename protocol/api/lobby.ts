@@ -53,6 +53,12 @@ export const termsOf = ({ gameId, stake, seats, moveSeconds, lifeSeconds, allows
   ...{ gameId, stake, seats, moveSeconds, lifeSeconds, allowsItems },
 });
 
+/** Returns the wish for a rematch, which the next player opens. @param table The name of the table before. */
+export const rematchOf = (terms: TableTerms, table: string, owners: readonly string[]): Wish => ({
+  ...termsOf(terms),
+  ...{ room: table, players: [...owners.slice(1), ...owners.slice(0, 1)] },
+});
+
 /** The text that a player signs. @param challenge The lobby's, for this socket. */
 export const wishText = (challenge: string, wish: Wish): string =>
   `COS GameNet lobby ${challenge} ${JSON.stringify([termsOf(wish), wish.room, wish.players])}`;

@@ -75,3 +75,12 @@ export function exitFee(amount: bigint, fixed: bigint): bigint {
   const fee = amount / 1_000n + fixed;
   return 2n * fee > amount ? 0n : fee;
 }
+
+/** An entry of the sponsor's answer to `GET /sponsor/quests/:owner`: the games that it can prove for a quest. */
+export interface QuestProgress {
+  readonly quest: number;
+  readonly played: number;
+  readonly won: number;
+  /** Bits, decimal. */
+  readonly achievements: string;
+}

@@ -37,6 +37,11 @@ export const manifestSchema = words.extend({
     )
     .max(32)
     .default([]),
+  /** Names of the bits of `IGameAchievements`, from bit 0 on. */
+  achievements: z
+    .array(itemWords.extend({ translations: translated(itemWords) }))
+    .max(32)
+    .default([]),
 });
 export type Manifest = z.output<typeof manifestSchema>;
 

@@ -19,6 +19,7 @@ const pathsOf = new WeakMap<Server, Set<string>>();
 
 /** Takes what the clients of a `SocketServer` do. A client is a number that is never used again. */
 export interface SocketHandler {
+  opened?(client: number): void;
   /** A client's next message waits until the promise resolves; if it rejects, the client is disconnected. */
   received(client: number, source: string, text: string): Promise<void>;
   closed(client: number): void;
@@ -78,6 +79,10 @@ export class SocketServer {
     }
   }
 
+  drop(client: number): void {
+    this.connections.get(client)?.socket.terminate();
+  }
+
   /** Tells all clients to connect and subscribe again, since the handler has lost what it knew of them. */
   disconnect(): void {
     for (const { socket } of this.connections.values()) socket.close(RESTARTING, "restarting");
@@ -98,6 +103,7 @@ export class SocketServer {
     const client = this.count++;
     const connection: Connection = { socket, source, alive: true, untaken: [], taken: Promise.resolve() };
     this.connections.set(client, connection);
+    this.handler.opened?.(client);
     socket.on("pong", () => (connection.alive = true));
     socket.on("ping", (data) => {
       if (socket.bufferedAmount < MAX_BUFFERED_FOR_PONG) socket.pong(data);

@@ -1,4 +1,10 @@
-import type { AnswerMessage, BoardError, HostMessage, TableMessage } from "../../protocol/game/tableProtocol";
+import type {
+  AnswerMessage,
+  BoardError,
+  BoardRequest,
+  HostMessage,
+  TableMessage,
+} from "../../protocol/game/tableProtocol";
 import { bytesToHex, hexToBytes } from "../../protocol/hex";
 
 const RETRY_MS = 250;
@@ -39,7 +45,7 @@ export function connect(show: (table: BoardTable) => void): void {
 
 /** Speaks the table protocol as a board, over any transport. Returns the function that takes the host's messages. */
 export function boardClient(
-  send: (request: object) => void,
+  send: (request: BoardRequest) => void,
   show: (table: BoardTable) => void,
 ): (message: HostMessage) => void {
   const waiting = new Map<number, (answer: AnswerMessage) => void>();
@@ -47,7 +53,7 @@ export function boardClient(
   const ask = async (request: object, attempt = 1): Promise<AnswerMessage> => {
     const answer = await new Promise<AnswerMessage>((resolve) => {
       waiting.set(++id, resolve);
-      send({ ...request, id });
+      send({ ...request, id } as BoardRequest);
     });
     if (answer.error !== "RATE_LIMITED" || attempt === ATTEMPTS) return answer;
     await new Promise((resolve) => setTimeout(resolve, RETRY_MS));

@@ -61,7 +61,7 @@ export async function bridge({ site, game: path, data, port, say, signal }: Brid
 }
 
 /** Listens on loopback under a secret path. Browsers name their page's origin, and are refused. */
-export async function serve(seat: Pick<EngineSeat, "attach">, port: number, signal: AbortSignal): Promise<string> {
+async function serve(seat: EngineSeat, port: number, signal: AbortSignal): Promise<string> {
   const path = `/${randomBytes(16).toString("hex")}`;
   const sockets = new WebSocketServer({
     ...{ host: "127.0.0.1", port, path, maxPayload: MOST_BYTES },

@@ -60,13 +60,13 @@ program
 onChain("publish", "deploy, register, list on layer 2 and upload this folder's game; it can be repeated").action(
   (options: SiteOptions) => asStudio(options, (studio) => publish(studio, HERE)),
 );
-onChain("items", "define, mint, deposit and offer the items of game.json; it can be repeated")
+onChain("items", "define, mint, deposit and offer the items of game.json, and open its quests; it can be repeated")
   .option("--game <number>", "default: the one that publish has registered", whole)
   .action(({ game, ...options }: SiteOptions & { readonly game?: number }) =>
     asStudio(options, (studio) => {
       const id = game ?? publishedIn(HERE)[studio.network.id];
       if (id === undefined) throw new CommandError("this game is not on that site: run cos-gamenet publish first");
-      return stockShop(studio, id, readGameFile(HERE).items);
+      return stockShop(studio, id, readGameFile(HERE));
     }),
   );
 atSite("bridge <game>", "let an engine on this machine play a game, by its number or its path on the site")

@@ -29,6 +29,23 @@ const sourceSchema = z.looseObject({
       }),
     )
     .default([]),
+  quests: z
+    .array(
+      z.strictObject({
+        /** Number of the item, of which each player gets a piece. */
+        item: z.int().min(1),
+        played: z.int().min(0).default(0),
+        won: z.int().min(0).default(0),
+        /** Places in the list of achievements. */
+        achievements: z.array(z.int().min(0).max(255)).default([]),
+        /** Players who can get the reward. */
+        claims: z.int().min(1),
+        /** It ends when this day of UTC begins. */
+        until: z.iso.date("give a day, such as 2030-12-31"),
+      }),
+    )
+    .max(20)
+    .default([]),
 });
 export type GameSource = z.output<typeof sourceSchema>;
 

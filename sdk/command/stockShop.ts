@@ -4,6 +4,7 @@ import type { LedgerAccount } from "../layer2/ledgerAccount";
 import { Layer2 } from "../layer2/layer2";
 import { ASSET } from "../layer2/rollupClient";
 import { CommandError } from "./commandError";
+import { defineQuests } from "./defineQuests";
 import { GAME_FILE, type GameSource } from "./packGame";
 import { waitFor, type Studio } from "./studio";
 
@@ -18,9 +19,9 @@ type Item = GameSource["items"][number];
 
 /**
  * Defines a game's items, mints their stock, brings it to layer 2, and offers it at their prices; each only if that is
- * missing. The wallet is the game's developer or operator. An item's stock is its cap for ever.
+ * missing. The wallet is the game's developer or operator. Stock and rewards are an item's cap for ever. Then it defines the quests.
  */
-export async function stockShop(studio: Studio, gameId: number, items: readonly Item[]): Promise<void> {
+export async function stockShop(studio: Studio, gameId: number, { items, quests }: GameSource): Promise<void> {
   const { server, network, provider, wallet, assets, contracts, say } = studio;
   if (items.length === 0 || items.some(({ number }, at) => number !== at + 1))
     throw new CommandError(`${GAME_FILE}: give items, and number them 1, 2, 3 in their order`);
@@ -35,7 +36,7 @@ export async function stockShop(studio: Studio, gameId: number, items: readonly 
   let entry = -1n;
   for (const item of items) {
     const id = equipmentId(gameId, item.number);
-    const held = await mint(studio, gameId, item);
+    const held = await mint(studio, gameId, item, quests);
     if (held > 0n) entry = await layer2.contracts.depositItems(wallet, id, held, wallet.address, account.index);
     if ((await marketOf(id)) === undefined) entry = await layer2.contracts.listItem(wallet, id, ASSET.BNB);
   }
@@ -55,16 +56,22 @@ export async function stockShop(studio: Studio, gameId: number, items: readonly 
       });
     say(`item ${number}: ${stock === undefined ? "sold out" : `${stock.amount} offered at ${price}, for a year`}`);
   }
+  await defineQuests(studio, gameId, quests);
   say(`The shop is at ${server.origin}/market/${gameId}`);
 }
 
 /** Returns the pieces of an item that the wallet has on layer 1, once all are minted. */
-async function mint({ assets, wallet, registry }: Studio, gameId: number, { number, stock }: Item): Promise<bigint> {
+async function mint(
+  { assets, wallet, registry }: Studio,
+  gameId: number,
+  { number, stock }: Item,
+  quests: GameSource["quests"],
+): Promise<bigint> {
   const id = equipmentId(gameId, number);
   if (Number((await assets.read("itemCount", [gameId]))[0]) < number) {
     const [uri] = await registry.read("metadataOf", [gameId]);
     const terms = {
-      cap: stock,
+      cap: quests.reduce((sum, { item, claims }) => sum + (item === number ? claims : 0), stock),
       royaltyReceiver: wallet.address,
       royaltyBps: ROYALTY_BPS,
       uri: `${uri}#/items/${number - 1}`,
@@ -72,7 +79,8 @@ async function mint({ assets, wallet, registry }: Studio, gameId: number, { numb
     await assets.write(wallet, "defineItem", [gameId, { kind: KIND.equipment, unique: false, bound: false, ...terms }]);
   }
   const [[cap, minted]] = (await assets.read("itemOf", [id])) as [[bigint, bigint]];
-  if (minted < cap) await assets.write(wallet, "mint", [wallet.address, id, cap - minted]);
+  const missing = (cap < stock ? cap : BigInt(stock)) - minted;
+  if (missing > 0n) await assets.write(wallet, "mint", [wallet.address, id, missing]);
   return (await assets.read("balanceOf", [wallet.address, id]))[0] as bigint;
 }
 

@@ -1,4 +1,5 @@
 import type { GameWithRules } from "../../protocol/api/hostedGames";
+import type { TableTerms } from "../../protocol/api/lobby";
 import type { ReadyNetwork } from "../../protocol/api/siteNetwork";
 import type { HostMessage } from "../../protocol/game/tableProtocol";
 import { BoardHost } from "../board/host";
@@ -8,7 +9,7 @@ import { tablesOf, type Guest, type KeyStore } from "./guest";
 import { findTable } from "./lobby";
 import type { Server } from "./server";
 import { Table, type TableView } from "./table";
-import { tablesOffered } from "./tableTerms";
+import { fastStake, tablesOffered } from "./tableTerms";
 import { forcingAt, watch } from "./watch";
 
 export interface EngineOptions {
@@ -65,7 +66,7 @@ export class EngineSeat {
       return "BUSY";
     const wishing = (this.wishing = new AbortController());
     try {
-      const fast = (await guest.api.info()).fastStakes.find(({ asset }) => asset === 0)?.stake ?? 0n;
+      const fast = await fastStake(guest.api);
       const offered = tablesOffered(game, Number(seats ?? game.manifest.tables[0]?.seats), {
         most: BigInt(network.stake),
         fast,
@@ -76,7 +77,7 @@ export class EngineSeat {
       if (terms === undefined) return "NOT_OFFERED";
       const wish = { ...terms, room: typeof room === "string" ? room : undefined };
       const session = await findTable({ server, guest, wish, signal: AbortSignal.any([signal, wishing.signal]) });
-      return session === undefined ? "CANCELLED" : void (await this.sit(session));
+      return session === undefined ? "CANCELLED" : void (await this.sit(session, terms));
     } finally {
       this.wishing = undefined;
     }
@@ -86,13 +87,14 @@ export class EngineSeat {
     return this.table?.view.canResign === true ? this.table.play({ move: "0x" }) : "ILLEGAL";
   }
 
-  private async sit(session: SessionId): Promise<void> {
+  private async sit(session: SessionId, agreed?: TableTerms): Promise<void> {
     const { server, network, game, guest, store, signal } = this.options;
     const [rules, forcing] = [await rulesOfCode(game.code, game.callGas), forcingAt(server, network, session)];
     const table: Table = new Table({
       api: guest.api,
       guest,
       session,
+      agreed,
       rules,
       store,
       forcing,

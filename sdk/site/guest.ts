@@ -184,6 +184,12 @@ export async function ownKeyOf(network: ReadyNetwork, owner: string, keys: KeySt
 export const playsAt = ({ key }: Pick<Guest, "key">, seat: Seat): boolean =>
   seat.owner === key || (seat.slot !== 0 && seat.key === key);
 
+/** Returns an owner's seat. One with a key comes first: strangers can hand the owner an account that sits there too. */
+export function seatOf({ players }: LedgerSession, owner: string | undefined): Seat | undefined {
+  const own = players.filter((seat) => seat.owner === owner?.toLowerCase());
+  return own.find(({ slot }) => slot !== 0) ?? own[0];
+}
+
 /** Returns the sessions in which this browser plays. */
 export async function tablesOf(guest: Guest): Promise<readonly LedgerSession[]> {
   const { api, account } = guest;

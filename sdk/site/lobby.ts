@@ -1,6 +1,7 @@
 import { LOBBY_PATH, SIT_MS, wishText, type FromLobby, type ToLobby, type Wish } from "../../protocol/api/lobby";
 import { pause } from "../chain/pause";
 import { SdkError } from "../errors";
+import type { LedgerSession } from "../layer2/sequencerApi";
 import { NO_ITEM, type ItemId, type SessionId } from "../layer2/terms";
 import { Turns } from "../turns";
 import { ignoreRefusal, type Guest } from "./guest";
@@ -11,6 +12,8 @@ import { waitsOn } from "./tableTerms";
 /** Time in which a table can start, and a join be used. After it the sequencer returns the stakes. */
 const START_SECONDS = 60;
 const RETRY_MS = 700;
+/** Attempts to read a table at which the player may sit. */
+const READINGS = 30;
 const MOST_PAUSE_MS = 8_000;
 
 export interface Seeking {
@@ -21,6 +24,8 @@ export interface Seeking {
   readonly item?: ItemId | undefined;
   /** Told when the lobby keeps the wish, when the players are found, and when the connection is lost. */
   readonly onStage?: (stage: "waiting" | "sitting" | "offline") => void;
+  /** Told each table at which the player may sit from now on, whatever the sequencer says later. */
+  readonly onSeat?: (table: SessionId) => void;
   /** Ends the wish. */
   readonly signal: AbortSignal;
 }
@@ -83,6 +88,8 @@ async function visit({ server, guest, wish, onStage, signal }: Seeking, seat: Se
 class Seat {
   /** The table at which the player may sit. */
   private table: SessionId | undefined;
+  /** True once a seat there was acknowledged. One owner can take several. */
+  private isTaken = false;
 
   constructor(private readonly seeking: Seeking) {}
 
@@ -95,20 +102,27 @@ class Seat {
     if (game === undefined) throw new ServerError("NO_GAME");
     const terms = { ...wish, game, stake: BigInt(wish.stake), players: wish.seats, setup: new Uint8Array() };
     this.table = (await guest.account.openSession(guest.balance, { ...terms, startBy, guests, item })).session;
+    this.isTaken = true;
+    this.seeking.onSeat?.(this.table);
     return this.table.index;
   }
 
   /** Joins the table at a leaf, if it has the wish's terms. */
   async join(index: number): Promise<number | undefined> {
-    const { server, guest, wish, item, signal } = this.seeking;
+    const { server, guest, wish, item, signal, onSeat } = this.seeking;
+    if (this.isTaken) return undefined;
     const validUntil = await after(server, START_SECONDS);
     for (const until = performance.now() + SIT_MS; performance.now() < until; await pause(RETRY_MS, signal)) {
       const found = await guest.api.session(index);
       if (found === undefined || signal.aborted || (this.table ?? found).opening !== found.opening) return undefined;
       if (!waitsOn(found, wish) || !this.areWanted([...found.guests, found.players[0]?.owner ?? ""])) return undefined;
+      // Its opener could otherwise begin the game hours later.
+      if (found.startBy > validUntil + BigInt(START_SECONDS)) return undefined;
       this.table = found;
+      onSeat?.(found);
       try {
         await guest.account.joinSession(found, guest.balance, validUntil, item);
+        this.isTaken = true;
         return index;
       } catch (error) {
         // Another player's item changes the terms, and a table starts only while the queue is taken.
@@ -124,7 +138,7 @@ class Seat {
     const [{ guest, wish }, { table }] = [this.seeking, this];
     if (table === undefined) return undefined;
     for (const isLast of [false, true]) {
-      const found = await guest.api.session(table);
+      const found = await this.read(table);
       if (!found?.players.some(({ account }) => account === guest.account.index)) break;
       if (found.phase === "running") return { index: found.index, opening: found.opening };
       // Refused if the last player has just sat down.
@@ -132,7 +146,17 @@ class Seat {
     }
     // That it has come back is the sequencer's word.
     if (wish.stake !== "0") throw new ServerError("NOBODY_SAT");
+    this.isTaken = false;
     return (this.table = undefined);
+  }
+
+  /** One lost answer must not abandon a game that runs. */
+  private async read(table: SessionId, attempt = 1): Promise<LedgerSession | undefined> {
+    return this.seeking.guest.api.session(table).catch(async (error: unknown) => {
+      if (attempt === READINGS) throw error;
+      await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
+      return this.read(table, attempt + 1);
+    });
   }
 
   /** True unless the wish names its players, and one of these is not among them. */

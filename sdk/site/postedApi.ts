@@ -19,6 +19,7 @@ export interface PostedTable {
   /** Unix second in which its turn ends; too early after a halt of all games. */
   readonly deadline: bigint;
   readonly moveSeconds: number;
+  readonly stake: bigint;
   /** Resolves to true if validators have certified the batch that last changed it. */
   isCertified(): Promise<boolean>;
   whole(): Promise<LedgerSession>;
@@ -70,6 +71,7 @@ export class PostedApi extends SequencerApi {
       state: hexlify(leaf.state),
       deadline: leaf.deadline,
       moveSeconds: leaf.moveSeconds,
+      stake: leaf.stake,
       isCertified: async () =>
         /^(certified|final)$/.test((await ask<IndexedBatch>(this.server, `/api/batches/${batch}`)).status),
       whole: () => this.sessionOf(index, leaf),

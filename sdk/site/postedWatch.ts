@@ -17,13 +17,15 @@ export class PostedWatch {
   /** Undefined if the table does not run in the posted batches. */
   table: PostedTable | undefined;
   isOld = true;
-  /** True once a batch has shown that the table is fast. No forced move would be in time there, so comparing ends. */
+  /** True once the table is known to be fast. No forced move would be in time there, so comparing ends. */
   isFast = false;
   private readAt = 0;
   /** The states that the sequencer has shown, by the number of moves. A time-out gives a second one. */
   private readonly history = new Map<bigint, string[]>();
   /** The posted table that waits for this player while the sequencer is further, and since when. */
   private behind: { readonly progress: bigint; readonly since: number } | undefined;
+  /** Time since which the sequencer denies a seat that the posted table gives to this player. */
+  private deniedSince: number | undefined;
 
   /** @param now Returns the chain's Unix seconds. */
   constructor(
@@ -67,6 +69,15 @@ export class PostedWatch {
     if (found === undefined) return false;
     // A time-out changes the state without a move, and gives a new deadline.
     const isOther = history.get(table.progress)?.includes(table.state) === false;
-    return progress < table.progress || (isOther && (progress > table.progress || this.now() <= table.deadline));
+    const isBehind =
+      progress < table.progress || found.players.some(({ nonce }, at) => nonce < (table.nonces[at] ?? 0n));
+    return isBehind || (isOther && (progress > table.progress || this.now() <= table.deadline));
+  }
+
+  /** True if the sequencer has denied the player's seat for longer than its handover takes to be posted. */
+  async shutsOut(found: LedgerSession | undefined, plays: (session: LedgerSession) => boolean): Promise<boolean> {
+    const posted = found === undefined || plays(found) ? undefined : await this.table?.whole().catch(() => null);
+    if (posted !== null) this.deniedSince = posted && plays(posted) ? (this.deniedSince ?? this.now()) : undefined;
+    return this.now() > (this.deniedSince ?? Infinity) + PATIENCE_SECONDS;
   }
 }

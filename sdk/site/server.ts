@@ -41,7 +41,7 @@ export class ServerError extends Error {
 }
 
 /**
- * Sends a request to the server. The answer is not validated: server and pages come from the same build. Throws
+ * Sends a request to the server. The answer is not validated. Throws
  * ServerError.
  */
 export async function ask<Value>({ origin, fetcher }: Server, path: string, body?: object): Promise<Value> {

@@ -1,4 +1,5 @@
 import { getBytes, hexlify } from "ethers";
+import type { TableTerms } from "../../protocol/api/lobby";
 import type { BoardError } from "../../protocol/game/tableProtocol";
 import type { Move, Position } from "../board/host";
 import { sharesOf } from "../board/localTable";
@@ -8,6 +9,8 @@ import type { SessionId } from "../layer2/terms";
 import { ANYONE, type Rules } from "../rules/rules";
 import { Turns } from "../turns";
 import { ignoreRefusal, playsAt, type Guest, type KeyStore } from "./guest";
+import { noteAfter, withMove, type Kept } from "./keptMoves";
+import { isFast } from "./tableTerms";
 import { PATIENCE_SECONDS, PostedWatch } from "./postedWatch";
 import { progressOf, type PostedTable } from "./postedApi";
 
@@ -16,7 +19,6 @@ const POLL_MS = 500;
 const CALM_MS = 30_000;
 const CERTIFICATE_MS = 3_000;
 const MOST_PAUSE_MS = 8_000;
-const KEPT_MOVES = 64;
 /** Refusals that pass: the move is sent again. */
 const DELAYS = ["NONCE_USED", "NONCE_AHEAD", "BUSY", "RATE_LIMITED", "WRONG_TIME"];
 
@@ -72,19 +74,13 @@ export interface TableOptions {
   /** Absent for a spectator. */
   readonly guest?: Pick<Guest, "account" | "key"> | undefined;
   readonly session: SessionId;
+  /** The terms that the player has wished for. Without them they are the sequencer's word, until a batch has the table. */
+  readonly agreed?: Pick<TableTerms, "stake" | "moveSeconds"> | undefined;
   readonly rules: Rules;
   /** Keeps the seat's note and its move on the way, so that they survive a reload. */
   readonly store: KeyStore;
   readonly onView: (view: TableView) => void;
   readonly forcing?: Forcing | undefined;
-}
-
-/**
- * A stored move with its seat's nonce, and the note that holds after it. One move is signed for each nonce, so the note
- * belongs to the move that counts, also if the sequencer takes back what it has shown.
- */
-interface Kept extends Move {
-  readonly nonce: number;
 }
 
 /** Follows a session on layer 2, and plays one seat: each move that the rules allow is sent until layer 2 has it. */
@@ -98,7 +94,6 @@ export class Table {
   private readonly posted: PostedWatch;
   /** Orders the changes of `kept` and of the view. */
   private readonly turns = new Turns();
-  /** In the order of their nonces. */
   private kept: readonly Kept[] = [];
   private pending: Kept | undefined;
   private pushed: LedgerSession | undefined;
@@ -112,6 +107,7 @@ export class Table {
 
   constructor(private readonly options: TableOptions) {
     this.posted = new PostedWatch(options.rules, options.forcing?.posted, () => this.now());
+    this.posted.isFast = options.agreed !== undefined && isFast(options.agreed);
   }
 
   /** Follows the session until it has ended, also in the posted batches, or `signal` aborts. Failures are retried. */
@@ -144,8 +140,8 @@ export class Table {
       if (session === undefined || seat === undefined || position?.canPlay !== true) return "BUSY";
       if ((await this.after(session, seat, move.move)) === undefined) return "ILLEGAL";
       const nonce = Number(session.players[seat]?.nonce);
-      const earlier = this.kept.filter((each) => each.nonce < nonce).slice(1 - KEPT_MOVES);
-      const kept = [...earlier, { ...move, nonce, note: move.note ?? earlier.at(-1)?.note }];
+      const settled = this.posted.isFast ? nonce : Number(this.posted.table?.nonces[seat] ?? 0);
+      const kept = withMove(this.kept, { ...move, nonce }, settled);
       const stored = this.options.store.put(this.name, JSON.stringify(kept));
       if (
         !(await stored.then(
@@ -187,6 +183,11 @@ export class Table {
     return `table:${this.options.session.opening}:${this.options.guest?.account.index}`;
   }
 
+  private playsIn({ players }: LedgerSession): boolean {
+    const { guest } = this.options;
+    return players.some((seat) => seat.account === guest?.account.index && playsAt(guest, seat));
+  }
+
   private now(): number {
     return this.options.forcing?.now?.() ?? Date.now() / 1_000;
   }
@@ -210,7 +211,9 @@ export class Table {
     const found = known ?? (await api.session(session));
     const finished = found === undefined ? await api.finished(session) : undefined;
     if (found === undefined && this.view.session === undefined) await this.goByPosted();
-    const isOther = await this.posted.contradicts(found, finished !== undefined || phase === "over", this.view.seat);
+    const isOther =
+      (await this.posted.contradicts(found, finished !== undefined || phase === "over", this.view.seat)) ||
+      (await this.posted.shutsOut(found, (each) => this.playsIn(each)));
     if (isOther !== differs) this.show({ differs: isOther });
     if (isOther) {
       await this.goByPosted();
@@ -245,11 +248,11 @@ export class Table {
     const [seat, isElsewhere] = [own?.player, own !== undefined && guest !== undefined && !playsAt(guest, own)];
     if (session.phase === "waiting") return this.show({ phase: "waiting", session, seat, isElsewhere });
     const nonce = Number(own?.nonce);
-    const open = isElsewhere ? undefined : this.kept.find((each) => each.nonce === nonce);
+    const open = isElsewhere ? undefined : this.kept.find((each) => each.nonce === nonce && !each.isReplaced);
     const next = open && (await this.after(session, seat as number, open.move));
     this.pending = next === undefined ? undefined : open;
     if (next === undefined) [this.signed, this.heldSince] = [undefined, undefined];
-    const note = (this.pending ?? this.kept.findLast((each) => each.nonce < nonce))?.note ?? null;
+    const note = this.pending?.note ?? noteAfter(this.kept, nonce, session.state);
     const [{ seats }, state] = [session, next ?? session.state];
     const [shares, turn] = [await sharesOf(rules, session.state, seats), await rules.turn(getBytes(session.state))];
     const canPlay = seat !== undefined && !isElsewhere && next === undefined && shares === null;
@@ -292,8 +295,9 @@ export class Table {
   }
 
   /** True at a low stake, if this very move is legal in a certified state, or if time runs out. Nothing here is the sequencer's word. */
-  private async mayReveal({ stake }: LedgerSession, seat: number, move: string): Promise<boolean> {
+  private async mayReveal(session: LedgerSession, seat: number, move: string): Promise<boolean> {
     const { table } = this.posted;
+    const stake = BigInt((this.options.agreed ?? table ?? session).stake);
     if (this.posted.isFast || stake <= (this.options.forcing?.certifiedAbove ?? stake)) return true;
     if (table === undefined) return this.now() > (this.heldSince ??= this.now()) + PATIENCE_SECONDS;
     if (this.now() > Number(table.deadline) - PATIENCE_SECONDS) return true;

@@ -2,13 +2,17 @@ import type { HostedGame } from "../../protocol/api/hostedGames";
 import type { TableTerms } from "../../protocol/api/lobby";
 import { MAX_LIFE_SECONDS, MIN_MOVES_IN_LIFE, MIN_MOVE_SECONDS } from "../../protocol/layer2/transition/seats";
 import { PROTECTED_MOVE_SECONDS } from "../../protocol/layer2/transition/turns";
-import type { LedgerSession } from "../layer2/sequencerApi";
+import type { LedgerSession, SequencerApi } from "../layer2/sequencerApi";
 
 /** Highest stakes of a site, in wei. @property fast That of the sequencer's fast tables. */
-export interface Stakes {
+interface Stakes {
   readonly most: bigint;
   readonly fast: bigint;
 }
+
+/** Reads the highest stake of the sequencer's fast tables, in wei. */
+export const fastStake = async (api: SequencerApi): Promise<bigint> =>
+  (await api.info()).fastStakes.find(({ asset }) => asset === 0)?.stake ?? 0n;
 
 /** True for a table whose turn is too short for a forced move: its players trust the sequencer with this stake. */
 export const isFast = ({ moveSeconds }: Pick<TableTerms, "moveSeconds">): boolean =>

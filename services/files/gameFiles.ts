@@ -64,7 +64,8 @@ export class GameFiles {
   async game(id: number): Promise<GameWithRules> {
     const game = await this.hosted(id);
     if (game === undefined) throw notFound("UNKNOWN", `game ${id} has no files here: publish it`);
-    return { ...game, ...(await this.rules.forceFetch(id)) };
+    const listedBoard = game.isListed ? undefined : this.whole(this.config.listed[id])?.board.cid;
+    return { ...game, ...(await this.rules.forceFetch(id)), listedBoard };
   }
 
   /** Decides on an upload before its bytes are read. Throws NOT_NAMED, WRONG_BYTES and FULL. */
@@ -116,8 +117,8 @@ export class GameFiles {
 
   private async hosted(id: number): Promise<HostedGame | undefined> {
     if (this.current[id] === undefined) return undefined;
-    const named = manifestCid(await this.uris.forceFetch(id));
-    // Running tables need the game also while the registry names a manifest that is not here.
+    const named = manifestCid(await this.uris.forceFetch(id).catch(() => ""));
+    // Running tables need the game also while the registry is unreadable, or names a manifest that is not here.
     const cid = this.whole(named) === undefined ? this.current[id] : (named as string);
     const manifest = this.whole(cid);
     const isListed = cid === named && (this.config.listsAll || this.config.listed[id] === cid);

@@ -3,7 +3,9 @@ import type {
   GameResult,
   IndexedBalance,
   IndexedEpoch,
+  IndexedOrder,
   IndexedPosition,
+  IndexedQuest,
   Place,
   Rating,
   ReplayData,
@@ -133,8 +135,20 @@ export interface Facts {
   pair: number;
   /** Running sessions with a missed deadline, by their ids. */
   expired: true;
+  /** The owners who have taken a seat, by the ids of sessions that have not ended. */
+  sitters: readonly string[];
   /** Times of an owner's last missed deadlines. */
   missed: readonly number[];
+  /** By item, price and hash. @property checkedAt Key of the maker's last event when it could last be filled. */
+  order: IndexedOrder & { readonly checkedAt: string };
+  /** Id of an order, by its maker and hash. */
+  made: string;
+  /** By game and number. */
+  quest: IndexedQuest;
+  /** By quest and player. */
+  rewarded: true;
+  /** Bits, by game and player. */
+  achieved: string;
   /** The rest has one value each, under the id {@link ONLY}. */
   head: string;
   frozen: number;

@@ -155,6 +155,12 @@ export class IndexStore {
     }
   }
 
+  /** Returns the key of the newest event on a chain that names a subject; empty without one. */
+  async lastChainEvent(subject: string): Promise<string> {
+    const text = `select key from index_subjects where subject = ? and not ${OF_LAYER2} order by key desc limit 1`;
+    return (await this.query<{ key: string }>(text, [subject]))[0]?.key ?? "";
+  }
+
   close(): Promise<void> {
     return this.engine.close();
   }

@@ -45,6 +45,16 @@ export class SponsorAccount {
     return (await this.access.view(abi, to, name, args, signal)) as Value;
   }
 
+  /** Like `view`, for all results of a function that has several. */
+  async viewAll<Values>(abi: Interface, to: string, name: string, args: readonly unknown[], signal: AbortSignal) {
+    const answer = await this.access.request(
+      "eth_call",
+      [{ to, data: abi.encodeFunctionData(name, args) }, "latest"],
+      signal,
+    );
+    return abi.decodeFunctionResult(name, answer as string) as Values;
+  }
+
   /** Sends a call once for each key; see `sendOnce`. One that could not be paid would block all later nonces. */
   async send(key: string, call: Call, signal: AbortSignal): Promise<Sent> {
     const { value = 0n } = call;

@@ -20,6 +20,8 @@ export interface SponsorConfig extends Readonly<z.output<typeof sponsorSettings>
   readonly relayer: RelayerConfig;
   /** Address of `RollupVault`. */
   readonly vault: string;
+  /** Address of `GameQuests`. */
+  readonly quests: string;
   /** URL of the sequencer. */
   readonly sequencer: string;
   /** Numbers of the site's games, which it brings to layer 2. */

@@ -10,6 +10,7 @@ import type { Clock } from "../../runtime/ports";
 import type { Exits } from "./exits";
 import type { Forces } from "./forces";
 import type { Guests } from "./guests";
+import type { Quests } from "./quests";
 
 /** Requests of one network address: a second, and at once. */
 const RATE = [5, 50] as const;
@@ -17,6 +18,7 @@ const MAX_BODY_BYTES = 2_048;
 
 const guestBody = z.strictObject({ address });
 const claimBody = z.strictObject({ leaf: z.int().positive().max(0xffff_ffff) });
+const questBody = claimBody.extend({ quest: z.int().positive(), seat: z.int().min(0).max(15) });
 /** At most `Rollup.MAX_FORCED_BYTES`. */
 const forceBody = z.strictObject({ signed: z.string().regex(/^0x([0-9a-f]{2}){1,512}$/, "give lowercase hex") });
 
@@ -24,10 +26,11 @@ export interface Duties {
   readonly guests: Guests;
   readonly exits: Exits;
   readonly forces: Forces;
+  readonly quests: Quests;
 }
 
 /** Adds the sponsor's routes; `README.md` lists them. */
-export function sponsorRoutes(app: FastifyInstance, { guests, exits, forces }: Duties, clock: Clock): void {
+export function sponsorRoutes(app: FastifyInstance, { guests, exits, forces, quests }: Duties, clock: Clock): void {
   const rate = new RateLimit(...RATE, clock);
   const closing = closingSignal(app);
   const clientOf = ({ ip }: FastifyRequest): string => {
@@ -47,5 +50,14 @@ export function sponsorRoutes(app: FastifyInstance, { guests, exits, forces }: D
   app.post("/sponsor/forces", { bodyLimit: MAX_BODY_BYTES }, async (request) => {
     await forces.request(parseRequest(forceBody, request.body).signed, clientOf(request), closing);
     return {};
+  });
+  app.post("/sponsor/quests", async (request) => {
+    const { quest, leaf, seat } = parseRequest(questBody, request.body);
+    await quests.request(BigInt(quest), leaf, seat, clientOf(request), closing);
+    return {};
+  });
+  app.get("/sponsor/quests/:address", async (request) => {
+    clientOf(request);
+    return quests.progress(parseRequest(guestBody, request.params).address.toLowerCase());
   });
 }

@@ -26,6 +26,21 @@ interface Tables {
   /** First leaf that was not searched for exits. */
   sponsor_cursor: { id: bigint; leaf: bigint };
   sponsor_forces: ForceRow;
+  /**
+   * A player in a quest, until a Unix millisecond. `games` is the JSON of `Counted`s. `batch` is 0 until they suffice,
+   * then the one that must be final, and 0 again after the claim.
+   */
+  sponsor_questers: {
+    quest: bigint;
+    owner: string;
+    until: bigint;
+    games: string;
+    batch: bigint;
+    tried: bigint;
+    retry_at: bigint;
+  };
+  /** Seats whose tables may end in a game that counts, until a Unix millisecond. */
+  sponsor_seats: { quest: bigint; owner: string; opening: string; leaf: bigint; seat: bigint; until: bigint };
 }
 
 export type SponsorDb = Kysely<Tables>;
@@ -36,6 +51,10 @@ const TABLES = [
   "sponsor_cursor (id bigint primary key, leaf bigint not null)",
   `sponsor_forces (subject text primary key, signed text not null, client text not null, day bigint not null,
     gwei bigint not null, due_at bigint not null, queued bigint not null)`,
+  `sponsor_questers (owner text, quest bigint, until bigint not null, games text not null, batch bigint not null,
+    tried bigint not null, retry_at bigint not null, primary key (owner, quest))`,
+  `sponsor_seats (owner text, quest bigint, opening text, leaf bigint not null, seat bigint not null, until bigint not null,
+    primary key (owner, quest, opening))`,
 ];
 
 export const GWEI = 10n ** 9n;

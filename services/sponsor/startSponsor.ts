@@ -24,6 +24,7 @@ import { Budget, PURPOSES } from "./budget";
 import { Exits } from "./exits";
 import { Forces } from "./forces";
 import { Guests } from "./guests";
+import { Quests } from "./quests";
 import { SponsorAccount } from "./sponsorAccount";
 import type { SponsorConfig } from "./sponsorConfig";
 import type { SponsorDeps } from "./sponsorDeps";
@@ -68,7 +69,7 @@ async function sponsorRole(config: SponsorConfig, context: Context, closables: C
   };
   const key = await loadPrivateKey(config.relayer.sender as KeySource, { prompt: undefined, warn: () => undefined });
   const guests = new Guests(deps, await walletSigner(new Wallet(key), { chainId, rollup }), chainId);
-  const duties: Duties = { guests, exits: new Exits(deps), forces: new Forces(deps) };
+  const duties: Duties = { guests, exits: new Exits(deps), forces: new Forces(deps), quests: new Quests(deps) };
   let ending = new AbortController().signal;
   const run = async (signal: AbortSignal): Promise<void> => {
     ending = signal;

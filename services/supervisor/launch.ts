@@ -65,7 +65,7 @@ export async function planLaunch(site: SiteConfig, signal: AbortSignal): Promise
 
 /** Says what a launch pays for, and what the site may spend afterwards. */
 export function launchInWords({ sponsor }: SiteConfig, { bond, games }: Launch): string {
-  const [gas, advance] = [2n * sponsor.dailyGas, sponsor.mostAdvance].map(formatEther);
+  const [gas, advance] = [3n * sponsor.dailyGas, sponsor.mostAdvance].map(formatEther);
   return [
     "This is the site's first start. It will",
     ...(bond === 0n ? [] : [`- pay the sequencer's bond of ${formatEther(bond)} BNB, which a false batch loses;`]),
@@ -133,8 +133,10 @@ async function register(
       return [`register ${game} as ${id} in ${registry}`, { to: registry, data }];
     });
     if (site.shopkeeper !== undefined && sample?.manifest.items.length) {
-      const data = GAME_REGISTRY.encodeFunctionData("setOperator", [id, site.shopkeeper, true]);
-      await send(async () => [`shopkeeper of ${id} in ${registry}`, { to: registry, data }]);
+      for (const operator of [site.shopkeeper, site.sponsor.quests]) {
+        const data = GAME_REGISTRY.encodeFunctionData("setOperator", [id, operator, true]);
+        await send(async () => [`operator ${operator} of ${id} in ${registry}`, { to: registry, data }]);
+      }
     }
     say(`${game} registered`);
   }

@@ -145,6 +145,7 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
       storeAt("sponsor.postgres", file.sponsor.postgres) ?? shared,
     ),
     vault: chains[0].record.contracts.RollupVault?.address as string,
+    quests: chains[0].record.contracts.GameQuests?.address as string,
   };
   const files = { ...file.files, ...place(5, file.files), proxies: [LOOPBACK], directory: join(directory, "files") };
   const [endpoint, ...others] = chains.map(({ chainId, endpoints }, at) => {

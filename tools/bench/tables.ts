@@ -77,6 +77,7 @@ class Player {
       api: guest.api,
       guest,
       session,
+      agreed: wish,
       rules,
       store: memoryKeyStore(),
       forcing: forcingAt(server, network, session),

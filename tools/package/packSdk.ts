@@ -3,10 +3,6 @@ import { cpSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } f
 import { join, parse, resolve } from "node:path";
 import { build } from "esbuild";
 import ts from "typescript";
-import { buildArtifacts } from "../../deploy/contracts";
-import { presentArtifacts } from "../../deploy/build/packedArtifacts";
-import type { SessionContracts } from "../../sdk/localGame";
-import { compileContracts } from "../../devnet/compileContracts";
 
 /**
  * Makes the SDK's package: compiled modules, one for each use, their types, the contracts that a game's rules import,
@@ -24,8 +20,6 @@ const CONTRACTS = [
   "game/libraries/GameErrors.sol",
   "game/libraries/OwnItems.sol",
 ];
-/** Contracts that a local chain needs for sessions. */
-const SESSION_CONTRACTS = ["AccessManager", "GameRegistry", "RevenueSplitter", "GameRevenue", "GameEngine"] as const;
 
 /** A relative import in a declaration. */
 const IMPORT = /(from "|import\(")(\.[^"]+)"/g;
@@ -49,7 +43,6 @@ async function main(): Promise<void> {
   const imported = await compile([...entries, COMMAND, DEV_PAGE]);
   declare(entries);
   for (const contract of CONTRACTS) cpSync(join(ROOT, "contracts", contract), join(OUT, "contracts", contract));
-  writeFileSync(join(OUT, "contracts/sessions.json"), JSON.stringify(await sessionContracts()));
   for (const [from, to] of [
     ["sdk/template", "template"],
     ["sdk/godot", "godot"],
@@ -64,13 +57,6 @@ async function main(): Promise<void> {
   // By a shell, since npm is a batch file on Windows.
   const tarball = execSync("npm pack --silent", { cwd: OUT, encoding: "utf8" }).trim();
   console.log(join(OUT, tarball));
-}
-
-/** Returns the creation code by contract. */
-async function sessionContracts(): Promise<SessionContracts> {
-  const artifacts = await presentArtifacts(buildArtifacts(), compileContracts);
-  const codes = SESSION_CONTRACTS.map(async (name) => [name, (await artifacts(name)).bytecode] as const);
-  return Object.fromEntries(await Promise.all(codes)) as SessionContracts;
 }
 
 /** Compiles the entries; returns the packages that they import. */

@@ -14,7 +14,7 @@ const input = {
     optimizer: { enabled: true, runs: 1_000 },
     // By default the compiler appends data to the code, which the registry would refuse.
     metadata: { appendCBOR: false },
-    outputSelection: { "*": { "*": ["abi", "evm.bytecode.object", "evm.deployedBytecode.object"] } },
+    outputSelection: { "*": { "*": ["abi", "evm.deployedBytecode.object"] } },
   },
 };
 
@@ -32,6 +32,6 @@ for (const { formattedMessage } of errors) console.error(formattedMessage);
 if (errors.some(({ severity }: { severity: string }) => severity === "error")) process.exit(1);
 
 const { abi, evm } = contracts[SOURCE].MyGame;
-const compiled = { abi, bytecode: `0x${evm.bytecode.object}`, deployedBytecode: `0x${evm.deployedBytecode.object}` };
+const compiled = { abi, deployedBytecode: `0x${evm.deployedBytecode.object}` };
 mkdirSync("build", { recursive: true });
 writeFileSync("build/MyGame.json", JSON.stringify({ ...compiled, callGas: CALL_GAS }));

@@ -12,6 +12,7 @@ import { chainReadSchema } from "./chainReads";
 import { csvOf } from "./csv";
 import { addEventStream } from "./eventStream";
 import { isList, openApiOf } from "./openApi";
+import { addOrder } from "./queries/orders";
 import { PARAMETER, chainOf, type Index, type Route } from "./route";
 import { ROUTES } from "./routes";
 
@@ -65,6 +66,7 @@ export function buildIndexApi(index: Index, log: Log): FastifyInstance {
     const { method, params } = parseRequest(chainReadSchema, request.body);
     return { result: await answers.remote(request, (signal) => chain.ask(method, params, signal)) };
   });
+  app.post("/api/orders", (request) => answers.remote(request, (signal) => addOrder(index, request.body, signal)));
   addEventStream(app, index, { allows: (client) => rate.allows(client, 0), charge }, log);
   let description: object | undefined;
   app.get("/openapi.json", async () => (description ??= openApiOf(ROUTES)));

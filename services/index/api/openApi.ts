@@ -54,6 +54,13 @@ export function openApiOf(routes: readonly Route[]): object {
           responses: responses({ "text/event-stream": { schema: schemaOf(eventSchema) } }),
         },
       },
+      "/api/orders": {
+        post: {
+          summary: "Keeps a signed ask for coins while it can be filled: the file that the task market:list writes",
+          requestBody: { required: true, content: json(z.looseObject({ format: z.string() })) },
+          responses: responses(json(z.object({ hash: z.string() }))),
+        },
+      },
       "/api/chains/{chainId}/rpc": {
         post: {
           summary: "A header, proof or code from one of the chain's endpoints, unverified",

@@ -2,6 +2,7 @@ import { z } from "zod";
 import * as api from "../../../protocol/api/indexApi";
 import { LAYER2, sortable, type Facts } from "../facts";
 import { DAY_SECONDS, LEAST_OPPONENTS, withoutOpponents } from "../layer2/results";
+import { MOST_ORDERS, ordersBy, ordersFor } from "./queries/orders";
 import { PAGING, PARAMETER, known, paged, route, type Route } from "./route";
 
 const { whole, address } = PARAMETER;
@@ -9,8 +10,9 @@ const { whole, address } = PARAMETER;
 const MOST_GAMES = 100;
 /** A tournament's games that are added up, and its players that are shown. */
 const TOURNAMENT = { games: 5_000, players: 25 } as const;
+const MOST_QUESTS = 20;
 
-/** The GET routes of players and their games. */
+/** The GET routes of players, their games and their items. */
 export const PLAY_ROUTES: readonly Route[] = [
   route({
     path: "/results/:table",
@@ -85,5 +87,37 @@ export const PLAY_ROUTES: readonly Route[] = [
       }
       return [...scores.values()].sort((a, b) => b.points - a.points || a.games - b.games).slice(0, TOURNAMENT.players);
     },
+  }),
+  route({
+    path: "/games/:gameId/quests",
+    summary: `A game's newest ${MOST_QUESTS} quests, and what a player has got`,
+    cost: "stored",
+    input: { gameId: whole, player: address.optional() },
+    output: api.questsSchema,
+    async answer({ store }, { gameId, player }) {
+      const quests = [...(await store.factsUnder("quest", `${gameId}:`, undefined, MOST_QUESTS)).values()];
+      const rewarded = await store.facts(
+        "rewarded",
+        quests.map(({ id }) => `${id}:${player}`),
+      );
+      const claimed = [...rewarded.keys()].map((id) => Number.parseInt(id));
+      return { quests, claimed, achievements: (await store.fact("achieved", `${gameId}:${player}`)) ?? "0" };
+    },
+  }),
+  route({
+    path: "/items/:id/orders",
+    summary: `The ${MOST_ORDERS.item} cheapest signed orders for an item on layer 1`,
+    cost: "remote",
+    input: { id: z.string().regex(/^[1-9]\d{0,77}$/, "give an item's id, decimal") },
+    output: z.array(api.orderSchema),
+    answer: (index, { id }, signal) => ordersFor(index, id, signal),
+  }),
+  route({
+    path: "/addresses/:address/orders",
+    summary: "A maker's signed orders",
+    cost: "remote",
+    input: { address },
+    output: z.array(api.orderSchema),
+    answer: (index, { address }, signal) => ordersBy(index, address, signal),
   }),
 ];

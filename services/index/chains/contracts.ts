@@ -26,6 +26,7 @@ import { VESTING } from "../../../protocol/abi/vesting";
 import type { DecodedLog } from "./decodeLog";
 import type { Handlers } from "../handlers/handler";
 import { LANE_HANDLERS } from "../handlers/laneHandlers";
+import { QUEST_HANDLERS } from "../handlers/questHandlers";
 import { ACCESS_MANAGER, ROLE_HANDLERS } from "../handlers/roleHandlers";
 import { ROLLUP_HANDLERS } from "../handlers/rollupHandlers";
 import { STAKE_HANDLERS } from "../handlers/stakeHandlers";
@@ -58,7 +59,7 @@ export const CONTRACTS: Readonly<Record<string, { readonly abi: Interface; reado
   GameRevenue: { abi: GAME_REVENUE },
   GameEngine: { abi: GAME_ENGINE },
   GameAssets: { abi: GAME_ASSETS },
-  GameQuests: { abi: GAME_QUESTS },
+  GameQuests: { abi: GAME_QUESTS, handlers: QUEST_HANDLERS },
   Marketplace: { abi: MARKETPLACE },
   StateChannels: { abi: STATE_CHANNELS },
 };

@@ -24,6 +24,8 @@ import { recordResults, type Ending } from "./results";
 
 /** Expired events that a batch deletes beyond the number of its own, so that no write takes long. */
 const MORE_DELETED = 10_000;
+/** Owners that are kept for a session, whose seats can be taken and left any number of times. */
+const MOST_SITTERS = 32;
 
 interface RecorderDeps {
   readonly store: IndexStore;
@@ -143,6 +145,10 @@ async function execute(
       transaction: keccak256(concat(parts)),
     };
     changes.add({ ...place, contract: "Layer2", emitter: view.address, name, args }, [...subjects, `batch:${hash}`]);
+    if (args.sitter !== undefined)
+      changes.update("sitters", `${args.sessionId}`, (known = []) =>
+        [...new Set([...known, args.sitter as string])].slice(-MOST_SITTERS),
+      );
     if (args.isExpired === true) changes.set("expired", `${args.sessionId}`, true);
     const result = resultOf(replay, name, args, shares);
     if (result !== undefined) endings.push({ ...result, time, key: place.key });

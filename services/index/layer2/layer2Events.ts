@@ -65,6 +65,9 @@ export function describeStep(replay: BatchReplay, step: ExecutedStep) {
         ...{ sessionId, session: index },
         gameId: game?.kind === "Game" ? `${game.gameId}` : undefined,
         seats: leaf.seats.flatMap(({ balance }) => ownerOf(replay, replay.peek(balance)) ?? []),
+        ...((action.kind === "SessionOpen" || action.kind === "SessionJoin") && {
+          sitter: ownerOf(replay, replay.peek(action.balance)),
+        }),
         ...(action.kind === "SessionTimeout" &&
           before?.kind === "Session" &&
           `${before.state}` !== `${leaf.state}` && { isExpired: true }),

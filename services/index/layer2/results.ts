@@ -40,14 +40,14 @@ export async function recordResults(store: IndexStore, endings: readonly Ending[
     seats.flatMap((one, at) => seats.slice(at + 1).map((other) => pairId(gameId, one, other))),
   );
   const [pairs, changes] = [await store.facts("pair", pairIds), new Changes()];
-  const expired = await store.facts(
-    "expired",
-    endings.map(({ sessionId }) => sessionId),
-  );
+  const ids = endings.map(({ sessionId }) => sessionId);
+  const [expired, sitters] = [await store.facts("expired", ids), await store.facts("sitters", ids)];
   for (const { key, ...result } of endings) {
     const { gameId, seats, shares, table, time } = result;
     changes.set("result", table, result);
-    changes.set("expired", result.sessionId, undefined);
+    for (const kind of ["expired", "sitters"] as const) changes.set(kind, result.sessionId, undefined);
+    // Anybody can hand an account, with its lost game, to a stranger.
+    if (seats.some((owner) => sitters.get(result.sessionId)?.includes(owner) === false)) continue;
     // Among more players the shares do not tell who was late.
     const isTimeout = expired.has(result.sessionId) && seats.length === 2;
     for (const [seat, owner] of seats.entries()) {
@@ -56,53 +56,49 @@ export async function recordResults(store: IndexStore, endings: readonly Ending[
         changes.update("missed", owner, (times = []) => [...times, time].slice(-KEPT_MISSES));
     }
     if (new Set(seats).size < seats.length) continue;
-    const counts = (seat: number, other: number): boolean =>
-      (pairs.get(pairId(gameId, seats[seat], seats[other])) ?? 0) < DAILY_GAMES;
-    const before = seats.map(
-      (owner): Standing =>
-        standings.get(`${owner}:${gameId}`) ?? {
-          gameId,
-          owner,
-          rating: FIRST_RATING,
-          games: 0,
-          wins: 0,
-          opponents: [],
-        },
-    );
-    const ratings = ratingsAfter(
-      before.map(({ rating }) => rating),
-      shares,
-      counts,
-    );
-    if (result.stake === "0" && seats.every((_, seat) => seat === 0 || counts(0, seat)))
-      changes.set(
-        "points",
-        `${gameId}:${key}`,
-        Object.fromEntries(seats.map((owner, seat) => [owner, pointsOf(shares, seat)])),
-      );
-    for (const [seat, old] of before.entries()) {
-      const others = seats.filter((owner) => owner !== old.owner);
-      const hasWon = pointsOf(shares, seat) === 2;
-      const opponents = [...new Set([...old.opponents, ...others])].slice(0, LEAST_OPPONENTS);
-      const standing = {
-        ...old,
-        rating: ratings[seat] as number,
-        games: old.games + 1,
-        wins: old.wins + Number(hasWon),
-        opponents,
-      };
-      standings.set(`${old.owner}:${gameId}`, standing);
-      changes.set("rating", `${old.owner}:${gameId}`, standing);
-      changes.set("rank", rankId(old), undefined);
-      if (opponents.length === LEAST_OPPONENTS) changes.set("rank", rankId(standing), withoutOpponents(standing));
-      for (const id of seats.slice(seat + 1).map((other) => pairId(gameId, old.owner, other))) {
-        pairs.set(id, (pairs.get(id) ?? 0) + 1);
-        changes.set("pair", id, pairs.get(id));
-      }
-    }
+    rate(changes, standings, pairs, (...owners) => pairId(gameId, ...owners), { key, ...result });
   }
   await changes.write(store);
   await store.query("delete from index_facts where kind = 'pair' and id < ?", [day]);
+}
+
+/** Changes the standings of a game's players, and counts their pairs. */
+function rate(
+  changes: Changes,
+  standings: Map<string, Standing>,
+  pairs: Map<string, number>,
+  pairId: (...owners: unknown[]) => string,
+  { key, gameId, seats, shares, stake }: Ending,
+): void {
+  const counts = (seat: number, other: number): boolean =>
+    (pairs.get(pairId(seats[seat], seats[other])) ?? 0) < DAILY_GAMES;
+  const first = { gameId, rating: FIRST_RATING, games: 0, wins: 0, opponents: [] };
+  const before = seats.map((owner): Standing => standings.get(`${owner}:${gameId}`) ?? { ...first, owner });
+  const ratings = ratingsAfter(
+    before.map(({ rating }) => rating),
+    shares,
+    counts,
+  );
+  if (stake === "0" && seats.every((_, seat) => seat === 0 || counts(0, seat)))
+    changes.set(
+      "points",
+      `${gameId}:${key}`,
+      Object.fromEntries(seats.map((owner, seat) => [owner, pointsOf(shares, seat)])),
+    );
+  for (const [seat, old] of before.entries()) {
+    const others = seats.filter((owner) => owner !== old.owner);
+    const opponents = [...new Set([...old.opponents, ...others])].slice(0, LEAST_OPPONENTS);
+    const wins = old.wins + Number(pointsOf(shares, seat) === 2);
+    const standing = { ...old, rating: ratings[seat] as number, games: old.games + 1, wins, opponents };
+    standings.set(`${old.owner}:${gameId}`, standing);
+    changes.set("rating", `${old.owner}:${gameId}`, standing);
+    changes.set("rank", rankId(old), undefined);
+    if (opponents.length === LEAST_OPPONENTS) changes.set("rank", rankId(standing), withoutOpponents(standing));
+    for (const id of seats.slice(seat + 1).map((other) => pairId(old.owner, other))) {
+      pairs.set(id, (pairs.get(id) ?? 0) + 1);
+      changes.set("pair", id, pairs.get(id));
+    }
+  }
 }
 
 export const withoutOpponents = ({ opponents: _, ...rating }: Standing): Facts["rank"] => rating;

@@ -28,7 +28,7 @@ export interface Wisher {
   readonly missed: number;
 }
 
-export interface LobbyPorts {
+interface LobbyPorts {
   readonly clock: Pick<Clock, "monotonic">;
   send(client: number, message: FromLobby): void;
   /** Reads a session, at the expense of a network address. */
@@ -77,6 +77,10 @@ export class Lobby {
     this.entries.set(client, entry);
     this.owners.set(owner, entry);
     this.ports.send(client, { type: "waiting" });
+  }
+
+  has(client: number): boolean {
+    return this.entries.has(client);
   }
 
   /** Ends a client's wish. A match that waits for it goes on until its time is over: it may have sat down. */

@@ -18,6 +18,8 @@ import type { WebConfig } from "../webConfig";
 import { Lobby, type Wisher } from "./lobby";
 
 const STEP_MS = 200;
+/** Time for which a socket may take a place without a wish. */
+const IDLE_MS = 15_000;
 const MOST_BYTES = 2_048;
 /** Messages of one network address: a second, and at once. */
 const RATE = [10, 300] as const;
@@ -80,16 +82,24 @@ export function addLobby(
     if (typeof wisher === "string") send(client, { type: "refused", error: wisher });
     else lobby.add(client, wisher);
   };
+  const neededAt = new Map<number, number>();
+  const opened = (client: number): void => void neededAt.set(client, clock.monotonic());
   const closed = (client: number): void => {
-    challenges.delete(client);
+    for (const each of [challenges, neededAt]) each.delete(client);
     lobby.remove(client);
   };
   const sockets = new SocketServer(
     app.server,
     { path: LOBBY_PATH, mostBytes: MOST_BYTES, proxies: config.proxies },
-    { received, closed },
+    { opened, received, closed },
   );
-  const timer = setInterval(() => void lobby.step(), STEP_MS).unref();
+  const timer = setInterval(() => {
+    for (const [client, at] of neededAt) {
+      if (lobby.has(client)) opened(client);
+      else if (clock.monotonic() > at + IDLE_MS) sockets.drop(client);
+    }
+    void lobby.step();
+  }, STEP_MS).unref();
   app.get(LOBBY_PATH, async (request, reply) => {
     const { game, room } = parseRequest(query, request.query);
     const rows = lobby.waiting(room).filter(({ gameId }) => gameId === (game ?? gameId));

@@ -120,6 +120,7 @@ describe("A game that is made with the packed SDK", () => {
     await pressAsPlayer(bob, "Play now", false);
     await seated;
     const { seat } = (await engine.next(({ type }) => type === "table")) as TableMessage;
+    await boardOf(bob).getByText("● 21").waitFor();
     if (seat === 1) await boardOf(bob).getByRole("button", { name: "Take 1" }).click();
     await engine.next((each) => each.type === "table" && each.state.startsWith(`0x0${seat}`));
     await engine.ask({ type: "play", move: "0x03", note: "0x5ec7" });

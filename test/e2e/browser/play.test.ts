@@ -4,7 +4,19 @@ import { Wallet, parseEther } from "ethers";
 import type { Browser, Page } from "playwright-core";
 import type { Playground } from "../../../devnet/site/playground";
 import { expectAccessible, picture } from "./audit";
-import { SLOW, accountOf, act, button, cashOut, confirm, link as linkTo, region, see, whileWatching } from "./holder";
+import {
+  SLOW,
+  accountOf,
+  act,
+  button,
+  cashOut,
+  confirm,
+  link as linkTo,
+  region,
+  see,
+  useWallet,
+  whileWatching,
+} from "./holder";
 import { newPerson, pressAsPlayer, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
 import { boardOf, bySeats, chooseTable, follow, invite, mark, meet, playDice, playOut, showHand, turn } from "./table";
@@ -142,6 +154,8 @@ describe("Two people without a wallet", () => {
       page,
       region(page, "Tournament").locator("li", { hasText: "You" }).getByText("Games: 2").waitFor(SLOW),
     );
+    await see(region(page, "Quests of Heist"), /Games 2\/2 · Wins 1\/1|Received/);
+    await picture(page, "quests-phone");
     await page.goto(`/players/${await accountOf(page)}`);
     await see(region(page, "Ratings").locator("li", { hasText: "Rock, paper" }), "1516");
     await linkTo(page, "Won: Rock, paper, scissors").waitFor();
@@ -172,6 +186,28 @@ describe("Two people without a wallet", () => {
       while ((await vault?.isClaimed(leaf)) !== true) await delay(500, undefined, { signal: limit });
     }
     expect(await provider.getBalance(anywhere)).to.equal(received[0]);
+  });
+
+  it("get a quest's reward without paying gas, and sell it on layer 1 by a signed order", async () => {
+    const { page } = bob;
+    await page.goto("/play/heist");
+    await whileWatching(page, linkTo(region(page, "Quests of Heist"), "Received").click(SLOW));
+    await button(region(page, "On Home"), "Sell").click();
+    await page.getByLabel("Price").fill("0.003");
+    await button(page, "Go on").click();
+    for (const text of ["Let the market deliver", "0.002775 BNB"]) {
+      await see(page.getByRole("dialog"), text);
+      await confirm(page);
+    }
+    await button(region(page, "On Home"), "End the offer of 0.003 BNB").waitFor();
+    await expectAccessible(page);
+    await picture(page, "market-phone");
+    const buyer = await newPerson(browser, local.pages.url);
+    await useWallet(buyer.page);
+    await buyer.page.goto("/market");
+    await act(button(buyer.page, "Buy on Home for 0.003 BNB"));
+    await button(buyer.page, "Make 1 ready to play").waitFor();
+    await buyer.leave();
   });
 
   it("find their key on paper, which any wallet imports", async () => {

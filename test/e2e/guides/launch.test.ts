@@ -19,7 +19,7 @@ import { mark, meet, playDice } from "../browser/table";
 
 const REPOSITORY = resolve(__dirname, "../../..");
 const MOST_COMMANDS = 20;
-/** Only ends the wait for a site that never starts: its five processes may share a core with all other tests. */
+/** Only ends the wait for a site that never starts: its processes may share a core with all other tests. */
 const START_MS = 600_000;
 /** Commands that keep running, and those that ask. */
 const STAYS = / run( --config \S+)?$/;

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { getBytes, hexlify, keccak256, toBeHex } from "ethers";
+import { ZeroAddress, getBytes, hexlify, keccak256, toBeHex } from "ethers";
 import { SAMPLE_RULES } from "../../../protocol/game/sampleRules";
 import type { RulesAnswer, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
 import { ticTacToe } from "../../../sdk/games/ticTacToe";
@@ -33,7 +33,10 @@ function rules(call: RulesCall): RulesAnswer {
 }
 
 async function until(isSo: () => boolean): Promise<void> {
-  while (!isSo()) await new Promise((resolve) => setTimeout(resolve, 10));
+  for (let polls = 0; !isSo(); polls++) {
+    if (polls === 3_000) throw new Error(`not seen: ${String(isSo)}`);
+    await new Promise((resolve) => setTimeout(resolve, 10));
+  }
 }
 
 /** A running game of Ada, whose requests go through `fetcher`, and Bob. */
@@ -304,6 +307,23 @@ describe("A seat at a table", () => {
       isCertified = true;
       table.compare();
       await until(() => markAt(table, 4) === 0);
+    }),
+  );
+
+  it(
+    "believes neither the sequencer's stake nor its seat's key",
+    withGame(async (game) => {
+      const told = (await game.json()) as { players: object[] };
+      let lie: object = { stake: "0" };
+      game.fetcher = async (url, init) =>
+        url.includes("/sessions/") ? Response.json({ ...told, ...lie }) : fetch(url, init);
+      const table = await game.open({ certifiedAbove: STAKE - 1n, posted: () => game.post() });
+      await table.play({ move: "0x04", reveals: true });
+      await until(() => table.view.awaitsCertificate);
+      lie = { players: told.players.map((seat) => ({ ...seat, owner: ZeroAddress, slot: 0 })) };
+      await until(() => table.view.isElsewhere);
+      game.late = 700;
+      await until(() => table.view.differs && !table.view.isElsewhere);
     }),
   );
 

@@ -14,6 +14,7 @@ import { addGameRoutes } from "../../../services/site/gameRoutes";
 import { temporaryFolder } from "../../support/temporaryFolder";
 
 const PICTURE = readFileSync(join(__dirname, "../../../sdk/template/picture.png"));
+const UNREADABLE = "no UTF-8";
 const LOG = { error: () => undefined };
 
 /** A game whose board has so many bytes of one pattern. */
@@ -37,7 +38,8 @@ describe("The files of games, through a site", () => {
   async function start(config: Partial<FilesConfig> = {}): Promise<void> {
     await stop();
     const registry = {
-      uriOf: async (id: number) => uris.get(id) ?? "",
+      uriOf: async (id: number) =>
+        uris.get(id) === UNREADABLE ? Promise.reject(new Error(UNREADABLE)) : (uris.get(id) ?? ""),
       rulesOf: async () => ({ code: "0x00", callGas: 10_000 }),
     };
     const files = buildFiles(
@@ -127,7 +129,18 @@ describe("The files of games, through a site", () => {
     expect(await read("/games/1")).to.include({ cid: first.cid, isListed: false });
     await publish(1, second);
     expect([await read("/games"), await has(first.board)]).to.deep.equal([[], true]);
-    expect(await read("/games/1")).to.include({ cid: second.cid, isListed: false });
+    expect(await read("/games/1")).to.include({
+      ...{ cid: second.cid, isListed: false },
+      listedBoard: fileIdOf(first.board).cid,
+    });
+  });
+
+  it("serves a game whose uri cannot be read, and lists the others", async () => {
+    for (const id of [1, 2]) await publish(id, gameOf(100));
+    uris.set(1, UNREADABLE);
+    await start({ listsAll: true });
+    expect((await read<HostedGame[]>("/games")).map(({ id }) => id)).to.deep.equal([2]);
+    expect(await read("/games/1")).to.include({ isListed: false });
   });
 
   it("makes room from earlier manifests alone, and takes a listed game also when it is full", async () => {

@@ -1,3 +1,4 @@
+import type { HardhatEthersSigner } from "@nomicfoundation/hardhat-ethers/signers";
 import { loadFixture, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { ZeroAddress, ZeroHash, getBytes, parseEther } from "ethers";
@@ -5,6 +6,7 @@ import { ethers } from "hardhat";
 import type { Deployment } from "../../../deploy/deployment";
 import { ROLES } from "../../../deploy/roles/roles";
 import { certificateDigest } from "../../../protocol/layer2/batches/certificate";
+import { ORDER_TYPES, SIDE, marketDomain, writeOrderFile } from "../../../protocol/game/marketOrder";
 import type * as api from "../../../protocol/api/indexApi";
 import { CONTRACTS } from "../../../services/index/chains/contracts";
 import { ACCESS_MANAGER } from "../../../services/index/handlers/roleHandlers";
@@ -13,6 +15,7 @@ import { liarsDice, ownDice } from "../../../sdk/games/liarsDice";
 import { rockPaperScissors } from "../../../sdk/games/rockPaperScissors";
 import type { OperatorMock } from "../../../typechain-types";
 import { playedGame } from "../../../web/src/explorer/gameFrames";
+import { idOf, params } from "../../support/contracts/assets";
 import { deploy, signDigest } from "../../support/contracts/crosschain";
 import { REMOTE_CHAIN, attesters, deployRunningHome, parts } from "../../support/scenes/deployment";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
@@ -136,6 +139,64 @@ describe("The index of a whole home chain", () => {
     isDead = false;
     await ethers.provider.send("evm_mine", []);
     await index.reached(await ethers.provider.getBlockNumber());
+  });
+
+  describe("for the market", () => {
+    const item = idOf("item", 1n);
+    let maker: HardhatEthersSigner;
+
+    before(async () => {
+      const { registry, assets } = deployment.games!;
+      maker = await ethers.getImpersonatedSigner((await registry.gameOf(1)).developer);
+      await setBalance(maker.address, parseEther("10"));
+      await assets.connect(maker).defineItem(1, params());
+    });
+
+    it("keeps a maker's orders while they can be filled, the cheapest first", async () => {
+      const { assets, marketplace: market } = deployment.games!;
+      const [seller, buyer] = (await ethers.getSigners()).slice(-2) as [HardhatEthersSigner, HardhatEthersSigner];
+      const [venue, expiry] = [{ chainId: 31_337n, market: `${market.target}` }, BigInt(await time.latest()) + 600n];
+      const orderAt = (unitPrice: bigint) => ({
+        ...{ side: SIDE.ask, maker: seller.address, taker: ZeroAddress, id: item, amount: 1n, token: ZeroAddress },
+        ...{ unitPrice, maxFeeBps: 1_000n, expiry, salt: 0n, counter: 0n },
+      });
+      const post = async (price: bigint, signer = seller): Promise<string> => {
+        const order = orderAt(price);
+        const signature = await signer.signTypedData(marketDomain(venue), ORDER_TYPES, order);
+        const sent = { method: "POST", headers: { "content-type": "application/json" } };
+        return (await index.request("/orders", { ...sent, body: writeOrderFile({ venue, order, signature }) })).text();
+      };
+      const open = () => caughtUp().then(() => index.get<api.IndexedOrder[]>(`/items/${item}/orders`));
+      await assets.connect(seller).setApprovalForAll(market, true);
+      expect(await post(5n)).to.contain("lacks the piece");
+      await assets.connect(maker).mint(seller, item, 2);
+      expect(await post(5n, buyer)).to.contain("OrderNotSigned");
+      for (let price = 24n; price >= 5n; price--) expect(await post(price)).to.contain("hash");
+      expect(await post(4n)).to.contain("TOO_MANY_ORDERS");
+      const [cheapest] = await open();
+      await market.connect(buyer).fill(cheapest!.order, cheapest!.signature, 1, { value: 5 });
+      await market.connect(seller).cancel([orderAt(6n)]);
+      expect((await open()).map(({ order }) => order.unitPrice).slice(0, 2)).to.deep.equal(["7", "8"]);
+      await time.increase(600);
+      await caughtUp();
+      expect(await index.get(`/addresses/${seller.address}/orders`)).to.deep.equal([]);
+    });
+
+    it("has a game's quests, and a player's rewards and achievements", async () => {
+      const [{ registry, quests }, player] = [deployment.games!, `0x${"5".repeat(40)}`];
+      const until = (await time.latest()) + 600;
+      await registry.connect(maker).setOperator(1, quests, true);
+      await quests
+        .connect(maker)
+        .defineQuest({ gameId: 1, until, played: 0, won: 0, claims: 3, achievements: 4, item, amount: 2 });
+      for (const bits of [4, 1]) await quests.connect(maker).grantAchievements(1, player, bits);
+      await quests.claimQuest(1, player, []);
+      await caughtUp();
+      expect(await index.get(`/games/1/quests?player=${player}`)).to.deep.equal({
+        quests: [{ id: 1, until, played: 0, won: 0, achievements: "4", item: `${item}`, amount: "2", left: 2 }],
+        ...{ claimed: [1], achievements: "5" },
+      });
+    });
   });
 
   describe("for a replay", () => {

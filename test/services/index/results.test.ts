@@ -31,6 +31,14 @@ describe("Ratings", () => {
     expect(await ratings("a", "b", "c")).to.deep.equal([1_516, 1_484, undefined]);
   });
 
+  it("leave out a game whose seat was handed to a stranger", async () => {
+    const [ending, changes] = [win("a", "stranger"), new Changes()];
+    changes.set("sitters", ending.sessionId, ["a", "b"]);
+    await changes.write(store);
+    await recordResults(store, [ending]);
+    expect(await ratings("a", "stranger")).to.deep.equal([undefined, undefined]);
+  });
+
   it("are pairwise by shares, divided by the number of opponents", () => {
     expect(ratingsAfter([1_500, 1_500, 1_500], [10_000, 0, 0], () => true)).to.deep.equal([1_516, 1_492, 1_492]);
     expect(ratingsAfter([1_900, 1_500], [5_000, 5_000], () => true)).to.deep.equal([1_887, 1_513]);

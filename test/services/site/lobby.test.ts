@@ -1,3 +1,4 @@
+import { once } from "node:events";
 import { expect } from "chai";
 import fastify from "fastify";
 import { WebSocket } from "ws";
@@ -125,6 +126,14 @@ describe("The lobby", () => {
 });
 
 describe("The lobby's socket", () => {
+  it("is closed if it holds no wish", async () => {
+    const [app, nobody] = [fastify({ forceCloseConnections: true }), "http://127.0.0.1:9"];
+    addLobby(app, { sequencer: nobody, index: nobody, proxies: [] }, { monotonic: () => 100 * performance.now() });
+    const socket = new WebSocket(`${(await app.listen({ host: "127.0.0.1", port: 0 })).replace("http", "ws")}/lobby`);
+    await once(socket, "open");
+    await once(socket, "close").finally(() => app.close());
+  });
+
   it("seats two players, and takes no wish in another's name or beyond a key's budget", () =>
     withScene(
       () => ({ state: new Uint8Array(3) }),

@@ -4,8 +4,9 @@ import { expect } from "chai";
 import { Wallet, getBytes, hexlify, parseEther } from "ethers";
 import fastify from "fastify";
 import { ethers } from "hardhat";
+import type { Deployment } from "../../../deploy/deployment";
 import { freePort } from "../../../devnet/nodes/nodes";
-import { exitFee } from "../../../protocol/api/siteNetwork";
+import { exitFee, type QuestProgress } from "../../../protocol/api/siteNetwork";
 import { RESERVE_GAS } from "../../../relayer/app/monitor";
 import { createLog } from "../../../runtime/log/log";
 import type { ReadinessReport } from "../../../runtime/metrics/readiness";
@@ -19,6 +20,7 @@ import { openTables } from "../../../services/sponsor/sponsorTables";
 import { startSponsor } from "../../../services/sponsor/startSponsor";
 import type { SiteConfig } from "../../../services/supervisor/siteConfig";
 import type { Rollup, RollupVault } from "../../../typechain-types";
+import { idOf, params } from "../../support/contracts/assets";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
 import { startLayer2, type RunningLayer2 } from "../../support/scenes/layer2";
 import { hardhatChain, siteOf } from "../../support/scenes/siteFile";
@@ -26,8 +28,8 @@ import { running } from "../../tasks/support";
 
 const GIFT = parseEther("1");
 const FIXED_FEE = parseEther("0.001");
-/** An address gets three gifts, and all together thirteen. */
-const LIMITS = { gift: 1, dailyGifts: 13, addressPercent: 25, dailyGas: 1, exitFee: 0.001, mostAdvance: 0.5 };
+/** An address gets three gifts, and all together fifteen. */
+const LIMITS = { gift: 1, dailyGifts: 15, addressPercent: 20, dailyGas: 1, exitFee: 0.001, mostAdvance: 0.5 };
 
 describe("The sponsor", () => {
   const key = Wallet.createRandom();
@@ -38,6 +40,7 @@ describe("The sponsor", () => {
   let [layer2, endpoint, site] = [] as unknown as [RunningLayer2, InProcessEndpoint, SiteConfig];
   let [api, client, rollup, vault] = [] as unknown as [SequencerApi, RollupClient, Rollup, RollupVault];
   let sponsor: { readonly url: string; stop(): Promise<void> };
+  let games: NonNullable<Deployment["games"]>;
   let clients = 0;
 
   async function start(changes = {}): Promise<void> {
@@ -99,6 +102,7 @@ describe("The sponsor", () => {
     const { deployment, file } = await running();
     [layer2, endpoint] = [await startLayer2(deployment), await startInProcessEndpoint()];
     ({ rollup, vault } = deployment.rollup!);
+    games = deployment.games!;
     api = new SequencerApi(layer2.url, fetch);
     client = new RollupClient({ rollup: `${rollup.target}`, vault: `${vault.target}` }, ethers.provider);
     relay.all("/*", async ({ method, url, body }, reply) => {
@@ -128,7 +132,7 @@ describe("The sponsor", () => {
     await until(async () => (await vault.heldOf(0)) > 0n);
     await restart();
     await until(async () => (await readiness()).ready);
-    expect([await vault.heldOf(0), (await api.games()).map(({ gameId }) => gameId)]).to.deep.equal([13n * GIFT, [1n]]);
+    expect([await vault.heldOf(0), (await api.games()).map(({ gameId }) => gameId)]).to.deep.equal([15n * GIFT, [1n]]);
   });
 
   it("gives a guest one gift, however often it asks", async () => {
@@ -197,6 +201,37 @@ describe("The sponsor", () => {
     await setBalance(key.address, parseEther("100"));
     await restart();
     await advanced(small);
+  });
+
+  it("keeps the games that bring a quest nearer, across a restart, and claims it once they are final", async () => {
+    const [{ registry, assets, quests }, item] = [games, idOf("item", 1n)];
+    const studio = await ethers.getImpersonatedSigner((await registry.gameOf(1)).developer);
+    await setBalance(studio.address, parseEther("10"));
+    await assets.connect(studio).defineItem(1, params());
+    await registry.connect(studio).setOperator(1, quests, true);
+    const quest = { gameId: 1, until: 2n ** 32n, played: 0, claims: 9, achievements: 0, item, amount: 1 };
+    for (const won of [1, 21]) await quests.connect(studio).defineQuest({ ...quest, won });
+    const [ada, bob] = [await guest(), await guest()];
+    const [game] = await api.games();
+    const terms = { players: 2, moveSeconds: 3_600, lifeSeconds: 720_000, setup: new Uint8Array(), stake: 0n };
+    const startBy = (await client.time()) + 600n;
+    const { session } = await ada.account.openSession(ada.balance.index, { ...terms, game: game!, startBy });
+    const count = (number: number, seat: number) => post("quests", { quest: number, leaf: session.index, seat });
+    expect(await count(1, 0)).to.equal("UNKNOWN_TABLE");
+    await bob.account.joinSession(session, bob.balance.index, startBy);
+    expect([await count(1, 0), await count(1, 1), await count(2, 0), await count(3, 0)]).to.deep.equal([
+      ...["OK", "OK", "NOT_SPONSORED", "NOT_SPONSORED"],
+    ]);
+    await bob.account.play(session, 1, new Uint8Array());
+    await bob.account.settle(session);
+    const progressOf = async ({ signer }: typeof ada) =>
+      ((await (await fetch(`${sponsor.url}/sponsor/quests/${signer.address}`)).json()) as QuestProgress[])[0];
+    await until(async () => (await progressOf(ada))?.won === 1);
+    await restart();
+    expect(await assets.balanceOf(ada.signer.address, item)).to.equal(0n);
+    await layer2.wait(await rollup.CHALLENGE_SECONDS());
+    await until(async () => (await assets.balanceOf(ada.signer.address, item)) === 1n);
+    expect(await progressOf(bob)).to.deep.equal({ quest: 1, played: 0, won: 0, achievements: "0" });
   });
 
   it("forces a move and a withdrawal while the sequencer is down for it, once for each nonce", async () => {

@@ -58,6 +58,8 @@ interface Script {
   /** True if the sequencer executes each transaction, says that it was refused, and hides the seat. */
   denies?: boolean;
   isSilent?: boolean;
+  /** Answers about a running table that are lost. */
+  losses?: number;
   /** Wei that the vault keeps for the receiver. */
   owed?: bigint;
   /** Seconds by which layer 1 is behind the sequencer. */
@@ -99,6 +101,8 @@ function serverOf({ endpoint, api }: Scene, script: Script): Server {
     }
     if (script.isSilent === true) throw new TypeError("no answer");
     const response = await fetch(url, init);
+    if (script.losses && (await response.clone().text()).includes('"running"') && script.losses--)
+      throw new TypeError("lost");
     if (script.denies !== true) return response;
     const answer = (await response.clone().json()) as { phase?: string; results?: { hash: string }[] };
     if (answer.phase === "running") return Response.json({}, { status: 404 });
@@ -151,7 +155,7 @@ function deviceOf(scene: Scene, number: number, script: Script = {}) {
       stake: STAKE,
       players: 2,
       setup: new Uint8Array(),
-      startBy: now() + 600n,
+      startBy: now() + 60n,
     };
     return (await scene.api.session(
       (await account.openSession(balance, { ...terms, ...more })).session,
@@ -206,6 +210,7 @@ describe("A guest of the pages", () => {
         { moveSeconds: 3_601, lifeSeconds: 360_100 },
         { setup: Uint8Array.of(1) },
         { allowsItems: true },
+        { startBy: now() + 3_600n },
       ];
       for (const other of others)
         expect(await seek([join(await open(other))]), Object.keys(other).join()).to.equal(undefined);
@@ -214,6 +219,15 @@ describe("A guest of the pages", () => {
         await seek([join(table)], { ...WISH, players: [0, 2].map((number) => walletOf(number).address.toLowerCase()) }),
       ).to.equal(undefined);
       expect(await seek([join(table)])).to.include({ opening: table.opening });
+    }));
+
+  it("takes one seat however often the lobby asks, and reaches its table although an answer is lost", () =>
+    withScene(rules, FUNDS, async (scene) => {
+      const [{ open }, { seek, signIn }] = [deviceOf(scene, 1), deviceOf(scene, 0, { losses: 1 })];
+      const [large, small] = [await open({ players: 6 }), await open()];
+      expect(await failureOf(seek([large, large, large].map(join), { ...WISH, seats: 6 }))).to.equal("NOBODY_SAT");
+      expect(await signIn()).to.include({ budget: BUDGET - STAKE });
+      expect(await seek([join(small)])).to.include({ opening: small.opening });
     }));
 
   it("leaves a table that the others do not join, and keeps its place only at a free one", () =>

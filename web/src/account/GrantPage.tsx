@@ -24,7 +24,7 @@ export const GrantPage = () => <HolderFrame title={t("Let a program play")} back
 function Grant({ holder }: HolderProps) {
   const { key = "", game: path = "0" } = useLocation().query;
   const [{ value: game, failure }, typed, { site, address, review }] = [useGame(path), useSignal(""), holder];
-  if (!isAddress(key) || failure === "UNKNOWN") return <NoSuchPage />;
+  if (!isAddress(key) || failure === "UNKNOWN" || game?.id === 0) return <NoSuchPage />;
   if (game === undefined) return <Skeleton />;
   const { name } = wordsOf(game.manifest);
   const action = async (): Promise<string> => {

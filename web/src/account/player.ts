@@ -15,6 +15,7 @@ import {
   leaveBrowser,
   returning,
   tablesOf,
+  seatOf,
   takeOverSeat,
   keyOwner,
   type Choosing,
@@ -78,7 +79,7 @@ export async function becomePlayer(terms: TableTerms, signal: AbortSignal): Prom
 export async function playOnHere(session: SessionId): Promise<void> {
   const owner = player.value;
   const found = await apiOf(server).session(session);
-  const seat = found?.players.find((each) => each.owner === owner?.address.toLowerCase());
+  const seat = found && seatOf(found, owner?.address);
   if (owner === undefined || found === undefined || seat === undefined) throw new ServerError("UNKNOWN_LEAF");
   await takeOverSeat(server, requireNetwork(), owner, store, found, seat);
 }

@@ -1,6 +1,7 @@
 import { useSignal } from "@preact/signals";
 import { GAME_ASSETS } from "../../../protocol/abi/gameAssets";
 import type { HostedGame } from "../../../protocol/api/hostedGames";
+import type { IndexedOrder } from "../../../protocol/api/indexApi";
 import { apiOf } from "../../../sdk/site/guest";
 import { chainSeconds } from "../../../sdk/site/server";
 import { currentHolder, requireHolder } from "../account/holder";
@@ -9,14 +10,15 @@ import { money } from "../account/player";
 import { useGame, useGames } from "../play/games";
 import { useItems, type HeldItem } from "../play/items";
 import { coin, requireNetwork, server } from "../shell/networkState";
-import { useReading } from "../shell/readings";
+import { useApi, useReading } from "../shell/readings";
 import { AmountField } from "../ui/fields";
 import { t } from "../ui/language";
 import { Age, Empty, Section, Skeleton } from "../ui/parts";
 import { showSheet } from "../ui/Sheet";
-import { parseAmount } from "../ui/text";
+import { isSameAddress, parseAmount } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
 import { waresOf, type Ware } from "./catalogue";
+import { cancel, fill, list, sells } from "./orders";
 import { Shelf } from "./Shelf";
 import { Tile } from "./Tile";
 import { bringIn, buy, offer, offersOf, takeOut } from "./trade";
@@ -76,27 +78,50 @@ function Market({ games }: { readonly games: readonly HostedGame[] }) {
   );
 }
 
-function Cheapest({ ware: { id, name } }: { readonly ware: Ware }) {
+/** The cheapest offer of each layer, the cheaper one first. */
+function Cheapest({ ware }: { readonly ware: Ware }) {
+  const { id, name } = ware;
   const { value, failure } = useReading(`offers ${id}`, () =>
     offersOf(apiOf(server), id, chainSeconds(requireNetwork())),
   );
-  const own = useItems().value?.map(({ index }) => index);
-  const offers = value?.filter(({ index }) => !own?.includes(index));
-  const [cheapest] = offers ?? [];
-  if (offers === undefined) return failure ? <p>{t("Its price is not known now.")}</p> : <Skeleton />;
-  if (cheapest === undefined) return <p>{t("Nobody offers it now.")}</p>;
-  const action = async (): Promise<string> => {
-    await buy(await requireHolder(), cheapest, name);
-    return t("{name} is on your shelf", { name });
-  };
-  return (
-    <ActionForm look="primary" label={t("Buy for {price}", { price: money(cheapest.offer.price) })} action={action} />
+  const [own, orders] = [
+    useItems().value?.map(({ index }) => index),
+    useApi<IndexedOrder[]>(`/items/${id}/orders`).value,
+  ];
+  const offered = value?.find(({ index }) => !own?.includes(index));
+  const signed = orders?.find(
+    (each) => sells(each, ware) && !isSameAddress(currentHolder.value?.address, each.order.maker),
   );
+  const [price, chain] = [BigInt(signed?.order.unitPrice ?? 0), requireNetwork().holders?.chains[0]?.name ?? ""];
+  if (value === undefined && signed === undefined)
+    return failure ? <p>{t("Its price is not known now.")}</p> : <Skeleton />;
+  if (offered === undefined && signed === undefined) return <p>{t("Nobody offers it now.")}</p>;
+  const buttons = [
+    offered && (
+      <ActionForm
+        key="layer 2"
+        look="primary"
+        label={t("Buy for {price}", { price: money(offered.offer.price) })}
+        action={async () =>
+          buy(await requireHolder(), offered, name).then(() => t("{name} is on your shelf", { name }))
+        }
+      />
+    ),
+    signed && (
+      <ActionForm
+        key="layer 1"
+        label={t("Buy on {chain} for {price}", { chain, price: money(price) })}
+        action={async () => fill(await requireHolder(), signed, name).then(() => t("{name} is yours", { name }))}
+      />
+    ),
+  ];
+  return <>{price < (offered?.offer.price ?? 0n) ? buttons.reverse() : buttons}</>;
 }
 
-function Owned({ holder, item, ware: { name } }: HolderProps & { readonly item: HeldItem; readonly ware: Ware }) {
-  const [typed, { amount = 0n, price = 0n, until = 0n }] = [useSignal(""), item.offer ?? {}];
-  const sell = async (): Promise<string> => {
+/** Asks for an item's price, and hands it to `sell`. */
+function Sell({ name, sell }: { readonly name: string; readonly sell: (price: bigint) => Promise<void> }) {
+  const typed = useSignal("");
+  const action = async (): Promise<string> => {
     await showSheet(t("Sell {name}", { name }), (done) => (
       <ActionForm
         look="primary"
@@ -106,9 +131,14 @@ function Owned({ holder, item, ware: { name } }: HolderProps & { readonly item: 
         <AmountField label={t("Price")} value={typed} unit={coin()} held={undefined} />
       </ActionForm>
     ));
-    await offer(holder, item, parseAmount(typed.value, coin()), name);
+    await sell(parseAmount(typed.value, coin()));
     return t("{name} is offered", { name });
   };
+  return <ActionForm label={t("Sell")} action={action} />;
+}
+
+function Owned({ holder, item, ware: { name } }: HolderProps & { readonly item: HeldItem; readonly ware: Ware }) {
+  const { amount = 0n, price = 0n, until = 0n } = item.offer ?? {};
   const out = () => takeOut(holder, item, name).then(() => t("{what} is on its way", { what: name }));
   return amount > 0n && until > chainSeconds(requireNetwork()) ? (
     <ActionForm
@@ -117,7 +147,7 @@ function Owned({ holder, item, ware: { name } }: HolderProps & { readonly item: 
     />
   ) : (
     <>
-      <ActionForm label={t("Sell")} action={sell} />
+      <Sell name={name} sell={(wanted) => offer(holder, item, wanted, name)} />
       <ActionForm look="plain" label={t("Move to {chain}", { chain: holder.site.home.name })} action={out} />
     </>
   );
@@ -130,15 +160,30 @@ function OnLayer1({ holder, wares }: HolderProps & { readonly wares: readonly Wa
       .contract("GameAssets", GAME_ASSETS)
       .read<readonly bigint[]>("balanceOfBatch", [wares.map(() => address), wares.map(({ id }) => id)]);
   const amounts = useReading(`pieces ${address} ${wares.map(({ id }) => id)}`, read, { topics: [address] }).value;
+  const orders = useApi<IndexedOrder[]>(`/addresses/${address.toLowerCase()}/orders`).value;
   const tiles = wares.flatMap((ware, at) => {
     const amount = amounts?.[at] ?? 0n;
     const action = () =>
       bringIn(holder, ware.id, amount, ware.name).then(() => t("{what} is on its way", { what: ware.name }));
+    const ends = (orders ?? [])
+      .filter((each) => sells(each, ware))
+      .map((each) => {
+        const label = t("End the offer of {price}", { price: money(BigInt(each.order.unitPrice)) });
+        return (
+          <ActionForm
+            key={each.hash}
+            label={label}
+            action={() => cancel(holder, each, label).then(() => t("The offer has ended"))}
+          />
+        );
+      });
     return amount === 0n
       ? []
       : [
           <Tile key={`${ware.id}`} ware={ware}>
             <ActionForm label={t("Make {what} ready to play", { what: amount })} action={action} />
+            {ends}
+            {ends.length < amount && <Sell name={ware.name} sell={(price) => list(holder, ware, price)} />}
           </Tile>,
         ];
   });

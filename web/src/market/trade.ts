@@ -1,4 +1,5 @@
 import { GAME_ASSETS } from "../../../protocol/abi/gameAssets";
+import { TOTAL_BPS } from "../../../protocol/game/gameAnswer";
 import type { LeafNamed, SequencerApi } from "../../../sdk/layer2/sequencerApi";
 import { askForCoins } from "../../../sdk/site/guest";
 import { after } from "../../../sdk/site/layer1";
@@ -13,12 +14,11 @@ import { accountsOf, asMaybeSent, balancesIn, depositFee, ledgerAccount, sequenc
 /** Pages of an item's offers that are read; strangers can make any number. */
 const PAGES = 4;
 const BUY_SECONDS = 120;
-const OFFER_SECONDS = 30 * 86_400;
-const BPS = 10_000n;
+export const OFFER_SECONDS = 30 * 86_400;
 
 type Item = LeafNamed<"Item">;
 /** An item with an offer. */
-export type Offered = Item & { readonly offer: NonNullable<Item["offer"]> };
+type Offered = Item & { readonly offer: NonNullable<Item["offer"]> };
 
 const marketOf = async (api: SequencerApi, id: bigint) => (await api.marketsOf(id)).find(({ asset }) => asset === 0);
 
@@ -76,7 +76,10 @@ export async function offer(holder: Holder, item: Item, price: bigint, name: str
   ];
   if (market === undefined) throw new ServerError("NO_MARKET");
   if (price > 0n) {
-    const left = [market.royaltyBps, market.feeBps].reduce((rest, bps) => rest - (price * BigInt(bps)) / BPS, price);
+    const left = [market.royaltyBps, market.feeBps].reduce(
+      (rest, bps) => rest - (price * BigInt(bps)) / BigInt(TOTAL_BPS),
+      price,
+    );
     await review({
       title: t("Sell {name} for {price}", { name, price: exactText(price, coin) }),
       leaves: `1 × ${name}`,
@@ -107,15 +110,18 @@ export async function takeOut(holder: Holder, item: Item, name: string): Promise
   await orMaybeSent((await ledgerAccount(holder, item.account)).withdrawItem(item, 1n));
 }
 
+/** Lets a contract move the holder's items, unless it may. */
+export async function approveItems(holder: Holder, operator: string, label: string): Promise<void> {
+  const assets = holder.site.contract("GameAssets", GAME_ASSETS);
+  if (await assets.read<boolean>("isApprovedForAll", [holder.address, operator])) return;
+  await transact(holder, { label, call: assets.call("setApprovalForAll", [operator, true]) });
+}
+
 /** Deposits pieces into the holder's richest account on layer 2. */
 export async function bringIn(holder: Holder, id: bigint, amount: bigint, name: string): Promise<void> {
   const { site, address } = holder;
-  const [assets, vault] = [site.contract("GameAssets", GAME_ASSETS), vaultOf(site)];
-  if (!(await assets.read<boolean>("isApprovedForAll", [address, vault.address])))
-    await transact(holder, {
-      label: t("Let layer 2 take the items that you send it"),
-      call: assets.call("setApprovalForAll", [vault.address, true]),
-    });
+  const vault = vaultOf(site);
+  await approveItems(holder, vault.address, t("Let layer 2 take the items that you send it"));
   const [[balance], fee] = await Promise.all([
     accountsOf(site, address).then((all) => balancesIn(all, 0)),
     depositFee(site),

@@ -114,7 +114,7 @@ function Boundary({ children }: { readonly children: ComponentChildren }) {
   useEffect(() => void (error !== undefined && reset()), [url]);
   if (error === undefined) return <>{children}</>;
   return (
-    <section class="notice" role="alert">
+    <section role="alert">
       <h1>{t("This page has failed.")}</h1>
       <p>
         {t("Your coins and moves are kept. If it fails again, tell the site’s operator: {error}", {

@@ -2,7 +2,7 @@ import { t } from "../ui/language";
 
 export function NoSuchPage() {
   return (
-    <section class="notice">
+    <section>
       <h1>{t("There is no such page.")}</h1>
       <a class="button primary" href="/">
         {t("Choose a game")}

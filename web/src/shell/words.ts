@@ -18,6 +18,8 @@ const SENTENCES: Readonly<Record<string, string>> = {
   TOO_SLOW: t("Your seat was not taken in time. Check your connection, and try again."),
   REPLACED: t("You are waiting for a table in another tab now."),
   NO_MARKET: t("This item has no market on layer 2 yet. Its studio can open one."),
+  BAD_ORDER: t("The market does not take this offer yet. Try again in a moment."),
+  TOO_MANY_ORDERS: t("You have twenty offers already. End one first."),
   NO_ITEM: t("That item is not in the account that plays. Choose none, or another."),
   FILES_SILENT: t("The server of the games’ boards does not answer. Try again in a moment."),
   NO_COINS: t("You have no coins here. Add some in your wallet."),
@@ -44,7 +46,6 @@ const SENTENCES: Readonly<Record<string, string>> = {
   NONCE_MOVED: t(
     "The game server did not confirm your last attempt, but may have carried it out. Nothing more was signed. Look at your coins and tables before you try again.",
   ),
-  SECRET_MISSING: t("What you chose in secret is kept where you chose it. Open this table in that browser."),
   OTHER_KEY: t(
     "That is not the key of your coins. Use the passkey that you began with; or sign out, and sign in with your twelve words.",
   ),
@@ -57,15 +58,14 @@ export function inWords(error: unknown): string {
     return t("You closed the passkey’s window, or this device has no passkey for this site.");
   if (error instanceof DOMException && error.name === "SecurityError")
     return t("This site’s passkeys belong to another domain than this page has. Tell the site’s operator.");
-  return sentenceOf(codeOf(error));
-}
-
-export function sentenceOf(code: string | undefined): string {
-  return SENTENCES[code ?? ""] ?? t("Something went wrong here. Load the page again; your coins and moves are kept.");
+  return (
+    SENTENCES[codeOf(error) ?? ""] ??
+    t("Something went wrong here. Load the page again; your coins and moves are kept.")
+  );
 }
 
 /** Returns the innermost error code in a chain of causes. */
-export function codeOf(error: unknown): string | undefined {
+function codeOf(error: unknown): string | undefined {
   if (error instanceof ServerError) return error.code;
   if (!(error instanceof SdkError)) return undefined;
   const inner = error.context.error;

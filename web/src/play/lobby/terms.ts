@@ -1,7 +1,7 @@
 import type { HostedGame } from "../../../../protocol/api/hostedGames";
 import type { TableTerms } from "../../../../protocol/api/lobby";
 import { apiOf } from "../../../../sdk/site/guest";
-import { isFast, tablesOffered } from "../../../../sdk/site/tableTerms";
+import { fastStake, isFast, tablesOffered } from "../../../../sdk/site/tableTerms";
 import { money } from "../../account/player";
 import { network, readyNetwork, server } from "../../shell/networkState";
 import { useReading } from "../../shell/readings";
@@ -9,8 +9,7 @@ import { t } from "../../ui/language";
 
 /** Returns the tables that the site offers for a game and a number of seats; undefined until that is known. */
 export function useOffered(game: HostedGame, seats: number): readonly TableTerms[] | undefined {
-  const read = async () =>
-    (readyNetwork() && (await apiOf(server).info()).fastStakes.find(({ asset }) => asset === 0)?.stake) ?? 0n;
+  const read = async () => (readyNetwork() ? fastStake(apiOf(server)) : 0n);
   const { value, failure } = useReading("fast stake", read);
   if (network.value === undefined || (value ?? failure) === undefined) return undefined;
   return tablesOffered(game, seats, { most: BigInt(network.value.stake), fast: value ?? 0n });

@@ -3,11 +3,14 @@ import { useEffect, useRef } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import type { Wish } from "../../../../protocol/api/lobby";
 import { tableName } from "../../../../protocol/layer2/tableName";
+import type { SessionId } from "../../../../sdk/layer2/terms";
 import { findTable } from "../../../../sdk/site/lobby";
+import { isFast } from "../../../../sdk/site/tableTerms";
 import { becomePlayer } from "../../account/player";
 import { server } from "../../shell/networkState";
 import { useAction } from "../../ui/useAction";
 import { ownItem } from "../items";
+import { keepSeat } from "../signedSeats";
 
 /** Waits in the lobby while the page is shown, and goes to the table. */
 export function useSeeking() {
@@ -29,9 +32,17 @@ export function useSeeking() {
       // The clock runs from the last seat on.
       import("../pages/TablePage").catch(() => undefined);
       sessionStorage.setItem(`item ${wish.gameId}`, `${itemId}`);
-      const seeking = findTable({ server, guest, wish, item, signal, onStage: (next) => (stage.value = next) });
-      const table = await seeking.finally(() => (stage.value = undefined));
-      if (table !== undefined) route(`/table/${tableName(table)}`);
+      const { stake, moveSeconds } = wish;
+      const keep = (table: SessionId, doubtedSince?: number): void =>
+        keepSeat({ table: tableName(table), stake, moveSeconds, doubtedSince });
+      const table = await findTable({
+        ...{ server, guest, wish, item, signal },
+        onStage: (next) => (stage.value = next),
+        onSeat: (seat) => keep(seat, isFast(wish) ? undefined : Date.now()),
+      }).finally(() => (stage.value = undefined));
+      if (table === undefined) return;
+      keep(table);
+      route(`/table/${tableName(table)}`);
     });
   return { ...attempt, stage: stage.value, wish: wished.value, seek, cancel };
 }

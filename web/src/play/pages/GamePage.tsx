@@ -1,6 +1,7 @@
 import "../play.css";
 import type { GameWithRules } from "../../../../protocol/api/hostedGames";
 import type { Page, Rating } from "../../../../protocol/api/indexApi";
+import { remembered } from "../../account/remembered";
 import { NoSuchPage } from "../../shell/NoSuchPage";
 import { readyNetwork } from "../../shell/networkState";
 import { useApi } from "../../shell/readings";
@@ -11,6 +12,7 @@ import { fileUrl, useGame, wordsOf } from "../games";
 import { SeatCard } from "../lobby/SeatCard";
 import { TournamentCard } from "../lobby/TournamentCard";
 import { PlayerLink } from "../PlayerLink";
+import { QuestList } from "../QuestList";
 import { RulesList } from "../RulesList";
 
 /** Page of one game: the way to a table, practice, rules and ranking. */
@@ -32,6 +34,7 @@ export function GamePage({ id }: { readonly id: string }) {
           <RulesList manifest={manifest} />
         </Section>
         <TournamentCard gameId={game.id} />
+        {readyNetwork() && game.id !== 0 && <QuestList game={game} owner={remembered.value?.address.toLowerCase()} />}
         {readyNetwork() && game.id !== 0 && <Ranking game={game} />}
       </div>
     </>

@@ -38,7 +38,7 @@ export function Home() {
             })}
           </li>
           <li>
-            {rich("{strong} Until somebody comes, you play against a simple program.", {
+            {rich("{strong} Or the lobby finds an opponent of your strength.", {
               strong: <strong>{t("Send the link.")}</strong>,
             })}
           </li>

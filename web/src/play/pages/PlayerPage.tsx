@@ -10,9 +10,10 @@ import { Age, Row, Section, Title } from "../../ui/parts";
 import { momentText } from "../../ui/text";
 import { useGames, wordsOf } from "../games";
 import { nameOf } from "../PlayerLink";
+import { QuestList } from "../QuestList";
 import { placeOf } from "../table/words";
 
-/** A player's ratings, items and games. */
+/** A player's ratings, items, quests and games. */
 export const PlayerPage = ({ id }: { readonly id: string }) =>
   /^0x[0-9a-f]{40}$/i.test(id) ? <Profile owner={id.toLowerCase()} /> : <NoSuchPage />;
 
@@ -50,6 +51,11 @@ function Profile({ owner }: { readonly owner: string }) {
         </ul>
       </Section>
       <Shelf owner={owner} />
+      {games
+        ?.filter(({ id }) => player.value?.ratings.some(({ gameId }) => gameId === id))
+        .map((game) => (
+          <QuestList key={game.id} game={game} owner={owner} />
+        ))}
       <Section title={t("Games")}>
         <ul class="rows">
           {results?.map(({ table, gameId, seats, shares, paid, stake, asset, time }) => {

@@ -4,7 +4,7 @@ import { useEffect, useRef } from "preact/hooks";
 import type { GameWithRules } from "../../../../protocol/api/hostedGames";
 import { tableName } from "../../../../protocol/layer2/tableName";
 import type { LedgerSession } from "../../../../sdk/layer2/sequencerApi";
-import { apiOf, playsAt, type Guest } from "../../../../sdk/site/guest";
+import { apiOf, playsAt, seatOf, type Guest } from "../../../../sdk/site/guest";
 import { PostedApi } from "../../../../sdk/site/postedApi";
 import type { ServerError } from "../../../../sdk/site/server";
 import { knownGuest, playOnHere, player } from "../../account/player";
@@ -14,6 +14,7 @@ import { inWords } from "../../shell/words";
 import { t } from "../../ui/language";
 import { ActionForm } from "../../ui/useAction";
 import { readGame } from "../games";
+import { signedSeat } from "../signedSeats";
 import { FinishedTable } from "../table/FinishedTable";
 import { LiveTable } from "../table/LiveTable";
 import { lockSeat, type SeatLock } from "../table/seatLock";
@@ -105,9 +106,24 @@ async function sceneOf(name: string): Promise<Scene> {
     if (error.code !== "UNKNOWN") throw error;
   });
   if (game === undefined || session.game.asset !== 0) return { kind: "foreign" };
-  const own = session.players.find(({ owner }) => owner === player.value?.address.toLowerCase());
-  const guest = own && (await knownGuest({ account: own.account, reader: isTold ? undefined : posted }));
-  return { kind: own === undefined || (guest && playsAt(guest, own)) ? "live" : "locked", game, session, guest };
+  const found = await seatedIn(game, session, isTold ? undefined : posted);
+  if (found.kind === "live" && found.guest !== undefined) return found;
+  // Nor does one that denies a seat for which this browser has signed.
+  const whole =
+    signedSeat(name) &&
+    (await posted.table(session).then(
+      (table) => table?.whole(),
+      () => undefined,
+    ));
+  const other = whole && (await seatedIn(game, whole, posted));
+  return other?.kind === "live" && other.guest !== undefined ? other : found;
+}
+
+async function seatedIn(game: GameWithRules, session: LedgerSession, reader: PostedApi | undefined) {
+  const own = seatOf(session, player.value?.address);
+  const guest = own && (await knownGuest({ account: own.account, reader }));
+  const kind = own === undefined || (guest && playsAt(guest, own)) ? ("live" as const) : ("locked" as const);
+  return { kind, game, session, guest };
 }
 
 /** Keeps a table's scene, and locks the player's seat for this tab. */
@@ -145,7 +161,7 @@ function useScene(name: string) {
 }
 
 const Notice = ({ title, children }: { readonly title: string; readonly children: ComponentChildren }) => (
-  <section class="notice">
+  <section>
     <h1>{title}</h1>
     {children}
   </section>

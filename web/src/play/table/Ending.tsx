@@ -1,7 +1,7 @@
 import { useEffect } from "preact/hooks";
 import type { HostedGame } from "../../../../protocol/api/hostedGames";
 import type { GameResult } from "../../../../protocol/api/indexApi";
-import type { WaitingPlayers } from "../../../../protocol/api/lobby";
+import { rematchOf, type WaitingPlayers } from "../../../../protocol/api/lobby";
 import { ask } from "../../../../sdk/site/server";
 import { money } from "../../account/player";
 import { server } from "../../shell/networkState";
@@ -98,8 +98,7 @@ function Rematch({
       </>
     );
   }
-  // The next player opens.
-  const wish = { ...terms, room: table, players: [...seats.slice(1), ...seats.slice(0, 1)] };
+  const wish = rematchOf(terms, table, seats);
   return (
     <>
       {seeking.stage === undefined ? (

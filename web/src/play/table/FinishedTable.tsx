@@ -20,7 +20,7 @@ export function FinishedTable({ name }: { readonly name: string }) {
   if (value !== undefined) return <Result result={value} />;
   if (failure === undefined) return <Skeleton />;
   return (
-    <section class="notice">
+    <section>
       <h1>{t("This table is over.")}</h1>
       <p>{t("If its game has just ended, the result appears here within a minute.")}</p>
       <a class="button primary" href="/">

@@ -18,6 +18,8 @@ import { BoardFrame } from "../board/BoardFrame";
 import { wordsOf } from "../games";
 import { stakeText } from "../lobby/terms";
 import { nameOf } from "../PlayerLink";
+import { useCounting } from "../quests";
+import { keepSeat, signedSeat } from "../signedSeats";
 import { sound, useTurnAlert } from "./attention";
 import { Ending } from "./Ending";
 import { TableFrame } from "./TableFrame";
@@ -43,6 +45,7 @@ export function LiveTable({ game, session: first, guest }: LiveTableProps) {
   const [loads, isArmed, hasRun] = [useSignal(0), useArmed(GREETING_MS) || guest === undefined, useRef(false)];
   const board = useMemo(() => (guest ? boardOf(first, game) : game.manifest.board.cid), []);
   const [owners, { stake, deadline, moveSeconds }] = [session.players.map(({ owner }) => owner), session];
+  const uncounted = useCounting(game, first, seat);
   hasRun.current ||= phase === "playing";
   useEffect(() => guest && sound("begin"), []);
   useTurnAlert(isArmed && position?.canPlay === true && due.includes(seat ?? -1), wordsOf(game.manifest).name);
@@ -83,7 +86,7 @@ export function LiveTable({ game, session: first, guest }: LiveTableProps) {
       menu={() => showMenu(game, session, () => loads.value++)}
       board={shown}
     >
-      <Failure problem={problem} />
+      <Failure problem={problem ?? (result ? uncounted : undefined)} />
       {view && <Trouble view={view} table={table} />}
       {result ? (
         <Ending {...{ game, result, seat }} isPaid={view?.isPaid === true} isFresh={hasRun.current} />
@@ -107,11 +110,12 @@ export function LiveTable({ game, session: first, guest }: LiveTableProps) {
   );
 }
 
-/** Returns the board with which this browser has begun a table: a new manifest must not change it. */
-function boardOf(session: LedgerSession, { manifest }: GameWithRules): string {
-  const name = `board ${tableName(session)}`;
-  const board = localStorage.getItem(name) ?? manifest.board.cid;
-  localStorage.setItem(name, board);
+/** Returns the board with which this browser has begun a table. With a stake it is one that the operator has listed. */
+function boardOf(session: LedgerSession, { manifest, listedBoard }: GameWithRules): string {
+  const [table, { moveSeconds }] = [tableName(session), session];
+  const seat = signedSeat(table) ?? { table, stake: `${session.stake}`, moveSeconds };
+  const board = seat.board ?? (seat.stake === "0" ? undefined : listedBoard) ?? manifest.board.cid;
+  if (signedSeat(table) !== undefined) keepSeat({ ...seat, board });
   return board;
 }
 

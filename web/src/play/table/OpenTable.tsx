@@ -1,10 +1,11 @@
 import type { GameWithRules } from "../../../../protocol/api/hostedGames";
 import { tableName } from "../../../../protocol/layer2/tableName";
 import type { LedgerSession } from "../../../../sdk/layer2/sequencerApi";
-import { apiOf } from "../../../../sdk/site/guest";
+import { apiOf, seatOf } from "../../../../sdk/site/guest";
+import { PostedApi } from "../../../../sdk/site/postedApi";
 import { remembered } from "../../account/remembered";
 import { server } from "../../shell/networkState";
-import { useReading } from "../../shell/readings";
+import { MINUTE_MS, useReading } from "../../shell/readings";
 import { t } from "../../ui/language";
 import { isSameAddress } from "../../ui/text";
 import { readGame, wordsOf } from "../games";
@@ -25,9 +26,22 @@ export function OpenTable({ index }: { readonly index: number }) {
   );
 }
 
+/** The same for a table that the sequencer denies, once a batch shows that it runs. */
+export function HiddenTable({ name }: { readonly name: string }) {
+  const index = Number.parseInt(name);
+  const read = async () => {
+    const session = await (await new PostedApi(server).table(index))?.whole();
+    const sits = session?.players.some(({ owner }) => isSameAddress(remembered.value?.address, owner));
+    return session !== undefined && sits === true && tableName(session) === name;
+  };
+  return useReading(`hidden table ${name}`, read, { everyMs: () => MINUTE_MS }).value === true ? (
+    <Line href={`/table/${name}`} text={t("You still sit at table {table}.", { table: index })} />
+  ) : null;
+}
+
 function Turn({ game, session }: { readonly game: GameWithRules; readonly session: LedgerSession }) {
   const { view } = useTable(game, session, undefined);
-  const seat = session.players.findIndex(({ owner }) => isSameAddress(remembered.value?.address, owner));
+  const seat = seatOf(session, remembered.value?.address)?.player ?? -1;
   const [{ name }, isDue] = [wordsOf(game.manifest), view?.phase === "playing" && view.due.includes(seat)];
   useTurnAlert(isDue, name);
   const text = isDue ? t("Your move at {name}", { name }) : t("You still play {name}.", { name });

@@ -2,6 +2,7 @@ import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
 import type { GameWithRules } from "../../../../protocol/api/hostedGames";
 import { wordToHex } from "../../../../protocol/hex";
+import { tableName } from "../../../../protocol/layer2/tableName";
 import type { SessionId } from "../../../../sdk/layer2/terms";
 import { rulesOfCode } from "../../../../sdk/rules/ruleBook";
 import { apiOf, type Guest } from "../../../../sdk/site/guest";
@@ -11,6 +12,7 @@ import { store } from "../../account/owner";
 import { isLive, onChange } from "../../shell/changes";
 import { requireNetwork, server } from "../../shell/networkState";
 import { inWords } from "../../shell/words";
+import { signedSeat } from "../signedSeats";
 
 /** Follows a table while a component is shown; without a guest, as a spectator. */
 export function useTable({ code, callGas }: GameWithRules, session: SessionId, guest: Guest | undefined) {
@@ -26,6 +28,7 @@ export function useTable({ code, callGas }: GameWithRules, session: SessionId, g
         api: apiOf(server),
         guest,
         session,
+        agreed: signedSeat(tableName(session)),
         rules,
         store,
         forcing,

@@ -3,9 +3,9 @@ import { GAME_ENGINE } from "../protocol/abi/gameEngine";
 import { GAME_REGISTRY } from "../protocol/abi/gameRegistry";
 import { GAME_REVENUE } from "../protocol/abi/gameRevenue";
 import { REVENUE_SPLITTER } from "../protocol/abi/revenueSplitter";
-import { ContractClient } from "./chain/contractClient";
-import type { DeployedContract } from "./deploymentRecord";
-import { SdkError } from "./errors";
+import { ContractClient } from "../sdk/chain/contractClient";
+import type { DeployedContract } from "../sdk/deploymentRecord";
+import { SdkError } from "../sdk/errors";
 import { MAX_CALL_GAS } from "../protocol/game/gameAnswer";
 
 const ACCESS_MANAGER = new Interface(["constructor(address initialAdmin)"]);
@@ -13,7 +13,7 @@ const ACCESS_MANAGER = new Interface(["constructor(address initialAdmin)"]);
 const SHARES = [7_000, 2_000, 1_000] as const;
 const NODE_SHARE_BPS = 6_000;
 
-/** Creation code by contract: `cos-gamenet/contracts/sessions.json` in the package. */
+/** Creation code by contract. */
 export type SessionContracts = Readonly<
   Record<"AccessManager" | "GameRegistry" | "RevenueSplitter" | "GameRevenue" | "GameEngine", string>
 >;

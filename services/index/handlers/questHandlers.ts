@@ -1,0 +1,32 @@
+import { sortable } from "../facts";
+import type { Handlers, Occurrence } from "./handler";
+
+const questId = (gameId: unknown, quest: number): string => `${gameId}:${sortable(quest, 10)}`;
+
+function achieve({ changes, text }: Occurrence): void {
+  changes.update(
+    "achieved",
+    `${text("gameId")}:${text("account")}`,
+    (bits = "0") => `${BigInt(bits) | BigInt(text("bits"))}`,
+  );
+}
+
+/** Handlers of `GameQuests`. */
+export const QUEST_HANDLERS: Handlers = {
+  QuestDefined({ changes, args, text, number }) {
+    type Terms = Record<"until" | "played" | "won" | "claims" | "achievements" | "item" | "amount", string>;
+    const { until, played, won, claims, achievements, item, amount } = args.terms as Terms;
+    changes.set("quest", questId(text("gameId"), number("questId")), {
+      ...{ id: number("questId"), until: Number(until), played: Number(played), won: Number(won) },
+      ...{ achievements, item, amount, left: Number(claims) },
+    });
+  },
+  QuestClaimed({ changes, text, number }) {
+    // The reward is an item of the quest's game.
+    const id = questId(BigInt(text("item")) >> 192n, number("questId"));
+    changes.update("quest", id, (quest) => quest && { ...quest, left: quest.left - 1 });
+    changes.set("rewarded", `${text("questId")}:${text("account")}`, true);
+  },
+  AchievementsEarned: achieve,
+  AchievementsGranted: achieve,
+};

@@ -1,0 +1,217 @@
+import { Interface, hexlify } from "ethers";
+import { GAME_QUESTS } from "../../protocol/abi/gameQuests";
+import type { QuestProgress } from "../../protocol/api/siteNetwork";
+import { abiBatch } from "../../relayer/layer2/contract/rollupCalls";
+import type { Follower } from "../../relayer/layer2/follower/follower";
+import { ContractRevert } from "../../runtime/errors";
+import { HttpError, notFound } from "../../runtime/http/httpError";
+import { lacking, sumOf, type Counted, type Requirements } from "./questGames";
+import { succeeded } from "./sponsorAccount";
+import { settleAll, type SponsorDeps } from "./sponsorDeps";
+
+/** Gas of `recordLayer2Session`, and of `claimQuest`, rounded up. */
+const GAS = { record: 300_000n, claim: 250_000n } as const;
+/** Most games, wins and achievements of a quest that is sponsored. */
+const MOST_STEPS = 20;
+/** Tables that are watched for one player and quest. */
+const MOST_SEATS = 8;
+const AT_ONCE = 4;
+const HOUR_MS = 3_600_000;
+/** Time for which a player's games are kept. */
+const KEPT_MS = 90 * 24 * HOUR_MS;
+const RETRY_MS = 5_000;
+
+const RULES = new Interface([
+  "function outcome(bytes) view returns (bool, uint256[])",
+  "function achievements(bytes) view returns (uint256[])",
+]);
+
+interface Quest {
+  readonly terms: Requirements & { readonly gameId: bigint; readonly until: bigint; readonly claims: bigint };
+  readonly since: bigint;
+  readonly claimed: bigint;
+}
+
+interface Player {
+  readonly quest: bigint;
+  readonly owner: string;
+}
+
+type Seat = Player & { readonly opening: string; readonly leaf: bigint; readonly seat: bigint };
+
+/** Keeps the proofs of players' games until their batches are final, and claims the quests that they fulfil. */
+export class Quests {
+  constructor(private readonly deps: SponsorDeps) {}
+
+  /**
+   * Promises to count a running table for its player. The first one in a quest costs the client's limit the gas of the
+   * whole claim. Throws NOT_SPONSORED, UNKNOWN_TABLE, and as `Budget`.
+   */
+  async request(quest: bigint, leaf: number, seat: number, client: string, signal: AbortSignal): Promise<void> {
+    const { db, sequencer, config, budget, account, clock } = this.deps;
+    const session = await sequencer.session(leaf).catch(() => undefined);
+    const owner = session?.phase === "running" ? session.players[seat]?.owner : undefined;
+    if (session === undefined || owner === undefined) throw notFound("UNKNOWN_TABLE", "no running table has this seat");
+    const [player, now] = [{ quest, owner }, clock.now()];
+    const terms = config.games.includes(Number(session.game.gameId)) ? await this.open(player, signal) : undefined;
+    if (terms?.gameId !== session.game.gameId || lacking(terms, []) > MOST_STEPS)
+      throw new HttpError(
+        409,
+        "NOT_SPONSORED",
+        "give a short quest of a listed game, which this player can still claim",
+      );
+    if ((await this.rowOf(player)) === undefined) {
+      const cost = await account.costOf(GAS.claim + GAS.record * BigInt(lacking(terms, [])), signal);
+      await budget.demand("quests", client, cost);
+      await budget.spend("quests", client, cost);
+      const row = { ...player, until: BigInt(now + KEPT_MS), games: "[]", batch: 0n, tried: 0n, retry_at: 0n };
+      await db
+        .insertInto("sponsor_questers")
+        .values(row)
+        .onConflict((each) => each.doNothing())
+        .execute();
+    }
+    const until = BigInt(now + 1_000 * session.lifeSeconds + HOUR_MS);
+    const row = { ...player, opening: `${session.opening}`, leaf: BigInt(leaf), seat: BigInt(seat), until };
+    await db
+      .insertInto("sponsor_seats")
+      .values(row)
+      .onConflict((each) => each.doNothing())
+      .execute();
+    const own = db
+      .selectFrom("sponsor_seats")
+      .select("opening")
+      .where((where) => where.and(player));
+    const newest = own.orderBy("until", "desc").limit(MOST_SEATS);
+    await db
+      .deleteFrom("sponsor_seats")
+      .where((where) => where.and(player))
+      .where("opening", "not in", newest)
+      .execute();
+  }
+
+  async progress(owner: string): Promise<readonly QuestProgress[]> {
+    const rows = await this.deps.db
+      .selectFrom("sponsor_questers")
+      .select(["quest", "games"])
+      .where("owner", "=", owner)
+      .execute();
+    return rows.map(({ quest, games }) => ({ quest: Number(quest), ...sumOf(JSON.parse(games) as Counted[]) }));
+  }
+
+  /** Counts the games that have ended, and claims what is final. */
+  async step(signal: AbortSignal): Promise<void> {
+    const { db, runner, clock } = this.deps;
+    const now = BigInt(clock.now());
+    for (const table of ["sponsor_seats", "sponsor_questers"] as const)
+      await db.deleteFrom(table).where("until", "<", now).execute();
+    const seats = await db.selectFrom("sponsor_seats").selectAll().execute();
+    const seen = await runner.between((node) => ({
+      final: node.replica.final.batch.number,
+      ended: seats.flatMap((seat) => endOf(node, seat) ?? []),
+    }));
+    if (seen === undefined) return;
+    for (const ended of seen.ended) await this.count(ended, signal);
+    const due = db.selectFrom("sponsor_questers").selectAll().where("batch", ">", 0n).where("batch", "<=", seen.final);
+    const rows = await due.where("retry_at", "<=", now).orderBy("retry_at").limit(AT_ONCE).execute();
+    await settleAll(rows.map((row) => this.claim(row, signal)));
+  }
+
+  private async count(ended: NonNullable<ReturnType<typeof endOf>>, signal: AbortSignal): Promise<void> {
+    const { db, account } = this.deps;
+    const { player, opening, seat, rules, state, proof, batch } = ended;
+    const [row, { terms, since }] = [await this.rowOf(player), await this.questOf(player.quest, signal)];
+    if (row !== undefined && ended.owner === player.owner && ended.gameId === terms.gameId && ended.time >= since) {
+      const [, shares] = await account.viewAll<[boolean, bigint[]]>(RULES, rules, "outcome", [state], signal);
+      const bits =
+        terms.achievements === 0n
+          ? []
+          : await account.view<bigint[]>(RULES, rules, "achievements", [state], signal).catch(orRevert);
+      const hasWon = (shares[seat] ?? 0n) * BigInt(shares.length) > 10_000n;
+      const before = (JSON.parse(row.games) as Counted[]).filter((game) => game.opening !== opening);
+      const games = [...before, { opening, hasWon, achievements: `${[...(bits ?? [])][seat] ?? 0n}`, proof }];
+      if (lacking(terms, games) < lacking(terms, before))
+        await this.update(player, { games: JSON.stringify(games), batch: lacking(terms, games) === 0 ? batch : 0n });
+    }
+    await db
+      .deleteFrom("sponsor_seats")
+      .where((where) => where.and({ ...player, opening }))
+      .execute();
+  }
+
+  /** A claim that would revert is tried again, since the studio may repair its quest. */
+  private async claim({ quest, owner, games, tried }: Player & { games: string; tried: bigint }, signal: AbortSignal) {
+    const { account, config, clock, log } = this.deps;
+    const [player, counted] = [{ quest, owner }, JSON.parse(games) as Counted[]];
+    if ((await this.open(player, signal)) === undefined) return this.update(player, { batch: 0n });
+    for (const { opening, proof } of counted)
+      await account.send(`record ${opening} ${owner}`, { to: config.quests, data: proof }, signal);
+    const sessions = counted.map(({ opening }) => BigInt(opening)).sort((a, b) => (a < b ? -1 : 1));
+    const data = GAME_QUESTS.encodeFunctionData("claimQuest", [quest, owner, sessions]);
+    const sent = await account.send(`quest ${quest} ${owner}`, { to: config.quests, data }, signal);
+    if (succeeded(sent)) log.info(player, "quest claimed");
+    const pause = Math.min(RETRY_MS * 2 ** Number(tried), HOUR_MS);
+    await this.update(player, { tried: tried + 1n, retry_at: BigInt(clock.now() + pause) });
+  }
+
+  /** Returns a quest's terms if the player can still claim it. */
+  private async open({ quest, owner }: Player, signal: AbortSignal): Promise<Quest["terms"] | undefined> {
+    const { account, config, clock } = this.deps;
+    const found = await this.questOf(quest, signal).catch(orRevert);
+    if (found === undefined || found.claimed === found.terms.claims || found.terms.until < clock.now() / 1_000)
+      return undefined;
+    return (await account.view(GAME_QUESTS, config.quests, "hasClaimed", [quest, owner], signal))
+      ? undefined
+      : found.terms;
+  }
+
+  private questOf(quest: bigint, signal: AbortSignal): Promise<Quest> {
+    return this.deps.account.viewAll(GAME_QUESTS, this.deps.config.quests, "questOf", [quest], signal);
+  }
+
+  private rowOf(player: Player) {
+    return this.deps.db
+      .selectFrom("sponsor_questers")
+      .select("games")
+      .where((where) => where.and(player))
+      .executeTakeFirst();
+  }
+
+  private async update(player: Player, change: { games?: string; batch?: bigint; tried?: bigint; retry_at?: bigint }) {
+    await this.deps.db
+      .updateTable("sponsor_questers")
+      .set(change)
+      .where((where) => where.and(player))
+      .execute();
+  }
+}
+
+function orRevert(error: unknown): undefined {
+  if (error instanceof ContractRevert) return undefined;
+  throw error;
+}
+
+/** Proves a seat's game in the latest batch, if it has been paid there. Its leaf is reused an hour later. */
+function endOf({ replica }: Follower, { quest, owner, opening, leaf, seat: number }: Seat) {
+  const [{ ledger }, seat] = [replica, Number(number)];
+  const session = ledger.committedLeaf(Number(leaf));
+  if (session?.kind !== "FinishedSession" || `${session.opening}` !== opening) return undefined;
+  const seated = session.seats[seat]?.balance ?? 0;
+  const [game, balance] = [ledger.committedLeaf(session.game), ledger.committedLeaf(seated)];
+  const holder = balance?.kind === "Balance" ? ledger.committedLeaf(balance.account) : undefined;
+  if (game?.kind !== "Game" || balance?.kind !== "Balance" || holder?.kind !== "Account") return undefined;
+  const proofs = [Number(leaf), session.game, seated, balance.account].map((index) => replica.prove(index, "latest"));
+  const { batch } = replica.at;
+  return {
+    ...{
+      player: { quest, owner },
+      opening,
+      seat,
+      owner: hexlify(holder.owner),
+      time: session.endsBy,
+      batch: batch.number,
+    },
+    ...{ gameId: game.gameId, rules: hexlify(game.rules), state: session.state },
+    proof: GAME_QUESTS.encodeFunctionData("recordLayer2Session", [[abiBatch(batch), seat, ...proofs]]),
+  };
+}

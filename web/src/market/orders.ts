@@ -1,0 +1,64 @@
+import { ZeroAddress, randomBytes, toBigInt } from "ethers";
+import { GAME_ASSETS } from "../../../protocol/abi/gameAssets";
+import { MARKETPLACE } from "../../../protocol/abi/marketplace";
+import type { IndexedOrder } from "../../../protocol/api/indexApi";
+import { TOTAL_BPS } from "../../../protocol/game/gameAnswer";
+import { ORDER_TYPES, SIDE, marketDomain, writeOrderFile } from "../../../protocol/game/marketOrder";
+import { after } from "../../../sdk/site/layer1";
+import { ask } from "../../../sdk/site/server";
+import { coinOf } from "../chain/site";
+import { transact, type Holder } from "../chain/transact";
+import { signTyped } from "../chain/wallet";
+import { t } from "../ui/language";
+import { exactText, momentText } from "../ui/text";
+import type { Ware } from "./catalogue";
+import { OFFER_SECONDS, approveItems } from "./trade";
+
+const marketOf = ({ site }: Holder) => site.contract("Marketplace", MARKETPLACE);
+
+/** True if an order, which is the index's word, sells this item for coins. */
+export const sells = ({ order }: IndexedOrder, { id }: Ware): boolean =>
+  order.side === SIDE.ask && order.id === `${id}` && order.token === ZeroAddress;
+
+/** Buys one piece on layer 1, at the price that the order has. */
+export async function fill(holder: Holder, { order, signature }: IndexedOrder, name: string): Promise<void> {
+  await transact(holder, {
+    label: t("Buy {name}", { name }),
+    call: marketOf(holder).call("fill", [order, signature, 1], BigInt(order.unitPrice)),
+    terms: { arrives: `1 × ${name}` },
+  });
+}
+
+/** Signs an order for one piece on layer 1, for thirty days, and hands it to the index. */
+export async function list(holder: Holder, { id, name }: Ware, unitPrice: bigint): Promise<void> {
+  const [{ site, address: maker, review }, market] = [holder, marketOf(holder)];
+  await approveItems(holder, market.address, t("Let the market deliver the items that you sell"));
+  const [maxFeeBps, counter, [, royalty], expiry] = await Promise.all([
+    market.read<bigint>("feeBps", []),
+    market.read<bigint>("counterOf", [maker]),
+    site.contract("GameAssets", GAME_ASSETS).read<readonly [string, bigint]>("royaltyInfo", [id, unitPrice]),
+    after(site.server, OFFER_SECONDS),
+  ]);
+  const [fee, coin] = [royalty + (unitPrice * maxFeeBps) / BigInt(TOTAL_BPS), coinOf(site.home)];
+  await review({
+    title: t("Sell {name} for {price}", { name, price: exactText(unitPrice, coin) }),
+    ...{ leaves: `1 × ${name}`, arrives: exactText(unitPrice - fee, coin), fee: exactText(fee, coin) },
+    when: t("Once somebody buys it, until {time}. You collect the coins in your wallet.", { time: momentText(expiry) }),
+  });
+  const venue = { chainId: BigInt(site.home.chainId), market: market.address };
+  const order = {
+    ...{ side: SIDE.ask, maker, taker: ZeroAddress, id, amount: 1n, token: ZeroAddress, unitPrice },
+    ...{ maxFeeBps, expiry, salt: toBigInt(randomBytes(8)), counter },
+  };
+  const signature = await signTyped(holder, site.home, {
+    domain: marketDomain(venue),
+    types: ORDER_TYPES,
+    message: order,
+  });
+  await ask(site.server, "/api/orders", JSON.parse(writeOrderFile({ venue, order, signature })) as object);
+}
+
+/** Voids an order on the chain: whoever has read it could fill it otherwise. */
+export async function cancel(holder: Holder, { order }: IndexedOrder, label: string): Promise<void> {
+  await transact(holder, { label, call: marketOf(holder).call("cancel", [[order]]) });
+}
