@@ -47,7 +47,7 @@ const message = z.discriminatedUnion("type", [
 const query = z.strictObject({ game: z.coerce.number().optional(), room: z.string().optional() });
 
 type Upstreams = Pick<WebConfig, "sequencer" | "index">;
-type Refusal = Extract<FromLobby, { type: "refused" }>["error"];
+type WishError = Extract<FromLobby, { type: "refused" }>["error"];
 
 /** Asks in a client's name, so that nobody uses up limits that others share. */
 const fetchFor =
@@ -117,7 +117,7 @@ async function check(
   source: string,
   challenge: string,
   { wish, account, signature }: Extract<ToLobby, { type: "wish" }>,
-): Promise<Wisher | Refusal> {
+): Promise<Wisher | WishError> {
   const [signer, fetcher] = [
     nobleSignatures.recover(hashMessage(wishText(challenge, wish)), signature),
     fetchFor(source),

@@ -69,7 +69,7 @@ describe("The lobby", () => {
     expect(tables()).to.deep.equal(["p0 p2", "p1 p3"]);
   });
 
-  it("keeps terms, rooms and players who stall apart, and lets a rematch's first player open", async () => {
+  it("keeps terms, invitations and players who stall apart, and lets a rematch's first player open", async () => {
     wish(0);
     wish(1, {}, { stake: "1" });
     wish(2, {}, { room: "secret" });

@@ -1,7 +1,7 @@
 import { useEffect, useRef } from "preact/hooks";
 import { CREWS, heist, type HeistPlayer } from "../../../sdk/games/heist";
 import { simpleHeist } from "../../../sdk/games/simplePlayers";
-import { mount, nameOf, say } from "../common/mount";
+import { mount, nameOf, say } from "../shell/mount";
 import "./board.css";
 import { Vault } from "./vault";
 

@@ -9,7 +9,7 @@ import {
   type LiarsDiceView,
 } from "../../../sdk/games/liarsDice";
 import { simpleLiarsDice } from "../../../sdk/games/simplePlayers";
-import { mount, nameOf, say, type BoardProps } from "../common/mount";
+import { mount, nameOf, say, type BoardProps } from "../shell/mount";
 import "./board.css";
 
 type Props = BoardProps<LiarsDiceView, LiarsDiceChoice>;

@@ -5,7 +5,7 @@ import {
   type RockPaperScissorsChoice as Choice,
 } from "../../../sdk/games/rockPaperScissors";
 import { simpleRockPaperScissors } from "../../../sdk/games/simplePlayers";
-import { mount, nameOf, say } from "../common/mount";
+import { mount, nameOf, say } from "../shell/mount";
 import "./board.css";
 
 const SHAPES = {

@@ -1,6 +1,6 @@
 import { simpleTicTacToe } from "../../../sdk/games/simplePlayers";
 import { ticTacToe } from "../../../sdk/games/ticTacToe";
-import { mount, say } from "../common/mount";
+import { mount, say } from "../shell/mount";
 import "./board.css";
 
 const Mark = ({ player }: { readonly player: number }) => (

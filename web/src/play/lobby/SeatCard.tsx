@@ -1,4 +1,5 @@
 import { useSignal, type Signal } from "@preact/signals";
+import { useEffect } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import type { HostedGame } from "../../../../protocol/api/hostedGames";
 import type { TableTerms, WaitingPlayers } from "../../../../protocol/api/lobby";
@@ -26,6 +27,8 @@ export function SeatCard({ game }: { readonly game: HostedGame }) {
     useSignal("0"),
   ];
   const [offered, seeking, waiting] = [useOffered(game, Number(seats.value)), useSeeking(), useWaiting(game.id)];
+  // The clock runs from the last seat on.
+  useEffect(() => void (seeking.stage && import("../pages/TablePage").catch(() => undefined)), [seeking.stage]);
   const terms = offered?.find((each) => keyOf(each) === chosen.value) ?? (room ? undefined : offered?.[0]);
   const { wish, stage, isBusy } = seeking;
   if (stage !== undefined) {

@@ -29,8 +29,6 @@ export function useSeeking() {
       const guest = await becomePlayer(wish, signal);
       const item = itemId === 0n ? undefined : await ownItem(guest, itemId);
       wished.value = wish;
-      // The clock runs from the last seat on.
-      import("../pages/TablePage").catch(() => undefined);
       sessionStorage.setItem(`item ${wish.gameId}`, `${itemId}`);
       const { stake, moveSeconds } = wish;
       const keep = (table: SessionId, doubtedSince?: number): void =>

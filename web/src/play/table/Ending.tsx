@@ -17,7 +17,7 @@ import { sound } from "./attention";
 import { placeOf } from "./words";
 
 /** Interval at which the others' wish for a rematch is looked for, and the time for which that goes on. */
-const REMATCH_MS = { every: 6_000, most: 45_000 } as const;
+const REMATCH_MS = { every: 6_000, most: 180_000 } as const;
 /** Time for which a tournament's player sees a result before the next pairing. */
 const RESULT_MS = 4_000;
 
