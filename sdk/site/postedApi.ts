@@ -39,7 +39,7 @@ export class PostedApi extends SequencerApi {
   }
 
   override async nonce(account: number, slot = 0): Promise<bigint> {
-    const { nonce, keys } = await this.require("Account", account);
+    const { nonce, keys } = await this.leafOf("Account", account);
     return slot === 0 ? nonce : (keys[slot - 1]?.nonce ?? 0n);
   }
 
@@ -81,19 +81,19 @@ export class PostedApi extends SequencerApi {
   /** Its deadlines leave out halts of all games, so they may be too early, and are never too late. */
   private async sessionOf(index: number, session: LeafOf<"Session">): Promise<LedgerSession> {
     const players = session.seats.map(async ({ balance, key: bytes, nonce }, player) => {
-      const [{ account }, key] = [await this.require("Balance", balance), hexlify(bytes)];
-      const { owner, keys } = await this.require("Account", account);
+      const [{ account }, key] = [await this.leafOf("Balance", balance), hexlify(bytes)];
+      const { owner, keys } = await this.leafOf("Account", account);
       const slot = keys.findIndex(({ address, expiry }) => expiry !== 0n && hexlify(address) === key) + 1;
       return { player, balance, account, owner: hexlify(owner), key, slot, nonce };
     });
-    const [game, seated] = await Promise.all([this.require("Game", session.game), Promise.all(players)]);
+    const [game, seated] = await Promise.all([this.leafOf("Game", session.game), Promise.all(players)]);
     return {
       ...{ ...session, index, phase: "running", seats: session.players, players: seated, guests: [], items: [] },
       ...{ state: hexlify(session.state), game: { ...game, index: session.game, rules: hexlify(game.rules) } },
     };
   }
 
-  private async require<Kind extends "Account" | "Balance" | "Game">(kind: Kind, index: number): Promise<LeafOf<Kind>> {
+  private async leafOf<Kind extends "Account" | "Balance" | "Game">(kind: Kind, index: number): Promise<LeafOf<Kind>> {
     const leaf = await this.stateOf(index);
     if (leaf?.kind !== kind) throw new ServerError("UNKNOWN_LEAF");
     return leaf as LeafOf<Kind>;

@@ -28,7 +28,7 @@ declare const most: bigint;
 declare const account: import("ethers").Signer;
 declare const expiry: bigint;
 `;
-const IMPORT = /^import .* from ".*";$/gm;
+const IMPORT = /^import [^;]* from ".*";$/gm;
 
 const blocksOf = (markdown: string): readonly string[] =>
   [...markdown.matchAll(/^```ts\n(.*?)^```$/gms)].map(([, code]) => code as string);

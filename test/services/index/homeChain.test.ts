@@ -147,8 +147,7 @@ describe("The index of a whole home chain", () => {
 
     before(async () => {
       const { registry, assets } = deployment.games!;
-      maker = await ethers.getImpersonatedSigner((await registry.gameOf(1)).developer);
-      await setBalance(maker.address, parseEther("10"));
+      maker = await ethers.getSigner((await registry.gameOf(1)).developer);
       await assets.connect(maker).defineItem(1, params());
     });
 

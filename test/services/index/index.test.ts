@@ -359,7 +359,7 @@ describe("The index", () => {
       expect((await index.request("/chains/31338/rpc", init)).status).to.equal(400);
     }
     const { paths } = (await (await fetch(`${index.url}/openapi.json`)).json()) as { paths: Record<string, object> };
-    expect(Object.keys(paths)).to.have.length(ROUTES.length + 2);
+    expect(Object.keys(paths)).to.have.length(ROUTES.length + 3);
     expect(paths["/api/messages/{id}"]).to.nested.include({
       "get.parameters[0].in": "path",
       "get.parameters[0].required": true,

@@ -205,8 +205,7 @@ describe("The sponsor", () => {
 
   it("keeps the games that bring a quest nearer, across a restart, and claims it once they are final", async () => {
     const [{ registry, assets, quests }, item] = [games, idOf("item", 1n)];
-    const studio = await ethers.getImpersonatedSigner((await registry.gameOf(1)).developer);
-    await setBalance(studio.address, parseEther("10"));
+    const studio = await ethers.getSigner((await registry.gameOf(1)).developer);
     await assets.connect(studio).defineItem(1, params());
     await registry.connect(studio).setOperator(1, quests, true);
     const quest = { gameId: 1, until: 2n ** 32n, played: 0, claims: 9, achievements: 0, item, amount: 1 };
