@@ -53,7 +53,8 @@ export async function addGameRoutes(
     );
   let listed: readonly HostedGame[] = [];
   app.get("/games", async (request) => {
-    listed = await askFiles<HostedGame[]>(request, "/games").catch(() => listed);
+    const told = await askFiles(request, "/games").catch(() => undefined);
+    if (Array.isArray(told)) listed = told as HostedGame[];
     const own = samples().map(({ code: _code, callGas: _gas, ...game }) => game);
     return [...own, ...listed.filter(({ id }) => own.every((sample) => sample.id !== id))];
   });

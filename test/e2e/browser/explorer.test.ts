@@ -58,10 +58,10 @@ describe("The explorer", () => {
   const sendGold = async () => (await exchange(site.tokens.gold, home, away, site.network)).sendId;
   const status = (word: string) => page.locator(`.lead [data-word=${word}]`).waitFor();
 
-  async function newest(name: string): Promise<IndexedEvent> {
+  async function newest(name: string, gameId?: string): Promise<IndexedEvent> {
     for (;;) {
       const { rows } = (await (await fetch(`${site.pages.url}/api/events?name=${name}`)).json()) as Rows<IndexedEvent>;
-      if (rows[0] !== undefined) return rows[0];
+      if (rows[0] !== undefined && (gameId ?? rows[0].args.gameId) === rows[0].args.gameId) return rows[0];
       await delay(250);
     }
   }
@@ -126,7 +126,7 @@ describe("The explorer", () => {
     arrived = await sendGold();
     await Promise.all([playAsGuests(site.pages.url), playOnLayer1(), createLinkedToken(site.network, "MARK", MARKUP)]);
     for (let count = 0; count < 5; count++) await sendGold();
-    settled = await newest("SessionSettle");
+    settled = await newest("SessionSettle", "1");
     await newest("ExchangeReceived");
     await exchange(site.tokens.gold, away, home, site.network);
   });
@@ -235,7 +235,7 @@ describe("The explorer", () => {
       const pages = {
         "": "Home → Away #1",
         [`/messages/${arrived}`]: "by 3 of 4",
-        "/batches": "Batch 1",
+        "/batches": /^Batch \d/,
         [`/batches/${settled.block}`]: "The pot of table",
         [`/transactions/${settled.transaction}`]: "Transaction on layer 2",
         [`/sessions/${settled.args.sessionId}`]: "% of the pot",

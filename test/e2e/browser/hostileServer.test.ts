@@ -59,7 +59,7 @@ describe("A hostile sequencer, index or sponsor", () => {
     await page.getByRole("link", { name: "Explorer" }).click();
     await page.getByRole("heading", { name: "This page has failed." }).waitFor();
     await page.getByRole("link", { name: "Play", exact: true }).click();
-    await page.getByRole("heading", { name: "Play for coins" }).waitFor();
+    await page.getByRole("heading", { name: "Play for fun, or for coins" }).waitFor();
   });
 
   it("cannot run a page, a script or a service worker", async () => {

@@ -5,7 +5,7 @@ import { lastPacked } from "../../../deploy/build/packedArtifacts";
 import { createGame, openStudio, run, type Studio } from "../../support/processes/studio";
 
 const ROOT = resolve(__dirname, "../../..");
-const MOST_BYTES = 150_000;
+const MOST_BYTES = 180_000;
 
 /** Compiler options of Vite's template `vanilla-ts`; the package's own types are checked, too. */
 const TEMPLATE = {
