@@ -33,16 +33,20 @@ export function frameBoard(frame: Frame, { url, play, onEscape, isProgram, langu
     port1.close();
     frame.remove();
   };
-  let [loads, last] = [0, undefined as Position | undefined];
+  // The last two, so that a board which loads late can tell what the last move has changed.
+  let [loads, early] = [0, [] as readonly Position[]];
   frame.addEventListener("load", () => {
     if (++loads > 1) {
       close();
       return onEscape?.();
     }
     frame.contentWindow?.postMessage("table", "*", [port2 as never]);
-    if (last !== undefined) host.show(last);
+    for (const each of early) host.show(each === early.at(-1) ? each : { ...each, canPlay: false });
   });
   frame.setAttribute("sandbox", "allow-scripts");
   frame.src = url;
-  return { close, show: (position) => (loads === 0 ? void (last = position) : host.show(position)) };
+  return {
+    close,
+    show: (position) => (loads === 0 ? void (early = [...early.slice(-1), position]) : host.show(position)),
+  };
 }

@@ -257,7 +257,8 @@ export class Table {
     const [shares, turn] = [await sharesOf(rules, session.state, seats), await rules.turn(getBytes(session.state))];
     const canPlay = seat !== undefined && !isElsewhere && next === undefined && shares === null;
     this.show({
-      ...{ phase: shares === null ? "playing" : "over", session, seat, isElsewhere, isPaid: false },
+      ...{ phase: shares === null ? "playing" : "over", session, seat, isElsewhere },
+      isPaid: shares !== null && this.view.isPaid,
       position: { seat: seat ?? null, seats, state, note, shares, canPlay },
       due:
         shares === null ? [...session.players.keys()].filter((each) => turn === ANYONE || turn === BigInt(each)) : [],

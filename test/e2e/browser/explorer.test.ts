@@ -58,10 +58,10 @@ describe("The explorer", () => {
   const sendGold = async () => (await exchange(site.tokens.gold, home, away, site.network)).sendId;
   const status = (word: string) => page.locator(`.lead [data-word=${word}]`).waitFor();
 
-  async function newest(name: string, gameId?: string): Promise<IndexedEvent> {
+  async function newest(name: string, fits = (_args: IndexedEvent["args"]) => true): Promise<IndexedEvent> {
     for (;;) {
       const { rows } = (await (await fetch(`${site.pages.url}/api/events?name=${name}`)).json()) as Rows<IndexedEvent>;
-      if (rows[0] !== undefined && (gameId ?? rows[0].args.gameId) === rows[0].args.gameId) return rows[0];
+      if (rows[0] !== undefined && fits(rows[0].args)) return rows[0];
       await delay(250);
     }
   }
@@ -93,8 +93,9 @@ describe("The explorer", () => {
       royaltyBps: 0,
       uri: MARKUP,
     };
-    await mined(assets.connect(bob).defineItem(await registry.gameCount(), params));
-    item = String((await newest("ItemDefined")).args.itemId);
+    const game = await registry.gameCount();
+    await mined(assets.connect(bob).defineItem(game, params));
+    item = String((await newest("ItemDefined", ({ itemId }) => BigInt(`${itemId}`) >> 192n === game)).args.itemId);
   }
 
   /** Runs a proof; returns its verdict, and the gzipped kilobytes of script that it loaded. */
@@ -126,7 +127,7 @@ describe("The explorer", () => {
     arrived = await sendGold();
     await Promise.all([playAsGuests(site.pages.url), playOnLayer1(), createLinkedToken(site.network, "MARK", MARKUP)]);
     for (let count = 0; count < 5; count++) await sendGold();
-    settled = await newest("SessionSettle", "1");
+    settled = await newest("SessionSettle", ({ gameId }) => gameId === "1");
     await newest("ExchangeReceived");
     await exchange(site.tokens.gold, away, home, site.network);
   });

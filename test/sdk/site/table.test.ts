@@ -287,8 +287,13 @@ describe("A seat at a table", () => {
           : url.endsWith(`/leaves/${index}`)
             ? Response.json(ending)
             : fetch(url, init);
-      const table = await game.open({ posted: async () => first });
+      const paid: boolean[] = [];
+      const table = await game.open({ posted: async () => first }, { onView: ({ isPaid }) => void paid.push(isPaid) });
       await until(() => table.view.isPaid);
+      // A page would end its wish for a rematch, if the payment came and went.
+      paid.length = 0;
+      await until(() => paid.length > 0);
+      expect(paid).not.to.include(false);
       game.late = 700;
       await until(() => table.view.differs && table.view.phase === "playing");
       await table.play({ move: "0x04" });
