@@ -33,7 +33,7 @@ describe("game:new", () => {
 
       const tested = await inFolder(["test", "test/games/ConnectFour.test.ts"]);
       expect(tested.code, tested.output).to.equal(0);
-      expect(tested.output).to.contain("7 passing");
+      expect(tested.output).to.contain("8 passing");
 
       const checked = await inFolder(["game:check", "--rules", "ConnectFour", "--no-compile"]);
       expect(checked.code, checked.output).to.equal(0);
