@@ -21,6 +21,7 @@ async function main(): Promise<void> {
   };
 
   await desktop.page.goto("/");
+  await see(desktop.page, "Heist");
   await take(desktop, "home-desktop-light");
   await meet(desktop.page, phone.page, "heist");
   for (const [{ page }, name] of [
