@@ -380,6 +380,9 @@ describe("The index", () => {
   /** Compares all that two indexes have stored. */
   async function expectSame(other: RunningIndex): Promise<void> {
     await scene.settle(other);
+    const newest = "/events?chainId=0&limit=1";
+    const [last] = (await index.get<api.Page<api.IndexedEvent>>(newest)).rows;
+    await other.until<api.Page<api.IndexedEvent>>(newest, ({ rows }) => rows[0]?.key === last?.key);
     await other.until<api.IndexedBatch>("/batches/3", ({ execution }) => execution);
     await supply({ verdict: "balanced", onTheWay: "0", early: "0" }, other);
     const owner = hexlify(player(1).address);
