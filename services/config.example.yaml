@@ -117,6 +117,8 @@ files:
   # listsAll: false
   # Space for the files of games. Listed ones are always taken.
   maxBytes: 2000000000
+  # An S3-compatible bucket in the place of the disk, which several sites can share. Keep it private: the service sets the headers.
+  # e.g. s3: { url: https://s3.example/bucket, region: us-east-1, accessKeyId: site, secretFile: keys/s3.secret }
 
 # Interval at which sequencer and sponsor poll the rollup.
 # pollMs: 2000

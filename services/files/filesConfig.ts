@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { CID } from "../../protocol/files/cid";
+import { httpUrl } from "../../relayer/config/configSchema";
 import type { Listening } from "../../runtime/http/listen";
 
 /** Schema of the service's own settings, documented in `../config.example.yaml`. */
@@ -12,6 +13,14 @@ export const filesSettings = z.strictObject({
     .default({}),
   listsAll: z.boolean().default(false),
   maxBytes: z.int("give a whole number").min(0).default(2_000_000_000),
+  s3: z
+    .strictObject({
+      url: httpUrl,
+      region: z.string().min(1).default("us-east-1"),
+      accessKeyId: z.string().min(1),
+      secretFile: z.string().min(1),
+    })
+    .optional(),
 });
 
 export interface FilesConfig extends Readonly<z.output<typeof filesSettings>>, Listening {

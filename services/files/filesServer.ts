@@ -2,14 +2,15 @@ import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { z } from "zod";
+import { CID, type FileId } from "../../protocol/files/cid";
 import { clientAddress } from "../../runtime/http/clientAddress";
 import { FILE_HEADERS } from "../../runtime/http/fileHeaders";
 import { createHttpApi } from "../../runtime/http/httpApi";
 import { HttpError, notFound, parseRequest, type ErrorLog } from "../../runtime/http/httpError";
 import { RateLimit } from "../../runtime/http/rateLimit";
 import type { Clock } from "../../runtime/ports";
-import type { FileStore } from "./fileStore";
 import type { GameFiles } from "./gameFiles";
+import type { FileStore } from "./store/fileStore";
 
 /** Requests of one network address: a second, and at once. */
 const RATE = [20, 1_000] as const;
@@ -27,6 +28,8 @@ const gameId = z.coerce
   .max(2 ** 32);
 const upload = z.strictObject({ game: gameId });
 
+const missing = (cid: string): HttpError => notFound("UNKNOWN", `this host does not have ${cid}`);
+
 type Named = { readonly Params: { readonly cid: string } };
 
 /** Builds the service's server; `README.md` lists its routes. */
@@ -38,7 +41,6 @@ export function buildFiles(
 ): FastifyInstance {
   const [app, rate, { store }] = [createHttpApi(proxies, log), new RateLimit(...RATE, clock), games];
   const charge = ({ ip }: FastifyRequest, bytes: number): void => rate.charge(clientAddress(ip), bytes / REQUEST_BYTES);
-  const missing = (cid: string): HttpError => notFound("UNKNOWN", `this host does not have ${cid}`);
   app.addHook("onRequest", async ({ ip, url, method }) => {
     if (url !== "/health" && !rate.allows(clientAddress(ip), method === "PUT" ? UPLOAD_REQUESTS : 1))
       throw new HttpError(429, "RATE_LIMITED", "too many requests from one address: wait");
@@ -54,11 +56,11 @@ export function buildFiles(
     if (!Number.isInteger(size)) throw new HttpError(400, "BAD_REQUEST", "give the header content-length");
     const accept = await games.admit(parseRequest(upload, request.query).game, request.params.cid, size);
     charge(request, size);
-    accept(await buffer(request.raw));
+    await accept(await buffer(request.raw));
     return { stored: request.params.cid };
   });
   app.get<Named>("/files/:cid", async (request, reply) => {
-    const leaves = store.leavesOf(request.params.cid);
+    const leaves = CID.test(request.params.cid) ? await store.leavesOf(request.params.cid) : undefined;
     if (leaves === undefined) throw missing(request.params.cid);
     const size = leaves.reduce((sum, leaf) => sum + leaf.size, 0);
     const [from, to] = rangeOf(request, reply, size);
@@ -68,8 +70,8 @@ export function buildFiles(
   });
   app.get<Named>("/ipfs/:cid", async (request, reply) => {
     const { cid } = request.params;
-    if (cid !== PROBE && !store.has(cid)) throw missing(cid);
-    const block = cid === PROBE ? Buffer.alloc(0) : store.block(cid);
+    const block = CID.test(cid) ? await store.block(cid) : cid === PROBE ? Buffer.alloc(0) : undefined;
+    if (block === undefined) throw missing(cid);
     charge(request, block.length);
     return reply.headers({ ...FILE_HEADERS, "content-type": "application/vnd.ipld.raw" }).send(block);
   });
@@ -88,10 +90,14 @@ function rangeOf({ headers }: FastifyRequest, reply: FastifyReply, size: number)
   return [from, to];
 }
 
-function* bytesOf(store: FileStore, leaves: readonly { cid: string; size: number }[], from: number, to: number) {
+async function* bytesOf(store: FileStore, leaves: readonly FileId[], from: number, to: number) {
   let at = 0;
   for (const { cid, size } of leaves) {
-    if (at < to && at + size > from) yield store.block(cid).subarray(Math.max(0, from - at), to - at);
+    if (at < to && at + size > from) {
+      const block = await store.block(cid);
+      if (block === undefined) throw missing(cid);
+      yield block.subarray(Math.max(0, from - at), to - at);
+    }
     at += size;
   }
 }

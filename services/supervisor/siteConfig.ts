@@ -147,7 +147,8 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
     vault: chains[0].record.contracts.RollupVault?.address as string,
     quests: chains[0].record.contracts.GameQuests?.address as string,
   };
-  const files = { ...file.files, ...place(5, file.files), proxies: [LOOPBACK], directory: join(directory, "files") };
+  const s3 = file.files.s3 && { ...file.files.s3, secretFile: resolve(folder, file.files.s3.secretFile) };
+  const files = { ...file.files, ...place(5, file.files), s3, proxies: [LOOPBACK], directory: join(directory, "files") };
   const [endpoint, ...others] = chains.map(({ chainId, endpoints }, at) => {
     return [`${chainId}`, file.chains[at]?.visitorEndpoint ?? (endpoints[0]?.url as string)] as const;
   });

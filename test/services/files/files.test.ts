@@ -10,6 +10,8 @@ import { systemClock } from "../../../runtime/systemClock";
 import type { FilesConfig } from "../../../services/files/filesConfig";
 import { buildFiles } from "../../../services/files/filesServer";
 import { GameFiles } from "../../../services/files/gameFiles";
+import { diskBucket } from "../../../services/files/store/diskBucket";
+import { FileStore } from "../../../services/files/store/fileStore";
 import { addGameRoutes } from "../../../services/site/gameRoutes";
 import { temporaryFolder } from "../../support/temporaryFolder";
 
@@ -43,7 +45,7 @@ describe("The files of games, through a site", () => {
       rulesOf: async () => ({ code: "0x00", callGas: 10_000 }),
     };
     const files = buildFiles(
-      new GameFiles({ directory, listed: {}, listsAll: false, maxBytes: 1e8, ...config }, registry),
+      new GameFiles(new FileStore(diskBucket(directory), systemClock), { listed: {}, listsAll: false, maxBytes: 1e8, ...config }, registry),
       [],
       systemClock,
       LOG,
@@ -154,11 +156,21 @@ describe("The files of games, through a site", () => {
     expect([(await publish(3, stranger!)).at(-1), (await publish(4, listed!)).at(-1)]).to.deep.equal([507, 200]);
   });
 
+  it("gives the last room to one of two uploads that come at once", async () => {
+    const games = [gameOf(100_000, 1), gameOf(100_000, 2)];
+    await start({ maxBytes: 150_000 });
+    for (const [at, { cid, manifest }] of games.entries()) {
+      uris.set(at + 1, `ipfs://${cid}`);
+      await put(at + 1, manifest);
+    }
+    expect(await Promise.all(games.map(({ board }, at) => put(at + 1, board)))).to.have.members([200, 507]);
+  });
+
   it("has its games after a restart, and no file that was half written", async () => {
     await publish(1, gameOf(100));
-    writeFileSync(join(directory, "blocks/partial"), "half");
+    writeFileSync(join(directory, "partial/block"), "half");
     await start({ listsAll: true });
     expect(await read<HostedGame[]>("/games")).to.have.lengthOf(1);
-    expect(() => readFileSync(join(directory, "blocks/partial"))).to.throw();
+    expect(() => readFileSync(join(directory, "partial/block"))).to.throw();
   });
 });

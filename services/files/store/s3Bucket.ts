@@ -1,0 +1,64 @@
+import { createHash } from "node:crypto";
+import { AwsClient } from "aws4fetch";
+import { HttpError, type ErrorLog } from "../../../runtime/http/httpError";
+import type { Bucket, StoredObject } from "./bucket";
+
+const REQUEST_MS = 20_000;
+const RETRIES = 3;
+/** Pages of a list, of a thousand objects each. */
+const MOST_PAGES = 10_000;
+
+export interface S3Settings {
+  /** URL of the bucket, with its name in the host or as the path. */
+  readonly url: string;
+  readonly region: string;
+  readonly accessKeyId: string;
+  readonly secretAccessKey: string;
+}
+
+/** Returns the text of an XML element. Our names have no markup; a continuation token may have an ampersand. */
+const element = (xml: string, name: string): string | undefined =>
+  new RegExp(`<${name}>([^<]*)</${name}>`).exec(xml)?.[1]?.replaceAll("&amp;", "&");
+
+/** Opens a bucket of an S3-compatible store, which several processes may share. Its functions throw STORE_SILENT. */
+export function s3Bucket({ url, ...credentials }: S3Settings, log: ErrorLog): Bucket {
+  const [client, base] = [new AwsClient({ ...credentials, service: "s3", retries: RETRIES }), url.replace(/\/+$/, "")];
+  /** Resolves to undefined for an object that does not exist. */
+  async function ask(method: string, path: string, body: Uint8Array | null = null) {
+    try {
+      // Signed, so that the store refuses bytes that were changed on the way.
+      const hash = createHash("sha256").update(body ?? "");
+      const headers = { "x-amz-content-sha256": hash.digest("hex"), "accept-encoding": "identity" };
+      const signal = AbortSignal.timeout(REQUEST_MS);
+      const answer = await client.fetch(`${base}/${path}`, { method, headers, body, signal, redirect: "error" });
+      const bytes = Buffer.from(await answer.arrayBuffer());
+      if (answer.ok) return { bytes, size: Number(answer.headers.get("content-length")) };
+      const code = element(`${bytes}`, "Code");
+      if (answer.status === 404 && code !== "NoSuchBucket") return undefined;
+      throw new Error(`files.s3 answers ${answer.status} ${code ?? ""}: check its url, region and keys`);
+    } catch (error) {
+      log.error({ error }, "object store failed");
+      throw new HttpError(503, "STORE_SILENT", "this host's object store does not answer: try again");
+    }
+  }
+  return {
+    async list(folder) {
+      const [found, query] = [[] as StoredObject[], new URLSearchParams({ "list-type": "2", prefix: `${folder}/` })];
+      for (let page = 0; page < MOST_PAGES; page++) {
+        const xml = `${(await ask("GET", `?${query}`))?.bytes}`;
+        for (const entry of xml.split("<Contents>").slice(1)) {
+          const [key, size, time] = ["Key", "Size", "LastModified"].map((name) => element(entry, name));
+          const name = `${key}`.slice(folder.length + 1);
+          if (name !== "") found.push({ name, size: Number(size), writtenAt: Date.parse(`${time}`) });
+        }
+        if (element(xml, "IsTruncated") !== "true") break;
+        query.set("continuation-token", `${element(xml, "NextContinuationToken")}`);
+      }
+      return found;
+    },
+    sizeOf: async (path) => (await ask("HEAD", path))?.size,
+    get: async (path) => (await ask("GET", path))?.bytes,
+    put: async (path, bytes) => void (await ask("PUT", path, bytes)),
+    delete: async (path) => void (await ask("DELETE", path)),
+  };
+}

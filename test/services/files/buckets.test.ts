@@ -1,0 +1,98 @@
+import { randomUUID } from "node:crypto";
+import { once } from "node:events";
+import { createServer, type Server } from "node:http";
+import type { AddressInfo } from "node:net";
+import { buffer } from "node:stream/consumers";
+import { expect } from "chai";
+import { blocksOf } from "../../../protocol/files/cid";
+import type { Bucket } from "../../../services/files/store/bucket";
+import { diskBucket } from "../../../services/files/store/diskBucket";
+import { FileStore } from "../../../services/files/store/fileStore";
+import { s3Bucket } from "../../../services/files/store/s3Bucket";
+import { temporaryFolder } from "../../support/temporaryFolder";
+
+/** With `S3_URL`, `S3_KEY` and `S3_SECRET` a real store takes the place of the stand-in. */
+const { S3_URL, S3_KEY = "site", S3_SECRET = "secret" } = process.env;
+/** One more than a page of a list. */
+const MANY = S3_URL === undefined ? 3 : 1_001;
+const LOG = { error: () => undefined };
+
+/** Serves the bucket `bucket`, with lists in pages of two. */
+function standIn(): Server {
+  const objects = new Map<string, Buffer>();
+  return createServer(async (request, answer) => {
+    const { pathname, searchParams } = new URL(`${request.url}`, "http://store");
+    const key = pathname.slice("/bucket/".length);
+    if (!request.headers.authorization?.includes(`Credential=${S3_KEY}/`)) return answer.writeHead(403).end();
+    if (!pathname.startsWith("/bucket/")) return answer.writeHead(404).end("<Error><Code>NoSuchBucket</Code></Error>");
+    if (key === "") {
+      const from = Number(searchParams.get("continuation-token"));
+      const found = [...objects].filter(([name]) => name.startsWith(`${searchParams.get("prefix")}`)).slice(from);
+      const time = `<LastModified>${new Date().toISOString()}</LastModified>`;
+      const page = found
+        .slice(0, 2)
+        .map(([name, { length }]) => `<Contents><Key>${name}</Key>${time}<Size>${length}</Size></Contents>`);
+      const next = `<NextContinuationToken>${from + 2}</NextContinuationToken>`;
+      return answer.end(`<IsTruncated>${found.length > 2}</IsTruncated>${next}${page.join("")}`);
+    }
+    if (request.method === "PUT") objects.set(key, await buffer(request));
+    if (request.method === "DELETE") objects.delete(key);
+    if (request.method === "PUT" || request.method === "DELETE") return answer.end();
+    const bytes = objects.get(key);
+    return answer.writeHead(bytes ? 200 : 404, { "content-length": bytes?.length ?? 0 }).end(bytes);
+  });
+}
+
+describe("A bucket", () => {
+  const server = standIn();
+  let url = "";
+  const s3 = (changed = {}): Bucket =>
+    s3Bucket({ url, region: "us-east-1", accessKeyId: S3_KEY, secretAccessKey: S3_SECRET, ...changed }, LOG);
+
+  before(async () => {
+    await once(server.listen(0, "127.0.0.1"), "listening");
+    url = S3_URL ?? `http://127.0.0.1:${(server.address() as AddressInfo).port}/bucket`;
+  });
+  after(() => server.close().closeAllConnections());
+
+  for (const [name, open] of Object.entries({ disk: () => diskBucket(temporaryFolder("bucket-")), S3: s3 })) {
+    it(`writes, reads, lists and deletes objects: ${name}`, async () => {
+      const [bucket, folder] = [open(), randomUUID()];
+      const read = async (path: string) => [await bucket.sizeOf(path), (await bucket.get(path))?.toString()];
+      expect(await bucket.list(folder)).to.deep.equal([]);
+      const names = Array.from({ length: MANY }, (_, at) => `${at}`);
+      for (const each of names) await bucket.put(`${folder}/${each}`, Buffer.from("one"));
+      await bucket.put(`${folder}2/other`, Buffer.from("one"));
+      await bucket.put(`${folder}/0`, Buffer.from("other"));
+      const found = await bucket.list(folder);
+      expect(found.map((each) => each.name)).to.have.members(names);
+      expect(found.reduce((sum, { size }) => sum + size, 0)).to.equal(3 * MANY + 2);
+      expect(found.filter(({ writtenAt }) => !(writtenAt > 0))).to.deep.equal([]);
+      expect(await read(`${folder}/0`)).to.deep.equal([5, "other"]);
+      for (const each of ["0", "0"]) await bucket.delete(`${folder}/${each}`);
+      expect(await read(`${folder}/0`)).to.deep.equal([undefined, undefined]);
+    });
+  }
+
+  it("does not take a wrong key or a missing bucket for an empty one", async () => {
+    for (const changed of [{ accessKeyId: "stranger" }, { url: `${url}-missing` }]) {
+      const error = await s3(changed)
+        .list("blocks")
+        .catch((thrown: unknown) => thrown);
+      expect(error).to.include({ code: "STORE_SILENT" });
+    }
+  });
+
+  it("gives one site the files of another, counts them within a minute, and forgets what the other has deleted", async () => {
+    let now = 0;
+    const [one, other] = [s3(), s3()].map((bucket) => new FileStore(bucket, { monotonic: () => now }));
+    const [before, blocks] = [await other!.used(), blocksOf(Buffer.alloc(1_500_000, randomUUID()))];
+    const [leaf, , root] = blocks.map(({ cid }) => cid);
+    await one!.put(blocks);
+    now += 60_000;
+    expect(await other!.used()).to.equal(before + 1_500_000 + 4_096);
+    expect(await other!.leavesOf(root!)).to.have.lengthOf(2);
+    await one!.shrink(0, []);
+    expect([await other!.block(leaf!), await other!.leavesOf(leaf!)]).to.deep.equal([undefined, undefined]);
+  });
+});
