@@ -1,8 +1,10 @@
 import { loadFixture, setCode } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
-import { concat, dataSlice, toBeHex, type Result } from "ethers";
+import { concat, dataSlice, hexlify, toBeHex, type Result } from "ethers";
 import { ethers } from "hardhat";
 import { OUTCOMES, STATES, TURNS, bytes, encodeOutcome, encodeState, word } from "../../support/games/gameAnswers";
+import { scripted } from "../../support/contracts/gamesFixture";
+import { MANY_SWORDS, NEXT, Scene, joinOf, openOf } from "../../support/layer2/scene";
 import type { GameCallMock, HostileGameMock } from "../../../typechain-types";
 import { IGame__factory } from "../../../typechain-types";
 
@@ -102,6 +104,12 @@ describe("GameCall", () => {
     const play = IGAME.encodeFunctionData("play", [state, 2, move]);
     expect(await call.play(rules, state, 2, move)).to.deep.equal([true, play]);
     expect(await call.expire(rules, state)).to.deep.equal([true, IGAME.encodeFunctionData("expire", [state])]);
+  });
+
+  it("gives the rules each player's item at a start with items", async () => {
+    const scene = await Scene.open();
+    await scene.apply(openOf({ allowsItems: 1, setup: Uint8Array.of(0, 0) }), joinOf({ item: MANY_SWORDS }));
+    expect(hexlify(scene.leaf(NEXT, "Session").state)).to.equal(scripted("nothing", "nothing", [0, 7]));
   });
 
   it("asks about the turn and the outcome of the state that it was given", async () => {

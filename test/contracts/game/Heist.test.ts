@@ -90,6 +90,13 @@ describe("Heist", () => {
     await expect(rules.expire(tied)).to.be.revertedWithCustomError(ERRORS, "GameIsOver");
   });
 
+  it("is won by the second player above 14", async () => {
+    let state = fresh;
+    for (let place = 0; place < 6 && !(await rules.outcome(state)).over; place++)
+      state = await round(rules, state, [place, place + 1]);
+    expect(await rules.outcome(state)).to.deep.equal([true, [0n, 10_000n]]);
+  });
+
   it("is lost by a player who is late or resigns, and split if both are late", async () => {
     const shares = async (state: Promise<string>) => (await rules.outcome(await state)).shareBps;
     expect(await shares(rules.expire(fresh))).to.deep.equal([5_000n, 5_000n]);
@@ -120,6 +127,9 @@ describe("Heist", () => {
     for (const bad of [
       dataSlice(fresh, 1),
       put(fresh, 0, 3), // no such crew
+      put(fresh, 5, 3), // nor for the second player
+      put(fresh, 10, 0x7f), // a safe too many
+      put(put(fresh, 13, 1), 3, 1), // opened before the second commitment
       put(fresh, 1, 0xfe), // an eighth thief
       put(fresh, 6, 0x3f), // crews of different sizes
       put(fresh, 2, 1), // loot from nowhere

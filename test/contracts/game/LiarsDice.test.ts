@@ -337,6 +337,12 @@ describe("LiarsDice", () => {
     expect(await rules.outcome(state)).to.deep.equal([true, [10_000n, 0n]]);
   });
 
+  it("lets one of two resign in any phase, also out of turn", async () => {
+    const rules = await loadFixture(deployed);
+    for (const model of [new Model(2, 2), toBids(new Model(2, 2))])
+      expect(await rules.outcome(await rules.play(model.encode(), 1, "0x"))).to.deep.equal([true, [10_000n, 0n]]);
+  });
+
   it("lets one of three resign only in place of a bid, and then voids the round", async () => {
     const rules = await loadFixture(deployed);
     const model = new Model(3, 2);

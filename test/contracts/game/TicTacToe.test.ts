@@ -143,6 +143,15 @@ describe("TicTacToe", () => {
       await expect(rules.play(late, 0, "0x00")).to.be.revertedWithCustomError(ERRORS, "GameIsOver");
     });
 
+    it("lets either player resign by an empty move, and no stranger", async () => {
+      const rules = await loadFixture(deployed);
+      for (const late of [0, 1] as const)
+        expect(await rules.play("0x000000", late, "0x")).to.equal(encode({ ...EMPTY, late }));
+      await expect(rules.play("0x000000", 2, "0x"))
+        .to.be.revertedWithCustomError(ERRORS, "NotYourTurn")
+        .withArgs(2, 0);
+    });
+
     it("reverts out of turn", async () => {
       const rules = await loadFixture(deployed);
       for (const player of [1n, 2n, (1n << 256n) - 1n]) {
