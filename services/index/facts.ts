@@ -139,7 +139,7 @@ export interface Facts {
   sitters: readonly string[];
   /** Times of an owner's last missed deadlines. */
   missed: readonly number[];
-  /** By item, price and hash. @property checkedAt Key of the maker's last event when it could last be filled. */
+  /** By item, price and hash. @property checkedAt Key of the last event that could end it, when it could last be filled. */
   order: IndexedOrder & { readonly checkedAt: string };
   /** Id of an order, by its maker and hash. */
   made: string;

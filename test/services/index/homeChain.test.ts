@@ -169,7 +169,7 @@ describe("The index of a whole home chain", () => {
       await assets.connect(seller).setApprovalForAll(market, true);
       expect(await post(5n)).to.contain("lacks the piece");
       await assets.connect(maker).mint(seller, item, 2);
-      expect(await post(5n, buyer)).to.contain("OrderNotSigned");
+      expect(await post(5n, buyer)).to.contain("BAD_ORDER");
       for (let price = 24n; price >= 5n; price--) expect(await post(price)).to.contain("hash");
       expect(await post(4n)).to.contain("TOO_MANY_ORDERS");
       const [cheapest] = await open();
@@ -179,6 +179,54 @@ describe("The index of a whole home chain", () => {
       await time.increase(600);
       await caughtUp();
       expect(await index.get(`/addresses/${seller.address}/orders`)).to.deep.equal([]);
+    });
+
+    it("shows no order that only a simulation can fill, and none hides an open one", async () => {
+      const { assets, marketplace: market } = deployment.games!;
+      const [thief, honest] = (await ethers.getSigners()).slice(-4) as [HardhatEthersSigner, HardhatEthersSigner];
+      const [venue, now] = [{ chainId: 31_337n, market: `${market.target}` }, BigInt(await time.latest())];
+      const post = async (signer: HardhatEthersSigner, unitPrice: bigint, changes = {}): Promise<number> => {
+        const order = {
+          ...{ side: SIDE.ask, maker: signer.address, taker: ZeroAddress, id: item, amount: 1n, token: ZeroAddress },
+          ...{ unitPrice, maxFeeBps: 1_000n, expiry: now + 900n, salt: 0n, counter: 0n, ...changes },
+        };
+        const signature = await signer.signTypedData(marketDomain(venue), ORDER_TYPES, order);
+        const sent = { method: "POST", headers: { "content-type": "application/json" } };
+        return (await index.request("/orders", { ...sent, body: writeOrderFile({ venue, order, signature }) })).status;
+      };
+      const prices = async () =>
+        (await caughtUp().then(() => index.get<api.IndexedOrder[]>(`/items/${item}/orders`))).map(
+          ({ order }) => order.unitPrice,
+        );
+      const wallet = await ethers.deployContract("AssetWalletMock", [thief]);
+      await setBalance(`${wallet.target}`, parseEther("1"));
+      for (const holder of [thief, honest, await ethers.getImpersonatedSigner(`${wallet.target}`)]) {
+        await assets.connect(maker).mint(holder, item, 1);
+        await assets.connect(holder).setApprovalForAll(market, true);
+      }
+      await caughtUp();
+      for (const changes of [
+        { taker: `0x${"dead".padStart(40, "0")}` },
+        { expiry: now + 100n },
+        { maker: wallet.target },
+      ])
+        expect(await post(thief, 1n, changes), Object.keys(changes)[0]).to.equal(400);
+      for (let price = 1n; price <= 12n; price++) expect(await post(thief, price)).to.equal(200);
+      expect(await post(honest, 50n, { maxFeeBps: await market.feeBps() })).to.equal(200);
+      await assets.connect(thief).setApprovalForAll(market, false);
+      expect(await prices()).to.deep.equal(["50"]);
+
+      const { multisig } = await parts();
+      const data = market.interface.encodeFunctionData("setFee", [1_000]);
+      const [, delay] = await deployment.accessManager.canCall(multisig, market, data.slice(0, 10));
+      if (delay > 0n)
+        await deployment.accessManager
+          .connect(multisig)
+          .schedule(market, data, 0)
+          .then(() => time.increase(delay));
+      expect(await prices()).to.deep.equal(["50"]);
+      await market.connect(multisig).setFee(1_000);
+      expect(await prices()).to.deep.equal([]);
     });
 
     it("has a game's quests, and a player's rewards and achievements", async () => {

@@ -6,6 +6,8 @@ import { TOTAL_BPS } from "../../../protocol/game/gameAnswer";
 import { ORDER_TYPES, SIDE, marketDomain, writeOrderFile } from "../../../protocol/game/marketOrder";
 import { after } from "../../../sdk/site/layer1";
 import { ask } from "../../../sdk/site/server";
+import { isContract } from "../chain/chain";
+import { HolderError } from "../chain/holderError";
 import { coinOf } from "../chain/site";
 import { transact, type Holder } from "../chain/transact";
 import { signTyped } from "../chain/wallet";
@@ -32,6 +34,8 @@ export async function fill(holder: Holder, { order, signature }: IndexedOrder, n
 /** Signs an order for one piece on layer 1, for thirty days, and hands it to the index. */
 export async function list(holder: Holder, { id, name }: Ware, unitPrice: bigint): Promise<void> {
   const [{ site, address: maker, review }, market] = [holder, marketOf(holder)];
+  if (await isContract(site.home, maker))
+    throw new HolderError("NO_KEY", t("This site shows no signed offers of contract accounts, such as a Safe."));
   await approveItems(holder, market.address, t("Let the market deliver the items that you sell"));
   const [maxFeeBps, counter, [, royalty], expiry] = await Promise.all([
     market.read<bigint>("feeBps", []),

@@ -1,4 +1,4 @@
-import { ZeroAddress, toBeHex } from "ethers";
+import { ZeroAddress, recoverAddress, toBeHex } from "ethers";
 import { MARKETPLACE } from "../../../../protocol/abi/marketplace";
 import type { IndexedOrder } from "../../../../protocol/api/indexApi";
 import { SIDE, orderHash, readOrderFile } from "../../../../protocol/game/marketOrder";
@@ -10,6 +10,10 @@ import { known, type Index } from "../route";
 
 /** Orders that are kept for one maker, and shown for one item. */
 export const MOST_ORDERS = { maker: 20, item: 10 } as const;
+/** Pages of an item's orders that one request searches for open ones. */
+const MOST_PAGES = 5;
+/** An order that ends sooner would be shown, and could not be bought. */
+const LEAST_SECONDS = 300;
 /** An account without code or key. */
 const TAKER = "0x000000000000000000000000000000000000dead";
 
@@ -23,10 +27,13 @@ export async function addOrder(index: Index, file: unknown, signal: AbortSignal)
   const given = readOrderFile(JSON.stringify(file));
   if (given === undefined) throw bad("give an order's file, as the task market:list writes it");
   if (given.order.side !== SIDE.ask || given.order.token !== ZeroAddress) throw bad("only asks for coins are kept");
+  if (given.order.taker !== ZeroAddress) throw bad("only orders that anybody may take are kept");
+  if (given.order.expiry < (await timeOf(index)) + LEAST_SECONDS) throw bad("it expires too soon");
   const fields = Object.entries(given.order).map(([name, value]) => [name, `${value}`.toLowerCase()]);
   const order = { ...Object.fromEntries(fields), side: SIDE.ask } as IndexedOrder["order"];
   const signed = { hash: orderHash(given.order, venueOf(index)), order, signature: given.signature.toLowerCase() };
-  const checkedAt = await index.store.lastChainEvent(order.maker);
+  if (!isSignedByKey(signed)) throw bad("its maker's key has not signed it");
+  const checkedAt = await lastChange(index, order.maker);
   const refusal = await refusalOf(index, signed, signal);
   if (refusal !== undefined) throw bad(`the market would refuse it: ${refusal}`);
   await ordersBy(index, order.maker, signal);
@@ -42,7 +49,14 @@ export async function addOrder(index: Index, file: unknown, signal: AbortSignal)
 /** Returns an item's cheapest orders that can be filled. */
 export async function ordersFor(index: Index, item: string, signal: AbortSignal): Promise<IndexedOrder[]> {
   const text = `select body from index_facts where kind = 'order' and id > ? and id < ? order by id limit ${MOST_ORDERS.item}`;
-  return current(index, await index.store.bodies<Stored>(text, [`${item}:`, `${item}:~`]), signal);
+  const open: IndexedOrder[] = [];
+  for (let pages = 0, after = `${item}:`; pages < MOST_PAGES && open.length < MOST_ORDERS.item; pages++) {
+    const page = await index.store.bodies<Stored>(text, [after, `${item}:~`]);
+    open.push(...(await current(index, page, signal)));
+    if (page.length < MOST_ORDERS.item) break;
+    after = idOf(page.at(-1) as Stored);
+  }
+  return open.slice(0, MOST_ORDERS.item);
 }
 
 export async function ordersBy(index: Index, maker: string, signal: AbortSignal): Promise<IndexedOrder[]> {
@@ -50,13 +64,13 @@ export async function ordersBy(index: Index, maker: string, signal: AbortSignal)
   return current(index, [...(await index.store.facts("order", ids)).values()], signal);
 }
 
-/** Drops the orders that have ended. Beside time, only an event that names its maker ends one; so only then is the chain asked. */
+/** Drops the orders that have ended. The chain is asked only after a `lastChange`. */
 async function current(index: Index, orders: readonly Stored[], signal: AbortSignal): Promise<IndexedOrder[]> {
-  const now = (await index.store.fact("cursor", `${venueOf(index).chainId}`))?.time ?? 0;
+  const now = await timeOf(index);
   const [changes, open] = [new Changes(), [] as IndexedOrder[]];
   let isChanged = false;
   for (const { checkedAt, ...signed } of orders) {
-    const last = await index.store.lastChainEvent(signed.order.maker);
+    const last = await lastChange(index, signed.order.maker);
     const isOpen =
       BigInt(signed.order.expiry) > now &&
       (last === checkedAt || (await refusalOf(index, signed, signal)) === undefined);
@@ -67,6 +81,25 @@ async function current(index: Index, orders: readonly Stored[], signal: AbortSig
   }
   if (isChanged) await index.store.write((store) => changes.write(store));
   return open;
+}
+
+const timeOf = async (index: Index): Promise<number> =>
+  (await index.store.fact("cursor", `${venueOf(index).chainId}`))?.time ?? 0;
+
+/** Returns the key of the last event that can end an order: one that names its maker, or a new fee. */
+async function lastChange({ store }: Index, maker: string): Promise<string> {
+  const text = "select key from index_events where name = 'FeeSet' order by key desc limit 1";
+  const [[fee], named] = [await store.query<{ key: string }>(text), await store.lastChainEvent(maker)];
+  return fee !== undefined && fee.key > named ? fee.key : named;
+}
+
+/** False for a contract's signature (ERC-1271), which may hold in a simulation alone, or end without an event. */
+function isSignedByKey({ hash, order, signature }: IndexedOrder): boolean {
+  try {
+    return signature.length === 132 && recoverAddress(hash, signature).toLowerCase() === order.maker;
+  } catch {
+    return false;
+  }
 }
 
 function change(changes: Changes, signed: IndexedOrder, stored: Stored | undefined): Changes {
