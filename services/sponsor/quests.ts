@@ -5,15 +5,18 @@ import { abiBatch } from "../../relayer/layer2/contract/rollupCalls";
 import type { Follower } from "../../relayer/layer2/follower/follower";
 import { ContractRevert } from "../../runtime/errors";
 import { HttpError, notFound } from "../../runtime/http/httpError";
+import { Turns } from "../../sdk/turns";
 import { lacking, sumOf, type Counted, type Requirements } from "./questGames";
 import { succeeded } from "./sponsorAccount";
 import { settleAll, type SponsorDeps } from "./sponsorDeps";
 
 /** Gas of `recordLayer2Session`, and of `claimQuest`, rounded up. */
 const GAS = { record: 300_000n, claim: 250_000n } as const;
+/** Highest estimates that are paid: a record runs the studio's code, and a claim the player's. */
+const MOST_GAS = { record: 1_500_000n, claim: 500_000n } as const;
 /** Most games, wins and achievements of a quest that is sponsored. */
 const MOST_STEPS = 20;
-/** Tables that are watched for one player and quest. */
+/** Tables that are watched for one player and quest; each further one costs its client a record. */
 const MOST_SEATS = 8;
 const AT_ONCE = 4;
 const HOUR_MS = 3_600_000;
@@ -41,6 +44,8 @@ type Seat = Player & { readonly opening: string; readonly leaf: bigint; readonly
 
 /** Keeps the proofs of players' games until their batches are final, and claims the quests that they fulfil. */
 export class Quests {
+  private readonly turns = new Turns();
+
   constructor(private readonly deps: SponsorDeps) {}
 
   /**
@@ -48,11 +53,11 @@ export class Quests {
    * whole claim. Throws NOT_SPONSORED, UNKNOWN_TABLE, and as `Budget`.
    */
   async request(quest: bigint, leaf: number, seat: number, client: string, signal: AbortSignal): Promise<void> {
-    const { db, sequencer, config, budget, account, clock } = this.deps;
+    const { sequencer, config, account, clock } = this.deps;
     const session = await sequencer.session(leaf).catch(() => undefined);
     const owner = session?.phase === "running" ? session.players[seat]?.owner : undefined;
     if (session === undefined || owner === undefined) throw notFound("UNKNOWN_TABLE", "no running table has this seat");
-    const [player, now] = [{ quest, owner }, clock.now()];
+    const player = { quest, owner };
     const terms = config.games.includes(Number(session.game.gameId)) ? await this.open(player, signal) : undefined;
     if (terms?.gameId !== session.game.gameId || lacking(terms, []) > MOST_STEPS)
       throw new HttpError(
@@ -60,33 +65,42 @@ export class Quests {
         "NOT_SPONSORED",
         "give a short quest of a listed game, which this player can still claim",
       );
-    if ((await this.rowOf(player)) === undefined) {
-      const cost = await account.costOf(GAS.claim + GAS.record * BigInt(lacking(terms, [])), signal);
+    const until = BigInt(clock.now() + 1_000 * session.lifeSeconds + HOUR_MS);
+    const row = { ...player, opening: `${session.opening}`, leaf: BigInt(leaf), seat: BigInt(seat), until };
+    const costs = {
+      first: await account.costOf(GAS.claim + GAS.record * BigInt(lacking(terms, [])), signal),
+      further: await account.costOf(GAS.record, signal),
+    };
+    // Requests at once would all pass the same limit.
+    await this.turns.next(() => this.watch(row, client, costs));
+  }
+
+  /** Charges for a seat and stores it. None displaces another: anybody can give a player seats, by `ChangeOwner`. */
+  private async watch(seat: Seat & { until: bigint }, client: string, costs: Record<"first" | "further", bigint>) {
+    const { db, budget, clock } = this.deps;
+    const player = { quest: seat.quest, owner: seat.owner };
+    const own = await db
+      .selectFrom("sponsor_seats")
+      .select("opening")
+      .where((where) => where.and(player))
+      .execute();
+    if (own.some(({ opening }) => opening === seat.opening)) return;
+    const isFirst = (await this.rowOf(player)) === undefined;
+    if (isFirst || own.length >= MOST_SEATS) {
+      const cost = isFirst ? costs.first : costs.further;
       await budget.demand("quests", client, cost);
       await budget.spend("quests", client, cost);
-      const row = { ...player, until: BigInt(now + KEPT_MS), games: "[]", batch: 0n, tried: 0n, retry_at: 0n };
-      await db
-        .insertInto("sponsor_questers")
-        .values(row)
-        .onConflict((each) => each.doNothing())
-        .execute();
     }
-    const until = BigInt(now + 1_000 * session.lifeSeconds + HOUR_MS);
-    const row = { ...player, opening: `${session.opening}`, leaf: BigInt(leaf), seat: BigInt(seat), until };
+    const row = { ...player, until: BigInt(clock.now() + KEPT_MS), games: "[]", batch: 0n, tried: 0n, retry_at: 0n };
     await db
-      .insertInto("sponsor_seats")
+      .insertInto("sponsor_questers")
       .values(row)
       .onConflict((each) => each.doNothing())
       .execute();
-    const own = db
-      .selectFrom("sponsor_seats")
-      .select("opening")
-      .where((where) => where.and(player));
-    const newest = own.orderBy("until", "desc").limit(MOST_SEATS);
     await db
-      .deleteFrom("sponsor_seats")
-      .where((where) => where.and(player))
-      .where("opening", "not in", newest)
+      .insertInto("sponsor_seats")
+      .values(seat)
+      .onConflict((each) => each.doNothing())
       .execute();
   }
 
@@ -111,14 +125,17 @@ export class Quests {
       ended: seats.flatMap((seat) => endOf(node, seat) ?? []),
     }));
     if (seen === undefined) return;
-    for (const ended of seen.ended) await this.count(ended, signal);
+    // Rules that fail at one table must not cost the others their proofs and claims.
+    const failures: unknown[] = [];
+    for (const ended of seen.ended) await this.count(ended, signal).catch((error: unknown) => failures.push(error));
     const due = db.selectFrom("sponsor_questers").selectAll().where("batch", ">", 0n).where("batch", "<=", seen.final);
     const rows = await due.where("retry_at", "<=", now).orderBy("retry_at").limit(AT_ONCE).execute();
     await settleAll(rows.map((row) => this.claim(row, signal)));
+    if (failures.length > 0) throw failures[0];
   }
 
   private async count(ended: NonNullable<ReturnType<typeof endOf>>, signal: AbortSignal): Promise<void> {
-    const { db, account } = this.deps;
+    const { db, account, clock } = this.deps;
     const { player, opening, seat, rules, state, proof, batch } = ended;
     const [row, { terms, since }] = [await this.rowOf(player), await this.questOf(player.quest, signal)];
     if (row !== undefined && ended.owner === player.owner && ended.gameId === terms.gameId && ended.time >= since) {
@@ -131,7 +148,11 @@ export class Quests {
       const before = (JSON.parse(row.games) as Counted[]).filter((game) => game.opening !== opening);
       const games = [...before, { opening, hasWon, achievements: `${[...(bits ?? [])][seat] ?? 0n}`, proof }];
       if (lacking(terms, games) < lacking(terms, before))
-        await this.update(player, { games: JSON.stringify(games), batch: lacking(terms, games) === 0 ? batch : 0n });
+        await this.update(player, {
+          until: BigInt(clock.now() + KEPT_MS),
+          games: JSON.stringify(games),
+          batch: lacking(terms, games) === 0 ? batch : 0n,
+        });
     }
     await db
       .deleteFrom("sponsor_seats")
@@ -139,19 +160,28 @@ export class Quests {
       .execute();
   }
 
-  /** A claim that would revert is tried again, since the studio may repair its quest. */
+  /** A claim that would revert is tried again, since the studio may repair its quest. One that has cost gas is not. */
   private async claim({ quest, owner, games, tried }: Player & { games: string; tried: bigint }, signal: AbortSignal) {
     const { account, config, clock, log } = this.deps;
     const [player, counted] = [{ quest, owner }, JSON.parse(games) as Counted[]];
-    if ((await this.open(player, signal)) === undefined) return this.update(player, { batch: 0n });
-    for (const { opening, proof } of counted)
-      await account.send(`record ${opening} ${owner}`, { to: config.quests, data: proof }, signal);
-    const sessions = counted.map(({ opening }) => BigInt(opening)).sort((a, b) => (a < b ? -1 : 1));
-    const data = GAME_QUESTS.encodeFunctionData("claimQuest", [quest, owner, sessions]);
-    const sent = await account.send(`quest ${quest} ${owner}`, { to: config.quests, data }, signal);
-    if (succeeded(sent)) log.info(player, "quest claimed");
+    // First, so that a claim which throws lets the others have their turn.
     const pause = Math.min(RETRY_MS * 2 ** Number(tried), HOUR_MS);
     await this.update(player, { tried: tried + 1n, retry_at: BigInt(clock.now() + pause) });
+    if ((await this.open(player, signal)) === undefined) return this.update(player, { batch: 0n });
+    for (const { opening, proof } of counted) {
+      const call = { to: config.quests, data: proof, mostGas: MOST_GAS.record };
+      const sent = await account.send(`record ${opening} ${owner}`, call, signal);
+      if (typeof sent !== "string" && !succeeded(sent)) return this.update(player, { batch: 0n });
+    }
+    const sessions = counted.map(({ opening }) => BigInt(opening)).sort((a, b) => (a < b ? -1 : 1));
+    const data = GAME_QUESTS.encodeFunctionData("claimQuest", [quest, owner, sessions]);
+    const sent = await account.send(
+      `quest ${quest} ${owner}`,
+      { to: config.quests, data, mostGas: MOST_GAS.claim },
+      signal,
+    );
+    if (succeeded(sent)) log.info(player, "quest claimed");
+    else if (typeof sent !== "string") await this.update(player, { batch: 0n });
   }
 
   /** Returns a quest's terms if the player can still claim it. */
@@ -177,7 +207,10 @@ export class Quests {
       .executeTakeFirst();
   }
 
-  private async update(player: Player, change: { games?: string; batch?: bigint; tried?: bigint; retry_at?: bigint }) {
+  private async update(
+    player: Player,
+    change: { until?: bigint; games?: string; batch?: bigint; tried?: bigint; retry_at?: bigint },
+  ) {
     await this.deps.db
       .updateTable("sponsor_questers")
       .set(change)

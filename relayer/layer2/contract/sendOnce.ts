@@ -20,7 +20,10 @@ export interface SendDeps {
   readonly store: Pick<Layer2Store, "transactions">;
 }
 
-export type Call = Pick<TransactionCall, "to" | "data" | "value">;
+export type Call = Pick<TransactionCall, "to" | "data" | "value"> & {
+  /** A call whose estimate is higher is not sent. */
+  readonly mostGas?: bigint;
+};
 
 /**
  * Calls a contract once per key, across repeated calls and crashes. A mined call is checked again, since a reorg may
@@ -30,13 +33,14 @@ export type Call = Pick<TransactionCall, "to" | "data" | "value">;
 export async function sendOnce(deps: SendDeps, key: string, wanted: string | Call, signal: AbortSignal): Promise<Sent> {
   const { store, sender } = deps;
   const { chainId, rollup } = deps.rollup;
-  const call = typeof wanted === "string" ? { to: rollup, data: wanted } : wanted;
+  const { mostGas, ...call }: Call = typeof wanted === "string" ? { to: rollup, data: wanted } : wanted;
   const row = await lastAttempt(deps, key);
   const known = row?.outcome?.succeeded === true;
   // Skip the estimate if a transaction is open: it could fail because of that one.
   if (row === undefined || row.status === "abandoned") {
     const gas = await estimate(deps, call, signal);
     if (typeof gas === "string") return gas;
+    if (mostGas !== undefined && gas > mostGas) return "TooMuchGas";
     const request = { chainId, key, ...call, gasLimit: gasLimitFor(gas) };
     return { outcome: await submitAttempt(store, sender, request, signal), known };
   }

@@ -1,0 +1,134 @@
+import { expect } from "chai";
+import { sendOnce, type Call, type SendDeps } from "../../../relayer/layer2/contract/sendOnce";
+import { openPostgres } from "../../../runtime/sql/postgres";
+import type { SqlEngine } from "../../../runtime/sql/sqlEngine";
+import { Budget } from "../../../services/sponsor/budget";
+import { Quests } from "../../../services/sponsor/quests";
+import type { SponsorDeps } from "../../../services/sponsor/sponsorDeps";
+import { GWEI, openTables, type SponsorDb } from "../../../services/sponsor/sponsorTables";
+import { startPostgres, type LocalPostgres } from "../../support/store/postgres";
+
+const DAY_MS = 86_400_000;
+const [PROOF, BROKEN] = ["0x01", "0xbad0"];
+const TERMS = { gameId: 1n, until: 2n ** 39n, claims: 9n, played: 0n, won: 1n, achievements: 0n };
+const { signal } = new AbortController();
+const ownerOf = (player: number): string => `0x${`${player}`.padStart(40, "0")}`;
+
+describe("The sponsor's quests on PostgreSQL", () => {
+  let [server, engine, db] = [] as unknown as [LocalPostgres, SqlEngine, SponsorDb];
+
+  before(async () => {
+    server = await startPostgres();
+    engine = openPostgres(await server.createDatabase("quests"), () => undefined);
+    db = await openTables(engine);
+  });
+  afterEach(async () => {
+    for (const table of ["sponsor_seats", "sponsor_questers", "sponsor_spending"] as const)
+      await db.deleteFrom(table).execute();
+  });
+  after(() => engine.close().then(() => server.stop()));
+
+  /** Player `n` sits at the tables from `100 * n` on. A network address can pay for three quests. */
+  function scene(estimate: (key: string) => bigint = () => 100_000n, succeeded = true) {
+    const world = { now: DAY_MS, final: 1n, ended: [] as object[], sent: [] as string[] };
+    const clock = { now: () => world.now };
+    const send = (key: string, call: Call) => {
+      const deps = {
+        ...{ rollup: {}, store: { transactions: { find: async () => undefined } } },
+        reader: { estimateGas: async () => estimate(key) },
+        sender: { submit: async () => ({ succeeded: world.sent.push(key) > 0 && (succeeded || call.data === PROOF) }) },
+      };
+      return sendOnce(deps as unknown as SendDeps, key, call, signal);
+    };
+    const viewAll = async (_abi: unknown, to: string, name: string) => {
+      if (to === BROKEN) throw new Error("malformed answer");
+      return name === "questOf" ? { terms: TERMS, since: 0n, claimed: 0n } : [true, [10_000n, 0n]];
+    };
+    const session = async (leaf: number) => ({
+      ...{ phase: "running", opening: BigInt(leaf), lifeSeconds: 1_000 * leaf, game: { gameId: 1n } },
+      players: [{ owner: ownerOf(Math.floor(leaf / 100)) }],
+    });
+    const quests = new Quests({
+      ...{ db, clock, config: { games: [1] }, sequencer: { session }, log: { info: () => undefined } },
+      budget: new Budget(db, { dailyGifts: 0n, dailyGas: 16_500_000n * GWEI, addressPercent: 10 }, clock),
+      account: { send, viewAll, view: async () => false, costOf: async (gas: bigint) => gas * GWEI },
+      runner: { between: async () => ({ final: world.final, ended: world.ended.splice(0) }) },
+    } as unknown as SponsorDeps);
+    const sit = (leaf: number, client = `${leaf}`) => quests.request(1n, leaf, 0, client, signal);
+    const win = async (player: number, rules = "0x"): Promise<void> => {
+      const [owner, opening] = [ownerOf(player), `${100 * player}`];
+      await sit(100 * player);
+      world.ended.push({
+        player: { quest: 1n, owner },
+        owner,
+        opening,
+        seat: 0,
+        gameId: 1n,
+        time: 1n,
+        batch: 1n,
+        rules,
+        proof: PROOF,
+      });
+    };
+    const claims = () => world.sent.filter((key) => key.startsWith("quest")).map((key) => Number(key.slice(-2)));
+    return { world, sit, win, claims, step: () => quests.step(signal).catch(() => undefined) };
+  }
+
+  it("hold an address's limit against requests at once", async () => {
+    const { sit } = scene();
+    const answers = await Promise.allSettled([1, 2, 3, 4, 5, 6].map((player) => sit(100 * player, "thief")));
+    expect(answers.filter(({ status }) => status === "fulfilled")).to.have.length(3);
+  });
+
+  it("keep a player's table, however many longer ones a stranger names", async () => {
+    const { sit } = scene();
+    await sit(100);
+    for (let leaf = 101; leaf < 120; leaf++) await sit(leaf, "thief").catch(() => undefined);
+    const seats = await db.selectFrom("sponsor_seats").select("leaf").execute();
+    expect(seats.map(({ leaf }) => leaf))
+      .to.include(100n)
+      .and.have.length(8 + 5);
+  });
+
+  it("count and claim for others while one table's rules fail", async () => {
+    const { win, step, claims } = scene();
+    await win(1, BROKEN)
+      .then(() => win(2))
+      .then(step);
+    expect(claims()).to.deep.equal([2]);
+  });
+
+  it("claim for others while four claims throw", async () => {
+    const { win, step, claims } = scene((key) => {
+      if (!key.endsWith("5")) throw new Error("out of gas");
+      return 100_000n;
+    });
+    for (const player of [1, 2, 3, 4, 5]) await win(player);
+    await step().then(step);
+    expect(claims()).to.deep.equal([5]);
+  });
+
+  it("send no call that burns gas", async () => {
+    const { world, win, step } = scene(() => 2_000_000n);
+    await win(1).then(step);
+    expect(world.sent).to.deep.equal([]);
+  });
+
+  it("pay once for a claim that reverts only on the chain", async () => {
+    const { world, win, step, claims } = scene(undefined, false);
+    await win(1).then(step);
+    world.now += DAY_MS;
+    await step();
+    expect(claims()).to.deep.equal([1]);
+  });
+
+  it("keep a game of the 89th day until it is final", async () => {
+    const { world, win, step, claims } = scene();
+    await win(1);
+    [world.now, world.final] = [world.now + 89 * DAY_MS, 0n];
+    await step();
+    [world.now, world.final] = [world.now + 7 * DAY_MS, 1n];
+    await step();
+    expect(claims()).to.deep.equal([1]);
+  });
+});
