@@ -139,8 +139,8 @@ export interface Facts {
   sitters: readonly string[];
   /** Times of an owner's last missed deadlines. */
   missed: readonly number[];
-  /** By item, price and hash. @property checkedAt Key of the last event that could end it, when it could last be filled. */
-  order: IndexedOrder & { readonly checkedAt: string };
+  /** By item, price and hash. @property checkedAt Key of the last event that could end it, when it was last simulated. */
+  order: IndexedOrder & { readonly checkedAt: string; readonly isSuspended?: boolean };
   /** Id of an order, by its maker and hash. */
   made: string;
   /** By game and number. */

@@ -199,7 +199,7 @@ describe("The index of a whole home chain", () => {
           ({ order }) => order.unitPrice,
         );
       const wallet = await ethers.deployContract("AssetWalletMock", [thief]);
-      await setBalance(`${wallet.target}`, parseEther("1"));
+      await setBalance(`${wallet.target}`, parseEther("100"));
       for (const holder of [thief, honest, await ethers.getImpersonatedSigner(`${wallet.target}`)]) {
         await assets.connect(maker).mint(holder, item, 1);
         await assets.connect(holder).setApprovalForAll(market, true);
@@ -215,6 +215,8 @@ describe("The index of a whole home chain", () => {
       expect(await post(honest, 50n, { maxFeeBps: await market.feeBps() })).to.equal(200);
       await assets.connect(thief).setApprovalForAll(market, false);
       expect(await prices()).to.deep.equal(["50"]);
+      // They hold again with the approval, so their maker must find them to cancel them.
+      expect(await index.get(`/addresses/${thief.address}/orders`)).to.have.length(12);
 
       const { multisig } = await parts();
       const data = market.interface.encodeFunctionData("setFee", [1_000]);

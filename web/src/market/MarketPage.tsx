@@ -177,11 +177,11 @@ function OnLayer1({ holder, wares }: HolderProps & { readonly wares: readonly Wa
           />
         );
       });
-    return amount === 0n
+    return amount === 0n && ends.length === 0
       ? []
       : [
           <Tile key={`${ware.id}`} ware={ware}>
-            <ActionForm label={t("Make {what} ready to play", { what: amount })} action={action} />
+            {amount > 0n && <ActionForm label={t("Make {what} ready to play", { what: amount })} action={action} />}
             {ends}
             {ends.length < amount && <Sell name={ware.name} sell={(price) => list(holder, ware, price)} />}
           </Tile>,

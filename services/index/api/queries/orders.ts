@@ -14,6 +14,8 @@ export const MOST_ORDERS = { maker: 20, item: 10 } as const;
 const MOST_PAGES = 5;
 /** An order that ends sooner would be shown, and could not be bought. */
 const LEAST_SECONDS = 300;
+/** Refusals that last for ever. */
+const ENDS = ["OrderExpired", "OrderIsCancelled", "OrderExhausted", "CounterMismatch"];
 /** An account without code or key. */
 const TAKER = "0x000000000000000000000000000000000000dead";
 
@@ -52,7 +54,7 @@ export async function ordersFor(index: Index, item: string, signal: AbortSignal)
   const open: IndexedOrder[] = [];
   for (let pages = 0, after = `${item}:`; pages < MOST_PAGES && open.length < MOST_ORDERS.item; pages++) {
     const page = await index.store.bodies<Stored>(text, [after, `${item}:~`]);
-    open.push(...(await current(index, page, signal)));
+    open.push(...(await current(index, page, signal)).filter(({ isSuspended }) => !isSuspended).map(shown));
     if (page.length < MOST_ORDERS.item) break;
     after = idOf(page.at(-1) as Stored);
   }
@@ -61,27 +63,37 @@ export async function ordersFor(index: Index, item: string, signal: AbortSignal)
 
 export async function ordersBy(index: Index, maker: string, signal: AbortSignal): Promise<IndexedOrder[]> {
   const ids = [...(await index.store.factsUnder("made", `${maker}:`)).values()];
-  return current(index, [...(await index.store.facts("order", ids)).values()], signal);
+  return (await current(index, [...(await index.store.facts("order", ids)).values()], signal)).map(shown);
 }
 
-/** Drops the orders that have ended. The chain is asked only after a `lastChange`. */
-async function current(index: Index, orders: readonly Stored[], signal: AbortSignal): Promise<IndexedOrder[]> {
+/**
+ * Drops the orders that have ended. One that is refused for now is suspended, since its maker must still be able to cancel
+ * it. The chain is asked only after a `lastChange`.
+ */
+async function current(index: Index, orders: readonly Stored[], signal: AbortSignal): Promise<Stored[]> {
   const now = await timeOf(index);
-  const [changes, open] = [new Changes(), [] as IndexedOrder[]];
+  const [changes, kept] = [new Changes(), [] as Stored[]];
   let isChanged = false;
-  for (const { checkedAt, ...signed } of orders) {
-    const last = await lastChange(index, signed.order.maker);
-    const isOpen =
-      BigInt(signed.order.expiry) > now &&
-      (last === checkedAt || (await refusalOf(index, signed, signal)) === undefined);
-    if (isOpen) open.push(signed);
-    if (isOpen && last === checkedAt) continue;
+  for (const stored of orders) {
+    const checkedAt = await lastChange(index, stored.order.maker);
+    const isExpired = BigInt(stored.order.expiry) <= now;
+    if (!isExpired && checkedAt === stored.checkedAt) {
+      kept.push(stored);
+      continue;
+    }
+    const refusal = isExpired ? "OrderExpired" : await refusalOf(index, stored, signal);
+    const next = ENDS.includes(refusal ?? "")
+      ? undefined
+      : { ...stored, checkedAt, isSuspended: refusal !== undefined };
+    if (next !== undefined) kept.push(next);
     isChanged = true;
-    change(changes, signed, isOpen ? { ...signed, checkedAt: last } : undefined);
+    change(changes, stored, next);
   }
   if (isChanged) await index.store.write((store) => changes.write(store));
-  return open;
+  return kept;
 }
+
+const shown = ({ hash, order, signature }: Stored): IndexedOrder => ({ hash, order, signature });
 
 const timeOf = async (index: Index): Promise<number> =>
   (await index.store.fact("cursor", `${venueOf(index).chainId}`))?.time ?? 0;
@@ -103,8 +115,10 @@ function isSignedByKey({ hash, order, signature }: IndexedOrder): boolean {
 }
 
 function change(changes: Changes, signed: IndexedOrder, stored: Stored | undefined): Changes {
-  changes.set("order", idOf(signed), stored);
-  changes.set("made", `${signed.order.maker}:${signed.hash}`, stored && idOf(signed));
+  // A suspended order is outside its item's range of ids.
+  const id = `${stored?.isSuspended ? "-" : ""}${idOf(signed)}`;
+  for (const each of [idOf(signed), `-${idOf(signed)}`]) changes.set("order", each, each === id ? stored : undefined);
+  changes.set("made", `${signed.order.maker}:${signed.hash}`, stored && id);
   return changes;
 }
 
