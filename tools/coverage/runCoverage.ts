@@ -2,6 +2,7 @@ import { fork } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
+import { isDeepStrictEqual } from "node:util";
 import { format, resolveConfig } from "prettier";
 import { readArguments } from "../arguments";
 import { LEAST, byContract, percent } from "./figures";
@@ -9,14 +10,14 @@ import { compared, gapsOf, type Gap } from "./gaps";
 import { createApi, instrument, type Instrumented } from "./istanbul";
 import { SHARED, modulesOf, testsOf } from "./plan";
 import type { Progress } from "./reporter";
-import { documented, snapshotOf, tables } from "./snapshot";
+import { documented, snapshotOf, tables, type CoverageSnapshot } from "./snapshot";
 import { UNREACHED } from "./unreached";
 
 /**
  * Measures the tests' coverage of the production contracts, prints it by module, and writes `tools/snapshots/coverage.json`
  * and the tables of `docs/COVERAGE.md`. Exits with 1 if a test fails, if the total is below `LEAST`, or if the gaps
  * differ from those explained in `unreached.ts`. With a module as its argument it measures that one by its own tests,
- * and writes nothing. `--jobs` sets the number of processes at a time.
+ * and keeps the last figures of the others. `--jobs` sets the number of processes at a time.
  */
 const ROOT = resolve(__dirname, "../..");
 const SNAPSHOT = join(ROOT, "tools/snapshots/coverage.json");
@@ -101,7 +102,17 @@ async function main(): Promise<void> {
 
   const bad = failures + unexplained.length + closed.length + below.length > 0;
   if (bad) process.exitCode = 1;
-  if (bad || modules.length > 0) return;
+  else await record(snapshot, ofModule);
+}
+
+/** Writes a measurement in the place of the last one's figures for the same sources. */
+async function record({ contracts }: CoverageSnapshot, isMeasured: (source: string) => boolean): Promise<void> {
+  const last = JSON.parse(readFileSync(SNAPSHOT, "utf8")) as CoverageSnapshot;
+  const all = [...Object.entries(last.contracts).filter(([source]) => !isMeasured(source)), ...Object.entries(contracts)];
+  const gaps = UNREACHED.filter(
+    (gap) => isMeasured(gap.source) || last.gaps.some((each) => isDeepStrictEqual(each, gap)),
+  );
+  const snapshot = snapshotOf(Object.fromEntries(all.sort(([a], [b]) => (a < b ? -1 : 1))), gaps);
   writeFileSync(SNAPSHOT, `${JSON.stringify(snapshot, undefined, 2)}\n`);
   const document = documented(readFileSync(DOCUMENT, "utf8"), snapshot);
   writeFileSync(DOCUMENT, await format(document, { ...(await resolveConfig(DOCUMENT)), parser: "markdown" }));
