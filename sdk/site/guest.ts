@@ -1,6 +1,7 @@
 import { ZeroAddress, hashMessage, hexlify } from "ethers";
 import { MAX_KEYS, SCOPE } from "../../protocol/layer2/transactions/transactions";
 import { SdkError } from "../errors";
+import type { Signatures } from "../keys/channelKey";
 import { nobleSignatures } from "../keys/nobleSignatures";
 import { LedgerAccount } from "../layer2/ledgerAccount";
 import type { LedgerVenue } from "../layer2/ledgerDomain";
@@ -23,6 +24,8 @@ export interface KeyStore {
   get(name: string): Promise<string | undefined>;
   put(name: string, value: string): Promise<void>;
   remove(name: string): Promise<void>;
+  /** Signs with its session keys. Default: in JavaScript; a program with many players gives `nodeSignatures()`. */
+  readonly signatures?: Signatures;
 }
 
 /** The owner of the coins. */
@@ -68,8 +71,8 @@ export const venueOf = ({ chainId, rollup }: ReadyNetwork): LedgerVenue => ({ ch
 
 type KeySigner = LedgerSigner & Pick<Guest, "signText">;
 
-function signerOf(network: ReadyNetwork, secret: string): KeySigner {
-  const key = nobleSignatures.keyOf(secret);
+function signerOf(network: ReadyNetwork, secret: string, signatures = nobleSignatures): KeySigner {
+  const key = signatures.keyOf(secret);
   return { ...keySigner(key, venueOf(network)), signText: async (text) => key.sign(hashMessage(text)) };
 }
 
@@ -250,7 +253,7 @@ async function grant(
 
 async function keptSigner(network: ReadyNetwork, owner: string, keys: KeyStore): Promise<KeySigner | undefined> {
   const secret = await keys.get(keyName(network, owner));
-  return secret === undefined ? undefined : signerOf(network, secret);
+  return secret === undefined ? undefined : signerOf(network, secret, keys.signatures);
 }
 
 /** Creates a key, and stores it before it is granted: a granted key that was lost would waste a slot. */

@@ -10,6 +10,7 @@ import {
   type Manifest,
 } from "../../protocol/game/manifest";
 import { HttpError, notFound } from "../../runtime/http/httpError";
+import { Turns } from "../../sdk/turns";
 import type { FilesConfig } from "./filesConfig";
 import { full } from "./store/bucket";
 import { spaceOf, type FileStore } from "./store/fileStore";
@@ -40,8 +41,8 @@ export class GameFiles {
     fetchMethod: (id) => this.registry.rulesOf(id),
   });
   private readonly manifests = new LRUCache<string, Manifest>({ max: CACHED_GAMES });
-  /** The last upload's writing. They take turns, or each would count on the same room. */
-  private writing: Promise<unknown> = Promise.resolve();
+  /** Uploads at once would all count on the same room. */
+  private readonly turns = new Turns();
 
   constructor(
     readonly store: FileStore,
@@ -85,15 +86,13 @@ export class GameFiles {
         throw wrong("this is no manifest: cos-gamenet publish makes one");
       if (pictures.some((file) => file.cid === cid) && !isPicture(bytes))
         throw wrong("a picture is a PNG or WebP file");
-      const written = this.writing.then(async () => {
+      await this.turns.next(async () => {
         if ((await this.store.leavesOf(cid)) === undefined) await this.makeRoom(id, named, spaceOf(size));
         await this.store.put(blocks);
         // The earlier manifest stays the game's until all files of the new one are here.
         if ((await this.current(id)) === undefined || (await this.whole(named)) !== undefined)
           await this.store.bucket.put(`games/${id}`, Buffer.from(named));
       });
-      this.writing = written.catch(() => undefined);
-      await written;
     };
   }
 

@@ -15,6 +15,7 @@ import type { ReadyNetwork } from "../../protocol/api/siteNetwork";
 import { WORK_RATES } from "../../protocol/layer2/batches/workClock";
 import { useFastKeccak } from "../../runtime/fastKeccak";
 import { networkOf, serverAt } from "../../sdk/command/studio";
+import { nodeSignatures } from "../../sdk/keys/nativeSignatures";
 import { rulesOfCode } from "../../sdk/rules/ruleBook";
 import type { Rules } from "../../sdk/rules/rules";
 import { enter, keyOwner, memoryKeyStore, type Guest } from "../../sdk/site/guest";
@@ -39,6 +40,8 @@ const AT_ONCE = 8;
 const OF_ADDRESS = 10;
 /** Time for which a move is waited for, until it counts as lost. */
 const LOST_MS = 30_000;
+/** All players share one thread, which signing in JavaScript would fill. */
+const SIGNATURES = nodeSignatures();
 
 /** A player with its own count of HTTP requests. */
 class Player {
@@ -64,7 +67,7 @@ class Player {
   async enter(network: ReadyNetwork): Promise<void> {
     const key = hexlify(randomBytes(32));
     const owner = keyOwner(computeAddress(key), async () => key);
-    this.guest = await enter(this.server, network, owner, memoryKeyStore(), 0n);
+    this.guest = await enter(this.server, network, owner, { ...memoryKeyStore(), signatures: SIGNATURES }, 0n);
     this.requests = 0;
   }
 

@@ -10,13 +10,14 @@ import { parseRequest } from "../../../runtime/http/httpError";
 import { RateLimit } from "../../../runtime/http/rateLimit";
 import { SocketServer } from "../../../runtime/http/socketServer";
 import type { Clock } from "../../../runtime/ports";
-import { nobleSignatures } from "../../../sdk/keys/nobleSignatures";
+import { nodeSignatures } from "../../../sdk/keys/nativeSignatures";
 import { SequencerApi } from "../../../sdk/layer2/sequencerApi";
 import { ask } from "../../../sdk/site/server";
 import type { Fetch } from "../../../sdk/transport/fetch";
 import type { WebConfig } from "../webConfig";
 import { Lobby, type Wisher } from "./lobby";
 
+const SIGNATURES = nodeSignatures();
 const STEP_MS = 200;
 /** Time for which a socket may take a place without a wish. */
 const IDLE_MS = 15_000;
@@ -119,7 +120,7 @@ async function check(
   { wish, account, signature }: Extract<ToLobby, { type: "wish" }>,
 ): Promise<Wisher | WishError> {
   const [signer, fetcher] = [
-    nobleSignatures.recover(hashMessage(wishText(challenge, wish)), signature),
+    SIGNATURES.recover(hashMessage(wishText(challenge, wish)), signature),
     fetchFor(source),
   ];
   const holder = await new SequencerApi(sequencer, fetcher).account(account);
