@@ -212,4 +212,10 @@ export const TARGETS: readonly Target[] = [
       "test/e2e/models/game/channels.test.ts",
     ],
   },
+  ...["World", "Files"].map((name) => ({
+    module: "world",
+    sources: [`world/${name}.sol`],
+    contracts: { [name]: `world/${name}.sol` },
+    tests: [`test/contracts/world/${name}.test.ts`],
+  })),
 ];

@@ -1,0 +1,26 @@
+import { id, parseEther } from "ethers";
+import { deployWorld, publish } from "../../../test/support/contracts/world";
+import { gasOf, type EconomyGas } from "../economy/receipts";
+
+/**
+ * Measures whole transactions in the world, each with an approval of its exact amount before it. `worldClaim` finds its
+ * neighbour last of the four; `worldClaimFirst` also writes the first counters and the world's first COS.
+ */
+export async function worldGas(): Promise<EconomyGas> {
+  const fixture = await deployWorld();
+  const { cos, alice, bob } = fixture;
+  const [world, price] = [fixture.world.connect(bob), parseEther("100")];
+  const paid = async (send: () => Parameters<typeof gasOf>[0]): Promise<number> => {
+    await cos.connect(bob).approve(world, price);
+    return gasOf(send());
+  };
+  const work = await publish(fixture, price);
+  const worldClaimFirst = await paid(() => world.claim(0, -1));
+  await world.connect(alice).buy(work, price);
+  return {
+    worldClaimFirst,
+    worldClaim: await paid(() => world.claim(0, -2)),
+    worldBuild: await gasOf(world.build(0, -1, id("scene"), 1_000)),
+    worldBuy: await paid(() => world.buy(work, price)),
+  };
+}
