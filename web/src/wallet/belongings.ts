@@ -90,7 +90,7 @@ async function itemsOf(site: Site, account: string): Promise<Found<Belonging>> {
     const amount = await assets.read("balanceOf", [account, id]);
     if (amount === 0n) return [];
     const free = await assets.read("transferableOf", [account, id]);
-    const unit = { symbol: itemName(BigInt(id)), decimals: 0 };
+    const unit = { symbol: await itemName(site, BigInt(id)), decimals: 0 };
     const send: Belonging["send"] = (holder, to, wanted) => {
       const pieces = wanted === "all" ? free : wanted;
       const call = assets.call("safeTransferFrom", [account, to, id, pieces, "0x"]);

@@ -170,7 +170,9 @@ async function exitPosition(holder: Holder, exit: AnyExit): Promise<readonly Pos
   const { site, address } = holder;
   const holds = exit.kind === "Exit" ? amountOf(exit.amount - exit.fee, unitOf(site, exit.asset)) : undefined;
   const amount =
-    exit.kind === "Exit" ? amountText(exit.amount, unitOf(site, exit.asset)) : `${exit.amount} × ${itemName(exit.id)}`;
+    exit.kind === "Exit"
+      ? amountText(exit.amount, unitOf(site, exit.asset))
+      : `${exit.amount} × ${await itemName(site, exit.id)}`;
   const names = {
     key: `exit-${exit.index}`,
     title: t("Cash-out of {amount}", { amount }),

@@ -40,7 +40,8 @@ export async function belongingsOnLayer2(site: Site, account: string): Promise<F
       return { key: `asset-${asset}`, place, symbol, decimals, amount, free: amount, send };
     });
   const items = held.flatMap(({ rows }) => rows).filter(({ amount }) => amount > 0n);
-  return { rows: [...tokens, ...items.map(itemOf)], isComplete: isComplete && held.every((each) => each.isComplete) };
+  const named = await Promise.all(items.map((item) => itemOf(site, item)));
+  return { rows: [...tokens, ...named], isComplete: isComplete && held.every((each) => each.isComplete) };
 }
 
 async function itemsOf(site: Site, account: number): Promise<Found<LeafNamed<"Item">>> {
@@ -81,9 +82,9 @@ function payableParts(part: Balance): readonly Balance[] {
   return amount === 0n ? [] : [{ ...part, amount }, ...payableParts({ ...part, amount: part.amount - amount })];
 }
 
-function itemOf(item: LeafNamed<"Item">): Belonging {
+async function itemOf(site: Site, item: LeafNamed<"Item">): Promise<Belonging> {
   const { index, id, amount } = item;
-  const unit = { symbol: itemName(id), decimals: 0 };
+  const unit = { symbol: await itemName(site, id), decimals: 0 };
   const send: Belonging["send"] = async (holder, owner, wanted) => {
     const [[to]] = await Promise.all([accountsOf(holder.site, owner), requireKey(holder.site, owner)]);
     if (to === undefined)

@@ -54,7 +54,7 @@ async function owedItems(site: Site, account: string): Promise<readonly Position
   const { rows } = await eventsOf(site, account, "ItemsOwed", 1);
   return gather([...new Set(rows.map(({ args }) => BigInt(`${args.id}`)))], async (id) => {
     const amount = await vault.read("owedItems", [account, id]);
-    const title = `${amount} × ${itemName(id)}`;
+    const title = `${amount} × ${await itemName(site, id)}`;
     const action = { label: t("Withdraw {title}", { title }), call: vault.call("withdrawOwedItems", [id, account]) };
     return amount === 0n
       ? []
