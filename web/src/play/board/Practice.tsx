@@ -43,7 +43,7 @@ function Round({ game: { code, callGas, manifest }, again }: { readonly game: Ga
   const isTheirs = turn > 0n && turn < seats;
   return (
     <>
-      <p class="turn" role="status">
+      <p class="turn" role="status" ref={shares ? scrollIntoView : null}>
         {shares ? ending(shares) : isTheirs ? t("Practice: the program thinks") : t("Practice: your move")}
         {shares && <button onClick={again}>{t("Again")}</button>}
       </p>
@@ -58,6 +58,9 @@ function Round({ game: { code, callGas, manifest }, again }: { readonly game: Ga
     </>
   );
 }
+
+/** On a phone, the result and its button are above the screen while the board is played. */
+const scrollIntoView = (element: Element | null): void => element?.scrollIntoView({ block: "nearest" });
 
 function ending([own = 0, ...others]: readonly number[]): string {
   if (own === Math.max(...others)) return t("A draw");
