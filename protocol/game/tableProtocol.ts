@@ -9,6 +9,8 @@ export interface TableMessage {
   readonly state: string;
   /** The note of this seat's last move that had one. */
   readonly note: string | null;
+  /** Rises with each confirmed move of this seat; absent for a spectator. */
+  readonly nonce?: number | undefined;
   /** Each seat's share of the pot in basis points; null before the end. */
   readonly shares: readonly number[] | null;
   /** False while the host would refuse any move: one is on its way, the game has just begun, or it is over. */
@@ -24,6 +26,8 @@ export type BoardRequest =
       readonly type: "play";
       readonly id: number;
       readonly move: string;
+      /** The `nonce` of the table that the move was made for. A late copy of an earlier move could be legal too. */
+      readonly nonce?: number;
       /** Secrets that a later move needs. The host stores them before it signs. */
       readonly note?: string;
       /** True if the move opens a commitment. At a high stake it waits until the others' commitments are certified. */
@@ -31,7 +35,10 @@ export type BoardRequest =
     }
   | { readonly type: "hash"; readonly id: number; readonly data: string };
 
-/** `ILLEGAL`: the rules refuse the move. `BUSY`: `canPlay` is false. `NOT_STORED`: the note could not be kept. */
+/**
+ * `ILLEGAL`: the rules refuse the move. `BUSY`: `canPlay` is false, or the seat has moved since that `nonce`.
+ * `NOT_STORED`: the note could not be kept.
+ */
 export type BoardError = "MALFORMED" | "RATE_LIMITED" | "ILLEGAL" | "BUSY" | "NOT_STORED";
 
 /** The answer to a request. A move without an error is the host's business from then on. */

@@ -14,7 +14,7 @@ const ATTEMPTS = 8;
 export interface BoardTable extends Omit<TableMessage, "type" | "state" | "note"> {
   readonly state: Uint8Array;
   readonly note: Uint8Array | null;
-  /** Makes a move. Resolves to undefined once the host has taken it, or else to the reason. */
+  /** Makes a move, unless the seat has made one since this table. Resolves to undefined once the host has taken it, or else to the reason. */
   play(
     move: Uint8Array,
     options?: { readonly note?: Uint8Array | undefined; readonly reveals?: boolean },
@@ -59,8 +59,11 @@ export function boardClient(
     await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
     return ask(request, attempt + 1);
   };
-  const play: BoardTable["play"] = async (move, { note, reveals = false } = {}) =>
-    (await ask({ type: "play", move: bytesToHex(move), reveals, ...(note && { note: bytesToHex(note) }) })).error;
+  const playAt =
+    ({ nonce }: TableMessage): BoardTable["play"] =>
+    async (move, { note, reveals = false } = {}) =>
+      (await ask({ type: "play", move: bytesToHex(move), nonce, reveals, ...(note && { note: bytesToHex(note) }) }))
+        .error;
   const hash: BoardTable["hash"] = async (data) => {
     const answer = await ask({ type: "hash", data: bytesToHex(data) });
     if (answer.hash === undefined) throw new RangeError(`the host gives no hash: ${answer.error}`);
@@ -69,7 +72,7 @@ export function boardClient(
   return (message) => {
     if (message.type === "table") {
       const note = message.note === null ? null : hexToBytes(message.note);
-      return show({ ...message, state: hexToBytes(message.state), note, play, hash });
+      return show({ ...message, state: hexToBytes(message.state), note, play: playAt(message), hash });
     }
     waiting.get(message.id)?.(message);
     waiting.delete(message.id);

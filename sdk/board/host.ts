@@ -9,13 +9,15 @@ import {
 import { isHexBytes } from "../../protocol/hex";
 
 /** A table as one seat sees it. */
-export type Position = Pick<TableMessage, "seat" | "seats" | "state" | "note" | "shares" | "canPlay">;
+export type Position = Pick<TableMessage, "seat" | "seats" | "state" | "note" | "nonce" | "shares" | "canPlay">;
 
 /** A move of a board, with bytes in hex. */
 export interface Move {
   readonly move: string;
   readonly note?: string | undefined;
   readonly reveals?: boolean;
+  /** The position's that the move was made for; absent: any. */
+  readonly nonce?: number;
 }
 
 /** Takes a move for one seat at one table, if the rules allow it. */
@@ -52,14 +54,20 @@ export class BoardHost {
     if (typeof id === "number") this.send({ type: "answer", id, ...(await this.answer(request)) });
   }
 
-  private async answer({ type, data, move, note, reveals }: Record<string, unknown>): Promise<Partial<AnswerMessage>> {
+  private async answer(request: Record<string, unknown>): Promise<Partial<AnswerMessage>> {
+    const { type, data, move, note, reveals, nonce } = request;
     const now = this.now();
     if (now - (this.asked.at(-BOARD_LIMITS.perSecond) ?? -Infinity) < 1_000) return { error: "RATE_LIMITED" };
     if (this.asked.push(now) > BOARD_LIMITS.perSecond) this.asked.shift();
     if (type === "hash" && fits(data, BOARD_LIMITS.data)) return { hash: keccak256(data) };
     if (type !== "play" || !fits(move, BOARD_LIMITS.move) || !(note === undefined || fits(note, BOARD_LIMITS.note)))
       return { error: "MALFORMED" };
-    const error = await this.play({ move, note, reveals: reveals === true });
+    const error = await this.play({
+      move,
+      note,
+      reveals: reveals === true,
+      ...(typeof nonce === "number" && { nonce }),
+    });
     return error === undefined ? {} : { error };
   }
 }

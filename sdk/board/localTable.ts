@@ -13,6 +13,7 @@ export async function sharesOf(rules: Rules, state: string, seats: number): Prom
 /** A game in memory, by the rules' bytecode: for practice, and while a studio works on its board. */
 export class LocalTable {
   private readonly notes: (string | undefined)[] = [];
+  private readonly nonces: number[] = [];
   private readonly turns = new Turns();
 
   private constructor(
@@ -41,11 +42,13 @@ export class LocalTable {
     return table;
   }
 
-  play(seat: number, { move, note }: Move): Promise<BoardError | undefined> {
+  play(seat: number, { move, note, nonce }: Move): Promise<BoardError | undefined> {
     return this.turns.next(async () => {
+      const own = this.nonces[seat] ?? 0;
+      if ((nonce ?? own) !== own) return "BUSY";
       const next = await this.rules.play(hexToBytes(this.state), BigInt(seat), hexToBytes(move));
       if (next === undefined) return "ILLEGAL";
-      [this.state, this.notes[seat]] = [bytesToHex(next), note ?? this.notes[seat]];
+      [this.state, this.notes[seat], this.nonces[seat]] = [bytesToHex(next), note ?? this.notes[seat], own + 1];
       return void (await this.show());
     });
   }
@@ -54,7 +57,12 @@ export class LocalTable {
     const { rules, state, seats } = this;
     const shares = await sharesOf(rules, state, seats);
     const common = { seats, state, shares, canPlay: shares === null };
-    const positions = Array.from({ length: seats }, (_, seat) => ({ ...common, seat, note: this.notes[seat] ?? null }));
+    const positions = Array.from({ length: seats }, (_, seat) => ({
+      ...common,
+      seat,
+      note: this.notes[seat] ?? null,
+      nonce: this.nonces[seat] ?? 0,
+    }));
     this.onChange(positions, await rules.turn(hexToBytes(state)));
   }
 }

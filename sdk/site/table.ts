@@ -138,8 +138,9 @@ export class Table {
     return this.turns.next(async () => {
       const { session, seat, position } = this.view;
       if (session === undefined || seat === undefined || position?.canPlay !== true) return "BUSY";
-      if ((await this.after(session, seat, move.move)) === undefined) return "ILLEGAL";
       const nonce = Number(session.players[seat]?.nonce);
+      if ((move.nonce ?? nonce) !== nonce) return "BUSY";
+      if ((await this.after(session, seat, move.move)) === undefined) return "ILLEGAL";
       const settled = this.posted.isFast ? nonce : Number(this.posted.table?.nonces[seat] ?? 0);
       const kept = withMove(this.kept, { ...move, nonce }, settled);
       const stored = this.options.store.put(this.name, JSON.stringify(kept));
@@ -259,7 +260,7 @@ export class Table {
     this.show({
       ...{ phase: shares === null ? "playing" : "over", session, seat, isElsewhere },
       isPaid: shares !== null && this.view.isPaid,
-      position: { seat: seat ?? null, seats, state, note, shares, canPlay },
+      position: { seat: seat ?? null, seats, state, note, ...(own && { nonce }), shares, canPlay },
       due:
         shares === null ? [...session.players.keys()].filter((each) => turn === ANYONE || turn === BigInt(each)) : [],
       canResign: canPlay && (await this.resigns(session, seat)),

@@ -152,6 +152,21 @@ describe("A seat at a table", () => {
   );
 
   it(
+    "signs no move that was made for a position before its last one",
+    withGame(async (game) => {
+      const table = await game.open();
+      const nonce = table.view.position?.nonce as number;
+      await table.play({ move: "0x00", nonce });
+      await until(() => markAt(table, 0) === 0);
+      await game.mark(1, 1);
+      table.poll();
+      await until(() => markAt(table, 1) === 1);
+      expect(await table.play({ move: "0x02", nonce })).to.equal("BUSY");
+      expect(await table.play({ move: "0x02", nonce: table.view.position?.nonce as number })).to.equal(undefined);
+    }),
+  );
+
+  it(
     "makes a move once where the answer is lost, and shows it meanwhile",
     withGame(async (game) => {
       const table = await game.open();

@@ -101,8 +101,10 @@ function Showdown({
       <Cups table={table} hands={hands} showdown={showdown} />
       <div role="status">
         <p>
-          {say("The doubted bid", "被质疑的叫点")}, {nameOf(bidder, table).toLowerCase()}: {quantity} ×{" "}
-          <Die face={face} />
+          {say("The doubted bid, ", "被质疑的叫点，")}
+          {nameOf(bidder, table).toLowerCase()}
+          {say(": ", "：")}
+          {quantity} × <Die face={face} />
         </p>
         <p class="verdict">
           {found < quantity

@@ -19,6 +19,8 @@ mount(ticTacToe, simpleTicTacToe, ({ table, view, choices, choose }) => (
   <div class="tic-tac-toe">
     {view.cells.map((mark, cell) => {
       const [row, column] = [Math.floor(cell / 3) + 1, (cell % 3) + 1];
+      // Until the player's first move, the free cells show which mark is theirs.
+      const shown = choices.includes(cell) && !view.cells.includes(table.seat ?? 0) ? (table.seat ?? 0) : mark;
       return (
         <button
           class={view.line?.includes(cell) ? "winning" : ""}
@@ -26,7 +28,7 @@ mount(ticTacToe, simpleTicTacToe, ({ table, view, choices, choose }) => (
           aria-disabled={!choices.includes(cell)}
           onClick={() => choices.includes(cell) && choose(cell)}
         >
-          {mark !== undefined && <Mark player={mark} />}
+          {shown !== undefined && <Mark key={mark} player={shown} />}
         </button>
       );
     })}

@@ -17,6 +17,9 @@ interface QuestListProps {
   readonly owner: string | undefined;
 }
 
+/** An end that is further away is not shown. */
+const FAR_SECONDS = 366 * 86_400;
+
 const has = (bits: string | undefined, bit: number): boolean => ((BigInt(bits ?? 0) >> BigInt(bit)) & 1n) === 1n;
 
 /** A game's quests and achievements with a player's progress; empty if it has none. */
@@ -38,15 +41,16 @@ function Rows({ game, owner }: QuestListProps) {
     const steps = stepsOf(quest, named, own);
     const isDone = steps.every(([, done, wanted]) => done >= wanted);
     if (reward === undefined || !(isClaimed || (game.isListed && isOpen(quest)))) return [];
+    const until = countsUntil(quest);
     const state = isDone
       ? t("Done. The reward comes once your games are final.")
-      : t("Games count until {time}.", { time: momentText(countsUntil(quest)) });
+      : until < Date.now() / 1_000 + FAR_SECONDS && t("Games count until {time}.", { time: momentText(until) });
     const counts = steps.map(([name, done, wanted]) => `${name} ${Math.min(done, wanted)}/${wanted}`);
     return [
       <Row
         key={quest.id}
         title={`${quest.amount} × ${reward.name}`}
-        detail={isClaimed ? undefined : `${counts.join(" · ")} — ${state}`}
+        detail={isClaimed ? undefined : [counts.join(" · "), state].filter(Boolean).join(" — ")}
       >
         {isClaimed && <a href={`/market/${game.path}`}>{t("Received")}</a>}
       </Row>,
