@@ -61,8 +61,8 @@ interface IWorld {
     /// @param maxPrice Highest price that the caller accepts.
     function buy(uint256 itemId, uint256 maxPrice) external;
 
-    /// @notice Credits all COS that is here, the prices of land and the fees, as the game's revenue. Anyone may call;
-    /// reverts if there is none.
+    /// @notice Credits the prices of land and the fees as the game's revenue, but for one wei. Anyone may call; reverts
+    /// if there is no more.
     function creditRevenue() external;
 
     /// @notice Pays the developer's share of the game's revenue to the splitter's treasury. Anyone may call; reverts

@@ -4,6 +4,7 @@ pragma solidity 0.8.30;
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
 import {Create2} from "@openzeppelin/contracts/utils/Create2.sol";
+import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {IGame} from "../game/IGame.sol";
 import {IGameAssets, ItemParams, Kind} from "../game/IGameAssets.sol";
 import {IGameRevenue} from "../game/IGameRevenue.sol";
@@ -55,8 +56,8 @@ contract World is IWorld {
     mapping(int16 x => mapping(int16 y => Parcel)) public parcelAt;
     /// @inheritdoc IWorld
     mapping(uint256 itemId => Work) public workOf;
-    /// @dev Equals the minted pieces of `LAND`, which cost more to read.
-    uint32 private _claimed;
+    /// @dev One more than the minted pieces of `LAND`, which cost more to read.
+    uint32 private _nextSerial = 1;
 
     /// @param landUri URI of the land's metadata, which never changes.
     constructor(IERC20 cos, IMarketplace market, uint256 landPrice, string memory landUri) {
@@ -76,7 +77,7 @@ contract World is IWorld {
         }
 
         // Effect
-        uint32 serial = ++_claimed;
+        uint32 serial = _nextSerial++;
         parcelAt[x][y].serial = serial;
         id = LAND + serial;
         emit ParcelClaimed(x, y, id, msg.sender);
@@ -144,7 +145,9 @@ contract World is IWorld {
 
     /// @inheritdoc IWorld
     function creditRevenue() external {
-        (IGameRevenue revenue, uint256 amount) = (MARKET.REVENUE(), COS.balanceOf(address(this)));
+        // A balance of zero would cost the next buyer 17,100 gas more.
+        uint256 amount = Math.saturatingSub(COS.balanceOf(address(this)), 1);
+        IGameRevenue revenue = MARKET.REVENUE();
         COS.forceApprove(address(revenue), amount);
         revenue.credit(GAME, address(COS), amount);
     }

@@ -63,6 +63,8 @@ export async function startFront(port = PORT): Promise<Front> {
     if (opened === undefined || /^\/(local\/|network$)/.test(asked.url ?? "")) own.routing(asked, answer);
     else pass(asked, answer, opened.site, agent);
   });
+  // As long as the web process: a busy client would otherwise send into a connection that is being closed.
+  server.keepAliveTimeout = own.server.keepAliveTimeout;
   const tunnels = new Set<Duplex>();
   server.on("upgrade", (asked, socket) => {
     if (opened === undefined) return socket.destroy();

@@ -161,9 +161,11 @@ describe("World", () => {
     const { world, market, revenue, splitter, cos, game, admin, carol, artist } = await loadFixture(sold);
     await splitter.connect(admin).setTreasury(artist);
     const credited = await world.connect(carol).creditRevenue();
-    await expect(credited).to.emit(revenue, "GamePaid").withArgs(game, world, cos, LAND_PRICE);
-    await expect(credited).to.changeTokenBalances(cos, [world, splitter], [-LAND_PRICE, LAND_PRICE]);
-    await expect(world.connect(carol).payTreasury(cos)).to.changeTokenBalance(cos, artist, parseEther("70"));
+    await expect(credited)
+      .to.emit(revenue, "GamePaid")
+      .withArgs(game, world, cos, LAND_PRICE - 1n);
+    await expect(credited).to.changeTokenBalances(cos, [world, splitter], [1n - LAND_PRICE, LAND_PRICE - 1n]);
+    await expect(world.connect(carol).payTreasury(cos)).to.changeTokenBalance(cos, artist, parseEther("70") - 1n);
     await market.creditRevenue(game, BNB);
     await expect(world.connect(carol).payTreasury(BNB)).to.changeEtherBalance(artist, (divided(PRICE).fee * 7n) / 10n);
   });

@@ -4,7 +4,7 @@ import { gasOf, type EconomyGas } from "../economy/receipts";
 
 /**
  * Measures whole transactions in the world, each with an approval of its exact amount before it. `worldClaim` finds its
- * neighbour last of the four; `worldClaimFirst` also writes the first counters and the world's first COS.
+ * neighbour last of the four; `worldClaimFirst` pays the world's first COS ever.
  */
 export async function worldGas(): Promise<EconomyGas> {
   const fixture = await deployWorld();
@@ -17,6 +17,7 @@ export async function worldGas(): Promise<EconomyGas> {
   const work = await publish(fixture, price);
   const worldClaimFirst = await paid(() => world.claim(0, -1));
   await world.connect(alice).buy(work, price);
+  await world.creditRevenue();
   return {
     worldClaimFirst,
     worldClaim: await paid(() => world.claim(0, -2)),
