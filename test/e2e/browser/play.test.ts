@@ -111,7 +111,7 @@ describe("Two people without a wallet", () => {
     await bySeats(ada.page, bob.page);
     await boardOf(ada.page).getByRole("button", { name: "Send 8" }).click();
     await boardOf(bob.page).getByRole("button", { name: "Send 7" }).click();
-    await boardOf(bob.page).getByText("7 against 8: loot for them.").waitFor();
+    await boardOf(bob.page).getByText("7 against 8: theirs.").waitFor();
     await expectAccessible(bob.page);
     await playOut([ada.page, bob.page], /^Send/);
     // Both are paired again by themselves.

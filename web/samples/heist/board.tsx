@@ -24,13 +24,11 @@ mount(heist, simpleHeist, ({ table, view, choices, choose }) => {
     (side, at) => `${names[at]} ${side.score}; ${say("thieves", "盗贼")} ${strengths(side)}.`,
   );
   const taker = names[own.last > other.last ? 0 : 1];
+  const whose = table.seat === null ? taker?.toLowerCase() : own.last > other.last ? "yours" : "theirs";
   const last =
     own.last === other.last
       ? say(`${own.last} against ${other.last}: a tie. `, `${own.last} 对 ${other.last}，平手。`)
-      : say(
-          `${own.last} against ${other.last}: loot for ${taker?.toLowerCase()}. `,
-          `${own.last} 对 ${other.last}，${taker}得手。`,
-        );
+      : say(`${own.last} against ${other.last}: ${whose}. `, `${own.last} 对 ${other.last}，${taker}得手。`);
   return (
     <div class="heist">
       <div class="stage" ref={stage} role="img" aria-label={scene.join(" ")} />
