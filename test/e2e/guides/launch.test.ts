@@ -190,8 +190,10 @@ describe("The commands of docs/launch.md, on the rehearsal's chain", function ()
     // A service that dies is started again. Meanwhile the second site's sponsor takes the lease back.
     doomed = startSecond();
     await ready(second);
-    process.kill((await report(first))?.services.sponsor?.pid ?? NaN, "SIGKILL");
-    await doomed.says('"kind":"sending"');
+    const sponsor = (await report(first))?.services.sponsor?.pid ?? NaN;
+    // Paused first: its successor could start before the lease has run out, and win it.
+    process.kill(sponsor, "SIGSTOP");
+    await doomed.says('"kind":"sending"').finally(() => process.kill(sponsor, "SIGKILL"));
     await ready(first);
     expect(await metrics(first)).to.contain('site_service_restarts_total{service="sponsor"} 1');
     const receiver = Wallet.createRandom().address;

@@ -2,6 +2,9 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { plainEnvironment } from "./commandLine";
 
+/** Only ends the wait for words that never come. */
+const PATIENCE_MS = 300_000;
+
 /** A shell as a user has it, which runs a script. */
 export class Terminal {
   output = "";
@@ -18,9 +21,11 @@ export class Terminal {
   }
 
   async says(words: string): Promise<void> {
+    const signal = AbortSignal.timeout(PATIENCE_MS);
     while (!this.output.includes(words)) {
-      if ((this.shell.exitCode ?? this.shell.signalCode) !== null) throw new Error(this.output);
-      await Promise.race([once(this.shell.stdout, "data"), this.ended]);
+      if ((this.shell.exitCode ?? this.shell.signalCode) !== null || signal.aborted)
+        throw new Error(`it does not say ${words}, but:\n${this.output}`);
+      await Promise.race([once(this.shell.stdout, "data", { signal }).catch(() => undefined), this.ended]);
     }
   }
 

@@ -228,9 +228,28 @@ describe("two relayers of one operator and a process that only answers, over one
       () => "one does not come back to its database",
     );
     await untilSettled();
+    await untilItHasDelivered();
     for (const source of both()) await expectEachOnce(source);
     await expectNothingSentTwice();
   });
+
+  /** Sends on until the operator has delivered to both chains: a hash decides whose turn it is. */
+  async function untilItHasDelivered(): Promise<void> {
+    const engine = openPostgres<Schema>(database, () => undefined);
+    const targets = engine.db
+      .selectFrom("deliveries")
+      .innerJoin("lanes", "lanes.id", "deliveries.lane")
+      .select("lanes.target_chain_id")
+      .distinct()
+      .where("transaction_hash", "is not", null);
+    const hasDelivered = async (): Promise<boolean> => {
+      if ((await targets.execute()).length === both().length) return true;
+      await sendBothWays(1);
+      await untilSettled();
+      return false;
+    };
+    await patiently(hasDelivered, () => "the operator never has its turn").finally(() => engine.close());
+  }
 
   /** Expects that every exchange arrived once, in order. */
   async function expectEachOnce(source: LocalChain): Promise<void> {
