@@ -1,9 +1,11 @@
-import { getBytes, sha256 } from "ethers";
+import { getBytes, hexlify, sha256 } from "ethers";
 
 /* Files under the names that IPFS gives them by its profile `unixfs-v1-2025` (IPIP-499). */
 
 /** Size of a leaf. A file of up to this size is one raw block; a larger one is a root over raw leaves. */
 export const BLOCK_BYTES = 2 ** 20;
+/** Largest file, as in `Files`. */
+export const MOST_FILE_BYTES = 64 * BLOCK_BYTES;
 /** A CIDv1 in base 32 of a raw or a dag-pb block, by SHA-256. */
 export const CID = /^baf(krei|ybei)[a-h][a-z2-7]{50}[aeimquy4]$/;
 
@@ -22,12 +24,30 @@ export interface Block {
   readonly bytes: Uint8Array;
 }
 
-const binaryCid = (codec: number, block: Uint8Array): number[] => [1, codec, 0x12, 32, ...getBytes(sha256(block))];
-
 function textOf(cid: Iterable<number>): string {
   const bits = [...cid].map((byte) => byte.toString(2).padStart(8, "0")).join("");
   return `b${bits.replace(/.{1,5}/g, (five) => BASE_32[parseInt(five.padEnd(5, "0"), 2)] as string)}`;
 }
+
+function binaryOf(cid: string): number[] {
+  const bits = [...cid.slice(1)].map((letter) => BASE_32.indexOf(letter).toString(2).padStart(5, "0")).join("");
+  return Array.from(bits.matchAll(/.{8}/g), ([eight]) => parseInt(eight, 2));
+}
+
+const cidOf = (codec: number, digest: string): string => textOf([1, codec, 0x12, 32, ...getBytes(digest)]);
+
+/** Returns the SHA-256 digest in a CID, in hex, by which contracts name a file. */
+export const digestOf = (cid: string): string => hexlify(Uint8Array.from(binaryOf(cid).slice(4)));
+
+/** Returns the file that a contract names by digest and size. */
+export const fileAt = (digest: string, size: number): FileId => ({
+  cid: cidOf(size > BLOCK_BYTES ? DAG_PB : RAW, digest),
+  size,
+});
+
+/** Returns the CID in a URI of the form `ipfs://<cid>`; undefined for any other. */
+export const cidIn = (uri: string): string | undefined =>
+  uri.startsWith("ipfs://") && CID.test(uri.slice(7)) ? uri.slice(7) : undefined;
 
 const varint = (value: number): number[] => (value < 128 ? [value] : [(value & 127) | 128, ...varint(value >>> 7)]);
 /** Fields of Protocol Buffers. */
@@ -40,22 +60,24 @@ const bytesField = (field: number, bytes: readonly number[]): number[] => [
 
 /** Cuts a file into blocks. The last one has the file's CID. */
 export function blocksOf(file: Uint8Array): readonly Block[] {
-  const leaves = Array.from({ length: Math.max(1, Math.ceil(file.length / BLOCK_BYTES)) }, (_, at) => {
+  const blocks = Array.from({ length: Math.max(1, Math.ceil(file.length / BLOCK_BYTES)) }, (_, at) => {
     const bytes = file.subarray(at * BLOCK_BYTES, (at + 1) * BLOCK_BYTES);
-    return { bytes, binary: binaryCid(RAW, bytes) };
+    return { cid: cidOf(RAW, sha256(bytes)), bytes };
   });
-  const blocks = leaves.map(({ bytes, binary }) => ({ cid: textOf(binary), bytes }));
   if (blocks.length === 1) return blocks;
-  const links = leaves.flatMap(({ bytes, binary }) =>
-    bytesField(2, [...bytesField(1, binary), ...bytesField(2, []), ...numberField(3, bytes.length)]),
+  const root = rootOf(blocks.map(({ cid, bytes }) => ({ cid, size: bytes.length })));
+  return [...blocks, { cid: cidOf(DAG_PB, sha256(root)), bytes: root }];
+}
+
+/** Returns the root block over a file's leaves. */
+export function rootOf(leaves: readonly FileId[]): Uint8Array {
+  const links = leaves.flatMap(({ cid, size }) =>
+    bytesField(2, [...bytesField(1, binaryOf(cid)), ...bytesField(2, []), ...numberField(3, size)]),
   );
-  const sizes = leaves.flatMap(({ bytes }) => numberField(4, bytes.length));
+  const total = leaves.reduce((sum, { size }) => sum + size, 0);
+  const sizes = leaves.flatMap(({ size }) => numberField(4, size));
   // UnixFS: the type "file", its size, and those of its leaves.
-  const root = Uint8Array.from([
-    ...links,
-    ...bytesField(1, [...numberField(1, 2), ...numberField(3, file.length), ...sizes]),
-  ]);
-  return [...blocks, { cid: textOf(binaryCid(DAG_PB, root)), bytes: root }];
+  return Uint8Array.from([...links, ...bytesField(1, [...numberField(1, 2), ...numberField(3, total), ...sizes])]);
 }
 
 export const fileIdOf = (file: Uint8Array): FileId => ({

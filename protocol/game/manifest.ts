@@ -2,7 +2,7 @@ import * as z from "zod";
 import { CID, type FileId } from "../files/cid";
 
 /** Most bytes of a game's files. */
-export const MOST_BYTES = { manifest: 16_384, board: 8_000_000, picture: 256_000 } as const;
+export const MOST_BYTES = { manifest: 16_384, board: 8_000_000, picture: 256_000, wearable: 262_144 } as const;
 
 const text = (most: number) => z.string().trim().min(1).max(most);
 const file = (most: number) => z.object({ cid: z.string().regex(CID), size: z.int().min(1).max(most) });
@@ -32,6 +32,8 @@ export const manifestSchema = words.extend({
       itemWords.extend({
         number: z.int().min(1),
         picture: file(MOST_BYTES.picture),
+        /** A GLB file that visitors of the world can wear. */
+        model: file(MOST_BYTES.wearable).optional(),
         translations: translated(itemWords),
       }),
     )
@@ -49,10 +51,6 @@ export const picturesOf = ({ picture, items }: Manifest): readonly FileId[] => [
   picture,
   ...items.map((item) => item.picture),
 ];
-
-/** Returns the CID of the manifest that a game's `uri` names; undefined if it names none. */
-export const manifestCid = (uri: string): string | undefined =>
-  uri.startsWith("ipfs://") && CID.test(uri.slice(7)) ? uri.slice(7) : undefined;
 
 /** True for the bytes of a PNG or a WebP file. */
 export function isPicture(bytes: Uint8Array): boolean {

@@ -1,14 +1,7 @@
 import { LRUCache } from "lru-cache";
 import type { GameWithRules, HostedGame } from "../../protocol/api/hostedGames";
-import { blocksOf } from "../../protocol/files/cid";
-import {
-  MOST_BYTES,
-  isPicture,
-  manifestCid,
-  manifestSchema,
-  picturesOf,
-  type Manifest,
-} from "../../protocol/game/manifest";
+import { blocksOf, cidIn } from "../../protocol/files/cid";
+import { MOST_BYTES, isPicture, manifestSchema, picturesOf, type Manifest } from "../../protocol/game/manifest";
 import { HttpError, notFound } from "../../runtime/http/httpError";
 import { Turns } from "../../sdk/turns";
 import type { FilesConfig } from "./filesConfig";
@@ -66,7 +59,7 @@ export class GameFiles {
 
   /** Decides on an upload before its bytes are read. Throws NOT_NAMED, WRONG_BYTES and FULL. */
   async admit(id: number, cid: string, size: number): Promise<Accept> {
-    const named = manifestCid(await this.uris.forceFetch(id, { forceRefresh: true }));
+    const named = cidIn(await this.uris.forceFetch(id, { forceRefresh: true }));
     const manifest = await this.manifest(named);
     const pictures = manifest === undefined ? [] : picturesOf(manifest);
     const files = filesOf(manifest).filter((file) => file.cid === cid);
@@ -119,7 +112,7 @@ export class GameFiles {
   private async hosted(id: number): Promise<HostedGame | undefined> {
     const current = await this.current(id);
     if (current === undefined) return undefined;
-    const named = manifestCid(await this.uris.forceFetch(id).catch(() => ""));
+    const named = cidIn(await this.uris.forceFetch(id).catch(() => ""));
     // Running tables need the game also while the registry is unreadable, or names a manifest that is not here.
     const cid = (await this.whole(named)) === undefined ? current : (named as string);
     const manifest = await this.whole(cid);

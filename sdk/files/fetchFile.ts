@@ -1,0 +1,87 @@
+import { hexlify, sha256 } from "ethers";
+import { BLOCK_BYTES, digestOf, isRoot, leavesOf, rootOf, type FileId } from "../../protocol/files/cid";
+import { ServerError } from "../site/server";
+
+/** Time that a host has for one block. */
+const BLOCK_MS = 10_000;
+/** Enough for the root of the largest file. */
+const ROOT_BYTES = 8_192;
+
+export interface Hosts {
+  /** Origins without a path, in the order in which they are asked. */
+  readonly origins: readonly string[];
+  readonly signal?: AbortSignal;
+  readonly blockMs?: number;
+}
+
+/**
+ * Downloads a file from trustless gateways, and checks each block. Throws ServerError: `BLOCKED` if a host says so and
+ * none gives it, `FILE_MISSING` if none gives it, `WRONG_SIZE` if it has another size or layout.
+ */
+export async function fetchFile(hosts: Hosts, { cid, size }: FileId): Promise<Uint8Array> {
+  const wrong = new ServerError("WRONG_SIZE");
+  if (isRoot(cid) !== size > BLOCK_BYTES) throw wrong;
+  let leaves: readonly FileId[] = [{ cid, size }];
+  const origins = [...hosts.origins];
+  if (isRoot(cid)) {
+    const root = await fromAny(origins, hosts, cid, ROOT_BYTES);
+    leaves = leavesOf(root).map((leaf, at) => ({ cid: leaf, size: Math.min(BLOCK_BYTES, size - at * BLOCK_BYTES) }));
+    const isRaw = leaves.every((leaf) => leaf.cid.startsWith("bafkrei"));
+    if (!isRaw || leaves.length !== Math.ceil(size / BLOCK_BYTES) || hexlify(rootOf(leaves)) !== hexlify(root))
+      throw wrong;
+  }
+  const file = new Uint8Array(size);
+  for (const [at, leaf] of leaves.entries()) {
+    const block = await fromAny(origins, hosts, leaf.cid, leaf.size);
+    if (block.length !== leaf.size) throw wrong;
+    file.set(block, at * BLOCK_BYTES);
+  }
+  return file;
+}
+
+/** Downloads a file of one block whose size nothing names, such as an item's metadata. Throws as `fetchFile`. */
+export const fetchBlock = (hosts: Hosts, cid: string, mostBytes: number): Promise<Uint8Array> =>
+  fromAny([...hosts.origins], hosts, cid, mostBytes);
+
+/** Moves the host that answers to the front of `origins`, so that a silent one costs its time once for a file. */
+async function fromAny(origins: string[], hosts: Hosts, cid: string, most: number): Promise<Uint8Array> {
+  let code = "FILE_MISSING";
+  for (const [at, origin] of origins.entries()) {
+    hosts.signal?.throwIfAborted();
+    const answer = await readAtMost(`${origin}/ipfs/${cid}?format=raw`, most, hosts).catch(() => undefined);
+    if (answer === 410) code = "BLOCKED";
+    if (!(answer instanceof Uint8Array) || sha256(answer) !== digestOf(cid)) continue;
+    origins.unshift(...origins.splice(at, 1));
+    return answer;
+  }
+  throw new ServerError(code);
+}
+
+/** Reads an answer of at most `most` bytes. Returns its status if that is not 200; undefined if it is longer. */
+export async function readAtMost(
+  url: string,
+  most: number,
+  { signal, blockMs = BLOCK_MS }: Omit<Hosts, "origins">,
+): Promise<Uint8Array | number | undefined> {
+  const ended = new AbortController();
+  const end = (): void => ended.abort();
+  const timer = setTimeout(end, blockMs);
+  signal?.addEventListener("abort", end);
+  try {
+    // A redirect would lead to an address that the host chooses.
+    const { status, body } = await fetch(url, { signal: ended.signal, redirect: "error" });
+    if (status !== 200 || body === null) return status;
+    const [reader, bytes] = [body.getReader(), new Uint8Array(most)];
+    for (let length = 0; ;) {
+      const { done, value } = await reader.read();
+      if (done) return bytes.subarray(0, length);
+      if (length + value.length > most) return undefined;
+      bytes.set(value, length);
+      length += value.length;
+    }
+  } finally {
+    clearTimeout(timer);
+    signal?.removeEventListener("abort", end);
+    end();
+  }
+}
