@@ -41,6 +41,8 @@ export const sceneSchema = z.object({
         at: z.tuple([across, between(0, 32), across]),
         /** Degrees, against the clock as seen from above. */
         turn: between(0, 360),
+        /** Default 1. */
+        scale: z.optional(between(0.0001, 1_000)),
       }),
     )
     .check(z.maxLength(MOST.models)),

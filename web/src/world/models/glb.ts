@@ -1,0 +1,113 @@
+import { ContentError } from "./refusal";
+
+/* The container of glTF 2.0, as far as still models need it. Nothing here can follow a URI or run an extension. */
+
+const MOST_JSON_BYTES = 262_144;
+/** "glTF". */
+export const MAGIC = 0x46546c67;
+
+export interface Primitive {
+  readonly attributes: Readonly<Partial<Record<"POSITION" | "NORMAL" | "COLOR_0" | "TEXCOORD_0", number>>>;
+  readonly indices?: number;
+  readonly material?: number;
+  readonly mode?: number;
+}
+
+/** The shape of a valid file. A stranger's may have any other, so each use of it may throw. */
+interface Gltf {
+  readonly extensionsRequired?: readonly string[];
+  readonly scene?: number;
+  readonly scenes: readonly { readonly nodes: readonly number[] }[];
+  readonly nodes: readonly (Partial<Record<"matrix" | "translation" | "rotation" | "scale" | "children", number[]>> & {
+    readonly mesh?: number;
+  })[];
+  readonly meshes: readonly { readonly primitives: readonly Primitive[] }[];
+  readonly materials: readonly {
+    readonly emissiveFactor?: readonly number[];
+    readonly emissiveTexture?: object;
+    readonly pbrMetallicRoughness?: { baseColorFactor?: readonly number[]; baseColorTexture?: { index: number } };
+  }[];
+  readonly textures: readonly { readonly source?: number }[];
+  readonly images?: readonly { readonly uri?: string; readonly bufferView: number }[];
+  readonly buffers?: readonly { readonly uri?: string }[];
+  readonly bufferViews: readonly { byteOffset?: number; byteLength: number; byteStride?: number }[];
+  readonly accessors: readonly {
+    readonly bufferView: number;
+    readonly byteOffset?: number;
+    readonly componentType: number;
+    readonly normalized?: boolean;
+    readonly type: string;
+    readonly count: number;
+  }[];
+}
+
+/** Returns one component of an accessor's element. */
+export type Values = (element: number, component: number) => number;
+
+/** Reader, bytes and highest value of each type of component. */
+const COMPONENTS: Readonly<Record<number, readonly ["getUint8" | "getUint16" | "getUint32" | "getFloat32", number, number]>> = {
+  5121: ["getUint8", 1, 255],
+  5123: ["getUint16", 2, 65_535],
+  5125: ["getUint32", 4, 1],
+  5126: ["getFloat32", 4, 1],
+};
+const WIDTHS: Readonly<Record<string, number>> = { VEC2: 2, VEC3: 3, VEC4: 4 };
+
+/** Returns an entry that the file names. */
+export function entry<Value>(list: Readonly<Record<number, Value>> | undefined, index: number | undefined): Value {
+  const found = Number.isInteger(index) ? list?.[index as number] : undefined;
+  if (found === undefined) throw new ContentError("NOT_GLB");
+  return found;
+}
+
+/** A GLB file. Values are read where they are, so no number in the file allocates memory. */
+export class Glb {
+  readonly json: Gltf;
+  private readonly binary: Uint8Array;
+
+  constructor(bytes: Uint8Array) {
+    const header = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+    const length = header.getUint32(12, true);
+    if (header.getUint32(0, true) !== MAGIC || length > MOST_JSON_BYTES) throw new ContentError("NOT_GLB");
+    this.json = JSON.parse(new TextDecoder().decode(bytes.subarray(20, 20 + length))) as Gltf;
+    this.binary = bytes.subarray(28 + length);
+    const { extensionsRequired = [], buffers = [], images = [] } = this.json;
+    if (extensionsRequired.length > 0) throw new ContentError("EXTENSION");
+    if ([...buffers, ...images].some(({ uri }) => uri !== undefined)) throw new ContentError("OUTSIDE_FILE");
+  }
+
+  values(accessor: number | undefined): Values {
+    const { bufferView, byteOffset = 0, componentType, normalized, type } = entry(this.json.accessors, accessor);
+    const [[get, size, highest], view] = [entry(COMPONENTS, componentType), this.view(bufferView)];
+    const stride = entry(this.json.bufferViews, bufferView).byteStride ?? size * (WIDTHS[type] ?? 1);
+    // Numbers, so that no text of the file is joined and parsed for each value.
+    const [first, step, divisor] = [Number(byteOffset), Number(stride), normalized ? highest : 1];
+    return (element, component) => view[get](first + element * step + component * size, true) / divisor;
+  }
+
+  /** Returns a PNG or JPEG, after its header has shown that it is small enough to decode. */
+  image(index: number, mostSide: number): Uint8Array {
+    const view = this.view(entry(this.json.images, index).bufferView);
+    if (!sidesOf(view)?.every((side) => side > 0 && side <= mostSide)) throw new ContentError("IMAGE", mostSide);
+    return new Uint8Array(view.buffer, view.byteOffset, view.byteLength);
+  }
+
+  private view(index: number): DataView {
+    const { byteOffset = 0, byteLength } = entry(this.json.bufferViews, index);
+    const { buffer, byteOffset: first, length } = this.binary.subarray(byteOffset, byteOffset + byteLength);
+    return new DataView(buffer, first, length);
+  }
+}
+
+function sidesOf(image: DataView): readonly number[] | undefined {
+  // PNG's signature, and its chunk IHDR.
+  if (image.getUint32(0) === 0x89504e47 && image.getUint32(12) === 0x49484452)
+    return [image.getUint32(16), image.getUint32(20)];
+  if (image.getUint16(0) !== 0xffd8) return undefined;
+  // JPEG: tables, comments and application data may stand before the frame, baseline or progressive.
+  for (let at = 2; ; at += 2 + image.getUint16(at + 2)) {
+    const marker = image.getUint16(at);
+    if (marker === 0xffc0 || marker === 0xffc2) return [image.getUint16(at + 5), image.getUint16(at + 7)];
+    if (![0xffc4, 0xffdb, 0xffdd, 0xfffe].includes(marker) && marker >> 4 !== 0xffe) return undefined;
+  }
+}

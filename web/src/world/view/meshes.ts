@@ -1,0 +1,80 @@
+import {
+  BufferAttribute,
+  BufferGeometry,
+  CanvasTexture,
+  DoubleSide,
+  Group,
+  Mesh,
+  MeshBasicMaterial,
+  MeshLambertMaterial,
+  RepeatWrapping,
+  SRGBColorSpace,
+  Sprite,
+  SpriteMaterial,
+  Texture,
+  type Object3D,
+} from "three";
+import { UNPLACED, readModels, type Part } from "../models/readModels";
+
+const LABEL = { pixels: 64, metres: 0.5, font: '600 32px "Bricolage Grotesque Variable", system-ui, sans-serif' };
+const LABEL_LETTERS = 60;
+
+/** Makes meshes. An image that does not decode leaves its part in plain colours. @param onImage Is told of each later image. */
+export function meshesOf(parts: readonly Part[], onImage: () => void = () => undefined): Group {
+  const group = new Group();
+  for (const { image, glows, ...attributes } of parts) {
+    const geometry = new BufferGeometry();
+    for (const [name, values] of Object.entries(attributes))
+      geometry.setAttribute(name, new BufferAttribute(values, name === "uv" ? 2 : 3));
+    const material = new (glows ? MeshBasicMaterial : MeshLambertMaterial)({ vertexColors: true, side: DoubleSide });
+    group.add(Object.assign(new Mesh(geometry, material), { castShadow: true, receiveShadow: true }));
+    if (image === undefined) continue;
+    let isFreed = false;
+    material.addEventListener("dispose", () => (isFreed = true));
+    const paint = (bitmap: ImageBitmap): void => {
+      if (isFreed) return bitmap.close();
+      const settings = { colorSpace: SRGBColorSpace, wrapS: RepeatWrapping, wrapT: RepeatWrapping, needsUpdate: true };
+      Object.assign(material, { map: Object.assign(new Texture(bitmap), settings), needsUpdate: true });
+    };
+    void createImageBitmap(new Blob([image as BlobPart])).then(paint, () => undefined).then(onImage);
+  }
+  return group;
+}
+
+/** Makes the meshes of one of the page's own models. */
+export const fixture = (bytes: Uint8Array): Group => meshesOf(readModels([{ bytes }], UNPLACED));
+
+export function painted(width: number, height: number, paint: (pen: CanvasRenderingContext2D) => void): CanvasTexture {
+  const canvas = Object.assign(document.createElement("canvas"), { width, height });
+  paint(canvas.getContext("2d") as CanvasRenderingContext2D);
+  return Object.assign(new CanvasTexture(canvas), { colorSpace: SRGBColorSpace });
+}
+
+/** Makes a sign that faces the visitor, at a height. */
+export function label(words: string, height: number, fill = "#fffdf7", ink = "#14211f"): Sprite {
+  const letters = [...words];
+  const text = letters.length > LABEL_LETTERS ? `${letters.slice(0, LABEL_LETTERS).join("")}…` : words;
+  const ruler = Object.assign(document.createElement("canvas").getContext("2d") as CanvasRenderingContext2D, { font: LABEL.font });
+  const width = Math.min(1_024, Math.ceil(ruler.measureText(text).width) + 48);
+  const map = painted(width, LABEL.pixels, (pen) => {
+    Object.assign(pen, { font: LABEL.font, textAlign: "center", fillStyle: fill }).roundRect(0, 4, width, 56, 28);
+    pen.fill();
+    Object.assign(pen, { fillStyle: ink }).fillText(text, width / 2, 43, width - 32);
+  });
+  const sprite = new Sprite(new SpriteMaterial({ map }));
+  sprite.scale.set((LABEL.metres * width) / LABEL.pixels, LABEL.metres, 1);
+  return sprite.translateY(height);
+}
+
+/** Takes an object out of the scene, and frees its memory in the GPU. */
+export function free(object: Object3D | undefined): void {
+  object?.removeFromParent().traverse((each) => {
+    if (!(each instanceof Mesh || each instanceof Sprite)) return;
+    const material = each.material as MeshBasicMaterial;
+    // All sprites share one geometry.
+    if (each instanceof Mesh) (each.geometry as BufferGeometry).dispose();
+    if (material.map?.image instanceof ImageBitmap) material.map.image.close();
+    material.map?.dispose();
+    material.dispose();
+  });
+}
