@@ -1,4 +1,3 @@
-import { useSignal } from "@preact/signals";
 import { GAME_ASSETS } from "../../../protocol/abi/gameAssets";
 import type { HostedGame } from "../../../protocol/api/hostedGames";
 import type { IndexedOrder } from "../../../protocol/api/indexApi";
@@ -9,16 +8,15 @@ import { SiteFrame, type HolderProps } from "../account/HolderFrame";
 import { money } from "../account/player";
 import { useGame, useGames } from "../play/games";
 import { useItems, type HeldItem } from "../play/items";
-import { coin, requireNetwork, server } from "../shell/networkState";
+import { requireNetwork, server } from "../shell/networkState";
 import { useApi, useReading } from "../shell/readings";
-import { AmountField } from "../ui/fields";
 import { t } from "../ui/language";
 import { Age, Empty, Section, Skeleton } from "../ui/parts";
-import { showSheet } from "../ui/Sheet";
-import { isSameAddress, parseAmount } from "../ui/text";
+import { isSameAddress } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
 import { waresOf, type Ware } from "./catalogue";
 import { cancel, fill, list, sells } from "./orders";
+import { Sell } from "./Sell";
 import { Shelf } from "./Shelf";
 import { Tile } from "./Tile";
 import { bringIn, buy, offer, offersOf, takeOut } from "./trade";
@@ -116,25 +114,6 @@ function Cheapest({ ware }: { readonly ware: Ware }) {
     ),
   ];
   return <>{price < (offered?.offer.price ?? 0n) ? buttons.reverse() : buttons}</>;
-}
-
-/** Asks for an item's price, and hands it to `sell`. */
-function Sell({ name, sell }: { readonly name: string; readonly sell: (price: bigint) => Promise<void> }) {
-  const typed = useSignal("");
-  const action = async (): Promise<string> => {
-    await showSheet(t("Sell {name}", { name }), (done) => (
-      <ActionForm
-        look="primary"
-        label={t("Go on")}
-        action={async () => void (parseAmount(typed.value, coin()) && done())}
-      >
-        <AmountField label={t("Price")} value={typed} unit={coin()} held={undefined} />
-      </ActionForm>
-    ));
-    await sell(parseAmount(typed.value, coin()));
-    return t("{name} is offered", { name });
-  };
-  return <ActionForm label={t("Sell")} action={action} />;
 }
 
 function Owned({ holder, item, ware: { name } }: HolderProps & { readonly item: HeldItem; readonly ware: Ware }) {

@@ -19,7 +19,7 @@ import { OFFER_SECONDS, approveItems } from "./trade";
 const marketOf = ({ site }: Holder) => site.contract("Marketplace", MARKETPLACE);
 
 /** True if an order, which is the index's word, sells this item for coins. */
-export const sells = ({ order }: IndexedOrder, { id }: Ware): boolean =>
+export const sells = ({ order }: IndexedOrder, { id }: Pick<Ware, "id">): boolean =>
   order.side === SIDE.ask && order.id === `${id}` && order.token === ZeroAddress;
 
 /** Buys one piece on layer 1, at the price that the order has. */
@@ -32,7 +32,7 @@ export async function fill(holder: Holder, { order, signature }: IndexedOrder, n
 }
 
 /** Signs an order for one piece on layer 1, for thirty days, and hands it to the index. */
-export async function list(holder: Holder, { id, name }: Ware, unitPrice: bigint): Promise<void> {
+export async function list(holder: Holder, { id, name }: Pick<Ware, "id" | "name">, unitPrice: bigint): Promise<void> {
   const [{ site, address: maker, review }, market] = [holder, marketOf(holder)];
   if (await isContract(site.home, maker))
     throw new HolderError("NO_KEY", t("This site shows no signed offers of contract accounts, such as a Safe."));

@@ -11,7 +11,7 @@ const hiddenTable = async () => (await import("./table/OpenTable")).HiddenTable;
 
 /** The tables at which the account has a seat, but for the one that is shown. */
 export function OpenTables() {
-  const [, shown] = /^\/table\/(\d+)/.exec(useLocation().path) ?? [];
+  const [, shown] = /^\/(?:table\/|world\?.*\bsit=)(\d+)/.exec(useLocation().url) ?? [];
   const [told, doubted] = [useStanding().value?.tables ?? [], doubtedTables()];
   const hidden = doubted.filter((name) => ![...told, Number(shown)].includes(Number.parseInt(name)));
   const tables = told.filter((index) => index !== Number(shown));

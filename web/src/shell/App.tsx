@@ -18,6 +18,7 @@ import { t } from "../ui/language";
 
 const TABS = [
   { href: "/", name: t("Play"), icon: "play", paths: /^\/($|play|table)/ },
+  { href: "/world", name: t("World"), icon: "world", paths: /^\/(world|files|complaints)/ },
   { href: "/market", name: t("Market"), icon: "market", paths: /^\/market/ },
   { href: "/earn", name: t("Earn"), icon: "earn", paths: /^\/earn/ },
   { href: "/wallet", name: t("Wallet"), icon: "wallet", paths: /^\/wallet/ },

@@ -1,5 +1,6 @@
 export const ICONS = {
   play: "M7 4v16l13-8z",
+  world: "M3 20h18M5 20v-9l5-5 5 5v9M15 13h4v7M10 20v-4",
   market: "M5 8h14l1 12H4zM9 11V7a3 3 0 0 1 6 0v4",
   earn: "M3 18l6-7 4 4 8-9M15 6h6v6",
   wallet: "M3 8h18v12H3zM3 8l13-4v4M16 14h1",

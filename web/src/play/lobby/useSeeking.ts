@@ -11,6 +11,7 @@ import { server } from "../../shell/networkState";
 import { useAction } from "../../ui/useAction";
 import { ownItem } from "../items";
 import { keepSeat } from "../signedSeats";
+import { tablePath } from "../tablePaths";
 
 /** Waits in the lobby while the page is shown, and goes to the table. */
 export function useSeeking() {
@@ -40,7 +41,7 @@ export function useSeeking() {
       }).finally(() => (stage.value = undefined));
       if (table === undefined) return;
       keep(table);
-      route(`/table/${tableName(table)}`);
+      route(tablePath(tableName(table)));
     });
   return { ...attempt, stage: stage.value, wish: wished.value, seek, cancel };
 }

@@ -13,6 +13,7 @@ import { useOffered } from "../lobby/terms";
 import { joinedGame, tournamentOf } from "../lobby/tournament";
 import { useSeeking } from "../lobby/useSeeking";
 import { nameOf } from "../PlayerLink";
+import { backPath } from "../tablePaths";
 import { sound } from "./attention";
 import { placeOf } from "./words";
 
@@ -55,7 +56,7 @@ export function Ending({ game, result, seat, isPaid, isFresh = false }: EndingPr
       {stake !== "0" && <p key={isPaid}>{isPaid ? payment : t("The pot is being paid…")}</p>}
       <div class="actions">
         {seat !== undefined && isPaid && <Rematch game={game} result={result} isFresh={isFresh} />}
-        <a class="button" href={`/play/${game.path}`}>
+        <a class="button" href={backPath(game)}>
           {t("New game")}
         </a>
         <a class="button" href={`/explorer/sessions/${sessionId}`}>

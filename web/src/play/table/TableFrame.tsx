@@ -12,6 +12,7 @@ import { Icon } from "../../ui/Icon";
 import { t } from "../../ui/language";
 import { wordsOf } from "../games";
 import { PlayerLink } from "../PlayerLink";
+import { backPath } from "../tablePaths";
 import { Clock } from "./Clock";
 
 interface TableFrameProps {
@@ -42,7 +43,7 @@ export function TableFrame({ game, owners, seat, stake, turn, menu, board, child
   return (
     <div class="table" data-seat={seat}>
       <div class="table-bar">
-        <a href={`/play/${game.path}`} aria-label={t("Back")}>
+        <a href={backPath(game)} aria-label={t("Back")}>
           <Icon name="back" />
         </a>
         <h1>{name}</h1>

@@ -43,6 +43,9 @@ export class Land {
   private readonly ended = new AbortController();
   private loading = 0;
   private readings = 0;
+  private onLoaded = (): void => undefined;
+  /** Resolves once a parcel is loaded, or it is known that none is near. */
+  readonly firstLoaded = new Promise<void>((resolve) => (this.onLoaded = resolve));
 
   constructor(
     readonly origins: readonly string[],
@@ -81,6 +84,7 @@ export class Land {
     for (const key of this.files.keys())
       if (![...this.wanted.values()].some(({ uses }) => uses.has(key))) this.files.delete(key);
     [this.grid.value, this.contents.value] = [grid, contents];
+    if (this.wanted.size === 0) this.onLoaded();
     this.loadNext();
   }
 
@@ -117,6 +121,7 @@ export class Land {
       void this.read(wanted).then((content) => {
         this.loading--;
         this.show(wanted, content);
+        this.onLoaded();
         this.loadNext();
       });
     }

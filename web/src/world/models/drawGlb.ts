@@ -1,46 +1,67 @@
-import { Box3, BoxGeometry, Color, CylinderGeometry, IcosahedronGeometry, type BufferGeometry } from "three";
-import { MAGIC } from "./glb";
-
 /** A colour as `0xrrggbb`; with `GLOW` added it needs no light. */
 type Paint = number;
 export const GLOW = 0x1000000;
+/** "glTF". */
+export const MAGIC = 0x46546c67;
 
-type At = readonly [x: number, y: number, z: number];
+type Point = readonly [x: number, y: number, z: number];
+const ORIGIN: Point = [0, 0, 0];
 
 /** Adds shapes to a model, in metres. Each stands on `at`, but a ball has its centre there. */
 export interface Pen {
-  box(paint: Paint, size: At, at?: At): BufferGeometry;
-  drum(paint: Paint, size: readonly [top: number, bottom: number, height: number], at?: At, sides?: number): BufferGeometry;
-  ball(paint: Paint, radius: number, at: At): BufferGeometry;
+  /** @param tilt Radians, about the axis from north to south through `at`. */
+  box(paint: Paint, size: Point, at?: Point, tilt?: number): void;
+  drum(paint: Paint, size: readonly [top: number, bottom: number, height: number], at?: Point, sides?: number): void;
+  ball(paint: Paint, radius: number, at: Point): void;
   /** A roof whose ridge runs from north to south. */
-  gable(paint: Paint, size: At, at: At): BufferGeometry;
+  gable(paint: Paint, size: Point, at: Point): void;
 }
+
+/** Returns the corners of the triangles that an outline of radii and heights, from below, makes when it is turned. */
+function lathe(outline: readonly (readonly [radius: number, y: number])[], sides: number): Point[] {
+  const corner = (ring: number, side: number): Point => {
+    const [[radius, y] = [0, 0], angle] = [outline[ring], (Math.PI * (2 * side + 1)) / sides];
+    return [radius * Math.sin(angle), y, radius * Math.cos(angle)];
+  };
+  return outline.slice(1).flatMap(([upper], ring) =>
+    Array.from({ length: sides }, (_, side) => [
+      ...(outline[ring]?.[0] === 0 ? [] : [corner(ring, side), corner(ring, side + 1), corner(ring + 1, side + 1)]),
+      ...(upper === 0 ? [] : [corner(ring, side), corner(ring + 1, side + 1), corner(ring + 1, side)]),
+    ]).flat(),
+  );
+}
+
+const prism = (top: number, bottom: number, height: number, sides: number): Point[] =>
+  // prettier-ignore
+  lathe([[0, 0], [bottom, 0], [top, height], [0, height]], sides);
 
 /** Draws a model of coloured shapes, and returns it as a GLB file. */
 export function drawGlb(draw: (pen: Pen) => void): Uint8Array {
-  const shapes: { readonly paint: Paint; readonly geometry: BufferGeometry }[] = [];
-  const add = (paint: Paint, geometry: BufferGeometry, [x, y, z]: At = [0, 0, 0], lift = 0): BufferGeometry => {
-    shapes.push({ paint, geometry });
-    return geometry.translate(x, y + lift, z);
+  const groups = new Map<Paint, number[]>();
+  const add = (paint: Paint, corners: readonly Point[], at = ORIGIN): void => {
+    // Engines differ in the last digits of a sine, and a model should have one CID.
+    const moved = corners.flatMap((corner) => corner.map((value, axis) => Math.round(1_024 * (value + (at[axis] as number))) / 1_024 || 0));
+    groups.set(paint, [...(groups.get(paint) ?? []), ...moved]);
   };
+  const block = ([width, height, depth]: Point): Point[] =>
+    prism(Math.SQRT1_2, Math.SQRT1_2, height, 4).map(([x, y, z]) => [x * width, y, z * depth]);
   draw({
-    box: (paint, size, at) => add(paint, new BoxGeometry(...size), at, size[1] / 2),
-    drum: (paint, size, at, sides = 12) =>
-      add(paint, new CylinderGeometry(...size, sides).rotateY(Math.PI / sides), at, size[2] / 2),
-    ball: (paint, radius, at) => add(paint, new IcosahedronGeometry(radius, 1), at),
-    gable: (paint, [width, height, depth], at) => {
-      const prism = new CylinderGeometry(1, 1, depth, 3).rotateX(-Math.PI / 2);
-      return add(paint, prism.translate(0, 0.5, 0).scale(width / Math.sqrt(3), height / 1.5, 1), at);
+    box(paint, size, at, tilt = 0) {
+      const [sin, cos] = [Math.sin(tilt), Math.cos(tilt)];
+      add(paint, block(size).map(([x, y, z]) => [x * cos - y * sin, x * sin + y * cos, z]), at);
     },
+    drum: (paint, size, at, sides = 12) => add(paint, prism(...size, sides), at),
+    ball(paint, radius, at) {
+      const outline = [-1, -0.8, -0.3, 0.3, 0.8, 1].map((y) => [radius * Math.sqrt(1 - y * y), radius * y] as const);
+      add(paint, lathe(outline, 9), at);
+    },
+    gable: (paint, size, at) => add(paint, block(size).map(([x, y, z]) => [y > 0 ? 0 : x, y, z]), at),
   });
-  const paints = [...new Set(shapes.map(({ paint }) => paint))];
-  const cornersOf = ({ geometry }: (typeof shapes)[number]): number[] =>
-    Array.from((geometry.index ? geometry.toNonIndexed() : geometry).getAttribute("position").array, (value) =>
-      // Engines differ in the last digits of a sine, and a model should have one CID.
-      Math.round(value * 1_024) / 1_024 || 0,
-    );
-  return fileOf(paints.map((paint) => [paint, shapes.filter((each) => each.paint === paint).flatMap(cornersOf)]));
+  return fileOf([...groups]);
 }
+
+/** Turns a channel of sRGB into glTF's linear light. */
+const linear = (byte: number): number => Number(((byte / 255) ** 2.2).toFixed(3));
 
 function fileOf(groups: readonly (readonly [Paint, corners: number[]])[]): Uint8Array {
   const binary = new Float32Array(groups.flatMap(([, corners]) => corners));
@@ -49,14 +70,15 @@ function fileOf(groups: readonly (readonly [Paint, corners: number[]])[]): Uint8
     ...{ asset: { version: "2.0" }, scene: 0, scenes: [{ nodes: [0] }], nodes: [{ mesh: 0 }] },
     meshes: [{ primitives: groups.map((_, at) => ({ attributes: { POSITION: at }, material: at })) }],
     materials: groups.map(([paint]) => {
-      const color = new Color(paint % GLOW).toArray().map((value) => Number(value.toFixed(3)));
+      const color = [16, 8, 0].map((shift) => linear((paint >> shift) & 255));
       const pbrMetallicRoughness = { baseColorFactor: [...color, 1], metallicFactor: 0 };
       return { pbrMetallicRoughness, ...(paint >= GLOW && { emissiveFactor: color }) };
     }),
     accessors: groups.map(([, corners]) => {
-      const { min, max } = new Box3().setFromArray(corners);
+      const axes = [0, 1, 2].map((axis) => corners.filter((_, at) => at % 3 === axis));
+      const [min, max] = [Math.min, Math.max].map((pick) => axes.map((values) => pick(...values)));
       const byteOffset = 4 * ((before += corners.length) - corners.length);
-      const shape = { componentType: 5126, type: "VEC3", min: min.toArray(), max: max.toArray() };
+      const shape = { componentType: 5126, type: "VEC3", min, max };
       return { bufferView: 0, byteOffset, count: corners.length / 3, ...shape };
     }),
     bufferViews: [{ buffer: 0, byteLength: binary.byteLength, byteStride: 12, target: 34962 }],

@@ -1,10 +1,9 @@
+import { MAGIC } from "./drawGlb";
 import { ContentError } from "./refusal";
 
 /* The container of glTF 2.0, as far as still models need it. Nothing here can follow a URI or run an extension. */
 
 const MOST_JSON_BYTES = 262_144;
-/** "glTF". */
-export const MAGIC = 0x46546c67;
 
 export interface Primitive {
   readonly attributes: Readonly<Partial<Record<"POSITION" | "NORMAL" | "COLOR_0" | "TEXCOORD_0", number>>>;

@@ -57,9 +57,10 @@ const DRAWINGS = {
     drum(RUST, [0, 2.6, 2.8], [0, 9, 0], 8);
     box(WOOD, [1.1, 2, 0.5], [0, 0, 2.6]);
     box(LAMP, [0.7, 1, 0.5], [0, 4, 2.2]);
-    for (const turn of [0.5, 0.5 + Math.PI / 2])
-      for (const sail of [box(WOOD, [0.25, 11, 0.25], [0, -5.5, 3]), box(0xffffff, [1.2, 10.4, 0.08], [0, -5.2, 2.85])])
-        sail.rotateZ(turn).translate(0, 8.5, 0);
+    for (let sail = 0; sail < 4; sail++) {
+      box(WOOD, [0.25, 5.5, 0.25], [0, 8.5, 3], 0.5 + (sail * Math.PI) / 2);
+      box(0xffffff, [1.2, 5.2, 0.08], [0, 8.5, 2.85 - sail / 50], 0.5 + (sail * Math.PI) / 2);
+    }
   },
   pagoda({ drum, box }: Pen) {
     for (let floor = 0; floor < 4; floor++) {

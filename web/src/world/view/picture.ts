@@ -1,0 +1,35 @@
+import { DirectionalLight, HemisphereLight, PerspectiveCamera, Scene, Sphere, Vector3, WebGLRenderer } from "three";
+import { boundsOf, type Part } from "../models/readModels";
+import { free, meshesOf } from "./meshes";
+
+const [WIDTH, HEIGHT, DEGREES] = [360, 240, 25];
+
+/** One for all pictures: browsers allow few. */
+let renderer: WebGLRenderer | undefined;
+
+/** Draws a model as a PNG in a data URL; undefined without WebGL. */
+export async function pictureOf(parts: readonly Part[]): Promise<string | undefined> {
+  const scene = new Scene();
+  await new Promise<void>((resolve) => {
+    let left = parts.filter(({ image }) => image).length;
+    scene.add(meshesOf(parts, () => --left === 0 && resolve()));
+    if (left === 0) resolve();
+  });
+  const { center, radius } = boundsOf(parts).getBoundingSphere(new Sphere());
+  const away = (0.9 * radius) / Math.sin((DEGREES * Math.PI) / 360);
+  const [camera, sun] = [new PerspectiveCamera(DEGREES, WIDTH / HEIGHT, away / 10, 2 * away), new DirectionalLight(0xffffff, 2)];
+  camera.position.copy(center).add(new Vector3(0.6, 0.4, 1).setLength(away));
+  camera.lookAt(center);
+  sun.position.set(-1, 2, 2);
+  scene.add(sun, new HemisphereLight(0xffffff, 0xc9a27c, 1.6));
+  try {
+    renderer ??= new WebGLRenderer({ alpha: true, antialias: true });
+    renderer.setSize(WIDTH, HEIGHT, false);
+    renderer.render(scene, camera);
+    return renderer.domElement.toDataURL();
+  } catch {
+    return undefined;
+  } finally {
+    free(scene);
+  }
+}
