@@ -1,8 +1,11 @@
+import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { brotliCompressSync, gzipSync } from "node:zlib";
+import { promisify } from "node:util";
+import { brotliCompress, gzipSync } from "node:zlib";
+import { build as bundle } from "esbuild";
 import { SAMPLES_FILE, type Sample } from "../protocol/api/hostedGames";
-import { PAGE_PATHS_FILE, type GameName } from "../protocol/api/siteNetwork";
+import { PAGE_PATHS_FILE, WORLD_FILE, type GameName } from "../protocol/api/siteNetwork";
 import { GAME_FILE, packGame } from "../sdk/command/packGame";
 import { ROUTES } from "./src/shell/routes";
 
@@ -16,7 +19,7 @@ const TEXTS = /\.(js|json|css|html|svg)$/;
 async function buildPages(): Promise<void> {
   // Vite is an ES module. This file is none.
   const { build } = await import("vite");
-  const samples = packSamples();
+  const [samples, world] = [packSamples(), packWorld()];
   await build({
     configFile: false,
     root: __dirname,
@@ -26,9 +29,25 @@ async function buildPages(): Promise<void> {
     build: { outDir: DRAFT, emptyOutDir: true, target: "es2022", assetsInlineLimit: 0, reportCompressedSize: false },
   });
   writeFileSync(join(DRAFT, PAGE_PATHS_FILE), JSON.stringify(["/", ...Object.keys(ROUTES)]));
-  compress();
+  await compress();
+  writeFileSync(join(DRAFT, WORLD_FILE), await world);
+  writeFileSync(join(DRAFT, `${WORLD_FILE}.gz`), gzipSync(await world));
   writeSamples(await samples);
   replacePages();
+}
+
+/** Makes the one file that shows the world from a folder. Its policy lets no other script run than its own. */
+async function packWorld(): Promise<string> {
+  const { outputFiles } = await bundle({
+    entryPoints: [join(__dirname, "src/world/standalone.tsx")],
+    ...{ bundle: true, minify: true, write: false, outdir: "unused", target: "es2022", format: "iife" },
+  });
+  const [script = "", style] = [".js", ".css"].map((end) => outputFiles.find(({ path }) => path.endsWith(end))?.text);
+  const hash = createHash("sha256").update(script).digest("base64");
+  const policy = `default-src 'none'; script-src 'sha256-${hash}'; style-src 'unsafe-inline'; connect-src http: https: ws: wss:`;
+  return `<!doctype html><html lang="en"><meta charset="utf-8"><meta http-equiv="content-security-policy" content="${policy}">
+<meta name="viewport" content="width=device-width, initial-scale=1"><title>COS GameNet</title>
+<style>${style}</style><body><script>${script}</script></body></html>`;
 }
 
 /** Packs the games of `samples` as `cos-gamenet publish` packs a studio's. */
@@ -64,15 +83,16 @@ function replacePages(): void {
 }
 
 /** Writes a brotli and a gzip file beside each text, so that the server need not compress at request time. */
-function compress(): void {
-  for (const file of readdirSync(DRAFT, { recursive: true, encoding: "utf8" })) {
-    if (!TEXTS.test(file)) continue;
+async function compress(): Promise<void> {
+  const files = readdirSync(DRAFT, { recursive: true, encoding: "utf8" }).filter((file) => TEXTS.test(file));
+  const writing = files.map(async (file) => {
     const text = readFileSync(join(DRAFT, file));
     const gzipped = gzipSync(text, { level: 9 });
-    writeFileSync(join(DRAFT, `${file}.br`), brotliCompressSync(text));
     writeFileSync(join(DRAFT, `${file}.gz`), gzipped);
     report(gzipped, file);
-  }
+    writeFileSync(join(DRAFT, `${file}.br`), await promisify(brotliCompress)(text));
+  });
+  await Promise.all(writing);
 }
 
 buildPages().catch((error: unknown) => {

@@ -6,6 +6,8 @@ export type GameName = (typeof GAMES)[number];
 
 /** File of the built pages that lists their paths, such as `/table/:id`. */
 export const PAGE_PATHS_FILE = "paths.json";
+/** File of the built pages that shows the world from a folder. A site serves it as a download. */
+export const WORLD_FILE = "world.html";
 
 /**
  * Path of a site's WebSocket for changes. A page sends the list of its topics as JSON, and gets lists of those that have

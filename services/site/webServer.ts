@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import fastifyStatic from "@fastify/static";
 import fastify, { type FastifyInstance, type FastifyReply } from "fastify";
-import { PAGE_PATHS_FILE } from "../../protocol/api/siteNetwork";
+import { PAGE_PATHS_FILE, WORLD_FILE } from "../../protocol/api/siteNetwork";
 import { keepAllHeaders } from "../../runtime/http/clientAddress";
 import { answerErrors, answerHttpError, notFound } from "../../runtime/http/httpError";
 import { RelayerError } from "../../runtime/errors";
@@ -96,6 +96,7 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
     app.get(path, async (_request, reply) => show(reply, "index.html"));
   for (const file of ["icon.svg", "manifest.webmanifest"])
     app.get(`/${file}`, async (_request, reply) => show(reply, file));
+  app.get(`/${WORLD_FILE}`, async (_request, reply) => show(reply.header("content-disposition", "attachment"), WORLD_FILE));
 
   app.get("/health", async () => ({ alive: true }));
   app.get("/network", async (_request, reply) => reply.header("cache-control", "no-store").send(network()));

@@ -1,3 +1,4 @@
+import { HolderError } from "../../chain/holderError";
 import { t, untranslated } from "../../ui/language";
 
 const REASONS = untranslated({
@@ -20,12 +21,12 @@ const REASONS = untranslated({
 export type RefusalCode = keyof typeof REASONS;
 
 /** Thrown for content that is not shown. Its message is the reason, in the visitor's language. */
-export class ContentError extends Error {
+export class ContentError extends HolderError {
   constructor(
-    readonly code: RefusalCode,
+    override readonly code: RefusalCode,
     most?: number | string,
   ) {
-    super(t(REASONS[code], { most: most?.toLocaleString("en") }));
+    super(code, t(REASONS[code], { most: most?.toLocaleString("en") }));
   }
 }
 

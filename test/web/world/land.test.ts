@@ -1,0 +1,74 @@
+import { effect } from "@preact/signals";
+import { expect } from "chai";
+import { fileIdOf } from "../../../protocol/files/cid";
+import { around, isClaimable, parseCell } from "../../../web/src/world/land/grid";
+import { Land } from "../../../web/src/world/land/land";
+import { KIT } from "../../../web/src/world/models/kit";
+import { stack } from "../../support/world/models";
+import { PlainHost } from "../../support/world/plainHost";
+
+describe("Land", () => {
+  let host: PlainHost;
+  let land: Land;
+  beforeEach(async () => (host = await PlainHost.start()));
+  afterEach(() => {
+    land?.close();
+    host.stop();
+  });
+
+  /** Each parcel's reason to be empty, or else if it has triangles. */
+  const states = () =>
+    Object.fromEntries([...land.contents.value].map(([key, { problem, parts }]) => [key, problem?.code ?? parts?.length !== 0]));
+  const until = (holds: () => boolean): Promise<void> => new Promise((resolve) => effect(() => void (holds() && resolve())));
+
+  it("leaves each bad parcel empty with its reason, and its neighbours whole", async () => {
+    const oak = host.keep(KIT.oak);
+    host.build(0, 1, [{ ...oak, size: oak.size + 1 }]);
+    host.build(1, 0, [host.keep(stack({ size: 100 }))]);
+    host.build(-1, 0, [fileIdOf(KIT.pond)]);
+    host.build(0, -1, [oak], { scene: host.keep(Buffer.from("<script>")) });
+    host.build(1, 1, [oak], { isBlocked: true });
+    host.build(1, -1, [{ ...oak, size: 2 ** 22 }, oak]);
+    host.build(2, 2, [oak]);
+    land = new Land([host.origin], { x: 0, y: 0 });
+    await until(() => land.contents.value.size === 7);
+    expect(states()).to.deep.equal({
+      ...{ "0,1": "WRONG_SIZE", "1,0": "BOX", "-1,0": "FILE_MISSING", "0,-1": "NOT_A_SCENE" },
+      ...{ "1,1": "BLOCKED", "1,-1": "BYTES", "2,2": true },
+    });
+    // A builder uploads after its transaction.
+    host.keep(KIT.pond);
+    await until(() => states()["-1,0"] === true);
+  });
+
+  it("loads the 5 × 5 nearest parcels, the nearest first and a shared model once, and frees the others", async () => {
+    const oak = host.keep(KIT.oak);
+    for (const { x, y } of around({ x: 20, y: 0 }, 8)) host.build(x, y, [oak]);
+    land = new Land([host.origin], { x: 20, y: 0 });
+    await until(() => land.contents.value.size === 25);
+    expect(host.asked.slice(1, 4)).to.include(`/ipfs/${host.parcels.get("20,0")?.scene?.cid}`);
+    land.moveTo({ x: 21, y: 0 });
+    await until(() => land.contents.value.size === 25 && land.contents.value.has("23,2"));
+    expect([...land.contents.value.keys()]).to.have.members(around({ x: 21, y: 0 }, 2).map(({ x, y }) => `${x},${y}`));
+    expect(host.asked.filter((path) => path.startsWith("/ipfs/"))).to.have.lengthOf(25 + 5 + 1);
+  });
+
+  it("downloads no locked model, and shows it once it is opened", async () => {
+    const locked = fileIdOf(Buffer.from("sealed"));
+    host.build(1, 0, [{ ...locked, lock: { item: "7", keyHost: "ab".repeat(32) } }]);
+    land = new Land([host.origin], { x: 1, y: 0 });
+    await until(() => land.contents.value.get("1,0")?.locked?.length === 1);
+    land.given.set(`${locked.cid} ${locked.size}`, KIT.oak);
+    land.reload({ x: 1, y: 0 });
+    await until(() => states()["1,0"] === true);
+    expect(land.contents.value.get("1,0")?.locked).to.deep.equal([]);
+    expect(host.asked).not.to.include(`/ipfs/${locked.cid}`);
+  });
+
+  it("offers only free parcels that share a side with the town, and reads any link as a place in the world", () => {
+    host.build(1, 0, []);
+    const offered = around({ x: 0, y: 0 }, 3).filter((cell) => isClaimable(host.parcels, cell));
+    expect(offered.map(({ x, y }) => `${x},${y}`)).to.have.members(["-1,0", "0,1", "0,-1", "1,1", "1,-1", "2,0"]);
+    expect(["-3,999", "1e9,NaN"].map(parseCell)).to.deep.equal([{ x: -3, y: 150 }, { x: 0, y: 0 }]);
+  });
+});

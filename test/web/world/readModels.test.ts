@@ -1,0 +1,94 @@
+import { expect } from "chai";
+import { Matrix4 } from "three";
+import { packGlb } from "../../../web/src/world/models/drawGlb";
+import { KIT } from "../../../web/src/world/models/kit";
+import { PARCEL, WEARABLE, boundsOf, readModels, type Placed } from "../../../web/src/world/models/readModels";
+import { ContentError } from "../../../web/src/world/models/refusal";
+import { Random } from "../../support/random";
+import { png, stack } from "../../support/world/models";
+
+/** Returns the code of the refusal, or the number of triangles. */
+function outcome(models: readonly Placed[], limits = PARCEL): string | number {
+  try {
+    return readModels(models, limits).reduce((sum, { position }) => sum + position.length / 9, 0);
+  } catch (error) {
+    expect(error).to.be.instanceOf(ContentError);
+    return (error as ContentError).code;
+  }
+}
+
+const times = <Value>(length: number, make: (at: number) => Value): Value[] => Array.from({ length }, (_, at) => make(at));
+const accessor = (count: number, more = {}) => ({ accessors: [{ bufferView: 0, componentType: 5126, type: "VEC3", count, ...more }] });
+/** The start of a JPEG: a comment, and a frame of these sides. */
+const jpeg = (side: number): Buffer =>
+  Buffer.from([0xff, 0xd8, 0xff, 0xfe, 0, 4, 1, 2, 0xff, 0xc0, 0, 11, 8, side >> 8, side & 255, 0, 16, 1, 1, 0x11, 0]);
+
+describe("readModels", () => {
+  const cases: Readonly<Record<string, readonly [Parameters<typeof stack>[0], string | number]>> = {
+    "20,000 triangles": [{ count: 20_000, size: 0.5 }, 20_000],
+    "one more": [{ count: 20_001, size: 0.5 }, "TRIANGLES"],
+    "a PNG of 1,024²": [{ image: png(1_024) }, 1],
+    "a PNG of 16,384²": [{ image: png(16_384) }, "IMAGE"],
+    "a JPEG of 1,024 rows": [{ image: jpeg(1_024) }, 1],
+    "a JPEG of 1,025 rows": [{ image: jpeg(1_025) }, "IMAGE"],
+    "a JPEG that names its rows later": [{ image: jpeg(0) }, "IMAGE"],
+    "an SVG": [{ image: Buffer.from("<svg onload='alert(1)'></svg>") }, "IMAGE"],
+    "an image on another server": [{ json: { images: [{ uri: "http://127.0.0.1:9/seen.png" }] } }, "OUTSIDE_FILE"],
+    "a required extension": [{ json: { extensionsRequired: ["KHR_draco_mesh_compression"] } }, "EXTENSION"],
+    "one mesh 5,000 times": [{ count: 10_000, size: 0.1, json: { scenes: [{ nodes: times(5_000, () => 0) }] } }, "TRIANGLES"],
+    "30 M zeros": [{ json: accessor(3e7, { bufferView: undefined }) }, "TRIANGLES"],
+    "10,000 walls": [{ count: 10_000, size: 16 }, "AREA"],
+    "false bounds": [{ size: 100 }, "BOX"],
+    "a scale over the neighbours": [{ json: { nodes: [{ mesh: 0, scale: [100, 1, 1] }] } }, "BOX"],
+    "a node that contains itself": [{ json: { nodes: [{ children: [0] }] } }, "NODES"],
+    "2⁴⁰ paths through 40 nodes": [{ json: { nodes: times(41, (at) => ({ children: at < 40 ? [at + 1, at + 1] : [] })) } }, "NODES"],
+    "a negative count": [{ json: accessor(-3e9) }, "NOT_GLB"],
+    "vertices beyond its end": [{ json: accessor(6) }, "NOT_GLB"],
+  };
+  for (const [name, [model, expected]] of Object.entries(cases))
+    it(`gives ${expected} for ${name}`, () => expect(outcome([{ bytes: stack(model) }])).to.equal(expected));
+
+  it("counts a parcel's models together and after placing, and a repeated file's image once", () => {
+    const [half, textured] = [{ bytes: stack({ count: 10_001, size: 0.1 }) }, { bytes: stack({ image: png(8) }) }];
+    expect(outcome([half, half])).to.equal("TRIANGLES");
+    expect(outcome([{ ...textured, place: new Matrix4().makeTranslation(7.6, 0, 0) }])).to.equal("BOX");
+    expect(outcome(times(5, () => textured))).to.equal(5);
+    expect(outcome(times(5, () => ({ bytes: textured.bytes.slice() })))).to.equal("IMAGES");
+  });
+
+  it("holds a wearable to its own limits", () => {
+    const worn = (model: Parameters<typeof stack>[0]) => outcome([{ bytes: stack({ size: 0.1, ...model }) }], WEARABLE);
+    const models = [{}, { size: 0.6 }, { count: 2_001, size: 0.01 }, { image: png(257) }, { count: 8_000 }];
+    expect(models.map(worn)).to.deep.equal([1, "BOX", "TRIANGLES", "IMAGE", "BYTES"]);
+  });
+
+  it("accepts each model of the kit", () => {
+    for (const [name, bytes] of Object.entries(KIT)) expect(outcome([{ bytes }]), name).to.be.within(10, 1_000);
+  });
+
+  it("accepts none of 5,000 damaged files with too many triangles or a stray vertex", () => {
+    const [random, originals] = [new Random(1), [KIT.lamp, KIT.wall, stack({ image: png(8), size: 4 })]];
+    const values = [-1, 0, 1, 0.5, 3, 1e9, 2 ** 53, -1e308, 1e308, null, "7", "__proto__", [], {}, [0, 0, 0, 0], true];
+    let accepted = 0;
+    for (let round = 0; round < 5_000; round++) {
+      const file = Buffer.from(originals[random.below(originals.length)] as Uint8Array);
+      const end = 20 + file.readUInt32LE(12);
+      const slots: (readonly [Record<string, unknown>, string])[] = [];
+      const json: unknown = JSON.parse(`${file.subarray(20, end)}`, function (key, value: unknown) {
+        slots.push([this as Record<string, unknown>, key]);
+        return value;
+      });
+      for (let left = random.below(3); left >= 0; left--) {
+        const [owner, key] = slots[random.below(slots.length)] as (typeof slots)[number];
+        owner[key] = structuredClone(values[random.below(values.length)]);
+      }
+      const model = [{ bytes: packGlb(JSON.stringify(json), file.subarray(end + 8)) }];
+      const triangles = outcome(model);
+      if (typeof triangles === "string" || triangles === 0) continue;
+      accepted++;
+      expect(triangles).to.be.at.most(PARCEL.TRIANGLES);
+      expect(PARCEL.box.containsBox(boundsOf(readModels(model, PARCEL))), JSON.stringify(json)).to.equal(true);
+    }
+    expect(accepted).to.be.within(500, 4_500);
+  });
+});
