@@ -16,7 +16,7 @@ import {
 } from "three";
 import { UNPLACED, readModels, type Part } from "../models/readModels";
 
-const LABEL = { pixels: 64, metres: 0.5, font: '600 32px "Bricolage Grotesque Variable", system-ui, sans-serif' };
+const LABEL = { pixels: 64, metres: 0.6, font: '600 32px "Bricolage Grotesque Variable", system-ui, sans-serif' };
 const LABEL_LETTERS = 60;
 
 /** Makes meshes. An image that does not decode leaves its part in plain colours. @param onImage Is told of each later image. */

@@ -19,7 +19,7 @@ import type { Cell } from "../land/grid";
 import { free, painted } from "./meshes";
 
 const DAY = { zenith: "#4f9fd0", sky: "#b7dbe2", haze: "#ffe3c2", sun: 0xffe2b8, above: 0xcfe4ff, below: 0xc9a27c, light: 1 };
-const NIGHT = { zenith: "#0d1533", sky: "#2c2f63", haze: "#5b4570", sun: 0xb9c4ff, above: 0x9aa8f0, below: 0xd9906a, light: 0.42 };
+const NIGHT = { zenith: "#0d1533", sky: "#2c2f63", haze: "#5b4570", sun: 0xb9c4ff, above: 0x9aa8f0, below: 0xd9906a, light: 0.45 };
 /** Parcels along a side of the ground, which moves with the visitor. */
 const GROUND_PARCELS = 11;
 
@@ -47,7 +47,7 @@ export class Stage {
     Object.assign(sun.shadow, { normalBias: 0.15 }).mapSize.setScalar(hasGpu() ? 2_048 : 1_024);
     this.backdrop.add(sun, sun.target, skyOf(colours), groundOf());
     this.scene.fog = new Fog(colours.haze, 32, 100);
-    this.scene.add(this.rig, this.backdrop, new HemisphereLight(colours.above, colours.below, 1.7 * colours.light));
+    this.scene.add(this.rig, this.backdrop, new HemisphereLight(colours.above, colours.below, 2 * colours.light));
   }
 
   /** Moves sky, ground and sun to a parcel, and has the shadows drawn again. */

@@ -197,7 +197,7 @@ export class Town {
     const back = new Vector3(0, Math.sin(down), Math.cos(down));
     const wall = cell ? undefined : this.walker.reach(eyes.clone().add(rig.position), back.clone().applyAxisAngle(UP, yaw), CAMERA.behind);
     camera.position.copy(eyes).addScaledVector(back, wall === undefined ? CAMERA[cell ? "overview" : "behind"] : Math.max(0, wall - 0.5));
-    camera.rotation.set(cell ? -down : 0.1 - pitch, 0, 0);
+    camera.rotation.set(cell ? -down : 0.02 - pitch, 0, 0);
   }
 
   private tap(point: Vector2): void {
