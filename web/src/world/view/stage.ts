@@ -22,6 +22,7 @@ const DAY = { zenith: "#4f9fd0", sky: "#b7dbe2", haze: "#ffe3c2", sun: 0xffe2b8,
 const NIGHT = { zenith: "#0d1533", sky: "#2c2f63", haze: "#5b4570", sun: 0xb9c4ff, above: 0x9aa8f0, below: 0xd9906a, light: 0.45 };
 /** Parcels along a side of the ground, which moves with the visitor. */
 const GROUND_PARCELS = 11;
+const MOST_PIXELS = { gpu: 4_000_000, processor: 250_000 } as const;
 
 /** Renderer, camera, sky, light and ground. */
 export class Stage {
@@ -38,13 +39,12 @@ export class Stage {
     if (context === undefined) throw new Error("no WebGL 2");
     this.renderer = new WebGLRenderer({ canvas, context });
     this.renderer.xr.enabled = true;
-    this.renderer.setPixelRatio(Math.min(devicePixelRatio, hasGpu() ? 2 : 1));
-    Object.assign(this.renderer.shadowMap, { enabled: true, autoUpdate: false });
+    Object.assign(this.renderer.shadowMap, { enabled: hasGpu(), autoUpdate: false });
     const colours = isNight ? NIGHT : DAY;
     const sun = Object.assign(new DirectionalLight(colours.sun, 2.4 * colours.light), { castShadow: true });
     sun.position.set(-50, 48, 40);
     Object.assign(sun.shadow.camera, { left: -64, right: 64, top: 64, bottom: -64, far: 200 });
-    Object.assign(sun.shadow, { normalBias: 0.15 }).mapSize.setScalar(hasGpu() ? 2_048 : 1_024);
+    Object.assign(sun.shadow, { normalBias: 0.15 }).mapSize.setScalar(2_048);
     this.backdrop.add(sun, sun.target, skyOf(colours), groundOf());
     this.scene.fog = new Fog(colours.haze, 32, 100);
     this.scene.add(this.rig, this.backdrop, new HemisphereLight(colours.above, colours.below, 2 * colours.light));
@@ -58,7 +58,8 @@ export class Stage {
 
   resize(width: number, height: number): void {
     if (this.renderer.xr.isPresenting || width * height === 0) return;
-    this.renderer.setSize(width, height, false);
+    const most = Math.sqrt(MOST_PIXELS[hasGpu() ? "gpu" : "processor"] / (width * height));
+    this.renderer.setDrawingBufferSize(width, height, Math.min(devicePixelRatio, 2, most));
     Object.assign(this.camera, { aspect: width / height, fov: width < height ? 75 : 55 }).updateProjectionMatrix();
   }
 

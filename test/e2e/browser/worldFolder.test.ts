@@ -1,0 +1,117 @@
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { expect } from "chai";
+import type { Browser, Page } from "playwright-core";
+import { until } from "../../../devnet/site/passTime";
+import { around } from "../../../web/src/world/land/grid";
+import { temporaryFolder } from "../../support/temporaryFolder";
+import { png, stack } from "../../support/world/models";
+import { PlainHost } from "../../support/world/plainHost";
+import { expectAccessible } from "./audit";
+import { button, see } from "./holder";
+import { DEVICES, startBrowser } from "./person";
+import { playground } from "./playground";
+import { COUNT_DRAWING, WEBGL, atRest, drawingOf, standsAt, travel } from "./world";
+
+/** Meta's emulation of a headset. */
+const HEADSET = `${readFileSync(join(__dirname, "../../../node_modules/iwer/build/iwer.min.js"), "utf8")};
+  globalThis.headset = new IWER.XRDevice(IWER.metaQuest3, { stereoEnabled: true });
+  headset.installRuntime({ forceInstall: true });`;
+const TRIANGLES = 1_000;
+
+describe("world.html in a folder, on a stranger's host", () => {
+  const file = join(temporaryFolder("world-"), "world.html");
+  let [browser, host, page] = [] as unknown as [Browser, PlainHost, Page];
+  const errors: string[] = [];
+
+  before(async () => {
+    const answer = await fetch(`${(await playground()).pages.url}/world.html`);
+    expect(answer.headers.get("content-disposition")).to.equal("attachment");
+    writeFileSync(file, await answer.text());
+    [browser, host] = await Promise.all([startBrowser(WEBGL), PlainHost.start()]);
+    // A model of its own for each parcel, so that nothing is shared.
+    for (const [at, { x, y }] of around({ x: 50, y: 50 }, 10).entries())
+      host.build(x, y, [host.keep(stack({ count: TRIANGLES, size: 0.05 + at / 1e5, image: png(64) }))]);
+  });
+  afterEach(async () => {
+    await page.context().close();
+    expect(errors.splice(0)).to.deep.equal([]);
+  });
+  after(() => browser.close().finally(() => host.stop()));
+
+  async function visit(at: string, script = ""): Promise<void> {
+    page = await (await browser.newContext(DEVICES.phone)).newPage();
+    page.on("pageerror", ({ message }) => errors.push(message));
+    await page.addInitScript(COUNT_DRAWING + script);
+    await page.goto(`${pathToFileURL(file)}#hosts=${host.origin}&at=${at}`);
+  }
+
+  it("has as much memory after 100 parcels as after 25, and draws nothing at rest", async () => {
+    host.asked.length = 0;
+    await visit("45,45");
+    const session = await page.context().newCDPSession(page);
+    const measure = async (parcels: number) => {
+      await until("the parcels", async () => new Set(host.asked.filter((path) => path.startsWith("/ipfs/"))).size >= 2 * parcels);
+      await atRest(page);
+      // Buffers are made when their mesh is first in sight.
+      const { objects } = await atRest(page);
+      await session.send("HeapProfiler.collectGarbage");
+      const { usedSize, backingStorageSize } = await session.send("Runtime.getHeapUsage");
+      return { objects, kB: Math.round((usedSize + backingStorageSize) / 1_024) };
+    };
+    const first = await measure(25);
+    let last = first;
+    for (const [at, [x, y]] of ([[50, 45], [50, 50], [45, 50]] as const).entries()) {
+      await travel(page, x, y);
+      last = await measure(50 + 25 * at);
+    }
+    console.log(`      after 25 parcels ${first.kB} kB and ${first.objects} objects of WebGL; after 100 ${last.kB} kB and ${last.objects}`);
+    expect(last.objects).to.be.within(20, 1.25 * first.objects);
+    // The 75 others have 12,000 kB. Compiled code grows a little.
+    expect(last.kB - first.kB).to.be.below(3_000);
+  });
+
+  it("walks by keys and by a tap, hides the nearest parcel after a lost context, and shows it when asked", async () => {
+    await visit("50,50");
+    await see(page, "Place 50 50");
+    await page.keyboard.down("d");
+    await page.locator('.world:not([data-at="50,50"])').waitFor();
+    await page.keyboard.up("d");
+    await travel(page, 50, 50);
+    await atRest(page);
+    await page.touchscreen.tap(DEVICES.phone.viewport.width / 2, 100);
+    await standsAt(page, "50,49");
+    await travel(page, 50, 50);
+    // From above, so that the camera is nearest to this parcel.
+    await page.mouse.move(200, 200);
+    await page.mouse.down();
+    await page.mouse.move(828, 200);
+    await page.mouse.up();
+    await atRest(page);
+    await page.evaluate(`(globalThis.loss = document.querySelector("canvas").getContext("webgl2").getExtension("WEBGL_lose_context")).loseContext()`);
+    await see(page, "this device could not draw it");
+    await page.evaluate("loss.restoreContext()");
+    const hidden = await atRest(page);
+    await expectAccessible(page);
+    await button(page, "Show it anyway").click();
+    await until("the parcel", async () => (await drawingOf(page)).frames > hidden.frames);
+    expect(await page.getByText("could not draw it").count()).to.equal(0);
+  });
+
+  it("draws two eyes in WebXR, and walks by the thumbstick", async () => {
+    await visit("50,50", HEADSET);
+    await button(page, "Enter VR").click();
+    await until("two eyes", async () => (await drawingOf(page)).eyes === 2);
+    await page.evaluate(`headset.controllers.left.updateAxes("thumbstick", 1, 0)`);
+    await page.locator('.world:not([data-at="50,50"])').waitFor({ state: "attached" });
+  });
+
+  it("shows the map without WebGL, and says why a parcel is empty", async () => {
+    host.build(51, 50, [host.keep(stack({ count: 10_000, size: 16 }))], { isForSale: true });
+    await visit("50,50", "HTMLCanvasElement.prototype.getContext = () => null;");
+    await button(page, "Place 51 50 For sale · 51, 50").click();
+    await see(page, "This parcel is empty. The models have more than 8,000 m² of surface.");
+    await expectAccessible(page);
+  });
+});
