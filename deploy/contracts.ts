@@ -9,6 +9,7 @@ import type {
   CalldataSegments,
   CertificateSlashing,
   Delegation,
+  Files,
   GameAssets,
   GameEngine,
   GameQuests,
@@ -36,6 +37,7 @@ import type {
   ValidatorRegistry,
   Vault,
   Vesting,
+  World,
 } from "../typechain-types";
 import { DeploymentError } from "./deploymentError";
 
@@ -78,6 +80,8 @@ export interface ContractTypes {
   Rollup: Rollup;
   RollupVault: RollupVault;
   CertificateSlashing: CertificateSlashing;
+  World: World;
+  Files: Files;
   QSCFactory: QSCFactory;
   QSC: QSC;
   Lockbox: Lockbox;
@@ -120,6 +124,8 @@ const SOURCES: Readonly<Record<ContractName, string>> = {
   Rollup: "contracts/layer2/Rollup.sol",
   RollupVault: "contracts/layer2/RollupVault.sol",
   CertificateSlashing: "contracts/layer2/CertificateSlashing.sol",
+  World: "contracts/world/World.sol",
+  Files: "contracts/world/Files.sol",
   QSCFactory: "contracts/qsc/QSCFactory.sol",
   QSC: "contracts/qsc/QSC.sol",
   Lockbox: "contracts/qsc/Lockbox.sol",

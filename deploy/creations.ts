@@ -6,6 +6,7 @@ import type { DeploymentParameters } from "./parameters";
 import type { PledgeParameters, RevenueParameters } from "./parameters/staking";
 import { COS_SHARES, COS_SUPPLY, type TokenParameters } from "./parameters/token";
 import type { DelegationParameters, RegistryParameters } from "./parameters/validators";
+import { LAND_URI, type WorldParameters } from "./parameters/world";
 
 /** Contracts that are created already, by their names. */
 export type Addresses = Readonly<Partial<Record<ContractName, string>>>;
@@ -46,6 +47,7 @@ export function creationsOf(
     ...(games === undefined ? [] : gameCreations(games)),
     ...(rollup === undefined ? [] : rollupCreations(rollup)),
     ...(games === undefined ? [] : [QUESTS]),
+    ...(parameters.world === undefined ? [] : worldCreations(parameters.world)),
     {
       name: "QSCFactory",
       args: async ({ AccessManager, Gateway }) => [
@@ -84,6 +86,21 @@ function gameCreations({
     },
     { name: "StateChannels", args: ({ GameRegistry }) => Promise.resolve([GameRegistry]) },
     ...samples.map((name) => ({ name, args: () => Promise.resolve([]) })),
+  ];
+}
+
+/** Land and files. The constructor of `World` registers a game, under whichever number is next. */
+function worldCreations({ landPrice, complaintFee }: WorldParameters): readonly Creation[] {
+  return [
+    {
+      name: "World",
+      args: ({ COSToken, Marketplace }) => Promise.resolve([COSToken, Marketplace, landPrice, LAND_URI]),
+    },
+    {
+      name: "Files",
+      args: ({ AccessManager, COSToken, COSStaking, RevenueSplitter }) =>
+        Promise.resolve([AccessManager, COSToken, COSStaking, RevenueSplitter, complaintFee]),
+    },
   ];
 }
 

@@ -71,7 +71,6 @@ export async function deployChain(options: DeploymentOptions): Promise<Deploymen
   const run = await Run.start(options);
   await run.createContracts();
   await run.approveBudget();
-  await run.registerSamples();
   await run.grantContractRoles();
   return run.deployment();
 }
@@ -149,6 +148,8 @@ class Run {
     let admitted = false;
     const addresses: Partial<Record<ContractName, string>> = {};
     for (const { name, args } of creations) {
+      // `World` takes a game's number too, and a local chain's samples are to be the first games.
+      if (name === "World") await this.registerSamples();
       const values = await args(addresses);
       const initCode = await this.initCode(name, values);
       const address = create2Address(saltOf(parameters.salt, this.deployer, name), initCode);
@@ -220,7 +221,7 @@ class Run {
   }
 
   /** Registers the sample games of a local chain: the deployer is their developer, which is no role. */
-  async registerSamples(): Promise<void> {
+  private async registerSamples(): Promise<void> {
     for (const [index, name] of (this.options.parameters.games?.samples ?? []).entries()) {
       const step = `register ${name}`;
       const registry = await this.contract("GameRegistry");

@@ -32,6 +32,8 @@ import { Delegation__factory } from "../typechain-types/factories/contracts/vali
 import { Liveness__factory } from "../typechain-types/factories/contracts/validators/Liveness__factory";
 import { Slashing__factory } from "../typechain-types/factories/contracts/validators/Slashing__factory";
 import { ValidatorRegistry__factory } from "../typechain-types/factories/contracts/validators/ValidatorRegistry__factory";
+import { Files__factory } from "../typechain-types/factories/contracts/world/Files__factory";
+import { World__factory } from "../typechain-types/factories/contracts/world/World__factory";
 import { DeploymentError } from "./deploymentError";
 import { fileRecorder, recordPath, type DeploymentRecord } from "./record/record";
 
@@ -71,6 +73,8 @@ export const abis = {
   Rollup: Rollup__factory.abi,
   RollupVault: RollupVault__factory.abi,
   CertificateSlashing: CertificateSlashing__factory.abi,
+  World: World__factory.abi,
+  Files: Files__factory.abi,
   QSCFactory: QSCFactory__factory.abi,
   QSC: QSC__factory.abi,
   Lockbox: Lockbox__factory.abi,

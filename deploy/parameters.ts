@@ -31,6 +31,7 @@ import {
   type DelegationParameters,
   type RegistryParameters,
 } from "./parameters/validators";
+import { WORLD, readWorld, type WorldParameters } from "./parameters/world";
 import { requireFollowable } from "./parameters/followerShare";
 
 /** Seconds between scheduling and executing, by what is decided. */
@@ -68,6 +69,8 @@ export interface DeploymentParameters {
   readonly games: GameParameters | undefined;
   /** On the home chain only, where COS and the games are. */
   readonly rollup: RollupParameters | undefined;
+  /** On the home chain only, where COS and the items are. */
+  readonly world: WorldParameters | undefined;
   /** First signer set; epoch 0 on the home chain, where the registry installs it. */
   readonly genesis: Rotation;
   readonly multisig: string;
@@ -155,6 +158,7 @@ export function localParameters(choice: LocalChoice): DeploymentParameters {
     revenue: home ? localRevenue(multisig) : undefined,
     games: home ? LOCAL_GAMES : undefined,
     rollup: home ? localRollup(multisig, choice.sequencer) : undefined,
+    world: home ? WORLD : undefined,
     genesis: home ? NO_GENESIS : genesis,
     multisig,
     guardian: choice.guardian,
@@ -183,6 +187,7 @@ export function liveParameters(network: string, chainId: bigint, environment: En
     revenue: home ? readRevenue(read, multisig) : undefined,
     games: home ? readGames(read) : undefined,
     rollup: registry && withUsualBond(readRollup(read, multisig), read, registry),
+    world: home ? readWorld(read) : undefined,
     genesis: home ? NO_GENESIS : readGenesis(read),
     multisig,
     plainMultisig: read.flag("PLAIN_MULTISIG", false),
@@ -268,6 +273,8 @@ export function validateParameters(parameters: DeploymentParameters, deployer: s
   if ((games === undefined) !== (revenue === undefined))
     refuse("HOME_CHAIN", "has games and divides revenue, or neither");
   if ((rollup === undefined) !== (games === undefined)) refuse("HOME_CHAIN", "has a rollup and games, or neither");
+  if ((parameters.world === undefined) !== (games === undefined))
+    refuse("HOME_CHAIN", "has land and games, or neither");
   if (delegation !== undefined) validateDelegation(delegation, accounts);
   if (token !== undefined) validateToken(token, accounts);
   if (games !== undefined) validateGames(games, live);

@@ -87,7 +87,7 @@ async function runOnce(network: LocalNetwork, pages: Front, tokens: LocalTokens,
   const observer = new Observer(network, exchanges);
   const supplies = await SupplyObserver.start(network, [tokens.gold, tokens.frost]);
   // Runs beside the messages, because the challenge window takes longest.
-  const layer2 = playOnLayer2(network, say, signal);
+  const layer2 = playOnLayer2(network, pages.url, say, signal);
   layer2.catch(() => undefined);
   await playAsGuests(pages.url);
   say("pages: two guests have played a game");
@@ -169,7 +169,7 @@ async function runLive(network: LocalNetwork, pages: Front, tokens: LocalTokens,
     }
   };
   const game = async (): Promise<void> => {
-    await playOnLayer2(network, (line) => (news = line.replace("layer 2: ", "")), signal);
+    await playOnLayer2(network, pages.url, (line) => (news = line.replace("layer 2: ", "")), signal);
   };
   const show = async (): Promise<void> => {
     await observer.poll();

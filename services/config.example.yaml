@@ -32,10 +32,11 @@ chains:
 # certifiedAbove: 0.1
 
 # Numbers of the sample games; default: those that the sponsor's key has registered.
-# e.g. games: { TicTacToe: 1, RockPaperScissors: 2, LiarsDice: 3, Heist: 4 }
+# e.g. games: { TicTacToe: 2, RockPaperScissors: 3, LiarsDice: 4, Heist: 5 }
 
-# Times in which a game's free tables give points. Its page shows the next one, and the last one for a day.
-# e.g. tournaments: [{ game: 4, from: "2027-01-31T18:00:00Z", minutes: 60 }]
+# Times in which a game's free tables give points; `game` is its number, or a sample's name.
+# Its page shows the next one, and the last one for a day.
+# e.g. tournaments: [{ game: Heist, from: "2027-01-31T18:00:00Z", minutes: 60 }]
 
 # Address that may define and sell the samples' items, by `cos-gamenet items`. It is admitted at the first start.
 # e.g. shopkeeper: "0x1111111111111111111111111111111111111111"

@@ -3,7 +3,7 @@
 # An empty value counts as absent: one that is required is then refused by its name, before anything is sent.
 
 # --- Who holds the roles afterwards ---
-# Multisig that holds ADMIN, LANE_ADMIN, PARAMETERS, RECOVERY, TREASURER and ROLLUP_ADMIN, each with its delay.
+# Multisig that holds ADMIN, LANE_ADMIN, PARAMETERS, RECOVERY, TREASURER, ROLLUP_ADMIN and ARBITER, each with its delay.
 MULTISIG: ""
 # Whether that may be a plain account, as for a trial on a testnet. Otherwise an address without code on this chain is refused.
 PLAIN_MULTISIG: false
@@ -71,6 +71,12 @@ GAME_SHARES: 7000:2000:1000
 MARKET_FEE_BPS: 250
 # Tokens beside BNB and COS in which revenue may come.
 REVENUE_TOKENS: []
+
+# --- The world ---
+# Whole COS for a parcel of land; for good.
+LAND_PRICE: 100
+# Whole COS for a complaint, which return unless it is dismissed; for good.
+COMPLAINT_FEE: 100
 
 # --- Layer 2 ---
 # May post batches at any time, once it has paid its bond. Empty: any bonded account, a day after the last batch.

@@ -33,6 +33,8 @@ export const NETWORK_KEYS: readonly string[] = [
   "NODE_SHARE_BPS",
   "GAME_SHARES",
   "MARKET_FEE_BPS",
+  "LAND_PRICE",
+  "COMPLAINT_FEE",
   "REVENUE_TOKENS",
   "SEQUENCER",
   "SEQUENCER_BOND",

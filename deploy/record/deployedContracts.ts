@@ -26,6 +26,10 @@ export interface DeployedContracts {
   /** On the home chain. */
   readonly revenueSplitter: ContractTypes["RevenueSplitter"] | undefined;
   /** On the home chain. */
+  readonly world: ContractTypes["World"] | undefined;
+  /** On the home chain. */
+  readonly files: ContractTypes["Files"] | undefined;
+  /** On the home chain. */
   readonly games: GameContracts | undefined;
   /** On the home chain. */
   readonly rollup: RollupContracts | undefined;
@@ -91,6 +95,8 @@ export async function connectContracts(
     delegation: await ifDeployed("Delegation"),
     revenueSplitter: await ifDeployed("RevenueSplitter"),
     cosStaking: await ifDeployed("COSStaking"),
+    world: await ifDeployed("World"),
+    files: await ifDeployed("Files"),
     games:
       record.contracts.GameRegistry === undefined
         ? undefined

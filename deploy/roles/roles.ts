@@ -148,6 +148,15 @@ export const ROLES: readonly RoleDefinition[] = [
     holders: [{ holder: "multisig", delay: "timelock" }],
     cancelledBy: GUARDIAN_ROLE,
   },
+  {
+    id: 13n,
+    name: "ARBITER",
+    purpose: "rules on complaints about files, parcels and works",
+    functions: { Files: ["rule"] },
+    // The contract itself waits seven days for answers.
+    holders: [{ holder: "multisig", delay: "none" }],
+    cancelledBy: GUARDIAN_ROLE,
+  },
 ];
 
 /** Functions of AccessManager itself that ADMIN may call. */

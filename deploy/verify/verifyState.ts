@@ -15,6 +15,7 @@ import type { DeploymentRecord } from "../record/record";
 import { ADMIN_ROLE, ROLES, roleName } from "../roles/roles";
 import { verifyCode } from "./verifyCode";
 import { verifyGames } from "./verifyGames";
+import { verifyWorld } from "./verifyWorld";
 import { verifyLockboxes } from "./verifyLockboxes";
 import { verifyLayer2 } from "./verifyLayer2";
 import { readWiring } from "../wiring";
@@ -47,6 +48,7 @@ export async function verifyState(options: VerifyOptions): Promise<readonly Find
     verifyToken(deployment, decided),
     verifyRevenue(deployment),
     verifyGames(deployment),
+    verifyWorld(deployment),
     verifyLayer2(deployment, provider),
     verifyDelegation(deployment),
     verifyPledges(deployment),

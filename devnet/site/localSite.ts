@@ -43,8 +43,7 @@ export async function startLocalSite(
   const file = {
     ...{ name: NAME, stake: LOCAL.stake, tokens: listed(chains, tokens), monitor: { port: monitor } },
     shopkeeper: options.shopkeeper,
-    // Heist, the fourth sample.
-    tournaments: [{ game: 4, from: new Date().toISOString(), minutes: 120 }],
+    tournaments: [{ game: "Heist", from: new Date().toISOString(), minutes: 120 }],
     chains: [
       await chainOf(home, { ...LOCAL.chains.names.home, lockboxes: [tokens.cos.lockbox.target] }),
       await chainOf(away, LOCAL.chains.names.away),

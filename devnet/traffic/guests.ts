@@ -145,3 +145,7 @@ export async function playAsPrograms(pages: Pick<Front, "url" | "markProgram">, 
     }
   }
 }
+
+/** Returns the number of a site's tic-tac-toe in the registry. */
+export const ticTacToeAt = async (origin: string): Promise<bigint> =>
+  BigInt((await networkOf(serverAt(origin))).games.TicTacToe ?? 0);

@@ -8,6 +8,7 @@ import { LedgerAccount } from "../../sdk/layer2/ledgerAccount";
 import { SequencerApi, type LeafNamed, type Receipt } from "../../sdk/layer2/sequencerApi";
 import { walletSigner, type LedgerSigner } from "../../sdk/layer2/ledgerSigner";
 import { ACCOUNTS, type LocalNetwork } from "../network";
+import { ticTacToeAt } from "./guests";
 
 /** Summary of layer 2 for `npm start -- --once`. */
 export interface Layer2Summary {
@@ -21,8 +22,6 @@ export interface Layer2Summary {
   readonly gasPerTx: number;
 }
 
-/** Number of the first sample game. */
-const TIC_TAC_TOE = 1n;
 const DEPOSIT = parseEther("1");
 const STAKE = parseEther("0.25");
 const EXIT = parseEther("0.4");
@@ -55,13 +54,19 @@ interface Player {
  */
 export function playOnLayer2(
   network: LocalNetwork,
+  site: string,
   say: (line: string) => void,
   signal: AbortSignal,
 ): Promise<Layer2Summary> {
-  return within(TIMEOUT_MS, signal, (limited) => play(network, say, limited));
+  return within(TIMEOUT_MS, signal, (limited) => play(network, site, say, limited));
 }
 
-async function play(network: LocalNetwork, say: (line: string) => void, deadline: AbortSignal): Promise<Layer2Summary> {
+async function play(
+  network: LocalNetwork,
+  site: string,
+  say: (line: string) => void,
+  deadline: AbortSignal,
+): Promise<Layer2Summary> {
   const { home, sequencerUrl } = network;
   const { rollup: contracts } = home.deployment;
   if (sequencerUrl === undefined || contracts === undefined) throw new Error("the local network has no layer 2");
@@ -92,7 +97,7 @@ async function play(network: LocalNetwork, say: (line: string) => void, deadline
     receipts.push(receipt);
     return receipt;
   };
-  const game = await gameOf(api, deadline);
+  const game = await gameOf(api, await ticTacToeAt(site), deadline);
   const startBy = (await client.time()) + START_SECONDS;
   const { session } = await keep(first.account.openSession(first.balance, { game, stake: STAKE, startBy, ...TERMS }));
   await keep(second.account.joinSession(session, second.balance, startBy));
@@ -147,9 +152,9 @@ export async function standOf({ sequencerUrl }: LocalNetwork): Promise<string> {
   return `batch ${pending.batch} is being filled; on layer 1 up to ${posted}, certified up to ${certified}, final up to ${final}`;
 }
 
-async function gameOf(api: SequencerApi, signal: AbortSignal): Promise<LeafNamed<"Game">> {
+async function gameOf(api: SequencerApi, id: bigint, signal: AbortSignal): Promise<LeafNamed<"Game">> {
   for (;;) {
-    const game = (await api.games()).find(({ gameId, asset }) => gameId === TIC_TAC_TOE && asset === ASSET.BNB);
+    const game = (await api.games()).find(({ gameId, asset }) => gameId === id && asset === ASSET.BNB);
     if (game !== undefined) return game;
     await delay(POLL_MS, undefined, { signal });
   }

@@ -17,6 +17,8 @@ export const HOLDER_CONTRACT_NAMES = [
   "StateChannels",
   "Marketplace",
   "GameQuests",
+  "World",
+  "Files",
 ] as const;
 export type HolderContractName = (typeof HOLDER_CONTRACT_NAMES)[number];
 

@@ -7,6 +7,7 @@ import { ROLE_ERRORS } from "./roles";
 import { STAKING_ERRORS } from "./staking";
 import { TOKEN_ERRORS } from "./tokens";
 import { VALIDATOR_ERRORS } from "./validators";
+import { WORLD_ERRORS } from "./world";
 import type { ErrorCatalogue } from "./words";
 
 /** Every error that has words. A browser imports the part that it needs instead. */
@@ -20,4 +21,5 @@ export const CONTRACT_ERRORS: ErrorCatalogue = {
   ...STAKING_ERRORS,
   ...TOKEN_ERRORS,
   ...VALIDATOR_ERRORS,
+  ...WORLD_ERRORS,
 };

@@ -54,7 +54,9 @@ export async function describeNetwork(site: SiteConfig, facts: SiteFacts, signal
     ...{ chainId: home.record.chainId, rollup: getAddress(facts.rollup), testCoins: isTestChain(home.chainId) },
     ...{ stake: `${site.sponsor.stake}`, exitFee: `${site.sponsor.exitFee}` },
     certifiedAbove: `${site.certifiedAbove}`,
-    tournaments: site.tournaments,
+    tournaments: site.tournaments.map(({ gameId, ...times }) => {
+      return { gameId: typeof gameId === "string" ? facts.games[gameId] : gameId, ...times };
+    }),
     passkeyDomain: site.web.passkeyDomain,
     // A later token replaces one with its symbol.
     holders: { chains, contracts, tokens: [...new Map(tokens.map((token) => [token.symbol, token])).values()] },

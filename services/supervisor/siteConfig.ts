@@ -35,7 +35,7 @@ const token = z.strictObject({
 
 const tournament = z
   .strictObject({
-    game: z.int().positive(),
+    game: z.union([z.int().positive(), z.enum(GAMES)], `give a game's number, or one of ${GAMES.join(", ")}`),
     from: z.iso.datetime({ offset: true, error: "give a time such as 2027-01-31T18:00:00Z" }),
     minutes: z.int().min(1).max(1_440),
   })
@@ -148,7 +148,13 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
     quests: chains[0].record.contracts.GameQuests?.address as string,
   };
   const s3 = file.files.s3 && { ...file.files.s3, secretFile: resolve(folder, file.files.s3.secretFile) };
-  const files = { ...file.files, ...place(5, file.files), s3, proxies: [LOOPBACK], directory: join(directory, "files") };
+  const files = {
+    ...file.files,
+    ...place(5, file.files),
+    s3,
+    proxies: [LOOPBACK],
+    directory: join(directory, "files"),
+  };
   const [endpoint, ...others] = chains.map(({ chainId, endpoints }, at) => {
     return [`${chainId}`, file.chains[at]?.visitorEndpoint ?? (endpoints[0]?.url as string)] as const;
   });

@@ -131,6 +131,8 @@ describe("deployment", () => {
       "RollupVault",
       "CertificateSlashing",
       "GameQuests",
+      "World",
+      "Files",
       "QSCFactory",
     ]);
     expect(record.handedOver).to.equal(true);
@@ -249,11 +251,11 @@ describe("deployment", () => {
   });
 
   it("registers the sample games of a local chain, of which the deployer is the developer", async () => {
-    const { games, parameters, record } = await loadFixture(deployHome);
+    const { games, world, parameters, record } = await loadFixture(deployHome);
     const { deployer } = await parts();
     const samples = parameters.games?.samples ?? [];
     expect(samples).not.to.deep.equal([]);
-    expect(await games?.registry.gameCount()).to.equal(samples.length);
+    expect([await world?.GAME(), await games?.registry.gameCount()]).to.deep.equal([4n, 4n]);
     for (const [index, name] of samples.entries()) {
       const game = await games?.registry.gameOf(index + 1);
       expect(game?.developer).to.equal(deployer);
@@ -341,6 +343,7 @@ describe("deployment", () => {
         ["GAME_CREDITOR", await rollup?.vault.getAddress(), 0n],
         ["TREASURER", multisig, 60n],
         ["ROLLUP_ADMIN", multisig, 60n],
+        ["ARBITER", multisig, 0n],
       ];
       for (const [name, account, delay] of expected) {
         const role = ROLES.find((each) => each.name === name);

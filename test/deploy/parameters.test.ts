@@ -145,6 +145,14 @@ describe("deployment parameters of a live network", () => {
     expect(parameters({}, "custom").games).to.equal(undefined);
   });
 
+  it("price land and complaints at 100 COS, or as the environment says", () => {
+    const cos = 10n ** 18n;
+    expect(parameters({}).world).to.deep.equal({ landPrice: 100n * cos, complaintFee: 100n * cos });
+    const given = { LAND_PRICE: "7", COMPLAINT_FEE: "9" };
+    expect(parameters(given).world).to.deep.equal({ landPrice: 7n * cos, complaintFee: 9n * cos });
+    expect(parameters({}, "custom").world).to.equal(undefined);
+  });
+
   it("put 100 BNB behind whoever posts batches, which are final after a week, or what the environment says", () => {
     const usual = {
       bond: 100n * 10n ** 18n,
@@ -264,6 +272,7 @@ describe("deployment parameters of a live network", () => {
     ["shares of games that are no numbers", "GAME_SHARES", { GAME_SHARES: "7000:2000:rest" }],
     ["shares of games that are not whole", "GAME_SHARES", { GAME_SHARES: "7000:2000:999" }],
     ["a market's fee that is no number", "MARKET_FEE_BPS", { MARKET_FEE_BPS: "2.5" }],
+    ["land for nothing", "LAND_PRICE", { LAND_PRICE: "0" }],
     ["a market's fee above the bound", "MARKET_FEE_BPS", { MARKET_FEE_BPS: "1001" }],
     ["no bond of a sequencer", "SEQUENCER_BOND", { SEQUENCER_BOND: "0" }],
     ["no time to prove a batch false", "CHALLENGE_DAYS", { CHALLENGE_DAYS: "0" }],

@@ -6,7 +6,7 @@ import { expect } from "chai";
 import { ZeroAddress, ZeroHash, parseEther, toQuantity } from "ethers";
 import type { Browser, Page } from "playwright-core";
 import { ROLES } from "../../../deploy/roles/roles";
-import { playAsGuests } from "../../../devnet/traffic/guests";
+import { ticTacToeAt, playAsGuests } from "../../../devnet/traffic/guests";
 import { ACCOUNTS, type LocalChain } from "../../../devnet/network";
 import type { Playground } from "../../../devnet/site/playground";
 import { createLinkedToken } from "../../../devnet/tokens";
@@ -79,11 +79,12 @@ describe("The explorer", () => {
       lifeSeconds: 720_000,
       invited: [],
     };
-    await mined(engine.connect(bob).createGame(1, terms));
+    const ticTacToe = await ticTacToeAt(site.pages.url);
+    await mined(engine.connect(bob).createGame(ticTacToe, terms));
     session = `${await engine.sessionCount()}`;
     await mined(engine.connect(other).joinGame(session));
     await mined(engine.connect(bob).playGame(session, "0x04", { gasLimit: 3_000_000 }));
-    await mined(registry.connect(bob).registerGame((await registry.gameOf(1)).rules, 0, 100_000, "", 0));
+    await mined(registry.connect(bob).registerGame((await registry.gameOf(ticTacToe)).rules, 0, 100_000, "", 0));
     const params = {
       kind: 1,
       unique: false,
@@ -127,7 +128,8 @@ describe("The explorer", () => {
     arrived = await sendGold();
     await Promise.all([playAsGuests(site.pages.url), playOnLayer1(), createLinkedToken(site.network, "MARK", MARKUP)]);
     for (let count = 0; count < 5; count++) await sendGold();
-    settled = await newest("SessionSettle", ({ gameId }) => gameId === "1");
+    const ticTacToe = `${await ticTacToeAt(site.pages.url)}`;
+    settled = await newest("SessionSettle", ({ gameId }) => gameId === ticTacToe);
     await newest("ExchangeReceived");
     await exchange(site.tokens.gold, away, home, site.network);
   });

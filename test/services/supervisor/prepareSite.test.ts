@@ -75,10 +75,10 @@ describe("The start of a site", () => {
     expect(await refusal(config, false)).to.contain("--yes");
     await prepareSite(config, true, () => undefined);
     expect((await rollup.posterOf(SEQUENCER)).bond).to.equal(await rollup.BOND());
-    // The first three are the deployer's.
+    // The first three are the deployer's, and the fourth is the world's.
     const facts = await siteFacts(config, signal);
     const { games } = facts;
-    expect(games).to.deep.equal({ TicTacToe: 4, RockPaperScissors: 5, LiarsDice: 6, Heist: 7 });
+    expect(games).to.deep.equal({ TicTacToe: 5, RockPaperScissors: 6, LiarsDice: 7, Heist: 8 });
     const block = await ethers.provider.getBlockNumber();
     await prepareSite(await site(), false, () => undefined);
     expect(await ethers.provider.getBlockNumber()).to.equal(block);

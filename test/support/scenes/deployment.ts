@@ -75,6 +75,7 @@ export async function businessParameters(change: Partial<DeploymentParameters> =
     revenue: undefined,
     games: undefined,
     rollup: undefined,
+    world: undefined,
     genesis,
     ...change,
   });

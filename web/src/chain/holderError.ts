@@ -30,6 +30,16 @@ const SENTENCES: Readonly<Record<string, string>> = {
   LanePaused: t("Messages between these chains are paused. Try again when they are resumed."),
   PokeFirst: t("Many positions have just ended. Update the pool first."),
   PoolClosed: t("This validator takes no more COS. Choose another one."),
+  ParcelTaken: t("Somebody has claimed this parcel. Choose a free one."),
+  NoNeighbour: t("A parcel must share a side with a claimed one. Choose one at the town’s edge."),
+  NotParcelHolder: t("Only its holder builds on a parcel, and not while it is on layer 2."),
+  NotForSale: t("Its maker has ended the sale."),
+  PriceAboveLimit: t("The price has risen since it was shown. Look at the new price, and buy again."),
+  ItemCapExceeded: t("All pieces are sold."),
+  NothingPledged: t("Hosts keep files for those who have pledged COS. Pledge some first."),
+  ComplaintNotOpen: t("This complaint has been closed."),
+  ComplaintTooYoung: t("It is too early: see the complaint’s dates."),
+  ComplaintTooOld: t("The time for a ruling is over."),
 };
 
 /** A call that a contract refuses. */

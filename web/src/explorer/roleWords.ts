@@ -4,7 +4,9 @@ import { t } from "../ui/language";
 export const ROLE_WORDS: Readonly<Record<string, string>> = {
   ADMIN: t("Can give and take every other role, and change its delay."),
   LANE_ADMIN: t("Can open lanes to other chains, and set their fees and limits."),
-  GUARDIAN: t("Can stop a lane, a validator or new sessions of a game, and cancel what other roles have scheduled."),
+  GUARDIAN: t(
+    "Can stop a lane, a validator or new sessions of a game, and cancel what other roles have scheduled. Stopping the world’s game ends the claiming of land and the sale of works for ever.",
+  ),
   PAUSER: t("Can stop all lanes. Tokens on their way then wait."),
   PARAMETERS: t("Can change fees, shares of revenue and the weight of new pledges."),
   RECOVERY: t(
@@ -18,6 +20,9 @@ export const ROLE_WORDS: Readonly<Record<string, string>> = {
   GAME_CREDITOR: t("Passes on what games have earned. Only contracts should have it."),
   ROLLUP_ADMIN: t(
     "Can admit sequencers, list assets, price deposits and forced transactions within a cap, and halt moves for a time.",
+  ),
+  ARBITER: t(
+    "Rules on complaints, and so can have a file, a parcel or a work hidden. Cannot take a pledge or an item.",
   ),
   PUBLIC: t("Everybody has this role."),
 };
