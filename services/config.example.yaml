@@ -20,7 +20,7 @@ chains:
     # Lockboxes that the record does not have.
     # lockboxes: []
 
-# Folder of the services' data. Only the sequencer's cannot be filled again from the chain.
+# Folder of the services' data. Only the sequencer's and the relay's cannot be filled again from the chain.
 # directory: data/site
 
 # Database of index and sponsor, which several sites can share; also by DATABASE_URL. Default: SQLite files.
@@ -44,7 +44,7 @@ chains:
 # layer 2, if any), and contracts: for each chain its chainId, address and exchange, which is the QSC itself or the lockbox.
 # tokens: []
 
-# The pages' server, the only one for the public. The other services listen on the five ports after its own.
+# The pages' server, the only one for the public. The other services listen on the six ports after its own.
 web:
   host: 127.0.0.1
   # port: 7480
@@ -119,6 +119,20 @@ files:
   maxBytes: 2000000000
   # An S3-compatible bucket in the place of the disk, which several sites can share. Keep it private: the service sets the headers.
   # e.g. s3: { url: https://s3.example/bucket, region: us-east-1, accessKeyId: site, secretFile: keys/s3.secret }
+
+relay:
+  # e.g. port: 7486
+  # Most connections, and most from one network address.
+  visitors: 250
+  # connectionsPerAddress: 8
+  # Host names under which visitors reach the site; default: the request's Host header. Give them unless your proxy passes on
+  # that header, and only for its own names.
+  # names: []
+  # Other sites, such as https://play.example, on whose relays the key host answers too.
+  # joins: []
+  # Secret key of the key host, made at the first start; default: relay/host.key in the directory. Back it up: without it no file
+  # that was locked for this site opens again. Sites behind one balancer need the same one.
+  # e.g. keyFile: keys/host.key
 
 # Interval at which sequencer and sponsor poll the rollup.
 # pollMs: 2000

@@ -110,7 +110,7 @@ function pass(asked: IncomingMessage, answer: ServerResponse, site: string, agen
 /** Passes a WebSocket on. */
 function tunnel({ url, headers }: IncomingMessage, socket: Duplex, site: string): void {
   const { hostname, port } = new URL(site);
-  const upstream = connect(Number(port), hostname);
+  const upstream = connect(Number(port), hostname).setNoDelay();
   const lines = Object.entries(headers).map(([name, value]) => `${name}: ${value}\r\n`);
   upstream.write(`GET ${url} HTTP/1.1\r\n${lines.join("")}\r\n`);
   pipeline(socket, upstream, socket, () => undefined);

@@ -35,7 +35,7 @@ export async function startLocalSite(
   const directory = join(options.directory, "site");
   mkdirSync(join(directory, "airdrops"), { recursive: true });
   writeFileSync(join(directory, "airdrops/local.json"), writeAirdropFile(LOCAL_AIRDROP));
-  const [web, monitor, index, sponsor, files] = await Promise.all(Array.from({ length: 5 }, () => freePort()));
+  const [web, monitor, index, sponsor, files, relay] = await Promise.all(Array.from({ length: 6 }, () => freePort()));
   const senderOf = (account: number) => ({ privateKey: (home.account(account).signer as Wallet).privateKey });
   const chainOf = async (chain: LocalChain, names: object) => ({
     ...{ ...(await chainFile("site", chain, options)), ...names, walletRpc: chain.node.url },
@@ -52,6 +52,7 @@ export async function startLocalSite(
     web: { ...LOCAL.web, port: web, airdrops: "airdrops" },
     index: { ...LOCAL.index, port: index },
     files: { ...LOCAL.files, port: files },
+    relay: { ...LOCAL.relay, port: relay },
     sequencer: { ...LOCAL.sequencer, port: options.sitePort, sender: senderOf(ACCOUNTS.sequencer) },
     sponsor: { ...LOCAL.sponsor, port: sponsor, sender: senderOf(ACCOUNTS.sponsor) },
   };

@@ -1,4 +1,5 @@
-import type { Server } from "node:http";
+import type { IncomingMessage, Server } from "node:http";
+import type { Duplex } from "node:stream";
 import proxyAddr from "@fastify/proxy-addr";
 import { WebSocket, WebSocketServer } from "ws";
 import { clientAddress } from "./clientAddress";
@@ -14,12 +15,31 @@ const PING_MS = 30_000;
 const TOO_MANY = 1_013;
 const RESTARTING = 1_012;
 
-/** The paths at which each server has a `SocketServer`. */
+/** The paths at which each server takes upgrades. */
 const pathsOf = new WeakMap<Server, Set<string>>();
+
+/** Hands a server's upgrades at one path to `take`, with the client's IP address. Those at unserved paths are ended. */
+export function onUpgrade(
+  server: Server,
+  served: string,
+  proxies: readonly string[],
+  take: (request: IncomingMessage, socket: Duplex, head: Buffer, address: string) => void,
+): void {
+  const isProxy = proxyAddr.compile([...proxies]);
+  const paths = (pathsOf.get(server) ?? new Set<string>()).add(served);
+  pathsOf.set(server, paths);
+  server.on("upgrade", (request, socket, head) => {
+    // Not parsed as a URL: an invalid one would throw outside of any handler.
+    const [path] = (request.url ?? "/").split("?", 1);
+    if (path !== served) return void (paths.has(path ?? "") || socket.destroy());
+    // As `request.ip` of a route, which an upgrade never reaches. A socket that is closed already has no address.
+    take(request, socket, head, proxyAddr(request, isProxy) ?? "unknown");
+  });
+}
 
 /** Takes what the clients of a `SocketServer` do. A client is a number that is never used again. */
 export interface SocketHandler {
-  opened?(client: number): void;
+  opened?(client: number, source: string, request: IncomingMessage): void;
   /** A client's next message waits until the promise resolves; if it rejects, the client is disconnected. */
   received(client: number, source: string, text: string): Promise<void>;
   closed(client: number): void;
@@ -31,6 +51,10 @@ export interface SocketSettings {
   readonly mostBytes: number;
   /** Trusted reverse proxies. */
   readonly proxies: readonly string[];
+  /** Limits in the place of the defaults. */
+  readonly mostConnections?: number;
+  readonly mostOfAddress?: number;
+  readonly mostBuffered?: number;
 }
 
 interface Connection {
@@ -52,21 +76,13 @@ export class SocketServer {
 
   constructor(
     server: Server,
-    { path: served, mostBytes, proxies }: SocketSettings,
+    private readonly settings: SocketSettings,
     private readonly handler: SocketHandler,
   ) {
-    this.upgrades = new WebSocketServer({ noServer: true, maxPayload: mostBytes, autoPong: false });
-    const isProxy = proxyAddr.compile([...proxies]);
-    const paths = (pathsOf.get(server) ?? new Set<string>()).add(served);
-    pathsOf.set(server, paths);
-    server.on("upgrade", (request, socket, head) => {
-      // Not parsed as a URL: an invalid one would throw outside of any handler.
-      const [path] = (request.url ?? "/").split("?", 1);
-      if (path !== served) return void (paths.has(path ?? "") || socket.destroy());
-      // As `request.ip` of a route, which an upgrade never reaches. A socket that is closed already has no address.
-      const source = clientAddress(proxyAddr(request, isProxy) ?? "unknown");
-      this.upgrades.handleUpgrade(request, socket, head, (opened) => this.add(opened, source));
-    });
+    this.upgrades = new WebSocketServer({ noServer: true, maxPayload: settings.mostBytes, autoPong: false });
+    onUpgrade(server, settings.path, settings.proxies, (request, socket, head, address) =>
+      this.upgrades.handleUpgrade(request, socket, head, (opened) => this.add(opened, clientAddress(address), request)),
+    );
   }
 
   /** Sends a text to those of the clients that are still connected. */
@@ -74,7 +90,7 @@ export class SocketServer {
     for (const client of clients) {
       const socket = this.connections.get(client)?.socket;
       if (socket?.readyState !== WebSocket.OPEN) continue;
-      if (socket.bufferedAmount > MAX_BUFFERED) socket.terminate();
+      if (socket.bufferedAmount > (this.settings.mostBuffered ?? MAX_BUFFERED)) socket.terminate();
       else socket.send(text);
     }
   }
@@ -94,16 +110,17 @@ export class SocketServer {
     this.upgrades.close();
   }
 
-  private add(socket: WebSocket, source: string): void {
+  private add(socket: WebSocket, source: string, request: IncomingMessage): void {
     // Needed for rejected connections too: an invalid frame emits an error, and an unhandled one ends the process.
     socket.on("error", () => socket.terminate());
     const ofAddress = [...this.connections.values()].filter((other) => other.source === source).length;
-    if (this.connections.size >= MAX_CONNECTIONS || ofAddress >= MAX_OF_ADDRESS)
+    const { mostConnections = MAX_CONNECTIONS, mostOfAddress = MAX_OF_ADDRESS } = this.settings;
+    if (this.connections.size >= mostConnections || ofAddress >= mostOfAddress)
       return socket.close(TOO_MANY, "too many");
     const client = this.count++;
     const connection: Connection = { socket, source, alive: true, untaken: [], taken: Promise.resolve() };
     this.connections.set(client, connection);
-    this.handler.opened?.(client);
+    this.handler.opened?.(client, source, request);
     socket.on("pong", () => (connection.alive = true));
     socket.on("ping", (data) => {
       if (socket.bufferedAmount < MAX_BUFFERED_FOR_PONG) socket.pong(data);

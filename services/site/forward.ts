@@ -24,6 +24,7 @@ const WITHOUT_BODY = [204, 304];
 /** Types that no browser executes, each with the way in which it is shown and the extension of a saved copy. */
 const TYPES = new Map([
   ["application/json", { disposition: "inline", extension: "json" }],
+  ["application/nostr+json", { disposition: "inline", extension: "json" }],
   ["text/event-stream", { disposition: "inline", extension: "txt" }],
   ["text/csv", { disposition: "attachment", extension: "csv" }],
 ]);
@@ -35,6 +36,7 @@ const ANSWER_HEADERS = Object.entries({
   link: /^<\?[\w=&%]*>; rel="next"$/,
   "access-control-allow-origin": /^\*$/,
   "access-control-allow-headers": /^(\*|content-type)$/,
+  "access-control-allow-methods": /^\*$/,
 });
 
 /** An answer of the server behind a path. */

@@ -31,6 +31,8 @@ export interface WebConfig extends Readonly<z.output<typeof webSettings>>, Liste
   readonly sponsor: string;
   readonly index: string;
   readonly files: string;
+  /** Absent: no relay is served. */
+  readonly relay?: string;
   /** URL of an RPC endpoint of layer 1. */
   readonly endpoint: string;
   /** URLs of the other chains' endpoints, by chain id. */

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import fastifyStatic from "@fastify/static";
 import fastify, { type FastifyInstance, type FastifyReply } from "fastify";
 import { PAGE_PATHS_FILE } from "../../protocol/api/siteNetwork";
+import { RELAY_PATH } from "../../protocol/world/relay";
 import { keepAllHeaders } from "../../runtime/http/clientAddress";
 import { answerErrors, answerHttpError, notFound } from "../../runtime/http/httpError";
 import { RelayerError } from "../../runtime/errors";
@@ -14,6 +15,7 @@ import { addAirdropRoute } from "./airdropLists";
 import { addChangeStream } from "./changeStream";
 import { addChainProxy } from "./chainProxy";
 import { forward } from "./forward";
+import { addRelayTunnel } from "./relayTunnel";
 import type { WebConfig } from "./webConfig";
 import { addGameRoutes } from "./gameRoutes";
 import { addLobby } from "./lobby/lobbySocket";
@@ -108,5 +110,9 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
   addAirdropRoute(app, config.airdrops);
   const upstreams = { "/rollup": sequencer, "/sponsor": sponsor, "/api": index, "/openapi.json": index };
   for (const [prefix, url] of Object.entries(upstreams)) await forward(app, prefix, url, { clock, log });
+  if (config.relay !== undefined) {
+    addRelayTunnel(app, config.relay, proxies);
+    await forward(app, RELAY_PATH, config.relay, { clock, log });
+  }
   return app;
 }

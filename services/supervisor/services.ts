@@ -53,6 +53,12 @@ export const SERVICES: Readonly<Record<string, Service>> = {
     start: async (site, log) =>
       (await import("../files/startFiles")).startFiles(site.files, site.chains[0], registryOf(site), log),
   },
+  relay: {
+    description: "let the world's visitors meet, and give locked files' keys to the holders of tickets",
+    server: ({ relay }) => relay,
+    ...{ ready: "/health", hasMetrics: false },
+    start: async (site, log) => (await import("../relay/startRelay")).startRelay(site.relay, log),
+  },
   web: {
     description: "serve the pages and all their requests",
     server: ({ web }) => web,

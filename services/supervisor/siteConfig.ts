@@ -15,6 +15,7 @@ import type { Listening } from "../../runtime/http/listen";
 import { address } from "../../runtime/json";
 import { filesSettings, type FilesConfig } from "../files/filesConfig";
 import { indexChainOf, indexSettings, type IndexConfig } from "../index/indexConfig";
+import { relaySettings, type RelayConfig } from "../relay/relayConfig";
 import { BUILT_PAGES, webSettings, type WebConfig } from "../site/webConfig";
 import { sponsorSettings, type SponsorConfig } from "../sponsor/sponsorConfig";
 
@@ -66,12 +67,13 @@ export const siteSchema = z.strictObject({
   tournaments: z.array(tournament).max(20).default([]),
   shopkeeper: address.optional(),
   tokens: z.array(token).default([]),
-  web: webSettings.extend({ ...listening, port: port.max(65_530).default(7_480) }).prefault({}),
+  web: webSettings.extend({ ...listening, port: port.max(65_529).default(7_480) }).prefault({}),
   monitor: z.strictObject(listening).prefault({}),
   sequencer: z.union([httpUrl, ownSequencer], "give its sender, or the URL of another site's sequencer"),
   index: indexSettings.extend({ port: listening.port }).prefault({}),
   sponsor: sponsorSettings.extend({ sender: sender.unwrap(), port: listening.port, postgres }),
   files: filesSettings.extend({ port: listening.port }).prefault({}),
+  relay: relaySettings.extend({ port: listening.port }).prefault({}),
   pollMs: rollup.unwrap().shape.pollMs,
   peers: peers.unwrap().default({ static: [], fromRegistry: true }),
   logLevel,
@@ -103,6 +105,7 @@ export interface SiteConfig extends Pick<
   readonly sponsor: Omit<SponsorConfig, "games">;
   readonly index: IndexConfig;
   readonly files: FilesConfig;
+  readonly relay: RelayConfig & Listening;
   /** Highest stake, in wei, at which pages reveal a secret without a certificate. */
   readonly certifiedAbove: bigint;
   readonly web: Omit<WebConfig, "network">;
@@ -148,11 +151,24 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
     quests: chains[0].record.contracts.GameQuests?.address as string,
   };
   const s3 = file.files.s3 && { ...file.files.s3, secretFile: resolve(folder, file.files.s3.secretFile) };
-  const files = { ...file.files, ...place(5, file.files), s3, proxies: [LOOPBACK], directory: join(directory, "files") };
+  const files = {
+    ...file.files,
+    ...place(5, file.files),
+    s3,
+    proxies: [LOOPBACK],
+    directory: join(directory, "files"),
+  };
   const [endpoint, ...others] = chains.map(({ chainId, endpoints }, at) => {
     return [`${chainId}`, file.chains[at]?.visitorEndpoint ?? (endpoints[0]?.url as string)] as const;
   });
+  const relay = {
+    ...{ ...file.relay, ...place(6, file.relay), proxies: [LOOPBACK], sequencer: sequencerUrl },
+    ...{ chainId: Number(chains[0].chainId), endpoint: endpoint?.[1] as string },
+    assets: chains[0].record.contracts.GameAssets?.address as string,
+    keyFile: resolve(folder, file.relay.keyFile ?? join(directory, "relay/host.key")),
+  };
   const web = {
+    relay: urlOf(relay),
     ...{ ...file.web, endpoint: endpoint?.[1] as string, otherChains: Object.fromEntries(others) },
     ...{ sequencer: sequencerUrl, index: urlOf(index), sponsor: urlOf(sponsor.relayer.api), files: urlOf(files) },
     pages: file.web.pages === undefined ? BUILT_PAGES : resolve(folder, file.web.pages),
@@ -165,7 +181,7 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
     chains,
     rollup: sponsor.relayer.rollup as RollupConfig,
     monitor: place(1, file.monitor),
-    ...{ sequencer, sponsor, index, files, web },
+    ...{ sequencer, sponsor, index, files, relay, web },
   };
 }
 

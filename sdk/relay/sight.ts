@@ -1,0 +1,89 @@
+import type { Card, Pose } from "../../protocol/world/relay";
+import { allowance } from "./allowance";
+import type { Near } from "./relayLink";
+
+/** Vouchers that are checked in five seconds, and verdicts that are kept. */
+const [MOST_CHECKS, MOST_VERDICTS] = [200, 1_000];
+const LATER_MS = 1_000;
+
+/** A visitor in sight. */
+export interface Visitor {
+  readonly key: string;
+  readonly pose: Pose;
+  /** Address in lower case, if that account has signed for the key. */
+  readonly account?: string;
+  /** Id of the item that it claims to wear; `wornUri` tells if the account holds it. */
+  readonly wears?: string;
+}
+
+interface Seen {
+  readonly key: string;
+  readonly pose: Pose;
+  readonly card: Card | null;
+}
+
+/** The visitors that a relay reports, with those accounts whose signatures hold. */
+export class Sight {
+  private seen = new Map<number, Seen>();
+  private readonly verdicts = new Map<string, boolean>();
+  private readonly mayCheck = allowance(MOST_CHECKS);
+  private isChecking = false;
+
+  constructor(private readonly onNear: (visitors: readonly Visitor[]) => void) {}
+
+  keys(): readonly string[] {
+    return Array.from(this.seen.values(), ({ key }) => key);
+  }
+
+  update([, poses, introduced]: Near): void {
+    const known = new Map<number, Omit<Seen, "pose">>(this.seen);
+    for (const [number, key, card] of introduced) known.set(number, { key, card });
+    this.seen = new Map();
+    for (const [number, pose] of poses) {
+      const visitor = known.get(number);
+      if (visitor !== undefined && !this.keys().includes(visitor.key)) this.seen.set(number, { ...visitor, pose });
+    }
+    this.report();
+    // If the code cannot be loaded, visitors stay nameless, and the next frame tries again.
+    if (!this.isChecking) this.check().catch(() => undefined);
+  }
+
+  clear(): void {
+    this.seen.clear();
+  }
+
+  private report(): void {
+    this.onNear(
+      Array.from(this.seen.values(), (visitor) => {
+        const { key, pose, card } = visitor;
+        if (card === null || this.verdicts.get(claimOf(visitor)) !== true) return { key, pose };
+        const { voucher, wears } = card;
+        if (1_000 * voucher.until <= Date.now()) return { key, pose };
+        return { key, pose, account: voucher.account.toLowerCase(), ...(wears !== undefined && { wears }) };
+      }),
+    );
+  }
+
+  /** Checks the new vouchers, one in each turn of the event loop. */
+  private async check(): Promise<void> {
+    const next = () => [...this.seen.values()].find((each) => each.card && !this.verdicts.has(claimOf(each)));
+    this.isChecking = true;
+    try {
+      for (let visitor = next(); visitor?.card; visitor = next()) {
+        const { vouchesFor } = await import("./voucher");
+        const isAllowed = this.mayCheck();
+        if (isAllowed) {
+          if (this.verdicts.size >= MOST_VERDICTS) this.verdicts.clear();
+          const holds = vouchesFor(visitor.card.voucher, visitor.key, Date.now());
+          this.verdicts.set(claimOf(visitor), holds);
+          if (holds && this.seen.size > 0) this.report();
+        }
+        await new Promise((resolve) => setTimeout(resolve, isAllowed ? 0 : LATER_MS));
+      }
+    } finally {
+      this.isChecking = false;
+    }
+  }
+}
+
+const claimOf = ({ key, card }: Seen): string => key + JSON.stringify(card?.voucher);

@@ -1,0 +1,185 @@
+import { generateSecretKey } from "nostr-tools/pure";
+import { KINDS, MOST_CHAT, MOST_POSE, SIGHT, VOUCHER_SECONDS } from "../../protocol/world/relay";
+import { answerSchema, cardSchema, parseJson, tagOf, visitData } from "../../protocol/world/relay";
+import type { Answer, NostrEvent, Pose, Question, Voucher } from "../../protocol/world/relay";
+import type { Lock } from "../../protocol/world/scene";
+import { headerOf } from "./lock";
+import { RelayError } from "./relayError";
+import { relayInfo } from "./relayInfo";
+import { ANSWER_MS, RelayLink, type Delivery, type LinkHandlers } from "./relayLink";
+import { Sight, type Visitor } from "./sight";
+
+/** Attempts at a question while the connection is down or the relay limits the rate, and the pause between two. */
+const [ATTEMPTS, PAUSE_MS] = [20, 500];
+/** Most visitors whose chat is taken in one visit. None is forgotten, or its lines could be replayed. */
+const MOST_HEARD = 50_000;
+
+export interface VisitHandlers extends Pick<LinkHandlers, "connect"> {
+  /** Takes all visitors in sight, whenever one of them changes. */
+  onNear(visitors: readonly Visitor[]): void;
+  /** Takes a line of a visitor in sight. */
+  onChat(from: string, text: string): void;
+  onState(isConnected: boolean): void;
+}
+
+/** Joins the relay of a site or a private server under a new key. @param origin Such as `https://play.example`. */
+export const joinRelay = (origin: string, handlers: VisitHandlers): Visit => new Visit(origin, handlers);
+
+const pause = (milliseconds: number) => new Promise((resolve) => setTimeout(resolve, milliseconds));
+
+/** One visit of the world. It sees others, and they see it, from its first `move`. */
+export class Visit {
+  readonly key: string;
+  private readonly link: RelayLink;
+  private readonly sight: Sight;
+  /** Number of each visitor's last line. */
+  private readonly heard = new Map<string, number>();
+  /** Open questions, by the key host and the event's id. */
+  private readonly questions = new Map<string, (answer: Answer | undefined) => void>();
+  private lines = 0;
+  private saying: Promise<unknown> = Promise.resolve();
+  private pose: Pose | undefined;
+  private sentPose: string | undefined;
+  private throttle: ReturnType<typeof setTimeout> | undefined;
+  private voucher: Voucher | undefined;
+  private shown: { readonly wears?: string | undefined } | undefined;
+  private sentCard = "null";
+  private isClosed = false;
+
+  constructor(
+    private readonly origin: string,
+    private readonly handlers: VisitHandlers,
+  ) {
+    this.sight = new Sight((visitors) => handlers.onNear(visitors));
+    this.link = new RelayLink(origin, generateSecretKey(), {
+      connect: handlers.connect,
+      onState: (isConnected) => this.changeState(isConnected),
+      onNear: (frame) => this.sight.update(frame),
+      wants: (event) => this.wants(event),
+      onEvent: (event, text) => this.take(event, text),
+    });
+    this.key = this.link.key;
+  }
+
+  /** The account that vouches for this visit now, in lower case. */
+  get account(): string | undefined {
+    return this.voucher && 1_000 * this.voucher.until > Date.now() ? this.voucher.account : undefined;
+  }
+
+  /** Sets the pose, to a hundredth. It is sent at most ten times a second, and only if it has changed. */
+  move(pose: Pose): void {
+    const fit = (part: number) => Math.round(100 * Math.max(-MOST_POSE, Math.min(MOST_POSE, part || 0))) / 100;
+    this.pose = [fit(pose[0]), fit(pose[1]), fit(pose[2]), fit(pose[3])];
+    if (this.throttle === undefined) this.sendChanges();
+  }
+
+  /** Sends a line to each visitor in sight. Resolves to the number that the relay took it for. Throws BAD_TEXT. */
+  async say(text: string): Promise<number> {
+    if (text.length === 0 || text.length > MOST_CHAT) throw new RelayError("BAD_TEXT");
+    const [line, receivers] = [["n", `${++this.lines}`], this.sight.keys()];
+    const deliveries: Promise<Delivery>[] = [];
+    await (this.saying = this.saying.then(async () => {
+      for (const key of receivers) {
+        deliveries.push(this.link.publish(this.link.seal(KINDS.chat, key, text, line)));
+        // All signatures at once would stall the page's drawing.
+        await pause(0);
+      }
+    }));
+    return (await Promise.all(deliveries)).filter((delivery) => delivery === "taken").length;
+  }
+
+  /**
+   * Lets an account sign that this visit's key speaks for it for a day, unless it has. Nothing is published until
+   * `show`. Throws RELAY_SILENT, and the errors of `sign`.
+   */
+  async vouch(account: string, sign: (data: ReturnType<typeof visitData>) => Promise<string>): Promise<void> {
+    if (this.account === account.toLowerCase()) return;
+    const { chainId, assets } = await relayInfo(this.origin);
+    const terms = { chainId, assets, until: Math.floor(Date.now() / 1_000) + VOUCHER_SECONDS };
+    this.voucher = { ...terms, account: account.toLowerCase(), signature: await sign(visitData(this.key, terms)) };
+    this.show(this.shown);
+  }
+
+  /** Shows the vouching account to others, with the id of a worn item; undefined withdraws both. */
+  show(shown: { readonly wears?: string | undefined } | undefined): void {
+    this.shown = shown;
+    if (this.throttle === undefined) this.sendChanges();
+  }
+
+  /** Asks the lock's key host for the key of a locked file, for `unlockFile`. Throws RelayError. */
+  async keyOf({ keyHost }: Pick<Lock, "keyHost">, file: Uint8Array): Promise<string> {
+    const { voucher } = this;
+    if (voucher === undefined) throw new RelayError("NOT_VOUCHED");
+    const answer = await this.ask(keyHost, { unlock: { header: headerOf(file), voucher } });
+    if (answer?.key === undefined) throw new RelayError(answer?.error ?? "HOST_SILENT");
+    return answer.key;
+  }
+
+  /** True if a key host answers on this relay now. */
+  async reaches(keyHost: string): Promise<boolean> {
+    return (await this.ask(keyHost, {})) !== undefined;
+  }
+
+  close(): void {
+    this.isClosed = true;
+    clearTimeout(this.throttle);
+    this.link.close();
+    this.sight.clear();
+    for (const settle of this.questions.values()) settle(undefined);
+  }
+
+  private changeState(isConnected: boolean): void {
+    [this.sentPose, this.sentCard] = [undefined, "null"];
+    if (isConnected) this.sendChanges();
+    else this.sight.update(["NEAR", [], []]);
+    this.handlers.onState(isConnected);
+  }
+
+  private sendChanges(): void {
+    clearTimeout(this.throttle);
+    this.throttle = undefined;
+    if (!this.link.isConnected) return;
+    const card = (this.shown && cardSchema.safeParse({ voucher: this.voucher, ...this.shown }).data) ?? null;
+    const [poseText, cardText] = [this.pose?.join(), JSON.stringify(card)];
+    if (poseText === this.sentPose && cardText === this.sentCard) return;
+    if (cardText !== this.sentCard) this.link.send("SHOW", card);
+    if (poseText !== this.sentPose) this.link.send("POSE", this.pose);
+    [this.sentPose, this.sentCard] = [poseText, cardText];
+    this.throttle = setTimeout(() => this.sendChanges(), SIGHT.tickMs);
+  }
+
+  private wants(event: NostrEvent): boolean {
+    const { kind, pubkey } = event;
+    if (kind === KINDS.answer) return this.questions.has(pubkey + tagOf(event, "e"));
+    const last = this.heard.get(pubkey) ?? (this.heard.size < MOST_HEARD ? 0 : Infinity);
+    return kind === KINDS.chat && this.sight.keys().includes(pubkey) && Number(tagOf(event, "n")) > last;
+  }
+
+  private take(event: NostrEvent, text: string): void {
+    if (event.kind === KINDS.answer)
+      return this.questions.get(event.pubkey + tagOf(event, "e"))?.(parseJson(answerSchema, text));
+    this.heard.set(event.pubkey, Number(tagOf(event, "n")));
+    if (text.length <= MOST_CHAT) this.handlers.onChat(event.pubkey, text);
+  }
+
+  /** Returns a key host's answer; undefined if none comes. */
+  private async ask(keyHost: string, question: Question): Promise<Answer | undefined> {
+    const event = this.link.seal(KINDS.question, keyHost, JSON.stringify(question));
+    if (event === undefined) return undefined;
+    const answer = new Promise<Answer | undefined>((resolve) => this.questions.set(keyHost + event.id, resolve));
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    try {
+      for (let attempt = 0; attempt < ATTEMPTS && !this.isClosed; attempt++) {
+        const delivery = await this.link.publish(event);
+        if (delivery === "taken")
+          return await Promise.race([answer, new Promise<undefined>((end) => (timer = setTimeout(end, ANSWER_MS)))]);
+        if (delivery === "lost" && this.link.isConnected) break;
+        await pause(PAUSE_MS);
+      }
+      return undefined;
+    } finally {
+      clearTimeout(timer);
+      this.questions.delete(keyHost + event.id);
+    }
+  }
+}

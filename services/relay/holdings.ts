@@ -1,0 +1,54 @@
+import { GAME_ASSETS } from "../../protocol/abi/gameAssets";
+import { answerText, httpRequest } from "../../runtime/http/httpRequest";
+import { SequencerApi } from "../../sdk/layer2/sequencerApi";
+import type { RelayConfig } from "./relayConfig";
+
+const TIMEOUT_MS = 4_000;
+const ANSWER_BYTES = 524_288;
+/** Most pages of items that are read for one owner on layer 2. */
+const MOST_PAGES = 8;
+
+/** Reads items. Both functions reject if a server that they need does not answer. */
+export interface Holdings {
+  /** True if the account has a piece with exactly this id, on layer 1 or layer 2. */
+  holds(account: string, item: bigint): Promise<boolean>;
+  uriOf(item: bigint): Promise<string>;
+}
+
+export function holdingsAt(config: Pick<RelayConfig, "assets" | "endpoint" | "sequencer">): Holdings {
+  const sequencer = new SequencerApi(config.sequencer, read);
+  const view = async (name: string, ...args: unknown[]): Promise<unknown> => {
+    const call = { to: config.assets, data: GAME_ASSETS.encodeFunctionData(name, args) };
+    const body = JSON.stringify({ jsonrpc: "2.0", id: 1, method: "eth_call", params: [call, "latest"] });
+    const { result } = JSON.parse(await (await read(config.endpoint, { body })).text()) as { result: string };
+    return GAME_ASSETS.decodeFunctionResult(name, result)[0];
+  };
+  const onLayer2 = async (owner: string, item: bigint): Promise<boolean> => {
+    // In turns, so that one full account does not hide the others.
+    const pages = (await sequencer.accountsOf(owner)).map(({ index }) => ({ index, after: 0 }));
+    for (const [count, { index, after }] of pages.entries()) {
+      if (count === MOST_PAGES) break;
+      const { leaves, next } = await sequencer.itemsOf(index, after);
+      if (leaves.some((leaf) => leaf.kind === "Item" && leaf.id === item && leaf.amount > 0n)) return true;
+      if (next !== undefined) pages.push({ index, after: next });
+    }
+    return false;
+  };
+  return {
+    async holds(given, item) {
+      const account = given.toLowerCase();
+      const balance = (await view("balanceOf", account, item).catch(() => undefined)) as bigint | undefined;
+      if ((balance ?? 0n) > 0n || (await onLayer2(account, item))) return true;
+      // Without the cause: it may quote the endpoint's URL, which may contain an API key.
+      if (balance === undefined) throw new Error("layer 1 does not answer");
+      return false;
+    },
+    uriOf: (item) => view("uri", item) as Promise<string>,
+  };
+}
+
+async function read(url: string, { body }: { readonly body?: string }) {
+  const answer = await httpRequest(new URL(url), AbortSignal.timeout(TIMEOUT_MS), body);
+  const text = await answerText(answer, ANSWER_BYTES);
+  return { ok: answer.status === 200, status: answer.status, text: async () => text };
+}

@@ -1,0 +1,32 @@
+import { EventEmitter } from "node:events";
+import { WebSocket } from "ws";
+import { MOST_RELAY_FRAME } from "../../sdk/relay/relayLink";
+import type { SocketLike } from "../../sdk/transport/webSocketTransport";
+import { hostNameOf, type Relay } from "./relay";
+
+const PING_MS = 30_000;
+
+/** Connects to the relay of this process. It takes none of the visitors' places. */
+export function ownSocket(relay: Relay, url: string): SocketLike {
+  const events = new EventEmitter();
+  const send = (data: string) => void setImmediate(() => events.emit("message", { data }));
+  const connection = relay.accept({ source: "own", names: [hostNameOf(url)], send, drop: () => events.emit("close") });
+  return {
+    readyState: WebSocket.OPEN,
+    send: (text) => connection.receive(text),
+    close: () => connection.close(),
+    addEventListener: (type: string, listener: (event: never) => void) => events.on(type, listener as () => void),
+  };
+}
+
+/** Connects to another relay. Pings notice a connection that a home router has forgotten. */
+export function remoteSocket(url: string): SocketLike {
+  const socket = new WebSocket(url, { maxPayload: MOST_RELAY_FRAME, perMessageDeflate: false });
+  let isAlive = true;
+  const timer = setInterval(() => {
+    if (!isAlive || socket.readyState !== WebSocket.OPEN) return socket.terminate();
+    isAlive = false;
+    socket.ping();
+  }, PING_MS).unref();
+  return socket.on("pong", () => (isAlive = true)).on("close", () => clearInterval(timer));
+}

@@ -1,0 +1,100 @@
+import { linkSync, mkdirSync, readFileSync, rmSync, writeFileSync, existsSync } from "node:fs";
+import { dirname } from "node:path";
+import { LRUCache } from "lru-cache";
+import { generateSecretKey } from "nostr-tools/pure";
+import { KINDS, parseJson, questionSchema, type Answer, type Question } from "../../protocol/world/relay";
+import { refuse } from "../../runtime/config/settings";
+import { RateLimit } from "../../runtime/http/rateLimit";
+import type { Log } from "../../runtime/log/log";
+import type { Clock } from "../../runtime/ports";
+import { openHeader } from "../../sdk/relay/lock";
+import { RelayLink, type LinkHandlers } from "../../sdk/relay/relayLink";
+import { vouchesFor } from "../../sdk/relay/voucher";
+import type { Holdings } from "./holdings";
+import type { RelayConfig } from "./relayConfig";
+
+const KEPT = 10_000;
+/** Time for which a holder is not looked up again: a parcel may have many locked files. */
+const HELD_MS = 30_000;
+
+/** Gives the keys of locked files to the holders of their tickets. Its only state is its secret key. */
+export class KeyHost {
+  private readonly answered = new LRUCache<string, true>({ max: KEPT });
+  private readonly holders = new LRUCache<string, Promise<boolean>>({ max: KEPT, ttl: HELD_MS });
+  private readonly warnings: RateLimit;
+
+  constructor(
+    private readonly secret: Uint8Array,
+    private readonly realm: Pick<RelayConfig, "chainId" | "assets">,
+    private readonly deps: { readonly holdings: Holdings; readonly clock: Clock; readonly log: Log },
+  ) {
+    this.warnings = new RateLimit(0.1, 1, deps.clock);
+  }
+
+  /** Answers the visitors of a relay, until the link is closed. */
+  join(origin: string, connect: LinkHandlers["connect"]): RelayLink {
+    const link: RelayLink = new RelayLink(origin, this.secret, {
+      connect,
+      onState: (isUp) => this.deps.log.info({ relay: origin }, isUp ? "key host joined" : "key host disconnected"),
+      wants: ({ kind, id }) => kind === KINDS.question && !this.answered.has(id),
+      onEvent: async ({ id, pubkey }, text) => {
+        this.answered.set(id, true);
+        const question = parseJson(questionSchema, text);
+        if (question === undefined) return;
+        const answer = JSON.stringify(await this.answer(pubkey, question));
+        await link.publish(link.seal(KINDS.answer, pubkey, answer, ["e", id]));
+      },
+    });
+    return link;
+  }
+
+  private async answer(visitor: string, { unlock }: Question): Promise<Answer> {
+    if (unlock === undefined) return {};
+    const { header, voucher } = unlock;
+    const { chainId, assets } = this.realm;
+    const isForHere = voucher.chainId === chainId && voucher.assets.toLowerCase() === assets.toLowerCase();
+    if (!isForHere || !vouchesFor(voucher, visitor, this.deps.clock.now())) return { error: "NOT_VOUCHED" };
+    // The item is the sealed one. A scene's word about it counts for nothing: anybody can write a scene.
+    const lock = openHeader(header, this.secret);
+    if (lock === undefined) return { error: "BAD_LOCK" };
+    const claim = `${voucher.account.toLowerCase()} ${lock.item}`;
+    const holds = this.holders.get(claim) ?? this.deps.holdings.holds(voucher.account, lock.item);
+    if (!this.holders.has(claim)) this.holders.set(claim, holds);
+    const isHeld = await holds.catch((error: unknown) => {
+      if (this.warnings.allows("")) this.deps.log.warn({ error }, "ticket not checked");
+      return undefined;
+    });
+    if (isHeld === true) return { key: lock.key };
+    // The visitor may buy the ticket in the next second.
+    this.holders.delete(claim);
+    return { error: isHeld === false ? "NOT_HELD" : "CHAIN_SILENT" };
+  }
+}
+
+/** Reads the key host's secret key, and makes it first if its file is missing. Throws CONFIG_INVALID. */
+export function loadHostKey(path: string): Uint8Array {
+  let text: string;
+  try {
+    if (!existsSync(path)) makeHostKey(path);
+    text = readFileSync(path, "utf8").trim();
+  } catch (cause) {
+    throw refuse([`relay.keyFile: ${path} cannot be read or made: check its folder's permissions`], cause);
+  }
+  if (/^[0-9a-f]{64}$/.test(text)) return Buffer.from(text, "hex");
+  throw refuse([`relay.keyFile: ${path} must hold 64 hex digits: restore it, since locked files need this key`]);
+}
+
+/** The file appears whole, and never replaces the one that another process has made meanwhile. */
+function makeHostKey(path: string): void {
+  const secret = Buffer.from(generateSecretKey()).toString("hex");
+  const draft = `${path}.${crypto.randomUUID()}`;
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(draft, `${secret}\n`, { mode: 0o600, flush: true });
+  try {
+    linkSync(draft, path);
+  } catch (error) {
+    if (!existsSync(path)) throw error;
+  } finally {
+    rmSync(draft);
+  }
+}

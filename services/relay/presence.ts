@@ -1,0 +1,79 @@
+import { SIGHT, type Card, type Pose } from "../../protocol/world/relay";
+
+/** A rank holds a squared distance, in 256ths of a square metre, above the bits of a visitor's index. */
+const [INDEX_BITS, STEPS] = [12, 256];
+
+/** A connection's part in presence. */
+export class Figure {
+  x = 0;
+  z = 0;
+  /** Its entries in others' frames, as JSON. */
+  pose = "";
+  introduction = "";
+  /** Introductions of the visitors in its sight, and their poses, as it last got them. */
+  known = new Set<string>();
+  poses = "";
+
+  constructor(
+    readonly number: number,
+    readonly key: string,
+    readonly send: (text: string) => void,
+  ) {
+    this.introduction = JSON.stringify([number, key, null]);
+  }
+}
+
+/** Tells each visitor the nearest others, at most once a tick and only if they have changed. No timer runs while all stand. */
+export class Presence {
+  /** A key has one figure: that of the connection which moved last. */
+  private readonly figures = new Map<string, Figure>();
+  private timer: NodeJS.Timeout | undefined;
+
+  move(figure: Figure, pose: Pose): void {
+    [figure.x, , figure.z] = pose;
+    figure.pose = `[${figure.number},[${pose.map((part) => Math.round(100 * part) / 100).join()}]]`;
+    this.figures.set(figure.key, figure);
+    this.schedule();
+  }
+
+  show(figure: Figure, card: Card | null): void {
+    figure.introduction = JSON.stringify([figure.number, figure.key, card]);
+    this.schedule();
+  }
+
+  leave(figure: Figure): void {
+    if (this.figures.get(figure.key) !== figure) return;
+    this.figures.delete(figure.key);
+    this.schedule();
+  }
+
+  private schedule(): void {
+    this.timer ??= setTimeout(() => this.tick(), SIGHT.tickMs).unref();
+  }
+
+  private tick(): void {
+    this.timer = undefined;
+    const all = [...this.figures.values()];
+    const ranks = new Uint32Array(all.length);
+    for (const viewer of all) {
+      const near = nearest(viewer, all, ranks);
+      const poses = near.map(({ pose }) => pose).join();
+      const introductions = near.map(({ introduction }) => introduction);
+      const news = introductions.filter((introduction) => !viewer.known.has(introduction));
+      if (poses === viewer.poses && news.length === 0) continue;
+      [viewer.poses, viewer.known] = [poses, new Set(introductions)];
+      viewer.send(`["NEAR",[${poses}],[${news.join()}]]`);
+    }
+  }
+}
+
+/** Returns the figures in a viewer's sight, in the order of `all`. Numbers sort several times as fast as objects. */
+function nearest(viewer: Figure, all: readonly Figure[], ranks: Uint32Array): readonly Figure[] {
+  let count = 0;
+  all.forEach((other, index) => {
+    const squared = (other.x - viewer.x) ** 2 + (other.z - viewer.z) ** 2;
+    if (other !== viewer && squared <= SIGHT.metres ** 2) ranks[count++] = ((squared * STEPS) << INDEX_BITS) | index;
+  });
+  const chosen = ranks.subarray(0, count).sort().subarray(0, SIGHT.visitors);
+  return Array.from(chosen.map((rank) => rank % 2 ** INDEX_BITS).sort(), (index) => all[index] as Figure);
+}

@@ -1,0 +1,183 @@
+import { randomBytes } from "node:crypto";
+import { matchFilters, type Filter } from "nostr-tools/filter";
+import { verifyEvent } from "nostr-tools/pure";
+import * as z from "zod/mini";
+import { KINDS, cardSchema, eventSchema, parseJson, poseSchema, tagOf } from "../../protocol/world/relay";
+import type { NostrEvent } from "../../protocol/world/relay";
+import { RateLimit } from "../../runtime/http/rateLimit";
+import type { Clock } from "../../runtime/ports";
+import { Figure, Presence } from "./presence";
+
+export const MOST_SUBSCRIPTIONS = 4;
+/** Time in which a connection must prove a key. */
+const AUTH_MS = 10_000;
+/** Free replies that a connection can have: to one key, and the number of such keys. */
+const OWED = { replies: 64, keys: 1_000 } as const;
+
+const name = z.string().check(z.minLength(1), z.maxLength(64));
+const filter = z.catchall(
+  z.object({
+    ...{ kinds: z.optional(z.array(z.int())), limit: z.optional(z.int()) },
+    ...{ since: z.optional(z.int()), until: z.optional(z.int()) },
+  }),
+  z.array(z.string()),
+);
+const frameSchema = z.union([
+  z.tuple([z.literal("POSE"), poseSchema]),
+  z.tuple([z.literal("EVENT"), eventSchema]),
+  z.tuple([z.literal("SHOW"), z.nullable(cardSchema)]),
+  z.tuple([z.literal("AUTH"), eventSchema]),
+  z.tuple([z.literal("REQ"), name], filter),
+  z.tuple([z.literal("CLOSE"), name]),
+]);
+
+/** The far end of a connection. */
+export interface Peer {
+  /** Its network address, as limits count it. */
+  readonly source: string;
+  /** Host names under which it may have reached this relay. */
+  readonly names: readonly string[];
+  send(text: string): void;
+  drop(): void;
+}
+
+interface Client extends Peer {
+  readonly number: number;
+  readonly subscriptions: Map<string, Filter[]>;
+  /** Number of events from each key that it has not replied to. */
+  readonly owed: Map<string, number>;
+  /** Undefined once it was answered: a connection has one attempt. */
+  challenge: string | undefined;
+  /** Undefined until it has proved a key. */
+  figure?: Figure;
+}
+
+/** A Nostr relay (NIP-01, NIP-42) that hands ephemeral events to their recipients, with presence. It stores nothing. */
+export class Relay {
+  private readonly presence = new Presence();
+  private readonly clientsOf = new Map<string, Set<Client>>();
+  private readonly limits: Readonly<Record<"frames" | "events" | "pairs" | "proofs", RateLimit>>;
+  private count = 0;
+
+  constructor(connectionsPerAddress: number, clock: Pick<Clock, "monotonic">) {
+    this.limits = {
+      frames: new RateLimit(40, 400, clock),
+      // Five lines to all in sight at once, then one in two seconds.
+      events: new RateLimit(12, 120, clock),
+      // From one address to one key: new keys cost nothing, so only the relay can protect a recipient.
+      pairs: new RateLimit(connectionsPerAddress, 8 * connectionsPerAddress, clock),
+      proofs: new RateLimit(connectionsPerAddress / 8, 4 * connectionsPerAddress, clock),
+    };
+  }
+
+  /** Takes a new connection. Returns the functions that take its frames and its end. */
+  accept(peer: Peer): { receive(text: string): void; close(): void } {
+    const challenge = randomBytes(16).toString("hex");
+    const client: Client = { ...peer, number: this.count++, subscriptions: new Map(), owed: new Map(), challenge };
+    const timer = setTimeout(() => client.figure ?? peer.drop(), AUTH_MS).unref();
+    tell(client, "AUTH", challenge);
+    return {
+      receive: (text) => this.receive(client, text),
+      close: () => {
+        clearTimeout(timer);
+        if (client.figure === undefined) return;
+        const { key } = client.figure;
+        this.presence.leave(client.figure);
+        this.clientsOf.get(key)?.delete(client);
+        if (this.clientsOf.get(key)?.size === 0) this.clientsOf.delete(key);
+      },
+    };
+  }
+
+  private receive(client: Client, text: string): void {
+    const frame = parseJson(frameSchema, text);
+    const isReply = frame?.[0] === "EVENT" && takeReply(client, frame[1]);
+    if (!isReply && !this.limits.frames.allows(`${client.number}`)) {
+      client.drop();
+      // Frames that were read already would still come here.
+      throw new Error("too many frames");
+    }
+    if (frame === undefined) return tell(client, "NOTICE", "invalid: this is no frame of NIP-01, NIP-42 or presence");
+    if (frame[0] === "AUTH" || frame[0] === "EVENT") {
+      const refusal = frame[0] === "AUTH" ? this.prove(client, frame[1]) : this.deliver(client, frame[1], isReply);
+      return tell(client, "OK", frame[1].id, refusal === undefined, refusal ?? "");
+    }
+    if (frame[0] === "REQ") return subscribe(client, frame[1], frame.slice(2) as Filter[]);
+    if (frame[0] === "CLOSE") return void client.subscriptions.delete(frame[1]);
+    if (client.figure === undefined) return tell(client, "NOTICE", UNPROVED);
+    if (frame[0] === "POSE") return this.presence.move(client.figure, frame[1]);
+    // Each viewer checks a new card's signature.
+    this.limits.frames.charge(`${client.number}`, 19);
+    this.presence.show(client.figure, frame[1]);
+  }
+
+  /** Returns the reason for a refusal, if any. The challenge is new, so the device's clock need not be right. */
+  private prove(client: Client, event: NostrEvent): string | undefined {
+    const { challenge } = client;
+    client.challenge = undefined;
+    if (challenge === undefined || event.kind !== KINDS.auth || tagOf(event, "challenge") !== challenge)
+      return "invalid: answer this connection's challenge, once";
+    if (!client.names.includes(hostNameOf(tagOf(event, "relay") ?? "")))
+      return "invalid: the event names another relay; an operator lists this one's names in relay.names";
+    if (!this.limits.proofs.allows(client.source)) return "rate-limited: too many connections from one address: wait";
+    if (!verifyEvent(event)) return "invalid: the signature is wrong";
+    client.figure = new Figure(client.number, event.pubkey, client.send);
+    this.clientsOf.set(event.pubkey, (this.clientsOf.get(event.pubkey) ?? new Set<Client>()).add(client));
+    return undefined;
+  }
+
+  /** Returns the reason for a refusal, if any. The connection has proved the author's key; the recipient checks the signature. */
+  private deliver(client: Client, event: NostrEvent, isReply: boolean): string | undefined {
+    if (client.figure === undefined) return UNPROVED;
+    if (event.pubkey !== client.figure.key) return "restricted: publish under the key of this connection";
+    if (event.kind < 20_000 || event.kind >= 30_000 || event.kind === KINDS.auth)
+      return "restricted: this relay takes only ephemeral events";
+    const to = tagOf(event, "p");
+    if (to === undefined || event.tags.filter(([tag]) => tag === "p").length > 1)
+      return "invalid: name one recipient in a p tag";
+    const [recipients, { events, pairs }] = [this.clientsOf.get(to), this.limits];
+    if (recipients === undefined) return UNHEARD;
+    if (!isReply && !(events.allows(`${client.number}`) && pairs.allows(`${client.source} ${to}`)))
+      return "rate-limited: too many events: wait";
+    let isHeard = false;
+    for (const recipient of recipients) {
+      const matching = [...recipient.subscriptions].filter(([, filters]) => matchFilters(filters, event));
+      for (const [subscription] of matching) tell(recipient, "EVENT", subscription, event);
+      if (matching.length > 0 && !isReply) owe(recipient, event.pubkey);
+      isHeard ||= matching.length > 0;
+    }
+    return isHeard ? undefined : UNHEARD;
+  }
+}
+
+const UNPROVED = "auth-required: prove a key first (NIP-42)";
+const UNHEARD = "mute: the recipient does not listen here";
+
+const tell = ({ send }: Client, ...frame: readonly unknown[]): void => send(JSON.stringify(frame));
+
+/** Returns a URL's host name; empty if it is no URL. */
+export const hostNameOf = (url: string): string => (URL.canParse(url) ? new URL(url).hostname : "");
+
+function subscribe(client: Client, subscription: string, filters: Filter[]): void {
+  if (client.figure === undefined) return tell(client, "CLOSED", subscription, UNPROVED);
+  if (!client.subscriptions.has(subscription) && client.subscriptions.size >= MOST_SUBSCRIPTIONS)
+    return tell(client, "CLOSED", subscription, "restricted: too many subscriptions: close one");
+  client.subscriptions.set(subscription, filters);
+  tell(client, "EOSE", subscription);
+}
+
+/** Grants a reply that no limit counts, so that strangers' questions cannot use up a key host's limits. */
+function owe({ owed }: Client, key: string): void {
+  const replies = Math.min(OWED.replies, (owed.get(key) ?? 0) + 1);
+  owed.delete(key);
+  owed.set(key, replies);
+  if (owed.size > OWED.keys) owed.delete(owed.keys().next().value as string);
+}
+
+function takeReply({ owed }: Client, event: NostrEvent): boolean {
+  const to = tagOf(event, "p") ?? "";
+  const replies = owed.get(to) ?? 0;
+  if (replies > 1) owed.set(to, replies - 1);
+  else owed.delete(to);
+  return replies > 0;
+}

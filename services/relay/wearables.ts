@@ -1,0 +1,44 @@
+import type { FastifyInstance } from "fastify";
+import { LRUCache } from "lru-cache";
+import { z } from "zod";
+import { RELAY_PATH } from "../../protocol/world/relay";
+import { clientAddress } from "../../runtime/http/clientAddress";
+import { HttpError, parseRequest } from "../../runtime/http/httpError";
+import { RateLimit } from "../../runtime/http/rateLimit";
+import type { Clock } from "../../runtime/ports";
+import type { Holdings } from "./holdings";
+
+const KEPT = { max: 5_000, ttl: 60_000 } as const;
+/** Time for which a refusal is kept: the account may be buying the item. */
+const REFUSED_MS = 3_000;
+const MOST_URI = 512;
+
+const params = z.strictObject({
+  account: z.string().regex(/^0x[0-9a-fA-F]{40}$/, "give an address"),
+  item: z.string().regex(/^[1-9]\d{0,76}$/, "give an item's id, decimal"),
+});
+
+/** `GET /relay/wearables/:account/:item`: `{ uri }` of the item's metadata, which is null unless the account holds it. */
+export function addWearables(app: FastifyInstance, holdings: Holdings, perAddress: number, clock: Clock): void {
+  const uris = new LRUCache<string, Promise<string | null>>(KEPT);
+  const addresses = new RateLimit(perAddress / 8, 6 * perAddress, clock);
+  const total = new RateLimit(10, 300, clock);
+  const lookUp = async (account: string, item: bigint): Promise<string | null> => {
+    const uri = (await holdings.holds(account, item)) ? await holdings.uriOf(item) : null;
+    return uri !== null && uri.length <= MOST_URI ? uri : null;
+  };
+  app.get(`${RELAY_PATH}/wearables/:account/:item`, async (request, reply) => {
+    reply.header("access-control-allow-origin", "*");
+    const { account, item } = parseRequest(params, request.params);
+    const claim = `${account.toLowerCase()} ${item}`;
+    const known = uris.get(claim);
+    if (known === undefined && !(addresses.allows(clientAddress(request.ip)) && total.allows("")))
+      throw new HttpError(429, "RATE_LIMITED", "too many new wearables: wait");
+    const asked = known ?? lookUp(account, BigInt(item));
+    if (known === undefined) uris.set(claim, asked);
+    const uri = await asked.catch(() => undefined);
+    if (known === undefined && typeof uri !== "string") uris.set(claim, asked, { ttl: REFUSED_MS });
+    if (uri === undefined) throw new HttpError(503, "CHAIN_SILENT", "the chain does not answer: try again");
+    return { uri };
+  });
+}

@@ -1,0 +1,39 @@
+import { request } from "node:http";
+import type { Socket } from "node:net";
+import type { Duplex } from "node:stream";
+import type { FastifyInstance } from "fastify";
+import { RELAY_PATH } from "../../protocol/world/relay";
+import { onUpgrade } from "../../runtime/http/socketServer";
+
+const HANDSHAKE_MS = 5_000;
+const PASSED = ["host", "sec-websocket-key", "sec-websocket-version"];
+
+/**
+ * Passes the WebSockets of `/relay` on, with the client's address. The relay limits them. The handshake's answer is
+ * built anew; after it only bytes are copied, which no browser takes for a page.
+ */
+export function addRelayTunnel(app: FastifyInstance, relay: string, proxies: readonly string[]): void {
+  const open = new Set<Duplex>();
+  onUpgrade(app.server, RELAY_PATH, proxies, (asked, socket, head, address) => {
+    const headers = {
+      ...Object.fromEntries(Object.entries(asked.headers).filter(([name]) => PASSED.includes(name))),
+      ...{ connection: "upgrade", upgrade: "websocket", "x-forwarded-for": address },
+    };
+    const end = (): void => void socket.destroy();
+    const sent = request(relay, { path: RELAY_PATH, headers, agent: false, timeout: HANDSHAKE_MS }, end);
+    sent.on("error", end).on("timeout", end).end();
+    open.add(socket.on("error", end).once("close", () => (open.delete(socket), sent.destroy())));
+    sent.on("upgrade", (answer, upstream: Socket, first) => {
+      const accept = `${answer.headers["sec-websocket-accept"]}`;
+      upstream.on("error", end).on("close", end).setTimeout(0).setNoDelay();
+      socket.once("close", () => upstream.destroy());
+      if (socket.destroyed || !/^[\w+/]{27}=$/.test(accept)) return void upstream.destroy();
+      const lines = ["connection: upgrade", "upgrade: websocket", `sec-websocket-accept: ${accept}`];
+      socket.write(`HTTP/1.1 101 Switching Protocols\r\n${lines.join("\r\n")}\r\n\r\n`);
+      socket.write(first);
+      upstream.write(head);
+      socket.pipe(upstream).pipe(socket);
+    });
+  });
+  app.addHook("preClose", async () => open.forEach((socket) => socket.destroy()));
+}
