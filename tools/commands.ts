@@ -21,6 +21,7 @@ export const COMMANDS = {
     "catch-up": [...PLAIN, "tools/bench/catchUp.ts"],
     index: [...PLAIN, "tools/bench/index.ts"],
     tables: [...PLAIN, "tools/bench/tables.ts"],
+    visitors: [...PLAIN, "tools/bench/visitors.ts"],
     idle: [...PLAIN, "tools/bench/idle.ts"],
   },
   fuzz: {

@@ -62,7 +62,7 @@ export async function startPlayground({ artifacts, port, ...given }: PlaygroundO
     const starting = startLocalSite(deployed, tokens, options);
     stops.push(async () => (await starting.catch(() => undefined))?.stop());
     const [network, site] = await Promise.all([deployed.start(), starting]);
-    onProgress("site: bond paid, games registered; sequencer, sponsor, index, files and web start");
+    onProgress("site: bond paid, games registered; sequencer, sponsor, index, files, relay and web start");
     await site.ready();
     await pages.open(site.url, {
       giveTestCoins: (address) => giveTestCoins(network, tokens, address),

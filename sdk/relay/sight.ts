@@ -1,6 +1,7 @@
 import type { Card, Pose } from "../../protocol/world/relay";
 import { allowance } from "./allowance";
 import type { Near } from "./relayLink";
+import { vouchesFor } from "./voucher";
 
 /** Vouchers that are checked in five seconds, and verdicts that are kept. */
 const [MOST_CHECKS, MOST_VERDICTS] = [200, 1_000];
@@ -44,8 +45,7 @@ export class Sight {
       if (visitor !== undefined && !this.keys().includes(visitor.key)) this.seen.set(number, { ...visitor, pose });
     }
     this.report();
-    // If the code cannot be loaded, visitors stay nameless, and the next frame tries again.
-    if (!this.isChecking) this.check().catch(() => undefined);
+    if (!this.isChecking) void this.check();
   }
 
   clear(): void {
@@ -70,7 +70,6 @@ export class Sight {
     this.isChecking = true;
     try {
       for (let visitor = next(); visitor?.card; visitor = next()) {
-        const { vouchesFor } = await import("./voucher");
         const isAllowed = this.mayCheck();
         if (isAllowed) {
           if (this.verdicts.size >= MOST_VERDICTS) this.verdicts.clear();

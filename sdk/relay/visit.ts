@@ -172,7 +172,10 @@ export class Visit {
       for (let attempt = 0; attempt < ATTEMPTS && !this.isClosed; attempt++) {
         const delivery = await this.link.publish(event);
         if (delivery === "taken")
-          return await Promise.race([answer, new Promise<undefined>((end) => (timer = setTimeout(end, ANSWER_MS)))]);
+          return await Promise.race([
+            answer,
+            new Promise<undefined>((end) => (timer = setTimeout(() => end(undefined), ANSWER_MS))),
+          ]);
         if (delivery === "lost" && this.link.isConnected) break;
         await pause(PAUSE_MS);
       }

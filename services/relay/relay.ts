@@ -50,6 +50,8 @@ interface Client extends Peer {
   challenge: string | undefined;
   /** Undefined until it has proved a key. */
   figure?: Figure;
+  /** Frames that were read before its end still arrive. */
+  isDropped?: true;
 }
 
 /** A Nostr relay (NIP-01, NIP-42) that hands ephemeral events to their recipients, with presence. It stores nothing. */
@@ -77,7 +79,7 @@ export class Relay {
     const timer = setTimeout(() => client.figure ?? peer.drop(), AUTH_MS).unref();
     tell(client, "AUTH", challenge);
     return {
-      receive: (text) => this.receive(client, text),
+      receive: (text) => void (client.isDropped || this.receive(client, text)),
       close: () => {
         clearTimeout(timer);
         if (client.figure === undefined) return;
@@ -93,9 +95,8 @@ export class Relay {
     const frame = parseJson(frameSchema, text);
     const isReply = frame?.[0] === "EVENT" && takeReply(client, frame[1]);
     if (!isReply && !this.limits.frames.allows(`${client.number}`)) {
-      client.drop();
-      // Frames that were read already would still come here.
-      throw new Error("too many frames");
+      client.isDropped = true;
+      return client.drop();
     }
     if (frame === undefined) return tell(client, "NOTICE", "invalid: this is no frame of NIP-01, NIP-42 or presence");
     if (frame[0] === "AUTH" || frame[0] === "EVENT") {

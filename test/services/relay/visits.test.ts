@@ -1,0 +1,195 @@
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import { expect } from "chai";
+import { Wallet } from "ethers";
+import { WebSocket } from "ws";
+import { GAME_ASSETS } from "../../../protocol/abi/gameAssets";
+import { MOST_CHAT, VOUCHER_SECONDS, visitData } from "../../../protocol/world/relay";
+import { createHttpApi } from "../../../runtime/http/httpApi";
+import { LOCK_BYTES, lockFile, unlockFile } from "../../../sdk/relay/lock";
+import { relayInfo, wornUri } from "../../../sdk/relay/relayInfo";
+import type { Visit } from "../../../sdk/relay/visit";
+import { vouchesFor } from "../../../sdk/relay/voucher";
+import { holdingsAt } from "../../../services/relay/holdings";
+import { loadHostKey } from "../../../services/relay/keyHost";
+import { REALM, recordedVisit, startTestRelay, startWebBefore } from "../../support/scenes/relayScene";
+import { temporaryFolder } from "../../support/temporaryFolder";
+
+const [holder, stranger] = ["11", "22"].map((byte) => new Wallet(`0x${byte.repeat(32)}`)) as [Wallet, Wallet];
+const CONTENT = new TextEncoder().encode("a model");
+const holdings = {
+  holds: async (account: string, item: bigint) => account.toLowerCase() === holder.address.toLowerCase() && item === 7n,
+  uriOf: async (item: bigint) => `ipfs://${item}`,
+};
+
+const vouch = (visit: Visit, wallet: Wallet) =>
+  visit.vouch(wallet.address, ({ domain, types, message }) => wallet.signTypedData(domain, types, message));
+const codeOf = (failing: Promise<unknown>) => failing.then(String, ({ code }: { code: string }) => code);
+
+describe("A visit of the world", () => {
+  const started: { close(): unknown }[] = [];
+  const keep = <Part extends { close(): unknown }>(part: Part): Part => (started.unshift(part), part);
+  let [origin, keyHost] = ["", ""];
+
+  async function pair() {
+    const [ann, bob] = [keep(recordedVisit(origin)), keep(recordedVisit(origin))];
+    ann.visit.move([1, 0, 2, 90]);
+    bob.visit.move([3.004, 0, 4, 0]);
+    await Promise.all([ann, bob].map((each) => each.until(() => each.seen.near.length === 1)));
+    return [ann, bob] as const;
+  }
+
+  beforeEach(async () => {
+    const relay = keep(await startTestRelay(temporaryFolder("relay-"), {}, holdings));
+    keyHost = relay.keyHost;
+    ({ origin } = keep(await startWebBefore(temporaryFolder("pages-"), relay.origin, ["127.0.0.1"])));
+  });
+
+  afterEach(async () => {
+    for (const part of started.splice(0)) await part.close();
+  });
+
+  it("sees and hears another through the site, and learns no network address", async () => {
+    const [ann, bob] = await pair();
+    expect(ann.seen.near).to.deep.equal([{ key: bob.visit.key, pose: [3, 0, 4, 0] }]);
+    const longest = "界".repeat(MOST_CHAT);
+    expect(await bob.visit.say(longest)).to.equal(1);
+    expect(await codeOf(bob.visit.say(`${longest}!`))).to.equal("BAD_TEXT");
+    await ann.until(() => ann.seen.chat.length > 0);
+    expect(ann.seen.chat).to.deep.equal([[bob.visit.key, longest]]);
+    expect(ann.got.join()).not.to.match(/127\.0\.0\.1|界/);
+    bob.close();
+    await ann.until(() => ann.seen.near.length === 0);
+  });
+
+  it("drops a frame that is changed, replayed, sent back or malformed", async () => {
+    const [ann, bob] = await pair();
+    await bob.visit.say("one");
+    await ann.until(() => ann.seen.chat.length === 1);
+    const [, event] = JSON.parse(bob.sent.find((text) => text.startsWith('["EVENT"')) as string) as [string, object];
+    const readdressed = (to: string) => ({ ...event, tags: Object.entries({ p: to, n: "9" }) });
+    for (const each of [event, readdressed(ann.visit.key), null]) ann.inject(["EVENT", "own", each]);
+    for (const each of [event, { ...readdressed(bob.visit.key), pubkey: ann.visit.key }])
+      bob.inject(["EVENT", "own", each]);
+    for (const frame of [null, [], ["NEAR", [[1, [1e9, 0, 0, 0]]], []], ["NEAR", 1, 2], ["OK"]]) ann.inject(frame);
+    expect([ann.seen.chat.length, bob.seen.chat.length, ann.seen.near.length]).to.deep.equal([1, 0, 1]);
+  });
+
+  it("shows an account only while it is shown, and only under the key that it signed for", async () => {
+    const [ann, bob] = await pair();
+    await vouch(bob.visit, holder);
+    bob.visit.show({ wears: "7" });
+    await ann.until(() => ann.seen.near[0]?.account !== undefined);
+    expect(ann.seen.near[0]).to.include({ account: holder.address.toLowerCase(), wears: "7" });
+    const [, card] = JSON.parse(bob.sent.find((text) => text.startsWith('["SHOW"')) as string) as unknown[];
+    bob.visit.show(undefined);
+    await ann.until(() => ann.seen.near[0]?.account === undefined);
+
+    // Cards are checked in their order, so the second one's name tells that the copy was judged.
+    const [thief, other] = ["ab".repeat(32), "cd".repeat(32)];
+    const terms = { ...REALM, until: Math.floor(Date.now() / 1_000) + VOUCHER_SECONDS };
+    const { domain, types, message } = visitData(other, terms);
+    const signature = await stranger.signTypedData(domain, types, message);
+    const voucher = { ...terms, account: stranger.address, signature };
+    const poses = [8, 9].map((number) => [number, [0, 0, 0, 0]]);
+    ann.inject([
+      "NEAR",
+      poses,
+      [
+        [8, thief, card],
+        [9, other, { voucher }],
+      ],
+    ]);
+    await ann.until(() => ann.seen.near[1]?.account !== undefined);
+    expect(ann.seen.near[0]).to.have.keys("key", "pose");
+    const holdsAt = (days: number) => vouchesFor(voucher, other, 1_000 * (terms.until + days * VOUCHER_SECONDS));
+    expect([-3, -1, 0].map(holdsAt)).to.deep.equal([false, true, false]);
+  });
+
+  it("comes back under the same key after a lost connection", async () => {
+    const [ann, bob] = await pair();
+    bob.sockets[0]?.terminate();
+    bob.visit.move([5, 0, 5, 0]);
+    await bob.until(() => bob.seen.states.length === 3 && bob.seen.near.length === 1);
+    await ann.until(() => ann.seen.near[0]?.pose[0] === 5);
+    expect(ann.seen.near.map(({ key }) => key)).to.deep.equal([bob.visit.key]);
+  });
+
+  it("gets a locked file's key with the ticket, and neither without it nor by the holder's signature", async () => {
+    expect(await relayInfo(origin)).to.deep.equal({ keyHost, ...REALM });
+    const file = await lockFile(CONTENT, { item: "7", keyHost });
+    expect(file).to.have.length(CONTENT.length + LOCK_BYTES);
+    const [ann, bob] = await pair();
+    let copied = "";
+    await ann.visit.vouch(holder.address, async ({ domain, types, message }) => {
+      return (copied = await holder.signTypedData(domain, types, message));
+    });
+    const key = await ann.visit.keyOf({ keyHost }, file);
+    expect(await unlockFile(file, key)).to.deep.equal(CONTENT);
+    const damaged = file.map((byte, at) => (at === file.length - 1 ? byte ^ 1 : byte));
+    expect(await codeOf(unlockFile(damaged, key))).to.equal("BAD_LOCK");
+
+    await bob.visit.vouch(holder.address, async () => copied);
+    expect(await codeOf(bob.visit.keyOf({ keyHost }, file))).to.equal("NOT_VOUCHED");
+    await vouch(bob.visit, stranger);
+    expect(await codeOf(bob.visit.keyOf({ keyHost }, file))).to.equal("NOT_HELD");
+    const dearer = await lockFile(CONTENT, { item: "8", keyHost });
+    expect(await codeOf(ann.visit.keyOf({ keyHost }, dearer))).to.equal("NOT_HELD");
+    const foreign = await lockFile(CONTENT, { item: "7", keyHost: bob.visit.key });
+    expect(await codeOf(ann.visit.keyOf({ keyHost }, foreign))).to.equal("BAD_LOCK");
+  });
+
+  it("reaches a key host that has joined from home, under its lasting key", async () => {
+    const folder = temporaryFolder("home-");
+    const first = await startTestRelay(folder);
+    await first.close();
+    const { visit } = keep(recordedVisit(origin));
+    expect([await visit.reaches(first.keyHost), await visit.reaches("no key")]).to.deep.equal([false, false]);
+    keep(await startTestRelay(folder, { joins: [origin] }));
+    while (!(await visit.reaches(first.keyHost)));
+    expect(readFileSync(`${folder}/host.key`, "utf8")).to.have.length(65);
+    expect(() => loadHostKey(__filename))
+      .to.throw()
+      .with.property("code", "CONFIG_INVALID");
+  });
+
+  it("learns from any origin what a holder wears", async () => {
+    expect(await wornUri(origin, holder.address, "7")).to.equal("ipfs://7");
+    expect(await wornUri(origin, stranger.address, "7")).to.equal(undefined);
+    for (const path of ["", `/wearables/${holder.address}/7`, "/wearables/1/2"])
+      expect((await fetch(`${origin}/relay${path}`)).headers.get("access-control-allow-origin")).to.equal("*");
+  });
+
+  it("is one of eight connections of its address, and sends at most 2 KiB a frame", async () => {
+    const open = async (address: string) => {
+      const socket = keep(new WebSocket(`${origin}/relay`, { headers: { "x-forwarded-for": address } }));
+      const [first] = (await Promise.race([once(socket, "message"), once(socket, "close")])) as unknown[];
+      return { socket, isTaken: typeof first !== "number" };
+    };
+    const nine = await Promise.all(Array.from({ length: 9 }, () => open("192.0.2.1")));
+    expect(nine.filter(({ isTaken }) => isTaken)).to.have.length(8);
+    const { socket, isTaken } = await open("192.0.2.2");
+    expect(isTaken).to.equal(true);
+    socket.send("x".repeat(2_049));
+    await once(socket, "close");
+  });
+
+  it("holds a ticket that is on layer 1 or on layer 2, and is not refused for a silent chain", async () => {
+    const app = keep(createHttpApi([], console));
+    const owner = holder.address.toLowerCase();
+    app.post<{ Body: { params: [{ data: string }] } }>("/rpc", async ({ body }) => {
+      const [, id] = GAME_ASSETS.decodeFunctionData("balanceOf", body.params[0].data);
+      return id === 9n ? { error: {} } : { result: GAME_ASSETS.encodeFunctionResult("balanceOf", [id === 1n ? 1 : 0]) };
+    });
+    const account = { index: 5, kind: "Account", owner, nonce: "0", keys: [], balances: [] };
+    app.get(`/rollup/owners/${owner}/accounts`, async () => ({ accounts: [account] }));
+    app.get<{ Querystring: { after: string } }>("/rollup/accounts/5/items", async ({ query }) => {
+      const next = Number(query.after) + 1;
+      return { leaves: [{ index: next, kind: "Item", account: 5, id: `${next}`, amount: `${next % 2}` }], next };
+    });
+    const sequencer = await app.listen({ host: "127.0.0.1", port: 0 });
+    const { holds } = holdingsAt({ ...REALM, sequencer, endpoint: `${sequencer}/rpc` });
+    const answers = [1n, 2n, 3n, 99n, 9n].map((item) => holds(holder.address, item).catch(() => "silent"));
+    expect(await Promise.all(answers)).to.deep.equal([true, false, true, false, "silent"]);
+  });
+});

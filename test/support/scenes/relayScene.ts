@@ -1,0 +1,74 @@
+import { EventEmitter, once } from "node:events";
+import { writeFileSync, mkdirSync } from "node:fs";
+import { join } from "node:path";
+import { WebSocket } from "ws";
+import { createHttpApi } from "../../../runtime/http/httpApi";
+import { createLog } from "../../../runtime/log/log";
+import { systemClock } from "../../../runtime/systemClock";
+import type { Visitor } from "../../../sdk/relay/sight";
+import { joinRelay } from "../../../sdk/relay/visit";
+import type { Holdings } from "../../../services/relay/holdings";
+import { relaySettings, type RelayConfig } from "../../../services/relay/relayConfig";
+import { addRelay } from "../../../services/relay/startRelay";
+import { webSettings } from "../../../services/site/webConfig";
+import { buildWeb } from "../../../services/site/webServer";
+
+export const REALM = { chainId: 97, assets: `0x${"a5".repeat(20)}` } as const;
+const NOWHERE = "http://127.0.0.1:9";
+const LOOPBACK = { host: "127.0.0.1", port: 0 };
+const log = createLog({ operator: "test", level: "silent" }, process.stdout);
+
+/** Starts a relay with its key host, whose key lies in `folder`. */
+export async function startTestRelay(folder: string, given: Partial<RelayConfig> = {}, holdings?: Holdings) {
+  const config = {
+    ...{ ...relaySettings.parse({}), ...REALM, keyFile: join(folder, "host.key"), proxies: [LOOPBACK.host] },
+    ...{ endpoint: NOWHERE, sequencer: NOWHERE, ...given },
+  };
+  const app = createHttpApi(config.proxies, log);
+  const keyHost = addRelay(app, config, log, holdings && { holdings });
+  return { keyHost, origin: await app.listen(LOOPBACK), close: () => app.close() };
+}
+
+/** Starts a site's web process in front of a relay. */
+export async function startWebBefore(folder: string, relay: string, proxies: string[]) {
+  mkdirSync(join(folder, "assets"), { recursive: true });
+  writeFileSync(join(folder, "paths.json"), "[]");
+  const config = {
+    ...{ ...webSettings.parse({}), ...LOOPBACK, pages: folder, relay, proxies, otherChains: {} },
+    ...{ sequencer: NOWHERE, sponsor: NOWHERE, index: NOWHERE, files: NOWHERE, endpoint: NOWHERE },
+    network: () => ({ state: "starting", name: "trial", stake: "1", steps: [] }) as const,
+  };
+  const app = await buildWeb(config, systemClock, log);
+  return { origin: await app.listen(LOOPBACK), close: () => app.close() };
+}
+
+/** Joins a relay, and records all that the visit gets and sends. */
+export function recordedVisit(origin: string) {
+  const news = new EventEmitter();
+  const seen = { near: [] as readonly Visitor[], chat: [] as string[][], states: [] as boolean[] };
+  const [got, sent, sockets] = [[] as string[], [] as string[], [] as WebSocket[]];
+  const visit = joinRelay(origin, {
+    connect(url) {
+      const socket = new WebSocket(url).on("message", (data) => news.emit("news", got.push(String(data))));
+      sockets.push(socket);
+      const send = (text: string): void => socket.send(text, () => sent.push(text));
+      return {
+        readyState: 0,
+        send,
+        close: () => socket.close(),
+        addEventListener: socket.addEventListener.bind(socket),
+      };
+    },
+    onNear: (visitors) => news.emit("news", (seen.near = visitors)),
+    onChat: (from, text) => news.emit("news", seen.chat.push([from, text])),
+    onState: (isConnected) => news.emit("news", seen.states.push(isConnected)),
+  });
+  return {
+    ...{ visit, seen, got, sent, sockets, close: () => visit.close() },
+    /** Hands the visit a frame, as a hostile relay would. */
+    inject: (frame: unknown) => sockets.at(-1)?.emit("message", Buffer.from(JSON.stringify(frame)), false),
+    async until(holds: () => boolean): Promise<void> {
+      while (!holds()) await once(news, "news");
+    },
+  };
+}

@@ -1,0 +1,77 @@
+import { fork, type ChildProcess } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import { generateSecretKey } from "nostr-tools/pure";
+import { WebSocket } from "ws";
+import { SIGHT } from "../../protocol/world/relay";
+import { RelayLink } from "../../sdk/relay/relayLink";
+import { startTestRelay, startWebBefore } from "../../test/support/scenes/relayScene";
+
+// `npm run bench -- visitors`: the CPU of the relay, and of the web process before it, while a crowd walks on one spot.
+
+const [VISITORS, WARM_MS, WALK_MS, STAND_MS] = [200, 3_000, 10_000, 2_000];
+const MOST_CORES = 0.5;
+
+/** Runs a server, and answers each message with its CPU time in milliseconds. */
+async function serve(folder: string, relay: string | undefined): Promise<void> {
+  const { origin } = await (relay === undefined
+    ? startTestRelay(folder, { connectionsPerAddress: VISITORS })
+    : startWebBefore(folder, relay, []));
+  process.on("message", () => process.send?.((process.cpuUsage().user + process.cpuUsage().system) / 1_000));
+  process.on("disconnect", () => process.exit()).send?.(origin);
+}
+
+const answerOf = async <Value>(child: ChildProcess) => ((await once(child, "message")) as [Value])[0];
+
+async function main(): Promise<void> {
+  const folder = mkdtempSync(join(tmpdir(), "visitors-"));
+  const relay = fork(__filename, ["serve", folder]);
+  const web = fork(__filename, ["serve", folder, await answerOf<string>(relay)]);
+  const origin = await answerOf<string>(web);
+  const got = { frames: 0, bytes: 0 };
+  const connect = (url: string) =>
+    new WebSocket(url).on("message", (data: Buffer) => void (got.frames++, (got.bytes += data.length)));
+  const links: RelayLink[] = [];
+  while (links.length < VISITORS) {
+    await new Promise((onState) => {
+      links.push(new RelayLink(origin, generateSecretKey(), { connect, onState, wants: () => false, onEvent() {} }));
+    });
+  }
+  const measure = async (milliseconds: number) => {
+    const used = () => Promise.all([relay, web].map((child) => (child.send("cpu"), answerOf<number>(child))));
+    const [before, since, { frames, bytes }] = [await used(), performance.now(), got];
+    await delay(milliseconds);
+    const [after, time] = [await used(), performance.now() - since];
+    const cores = (at: number) => Number((((after[at] as number) - (before[at] as number)) / time).toFixed(3));
+    const each = (count: number) => Number(((1_000 * count) / time / VISITORS).toFixed(1));
+    const perVisitor = { framesPerSecond: each(got.frames - frames), bytesPerSecond: each(got.bytes - bytes) };
+    return { relayCores: cores(0), webCores: cores(1), perVisitor };
+  };
+  // Each walks its own circle within ten metres, and by its own timer.
+  const walks = links.map((link, at) =>
+    setInterval(() => {
+      const [radius, angle] = [1 + (at % 10), at + performance.now() / (1_000 + 10 * at)];
+      link.send("POSE", [radius * Math.cos(angle), 0, radius * Math.sin(angle), angle % 360]);
+    }, SIGHT.tickMs),
+  );
+  await delay(WARM_MS);
+  const walking = await measure(WALK_MS);
+  walks.forEach(clearInterval);
+  await delay(STAND_MS);
+  const text = JSON.stringify({ visitors: VISITORS, walking, standing: await measure(STAND_MS) }, undefined, 2);
+  for (const link of links) link.close();
+  for (const child of [relay, web]) child.disconnect();
+  rmSync(folder, { recursive: true });
+  writeFileSync(join(__dirname, "results/visitors.json"), `${text}\n`);
+  console.log(text);
+  if (walking.relayCores > MOST_CORES) throw new Error(`the relay takes more than ${MOST_CORES} of a core`);
+}
+
+const [role, folder = "", relay] = process.argv.slice(2);
+(role === "serve" ? serve(folder, relay) : main()).catch((error: unknown) => {
+  console.error(error);
+  process.exit(1);
+});
