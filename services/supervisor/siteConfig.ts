@@ -36,7 +36,7 @@ const token = z.strictObject({
 
 const tournament = z
   .strictObject({
-    game: z.int().positive(),
+    game: z.union([z.int().positive(), z.enum(GAMES)], `give a game's number, or one of ${GAMES.join(", ")}`),
     from: z.iso.datetime({ offset: true, error: "give a time such as 2027-01-31T18:00:00Z" }),
     minutes: z.int().min(1).max(1_440),
   })
