@@ -23,12 +23,13 @@ async function itemsIn(api: SequencerApi, account: number): Promise<readonly Hel
 
 /** Reads an owner's items on layer 2. Default: the player who is signed in. */
 export function useItems(owner = remembered.value?.address.toLowerCase()): Reading<readonly HeldItem[]> {
-  const read = async (): Promise<readonly HeldItem[]> => {
-    const api = apiOf(server);
-    const accounts = owner === undefined || readyNetwork() === undefined ? [] : await api.accountsOf(owner);
-    return (await Promise.all(accounts.map(({ index }) => itemsIn(api, index)))).flat();
-  };
-  return useReading(`items ${owner}`, read, { topics: [owner] });
+  return useReading(`items ${owner}`, () => readItems(owner), { topics: [owner] });
+}
+
+export async function readItems(owner: string | undefined): Promise<readonly HeldItem[]> {
+  const api = apiOf(server);
+  const accounts = owner === undefined || readyNetwork() === undefined ? [] : await api.accountsOf(owner);
+  return (await Promise.all(accounts.map(({ index }) => itemsIn(api, index)))).flat();
 }
 
 /** Finds an item in the account that plays. Throws ServerError `NO_ITEM`. */

@@ -78,15 +78,23 @@ export async function belongingsOn(site: Site, chain: Chain, account: string): P
 
 const isNumber = (text: string): boolean => /^\d+$/.test(text);
 
-async function itemsOf(site: Site, account: string): Promise<Found<Belonging>> {
-  const assets = site.contract("GameAssets", GAME_ASSETS);
+/** Returns the ids of the items that an account has had on layer 1, by the index's word. */
+export async function itemIdsOf(site: Site, account: string): Promise<Found<string>> {
   const found = await Promise.all(
     ["TransferSingle", "TransferBatch"].map((name) => eventsOf(site, account, name, PAGES)),
   );
   // The index leaves out long lists, which any stranger can cause.
   const named = found.flatMap(({ rows }) => rows.flatMap(({ args }) => (args.ids ?? args.id) as string));
   const ids = [...new Set(named.filter(isNumber))];
-  const rows = await gather(ids.slice(0, MAX_ITEMS), async (id): Promise<readonly Belonging[]> => {
+  return {
+    rows: ids.slice(0, MAX_ITEMS),
+    isComplete: ids.length <= MAX_ITEMS && named.every(isNumber) && found.every(({ isComplete }) => isComplete),
+  };
+}
+
+async function itemsOf(site: Site, account: string): Promise<Found<Belonging>> {
+  const [assets, { rows: ids, isComplete }] = [site.contract("GameAssets", GAME_ASSETS), await itemIdsOf(site, account)];
+  const rows = await gather(ids, async (id): Promise<readonly Belonging[]> => {
     const amount = await assets.read("balanceOf", [account, id]);
     if (amount === 0n) return [];
     const free = await assets.read("transferableOf", [account, id]);
@@ -98,8 +106,5 @@ async function itemsOf(site: Site, account: string): Promise<Found<Belonging>> {
     };
     return [{ ...unit, key: `item-${id}`, place: site.home.name, amount, free, send }];
   });
-  return {
-    rows,
-    isComplete: ids.length <= MAX_ITEMS && named.every(isNumber) && found.every(({ isComplete }) => isComplete),
-  };
+  return { rows, isComplete };
 }

@@ -82,9 +82,10 @@ function open(world: World, canvas: HTMLCanvasElement): () => void {
     if (!isOpen) return;
     ends.push(effect(() => town?.show(world.contents.value)));
     await land.firstLoaded;
-    const { Talk } = await import("./talk/talk");
+    const { Talk, relayAmong } = await import("./talk/talk");
+    const relay = await relayAmong(land.origins);
     if (!isOpen) return;
-    const talk = (world.talk.value = new Talk(world));
+    const talk = (world.talk.value = new Talk(world, relay));
     ends.push(() => talk.close());
   }).catch(() => undefined);
   const timer = setInterval(() => land.isSilent.value && void land.refresh(), SILENT_MS);

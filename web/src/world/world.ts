@@ -1,12 +1,13 @@
 import { computed, signal } from "@preact/signals";
 import * as z from "zod/mini";
+import type { Pose } from "../../../protocol/world/relay";
 import { PITCH_METRES, type Scene } from "../../../protocol/world/scene";
 import { i18n, t } from "../ui/language";
 import { askHosts, cellAt, isPlaza, keyOf, type Cell } from "./land/grid";
 import { Land, type Content } from "./land/land";
 import { ContentError } from "./models/refusal";
 import type { Talk } from "./talk/talk";
-import type { Pose, Town } from "./view/town";
+import type { Town } from "./view/town";
 
 const PLAZA: Cell = { x: 0, y: 0 };
 /** Places of the plaza's tables, which the first listed games get. */

@@ -11,6 +11,7 @@ import { fileKey, matrixOf, readScene } from "../land/readScene";
 import { PARCEL, UNPLACED, boundsOf, readModels } from "../models/readModels";
 import type { World } from "../world";
 import { parcelOn, worldOf } from "./contracts";
+import { upload } from "./upload";
 
 export type Placing = Scene["models"][number];
 
@@ -114,7 +115,7 @@ export class Draft {
     if (now.digest !== digest || now.size !== bytes.length)
       await transact(holder, { label: t("Publish"), call: worldOf(site).call("build", [x, y, digest, bytes.length]) });
     const own = [...new Set(scene.models.map(fileKey))].flatMap((key) => this.files.get(key)?.stored ?? []);
-    await UPLOAD(site.server.origin, [bytes, ...own], this.cell);
+    await upload([bytes, ...own], { parcel: `${x},${y}` });
     await this.discard();
     await this.world.land.refresh();
     this.world.land.reload(this.cell);

@@ -1,4 +1,5 @@
 import { Plane, Raycaster, Vector3, type Vector2 } from "three";
+import type { Pose } from "../../../../protocol/world/relay";
 import { PITCH_METRES } from "../../../../protocol/world/scene";
 import { cellAt, isPlaza, keyOf, type Cell } from "../land/grid";
 import type { Content } from "../land/land";
@@ -15,9 +16,6 @@ const METRES_PER_SECOND = 7;
 const CAMERA = { behind: 7.5, overview: 24, eyes: 2.4 } as const;
 /** Frames that the loop goes on after a drawing: browsers queue a few, and only then show that the GPU is slow. */
 const TRAILING_FRAMES = 4;
-
-/** Metres east, up and south, and radians against the clock from north. */
-export type Pose = readonly [x: number, y: number, z: number, heading: number];
 
 export interface TownEvents {
   onMove(pose: Pose): void;

@@ -1,6 +1,73 @@
-import { cidIn, type FileId } from "../../../../protocol/files/cid";
+import type { Page } from "../../../../protocol/api/indexApi";
+import type { IndexedWork } from "../../../../protocol/api/worldApi";
+import { cidIn } from "../../../../protocol/files/cid";
+import { readAssetId } from "../../../../protocol/game/assetId";
 import { MOST_BYTES, parseFile, workSchema, type Work } from "../../../../protocol/world/scene";
-import { fetchBlock, fetchFile } from "../../../../sdk/files/fetchFile";
-import { server } from "../../shell/networkState";
+import { fetchBlock } from "../../../../sdk/files/fetchFile";
+import { ask } from "../../../../sdk/site/server";
+import { currentHolder } from "../../account/holder";
+import type { Site } from "../../chain/site";
+import type { Holder } from "../../chain/transact";
+import { readItems } from "../../play/items";
+import { useReading } from "../../shell/readings";
+import { itemIdsOf } from "../../wallet/belongings";
+import { assetsOf, worldOf } from "../deeds/contracts";
 import type { Limits } from "../models/readModels";
 import { ContentError } from "../models/refusal";
+
+/** A work with its metadata. */
+export interface ListedWork extends IndexedWork {
+  readonly work: Work;
+}
+
+/** Adds the metadata, and leaves out what is blocked or has none. */
+export async function withMetadata({ server }: Site, rows: readonly IndexedWork[]): Promise<readonly ListedWork[]> {
+  const read = async (row: IndexedWork): Promise<readonly ListedWork[]> => {
+    const cid = row.isBlocked ? undefined : cidIn(row.uri);
+    const bytes = cid && (await fetchBlock({ origins: [server.origin] }, cid, MOST_BYTES.json).catch(() => undefined));
+    const work = bytes && parseFile(workSchema, bytes);
+    return work ? [{ ...row, work }] : [];
+  };
+  return (await Promise.all(rows.map(read))).flat();
+}
+
+/** Reads a work; undefined for any other item. */
+export async function readWork(site: Site, id: string): Promise<ListedWork | undefined> {
+  const row = await ask<IndexedWork>(site.server, `/api/works/${id}`).catch(() => undefined);
+  return (await withMetadata(site, row ? [row] : []))[0];
+}
+
+/** Returns the ids of an account's items on both layers. @param ids Those to look for on layer 1; default: all that the index knows. */
+export async function heldItems({ site, address }: Holder, ids?: readonly string[]): Promise<readonly string[]> {
+  const named = ids ?? (await itemIdsOf(site, address)).rows;
+  const [amounts, inPlay] = await Promise.all([
+    assetsOf(site).read<readonly bigint[]>("balanceOfBatch", [named.map(() => address), named]),
+    readItems(address.toLowerCase()).catch(() => []),
+  ]);
+  return [...new Set([...named.filter((_, at) => amounts[at] !== 0n), ...inPlay.map(({ id }) => `${id}`)])];
+}
+
+/** Reads the works that the account has made or holds. */
+export function useOwnWorks(): readonly (ListedWork & { readonly isHeld: boolean })[] {
+  const holder = currentHolder.value;
+  const owner = holder?.address.toLowerCase();
+  const read = async () => {
+    if (holder === undefined) return [];
+    const { site } = holder;
+    const [made, held, game] = await Promise.all([
+      ask<Page<IndexedWork>>(site.server, `/api/works?maker=${owner}`).then(({ rows }) => withMetadata(site, rows)),
+      heldItems(holder),
+      site.constant(worldOf(site), "GAME"),
+    ]);
+    const others = held.filter((id) => readAssetId(BigInt(id))?.gameId === game && !readAssetId(BigInt(id))?.unique && made.every((each) => each.id !== id));
+    const bought = await Promise.all(others.map((id) => readWork(site, id)));
+    return [...made, ...bought.filter((each) => each !== undefined)].map((each) => ({ ...each, isHeld: held.includes(each.id) }));
+  };
+  return useReading(`works of ${owner}`, read, { topics: [owner] }).value ?? [];
+}
+
+/** Reads a file that the visitor has chosen, unless it is too large. Throws ContentError. */
+export async function chosenBytes(file: File, { BYTES }: Limits): Promise<Uint8Array> {
+  if (file.size > BYTES) throw new ContentError("BYTES", BYTES);
+  return new Uint8Array(await file.arrayBuffer());
+}

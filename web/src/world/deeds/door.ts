@@ -1,0 +1,89 @@
+import type { Lock, Model } from "../../../../protocol/world/scene";
+import { fetchFile } from "../../../../sdk/files/fetchFile";
+import { lockFile, unlockFile } from "../../../../sdk/relay/lock";
+import { RelayError } from "../../../../sdk/relay/relayError";
+import { relayInfo } from "../../../../sdk/relay/relayInfo";
+import { joinRelay, type Visit } from "../../../../sdk/relay/visit";
+import { requireHolder } from "../../account/holder";
+import { HolderError } from "../../chain/holderError";
+import type { Holder } from "../../chain/transact";
+import { signTyped } from "../../chain/wallet";
+import { server } from "../../shell/networkState";
+import { t } from "../../ui/language";
+import { fileKey } from "../land/readScene";
+import { asContentError } from "../models/refusal";
+import { heldItems, readWork } from "../works/works";
+import type { World } from "../world";
+import { buyWork } from "./contracts";
+
+/** Times that a key host is asked after a purchase, and the pause between two: its endpoint may be a block behind. */
+const [ASKINGS, PAUSE_MS] = [8, 2_000];
+
+const SILENT = t("Its key host does not answer now. Try again later: a ticket stays yours.");
+const WORDS: Readonly<Partial<Record<RelayError["code"], string>>> = {
+  NOT_HELD: t("The key host does not see your ticket yet. Try again in a moment."),
+  NOT_VOUCHED: t("The key host does not accept your signature. Check this device’s clock."),
+  BAD_LOCK: t("Its lock is damaged. Its maker must lock it again."),
+};
+
+function inWords(error: unknown): never {
+  throw error instanceof RelayError ? new HolderError(error.code, WORDS[error.code] ?? SILENT) : error;
+}
+
+/** Uses the page's visit, or one that nobody sees. */
+async function withVisit<Result>(given: Visit | undefined, use: (visit: Visit) => Promise<Result>): Promise<Result> {
+  const ignore = (): void => undefined;
+  const visit = given ?? joinRelay(server.origin, { onNear: ignore, onChat: ignore, onState: ignore });
+  return use(visit).catch(inWords).finally(() => given ?? visit.close());
+}
+
+/** Lets the holder sign for a visit's key, once. */
+export const vouch = (visit: Visit, holder: Holder): Promise<void> =>
+  visit.vouch(holder.address, (data) => signTyped(holder, holder.site.home, data)).catch(inWords);
+
+/** Encrypts a model for the holders of an item, with this site's key host. */
+export async function lockWith(item: string, plain: Uint8Array): Promise<{ bytes: Uint8Array; lock: Lock }> {
+  const lock = { item, keyHost: (await relayInfo(server.origin).catch(inWords)).keyHost };
+  return { bytes: await lockFile(plain, lock), lock };
+}
+
+const download = (model: Model): Promise<Uint8Array> =>
+  fetchFile({ origins: [server.origin] }, model).catch((error: unknown) => Promise.reject(asContentError(error)));
+
+/** Throws unless a locked model's file is there, and its key host answers. */
+export async function requireOpenable(given: Visit | undefined, model: Model): Promise<void> {
+  await download(model);
+  const { lock } = model;
+  if (lock && !(await withVisit(given, (visit) => visit.reaches(lock.keyHost)))) throw new HolderError("HOST_SILENT", SILENT);
+}
+
+/** Returns a model's GLB file, which a ticket's holder has opened if it is locked. */
+export async function modelOf(given: Visit | undefined, model: Model): Promise<Uint8Array> {
+  const [file, { lock }] = [await download(model), model];
+  if (lock === undefined) return file;
+  const holder = await requireHolder();
+  return withVisit(given, async (visit) => {
+    await vouch(visit, holder);
+    for (let left = ASKINGS - 1; ; left--) {
+      try {
+        return await unlockFile(file, await visit.keyOf(lock, file));
+      } catch (error) {
+        if (left === 0 || (error as RelayError).code !== "NOT_HELD") throw error;
+        await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
+      }
+    }
+  });
+}
+
+/** Opens the models that a ticket locks on the visitor's parcel, and first buys the ticket if the account has none. */
+export async function enter({ land, content, talk }: World, { item }: Lock): Promise<string> {
+  const [cell, visit] = [land.here.value, talk.value?.visit];
+  const models = new Map(content.value?.locked?.filter(({ lock }) => lock?.item === item).map((model) => [fileKey(model), model]));
+  for (const model of models.values()) await requireOpenable(visit, model);
+  const holder = await requireHolder();
+  if (!(await heldItems(holder, [item])).includes(item))
+    await buyWork(holder, BigInt(item), (await readWork(holder.site, item))?.work.name ?? t("Ticket"));
+  for (const [key, model] of models) land.given.set(key, await modelOf(visit, model));
+  land.reload(cell);
+  return t("The door is open");
+}

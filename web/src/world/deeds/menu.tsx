@@ -1,0 +1,106 @@
+import { WORLD_FILE } from "../../../../protocol/api/siteNetwork";
+import { currentHolder, requireHolder } from "../../account/holder";
+import { money } from "../../account/player";
+import type { Holder } from "../../chain/transact";
+import { cancel, list } from "../../market/orders";
+import { Sell } from "../../market/Sell";
+import { queries, useReading } from "../../shell/readings";
+import { QueryClientProvider } from "@tanstack/preact-query";
+import { t } from "../../ui/language";
+import { showSheet } from "../../ui/Sheet";
+import { isSameAddress, shortHex } from "../../ui/text";
+import { ActionForm } from "../../ui/useAction";
+import { keyOf, type Cell } from "../land/grid";
+import type { Talk } from "../talk/talk";
+import { readWearable } from "../talk/wearable";
+import { heldItems } from "../works/works";
+import type { World } from "../world";
+import { assetsOf, parcelOn } from "./contracts";
+import { vouch } from "./door";
+import { asksOf, parcelName } from "./parcel";
+
+/** Shows the visitor's looks, the parcel's holder, and the world's other pages. */
+export const showMenu = (world: World): Promise<void> =>
+  showSheet(world.placeName(), (done) => (
+    <QueryClientProvider client={queries}>
+      <Menu world={world} done={done} />
+    </QueryClientProvider>
+  ));
+
+function Menu({ world, done }: { readonly world: World; readonly done: () => void }) {
+  const [cell, talk, holder] = [world.land.here.value, world.talk.value, currentHolder.value];
+  const parcel = world.land.grid.value?.get(keyOf(cell));
+  const pages = {
+    "/world/works": t("Works"),
+    "/files": t("Files"),
+    [parcel ? `/complaints?subject=${parcel.id}` : "/complaints"]: t("Complain"),
+  };
+  return (
+    <div class="stack">
+      {parcel?.holder && (
+        <p>
+          <a href={`/players/${parcel.holder}`} onClick={done}>
+            {t("This parcel is held by {holder}", { holder: shortHex(parcel.holder) })}
+          </a>
+        </p>
+      )}
+      {holder && isSameAddress(parcel?.holder, holder.address) && <Sale holder={holder} cell={cell} done={done} />}
+      {talk && <Looks talk={talk} holder={holder} done={done} />}
+      <p class="row">
+        {Object.entries(pages).map(([href, name]) => (
+          <a key={href} href={href} onClick={done}>
+            {name}
+          </a>
+        ))}
+        <a href={`/${WORLD_FILE}`} download>
+          {t("Keep the world in a file")}
+        </a>
+      </p>
+      <p class="muted">{t("Walk with the arrow keys or WASD, or tap the ground. Drag to look round.")}</p>
+    </div>
+  );
+}
+
+function Sale({ holder, cell, done }: { readonly holder: Holder; readonly cell: Cell; readonly done: () => void }) {
+  const read = async () => {
+    const { id } = await parcelOn(holder.site, cell);
+    return { id, asks: await asksOf(holder.site, id) };
+  };
+  const [found, name] = [useReading(`sale ${keyOf(cell)}`, read).value, parcelName(cell)];
+  if (found === undefined) return null;
+  const [order] = found.asks;
+  if (order === undefined) return <Sell name={name} sell={(price) => list(holder, { id: found.id, name }, price).then(done)} />;
+  const label = t("End the offer of {price}", { price: money(BigInt(order.order.unitPrice)) });
+  return <ActionForm label={label} action={() => cancel(holder, order, label).then(done)} />;
+}
+
+function Looks({ talk, holder, done }: { readonly talk: Talk; readonly holder: Holder | undefined; readonly done: () => void }) {
+  const read = async () => {
+    if (holder === undefined) return [];
+    const { site } = holder;
+    const found = (await heldItems(holder)).map(async (id) => {
+      const wearable = await readWearable({ origins: [site.server.origin] }, await assetsOf(site).read<string>("uri", [id]));
+      return wearable ? [{ id, name: wearable.name }] : [];
+    });
+    return (await Promise.all(found)).flat();
+  };
+  const [wearables = [], { account, wears }] = [useReading(`wearables ${holder?.address}`, read).value, talk.shown.value];
+  const show = (id?: string) => async (): Promise<void> => {
+    const signer = await requireHolder();
+    await vouch(talk.visit, signer);
+    talk.shown.value = { account: signer.address.toLowerCase(), ...(id && { wears: id }) };
+    done();
+  };
+  const hide = async (): Promise<void> => {
+    talk.shown.value = {};
+    done();
+  };
+  return (
+    <>
+      {account ? <ActionForm label={t("Hide my account")} action={hide} /> : <ActionForm label={t("Show my account to others")} action={show()} />}
+      {wearables.map(({ id, name }) => (
+        <ActionForm key={id} label={id === wears ? t("Take off {name}", { name }) : t("Wear {name}", { name })} action={show(id === wears ? undefined : id)} />
+      ))}
+    </>
+  );
+}

@@ -1,0 +1,47 @@
+import { useComputed, useSignal } from "@preact/signals";
+import { MOST_CHAT } from "../../../../protocol/world/relay";
+import { t } from "../../ui/language";
+import type { Talk } from "./talk";
+
+export const ChatLog = ({ talk }: { readonly talk: Talk }) => (
+  <ul class="world-log" aria-live="polite" aria-label={t("Chat")}>
+    {talk.lines.value.map((line) => (
+      <li key={line}>
+        <strong translate={false}>{line.name}</strong>{" "}
+        {line.key !== talk.visit.key && (
+          <button class="plain" onClick={() => talk.mute(line.key)}>
+            {t("Mute")}
+          </button>
+        )}{" "}
+        <bdi>{line.text}</bdi>
+      </li>
+    ))}
+  </ul>
+);
+
+export function ChatForm({ talk }: { readonly talk: Talk }) {
+  const [typed, count] = [useSignal(""), useComputed(() => talk.others.value.length).value];
+  const isConnected = talk.isConnected.value;
+  const submit = (event: Event): void => {
+    event.preventDefault();
+    if (typed.value.trim() === "" || !isConnected) return;
+    void talk.say(typed.value.trim());
+    typed.value = "";
+    // The keys walk again.
+    (document.activeElement as HTMLElement | null)?.blur();
+  };
+  const hint = count === 0 ? t("Nobody is near") : t("Say something to {count} nearby", { count });
+  return (
+    <form onSubmit={submit}>
+      <input
+        aria-label={t("Say")}
+        placeholder={isConnected ? hint : t("Connecting again…")}
+        maxLength={MOST_CHAT}
+        enterKeyHint="send"
+        value={typed.value}
+        onInput={({ currentTarget }) => (typed.value = currentTarget.value)}
+      />
+      <button>{t("Say")}</button>
+    </form>
+  );
+}

@@ -1,0 +1,97 @@
+import "../world.css";
+import { useSignal, type Signal } from "@preact/signals";
+import { useLocation } from "preact-iso/router";
+import { MOST, type Work } from "../../../../protocol/world/scene";
+import { HolderFrame, type HolderProps } from "../../account/HolderFrame";
+import { HolderError } from "../../chain/holderError";
+import { useReading } from "../../shell/readings";
+import { SelectField, TextField } from "../../ui/fields";
+import { t } from "../../ui/language";
+import { parseAmount } from "../../ui/text";
+import { ActionForm, Failure, useAction } from "../../ui/useAction";
+import { readModels } from "../models/readModels";
+import { pictureOf } from "../view/picture";
+import { limitsOf, publishWork, sendFiles, unsentOf } from "./publishWork";
+import { chosenBytes } from "./works";
+import { KINDS } from "./WorksPage";
+
+const HINTS = {
+  model: t("Buyers find it among their pieces when they build."),
+  wearable: t("It sits with its origin on top of the head, within a cube of one metre."),
+  ticket: t("When you build, you can lock any piece with it. Only its holders see that piece."),
+};
+
+export const PublishPage = () => <HolderFrame title={t("Publish a work")} back="/world/works" Content={Publish} />;
+
+function Publish({ holder }: HolderProps) {
+  const unsent = useReading(`unsent ${holder.address}`, () => unsentOf(holder)).value;
+  return (
+    <div class="column">
+      {unsent && (
+        <ActionForm label={t("Upload it now")} action={() => sendFiles(holder, unsent).then(() => t("Everybody can see it now"))}>
+          <p class="note">{t("Your last work is published, but its files are only in this browser.")}</p>
+        </ActionForm>
+      )}
+      <Form holder={holder} />
+    </div>
+  );
+}
+
+function Form({ holder }: HolderProps) {
+  const [chosen, name, description, price, cap] = [useSignal("model"), useSignal(""), useSignal(""), useSignal(""), useSignal("1000")];
+  const [royalty, bound, isLocked] = [useSignal("500"), useSignal(false), useSignal(true)];
+  const [model, reading] = [useSignal<{ bytes: Uint8Array; picture: string | undefined } | undefined>(undefined), useAction()];
+  const [kind, { route }] = [chosen.value as Work["kind"], useLocation()];
+  const choose = (file: File | undefined): void =>
+    reading.run(async () => {
+      model.value = undefined;
+      const bytes = file && (await chosenBytes(file, limitsOf(kind)));
+      model.value = bytes && { bytes, picture: await pictureOf(readModels([{ bytes }], limitsOf(kind))) };
+    });
+  const publish = async (): Promise<void> => {
+    const refuse = (words: string): never => {
+      throw new HolderError("BAD_WORK", words);
+    };
+    const [title, own] = [name.value.trim(), kind === "ticket" ? undefined : (model.value ?? refuse(t("Choose a GLB file.")))];
+    if (title === "" || title.length > MOST.name || description.value.length > MOST.description)
+      refuse(t("Give a name of at most {name} characters, and a description of at most {description}.", MOST));
+    if (!/^[1-9]\d{0,11}$/.test(cap.value.trim())) refuse(t("Give the number of pieces, such as 100."));
+    if (own) readModels([{ bytes: own.bytes }], limitsOf(kind));
+    await publishWork(holder, {
+      ...{ kind, name: title, description: description.value, model: own?.bytes, picture: own?.picture },
+      ...{ isLocked: kind === "model" && isLocked.value, cap: BigInt(cap.value), bound: bound.value },
+      ...{ royaltyBps: Number(royalty.value), price: parseAmount(price.value, holder.site.cos) },
+    });
+    route("/world/works");
+  };
+  return (
+    <ActionForm look="primary" label={t("Publish")} action={publish}>
+      <SelectField label={t("Kind")} value={chosen} options={Object.entries(KINDS)} />
+      <p class="muted" key={kind}>{HINTS[kind]}</p>
+      <div hidden={kind === "ticket"}>
+        <label>
+          {t("GLB file")}
+          <input type="file" accept=".glb" onChange={({ currentTarget }) => choose(currentTarget.files?.[0])} />
+        </label>
+        <Failure problem={reading.problem} />
+        {model.value?.picture && <img src={model.value.picture} width="240" alt={t("Picture of the model")} />}
+      </div>
+      <TextField label={t("Name")} value={name} />
+      <TextField label={t("Description")} value={description} />
+      <div class="pair">
+        <TextField label={t("Price in COS")} value={price} />
+        <TextField label={t("Number of pieces")} value={cap} />
+      </div>
+      <SelectField label={t("Your part of each resale")} value={royalty} options={[0, 250, 500, 1_000].map((bps) => [`${bps}`, `${bps / 100} %`])} />
+      <Check label={t("A buyer cannot pass it on")} value={bound} />
+      {kind === "model" && <Check label={t("Only buyers get the file. They can still copy it.")} value={isLocked} />}
+    </ActionForm>
+  );
+}
+
+const Check = ({ label, value }: { readonly label: string; readonly value: Signal<boolean> }) => (
+  <label class="check">
+    <input type="checkbox" checked={value.value} onChange={({ currentTarget }) => (value.value = currentTarget.checked)} />
+    {label}
+  </label>
+);

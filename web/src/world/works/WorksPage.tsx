@@ -1,0 +1,135 @@
+import "../../market/market.css";
+import "../world.css";
+import { useSignal } from "@preact/signals";
+import { useLocation } from "preact-iso/router";
+import type { Page } from "../../../../protocol/api/indexApi";
+import type { IndexedWork } from "../../../../protocol/api/worldApi";
+import { fetchFile } from "../../../../sdk/files/fetchFile";
+import { ask } from "../../../../sdk/site/server";
+import { currentHolder, requireHolder } from "../../account/holder";
+import { SiteFrame } from "../../account/HolderFrame";
+import { currentSite } from "../../chain/currentSite";
+import type { Site } from "../../chain/site";
+import { transact } from "../../chain/transact";
+import { useReading } from "../../shell/readings";
+import { AmountField } from "../../ui/fields";
+import { Icon } from "../../ui/Icon";
+import { t } from "../../ui/language";
+import { Age, Empty, Section, Skeleton } from "../../ui/parts";
+import { showSheet } from "../../ui/Sheet";
+import { amountText, isSameAddress, parseAmount, shortHex } from "../../ui/text";
+import { ActionForm } from "../../ui/useAction";
+import { buyWork, worldOf } from "../deeds/contracts";
+import { UNPLACED, WEARABLE, readModels } from "../models/readModels";
+import { useOwnWorks, withMetadata, type ListedWork } from "./works";
+
+export const KINDS = { model: t("Model"), wearable: t("Wearable"), ticket: t("Ticket") };
+
+/** The works that anybody has published, and the account's own. */
+export const WorksPage = () => (
+  <SiteFrame title={t("Works")} back="/world">
+    <p>{t("Models to build with, things to wear, and tickets that open doors. Anybody can publish one, and nobody has checked them.")}</p>
+    <p>
+      <a class="button primary" href="/world/publish">
+        {t("Publish a work")}
+      </a>
+    </p>
+    {currentSite.value && <Lists site={currentSite.value} />}
+  </SiteFrame>
+);
+
+function Lists({ site }: { readonly site: Site }) {
+  const [{ before }, own] = [useLocation().query, useOwnWorks()];
+  const read = async () => {
+    const { rows, next } = await ask<Page<IndexedWork>>(site.server, `/api/works${before ? `?before=${encodeURIComponent(before)}` : ""}`);
+    return { next, rows: await withMetadata(site, rows.filter(({ price }) => price !== "0")) };
+  };
+  const reading = useReading(`works ${before}`, read, { topics: [site.contracts.World] });
+  const { rows, next } = reading.value ?? {};
+  return (
+    <>
+      {own.length > 0 && (
+        <Section title={t("Your works")}>
+          <ul class="games">
+            {own.map((each) => (
+              <Tile key={each.id} site={site} listed={each} isOwn />
+            ))}
+          </ul>
+        </Section>
+      )}
+      <Section title={t("For sale")}>
+        <Age of={reading} source={t("This site’s server")} />
+        {rows === undefined ? <Skeleton /> : rows.length === 0 ? <Empty text={t("None so far.")} /> : (
+          <ul class="games">
+            {rows.map((each) => (
+              <Tile key={each.id} site={site} listed={each} />
+            ))}
+          </ul>
+        )}
+        {next && <a href={`/world/works?before=${encodeURIComponent(next)}`}>{t("Older")}</a>}
+      </Section>
+    </>
+  );
+}
+
+function Tile({ site, listed, isOwn = false }: { readonly site: Site; readonly listed: ListedWork; readonly isOwn?: boolean }) {
+  const { id, maker, price, cap, sold, bound, work } = listed;
+  const { name, model } = work;
+  const left = BigInt(cap) - BigInt(sold);
+  const buy = async (): Promise<string> => {
+    if (model) await (await import("../deeds/door")).requireOpenable(undefined, model);
+    await buyWork(await requireHolder(), BigInt(id), name);
+    return t("{name} is yours", { name });
+  };
+  const facts = [KINDS[work.kind], t("by {maker}", { maker: shortHex(maker) }), t("{left} left", { left }), bound && t("cannot be passed on")];
+  return (
+    <li>
+      <div class="ware">
+        <Picture site={site} listed={listed} />
+        <h3><bdi>{name}</bdi></h3>
+        <p><bdi>{work.description}</bdi></p>
+        <p>{facts.filter(Boolean).join(" · ")}</p>
+        {!isOwn && left > 0n && <ActionForm look="primary" label={t("Buy for {price}", { price: amountText(BigInt(price), site.cos) })} action={buy} />}
+        {isOwn && isSameAddress(currentHolder.value?.address, maker) && <Price site={site} listed={listed} />}
+        {!isOwn && <p><a href={`/complaints?subject=${id}`}>{t("Complain")}</a></p>}
+      </div>
+    </li>
+  );
+}
+
+/** The work's picture; without one, a small model is drawn. */
+function Picture({ site, listed: { id, work: { picture, model } } }: { readonly site: Site; readonly listed: ListedWork }) {
+  const draw = async (): Promise<string | undefined> => {
+    if (picture) return `/files/${picture.cid}`;
+    if (model === undefined || model.lock) return undefined;
+    if (model.size > WEARABLE.BYTES) return undefined;
+    const bytes = await fetchFile({ origins: [site.server.origin] }, model);
+    // As few triangles as a wearable has: a list must not stall.
+    return (await import("../view/picture")).pictureOf(readModels([{ bytes }], { ...UNPLACED, TRIANGLES: WEARABLE.TRIANGLES }));
+  };
+  const url = useReading(`picture ${id}`, () => draw().catch(() => undefined)).value;
+  return <div class="work-picture">{url ? <img src={url} alt="" /> : <Icon name={model ? "world" : "ticket"} />}</div>;
+}
+
+function Price({ site, listed: { id, price } }: { readonly site: Site; readonly listed: ListedWork }) {
+  const typed = useSignal("");
+  const set = async (label: string, wanted: bigint): Promise<string> => {
+    await transact(await requireHolder(), { label, call: worldOf(site).call("setPrice", [id, wanted]) });
+    return label;
+  };
+  const change = async (): Promise<string> => {
+    await showSheet(t("Change the price"), (done) => (
+      <ActionForm look="primary" label={t("Go on")} action={async () => void (parseAmount(typed.value, site.cos) && done())}>
+        <AmountField label={t("Price in COS")} value={typed} unit={site.cos} held={undefined} />
+      </ActionForm>
+    ));
+    const wanted = parseAmount(typed.value, site.cos);
+    return set(t("Sell for {price}", { price: amountText(wanted, site.cos) }), wanted);
+  };
+  return (
+    <>
+      <ActionForm label={t("Change the price")} action={change} />
+      {price !== "0" && <ActionForm look="plain" label={t("End the sale")} action={() => set(t("End the sale"), 0n)} />}
+    </>
+  );
+}
