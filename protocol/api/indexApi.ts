@@ -3,18 +3,18 @@ import * as z from "zod";
 /* Answers of the index's API. The server describes itself by these schemas; pages import their types only. */
 
 const hex = z.string().regex(/^0x[0-9a-f]*$/);
-const address = z.string().regex(/^0x[0-9a-f]{40}$/);
-const hash = z.string().regex(/^0x[0-9a-f]{64}$/);
-const amount = z
+export const address = z.string().regex(/^0x[0-9a-f]{40}$/);
+export const hash = z.string().regex(/^0x[0-9a-f]{64}$/);
+export const amount = z
   .string()
   .regex(/^-?\d+$/)
   .describe("A whole number in decimal digits.");
-const time = z.number().describe("Unix seconds.");
-const count = z.number();
+export const time = z.number().describe("Unix seconds.");
+export const count = z.number();
 const chainId = z.number().describe("Chain id; 0 is layer 2.");
 const values = z.record(z.string(), z.unknown());
 
-const place = z.object({ block: count, time, transaction: hash });
+export const place = z.object({ block: count, time, transaction: hash });
 export type Place = z.infer<typeof place>;
 
 export const pageOf = <Row extends z.ZodType>(row: Row) =>

@@ -11,6 +11,13 @@ import type {
   ReplayData,
   Validators,
 } from "../../protocol/api/indexApi";
+import type {
+  ComplaintAnswer,
+  IndexedComplaint,
+  IndexedParcel,
+  IndexedWork,
+  ListedFile,
+} from "../../protocol/api/worldApi";
 
 /** Chain id under which layer 2 is indexed; its blocks are batches. */
 export const LAYER2 = 0;
@@ -143,12 +150,34 @@ export interface Facts {
   order: IndexedOrder & { readonly checkedAt: string; readonly isSuspended?: boolean };
   /** Id of an order, by its maker and hash. */
   made: string;
+  /** The counter that a maker's orders need, once it was raised. */
+  counter: string;
   /** By game and number. */
   quest: IndexedQuest;
   /** By quest and player. */
   rewarded: true;
   /** Bits, by game and player. */
   achieved: string;
+  /** By {@link parcelId}. */
+  parcel: Omit<IndexedParcel, "isBlocked" | "isForSale">;
+  /** Place of a parcel, by its id in `GameAssets`. */
+  land: { readonly x: number; readonly y: number };
+  /** By {@link workId}. */
+  work: Omit<IndexedWork, "isBlocked">;
+  /** By maker and {@link workId}. */
+  published: true;
+  /** By its account, and again by {@link ALL}; then by the key of the event that listed it. */
+  listed: ListedFile;
+  /** By account and digest. */
+  listing: { readonly key: string; readonly size: number };
+  /** By {@link complaintId}. */
+  complaint: Omit<IndexedComplaint, "blockedUntil" | "parcel" | "isWork">;
+  /** By subject and {@link complaintId}. */
+  accused: true;
+  /** By {@link complaintId} and the key of its event. */
+  answer: ComplaintAnswer;
+  /** End of a block, by its subject. */
+  blocked: number;
   /** The rest has one value each, under the id {@link ONLY}. */
   head: string;
   frozen: number;
@@ -164,6 +193,7 @@ export interface Facts {
 }
 
 export const ONLY = "only";
+export const ALL = "all";
 
 /** Fewest active validators with which a signer set can be renewed. */
 export const LEAST_SIGNERS = 4;
@@ -177,6 +207,15 @@ export const laneId = (source: number, target: number): string => `${source}-${t
 export const sortable = (value: number, digits: number): string => value.toString(16).padStart(digits, "0");
 
 export const replayId = (postedAt: number, hash: string): string => `${sortable(postedAt, 9)}:${hash}`;
+
+/** Sorts by the distance from the centre. */
+export const parcelId = (x: number, y: number): string =>
+  sortable(x * x + y * y, 6) + sortable(y + 2_048, 3) + sortable(x + 2_048, 3);
+
+/** An item's number in its game, which sorts by age. Items of other games have the same. */
+export const workId = (item: string): string => sortable(Number(BigInt.asUintN(48, BigInt(item) >> 128n)), 12);
+
+export const complaintId = (id: number): string => sortable(id, 13);
 
 /** Key of an event. `chain` is the chain's position in the configuration. */
 export const eventKey = (time: number, chain: number, block: number, index: number): string =>

@@ -7,7 +7,7 @@ import type { SqlEngine, StoreLocation } from "../../runtime/sql/sqlEngine";
 import { LAYER2, LAYER2_POSITION, sortable, type Facts } from "./facts";
 
 /** Version of tables and facts. An index is rebuilt, never migrated. */
-const VERSION = 5;
+const VERSION = 6;
 /** Arbitrary constant of this program; PostgreSQL only. */
 const ADVISORY_LOCK = 7_117_004;
 const ROWS_AT_ONCE = 500;
@@ -135,6 +135,18 @@ export class IndexStore {
       prefix,
       prefix + before,
     ]);
+    return new Map(found.map(([id, value]) => [id.slice(prefix.length), value]));
+  }
+
+  /** Like `factsUnder`, but ascending from `after`. */
+  async factsAfter<Kind extends keyof Facts>(
+    kind: Kind,
+    prefix: string,
+    after: string,
+    limit: number,
+  ): Promise<Map<string, Facts[Kind]>> {
+    const range = [prefix + after, `${prefix}~`];
+    const found = await this.factsWhere(kind, `id > ? and id < ? order by id limit ${limit}`, range);
     return new Map(found.map(([id, value]) => [id.slice(prefix.length), value]));
   }
 

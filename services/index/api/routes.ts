@@ -15,6 +15,7 @@ import { search } from "./queries/search";
 import { certifiersOf, rotationOf } from "./queries/signatures";
 import { findSlashing, slashingOf, statementsOf } from "./queries/slashings";
 import { suppliesOf } from "./queries/supplies";
+import { WORLD_ROUTES } from "./worldRoutes";
 
 const { whole, hash, address, lane, batch, key } = PARAMETER;
 const BY_NUMBER = { ...PAGING, before: whole.prefault("999999999999999") };
@@ -356,4 +357,5 @@ export const ROUTES: readonly Route[] = [
     answer: operationsOf,
   }),
   ...PLAY_ROUTES,
+  ...WORLD_ROUTES,
 ];

@@ -118,7 +118,13 @@ export class ChainFollower {
       });
     }
     const times = await this.timesOf([...logs.map(({ blockNumber }) => blockNumber), to], signal);
-    const shared = { changes, transfers: new Map(), gateways: this.deps.gateways, now: this.now() };
+    const shared = {
+      changes,
+      transfers: new Map(),
+      definitions: new Map(),
+      gateways: this.deps.gateways,
+      now: this.now(),
+    };
     for (const log of logs)
       this.handle(log, names.get(log.address) as string, times.get(log.blockNumber) as number, shared);
     return { block: Number(to), time: times.get(to) as number };
@@ -128,7 +134,7 @@ export class ChainFollower {
     log: ChainLog,
     contract: string,
     time: number,
-    shared: Pick<Occurrence, "changes" | "transfers" | "gateways" | "now">,
+    shared: Pick<Occurrence, "changes" | "transfers" | "definitions" | "gateways" | "now">,
   ): void {
     const { chainId, position } = this.chain.config;
     const known = CONTRACTS[contract];

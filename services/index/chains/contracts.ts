@@ -2,6 +2,7 @@ import type { Interface } from "ethers";
 import { COS_STAKING } from "../../../protocol/abi/cosStaking";
 import { COS_TOKEN } from "../../../protocol/abi/cosToken";
 import { DELEGATION } from "../../../protocol/abi/delegation";
+import { FILES } from "../../../protocol/abi/files";
 import { GAME_ASSETS } from "../../../protocol/abi/gameAssets";
 import { GAME_ENGINE } from "../../../protocol/abi/gameEngine";
 import { GAME_QUESTS } from "../../../protocol/abi/gameQuests";
@@ -23,14 +24,17 @@ import { STATE_CHANNELS } from "../../../protocol/abi/stateChannels";
 import { VALIDATOR_REGISTRY } from "../../../protocol/abi/validatorRegistry";
 import { VAULT } from "../../../protocol/abi/vault";
 import { VESTING } from "../../../protocol/abi/vesting";
+import { WORLD } from "../../../protocol/abi/world";
 import type { DecodedLog } from "./decodeLog";
 import type { Handlers } from "../handlers/handler";
 import { LANE_HANDLERS } from "../handlers/laneHandlers";
+import { MARKET_HANDLERS } from "../handlers/marketHandlers";
 import { QUEST_HANDLERS } from "../handlers/questHandlers";
 import { ACCESS_MANAGER, ROLE_HANDLERS } from "../handlers/roleHandlers";
 import { ROLLUP_HANDLERS } from "../handlers/rollupHandlers";
 import { STAKE_HANDLERS } from "../handlers/stakeHandlers";
 import { TOKEN_HANDLERS } from "../handlers/tokenHandlers";
+import { ASSET_HANDLERS, FILES_HANDLERS, WORLD_HANDLERS } from "../handlers/worldHandlers";
 
 /** Contracts that emit events, by their names in a deployment's record. */
 export const CONTRACTS: Readonly<Record<string, { readonly abi: Interface; readonly handlers?: Handlers }>> = {
@@ -58,10 +62,12 @@ export const CONTRACTS: Readonly<Record<string, { readonly abi: Interface; reado
   GameRegistry: { abi: GAME_REGISTRY },
   GameRevenue: { abi: GAME_REVENUE },
   GameEngine: { abi: GAME_ENGINE },
-  GameAssets: { abi: GAME_ASSETS },
+  GameAssets: { abi: GAME_ASSETS, handlers: ASSET_HANDLERS },
   GameQuests: { abi: GAME_QUESTS, handlers: QUEST_HANDLERS },
-  Marketplace: { abi: MARKETPLACE },
+  Marketplace: { abi: MARKETPLACE, handlers: MARKET_HANDLERS },
   StateChannels: { abi: STATE_CHANNELS },
+  World: { abi: WORLD, handlers: WORLD_HANDLERS },
+  Files: { abi: FILES, handlers: FILES_HANDLERS },
 };
 
 /** Arguments by which a contract's events are found, and the kind of thing that each names. */
@@ -72,6 +78,7 @@ const NAMING: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   Marketplace: { id: "item" },
   Rollup: { batchHash: "batch" },
   RollupVault: { id: "item", itemId: "item", leaf: "leaf", gameId: "game", exitHash: "exit" },
+  World: { id: "item", itemId: "item" },
 };
 
 /** Lists the addresses and things that an event names. */

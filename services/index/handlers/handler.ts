@@ -1,4 +1,5 @@
 import type { IndexedEvent, IndexedMessage, Place } from "../../../protocol/api/indexApi";
+import type { IndexedWork } from "../../../protocol/api/worldApi";
 import type { Changes } from "../changes";
 
 /** An event of a final block, with all that its handler may change. */
@@ -12,6 +13,8 @@ export interface Occurrence extends IndexedEvent {
   readonly number: (name: string) => number;
   /** Tokens that the messages of the same blocks move, by message id. */
   readonly transfers: Map<string, NonNullable<IndexedMessage["transfer"]>>;
+  /** Items that the same blocks have defined, by their ids. */
+  readonly definitions: Map<string, Pick<IndexedWork, "uri" | "cap" | "bound">>;
   /** Gateways of the indexed chains, by chain id. */
   readonly gateways: ReadonlyMap<number, string>;
   /** Unix seconds at which the block was read. */

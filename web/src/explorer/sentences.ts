@@ -217,6 +217,16 @@ export const SENTENCES: Readonly<Record<string, string>> = untranslated({
   "Marketplace.Deposited": "{account} paid {amount_coin} into the market",
   "Marketplace.FeesCredited": "Game {gameId} earned {amount_token}",
 
+  ParcelClaimed: "{holder} claimed the parcel at {x}, {y}",
+  ParcelBuilt: "{holder} built on the parcel at {x}, {y}",
+  WorkPriced: "{maker} priced a work at {price_cos}",
+  WorkBought: "{buyer} bought a work for {price_cos}",
+  FileKept: "{account} listed or dropped a file",
+  Complained: "{plaintiff} opened complaint {complaintId}",
+  ComplaintAnswered: "{account} answered complaint {complaintId}",
+  ComplaintRuled: "The arbiter ruled on complaint {complaintId}",
+  ComplaintLapsed: "Complaint {complaintId} lapsed without a ruling",
+
   RoleGranted: "{account} got a role",
   RoleRevoked: "{account} lost a role",
   RoleLabel: "A role was named",

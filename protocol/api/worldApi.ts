@@ -1,0 +1,58 @@
+import * as z from "zod";
+import { address, amount, count, hash, place, time } from "./indexApi";
+
+/* The index's answers about land, works, files and complaints. Pages import their types only. */
+
+/** Longest URI of a work that the index keeps. */
+export const MOST_URI_CHARACTERS = 512;
+
+const file = z.object({ cid: z.string(), size: count.describe("Bytes.") });
+
+export const parcelSchema = z
+  .object({
+    ...{ x: count, y: count, id: amount.describe("Its id in `GameAssets`.") },
+    holder: address.optional().describe("The vault while the parcel is on layer 2. Absent if it was burned."),
+    scene: file.optional().describe("Absent if it is empty, burned or blocked."),
+    isBlocked: z.boolean().describe("True while a ruling blocks the parcel, or the file of its scene."),
+    isForSale: z.boolean().describe("True if this index has an ask of its holder that is not expired or cancelled."),
+  })
+  .describe("A claimed parcel of land.");
+export type IndexedParcel = z.infer<typeof parcelSchema>;
+
+export const indexedWorkSchema = z
+  .object({
+    id: amount.describe("Its id in `GameAssets`."),
+    maker: address,
+    uri: z.string().describe(`Empty if it has more than ${MOST_URI_CHARACTERS} characters.`),
+    price: amount.describe("Wei of COS; 0 if it is not for sale."),
+    ...{ cap: amount, sold: amount, bound: z.boolean() },
+    isBlocked: z.boolean().describe("True while a ruling blocks the work, or the file of its metadata."),
+  })
+  .describe("A model, a wearable or a ticket that anybody has published.");
+export type IndexedWork = z.infer<typeof indexedWorkSchema>;
+
+export const listedFileSchema = file.extend({ account: address }).describe("A file that an account wants kept.");
+export type ListedFile = z.infer<typeof listedFileSchema>;
+
+const subject = hash.describe("A file's SHA-256 digest, or the id of a parcel or a work.");
+
+export const blockedSchema = z.object({ subject, until: time });
+export type BlockedSubject = z.infer<typeof blockedSchema>;
+
+export const complaintSchema = z.object({
+  ...{ id: count, subject, plaintiff: address, reason: z.string(), opened: place },
+  answers: count.describe("Their number; `/complaints/{id}/answers` has them."),
+  closed: place
+    .extend({
+      outcome: z.enum(["upheld", "dismissed", "lapsed"]),
+      until: time.optional().describe("End of the block that an upheld complaint has set; 0 lifted one."),
+    })
+    .optional(),
+  blockedUntil: time.describe("End of the subject's block by all rulings; 0 if it is not blocked now."),
+  parcel: z.object({ x: count, y: count }).optional().describe("The subject, if it is a parcel."),
+  isWork: z.boolean(),
+});
+export type IndexedComplaint = z.infer<typeof complaintSchema>;
+
+export const answerSchema = place.extend({ account: address, text: z.string() });
+export type ComplaintAnswer = z.infer<typeof answerSchema>;

@@ -1,0 +1,75 @@
+import { toBeHex } from "ethers";
+import type { IndexedComplaint, IndexedParcel, IndexedWork } from "../../../../protocol/api/worldApi";
+import { cidIn, digestOf } from "../../../../protocol/files/cid";
+import { workId, type Facts } from "../../facts";
+import { chunksOf } from "../../indexStore";
+import type { Index } from "../route";
+
+/** Parcels whose orders one statement finds. */
+const PARCELS_AT_ONCE = 100;
+
+/** Returns the time of the home chain's last block that was read; blocks end and orders expire by it. */
+export async function chainTime({ store, home }: Index): Promise<number> {
+  return (await store.fact("cursor", home?.config.chainId ?? ""))?.time ?? 0;
+}
+
+/** Returns the end of the block of each subject that is blocked now. */
+async function blocksOf(index: Index, subjects: readonly string[]): Promise<ReadonlyMap<string, number>> {
+  const [ends, now] = [await index.store.facts("blocked", subjects), await chainTime(index)];
+  return new Map([...ends].filter(([, until]) => until > now));
+}
+
+/** Returns the subjects by which an item can be blocked: its id, and its file. */
+const subjectsOf = (id: string, cid: string | undefined): string[] => [
+  toBeHex(id, 32),
+  ...(cid === undefined ? [] : [digestOf(cid)]),
+];
+
+/** Returns the ids of the parcels whose holders have a stored ask that has not ended. */
+async function forSale(index: Index, parcels: readonly Facts["parcel"][]): Promise<ReadonlySet<string>> {
+  const holders = new Map(parcels.map(({ id, holder }) => [id, holder]));
+  const asks: Facts["order"]["order"][] = [];
+  for (const ids of chunksOf([...holders.keys()], PARCELS_AT_ONCE)) {
+    const ranges = ids.map(() => "(kind = 'order' and id > ? and id < ?)").join(" or ");
+    const bounds = ids.flatMap((id) => [`${id}:`, `${id}:~`]);
+    const found = await index.store.bodies<Facts["order"]>(`select body from index_facts where ${ranges}`, bounds);
+    asks.push(...found.map(({ order }) => order).filter(({ id, maker }) => holders.get(id) === maker));
+  }
+  const counters = await index.store.facts("counter", [...new Set(asks.map(({ maker }) => maker))]);
+  const now = await chainTime(index);
+  const open = asks.filter(
+    ({ maker, counter, expiry }) => BigInt(expiry) > now && BigInt(counter) >= BigInt(counters.get(maker) ?? 0),
+  );
+  return new Set(open.map(({ id }) => id));
+}
+
+export async function shownParcels(index: Index, parcels: readonly Facts["parcel"][]): Promise<IndexedParcel[]> {
+  const subjects = parcels.map(({ id, scene }) => subjectsOf(id, scene?.cid));
+  const [blocked, offered] = [await blocksOf(index, subjects.flat()), await forSale(index, parcels)];
+  return parcels.map(({ scene, ...parcel }, at) => {
+    const isBlocked = subjects[at]?.some((subject) => blocked.has(subject)) === true;
+    const isShown = !isBlocked && parcel.holder !== undefined;
+    return { ...parcel, scene: isShown ? scene : undefined, isBlocked, isForSale: offered.has(parcel.id) };
+  });
+}
+
+export async function shownWorks(index: Index, works: readonly Facts["work"][]): Promise<IndexedWork[]> {
+  const subjects = works.map(({ id, uri }) => subjectsOf(id, cidIn(uri)));
+  const blocked = await blocksOf(index, subjects.flat());
+  return works.map((work, at) => ({ ...work, isBlocked: subjects[at]?.some((each) => blocked.has(each)) === true }));
+}
+
+export async function shownComplaints(
+  index: Index,
+  complaints: readonly Facts["complaint"][],
+): Promise<IndexedComplaint[]> {
+  const subjects = complaints.map(({ subject }) => subject);
+  const ids = subjects.map((subject) => `${BigInt(subject)}`);
+  const blocked = await blocksOf(index, subjects);
+  const [land, works] = [await index.store.facts("land", ids), await index.store.facts("work", ids.map(workId))];
+  return complaints.map((complaint) => {
+    const id = `${BigInt(complaint.subject)}`;
+    const about = { parcel: land.get(id), isWork: works.get(workId(id))?.id === id };
+    return { ...complaint, blockedUntil: blocked.get(complaint.subject) ?? 0, ...about };
+  });
+}
