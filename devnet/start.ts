@@ -62,7 +62,7 @@ async function run(once: boolean, signal: AbortSignal): Promise<void> {
       say(`${reason}: compiling the contracts`);
       await compileContracts();
     });
-  const { network, pages, tokens, stockShop, stop } = await startPlayground({
+  const { network, pages, tokens, stockShop, seedTown, stop } = await startPlayground({
     directory: resolve(DATA, "local"),
     artifacts,
     onProgress: say,
@@ -71,8 +71,8 @@ async function run(once: boolean, signal: AbortSignal): Promise<void> {
     signal.removeEventListener("abort", quit);
     if (once) await runOnce(network, pages, tokens, signal);
     else {
-      for (const work of [stockShop(), playAsPrograms(pages, signal)])
-        work.catch((error: unknown) => signal.aborted || say(`the shop or the programs have failed: ${String(error)}`));
+      for (const work of [seedTown(), stockShop(), playAsPrograms(pages, signal)])
+        work.catch((error: unknown) => signal.aborted || say(`the town, the shop or the programs have failed: ${String(error)}`));
       await runLive(network, pages, tokens, signal);
     }
   } finally {

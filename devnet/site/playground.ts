@@ -33,6 +33,8 @@ export interface Playground {
   readonly tokens: LocalTokens;
   /** Offers the samples' items, once, as `cos-gamenet items` does. */
   stockShop(): Promise<void>;
+  /** Builds the town, once. */
+  seedTown(): Promise<void>;
   stop(): Promise<void>;
 }
 
@@ -69,7 +71,7 @@ export async function startPlayground({ artifacts, port, ...given }: PlaygroundO
       passDays: (days) => passTime(network, days * 86_400, pages.moved),
     });
     onProgress(`${pages.url}: ready for players`);
-    let stocked: Promise<void> | undefined;
+    let [stocked, seeded]: (Promise<void> | undefined)[] = [];
     return {
       network,
       pages,
@@ -77,6 +79,7 @@ export async function startPlayground({ artifacts, port, ...given }: PlaygroundO
       tokens,
       stop,
       stockShop: () => (stocked ??= stockHeist(pages.url, shopkeeper.privateKey)),
+      seedTown: () => (seeded ??= import("../town/seedTown").then(({ seedTown }) => seedTown(pages.url))),
     };
   } catch (error) {
     await stop();

@@ -1,0 +1,60 @@
+import { Contract, MaxUint256, Wallet, parseEther, type ContractTransactionResponse } from "ethers";
+import { COS_TOKEN } from "../../protocol/abi/cosToken";
+import { WORLD } from "../../protocol/abi/world";
+import { digestOf, fileIdOf } from "../../protocol/files/cid";
+import { jsonFile, type Work } from "../../protocol/world/scene";
+import { withStudio, type Studio } from "../../sdk/command/studio";
+import { uploadFiles } from "../../sdk/files/uploadFiles";
+import { lockFile } from "../../sdk/relay/lock";
+import { relayInfo } from "../../sdk/relay/relayInfo";
+import { CROWN, TOP_HAT, TREASURE, townPlan } from "./townPlan";
+
+/** Enough for each call. An estimate would fail while the call before it is not mined. */
+const GAS = 500_000;
+
+const WORKS: readonly (Omit<Work, "model"> & { readonly model?: Uint8Array; readonly price: string })[] = [
+  { kind: "ticket", name: "Treasury ticket", description: "Shows what the Treasury holds, east of the plaza.", price: "5" },
+  { kind: "wearable", name: "Top hat", description: "For an evening at the tables.", model: TOP_HAT, price: "10" },
+  { kind: "wearable", name: "Crown", description: "No game comes with it.", model: CROWN, price: "50" },
+];
+
+/** Builds the town of a local network as any visitor could: with a new key, the faucet's coins, and the site's uploads. */
+export const seedTown = (site: string): Promise<void> =>
+  withStudio({ site, key: Wallet.createRandom().privateKey, say: () => undefined }, build);
+
+async function build({ server: { origin }, network, wallet, contracts }: Studio): Promise<void> {
+  const [world, cos] = [new Contract(contracts.World, WORLD, wallet), new Contract(contracts.COSToken, COS_TOKEN, wallet)];
+  let nonce = 0;
+  const send = (to: Contract, name: string, ...args: unknown[]) =>
+    to.getFunction(name)(...args, { nonce: nonce++, gasLimit: GAS }) as Promise<ContractTransactionResponse>;
+
+  const works = [];
+  for (const { model, price, ...words } of WORKS) {
+    const metadata = jsonFile({ ...words, ...(model && { model: fileIdOf(model) }) });
+    const sent = await send(world, "publish", `ipfs://${fileIdOf(metadata).cid}`, 1_000, false, 500, parseEther(price));
+    works.push({ sent, files: model ? [metadata, model] : [metadata] });
+  }
+  await send(cos, "approve", contracts.World, MaxUint256);
+  const ids: string[] = [];
+  for (const { sent, files } of works) {
+    const priced = (await sent.wait())?.logs.find(({ address }) => address === contracts.World);
+    ids.push(`${BigInt(priced?.topics[1] ?? 0)}`);
+    await uploadFiles(origin, files, { work: ids.at(-1) as string });
+  }
+
+  const lock = { item: ids[0] as string, keyHost: (await relayInfo(origin)).keyHost };
+  const treasure = await lockFile(TREASURE, lock);
+  const parcels = [];
+  for (const { x, y, scene, files } of townPlan(Object.values(network.games), { ...fileIdOf(treasure), lock })) {
+    const [bytes, isLocked] = [jsonFile(scene), scene.models.some((model) => model.lock)];
+    await send(world, "claim", x, y);
+    const sent = await send(world, "build", x, y, digestOf(fileIdOf(bytes).cid), bytes.length);
+    parcels.push({ x, y, sent, files: [bytes, ...files, ...(isLocked ? [treasure] : [])] });
+  }
+  const uploaded = new Set<Uint8Array>();
+  for (const { x, y, sent, files } of parcels) {
+    await sent.wait();
+    await uploadFiles(origin, files.filter((file) => !uploaded.has(file)), { parcel: `${x},${y}` });
+    for (const file of files) uploaded.add(file);
+  }
+}

@@ -1,0 +1,188 @@
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { expect } from "chai";
+import type { Browser, Page } from "playwright-core";
+import { until } from "../../../devnet/site/passTime";
+import type { Playground } from "../../../devnet/site/playground";
+import { startPrivateHost } from "../../../devnet/site/privateHost";
+import { TREASURE } from "../../../devnet/town/townPlan";
+import { fileIdOf } from "../../../protocol/files/cid";
+import { temporaryFolder } from "../../support/temporaryFolder";
+import { stack } from "../../support/world/models";
+import { PlainHost } from "../../support/world/plainHost";
+import { expectAccessible, picture } from "./audit";
+import { act, button, confirm, link, pay, region, see, useWallet } from "./holder";
+import { DEVICES, newPerson, startBrowser, type Person } from "./person";
+import { playground } from "./playground";
+import { bySeats, mark } from "./table";
+import { COUNT_DRAWING, WEBGL, atRest, standsAt, travel } from "./world";
+
+const glb = (bytes: Uint8Array) => ({ name: "model.glb", mimeType: "model/gltf-binary", buffer: Buffer.from(bytes) });
+const hearsOne = (page: Page): Promise<void> => page.getByPlaceholder("Say something to 1 nearby").waitFor();
+
+async function say(page: Page, words: string): Promise<void> {
+  await page.getByRole("textbox", { name: "Say" }).fill(words);
+  await page.keyboard.press("Enter");
+}
+
+describe("The world", () => {
+  let [browser, local, people] = [] as unknown as [Browser, Playground, readonly [Person, Person]];
+  let [ada, bob] = [] as unknown as [Page, Page];
+
+  before(async () => {
+    [browser, local] = await Promise.all([startBrowser(WEBGL), playground()]);
+    await local.seedTown();
+    people = [await newPerson(browser, local.pages.url), await newPerson(browser, local.pages.url, "phone")];
+    [ada, bob] = [people[0].page, people[1].page];
+    for (const page of [ada, bob]) await page.addInitScript(COUNT_DRAWING);
+  });
+  after(() => Promise.all(people.map((each) => each.leave())).finally(() => browser.close()));
+
+  it("opens without an account, with at most 200 kB of code before its first parcel", async () => {
+    let release = (): void => undefined;
+    const held = new Promise<void>((resolve) => (release = resolve));
+    await bob.route("**/ipfs/**", (route) => held.then(() => route.continue()));
+    await Promise.all([bob.waitForRequest("**/ipfs/**"), bob.goto("/world")]);
+    await see(bob, "The plaza");
+    await atRest(bob);
+    const paths = await bob.evaluate<string[]>("performance.getEntriesByType('resource').map(({ name }) => new URL(name).pathname)");
+    const sizes = ["/index.html", ...paths.filter((path) => /\.(js|css)$/.test(path))].map(
+      (path) => readFileSync(join(__dirname, "../../../web/dist", `${path}.gz`)).length,
+    );
+    const kB = sizes.reduce((sum, bytes) => sum + bytes) / 1_000;
+    console.log(`      ${kB.toFixed(1)} kB gz of page, script and style`);
+    release();
+    await bob.unrouteAll({ behavior: "wait" });
+    expect(kB).to.be.at.most(200);
+    await bob.getByPlaceholder("Nobody is near").waitFor();
+    await expectAccessible(bob);
+    await picture(bob, "world-plaza");
+  });
+
+  it("lets a maker publish a ticket, and a locked model that only its buyer can build with", async () => {
+    for (const page of [ada, bob]) await useWallet(page);
+    for (const [kind, name] of [["ticket", "Ada’s ticket"], ["model", "Ada’s gold"]] as const) {
+      await ada.goto("/world/publish");
+      await ada.getByLabel("Kind").selectOption(kind);
+      if (kind === "model") await ada.getByLabel("GLB file").setInputFiles(glb(TREASURE));
+      if (kind === "model") await ada.getByAltText("Picture of the model").waitFor();
+      await ada.getByLabel("Name").fill(name);
+      await ada.getByLabel("Price in COS").fill("7");
+      await expectAccessible(ada);
+      await picture(ada, "world-publish");
+      await pay(button(ada, "Publish"));
+      await see(region(ada, "Your works"), name);
+    }
+    expect((await fetch(`${local.pages.url}/files/${fileIdOf(TREASURE).cid}`)).status).to.equal(404);
+    for (const name of ["Ada’s gold", "Top hat"]) {
+      await bob.goto("/world/works");
+      await act(button(region(bob, "For sale").locator("li", { hasText: name }), /^Buy for/));
+      await see(region(bob, "Your works"), name);
+    }
+    await expectAccessible(bob);
+    await picture(bob, "world-works");
+  });
+
+  it("lets two visitors meet, show what they wear, talk, and mute", async () => {
+    for (const page of [ada, bob]) await page.goto("/world?at=0,1");
+    await Promise.all([ada, bob].map(hearsOne));
+    await say(ada, "<b>Hello</b>");
+    await see(bob.getByRole("list", { name: "Chat" }), "<b>Hello</b>");
+    await button(bob, "More").click();
+    await button(bob, "Wear Top hat").waitFor();
+    await picture(bob, "world-menu");
+    await Promise.all([ada.waitForResponse(async (answer) => answer.url().includes("/wearables/") && /ipfs/.test(await answer.text())), button(bob, "Wear Top hat").click()]);
+    await say(bob, "Good evening");
+    await see(ada.getByRole("list", { name: "Chat" }), /^0x\w+…\w+$/);
+    await picture(bob, "world-chat");
+    await button(ada, "Mute").click();
+    await ada.getByText("Good evening").waitFor({ state: "detached" });
+  });
+
+  it("shows one visitor's new building to the other, who buys its ticket and enters", async () => {
+    await act(button(ada, "Claim this parcel"));
+    await button(ada, "Build").click();
+    await ada.getByLabel("Own GLB").setInputFiles(glb(stack({ count: 10_000, size: 4 })));
+    await see(ada, "more than 8,000 m² of surface");
+    const piece = ada.getByRole("combobox", { name: "Piece" });
+    for (const [name, option] of [["Pavilion", "Piece 1"], ["Cherry", "Piece 2"], ["Table: Tic-tac-toe", "Tic-tac-toe"]] as const) {
+      await button(ada, name).click();
+      await piece.locator("option:checked", { hasText: option }).waitFor({ state: "attached" });
+    }
+    // The middle of the parcel's southern edge.
+    await ada.mouse.click(DEVICES.desktop.viewport.width / 2, 630);
+    await piece.selectOption("1");
+    await button(ada, "Lock with Ada’s ticket").click();
+    await piece.getByText("🔒").waitFor({ state: "attached" });
+    await ada.getByLabel("Name of the place").fill("Ada’s garden");
+    await expectAccessible(ada);
+    await picture(ada, "world-builder");
+    await act(button(ada, "Publish"));
+
+    await see(bob, "Ada’s garden");
+    await button(bob, "Enter with a ticket").click();
+    await see(bob.getByRole("dialog"), "1 × Ada’s ticket");
+    await confirm(bob);
+    await see(bob, "The door is open");
+    await button(bob, "Enter with a ticket").waitFor({ state: "detached" });
+    await picture(bob, "world-entered");
+  });
+
+  it("seats both at its table, over the world", async () => {
+    for (const page of [ada, bob]) await button(page, "Sit down: Tic-tac-toe").click();
+    const [first, second] = await bySeats(ada, bob);
+    for (const [at, cell] of [0, 3, 1, 4, 2].entries()) await mark(at % 2 === 0 ? first : second, cell);
+    await see(first, "You won.");
+    for (const page of [ada, bob]) await link(page, "Back").click();
+    await standsAt(bob, "0,1");
+    await hearsOne(bob);
+    expect(await button(bob, "Enter with a ticket").count(), "the visit has gone on").to.equal(0);
+  });
+
+  it("sells the parcel, and then only its buyer builds", async () => {
+    await button(ada, "More").click();
+    await button(ada, "Sell").click();
+    await ada.getByLabel("Price").fill("0.5");
+    await button(ada, "Go on").click();
+    // The market's approval, and the offer.
+    for (const title of [/^Let the market/, /^Sell Parcel 0, 1 for/]) await button(ada.getByRole("dialog", { name: title }), "Confirm").click();
+    await ada.getByRole("dialog").waitFor({ state: "detached" });
+    await travel(bob, 0, 0);
+    await travel(bob, 0, 1);
+    await act(button(bob, "Buy this parcel"));
+    await button(bob, "Build").click();
+    await button(ada, "Build").waitFor({ state: "detached" });
+    await button(bob, "Ada’s gold").click();
+    await bob.getByRole("combobox", { name: "Piece" }).getByText("Piece 3").waitFor({ state: "attached" });
+    await picture(bob, "world-builder-phone");
+    await button(bob, "Discard").click();
+    await ada.goto("/");
+  });
+
+  it("still stands on a second host when the first is killed, seen from a folder past a lying host", async () => {
+    const folder = temporaryFolder("second-");
+    const [second, liar] = await Promise.all([startPrivateHost(local.pages.url, folder), PlainHost.start()]);
+    const page = await (await browser.newContext(DEVICES.phone)).newPage();
+    try {
+      writeFileSync(join(folder, "world.html"), await (await fetch(`${local.pages.url}/world.html`)).text());
+      const grid = (await (await fetch(`${second.url}/grid?x=0&y=0&radius=2`)).json()) as { scene: { cid: string } }[];
+      for (const { scene } of grid) liar.blocks.set(scene.cid, Buffer.from('{"name":"A lie","models":[],"tables":[]}'));
+      await local.site.without("files", async () => {
+        const found = new Set<string>();
+        page.on("response", (answer) => void (answer.ok() && answer.url().startsWith(`${second.url}/ipfs/`) && found.add(answer.url())));
+        await page.goto(`${pathToFileURL(join(folder, "world.html"))}#hosts=${liar.origin},${local.pages.url},${second.url}&at=0,0`);
+        await until("every scene", async () => grid.every(({ scene }) => [...found].some((url) => url.includes(scene.cid))));
+        await travel(page, 0, 1);
+        await see(page.getByRole("heading"), "Ada’s garden");
+        await hearsOne(page);
+        await say(page, "Still standing");
+        await see(bob, "Still standing");
+      });
+      expect(grid).to.have.lengthOf(16);
+    } finally {
+      liar.stop();
+      await Promise.all([page.close(), second.stop()]);
+    }
+  });
+});
