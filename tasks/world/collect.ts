@@ -1,0 +1,26 @@
+import { task } from "hardhat/config";
+import { openCOS } from "../openDeployment";
+import { openRevenue, openRevenueToken } from "../revenue/splitter";
+import { openSession } from "../session";
+import { withCommonParams, type CommonArgs } from "../taskParams";
+import { submit } from "../transactions/submit";
+import { openWorld } from "./openWorld";
+
+withCommonParams(task("world:collect", "Passes the world's income on to stakers and treasury; anybody may send it"))
+  .addOptionalParam("token", "COS; or BNB or another token, in which resales have paid fees", "COS")
+  .setAction(async (args: CommonArgs & { readonly token: string }, hre): Promise<bigint> => {
+    const session = await openSession(hre, args);
+    const [{ world, cos }, { splitter }] = [await openWorld(session), await openRevenue(session)];
+    const [to, token] = [await world.getAddress(), await openRevenueToken(session, args.token)];
+    // The contract keeps one wei.
+    const income = token.address === cos ? (await (await openCOS(session)).cos.balanceOf(to)) - 1n : 0n;
+    if (income > 0n) {
+      const data = world.interface.encodeFunctionData("creditRevenue");
+      await submit(session, `Credit ${token.show(income)} as the revenue of the world's game`, { to, data });
+    }
+    const share = await splitter.owed(to, token.address);
+    const data = world.interface.encodeFunctionData("payTreasury", [token.address]);
+    if (share === 0n) session.say(`the world has no ${args.token} to pass on`);
+    else await submit(session, `Pay the developer's share, ${token.show(share)}, to the treasury`, { to, data });
+    return share;
+  });

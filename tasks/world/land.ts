@@ -1,0 +1,51 @@
+import { task } from "hardhat/config";
+import { digestOf, fileIdOf, type FileId } from "../../protocol/files/cid";
+import { EDGE, MOST_BYTES, parseFile, sceneSchema } from "../../protocol/world/scene";
+import { openSession } from "../session";
+import { TaskError } from "../taskError";
+import { withCommonParams, type CommonArgs } from "../taskParams";
+import { submit } from "../transactions/submit";
+import { openWorld, readBytes, sayUpload, submitPaid } from "./openWorld";
+
+interface ParcelArgs extends CommonArgs {
+  readonly at: string;
+}
+
+const AT = "The parcel, as x,y: such as 1,-2";
+
+function parsePlace(at: string): readonly [x: number, y: number] {
+  const [, x = NaN, y = NaN] = /^(-?\d{1,3}),(-?\d{1,3})$/.exec(at)?.map(Number) ?? [];
+  if (Math.abs(x) <= EDGE && Math.abs(y) <= EDGE) return [x, y];
+  throw new TaskError(`--at ${at}: give x,y from -${EDGE} to ${EDGE}, such as 1,-2`);
+}
+
+withCommonParams(task("world:claim", "Buys a free parcel beside a claimed one"))
+  .addParam("at", AT)
+  .setAction(async (args: ParcelArgs, hre): Promise<bigint> => {
+    const session = await openSession(hre, args);
+    const { world, cos } = await openWorld(session);
+    const [x, y] = parsePlace(args.at);
+    const call = { to: await world.getAddress(), data: world.interface.encodeFunctionData("claim", [x, y]) };
+    const { logs } = await submitPaid(session, `Claim the parcel at ${args.at}`, call, cos, await world.LAND_PRICE());
+    const id = world.interface.parseLog(logs.find(({ address }) => address === call.to) as (typeof logs)[0])?.args.id;
+    session.say(`  it is item ${id}`);
+    return id as bigint;
+  });
+
+withCommonParams(task("world:build", "Names the scene of one's parcel"))
+  .addParam("at", AT)
+  .addParam("scene", "JSON file of the scene: name, models, tables")
+  .setAction(async (args: ParcelArgs & { readonly scene: string }, hre): Promise<FileId> => {
+    const session = await openSession(hre, args);
+    const { world } = await openWorld(session);
+    const [x, y] = parsePlace(args.at);
+    const bytes = await readBytes("scene", args.scene, MOST_BYTES.json);
+    if (parseFile(sceneSchema, bytes) === undefined) {
+      throw new TaskError(`--scene ${args.scene}: not a scene; protocol/world/scene.ts has its form and its limits`);
+    }
+    const file = fileIdOf(bytes);
+    const data = world.interface.encodeFunctionData("build", [x, y, digestOf(file.cid), file.size]);
+    await submit(session, `Build ${file.cid} on the parcel at ${args.at}`, { to: await world.getAddress(), data });
+    sayUpload(session, args.scene, file.cid);
+    return file;
+  });

@@ -1,0 +1,40 @@
+import { readFile, stat } from "node:fs/promises";
+import type { ContractTypes } from "../../deploy/contracts";
+import { openDeployment } from "../openDeployment";
+import type { Session } from "../session";
+import { showCOS } from "../showCOS";
+import { TaskError } from "../taskError";
+import { allowPayment } from "../transactions/allowance";
+import { submit, type Call } from "../transactions/submit";
+
+export async function openWorld(
+  session: Session,
+): Promise<{ readonly world: ContractTypes["World"]; readonly files: ContractTypes["Files"]; readonly cos: string }> {
+  const { world, files, token } = await openDeployment(session);
+  if (world === undefined || files === undefined || token === undefined) {
+    throw new TaskError(`the world is on the home chain, not on ${session.network}`);
+  }
+  return { world, files, cos: await token.cos.getAddress() };
+}
+
+/** Submits a call that takes COS, after an approval if it needs one. */
+export async function submitPaid(session: Session, what: string, call: Call, cos: string, amount: bigint) {
+  await allowPayment(session, { token: cos, amount, show: showCOS, payee: call.to, name: "the contract" }, call);
+  return submit(session, `${what}, for ${showCOS(amount)}`, call);
+}
+
+/** Reads a file of 1 to `most` bytes. */
+export async function readBytes(key: string, path: string, most: number): Promise<Uint8Array> {
+  const refuse = (why: string): never => {
+    throw new TaskError(`--${key} ${path}: ${why}`);
+  };
+  const unreadable = (): never => refuse("cannot be read");
+  const { size } = await stat(path).catch(unreadable);
+  if (size === 0 || size > most) refuse(`has ${size} bytes: give 1 to ${most}`);
+  return readFile(path).catch(unreadable);
+}
+
+/** Tells how a file that the chain now names gets to a host. */
+export function sayUpload({ say }: Session, path: string, cid: string): void {
+  say(`  once the block is final, hosts take the file: curl -T ${path} <host>/files/${cid}`);
+}

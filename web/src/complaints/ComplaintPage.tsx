@@ -1,0 +1,145 @@
+import { useSignal } from "@preact/signals";
+import type { Page } from "../../../protocol/api/indexApi";
+import type { ComplaintAnswer, IndexedComplaint } from "../../../protocol/api/worldApi";
+import { BLOCK_BYTES, fileAt } from "../../../protocol/files/cid";
+import { requireHolder } from "../account/holder";
+import { transact } from "../chain/transact";
+import { NoSuchPage } from "../shell/NoSuchPage";
+import { Terms } from "../ui/fields";
+import { rich, t } from "../ui/language";
+import { Age, Empty, Section, Skeleton } from "../ui/parts";
+import { amountText, momentText, shortHex } from "../ui/text";
+import { ActionForm } from "../ui/useAction";
+import { blockText, filesOf, stageOf, statementOf, subjectName, useFiles, type Stage } from "./arbitration";
+import { ComplaintsFrame, NextPage, StageBadge, StatementField, usePageQuery, type Arbitration } from "./parts";
+import { RulingForm } from "./RulingForm";
+
+type Props = Arbitration & { readonly complaint: IndexedComplaint };
+
+/** One complaint: its subject, reason and answers, and what can be done about it now. */
+export const ComplaintPage = ({ id }: { readonly id: string }) =>
+  /^[1-9]\d{0,14}$/.test(id) ? (
+    <ComplaintsFrame title={t("Complaint {id}", { id })} back="/complaints">
+      {(arbitration) => <Complaint key={id} {...arbitration} id={id} />}
+    </ComplaintsFrame>
+  ) : (
+    <NoSuchPage />
+  );
+
+const MEANINGS: Readonly<Record<Stage, string>> = {
+  answers: t("Anybody can answer. The complaint itself blocks nothing."),
+  ruling: t("The arbiter can rule now. Until then anybody can answer."),
+  overdue: t("The time for a ruling is over. Anybody can return the fee to the plaintiff."),
+  upheld: t("The arbiter agreed with the plaintiff, who got the fee back."),
+  dismissed: t("The arbiter changed nothing. The fee went to the treasury."),
+  lapsed: t("Nobody ruled in time, so nothing changed. The plaintiff got the fee back."),
+};
+
+function Complaint({ id, ...arbitration }: Arbitration & { readonly id: string }) {
+  const { site, rules } = arbitration;
+  const reading = useFiles<IndexedComplaint>(site, `/complaints/${id}`);
+  const { value: complaint, failure } = reading;
+  const age = <Age of={reading} source={t("This site’s server")} />;
+  if (failure === "UNKNOWN") return <Empty text={t("There is no such complaint. A new one appears here by itself.")} />;
+  if (complaint === undefined) return failure === undefined ? <Skeleton /> : age;
+  const { opened, closed, plaintiff, reason } = complaint;
+  const [stage, props] = [stageOf(complaint, rules), { ...arbitration, complaint }];
+  const dates = closed
+    ? { [t("Closed on")]: momentText(closed.time) }
+    : {
+        [t("Ruling from")]: momentText(opened.time + rules.answerSeconds),
+        [t("Ruling until")]: momentText(opened.time + rules.lapseSeconds),
+      };
+  return (
+    <>
+      {age}
+      <p>
+        <StageBadge stage={stage} /> {MEANINGS[stage]}
+      </p>
+      <Terms of={{ [t("Filed on")]: momentText(opened.time), ...dates, [t("Fee")]: amountText(rules.fee, site.cos) }} />
+      {stage === "overdue" && <LapseForm {...props} />}
+      <Subject {...props} />
+      <Section title={t("The plaintiff’s reason")}>
+        <Statement account={plaintiff} time={opened.time} text={reason} />
+      </Section>
+      <Answers {...props} />
+      {stage === "ruling" && <RulingForm {...props} />}
+    </>
+  );
+}
+
+function Subject({ complaint, rules }: Props) {
+  const { subject, parcel, isWork, blockedUntil } = complaint;
+  // The contract has only the digest, and a CID also tells whether the file has one block.
+  const [small, large] = [1, BLOCK_BYTES + 1].map((size) => {
+    const { cid } = fileAt(subject, size);
+    return (
+      <a href={`/files/${cid}`} download={cid}>
+        <code>{cid}</code>
+      </a>
+    );
+  });
+  return (
+    <Section title={subjectName(complaint)}>
+      <p>
+        {parcel && <a href={`/world?at=${parcel.x},${parcel.y}`}>{t("Visit the parcel")}</a>}
+        {isWork && <a href={`/explorer/items/${BigInt(subject)}`}>{t("Show the work")}</a>}
+        {!parcel &&
+          !isWork &&
+          rich("Its CID is {small} if it has up to 1 MiB, and {large} otherwise.", { small, large })}
+      </p>
+      {blockedUntil > rules.now ? (
+        <p class="note">
+          {blockText(blockedUntil)} <a href={`/complaints?subject=${subject}`}>{t("Appeal")}</a>
+        </p>
+      ) : (
+        <p>{t("It is not blocked.")}</p>
+      )}
+    </Section>
+  );
+}
+
+const Statement = ({ account, time, text }: Pick<ComplaintAnswer, "account" | "time" | "text">) => (
+  <>
+    <small class="muted">
+      <a href={`/explorer/addresses/${account}`}>{shortHex(account)}</a> · {momentText(time)}
+    </small>
+    <p class="statement" dir="auto" translate={false}>
+      {text}
+    </p>
+  </>
+);
+
+function Answers({ site, rules, complaint: { id, closed } }: Props) {
+  const page = useFiles<Page<ComplaintAnswer>>(site, `/complaints/${id}/answers${usePageQuery()}`);
+  const [text, label] = [useSignal(""), t("Publish the answer")];
+  const answer = async (): Promise<string> => {
+    const call = filesOf(site).call("answer", [id, statementOf(text.value, rules)]);
+    await transact(await requireHolder(), { label, call });
+    return t("Your answer is published. It appears here in a moment.");
+  };
+  return (
+    <Section title={t("Answers")}>
+      <Age of={page} source={t("This site’s server")} />
+      {page.value?.rows.length === 0 && <p class="muted">{t("None so far.")}</p>}
+      {page.value?.rows.map((each, at) => (
+        <Statement key={at} {...each} />
+      ))}
+      <NextPage next={page.value?.next} />
+      {closed === undefined && (
+        <ActionForm label={label} action={answer} amount={text}>
+          <StatementField label={t("Your answer")} value={text} />
+        </ActionForm>
+      )}
+    </Section>
+  );
+}
+
+function LapseForm({ site, complaint }: Props) {
+  const label = t("Return the fee");
+  const lapse = async (): Promise<string> => {
+    await transact(await requireHolder(), { label, call: filesOf(site).call("lapse", [complaint.id]) });
+    return t("The plaintiff has the fee back.");
+  };
+  return <ActionForm look="primary" label={label} action={lapse} />;
+}

@@ -1,0 +1,79 @@
+import { COS_TOKEN } from "../../../protocol/abi/cosToken";
+import { FILES } from "../../../protocol/abi/files";
+import type { IndexedComplaint } from "../../../protocol/api/worldApi";
+import { ask } from "../../../sdk/site/server";
+import { timeOf, type Contract } from "../chain/chain";
+import { HolderError } from "../chain/holderError";
+import type { Site } from "../chain/site";
+import { MINUTE_MS, useReading, type Reading } from "../shell/readings";
+import { t } from "../ui/language";
+import { momentText } from "../ui/text";
+
+/** The end of a block that has none. */
+export const FOR_EVER = 2n ** 64n - 1n;
+/** Unix seconds from which an end is as good as none: the year 5138. */
+const NEVER = 1e11;
+
+/** The rules of `Files`, and the chain's time. Durations are seconds. */
+export interface Rules {
+  readonly fee: bigint;
+  readonly answerSeconds: number;
+  readonly lapseSeconds: number;
+  readonly mostBytes: number;
+  readonly now: number;
+}
+
+export const filesOf = (site: Site): Contract => site.contract("Files", FILES, COS_TOKEN);
+
+async function readRules(site: Site): Promise<Rules> {
+  const constant = (name: string) => site.constant(filesOf(site), name);
+  const [fee, answer, lapse, most, now] = await Promise.all([
+    constant("COMPLAINT_FEE"),
+    constant("ANSWER_SECONDS"),
+    constant("LAPSE_SECONDS"),
+    constant("MAX_TEXT_BYTES"),
+    timeOf(site.home),
+  ]);
+  return { fee, answerSeconds: Number(answer), lapseSeconds: Number(lapse), mostBytes: Number(most), now: Number(now) };
+}
+
+export const useRules = (site: Site): Reading<Rules> =>
+  useReading("arbitration", () => readRules(site), { everyMs: () => MINUTE_MS });
+
+/** Reads a path of the index, and again after each event of `Files`. */
+export const useFiles = <Value>(site: Site, path: string): Reading<Value> =>
+  useReading(path, () => ask<Value>(site.server, `/api${path}`), { topics: [site.contracts.Files] });
+
+export type Stage = "answers" | "ruling" | "overdue" | NonNullable<IndexedComplaint["closed"]>["outcome"];
+
+export function stageOf({ opened, closed }: IndexedComplaint, { now, answerSeconds, lapseSeconds }: Rules): Stage {
+  if (closed !== undefined) return closed.outcome;
+  if (now < opened.time + answerSeconds) return "answers";
+  return now < opened.time + lapseSeconds ? "ruling" : "overdue";
+}
+
+export const STAGE_NAMES: Readonly<Record<Stage, string>> = {
+  answers: t("open for answers"),
+  ruling: t("waits for a ruling"),
+  overdue: t("not ruled in time"),
+  upheld: t("upheld"),
+  dismissed: t("dismissed"),
+  lapsed: t("lapsed"),
+};
+
+export function subjectName({ parcel, isWork }: IndexedComplaint): string {
+  if (parcel !== undefined) return t("The parcel at {x}, {y}", parcel);
+  return isWork ? t("A published work") : t("A stored file");
+}
+
+export const blockText = (until: number): string =>
+  until >= NEVER ? t("It is blocked for ever.") : t("It is blocked until {time}.", { time: momentText(until) });
+
+/** Returns a typed reason or answer. Throws HolderError if it is empty or too long. */
+export function statementOf(typed: string, { mostBytes: most }: Rules): string {
+  const text = typed.trim();
+  const bytes = new TextEncoder().encode(text).length;
+  if (bytes === 0) throw new HolderError("BAD_TEXT", t("Write what the arbiter should know."));
+  if (bytes <= most) return text;
+  throw new HolderError("BAD_TEXT", t("This text has {bytes} bytes. Shorten it to {most}.", { bytes, most }));
+}

@@ -1,0 +1,60 @@
+import "./complaints.css";
+import type { Signal } from "@preact/signals";
+import type { ComponentChildren } from "preact";
+import { useLocation } from "preact-iso/router";
+import { SiteFrame } from "../account/HolderFrame";
+import { currentSite } from "../chain/currentSite";
+import type { Site } from "../chain/site";
+import { t } from "../ui/language";
+import { Age, Badge, Skeleton } from "../ui/parts";
+import { STAGE_NAMES, useRules, type Rules, type Stage } from "./arbitration";
+
+export interface Arbitration {
+  readonly site: Site;
+  readonly rules: Rules;
+}
+
+type Content = (arbitration: Arbitration) => ComponentChildren;
+
+/** The frame of both pages; it shows its content once the contract's rules are read. */
+export function ComplaintsFrame({ children, ...frame }: { title: string; back?: string; children: Content }) {
+  return (
+    <SiteFrame {...frame}>{currentSite.value && <WithRules site={currentSite.value} content={children} />}</SiteFrame>
+  );
+}
+
+function WithRules({ site, content }: { readonly site: Site; readonly content: Content }) {
+  const rules = useRules(site);
+  return (
+    <div class="column complaints">
+      <Age of={rules} source={site.home.name} />
+      {rules.value ? content({ site, rules: rules.value }) : rules.failure === undefined && <Skeleton />}
+    </div>
+  );
+}
+
+/** The badges' colours, by the words that have them. */
+const COLOURS: Partial<Record<Stage, string>> = { answers: "open", ruling: "sent", overdue: "late" };
+
+export const StageBadge = ({ stage }: { readonly stage: Stage }) => (
+  <Badge word={COLOURS[stage] ?? stage} text={STAGE_NAMES[stage]} />
+);
+
+export const StatementField = ({ label, value }: { readonly label: string; readonly value: Signal<string> }) => (
+  <>
+    <label>
+      {label}
+      <textarea rows={4} value={value.value} onInput={({ currentTarget }) => (value.value = currentTarget.value)} />
+    </label>
+    <p class="muted">{t("This text is public for ever. Write no personal data.")}</p>
+  </>
+);
+
+/** Returns the query for the page of a list that the URL names. */
+export function usePageQuery(): string {
+  const { before } = useLocation().query;
+  return before ? `?before=${encodeURIComponent(before)}` : "";
+}
+
+export const NextPage = ({ next }: { readonly next: string | undefined }) =>
+  next === undefined ? null : <a href={`${location.pathname}?before=${next}`}>{t("Next page")}</a>;
