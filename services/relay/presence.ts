@@ -28,6 +28,8 @@ export class Presence {
   /** A key has one figure: that of the connection which moved last. */
   private readonly figures = new Map<string, Figure>();
   private timer: NodeJS.Timeout | undefined;
+  /** Earliest time of the next tick. */
+  private tickAt = 0;
 
   move(figure: Figure, pose: Pose): void {
     [figure.x, , figure.z] = pose;
@@ -48,11 +50,11 @@ export class Presence {
   }
 
   private schedule(): void {
-    this.timer ??= setTimeout(() => this.tick(), SIGHT.tickMs).unref();
+    this.timer ??= setTimeout(() => this.tick(), Math.max(0, this.tickAt - performance.now())).unref();
   }
 
   private tick(): void {
-    this.timer = undefined;
+    [this.timer, this.tickAt] = [undefined, performance.now() + SIGHT.tickMs];
     const all = [...this.figures.values()];
     const ranks = new Uint32Array(all.length);
     for (const viewer of all) {

@@ -1,0 +1,124 @@
+import { EventEmitter, once } from "node:events";
+import { expect } from "chai";
+import { decrypt, getConversationKey } from "nostr-tools/nip44";
+import { finalizeEvent, generateSecretKey, getPublicKey } from "nostr-tools/pure";
+import { KINDS } from "../../../protocol/world/relay";
+import { Figure, Presence } from "../../../services/relay/presence";
+import { Relay } from "../../../services/relay/relay";
+import vector from "../../vectors/rustNostr.json";
+
+describe("The relay", () => {
+  let relay: Relay;
+  beforeEach(() => (relay = new Relay(8, { monotonic: () => 0 })));
+
+  function connect(source = "one", names = ["play.example"]) {
+    const secret = generateSecretKey();
+    const got: unknown[][] = [];
+    const state = { isDropped: false };
+    const send = (text: string) => void got.push(JSON.parse(text) as unknown[]);
+    const connection = relay.accept({ source, names, send, drop: () => (state.isDropped = true) });
+    const ask = (...frame: unknown[]) => (connection.receive(JSON.stringify(frame)), got.at(-1) as unknown[]);
+    const sign = (kind: number, tags: object) =>
+      finalizeEvent({ kind, tags: Object.entries(tags), content: "", created_at: 1 }, secret);
+    const proof = (tags = {}) =>
+      sign(KINDS.auth, { relay: "wss://play.example/relay", challenge: got[0]?.[1], ...tags });
+    return { key: getPublicKey(secret), got, state, ask, sign, proof };
+  }
+
+  function join(source?: string) {
+    const client = connect(source);
+    client.ask("AUTH", client.proof());
+    client.ask("REQ", "all", {});
+    return client;
+  }
+
+  const verdict = ([, , isTaken, reason]: unknown[]) => isTaken === true || `${reason}`.split(":")[0];
+
+  it("lets nobody connect or publish under another's key", () => {
+    const victim = join();
+    const proofs = [
+      (thief: typeof victim) => ({ ...thief.proof(), pubkey: victim.key }),
+      () => victim.proof(),
+      // The victim has signed this challenge for a relay that passed it on.
+      ({ got }: typeof victim) => victim.proof({ challenge: got[0]?.[1], relay: "wss://hostile.example/relay" }),
+    ];
+    for (const proof of proofs) {
+      const thief = connect();
+      expect(verdict(thief.ask("AUTH", proof(thief)))).to.equal("invalid");
+      expect(thief.ask("REQ", "all", {})[0]).to.equal("CLOSED");
+      expect(verdict(thief.ask("EVENT", thief.sign(KINDS.chat, { p: victim.key })))).to.equal("auth-required");
+    }
+    expect(verdict(join().ask("EVENT", victim.sign(KINDS.chat, { p: victim.key })))).to.equal("restricted");
+  });
+
+  it("hands an ephemeral event to its recipient alone, and takes no other", () => {
+    const [ann, bob, spy] = [join(), join(), join()];
+    spy.ask("REQ", "bob", { "#p": [bob.key] });
+    const event = ann.sign(20_000, { p: bob.key });
+    const others = [ann.sign(1, { p: bob.key }), ann.sign(20_000, {}), ann.sign(20_000, { p: "nobody" })];
+    const verdicts = [event, ...others].map((each) => verdict(ann.ask("EVENT", each)));
+    expect(verdicts).to.deep.equal([true, "restricted", "invalid", "mute"]);
+    const events = [bob, spy].map(({ got }) => got.filter(([type]) => type === "EVENT"));
+    expect(events).to.deep.equal([[["EVENT", "all", JSON.parse(JSON.stringify(event))]], []]);
+  });
+
+  it("limits the questions of one address, and none of the answers to them", () => {
+    const host = join("home");
+    for (const source of ["a", "b", "c", "d", "e", "f", "g"]) {
+      const asker = join(source);
+      const [question, answer] = [
+        asker.sign(KINDS.question, { p: host.key }),
+        host.sign(KINDS.answer, { p: asker.key }),
+      ];
+      for (let count = 0; count < 64; count++)
+        expect([asker.ask("EVENT", question), host.ask("EVENT", answer)].map(verdict)).to.deep.equal([true, true]);
+      const again = join(source);
+      expect(verdict(again.ask("EVENT", again.sign(KINDS.question, { p: host.key })))).to.equal("rate-limited");
+    }
+    expect(host.state.isDropped).to.equal(false);
+  });
+
+  it("answers nonsense with a notice, and ends a flood", () => {
+    const { ask, state } = join();
+    for (const frame of [["POSE", [3_021, 0, 0, 0]], ["SHOW", {}], ["REQ", "x", { "#p": 1 }], []])
+      expect(ask(...frame)[0]).to.equal("NOTICE");
+    for (let count = 0; count < 400; count++) ask("POSE", [0, 0, 0, 0]);
+    expect(state.isDropped).to.equal(true);
+  });
+
+  it("tells the 24 nearest within 48 m, and nothing while they stand", async () => {
+    const [presence, ticks, told] = [new Presence(), new EventEmitter(), new Map<number, string[]>()];
+    const place = (number: number, x: number): Figure => {
+      const send = (text: string) => ticks.emit("tick", told.set(number, [...(told.get(number) ?? []), text]));
+      const figure = new Figure(number, `${number}`, send);
+      presence.move(figure, [x, 0, 0, 0]);
+      return figure;
+    };
+    const inSight = (number: number) =>
+      (JSON.parse(told.get(number)?.at(-1) ?? "") as number[][][])[1]?.map(([n]) => n);
+    for (let number = 29; number >= 0; number--) place(number, number);
+    const [far] = [place(100, 1_000), place(101, 1_048), place(102, 951.9)];
+    await once(ticks, "tick");
+    expect(inSight(0)).to.have.members(Array.from({ length: 24 }, (_, at) => at + 1));
+    expect([inSight(100), told.has(102)]).to.deep.equal([[101], false]);
+    told.clear();
+    presence.move(far, [1_001, 0, 0, 0]);
+    await once(ticks, "tick");
+    expect([...told]).to.deep.equal([[101, ['["NEAR",[[100,[1001,0,0,0]]],[]]']]]);
+  });
+
+  it("passes on an event of rust-nostr, which its recipient reads", () => {
+    const secret = Buffer.from(vector.own, "hex");
+    const [sender, recipient] = [vector.theirs, vector.own].map((own) => {
+      const client = connect();
+      const tags = Object.entries({ relay: "wss://play.example", challenge: client.got[0]?.[1] as string });
+      const proof = { kind: KINDS.auth, tags, content: "", created_at: 1 };
+      client.ask("AUTH", finalizeEvent(proof, Buffer.from(own, "hex")));
+      return client;
+    });
+    recipient?.ask(...vector.subscription);
+    sender?.ask("EVENT", vector.event);
+    expect(recipient?.got.at(-1)?.[2]).to.deep.equal(vector.event);
+    expect(decrypt(vector.event.content, getConversationKey(secret, vector.event.pubkey))).to.equal(vector.text);
+  });
+});
