@@ -3,7 +3,7 @@ import { COS_TOKEN } from "../../protocol/abi/cosToken";
 import { WORLD } from "../../protocol/abi/world";
 import { digestOf, fileIdOf } from "../../protocol/files/cid";
 import { jsonFile, type Work } from "../../protocol/world/scene";
-import { withStudio, type Studio } from "../../sdk/command/studio";
+import { waitFor, withStudio, type Studio } from "../../sdk/command/studio";
 import { uploadFiles } from "../../sdk/files/uploadFiles";
 import { lockFile } from "../../sdk/relay/lock";
 import { relayInfo } from "../../sdk/relay/relayInfo";
@@ -34,6 +34,7 @@ async function build({ server: { origin }, network, wallet, contracts }: Studio)
     const sent = await send(world, "publish", `ipfs://${fileIdOf(metadata).cid}`, 1_000, false, 500, parseEther(price));
     works.push({ sent, files: model ? [metadata, model] : [metadata] });
   }
+  await waitFor("the faucet's COS", async () => (await cos.getFunction("balanceOf")(wallet.address)) > 0n);
   await send(cos, "approve", contracts.World, MaxUint256);
   const ids: string[] = [];
   for (const { sent, files } of works) {
@@ -54,7 +55,7 @@ async function build({ server: { origin }, network, wallet, contracts }: Studio)
   const uploaded = new Set<Uint8Array>();
   for (const { x, y, sent, files } of parcels) {
     await sent.wait();
-    await uploadFiles(origin, files.filter((file) => !uploaded.has(file)), { parcel: `${x},${y}` });
+    await uploadFiles(origin, files.filter((file) => !uploaded.has(file)), { parcel: [x, y] });
     for (const file of files) uploaded.add(file);
   }
 }

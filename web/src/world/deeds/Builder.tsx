@@ -112,10 +112,10 @@ function Piece({ world, draft, chosen, tickets, run }: PieceProps) {
   };
   return (
     <div>
-      <select aria-label={t("Piece")} value={at ?? ""} onChange={({ currentTarget }) => (chosen.value = Number(currentTarget.value))}>
-        <option value="" disabled>{t("Piece")}</option>
+      <select aria-label={t("Chosen piece")} value={at ?? ""} onChange={({ currentTarget }) => (chosen.value = Number(currentTarget.value))}>
+        <option value="" disabled>{t("Chosen piece")}</option>
         {models.map((each, number) => (
-          <option key={number} value={number}>{`${t("Piece")} ${number + 1}${each.lock ? " 🔒" : ""}`}</option>
+          <option key={number} value={number}>{`${t("Piece {number}", { number: number + 1 })}${each.lock ? " 🔒" : ""}`}</option>
         ))}
         {tables.map(({ game }, number) => (
           <option key={-1 - number} value={-1 - number}>{world.gameName(game)}</option>

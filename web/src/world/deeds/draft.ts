@@ -115,7 +115,7 @@ export class Draft {
     if (now.digest !== digest || now.size !== bytes.length)
       await transact(holder, { label: t("Publish"), call: worldOf(site).call("build", [x, y, digest, bytes.length]) });
     const own = [...new Set(scene.models.map(fileKey))].flatMap((key) => this.files.get(key)?.stored ?? []);
-    await upload([bytes, ...own], { parcel: `${x},${y}` });
+    await upload([bytes, ...own], { parcel: [x, y] });
     await this.discard();
     await this.world.land.refresh();
     this.world.land.reload(this.cell);

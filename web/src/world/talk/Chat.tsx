@@ -35,7 +35,7 @@ export function ChatForm({ talk }: { readonly talk: Talk }) {
     <form onSubmit={submit}>
       <input
         aria-label={t("Say")}
-        placeholder={isConnected ? hint : t("Connecting again…")}
+        placeholder={isConnected ? hint : t("Connecting…")}
         maxLength={MOST_CHAT}
         enterKeyHint="send"
         value={typed.value}

@@ -84,7 +84,7 @@ export class Talk {
 
   private hear({ key, account }: Pick<Visitor, "key" | "account">, text: string): void {
     if (this.muted.has(key) || this.muted.has(account ?? key)) return;
-    const name = key === this.visit.key ? t("You") : account ? shortHex(account) : t("Visitor {key}", { key: key.slice(0, 4) });
+    const name = key === this.visit.key ? t("Me") : account ? shortHex(account) : t("Visitor {key}", { key: key.slice(0, 4) });
     const line = { key, name, text };
     this.lines.value = [...this.lines.peek(), line].slice(-MOST_LINES);
     setTimeout(() => (this.lines.value = this.lines.peek().filter((each) => each !== line)), LINE_MS);

@@ -38,7 +38,7 @@ export const unsentOf = (holder: Holder): Promise<Unsent | undefined> => get<Uns
 
 /** Uploads a published work's files, and then forgets them. */
 export async function sendFiles(holder: Holder, { id, files }: Unsent): Promise<void> {
-  await upload(files, { work: `${id}` });
+  await upload(files, { work: id });
   await del(keyOf(holder)).catch(() => undefined);
 }
 
