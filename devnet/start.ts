@@ -72,7 +72,9 @@ async function run(once: boolean, signal: AbortSignal): Promise<void> {
     if (once) await runOnce(network, pages, tokens, signal);
     else {
       for (const work of [seedTown(), stockShop(), playAsPrograms(pages, signal)])
-        work.catch((error: unknown) => signal.aborted || say(`the town, the shop or the programs have failed: ${String(error)}`));
+        work.catch(
+          (error: unknown) => signal.aborted || say(`the town, the shop or the programs have failed: ${String(error)}`),
+        );
       await runLive(network, pages, tokens, signal);
     }
   } finally {

@@ -13,7 +13,12 @@ import { CROWN, TOP_HAT, TREASURE, townPlan } from "./townPlan";
 const GAS = 500_000;
 
 const WORKS: readonly (Omit<Work, "model"> & { readonly model?: Uint8Array; readonly price: string })[] = [
-  { kind: "ticket", name: "Treasury ticket", description: "Shows what the Treasury holds, east of the plaza.", price: "5" },
+  {
+    kind: "ticket",
+    name: "Treasury ticket",
+    description: "Shows what the Treasury holds, east of the plaza.",
+    price: "5",
+  },
   { kind: "wearable", name: "Top hat", description: "For an evening at the tables.", model: TOP_HAT, price: "10" },
   { kind: "wearable", name: "Crown", description: "No game comes with it.", model: CROWN, price: "50" },
 ];
@@ -23,7 +28,10 @@ export const seedTown = (site: string): Promise<void> =>
   withStudio({ site, key: Wallet.createRandom().privateKey, say: () => undefined }, build);
 
 async function build({ server: { origin }, network, wallet, contracts }: Studio): Promise<void> {
-  const [world, cos] = [new Contract(contracts.World, WORLD, wallet), new Contract(contracts.COSToken, COS_TOKEN, wallet)];
+  const [world, cos] = [
+    new Contract(contracts.World, WORLD, wallet),
+    new Contract(contracts.COSToken, COS_TOKEN, wallet),
+  ];
   let nonce = 0;
   const send = (to: Contract, name: string, ...args: unknown[]) =>
     to.getFunction(name)(...args, { nonce: nonce++, gasLimit: GAS }) as Promise<ContractTransactionResponse>;
@@ -55,7 +63,11 @@ async function build({ server: { origin }, network, wallet, contracts }: Studio)
   const uploaded = new Set<Uint8Array>();
   for (const { x, y, sent, files } of parcels) {
     await sent.wait();
-    await uploadFiles(origin, files.filter((file) => !uploaded.has(file)), { parcel: [x, y] });
+    await uploadFiles(
+      origin,
+      files.filter((file) => !uploaded.has(file)),
+      { parcel: [x, y] },
+    );
     for (const file of files) uploaded.add(file);
   }
 }

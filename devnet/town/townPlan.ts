@@ -42,7 +42,13 @@ type Plot = readonly [x: number, y: number, name: string, pieces: readonly Piece
 
 const [EAST, NORTH, WEST] = [90, 180, 270];
 const garden = (house: KitName, turn: number, one: KitName, other: KitName): readonly Piece[] => [
-  ...([[house, 0, -1, turn], [one, -5.8, 5.5], [other, 5.8, -5.6, 70], [one, 5.6, 5, 200], ["lamp", -7.3, -7.3]] as const),
+  ...([
+    [house, 0, -1, turn],
+    [one, -5.8, 5.5],
+    [other, 5.8, -5.6, 70],
+    [one, 5.6, 5, 200],
+    ["lamp", -7.3, -7.3],
+  ] as const),
 ];
 
 /** In an order in which each parcel touches an earlier one. */
@@ -79,11 +85,27 @@ export interface PlannedParcel {
 /** @param games Numbers of the games that get a table. @param treasure `TREASURE`, locked. */
 export function townPlan(games: readonly number[], treasure: Model): readonly PlannedParcel[] {
   const tablesAt = (spots: readonly (readonly [number, number])[], from: number): Scene["tables"] =>
-    spots.flatMap(([x, z], at) => games.slice(from + at, from + at + 1).map((game) => ({ game, at: [x, z] as [number, number] })));
+    spots.flatMap(([x, z], at) =>
+      games.slice(from + at, from + at + 1).map((game) => ({ game, at: [x, z] as [number, number] })),
+    );
   return PLOTS.map(([x, y, name, pieces]) => {
-    const models = pieces.map(([kit, east, south, turn = 0]): Scene["models"][number] => ({ ...fileIdOf(KIT[kit]), at: [east, 0, south], turn }));
+    const models = pieces.map(([kit, east, south, turn = 0]): Scene["models"][number] => ({
+      ...fileIdOf(KIT[kit]),
+      at: [east, 0, south],
+      turn,
+    }));
     if (name === "The Treasury") models.push({ ...treasure, at: [0, 0, 0], turn: 0 });
-    const tables = { "The Games Pavilion": tablesAt([[0, 5.8], [6, 0]], 2), "The Treasury": tablesAt([[0, 3]], 0) }[name] ?? [];
+    const tables =
+      {
+        "The Games Pavilion": tablesAt(
+          [
+            [0, 5.8],
+            [6, 0],
+          ],
+          2,
+        ),
+        "The Treasury": tablesAt([[0, 3]], 0),
+      }[name] ?? [];
     return { x, y, scene: { name, models, tables }, files: [...new Set(pieces.map(([kit]) => KIT[kit]))] };
   });
 }

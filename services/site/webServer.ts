@@ -98,7 +98,9 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
     app.get(path, async (_request, reply) => show(reply, "index.html"));
   for (const file of ["icon.svg", "manifest.webmanifest"])
     app.get(`/${file}`, async (_request, reply) => show(reply, file));
-  app.get(`/${WORLD_FILE}`, async (_request, reply) => show(reply.header("content-disposition", "attachment"), WORLD_FILE));
+  app.get(`/${WORLD_FILE}`, async (_request, reply) =>
+    show(reply.header("content-disposition", "attachment"), WORLD_FILE),
+  );
 
   app.get("/health", async () => ({ alive: true }));
   app.get("/network", async (_request, reply) => reply.header("cache-control", "no-store").send(network()));

@@ -46,7 +46,9 @@ describe("The world", () => {
     await Promise.all([bob.waitForRequest("**/ipfs/**"), bob.goto("/world")]);
     await see(bob, "The plaza");
     await atRest(bob);
-    const paths = await bob.evaluate<string[]>("performance.getEntriesByType('resource').map(({ name }) => new URL(name).pathname)");
+    const paths = await bob.evaluate<string[]>(
+      "performance.getEntriesByType('resource').map(({ name }) => new URL(name).pathname)",
+    );
     const sizes = ["/index.html", ...paths.filter((path) => /\.(js|css)$/.test(path))].map(
       (path) => readFileSync(join(__dirname, "../../../web/dist", `${path}.gz`)).length,
     );
@@ -62,7 +64,10 @@ describe("The world", () => {
 
   it("lets a maker publish a ticket, and a locked model that only its buyer can build with", async () => {
     for (const page of [ada, bob]) await useWallet(page);
-    for (const [kind, name] of [["ticket", "Ada’s ticket"], ["model", "Ada’s gold"]] as const) {
+    for (const [kind, name] of [
+      ["ticket", "Ada’s ticket"],
+      ["model", "Ada’s gold"],
+    ] as const) {
       await ada.goto("/world/publish");
       await ada.getByLabel("Kind").selectOption(kind);
       if (kind === "model") await ada.getByLabel("GLB file").setInputFiles(glb(TREASURE));
@@ -92,7 +97,10 @@ describe("The world", () => {
     await button(bob, "More").click();
     await button(bob, "Wear Top hat").waitFor();
     await picture(bob, "world-menu");
-    await Promise.all([ada.waitForResponse(async (answer) => answer.url().includes("/wearables/") && /ipfs/.test(await answer.text())), button(bob, "Wear Top hat").click()]);
+    await Promise.all([
+      ada.waitForResponse(async (answer) => answer.url().includes("/wearables/") && /ipfs/.test(await answer.text())),
+      button(bob, "Wear Top hat").click(),
+    ]);
     await say(bob, "Good evening");
     await see(ada.getByRole("list", { name: "Chat" }), /^0x\w+…\w+$/);
     await picture(bob, "world-chat");
@@ -106,7 +114,11 @@ describe("The world", () => {
     await ada.getByLabel("Own GLB").setInputFiles(glb(stack({ count: 10_000, size: 4 })));
     await see(ada, "more than 8,000 m² of surface");
     const piece = ada.getByRole("combobox", { name: "Piece" });
-    for (const [name, option] of [["Pavilion", "Piece 1"], ["Cherry", "Piece 2"], ["Table: Tic-tac-toe", "Tic-tac-toe"]] as const) {
+    for (const [name, option] of [
+      ["Pavilion", "Piece 1"],
+      ["Cherry", "Piece 2"],
+      ["Table: Tic-tac-toe", "Tic-tac-toe"],
+    ] as const) {
       await button(ada, name).click();
       await piece.locator("option:checked", { hasText: option }).waitFor({ state: "attached" });
     }
@@ -146,7 +158,8 @@ describe("The world", () => {
     await ada.getByLabel("Price").fill("0.5");
     await button(ada, "Go on").click();
     // The market's approval, and the offer.
-    for (const title of [/^Let the market/, /^Sell Parcel 0, 1 for/]) await button(ada.getByRole("dialog", { name: title }), "Confirm").click();
+    for (const title of [/^Let the market/, /^Sell Parcel 0, 1 for/])
+      await button(ada.getByRole("dialog", { name: title }), "Confirm").click();
     await ada.getByRole("dialog").waitFor({ state: "detached" });
     await travel(bob, 0, 0);
     await travel(bob, 0, 1);
@@ -170,9 +183,16 @@ describe("The world", () => {
       for (const { scene } of grid) liar.blocks.set(scene.cid, Buffer.from('{"name":"A lie","models":[],"tables":[]}'));
       await local.site.without("files", async () => {
         const found = new Set<string>();
-        page.on("response", (answer) => void (answer.ok() && answer.url().startsWith(`${second.url}/ipfs/`) && found.add(answer.url())));
-        await page.goto(`${pathToFileURL(join(folder, "world.html"))}#hosts=${liar.origin},${local.pages.url},${second.url}&at=0,0`);
-        await until("every scene", async () => grid.every(({ scene }) => [...found].some((url) => url.includes(scene.cid))));
+        page.on(
+          "response",
+          (answer) => void (answer.ok() && answer.url().startsWith(`${second.url}/ipfs/`) && found.add(answer.url())),
+        );
+        await page.goto(
+          `${pathToFileURL(join(folder, "world.html"))}#hosts=${liar.origin},${local.pages.url},${second.url}&at=0,0`,
+        );
+        await until("every scene", async () =>
+          grid.every(({ scene }) => [...found].some((url) => url.includes(scene.cid))),
+        );
         await travel(page, 0, 1);
         await see(page.getByRole("heading"), "Ada’s garden");
         await hearsOne(page);

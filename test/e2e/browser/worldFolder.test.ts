@@ -52,7 +52,10 @@ describe("world.html in a folder, on a stranger's host", () => {
     await visit("45,45");
     const session = await page.context().newCDPSession(page);
     const measure = async (parcels: number) => {
-      await until("the parcels", async () => new Set(host.asked.filter((path) => path.startsWith("/ipfs/"))).size >= 2 * parcels);
+      await until(
+        "the parcels",
+        async () => new Set(host.asked.filter((path) => path.startsWith("/ipfs/"))).size >= 2 * parcels,
+      );
       await atRest(page);
       // Buffers are made when their mesh is first in sight.
       const { objects } = await atRest(page);
@@ -62,11 +65,19 @@ describe("world.html in a folder, on a stranger's host", () => {
     };
     const first = await measure(25);
     let last = first;
-    for (const [at, [x, y]] of ([[50, 45], [50, 50], [45, 50]] as const).entries()) {
+    for (const [at, [x, y]] of (
+      [
+        [50, 45],
+        [50, 50],
+        [45, 50],
+      ] as const
+    ).entries()) {
       await travel(page, x, y);
       last = await measure(50 + 25 * at);
     }
-    console.log(`      after 25 parcels ${first.kB} kB and ${first.objects} objects of WebGL; after 100 ${last.kB} kB and ${last.objects}`);
+    console.log(
+      `      after 25 parcels ${first.kB} kB and ${first.objects} objects of WebGL; after 100 ${last.kB} kB and ${last.objects}`,
+    );
     expect(last.objects).to.be.within(20, 1.25 * first.objects);
     // The 75 others have 12,000 kB. Compiled code grows a little.
     expect(last.kB - first.kB).to.be.below(3_000);
@@ -89,7 +100,9 @@ describe("world.html in a folder, on a stranger's host", () => {
     await page.mouse.move(828, 200);
     await page.mouse.up();
     await atRest(page);
-    await page.evaluate(`(globalThis.loss = document.querySelector("canvas").getContext("webgl2").getExtension("WEBGL_lose_context")).loseContext()`);
+    await page.evaluate(
+      `(globalThis.loss = document.querySelector("canvas").getContext("webgl2").getExtension("WEBGL_lose_context")).loseContext()`,
+    );
     await see(page, "this device could not draw it");
     await page.evaluate("loss.restoreContext()");
     const hidden = await atRest(page);

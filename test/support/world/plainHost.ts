@@ -13,8 +13,11 @@ export class PlainHost {
   private readonly server = createServer(({ url = "" }, answer) => {
     const { pathname, searchParams } = new URL(url, this.origin);
     const [x = 0, y = 0, radius = 0] = ["x", "y", "radius"].map((name) => Number(searchParams.get(name)));
-    const near = [...this.parcels.values()].filter((each) => Math.max(Math.abs(each.x - x), Math.abs(each.y - y)) <= radius);
-    const body = pathname === "/grid" && near.length > 0 ? JSON.stringify(near) : this.blocks.get(pathname.slice("/ipfs/".length));
+    const near = [...this.parcels.values()].filter(
+      (each) => Math.max(Math.abs(each.x - x), Math.abs(each.y - y)) <= radius,
+    );
+    const body =
+      pathname === "/grid" && near.length > 0 ? JSON.stringify(near) : this.blocks.get(pathname.slice("/ipfs/".length));
     this.asked.push(pathname);
     answer.writeHead(body === undefined ? 404 : 200, { "access-control-allow-origin": "*" }).end(body);
   });
@@ -35,7 +38,12 @@ export class PlainHost {
   }
 
   /** Puts models into the middle of a parcel. */
-  build(x: number, y: number, models: readonly Partial<Scene["models"][number]>[], more: Partial<GridParcel> = {}): void {
+  build(
+    x: number,
+    y: number,
+    models: readonly Partial<Scene["models"][number]>[],
+    more: Partial<GridParcel> = {},
+  ): void {
     const placed = models.map((model) => ({ at: [0, 0, 0], turn: 0, ...model })) as Scene["models"];
     const name = `Place ${x} ${y}`;
     const scene = this.keep(jsonFile({ name, models: placed, tables: [] }));

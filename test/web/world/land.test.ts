@@ -18,8 +18,11 @@ describe("Land", () => {
 
   /** Each parcel's reason to be empty, or else if it has triangles. */
   const states = () =>
-    Object.fromEntries([...land.contents.value].map(([key, { problem, parts }]) => [key, problem?.code ?? parts?.length !== 0]));
-  const until = (holds: () => boolean): Promise<void> => new Promise((resolve) => effect(() => void (holds() && resolve())));
+    Object.fromEntries(
+      [...land.contents.value].map(([key, { problem, parts }]) => [key, problem?.code ?? parts?.length !== 0]),
+    );
+  const until = (holds: () => boolean): Promise<void> =>
+    new Promise((resolve) => effect(() => void (holds() && resolve())));
 
   it("leaves each bad parcel empty with its reason, and its neighbours whole", async () => {
     const oak = host.keep(KIT.oak);
@@ -69,6 +72,9 @@ describe("Land", () => {
     host.build(1, 0, []);
     const offered = around({ x: 0, y: 0 }, 3).filter((cell) => isClaimable(host.parcels, cell));
     expect(offered.map(({ x, y }) => `${x},${y}`)).to.have.members(["-1,0", "0,1", "0,-1", "1,1", "1,-1", "2,0"]);
-    expect(["-3,999", "1e9,NaN"].map(parseCell)).to.deep.equal([{ x: -3, y: 150 }, { x: 0, y: 0 }]);
+    expect(["-3,999", "1e9,NaN"].map(parseCell)).to.deep.equal([
+      { x: -3, y: 150 },
+      { x: 0, y: 0 },
+    ]);
   });
 });

@@ -17,8 +17,11 @@ function outcome(models: readonly Placed[], limits = PARCEL): string | number {
   }
 }
 
-const times = <Value>(length: number, make: (at: number) => Value): Value[] => Array.from({ length }, (_, at) => make(at));
-const accessor = (count: number, more = {}) => ({ accessors: [{ bufferView: 0, componentType: 5126, type: "VEC3", count, ...more }] });
+const times = <Value>(length: number, make: (at: number) => Value): Value[] =>
+  Array.from({ length }, (_, at) => make(at));
+const accessor = (count: number, more = {}) => ({
+  accessors: [{ bufferView: 0, componentType: 5126, type: "VEC3", count, ...more }],
+});
 /** The start of a JPEG: a comment, and a frame of these sides. */
 const jpeg = (side: number): Buffer =>
   Buffer.from([0xff, 0xd8, 0xff, 0xfe, 0, 4, 1, 2, 0xff, 0xc0, 0, 11, 8, side >> 8, side & 255, 0, 16, 1, 1, 0x11, 0]);
@@ -35,13 +38,19 @@ describe("readModels", () => {
     "an SVG": [{ image: Buffer.from("<svg onload='alert(1)'></svg>") }, "IMAGE"],
     "an image on another server": [{ json: { images: [{ uri: "http://127.0.0.1:9/seen.png" }] } }, "OUTSIDE_FILE"],
     "a required extension": [{ json: { extensionsRequired: ["KHR_draco_mesh_compression"] } }, "EXTENSION"],
-    "one mesh 5,000 times": [{ count: 10_000, size: 0.1, json: { scenes: [{ nodes: times(5_000, () => 0) }] } }, "TRIANGLES"],
+    "one mesh 5,000 times": [
+      { count: 10_000, size: 0.1, json: { scenes: [{ nodes: times(5_000, () => 0) }] } },
+      "TRIANGLES",
+    ],
     "30 M zeros": [{ json: accessor(3e7, { bufferView: undefined }) }, "TRIANGLES"],
     "10,000 walls": [{ count: 10_000, size: 16 }, "AREA"],
     "false bounds": [{ size: 100 }, "BOX"],
     "a scale over the neighbours": [{ json: { nodes: [{ mesh: 0, scale: [100, 1, 1] }] } }, "BOX"],
     "a node that contains itself": [{ json: { nodes: [{ children: [0] }] } }, "NODES"],
-    "2⁴⁰ paths through 40 nodes": [{ json: { nodes: times(41, (at) => ({ children: at < 40 ? [at + 1, at + 1] : [] })) } }, "NODES"],
+    "2⁴⁰ paths through 40 nodes": [
+      { json: { nodes: times(41, (at) => ({ children: at < 40 ? [at + 1, at + 1] : [] })) } },
+      "NODES",
+    ],
     "a negative count": [{ json: accessor(-3e9) }, "NOT_GLB"],
     "vertices beyond its end": [{ json: accessor(6) }, "NOT_GLB"],
   };

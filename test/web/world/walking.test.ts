@@ -9,7 +9,11 @@ import { Watchdog } from "../../../web/src/world/view/watchdog";
 function before(height: number, side: number): Walker {
   const bytes = drawGlb(({ box }) => box(0, [side, height, side]));
   const meshes = readModels([{ bytes }], PARCEL).map(
-    ({ position }) => new Mesh(new BufferGeometry().setAttribute("position", new BufferAttribute(position, 3)), new MeshBasicMaterial({ side: DoubleSide })),
+    ({ position }) =>
+      new Mesh(
+        new BufferGeometry().setAttribute("position", new BufferAttribute(position, 3)),
+        new MeshBasicMaterial({ side: DoubleSide }),
+      ),
   );
   const walker = new Walker(() => meshes);
   walker.arriveAt({ x: 0, y: 0 });

@@ -24,4 +24,3 @@ export function Sell({ name, sell }: { readonly name: string; readonly sell: (pr
   };
   return <ActionForm label={t("Sell")} action={action} />;
 }
-

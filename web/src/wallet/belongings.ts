@@ -93,7 +93,10 @@ export async function itemIdsOf(site: Site, account: string): Promise<Found<stri
 }
 
 async function itemsOf(site: Site, account: string): Promise<Found<Belonging>> {
-  const [assets, { rows: ids, isComplete }] = [site.contract("GameAssets", GAME_ASSETS), await itemIdsOf(site, account)];
+  const [assets, { rows: ids, isComplete }] = [
+    site.contract("GameAssets", GAME_ASSETS),
+    await itemIdsOf(site, account),
+  ];
   const rows = await gather(ids, async (id): Promise<readonly Belonging[]> => {
     const amount = await assets.read("balanceOf", [account, id]);
     if (amount === 0n) return [];

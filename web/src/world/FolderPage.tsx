@@ -14,7 +14,9 @@ const REFRESH_MS = 61_000;
 /** Returns the origins in a list; none if one of them is no web address. */
 function originsIn(text: string): readonly string[] {
   const given = text.split(/[\s,]+/).filter(Boolean);
-  return given.every((each) => /^https?:\/\//.test(each) && URL.canParse(each)) ? given.map((each) => new URL(each).origin) : [];
+  return given.every((each) => /^https?:\/\//.test(each) && URL.canParse(each))
+    ? given.map((each) => new URL(each).origin)
+    : [];
 }
 
 function HostForm() {
@@ -28,10 +30,16 @@ function HostForm() {
   return (
     <main>
       <h1>{t("World")}</h1>
-      <p>{t("Name a site or a private server, or several. Every file is checked, so no host can change a building.")}</p>
+      <p>
+        {t("Name a site or a private server, or several. Every file is checked, so no host can change a building.")}
+      </p>
       <form class="column" onSubmit={submit}>
         <TextField label={t("Hosts")} value={typed} />
-        {isWrong.value && <p class="problem" role="alert">{t("Give addresses that begin with https:// or http://.")}</p>}
+        {isWrong.value && (
+          <p class="problem" role="alert">
+            {t("Give addresses that begin with https:// or http://.")}
+          </p>
+        )}
         <button class="primary">{t("Walk in")}</button>
       </form>
     </main>
@@ -42,7 +50,14 @@ function FolderPage({ world }: { readonly world: World }) {
   const { origins, here } = world.land;
   return (
     <main class="whole">
-      <WorldView world={world} menu={<a class="button" href="#">{t("Hosts")}</a>}>
+      <WorldView
+        world={world}
+        menu={
+          <a class="button" href="#">
+            {t("Hosts")}
+          </a>
+        }
+      >
         <a class="button" href={`${origins[0]}/world?at=${keyOf(here.value)}`} target="_blank" rel="noopener">
           {t("Play, buy and build on the site")}
         </a>

@@ -9,7 +9,13 @@ import type { World } from "./world";
 const RADIUS = 5;
 const MOST_PLACES = 100;
 
-const KINDS = { built: t("Built"), claimed: t("Claimed"), sale: t("For sale"), free: t("Free to claim"), wild: t("Out of reach") };
+const KINDS = {
+  built: t("Built"),
+  claimed: t("Claimed"),
+  sale: t("For sale"),
+  free: t("Free to claim"),
+  wild: t("Out of reach"),
+};
 
 function kindOf(grid: Grid, cell: Cell): keyof typeof KINDS {
   const parcel = grid.get(keyOf(cell));
@@ -27,7 +33,8 @@ export function LandMap({ world, onTravel }: { readonly world: World; readonly o
     return () => void (isCurrent = false);
   }, [here, world.land.grid.value]);
   const known = grid.value ?? new Map();
-  const nameOf = (cell: Cell): string | undefined => (isPlaza(cell) ? t("The plaza") : grid.value?.get(keyOf(cell))?.name);
+  const nameOf = (cell: Cell): string | undefined =>
+    isPlaza(cell) ? t("The plaza") : grid.value?.get(keyOf(cell))?.name;
   const go = (cell: Cell) => (): void => {
     world.travel({ x: cell.x, y: cell.y });
     onTravel();
@@ -52,18 +59,21 @@ export function LandMap({ world, onTravel }: { readonly world: World; readonly o
           ))}
         </div>
         <ul class="legend">
-          {Object.entries(KINDS).slice(0, -1).map(([kind, words]) => (
-            <li key={kind}>
-              <span data-kind={kind} /> {words}
-            </li>
-          ))}
+          {Object.entries(KINDS)
+            .slice(0, -1)
+            .map(([kind, words]) => (
+              <li key={kind}>
+                <span data-kind={kind} /> {words}
+              </li>
+            ))}
         </ul>
       </div>
       <ul class="places" aria-label={t("Places")}>
         {[{ x: 0, y: 0, isForSale: false }, ...places.slice(0, MOST_PLACES)].map((cell) => (
           <li key={keyOf(cell)}>
             <button onClick={go(cell)}>
-              <bdi>{nameOf(cell)}</bdi> <small>{`${cell.isForSale ? `${KINDS.sale} · ` : ""}${cell.x}, ${cell.y}`}</small>
+              <bdi>{nameOf(cell)}</bdi>{" "}
+              <small>{`${cell.isForSale ? `${KINDS.sale} · ` : ""}${cell.x}, ${cell.y}`}</small>
             </button>
           </li>
         ))}

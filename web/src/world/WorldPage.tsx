@@ -85,13 +85,26 @@ function Actions({ world }: { readonly world: World }) {
         </button>
       ))}
       {lock && (
-        <ActionForm key={lock.item} look="primary" label={t("Enter with a ticket")} action={async () => (await import("./deeds/door")).enter(world, lock)} />
+        <ActionForm
+          key={lock.item}
+          look="primary"
+          label={t("Enter with a ticket")}
+          action={async () => (await import("./deeds/door")).enter(world, lock)}
+        />
       )}
       {grid && isClaimable(grid, here) && (
-        <ActionForm key={keyOf(here)} label={t("Claim this parcel")} action={async () => (await deeds()).claim(world)} />
+        <ActionForm
+          key={keyOf(here)}
+          label={t("Claim this parcel")}
+          action={async () => (await deeds()).claim(world)}
+        />
       )}
       {parcel?.isForSale && !isOwn && (
-        <ActionForm key={parcel.id} label={t("Buy this parcel")} action={async () => (await deeds()).buyParcel(world)} />
+        <ActionForm
+          key={parcel.id}
+          label={t("Buy this parcel")}
+          action={async () => (await deeds()).buyParcel(world)}
+        />
       )}
       {isOwn && world.town.value && (
         <button class="primary" onClick={() => (isBuilding.value = true)}>

@@ -17,7 +17,8 @@ interface WorldViewProps {
 }
 
 const isNight = (): boolean =>
-  (document.documentElement.style.colorScheme || (matchMedia("(prefers-color-scheme: dark)").matches && "dark")) === "dark";
+  (document.documentElement.style.colorScheme || (matchMedia("(prefers-color-scheme: dark)").matches && "dark")) ===
+  "dark";
 
 /** The town with its controls; without WebGL, its map. */
 export function WorldView({ world, menu, children }: WorldViewProps) {
@@ -31,10 +32,16 @@ export function WorldView({ world, menu, children }: WorldViewProps) {
   const isBuilding = world.draft.value !== undefined;
   return (
     <div class="world" data-at={keyOf(here)}>
-      <canvas ref={canvas} hidden={isFlat.value} role="img" aria-label={t("The town. Walk with the arrow keys, or tap where you want to go.")} />
+      <canvas
+        ref={canvas}
+        hidden={isFlat.value}
+        role="img"
+        aria-label={t("The town. Walk with the arrow keys, or tap where you want to go.")}
+      />
       <div class="world-bar">
         <h1>
-          <bdi key={world.placeName()}>{world.placeName()}</bdi> <small key={keyOf(here)}>{`${here.x}, ${here.y}`}</small>
+          <bdi key={world.placeName()}>{world.placeName()}</bdi>{" "}
+          <small key={keyOf(here)}>{`${here.x}, ${here.y}`}</small>
         </h1>
         {!isBuilding && <VrButton town={world.town.value} />}
         {!isBuilding && !isFlat.value && (
@@ -44,14 +51,18 @@ export function WorldView({ world, menu, children }: WorldViewProps) {
         )}
         {!isBuilding && menu}
       </div>
-      {(isFlat.value || showsMap.value) && !isBuilding && <LandMap world={world} onTravel={() => (showsMap.value = false)} />}
+      {(isFlat.value || showsMap.value) && !isBuilding && (
+        <LandMap world={world} onTravel={() => (showsMap.value = false)} />
+      )}
       <div class="world-foot">
         {!isBuilding && talk && <talk.Log />}
         {world.land.isSilent.value && <p role="alert">{t("No host answers. The town comes back by itself.")}</p>}
         {problem && (
           <p role="status" key={problem.message}>
             {t("This parcel is empty. {why}", { why: problem.message })}{" "}
-            {problem.code === "SLOW" && <button onClick={() => world.setHidden(here, false)}>{t("Show it anyway")}</button>}
+            {problem.code === "SLOW" && (
+              <button onClick={() => world.setHidden(here, false)}>{t("Show it anyway")}</button>
+            )}
           </p>
         )}
         <div class="world-actions">{children}</div>
@@ -78,16 +89,19 @@ function open(world: World, canvas: HTMLCanvasElement): () => void {
   world.town.value = town;
   const ends = [() => land.close(), () => town?.close()];
   // Signs need the games' names, and the first parcels come before the relay's code.
-  void world.readGames().then(async () => {
-    if (!isOpen) return;
-    ends.push(effect(() => town?.show(world.contents.value)));
-    await land.firstLoaded;
-    const { Talk, relayAmong } = await import("./talk/talk");
-    const relay = await relayAmong(land.origins);
-    if (!isOpen) return;
-    const talk = (world.talk.value = new Talk(world, relay));
-    ends.push(() => talk.close());
-  }).catch(() => undefined);
+  void world
+    .readGames()
+    .then(async () => {
+      if (!isOpen) return;
+      ends.push(effect(() => town?.show(world.contents.value)));
+      await land.firstLoaded;
+      const { Talk, relayAmong } = await import("./talk/talk");
+      const relay = await relayAmong(land.origins);
+      if (!isOpen) return;
+      const talk = (world.talk.value = new Talk(world, relay));
+      ends.push(() => talk.close());
+    })
+    .catch(() => undefined);
   const timer = setInterval(() => land.isSilent.value && void land.refresh(), SILENT_MS);
   return () => {
     isOpen = false;
@@ -99,8 +113,13 @@ function open(world: World, canvas: HTMLCanvasElement): () => void {
 function VrButton({ town }: { readonly town: Town | undefined }) {
   const isSupported = useSignal(false);
   useEffect(() => {
-    navigator.xr?.isSessionSupported("immersive-vr").then((is) => (isSupported.value = is), () => undefined);
+    navigator.xr?.isSessionSupported("immersive-vr").then(
+      (is) => (isSupported.value = is),
+      () => undefined,
+    );
   }, []);
   // A refusal is the visitor's own, in the browser's window.
-  return town && isSupported.value ? <button onClick={() => town.enterVr().catch(() => undefined)}>{t("Enter VR")}</button> : null;
+  return town && isSupported.value ? (
+    <button onClick={() => town.enterVr().catch(() => undefined)}>{t("Enter VR")}</button>
+  ) : null;
 }

@@ -11,7 +11,12 @@ import type { Town } from "./view/town";
 
 const PLAZA: Cell = { x: 0, y: 0 };
 /** Places of the plaza's tables, which the first listed games get. */
-const PLAZA_TABLES = [[-4.6, 3.2], [4.6, 3.2], [-4.6, -3.2], [4.6, -3.2]] as const;
+const PLAZA_TABLES = [
+  [-4.6, 3.2],
+  [4.6, 3.2],
+  [-4.6, -3.2],
+  [4.6, -3.2],
+] as const;
 /** Metres within which a visitor can sit down. */
 const REACH_METRES = 3.5;
 const GAMES_BYTES = 2_000_000;
@@ -67,7 +72,10 @@ export class World {
 
   /** All tables of that parcel, and the number of the one within reach, or -1. */
   readonly tables = computed((): readonly TableSpot[] =>
-    (this.content.value?.scene?.tables ?? []).map(({ game }, at) => ({ game, room: `world ${keyOf(this.land.here.value)} ${at}` })),
+    (this.content.value?.scene?.tables ?? []).map(({ game }, at) => ({
+      game,
+      room: `world ${keyOf(this.land.here.value)} ${at}`,
+    })),
   );
   readonly nearTable = computed(() => {
     const [{ x, y }, [east, , south]] = [this.land.here.value, this.pose.value];

@@ -46,7 +46,9 @@ function Tools({ world, draft, onEnd }: BuilderProps & { readonly draft: Draft }
   const onTable = (game: number): void =>
     run(async () => {
       const { tables } = draft.scene.value;
-      await draft.change({ tables: [...tables, { game, at: tableAt(4 * (tables.length % 4) - 6, tables.length < 4 ? 6 : -6) }] });
+      await draft.change({
+        tables: [...tables, { game, at: tableAt(4 * (tables.length % 4) - 6, tables.length < 4 ? 6 : -6) }],
+      });
       chosen.value = -tables.length - 1;
     });
   const publish = async (): Promise<string> => {
@@ -100,34 +102,53 @@ function Piece({ world, draft, chosen, tickets, run }: PieceProps) {
       const bytes = await world.land.load(model as Placing);
       await draft.change({ models: models.with(at as number, fit(await change(model as Placing, bytes), bytes)) });
     });
-  const scaled = (factor: number) => edit((each) => ({ ...each, scale: Number(((each.scale ?? 1) * factor).toPrecision(3)) }));
+  const scaled = (factor: number) =>
+    edit((each) => ({ ...each, scale: Number(((each.scale ?? 1) * factor).toPrecision(3)) }));
   const lock = ({ id }: ListedWork) =>
     edit(async (each, plain = new Uint8Array()) => {
       const locked = await lockWith(id, plain);
       return { ...each, ...draft.add({ stored: locked.bytes, plain }), lock: locked.lock };
     });
   const remove = async (): Promise<void> => {
-    await draft.change({ models: models.filter((_, each) => each !== at), tables: tables.filter((_, each) => -1 - each !== at) });
+    await draft.change({
+      models: models.filter((_, each) => each !== at),
+      tables: tables.filter((_, each) => -1 - each !== at),
+    });
     chosen.value = undefined;
   };
   return (
     <div>
-      <select aria-label={t("Chosen piece")} value={at ?? ""} onChange={({ currentTarget }) => (chosen.value = Number(currentTarget.value))}>
-        <option value="" disabled>{t("Chosen piece")}</option>
+      <select
+        aria-label={t("Chosen piece")}
+        value={at ?? ""}
+        onChange={({ currentTarget }) => (chosen.value = Number(currentTarget.value))}
+      >
+        <option value="" disabled>
+          {t("Chosen piece")}
+        </option>
         {models.map((each, number) => (
-          <option key={number} value={number}>{`${t("Piece {number}", { number: number + 1 })}${each.lock ? " 🔒" : ""}`}</option>
+          <option
+            key={number}
+            value={number}
+          >{`${t("Piece {number}", { number: number + 1 })}${each.lock ? " 🔒" : ""}`}</option>
         ))}
         {tables.map(({ game }, number) => (
-          <option key={-1 - number} value={-1 - number}>{world.gameName(game)}</option>
+          <option key={-1 - number} value={-1 - number}>
+            {world.gameName(game)}
+          </option>
         ))}
       </select>
       {model && <button onClick={edit((each) => ({ ...each, turn: (each.turn + 45) % 360 }))}>{t("Turn")}</button>}
       {at !== undefined && <button onClick={() => run(remove)}>{t("Remove")}</button>}
       {model && <button onClick={scaled(0.8)}>{t("Smaller")}</button>}
       {model && <button onClick={scaled(1.25)}>{t("Larger")}</button>}
-      {model && !model.lock && tickets.map((ticket) => (
-        <button key={ticket.id} onClick={lock(ticket)}>{t("Lock with {name}", { name: ticket.work.name })}</button>
-      ))}
+      {model &&
+        !model.lock &&
+        tickets.map((ticket) => (
+          <button key={ticket.id} onClick={lock(ticket)}>
+            {t("Lock with {name}", { name: ticket.work.name })}
+          </button>
+        ))}
     </div>
   );
 }

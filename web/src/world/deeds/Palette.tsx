@@ -22,7 +22,9 @@ export function Palette({ world, works, onModel, onTable }: PaletteProps) {
   const pictures = useSignal<readonly (string | undefined)[]>([]);
   const take = (file: File | undefined): void => file && onModel(() => chosenBytes(file, PARCEL));
   useEffect(() => {
-    void Promise.all(NAMES.map((name) => pictureOf(readModels([{ bytes: KIT[name] }], PARCEL)))).then((all) => (pictures.value = all));
+    void Promise.all(NAMES.map((name) => pictureOf(readModels([{ bytes: KIT[name] }], PARCEL)))).then(
+      (all) => (pictures.value = all),
+    );
     const ended = new AbortController();
     const drop = (event: DragEvent): void => {
       event.preventDefault();
@@ -40,7 +42,12 @@ export function Palette({ world, works, onModel, onTable }: PaletteProps) {
       <label class="button">
         <span aria-hidden>＋</span>
         {t("Own GLB")}
-        <input class="visually-hidden" type="file" accept=".glb" onChange={({ currentTarget }) => choose(currentTarget)} />
+        <input
+          class="visually-hidden"
+          type="file"
+          accept=".glb"
+          onChange={({ currentTarget }) => choose(currentTarget)}
+        />
       </label>
       {NAMES.map((name, at) => (
         <button key={name} onClick={() => onModel(async () => KIT[name])}>
@@ -48,12 +55,15 @@ export function Palette({ world, works, onModel, onTable }: PaletteProps) {
           {t(KIT_NAMES[name])}
         </button>
       ))}
-      {works.map(({ id, work: { name, model } }) => model && (
-        <button key={id} onClick={() => onModel(() => modelOf(world.talk.value?.visit, model))}>
-          <span aria-hidden>★</span>
-          <bdi>{name}</bdi>
-        </button>
-      ))}
+      {works.map(
+        ({ id, work: { name, model } }) =>
+          model && (
+            <button key={id} onClick={() => onModel(() => modelOf(world.talk.value?.visit, model))}>
+              <span aria-hidden>★</span>
+              <bdi>{name}</bdi>
+            </button>
+          ),
+      )}
       {[...world.games.value].map(([game, name]) => (
         <button key={game} onClick={() => onTable(game)}>
           <span aria-hidden>⚄</span>

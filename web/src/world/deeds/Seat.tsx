@@ -18,7 +18,13 @@ export function Seat({ spot, onEnd }: SeatProps) {
   const { value: game, failure } = useGame(spot.game);
   return (
     <section class="panel" aria-label={t("Table")}>
-      {game ? <Waiting game={game} room={spot.room} /> : failure ? <p>{t("This site cannot show this table.")}</p> : <Skeleton />}
+      {game ? (
+        <Waiting game={game} room={spot.room} />
+      ) : failure ? (
+        <p>{t("This site cannot show this table.")}</p>
+      ) : (
+        <Skeleton />
+      )}
       <button onClick={onEnd}>{t("Stand up")}</button>
     </section>
   );
@@ -33,7 +39,9 @@ function Waiting({ game, room }: { readonly game: HostedGame; readonly room: str
     <>
       <h2>{wordsOf(game.manifest).name}</h2>
       <p aria-live="polite" key={stage}>
-        {stage === "sitting" ? t("Everybody is here. Sitting down…") : isBusy && t("The game is free, and begins when somebody else sits down here.")}
+        {stage === "sitting"
+          ? t("Everybody is here. Sitting down…")
+          : isBusy && t("The game is free, and begins when somebody else sits down here.")}
       </p>
       <Failure problem={problem} />
       {terms && !isBusy && (

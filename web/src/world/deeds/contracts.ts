@@ -26,7 +26,10 @@ export async function parcelOn(site: Site, { x, y }: Cell) {
 
 /** Throws `BLOCKED` for a parcel or a work that an arbiter has blocked. */
 export async function requireUnblocked(site: Site, id: bigint): Promise<void> {
-  const [until, now] = await Promise.all([site.contract("Files", FILES).read("blockedUntil", [toBeHex(id, 32)]), timeOf(site.home)]);
+  const [until, now] = await Promise.all([
+    site.contract("Files", FILES).read("blockedUntil", [toBeHex(id, 32)]),
+    timeOf(site.home),
+  ]);
   if (until > now) throw new HolderError("BLOCKED", t("It is blocked after a complaint."));
 }
 

@@ -34,7 +34,9 @@ function inWords(error: unknown): never {
 async function withVisit<Result>(given: Visit | undefined, use: (visit: Visit) => Promise<Result>): Promise<Result> {
   const ignore = (): void => undefined;
   const visit = given ?? joinRelay(server.origin, { onNear: ignore, onChat: ignore, onState: ignore });
-  return use(visit).catch(inWords).finally(() => given ?? visit.close());
+  return use(visit)
+    .catch(inWords)
+    .finally(() => given ?? visit.close());
 }
 
 /** Lets the holder sign for a visit's key, once. */
@@ -54,7 +56,8 @@ const download = (model: Model): Promise<Uint8Array> =>
 export async function requireOpenable(given: Visit | undefined, model: Model): Promise<void> {
   await download(model);
   const { lock } = model;
-  if (lock && !(await withVisit(given, (visit) => visit.reaches(lock.keyHost)))) throw new HolderError("HOST_SILENT", SILENT);
+  if (lock && !(await withVisit(given, (visit) => visit.reaches(lock.keyHost))))
+    throw new HolderError("HOST_SILENT", SILENT);
 }
 
 /** Returns a model's GLB file, which a ticket's holder has opened if it is locked. */
@@ -78,7 +81,9 @@ export async function modelOf(given: Visit | undefined, model: Model): Promise<U
 /** Opens the models that a ticket locks on the visitor's parcel, and first buys the ticket if the account has none. */
 export async function enter({ land, content, talk }: World, { item }: Lock): Promise<string> {
   const [cell, visit] = [land.here.value, talk.value?.visit];
-  const models = new Map(content.value?.locked?.filter(({ lock }) => lock?.item === item).map((model) => [fileKey(model), model]));
+  const models = new Map(
+    content.value?.locked?.filter(({ lock }) => lock?.item === item).map((model) => [fileKey(model), model]),
+  );
   for (const model of models.values()) await requireOpenable(visit, model);
   const holder = await requireHolder();
   if (!(await heldItems(holder, [item])).includes(item))

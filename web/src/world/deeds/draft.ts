@@ -2,7 +2,15 @@ import { signal } from "@preact/signals";
 import { del, get, set } from "idb-keyval";
 import { Vector3 } from "three";
 import { digestOf, fileIdOf } from "../../../../protocol/files/cid";
-import { MOST, MOST_BYTES, PARCEL_METRES, jsonFile, sceneSchema, type Model, type Scene } from "../../../../protocol/world/scene";
+import {
+  MOST,
+  MOST_BYTES,
+  PARCEL_METRES,
+  jsonFile,
+  sceneSchema,
+  type Model,
+  type Scene,
+} from "../../../../protocol/world/scene";
 import { HolderError } from "../../chain/holderError";
 import { transact, type Holder } from "../../chain/transact";
 import { t } from "../../ui/language";
@@ -29,14 +37,22 @@ interface Kept {
 const HALF = PARCEL_METRES / 2;
 /** Metres that a model keeps from the parcel's edge, for the rounding of its place. */
 const MARGIN = 0.02;
-const between = (least: number, value: number, most: number): number => Math.round(100 * Math.max(least, Math.min(most, value))) / 100;
+const between = (least: number, value: number, most: number): number =>
+  Math.round(100 * Math.max(least, Math.min(most, value))) / 100;
 
 /** A table's place: its stools stay on the parcel. */
-export const tableAt = (x: number, z: number): [number, number] => [between(1.7 - HALF, x, HALF - 1.7), between(1 - HALF, z, HALF - 1)];
+export const tableAt = (x: number, z: number): [number, number] => [
+  between(1.7 - HALF, x, HALF - 1.7),
+  between(1 - HALF, z, HALF - 1),
+];
 
 /** Moves a model so that it stands on the ground inside the parcel, with its middle as near to a point as it gets. */
 export function fit(model: Placing, bytes: Uint8Array | undefined, x?: number, z?: number): Placing {
-  if (bytes === undefined) return { ...model, at: [between(-HALF, x ?? model.at[0], HALF), model.at[1], between(-HALF, z ?? model.at[2], HALF)] };
+  if (bytes === undefined)
+    return {
+      ...model,
+      at: [between(-HALF, x ?? model.at[0], HALF), model.at[1], between(-HALF, z ?? model.at[2], HALF)],
+    };
   const box = boundsOf(readModels([{ bytes, place: matrixOf({ ...model, at: [0, 0, 0] }) }], UNPLACED));
   if (box.isEmpty()) throw new HolderError("EMPTY_MODEL", t("This model has no triangles."));
   const [{ min, max }, middle] = [box, box.getCenter(new Vector3())];
@@ -63,9 +79,17 @@ export class Draft {
 
   /** Goes on with the draft of the parcel on which the visitor stands, or begins with what is published there. */
   static async open(world: World, network: string): Promise<Draft> {
-    const [cell, published = { name: "", models: [], tables: [] }] = [world.land.here.value, world.content.value?.scene];
+    const [cell, published = { name: "", models: [], tables: [] }] = [
+      world.land.here.value,
+      world.content.value?.scene,
+    ];
     const name = `draft ${network} ${cell.x},${cell.y}`;
-    const draft = new Draft(world, cell, name, (await get<Kept>(name).catch(() => undefined)) ?? { scene: published, files: new Map() });
+    const draft = new Draft(
+      world,
+      cell,
+      name,
+      (await get<Kept>(name).catch(() => undefined)) ?? { scene: published, files: new Map() },
+    );
     const scene = draft.scene.value;
     world.draft.value = { cell, ...(await readScene(scene, world.land.load).catch(() => ({ scene }))) };
     return draft;
@@ -94,16 +118,29 @@ export class Draft {
   /** Shows and keeps a change, if the visitors' reader accepts it. Throws ContentError and HolderError. */
   async change(changed: Partial<Scene>): Promise<void> {
     const scene = { ...this.scene.value, ...changed };
-    if (scene.models.length > MOST.models || scene.tables.length > MOST.tables || jsonFile(scene).length > MOST_BYTES.json)
-      throw new HolderError("TOO_MANY", t("A parcel takes {models} models and {tables} tables; of locked models fewer.", MOST));
+    if (
+      scene.models.length > MOST.models ||
+      scene.tables.length > MOST.tables ||
+      jsonFile(scene).length > MOST_BYTES.json
+    )
+      throw new HolderError(
+        "TOO_MANY",
+        t("A parcel takes {models} models and {tables} tables; of locked models fewer.", MOST),
+      );
     if (!sceneSchema.safeParse(scene).success)
-      throw new HolderError("BAD_PLACE", t("This model is too far from its own origin, or too small. Export it again."));
+      throw new HolderError(
+        "BAD_PLACE",
+        t("This model is too far from its own origin, or too small. Export it again."),
+      );
     const built = await readScene(scene, this.world.land.load);
     if (!this.isOpen) return;
     [this.scene.value, this.world.draft.value] = [scene, { cell: this.cell, ...built }];
     const used = new Set(scene.models.map(fileKey));
     // Without storage, as in some private windows, the draft lasts as long as the page.
-    await set(this.name, { scene, files: new Map([...this.files].filter(([key]) => used.has(key))) } satisfies Kept).catch(() => undefined);
+    await set(this.name, {
+      scene,
+      files: new Map([...this.files].filter(([key]) => used.has(key))),
+    } satisfies Kept).catch(() => undefined);
   }
 
   /** Names the scene on the chain unless it is named there, and uploads its files. It may be repeated. */

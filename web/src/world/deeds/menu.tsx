@@ -69,22 +69,37 @@ function Sale({ holder, cell, done }: { readonly holder: Holder; readonly cell: 
   const [found, name] = [useReading(`sale ${keyOf(cell)}`, read).value, parcelName(cell)];
   if (found === undefined) return null;
   const [order] = found.asks;
-  if (order === undefined) return <Sell name={name} sell={(price) => list(holder, { id: found.id, name }, price).then(done)} />;
+  if (order === undefined)
+    return <Sell name={name} sell={(price) => list(holder, { id: found.id, name }, price).then(done)} />;
   const label = t("End the offer of {price}", { price: money(BigInt(order.order.unitPrice)) });
   return <ActionForm label={label} action={() => cancel(holder, order, label).then(done)} />;
 }
 
-function Looks({ talk, holder, done }: { readonly talk: Talk; readonly holder: Holder | undefined; readonly done: () => void }) {
+function Looks({
+  talk,
+  holder,
+  done,
+}: {
+  readonly talk: Talk;
+  readonly holder: Holder | undefined;
+  readonly done: () => void;
+}) {
   const read = async () => {
     if (holder === undefined) return [];
     const { site } = holder;
     const found = (await heldItems(holder)).map(async (id) => {
-      const wearable = await readWearable({ origins: [site.server.origin] }, await assetsOf(site).read<string>("uri", [id]));
+      const wearable = await readWearable(
+        { origins: [site.server.origin] },
+        await assetsOf(site).read<string>("uri", [id]),
+      );
       return wearable ? [{ id, name: wearable.name }] : [];
     });
     return (await Promise.all(found)).flat();
   };
-  const [wearables = [], { account, wears }] = [useReading(`wearables ${holder?.address}`, read).value, talk.shown.value];
+  const [wearables = [], { account, wears }] = [
+    useReading(`wearables ${holder?.address}`, read).value,
+    talk.shown.value,
+  ];
   const show = (id?: string) => async (): Promise<void> => {
     const signer = await requireHolder();
     await vouch(talk.visit, signer);
@@ -97,9 +112,17 @@ function Looks({ talk, holder, done }: { readonly talk: Talk; readonly holder: H
   };
   return (
     <>
-      {account ? <ActionForm label={t("Hide my account")} action={hide} /> : <ActionForm label={t("Show my account to others")} action={show()} />}
+      {account ? (
+        <ActionForm label={t("Hide my account")} action={hide} />
+      ) : (
+        <ActionForm label={t("Show my account to others")} action={show()} />
+      )}
       {wearables.map(({ id, name }) => (
-        <ActionForm key={id} label={id === wears ? t("Take off {name}", { name }) : t("Wear {name}", { name })} action={show(id === wears ? undefined : id)} />
+        <ActionForm
+          key={id}
+          label={id === wears ? t("Take off {name}", { name }) : t("Wear {name}", { name })}
+          action={show(id === wears ? undefined : id)}
+        />
       ))}
     </>
   );

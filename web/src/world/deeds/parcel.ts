@@ -35,7 +35,8 @@ export async function buyParcel({ land }: World): Promise<string> {
   const holder = await requireHolder();
   const [{ id }, name] = [await parcelOn(holder.site, cell), parcelName(cell)];
   const [[order]] = await Promise.all([asksOf(holder.site, id), requireUnblocked(holder.site, id)]);
-  if (order === undefined) throw new HolderError("OFFER_CHANGED", t("This offer has changed, or is sold. Nothing was paid."));
+  if (order === undefined)
+    throw new HolderError("OFFER_CHANGED", t("This offer has changed, or is sold. Nothing was paid."));
   await fill(holder, order, name);
   return t("{name} is yours", { name });
 }

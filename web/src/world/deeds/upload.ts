@@ -14,5 +14,8 @@ const REASONS: Readonly<Record<string, string>> = {
 export const upload = (files: readonly Uint8Array[], namedBy: NamedBy): Promise<void> =>
   uploadFiles(server.origin, files, namedBy).catch(({ code }: ServerError) => {
     const why = REASONS[code] ?? t("This site has not taken its files.");
-    throw new HolderError(code, t("{why} They are kept in this browser: try again later, without paying again.", { why }));
+    throw new HolderError(
+      code,
+      t("{why} They are kept in this browser: try again later, without paying again.", { why }),
+    );
   });

@@ -59,10 +59,17 @@ const gridSchema = z.array(
 );
 
 /** Reads a path from the first host whose answer fits the schema; undefined if there is none. */
-export async function askHosts<Value>(origins: readonly string[], path: string, most: number, schema: z.ZodMiniType<Value>) {
+export async function askHosts<Value>(
+  origins: readonly string[],
+  path: string,
+  most: number,
+  schema: z.ZodMiniType<Value>,
+) {
   for (const origin of origins) {
     try {
-      return schema.parse(JSON.parse(new TextDecoder().decode((await readAtMost(origin + path, most, {})) as Uint8Array)));
+      return schema.parse(
+        JSON.parse(new TextDecoder().decode((await readAtMost(origin + path, most, {})) as Uint8Array)),
+      );
     } catch {
       // The next host is asked.
     }

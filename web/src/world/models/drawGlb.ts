@@ -23,12 +23,14 @@ function lathe(outline: readonly (readonly [radius: number, y: number])[], sides
     const [[radius, y] = [0, 0], angle] = [outline[ring], (Math.PI * (2 * side + 1)) / sides];
     return [radius * Math.sin(angle), y, radius * Math.cos(angle)];
   };
-  return outline.slice(1).flatMap(([upper], ring) =>
-    Array.from({ length: sides }, (_, side) => [
-      ...(outline[ring]?.[0] === 0 ? [] : [corner(ring, side), corner(ring, side + 1), corner(ring + 1, side + 1)]),
-      ...(upper === 0 ? [] : [corner(ring, side), corner(ring + 1, side + 1), corner(ring + 1, side)]),
-    ]).flat(),
-  );
+  return outline
+    .slice(1)
+    .flatMap(([upper], ring) =>
+      Array.from({ length: sides }, (_, side) => [
+        ...(outline[ring]?.[0] === 0 ? [] : [corner(ring, side), corner(ring, side + 1), corner(ring + 1, side + 1)]),
+        ...(upper === 0 ? [] : [corner(ring, side), corner(ring + 1, side + 1), corner(ring + 1, side)]),
+      ]).flat(),
+    );
 }
 
 const prism = (top: number, bottom: number, height: number, sides: number): Point[] =>
@@ -40,7 +42,9 @@ export function drawGlb(draw: (pen: Pen) => void): Uint8Array {
   const groups = new Map<Paint, number[]>();
   const add = (paint: Paint, corners: readonly Point[], at = ORIGIN): void => {
     // Engines differ in the last digits of a sine, and a model should have one CID.
-    const moved = corners.flatMap((corner) => corner.map((value, axis) => Math.round(1_024 * (value + (at[axis] as number))) / 1_024 || 0));
+    const moved = corners.flatMap((corner) =>
+      corner.map((value, axis) => Math.round(1_024 * (value + (at[axis] as number))) / 1_024 || 0),
+    );
     groups.set(paint, [...(groups.get(paint) ?? []), ...moved]);
   };
   const block = ([width, height, depth]: Point): Point[] =>
@@ -48,14 +52,23 @@ export function drawGlb(draw: (pen: Pen) => void): Uint8Array {
   draw({
     box(paint, size, at, tilt = 0) {
       const [sin, cos] = [Math.sin(tilt), Math.cos(tilt)];
-      add(paint, block(size).map(([x, y, z]) => [x * cos - y * sin, x * sin + y * cos, z]), at);
+      add(
+        paint,
+        block(size).map(([x, y, z]) => [x * cos - y * sin, x * sin + y * cos, z]),
+        at,
+      );
     },
     drum: (paint, size, at, sides = 12) => add(paint, prism(...size, sides), at),
     ball(paint, radius, at) {
       const outline = [-1, -0.8, -0.3, 0.3, 0.8, 1].map((y) => [radius * Math.sqrt(1 - y * y), radius * y] as const);
       add(paint, lathe(outline, 9), at);
     },
-    gable: (paint, size, at) => add(paint, block(size).map(([x, y, z]) => [y > 0 ? 0 : x, y, z]), at),
+    gable: (paint, size, at) =>
+      add(
+        paint,
+        block(size).map(([x, y, z]) => [y > 0 ? 0 : x, y, z]),
+        at,
+      ),
   });
   return fileOf([...groups]);
 }

@@ -44,7 +44,9 @@ interface Gltf {
 export type Values = (element: number, component: number) => number;
 
 /** Reader, bytes and highest value of each type of component. */
-const COMPONENTS: Readonly<Record<number, readonly ["getUint8" | "getUint16" | "getUint32" | "getFloat32", number, number]>> = {
+const COMPONENTS: Readonly<
+  Record<number, readonly ["getUint8" | "getUint16" | "getUint32" | "getFloat32", number, number]>
+> = {
   5121: ["getUint8", 1, 255],
   5123: ["getUint16", 2, 65_535],
   5125: ["getUint32", 4, 1],

@@ -120,6 +120,6 @@ export const KIT_NAMES: Readonly<Record<KitName, string>> = untranslated({
 });
 
 /** GLB files by their names. */
-export const KIT = Object.fromEntries(Object.entries(DRAWINGS).map(([name, draw]) => [name, drawGlb(draw)])) as Readonly<
-  Record<KitName, Uint8Array>
->;
+export const KIT = Object.fromEntries(
+  Object.entries(DRAWINGS).map(([name, draw]) => [name, drawGlb(draw)]),
+) as Readonly<Record<KitName, Uint8Array>>;

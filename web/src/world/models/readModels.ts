@@ -31,7 +31,9 @@ export const WEARABLE: Limits = {
 export const UNPLACED: Limits = { ...PARCEL, AREA: Infinity, box: boxOf(1e5, -1e5, 1e5) };
 
 /** Triangles that share an image and a kind of light: three numbers for each corner, and two in `uv`. */
-export interface Part<Numbers = Float32Array> extends Readonly<Record<"position" | "normal" | "color" | "uv", Numbers>> {
+export interface Part<Numbers = Float32Array> extends Readonly<
+  Record<"position" | "normal" | "color" | "uv", Numbers>
+> {
   readonly image: Uint8Array | undefined;
   /** True if it needs no light. */
   readonly glows: boolean;

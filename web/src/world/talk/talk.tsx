@@ -25,7 +25,8 @@ export type Shown = Pick<Visitor, "account" | "wears">;
 
 /** Returns the first host that runs a relay, or else the first one, which may come back. */
 export async function relayAmong(origins: readonly string[]): Promise<string> {
-  for (const origin of origins.length > 1 ? origins : []) if (await relayInfo(origin).catch(() => undefined)) return origin;
+  for (const origin of origins.length > 1 ? origins : [])
+    if (await relayInfo(origin).catch(() => undefined)) return origin;
   return origins[0] as string;
 }
 
@@ -38,7 +39,10 @@ export class Talk {
   readonly shown = signal<Shown>({});
   private readonly muted = new Set<string>();
   /** Each visitor's wearable; `loading` until it is known. */
-  private readonly worn = new Map<string, { readonly wears: string; parts?: readonly Part[] | undefined; loading: boolean }>();
+  private readonly worn = new Map<
+    string,
+    { readonly wears: string; parts?: readonly Part[] | undefined; loading: boolean }
+  >();
   private readonly dressed = signal(0);
   private readonly ends: (() => void)[];
 
@@ -84,7 +88,8 @@ export class Talk {
 
   private hear({ key, account }: Pick<Visitor, "key" | "account">, text: string): void {
     if (this.muted.has(key) || this.muted.has(account ?? key)) return;
-    const name = key === this.visit.key ? t("Me") : account ? shortHex(account) : t("Visitor {key}", { key: key.slice(0, 4) });
+    const name =
+      key === this.visit.key ? t("Me") : account ? shortHex(account) : t("Visitor {key}", { key: key.slice(0, 4) });
     const line = { key, name, text };
     this.lines.value = [...this.lines.peek(), line].slice(-MOST_LINES);
     setTimeout(() => (this.lines.value = this.lines.peek().filter((each) => each !== line)), LINE_MS);
@@ -92,7 +97,12 @@ export class Talk {
 
   private looksOf({ key, account, wears }: Shown & Pick<Visitor, "key">) {
     const words = this.lines.value.findLast((line) => line.key === key)?.text;
-    return { key, words, name: account && shortHex(account), wearable: account && wears ? this.wearableOf(key, account, wears) : undefined };
+    return {
+      key,
+      words,
+      name: account && shortHex(account),
+      wearable: account && wears ? this.wearableOf(key, account, wears) : undefined,
+    };
   }
 
   private wearableOf(key: string, account: string, wears: string): readonly Part[] | undefined {
@@ -102,7 +112,10 @@ export class Talk {
     const entry: NonNullable<typeof known> = { wears, loading: true };
     this.worn.set(key, entry);
     void wornUri(this.relay, account, wears)
-      .then((uri = "") => readWearable(this.world.land, uri), () => undefined)
+      .then(
+        (uri = "") => readWearable(this.world.land, uri),
+        () => undefined,
+      )
       .then((found) => {
         Object.assign(entry, { parts: found?.parts, loading: false });
         this.dressed.value++;

@@ -6,19 +6,28 @@ import { WEARABLE, readModels, type Part } from "../models/readModels";
 
 const itemSchema = z.object({
   name: z.string(),
-  model: z.optional(z.object({ cid: z.string().check(z.regex(CID)), size: z.int().check(z.minimum(1), z.maximum(WEARABLE.BYTES)) })),
+  model: z.optional(
+    z.object({ cid: z.string().check(z.regex(CID)), size: z.int().check(z.minimum(1), z.maximum(WEARABLE.BYTES)) }),
+  ),
 });
 const manifestSchema = z.object({ items: z.array(z.extend(itemSchema, { number: z.int() })) });
 
 /** Reads what an item's URI names as a wearable: a work, or an item of a game's manifest. Undefined if it names none. */
-export async function readWearable(hosts: Hosts, uri: string): Promise<{ name: string; parts: readonly Part[] } | undefined> {
+export async function readWearable(
+  hosts: Hosts,
+  uri: string,
+): Promise<{ name: string; parts: readonly Part[] } | undefined> {
   const [file = "", index] = uri.split("#/items/");
   const cid = cidIn(file);
   if (cid === undefined) return undefined;
   try {
     const bytes = await fetchBlock(hosts, cid, MOST_BYTES.json);
-    const item = index ? parseFile(manifestSchema, bytes)?.items.find(({ number }) => number === Number(index) + 1) : parseFile(itemSchema, bytes);
-    return item?.model && { name: item.name, parts: readModels([{ bytes: await fetchFile(hosts, item.model) }], WEARABLE) };
+    const item = index
+      ? parseFile(manifestSchema, bytes)?.items.find(({ number }) => number === Number(index) + 1)
+      : parseFile(itemSchema, bytes);
+    return (
+      item?.model && { name: item.name, parts: readModels([{ bytes: await fetchFile(hosts, item.model) }], WEARABLE) }
+    );
   } catch {
     return undefined;
   }

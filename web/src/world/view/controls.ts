@@ -8,8 +8,14 @@ const STICK = { rest: 0.15, turn: 0.7, radians: Math.PI / 6 } as const;
 
 const KEYS = {
   east: [["KeyD"], ["KeyA"]],
-  south: [["KeyS", "ArrowDown"], ["KeyW", "ArrowUp"]],
-  left: [["ArrowLeft", "KeyQ"], ["ArrowRight", "KeyE"]],
+  south: [
+    ["KeyS", "ArrowDown"],
+    ["KeyW", "ArrowUp"],
+  ],
+  left: [
+    ["ArrowLeft", "KeyQ"],
+    ["ArrowRight", "KeyE"],
+  ],
 } as const;
 
 /** Keys, a pointer and thumbsticks. */
@@ -24,7 +30,9 @@ export class Controls {
   constructor(canvas: HTMLCanvasElement, onChange: () => void, onTap: (point: Vector2) => void, signal: AbortSignal) {
     const options = { signal };
     const press = (event: KeyboardEvent): void => {
-      const isForWalking = Object.values(KEYS).flat(2).some((code) => code === event.code);
+      const isForWalking = Object.values(KEYS)
+        .flat(2)
+        .some((code) => code === event.code);
       const isTaken = (event.target as Element).closest("input, select, textarea, dialog") !== null;
       if (!isForWalking || isTaken || event.ctrlKey || event.metaKey || event.altKey || !canvas.offsetParent) return;
       event.preventDefault();

@@ -36,7 +36,9 @@ export function meshesOf(parts: readonly Part[], onImage: () => void = () => und
       const settings = { colorSpace: SRGBColorSpace, wrapS: RepeatWrapping, wrapT: RepeatWrapping, needsUpdate: true };
       Object.assign(material, { map: Object.assign(new Texture(bitmap), settings), needsUpdate: true });
     };
-    void createImageBitmap(new Blob([image as BlobPart])).then(paint, () => undefined).then(onImage);
+    void createImageBitmap(new Blob([image as BlobPart]))
+      .then(paint, () => undefined)
+      .then(onImage);
   }
   return group;
 }
@@ -54,7 +56,9 @@ export function painted(width: number, height: number, paint: (pen: CanvasRender
 export function label(words: string, height: number, fill = "#fffdf7", ink = "#14211f"): Sprite {
   const letters = [...words];
   const text = letters.length > LABEL_LETTERS ? `${letters.slice(0, LABEL_LETTERS).join("")}…` : words;
-  const ruler = Object.assign(document.createElement("canvas").getContext("2d") as CanvasRenderingContext2D, { font: LABEL.font });
+  const ruler = Object.assign(document.createElement("canvas").getContext("2d") as CanvasRenderingContext2D, {
+    font: LABEL.font,
+  });
   const width = Math.min(1_024, Math.ceil(ruler.measureText(text).width) + 48);
   const map = painted(width, LABEL.pixels, (pen) => {
     Object.assign(pen, { font: LABEL.font, textAlign: "center", fillStyle: fill }).roundRect(0, 4, width, 56, 28);

@@ -22,7 +22,12 @@ export class ParcelView extends Group {
     this.solids = [...models.children];
     this.add(models);
     const put = (bytes: Uint8Array, x: number, z: number, words: string, fill: string): void =>
-      void this.add(fixture(bytes).add(label(words, bytes === TABLE ? 2 : 3, fill, "#fff")).translateX(x).translateZ(z));
+      void this.add(
+        fixture(bytes)
+          .add(label(words, bytes === TABLE ? 2 : 3, fill, "#fff"))
+          .translateX(x)
+          .translateZ(z),
+      );
     for (const { game, at } of scene?.tables ?? []) put(TABLE, ...at, gameName(game), "#b53c0c");
     // One for each ticket, and few: each has a sign.
     const doors = new Map(locked.map(({ lock, at }) => [lock?.item, at]));

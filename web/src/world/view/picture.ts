@@ -17,7 +17,10 @@ export async function pictureOf(parts: readonly Part[]): Promise<string | undefi
   });
   const { center, radius } = boundsOf(parts).getBoundingSphere(new Sphere());
   const away = (0.9 * radius) / Math.sin((DEGREES * Math.PI) / 360);
-  const [camera, sun] = [new PerspectiveCamera(DEGREES, WIDTH / HEIGHT, away / 10, 2 * away), new DirectionalLight(0xffffff, 2)];
+  const [camera, sun] = [
+    new PerspectiveCamera(DEGREES, WIDTH / HEIGHT, away / 10, 2 * away),
+    new DirectionalLight(0xffffff, 2),
+  ];
   camera.position.copy(center).add(new Vector3(0.6, 0.4, 1).setLength(away));
   camera.lookAt(center);
   sun.position.set(-1, 2, 2);

@@ -18,8 +18,24 @@ import { PARCEL_METRES, PITCH_METRES } from "../../../../protocol/world/scene";
 import type { Cell } from "../land/grid";
 import { free, painted } from "./meshes";
 
-const DAY = { zenith: "#4f9fd0", sky: "#b7dbe2", haze: "#ffe3c2", sun: 0xffe2b8, above: 0xcfe4ff, below: 0xc9a27c, light: 1 };
-const NIGHT = { zenith: "#0d1533", sky: "#2c2f63", haze: "#5b4570", sun: 0xb9c4ff, above: 0x9aa8f0, below: 0xd9906a, light: 0.45 };
+const DAY = {
+  zenith: "#4f9fd0",
+  sky: "#b7dbe2",
+  haze: "#ffe3c2",
+  sun: 0xffe2b8,
+  above: 0xcfe4ff,
+  below: 0xc9a27c,
+  light: 1,
+};
+const NIGHT = {
+  zenith: "#0d1533",
+  sky: "#2c2f63",
+  haze: "#5b4570",
+  sun: 0xb9c4ff,
+  above: 0x9aa8f0,
+  below: 0xd9906a,
+  light: 0.45,
+};
 /** Parcels along a side of the ground, which moves with the visitor. */
 const GROUND_PARCELS = 11;
 const MOST_PIXELS = { gpu: 4_000_000, processor: 250_000 } as const;
@@ -78,7 +94,9 @@ let isAccelerated: boolean | undefined;
 function hasGpu(): boolean {
   if (isAccelerated !== undefined) return isAccelerated;
   const probe = document.createElement("canvas").getContext("webgl2", { failIfMajorPerformanceCaveat: true });
-  const name: unknown = probe?.getParameter(probe.getExtension("WEBGL_debug_renderer_info")?.UNMASKED_RENDERER_WEBGL ?? probe.RENDERER);
+  const name: unknown = probe?.getParameter(
+    probe.getExtension("WEBGL_debug_renderer_info")?.UNMASKED_RENDERER_WEBGL ?? probe.RENDERER,
+  );
   probe?.getExtension("WEBGL_lose_context")?.loseContext();
   return (isAccelerated = probe !== null && !/swiftshader|llvmpipe/i.test(`${name}`));
 }
@@ -86,7 +104,12 @@ function hasGpu(): boolean {
 function skyOf({ zenith, sky, haze }: typeof DAY): Mesh {
   const map = painted(1, 256, (pen) => {
     const blend = pen.createLinearGradient(0, 0, 0, 256);
-    for (const [at, colour] of [[0.2, zenith], [0.41, sky], [0.49, haze]] as const) blend.addColorStop(at, colour);
+    for (const [at, colour] of [
+      [0.2, zenith],
+      [0.41, sky],
+      [0.49, haze],
+    ] as const)
+      blend.addColorStop(at, colour);
     Object.assign(pen, { fillStyle: blend }).fillRect(0, 0, 1, 256);
   });
   return new Mesh(new SphereGeometry(250, 16, 16), new MeshBasicMaterial({ side: BackSide, fog: false, map }));
@@ -101,7 +124,9 @@ function groundOf(): Mesh {
     pen.fill();
     pen.stroke();
   });
-  Object.assign(map, { wrapS: RepeatWrapping, wrapT: RepeatWrapping, anisotropy: hasGpu() ? 8 : 1 }).repeat.setScalar(GROUND_PARCELS);
+  Object.assign(map, { wrapS: RepeatWrapping, wrapT: RepeatWrapping, anisotropy: hasGpu() ? 8 : 1 }).repeat.setScalar(
+    GROUND_PARCELS,
+  );
   const plane = new PlaneGeometry(GROUND_PARCELS * PITCH_METRES, GROUND_PARCELS * PITCH_METRES).rotateX(-Math.PI / 2);
   return Object.assign(new Mesh(plane, new MeshLambertMaterial({ map })), { receiveShadow: true });
 }

@@ -49,11 +49,20 @@ export class Town {
   private lastFrame = 0;
 
   /** Throws if the browser has no WebGL 2. */
-  constructor(canvas: HTMLCanvasElement, isNight: boolean, private readonly events: TownEvents) {
+  constructor(
+    canvas: HTMLCanvasElement,
+    isNight: boolean,
+    private readonly events: TownEvents,
+  ) {
     const { signal } = this.ended;
     this.stage = new Stage(canvas, isNight);
     this.stage.scene.add(this.me);
-    this.controls = new Controls(canvas, () => this.redraw(), (point) => this.tap(point), signal);
+    this.controls = new Controls(
+      canvas,
+      () => this.redraw(),
+      (point) => this.tap(point),
+      signal,
+    );
     const resize = (): void => {
       this.stage.resize(canvas.clientWidth, canvas.clientHeight);
       this.redraw();
@@ -98,7 +107,10 @@ export class Town {
       free(figure);
       this.redraw();
     }
-    for (const { pose: [x, y, z, heading], ...looks } of others) {
+    for (const {
+      pose: [x, y, z, heading],
+      ...looks
+    } of others) {
       const figure = this.others.get(looks.key) ?? new Figure(() => this.redraw());
       if (figure.parent === null) this.stage.scene.add(figure.translateX(x).translateZ(z));
       this.others.set(looks.key, figure);
@@ -193,8 +205,12 @@ export class Town {
     if (renderer.xr.isPresenting) return;
     const [eyes, down] = [new Vector3(0, cell ? -2 : CAMERA.eyes, 0), Math.max(pitch, cell ? 0.3 : -0.15)];
     const back = new Vector3(0, Math.sin(down), Math.cos(down));
-    const wall = cell ? undefined : this.walker.reach(eyes.clone().add(rig.position), back.clone().applyAxisAngle(UP, yaw), CAMERA.behind);
-    camera.position.copy(eyes).addScaledVector(back, wall === undefined ? CAMERA[cell ? "overview" : "behind"] : Math.max(0, wall - 0.5));
+    const wall = cell
+      ? undefined
+      : this.walker.reach(eyes.clone().add(rig.position), back.clone().applyAxisAngle(UP, yaw), CAMERA.behind);
+    camera.position
+      .copy(eyes)
+      .addScaledVector(back, wall === undefined ? CAMERA[cell ? "overview" : "behind"] : Math.max(0, wall - 0.5));
     camera.rotation.set(cell ? -down : 0.02 - pitch, 0, 0);
   }
 
@@ -202,10 +218,16 @@ export class Town {
     const [caster, { position }] = [new Raycaster(), this.walker];
     caster.setFromCamera(point, this.stage.camera);
     // A tap into the sky walks that way.
-    const target = caster.ray.intersectPlane(new Plane(UP, -position.y), new Vector3()) ?? caster.ray.at(PITCH_METRES, new Vector3());
+    const target =
+      caster.ray.intersectPlane(new Plane(UP, -position.y), new Vector3()) ??
+      caster.ray.at(PITCH_METRES, new Vector3());
     const { workshop } = this;
-    if (workshop) return workshop.onTap(target.x - workshop.cell.x * PITCH_METRES, target.z - workshop.cell.y * PITCH_METRES);
-    this.goal = target.sub(position).clampLength(0, 2 * PITCH_METRES).add(position);
+    if (workshop)
+      return workshop.onTap(target.x - workshop.cell.x * PITCH_METRES, target.z - workshop.cell.y * PITCH_METRES);
+    this.goal = target
+      .sub(position)
+      .clampLength(0, 2 * PITCH_METRES)
+      .add(position);
     this.redraw();
   }
 

@@ -28,7 +28,10 @@ function Publish({ holder }: HolderProps) {
   return (
     <div class="column">
       {unsent && (
-        <ActionForm label={t("Upload it now")} action={() => sendFiles(holder, unsent).then(() => t("Everybody can see it now"))}>
+        <ActionForm
+          label={t("Upload it now")}
+          action={() => sendFiles(holder, unsent).then(() => t("Everybody can see it now"))}
+        >
           <p class="note">{t("Your last work is published, but its files are only in this browser.")}</p>
         </ActionForm>
       )}
@@ -38,9 +41,18 @@ function Publish({ holder }: HolderProps) {
 }
 
 function Form({ holder }: HolderProps) {
-  const [chosen, name, description, price, cap] = [useSignal("model"), useSignal(""), useSignal(""), useSignal(""), useSignal("1000")];
+  const [chosen, name, description, price, cap] = [
+    useSignal("model"),
+    useSignal(""),
+    useSignal(""),
+    useSignal(""),
+    useSignal("1000"),
+  ];
   const [royalty, bound, isLocked] = [useSignal("500"), useSignal(false), useSignal(true)];
-  const [model, reading] = [useSignal<{ bytes: Uint8Array; picture: string | undefined } | undefined>(undefined), useAction()];
+  const [model, reading] = [
+    useSignal<{ bytes: Uint8Array; picture: string | undefined } | undefined>(undefined),
+    useAction(),
+  ];
   const [kind, { route }] = [chosen.value as Work["kind"], useLocation()];
   const choose = (file: File | undefined): void =>
     reading.run(async () => {
@@ -52,7 +64,10 @@ function Form({ holder }: HolderProps) {
     const refuse = (words: string): never => {
       throw new HolderError("BAD_WORK", words);
     };
-    const [title, own] = [name.value.trim(), kind === "ticket" ? undefined : (model.value ?? refuse(t("Choose a GLB file.")))];
+    const [title, own] = [
+      name.value.trim(),
+      kind === "ticket" ? undefined : (model.value ?? refuse(t("Choose a GLB file."))),
+    ];
     if (title === "" || title.length > MOST.name || description.value.length > MOST.description)
       refuse(t("Give a name of at most {name} characters, and a description of at most {description}.", MOST));
     if (!/^[1-9]\d{0,11}$/.test(cap.value.trim())) refuse(t("Give the number of pieces, such as 100."));
@@ -67,7 +82,9 @@ function Form({ holder }: HolderProps) {
   return (
     <ActionForm look="primary" label={t("Publish")} action={publish}>
       <SelectField label={t("Kind")} value={chosen} options={Object.entries(KINDS)} />
-      <p class="muted" key={kind}>{HINTS[kind]}</p>
+      <p class="muted" key={kind}>
+        {HINTS[kind]}
+      </p>
       <div hidden={kind === "ticket"}>
         <label>
           {t("GLB file")}
@@ -82,7 +99,11 @@ function Form({ holder }: HolderProps) {
         <TextField label={t("Price in COS")} value={price} />
         <TextField label={t("Number of pieces")} value={cap} />
       </div>
-      <SelectField label={t("Your part of each resale")} value={royalty} options={[0, 250, 500, 1_000].map((bps) => [`${bps}`, `${bps / 100} %`])} />
+      <SelectField
+        label={t("Your part of each resale")}
+        value={royalty}
+        options={[0, 250, 500, 1_000].map((bps) => [`${bps}`, `${bps / 100} %`])}
+      />
       <Check label={t("A buyer cannot pass it on")} value={bound} />
       {kind === "model" && <Check label={t("Only buyers get the file. They can still copy it.")} value={isLocked} />}
     </ActionForm>
@@ -91,7 +112,11 @@ function Form({ holder }: HolderProps) {
 
 const Check = ({ label, value }: { readonly label: string; readonly value: Signal<boolean> }) => (
   <label class="check">
-    <input type="checkbox" checked={value.value} onChange={({ currentTarget }) => (value.value = currentTarget.checked)} />
+    <input
+      type="checkbox"
+      checked={value.value}
+      onChange={({ currentTarget }) => (value.value = currentTarget.checked)}
+    />
     {label}
   </label>
 );

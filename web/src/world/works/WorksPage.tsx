@@ -28,7 +28,11 @@ export const KINDS = { model: t("Model"), wearable: t("Wearable"), ticket: t("Ti
 /** The works that anybody has published, and the account's own. */
 export const WorksPage = () => (
   <SiteFrame title={t("Works")} back="/world">
-    <p>{t("Models to build with, things to wear, and tickets that open doors. Anybody can publish one, and nobody has checked them.")}</p>
+    <p>
+      {t(
+        "Models to build with, things to wear, and tickets that open doors. Anybody can publish one, and nobody has checked them.",
+      )}
+    </p>
     <p>
       <a class="button primary" href="/world/publish">
         {t("Publish a work")}
@@ -41,8 +45,17 @@ export const WorksPage = () => (
 function Lists({ site }: { readonly site: Site }) {
   const [{ before }, own] = [useLocation().query, useOwnWorks()];
   const read = async () => {
-    const { rows, next } = await ask<Page<IndexedWork>>(site.server, `/api/works${before ? `?before=${encodeURIComponent(before)}` : ""}`);
-    return { next, rows: await withMetadata(site, rows.filter(({ price }) => price !== "0")) };
+    const { rows, next } = await ask<Page<IndexedWork>>(
+      site.server,
+      `/api/works${before ? `?before=${encodeURIComponent(before)}` : ""}`,
+    );
+    return {
+      next,
+      rows: await withMetadata(
+        site,
+        rows.filter(({ price }) => price !== "0"),
+      ),
+    };
   };
   const reading = useReading(`works ${before}`, read, { topics: [site.contracts.World] });
   const { rows, next } = reading.value ?? {};
@@ -59,7 +72,11 @@ function Lists({ site }: { readonly site: Site }) {
       )}
       <Section title={t("For sale")}>
         <Age of={reading} source={t("This site’s server")} />
-        {rows === undefined ? <Skeleton /> : rows.length === 0 ? <Empty text={t("None so far.")} /> : (
+        {rows === undefined ? (
+          <Skeleton />
+        ) : rows.length === 0 ? (
+          <Empty text={t("None so far.")} />
+        ) : (
           <ul class="games">
             {rows.map((each) => (
               <Tile key={each.id} site={site} listed={each} />
@@ -72,7 +89,15 @@ function Lists({ site }: { readonly site: Site }) {
   );
 }
 
-function Tile({ site, listed, isOwn = false }: { readonly site: Site; readonly listed: ListedWork; readonly isOwn?: boolean }) {
+function Tile({
+  site,
+  listed,
+  isOwn = false,
+}: {
+  readonly site: Site;
+  readonly listed: ListedWork;
+  readonly isOwn?: boolean;
+}) {
   const { id, maker, price, cap, sold, bound, work } = listed;
   const { name, model } = work;
   const left = BigInt(cap) - BigInt(sold);
@@ -81,31 +106,61 @@ function Tile({ site, listed, isOwn = false }: { readonly site: Site; readonly l
     await buyWork(await requireHolder(), BigInt(id), name);
     return t("{name} is yours", { name });
   };
-  const facts = [KINDS[work.kind], t("by {maker}", { maker: shortHex(maker) }), t("{left} left", { left }), bound && t("cannot be passed on")];
+  const facts = [
+    KINDS[work.kind],
+    t("by {maker}", { maker: shortHex(maker) }),
+    t("{left} left", { left }),
+    bound && t("cannot be passed on"),
+  ];
   return (
     <li>
       <div class="ware">
         <Picture site={site} listed={listed} />
-        <h3><bdi>{name}</bdi></h3>
-        <p><bdi>{work.description}</bdi></p>
+        <h3>
+          <bdi>{name}</bdi>
+        </h3>
+        <p>
+          <bdi>{work.description}</bdi>
+        </p>
         <p>{facts.filter(Boolean).join(" · ")}</p>
-        {!isOwn && left > 0n && <ActionForm look="primary" label={t("Buy for {price}", { price: amountText(BigInt(price), site.cos) })} action={buy} />}
+        {!isOwn && left > 0n && (
+          <ActionForm
+            look="primary"
+            label={t("Buy for {price}", { price: amountText(BigInt(price), site.cos) })}
+            action={buy}
+          />
+        )}
         {isOwn && isSameAddress(currentHolder.value?.address, maker) && <Price site={site} listed={listed} />}
-        {!isOwn && <p><a href={`/complaints?subject=${id}`}>{t("Complain")}</a></p>}
+        {!isOwn && (
+          <p>
+            <a href={`/complaints?subject=${id}`}>{t("Complain")}</a>
+          </p>
+        )}
       </div>
     </li>
   );
 }
 
 /** The work's picture; without one, a small model is drawn. */
-function Picture({ site, listed: { id, work: { picture, model } } }: { readonly site: Site; readonly listed: ListedWork }) {
+function Picture({
+  site,
+  listed: {
+    id,
+    work: { picture, model },
+  },
+}: {
+  readonly site: Site;
+  readonly listed: ListedWork;
+}) {
   const draw = async (): Promise<string | undefined> => {
     if (picture) return `/files/${picture.cid}`;
     if (model === undefined || model.lock) return undefined;
     if (model.size > WEARABLE.BYTES) return undefined;
     const bytes = await fetchFile({ origins: [site.server.origin] }, model);
     // As few triangles as a wearable has: a list must not stall.
-    return (await import("../view/picture")).pictureOf(readModels([{ bytes }], { ...UNPLACED, TRIANGLES: WEARABLE.TRIANGLES }));
+    return (await import("../view/picture")).pictureOf(
+      readModels([{ bytes }], { ...UNPLACED, TRIANGLES: WEARABLE.TRIANGLES }),
+    );
   };
   const url = useReading(`picture ${id}`, () => draw().catch(() => undefined)).value;
   return <div class="work-picture">{url ? <img src={url} alt="" /> : <Icon name={model ? "world" : "ticket"} />}</div>;
@@ -119,7 +174,11 @@ function Price({ site, listed: { id, price } }: { readonly site: Site; readonly 
   };
   const change = async (): Promise<string> => {
     await showSheet(t("Change the price"), (done) => (
-      <ActionForm look="primary" label={t("Go on")} action={async () => void (parseAmount(typed.value, site.cos) && done())}>
+      <ActionForm
+        look="primary"
+        label={t("Go on")}
+        action={async () => void (parseAmount(typed.value, site.cos) && done())}
+      >
         <AmountField label={t("Price in COS")} value={typed} unit={site.cos} held={undefined} />
       </ActionForm>
     ));

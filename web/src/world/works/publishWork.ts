@@ -34,7 +34,8 @@ export const limitsOf = (kind: Work["kind"]): Limits =>
   kind === "wearable" ? WEARABLE : { ...UNPLACED, BYTES: UNPLACED.BYTES - LOCK_BYTES };
 
 const keyOf = ({ site, address }: Holder): string => `work ${site.network.id} ${address}`;
-export const unsentOf = (holder: Holder): Promise<Unsent | undefined> => get<Unsent>(keyOf(holder)).catch(() => undefined);
+export const unsentOf = (holder: Holder): Promise<Unsent | undefined> =>
+  get<Unsent>(keyOf(holder)).catch(() => undefined);
 
 /** Uploads a published work's files, and then forgets them. */
 export async function sendFiles(holder: Holder, { id, files }: Unsent): Promise<void> {
@@ -50,7 +51,10 @@ export async function publishWork(holder: Holder, given: NewWork): Promise<void>
   const expected = await world.read("publish", ["", ...terms], address);
   const locked = given.isLocked && given.model ? await lockWith(`${expected}`, given.model) : undefined;
   const drawn = given.picture === undefined ? undefined : decodeBase64(given.picture.split(",")[1] ?? "");
-  const [model, picture] = [locked?.bytes ?? given.model, drawn && drawn.length <= MOST_BYTES.picture ? drawn : undefined];
+  const [model, picture] = [
+    locked?.bytes ?? given.model,
+    drawn && drawn.length <= MOST_BYTES.picture ? drawn : undefined,
+  ];
   const metadata = jsonFile({
     ...{ kind, name, description, ...(picture && { picture: fileIdOf(picture) }) },
     ...(model && { model: { ...fileIdOf(model), ...(locked && { lock: locked.lock }) } }),
@@ -58,14 +62,26 @@ export async function publishWork(holder: Holder, given: NewWork): Promise<void>
   const { hash } = await transact(holder, {
     label: t("Publish {name}", { name }),
     call: world.call("publish", [`ipfs://${fileIdOf(metadata).cid}`, ...terms]),
-    terms: { when: t("Anybody can buy it for {price}. Only its price can change later.", { price: amountText(price, site.cos) }) },
+    terms: {
+      when: t("Anybody can buy it for {price}. Only its price can change later.", {
+        price: amountText(price, site.cos),
+      }),
+    },
   });
-  const { logs } = await site.home.rpc<{ logs: { topics: string[]; address: string }[] }>("eth_getTransactionReceipt", hash);
-  const priced = logs.find((log) => isSameAddress(log.address, world.address) && log.topics[0] === WORLD.getEvent("WorkPriced")?.topicHash);
+  const { logs } = await site.home.rpc<{ logs: { topics: string[]; address: string }[] }>(
+    "eth_getTransactionReceipt",
+    hash,
+  );
+  const priced = logs.find(
+    (log) => isSameAddress(log.address, world.address) && log.topics[0] === WORLD.getEvent("WorkPriced")?.topicHash,
+  );
   const id = BigInt(priced?.topics[1] ?? 0);
   // The holders of that other work would get the key. Without its files no page offers this one.
   if (locked && id !== expected)
-    throw new HolderError("OUTRUN", t("Somebody published at the same moment, so the lock would be wrong. Nothing was uploaded: publish it again."));
+    throw new HolderError(
+      "OUTRUN",
+      t("Somebody published at the same moment, so the lock would be wrong. Nothing was uploaded: publish it again."),
+    );
   const unsent = { id, files: [metadata, model, picture].filter((each) => each !== undefined) };
   await set(keyOf(holder), unsent).catch(() => undefined);
   await sendFiles(holder, unsent);

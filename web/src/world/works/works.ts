@@ -59,9 +59,17 @@ export function useOwnWorks(): readonly (ListedWork & { readonly isHeld: boolean
       heldItems(holder),
       site.constant(worldOf(site), "GAME"),
     ]);
-    const others = held.filter((id) => readAssetId(BigInt(id))?.gameId === game && !readAssetId(BigInt(id))?.unique && made.every((each) => each.id !== id));
+    const others = held.filter(
+      (id) =>
+        readAssetId(BigInt(id))?.gameId === game &&
+        !readAssetId(BigInt(id))?.unique &&
+        made.every((each) => each.id !== id),
+    );
     const bought = await Promise.all(others.map((id) => readWork(site, id)));
-    return [...made, ...bought.filter((each) => each !== undefined)].map((each) => ({ ...each, isHeld: held.includes(each.id) }));
+    return [...made, ...bought.filter((each) => each !== undefined)].map((each) => ({
+      ...each,
+      isHeld: held.includes(each.id),
+    }));
   };
   return useReading(`works of ${owner}`, read, { topics: [owner] }).value ?? [];
 }
