@@ -59,7 +59,7 @@ function Tools({ world, draft, onEnd }: BuilderProps & { readonly draft: Draft }
   };
   return (
     <section class="panel builder" aria-label={t("Build")}>
-      <Palette {...{ world, works, onModel, onTable }} />
+      <Palette {...{ world, onModel, onTable }} works={works.filter(({ isHeld, work }) => isHeld || !work.model?.lock)} />
       <Piece {...{ world, draft, chosen, run }} tickets={works.filter(({ work }) => work.kind === "ticket")} />
       <Failure problem={problem} />
       <div>
