@@ -7,3 +7,13 @@ export const FILE_HEADERS = {
   "cache-control": "public, max-age=31536000, immutable",
   "access-control-allow-origin": "*",
 } as const;
+
+/** Headers of a host's other answers, errors too. Any page may read them and upload: nothing needs a login. */
+export const HOST_HEADERS = {
+  "x-content-type-options": "nosniff",
+  "content-security-policy": FILE_HEADERS["content-security-policy"],
+  "cache-control": "no-store",
+  "access-control-allow-origin": "*",
+  "access-control-allow-methods": "GET, PUT",
+  "access-control-allow-headers": "content-type, range",
+} as const;

@@ -2,6 +2,17 @@ import { z } from "zod";
 import { CID } from "../../protocol/files/cid";
 import { httpUrl } from "../../relayer/config/configSchema";
 import type { Listening } from "../../runtime/http/listen";
+import { address } from "../../runtime/json";
+
+const ORIGIN = "give an origin without path or password, such as https://play.example";
+const DENIED = 'give a CID, a parcel as "3,-2", or the id of a work, in quotes';
+
+/** Schema of a host's origin. It is published, so it has no password. */
+export const hostOrigin = z
+  .string()
+  .regex(/^https?:\/\/[^/@?#]+\/?$/, ORIGIN)
+  .refine((value) => URL.canParse(value), ORIGIN)
+  .transform((value) => new URL(value).origin);
 
 /** Schema of the service's own settings, documented in `../config.example.yaml`. */
 export const filesSettings = z.strictObject({
@@ -13,6 +24,19 @@ export const filesSettings = z.strictObject({
     .default({}),
   listsAll: z.boolean().default(false),
   maxBytes: z.int("give a whole number").min(0).default(2_000_000_000),
+  owner: address.transform((value) => value.toLowerCase()).optional(),
+  peers: z.array(hostOrigin).max(16).default([]),
+  denylist: z
+    .array(z.string(DENIED).regex(new RegExp(`${CID.source}|^(0|-?[1-9]\\d*),(0|-?[1-9]\\d*)$|^[1-9]\\d*$`), DENIED))
+    .default([]),
+  requestsPerSecond: z.int("give a whole number").min(20).default(50),
+  seeding: z
+    .strictObject({
+      address: z.ipv4("give the IPv4 address at which others reach this machine"),
+      port: z.int().min(1).max(65_535),
+      host: z.string().min(1).default("0.0.0.0"),
+    })
+    .optional(),
   s3: z
     .strictObject({
       url: httpUrl,

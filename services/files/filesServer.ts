@@ -1,81 +1,161 @@
+import type { IncomingMessage } from "node:http";
 import { Readable } from "node:stream";
-import { buffer } from "node:stream/consumers";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { z } from "zod";
-import { CID, type FileId } from "../../protocol/files/cid";
+import { GRID_RADIUS } from "../../protocol/api/grid";
+import { uploadMs, type FileHosts, type NamedBy } from "../../protocol/api/hostApi";
+import { CID, MOST_FILE_BYTES } from "../../protocol/files/cid";
+import { EDGE } from "../../protocol/world/scene";
 import { clientAddress } from "../../runtime/http/clientAddress";
-import { FILE_HEADERS } from "../../runtime/http/fileHeaders";
+import { FILE_HEADERS, HOST_HEADERS } from "../../runtime/http/fileHeaders";
 import { createHttpApi } from "../../runtime/http/httpApi";
-import { HttpError, notFound, parseRequest, type ErrorLog } from "../../runtime/http/httpError";
-import { RateLimit } from "../../runtime/http/rateLimit";
-import type { Clock } from "../../runtime/ports";
-import type { GameFiles } from "./gameFiles";
-import type { FileStore } from "./store/fileStore";
+import { HttpError, parseRequest } from "../../runtime/http/httpError";
+import type { Host } from "./host";
+import { missing } from "./store/fileStore";
+import { announcement, magnetLink, torrentFile, type Torrent } from "./torrent/torrents";
 
-/** Requests of one network address: a second, and at once. */
-const RATE = [20, 1_000] as const;
-/** Bytes that count as one more request. */
-const REQUEST_BYTES = 100_000;
-/** Requests that an upload counts as beside its bytes: it reads the chain. */
-const UPLOAD_REQUESTS = 10;
+/** Requests that an upload counts as beside its bytes, since it reads the chain; so does a question to the peers. */
+const DEAR_REQUESTS = 10;
+/** About the bytes of a parcel in a grid. */
+const PARCEL_BYTES = 300;
 /** The empty block, by which clients probe a trustless gateway. */
 const PROBE = "bafkqaaa";
 
-const gameId = z.coerce
-  .number()
-  .int()
-  .min(0)
-  .max(2 ** 32);
-const upload = z.strictObject({ game: gameId });
+const whole = (least: number, most: number) =>
+  z
+    .string()
+    .regex(/^-?\d{1,10}$/, "give a whole number")
+    .transform(Number)
+    .pipe(z.number().min(least).max(most));
+const [gameId, coordinate] = [whole(0, 2 ** 32), whole(-EDGE, EDGE)];
+const namer = z
+  .strictObject({
+    game: gameId,
+    parcel: z
+      .string()
+      .transform((text) => text.split(","))
+      .pipe(z.tuple([coordinate, coordinate], "give x,y")),
+    work: z.string().regex(/^[1-9]\d{0,76}$/, "give the work's id, decimal"),
+    account: z
+      .string()
+      .regex(/^0x[0-9a-fA-F]{40}$/, "give an address")
+      .toLowerCase(),
+  })
+  .partial()
+  .refine((given) => Object.keys(given).length <= 1, "give one of game, parcel, work and account");
+const named = z.object({ cid: z.string().regex(CID, "give a file's CID") });
 
-const missing = (cid: string): HttpError => notFound("UNKNOWN", `this host does not have ${cid}`);
+/** Schema of the query of `GET /grid`. The square may lie beyond the world's edge. */
+export const squareQuery = z.object({
+  x: whole(-2 * EDGE, 2 * EDGE),
+  y: whole(-2 * EDGE, 2 * EDGE),
+  radius: whole(0, GRID_RADIUS),
+});
 
-type Named = { readonly Params: { readonly cid: string } };
+type Named = { readonly Params: { readonly cid: string }; readonly Querystring: { readonly format?: string } };
 
-/** Builds the service's server; `README.md` lists its routes. */
-export function buildFiles(
-  games: GameFiles,
-  proxies: readonly string[],
-  clock: Pick<Clock, "monotonic">,
-  log: ErrorLog,
-): FastifyInstance {
-  const [app, rate, { store }] = [createHttpApi(proxies, log), new RateLimit(...RATE, clock), games];
-  const charge = ({ ip }: FastifyRequest, bytes: number): void => rate.charge(clientAddress(ip), bytes / REQUEST_BYTES);
-  app.addHook("onRequest", async ({ ip, url, method }) => {
-    if (url !== "/health" && !rate.allows(clientAddress(ip), method === "PUT" ? UPLOAD_REQUESTS : 1))
+const clientOf = ({ ip }: FastifyRequest): string => clientAddress(ip);
+const originOf = ({ protocol, host }: FastifyRequest): string => `${protocol}://${host}`;
+
+/** Builds a host's server; `README.md` lists its routes. */
+export function buildFiles(host: Host): FastifyInstance {
+  const [app, { games, allowance }] = [createHttpApi(host.settings.proxies, host.ports.log), host];
+  app.server.requestTimeout = uploadMs(MOST_FILE_BYTES);
+  app.addHook("onRequest", async (request, reply) => {
+    const { url, method } = request;
+    reply.headers(HOST_HEADERS);
+    if (url !== "/health" && !allowance.allows(clientOf(request), method === "PUT" ? DEAR_REQUESTS : 1))
       throw new HttpError(429, "RATE_LIMITED", "too many requests from one address: wait");
+    if (method === "OPTIONS") return reply.status(204).send();
   });
   app.removeAllContentTypeParsers();
   app.addContentTypeParser("*", (_request, _body, done) => done(null));
 
   app.get("/health", async () => ({ alive: true }));
+  app.get("/host", async () => host.status());
   app.get("/games", () => games.listed());
-  app.get("/games/:game", (request) => games.game(parseRequest(upload, request.params).game));
-  app.put<Named>("/files/:cid", async (request) => {
-    const size = Number(request.headers["content-length"]);
-    if (!Number.isInteger(size)) throw new HttpError(400, "BAD_REQUEST", "give the header content-length");
-    const accept = await games.admit(parseRequest(upload, request.query).game, request.params.cid, size);
-    charge(request, size);
-    await accept(await buffer(request.raw));
-    return { stored: request.params.cid };
+  app.get("/games/:game", (request) => games.game(parseRequest(z.object({ game: gameId }), request.params).game));
+  app.get("/grid", async (request) => {
+    const parcels = await host.grid(parseRequest(squareQuery, request.query));
+    allowance.charge(clientOf(request), parcels.length * PARCEL_BYTES);
+    return parcels;
   });
+  app.put("/files/:cid", async (request) => {
+    const [{ cid }, given] = [parseRequest(named, request.params), parseRequest(namer, request.query)];
+    const size = Number(request.headers["content-length"]);
+    if (!(size > 0 && size <= MOST_FILE_BYTES))
+      throw new HttpError(size > 0 ? 413 : 400, "BAD_REQUEST", "give the header content-length, from 1 byte to 64 MiB");
+    const accept = await host.admit({ cid, size }, Object.keys(given).length === 0 ? undefined : (given as NamedBy));
+    await allowance.uploading(clientOf(request), size, async () => accept(await bodyOf(request.raw, size)));
+    return { stored: cid };
+  });
+  addDownloads(app, host);
+  addTorrents(app, host);
+  return app;
+}
+
+async function bodyOf(request: IncomingMessage, size: number): Promise<Buffer> {
+  const [bytes, timer] = [Buffer.alloc(size), setTimeout(() => request.destroy(), uploadMs(size))];
+  let length = 0;
+  try {
+    for await (const chunk of request as AsyncIterable<Buffer>) length += chunk.copy(bytes, length);
+    return bytes.subarray(0, length);
+  } catch {
+    throw new HttpError(400, "BAD_REQUEST", "the upload broke off, or was slower than 100 kB a second");
+  } finally {
+    clearTimeout(timer);
+  }
+}
+
+function addDownloads(app: FastifyInstance, { store, bans, allowance }: Host): void {
   app.get<Named>("/files/:cid", async (request, reply) => {
-    const leaves = CID.test(request.params.cid) ? await store.leavesOf(request.params.cid) : undefined;
-    if (leaves === undefined) throw missing(request.params.cid);
+    const { cid } = request.params;
+    bans.require(cid);
+    const leaves = CID.test(cid) ? await store.leavesOf(cid) : undefined;
+    if (leaves === undefined) throw missing(cid);
     const size = leaves.reduce((sum, leaf) => sum + leaf.size, 0);
     const [from, to] = rangeOf(request, reply, size);
-    charge(request, to - from);
     reply.headers({ ...FILE_HEADERS, "accept-ranges": "bytes", "content-length": to - from });
-    return reply.send(Readable.from(bytesOf(store, leaves, from, to), { objectMode: false }));
+    if (request.method === "HEAD") return reply.send(Readable.from([]));
+    allowance.charge(clientOf(request), to - from);
+    return reply.send(Readable.from(store.read(leaves, from, to), { objectMode: false }));
   });
   app.get<Named>("/ipfs/:cid", async (request, reply) => {
-    const { cid } = request.params;
+    const [{ cid }, { format = "raw" }] = [request.params, request.query];
+    if (format !== "raw") throw new HttpError(400, "BAD_REQUEST", "format: this gateway serves raw alone");
+    bans.require(cid);
     const block = CID.test(cid) ? await store.block(cid) : cid === PROBE ? Buffer.alloc(0) : undefined;
     if (block === undefined) throw missing(cid);
-    charge(request, block.length);
+    allowance.charge(clientOf(request), block.length);
     return reply.headers({ ...FILE_HEADERS, "content-type": "application/vnd.ipld.raw" }).send(block);
   });
-  return app;
+}
+
+function addTorrents(app: FastifyInstance, { torrents, peers, bans, allowance, settings }: Host): void {
+  const torrentOf = async (request: FastifyRequest, cid: string): Promise<Torrent | undefined> => {
+    bans.require(cid);
+    const [wasComputed, torrent] = [torrents.isComputed(cid), await torrents.of(cid)];
+    // Hashing a file is cheaper than sending it.
+    if (!wasComputed) allowance.charge(clientOf(request), (torrent?.size ?? 0) / 10);
+    return torrent;
+  };
+  const download = (reply: FastifyReply, type: string): FastifyReply =>
+    reply.headers({ "content-type": type, "content-disposition": "attachment" });
+  app.get("/torrents/:cid", async (request, reply) => {
+    const { cid } = parseRequest(named, request.params);
+    const torrent = await torrentOf(request, cid);
+    if (torrent === undefined) throw missing(cid);
+    return download(reply, "application/x-bittorrent").send(torrentFile(torrent, originOf(request)));
+  });
+  app.get("/announce", (_request, reply) => download(reply, "application/octet-stream").send(announcement(settings.seeding)));
+  app.get("/files/:cid/hosts", async (request): Promise<FileHosts> => {
+    const { cid } = parseRequest(named, request.params);
+    if (!allowance.allows(clientOf(request), DEAR_REQUESTS))
+      throw new HttpError(429, "RATE_LIMITED", "too many requests from one address: wait");
+    const [torrent, serving] = [await torrentOf(request, cid), await peers.serving(cid)];
+    const magnet = torrent && magnetLink(torrent, [originOf(request), ...serving]);
+    return { isHere: torrent !== undefined, peers: serving, magnet };
+  });
 }
 
 /** Returns the first byte that is asked for, and the one after the last. Other forms of ranges get the whole file. */
@@ -88,16 +168,4 @@ function rangeOf({ headers }: FastifyRequest, reply: FastifyReply, size: number)
   if (from >= to) throw new HttpError(416, "BAD_RANGE", `the file has ${size} bytes`);
   reply.status(206).header("content-range", `bytes ${from}-${to - 1}/${size}`);
   return [from, to];
-}
-
-async function* bytesOf(store: FileStore, leaves: readonly FileId[], from: number, to: number) {
-  let at = 0;
-  for (const { cid, size } of leaves) {
-    if (at < to && at + size > from) {
-      const block = await store.block(cid);
-      if (block === undefined) throw missing(cid);
-      yield block.subarray(Math.max(0, from - at), to - at);
-    }
-    at += size;
-  }
 }

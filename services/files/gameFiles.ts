@@ -1,26 +1,26 @@
 import { LRUCache } from "lru-cache";
 import type { GameWithRules, HostedGame } from "../../protocol/api/hostedGames";
-import { blocksOf, cidIn } from "../../protocol/files/cid";
+import { cidIn, type FileId } from "../../protocol/files/cid";
 import { MOST_BYTES, isPicture, manifestSchema, picturesOf, type Manifest } from "../../protocol/game/manifest";
-import { HttpError, notFound } from "../../runtime/http/httpError";
-import { Turns } from "../../sdk/turns";
+import { notFound } from "../../runtime/http/httpError";
 import type { FilesConfig } from "./filesConfig";
-import { full } from "./store/bucket";
-import { spaceOf, type FileStore } from "./store/fileStore";
+import type { ChainPort } from "./keeping/sources";
+import { PRIORITY, wantOf, wrongBytes, type Want } from "./keeping/want";
+import type { FileStore } from "./store/fileStore";
 
 /** Time for which a game's `uri` is believed. */
 const URI_MS = 15_000;
 const CACHED_GAMES = 500;
 
-/** The registry, as far as it is read here. Each function rejects if no endpoint answers. */
-export interface Registry {
-  /** Empty for an unknown game. */
-  uriOf(gameId: number): Promise<string>;
-  rulesOf(gameId: number): Promise<Pick<GameWithRules, "code" | "callGas">>;
-}
+type Registry = Pick<ChainPort, "uriOf" | "rulesOf">;
 
-/** Stores an upload whose size was admitted. */
-type Accept = (bytes: Uint8Array) => Promise<void>;
+/** An upload that was admitted. */
+interface GameUpload {
+  readonly want: Want;
+  /** Throws WRONG_BYTES. */
+  check(bytes: Uint8Array): void;
+  stored(): Promise<void>;
+}
 
 /** The files that registered games name. The bucket's folder `games` has the manifest that was last uploaded for each. */
 export class GameFiles {
@@ -34,13 +34,15 @@ export class GameFiles {
     fetchMethod: (id) => this.registry.rulesOf(id),
   });
   private readonly manifests = new LRUCache<string, Manifest>({ max: CACHED_GAMES });
-  /** Uploads at once would all count on the same room. */
-  private readonly turns = new Turns();
+  /** The manifest of each game's last upload, whose files may not all be here. */
+  private readonly arriving = new LRUCache<number, string>({ max: CACHED_GAMES });
 
+  /** @param changed Is called when `wants` has changed. */
   constructor(
-    readonly store: FileStore,
-    private readonly config: Pick<FilesConfig, "listed" | "listsAll" | "maxBytes">,
+    private readonly store: FileStore,
+    private readonly config: Pick<FilesConfig, "listed" | "listsAll">,
     private readonly registry: Registry,
+    private readonly changed: () => void,
   ) {}
 
   /** Returns the games whose present manifests are listed, and whose files are all here. */
@@ -57,36 +59,47 @@ export class GameFiles {
     return { ...game, ...(await this.rules.forceFetch(id)), listedBoard };
   }
 
-  /** Decides on an upload before its bytes are read. Throws NOT_NAMED, WRONG_BYTES and FULL. */
-  async admit(id: number, cid: string, size: number): Promise<Accept> {
-    const named = cidIn(await this.uris.forceFetch(id, { forceRefresh: true }));
-    const manifest = await this.manifest(named);
-    const pictures = manifest === undefined ? [] : picturesOf(manifest);
-    const files = filesOf(manifest).filter((file) => file.cid === cid);
-    if (named === undefined || (cid !== named && files.length === 0))
-      throw new HttpError(
-        403,
-        "NOT_NAMED",
-        `game ${id} does not name this file: register first, and upload the manifest before its files`,
-      );
-    const wrong = (what: string): HttpError => new HttpError(422, "WRONG_BYTES", what);
-    if (cid === named ? size > MOST_BYTES.manifest : files.some((file) => file.size !== size))
-      throw wrong("the file has another size");
-    return async (bytes) => {
-      const blocks = blocksOf(bytes);
-      if (blocks.at(-1)?.cid !== cid) throw wrong("these bytes have another CID");
-      if (cid === named && parse(bytes) === undefined)
-        throw wrong("this is no manifest: cos-gamenet publish makes one");
-      if (pictures.some((file) => file.cid === cid) && !isPicture(bytes))
-        throw wrong("a picture is a PNG or WebP file");
-      await this.turns.next(async () => {
-        if ((await this.store.leavesOf(cid)) === undefined) await this.makeRoom(id, named, spaceOf(size));
-        await this.store.put(blocks);
+  /** Returns the files of each game's listed, present and arriving manifest. */
+  async wants(): Promise<readonly Want[]> {
+    const named = [...Object.entries(this.config.listed), ...this.arriving.entries()];
+    for (const id of await this.uploaded()) named.push([id, (await this.current(id)) ?? ""]);
+    const wants: Want[] = [];
+    for (const [id, cid] of named) wants.push(...(await this.wantsOf(Number(id), cid)));
+    return wants;
+  }
+
+  /** Decides on an upload before its bytes are read. Throws NOT_NAMED and WRONG_BYTES. */
+  async admit(id: number, file: FileId): Promise<GameUpload> {
+    const named = cidIn(await this.uris.forceFetch(id, { forceRefresh: true })) ?? "";
+    const remedy = `game ${id} does not name this file: register first, and upload the manifest before its files`;
+    const [want, manifest] = [wantOf(await this.wantsOf(id, named), file, remedy), await this.manifest(named)];
+    if (this.arriving.get(id) !== named) {
+      this.arriving.set(id, named);
+      this.changed();
+    }
+    return {
+      want,
+      check(bytes) {
+        if (file.cid === named && parse(bytes) === undefined)
+          throw wrongBytes("this is no manifest: cos-gamenet publish makes one");
+        if (manifest && picturesOf(manifest).some(({ cid }) => cid === file.cid) && !isPicture(bytes))
+          throw wrongBytes("a picture is a PNG or WebP file");
+      },
+      stored: async () => {
         // The earlier manifest stays the game's until all files of the new one are here.
-        if ((await this.current(id)) === undefined || (await this.whole(named)) !== undefined)
-          await this.store.bucket.put(`games/${id}`, Buffer.from(named));
-      });
+        if ((await this.current(id)) !== undefined && (await this.whole(named)) === undefined) return;
+        await this.store.bucket.put(`games/${id}`, Buffer.from(named));
+        this.changed();
+      },
     };
+  }
+
+  private async wantsOf(game: number, cid: string): Promise<readonly Want[]> {
+    if (cid === "") return [];
+    const isListed = this.config.listsAll || this.config.listed[game] === cid;
+    const reason = { priority: isListed ? PRIORITY.listedGame : PRIORITY.rest, namedBy: { game } };
+    const files = [{ cid, size: MOST_BYTES.manifest, isLimit: true }, ...filesOf(await this.manifest(cid))];
+    return files.map((file) => ({ ...file, ...reason }));
   }
 
   private async uploaded(): Promise<readonly number[]> {
@@ -97,20 +110,9 @@ export class GameFiles {
     return (await this.store.bucket.get(`games/${id}`))?.toString();
   }
 
-  /** Files of earlier manifests stay for running tables until their space is needed. A listed game always fits. */
-  private async makeRoom(id: number, manifest: string, bytes: number): Promise<void> {
-    const { maxBytes, listed } = this.config;
-    if ((await this.store.used()) + bytes <= maxBytes) return;
-    const kept = [...Object.values(listed), manifest];
-    for (const game of await this.uploaded()) kept.push(`${await this.current(game)}`);
-    for (const cid of [...kept]) kept.push(...filesOf(await this.manifest(cid)).map((file) => file.cid));
-    await this.store.shrink(maxBytes - bytes, kept);
-    if ((await this.store.used()) + bytes > maxBytes && listed[id] !== manifest)
-      throw full("ask its operator to list your game");
-  }
-
   private async hosted(id: number): Promise<HostedGame | undefined> {
-    const current = await this.current(id);
+    // A listed game may have come from a peer.
+    const current = (await this.current(id)) ?? this.config.listed[id];
     if (current === undefined) return undefined;
     const named = cidIn(await this.uris.forceFetch(id).catch(() => ""));
     // Running tables need the game also while the registry is unreadable, or names a manifest that is not here.
@@ -136,7 +138,7 @@ export class GameFiles {
 }
 
 const filesOf = (manifest: Manifest | undefined) =>
-  manifest === undefined ? [] : [manifest.board, ...picturesOf(manifest)];
+  manifest === undefined ? [] : [manifest.board, ...picturesOf(manifest), ...manifest.items.flatMap(({ model }) => model ?? [])];
 
 function parse(bytes: Uint8Array | undefined): Manifest | undefined {
   try {

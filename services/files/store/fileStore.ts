@@ -1,18 +1,19 @@
+import { spaceOf } from "../../../protocol/api/hostApi";
 import { isRoot, leavesOf, type Block, type FileId } from "../../../protocol/files/cid";
+import { notFound, type HttpError } from "../../../runtime/http/httpError";
 import type { Clock } from "../../../runtime/ports";
 import type { Bucket } from "./bucket";
 
-/** Space that the disk takes for the smallest block. */
-const LEAST_BYTES = 4_096;
 /** Time for which a list of the bucket is believed: other sites may write to it. */
 const LIST_MS = 60_000;
 
-export const spaceOf = (size: number): number => Math.max(size, LEAST_BYTES);
+export const missing = (cid: string): HttpError => notFound("UNKNOWN", `this host does not have ${cid}`);
 
-/** Files as their blocks in a bucket. A file exists once its last block does. */
+/** Files as their blocks in a bucket. A file exists once all its blocks do. */
 export class FileStore {
-  /** Size of each known block, the oldest first. */
-  private sizes = new Map<string, number>();
+  private known = new Map<string, number>();
+  private readonly roots = new Map<string, readonly string[]>();
+  private bytes = 0;
   private listedAt = -Infinity;
 
   constructor(
@@ -20,26 +21,30 @@ export class FileStore {
     private readonly clock: Pick<Clock, "monotonic">,
   ) {}
 
+  /** Size of each block that this process knows of, the oldest first. */
+  get sizes(): ReadonlyMap<string, number> {
+    return this.known;
+  }
+
   /** Returns the bytes that all blocks take. */
   async used(): Promise<number> {
     if (this.clock.monotonic() - this.listedAt >= LIST_MS) {
       const found = (await this.bucket.list("blocks")).toSorted((a, b) => a.writtenAt - b.writtenAt);
-      this.sizes = new Map(found.map(({ name, size }) => [name, size]));
-      this.listedAt = this.clock.monotonic();
+      [this.known, this.bytes, this.listedAt] = [new Map(), 0, this.clock.monotonic()];
+      for (const { name, size } of found) this.note(name, size);
     }
-    return [...this.sizes.values()].reduce((sum, size) => sum + spaceOf(size), 0);
+    return this.bytes;
   }
 
   /** Returns a block's size; undefined if it is not here. */
   async sizeOf(cid: string): Promise<number | undefined> {
-    const size = this.sizes.get(cid) ?? (await this.bucket.sizeOf(`blocks/${cid}`));
-    if (size !== undefined) this.sizes.set(cid, size);
-    return size;
+    if (!this.known.has(cid)) this.note(cid, await this.bucket.sizeOf(`blocks/${cid}`));
+    return this.known.get(cid);
   }
 
   async block(cid: string): Promise<Buffer | undefined> {
     const bytes = await this.bucket.get(`blocks/${cid}`);
-    if (bytes === undefined) this.sizes.delete(cid);
+    if (bytes === undefined) this.note(cid, undefined);
     return bytes;
   }
 
@@ -51,26 +56,49 @@ export class FileStore {
     return leaves.every((leaf): leaf is FileId => leaf.size !== undefined) ? leaves : undefined;
   }
 
+  /** Returns a file's blocks, its root last, and its size if all are known. It reads each root once, and nothing else. */
+  async find(cid: string): Promise<{ readonly blocks: readonly string[]; readonly size: number | undefined }> {
+    if (!isRoot(cid) || !this.known.has(cid)) return { blocks: [cid], size: this.known.get(cid) };
+    const root = this.roots.has(cid) ? undefined : await this.block(cid);
+    if (root !== undefined) this.roots.set(cid, leavesOf(root));
+    const leaves = this.roots.get(cid) ?? [];
+    const size = leaves.reduce((sum, leaf) => sum + (this.known.get(leaf) ?? NaN), 0);
+    return { blocks: [...leaves, cid], size: size || undefined };
+  }
+
+  /** Reads a file by its leaves, from a byte up to another. Throws UNKNOWN if a leaf has gone. */
+  async *read(leaves: readonly FileId[], from = 0, to = Infinity): AsyncGenerator<Buffer> {
+    let at = 0;
+    for (const { cid, size } of leaves) {
+      if (at < to && at + size > from) {
+        const block = await this.block(cid);
+        if (block === undefined) throw missing(cid);
+        yield block.subarray(Math.max(0, from - at), Math.min(size, to - at));
+      }
+      at += size;
+    }
+  }
+
   /** Stores blocks in their order. */
   async put(blocks: readonly Block[]): Promise<void> {
     for (const { cid, bytes } of blocks) {
       await this.bucket.put(`blocks/${cid}`, bytes);
-      this.sizes.set(cid, bytes.length);
+      this.note(cid, bytes.length);
     }
   }
 
-  /** Deletes the oldest blocks that belong to none of the `kept` files, until at most `most` bytes are used. */
-  async shrink(most: number, kept: readonly string[]): Promise<void> {
-    let used = await this.used();
-    const blocks = new Set(kept);
-    for (const cid of new Set(kept.filter(isRoot)))
-      for (const leaf of leavesOf((await this.block(cid)) ?? new Uint8Array())) blocks.add(leaf);
-    for (const [cid, size] of this.sizes) {
-      if (used <= most) return;
-      if (blocks.has(cid)) continue;
+  async delete(blocks: Iterable<string>): Promise<void> {
+    for (const cid of blocks) {
       await this.bucket.delete(`blocks/${cid}`);
-      this.sizes.delete(cid);
-      used -= spaceOf(size);
+      this.note(cid, undefined);
     }
+  }
+
+  private note(cid: string, size: number | undefined): void {
+    const before = this.known.get(cid);
+    this.bytes += (size === undefined ? 0 : spaceOf(size)) - (before === undefined ? 0 : spaceOf(before));
+    if (size !== undefined) return void this.known.set(cid, size);
+    this.known.delete(cid);
+    this.roots.delete(cid);
   }
 }

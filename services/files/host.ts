@@ -1,0 +1,244 @@
+import type { GridParcel } from "../../protocol/api/grid";
+import type { HostStatus, NamedBy } from "../../protocol/api/hostApi";
+import type { FileId } from "../../protocol/files/cid";
+import { Bell } from "../../runtime/async/bell";
+import { repeat } from "../../runtime/async/loop";
+import { HttpError } from "../../runtime/http/httpError";
+import { RateLimit } from "../../runtime/http/rateLimit";
+import type { Work } from "../../runtime/lifecycle";
+import type { Log } from "../../runtime/log/log";
+import type { Clock } from "../../runtime/ports";
+import { Allowance } from "./allowance";
+import type { FilesConfig } from "./filesConfig";
+import { GameFiles } from "./gameFiles";
+import { Bans, placeOf } from "./keeping/bans";
+import { Catalog } from "./keeping/catalog";
+import { Peers } from "./keeping/peers";
+import { PAGE_ROWS, type ChainPort, type IndexPort, type Square } from "./keeping/sources";
+import { Space } from "./keeping/space";
+import { PRIORITY, wantOf } from "./keeping/want";
+import { WorldFiles } from "./keeping/worldFiles";
+import type { Bucket } from "./store/bucket";
+import { FileStore } from "./store/fileStore";
+import { Torrents } from "./torrent/torrents";
+
+const [MINUTE_MS, HOUR_MS] = [60_000, 3_600_000];
+/** Pause between two readings of the lists, and its part for each of their pages: without news, and after a hint. */
+const PAUSE_MS = { idle: [MINUTE_MS, 2_000], hinted: [2_000, 250] } as const;
+/** Squares that are read from the index, a second and at once. Further visitors get the catalog's. */
+const LIVE_GRIDS = [10, 100] as const;
+/** Time for which the catalog answers after the index has failed. */
+const INDEX_DOWN_MS = 10_000;
+/** Failures are warnings from this backoff on: a site's index starts later than its host. */
+const WARN_FROM_MS = 30_000;
+
+export type HostSettings = Omit<FilesConfig, "host" | "port" | "directory" | "s3">;
+
+export interface HostPorts {
+  readonly bucket: Bucket;
+  readonly index: IndexPort;
+  readonly chain: ChainPort;
+  readonly clock: Clock;
+  readonly log: Pick<Log, "info" | "warn" | "error">;
+  /** Time that a peer has for a block; default: 10 s. */
+  readonly blockMs?: number;
+}
+
+/** A host of files, without its servers: it knows what the chain names, and keeps as much of that as fits. */
+export class Host {
+  readonly store: FileStore;
+  readonly bans: Bans;
+  readonly games: GameFiles;
+  readonly peers: Peers;
+  readonly torrents: Torrents;
+  readonly allowance: Allowance;
+  private readonly catalog: Catalog;
+  private readonly world: WorldFiles;
+  private readonly space: Space;
+  private readonly liveGrids: RateLimit;
+  /** Ring when the catalog seems old, and when there may be new files to copy or to seed. */
+  private readonly bells = { hint: new Bell(), named: new Bell(), stored: new Bell() };
+  private progress: Pick<HostStatus, "readAt" | "copiedAt" | "missing"> = {};
+  private sweptAt = -Infinity;
+  private indexFailedAt = -Infinity;
+
+  private constructor(
+    readonly settings: HostSettings,
+    readonly ports: HostPorts,
+  ) {
+    const { bucket, chain, clock, log, blockMs = 10_000 } = ports;
+    const changed = (): void => {
+      this.space.replan();
+      this.sweptAt = -Infinity;
+    };
+    const named = async () => {
+      const { wants, banned } = await this.world.all();
+      return { wants: [...wants, ...(await this.games.wants())], banned };
+    };
+    [this.store, this.bans] = [new FileStore(bucket, clock), new Bans(settings.denylist)];
+    this.catalog = new Catalog(ports, this.bans, clock, changed);
+    this.world = new WorldFiles(this.catalog, this.store, this.bans, settings.owner);
+    this.games = new GameFiles(this.store, settings, chain, changed);
+    this.space = new Space(this.store, settings.maxBytes, this.bans, named, clock);
+    this.peers = new Peers({ peers: settings.peers, blockMs }, this.space, this.store, clock, log);
+    this.torrents = new Torrents(this.store, this.bans);
+    this.allowance = new Allowance(settings.requestsPerSecond, clock);
+    this.liveGrids = new RateLimit(...LIVE_GRIDS, clock);
+  }
+
+  /** Opens a host with the state in its bucket. A wrong key of the bucket stops the start, not the first upload. */
+  static async open(settings: HostSettings, ports: HostPorts): Promise<Host> {
+    const host = new Host(settings, ports);
+    await host.store.used();
+    await host.catalog.open();
+    return host;
+  }
+
+  status(): HostStatus {
+    return { peers: this.settings.peers, denylist: this.settings.denylist, ...this.progress };
+  }
+
+  /**
+   * Decides on an upload before its bytes are read, and returns the function that stores them.
+   * @param given Absent: the file must be in the catalog.
+   */
+  async admit(file: FileId, given: NamedBy | undefined): Promise<(bytes: Uint8Array) => Promise<void>> {
+    this.bans.require(file.cid);
+    const namedBy = given ?? (await this.findNamer(file));
+    const upload = "game" in namedBy ? await this.games.admit(namedBy.game, file) : undefined;
+    const want =
+      upload?.want ??
+      (await this.world.admit(namedBy as Exclude<NamedBy, { game: number }>, file).catch((error: unknown): never => {
+        // The account may have dropped a file since the catalog was read.
+        if (error instanceof HttpError && error.code === "OVER_PLEDGE") this.bells.hint.ring();
+        throw error;
+      }));
+    await this.space.requireRoom(want, file.size);
+    return async (bytes) => {
+      upload?.check(bytes);
+      await this.space.keep(want, bytes);
+      await upload?.stored();
+      this.bells.stored.ring();
+      if (want.priority === PRIORITY.own) this.bells.named.ring();
+    };
+  }
+
+  /** Returns the claimed parcels of a square: the index's, or else the catalog's. */
+  async grid(square: Square): Promise<readonly GridParcel[]> {
+    const parcels = (await this.liveGrid(square)) ?? this.keptGrid(square);
+    const named = parcels.map(async (given) => {
+      const parcel = this.bans.shown(given);
+      return { ...parcel, name: (await this.world.scene(parcel.scene))?.name };
+    });
+    return Promise.all(named);
+  }
+
+  /** Reads the index, and deletes what that allows. @param hasLists False reads the blocked subjects alone. */
+  async refresh(signal: AbortSignal, hasLists = true): Promise<void> {
+    const { clock } = this.ports;
+    const readAt = clock.now();
+    try {
+      await this.catalog.readBlocked(signal);
+      if (hasLists) await this.catalog.read(signal);
+      if (hasLists) this.progress = { ...this.progress, readAt };
+    } finally {
+      this.bells.named.ring();
+      if (!signal.aborted && clock.monotonic() - this.sweptAt >= HOUR_MS) await this.sweep();
+    }
+  }
+
+  /** Copies from and to the peers. Returns the time until that is due again. */
+  async exchange(signal: AbortSignal): Promise<number> {
+    const { readAt } = this.progress;
+    const { missing, waitMs } = await this.peers.exchange(signal);
+    this.progress = { ...this.progress, copiedAt: readAt, missing };
+    this.bells.stored.ring();
+    return waitMs;
+  }
+
+  /** Makes the files that are here known to the seeder. */
+  async seed(signal: AbortSignal): Promise<void> {
+    const cids = (await this.space.plan()).present.map(({ cid }) => cid);
+    await this.torrents.seed(cids, signal);
+  }
+
+  /** Returns the loops that keep this host up to date. */
+  loops(): readonly Work[] {
+    const { clock, log } = this.ports;
+    const loop = (failure: string, bell: Bell, step: (signal: AbortSignal, isRung: boolean) => Promise<number>): Work => {
+      const onError = (error: unknown, ms: number) => log[ms < WARN_FROM_MS ? "info" : "warn"]({ error }, failure);
+      const listener = bell.listen();
+      let isRung = true;
+      const turn = async (signal: AbortSignal): Promise<void> => {
+        isRung = await listener.heard(await step(signal, isRung), signal);
+      };
+      return (signal) => repeat(turn, { clock, backoffMs: 1_000, maxBackoffMs: MINUTE_MS, onError }, signal);
+    };
+    let listedAt = -Infinity;
+    const follow = async (signal: AbortSignal, isHinted: boolean): Promise<number> => {
+      const hasLists = clock.monotonic() - listedAt >= this.pauseMs(isHinted ? "hinted" : "idle");
+      await this.refresh(signal, hasLists);
+      if (hasLists) listedAt = clock.monotonic();
+      await clock.sleep(PAUSE_MS.hinted[0], signal);
+      return MINUTE_MS;
+    };
+    const seed = async (signal: AbortSignal): Promise<number> => {
+      await this.seed(signal);
+      await clock.sleep(1_000, signal);
+      return HOUR_MS;
+    };
+    const { peers, seeding } = this.settings;
+    return [
+      loop("index not read", this.bells.hint, follow),
+      ...(peers.length > 0 ? [loop("files not copied", this.bells.named, (signal) => this.exchange(signal))] : []),
+      ...(seeding ? [loop("torrents not computed", this.bells.stored, seed)] : []),
+    ];
+  }
+
+  private async sweep(): Promise<void> {
+    this.sweptAt = this.ports.clock.monotonic();
+    try {
+      await this.space.sweep(this.catalog.isKnown);
+      await this.catalog.save();
+      this.bells.stored.ring();
+    } catch (error) {
+      this.sweptAt = -Infinity;
+      throw error;
+    }
+  }
+
+  private pauseMs(kind: keyof typeof PAUSE_MS): number {
+    const [{ parcels, works, listings }, [least, ofPage]] = [this.catalog, PAUSE_MS[kind]];
+    const rows = [...listings.values()].reduce((sum, { size }) => sum + size, parcels.size + works.size);
+    return Math.max(least, (ofPage * rows) / PAGE_ROWS);
+  }
+
+  private async findNamer(file: FileId): Promise<NamedBy> {
+    const { present, missing } = await this.space.plan();
+    const remedy = "this host knows of nothing that names the file: add ?parcel=x,y, ?work=, ?account= or ?game=";
+    return wantOf([...missing, ...present], file, remedy).namedBy;
+  }
+
+  private async liveGrid(square: Square): Promise<readonly GridParcel[] | undefined> {
+    const { index, clock } = this.ports;
+    const isDown = clock.monotonic() - this.indexFailedAt < INDEX_DOWN_MS;
+    // The index counts long answers as several requests.
+    if (this.catalog.isKnown && (isDown || !this.liveGrids.allows("", 1 + square.radius ** 2 / 50))) return undefined;
+    const parcels = await index.grid(square).catch(() => undefined);
+    if (parcels === undefined) this.indexFailedAt = clock.monotonic();
+    const isNew = (parcel: GridParcel): boolean => {
+      const known = this.catalog.parcels.get(placeOf(parcel));
+      return known?.isBlocked !== parcel.isBlocked || (!parcel.isBlocked && known.scene?.cid !== parcel.scene?.cid);
+    };
+    if (parcels?.some(isNew)) this.bells.hint.ring();
+    return parcels;
+  }
+
+  private keptGrid({ x, y, radius }: Square): readonly GridParcel[] {
+    if (!this.catalog.isKnown)
+      throw new HttpError(503, "INDEX_SILENT", "this host has not reached its index yet: try again");
+    const steps = Array.from({ length: 2 * radius + 1 }, (_, at) => at - radius);
+    const found = steps.flatMap((south) => steps.map((east) => this.catalog.parcels.get(`${x + east},${y + south}`)));
+    return found.filter((parcel): parcel is GridParcel => parcel !== undefined && parcel.id !== "");
+  }
+}

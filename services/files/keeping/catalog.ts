@@ -1,0 +1,148 @@
+import type { GridParcel } from "../../../protocol/api/grid";
+import type { FileId } from "../../../protocol/files/cid";
+import type { Clock } from "../../../runtime/ports";
+import type { Bucket } from "../store/bucket";
+import { placeOf, type Bans } from "./bans";
+import type { ChainPort, IndexPort, Lists, WorkRow } from "./sources";
+
+const STATE = "state/catalog";
+/** Time by which the index may lag behind what an upload has read from the chain. */
+const LAG_MS = 60_000;
+/** Time for which a pledge is believed. An upload reads it anew. */
+const PLEDGE_MS = 3_600_000;
+
+interface State extends Lists {
+  readonly blocked: readonly string[];
+  /** Wei in decimal, by account. */
+  readonly pledges: readonly (readonly [string, string])[];
+}
+
+/**
+ * The parcels, works and listed files that the chain names, by the index's last word. It is kept in the bucket, so a
+ * host outlives its index. Uploads correct it from the chain. Accounts are in lower case.
+ */
+export class Catalog {
+  /** By place. One that the index does not know yet has no id; a blocked one keeps its last scene, to delete that. */
+  parcels = new Map<string, GridParcel>();
+  works = new Map<string, WorkRow>();
+  /** Sizes by account and CID, in the order of their listing. */
+  listings = new Map<string, Map<string, number>>();
+  readonly pledges = new Map<string, { readonly wei: bigint; readonly at: number }>();
+  /** False until the index has answered once, in this process or an earlier one. */
+  isKnown = false;
+  private blocked: readonly string[] = [];
+  private saved = "";
+  private readonly patches = new Map<string, { readonly at: number; readonly apply: () => void }>();
+
+  constructor(
+    private readonly ports: { readonly index: IndexPort; readonly chain: ChainPort; readonly bucket: Bucket },
+    private readonly bans: Bans,
+    private readonly clock: Pick<Clock, "monotonic">,
+    private readonly changed: () => void,
+  ) {}
+
+  /** Loads the last state. A damaged one counts as none. */
+  async open(): Promise<void> {
+    const text = (await this.ports.bucket.get(STATE))?.toString();
+    try {
+      const state = JSON.parse(text ?? "") as State;
+      for (const [account, wei] of state.pledges) this.pledges.set(account, { wei: BigInt(wei), at: -Infinity });
+      this.bans.block((this.blocked = state.blocked));
+      this.take(state);
+    } catch {
+      this.isKnown = false;
+    }
+  }
+
+  async readBlocked(signal: AbortSignal): Promise<void> {
+    const blocked = await this.ports.index.blocked(signal);
+    if (`${blocked}` === `${this.blocked}`) return;
+    this.bans.block((this.blocked = blocked));
+    this.changed();
+  }
+
+  /** Reads all lists from the index, and the pledges that are due from the chain. */
+  async read(signal: AbortSignal): Promise<void> {
+    const began = this.clock.monotonic();
+    const lists = await this.ports.index.lists(signal);
+    const before = this.text();
+    for (const [key, { at }] of this.patches) if (began - at >= LAG_MS) this.patches.delete(key);
+    const wasKnown = this.isKnown;
+    this.take(lists);
+    if (!wasKnown || this.text() !== before) this.changed();
+    for (const account of this.pledges.keys()) if (!this.listings.has(account)) this.pledges.delete(account);
+    const isDue = (account: string): boolean => began - (this.pledges.get(account)?.at ?? -Infinity) >= PLEDGE_MS;
+    // A silent chain leaves the last pledges, and the next reading goes on from there.
+    for (const account of [...this.listings.keys()].filter(isDue))
+      if (signal.aborted || (await this.confirmPledge(account).catch(() => undefined)) === undefined) return;
+  }
+
+  async save(): Promise<void> {
+    const text = this.text();
+    if (!this.isKnown || text === this.saved) return;
+    await this.ports.bucket.put(STATE, Buffer.from(text));
+    this.saved = text;
+  }
+
+  /** Reads a parcel's scene from the chain. Undefined if it has none, or was burned. */
+  async confirmParcel(x: number, y: number): Promise<GridParcel | undefined> {
+    const [scene, place] = [await this.ports.chain.sceneAt(x, y), placeOf({ x, y })];
+    const known = this.parcels.get(place);
+    if (known?.isBlocked) return known;
+    if (scene === undefined || (known?.id && known.holder === undefined)) return undefined;
+    if (known?.scene?.cid !== scene.cid || known.scene.size !== scene.size) {
+      const fresh = { x, y, id: "", isBlocked: false, isForSale: false };
+      this.patch(place, () => this.parcels.set(place, { ...(this.parcels.get(place) ?? fresh), scene }));
+    }
+    return this.parcels.get(place);
+  }
+
+  async confirmWork(id: string): Promise<WorkRow | undefined> {
+    const work = this.works.has(id) ? undefined : await this.ports.chain.workOf(id);
+    if (work !== undefined) this.patch(id, () => this.works.set(id, work));
+    return this.works.get(id);
+  }
+
+  /** Reads from the chain with which size an account lists a file, and its pledge. Undefined if it does not list it. */
+  async confirmListing(account: string, cid: string): Promise<FileId | undefined> {
+    const file = await this.ports.chain.listingOf(account, cid);
+    if (file?.cid !== cid) return undefined;
+    await this.confirmPledge(account);
+    if (this.listings.get(account)?.get(cid) !== file.size) this.patch(account + cid, () => this.list(account, file));
+    return file;
+  }
+
+  private async confirmPledge(account: string): Promise<bigint> {
+    const [wei, before] = [await this.ports.chain.pledgeOf(account), this.pledges.get(account)?.wei];
+    this.pledges.set(account, { wei, at: this.clock.monotonic() });
+    if (wei !== before) this.changed();
+    return wei;
+  }
+
+  private patch(key: string, apply: () => void): void {
+    this.patches.set(key, { at: this.clock.monotonic(), apply });
+    apply();
+    this.changed();
+  }
+
+  private list(account: string, { cid, size }: FileId): void {
+    this.listings.set(account, (this.listings.get(account) ?? new Map<string, number>()).set(cid, size));
+  }
+
+  private take({ parcels, works, listings }: Lists): void {
+    const withScene = (parcel: GridParcel): GridParcel =>
+      parcel.isBlocked ? { ...parcel, scene: parcel.scene ?? this.parcels.get(placeOf(parcel))?.scene } : parcel;
+    this.parcels = new Map(parcels.map((parcel) => [placeOf(parcel), withScene(parcel)]));
+    [this.works, this.listings, this.isKnown] = [new Map(works.map((work) => [work.id, work])), new Map(), true];
+    for (const listing of listings) this.list(listing.account, listing);
+    for (const { apply } of this.patches.values()) apply();
+  }
+
+  private text(): string {
+    return JSON.stringify({
+      ...{ parcels: [...this.parcels.values()], works: [...this.works.values()], blocked: this.blocked },
+      listings: [...this.listings].flatMap(([account, all]) => [...all].map(([cid, size]) => ({ account, cid, size }))),
+      pledges: [...this.pledges].map(([account, { wei }]) => [account, `${wei}`] as const),
+    } satisfies State);
+  }
+}

@@ -1,0 +1,143 @@
+import { buffer } from "node:stream/consumers";
+import { LRUCache } from "lru-cache";
+import { within } from "../../../runtime/async/abort";
+import { HttpError } from "../../../runtime/http/httpError";
+import type { Log } from "../../../runtime/log/log";
+import type { Clock } from "../../../runtime/ports";
+import { fetchBlock, fetchFile } from "../../../sdk/files/fetchFile";
+import { uploadFiles } from "../../../sdk/files/uploadFiles";
+import type { FileStore } from "../store/fileStore";
+import type { Space } from "./space";
+import { PRIORITY, type Want } from "./want";
+
+/** First and longest pause before a file is tried again; it doubles with each failure. */
+const PAUSE_MS = { first: 5_000, most: 3_600_000 } as const;
+/** Time for which a peer's word that it has a file is believed: for a page, and for the owner's files. */
+const BELIEVED_MS = { page: 5_000, own: 6 * 3_600_000 } as const;
+
+export interface PeerSettings {
+  readonly peers: readonly string[];
+  /** Time that a peer has for a block. */
+  readonly blockMs: number;
+}
+
+interface Attempt {
+  readonly failures: number;
+  readonly dueAt: number;
+}
+
+/** Copies missing files from the configured hosts, and uploads the owner's files to those that lack them. */
+export class Peers {
+  /** The peer that gave the last file comes first. */
+  private order: readonly string[];
+  private attempts = new Map<string, Attempt>();
+  private readonly served = new LRUCache<string, readonly string[]>({
+    max: 1_000,
+    ttl: BELIEVED_MS.page,
+    fetchMethod: async (cid, _stale, { signal }) => {
+      const { peers } = this.settings;
+      const statuses = await Promise.all(peers.map((peer) => this.statusOf(peer, cid, signal).catch(() => 0)));
+      return peers.filter((_, at) => statuses[at] === 200);
+    },
+  });
+
+  constructor(
+    private readonly settings: PeerSettings,
+    private readonly space: Space,
+    private readonly store: FileStore,
+    private readonly clock: Pick<Clock, "monotonic">,
+    private readonly log: Pick<Log, "info">,
+  ) {
+    this.order = settings.peers;
+  }
+
+  /** Returns the peers that say that they serve a file. */
+  serving(cid: string): Promise<readonly string[]> {
+    return this.served.forceFetch(cid);
+  }
+
+  /** Tries each file that is due. Returns how many stay missing, and the time until the next attempt. */
+  async exchange(signal: AbortSignal): Promise<{ readonly missing: number; readonly waitMs: number }> {
+    const [began, before, attempts] = [this.clock.monotonic(), this.attempts, new Map<string, Attempt>()];
+    /** Runs a step unless it has run in this exchange, or its pause lasts. */
+    const attempt = async (key: string, step: () => Promise<boolean>): Promise<boolean> => {
+      signal.throwIfAborted();
+      if (attempts.has(key)) return false;
+      const { failures, dueAt } = before.get(key) ?? { failures: 0, dueAt: began };
+      attempts.set(key, { failures, dueAt });
+      if (dueAt > began) return false;
+      const isDone = await step();
+      const pause = isDone ? BELIEVED_MS.own : Math.min(PAUSE_MS.first * 2 ** failures, PAUSE_MS.most);
+      attempts.set(key, { failures: isDone ? 0 : failures + 1, dueAt: this.clock.monotonic() + pause });
+      return isDone;
+    };
+    // A peer that lets its time run out costs that once in an exchange.
+    const silent = new Set<string>();
+    // A scene that has arrived names further files.
+    for (let hasNew = true; hasNew; ) {
+      hasNew = false;
+      for (const want of (await this.space.plan()).missing) {
+        const key = `${want.cid} ${want.size}`;
+        const isCopied = await attempt(key, () => this.copy(want, silent, signal));
+        hasNew ||= isCopied;
+      }
+    }
+    const { present, missing } = await this.space.plan();
+    for (const want of present.filter(({ priority }) => priority === PRIORITY.own))
+      for (const peer of this.order) await attempt(`${want.cid} ${peer}`, () => this.offer(want, peer, silent, signal));
+    // A copied file that goes missing is fetched at once.
+    for (const { cid, size } of present) attempts.delete(`${cid} ${size}`);
+    this.attempts = attempts;
+    const next = [...attempts.values()].reduce((first, { dueAt }) => Math.min(first, dueAt), began + PAUSE_MS.most);
+    return { missing: missing.length, waitMs: Math.max(0, next - this.clock.monotonic()) };
+  }
+
+  private async copy(want: Want, silent: Set<string>, signal: AbortSignal): Promise<boolean> {
+    const refused = (error: unknown): false => {
+      if (error instanceof HttpError) return false;
+      throw error;
+    };
+    if ((await this.space.requireRoom(want, want.size).catch(refused)) === false) return false;
+    for (const peer of this.order) {
+      const hosts = { origins: [peer], signal, blockMs: this.settings.blockMs };
+      const bytes = await this.ask(peer, silent, () =>
+        want.isLimit ? fetchBlock(hosts, want.cid, want.size) : fetchFile(hosts, want),
+      );
+      if (bytes === undefined) continue;
+      this.order = [peer, ...this.order.filter((other) => other !== peer)];
+      return (await this.space.keep(want, bytes).catch(refused)) !== false;
+    }
+    return false;
+  }
+
+  private async offer({ cid, namedBy }: Want, peer: string, silent: Set<string>, signal: AbortSignal): Promise<boolean> {
+    const status = await this.ask(peer, silent, () => this.statusOf(peer, cid, signal));
+    if (status !== 404) return status === 200;
+    const upload = async (): Promise<true> => {
+      const file = await buffer(this.store.read((await this.store.leavesOf(cid)) ?? []));
+      await uploadFiles(peer, [file], namedBy, { signal, pausesMs: [] }).catch((error: unknown): never => {
+        this.log.info({ error, peer, cid }, "owner's file not uploaded");
+        throw error;
+      });
+      return true;
+    };
+    return (await this.ask(peer, silent, upload)) ?? false;
+  }
+
+  /** Resolves to undefined if the request fails, or the peer has been silent. */
+  private async ask<Value>(peer: string, silent: Set<string>, request: () => Promise<Value>): Promise<Value | undefined> {
+    if (silent.has(peer)) return undefined;
+    const began = performance.now();
+    return request().catch(() => {
+      // Timers may fire a little early.
+      if (performance.now() - began >= 0.9 * this.settings.blockMs) silent.add(peer);
+      return undefined;
+    });
+  }
+
+  private statusOf(peer: string, cid: string, signal: AbortSignal): Promise<number> {
+    return within(this.settings.blockMs, signal, async (limited) => {
+      return (await fetch(`${peer}/files/${cid}`, { method: "HEAD", redirect: "error", signal: limited })).status;
+    });
+  }
+}

@@ -1,0 +1,166 @@
+import { setTimeout as delay } from "node:timers/promises";
+import { ZeroAddress, type Interface } from "ethers";
+import { z } from "zod";
+import { COS_STAKING } from "../../../protocol/abi/cosStaking";
+import { FILES } from "../../../protocol/abi/files";
+import { GAME_ASSETS } from "../../../protocol/abi/gameAssets";
+import { GAME_REGISTRY } from "../../../protocol/abi/gameRegistry";
+import { WORLD } from "../../../protocol/abi/world";
+import { GRID_RADIUS, type GridParcel } from "../../../protocol/api/grid";
+import type { GameWithRules } from "../../../protocol/api/hostedGames";
+import { CID, MOST_FILE_BYTES, cidIn, digestOf, fileAt, type FileId } from "../../../protocol/files/cid";
+import { EDGE, MOST, MOST_BYTES } from "../../../protocol/world/scene";
+import { within } from "../../../runtime/async/abort";
+import { HttpError } from "../../../runtime/http/httpError";
+import { answerText, httpRequest } from "../../../runtime/http/httpRequest";
+import type { Log } from "../../../runtime/log/log";
+
+const READ_MS = 8_000;
+const GRID_MS = 3_000;
+const ANSWER_BYTES = 1_000_000;
+/** Rows of a page, and pages of a list: enough for all land. */
+export const [PAGE_ROWS, MOST_PAGES] = [100, 1_000];
+/** Seconds that a page waits for the index's rate limit. */
+const LIMITED_SECONDS = 10;
+
+export interface Square {
+  readonly x: number;
+  readonly y: number;
+  readonly radius: number;
+}
+
+export interface WorkRow {
+  readonly id: string;
+  readonly maker: string;
+  /** CID of its metadata; absent if its URI names none. */
+  readonly cid?: string | undefined;
+}
+
+export interface Lists {
+  readonly parcels: readonly GridParcel[];
+  readonly works: readonly WorkRow[];
+  readonly listings: readonly (FileId & { readonly account: string })[];
+}
+
+/** The index, as far as a host reads it. Each function rejects unless it gets a whole, well-formed answer. */
+export interface IndexPort {
+  lists(signal: AbortSignal): Promise<Lists>;
+  /** Subjects that are blocked now, as 32 bytes in hex. */
+  blocked(signal: AbortSignal): Promise<readonly string[]>;
+  grid(square: Square): Promise<readonly GridParcel[]>;
+}
+
+/** The chain, as far as a host reads it. Each function throws CHAIN_SILENT if no endpoint answers. */
+export interface ChainPort {
+  /** Empty for an unknown game. */
+  uriOf(gameId: number): Promise<string>;
+  rulesOf(gameId: number): Promise<Pick<GameWithRules, "code" | "callGas">>;
+  sceneAt(x: number, y: number): Promise<FileId | undefined>;
+  workOf(id: string): Promise<WorkRow | undefined>;
+  /** The file that an account lists under the digest of a CID. */
+  listingOf(account: string, cid: string): Promise<FileId | undefined>;
+  pledgeOf(account: string): Promise<bigint>;
+}
+
+const account = z.string().regex(/^0x[0-9a-f]{40}$/);
+const id = z.string().regex(/^\d{1,78}$/);
+const coordinate = z.int().min(-EDGE).max(EDGE);
+const file = (most: number) => z.object({ cid: z.string().regex(CID), size: z.int().min(1).max(most) });
+const parcel = z.object({
+  ...{ x: coordinate, y: coordinate, id, holder: account.optional(), scene: file(MOST_BYTES.json).optional() },
+  ...{ name: z.string().max(MOST.name).optional(), isBlocked: z.boolean(), isForSale: z.boolean() },
+});
+const work = z.object({ id, maker: account, uri: z.string() }).transform(({ uri, ...row }) => ({ ...row, cid: cidIn(uri) }));
+const listing = file(MOST_FILE_BYTES).extend({ account });
+const block = z.object({ subject: z.string().regex(/^0x[0-9a-f]{64}$/) });
+const grid = z.array(parcel).max((2 * GRID_RADIUS + 1) ** 2);
+
+async function jsonAt(url: string, milliseconds: number, signal: AbortSignal, patience = 0): Promise<unknown> {
+  const [status, text] = await within(milliseconds, signal, async (limited) => {
+    const answer = await httpRequest(new URL(url), limited);
+    return [answer.status, await answerText(answer, ANSWER_BYTES)] as const;
+  });
+  if (status === 200) return JSON.parse(text);
+  if (status !== 429 || patience === 0) throw new Error(`${url} answers ${status}`);
+  await delay(1_000, undefined, { signal });
+  return jsonAt(url, milliseconds, signal, patience - 1);
+}
+
+/** Reads a square of parcels from an index's or a host's route. */
+export const gridAt = async (route: string, { x, y, radius }: Square): Promise<readonly GridParcel[]> =>
+  grid.parse(await jsonAt(`${route}?x=${x}&y=${y}&radius=${radius}`, GRID_MS, new AbortController().signal));
+
+/** Reads an untrusted index. @param owner Its lists are read by themselves, so that strangers cannot push them out. */
+export function indexAt(origin: string, owner: string | undefined): IndexPort {
+  async function all<Row>(path: string, row: z.ZodType<Row>, signal: AbortSignal, filter = {}): Promise<Row[]> {
+    const page = z.object({ rows: z.array(row).max(PAGE_ROWS), next: z.string().max(200).optional() });
+    const [found, query] = [[] as Row[], new URLSearchParams({ ...filter, limit: `${PAGE_ROWS}` })];
+    for (let count = 0; count < MOST_PAGES; count++) {
+      const { rows, next } = page.parse(await jsonAt(`${origin}/api${path}?${query}`, READ_MS, signal, LIMITED_SECONDS));
+      found.push(...rows);
+      if (next === undefined) break;
+      query.set("before", next);
+    }
+    return found;
+  }
+  async function withOwn<Row>(path: string, row: z.ZodType<Row>, signal: AbortSignal, key: string): Promise<Row[]> {
+    const found = await all(path, row, signal);
+    const isCut = owner !== undefined && found.length === PAGE_ROWS * MOST_PAGES;
+    return isCut ? [...(await all(path, row, signal, { [key]: owner })), ...found] : found;
+  }
+  return {
+    lists: async (signal) => ({
+      parcels: await all("/land", parcel, signal),
+      works: await withOwn("/works", work, signal, "maker"),
+      listings: await withOwn("/files", listing, signal, "account"),
+    }),
+    blocked: async (signal) => (await all("/blocked", block, signal)).map(({ subject }) => subject),
+    grid: (square) => gridAt(`${origin}/api/parcels`, square),
+  };
+}
+
+/** An endpoint of the home chain, and the addresses of its contracts by their names in a deployment's record. */
+export interface Endpoint {
+  request(method: string, params: readonly unknown[], signal: AbortSignal): Promise<unknown>;
+  addressOf(name: string): Promise<string | undefined>;
+}
+
+export function chainAt(endpoint: Endpoint, log: Pick<Log, "warn">): ChainPort {
+  const silent = (error: unknown): never => {
+    log.warn({ error }, "chain not read");
+    throw new HttpError(503, "CHAIN_SILENT", "the chain does not answer: try again");
+  };
+  const request = (method: string, first: unknown) =>
+    endpoint.request(method, [first, "latest"], AbortSignal.timeout(READ_MS)) as Promise<string>;
+  const view = <Values>(contract: string, abi: Interface, name: string, ...args: unknown[]): Promise<Values> =>
+    endpoint
+      .addressOf(contract)
+      .then((to) => request("eth_call", { to, data: abi.encodeFunctionData(name, args) }))
+      .then((answer) => abi.decodeFunctionResult(name, answer).toArray() as Values)
+      .catch(silent);
+  const registry = async <Value>(name: string, ...args: unknown[]): Promise<Value> =>
+    (await view<[Value]>("GameRegistry", GAME_REGISTRY, name, ...args))[0];
+  const named = (digest: string, size: bigint) => (size === 0n ? undefined : fileAt(digest, Number(size)));
+  return {
+    uriOf: async (game) => (game === 0 || game > (await registry<bigint>("gameCount")) ? "" : registry("metadataOf", game)),
+    async rulesOf(game) {
+      const { rules, callGas } = await registry<{ readonly rules: string; readonly callGas: bigint }>("gameOf", game);
+      return { code: await request("eth_getCode", rules).catch(silent), callGas: Number(callGas) };
+    },
+    async sceneAt(x, y) {
+      const [digest, size] = await view<[string, bigint]>("World", WORLD, "parcelAt", x, y);
+      return named(digest, size);
+    },
+    async workOf(item) {
+      const [maker] = await view<[string]>("World", WORLD, "workOf", item);
+      if (maker === ZeroAddress) return undefined;
+      const [{ uri }] = await view<[{ readonly uri: string }]>("GameAssets", GAME_ASSETS, "itemOf", item);
+      return { id: item, maker: maker.toLowerCase(), cid: cidIn(uri) };
+    },
+    async listingOf(lister, cid) {
+      const [size] = await view<[bigint]>("Files", FILES, "sizeOf", lister, digestOf(cid));
+      return named(digestOf(cid), size);
+    },
+    pledgeOf: async (pledger) => (await view<[bigint]>("COSStaking", COS_STAKING, "stakedOf", pledger))[0],
+  };
+}

@@ -1,0 +1,117 @@
+import { LRUCache } from "lru-cache";
+import type { ZodMiniType } from "zod/mini";
+import type { GridParcel } from "../../../protocol/api/grid";
+import { spaceFor, spaceOf, type NamedBy } from "../../../protocol/api/hostApi";
+import type { FileId } from "../../../protocol/files/cid";
+import { EDGE, MOST_BYTES, parseFile, sceneSchema, workSchema, type Scene } from "../../../protocol/world/scene";
+import { HttpError } from "../../../runtime/http/httpError";
+import type { FileStore } from "../store/fileStore";
+import { blocked, placeOf, type Bans } from "./bans";
+import type { Catalog } from "./catalog";
+import type { WorkRow } from "./sources";
+import { PRIORITY, wantOf, type Want } from "./want";
+
+/** Bytes of the scenes and metadata that stay parsed. */
+const CACHED_BYTES = 32_000_000;
+
+const REMEDY = {
+  parcel: "this parcel does not name the file: build first, and upload the scene before its models of at most 4 MiB",
+  work: "this work does not name the file: publish first, and upload the metadata before model and picture",
+  account: "this account does not list the file: call Files.keep first",
+} as const;
+
+/** The files that parcels, works and accounts name, each with its priority. */
+export class WorldFiles {
+  private readonly parsed = new LRUCache<string, { readonly value: unknown }>({ maxSize: CACHED_BYTES });
+
+  constructor(
+    private readonly catalog: Catalog,
+    private readonly store: FileStore,
+    private readonly bans: Bans,
+    private readonly owner: string | undefined,
+  ) {}
+
+  /** Returns the files of all that is lawful, and the CIDs that banned parcels and works name. */
+  async all(): Promise<{ readonly wants: readonly Want[]; readonly banned: readonly string[] }> {
+    const [wants, banned]: [(readonly Want[])[], (readonly Want[])[]] = [[], []];
+    const { parcels, works, listings } = this.catalog;
+    for (const parcel of parcels.values()) (this.bans.hasParcel(parcel) ? banned : wants).push(await this.ofParcel(parcel));
+    for (const work of works.values()) (this.isBanned(work) ? banned : wants).push(await this.ofWork(work));
+    for (const account of listings.keys()) wants.push(this.ofAccount(account));
+    // A scene comes after its models: an interrupted deletion needs it to find them.
+    return { wants: wants.flat(), banned: banned.flatMap((each) => each.map(({ cid }) => cid).reverse()) };
+  }
+
+  /** Decides on an upload by the chain. Throws NOT_NAMED, WRONG_BYTES, BLOCKED and OVER_PLEDGE. */
+  async admit(namedBy: Exclude<NamedBy, { game: number }>, file: FileId): Promise<Want> {
+    if ("parcel" in namedBy) {
+      const parcel = await this.catalog.confirmParcel(...namedBy.parcel);
+      if (parcel && this.bans.hasParcel(parcel)) throw blocked(`parcel ${placeOf(parcel)}`);
+      // On a shared bucket another site may have taken the scene.
+      if (parcel?.scene) await this.store.sizeOf(parcel.scene.cid);
+      return wantOf(parcel ? await this.ofParcel(parcel) : [], file, REMEDY.parcel);
+    }
+    if ("work" in namedBy) {
+      const work = await this.catalog.confirmWork(`${namedBy.work}`);
+      if (work && this.isBanned(work)) throw blocked(`work ${work.id}`);
+      if (work?.cid) await this.store.sizeOf(work.cid);
+      return wantOf(work ? await this.ofWork(work) : [], file, REMEDY.work);
+    }
+    const listed = await this.catalog.confirmListing(namedBy.account, file.cid);
+    const wants = listed ? this.ofAccount(namedBy.account) : [];
+    if (listed && !wants.some(({ cid }) => cid === file.cid))
+      throw new HttpError(403, "OVER_PLEDGE", "a pledge gives 1 MiB for each COS: pledge more, or drop a file");
+    return wantOf(wants, file, REMEDY.account);
+  }
+
+  /** Returns a scene if it is here, with that size, and well formed. */
+  async scene(file: FileId | undefined): Promise<Scene | undefined> {
+    return file && this.store.sizes.get(file.cid) === file.size ? this.parse("scene", sceneSchema, file.cid) : undefined;
+  }
+
+  private isBanned({ id, cid = "" }: WorkRow): boolean {
+    return this.bans.has(id) || this.bans.has(cid);
+  }
+
+  private isOwner(account: string | undefined): boolean {
+    return account !== undefined && account === this.owner;
+  }
+
+  private async ofParcel({ x, y, holder, scene }: GridParcel): Promise<readonly Want[]> {
+    if (scene === undefined) return [];
+    const placed = (await this.scene(scene))?.models ?? [];
+    const models = [...new Map(placed.map((model) => [`${model.cid} ${model.size}`, model])).values()];
+    const fits = models.reduce((sum, { size }) => sum + size, 0) <= MOST_BYTES.models;
+    const priority = this.isOwner(holder) ? PRIORITY.own : PRIORITY.parcel + Math.hypot(x, y) / (2 * EDGE);
+    return [scene, ...(fits ? models : [])].map(({ cid, size }) => ({ cid, size, priority, namedBy: { parcel: [x, y] } }));
+  }
+
+  private async ofWork({ id, maker, cid }: WorkRow): Promise<readonly Want[]> {
+    if (cid === undefined) return [];
+    const reason = { priority: this.isOwner(maker) ? PRIORITY.own : PRIORITY.rest, namedBy: { work: id } };
+    const { model, picture } = (await this.parse("work", workSchema, cid)) ?? {};
+    const files = [model, picture].flatMap((file) => (file ? [{ cid: file.cid, size: file.size, ...reason }] : []));
+    return [{ cid, size: MOST_BYTES.json, isLimit: true, ...reason }, ...files];
+  }
+
+  /** A file's rank is the part of its account's space that is used up to and including it. */
+  private ofAccount(account: string): readonly Want[] {
+    const [space, isOwn] = [spaceFor(this.catalog.pledges.get(account)?.wei ?? 0n), this.isOwner(account)];
+    let bytes = 0;
+    return [...(this.catalog.listings.get(account) ?? [])].flatMap(([cid, size]) => {
+      bytes += spaceOf(size);
+      const priority = isOwn ? PRIORITY.own : PRIORITY.listedFile + bytes / space / 2;
+      return isOwn || bytes <= space ? [{ cid, size, priority, namedBy: { account } }] : [];
+    });
+  }
+
+  private async parse<Value>(kind: string, schema: ZodMiniType<Value>, cid: string): Promise<Value | undefined> {
+    if ((this.store.sizes.get(cid) ?? Infinity) > MOST_BYTES.json) return undefined;
+    const known = this.parsed.get(kind + cid);
+    const bytes = known ? undefined : await this.store.block(cid);
+    if (bytes === undefined) return known?.value as Value | undefined;
+    const value = parseFile(schema, bytes);
+    this.parsed.set(kind + cid, { value }, { size: bytes.length + 200 });
+    return value;
+  }
+}

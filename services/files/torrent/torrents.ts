@@ -1,0 +1,104 @@
+import { createHash } from "node:crypto";
+import { LRUCache } from "lru-cache";
+import type { FileId } from "../../../protocol/files/cid";
+import type { Bans } from "../keeping/bans";
+import type { FileStore } from "../store/fileStore";
+
+/** A quarter of a leaf. */
+export const PIECE_BYTES = 2 ** 18;
+const CACHED = 5_000;
+
+type Bencoded = number | string | Uint8Array | readonly Bencoded[] | { readonly [key: string]: Bencoded };
+
+/** Encodes a value as BEP 3 has it. */
+export function bencode(value: Bencoded): Buffer {
+  const joined = (first: string, parts: readonly Bencoded[]) =>
+    Buffer.concat([Buffer.from(first), ...parts.map(bencode), Buffer.from("e")]);
+  if (typeof value === "number") return Buffer.from(`i${value}e`);
+  if (typeof value === "string") return bencode(Buffer.from(value));
+  if (value instanceof Uint8Array) return Buffer.concat([Buffer.from(`${value.length}:`), value]);
+  if (Array.isArray(value)) return joined("l", value);
+  const entries = Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1));
+  return joined("d", entries.flat());
+}
+
+/** A file as a torrent. It depends on the bytes alone, so all hosts compute one info hash. */
+export interface Torrent extends FileId {
+  readonly leaves: readonly FileId[];
+  readonly info: Bencoded;
+  /** Info hash, in hex. */
+  readonly hash: string;
+}
+
+const sha1 = (bytes: Uint8Array): Buffer => createHash("sha1").update(bytes).digest();
+
+/** Computes the torrents of a store's files. */
+export class Torrents {
+  /** CID of each torrent that is seeded. */
+  private seeded = new Map<string, string>();
+  private readonly computed = new LRUCache<string, Torrent, readonly FileId[]>({
+    max: CACHED,
+    ignoreFetchAbort: true,
+    fetchMethod: (cid, _stale, { context }) => this.compute(cid, context),
+  });
+
+  constructor(
+    private readonly store: FileStore,
+    private readonly bans: Bans,
+  ) {}
+
+  isComputed(cid: string): boolean {
+    return this.computed.has(cid);
+  }
+
+  /** Returns undefined unless the file is here and lawful. */
+  async of(cid: string): Promise<Torrent | undefined> {
+    const leaves = this.bans.has(cid) ? undefined : await this.store.leavesOf(cid);
+    return leaves && this.computed.forceFetch(cid, { context: leaves });
+  }
+
+  async byHash(hash: string): Promise<Torrent | undefined> {
+    const cid = this.seeded.get(hash);
+    return cid === undefined ? undefined : this.of(cid);
+  }
+
+  /** Makes these files, and no others, known by their info hashes. It reads each new one. */
+  async seed(cids: readonly string[], signal: AbortSignal): Promise<void> {
+    const wanted = new Set(cids);
+    this.seeded = new Map([...this.seeded].filter(([, cid]) => wanted.delete(cid)));
+    for (const cid of wanted) {
+      signal.throwIfAborted();
+      const torrent = await this.of(cid);
+      if (torrent !== undefined) this.seeded.set(torrent.hash, cid);
+    }
+  }
+
+  private async compute(cid: string, leaves: readonly FileId[]): Promise<Torrent> {
+    const pieces: Buffer[] = [];
+    for await (const leaf of this.store.read(leaves))
+      for (let at = 0; at < leaf.length; at += PIECE_BYTES) pieces.push(sha1(leaf.subarray(at, at + PIECE_BYTES)));
+    const size = leaves.reduce((sum, leaf) => sum + leaf.size, 0);
+    const info = { length: size, name: cid, "piece length": PIECE_BYTES, pieces: Buffer.concat(pieces) };
+    return { cid, size, leaves, info, hash: sha1(bencode(info)).toString("hex") };
+  }
+}
+
+/** Returns the `.torrent` file, with a host as its tracker and its web seed (BEP 19). */
+export const torrentFile = ({ cid, info }: Torrent, origin: string): Buffer =>
+  bencode({ announce: `${origin}/announce`, info, "url-list": [`${origin}/files/${cid}`] });
+
+/** Returns the magnet link, with each host as a tracker and a web seed. */
+export function magnetLink({ cid, size, hash }: Torrent, origins: readonly string[]): string {
+  const sources = origins.flatMap((at) => [
+    `tr=${encodeURIComponent(`${at}/announce`)}`,
+    `ws=${encodeURIComponent(`${at}/files/${cid}`)}`,
+    `xs=${encodeURIComponent(`${at}/torrents/${cid}`)}`,
+  ]);
+  return [`magnet:?xt=urn:btih:${hash}`, `dn=${cid}`, `xl=${size}`, ...sources].join("&");
+}
+
+/** Returns a tracker's answer (BEP 23). It names this host alone, if that seeds, and never a visitor. */
+export function announcement(seeding: { readonly address: string; readonly port: number } | undefined): Buffer {
+  const peer = seeding ? [...seeding.address.split(".").map(Number), seeding.port >> 8, seeding.port & 255] : [];
+  return bencode({ interval: 1_800, peers: Buffer.from(peer) });
+}

@@ -1,0 +1,120 @@
+import { existsSync } from "node:fs";
+import { readFile } from "node:fs/promises";
+import { request as sendRequest, type IncomingMessage } from "node:http";
+import { join } from "node:path";
+import { pipeline } from "node:stream";
+import { createGzip } from "node:zlib";
+import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import { z } from "zod";
+import { BLOCK_BYTES, CID, isRoot } from "../../protocol/files/cid";
+import { BOARD_HEADERS } from "../../protocol/game/tableProtocol";
+import { FILE_HEADERS, HOST_HEADERS } from "../../runtime/http/fileHeaders";
+import { HttpError, parseRequest } from "../../runtime/http/httpError";
+import { fetchBlock } from "../../sdk/files/fetchFile";
+import { squareQuery } from "../files/filesServer";
+import { Bans } from "../files/keeping/bans";
+import { gridAt } from "../files/keeping/sources";
+import type { WebConfig } from "./webConfig";
+
+const SILENT_MS = 30_000;
+/** Statuses and headers of the files service that are passed on. */
+const STATUSES = [200, 206];
+const FAILURES = [400, 403, 404, 410, 413, 416, 422, 429, 503, 507];
+const PASSED = ["content-length", "content-range", "accept-ranges"];
+
+const BLOCK = { "content-type": "application/vnd.ipld.raw" } as const;
+const CHANGING = { "cache-control": "no-store" } as const;
+const JSON_ANSWER = { ...CHANGING, "content-type": "application/json" } as const;
+
+const named = z.object({ cid: z.string().regex(new RegExp(`${CID.source}|^bafkqaaa$`), "give a file's CID") });
+
+export const filesSilent = (): HttpError =>
+  new HttpError(502, "FILES_SILENT", "the service with the files does not answer: try again");
+
+/**
+ * Serves the routes of the service `files`, and the samples' files from the built pages. While that service does not
+ * answer, its peers give blocks, which are checked here, and the grid.
+ */
+export async function addFileRoutes(
+  outer: FastifyInstance,
+  { pages, files, fallback }: Pick<WebConfig, "pages" | "files" | "fallback">,
+): Promise<void> {
+  const [origins, bans] = [fallback?.peers ?? [], new Bans(fallback?.denylist ?? [])];
+  const serve = (headers: object) => async (request: FastifyRequest, reply: FastifyReply) => {
+    const { cid } = parseRequest(named, request.params);
+    const built = join(pages, "files", cid);
+    if ((headers === BLOCK && isRoot(cid)) || !existsSync(built)) return pass(request, reply, files, headers);
+    const isZipped = acceptsGzip(request) && existsSync(`${built}.gz`);
+    reply.headers({ ...FILE_HEADERS, ...headers, vary: "accept-encoding", ...(isZipped && { "content-encoding": "gzip" }) });
+    return readFile(isZipped ? `${built}.gz` : built);
+  };
+  const forward = (headers: object) => (request: FastifyRequest, reply: FastifyReply) => {
+    parseRequest(named.partial(), request.params);
+    return pass(request, reply, files, headers);
+  };
+  const blockOfPeers = async (request: FastifyRequest, reply: FastifyReply): Promise<FastifyReply> => {
+    const { cid } = parseRequest(named, request.params);
+    bans.require(cid);
+    const block = await fetchBlock({ origins }, cid, BLOCK_BYTES).catch(() => Promise.reject(filesSilent()));
+    return reply.headers({ ...FILE_HEADERS, ...BLOCK }).send(Buffer.from(block));
+  };
+  const gridOfPeers = async (request: FastifyRequest) => {
+    const square = parseRequest(squareQuery, request.query);
+    for (const origin of origins) {
+      const parcels = await gridAt(`${origin}/grid`, square).catch(() => undefined);
+      if (parcels !== undefined) return parcels.map((parcel) => bans.shown(parcel));
+    }
+    throw filesSilent();
+  };
+  await outer.register(async (app) => {
+    app.addHook("onRequest", async (_request, reply) => void reply.headers(HOST_HEADERS));
+    // Unread: the service decides by the headers if it wants the body.
+    app.removeAllContentTypeParsers();
+    app.addContentTypeParser("*", (_request, _body, done) => done(null));
+    for (const path of ["/files/:cid", "/ipfs/:cid"]) app.options(path, (_request, reply) => reply.status(204).send());
+    app.get("/files/:cid", serve({}));
+    app.put("/files/:cid", forward(JSON_ANSWER));
+    app.get("/boards/:cid", serve({ ...BOARD_HEADERS, "content-disposition": "inline" }));
+    app.get("/ipfs/:cid", (request, reply) => serve(BLOCK)(request, reply).catch(() => blockOfPeers(request, reply)));
+    app.get("/grid", (request, reply) => pass(request, reply, files, JSON_ANSWER).catch(() => gridOfPeers(request)));
+    for (const path of ["/host", "/files/:cid/hosts"]) app.get(path, forward(JSON_ANSWER));
+    app.get("/torrents/:cid", forward({ ...CHANGING, "content-type": "application/x-bittorrent" }));
+    app.get("/announce", forward(CHANGING));
+  });
+}
+
+const acceptsGzip = ({ headers }: FastifyRequest): boolean => /\bgzip\b(?!;)/.test(`${headers["accept-encoding"]}`);
+
+/** Passes a request to the files service, and its answer on under headers that are made here. */
+async function pass(request: FastifyRequest, reply: FastifyReply, files: string, own: object): Promise<FastifyReply> {
+  const { method, url, ip, host, protocol, raw } = request;
+  const { range, "content-length": length } = request.headers;
+  const headers = {
+    ...{ "x-forwarded-for": ip, "x-forwarded-host": host, "x-forwarded-proto": protocol },
+    ...(range && { range }),
+    // A service that closes after an early refusal would reset the connection, and the refusal would be lost.
+    ...(method === "PUT" && { "content-length": length ?? 0, connection: "keep-alive" }),
+  };
+  const path = url.replace(/^\/boards\//, "/files/");
+  const answer = await new Promise<IncomingMessage>((resolve, reject) => {
+    const sent = sendRequest(files, { method, path, headers, timeout: SILENT_MS, agent: false }, resolve);
+    sent.on("error", () => reject(filesSilent())).on("timeout", () => sent.destroy());
+    reply.raw.once("close", () => {
+      // A browser reads a refusal only after it has sent the whole body.
+      raw.unpipe(sent).resume();
+      sent.destroy();
+    });
+    if (method === "PUT") raw.pipe(sent);
+    else sent.end();
+  });
+  const status = answer.statusCode ?? 0;
+  if (!STATUSES.includes(status) && !FAILURES.includes(status)) throw filesSilent();
+  reply.status(status).headers({ ...FILE_HEADERS, ...own });
+  if (FAILURES.includes(status)) return reply.headers(JSON_ANSWER).send(answer);
+  if ((path !== url || url.startsWith("/grid")) && status === 200 && acceptsGzip(request))
+    return reply
+      .headers({ "content-encoding": "gzip", vary: "accept-encoding" })
+      .send(pipeline(answer, createGzip(), () => undefined));
+  for (const name of PASSED) if (answer.headers[name] !== undefined) reply.header(name, answer.headers[name]);
+  return reply.send(answer);
+}
