@@ -35,7 +35,7 @@ export async function startLocalSite(
   const directory = join(options.directory, "site");
   mkdirSync(join(directory, "airdrops"), { recursive: true });
   writeFileSync(join(directory, "airdrops/local.json"), writeAirdropFile(LOCAL_AIRDROP));
-  const [web, monitor, index, sponsor, files] = await Promise.all(Array.from({ length: 5 }, () => freePort()));
+  const [web, monitor, index, sponsor, files, relay] = await Promise.all(Array.from({ length: 6 }, () => freePort()));
   const senderOf = (account: number) => ({ privateKey: (home.account(account).signer as Wallet).privateKey });
   const chainOf = async (chain: LocalChain, names: object) => ({
     ...{ ...(await chainFile("site", chain, options)), ...names, walletRpc: chain.node.url },
@@ -43,8 +43,7 @@ export async function startLocalSite(
   const file = {
     ...{ name: NAME, stake: LOCAL.stake, tokens: listed(chains, tokens), monitor: { port: monitor } },
     shopkeeper: options.shopkeeper,
-    // Heist, the fourth sample.
-    tournaments: [{ game: 4, from: new Date().toISOString(), minutes: 120 }],
+    tournaments: [{ game: "Heist", from: new Date().toISOString(), minutes: 120 }],
     chains: [
       await chainOf(home, { ...LOCAL.chains.names.home, lockboxes: [tokens.cos.lockbox.target] }),
       await chainOf(away, LOCAL.chains.names.away),
@@ -52,6 +51,7 @@ export async function startLocalSite(
     web: { ...LOCAL.web, port: web, airdrops: "airdrops" },
     index: { ...LOCAL.index, port: index },
     files: { ...LOCAL.files, port: files },
+    relay: { ...LOCAL.relay, port: relay },
     sequencer: { ...LOCAL.sequencer, port: options.sitePort, sender: senderOf(ACCOUNTS.sequencer) },
     sponsor: { ...LOCAL.sponsor, port: sponsor, sender: senderOf(ACCOUNTS.sponsor) },
   };
