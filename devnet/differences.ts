@@ -17,8 +17,8 @@ export const LOCAL = {
   sponsor: { gift: 1, dailyGifts: 2_000, dailyGas: 100, mostAdvance: 1_000, addressPercent: 100 },
   web: { callsPerSecond: 1_000, totalCallsPerSecond: 2_000 },
   relay: { connectionsPerAddress: 250 },
-  /** A published game needs no operator. */
-  files: { listsAll: true },
+  /** A published game needs no operator; all visitors have one network address. */
+  files: { listsAll: true, requestsPerSecond: 1_000 },
   /** The clock can be moved by years. */
   index: { requestsPerSecond: 1_000, layer2Days: 36_500 },
   /** Waiting time: a batch is sealed after five seconds, not fifteen. */

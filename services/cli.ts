@@ -52,6 +52,23 @@ add("status", "show if the services, the rollup and the operators' quorum work",
   return (await import("../relayer/app/doctor/doctor")).reportFindings(findings);
 });
 
+program
+  .command("private")
+  .description("a private server: a host of files and a relay, which follow a site")
+  .requiredOption("--site <origin>", "site whose index, chain and files it reads")
+  .option("--owner <address>", "account whose files it keeps for good")
+  .option("--directory <path>", "folder of its data", "data/private")
+  .option("--host <address>", "address to listen on", "127.0.0.1")
+  .option("--port <number>", "port to listen on", "7490")
+  .option("--max-bytes <number>", "space for files; default: 2 GB", Number)
+  .option("--peers <origins...>", "further hosts to copy from")
+  .option("--denylist <names...>", "CIDs, parcels as x,y, and ids of works to refuse")
+  .option("--proxies <addresses...>", "reverse proxies in front of it")
+  .action(async (options: object) => {
+    const { startPrivateServer } = await import("./supervisor/privateServer");
+    process.exitCode = await serve({ operator: "private", level: "info" }, (log) => startPrivateServer(options, log));
+  });
+
 for (const [name, { description, start }] of Object.entries(SERVICES)) {
   add(name, `one service alone: ${description}`, async (site) => {
     process.title = `cos-gamenet-${name}`;

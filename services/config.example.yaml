@@ -116,8 +116,18 @@ files:
   # e.g. listed: { 7: bafkreidogqfzz75tpkmjzjke425xqcrmpcib2p5tg44hnbirumdbpl5adu }
   # True lists whatever anybody publishes: for a network of your own.
   # listsAll: false
-  # Space for the files of games. Listed ones are always taken.
+  # Space for all files; services/files/DESIGN.md has the order in which they stay.
   maxBytes: 2000000000
+  # Account whose parcels, works and listed files stay for good.
+  # e.g. owner: "0x1111111111111111111111111111111111111111"
+  # Hosts to copy from; they also stand in while this one is down. Both lists are published at /host.
+  # peers: []
+  # CIDs, parcels as "3,-2", and ids of works that this host deletes and refuses.
+  # denylist: []
+  # Requests a second from one network address, where 100 kB count as one; sixty times as many may come at once.
+  # requestsPerSecond: 50
+  # Seeds by BitTorrent, at this machine's public address.
+  # e.g. seeding: { address: 203.0.113.7, port: 6881, host: 0.0.0.0 }
   # An S3-compatible bucket in the place of the disk, which several sites can share. Keep it private: the service sets the headers.
   # e.g. s3: { url: https://s3.example/bucket, region: us-east-1, accessKeyId: site, secretFile: keys/s3.secret }
 

@@ -22,6 +22,8 @@ const sourceSchema = z.looseObject({
       z.looseObject({
         number: z.int().min(1),
         picture: z.string(),
+        /** Path of a GLB file that visitors of the world can wear. */
+        model: z.string().optional(),
         /** Price of a piece in the shop, in coins. */
         price: z.string().regex(/^\d+(\.\d{1,9})?$/, 'give coins as a text, such as "0.01"'),
         /** Pieces that the shop gets. */
@@ -76,7 +78,11 @@ export async function packGame(folder: string): Promise<PackedGame> {
     return add(bytes);
   };
   const board = source.board.endsWith(".html") ? read(join(folder, source.board)) : await bundle(folder, source.board);
-  const items = source.items.map((item) => ({ ...item, picture: picture(item.picture) }));
+  const items = source.items.map((item) => ({
+    ...item,
+    picture: picture(item.picture),
+    model: item.model === undefined ? undefined : add(read(join(folder, item.model))),
+  }));
   const manifest = checked(manifestSchema, { ...source, picture: picture(source.picture), board: add(board), items });
   const text = new TextEncoder().encode(JSON.stringify(manifest));
   if (text.length > MOST_BYTES.manifest)

@@ -62,7 +62,7 @@ async function put(url: string, file: Uint8Array, signal: AbortSignal): Promise<
 /** Reads the start of an answer, which may be endless. */
 async function startOf({ body }: Response): Promise<string> {
   let text = "";
-  for (const reader = body?.getReader(); reader !== undefined && text.length < REFUSAL_LENGTH; ) {
+  for (const reader = body?.getReader(); reader !== undefined && text.length < REFUSAL_LENGTH;) {
     const { done, value } = await reader.read();
     if (done) break;
     text += new TextDecoder().decode(value);

@@ -147,7 +147,9 @@ function addTorrents(app: FastifyInstance, { torrents, peers, bans, allowance, s
     if (torrent === undefined) throw missing(cid);
     return download(reply, "application/x-bittorrent").send(torrentFile(torrent, originOf(request)));
   });
-  app.get("/announce", (_request, reply) => download(reply, "application/octet-stream").send(announcement(settings.seeding)));
+  app.get("/announce", (_request, reply) =>
+    download(reply, "application/octet-stream").send(announcement(settings.seeding)),
+  );
   app.get("/files/:cid/hosts", async (request): Promise<FileHosts> => {
     const { cid } = parseRequest(named, request.params);
     if (!allowance.allows(clientOf(request), DEAR_REQUESTS))

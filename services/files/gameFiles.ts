@@ -138,7 +138,9 @@ export class GameFiles {
 }
 
 const filesOf = (manifest: Manifest | undefined) =>
-  manifest === undefined ? [] : [manifest.board, ...picturesOf(manifest), ...manifest.items.flatMap(({ model }) => model ?? [])];
+  manifest === undefined
+    ? []
+    : [manifest.board, ...picturesOf(manifest), ...manifest.items.flatMap(({ model }) => model ?? [])];
 
 function parse(bytes: Uint8Array | undefined): Manifest | undefined {
   try {

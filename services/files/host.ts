@@ -165,7 +165,11 @@ export class Host {
   /** Returns the loops that keep this host up to date. */
   loops(): readonly Work[] {
     const { clock, log } = this.ports;
-    const loop = (failure: string, bell: Bell, step: (signal: AbortSignal, isRung: boolean) => Promise<number>): Work => {
+    const loop = (
+      failure: string,
+      bell: Bell,
+      step: (signal: AbortSignal, isRung: boolean) => Promise<number>,
+    ): Work => {
       const onError = (error: unknown, ms: number) => log[ms < WARN_FROM_MS ? "info" : "warn"]({ error }, failure);
       const listener = bell.listen();
       let isRung = true;

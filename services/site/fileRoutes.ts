@@ -45,7 +45,12 @@ export async function addFileRoutes(
     const built = join(pages, "files", cid);
     if ((headers === BLOCK && isRoot(cid)) || !existsSync(built)) return pass(request, reply, files, headers);
     const isZipped = acceptsGzip(request) && existsSync(`${built}.gz`);
-    reply.headers({ ...FILE_HEADERS, ...headers, vary: "accept-encoding", ...(isZipped && { "content-encoding": "gzip" }) });
+    reply.headers({
+      ...FILE_HEADERS,
+      ...headers,
+      vary: "accept-encoding",
+      ...(isZipped && { "content-encoding": "gzip" }),
+    });
     return readFile(isZipped ? `${built}.gz` : built);
   };
   const forward = (headers: object) => (request: FastifyRequest, reply: FastifyReply) => {

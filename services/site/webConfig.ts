@@ -31,6 +31,8 @@ export interface WebConfig extends Readonly<z.output<typeof webSettings>>, Liste
   readonly sponsor: string;
   readonly index: string;
   readonly files: string;
+  /** Hosts that stand in while `files` does not answer, and what this site refuses of theirs. */
+  readonly fallback?: { readonly peers: readonly string[]; readonly denylist: readonly string[] };
   /** Absent: no relay is served. */
   readonly relay?: string;
   /** URL of an RPC endpoint of layer 1. */

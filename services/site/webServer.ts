@@ -2,6 +2,8 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import fastifyStatic from "@fastify/static";
 import fastify, { type FastifyInstance, type FastifyReply } from "fastify";
+import { uploadMs } from "../../protocol/api/hostApi";
+import { MOST_FILE_BYTES } from "../../protocol/files/cid";
 import { PAGE_PATHS_FILE } from "../../protocol/api/siteNetwork";
 import { RELAY_PATH } from "../../protocol/world/relay";
 import { keepAllHeaders } from "../../runtime/http/clientAddress";
@@ -59,12 +61,12 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
   }
   const app = fastify({
     bodyLimit: MAX_BODY_BYTES,
-    requestTimeout: REQUEST_MS,
     forceCloseConnections: true,
     trustProxy: [...proxies],
     schemaController: WITHOUT_SCHEMAS,
   });
   keepAllHeaders(app.server);
+  limitRequestTimes(app);
 
   app.setNotFoundHandler(async (request, reply) => {
     if (request.method === "GET" && request.headers.accept?.includes("text/html") === true) {
@@ -115,4 +117,15 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
     await forward(app, RELAY_PATH, config.relay, { clock, log });
   }
   return app;
+}
+
+/** Gives the upload of a file the time of the largest one, and any other request `REQUEST_MS` to arrive. */
+function limitRequestTimes({ server }: FastifyInstance): void {
+  [server.headersTimeout, server.requestTimeout] = [REQUEST_MS, uploadMs(MOST_FILE_BYTES)];
+  server.on("request", (request) => {
+    const hasBody = "content-length" in request.headers || "transfer-encoding" in request.headers;
+    if (!hasBody || (request.method === "PUT" && request.url?.startsWith("/files/"))) return;
+    const timer = setTimeout(() => request.complete || request.destroy(), REQUEST_MS).unref();
+    request.once("end", () => clearTimeout(timer));
+  });
 }

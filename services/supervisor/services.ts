@@ -1,3 +1,4 @@
+import { ChainAccess } from "../../relayer/app/chainAccess";
 import type { RelayerConfig } from "../../relayer/config/config";
 import type { Listening } from "../../runtime/http/listen";
 import type { Started } from "../../runtime/lifecycle";
@@ -5,8 +6,8 @@ import type { Log } from "../../runtime/log/log";
 import { systemClock } from "../../runtime/systemClock";
 import { refuse } from "../../runtime/config/settings";
 import { describeNetwork } from "./describeNetwork";
-import type { SiteConfig } from "./siteConfig";
-import { registryOf, siteFacts } from "./siteFacts";
+import { urlOf, type SiteConfig } from "./siteConfig";
+import { siteFacts } from "./siteFacts";
 
 /** A process of a site. Each loads only its own code. */
 export interface Service {
@@ -47,11 +48,18 @@ export const SERVICES: Readonly<Record<string, Service>> = {
     start: async (site, log) => (await import("../index/startIndex")).startIndex(site.index, log, systemClock),
   },
   files: {
-    description: "keep and serve the boards and pictures of registered games",
+    description: "keep and serve the files of games, parcels, works and accounts",
     server: ({ files }) => files,
     ...{ ready: "/health", hasMetrics: false },
-    start: async (site, log) =>
-      (await import("../files/startFiles")).startFiles(site.files, site.chains[0], registryOf(site), log),
+    async start({ files, index, chains: [home] }, log) {
+      const access = new ChainAccess(home);
+      const contracts: Readonly<Record<string, { readonly address: string } | undefined>> = home.record.contracts;
+      const endpoint = {
+        request: access.request.bind(access),
+        addressOf: async (name: string) => contracts[name]?.address,
+      };
+      return (await import("../files/startFiles")).startFiles(files, { index: urlOf(index), endpoint }, log);
+    },
   },
   relay: {
     description: "let the world's visitors meet, and give locked files' keys to the holders of tickets",

@@ -169,6 +169,7 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
   };
   const web = {
     relay: urlOf(relay),
+    fallback: { peers: files.peers, denylist: files.denylist },
     ...{ ...file.web, endpoint: endpoint?.[1] as string, otherChains: Object.fromEntries(others) },
     ...{ sequencer: sequencerUrl, index: urlOf(index), sponsor: urlOf(sponsor.relayer.api), files: urlOf(files) },
     pages: file.web.pages === undefined ? BUILT_PAGES : resolve(folder, file.web.pages),

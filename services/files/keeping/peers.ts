@@ -74,7 +74,7 @@ export class Peers {
     // A peer that lets its time run out costs that once in an exchange.
     const silent = new Set<string>();
     // A scene that has arrived names further files.
-    for (let hasNew = true; hasNew; ) {
+    for (let hasNew = true; hasNew;) {
       hasNew = false;
       for (const want of (await this.space.plan()).missing) {
         const key = `${want.cid} ${want.size}`;
@@ -110,7 +110,12 @@ export class Peers {
     return false;
   }
 
-  private async offer({ cid, namedBy }: Want, peer: string, silent: Set<string>, signal: AbortSignal): Promise<boolean> {
+  private async offer(
+    { cid, namedBy }: Want,
+    peer: string,
+    silent: Set<string>,
+    signal: AbortSignal,
+  ): Promise<boolean> {
     const status = await this.ask(peer, silent, () => this.statusOf(peer, cid, signal));
     if (status !== 404) return status === 200;
     const upload = async (): Promise<true> => {
@@ -125,7 +130,11 @@ export class Peers {
   }
 
   /** Resolves to undefined if the request fails, or the peer has been silent. */
-  private async ask<Value>(peer: string, silent: Set<string>, request: () => Promise<Value>): Promise<Value | undefined> {
+  private async ask<Value>(
+    peer: string,
+    silent: Set<string>,
+    request: () => Promise<Value>,
+  ): Promise<Value | undefined> {
     if (silent.has(peer)) return undefined;
     const began = performance.now();
     return request().catch(() => {

@@ -70,7 +70,9 @@ const parcel = z.object({
   ...{ x: coordinate, y: coordinate, id, holder: account.optional(), scene: file(MOST_BYTES.json).optional() },
   ...{ name: z.string().max(MOST.name).optional(), isBlocked: z.boolean(), isForSale: z.boolean() },
 });
-const work = z.object({ id, maker: account, uri: z.string() }).transform(({ uri, ...row }) => ({ ...row, cid: cidIn(uri) }));
+const work = z
+  .object({ id, maker: account, uri: z.string() })
+  .transform(({ uri, ...row }) => ({ ...row, cid: cidIn(uri) }));
 const listing = file(MOST_FILE_BYTES).extend({ account });
 const block = z.object({ subject: z.string().regex(/^0x[0-9a-f]{64}$/) });
 const grid = z.array(parcel).max((2 * GRID_RADIUS + 1) ** 2);
@@ -96,7 +98,9 @@ export function indexAt(origin: string, owner: string | undefined): IndexPort {
     const page = z.object({ rows: z.array(row).max(PAGE_ROWS), next: z.string().max(200).optional() });
     const [found, query] = [[] as Row[], new URLSearchParams({ ...filter, limit: `${PAGE_ROWS}` })];
     for (let count = 0; count < MOST_PAGES; count++) {
-      const { rows, next } = page.parse(await jsonAt(`${origin}/api${path}?${query}`, READ_MS, signal, LIMITED_SECONDS));
+      const { rows, next } = page.parse(
+        await jsonAt(`${origin}/api${path}?${query}`, READ_MS, signal, LIMITED_SECONDS),
+      );
       found.push(...rows);
       if (next === undefined) break;
       query.set("before", next);
@@ -142,7 +146,8 @@ export function chainAt(endpoint: Endpoint, log: Pick<Log, "warn">): ChainPort {
     (await view<[Value]>("GameRegistry", GAME_REGISTRY, name, ...args))[0];
   const named = (digest: string, size: bigint) => (size === 0n ? undefined : fileAt(digest, Number(size)));
   return {
-    uriOf: async (game) => (game === 0 || game > (await registry<bigint>("gameCount")) ? "" : registry("metadataOf", game)),
+    uriOf: async (game) =>
+      game === 0 || game > (await registry<bigint>("gameCount")) ? "" : registry("metadataOf", game),
     async rulesOf(game) {
       const { rules, callGas } = await registry<{ readonly rules: string; readonly callGas: bigint }>("gameOf", game);
       return { code: await request("eth_getCode", rules).catch(silent), callGas: Number(callGas) };

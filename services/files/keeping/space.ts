@@ -69,7 +69,8 @@ export class Space {
     const blocks = blocksOf(bytes);
     if (blocks.at(-1)?.cid !== want.cid) throw wrongBytes("these bytes have another CID");
     const sizes = new Map(blocks.map((block) => [block.cid, spaceOf(block.bytes.length)]));
-    const lacking = (): number => [...sizes].reduce((sum, [cid, size]) => sum + (this.store.sizes.has(cid) ? 0 : size), 0);
+    const lacking = (): number =>
+      [...sizes].reduce((sum, [cid, size]) => sum + (this.store.sizes.has(cid) ? 0 : size), 0);
     const evict = async (excess: number, failure: HttpError): Promise<void> => {
       const { victims, isEnough } = await this.worse(want.priority, excess, sizes);
       if (!isEnough) throw failure;
@@ -172,7 +173,9 @@ export class Space {
     }
     const condemned: string[] = [];
     for (const cid of [...banned, ...bans.files()])
-      condemned.push(...(await store.find(cid)).blocks.filter((block) => store.sizes.has(block) && !priorities.has(block)));
+      condemned.push(
+        ...(await store.find(cid)).blocks.filter((block) => store.sizes.has(block) && !priorities.has(block)),
+      );
     const priorityOf = (cid: string): number => priorities.get(cid) ?? PRIORITY.unwanted;
     const victims = [...store.sizes.keys()].sort((a, b) => priorityOf(b) - priorityOf(a));
     return { present, missing, priorities, victims, condemned };

@@ -35,7 +35,8 @@ export class WorldFiles {
   async all(): Promise<{ readonly wants: readonly Want[]; readonly banned: readonly string[] }> {
     const [wants, banned]: [(readonly Want[])[], (readonly Want[])[]] = [[], []];
     const { parcels, works, listings } = this.catalog;
-    for (const parcel of parcels.values()) (this.bans.hasParcel(parcel) ? banned : wants).push(await this.ofParcel(parcel));
+    for (const parcel of parcels.values())
+      (this.bans.hasParcel(parcel) ? banned : wants).push(await this.ofParcel(parcel));
     for (const work of works.values()) (this.isBanned(work) ? banned : wants).push(await this.ofWork(work));
     for (const account of listings.keys()) wants.push(this.ofAccount(account));
     // A scene comes after its models: an interrupted deletion needs it to find them.
@@ -66,7 +67,9 @@ export class WorldFiles {
 
   /** Returns a scene if it is here, with that size, and well formed. */
   async scene(file: FileId | undefined): Promise<Scene | undefined> {
-    return file && this.store.sizes.get(file.cid) === file.size ? this.parse("scene", sceneSchema, file.cid) : undefined;
+    return file && this.store.sizes.get(file.cid) === file.size
+      ? this.parse("scene", sceneSchema, file.cid)
+      : undefined;
   }
 
   private isBanned({ id, cid = "" }: WorkRow): boolean {
@@ -83,7 +86,12 @@ export class WorldFiles {
     const models = [...new Map(placed.map((model) => [`${model.cid} ${model.size}`, model])).values()];
     const fits = models.reduce((sum, { size }) => sum + size, 0) <= MOST_BYTES.models;
     const priority = this.isOwner(holder) ? PRIORITY.own : PRIORITY.parcel + Math.hypot(x, y) / (2 * EDGE);
-    return [scene, ...(fits ? models : [])].map(({ cid, size }) => ({ cid, size, priority, namedBy: { parcel: [x, y] } }));
+    return [scene, ...(fits ? models : [])].map(({ cid, size }) => ({
+      cid,
+      size,
+      priority,
+      namedBy: { parcel: [x, y] },
+    }));
   }
 
   private async ofWork({ id, maker, cid }: WorkRow): Promise<readonly Want[]> {

@@ -30,7 +30,8 @@ export function createSeeder(seeding: Seeding): { readonly server: Server; close
   const server = createServer((socket) => {
     const client = clientAddress(socket.remoteAddress ?? "");
     socket.on("error", () => undefined).setTimeout(SILENT_MS, () => socket.destroy());
-    if ([...clients.values()].filter((each) => each === client).length >= CONNECTIONS.ofAddress) return socket.destroy();
+    if ([...clients.values()].filter((each) => each === client).length >= CONNECTIONS.ofAddress)
+      return socket.destroy();
     clients.set(socket, client);
     // Each connection ends by an error: its end, or a malformed message.
     return serve(socket, client, id, seeding)
@@ -63,7 +64,12 @@ function readerOf(socket: Socket): (length: number) => Promise<Buffer> {
   };
 }
 
-async function serve(socket: Socket, client: string, id: Buffer, { torrents, store, allowance }: Seeding): Promise<void> {
+async function serve(
+  socket: Socket,
+  client: string,
+  id: Buffer,
+  { torrents, store, allowance }: Seeding,
+): Promise<void> {
   const read = readerOf(socket);
   const send = (type: number, ...parts: readonly Uint8Array[]): Promise<unknown> => {
     const message = Buffer.concat([Buffer.from([0, 0, 0, 0, type]), ...parts]);
@@ -79,7 +85,11 @@ async function serve(socket: Socket, client: string, id: Buffer, { torrents, sto
   await read(id.length);
   const info = bencode(torrent.info);
   await send(MESSAGE.bitfield, bitfieldOf(torrent));
-  await send(MESSAGE.extended, Buffer.from([HANDSHAKE]), bencode({ m: { ut_metadata: METADATA }, metadata_size: info.length }));
+  await send(
+    MESSAGE.extended,
+    Buffer.from([HANDSHAKE]),
+    bencode({ m: { ut_metadata: METADATA }, metadata_size: info.length }),
+  );
   await send(MESSAGE.unchoke);
   let [metadata, leafAt, leaf] = [0, -1, undefined as Buffer | undefined];
   for (;;) {
@@ -103,7 +113,12 @@ async function serve(socket: Socket, client: string, id: Buffer, { torrents, sto
       if (message[1] === HANDSHAKE) metadata = Number(/11:ut_metadatai(\d{1,3})e/.exec(text)?.[1] ?? metadata);
       // The largest file's info fits into BEP 9's first piece.
       if (message[1] !== METADATA || metadata === 0 || !text.includes("8:msg_typei0e5:piecei0e")) continue;
-      await send(MESSAGE.extended, Buffer.from([metadata]), bencode({ msg_type: 1, piece: 0, total_size: info.length }), info);
+      await send(
+        MESSAGE.extended,
+        Buffer.from([metadata]),
+        bencode({ msg_type: 1, piece: 0, total_size: info.length }),
+        info,
+      );
     }
   }
 }

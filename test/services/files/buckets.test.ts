@@ -92,7 +92,7 @@ describe("A bucket", () => {
     now += 60_000;
     expect(await other!.used()).to.equal(before + 1_500_000 + 4_096);
     expect(await other!.leavesOf(root!)).to.have.lengthOf(2);
-    await one!.shrink(0, []);
+    await one!.delete([...(await one!.used().then(() => one!.sizes.keys()))]);
     expect([await other!.block(leaf!), await other!.leavesOf(leaf!)]).to.deep.equal([undefined, undefined]);
   });
 });

@@ -7,17 +7,17 @@ import { blocksOf, fileIdOf } from "../../../protocol/files/cid";
 import { BOARD_HEADERS } from "../../../protocol/game/tableProtocol";
 import { answerErrors } from "../../../runtime/http/httpError";
 import { systemClock } from "../../../runtime/systemClock";
-import type { FilesConfig } from "../../../services/files/filesConfig";
+import { filesSettings, type FilesConfig } from "../../../services/files/filesConfig";
 import { buildFiles } from "../../../services/files/filesServer";
-import { GameFiles } from "../../../services/files/gameFiles";
+import { Host } from "../../../services/files/host";
 import { diskBucket } from "../../../services/files/store/diskBucket";
-import { FileStore } from "../../../services/files/store/fileStore";
 import { addGameRoutes } from "../../../services/site/gameRoutes";
 import { temporaryFolder } from "../../support/temporaryFolder";
 
 const PICTURE = readFileSync(join(__dirname, "../../../sdk/template/picture.png"));
 const UNREADABLE = "no UTF-8";
-const LOG = { error: () => undefined };
+const ignore = async () => undefined;
+const LOG = { error: ignore, warn: ignore, info: ignore };
 
 /** A game whose board has so many bytes of one pattern. */
 function gameOf(size: number, fill: number | string = 60, picture: Uint8Array = PICTURE) {
@@ -44,12 +44,14 @@ describe("The files of games, through a site", () => {
         uris.get(id) === UNREADABLE ? Promise.reject(new Error(UNREADABLE)) : (uris.get(id) ?? ""),
       rulesOf: async () => ({ code: "0x00", callGas: 10_000 }),
     };
-    const files = buildFiles(
-      new GameFiles(new FileStore(diskBucket(directory), systemClock), { listed: {}, listsAll: false, maxBytes: 1e8, ...config }, registry),
-      [],
-      systemClock,
-      LOG,
-    );
+    const chain = { ...registry, sceneAt: ignore, workOf: ignore, listingOf: ignore, pledgeOf: async () => 0n };
+    const index = {
+      lists: async () => ({ parcels: [], works: [], listings: [] }),
+      blocked: async () => [],
+      grid: async () => [],
+    };
+    const ports = { bucket: diskBucket(directory), index, chain, clock: systemClock, log: LOG };
+    const files = buildFiles(await Host.open({ ...filesSettings.parse({}), proxies: [], ...config }, ports));
     const web = fastify({ forceCloseConnections: true });
     answerErrors(web, LOG);
     const network = () => ({ state: "starting", name: "", stake: "1", steps: [] }) as const;

@@ -1,0 +1,59 @@
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { z } from "zod";
+import { RpcClient } from "../../runtime/chain/endpoints/rpc";
+import { parseSettings, refuse } from "../../runtime/config/settings";
+import { trustedProxies } from "../../runtime/config/trustedProxies";
+import { answerText, httpRequest } from "../../runtime/http/httpRequest";
+import { address } from "../../runtime/json";
+import type { Started } from "../../runtime/lifecycle";
+import type { Log } from "../../runtime/log/log";
+import { filesSettings, hostOrigin } from "../files/filesConfig";
+import { startFiles } from "../files/startFiles";
+import { relaySettings } from "../relay/relayConfig";
+import { addRelay } from "../relay/startRelay";
+
+const READ_MS = 10_000;
+
+const optionsSchema = filesSettings.extend({
+  ...{ site: hostOrigin, directory: z.string(), host: z.string(), proxies: trustedProxies },
+  port: z.coerce.number().int().min(1).max(65_535),
+});
+const contracts = z.object({ World: address, Files: address, GameAssets: address, COSStaking: address });
+const networkSchema = z.object({ chainId: z.int(), holders: z.object({ contracts }) });
+
+/** Runs a host and a relay on one port, by a site's word about the chain. Throws CONFIG_INVALID. */
+export async function startPrivateServer(options: object, log: Log): Promise<Started> {
+  const { site, ...config } = parseSettings(optionsSchema, JSON.stringify(options));
+  const { chainId, holders } = await networkOf(site, config.directory);
+  const rpc = new RpcClient(`${site}/rpc`, READ_MS);
+  const relay = {
+    ...{ ...relaySettings.parse({ joins: [site] }), keyFile: join(config.directory, "host.key"), chainId },
+    ...{ proxies: config.proxies, assets: holders.contracts.GameAssets, endpoint: `${site}/rpc`, sequencer: site },
+  };
+  const addresses: Readonly<Record<string, string>> = holders.contracts;
+  return startFiles(
+    { ...config, peers: [...new Set([site, ...config.peers])] },
+    {
+      index: site,
+      endpoint: { request: (...call) => rpc.request(...call), addressOf: async (name) => addresses[name] },
+      extend: async (app) => log.info({ key: addRelay(app, relay, log) }, "key host started"),
+    },
+    log,
+  );
+}
+
+/** Reads the site's contracts at the first start and keeps them, so that later starts need no site. */
+async function networkOf(site: string, directory: string): Promise<z.output<typeof networkSchema>> {
+  const file = join(directory, "network.json");
+  if (existsSync(file)) return networkSchema.parse(JSON.parse(readFileSync(file, "utf8")));
+  const network = await httpRequest(new URL("/network", site), AbortSignal.timeout(READ_MS))
+    .then(async (answer) => networkSchema.parse(JSON.parse(await answerText(answer, 1_000_000))))
+    .catch((cause: unknown): never => {
+      throw refuse([`site: ${site}/network names no world: give a running site, which the first start needs`], cause);
+    });
+  mkdirSync(directory, { recursive: true });
+  writeFileSync(`${file}.partial`, JSON.stringify(network), { flush: true });
+  renameSync(`${file}.partial`, file);
+  return network;
+}
