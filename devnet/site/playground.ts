@@ -8,6 +8,7 @@ import { LOCAL } from "../differences";
 import { deployLocalNetwork, type LocalNetwork, type LocalNetworkOptions } from "../network";
 import { freePort } from "../nodes/nodes";
 import { createLocalTokens, type LocalTokens } from "../tokens";
+import { seedTown } from "../town/seedTown";
 import { fillFaucet, giveTestCoins } from "./faucet";
 import { startFront, type Front } from "./front";
 import { startLocalSite, type LocalSite } from "./localSite";
@@ -79,7 +80,7 @@ export async function startPlayground({ artifacts, port, ...given }: PlaygroundO
       tokens,
       stop,
       stockShop: () => (stocked ??= stockHeist(pages.url, shopkeeper.privateKey)),
-      seedTown: () => (seeded ??= import("../town/seedTown").then(({ seedTown }) => seedTown(pages.url))),
+      seedTown: () => (seeded ??= seedTown(pages.url)),
     };
   } catch (error) {
     await stop();

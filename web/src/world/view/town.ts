@@ -220,7 +220,7 @@ export class Town {
     // A tap into the sky walks that way.
     const target =
       caster.ray.intersectPlane(new Plane(UP, -position.y), new Vector3()) ??
-      caster.ray.at(PITCH_METRES, new Vector3());
+      caster.ray.at(2 * PITCH_METRES, new Vector3());
     const { workshop } = this;
     if (workshop)
       return workshop.onTap(target.x - workshop.cell.x * PITCH_METRES, target.z - workshop.cell.y * PITCH_METRES);
