@@ -63,6 +63,7 @@ program
   .option("--max-bytes <number>", "space for files; default: 2 GB", Number)
   .option("--peers <origins...>", "further hosts to copy from")
   .option("--denylist <names...>", "CIDs, parcels as x,y, and ids of works to refuse")
+  .option("--seeding <address:port>", "seed by BitTorrent, at this public IPv4 address")
   .option("--proxies <addresses...>", "reverse proxies in front of it")
   .action(async (options: object) => {
     const { startPrivateServer } = await import("./supervisor/privateServer");

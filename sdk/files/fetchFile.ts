@@ -16,7 +16,8 @@ export interface Hosts {
 
 /**
  * Downloads a file from trustless gateways, and checks each block. Throws ServerError: `BLOCKED` if a host says so and
- * none gives it, `FILE_MISSING` if none gives it, `WRONG_SIZE` if it has another size or layout.
+ * none gives it, `FILE_MISSING` if none gives it, `WRONG_SIZE` if it has another size or layout. A block that is longer than its size
+ * is not read to its end, so it counts as missing.
  */
 export async function fetchFile(hosts: Hosts, { cid, size }: FileId): Promise<Uint8Array> {
   const wrong = new ServerError("WRONG_SIZE");
@@ -54,6 +55,7 @@ async function fromAny(origins: string[], hosts: Hosts, cid: string, most: numbe
     origins.unshift(...origins.splice(at, 1));
     return answer;
   }
+  hosts.signal?.throwIfAborted();
   throw new ServerError(code);
 }
 

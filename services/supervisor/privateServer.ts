@@ -17,6 +17,11 @@ const READ_MS = 10_000;
 
 const optionsSchema = filesSettings.extend({
   ...{ site: hostOrigin, directory: z.string(), host: z.string(), proxies: trustedProxies },
+  seeding: z
+    .string()
+    .transform((text) => ({ address: text.split(":")[0] ?? "", port: Number(text.split(":")[1]) }))
+    .pipe(filesSettings.shape.seeding.unwrap())
+    .optional(),
   port: z.coerce.number().int().min(1).max(65_535),
 });
 const contracts = z.object({ World: address, Files: address, GameAssets: address, COSStaking: address });

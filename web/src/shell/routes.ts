@@ -33,6 +33,7 @@ export const ROUTES: Readonly<Record<string, Load>> = {
   "/wallet/send": async () => (await import("../wallet/SendPage")).SendPage,
   "/wallet/bridge": async () => (await import("../wallet/bridge/BridgePage")).BridgePage,
   "/wallet/cash-out": async () => (await import("../wallet/CashOutPage")).CashOutPage,
+  "/files": async () => (await import("../files/FilesPage")).FilesPage,
   "/account": async () => (await import("../account/AccountPage")).AccountPage,
   "/account/grant": async () => (await import("../account/GrantPage")).GrantPage,
   "/complaints": async () => (await import("../complaints/ComplaintsPage")).ComplaintsPage,

@@ -1,0 +1,38 @@
+import { readFileSync } from "node:fs";
+import { expect } from "chai";
+import { fileIdOf } from "../../../protocol/files/cid";
+import { expectAccessible, picture } from "./audit";
+import { act, button, link, see, useWallet } from "./holder";
+import { newPerson, startBrowser } from "./person";
+import { playground } from "./playground";
+
+describe("The page Files", () => {
+  it("leads to a pledge, then uploads, serves and drops a file", async () => {
+    const [browser, { pages }] = [await startBrowser(), await playground()];
+    const [{ page, leave }, buffer] = [await newPerson(browser, pages.url, "phone"), Buffer.alloc(3e6, "alert(1);")];
+    try {
+      await useWallet(page);
+      await page.goto("/files");
+      await link(page, "Pledge COS").click();
+      await page.getByLabel("COS to pledge").fill("100");
+      await act(button(page, /^Pledge \d/));
+      await page.goto("/files");
+      await see(page, "You use 0 B of the 100 MiB");
+      await page.getByLabel("File, up to").setInputFiles({ name: "a.js", mimeType: "text/javascript", buffer });
+      await act(button(page, "Upload"));
+      await see(page, fileIdOf(buffer).cid);
+      const [download] = await Promise.all([page.waitForEvent("download"), link(page, "Download").click()]);
+      expect(buffer.equals(readFileSync(await download.path()))).to.equal(true);
+      expect(await link(page, "Magnet link").getAttribute("href")).to.include(encodeURIComponent(pages.url));
+      await expectAccessible(page);
+      await picture(page, "files");
+      //ZH
+      await page.reload();
+      await act(button(page, "Drop the file"));
+      await see(page, "You use 0 B");
+      await leave();
+    } finally {
+      await browser.close();
+    }
+  });
+});

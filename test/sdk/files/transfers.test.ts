@@ -1,0 +1,62 @@
+import type { ServerResponse } from "node:http";
+import { expect } from "chai";
+import { BLOCK_BYTES, blocksOf, fileIdOf } from "../../../protocol/files/cid";
+import { fetchFile } from "../../../sdk/files/fetchFile";
+import { uploadFiles } from "../../../sdk/files/uploadFiles";
+import { HostScene, codeOf } from "../../support/hostScene";
+
+const [SMALL, LARGE] = [Buffer.from("small"), Buffer.alloc(BLOCK_BYTES + 9, "abcdefg")];
+
+describe("Transfers of files", () => {
+  const scene = new HostScene();
+  after(() => scene.stop());
+  const blocks = new Map([SMALL, LARGE].flatMap(blocksOf).map(({ cid, bytes }) => [`/ipfs/${cid}?format=raw`, bytes]));
+  const honest = () => scene.serve(({ url }, answer) => answer.end(blocks.get(`${url}`)));
+  const flood = (answer: ServerResponse): unknown => answer.write(LARGE, (error) => error || flood(answer));
+
+  it("get past a lying, an endless and a redirecting host, each asked once", async () => {
+    let [asked, misled] = [0, 0];
+    const location = await scene.serve((_request, answer) => answer.end(`${misled++}`));
+    const ways = [
+      (answer: ServerResponse) => answer.end("lie"),
+      flood,
+      (answer: ServerResponse) => answer.writeHead(302, { location }).end(),
+    ];
+    const bad = await Promise.all(ways.map((way) => scene.serve((_request, answer) => void [asked++, way(answer)])));
+    expect(LARGE.equals(await fetchFile({ origins: [...bad, await honest()] }, fileIdOf(LARGE)))).to.equal(true);
+    expect([asked, misled, await codeOf(fetchFile({ origins: bad }, fileIdOf(SMALL)))]).to.deep.equal([
+      3,
+      0,
+      "FILE_MISSING",
+    ]);
+  });
+
+  it("leave a silent host for the next one", async () => {
+    const origins = [
+      await scene.serve(() => undefined),
+      await scene.serve((_request, answer) => answer.flushHeaders()),
+    ];
+    expect(await codeOf(fetchFile({ origins, blockMs: 20 }, fileIdOf(SMALL)))).to.equal("FILE_MISSING");
+  });
+
+  it("refuse a size that is one byte short or long", async () => {
+    const origins = [await honest()];
+    const codes = [SMALL, LARGE].flatMap((file) =>
+      [-1, 1].map((by) => codeOf(fetchFile({ origins }, { ...fileIdOf(file), size: file.length + by }))),
+    );
+    expect(await Promise.all(codes)).to.deep.equal(["FILE_MISSING", "WRONG_SIZE", "WRONG_SIZE", "WRONG_SIZE"]);
+  });
+
+  it("upload again while the host lags, and not after a lasting refusal", async () => {
+    const errors = ["NOT_NAMED", "BUSY", "FULL", "unasked"];
+    const origin = await scene.serve((_request, answer) =>
+      answer.writeHead(403).end(JSON.stringify({ error: errors.shift() })),
+    );
+    expect([await codeOf(uploadFiles(origin, [SMALL], { game: 1 }, { pausesMs: [0, 0, 0] })), errors]).to.deep.equal([
+      "FULL",
+      ["unasked"],
+    ]);
+    const endless = await scene.serve((_request, answer) => flood(answer.writeHead(500)));
+    expect(await codeOf(uploadFiles(endless, [SMALL], { game: 1 }, { pausesMs: [] }))).to.equal("FILES_SILENT");
+  });
+});

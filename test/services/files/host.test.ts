@@ -1,0 +1,275 @@
+import { expect } from "chai";
+import { toBeHex } from "ethers";
+import { BLOCK_BYTES, digestOf, fileIdOf } from "../../../protocol/files/cid";
+import { jsonFile } from "../../../protocol/world/scene";
+import { fetchFile } from "../../../sdk/files/fetchFile";
+import { Allowance } from "../../../services/files/allowance";
+import { GRACE_MS } from "../../../services/files/keeping/space";
+import { full, type Bucket } from "../../../services/files/store/bucket";
+import { diskBucket } from "../../../services/files/store/diskBucket";
+import { ALICE, BOB, CAROL, HostScene, codeOf, signal } from "../../support/hostScene";
+import { temporaryFolder } from "../../support/temporaryFolder";
+
+const fileOf = (fill: string, size = 10_000): Buffer => Buffer.alloc(size, fill);
+const [ONE, TWO, THREE] = [fileOf("1"), fileOf("2"), fileOf("3")];
+const LARGE = fileOf("abcdefg", 2 * BLOCK_BYTES + 1);
+const at = (x: number) => ({ parcel: [x, 0] }) as const;
+
+describe("A host", () => {
+  let town = new HostScene();
+  beforeEach(() => void (town = new HostScene()));
+  afterEach(() => town.stop());
+
+  it("takes what a parcel, a work or an account names, before the index knows of it", async () => {
+    const { put, url, statuses } = await town.start();
+    const files = town.build(1, [ONE]);
+    const work = jsonFile({ kind: "model", name: "", description: "", model: fileIdOf(TWO) });
+    town.works.push({ id: "7", maker: BOB, cid: fileIdOf(work).cid });
+    town.list(BOB, LARGE);
+    expect([await put([ONE], at(1)), await put(files, at(2)), await put([LARGE], { account: ALICE })]).to.deep.equal(
+      Array(3).fill("NOT_NAMED"),
+    );
+    expect([
+      await put(files, at(1)),
+      await put([work, TWO], { work: 7n }),
+      await put([LARGE], { account: BOB }),
+    ]).to.deep.equal(Array(3).fill("OK"));
+    const plain = async (named: Buffer, body: Buffer) =>
+      (await fetch(`${url}/files/${fileIdOf(named).cid}`, { method: "PUT", body })).status;
+    expect([
+      await plain(ONE, ONE),
+      await plain(THREE, THREE),
+      await plain(ONE, TWO),
+      await plain(ONE, ONE.subarray(1)),
+    ]).to.deep.equal([200, 403, 422, 422]);
+    expect(await statuses(ONE, TWO, LARGE, THREE)).to.deep.equal([200, 200, 200, 404]);
+  });
+
+  it("lets any page read and upload, and serves an uploaded script as a download alone", async () => {
+    const [{ put, url }, script] = [await town.start(), Buffer.from("alert(1)")];
+    town.list(BOB, script);
+    await put([script], { account: BOB });
+    const { cid } = fileIdOf(script);
+    for (const path of [`/files/${cid}`, `/ipfs/${cid}`, `/torrents/${cid}`]) {
+      const headers = Object.fromEntries((await fetch(url + path)).headers);
+      expect(headers).to.include({
+        "content-disposition": "attachment",
+        "x-content-type-options": "nosniff",
+        "access-control-allow-origin": "*",
+      });
+      expect(headers["content-type"]).to.match(/^application\/(octet-stream|vnd.ipld.raw|x-bittorrent)$/);
+      expect(headers["content-security-policy"]).to.match(/^sandbox;/);
+    }
+    for (const path of ["/grid", `/ipfs/${fileIdOf(ONE).cid}`, "/ipfs/nothing"])
+      expect(Object.fromEntries((await fetch(url + path)).headers)).to.include({
+        "access-control-allow-origin": "*",
+        "cache-control": "no-store",
+      });
+    expect(
+      (await fetch(`${url}/files/${cid}`, { method: "OPTIONS" })).headers.get("access-control-allow-methods"),
+    ).to.include("PUT");
+  });
+
+  it("lets a false size spoil no other parcel, and gain no rank", async () => {
+    const { put, refresh, statuses } = await town.start({ maxBytes: 30_000 });
+    await put(town.build(1, [], BOB, [{ ...fileIdOf(ONE), size: 1 }]), at(1));
+    expect([await put([ONE], at(1)), await put(town.build(3, [ONE]), at(3))]).to.deep.equal(["WRONG_BYTES", "OK"]);
+    await refresh();
+    expect(await put(town.build(2, [fileOf("x", 20_000)]), at(2))).to.equal("OK");
+    expect(await statuses(ONE)).to.deep.equal([404]);
+  });
+
+  it("shares a full disk by the pledges, also if an account splits", async () => {
+    const shares = async (pledges: readonly (readonly [string, number])[]): Promise<number[]> => {
+      town.listings = [];
+      const { put, holds } = await town.start({ maxBytes: 100_000 });
+      const owned = pledges.map(([account]) => Array.from({ length: 10 }, (_, each) => fileOf(`${account}${each}`)));
+      for (const [place, [account, cos]] of pledges.entries())
+        for (const file of owned[place]!) {
+          town.list(account, file, cos);
+          await put([file], { account });
+        }
+      return owned.map((files) => holds(...files).filter(Boolean).length);
+    };
+    expect(
+      await shares([
+        [ALICE, 100],
+        [BOB, 900],
+      ]),
+    ).to.deep.equal([1, 9]);
+    expect(
+      await shares([
+        [ALICE, 50],
+        [CAROL, 50],
+        [BOB, 900],
+      ]),
+    ).to.deep.equal([0, 0, 10]);
+  });
+
+  it("evicts works before listed files, those before parcels, and far parcels before near ones", async () => {
+    const { put, holds } = await town.start({ maxBytes: 29_000 });
+    town.works.push({ id: "7", maker: BOB, cid: fileIdOf(ONE).cid });
+    town.list(BOB, TWO);
+    await put([ONE], { work: 7n });
+    await put([TWO], { account: BOB });
+    await put(town.build(5, [THREE]), at(5));
+    expect(holds(ONE, TWO, THREE)).to.deep.equal([false, true, true]);
+    await put(town.build(1, [fileOf("x", 20_000)]), at(1));
+    expect([...holds(TWO, THREE), await put([TWO], { account: BOB })]).to.deep.equal([false, false, "FULL"]);
+  });
+
+  it("gives 1 MiB for each COS, and deletes seven days after a withdrawal, also across a restart", async () => {
+    const bucket = diskBucket(temporaryFolder("host-"));
+    const first = await town.start({}, { bucket });
+    for (const file of [ONE, LARGE]) town.list(BOB, file, 2);
+    expect([await first.put([ONE], { account: BOB }), await first.put([LARGE], { account: BOB })]).to.deep.equal([
+      "OK",
+      "OVER_PLEDGE",
+    ]);
+    town.pledges.clear();
+    town.now += 3_600_000;
+    await first.refresh();
+    const { refresh, holds } = await town.start({}, { bucket });
+    for (const [passed, isHeld] of [
+      [GRACE_MS - 3_600_000, true],
+      [3_600_000, false],
+    ] as const) {
+      town.now += passed;
+      await refresh();
+      expect(holds(ONE)).to.deep.equal([isHeld]);
+    }
+  });
+
+  it("keeps its owner's files whatever the index says, until its denylist names them", async () => {
+    const bucket = diskBucket(temporaryFolder("host-"));
+    const first = await town.start({ owner: ALICE }, { bucket });
+    await first.put(town.build(1, [ONE]), at(1));
+    await first.refresh();
+    town.list(ALICE, TWO, 0);
+    await first.put([TWO], { account: ALICE });
+    [town.parcels, town.listings, town.blocked] = [[], [], [digestOf(fileIdOf(TWO).cid)]];
+    const second = await town.start({ owner: ALICE, maxBytes: 0 }, { bucket });
+    for (const passed of [0, GRACE_MS, GRACE_MS]) {
+      town.now += passed;
+      await second.refresh();
+    }
+    expect([await second.statuses(ONE, TWO), second.holds(ONE, TWO)]).to.deep.equal([
+      [200, 410],
+      [true, true],
+    ]);
+    const third = await town.start({ owner: ALICE, denylist: [fileIdOf(ONE).cid] }, { bucket });
+    await third.refresh();
+    expect(third.holds(ONE, TWO)).to.deep.equal([false, true]);
+  });
+
+  it("deletes a blocked file, and keeps the leaves that it shares with a lawful one", async () => {
+    const [{ put, refresh, statuses, host, url }, lawful] = [await town.start(), LARGE.subarray(0, BLOCK_BYTES + 5)];
+    for (const file of [LARGE, lawful]) town.list(BOB, file);
+    await put([LARGE, lawful], { account: BOB });
+    town.blocked = [digestOf(fileIdOf(LARGE).cid)];
+    await refresh();
+    expect([...(await statuses(LARGE)), await put([LARGE], { account: BOB }), host.store.sizes.size]).to.deep.equal([
+      410,
+      "BLOCKED",
+      3,
+    ]);
+    expect(await codeOf(fetchFile({ origins: [url] }, fileIdOf(LARGE)))).to.equal("BLOCKED");
+    expect(lawful.equals(await fetchFile({ origins: [url] }, fileIdOf(lawful)))).to.equal(true);
+  });
+
+  it("hides a blocked or denied parcel, also after rebuilding, and deletes what no other names", async () => {
+    const { put, refresh, grid, holds, url } = await town.start({ denylist: ["3,0"] });
+    for (const [x, models] of [
+      [1, [ONE, TWO]],
+      [2, [TWO]],
+    ] as const)
+      await put(town.build(x, models), at(x));
+    expect(await put(town.build(3, []), at(3))).to.equal("BLOCKED");
+    await refresh();
+    town.now += 60_000;
+    [town.blocked, town.parcels[0]] = [[toBeHex(101, 32)], { ...town.parcels[0]!, scene: undefined, isBlocked: true }];
+    await refresh();
+    expect([...holds(ONE, TWO), await put(town.build(1, [THREE]), at(1))]).to.deep.equal([false, true, "BLOCKED"]);
+    expect((await grid()).map(({ name, scene, isBlocked }) => [name, scene !== undefined, isBlocked])).to.deep.equal([
+      ["Place 2", true, false],
+      [undefined, false, true],
+      [undefined, false, true],
+    ]);
+    expect(await (await fetch(`${url}/host`)).json()).to.deep.include({ denylist: ["3,0"] });
+  });
+
+  it("makes room on a disk that is full before its limit, and serves no file whose writing broke off", async () => {
+    const disk = diskBucket(temporaryFolder("host-"));
+    const put: Bucket["put"] = async (path, bytes) => {
+      const used = (await disk.list("blocks")).reduce((sum, { size }) => sum + size, bytes.length);
+      return used > 1_100_000 ? Promise.reject(full("")) : disk.put(path, bytes);
+    };
+    const [first, most] = [await town.start({}, { bucket: { ...disk, put } }), fileOf("x", 1_000_000)];
+    for (const file of [LARGE, most]) town.list(BOB, file);
+    expect(await first.put([LARGE], { account: BOB })).to.equal("FULL");
+    expect(await (await town.start({}, { bucket: disk })).statuses(LARGE)).to.deep.equal([404]);
+    expect(await first.put([most], { account: BOB })).to.equal("OK");
+  });
+
+  it("copies the town, which stands without the first host and the index, also after a restart", async () => {
+    const [first, bucket] = [await town.start(), diskBucket(temporaryFolder("host-"))];
+    const files = town.build(1, [ONE, LARGE]);
+    await first.put(files, at(1));
+    const liar = await town.serve((_request, answer) => answer.end("lie"));
+    const second = await town.start({ peers: [liar, first.url] }, { bucket });
+    await second.refresh();
+    await second.host.exchange(signal);
+    expect(await (await fetch(`${second.url}/files/${fileIdOf(ONE).cid}/hosts`)).json()).to.deep.include({
+      isHere: true,
+      peers: [liar, first.url],
+    });
+    await first.kill();
+    town.isIndexDead = true;
+    const again = await town.start({}, { bucket });
+    town.now += 2 * GRACE_MS;
+    await codeOf(again.refresh());
+    expect([await again.statuses(...files), (await again.grid())[0]?.name]).to.deep.equal([[200, 200, 200], "Place 1"]);
+
+    const site = await town.start({ peers: [liar, again.url] });
+    await site.kill();
+    expect((await site.grid())[0]?.name).to.equal("Place 1");
+    expect(LARGE.equals(await fetchFile({ origins: [site.url] }, fileIdOf(LARGE)))).to.equal(true);
+  });
+
+  it("asks for a missing file with growing pauses", async () => {
+    let asked = 0;
+    const { host, refresh } = await town.start({
+      peers: [await town.serve((_request, answer) => answer.writeHead(404).end(`${asked++}`))],
+    });
+    town.list(BOB, ONE);
+    await refresh();
+    const pauses: number[] = [];
+    for (const passed of [0, 1_000, 4_000, 10_000]) {
+      town.now += passed;
+      pauses.push(await host.exchange(signal));
+    }
+    expect([pauses, asked, host.status().missing]).to.deep.equal([[5_000, 4_000, 10_000, 20_000], 3, 1]);
+  });
+
+  it("uploads its owner's files, and no others, to a peer that lacks them", async () => {
+    const site = await town.start();
+    const home = await town.start({ owner: ALICE, peers: [site.url] });
+    await home.put(town.build(1, [ONE]), at(1));
+    await home.put(town.build(2, [TWO], BOB), at(2));
+    await home.refresh();
+    await home.host.exchange(signal);
+    expect(await site.statuses(ONE, TWO)).to.deep.equal([200, 404]);
+  });
+
+  it("bounds the memory of one client's uploads, and of large ones together", async () => {
+    const allowance = new Allowance(50, { monotonic: () => 0 });
+    for (const client of "abcd") void allowance.uploading(client, 2 ** 26, () => new Promise(() => undefined));
+    const tried = [
+      ["a", 2 ** 25],
+      ["e", 2 ** 25],
+      ["e", 2 ** 22],
+    ] as const;
+    const codes = tried.map(([client, size]) => codeOf(allowance.uploading(client, size, async () => undefined)));
+    expect(await Promise.all(codes)).to.deep.equal(["BUSY", "BUSY", "OK"]);
+  });
+});

@@ -1,0 +1,106 @@
+import { once } from "node:events";
+import { createServer, type RequestListener } from "node:http";
+import type { AddressInfo } from "node:net";
+import { parseEther } from "ethers";
+import fastify from "fastify";
+import type { GridParcel } from "../../protocol/api/grid";
+import type { NamedBy } from "../../protocol/api/hostApi";
+import { fileIdOf, type FileId } from "../../protocol/files/cid";
+import { jsonFile } from "../../protocol/world/scene";
+import { answerErrors } from "../../runtime/http/httpError";
+import { systemClock } from "../../runtime/systemClock";
+import { uploadFiles } from "../../sdk/files/uploadFiles";
+import { filesSettings } from "../../services/files/filesConfig";
+import { buildFiles } from "../../services/files/filesServer";
+import { Host, type HostPorts, type HostSettings } from "../../services/files/host";
+import type { Lists, WorkRow } from "../../services/files/keeping/sources";
+import { diskBucket } from "../../services/files/store/diskBucket";
+import { addFileRoutes } from "../../services/site/fileRoutes";
+import { temporaryFolder } from "./temporaryFolder";
+
+export const [ALICE, BOB, CAROL] = ["a", "b", "c"].map((digit) => `0x${digit.repeat(40)}`) as [string, string, string];
+export const { signal } = new AbortController();
+const ignore = (): void => undefined;
+const LOG = { error: ignore, warn: ignore, info: ignore };
+
+/** Resolves to the code of a failure, or to "OK". */
+export const codeOf = (done: Promise<unknown>): Promise<string> =>
+  done.then(() => "OK").catch(({ code }: { code: string }) => code);
+
+/** Hosts behind sites, over a chain and an index that are lists, and a clock that is a number. */
+export class HostScene {
+  parcels: GridParcel[] = [];
+  works: WorkRow[] = [];
+  listings: Lists["listings"][number][] = [];
+  blocked: string[] = [];
+  readonly pledges = new Map<string, bigint>();
+  isIndexDead = false;
+  now = 1;
+  private readonly closers: (() => unknown)[] = [];
+
+  /** Builds on the parcel (x, 0); returns the scene and its models. */
+  build(x: number, models: readonly Uint8Array[], holder = ALICE, ids: readonly FileId[] = models.map(fileIdOf)) {
+    const placed = ids.map((id) => ({ ...id, at: [0, 0, 0] as [number, number, number], turn: 0 }));
+    const scene = jsonFile({ name: `Place ${x}`, models: placed, tables: [] });
+    const parcel = { x, y: 0, id: `${100 + x}`, holder, scene: fileIdOf(scene), isBlocked: false, isForSale: false };
+    this.parcels = [...this.parcels.filter((other) => other.x !== x), parcel];
+    return [scene, ...models];
+  }
+
+  list(account: string, file: Uint8Array, cos = 1_000): void {
+    this.listings.push({ account, ...fileIdOf(file) });
+    this.pledges.set(account, parseEther(`${cos}`));
+  }
+
+  async serve(listener: RequestListener): Promise<string> {
+    const server = createServer(listener);
+    this.closers.push(() => server.close().closeAllConnections());
+    await once(server.listen(0, "127.0.0.1"), "listening");
+    return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  }
+
+  async start(given: Partial<HostSettings> = {}, ports: Partial<HostPorts> = {}) {
+    const settings = { ...filesSettings.parse({}), proxies: ["127.0.0.1"], ...given };
+    const host = await Host.open(settings, { ...this.ports(), ...ports });
+    const [app, web] = [buildFiles(host), fastify({ forceCloseConnections: true })];
+    const files = await app.listen({ host: "127.0.0.1", port: 0 });
+    answerErrors(web, LOG);
+    await addFileRoutes(web, { pages: temporaryFolder("pages-"), files, fallback: settings });
+    const url = await web.listen({ host: "127.0.0.1", port: 0 });
+    this.closers.push(() => Promise.all([web.close(), app.close()]));
+    const status = async (file: Uint8Array) =>
+      (await fetch(`${url}/files/${fileIdOf(file).cid}`, { method: "HEAD" })).status;
+    return {
+      ...{ host, url, kill: () => app.close(), refresh: () => host.refresh(signal) },
+      put: (all: readonly Uint8Array[], namedBy: NamedBy) => codeOf(uploadFiles(url, all, namedBy, { pausesMs: [] })),
+      statuses: (...all: Uint8Array[]) => Promise.all(all.map(status)),
+      holds: (...all: Uint8Array[]) => all.map((file) => host.store.sizes.has(fileIdOf(file).cid)),
+      grid: async () => (await (await fetch(`${url}/grid?x=0&y=0&radius=9`)).json()) as GridParcel[],
+    };
+  }
+
+  async stop(): Promise<void> {
+    for (const close of this.closers.splice(0)) await close();
+  }
+
+  private ports(): HostPorts {
+    const indexed = async <Value>(value: Value): Promise<Value> =>
+      this.isIndexDead ? Promise.reject(new Error("dead")) : structuredClone(value);
+    return {
+      ...{ bucket: diskBucket(temporaryFolder("host-")), log: LOG },
+      clock: { ...systemClock, now: () => this.now, monotonic: () => this.now },
+      index: {
+        lists: () => indexed({ parcels: this.parcels, works: this.works, listings: this.listings }),
+        blocked: () => indexed(this.blocked),
+        grid: () => indexed(this.parcels),
+      },
+      chain: {
+        ...{ uriOf: async () => "", rulesOf: async () => ({ code: "0x", callGas: 0 }) },
+        sceneAt: async (x) => this.parcels.find((parcel) => parcel.x === x)?.scene,
+        workOf: async (id) => this.works.find((work) => work.id === id),
+        listingOf: async (account, cid) => this.listings.find((each) => each.account === account && each.cid === cid),
+        pledgeOf: async (account) => this.pledges.get(account) ?? 0n,
+      },
+    };
+  }
+}

@@ -1,0 +1,114 @@
+import { useSignal } from "@preact/signals";
+import type { FileHosts } from "../../../protocol/api/hostApi";
+import { ask } from "../../../sdk/site/server";
+import { HolderFrame, type HolderProps } from "../account/HolderFrame";
+import { HolderError } from "../chain/holderError";
+import { server } from "../shell/networkState";
+import { useReading } from "../shell/readings";
+import { t } from "../ui/language";
+import { Age, Empty, Section, Skeleton } from "../ui/parts";
+import { ActionForm } from "../ui/useAction";
+import { dropFile, keepFile, readStorage, sizeText, type Storage } from "./listedFiles";
+import "./files.css";
+
+/** Newest files whose hosts are asked for at once. */
+const OPEN = 3;
+
+export const FilesPage = () => <HolderFrame title={t("Files")} Content={Files} />;
+
+function Files({ holder }: HolderProps) {
+  const topics = [holder.address.toLowerCase()];
+  const reading = useReading(`files ${holder.address}`, () => readStorage(holder), { topics });
+  const [storage, age] = [reading.value, <Age of={reading} source={t("This site")} />];
+  if (storage === undefined) return reading.failure === undefined ? <Skeleton /> : age;
+  return (
+    <div class="column files">
+      {age}
+      {storage.space === 0 ? (
+        <Empty text={t("Each COS that you pledge gives you 1 MiB for files. It earns and returns as any pledge does.")}>
+          <a class="button primary" href="/earn">
+            {t("Pledge COS")}
+          </a>
+        </Empty>
+      ) : (
+        <Upload holder={holder} storage={storage} />
+      )}
+      {storage.files.length > 0 && (
+        <Section title={t("Your files")}>
+          {!storage.isComplete && <p class="muted">{t("These are your first 1,000 files.")}</p>}
+          <ul class="positions">
+            {[...storage.files].reverse().map((file, at) => (
+              <Listed key={file.cid} holder={holder} file={file} isOpen={at < OPEN} />
+            ))}
+          </ul>
+        </Section>
+      )}
+    </div>
+  );
+}
+
+function Upload({ holder, storage }: HolderProps & { readonly storage: Storage }) {
+  const chosen = useSignal<File | undefined>(undefined);
+  const action = async (): Promise<string> => {
+    if (chosen.value === undefined) throw new HolderError("BAD_FILE", t("Choose a file of 1 byte to 64 MiB."));
+    await keepFile(holder, chosen.value, storage);
+    return t("Upload");
+  };
+  const [used, space] = [sizeText(storage.used), sizeText(storage.space)];
+  return (
+    <ActionForm look="primary" label={t("Upload")} action={action}>
+      <p key={used + space}>{t("You use {used} of the {space} that your pledge gives.", { used, space })}</p>
+      <label>
+        {t("File, up to 64 MiB")}
+        <input type="file" onChange={({ currentTarget }) => (chosen.value = currentTarget.files?.[0])} />
+      </label>
+      <p class="muted">{t("Anybody can download it. Hosts may lose it, so keep a copy.")}</p>
+    </ActionForm>
+  );
+}
+
+function Listed(props: HolderProps & { readonly file: Storage["files"][number]; readonly isOpen: boolean }) {
+  const [{ cid, size, isBeyond }, isAsked] = [props.file, useSignal(false)];
+  const drop = () => dropFile(props.holder, cid).then(() => t("Drop the file"));
+  return (
+    <li>
+      <code>{cid}</code>
+      <p class="muted">{sizeText(size)}</p>
+      {isBeyond && <p class="problem">{t("Your pledge does not cover it. Hosts delete it within seven days.")}</p>}
+      {props.isOpen || isAsked.value ? (
+        <Hosts cid={cid} />
+      ) : (
+        <button onClick={() => (isAsked.value = true)}>{t("Show its hosts")}</button>
+      )}
+      <p class="links">
+        <a href={`/complaints?subject=${cid}`}>{t("Complain")}</a>
+      </p>
+      <ActionForm label={t("Drop the file")} action={drop} />
+    </li>
+  );
+}
+
+function Hosts({ cid }: { readonly cid: string }) {
+  const reading = useReading(`hosts ${cid}`, () => ask<FileHosts>(server, `/files/${cid}/hosts`));
+  if (reading.failure === "BLOCKED") return <p class="problem">{t("This file is blocked here.")}</p>;
+  if (reading.value === undefined) return reading.failure ? <Age of={reading} source={t("This site")} /> : <Skeleton />;
+  const { isHere, peers, magnet } = reading.value;
+  const hosts = [...(isHere ? [location.origin] : []), ...peers].map((at) => at.replace(/^\w+:\/\//, "")).join(", ");
+  if (hosts === "") return <p>{t("No known host has it. Upload it again: that costs nothing.")}</p>;
+  return (
+    <>
+      <p>{t("Served now by {hosts}", { hosts })}</p>
+      {isHere && (
+        <p class="links">
+          <a href={`/files/${cid}`} download>
+            {t("Download")}
+          </a>
+          {magnet?.startsWith("magnet:?") && <a href={magnet}>{t("Magnet link")}</a>}
+          <a href={`/torrents/${cid}`} download={`${cid}.torrent`}>
+            {t("Torrent file")}
+          </a>
+        </p>
+      )}
+    </>
+  );
+}
