@@ -14,8 +14,8 @@ describe("The page Files", () => {
       await useWallet(page);
       await page.goto("/files");
       await link(page, "Pledge COS").click();
-      await page.getByLabel("COS to pledge").fill("100");
-      await act(button(page, /^Pledge \d/));
+      await page.getByLabel("COS to lock").fill("100");
+      await act(button(page, /^(Lock|Pledge) \d/));
       await page.goto("/files");
       await see(page, "You use 0 B of the 100 MiB");
       await page.getByLabel("File, up to").setInputFiles({ name: "a.js", mimeType: "text/javascript", buffer });
@@ -26,7 +26,6 @@ describe("The page Files", () => {
       expect(await link(page, "Magnet link").getAttribute("href")).to.include(encodeURIComponent(pages.url));
       await expectAccessible(page);
       await picture(page, "files");
-      //ZH
       await page.reload();
       await act(button(page, "Drop the file"));
       await see(page, "You use 0 B");

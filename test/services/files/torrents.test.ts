@@ -1,0 +1,63 @@
+import { once } from "node:events";
+import { connect, type AddressInfo } from "node:net";
+import { buffer } from "node:stream/consumers";
+import { expect } from "chai";
+import type { FileHosts } from "../../../protocol/api/hostApi";
+import { digestOf } from "../../../protocol/files/cid";
+import { createSeeder } from "../../../services/files/torrent/seeder";
+import { PIECE_BYTES } from "../../../services/files/torrent/torrents";
+import { BOB, HostScene, signal } from "../../support/hostScene";
+import { cid, fill, infoHash, size } from "../../vectors/torrent.json";
+
+const FILE = Buffer.alloc(size, fill);
+const hex = (...parts: string[]): Buffer => Buffer.from(parts.join(""), "hex");
+
+describe("A host's torrents", () => {
+  const town = new HostScene();
+  let started: Awaited<ReturnType<HostScene["start"]>>;
+  before(async () => {
+    started = await town.start({ seeding: { address: "203.0.113.7", port: 6_881, host: "127.0.0.1" } });
+    town.list(BOB, FILE);
+    await started.put([FILE], { account: BOB });
+    await started.host.seed(signal);
+  });
+  after(() => town.stop());
+
+  it("have the info hash that aria2 has verified, the site as web seed, and a tracker that names the host alone", async () => {
+    const read = async (path: string) => Buffer.from(await (await fetch(started.url + path)).arrayBuffer());
+    const { magnet } = JSON.parse(`${await read(`/files/${cid}/hosts`)}`) as FileHosts;
+    expect(magnet).to.include(`xt=urn:btih:${infoHash}&`);
+    expect(`${await read(`/torrents/${cid}`)}`).to.include(`${started.url}/files/${cid}`);
+    expect((await read("/announce?info_hash=%b9%ff&port=1")).toString("latin1")).to.equal(
+      "d8:intervali1800e5:peers6:\xcb\0\x71\x07\x1a\xe1e",
+    );
+  });
+
+  it("are seeded in parts until a message is too long, and not once they are blocked", async () => {
+    const { server, close } = createSeeder(started.host);
+    await once(server.listen(0, "127.0.0.1"), "listening");
+    const talk = (): Promise<Buffer> => {
+      const socket = connect((server.address() as AddressInfo).port, "127.0.0.1");
+      const request = hex("0000000d06", "00000005", "00000003", "00000040");
+      socket.write(
+        Buffer.concat([
+          Buffer.from("\x13BitTorrent protocol"),
+          hex("00".repeat(8), infoHash, "00".repeat(20)),
+          request,
+          hex("ffffffff"),
+        ]),
+      );
+      return buffer(socket);
+    };
+    try {
+      expect((await talk()).subarray(-64).equals(FILE.subarray(5 * PIECE_BYTES + 3, 5 * PIECE_BYTES + 67))).to.equal(
+        true,
+      );
+      town.blocked = [digestOf(cid)];
+      await started.refresh();
+      expect(await talk()).to.have.lengthOf(0);
+    } finally {
+      await close();
+    }
+  });
+});
