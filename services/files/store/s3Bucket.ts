@@ -30,7 +30,13 @@ export function s3Bucket({ url, ...credentials }: S3Settings, log: ErrorLog): Bu
       const hash = createHash("sha256").update(body ?? "");
       const headers = { "x-amz-content-sha256": hash.digest("hex"), "accept-encoding": "identity" };
       const signal = AbortSignal.timeout(REQUEST_MS);
-      const answer = await client.fetch(`${base}/${path}`, { method, headers, body, signal, redirect: "error" });
+      const answer = await client.fetch(`${base}/${path}`, {
+        method,
+        headers,
+        body: body as Uint8Array<ArrayBuffer> | null,
+        signal,
+        redirect: "error",
+      });
       const bytes = Buffer.from(await answer.arrayBuffer());
       if (answer.ok) return { bytes, size: Number(answer.headers.get("content-length")) };
       const code = element(`${bytes}`, "Code");
