@@ -9,6 +9,7 @@ import { until } from "../../../devnet/site/passTime";
 import type { Playground } from "../../../devnet/site/playground";
 import { headerDigest } from "../../../protocol/crosschain/header";
 import { interoperableAddress } from "../../../protocol/crosschain/message";
+import { fileIdOf } from "../../../protocol/files/cid";
 import { accountOf } from "../../support/localAccounts";
 import { expectAccessible, picture } from "./audit";
 import {
@@ -18,6 +19,7 @@ import {
   button,
   delegate,
   fillBridge,
+  link,
   open,
   position,
   region,
@@ -221,5 +223,52 @@ describe("A newcomer with nothing but a phone's browser", () => {
     expect(await differing.locator("code").allInnerTexts()).to.deep.equal([id("one"), id("other")]);
     await expectAccessible(page);
     await picture(page, "slashing-phone");
+  });
+});
+
+/** It moves the home chain's clock by a week, and leaves the validators to themselves. */
+describe("A complaint", () => {
+  it("is filed, answered, and upheld by the arbiter a week later; the host then refuses the file", async () => {
+    const [browser, local] = await Promise.all([startBrowser(), playground()]);
+    try {
+      const { home } = local.network;
+      const { cid } = fileIdOf(Buffer.from("a stolen model"));
+      const [plaintiff, arbiter] = [
+        await newPerson(browser, local.pages.url, "phone"),
+        await newPerson(browser, local.pages.url),
+      ];
+      const { page } = plaintiff;
+      await useWallet(page);
+      await page.goto(`/complaints?subject=${cid}`);
+      await page.getByLabel("Your reason").fill("<b>It is mine.</b>");
+      await act(button(page, "Complain for 100 COS"));
+      await link(page, "Complaint 1").waitFor(SLOW);
+      await expectAccessible(page);
+      await link(page, "Complaint 1").click();
+      await see(page, "<b>It is mine.</b>");
+      await page.getByLabel("Your answer").fill("Here is the proof.");
+      await act(button(page, "Publish the answer"));
+      await page.locator(".statement").getByText("Here is the proof.").waitFor(SLOW);
+      await expectAccessible(page);
+
+      await home.node.rpc("evm_increaseTime", [7 * 86_400]);
+      await home.node.rpc("evm_mine");
+      const wallet = await new InstalledWallet(arbiter.context, local.network).install("Own");
+      Object.assign(wallet, { key: accountOf(ACCOUNTS.multisig) });
+      await arbiter.page.goto("/complaints/1");
+      await button(arbiter.page, "Sign in").click();
+      await button(arbiter.page, "Own").click();
+      await arbiter.page.getByLabel("Your ruling").selectOption("Uphold: block it for ever");
+      await expectAccessible(arbiter.page);
+      await act(button(arbiter.page, "Rule on this complaint"));
+
+      await page.getByText("It is blocked for ever.").waitFor(SLOW);
+      await until("the host's refusal", async () => (await page.request.get(`/files/${cid}`)).status() === 410);
+      await link(page, "Appeal").click();
+      await button(page, "Appeal for 100 COS").waitFor();
+      for (const person of [plaintiff, arbiter]) await person.leave();
+    } finally {
+      await browser.close();
+    }
   });
 });

@@ -31,6 +31,8 @@ const OUT_OF_REACH = [
   "Gateway.restoreEpoch",
   "Rollup.withdrawEntryFees",
   "AirdropVault.fund",
+  // It needs a complaint of a week's age: see world.test.ts.
+  "Files.rule",
   // It would take the contract from the manager that the next call goes through.
   "AccessManager.updateAuthority",
 ];
