@@ -37,6 +37,7 @@ describe("The world", () => {
     [ada, bob] = [people[0].page, people[1].page];
     for (const page of [ada, bob]) await page.addInitScript(COUNT_DRAWING);
   });
+  afterEach(async function () { if (this.currentTest?.state === "failed") { await picture(ada, "fail-ada"); await picture(bob, "fail-bob"); } }); // DEBUG
   after(() => Promise.all(people.map((each) => each.leave())).finally(() => browser.close()));
 
   it("opens without an account, with at most 200 kB of code before its first parcel", async () => {
