@@ -1,7 +1,8 @@
 import { Contract, MaxUint256, Wallet, parseEther, type ContractTransactionResponse } from "ethers";
 import { COS_TOKEN } from "../../protocol/abi/cosToken";
 import { WORLD } from "../../protocol/abi/world";
-import { digestOf, fileIdOf } from "../../protocol/files/cid";
+import { fileIdOf } from "../../protocol/files/blocks";
+import { digestOf } from "../../protocol/files/cid";
 import { jsonFile, type Work } from "../../protocol/world/scene";
 import { waitFor, withStudio, type Studio } from "../../sdk/command/studio";
 import { uploadFiles } from "../../sdk/files/uploadFiles";

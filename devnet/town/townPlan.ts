@@ -1,4 +1,4 @@
-import { fileIdOf } from "../../protocol/files/cid";
+import { fileIdOf } from "../../protocol/files/blocks";
 import type { Model, Scene } from "../../protocol/world/scene";
 import { GLOW, drawGlb } from "../../web/src/world/models/drawGlb";
 import { CREAM, GOLD, LAMP, RUST, TEAL, WOOD } from "../../web/src/world/models/fixtures";

@@ -1,4 +1,4 @@
-import { getBytes, hexlify, sha256 } from "ethers";
+import { bytesToHex, hexToBytes } from "../hex";
 
 /* Files under the names that IPFS gives them by its profile `unixfs-v1-2025` (IPIP-499). */
 
@@ -34,10 +34,10 @@ function binaryOf(cid: string): number[] {
   return Array.from(bits.matchAll(/.{8}/g), ([eight]) => parseInt(eight, 2));
 }
 
-const cidOf = (codec: number, digest: string): string => textOf([1, codec, 0x12, 32, ...getBytes(digest)]);
+const cidOf = (codec: number, digest: string): string => textOf([1, codec, 0x12, 32, ...hexToBytes(digest)]);
 
 /** Returns the SHA-256 digest in a CID, in hex, by which contracts name a file. */
-export const digestOf = (cid: string): string => hexlify(Uint8Array.from(binaryOf(cid).slice(4)));
+export const digestOf = (cid: string): string => bytesToHex(Uint8Array.from(binaryOf(cid).slice(4)));
 
 /** Returns the file that a contract names by digest and size. */
 export const fileAt = (digest: string, size: number): FileId => ({
@@ -58,17 +58,6 @@ const bytesField = (field: number, bytes: readonly number[]): number[] => [
   ...bytes,
 ];
 
-/** Cuts a file into blocks. The last one has the file's CID. */
-export function blocksOf(file: Uint8Array): readonly Block[] {
-  const blocks = Array.from({ length: Math.max(1, Math.ceil(file.length / BLOCK_BYTES)) }, (_, at) => {
-    const bytes = file.subarray(at * BLOCK_BYTES, (at + 1) * BLOCK_BYTES);
-    return { cid: cidOf(RAW, sha256(bytes)), bytes };
-  });
-  if (blocks.length === 1) return blocks;
-  const root = rootOf(blocks.map(({ cid, bytes }) => ({ cid, size: bytes.length })));
-  return [...blocks, { cid: cidOf(DAG_PB, sha256(root)), bytes: root }];
-}
-
 /** Returns the root block over a file's leaves. */
 export function rootOf(leaves: readonly FileId[]): Uint8Array {
   const links = leaves.flatMap(({ cid, size }) =>
@@ -79,11 +68,6 @@ export function rootOf(leaves: readonly FileId[]): Uint8Array {
   // UnixFS: the type "file", its size, and those of its leaves.
   return Uint8Array.from([...links, ...bytesField(1, [...numberField(1, 2), ...numberField(3, total), ...sizes])]);
 }
-
-export const fileIdOf = (file: Uint8Array): FileId => ({
-  cid: (blocksOf(file).at(-1) as Block).cid,
-  size: file.length,
-});
 
 /** True if a CID names a root, whose leaves have the content. */
 export const isRoot = (cid: string): boolean => cid.startsWith("bafybei");

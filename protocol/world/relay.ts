@@ -78,7 +78,7 @@ export const nearSchema = z.tuple([
 
 /** Schema of a question to a key host. An empty one asks if the host is there. */
 export const questionSchema = z.object({
-  unlock: z.optional(z.object({ header: z.string(), voucher: voucherSchema })),
+  unlock: z.optional(z.object({ header: z.string(), item: z.string(), voucher: voucherSchema })),
 });
 export type Question = z.output<typeof questionSchema>;
 

@@ -1,4 +1,4 @@
-import * as z from "zod/mini";
+import * as v from "valibot";
 import { CID } from "../files/cid";
 
 /* The files that describe a parcel and a work (Cosmos Cyber Reality paper). Lengths are metres. */
@@ -11,63 +11,60 @@ export const EDGE = 150;
 export const MOST_BYTES = { json: 16_384, models: 4 * 2 ** 20, picture: 256_000 } as const;
 export const MOST = { name: 40, description: 300, models: 64, tables: 8 } as const;
 
-const between = (least: number, most: number) => z.number().check(z.minimum(least), z.maximum(most));
-const text = (most: number) => z.string().check(z.maxLength(most));
+const between = (least: number, most: number) => v.pipe(v.number(), v.minValue(least), v.maxValue(most));
+export const whole = (least = -Infinity, most = Infinity) => v.pipe(between(least, most), v.safeInteger());
+const text = (most: number) => v.pipe(v.string(), v.maxLength(most));
 const file = (most: number) => ({
-  cid: z.string().check(z.regex(CID)),
-  size: z.int().check(z.minimum(1), z.maximum(most)),
+  cid: v.pipe(v.string(), v.regex(CID)),
+  size: whole(1, most),
 });
 const across = between(-PARCEL_METRES / 2, PARCEL_METRES / 2);
 
-const lock = z.object({
+const lock = v.object({
   /** Id of the ticket in `GameAssets`, decimal. */
-  item: z.string().check(z.regex(/^[1-9]\d{0,76}$/)),
+  item: v.pipe(v.string(), v.regex(/^[1-9]\d{0,76}$/)),
   /** Nostr public key of the host that gives the file's key to the ticket's holders. */
-  keyHost: z.string().check(z.regex(/^[0-9a-f]{64}$/)),
+  keyHost: v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/)),
 });
-export type Lock = z.output<typeof lock>;
+export type Lock = v.InferOutput<typeof lock>;
 
 /** A GLB file; with a lock it is encrypted. */
-const model = { ...file(MOST_BYTES.models), lock: z.optional(lock) };
-export type Model = z.output<z.ZodMiniObject<typeof model>>;
+const model = { ...file(MOST_BYTES.models), lock: v.optional(lock) };
+export type Model = v.InferOutput<v.ObjectSchema<typeof model, undefined>>;
 
 /** Schema of a parcel's scene. Its origin is the parcel's centre; x points east, y up, z south. */
-export const sceneSchema = z.object({
+export const sceneSchema = v.object({
   name: text(MOST.name),
-  models: z
-    .array(
-      z.object({
+  models: v.pipe(v.array(
+      v.object({
         ...model,
-        at: z.tuple([across, between(0, 32), across]),
+        at: v.tuple([across, between(0, 32), across]),
         /** Degrees, against the clock as seen from above. */
         turn: between(0, 360),
         /** Default 1. */
-        scale: z.optional(between(0.0001, 1_000)),
+        scale: v.optional(between(0.0001, 1_000)),
       }),
-    )
-    .check(z.maxLength(MOST.models)),
+    ), v.maxLength(MOST.models)),
   /** Tables, by their games' numbers in `GameRegistry`, at x and z. */
-  tables: z
-    .array(z.object({ game: z.int().check(z.minimum(1)), at: z.tuple([across, across]) }))
-    .check(z.maxLength(MOST.tables)),
+  tables: v.pipe(v.array(v.object({ game: whole(1), at: v.tuple([across, across]) })), v.maxLength(MOST.tables)),
 });
-export type Scene = z.output<typeof sceneSchema>;
+export type Scene = v.InferOutput<typeof sceneSchema>;
 
 /** Schema of a work's metadata, which its URI names as `ipfs://<cid>`. */
-export const workSchema = z.object({
-  kind: z.enum(["model", "wearable", "ticket"]),
+export const workSchema = v.object({
+  kind: v.picklist(["model", "wearable", "ticket"]),
   name: text(MOST.name),
   description: text(MOST.description),
-  /** PNG or WebP. */
-  picture: z.optional(z.object(file(MOST_BYTES.picture))),
-  model: z.optional(z.object(model)),
+  /** A PNG of at most 1,024 pixels a side. */
+  picture: v.optional(v.object(file(MOST_BYTES.picture))),
+  model: v.optional(v.object(model)),
 });
-export type Work = z.output<typeof workSchema>;
+export type Work = v.InferOutput<typeof workSchema>;
 
 /** Parses a JSON file; undefined if it is too long or does not fit the schema. */
-export function parseFile<Value>(schema: z.ZodMiniType<Value>, bytes: Uint8Array): Value | undefined {
+export function parseFile<Value>(schema: v.GenericSchema<unknown, Value>, bytes: Uint8Array): Value | undefined {
   try {
-    return bytes.length > MOST_BYTES.json ? undefined : schema.parse(JSON.parse(new TextDecoder().decode(bytes)));
+    return bytes.length > MOST_BYTES.json ? undefined : v.parse(schema, JSON.parse(new TextDecoder().decode(bytes)));
   } catch {
     return undefined;
   }

@@ -2,7 +2,8 @@ import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { build } from "esbuild";
 import * as z from "zod";
-import { fileIdOf, type FileId } from "../../protocol/files/cid";
+import { fileIdOf } from "../../protocol/files/blocks";
+import { type FileId } from "../../protocol/files/cid";
 import { MOST_BYTES, isPicture, manifestSchema, type Manifest } from "../../protocol/game/manifest";
 import { CommandError } from "./commandError";
 

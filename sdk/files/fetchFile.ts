@@ -1,9 +1,9 @@
-import { hexlify, sha256 } from "ethers";
 import { BLOCK_BYTES, digestOf, isRoot, leavesOf, rootOf, type FileId } from "../../protocol/files/cid";
+import { bytesToHex } from "../../protocol/hex";
 import { ServerError } from "../site/server";
 
-/** Time that a host has for one block. */
-const BLOCK_MS = 10_000;
+/** Time that a host has for one block; it gains a millisecond for each so many bytes that arrive, since a phone may be slow. */
+const [BLOCK_MS, BYTES_PER_MS] = [10_000, 20];
 /** Enough for the root of the largest file. */
 const ROOT_BYTES = 8_192;
 
@@ -28,7 +28,7 @@ export async function fetchFile(hosts: Hosts, { cid, size }: FileId): Promise<Ui
     const root = await fromAny(origins, hosts, cid, ROOT_BYTES);
     leaves = leavesOf(root).map((leaf, at) => ({ cid: leaf, size: Math.min(BLOCK_BYTES, size - at * BLOCK_BYTES) }));
     const isRaw = leaves.every((leaf) => leaf.cid.startsWith("bafkrei"));
-    if (!isRaw || leaves.length !== Math.ceil(size / BLOCK_BYTES) || hexlify(rootOf(leaves)) !== hexlify(root))
+    if (!isRaw || leaves.length !== Math.ceil(size / BLOCK_BYTES) || bytesToHex(rootOf(leaves)) !== bytesToHex(root))
       throw wrong;
   }
   const file = new Uint8Array(size);
@@ -44,6 +44,9 @@ export async function fetchFile(hosts: Hosts, { cid, size }: FileId): Promise<Ui
 export const fetchBlock = (hosts: Hosts, cid: string, mostBytes: number): Promise<Uint8Array> =>
   fromAny([...hosts.origins], hosts, cid, mostBytes);
 
+const sha256 = async (bytes: Uint8Array): Promise<string> =>
+  bytesToHex(new Uint8Array(await crypto.subtle.digest("SHA-256", bytes as Uint8Array<ArrayBuffer>)));
+
 /** Moves the host that answers to the front of `origins`, so that a silent one costs its time once for a file. */
 async function fromAny(origins: string[], hosts: Hosts, cid: string, most: number): Promise<Uint8Array> {
   let code = "FILE_MISSING";
@@ -51,7 +54,7 @@ async function fromAny(origins: string[], hosts: Hosts, cid: string, most: numbe
     hosts.signal?.throwIfAborted();
     const answer = await readAtMost(`${origin}/ipfs/${cid}?format=raw`, most, hosts).catch(() => undefined);
     if (answer === 410) code = "BLOCKED";
-    if (!(answer instanceof Uint8Array) || sha256(answer) !== digestOf(cid)) continue;
+    if (!(answer instanceof Uint8Array) || (await sha256(answer)) !== digestOf(cid)) continue;
     origins.unshift(...origins.splice(at, 1));
     return answer;
   }
@@ -67,7 +70,8 @@ export async function readAtMost(
 ): Promise<Uint8Array | number | undefined> {
   const ended = new AbortController();
   const end = (): void => ended.abort();
-  const timer = setTimeout(end, blockMs);
+  const due = performance.now() + blockMs;
+  let timer = setTimeout(end, blockMs);
   signal?.addEventListener("abort", end);
   try {
     // A redirect would lead to an address that the host chooses.
@@ -80,6 +84,8 @@ export async function readAtMost(
       if (length + value.length > most) return undefined;
       bytes.set(value, length);
       length += value.length;
+      clearTimeout(timer);
+      timer = setTimeout(end, due + length / BYTES_PER_MS - performance.now());
     }
   } finally {
     clearTimeout(timer);

@@ -1,5 +1,5 @@
 import { queryOf, uploadMs, type NamedBy } from "../../protocol/api/hostApi";
-import { fileIdOf } from "../../protocol/files/cid";
+import { fileIdOf } from "../../protocol/files/blocks";
 import { pause } from "../chain/pause";
 import { ServerError } from "../site/server";
 

@@ -107,10 +107,10 @@ export class Visit {
   }
 
   /** Asks the lock's key host for the key of a locked file, for `unlockFile`. Throws RelayError. */
-  async keyOf({ keyHost }: Pick<Lock, "keyHost">, file: Uint8Array): Promise<string> {
+  async keyOf({ item, keyHost }: Lock, file: Uint8Array): Promise<string> {
     const { voucher } = this;
     if (voucher === undefined) throw new RelayError("NOT_VOUCHED");
-    const answer = await this.ask(keyHost, { unlock: { header: headerOf(file), voucher } });
+    const answer = await this.ask(keyHost, { unlock: { header: headerOf(file), item, voucher } });
     if (answer?.key === undefined) throw new RelayError(answer?.error ?? "HOST_SILENT");
     return answer.key;
   }

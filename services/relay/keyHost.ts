@@ -50,13 +50,13 @@ export class KeyHost {
 
   private async answer(visitor: string, { unlock }: Question): Promise<Answer> {
     if (unlock === undefined) return {};
-    const { header, voucher } = unlock;
+    const { header, item, voucher } = unlock;
     const { chainId, assets } = this.realm;
     const isForHere = voucher.chainId === chainId && voucher.assets.toLowerCase() === assets.toLowerCase();
     if (!isForHere || !vouchesFor(voucher, visitor, this.deps.clock.now())) return { error: "NOT_VOUCHED" };
-    // The item is the sealed one. A scene's word about it counts for nothing: anybody can write a scene.
+    // Anybody can write a scene, and a visitor who is told NOT_HELD buys the item that the scene names.
     const lock = openHeader(header, this.secret);
-    if (lock === undefined) return { error: "BAD_LOCK" };
+    if (lock === undefined || `${lock.item}` !== item) return { error: "BAD_LOCK" };
     const claim = `${voucher.account.toLowerCase()} ${lock.item}`;
     const holds = this.holders.get(claim) ?? this.deps.holdings.holds(voucher.account, lock.item);
     if (!this.holders.has(claim)) this.holders.set(claim, holds);

@@ -1,5 +1,6 @@
 import { task } from "hardhat/config";
-import { CID, MOST_FILE_BYTES, digestOf, fileIdOf, type FileId } from "../../protocol/files/cid";
+import { fileIdOf } from "../../protocol/files/blocks";
+import { CID, MOST_FILE_BYTES, digestOf, type FileId } from "../../protocol/files/cid";
 import { openSession } from "../session";
 import { TaskError } from "../taskError";
 import { withCommonParams, type CommonArgs } from "../taskParams";

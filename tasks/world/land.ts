@@ -1,5 +1,6 @@
 import { task } from "hardhat/config";
-import { digestOf, fileIdOf, type FileId } from "../../protocol/files/cid";
+import { fileIdOf } from "../../protocol/files/blocks";
+import { digestOf, type FileId } from "../../protocol/files/cid";
 import { EDGE, MOST_BYTES, parseFile, sceneSchema } from "../../protocol/world/scene";
 import { openSession } from "../session";
 import { TaskError } from "../taskError";

@@ -1,5 +1,5 @@
 import { spaceOf } from "../../../protocol/api/hostApi";
-import { blocksOf } from "../../../protocol/files/cid";
+import { blocksOf } from "../../../protocol/files/blocks";
 import { HttpError } from "../../../runtime/http/httpError";
 import type { Clock } from "../../../runtime/ports";
 import { Turns } from "../../../sdk/turns";

@@ -1,5 +1,5 @@
 import { LRUCache } from "lru-cache";
-import type { ZodMiniType } from "zod/mini";
+import type { GenericSchema } from "valibot";
 import type { GridParcel } from "../../../protocol/api/grid";
 import { spaceFor, spaceOf, type NamedBy } from "../../../protocol/api/hostApi";
 import type { FileId } from "../../../protocol/files/cid";
@@ -113,7 +113,7 @@ export class WorldFiles {
     });
   }
 
-  private async parse<Value>(kind: string, schema: ZodMiniType<Value>, cid: string): Promise<Value | undefined> {
+  private async parse<Value>(kind: string, schema: GenericSchema<unknown, Value>, cid: string): Promise<Value | undefined> {
     if ((this.store.sizes.get(cid) ?? Infinity) > MOST_BYTES.json) return undefined;
     const known = this.parsed.get(kind + cid);
     const bytes = known ? undefined : await this.store.block(cid);

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect } from "chai";
-import { fileIdOf } from "../../../protocol/files/cid";
+import { fileIdOf } from "../../../protocol/files/blocks";
 import { expectAccessible, picture } from "./audit";
 import { act, button, link, see, useWallet } from "./holder";
 import { newPerson, startBrowser } from "./person";

@@ -7,7 +7,7 @@ import { until } from "../../../devnet/site/passTime";
 import type { Playground } from "../../../devnet/site/playground";
 import { startPrivateHost } from "../../../devnet/site/privateHost";
 import { TREASURE } from "../../../devnet/town/townPlan";
-import { fileIdOf } from "../../../protocol/files/cid";
+import { fileIdOf } from "../../../protocol/files/blocks";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { stack } from "../../support/world/models";
 import { PlainHost } from "../../support/world/plainHost";
@@ -168,7 +168,7 @@ describe("The world", () => {
     await button(bob, "Build").click();
     await button(ada, "Build").waitFor({ state: "detached" });
     await button(bob, "Ada’s gold").click();
-    await bob.getByRole("combobox", { name: "Piece" }).getByText("Piece 3").waitFor({ state: "attached" });
+    await bob.getByRole("combobox", { name: "Piece" }).getByText("Piece 3 🔒").waitFor({ state: "attached" });
     await picture(bob, "world-builder-phone");
     await button(bob, "Discard").click();
     await ada.goto("/");

@@ -9,7 +9,7 @@ import { until } from "../../../devnet/site/passTime";
 import type { Playground } from "../../../devnet/site/playground";
 import { headerDigest } from "../../../protocol/crosschain/header";
 import { interoperableAddress } from "../../../protocol/crosschain/message";
-import { fileIdOf } from "../../../protocol/files/cid";
+import { fileIdOf } from "../../../protocol/files/blocks";
 import { accountOf } from "../../support/localAccounts";
 import { expectAccessible, picture } from "./audit";
 import {

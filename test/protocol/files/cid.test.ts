@@ -1,5 +1,6 @@
 import { expect } from "chai";
-import { CID, blocksOf, fileIdOf, leavesOf } from "../../../protocol/files/cid";
+import { blocksOf, fileIdOf } from "../../../protocol/files/blocks";
+import { CID, leavesOf } from "../../../protocol/files/cid";
 
 /** Printed by Kubo 0.40.1 with the profile `unixfs-v1-2025`, for files whose byte `i` is `i` modulo 251. */
 const KUBO = {

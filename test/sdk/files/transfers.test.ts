@@ -1,6 +1,7 @@
 import type { ServerResponse } from "node:http";
 import { expect } from "chai";
-import { BLOCK_BYTES, blocksOf, fileIdOf } from "../../../protocol/files/cid";
+import { blocksOf, fileIdOf } from "../../../protocol/files/blocks";
+import { BLOCK_BYTES } from "../../../protocol/files/cid";
 import { fetchFile } from "../../../sdk/files/fetchFile";
 import { uploadFiles } from "../../../sdk/files/uploadFiles";
 import { HostScene, codeOf } from "../../support/hostScene";

@@ -4,7 +4,7 @@ import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { buffer } from "node:stream/consumers";
 import { expect } from "chai";
-import { blocksOf } from "../../../protocol/files/cid";
+import { blocksOf } from "../../../protocol/files/blocks";
 import type { Bucket } from "../../../services/files/store/bucket";
 import { diskBucket } from "../../../services/files/store/diskBucket";
 import { FileStore } from "../../../services/files/store/fileStore";

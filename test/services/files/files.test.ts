@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect } from "chai";
 import fastify, { type FastifyInstance } from "fastify";
 import type { HostedGame } from "../../../protocol/api/hostedGames";
-import { blocksOf, fileIdOf } from "../../../protocol/files/cid";
+import { blocksOf, fileIdOf } from "../../../protocol/files/blocks";
 import { BOARD_HEADERS } from "../../../protocol/game/tableProtocol";
 import { answerErrors } from "../../../runtime/http/httpError";
 import { systemClock } from "../../../runtime/systemClock";

@@ -1,6 +1,7 @@
 import { expect } from "chai";
 import { toBeHex } from "ethers";
-import { BLOCK_BYTES, digestOf, fileIdOf } from "../../../protocol/files/cid";
+import { fileIdOf } from "../../../protocol/files/blocks";
+import { BLOCK_BYTES, digestOf } from "../../../protocol/files/cid";
 import { jsonFile } from "../../../protocol/world/scene";
 import { fetchFile } from "../../../sdk/files/fetchFile";
 import { Allowance } from "../../../services/files/allowance";

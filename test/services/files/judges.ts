@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { freePort } from "../../../devnet/nodes/nodes";
 import type { FileHosts } from "../../../protocol/api/hostApi";
-import { fileIdOf } from "../../../protocol/files/cid";
+import { fileIdOf } from "../../../protocol/files/blocks";
 import { createSeeder } from "../../../services/files/torrent/seeder";
 import { BOB, HostScene, signal } from "../../support/hostScene";
 import { temporaryFolder } from "../../support/temporaryFolder";

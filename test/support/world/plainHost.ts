@@ -2,7 +2,8 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import type { GridParcel } from "../../../protocol/api/grid";
-import { blocksOf, fileIdOf, type FileId } from "../../../protocol/files/cid";
+import { blocksOf, fileIdOf } from "../../../protocol/files/blocks";
+import { type FileId } from "../../../protocol/files/cid";
 import { jsonFile, type Scene } from "../../../protocol/world/scene";
 
 /** A host that serves whatever it is given, as a stranger's may. */

@@ -1,6 +1,6 @@
 import { effect } from "@preact/signals";
 import { expect } from "chai";
-import { fileIdOf } from "../../../protocol/files/cid";
+import { fileIdOf } from "../../../protocol/files/blocks";
 import { around, isClaimable, parseCell } from "../../../web/src/world/land/grid";
 import { Land } from "../../../web/src/world/land/land";
 import { KIT } from "../../../web/src/world/models/kit";

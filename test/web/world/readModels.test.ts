@@ -51,6 +51,8 @@ describe("readModels", () => {
       { json: { nodes: times(41, (at) => ({ children: at < 40 ? [at + 1, at + 1] : [] })) } },
       "NODES",
     ],
+    "a list in the place of an offset": [{ json: { bufferViews: [{ byteOffset: [[]], byteLength: 36 }] } }, "NOT_GLB"],
+    "a list in the place of a count": [{ json: accessor(3, { count: [3] }) }, "NOT_GLB"],
     "a negative count": [{ json: accessor(-3e9) }, "NOT_GLB"],
     "vertices beyond its end": [{ json: accessor(6) }, "NOT_GLB"],
   };

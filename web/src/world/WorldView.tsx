@@ -72,7 +72,7 @@ export function WorldView({ world, menu, children }: WorldViewProps) {
   );
 }
 
-/** Interval at which the grid is read again while no host answers. */
+/** Interval at which a request that has failed is made again. */
 const SILENT_MS = 10_000;
 
 /** Connects a visit to its canvas and to the relay. Returns the function that ends it. */
@@ -88,21 +88,28 @@ function open(world: World, canvas: HTMLCanvasElement): () => void {
   }
   world.town.value = town;
   const ends = [() => land.close(), () => town?.close()];
+  let [isShown, isBusy] = [false, false];
   // Signs need the games' names, and the first parcels come before the relay's code.
-  void world
-    .readGames()
-    .then(async () => {
-      if (!isOpen) return;
-      ends.push(effect(() => town?.show(world.contents.value)));
-      await land.firstLoaded;
-      const { Talk, relayAmong } = await import("./talk/talk");
-      const relay = await relayAmong(land.origins);
-      if (!isOpen) return;
-      const talk = (world.talk.value = new Talk(world, relay));
-      ends.push(() => talk.close());
-    })
-    .catch(() => undefined);
-  const timer = setInterval(() => land.isSilent.value && void land.refresh(), SILENT_MS);
+  const complete = async (): Promise<void> => {
+    if (!world.hasGames) await world.readGames();
+    if (isOpen && !isShown) ends.push(effect(() => town?.show(world.contents.value)));
+    isShown = true;
+    await land.firstLoaded;
+    if (world.talk.peek()) return;
+    const { Talk, relayAmong } = await import("./talk/talk");
+    const relay = await relayAmong(land.origins);
+    if (!isOpen) return;
+    const talk = (world.talk.value = new Talk(world, relay));
+    ends.push(() => talk.close());
+  };
+  const attempt = (): void => {
+    if (land.isSilent.peek()) void land.refresh();
+    if (isBusy) return;
+    isBusy = true;
+    void complete().catch(() => undefined).then(() => (isBusy = false));
+  };
+  attempt();
+  const timer = setInterval(attempt, SILENT_MS);
   return () => {
     isOpen = false;
     clearInterval(timer);

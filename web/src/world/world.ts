@@ -1,7 +1,7 @@
 import { computed, signal } from "@preact/signals";
-import * as z from "zod/mini";
+import * as v from "valibot";
 import type { Pose } from "../../../protocol/world/relay";
-import { PITCH_METRES, type Scene } from "../../../protocol/world/scene";
+import { PITCH_METRES, whole, type Scene } from "../../../protocol/world/scene";
 import { i18n, t } from "../ui/language";
 import { askHosts, cellAt, isPlaza, keyOf, type Cell } from "./land/grid";
 import { Land, type Content } from "./land/land";
@@ -21,9 +21,9 @@ const PLAZA_TABLES = [
 const REACH_METRES = 3.5;
 const GAMES_BYTES = 2_000_000;
 
-const named = z.object({ name: z.string() });
-const gamesSchema = z.array(
-  z.object({ id: z.int(), manifest: z.extend(named, { translations: z.record(z.string(), named) }) }),
+const named = v.object({ name: v.string() });
+const gamesSchema = v.array(
+  v.object({ id: whole(), manifest: v.object({ ...named.entries, translations: v.record(v.string(), named) }) }),
 );
 
 export interface TableSpot {
@@ -37,6 +37,7 @@ export class World {
   readonly land: Land;
   /** Names of the listed games, by their numbers. */
   readonly games = signal<ReadonlyMap<number, string>>(new Map());
+  hasGames = false;
   /** Undefined without WebGL. */
   readonly town = signal<Town | undefined>(undefined);
   readonly pose = signal<Pose>([0, 0, 0, 0]);
@@ -92,7 +93,9 @@ export class World {
   }
 
   async readGames(): Promise<void> {
-    const games = (await askHosts(this.land.origins, "/games", GAMES_BYTES, gamesSchema)) ?? [];
+    const games = await askHosts(this.land.origins, "/games", GAMES_BYTES, gamesSchema);
+    if (games === undefined) return;
+    this.hasGames = true;
     const names = games.map(({ id, manifest }) => [id, (manifest.translations[i18n.locale] ?? manifest).name] as const);
     this.games.value = new Map(names.filter(([id]) => id > 0));
   }

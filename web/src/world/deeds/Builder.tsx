@@ -1,11 +1,12 @@
 import { useSignal, type Signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { MOST } from "../../../../protocol/world/scene";
+import { MOST, type Model } from "../../../../protocol/world/scene";
 import { requireHolder } from "../../account/holder";
 import { requireNetwork } from "../../shell/networkState";
 import { t } from "../../ui/language";
 import { Skeleton } from "../../ui/parts";
 import { ActionForm, Failure, useAction } from "../../ui/useAction";
+import { asContentError } from "../models/refusal";
 import { useOwnWorks, type ListedWork } from "../works/works";
 import type { World } from "../world";
 import { lockWith } from "./door";
@@ -23,10 +24,24 @@ type Chosen = Signal<number | undefined>;
 /** Building inside the world: choose a piece, tap to move it, publish. */
 export function Builder({ world, onEnd }: BuilderProps) {
   const draft = useSignal<Draft | undefined>(undefined);
+  const problem = useSignal<string | undefined>(undefined);
   useEffect(() => {
-    const opening = Draft.open(world, requireNetwork().id).then((opened) => (draft.value = opened));
-    return () => void opening.then((opened) => opened.close());
+    const opening = Draft.open(world, requireNetwork().id).then(
+      (opened) => (draft.value = opened),
+      (error: unknown) => void (problem.value = asContentError(error).message),
+    );
+    return () => void opening.then(() => draft.value?.close());
   }, []);
+  if (problem.value)
+    return (
+      <section class="panel" aria-label={t("Build")}>
+        <Failure problem={problem.value} />
+        <button onClick={onEnd}>{t("Later")}</button>
+        <button onClick={async () => ([draft.value, problem.value] = [await Draft.open(world, requireNetwork().id, true), undefined])}>
+          {t("Begin with an empty parcel")}
+        </button>
+      </section>
+    );
   return draft.value ? <Tools world={world} draft={draft.value} onEnd={onEnd} /> : <Skeleton />;
 }
 
@@ -38,9 +53,9 @@ function Tools({ world, draft, onEnd }: BuilderProps & { readonly draft: Draft }
     world.town.value?.build({ cell: draft.cell, onTap });
     return () => world.town.value?.build(undefined);
   }, []);
-  const onModel = (read: () => Promise<Uint8Array>): void =>
+  const onModel = (read: () => Promise<Uint8Array>, work?: Model): void =>
     run(async () => {
-      await draft.place(await read());
+      await draft.place(await read(), work);
       chosen.value = draft.scene.value.models.length - 1;
     });
   const onTable = (game: number): void =>

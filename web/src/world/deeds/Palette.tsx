@@ -1,5 +1,6 @@
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
+import type { Model } from "../../../../protocol/world/scene";
 import { t } from "../../ui/language";
 import { KIT, KIT_NAMES, type KitName } from "../models/kit";
 import { PARCEL, readModels } from "../models/readModels";
@@ -11,7 +12,8 @@ import { modelOf } from "./door";
 interface PaletteProps {
   readonly world: World;
   readonly works: readonly ListedWork[];
-  readonly onModel: (read: () => Promise<Uint8Array>) => void;
+  /** @param work The file as hosts have it, if it is a work. */
+  readonly onModel: (read: () => Promise<Uint8Array>, work?: Model) => void;
   readonly onTable: (game: number) => void;
 }
 
@@ -58,7 +60,7 @@ export function Palette({ world, works, onModel, onTable }: PaletteProps) {
       {works.map(
         ({ id, work: { name, model } }) =>
           model && (
-            <button key={id} onClick={() => onModel(() => modelOf(world.talk.value?.visit, model))}>
+            <button key={id} onClick={() => onModel(() => modelOf(world.talk.value?.visit, model), model)}>
               <span aria-hidden>★</span>
               <bdi>{name}</bdi>
             </button>

@@ -33,11 +33,13 @@ export async function requireUnblocked(site: Site, id: bigint): Promise<void> {
   if (until > now) throw new HolderError("BLOCKED", t("It is blocked after a complaint."));
 }
 
-/** Buys one piece of a work, for at most the price that the review shows. */
-export async function buyWork(holder: Holder, id: bigint, name: string): Promise<void> {
+/** Buys one piece of a work, for at most the price that the review shows, and that a button has `shown`. */
+export async function buyWork(holder: Holder, id: bigint, name: string, shown?: bigint): Promise<void> {
   const { site } = holder;
   const [, price] = await worldOf(site).read<readonly [string, bigint]>("workOf", [id]);
   if (price === 0n) throw new HolderError("NOT_FOR_SALE", t("Its maker does not sell it here. Look in the market."));
+  if (shown !== undefined && price > shown)
+    throw new HolderError("OFFER_CHANGED", t("This offer has changed, or is sold. Nothing was paid."));
   await requireUnblocked(site, id);
   await spend(holder, {
     ...{ label: t("Buy {name}", { name }), token: site.cos, amount: price },

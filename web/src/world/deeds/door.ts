@@ -12,9 +12,9 @@ import { server } from "../../shell/networkState";
 import { t } from "../../ui/language";
 import { fileKey } from "../land/readScene";
 import { asContentError } from "../models/refusal";
-import { heldItems, readWork } from "../works/works";
+import { readWork } from "../works/works";
 import type { World } from "../world";
-import { buyWork } from "./contracts";
+import { assetsOf, buyWork } from "./contracts";
 
 /** Times that a key host is asked after a purchase, and the pause between two: its endpoint may be a block behind. */
 const [ASKINGS, PAUSE_MS] = [8, 2_000];
@@ -52,43 +52,37 @@ export async function lockWith(item: string, plain: Uint8Array): Promise<{ bytes
 const download = (model: Model): Promise<Uint8Array> =>
   fetchFile({ origins: [server.origin] }, model).catch((error: unknown) => Promise.reject(asContentError(error)));
 
-/** Throws unless a locked model's file is there, and its key host answers. */
-export async function requireOpenable(given: Visit | undefined, model: Model): Promise<void> {
-  await download(model);
-  const { lock } = model;
-  if (lock && !(await withVisit(given, (visit) => visit.reaches(lock.keyHost))))
-    throw new HolderError("HOST_SILENT", SILENT);
-}
-
-/** Returns a model's GLB file, which a ticket's holder has opened if it is locked. */
-export async function modelOf(given: Visit | undefined, model: Model): Promise<Uint8Array> {
+/**
+ * Returns a model's GLB file, opened if it is locked. @param buy Gets the ticket. It is called only after the key host has
+ * read the lock, and has said that nothing but this ticket is missing.
+ */
+export async function modelOf(given: Visit | undefined, model: Model, buy?: (holder: Holder) => Promise<void>): Promise<Uint8Array> {
   const [file, { lock }] = [await download(model), model];
   if (lock === undefined) return file;
   const holder = await requireHolder();
   return withVisit(given, async (visit) => {
     await vouch(visit, holder);
-    for (let left = ASKINGS - 1; ; left--) {
+    for (let asked = 1; ; asked++) {
       try {
         return await unlockFile(file, await visit.keyOf(lock, file));
       } catch (error) {
-        if (left === 0 || (error as RelayError).code !== "NOT_HELD") throw error;
-        await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
+        if (asked === ASKINGS || (error as RelayError).code !== "NOT_HELD") throw error;
+        // The key host may not have seen an earlier purchase yet.
+        if (asked === 1 && buy && (await assetsOf(holder.site).read("balanceOf", [holder.address, lock.item])) === 0n) await buy(holder);
+        else await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
       }
     }
   });
 }
 
-/** Opens the models that a ticket locks on the visitor's parcel, and first buys the ticket if the account has none. */
+/** Opens the models that a ticket locks on the visitor's parcel, and buys the ticket if the account has none. */
 export async function enter({ land, content, talk }: World, { item }: Lock): Promise<string> {
-  const [cell, visit] = [land.here.value, talk.value?.visit];
-  const models = new Map(
-    content.value?.locked?.filter(({ lock }) => lock?.item === item).map((model) => [fileKey(model), model]),
-  );
-  for (const model of models.values()) await requireOpenable(visit, model);
-  const holder = await requireHolder();
-  if (!(await heldItems(holder, [item])).includes(item))
-    await buyWork(holder, BigInt(item), (await readWork(holder.site, item))?.work.name ?? t("Ticket"));
-  for (const [key, model] of models) land.given.set(key, await modelOf(visit, model));
+  const cell = land.here.value;
+  const models = content.value?.locked?.filter(({ lock }) => lock?.item === item) ?? [];
+  const buy = async (holder: Holder): Promise<void> =>
+    buyWork(holder, BigInt(item), (await readWork(holder.site, item))?.work.name ?? t("Ticket"));
+  for (const model of models)
+    if (!land.given.has(fileKey(model))) land.given.set(fileKey(model), await modelOf(talk.value?.visit, model, buy));
   land.reload(cell);
   return t("The door is open");
 }

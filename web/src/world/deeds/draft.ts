@@ -1,12 +1,14 @@
 import { signal } from "@preact/signals";
 import { del, get, set } from "idb-keyval";
 import { Vector3 } from "three";
-import { digestOf, fileIdOf } from "../../../../protocol/files/cid";
+import { fileIdOf } from "../../../../protocol/files/blocks";
+import { digestOf } from "../../../../protocol/files/cid";
 import {
   MOST,
   MOST_BYTES,
   PARCEL_METRES,
   jsonFile,
+  parseFile,
   sceneSchema,
   type Model,
   type Scene,
@@ -14,7 +16,7 @@ import {
 import { HolderError } from "../../chain/holderError";
 import { transact, type Holder } from "../../chain/transact";
 import { t } from "../../ui/language";
-import type { Cell } from "../land/grid";
+import { keyOf, type Cell } from "../land/grid";
 import { fileKey, matrixOf, readScene } from "../land/readScene";
 import { PARCEL, UNPLACED, boundsOf, readModels } from "../models/readModels";
 import type { World } from "../world";
@@ -77,19 +79,16 @@ export class Draft {
     for (const file of files.values()) this.add(file);
   }
 
-  /** Goes on with the draft of the parcel on which the visitor stands, or begins with what is published there. */
-  static async open(world: World, network: string): Promise<Draft> {
-    const [cell, published = { name: "", models: [], tables: [] }] = [
-      world.land.here.value,
-      world.content.value?.scene,
-    ];
-    const name = `draft ${network} ${cell.x},${cell.y}`;
-    const draft = new Draft(
-      world,
-      cell,
-      name,
-      (await get<Kept>(name).catch(() => undefined)) ?? { scene: published, files: new Map() },
-    );
+  /**
+   * Goes on with the draft of the parcel on which the visitor stands, or begins with what is published there. Throws
+   * ServerError if that cannot be read: an empty draft would replace it.
+   */
+  static async open(world: World, network: string, isEmpty = false): Promise<Draft> {
+    const cell = world.land.here.value;
+    const [name, file] = [`draft ${network} ${keyOf(cell)}`, isEmpty ? undefined : world.land.grid.value?.get(keyOf(cell))?.scene];
+    const kept = await get<Kept>(name).catch(() => undefined);
+    const published = kept ? undefined : file && parseFile(sceneSchema, await world.land.download(file));
+    const draft = new Draft(world, cell, name, kept ?? { scene: published ?? { name: "", models: [], tables: [] }, files: new Map() });
     const scene = draft.scene.value;
     world.draft.value = { cell, ...(await readScene(scene, world.land.load).catch(() => ({ scene }))) };
     return draft;
@@ -103,15 +102,16 @@ export class Draft {
     return id;
   }
 
-  /** Places a GLB file, made smaller if it is too large. Throws ContentError. */
-  async place(bytes: Uint8Array): Promise<void> {
+  /** Places a GLB file, made smaller if it is too large. Throws ContentError. @param work Keeps its lock, or anybody could download it. */
+  async place(bytes: Uint8Array, work?: Model): Promise<void> {
     const size = boundsOf(readModels([{ bytes }], UNPLACED)).getSize(new Vector3());
     const excess = Math.max(size.x / PARCEL_METRES, size.z / PARCEL_METRES, size.y / PARCEL.box.max.y);
     const scale = excess > 0.99 ? { scale: Number((0.6 / excess).toPrecision(3)) } : {};
     const { models } = this.scene.value;
     // On a spiral, so that a new piece is not hidden in the last one.
     const [angle, metres] = [2.4 * models.length, models.length === 0 ? 0 : 6];
-    const model: Placing = { ...this.add({ stored: bytes, plain: bytes }), at: [0, 0, 0], turn: 0, ...scale };
+    if (work) this.world.land.given.set(fileKey(work), bytes);
+    const model: Placing = { ...(work ?? this.add({ stored: bytes, plain: bytes })), at: [0, 0, 0], turn: 0, ...scale };
     await this.change({ models: [...models, fit(model, bytes, metres * Math.sin(angle), metres * Math.cos(angle))] });
   }
 
@@ -127,7 +127,7 @@ export class Draft {
         "TOO_MANY",
         t("A parcel takes {models} models and {tables} tables; of locked models fewer.", MOST),
       );
-    if (!sceneSchema.safeParse(scene).success)
+    if (parseFile(sceneSchema, jsonFile(scene)) === undefined)
       throw new HolderError(
         "BAD_PLACE",
         t("This model is too far from its own origin, or too small. Export it again."),

@@ -1,7 +1,7 @@
-import * as z from "zod/mini";
+import * as v from "valibot";
 import type { GridParcel } from "../../../../protocol/api/grid";
 import { CID } from "../../../../protocol/files/cid";
-import { EDGE, MOST, MOST_BYTES, PITCH_METRES } from "../../../../protocol/world/scene";
+import { EDGE, MOST, MOST_BYTES, PITCH_METRES, whole } from "../../../../protocol/world/scene";
 import { readAtMost } from "../../../../sdk/files/fetchFile";
 
 /** A parcel's coordinates. */
@@ -48,13 +48,13 @@ export function isClaimable(grid: Grid, cell: Cell): boolean {
   return !isTaken(cell) && around(cell, 1).some((each) => distance(each, cell) === 1 && isTaken(each));
 }
 
-const matching = (pattern: RegExp) => z.string().check(z.regex(pattern));
-const gridSchema = z.array(
-  z.object({
-    ...{ x: z.int(), y: z.int(), id: matching(/^\d{1,78}$/), isBlocked: z.boolean(), isForSale: z.boolean() },
-    holder: z.optional(matching(/^0x[0-9a-f]{40}$/)),
-    scene: z.optional(z.object({ cid: matching(CID), size: z.int().check(z.minimum(1), z.maximum(MOST_BYTES.json)) })),
-    name: z.optional(z.string().check(z.maxLength(MOST.name))),
+const matching = (pattern: RegExp) => v.pipe(v.string(), v.regex(pattern));
+const gridSchema = v.array(
+  v.object({
+    ...{ x: whole(), y: whole(), id: matching(/^\d{1,78}$/), isBlocked: v.boolean(), isForSale: v.boolean() },
+    holder: v.optional(matching(/^0x[0-9a-f]{40}$/)),
+    scene: v.optional(v.object({ cid: matching(CID), size: whole(1, MOST_BYTES.json) })),
+    name: v.optional(v.pipe(v.string(), v.maxLength(MOST.name))),
   }),
 );
 
@@ -63,11 +63,11 @@ export async function askHosts<Value>(
   origins: readonly string[],
   path: string,
   most: number,
-  schema: z.ZodMiniType<Value>,
+  schema: v.GenericSchema<unknown, Value>,
 ) {
   for (const origin of origins) {
     try {
-      return schema.parse(
+      return v.parse(schema, 
         JSON.parse(new TextDecoder().decode((await readAtMost(origin + path, most, {})) as Uint8Array)),
       );
     } catch {

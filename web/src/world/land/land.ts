@@ -43,6 +43,8 @@ export class Land {
   private readonly ended = new AbortController();
   private loading = 0;
   private readings = 0;
+  /** The newest reading of the grid that has ended. Strangers can begin new ones faster than they end. */
+  private applied = 0;
   private onLoaded = (): void => undefined;
   /** Resolves once a parcel is loaded, or it is known that none is near. */
   readonly firstLoaded = new Promise<void>((resolve) => (this.onLoaded = resolve));
@@ -67,7 +69,8 @@ export class Land {
   async refresh(): Promise<void> {
     const [here, reading] = [this.here.peek(), ++this.readings];
     const grid = await readGrid(this.origins, here, SIGHT);
-    if (reading !== this.readings || this.ended.signal.aborted) return;
+    if (reading < this.applied || here !== this.here.peek() || this.ended.signal.aborted) return;
+    this.applied = reading;
     this.isSilent.value = grid === undefined;
     if (grid === undefined) return;
     const [before, contents] = [new Map(this.wanted), new Map<string, Content>()];

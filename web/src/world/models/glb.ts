@@ -52,7 +52,13 @@ const COMPONENTS: Readonly<
   5125: ["getUint32", 4, 1],
   5126: ["getFloat32", 4, 1],
 };
-const WIDTHS: Readonly<Record<string, number>> = { VEC2: 2, VEC3: 3, VEC4: 4 };
+const WIDTHS = new Map([2, 3, 4].map((width) => [`VEC${width}`, width]));
+
+/** Returns a count of the file. Arithmetic on a long list in its place would turn that into text, each time. */
+export function natural(value: number): number {
+  if (!Number.isSafeInteger(value) || value < 0) throw new ContentError("NOT_GLB");
+  return value;
+}
 
 /** Returns an entry that the file names. */
 export function entry<Value>(list: Readonly<Record<number, Value>> | undefined, index: number | undefined): Value {
@@ -80,9 +86,8 @@ export class Glb {
   values(accessor: number | undefined): Values {
     const { bufferView, byteOffset = 0, componentType, normalized, type } = entry(this.json.accessors, accessor);
     const [[get, size, highest], view] = [entry(COMPONENTS, componentType), this.view(bufferView)];
-    const stride = entry(this.json.bufferViews, bufferView).byteStride ?? size * (WIDTHS[type] ?? 1);
-    // Numbers, so that no text of the file is joined and parsed for each value.
-    const [first, step, divisor] = [Number(byteOffset), Number(stride), normalized ? highest : 1];
+    const stride = entry(this.json.bufferViews, bufferView).byteStride ?? size * (WIDTHS.get(type) ?? 1);
+    const [first, step, divisor] = [natural(byteOffset), natural(stride), normalized ? highest : 1];
     return (element, component) => view[get](first + element * step + component * size, true) / divisor;
   }
 
@@ -95,12 +100,13 @@ export class Glb {
 
   private view(index: number): DataView {
     const { byteOffset = 0, byteLength } = entry(this.json.bufferViews, index);
-    const { buffer, byteOffset: first, length } = this.binary.subarray(byteOffset, byteOffset + byteLength);
+    const { buffer, byteOffset: first, length } = this.binary.subarray(natural(byteOffset), byteOffset + natural(byteLength));
     return new DataView(buffer, first, length);
   }
 }
 
-function sidesOf(image: DataView): readonly number[] | undefined {
+/** Reads the size in the header of a PNG or a JPEG. May throw a RangeError. */
+export function sidesOf(image: DataView): readonly number[] | undefined {
   // PNG's signature, and its chunk IHDR.
   if (image.getUint32(0) === 0x89504e47 && image.getUint32(12) === 0x49484452)
     return [image.getUint32(16), image.getUint32(20)];

@@ -1,6 +1,6 @@
 import { Box3, Matrix3, Matrix4, Quaternion, Triangle, Vector3 } from "three";
 import { MOST_BYTES, PARCEL_METRES } from "../../../../protocol/world/scene";
-import { Glb, entry, type Primitive } from "./glb";
+import { Glb, entry, natural, type Primitive } from "./glb";
 import { ContentError } from "./refusal";
 
 /** Limits for a group of models together, counted on their vertices after placing. */
@@ -75,7 +75,6 @@ class Reader {
   constructor(private readonly limits: Limits) {}
 
   spend(name: keyof Reader["spent"], amount: number): void {
-    if (!(amount >= 0)) throw new ContentError("NOT_GLB");
     if ((this.spent[name] += amount) > this.limits[name]) throw new ContentError(name, this.limits[name]);
   }
 
@@ -100,7 +99,7 @@ class Reader {
     // Points, lines and strips.
     if (mode !== 4) return;
     const { part, tint } = this.lookOf(glb, material);
-    const count = Math.floor(entry(glb.json.accessors, indices ?? attributes.POSITION).count / 3);
+    const count = Math.floor(natural(entry(glb.json.accessors, indices ?? attributes.POSITION).count) / 3);
     this.spend("TRIANGLES", count);
     const [index, normals, colors, uvs] = [indices, attributes.NORMAL, attributes.COLOR_0, attributes.TEXCOORD_0].map(
       (accessor) => (accessor === undefined ? undefined : glb.values(accessor)),

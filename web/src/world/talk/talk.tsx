@@ -11,6 +11,8 @@ import { readWearable } from "./wearable";
 
 /** Lines that are shown, and the time for which each is. */
 const [MOST_LINES, LINE_MS] = [4, 30_000];
+/** Least time between two look-ups for one visitor: the relay answers few. */
+const LOOK_UP_MS = 15_000;
 /** Wearables that are kept. A visitor who changes its own all the time fills only one place. */
 const MOST_WORN = 64;
 
@@ -38,7 +40,7 @@ export class Talk {
   readonly isConnected = signal(false);
   readonly shown = signal<Shown>({});
   private readonly muted = new Set<string>();
-  /** Each visitor's wearable; `loading` until it is known. */
+  /** Each visitor's wearable; `loading` until it may be looked up again. */
   private readonly worn = new Map<
     string,
     { readonly wears: string; parts?: readonly Part[] | undefined; loading: boolean }
@@ -73,7 +75,8 @@ export class Talk {
 
   async say(text: string): Promise<void> {
     this.hear({ key: this.visit.key }, text);
-    await this.visit.say(text);
+    const near = this.others.peek().length;
+    if ((await this.visit.say(text)) < near) this.hear({ key: this.visit.key }, t("(Not everybody got that. Wait a moment.)"));
   }
 
   /** Hides a visitor's words for the rest of the visit, also under a new key if it shows its account. */
@@ -111,15 +114,15 @@ export class Talk {
     if (this.worn.size >= MOST_WORN) this.worn.delete(this.worn.keys().next().value as string);
     const entry: NonNullable<typeof known> = { wears, loading: true };
     this.worn.set(key, entry);
+    const isOwn = key === this.visit.key;
+    const settle = (found: Partial<typeof entry>): void => {
+      Object.assign(entry, found);
+      this.dressed.value++;
+    };
     void wornUri(this.relay, account, wears)
-      .then(
-        (uri = "") => readWearable(this.world.land, uri),
-        () => undefined,
-      )
-      .then((found) => {
-        Object.assign(entry, { parts: found?.parts, loading: false });
-        this.dressed.value++;
-      });
+      .then(async (uri = "") => settle({ parts: (await readWearable(this.world.land, uri))?.parts }))
+      .then(() => (isOwn ? 0 : LOOK_UP_MS), () => (settle({ wears: "" }), LOOK_UP_MS))
+      .then((pause) => setTimeout(() => settle({ loading: false }), pause));
     return undefined;
   }
 }

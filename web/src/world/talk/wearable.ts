@@ -1,16 +1,16 @@
-import * as z from "zod/mini";
+import * as v from "valibot";
 import { CID, cidIn } from "../../../../protocol/files/cid";
-import { MOST_BYTES, parseFile } from "../../../../protocol/world/scene";
+import { MOST_BYTES, parseFile, whole } from "../../../../protocol/world/scene";
 import { fetchBlock, fetchFile, type Hosts } from "../../../../sdk/files/fetchFile";
 import { WEARABLE, readModels, type Part } from "../models/readModels";
 
-const itemSchema = z.object({
-  name: z.string(),
-  model: z.optional(
-    z.object({ cid: z.string().check(z.regex(CID)), size: z.int().check(z.minimum(1), z.maximum(WEARABLE.BYTES)) }),
+const itemSchema = v.object({
+  name: v.string(),
+  model: v.optional(
+    v.object({ cid: v.pipe(v.string(), v.regex(CID)), size: whole(1, WEARABLE.BYTES) }),
   ),
 });
-const manifestSchema = z.object({ items: z.array(z.extend(itemSchema, { number: z.int() })) });
+const manifestSchema = v.object({ items: v.array(v.object({ ...itemSchema.entries, number: whole() })) });
 
 /** Reads what an item's URI names as a wearable: a work, or an item of a game's manifest. Undefined if it names none. */
 export async function readWearable(

@@ -18,10 +18,11 @@ import { UNPLACED, readModels, type Part } from "../models/readModels";
 
 const LABEL = { pixels: 64, metres: 0.6, font: '600 32px "Bricolage Grotesque Variable", system-ui, sans-serif' };
 const LABEL_LETTERS = 60;
+const PHONE_SIDE = 512;
 
 /** Makes meshes. An image that does not decode leaves its part in plain colours. @param onImage Is told of each later image. */
 export function meshesOf(parts: readonly Part[], onImage: () => void = () => undefined): Group {
-  const group = new Group();
+  const [group, textures] = [new Group(), new Map<Uint8Array, Promise<Texture | undefined>>()];
   for (const { image, glows, ...attributes } of parts) {
     const geometry = new BufferGeometry();
     for (const [name, values] of Object.entries(attributes))
@@ -31,16 +32,26 @@ export function meshesOf(parts: readonly Part[], onImage: () => void = () => und
     if (image === undefined) continue;
     let isFreed = false;
     material.addEventListener("dispose", () => (isFreed = true));
-    const paint = (bitmap: ImageBitmap): void => {
-      if (isFreed) return bitmap.close();
-      const settings = { colorSpace: SRGBColorSpace, wrapS: RepeatWrapping, wrapT: RepeatWrapping, needsUpdate: true };
-      Object.assign(material, { map: Object.assign(new Texture(bitmap), settings), needsUpdate: true });
-    };
-    void createImageBitmap(new Blob([image as BlobPart]))
-      .then(paint, () => undefined)
-      .then(onImage);
+    const texture = textures.get(image) ?? textureOf(image).catch(() => undefined);
+    textures.set(image, texture);
+    void texture.then((map) => {
+      if (isFreed) (map?.image as ImageBitmap | undefined)?.close();
+      else if (map) Object.assign(material, { map, needsUpdate: true });
+      onImage();
+    });
   }
   return group;
+}
+
+async function textureOf(image: Uint8Array): Promise<Texture> {
+  let bitmap = await createImageBitmap(new Blob([image as BlobPart]));
+  // At their full size the images of 25 parcels could take a gigabyte.
+  if (matchMedia("(pointer: coarse)").matches && Math.max(bitmap.width, bitmap.height) > PHONE_SIDE) {
+    const whole = bitmap;
+    bitmap = await createImageBitmap(whole, { resizeWidth: PHONE_SIDE, resizeHeight: PHONE_SIDE }).finally(() => whole.close());
+  }
+  const settings = { colorSpace: SRGBColorSpace, wrapS: RepeatWrapping, wrapT: RepeatWrapping, needsUpdate: true };
+  return Object.assign(new Texture(bitmap), settings);
 }
 
 /** Makes the meshes of one of the page's own models. */

@@ -11,7 +11,7 @@ import { parseAmount } from "../../ui/text";
 import { ActionForm, Failure, useAction } from "../../ui/useAction";
 import { readModels } from "../models/readModels";
 import { pictureOf } from "../view/picture";
-import { limitsOf, publishWork, sendFiles, unsentOf } from "./publishWork";
+import { keepFiles, limitsOf, publishWork, sendFiles, unsentOf } from "./publishWork";
 import { chosenBytes } from "./works";
 import { KINDS } from "./WorksPage";
 
@@ -27,14 +27,13 @@ function Publish({ holder }: HolderProps) {
   const unsent = useReading(`unsent ${holder.address}`, () => unsentOf(holder)).value;
   return (
     <div class="column">
-      {unsent && (
-        <ActionForm
-          label={t("Upload it now")}
-          action={() => sendFiles(holder, unsent).then(() => t("Everybody can see it now"))}
-        >
-          <p class="note">{t("Your last work is published, but its files are only in this browser.")}</p>
-        </ActionForm>
-      )}
+      {unsent?.map((work) => (
+        <div key={work.uri} class="note">
+          <p>{t("The files of {name} are only in this browser.", { name: work.name })}</p>
+          <ActionForm label={t("Upload it now")} action={() => sendFiles(holder, work).then(() => t("Everybody can see it now"))} />
+          <ActionForm look="plain" label={t("Discard")} action={() => keepFiles(holder, work, false)} />
+        </div>
+      ))}
       <Form holder={holder} />
     </div>
   );

@@ -10,7 +10,7 @@ import { currentHolder, requireHolder } from "../../account/holder";
 import { SiteFrame } from "../../account/HolderFrame";
 import { currentSite } from "../../chain/currentSite";
 import type { Site } from "../../chain/site";
-import { transact } from "../../chain/transact";
+import { transact, type Holder } from "../../chain/transact";
 import { useReading } from "../../shell/readings";
 import { AmountField } from "../../ui/fields";
 import { Icon } from "../../ui/Icon";
@@ -20,6 +20,7 @@ import { showSheet } from "../../ui/Sheet";
 import { amountText, isSameAddress, parseAmount, shortHex } from "../../ui/text";
 import { ActionForm } from "../../ui/useAction";
 import { buyWork, worldOf } from "../deeds/contracts";
+import { sidesOf } from "../models/glb";
 import { UNPLACED, WEARABLE, readModels } from "../models/readModels";
 import { useOwnWorks, withMetadata, type ListedWork } from "./works";
 
@@ -102,8 +103,10 @@ function Tile({
   const { name, model } = work;
   const left = BigInt(cap) - BigInt(sold);
   const buy = async (): Promise<string> => {
-    if (model) await (await import("../deeds/door")).requireOpenable(undefined, model);
-    await buyWork(await requireHolder(), BigInt(id), name);
+    const pay = (holder: Holder) => buyWork(holder, BigInt(id), name, BigInt(price));
+    // A locked work is paid once its key host has answered; any other once its file has come.
+    if (model) await (await import("../deeds/door")).modelOf(undefined, model, pay);
+    if (!model?.lock) await pay(await requireHolder());
     return t("{name} is yours", { name });
   };
   const facts = [
@@ -123,7 +126,8 @@ function Tile({
           <bdi>{work.description}</bdi>
         </p>
         <p>{facts.filter(Boolean).join(" · ")}</p>
-        {!isOwn && left > 0n && (
+        {!isOwn && model === undefined && <p>{t("Sold at its door, for {price}.", { price: amountText(BigInt(price), site.cos) })}</p>}
+{!isOwn && model && left > 0n && (
           <ActionForm
             look="primary"
             label={t("Buy for {price}", { price: amountText(BigInt(price), site.cos) })}
@@ -153,7 +157,11 @@ function Picture({
   readonly listed: ListedWork;
 }) {
   const draw = async (): Promise<string | undefined> => {
-    if (picture) return `/files/${picture.cid}`;
+    if (picture) {
+      const { buffer, byteOffset, length } = await fetchFile({ origins: [site.server.origin] }, picture);
+      const isSmall = sidesOf(new DataView(buffer, byteOffset, length))?.every((side) => side <= UNPLACED.imageSide);
+      return isSmall ? `/files/${picture.cid}` : undefined;
+    }
     if (model === undefined || model.lock) return undefined;
     if (model.size > WEARABLE.BYTES) return undefined;
     const bytes = await fetchFile({ origins: [site.server.origin] }, model);

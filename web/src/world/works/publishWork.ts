@@ -1,14 +1,16 @@
 import { decodeBase64 } from "ethers";
-import { del, get, set } from "idb-keyval";
-import { WORLD } from "../../../../protocol/abi/world";
-import { fileIdOf } from "../../../../protocol/files/cid";
+import { get, update } from "idb-keyval";
+import type { Page } from "../../../../protocol/api/indexApi";
+import type { IndexedWork } from "../../../../protocol/api/worldApi";
+import { fileIdOf } from "../../../../protocol/files/blocks";
 import { MOST_BYTES, jsonFile, type Work } from "../../../../protocol/world/scene";
 import { LOCK_BYTES } from "../../../../sdk/relay/lock";
-import { HolderError } from "../../chain/holderError";
+import { ask } from "../../../../sdk/site/server";
+import { HolderError, asReverted, mayHaveGone } from "../../chain/holderError";
 import { transact, type Holder } from "../../chain/transact";
 import { t } from "../../ui/language";
-import { amountText, isSameAddress } from "../../ui/text";
-import { worldOf } from "../deeds/contracts";
+import { amountText } from "../../ui/text";
+import { assetsOf, worldOf } from "../deeds/contracts";
 import { lockWith } from "../deeds/door";
 import { upload } from "../deeds/upload";
 import { UNPLACED, WEARABLE, type Limits } from "../models/readModels";
@@ -24,9 +26,13 @@ export interface NewWork extends Pick<Work, "kind" | "name" | "description"> {
   readonly price: bigint;
 }
 
-/** The files of a work that the chain names, until a host has them. */
+/** The files of a work from before its transaction until a host has them. @property files Metadata first. */
 interface Unsent {
-  readonly id: bigint;
+  readonly name: string;
+  /** The id that it has unless somebody else publishes first. */
+  readonly expected: bigint;
+  readonly isLocked: boolean;
+  readonly uri: string;
   readonly files: readonly Uint8Array[];
 }
 
@@ -34,13 +40,31 @@ export const limitsOf = (kind: Work["kind"]): Limits =>
   kind === "wearable" ? WEARABLE : { ...UNPLACED, BYTES: UNPLACED.BYTES - LOCK_BYTES };
 
 const keyOf = ({ site, address }: Holder): string => `work ${site.network.id} ${address}`;
-export const unsentOf = (holder: Holder): Promise<Unsent | undefined> =>
-  get<Unsent>(keyOf(holder)).catch(() => undefined);
+export const unsentOf = async (holder: Holder): Promise<readonly Unsent[]> =>
+  (await get<readonly Unsent[]>(keyOf(holder)).catch(() => undefined)) ?? [];
 
-/** Uploads a published work's files, and then forgets them. */
-export async function sendFiles(holder: Holder, { id, files }: Unsent): Promise<void> {
-  await upload(files, { work: id });
-  await del(keyOf(holder)).catch(() => undefined);
+/** Keeps a work's files in this browser, or forgets them. */
+export const keepFiles = (holder: Holder, work: Unsent, isKept: boolean): Promise<void> =>
+  update<readonly Unsent[]>(keyOf(holder), (all = []) => [...all.filter(({ uri }) => uri !== work.uri), ...(isKept ? [work] : [])]).catch(() => undefined);
+
+/** Finds a work on the chain, uploads its files, and then forgets them. */
+export async function sendFiles(holder: Holder, work: Unsent): Promise<void> {
+  const { site, address } = holder;
+  const isIt = async (id: bigint): Promise<boolean> =>
+    (await assetsOf(site).read<string>("uri", [id]).catch(asReverted)) === work.uri;
+  let id = work.expected;
+  if (!(await isIt(id))) {
+    const { rows } = await ask<Page<IndexedWork>>(site.server, `/api/works?maker=${address.toLowerCase()}`);
+    const found = rows.find(({ uri }) => uri === work.uri);
+    if (found === undefined) throw new HolderError("NOT_YET", t("It is not on the chain yet. Try again in a moment."));
+    id = BigInt(found.id);
+  }
+  // The holders of that other work would get the key. Without its files no page offers this one.
+  const isOutrun = work.isLocked && id !== work.expected;
+  if (!isOutrun) await upload(work.files, { work: id });
+  await keepFiles(holder, work, false);
+  if (isOutrun)
+    throw new HolderError("OUTRUN", t("Somebody published at the same moment, so the lock would be wrong. Nothing was uploaded: publish it again."));
 }
 
 /** Publishes a work, and uploads its files. */
@@ -59,30 +83,20 @@ export async function publishWork(holder: Holder, given: NewWork): Promise<void>
     ...{ kind, name, description, ...(picture && { picture: fileIdOf(picture) }) },
     ...(model && { model: { ...fileIdOf(model), ...(locked && { lock: locked.lock }) } }),
   });
-  const { hash } = await transact(holder, {
+  const files = [metadata, model, picture].filter((each) => each !== undefined);
+  const work = { name, expected, isLocked: locked !== undefined, uri: `ipfs://${fileIdOf(metadata).cid}`, files };
+  await keepFiles(holder, work, true);
+  await transact(holder, {
     label: t("Publish {name}", { name }),
-    call: world.call("publish", [`ipfs://${fileIdOf(metadata).cid}`, ...terms]),
+    call: world.call("publish", [work.uri, ...terms]),
     terms: {
       when: t("Anybody can buy it for {price}. Only its price can change later.", {
         price: amountText(price, site.cos),
       }),
     },
+  }).catch(async (error: unknown) => {
+    await keepFiles(holder, work, mayHaveGone(error) || !(error instanceof HolderError));
+    throw error;
   });
-  const { logs } = await site.home.rpc<{ logs: { topics: string[]; address: string }[] }>(
-    "eth_getTransactionReceipt",
-    hash,
-  );
-  const priced = logs.find(
-    (log) => isSameAddress(log.address, world.address) && log.topics[0] === WORLD.getEvent("WorkPriced")?.topicHash,
-  );
-  const id = BigInt(priced?.topics[1] ?? 0);
-  // The holders of that other work would get the key. Without its files no page offers this one.
-  if (locked && id !== expected)
-    throw new HolderError(
-      "OUTRUN",
-      t("Somebody published at the same moment, so the lock would be wrong. Nothing was uploaded: publish it again."),
-    );
-  const unsent = { id, files: [metadata, model, picture].filter((each) => each !== undefined) };
-  await set(keyOf(holder), unsent).catch(() => undefined);
-  await sendFiles(holder, unsent);
+  await sendFiles(holder, work);
 }

@@ -26,7 +26,9 @@ export async function withMetadata({ server }: Site, rows: readonly IndexedWork[
     const cid = row.isBlocked ? undefined : cidIn(row.uri);
     const bytes = cid && (await fetchBlock({ origins: [server.origin] }, cid, MOST_BYTES.json).catch(() => undefined));
     const work = bytes && parseFile(workSchema, bytes);
-    return work ? [{ ...row, work }] : [];
+    // A buyer must be able to open what it buys.
+    const isWhole = work && (work.kind === "ticket" || (work.model && (work.model.lock?.item ?? row.id) === row.id));
+    return work && isWhole ? [{ ...row, work }] : [];
   };
   return (await Promise.all(rows.map(read))).flat();
 }
@@ -37,9 +39,9 @@ export async function readWork(site: Site, id: string): Promise<ListedWork | und
   return (await withMetadata(site, row ? [row] : []))[0];
 }
 
-/** Returns the ids of an account's items on both layers. @param ids Those to look for on layer 1; default: all that the index knows. */
-export async function heldItems({ site, address }: Holder, ids?: readonly string[]): Promise<readonly string[]> {
-  const named = ids ?? (await itemIdsOf(site, address)).rows;
+/** Returns the ids of an account's items on both layers. */
+export async function heldItems({ site, address }: Holder): Promise<readonly string[]> {
+  const named = (await itemIdsOf(site, address)).rows;
   const [amounts, inPlay] = await Promise.all([
     assetsOf(site).read<readonly bigint[]>("balanceOfBatch", [named.map(() => address), named]),
     readItems(address.toLowerCase()).catch(() => []),
