@@ -226,7 +226,7 @@ describe("A newcomer with nothing but a phone's browser", () => {
   });
 });
 
-/** It moves the home chain's clock by a week, and leaves the validators to themselves. */
+/** It moves the home chain's clock by a week, which layer 2 does not survive, so it is the last one. */
 describe("A complaint", () => {
   it("is filed, answered, and upheld by the arbiter a week later; the host then refuses the file", async () => {
     const [browser, local] = await Promise.all([startBrowser(), playground()]);
@@ -251,6 +251,8 @@ describe("A complaint", () => {
       await page.locator(".statement").getByText("Here is the proof.").waitFor(SLOW);
       await expectAccessible(page);
 
+      // They would freeze a layer 2 that seems silent for a week, at any moment of what follows.
+      for (const relayer of local.network.relayers) relayer.signal("SIGSTOP");
       await home.node.rpc("evm_increaseTime", [7 * 86_400]);
       await home.node.rpc("evm_mine");
       const wallet = await new InstalledWallet(arbiter.context, local.network).install("Own");
@@ -268,6 +270,7 @@ describe("A complaint", () => {
       await button(page, "Appeal for 100 COS").waitFor();
       for (const person of [plaintiff, arbiter]) await person.leave();
     } finally {
+      for (const relayer of local.network.relayers) relayer.signal("SIGCONT");
       await browser.close();
     }
   });
