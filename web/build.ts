@@ -26,9 +26,16 @@ async function buildPages(): Promise<void> {
     logLevel: "warn",
     oxc: { jsx: { runtime: "automatic", importSource: "preact" } },
     // The content security policy forbids data URLs.
-    build: { outDir: DRAFT, emptyOutDir: true, target: "es2022", assetsInlineLimit: 0, reportCompressedSize: false, chunkSizeWarningLimit: 700,
-// In one file it compresses better.
-rolldownOptions: { output: { codeSplitting: { groups: [{ name: "three", test: /node_modules.three./ }] } } } },
+    build: {
+      outDir: DRAFT,
+      emptyOutDir: true,
+      target: "es2022",
+      assetsInlineLimit: 0,
+      reportCompressedSize: false,
+      chunkSizeWarningLimit: 700,
+      // In one file it compresses better.
+      rolldownOptions: { output: { codeSplitting: { groups: [{ name: "three", test: /node_modules.three./ }] } } },
+    },
   });
   writeFileSync(join(DRAFT, PAGE_PATHS_FILE), JSON.stringify(["/", ...Object.keys(ROUTES)]));
   await compress();

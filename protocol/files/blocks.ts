@@ -16,4 +16,3 @@ export const fileIdOf = (file: Uint8Array): FileId => ({
   cid: (blocksOf(file).at(-1) as Block).cid,
   size: file.length,
 });
-

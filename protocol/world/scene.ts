@@ -35,7 +35,8 @@ export type Model = v.InferOutput<v.ObjectSchema<typeof model, undefined>>;
 /** Schema of a parcel's scene. Its origin is the parcel's centre; x points east, y up, z south. */
 export const sceneSchema = v.object({
   name: text(MOST.name),
-  models: v.pipe(v.array(
+  models: v.pipe(
+    v.array(
       v.object({
         ...model,
         at: v.tuple([across, between(0, 32), across]),
@@ -44,7 +45,9 @@ export const sceneSchema = v.object({
         /** Default 1. */
         scale: v.optional(between(0.0001, 1_000)),
       }),
-    ), v.maxLength(MOST.models)),
+    ),
+    v.maxLength(MOST.models),
+  ),
   /** Tables, by their games' numbers in `GameRegistry`, at x and z. */
   tables: v.pipe(v.array(v.object({ game: whole(1), at: v.tuple([across, across]) })), v.maxLength(MOST.tables)),
 });

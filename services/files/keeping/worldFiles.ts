@@ -113,7 +113,11 @@ export class WorldFiles {
     });
   }
 
-  private async parse<Value>(kind: string, schema: GenericSchema<unknown, Value>, cid: string): Promise<Value | undefined> {
+  private async parse<Value>(
+    kind: string,
+    schema: GenericSchema<unknown, Value>,
+    cid: string,
+  ): Promise<Value | undefined> {
     if ((this.store.sizes.get(cid) ?? Infinity) > MOST_BYTES.json) return undefined;
     const known = this.parsed.get(kind + cid);
     const bytes = known ? undefined : await this.store.block(cid);

@@ -37,7 +37,6 @@ describe("The world", () => {
     [ada, bob] = [people[0].page, people[1].page];
     for (const page of [ada, bob]) await page.addInitScript(COUNT_DRAWING);
   });
-  afterEach(async function () { if (this.currentTest?.state === "failed") { await picture(ada, "fail-ada"); await picture(bob, "fail-bob"); } }); // DEBUG
   after(() => Promise.all(people.map((each) => each.leave())).finally(() => browser.close()));
 
   it("opens without an account, with at most 200 kB of code before its first parcel", async () => {
@@ -53,7 +52,7 @@ describe("The world", () => {
     const sizes = ["/index.html", ...paths.filter((path) => /\.(js|css)$/.test(path))].map(
       (path) => readFileSync(join(__dirname, "../../../web/dist", `${path}.gz`)).length,
     );
-    const kB = sizes.reduce((sum, bytes) => sum + bytes) / 1_000;
+    const kB = sizes.reduce((sum, bytes) => sum + bytes) / 1_024;
     console.log(`      ${kB.toFixed(1)} kB gz of page, script and style`);
     release();
     await bob.unrouteAll({ behavior: "wait" });

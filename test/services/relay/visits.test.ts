@@ -124,19 +124,21 @@ describe("A visit of the world", () => {
     await ann.visit.vouch(holder.address, async ({ domain, types, message }) => {
       return (copied = await holder.signTypedData(domain, types, message));
     });
-    const key = await ann.visit.keyOf({ keyHost }, file);
+    const key = await ann.visit.keyOf({ item: "7", keyHost }, file);
     expect(await unlockFile(file, key)).to.deep.equal(CONTENT);
     const damaged = file.map((byte, at) => (at === file.length - 1 ? byte ^ 1 : byte));
     expect(await codeOf(unlockFile(damaged, key))).to.equal("BAD_LOCK");
 
     await bob.visit.vouch(holder.address, async () => copied);
-    expect(await codeOf(bob.visit.keyOf({ keyHost }, file))).to.equal("NOT_VOUCHED");
+    expect(await codeOf(bob.visit.keyOf({ item: "7", keyHost }, file))).to.equal("NOT_VOUCHED");
     await vouch(bob.visit, stranger);
-    expect(await codeOf(bob.visit.keyOf({ keyHost }, file))).to.equal("NOT_HELD");
+    expect(await codeOf(bob.visit.keyOf({ item: "7", keyHost }, file))).to.equal("NOT_HELD");
     const dearer = await lockFile(CONTENT, { item: "8", keyHost });
-    expect(await codeOf(ann.visit.keyOf({ keyHost }, dearer))).to.equal("NOT_HELD");
+    expect(await codeOf(ann.visit.keyOf({ item: "8", keyHost }, dearer))).to.equal("NOT_HELD");
+    // A scene that names another ticket than the sealed one sells none.
+    expect(await codeOf(bob.visit.keyOf({ item: "7", keyHost }, dearer))).to.equal("BAD_LOCK");
     const foreign = await lockFile(CONTENT, { item: "7", keyHost: bob.visit.key });
-    expect(await codeOf(ann.visit.keyOf({ keyHost }, foreign))).to.equal("BAD_LOCK");
+    expect(await codeOf(ann.visit.keyOf({ item: "7", keyHost }, foreign))).to.equal("BAD_LOCK");
   });
 
   it("reaches a key host that has joined from home, under its lasting key", async () => {

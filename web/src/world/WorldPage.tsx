@@ -38,7 +38,7 @@ export function WorldPage() {
 function Visit({ contract }: { readonly contract: string | undefined }) {
   const { at, sit } = useLocation().query;
   const world = useMemo(() => new World([server.origin], parseCell(at)), []);
-  const here = keyOf(world.land.here.value);
+  const [here, account] = [keyOf(world.land.here.value), remembered.value?.address];
   useEffect(() => {
     if (sit) return;
     document.title = `${t("World")} · COS GameNet`;
@@ -50,12 +50,15 @@ function Visit({ contract }: { readonly contract: string | undefined }) {
       timer = undefined;
       void world.land.refresh();
     };
-    const end = contract && onChange(contract, () => (timer ??= setTimeout(refresh, REFRESH_MS)));
+    // A sale is no event of the world's contract, but names its two accounts.
+    const ends = [contract, account].map(
+      (topic) => topic && onChange(topic, () => (timer ??= setTimeout(refresh, REFRESH_MS))),
+    );
     return () => {
       clearTimeout(timer);
-      if (end) end();
+      for (const end of ends) if (end) end();
     };
-  }, []);
+  }, [account]);
   const menu = <ActionForm label={t("More")} action={async () => (await import("./deeds/menu")).showMenu(world)} />;
   return (
     <>

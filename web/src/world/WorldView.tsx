@@ -106,7 +106,9 @@ function open(world: World, canvas: HTMLCanvasElement): () => void {
     if (land.isSilent.peek()) void land.refresh();
     if (isBusy) return;
     isBusy = true;
-    void complete().catch(() => undefined).then(() => (isBusy = false));
+    void complete()
+      .catch(() => undefined)
+      .then(() => (isBusy = false));
   };
   attempt();
   const timer = setInterval(attempt, SILENT_MS);

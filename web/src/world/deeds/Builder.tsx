@@ -37,7 +37,11 @@ export function Builder({ world, onEnd }: BuilderProps) {
       <section class="panel" aria-label={t("Build")}>
         <Failure problem={problem.value} />
         <button onClick={onEnd}>{t("Later")}</button>
-        <button onClick={async () => ([draft.value, problem.value] = [await Draft.open(world, requireNetwork().id, true), undefined])}>
+        <button
+          onClick={async () =>
+            ([draft.value, problem.value] = [await Draft.open(world, requireNetwork().id, true), undefined])
+          }
+        >
           {t("Begin with an empty parcel")}
         </button>
       </section>
@@ -74,7 +78,10 @@ function Tools({ world, draft, onEnd }: BuilderProps & { readonly draft: Draft }
   };
   return (
     <section class="panel builder" aria-label={t("Build")}>
-      <Palette {...{ world, onModel, onTable }} works={works.filter(({ isHeld, work }) => isHeld || !work.model?.lock)} />
+      <Palette
+        {...{ world, onModel, onTable }}
+        works={works.filter(({ isHeld, work }) => isHeld || !work.model?.lock)}
+      />
       <Piece {...{ world, draft, chosen, run }} tickets={works.filter(({ work }) => work.kind === "ticket")} />
       <Failure problem={problem} />
       <div>

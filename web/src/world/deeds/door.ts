@@ -56,7 +56,11 @@ const download = (model: Model): Promise<Uint8Array> =>
  * Returns a model's GLB file, opened if it is locked. @param buy Gets the ticket. It is called only after the key host has
  * read the lock, and has said that nothing but this ticket is missing.
  */
-export async function modelOf(given: Visit | undefined, model: Model, buy?: (holder: Holder) => Promise<void>): Promise<Uint8Array> {
+export async function modelOf(
+  given: Visit | undefined,
+  model: Model,
+  buy?: (holder: Holder) => Promise<void>,
+): Promise<Uint8Array> {
   const [file, { lock }] = [await download(model), model];
   if (lock === undefined) return file;
   const holder = await requireHolder();
@@ -68,7 +72,8 @@ export async function modelOf(given: Visit | undefined, model: Model, buy?: (hol
       } catch (error) {
         if (asked === ASKINGS || (error as RelayError).code !== "NOT_HELD") throw error;
         // The key host may not have seen an earlier purchase yet.
-        if (asked === 1 && buy && (await assetsOf(holder.site).read("balanceOf", [holder.address, lock.item])) === 0n) await buy(holder);
+        if (asked === 1 && buy && (await assetsOf(holder.site).read("balanceOf", [holder.address, lock.item])) === 0n)
+          await buy(holder);
         else await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
       }
     }

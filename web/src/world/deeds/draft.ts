@@ -85,10 +85,18 @@ export class Draft {
    */
   static async open(world: World, network: string, isEmpty = false): Promise<Draft> {
     const cell = world.land.here.value;
-    const [name, file] = [`draft ${network} ${keyOf(cell)}`, isEmpty ? undefined : world.land.grid.value?.get(keyOf(cell))?.scene];
+    const [name, file] = [
+      `draft ${network} ${keyOf(cell)}`,
+      isEmpty ? undefined : world.land.grid.value?.get(keyOf(cell))?.scene,
+    ];
     const kept = await get<Kept>(name).catch(() => undefined);
     const published = kept ? undefined : file && parseFile(sceneSchema, await world.land.download(file));
-    const draft = new Draft(world, cell, name, kept ?? { scene: published ?? { name: "", models: [], tables: [] }, files: new Map() });
+    const draft = new Draft(
+      world,
+      cell,
+      name,
+      kept ?? { scene: published ?? { name: "", models: [], tables: [] }, files: new Map() },
+    );
     const scene = draft.scene.value;
     world.draft.value = { cell, ...(await readScene(scene, world.land.load).catch(() => ({ scene }))) };
     return draft;

@@ -67,7 +67,8 @@ export async function askHosts<Value>(
 ) {
   for (const origin of origins) {
     try {
-      return v.parse(schema, 
+      return v.parse(
+        schema,
         JSON.parse(new TextDecoder().decode((await readAtMost(origin + path, most, {})) as Uint8Array)),
       );
     } catch {

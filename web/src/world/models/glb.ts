@@ -100,7 +100,11 @@ export class Glb {
 
   private view(index: number): DataView {
     const { byteOffset = 0, byteLength } = entry(this.json.bufferViews, index);
-    const { buffer, byteOffset: first, length } = this.binary.subarray(natural(byteOffset), byteOffset + natural(byteLength));
+    const {
+      buffer,
+      byteOffset: first,
+      length,
+    } = this.binary.subarray(natural(byteOffset), byteOffset + natural(byteLength));
     return new DataView(buffer, first, length);
   }
 }

@@ -76,7 +76,8 @@ export class Talk {
   async say(text: string): Promise<void> {
     this.hear({ key: this.visit.key }, text);
     const near = this.others.peek().length;
-    if ((await this.visit.say(text)) < near) this.hear({ key: this.visit.key }, t("(Not everybody got that. Wait a moment.)"));
+    if ((await this.visit.say(text)) < near)
+      this.hear({ key: this.visit.key }, t("(Not everybody got that. Wait a moment.)"));
   }
 
   /** Hides a visitor's words for the rest of the visit, also under a new key if it shows its account. */
@@ -121,7 +122,10 @@ export class Talk {
     };
     void wornUri(this.relay, account, wears)
       .then(async (uri = "") => settle({ parts: (await readWearable(this.world.land, uri))?.parts }))
-      .then(() => (isOwn ? 0 : LOOK_UP_MS), () => (settle({ wears: "" }), LOOK_UP_MS))
+      .then(
+        () => (isOwn ? 0 : LOOK_UP_MS),
+        () => (settle({ wears: "" }), LOOK_UP_MS),
+      )
       .then((pause) => setTimeout(() => settle({ loading: false }), pause));
     return undefined;
   }

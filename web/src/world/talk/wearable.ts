@@ -6,9 +6,7 @@ import { WEARABLE, readModels, type Part } from "../models/readModels";
 
 const itemSchema = v.object({
   name: v.string(),
-  model: v.optional(
-    v.object({ cid: v.pipe(v.string(), v.regex(CID)), size: whole(1, WEARABLE.BYTES) }),
-  ),
+  model: v.optional(v.object({ cid: v.pipe(v.string(), v.regex(CID)), size: whole(1, WEARABLE.BYTES) })),
 });
 const manifestSchema = v.object({ items: v.array(v.object({ ...itemSchema.entries, number: whole() })) });
 

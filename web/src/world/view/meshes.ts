@@ -48,7 +48,9 @@ async function textureOf(image: Uint8Array): Promise<Texture> {
   // At their full size the images of 25 parcels could take a gigabyte.
   if (matchMedia("(pointer: coarse)").matches && Math.max(bitmap.width, bitmap.height) > PHONE_SIDE) {
     const whole = bitmap;
-    bitmap = await createImageBitmap(whole, { resizeWidth: PHONE_SIDE, resizeHeight: PHONE_SIDE }).finally(() => whole.close());
+    bitmap = await createImageBitmap(whole, { resizeWidth: PHONE_SIDE, resizeHeight: PHONE_SIDE }).finally(() =>
+      whole.close(),
+    );
   }
   const settings = { colorSpace: SRGBColorSpace, wrapS: RepeatWrapping, wrapT: RepeatWrapping, needsUpdate: true };
   return Object.assign(new Texture(bitmap), settings);

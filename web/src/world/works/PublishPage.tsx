@@ -30,7 +30,10 @@ function Publish({ holder }: HolderProps) {
       {unsent?.map((work) => (
         <div key={work.uri} class="note">
           <p>{t("The files of {name} are only in this browser.", { name: work.name })}</p>
-          <ActionForm label={t("Upload it now")} action={() => sendFiles(holder, work).then(() => t("Everybody can see it now"))} />
+          <ActionForm
+            label={t("Upload it now")}
+            action={() => sendFiles(holder, work).then(() => t("Everybody can see it now"))}
+          />
           <ActionForm look="plain" label={t("Discard")} action={() => keepFiles(holder, work, false)} />
         </div>
       ))}

@@ -126,8 +126,10 @@ function Tile({
           <bdi>{work.description}</bdi>
         </p>
         <p>{facts.filter(Boolean).join(" · ")}</p>
-        {!isOwn && model === undefined && <p>{t("Sold at its door, for {price}.", { price: amountText(BigInt(price), site.cos) })}</p>}
-{!isOwn && model && left > 0n && (
+        {!isOwn && model === undefined && (
+          <p>{t("Sold at its door, for {price}.", { price: amountText(BigInt(price), site.cos) })}</p>
+        )}
+        {!isOwn && model && left > 0n && (
           <ActionForm
             look="primary"
             label={t("Buy for {price}", { price: amountText(BigInt(price), site.cos) })}

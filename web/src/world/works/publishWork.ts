@@ -45,7 +45,10 @@ export const unsentOf = async (holder: Holder): Promise<readonly Unsent[]> =>
 
 /** Keeps a work's files in this browser, or forgets them. */
 export const keepFiles = (holder: Holder, work: Unsent, isKept: boolean): Promise<void> =>
-  update<readonly Unsent[]>(keyOf(holder), (all = []) => [...all.filter(({ uri }) => uri !== work.uri), ...(isKept ? [work] : [])]).catch(() => undefined);
+  update<readonly Unsent[]>(keyOf(holder), (all = []) => [
+    ...all.filter(({ uri }) => uri !== work.uri),
+    ...(isKept ? [work] : []),
+  ]).catch(() => undefined);
 
 /** Finds a work on the chain, uploads its files, and then forgets them. */
 export async function sendFiles(holder: Holder, work: Unsent): Promise<void> {
@@ -64,7 +67,10 @@ export async function sendFiles(holder: Holder, work: Unsent): Promise<void> {
   if (!isOutrun) await upload(work.files, { work: id });
   await keepFiles(holder, work, false);
   if (isOutrun)
-    throw new HolderError("OUTRUN", t("Somebody published at the same moment, so the lock would be wrong. Nothing was uploaded: publish it again."));
+    throw new HolderError(
+      "OUTRUN",
+      t("Somebody published at the same moment, so the lock would be wrong. Nothing was uploaded: publish it again."),
+    );
 }
 
 /** Publishes a work, and uploads its files. */
