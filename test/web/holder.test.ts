@@ -358,8 +358,9 @@ describe("A holder, by the pages' code", () => {
       royaltyBps: 0,
       uri: "",
     };
-    const id = await assets.connect(user).defineItem.staticCall(4, item);
-    await assets.connect(user).defineItem(4, item);
+    const game = await registry.gameCount();
+    const id = await assets.connect(user).defineItem.staticCall(game, item);
+    await assets.connect(user).defineItem(game, item);
     await assets.connect(user).mint(holder.address, id, 3);
     const move = async () => moveAll(holder, FRIEND, await belongingsOn(scene.site, scene.site.home, holder.address));
     expect(await move()).to.have.length(2);

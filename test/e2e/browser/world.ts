@@ -4,7 +4,7 @@ import type { Page } from "playwright-core";
 /** Chromium draws on the processor where there is no GPU, but only when it is asked to. */
 export const WEBGL = ["--enable-unsafe-swiftshader"];
 
-/** What a page has done with WebGL. */
+/** Counts of a page's use of WebGL. */
 export interface Drawing {
   readonly frames: number;
   /** Buffers and textures that exist. */

@@ -27,10 +27,13 @@ const ASKS = /hardhat (deploy|fund|validator:register|qcp:rotate)|site -- run/;
 /** Nothing listens beyond this machine, and its trusted certificates stay as they are. */
 const CADDY_OPTIONS = "default_bind 127.0.0.1\nskip_install_trust\nauto_https disable_redirects";
 
-/** Returns the first of six free ports in a row, below those that the system hands out. */
+/** More ports than a site takes. */
+const SITE_PORTS = 16;
+
+/** Returns the first of a site's free ports in a row, below those that the system hands out. */
 async function freePorts(from: number): Promise<number> {
-  for (let first = from; ; first += 6) {
-    const wanted = [0, 1, 2, 3, 4, 5].map((offset) => first + offset);
+  for (let first = from; ; first += SITE_PORTS) {
+    const wanted = Array.from({ length: SITE_PORTS }, (_, offset) => first + offset);
     if (`${await Promise.all(wanted.map((port) => freePort(port)))}` === `${wanted}`) return first;
   }
 }
@@ -89,7 +92,7 @@ describe("The commands of docs/launch.md, on the rehearsal's chain", function ()
     writeFileSync(join(folder, "password"), "secret", { mode: 0o600 });
     await writeKeystore(join(folder, "wallet.json"), wallet.privateKey, "secret", { light: true });
     first = await freePorts(21_000);
-    second = await freePorts(first + 6);
+    second = await freePorts(first + SITE_PORTS);
     Object.assign(variables, {
       ...{ BSC_TESTNET_RPC: rpc, KEYSTORE: "wallet.json", KEYSTORE_PASSWORD_FILE: "password" },
       ...{ DOMAIN: `play.localhost:${await freePort()}`, SITES: `127.0.0.1:${second} 127.0.0.1:${first}` },

@@ -1,9 +1,23 @@
-import { useComputed, useSignal } from "@preact/signals";
+import { useComputed, useSignal, type ReadonlySignal } from "@preact/signals";
 import { MOST_CHAT } from "../../../../protocol/world/relay";
 import { t } from "../../ui/language";
-import type { Talk } from "./talk";
 
-export const ChatLog = ({ talk }: { readonly talk: Talk }) => (
+export interface Line {
+  readonly key: string;
+  readonly name: string;
+  readonly text: string;
+}
+
+interface Conversation {
+  readonly visit: { readonly key: string };
+  readonly lines: ReadonlySignal<readonly Line[]>;
+  readonly others: ReadonlySignal<readonly unknown[]>;
+  readonly isConnected: ReadonlySignal<boolean>;
+  say(text: string): Promise<void>;
+  mute(key: string): void;
+}
+
+export const ChatLog = ({ talk }: { readonly talk: Conversation }) => (
   <ul class="world-log" aria-live="polite" aria-label={t("Chat")}>
     {talk.lines.value.map((line) => (
       <li key={line}>
@@ -19,7 +33,7 @@ export const ChatLog = ({ talk }: { readonly talk: Talk }) => (
   </ul>
 );
 
-export function ChatForm({ talk }: { readonly talk: Talk }) {
+export function ChatForm({ talk }: { readonly talk: Conversation }) {
   const [typed, count] = [useSignal(""), useComputed(() => talk.others.value.length).value];
   const isConnected = talk.isConnected.value;
   const submit = (event: Event): void => {

@@ -1,25 +1,28 @@
-import { effect, signal } from "@preact/signals";
+import { effect, signal, type ReadonlySignal } from "@preact/signals";
+import type { Pose } from "../../../../protocol/world/relay";
 import { relayInfo, wornUri } from "../../../../sdk/relay/relayInfo";
 import type { Visitor } from "../../../../sdk/relay/sight";
 import { joinRelay, type Visit } from "../../../../sdk/relay/visit";
 import { t } from "../../ui/language";
 import { shortHex } from "../../ui/text";
+import type { Land } from "../land/land";
 import type { Part } from "../models/readModels";
-import type { World } from "../world";
-import { ChatForm, ChatLog } from "./Chat";
+import type { Town } from "../view/town";
+import { ChatForm, ChatLog, type Line } from "./Chat";
 import { readWearable } from "./wearable";
 
 /** Lines that are shown, and the time for which each is. */
 const [MOST_LINES, LINE_MS] = [4, 30_000];
-/** Least time between two look-ups for one visitor: the relay answers few. */
+/** Least time between two requests for one visitor's wearable: the relay answers few. */
 const LOOK_UP_MS = 15_000;
 /** Wearables that are kept. A visitor who changes its own all the time fills only one place. */
 const MOST_WORN = 64;
 
-export interface Line {
-  readonly key: string;
-  readonly name: string;
-  readonly text: string;
+/** The visit in which one talks. */
+interface Surroundings {
+  readonly land: Land;
+  readonly pose: ReadonlySignal<Pose>;
+  readonly town: ReadonlySignal<Town | undefined>;
 }
 
 /** The account that a visitor shows, and the item that it wears. */
@@ -52,7 +55,7 @@ export class Talk {
   readonly Say = () => <ChatForm talk={this} />;
 
   constructor(
-    private readonly world: World,
+    private readonly world: Surroundings,
     private readonly relay: string,
   ) {
     this.visit = joinRelay(relay, {
