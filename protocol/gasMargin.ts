@@ -1,5 +1,5 @@
-/** Three slots that are written for the first time. */
-const LEAST_MARGIN = 80_000n;
+/** More than six slots that are written for the first time: an undelegation costs 94,000 more a second later. */
+const LEAST_MARGIN = 150_000n;
 
 /**
  * A gas limit over an estimate: in a later second, a new week, or behind another's transaction, there is more to account

@@ -137,6 +137,15 @@ describe("A holder, by the pages' code", () => {
     expect(validator?.yearlyBps).to.equal((5_000n * (10_000n - (validator?.commissionBps ?? 0n))) / 10_000n);
   });
 
+  it("undelegates with enough gas, if that was estimated in the second of the delegation", async () => {
+    const [validator = ""] = await home.validatorRegistry.operators();
+    await spend(holder, delegation(scene.site, validator, THOUSAND));
+    // BSC estimates in the last block, where this node would take the next.
+    scene.script.chain = (method, [call]) =>
+      method === "eth_estimateGas" ? network.provider.send(method, [call, "latest"]) : undefined;
+    expect((await next("bond", "option")).state).to.equal("done");
+  });
+
   it("gets back what a slash has left of a bond, and sees a slashed node without a withdrawal", async () => {
     const [[validator = ""], before] = [await home.validatorRegistry.operators(), await cos()];
     await spend(holder, delegation(scene.site, validator, THOUSAND));

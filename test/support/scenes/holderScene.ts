@@ -103,7 +103,7 @@ export function holderScene({ record, gateway }: Awaited<ReturnType<typeof deplo
 function serverOf(script: Script): Fetch {
   const call = async ({ id, method, params }: { id: number; method: string; params: unknown[] }): Promise<object> => {
     try {
-      return { id, result: script.chain?.(method, params) ?? (await network.provider.send(method, params)) };
+      return { id, result: await (script.chain?.(method, params) ?? network.provider.send(method, params)) };
     } catch (error) {
       const { message, data } = error as { readonly message: string; readonly data?: unknown };
       return { id, error: { message, data } };
