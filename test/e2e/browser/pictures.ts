@@ -1,16 +1,28 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
-import { act, button, delegate, fillBridge, open, position, see, useWallet } from "./holder";
+import { SLOW, act, button, delegate, fillBridge, open, position, see, useWallet } from "./holder";
 import { newPerson, startBrowser, type DEVICES } from "./person";
 import { playground } from "./playground";
 import { boardOf, meet } from "./table";
+import { WEBGL } from "./world";
 
 const FOLDER = join(__dirname, "../../../docs/pictures");
+
+/** Script with which the processor draws the world as a GPU does, and takes its time for that. */
+const WITH_GPU = `{
+  const [gl, { getContext }, now] = [WebGL2RenderingContext.prototype, HTMLCanvasElement.prototype, performance.now.bind(performance)];
+  const { getParameter } = gl;
+  gl.getParameter = function (name) { return name === 0x9246 ? "GPU" : getParameter.call(this, name); };
+  HTMLCanvasElement.prototype.getContext = function (kind, options) {
+    return getContext.call(this, kind, { ...options, failIfMajorPerformanceCaveat: false });
+  };
+  performance.now = () => now() / 10;
+}`;
 
 /** Entry point of `npm run pictures`: takes the documents' pictures of players and holders. */
 async function main(): Promise<void> {
   mkdirSync(FOLDER, { recursive: true });
-  const [browser, { pages, stop }] = await Promise.all([startBrowser(), playground()]);
+  const [browser, { pages, seedTown, stop }] = await Promise.all([startBrowser(WEBGL), playground()]);
   const person = (device: keyof typeof DEVICES, colorScheme: "light" | "dark") =>
     newPerson(browser, pages.url, device, "prf", colorScheme);
   const [desktop, phone] = [await person("desktop", "light"), await person("phone", "dark")];
@@ -55,6 +67,22 @@ async function main(): Promise<void> {
   await fillBridge(mobile.page, "GOLD: Home → Away", "40");
   await see(mobile.page, "Tried on both chains");
   await take(mobile, "bridge-phone-dark");
+
+  await seedTown();
+  for (const { page } of [evening, holder]) {
+    await page.addInitScript(WITH_GPU);
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await page.goto("/world");
+    await page.getByRole("textbox", { name: "Say" }).waitFor();
+  }
+  await evening.page.getByPlaceholder("1 nearby").waitFor();
+  await evening.page.mouse.click(790, 475);
+  await button(evening.page, /^Sit down/).waitFor(SLOW);
+  await evening.page.getByRole("textbox", { name: "Say" }).fill("A round, anybody?");
+  await evening.page.keyboard.press("Enter");
+  await see(holder.page, "A round, anybody?");
+  await holder.page.waitForTimeout(10_000);
+  await take(holder, "world-desktop-light");
 
   await browser.close();
   await stop();
