@@ -7,7 +7,7 @@ const BURST_SECONDS = 60;
 /** Bytes that count as one more request. */
 const REQUEST_BYTES = 100_000;
 const MIB = 2 ** 20;
-/** Memory for uploads on their way. Large ones leave a part to the others, and one client takes a part. */
+/** Memory for uploads on their way. A part is left to each client's first small one, and one client takes a part. */
 const UPLOADS = { all: 384 * MIB, large: 256 * MIB, largeFrom: 8 * MIB, ofClient: 80 * MIB, least: MIB } as const;
 
 /** The limits of clients: requests and bytes a second, and the memory of their uploads. */
@@ -23,6 +23,13 @@ export class Allowance {
     return this.rate.allows(client, requests);
   }
 
+  /** Counts requests, and the bytes that are about to be sent. Throws RATE_LIMITED, also while earlier bytes are unpaid. */
+  require(client: string, requests: number, bytes = 0): void {
+    if (!this.allows(client, requests))
+      throw new HttpError(429, "RATE_LIMITED", "too many requests from one address: wait");
+    this.charge(client, bytes);
+  }
+
   charge(client: string, bytes: number): void {
     this.rate.charge(client, bytes / REQUEST_BYTES);
   }
@@ -32,8 +39,9 @@ export class Allowance {
     const own = { client, bytes: Math.max(size, UPLOADS.least) };
     const sum = (all: readonly (typeof own)[]): number => all.reduce((total, { bytes }) => total + bytes, own.bytes);
     const all = [...this.uploads];
-    const most = size >= UPLOADS.largeFrom ? UPLOADS.large : UPLOADS.all;
-    if (sum(all) > most || sum(all.filter((each) => each.client === client)) > UPLOADS.ofClient)
+    const earlier = all.filter((each) => each.client === client);
+    const most = size >= UPLOADS.largeFrom || earlier.length > 0 ? UPLOADS.large : UPLOADS.all;
+    if (sum(all) > most || sum(earlier) > UPLOADS.ofClient)
       throw new HttpError(503, "BUSY", "too many uploads are on their way: try again");
     this.charge(client, size);
     this.uploads.add(own);

@@ -64,8 +64,7 @@ export function buildFiles(host: Host): FastifyInstance {
   app.addHook("onRequest", async (request, reply) => {
     const { url, method } = request;
     reply.headers(HOST_HEADERS);
-    if (url !== "/health" && !allowance.allows(clientOf(request), method === "PUT" ? DEAR_REQUESTS : 1))
-      throw new HttpError(429, "RATE_LIMITED", "too many requests from one address: wait");
+    if (url !== "/health") allowance.require(clientOf(request), method === "PUT" ? DEAR_REQUESTS : 1);
     if (method === "OPTIONS") return reply.status(204).send();
   });
   app.removeAllContentTypeParsers();
@@ -115,18 +114,19 @@ function addDownloads(app: FastifyInstance, { store, bans, allowance }: Host): v
     if (leaves === undefined) throw missing(cid);
     const size = leaves.reduce((sum, leaf) => sum + leaf.size, 0);
     const [from, to] = rangeOf(request, reply, size);
+    if (request.method !== "HEAD") allowance.require(clientOf(request), 0, to - from);
     reply.headers({ ...FILE_HEADERS, "accept-ranges": "bytes", "content-length": to - from });
     if (request.method === "HEAD") return reply.send(Readable.from([]));
-    allowance.charge(clientOf(request), to - from);
     return reply.send(Readable.from(store.read(leaves, from, to), { objectMode: false }));
   });
   app.get<Named>("/ipfs/:cid", async (request, reply) => {
     const [{ cid }, { format = "raw" }] = [request.params, request.query];
     if (format !== "raw") throw new HttpError(400, "BAD_REQUEST", "format: this gateway serves raw alone");
     bans.require(cid);
-    const block = CID.test(cid) ? await store.block(cid) : cid === PROBE ? Buffer.alloc(0) : undefined;
+    const size = CID.test(cid) ? await store.sizeOf(cid) : undefined;
+    allowance.require(clientOf(request), 0, size);
+    const block = size !== undefined ? await store.block(cid) : cid === PROBE ? Buffer.alloc(0) : undefined;
     if (block === undefined) throw missing(cid);
-    allowance.charge(clientOf(request), block.length);
     return reply.headers({ ...FILE_HEADERS, "content-type": "application/vnd.ipld.raw" }).send(block);
   });
 }
@@ -152,8 +152,7 @@ function addTorrents(app: FastifyInstance, { torrents, peers, bans, allowance, s
   );
   app.get("/files/:cid/hosts", async (request): Promise<FileHosts> => {
     const { cid } = parseRequest(named, request.params);
-    if (!allowance.allows(clientOf(request), DEAR_REQUESTS))
-      throw new HttpError(429, "RATE_LIMITED", "too many requests from one address: wait");
+    allowance.require(clientOf(request), DEAR_REQUESTS);
     const [torrent, serving] = [await torrentOf(request, cid), await peers.serving(cid)];
     const magnet = torrent && magnetLink(torrent, [originOf(request), ...serving]);
     return { isHere: torrent !== undefined, peers: serving, magnet };

@@ -86,8 +86,9 @@ export class GameFiles {
           throw wrongBytes("a picture is a PNG or WebP file");
       },
       stored: async () => {
+        const current = await this.current(id);
         // The earlier manifest stays the game's until all files of the new one are here.
-        if ((await this.current(id)) !== undefined && (await this.whole(named)) === undefined) return;
+        if (current === named || (current !== undefined && (await this.whole(named)) === undefined)) return;
         await this.store.bucket.put(`games/${id}`, Buffer.from(named));
         this.changed();
       },
@@ -96,8 +97,7 @@ export class GameFiles {
 
   private async wantsOf(game: number, cid: string): Promise<readonly Want[]> {
     if (cid === "") return [];
-    const isListed = this.config.listsAll || this.config.listed[game] === cid;
-    const reason = { priority: isListed ? PRIORITY.listedGame : PRIORITY.rest, namedBy: { game } };
+    const reason = { priority: this.isListed(game, cid) ? PRIORITY.listedGame : PRIORITY.rest, namedBy: { game } };
     const files = [{ cid, size: MOST_BYTES.manifest, isLimit: true }, ...filesOf(await this.manifest(cid))];
     return files.map((file) => ({ ...file, ...reason }));
   }
@@ -112,14 +112,19 @@ export class GameFiles {
 
   private async hosted(id: number): Promise<HostedGame | undefined> {
     // A listed game may have come from a peer.
-    const current = (await this.current(id)) ?? this.config.listed[id];
-    if (current === undefined) return undefined;
+    const known = [await this.current(id), this.config.listed[id]].flatMap((cid) => cid ?? []);
+    if (known.length === 0) return undefined;
     const named = cidIn(await this.uris.forceFetch(id).catch(() => ""));
     // Running tables need the game also while the registry is unreadable, or names a manifest that is not here.
-    const cid = (await this.whole(named)) === undefined ? current : (named as string);
-    const manifest = await this.whole(cid);
-    const isListed = cid === named && (this.config.listsAll || this.config.listed[id] === cid);
-    return manifest && { id, path: `${id}`, cid, manifest, isListed };
+    for (const cid of named === undefined ? known : [named, ...known]) {
+      const [manifest, isListed] = [await this.whole(cid), cid === named && this.isListed(id, cid)];
+      if (manifest !== undefined) return { id, path: `${id}`, cid, manifest, isListed };
+    }
+    return undefined;
+  }
+
+  private isListed(id: number, cid: string): boolean {
+    return this.config.listsAll || this.config.listed[id] === cid;
   }
 
   /** Returns a manifest if its files are all here. */

@@ -11,7 +11,7 @@ import type { Clock } from "../../runtime/ports";
 import { Allowance } from "./allowance";
 import type { FilesConfig } from "./filesConfig";
 import { GameFiles } from "./gameFiles";
-import { Bans, placeOf } from "./keeping/bans";
+import { Bans, blocked, placeOf } from "./keeping/bans";
 import { Catalog } from "./keeping/catalog";
 import { Peers } from "./keeping/peers";
 import { PAGE_ROWS, type ChainPort, type IndexPort, type Square } from "./keeping/sources";
@@ -103,7 +103,7 @@ export class Host {
    * @param given Absent: the file must be in the catalog.
    */
   async admit(file: FileId, given: NamedBy | undefined): Promise<(bytes: Uint8Array) => Promise<void>> {
-    this.bans.require(file.cid);
+    if (this.bans.has(file.cid)) throw blocked(file.cid);
     const namedBy = given ?? (await this.findNamer(file));
     const upload = "game" in namedBy ? await this.games.admit(namedBy.game, file) : undefined;
     const want =

@@ -19,7 +19,7 @@ import type { WebConfig } from "./webConfig";
 const SILENT_MS = 30_000;
 /** Statuses and headers of the files service that are passed on. */
 const STATUSES = [200, 206];
-const FAILURES = [400, 403, 404, 410, 413, 416, 422, 429, 503, 507];
+const FAILURES = [400, 403, 404, 410, 413, 416, 422, 429, 431, 503, 507];
 const PASSED = ["content-length", "content-range", "accept-ranges"];
 
 const BLOCK = { "content-type": "application/vnd.ipld.raw" } as const;

@@ -98,6 +98,7 @@ export class HostScene {
       chain: {
         ...{ uriOf: async () => "", rulesOf: async () => ({ code: "0x", callGas: 0 }) },
         sceneAt: async (x) => this.parcels.find((parcel) => parcel.x === x)?.scene,
+        holds: async (account, id) => this.parcels.some((parcel) => parcel.id === id && parcel.holder === account),
         workOf: async (id) => this.works.find((work) => work.id === id),
         listingOf: async (account, cid) => this.listings.find((each) => each.account === account && each.cid === cid),
         pledgeOf: async (account) => this.pledges.get(account) ?? 0n,

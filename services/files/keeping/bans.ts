@@ -8,6 +8,7 @@ export const placeOf = ({ x, y }: Pick<GridParcel, "x" | "y">): string => `${x},
 export class Bans {
   private readonly denied: ReadonlySet<string>;
   private blocked: ReadonlySet<string> = new Set();
+  private withheld: ReadonlySet<string> = new Set();
 
   constructor(denylist: readonly string[]) {
     this.denied = new Set(denylist);
@@ -17,6 +18,15 @@ export class Bans {
   block(subjects: readonly string[]): void {
     const namesOf = (subject: string) => [1, MOST_FILE_BYTES].map((size) => fileAt(subject, size).cid);
     this.blocked = new Set(subjects.flatMap((subject) => [`${BigInt(subject)}`, ...namesOf(subject)]));
+  }
+
+  /** Replaces the owner's files that only banned parcels and works name. Their bytes stay, but are not served. */
+  withhold(cids: readonly string[]): void {
+    this.withheld = new Set(cids);
+  }
+
+  isServed(cid: string): boolean {
+    return !this.has(cid) && !this.withheld.has(cid);
   }
 
   /** True for a banned CID, id or place. */
@@ -36,9 +46,9 @@ export class Bans {
     return [...this.denied, ...this.blocked].filter((name) => CID.test(name));
   }
 
-  /** Throws BLOCKED for a banned name. */
-  require(name: string): void {
-    if (this.has(name)) throw blocked(name);
+  /** Throws BLOCKED for a file that is not served. */
+  require(cid: string): void {
+    if (!this.isServed(cid)) throw blocked(cid);
   }
 
   /** Returns a parcel as visitors may see it. */

@@ -1,3 +1,4 @@
+import { ZeroAddress } from "ethers";
 import type { GridParcel } from "../../../protocol/api/grid";
 import type { FileId } from "../../../protocol/files/cid";
 import type { Clock } from "../../../runtime/ports";
@@ -92,7 +93,10 @@ export class Catalog {
     if (scene === undefined || (known?.id && known.holder === undefined)) return undefined;
     if (known?.scene?.cid !== scene.cid || known.scene.size !== scene.size) {
       const fresh = { x, y, id: "", isBlocked: false, isForSale: false };
-      this.patch(place, () => this.parcels.set(place, { ...(this.parcels.get(place) ?? fresh), scene }));
+      // A buyer's files must not count as the seller's, who may be the host's owner.
+      const isSold = known?.holder !== undefined && !(await this.ports.chain.holds(known.holder, known.id));
+      const news = { scene, ...(isSold && { holder: ZeroAddress }) };
+      this.patch(place, () => this.parcels.set(place, { ...(this.parcels.get(place) ?? fresh), ...news }));
     }
     return this.parcels.get(place);
   }

@@ -8,7 +8,7 @@ import { fetchBlock, fetchFile } from "../../../sdk/files/fetchFile";
 import { uploadFiles } from "../../../sdk/files/uploadFiles";
 import type { FileStore } from "../store/fileStore";
 import type { Space } from "./space";
-import { PRIORITY, type Want } from "./want";
+import { PRIORITY, keyOf, type Want } from "./want";
 
 /** First and longest pause before a file is tried again; it doubles with each failure. */
 const PAUSE_MS = { first: 5_000, most: 3_600_000 } as const;
@@ -77,8 +77,7 @@ export class Peers {
     for (let hasNew = true; hasNew;) {
       hasNew = false;
       for (const want of (await this.space.plan()).missing) {
-        const key = `${want.cid} ${want.size}`;
-        const isCopied = await attempt(key, () => this.copy(want, silent, signal));
+        const isCopied = await attempt(keyOf(want), () => this.copy(want, silent, signal));
         hasNew ||= isCopied;
       }
     }
@@ -86,7 +85,7 @@ export class Peers {
     for (const want of present.filter(({ priority }) => priority === PRIORITY.own))
       for (const peer of this.order) await attempt(`${want.cid} ${peer}`, () => this.offer(want, peer, silent, signal));
     // A copied file that goes missing is fetched at once.
-    for (const { cid, size } of present) attempts.delete(`${cid} ${size}`);
+    for (const want of present) attempts.delete(keyOf(want));
     this.attempts = attempts;
     const next = [...attempts.values()].reduce((first, { dueAt }) => Math.min(first, dueAt), began + PAUSE_MS.most);
     return { missing: missing.length, waitMs: Math.max(0, next - this.clock.monotonic()) };

@@ -56,6 +56,7 @@ export interface ChainPort {
   uriOf(gameId: number): Promise<string>;
   rulesOf(gameId: number): Promise<Pick<GameWithRules, "code" | "callGas">>;
   sceneAt(x: number, y: number): Promise<FileId | undefined>;
+  holds(account: string, item: string): Promise<boolean>;
   workOf(id: string): Promise<WorkRow | undefined>;
   /** The file that an account lists under the digest of a CID. */
   listingOf(account: string, cid: string): Promise<FileId | undefined>;
@@ -156,6 +157,7 @@ export function chainAt(endpoint: Endpoint, log: Pick<Log, "warn">): ChainPort {
       const [digest, size] = await view<[string, bigint]>("World", WORLD, "parcelAt", x, y);
       return named(digest, size);
     },
+    holds: async (holder, item) => (await view<[bigint]>("GameAssets", GAME_ASSETS, "balanceOf", holder, item))[0] > 0n,
     async workOf(item) {
       const [maker] = await view<[string]>("World", WORLD, "workOf", item);
       if (maker === ZeroAddress) return undefined;

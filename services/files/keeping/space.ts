@@ -6,7 +6,7 @@ import { Turns } from "../../../sdk/turns";
 import { full } from "../store/bucket";
 import type { FileStore } from "../store/fileStore";
 import type { Bans } from "./bans";
-import { PRIORITY, hasSize, wrongBytes, type Want } from "./want";
+import { PRIORITY, hasSize, keyOf, wrongBytes, type Want } from "./want";
 
 /** Time for which a file stays after nothing names it. */
 export const GRACE_MS = 7 * 86_400_000;
@@ -79,6 +79,8 @@ export class Space {
     };
     const write = async (): Promise<void> => {
       if (want.priority === PRIORITY.own) await this.pin(want.cid);
+      // Anybody can upload a public file again, and a plan walks through all files.
+      if (lacking() === 0 && ((await this.current()).priorities.get(want.cid) ?? Infinity) <= want.priority) return;
       await this.store.put(blocks.filter(({ cid }) => !this.store.sizes.has(cid))).finally(() => this.replan());
     };
     await this.turns.next(async () => {
@@ -162,7 +164,7 @@ export class Space {
     for (const cid of this.own) if (!bans.isDenied(cid)) hold((await store.find(cid)).blocks, PRIORITY.own);
     const seen = new Set<string>();
     for (const want of wants.toSorted((a, b) => a.priority - b.priority)) {
-      const key = `${want.cid} ${want.size} ${want.isLimit}`;
+      const key = keyOf(want);
       if (bans.has(want.cid) || seen.has(key)) continue;
       seen.add(key);
       const { blocks, size } = await store.find(want.cid);
@@ -171,6 +173,8 @@ export class Space {
       present.push(want);
       hold(blocks, want.priority);
     }
+    const lawful = new Set(present.map(({ cid }) => cid));
+    bans.withhold(banned.filter((cid) => this.own.has(cid) && !lawful.has(cid)));
     const condemned: string[] = [];
     for (const cid of [...banned, ...bans.files()])
       condemned.push(

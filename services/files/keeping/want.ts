@@ -13,16 +13,17 @@ export interface Want extends FileId {
   readonly namedBy: NamedBy;
 }
 
+/** Returns a key that tells apart the sizes with which strangers name one CID. */
+export const keyOf = ({ cid, size, isLimit = false }: Want): string => `${cid} ${size} ${isLimit}`;
+
 export const hasSize = (want: Want, size: number): boolean => (want.isLimit ? size <= want.size : size === want.size);
 
 export const wrongBytes = (what: string): HttpError => new HttpError(422, "WRONG_BYTES", what);
-
-export const notNamed = (remedy: string): HttpError => new HttpError(403, "NOT_NAMED", remedy);
 
 /** Picks the want of an upload. Throws WRONG_BYTES for another size, and NOT_NAMED with `remedy`. */
 export function wantOf(wants: readonly Want[], { cid, size }: FileId, remedy: string): Want {
   const named = wants.filter((want) => want.cid === cid);
   const found = named.find((want) => hasSize(want, size));
   if (found !== undefined) return found;
-  throw named.length === 0 ? notNamed(remedy) : wrongBytes("the file has another size");
+  throw named.length === 0 ? new HttpError(403, "NOT_NAMED", remedy) : wrongBytes("the file has another size");
 }

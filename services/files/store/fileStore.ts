@@ -38,19 +38,22 @@ export class FileStore {
 
   /** Returns a block's size; undefined if it is not here. */
   async sizeOf(cid: string): Promise<number | undefined> {
-    if (!this.known.has(cid)) this.note(cid, await this.bucket.sizeOf(`blocks/${cid}`));
+    const size = this.known.has(cid) ? undefined : await this.bucket.sizeOf(`blocks/${cid}`);
+    if (size !== undefined) this.note(cid, size);
     return this.known.get(cid);
   }
 
   async block(cid: string): Promise<Buffer | undefined> {
-    const bytes = await this.bucket.get(`blocks/${cid}`);
-    if (bytes === undefined) this.note(cid, undefined);
+    // An upload may store the block meanwhile.
+    const [wasKnown, bytes] = [this.known.has(cid), await this.bucket.get(`blocks/${cid}`)];
+    if (wasKnown && bytes === undefined) this.note(cid, undefined);
     return bytes;
   }
 
   /** Returns the leaves of a file, in their order; undefined unless all are here. */
   async leavesOf(cid: string): Promise<readonly FileId[] | undefined> {
     const root = isRoot(cid) ? await this.block(cid) : undefined;
+    if (isRoot(cid) && root === undefined) return undefined;
     const names = root === undefined ? [cid] : leavesOf(root);
     const leaves = await Promise.all(names.map(async (leaf) => ({ cid: leaf, size: await this.sizeOf(leaf) })));
     return leaves.every((leaf): leaf is FileId => leaf.size !== undefined) ? leaves : undefined;

@@ -53,7 +53,7 @@ export class Torrents {
 
   /** Returns undefined unless the file is here and lawful. */
   async of(cid: string): Promise<Torrent | undefined> {
-    const leaves = this.bans.has(cid) ? undefined : await this.store.leavesOf(cid);
+    const leaves = this.bans.isServed(cid) ? await this.store.leavesOf(cid) : undefined;
     return leaves && this.computed.forceFetch(cid, { context: leaves });
   }
 

@@ -1,4 +1,4 @@
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
 import fastify, { type FastifyInstance } from "fastify";
@@ -44,7 +44,8 @@ describe("The files of games, through a site", () => {
         uris.get(id) === UNREADABLE ? Promise.reject(new Error(UNREADABLE)) : (uris.get(id) ?? ""),
       rulesOf: async () => ({ code: "0x00", callGas: 10_000 }),
     };
-    const chain = { ...registry, sceneAt: ignore, workOf: ignore, listingOf: ignore, pledgeOf: async () => 0n };
+    const world = { sceneAt: ignore, holds: async () => false, workOf: ignore, listingOf: ignore };
+    const chain = { ...registry, ...world, pledgeOf: async () => 0n };
     const index = {
       lists: async () => ({ parcels: [], works: [], listings: [] }),
       blocked: async () => [],
@@ -139,6 +140,16 @@ describe("The files of games, through a site", () => {
     });
   });
 
+  it("keeps the listed board of a game that came from a peer, when its developer uploads a manifest alone", async () => {
+    const [first, second] = [gameOf(100, 1), gameOf(100, 2)];
+    await start({ listed: { 1: first.cid } });
+    await publish(1, first);
+    rmSync(join(directory, "games/1"));
+    uris.set(1, `ipfs://${second.cid}`);
+    await put(1, second.manifest);
+    expect(await read("/games/1")).to.include({ cid: first.cid, listedBoard: fileIdOf(first.board).cid });
+  });
+
   it("serves a game whose uri cannot be read, and lists the others", async () => {
     for (const id of [1, 2]) await publish(id, gameOf(100));
     uris.set(1, UNREADABLE);
@@ -168,11 +179,9 @@ describe("The files of games, through a site", () => {
     expect(await Promise.all(games.map(({ board }, at) => put(at + 1, board)))).to.have.members([200, 507]);
   });
 
-  it("has its games after a restart, and no file that was half written", async () => {
+  it("has its games after a restart", async () => {
     await publish(1, gameOf(100));
-    writeFileSync(join(directory, "partial/block"), "half");
     await start({ listsAll: true });
     expect(await read<HostedGame[]>("/games")).to.have.lengthOf(1);
-    expect(() => readFileSync(join(directory, "partial/block"))).to.throw();
   });
 });

@@ -1,13 +1,18 @@
+import { readdirSync, writeFileSync } from "node:fs";
+import { get } from "node:http";
+import { join } from "node:path";
 import { expect } from "chai";
 import { toBeHex } from "ethers";
-import { fileIdOf } from "../../../protocol/files/blocks";
+import { blocksOf, fileIdOf } from "../../../protocol/files/blocks";
 import { BLOCK_BYTES, digestOf } from "../../../protocol/files/cid";
-import { jsonFile } from "../../../protocol/world/scene";
+import { MOST_BYTES, jsonFile } from "../../../protocol/world/scene";
 import { fetchFile } from "../../../sdk/files/fetchFile";
 import { Allowance } from "../../../services/files/allowance";
+import { buildFiles } from "../../../services/files/filesServer";
 import { GRACE_MS } from "../../../services/files/keeping/space";
 import { full, type Bucket } from "../../../services/files/store/bucket";
 import { diskBucket } from "../../../services/files/store/diskBucket";
+import { FileStore } from "../../../services/files/store/fileStore";
 import { ALICE, BOB, CAROL, HostScene, codeOf, signal } from "../../support/hostScene";
 import { temporaryFolder } from "../../support/temporaryFolder";
 
@@ -163,6 +168,35 @@ describe("A host", () => {
     expect(third.holds(ONE, TWO)).to.deep.equal([false, true]);
   });
 
+  it("does not keep a buyer's files as its owner's, while the index has not told of the sale", async () => {
+    const { put, refresh, holds } = await town.start({ owner: ALICE });
+    town.build(1, []);
+    await refresh();
+    await put(town.build(1, [ONE]), at(1));
+    for (const model of [TWO, THREE]) expect(await put(town.build(1, [model], BOB), at(1))).to.equal("OK");
+    town.build(1, [], BOB);
+    for (const passed of [60_000, GRACE_MS]) {
+      town.now += passed;
+      await refresh();
+    }
+    expect(holds(ONE, TWO, THREE)).to.deep.equal([true, false, false]);
+  });
+
+  it("withholds the files of a blocked parcel that its owner holds, unless something lawful names them", async () => {
+    const { put, refresh, statuses, holds } = await town.start({ owner: ALICE });
+    const files = town.build(1, [ONE, TWO]);
+    await put(files, at(1));
+    await put(town.build(2, [TWO], BOB), at(2));
+    await refresh();
+    town.blocked = [toBeHex(101, 32)];
+    await refresh();
+    expect([await statuses(...files), holds(ONE)]).to.deep.equal([[410, 410, 200], [true]]);
+    town.list(ALICE, ONE);
+    expect(await put([ONE], { account: ALICE })).to.equal("OK");
+    await refresh();
+    expect(await statuses(...files)).to.deep.equal([410, 200, 200]);
+  });
+
   it("deletes a blocked file, and keeps the leaves that it shares with a lawful one", async () => {
     const [{ put, refresh, statuses, host, url }, lawful] = [await town.start(), LARGE.subarray(0, BLOCK_BYTES + 5)];
     for (const file of [LARGE, lawful]) town.list(BOB, file);
@@ -210,6 +244,69 @@ describe("A host", () => {
     expect(await first.put([LARGE], { account: BOB })).to.equal("FULL");
     expect(await (await town.start({}, { bucket: disk })).statuses(LARGE)).to.deep.equal([404]);
     expect(await first.put([most], { account: BOB })).to.equal("OK");
+  });
+
+  for (const written of [0, 1, 3])
+    it(`serves nothing of an upload that a kill ends after ${written} of 4 blocks, and gets its space back`, async () => {
+      const [folder, file] = [temporaryFolder("host-"), fileIdOf(LARGE)];
+      const [disk, kept] = [diskBucket(folder), () => readdirSync(folder, { recursive: true }).join()];
+      town.list(BOB, LARGE);
+      await new Promise((killed, reject) => {
+        let left = written;
+        const put: Bucket["put"] = (path, bytes) => {
+          if (left-- > 0) return disk.put(path, bytes);
+          writeFileSync(join(folder, "partial/half"), bytes.subarray(1));
+          return new Promise(() => killed(undefined));
+        };
+        const started = town.start({}, { bucket: { ...disk, put } });
+        started.then(async ({ host }) => (await host.admit(file, { account: BOB }))(LARGE)).catch(reject);
+      });
+      const { host, url, refresh } = await town.start({}, { bucket: diskBucket(folder) });
+      for (const path of ["files", "ipfs", "torrents"])
+        expect((await fetch(`${url}/${path}/${file.cid}`)).status).to.equal(404);
+      expect([host.store.sizes.size, kept().includes("half")]).to.deep.equal([written, false]);
+      for (const passed of [0, GRACE_MS]) {
+        town.now += passed;
+        await refresh();
+      }
+      expect([await host.store.used(), kept().includes("baf")]).to.deep.equal([0, false]);
+    });
+
+  it("neither takes a root for its file nor forgets a block, when an upload ends during a request", async () => {
+    const disk = diskBucket(temporaryFolder("host-"));
+    const late: Pick<Bucket, "get" | "sizeOf"> = {
+      get: (path) => disk.get(path).finally(() => store.put(blocksOf(LARGE))),
+      sizeOf: (path) => disk.sizeOf(path).finally(() => store.put(blocksOf(ONE))),
+    };
+    const store = new FileStore({ ...disk, ...late }, { monotonic: () => 0 });
+    expect(await store.leavesOf(fileIdOf(LARGE).cid)).to.equal(undefined);
+    await store.sizeOf(fileIdOf(ONE).cid);
+    expect([...store.sizes.keys()]).to.include.members([fileIdOf(LARGE).cid, fileIdOf(ONE).cid]);
+  });
+
+  it("plans nothing anew for a file that anybody uploads again", async () => {
+    const disk = diskBucket(temporaryFolder("host-"));
+    let lists = 0;
+    const list: Bucket["list"] = (folder) => disk.list(folder).finally(() => lists++);
+    const { host, put } = await town.start({}, { bucket: { ...disk, list } });
+    await put(town.build(1, [ONE]), at(1));
+    await host.seed(signal);
+    lists = 0;
+    expect(await put([ONE], at(1))).to.equal("OK");
+    await host.seed(signal);
+    expect(lists).to.equal(0);
+  });
+
+  it("copies a work whose metadata a stranger lists with a false size", async () => {
+    const first = await town.start();
+    town.works.push({ id: "7", maker: BOB, cid: fileIdOf(ONE).cid });
+    await first.put([ONE], { work: 7n });
+    town.list(CAROL, TWO);
+    town.listings.push({ account: CAROL, cid: fileIdOf(ONE).cid, size: MOST_BYTES.json });
+    const { host, refresh, holds } = await town.start({ peers: [first.url] });
+    await refresh();
+    await host.exchange(signal);
+    expect(holds(ONE)).to.deep.equal([true]);
   });
 
   it("copies the town, which stands without the first host and the index, also after a restart", async () => {
@@ -262,15 +359,32 @@ describe("A host", () => {
     expect(await site.statuses(ONE, TWO)).to.deep.equal([200, 404]);
   });
 
-  it("bounds the memory of one client's uploads, and of large ones together", async () => {
+  for (const route of ["files", "ipfs"])
+    it(`holds a client to its limit when its requests for /${route} come at once`, async () => {
+      const [{ host }, leaf] = [await town.start({ requestsPerSecond: 1 }), fileOf("x", 1_000_000)];
+      await host.store.put(blocksOf(leaf));
+      const [app, url] = [buildFiles(host), `/${route}/${fileIdOf(leaf).cid}`];
+      const answers = await Promise.all(Array.from({ length: 30 }, () => app.inject(url)));
+      expect(answers.filter(({ statusCode }) => statusCode === 200).length).to.be.within(1, 6);
+    });
+
+  it("is not passed over for its peers by a request that is too long for it alone", async () => {
+    const { url } = await town.start({ peers: [await town.serve((_request, answer) => answer.end(ONE))] });
+    const path = `/ipfs/${fileIdOf(ONE).cid}?`.padEnd(2 ** 14 - 70, "x");
+    const status = await new Promise((resolve) => get(url + path, (answer) => resolve(answer.resume().statusCode)));
+    expect(status).to.equal(431);
+  });
+
+  it("bounds the memory of one client's uploads, and leaves a part to each client's first small one", async () => {
     const allowance = new Allowance(50, { monotonic: () => 0 });
     for (const client of "abcd") void allowance.uploading(client, 2 ** 26, () => new Promise(() => undefined));
     const tried = [
       ["a", 2 ** 25],
       ["e", 2 ** 25],
       ["e", 2 ** 22],
+      ["e", 2 ** 22],
     ] as const;
     const codes = tried.map(([client, size]) => codeOf(allowance.uploading(client, size, async () => undefined)));
-    expect(await Promise.all(codes)).to.deep.equal(["BUSY", "BUSY", "OK"]);
+    expect(await Promise.all(codes)).to.deep.equal(["BUSY", "BUSY", "OK", "BUSY"]);
   });
 });
