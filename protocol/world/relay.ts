@@ -76,10 +76,8 @@ export const nearSchema = z.tuple([
   inSight(z.tuple([whole, hex32, z.nullable(cardSchema)])),
 ]);
 
-/** Schema of a question to a key host. An empty one asks if the host is there. */
-export const questionSchema = z.object({
-  unlock: z.optional(z.object({ header: z.string(), item: z.string(), voucher: voucherSchema })),
-});
+/** Schema of a request for a locked file's key. */
+export const questionSchema = z.object({ header: z.string(), item: z.string(), voucher: voucherSchema });
 export type Question = z.output<typeof questionSchema>;
 
 export const answerSchema = z.object({

@@ -110,14 +110,9 @@ export class Visit {
   async keyOf({ item, keyHost }: Lock, file: Uint8Array): Promise<string> {
     const { voucher } = this;
     if (voucher === undefined) throw new RelayError("NOT_VOUCHED");
-    const answer = await this.ask(keyHost, { unlock: { header: headerOf(file), item, voucher } });
+    const answer = await this.ask(keyHost, { header: headerOf(file), item, voucher });
     if (answer?.key === undefined) throw new RelayError(answer?.error ?? "HOST_SILENT");
     return answer.key;
-  }
-
-  /** True if a key host answers on this relay now. */
-  async reaches(keyHost: string): Promise<boolean> {
-    return (await this.ask(keyHost, {})) !== undefined;
   }
 
   close(): void {

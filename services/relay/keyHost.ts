@@ -48,9 +48,7 @@ export class KeyHost {
     return link;
   }
 
-  private async answer(visitor: string, { unlock }: Question): Promise<Answer> {
-    if (unlock === undefined) return {};
-    const { header, item, voucher } = unlock;
+  private async answer(visitor: string, { header, item, voucher }: Question): Promise<Answer> {
     const { chainId, assets } = this.realm;
     const isForHere = voucher.chainId === chainId && voucher.assets.toLowerCase() === assets.toLowerCase();
     if (!isForHere || !vouchesFor(voucher, visitor, this.deps.clock.now())) return { error: "NOT_VOUCHED" };

@@ -100,6 +100,12 @@ describe("The commands of docs/launch.md, on the rehearsal's chain", function ()
     browser = await startBrowser(["--ignore-certificate-errors"]);
   });
 
+  afterEach(async function () {
+    if (this.currentTest?.state !== "failed") return;
+    for (const page of browser.contexts().flatMap((context) => context.pages()))
+      console.log(`      ${page.url()}: ${await page.locator("body").innerText()}`);
+  });
+
   after(async () => {
     await browser?.close();
     provider?.destroy();
@@ -144,6 +150,9 @@ describe("The commands of docs/launch.md, on the rehearsal's chain", function ()
     const origin = `https://${variables.DOMAIN}`;
     people = [await newPerson(browser, origin, "phone"), await newPerson(browser, origin)];
     const [ada, bob] = [people[0].page, people[1].page];
+    for (const page of [ada, bob]) page.setDefaultTimeout(SLOW.timeout);
+    // Caddy was started before the site was ready, and says that it is down until it has asked again.
+    await until("the site behind Caddy", async () => (await ada.goto("/"))?.ok() === true, START_MS);
     await meet(ada, bob, "liars-dice");
     await playDice([ada, bob]);
     await ada.getByText(/^You staked/).waitFor();

@@ -146,9 +146,12 @@ describe("A visit of the world", () => {
     const first = await startTestRelay(folder);
     await first.close();
     const { visit } = keep(recordedVisit(origin));
-    expect([await visit.reaches(first.keyHost), await visit.reaches("no key")]).to.deep.equal([false, false]);
+    await vouch(visit, stranger);
+    const file = await lockFile(CONTENT, { item: "7", keyHost });
+    const isSilent = async (keyHost: string) => (await codeOf(visit.keyOf({ item: "7", keyHost }, file))) === "HOST_SILENT";
+    expect([await isSilent(first.keyHost), await isSilent("no key")]).to.deep.equal([true, true]);
     keep(await startTestRelay(folder, { joins: [origin] }));
-    while (!(await visit.reaches(first.keyHost)));
+    while (await isSilent(first.keyHost));
     expect(readFileSync(`${folder}/host.key`, "utf8")).to.have.length(65);
     expect(() => loadHostKey(__filename))
       .to.throw()
