@@ -48,9 +48,9 @@ export async function startPrivateServer(options: object, log: Log): Promise<Sta
   );
 }
 
-/** Reads the site's contracts at the first start and keeps them, so that later starts need no site. */
+/** Reads the site's contracts at the first start with that site and keeps them, so that later starts need no site. */
 async function networkOf(site: string, directory: string): Promise<z.output<typeof networkSchema>> {
-  const file = join(directory, "network.json");
+  const file = join(directory, `network-${encodeURIComponent(new URL(site).host)}.json`);
   if (existsSync(file)) return networkSchema.parse(JSON.parse(readFileSync(file, "utf8")));
   const network = await httpRequest(new URL("/network", site), AbortSignal.timeout(READ_MS))
     .then(async (answer) => networkSchema.parse(JSON.parse(await answerText(answer, 1_000_000))))

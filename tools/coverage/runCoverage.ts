@@ -108,7 +108,10 @@ async function main(): Promise<void> {
 /** Writes a measurement in the place of the last one's figures for the same sources. */
 async function record({ contracts }: CoverageSnapshot, isMeasured: (source: string) => boolean): Promise<void> {
   const last = JSON.parse(readFileSync(SNAPSHOT, "utf8")) as CoverageSnapshot;
-  const all = [...Object.entries(last.contracts).filter(([source]) => !isMeasured(source)), ...Object.entries(contracts)];
+  const all = [
+    ...Object.entries(last.contracts).filter(([source]) => !isMeasured(source)),
+    ...Object.entries(contracts),
+  ];
   const gaps = UNREACHED.filter(
     (gap) => isMeasured(gap.source) || last.gaps.some((each) => isDeepStrictEqual(each, gap)),
   );

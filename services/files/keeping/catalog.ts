@@ -65,7 +65,8 @@ export class Catalog {
   /** Reads all lists from the index, and the pledges that are due from the chain. */
   async read(signal: AbortSignal): Promise<void> {
     const began = this.clock.monotonic();
-    const lists = await this.ports.index.lists(signal);
+    const pledges = new Map([...this.pledges].map(([account, { wei }]) => [account, wei]));
+    const lists = await this.ports.index.lists(signal, pledges);
     const before = this.text();
     for (const [key, { at }] of this.patches) if (began - at >= LAG_MS) this.patches.delete(key);
     const wasKnown = this.isKnown;

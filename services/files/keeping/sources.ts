@@ -44,7 +44,8 @@ export interface Lists {
 
 /** The index, as far as a host reads it. Each function rejects unless it gets a whole, well-formed answer. */
 export interface IndexPort {
-  lists(signal: AbortSignal): Promise<Lists>;
+  /** @param pledges Wei by account, of those whose files the host knows. Strangers' files do not push theirs out. */
+  lists(signal: AbortSignal, pledges: ReadonlyMap<string, bigint>): Promise<Lists>;
   /** Subjects that are blocked now, as 32 bytes in hex. */
   blocked(signal: AbortSignal): Promise<readonly string[]>;
   grid(square: Square): Promise<readonly GridParcel[]>;
@@ -93,12 +94,26 @@ async function jsonAt(url: string, milliseconds: number, signal: AbortSignal, pa
 export const gridAt = async (route: string, { x, y, radius }: Square): Promise<readonly GridParcel[]> =>
   grid.parse(await jsonAt(`${route}?x=${x}&y=${y}&radius=${radius}`, GRID_MS, new AbortController().signal));
 
-/** Reads an untrusted index. @param owner Its lists are read by themselves, so that strangers cannot push them out. */
-export function indexAt(origin: string, owner: string | undefined): IndexPort {
-  async function all<Row>(path: string, row: z.ZodType<Row>, signal: AbortSignal, filter = {}): Promise<Row[]> {
+/** An account, and the pages of its own list that are read. */
+type Share = readonly [account: string, pages: number];
+
+/** Shares pages among the largest pledges, in proportion; each gets at least one. */
+function sharesOf(pledges: ReadonlyMap<string, bigint>, pages: number): Share[] {
+  const largest = [...pledges].filter(([, wei]) => wei > 0n).sort(([, one], [, other]) => Number(other - one));
+  const sum = largest.reduce((all, [, wei]) => all + wei, 0n);
+  return largest.slice(0, pages).map(([account, wei]) => [account, 1 + Number((BigInt(pages) * wei) / sum)]);
+}
+
+/**
+ * Reads an untrusted index, at most `mostPages` of a list.
+ * @param owner If a list is longer, this account's part is read by itself.
+ */
+export function indexAt(origin: string, owner: string | undefined, mostPages = MOST_PAGES): IndexPort {
+  const own: readonly Share[] = owner === undefined ? [] : [[owner, mostPages]];
+  async function all<Row>(path: string, row: z.ZodType<Row>, signal: AbortSignal, filter = {}, pages = mostPages) {
     const page = z.object({ rows: z.array(row).max(PAGE_ROWS), next: z.string().max(200).optional() });
     const [found, query] = [[] as Row[], new URLSearchParams({ ...filter, limit: `${PAGE_ROWS}` })];
-    for (let count = 0; count < MOST_PAGES; count++) {
+    for (let count = 0; count < pages; count++) {
       const { rows, next } = page.parse(
         await jsonAt(`${origin}/api${path}?${query}`, READ_MS, signal, LIMITED_SECONDS),
       );
@@ -108,16 +123,17 @@ export function indexAt(origin: string, owner: string | undefined): IndexPort {
     }
     return found;
   }
-  async function withOwn<Row>(path: string, row: z.ZodType<Row>, signal: AbortSignal, key: string): Promise<Row[]> {
-    const found = await all(path, row, signal);
-    const isCut = owner !== undefined && found.length === PAGE_ROWS * MOST_PAGES;
-    return isCut ? [...(await all(path, row, signal, { [key]: owner })), ...found] : found;
+  async function withShares<Row>(path: string, row: z.ZodType<Row>, signal: AbortSignal, key: string, shares = own) {
+    const parts = [await all(path, row, signal)];
+    if (parts[0]?.length === PAGE_ROWS * mostPages)
+      for (const [account, pages] of shares) parts.push(await all(path, row, signal, { [key]: account }, pages));
+    return parts.flat();
   }
   return {
-    lists: async (signal) => ({
+    lists: async (signal, pledges) => ({
       parcels: await all("/land", parcel, signal),
-      works: await withOwn("/works", work, signal, "maker"),
-      listings: await withOwn("/files", listing, signal, "account"),
+      works: await withShares("/works", work, signal, "maker"),
+      listings: await withShares("/files", listing, signal, "account", [...own, ...sharesOf(pledges, mostPages)]),
     }),
     blocked: async (signal) => (await all("/blocked", block, signal)).map(({ subject }) => subject),
     grid: (square) => gridAt(`${origin}/api/parcels`, square),

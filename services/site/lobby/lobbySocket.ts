@@ -119,10 +119,7 @@ async function check(
   challenge: string,
   { wish, account, signature }: Extract<ToLobby, { type: "wish" }>,
 ): Promise<Wisher | WishError> {
-  const [signer, fetcher] = [
-    SIGNATURES.recover(hashMessage(wishText(challenge, wish)), signature),
-    fetchFor(source),
-  ];
+  const [signer, fetcher] = [SIGNATURES.recover(hashMessage(wishText(challenge, wish)), signature), fetchFor(source)];
   const holder = await new SequencerApi(sequencer, fetcher).account(account);
   const key = holder?.keys.find(({ address }) => address === signer);
   if (holder === undefined || key === undefined || wish.players?.includes(holder.owner) === false) return "FORGED";
