@@ -15,6 +15,7 @@ import { search } from "./queries/search";
 import { certifiersOf, rotationOf } from "./queries/signatures";
 import { findSlashing, slashingOf, statementsOf } from "./queries/slashings";
 import { suppliesOf } from "./queries/supplies";
+import { NAME_ROUTES } from "./nameRoutes";
 import { WORLD_ROUTES } from "./worldRoutes";
 
 const { whole, hash, address, lane, batch, key } = PARAMETER;
@@ -358,4 +359,5 @@ export const ROUTES: readonly Route[] = [
   }),
   ...PLAY_ROUTES,
   ...WORLD_ROUTES,
+  ...NAME_ROUTES,
 ];

@@ -13,6 +13,7 @@ import { LIVENESS } from "../../../protocol/abi/liveness";
 import { LOCKBOX } from "../../../protocol/abi/lockbox";
 import { MARKETPLACE } from "../../../protocol/abi/marketplace";
 import { MERKLE_AIRDROP } from "../../../protocol/abi/merkleAirdrop";
+import { NAMES } from "../../../protocol/abi/names";
 import { NODE_STAKING } from "../../../protocol/abi/nodeStaking";
 import { QSC } from "../../../protocol/abi/qsc";
 import { QSC_FACTORY } from "../../../protocol/abi/qscFactory";
@@ -29,6 +30,7 @@ import type { DecodedLog } from "./decodeLog";
 import type { Handlers } from "../handlers/handler";
 import { LANE_HANDLERS } from "../handlers/laneHandlers";
 import { MARKET_HANDLERS } from "../handlers/marketHandlers";
+import { NAME_HANDLERS } from "../handlers/nameHandlers";
 import { QUEST_HANDLERS } from "../handlers/questHandlers";
 import { ACCESS_MANAGER, ROLE_HANDLERS } from "../handlers/roleHandlers";
 import { ROLLUP_HANDLERS } from "../handlers/rollupHandlers";
@@ -66,6 +68,7 @@ export const CONTRACTS: Readonly<Record<string, { readonly abi: Interface; reado
   GameQuests: { abi: GAME_QUESTS, handlers: QUEST_HANDLERS },
   Marketplace: { abi: MARKETPLACE, handlers: MARKET_HANDLERS },
   StateChannels: { abi: STATE_CHANNELS },
+  Names: { abi: NAMES, handlers: NAME_HANDLERS },
   World: { abi: WORLD, handlers: WORLD_HANDLERS },
   Files: { abi: FILES, handlers: FILES_HANDLERS },
 };

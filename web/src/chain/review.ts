@@ -5,6 +5,8 @@ export interface Review {
   readonly title: string;
   readonly leaves?: string | undefined;
   readonly arrives?: string | undefined;
+  /** The name that the receiver was typed as. */
+  readonly name?: string;
   /** The receiver's whole address. */
   readonly to?: string | undefined;
   readonly when?: string | undefined;

@@ -217,6 +217,13 @@ export const SENTENCES: Readonly<Record<string, string>> = untranslated({
   "Marketplace.Deposited": "{account} paid {amount_coin} into the market",
   "Marketplace.FeesCredited": "Game {gameId} earned {amount_token}",
 
+  NameCommitted: "The purchase of a name was announced",
+  NameCreated: "{holder} got the name {name_name}",
+  PrimaryNameSet: "{account} chose which name to show",
+  "Names.Transfer": "A name went from {from} to {to}",
+  "Names.Approval": "{owner} allowed {approved} to move a name",
+  "Names.ApprovalForAll": "{owner} changed whether {operator} may move names",
+
   ParcelClaimed: "{holder} claimed the parcel at {x}, {y}",
   ParcelBuilt: "{holder} built on the parcel at {x}, {y}",
   WorkPriced: "{maker} priced a work at {price_cos}",

@@ -7,6 +7,7 @@ import { t } from "./language";
 const ROWS = {
   leaves: t("You pay"),
   arrives: t("Arrives"),
+  name: t("Name"),
   to: t("To"),
   when: t("When"),
   fee: t("Fee"),
