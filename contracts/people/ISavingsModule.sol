@@ -75,8 +75,8 @@ interface ISavingsModule {
     /// @notice Gives a sign of life, which ends a recovery. Only the key may call.
     function prove(ISafe safe) external;
 
-    /// @notice Plans a call of the Safe, after the Safe's delay. A call to the Safe, to this module or to the zero
-    /// address administers: it waits `ADMIN_DELAY_SECONDS`, and runs once. Only the key may call.
+    /// @notice Plans a call of the Safe, after the Safe's delay. A call to the Safe or to this module
+    /// administers: it waits `ADMIN_DELAY_SECONDS`, and runs once. Only the key may call.
     /// @param notBefore Unix seconds of the first run, if that is later than its delay.
     /// @return planId Counts from 1 in each Safe.
     function schedule(
@@ -94,7 +94,8 @@ interface ISavingsModule {
     function cancelAll(ISafe safe) external;
 
     /// @notice Makes a plan's next run, within `WINDOW_SECONDS` of its time, and pays the tip to the caller. A run that
-    /// was missed is left out. If the call fails, nothing changes. Anyone may call.
+    /// was missed is left out. If the call fails, or removes the key from the owners, nothing changes. Anyone may call,
+    /// but only the key for a plan that administers.
     /// @param call As in `PlanScheduled`.
     function run(ISafe safe, uint64 planId, Call calldata call) external;
 

@@ -3,7 +3,6 @@ pragma solidity 0.8.30;
 
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
-import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
 import {ISafe} from "./ISafe.sol";
 import {ISavingsModule} from "./ISavingsModule.sol";
 
@@ -80,7 +79,7 @@ contract SavingsModule is ISavingsModule {
         _actAsKey(safe);
         Allowance storage allowance = _allowances[safe][token];
         (uint112 spent, uint256 left) = _today(allowance);
-        if (amount > left) revert AllowanceExceeded(amount, left);
+        if (left == 0 || amount > left) revert AllowanceExceeded(amount, left);
 
         // Effect
         (allowance.spent, allowance.day) = (spent + amount, uint32(block.timestamp / 1 days));
@@ -111,8 +110,7 @@ contract SavingsModule is ISavingsModule {
     ) external returns (uint64 planId) {
         // Check
         Account storage account = _actAsKey(safe);
-        // Some of Safe's contracts read the zero address as the Safe itself.
-        bool administers = call.to == address(safe) || call.to == address(this) || call.to == address(0);
+        bool administers = call.to == address(safe) || call.to == address(this);
         if (runs == 0 || (runs > 1 && (administers || everySeconds < MIN_REPEAT_SECONDS))) {
             revert InvalidRepetition(runs, everySeconds);
         }
@@ -150,6 +148,8 @@ contract SavingsModule is ISavingsModule {
         if (runs == 0) revert PlanNotOpen(planId);
         if (block.timestamp < dueAt) revert PlanNotDue(block.timestamp, dueAt);
         if (keccak256(abi.encode(call)) != plan.callHash) revert WrongCall(planId);
+        // A partner could otherwise choose the order of two removals, and with it a threshold that it meets alone.
+        if (plan.administers || msg.sender == _accounts[safe].key) _actAsKey(safe);
 
         // Effect
         (plan.dueAt, plan.runs) = (dueAt + plan.everySeconds, runs - 1);
@@ -158,6 +158,8 @@ contract SavingsModule is ISavingsModule {
         // Interaction: the tip first, because the call may disable this module.
         if (call.tip != 0) _call(safe, msg.sender, call.tip, "");
         _call(safe, call.to, call.value, call.data);
+        address key = _accounts[safe].key;
+        if (!safe.isOwner(key)) revert NotSafeOwner(key);
     }
 
     /// @inheritdoc ISavingsModule
@@ -221,7 +223,8 @@ contract SavingsModule is ISavingsModule {
         uint256 missed =
             block.timestamp < lapsesAt ? 0 : 1 + (block.timestamp - lapsesAt) / Math.max(plan.everySeconds, 1);
         if (missed >= plan.runs) return (0, 0);
-        return (SafeCast.toUint40(plan.dueAt + missed * plan.everySeconds), plan.runs - uint32(missed));
+        // No overflow: after a missed run, the next is less than an interval ahead.
+        return (uint40(plan.dueAt + missed * plan.everySeconds), plan.runs - uint32(missed));
     }
 
     /// @inheritdoc ISavingsModule

@@ -15,7 +15,6 @@ export const SAVINGS_MODULE = new Interface([
   "error PlanNotOpen(uint64 planId)",
   "error RecoveryNotReady(uint256 timestamp, uint256 readyAt)",
   "error SafeCallFailed(bytes reason)",
-  "error SafeCastOverflowedUintDowncast(uint8 bits, uint256 value)",
   "error WrongCall(uint64 planId)",
   "event AllowanceSet(address indexed safe, address indexed token, uint112 perDay)",
   "event AllowanceSpent(address indexed safe, address indexed token, address indexed to, uint112 amount)",

@@ -107,6 +107,7 @@ describe("SavingsModule", () => {
     it("is not used up by a payment that fails, or whose token answers false", async () => {
       const { module, key, safe, asSafe } = await loadFixture(deploySavings);
       const token = await ethers.deployContract("SilentTokenMock");
+      await expect(key.pay(safe, token, SHOP, 0)).to.be.revertedWithCustomError(module, "AllowanceExceeded");
       await module.connect(asSafe).setAllowance(token, 5);
       await key.pay(safe, token, SHOP, 1);
       for (const [answer, reverts] of [
@@ -179,7 +180,7 @@ describe("SavingsModule", () => {
 
     it("waits thirty days and runs once if it calls the Safe or the module", async () => {
       const { module, key, safe, since } = await loadFixture(deploySavings);
-      for (const [index, to] of [safe, await module.getAddress(), ZeroAddress].entries()) {
+      for (const [index, to] of [safe, await module.getAddress()].entries()) {
         const [call, now] = [{ ...RENT, to }, since + 100 * (index + 1)];
         await expect(at(now, () => key.schedule(safe, call, now + DAY, 0, 1)))
           .to.emit(module, "PlanScheduled")
@@ -223,10 +224,37 @@ describe("SavingsModule", () => {
     });
 
     it("frees the holder from a partner who cancels everything", async () => {
-      const { module, safe, own, alice, bob, carol, parting, partingAt } = await loadFixture(planned);
+      const { module, key, safe, own, alice, bob, carol, parting, partingAt } = await loadFixture(planned);
       await module.connect(bob).cancelAll(safe);
-      await at(partingAt, () => module.run(safe, 2, parting));
+      const ran = await at(partingAt, () => key.run(safe, 2, parting));
+      const calls = (await ran.wait())?.logs.filter(
+        (log) => own.interface.parseLog(log)?.name === "SafeModuleTransaction",
+      );
+      expect(calls, "no call for a tip of 0").to.have.lengthOf(1);
       expect(await own.getFunction("getOwners")()).to.deep.equal([alice.address, carol.address]);
+    });
+
+    it("administers only in the key's own order, and never removes the key", async () => {
+      const { module, key, safe, own, alice, bob, parting } = await loadFixture(planned);
+      const swap = { ...parting, data: own.interface.encodeFunctionData("swapOwner", [SENTINEL, alice.address, HEIR]) };
+      await key.schedule(safe, swap, 0, 0, 1);
+      await time.increase(MONTH);
+      await expect(module.connect(bob).run(safe, 2, parting))
+        .to.be.revertedWithCustomError(module, "NotSavingsKey")
+        .withArgs(bob);
+      await expect(key.run(safe, 3, swap))
+        .to.be.revertedWithCustomError(module, "NotSafeOwner")
+        .withArgs(alice);
+    });
+
+    it("is a sign of life if the key runs it, and none if another does", async () => {
+      const { module, key, safe } = await loadFixture(deploySavings);
+      await key.schedule(safe, RENT, 0, HOUR, 2);
+      const scheduledAt = await time.latest();
+      await at(scheduledAt + DAY, () => module.run(safe, 1, RENT));
+      expect((await module.accountOf(safe)).activeAt).to.equal(scheduledAt);
+      await at(scheduledAt + 2 * DAY, () => key.run(safe, 1, RENT));
+      expect((await module.accountOf(safe)).activeAt).to.equal(scheduledAt + 2 * DAY);
     });
 
     it("is void once its key is replaced", async () => {
@@ -235,7 +263,7 @@ describe("SavingsModule", () => {
       expect(await open(1, 2)).to.deep.equal([false, false]);
       await module.connect(asSafe).configure(HEIR, DELAY, IDLE);
       expect(await open(1, 2)).to.deep.equal([false, false]);
-      expect((await module.accountOf(safe)).planCount).to.equal(2);
+      expect([await module.planOf(safe, 1), (await module.accountOf(safe)).planCount]).to.deep.equal([[0n, 0n], 2n]);
     });
   });
 
@@ -301,7 +329,10 @@ describe("SavingsModule", () => {
         const owners = [alice, bob, carol];
         await module.connect(asSafe).configure(owners[place] ?? "", DELAY, IDLE);
         await time.increase(IDLE);
-        for (const partner of owners.toSpliced(place, 1)) await module.connect(partner).nameHeir(safe, HEIR);
+        for (const partner of owners.toSpliced(place, 1).reverse()) {
+          expect(await module.recoveryOf(safe)).to.deep.equal([ZeroAddress, 0]);
+          await module.connect(partner).nameHeir(safe, HEIR);
+        }
         await time.increase(NOTICE);
         await module.recover(safe);
         expect(await own.getFunction("getOwners")()).to.deep.equal(
