@@ -99,7 +99,7 @@ sponsor:
   # which counts as a ten-thousandth of dailyGifts.
   # gift: 0.005
   # dailyGifts: 0.2
-  # A day's budget for claims and for advances whose fee does not cover their gas; as much again for forced transactions, and for quests.
+  # A day's budget for claims and for advances whose fee does not cover their gas; as much again for forced transactions, for quests, and for names.
   # dailyGas: 0.02
   # Part of each budget that one network address may use.
   # addressPercent: 20
@@ -107,6 +107,8 @@ sponsor:
   # exitFee: 0.00003
   # Largest withdrawal that is advanced. Its coins return after the challenge window.
   # mostAdvance: 0.25
+  # A name that the sponsor's account holds. Each player can then take one below it for free, such as ada@dice.
+  # e.g. domain: dice
   # Time that the sequencer gets to post a transaction before that is forced.
   # forceAfterSeconds: 60
 

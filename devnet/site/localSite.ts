@@ -12,6 +12,7 @@ import { freePort } from "../nodes/nodes";
 import { startRelayerProcess } from "../relayerProcess";
 import type { LocalTokens } from "../tokens";
 import { NAME } from "./front";
+import { DOMAIN } from "./giveDomain";
 import { until } from "./passTime";
 
 /** `npm run site -- run` on a local network. */
@@ -53,7 +54,7 @@ export async function startLocalSite(
     files: { ...LOCAL.files, port: files },
     relay: { ...LOCAL.relay, port: relay },
     sequencer: { ...LOCAL.sequencer, port: options.sitePort, sender: senderOf(ACCOUNTS.sequencer) },
-    sponsor: { ...LOCAL.sponsor, port: sponsor, sender: senderOf(ACCOUNTS.sponsor) },
+    sponsor: { ...LOCAL.sponsor, domain: DOMAIN, port: sponsor, sender: senderOf(ACCOUNTS.sponsor) },
   };
   const url = `http://127.0.0.1:${monitor}`;
   const supervisor = await startRelayerProcess(stringify(file), { name: "site", url, directory }, "site");

@@ -5,12 +5,13 @@ import { readGameFile } from "../../sdk/command/packGame";
 import { stockShop } from "../../sdk/command/stockShop";
 import { withStudio } from "../../sdk/command/studio";
 import { LOCAL } from "../differences";
-import { deployLocalNetwork, type LocalNetwork, type LocalNetworkOptions } from "../network";
+import { ACCOUNTS, deployLocalNetwork, type LocalNetwork, type LocalNetworkOptions } from "../network";
 import { freePort } from "../nodes/nodes";
 import { createLocalTokens, type LocalTokens } from "../tokens";
 import { seedTown } from "../town/seedTown";
 import { fillFaucet, giveTestCoins } from "./faucet";
 import { startFront, type Front } from "./front";
+import { giveDomain } from "./giveDomain";
 import { startLocalSite, type LocalSite } from "./localSite";
 import { passTime } from "./passTime";
 
@@ -36,6 +37,8 @@ export interface Playground {
   stockShop(): Promise<void>;
   /** Builds the town, once. */
   seedTown(): Promise<void>;
+  /** Buys the domain of the site's free names, once. */
+  giveDomain(): Promise<void>;
   stop(): Promise<void>;
 }
 
@@ -72,7 +75,8 @@ export async function startPlayground({ artifacts, port, ...given }: PlaygroundO
       passDays: (days) => passTime(network, days * 86_400, pages.moved),
     });
     onProgress(`${pages.url}: ready for players`);
-    let [stocked, seeded]: (Promise<void> | undefined)[] = [];
+    const sponsor = await network.home.account(ACCOUNTS.sponsor).getAddress();
+    let [stocked, seeded, bought]: (Promise<void> | undefined)[] = [];
     return {
       network,
       pages,
@@ -81,6 +85,7 @@ export async function startPlayground({ artifacts, port, ...given }: PlaygroundO
       stop,
       stockShop: () => (stocked ??= stockHeist(pages.url, shopkeeper.privateKey)),
       seedTown: () => (seeded ??= seedTown(pages.url)),
+      giveDomain: () => (bought ??= giveDomain(pages.url, sponsor)),
     };
   } catch (error) {
     await stop();

@@ -148,6 +148,7 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
       storeAt("sponsor.postgres", file.sponsor.postgres) ?? shared,
     ),
     vault: chains[0].record.contracts.RollupVault?.address as string,
+    names: chains[0].record.contracts.Names?.address as string,
     quests: chains[0].record.contracts.GameQuests?.address as string,
   };
   const s3 = file.files.s3 && { ...file.files.s3, secretFile: resolve(folder, file.files.s3.secretFile) };

@@ -3,6 +3,7 @@ import { ZeroAddress } from "ethers";
 import { passDays } from "../chain/localNetwork";
 import type { Site } from "../chain/site";
 import { ownKeyOf } from "../../../sdk/site/guest";
+import { knownName } from "../names/knownNames";
 import { refreshNetwork, requireNetwork } from "../shell/networkState";
 import { useReading } from "../shell/readings";
 import { chainSeconds } from "../../../sdk/site/server";
@@ -33,6 +34,9 @@ export function AccountPage() {
           </p>
           <p>
             <a href={`/players/${holder.address}`}>{t("My ratings, items and games")}</a>
+          </p>
+          <p>
+            <a href="/market/names">{knownName(holder.address) ?? t("Get a name")}</a>
           </p>
           <Devices holder={holder} />
           {account.wallet === undefined && <Recovery site={holder.site} account={account} />}

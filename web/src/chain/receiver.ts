@@ -1,6 +1,5 @@
 import { getAddress, isAddress } from "ethers";
 import { shownName } from "../../../protocol/people/shownName";
-import { isContract, type Chain } from "./chain";
 import { HolderError } from "./holderError";
 import { holderOfName, likenessOf, parseName } from "./names";
 import type { Reviewer } from "./review";
@@ -65,13 +64,4 @@ export function payingTo(holder: Holder, account: Account): Holder {
     if ((await holderOfName(holder.site, name)) !== address) throw nameMoved(account);
   };
   return { ...holder, review };
-}
-
-/** Refuses a receiver that is a contract on `origin`, such as a multisig, and nothing on `target`: no key opens it there. */
-export async function requireOnBoth(origin: Chain, target: Chain, receiver: string): Promise<void> {
-  if (origin === target || !(await isContract(origin, receiver)) || (await isContract(target, receiver))) return;
-  throw new HolderError(
-    "NOT_A_RECEIVER",
-    t("The receiver is a contract that {name} does not have.", { name: target.name }),
-  );
 }

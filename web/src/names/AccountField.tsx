@@ -7,7 +7,7 @@ import { TextField } from "../ui/fields";
 import { t } from "../ui/language";
 
 /** Pause in typing after which a name is looked up. */
-const TYPING_MS = 400;
+export const TYPING_MS = 400;
 
 /** The state of a field for an address or a name. */
 export interface TypedAccount {

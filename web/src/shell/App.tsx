@@ -33,6 +33,12 @@ const PAGES = Object.entries(ROUTES).map(([pattern, load]) => {
   return <Route key={pattern} path={pattern} component={Page} />;
 });
 
+/** The router matches whole parts of a path only, so the page of a name is found here. */
+function OtherPage() {
+  const [[, id], load] = [/^\/@([^/]+)$/.exec(useRoute().path) ?? [], ROUTES["/@:id"]];
+  return id && load ? <Lazy key={id} load={load} props={{ id }} /> : <NoSuchPage />;
+}
+
 export const App = () => (
   <QueryClientProvider client={queries}>
     <LocationProvider>
@@ -79,7 +85,7 @@ function Shell() {
       <main ref={main} id="main" tabIndex={-1}>
         <Boundary>
           <OpenTables />
-          <Router>{[<Route path="/" component={Home} />, ...PAGES, <Route default component={NoSuchPage} />]}</Router>
+          <Router>{[<Route path="/" component={Home} />, ...PAGES, <Route default component={OtherPage} />]}</Router>
         </Boundary>
         <Toast path={path} />
       </main>

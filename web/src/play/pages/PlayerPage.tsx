@@ -2,6 +2,7 @@ import "../play.css";
 import type { GameResult, Page, Player } from "../../../../protocol/api/indexApi";
 import { money } from "../../account/player";
 import { Shelf } from "../../market/Shelf";
+import { knownName } from "../../names/knownNames";
 import { NoSuchPage } from "../../shell/NoSuchPage";
 import { useApi } from "../../shell/readings";
 import { Identity } from "../../ui/Identity";
@@ -29,7 +30,7 @@ function Profile({ owner }: { readonly owner: string }) {
   };
   return (
     <div class="column">
-      <Title text={nameOf(owner)} back="/" />
+      <Title text={knownName(owner) ?? nameOf(owner)} back="/" />
       <p>
         <a href={`/explorer/addresses/${owner}`}>
           <Identity address={owner} />
