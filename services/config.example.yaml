@@ -112,6 +112,10 @@ sponsor:
   # Time that the sequencer gets to post a transaction before that is forced.
   # forceAfterSeconds: 60
 
+# Runs the scheduled payments of savings, whose tips pay its gas. Give it a key that nothing else uses, also no other site's keeper, and
+# 0.01 BNB; its port is 7487. Without it, holders run their payments from the page.
+# e.g. keeper: { sender: { keystore: keys/keeper.json, passwordFile: keys/keeper.password } }
+
 files:
   # e.g. port: 7485
   # Games that the first page shows and the site sponsors, each with the manifest that you have tried. Only they have stakes.

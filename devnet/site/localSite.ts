@@ -54,6 +54,7 @@ export async function startLocalSite(
     files: { ...LOCAL.files, port: files },
     relay: { ...LOCAL.relay, port: relay },
     sequencer: { ...LOCAL.sequencer, port: options.sitePort, sender: senderOf(ACCOUNTS.sequencer) },
+    keeper: { port: await freePort(), sender: senderOf(ACCOUNTS.keeper) },
     sponsor: { ...LOCAL.sponsor, domain: DOMAIN, port: sponsor, sender: senderOf(ACCOUNTS.sponsor) },
   };
   const url = `http://127.0.0.1:${monitor}`;

@@ -7,6 +7,7 @@ import { withStudio } from "../../sdk/command/studio";
 import { LOCAL } from "../differences";
 import { ACCOUNTS, deployLocalNetwork, type LocalNetwork, type LocalNetworkOptions } from "../network";
 import { freePort } from "../nodes/nodes";
+import { placeSafeContracts } from "../safeContracts";
 import { createLocalTokens, type LocalTokens } from "../tokens";
 import { seedTown } from "../town/seedTown";
 import { fillFaucet, giveTestCoins } from "./faucet";
@@ -60,6 +61,7 @@ export async function startPlayground({ artifacts, port, ...given }: PlaygroundO
     const deployed = await deployLocalNetwork(options);
     stops.push(() => deployed.stop());
     const tokens = await createLocalTokens(deployed);
+    await placeSafeContracts((method, params) => deployed.home.node.rpc(method, params));
     await fillFaucet(deployed, tokens);
     onProgress(
       "tokens: COS and GOLD on both chains; FROST, whose counterpart away is paused, so that an exchange fails there",

@@ -41,6 +41,15 @@ export const SERVICES: Readonly<Record<string, Service>> = {
       return (await import("../sponsor/startSponsor")).startSponsor({ ...site.sponsor, games }, log);
     },
   },
+  keeper: {
+    description: "run the scheduled payments of savings that are due, for their tips",
+    server: ({ keeper }) => keeper,
+    ...{ ready: "/health", hasMetrics: false },
+    async start({ keeper }, log) {
+      if (keeper === undefined) throw refuse(["keeper: give its sender"]);
+      return (await import("../keeper/startKeeper")).startKeeper(keeper, log);
+    },
+  },
   index: {
     description: "index the chains and layer 2, and serve the explorer's API",
     server: ({ index }) => index,

@@ -9,12 +9,14 @@ import type { ChainConfig, RelayerConfig, RollupConfig } from "../../relayer/con
 import { documentSchema, httpUrl, sequencerSchema, type ConfigFile } from "../../relayer/config/configSchema";
 import { readRecord, type Deployed } from "../../relayer/config/deploymentRecord";
 import { coins } from "../../runtime/config/coins";
+import type { KeySource } from "../../runtime/config/keystore";
 import { parseSettings, readSettings, refuse } from "../../runtime/config/settings";
 import { trustedProxies } from "../../runtime/config/trustedProxies";
 import type { Listening } from "../../runtime/http/listen";
 import { address } from "../../runtime/json";
 import { filesSettings, type FilesConfig } from "../files/filesConfig";
 import { indexChainOf, indexSettings, type IndexConfig } from "../index/indexConfig";
+import type { KeeperConfig } from "../keeper/keeperConfig";
 import { relaySettings, type RelayConfig } from "../relay/relayConfig";
 import { BUILT_PAGES, webSettings, type WebConfig } from "../site/webConfig";
 import { sponsorSettings, type SponsorConfig } from "../sponsor/sponsorConfig";
@@ -72,6 +74,7 @@ export const siteSchema = z.strictObject({
   sequencer: z.union([httpUrl, ownSequencer], "give its sender, or the URL of another site's sequencer"),
   index: indexSettings.extend({ port: listening.port }).prefault({}),
   sponsor: sponsorSettings.extend({ sender: sender.unwrap(), port: listening.port, postgres }),
+  keeper: z.strictObject({ sender: sender.unwrap(), port: listening.port }).optional(),
   files: filesSettings.extend({ port: listening.port }).prefault({}),
   relay: relaySettings.extend({ port: listening.port }).prefault({}),
   pollMs: rollup.unwrap().shape.pollMs,
@@ -103,6 +106,8 @@ export interface SiteConfig extends Pick<
   /** Undefined: another site runs it. */
   readonly sequencer: RelayerConfig | undefined;
   readonly sponsor: Omit<SponsorConfig, "games">;
+  /** Undefined without a key. */
+  readonly keeper: KeeperConfig | undefined;
   readonly index: IndexConfig;
   readonly files: FilesConfig;
   readonly relay: RelayConfig & Listening;
@@ -183,7 +188,16 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
     chains,
     rollup: sponsor.relayer.rollup as RollupConfig,
     monitor: place(1, file.monitor),
+    keeper: file.keeper && keeperOf(relayerOf("keeper", file.keeper, place(7, file.keeper)), chains[0], index),
     ...{ sequencer, sponsor, index, files, relay, web },
+  };
+}
+
+function keeperOf({ sender, store, api }: RelayerConfig, chain: SiteChain, index: Listening): KeeperConfig {
+  return {
+    ...{ host: api.host, port: api.port, chain, sender: sender as KeySource, index: urlOf(index) },
+    ...(store as { readonly sqlite: string }),
+    module: chain.record.contracts.SavingsModule?.address as string,
   };
 }
 
@@ -201,7 +215,11 @@ function chainsOf(file: SiteFile, folder: string): SiteConfig["chains"] {
   const chains = file.chains.map((chain, at) => siteChainOf(chain, at, folder));
   const [home] = chains as [SiteChain];
   const { gift, dailyGifts, addressPercent } = file.sponsor;
+  const otherKeys = [file.sponsor, file.sequencer].map(
+    (each) => typeof each === "object" && JSON.stringify(each.sender),
+  );
   const problems = [
+    otherKeys.includes(JSON.stringify(file.keeper?.sender)) && "keeper.sender: give it a key of its own",
     home.record.contracts.RollupVault === undefined && "chains.0.deployment: name the home chain's record first",
     new Set(chains.map(({ chainId }) => chainId)).size < chains.length &&
       "chains: two deployments are of the same chain: remove one",
@@ -218,8 +236,8 @@ function chainsOf(file: SiteFile, folder: string): SiteConfig["chains"] {
 function relayerConfigs(file: SiteFile, folder: string, directory: string) {
   const NO_ROLES = documentSchema.shape.roles.parse({});
   return (
-    name: "sequencer" | "sponsor",
-    given: z.output<typeof ownSequencer> | SiteFile["sponsor"],
+    name: "sequencer" | "sponsor" | "keeper",
+    given: z.output<typeof ownSequencer> | Pick<SiteFile["sponsor"], "sender">,
     { host, port }: Listening,
     store: ConfigFile["store"] = { sqlite: join(directory, name, "store.sqlite") },
   ): RelayerConfig => {

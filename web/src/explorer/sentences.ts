@@ -234,6 +234,16 @@ export const SENTENCES: Readonly<Record<string, string>> = untranslated({
   ComplaintRuled: "The arbiter ruled on complaint {complaintId}",
   ComplaintLapsed: "Complaint {complaintId} lapsed without a ruling",
 
+  SavingsConfigured: "{key} became the key of the savings {safe}",
+  AllowanceSet: "The savings {safe} got an allowance of {perDay_token} a day",
+  AllowanceSpent: "The savings {safe} paid {amount_token} to {to}",
+  KeyProven: "The key of the savings {safe} gave a sign of life",
+  PlanScheduled: "The savings {safe} scheduled plan {planId} for {dueAt_time}",
+  PlanRun: "{runner} ran plan {planId} of the savings {safe}",
+  PlanCancelled: "{by} cancelled plan {planId} of the savings {safe}",
+  PlansCancelled: "{by} cancelled the waiting payments of the savings {safe}",
+  HeirNamed: "{partner} named {heir} as the new key of the savings {safe}",
+
   RoleGranted: "{account} got a role",
   RoleRevoked: "{account} lost a role",
   RoleLabel: "A role was named",

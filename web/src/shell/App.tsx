@@ -5,6 +5,7 @@ import { LocationProvider, Route, Router, useLocation, useRoute } from "preact-i
 import { AccountBar } from "../account/AccountBar";
 import { OpenTables } from "../play/OpenTables";
 import { Home } from "../play/pages/Home";
+import { SavingsWatch } from "../savings/SavingsWatch";
 import { Icon } from "../ui/Icon";
 import { Toast } from "../ui/Toast";
 import { Halts } from "./Halts";
@@ -84,6 +85,7 @@ function Shell() {
       {network.value?.state === "ready" && <Halts />}
       <main ref={main} id="main" tabIndex={-1}>
         <Boundary>
+          <SavingsWatch />
           <OpenTables />
           <Router>{[<Route path="/" component={Home} />, ...PAGES, <Route default component={OtherPage} />]}</Router>
         </Boundary>

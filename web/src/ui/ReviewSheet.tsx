@@ -5,6 +5,7 @@ import { useArmed } from "./useArmed";
 import { t } from "./language";
 
 const ROWS = {
+  effect: t("Effect"),
   leaves: t("You pay"),
   arrives: t("Arrives"),
   name: t("Name"),
