@@ -1,6 +1,7 @@
 import { expect } from "chai";
 import { parseEther } from "ethers";
 import type { Browser, Page } from "playwright-core";
+import { waitFor } from "../../../sdk/command/studio";
 import { expectAccessible, picture } from "./audit";
 import { SLOW, accountOf, act, button, confirm, link, pay, region, see, useWallet } from "./holder";
 import { newPerson, startBrowser, type Person } from "./person";
@@ -33,6 +34,10 @@ describe("Names", () => {
     await button(page, "Take it for free").click();
     await button(page, "I am new here").click();
     await link(region(page, "Your names"), "ada@guest").click(SLOW);
+    const shown = `/api/names?accounts=${await accountOf(page)}`;
+    await waitFor("the name in the index", async () =>
+      (await (await page.request.get(shown)).text()).includes("ada.guest.cos"),
+    );
     await page.reload();
     await page.getByRole("heading", { name: "ada@guest" }).waitFor(SLOW);
     expect(new URL(page.url()).pathname).to.equal("/@ada@guest");
