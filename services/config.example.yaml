@@ -23,7 +23,7 @@ chains:
 # Folder of the services' data. Only the sequencer's and the relay's cannot be filled again from the chain.
 # directory: data/site
 
-# Database of index and sponsor, which several sites can share; also by DATABASE_URL. Default: SQLite files.
+# Database of index, sponsor and chat, which several sites can share; also by DATABASE_URL. Default: SQLite files.
 # e.g. postgres: postgres://user:password@host:5432/database
 
 # Highest stake at a table. Players choose between no stake, a fast table (at most the sequencer's fastStakes), and this.
@@ -133,9 +133,12 @@ files:
 
 relay:
   # e.g. port: 7486
-  # Most connections, and most from one network address.
+  # Most visitors of the world; most connections, with those of chat; and most from one network address.
   visitors: 250
+  # connections: 2000
   # connectionsPerAddress: 8
+  # Room for all messages. Above it, those of the senders who have stored most are deleted.
+  # messageMegabytes: 2000
   # Host names under which visitors reach the site; default: the request's Host header. Give them unless your proxy passes on
   # that header, and only for its own names.
   # names: []

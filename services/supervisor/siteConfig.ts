@@ -15,7 +15,7 @@ import type { Listening } from "../../runtime/http/listen";
 import { address } from "../../runtime/json";
 import { filesSettings, type FilesConfig } from "../files/filesConfig";
 import { indexChainOf, indexSettings, type IndexConfig } from "../index/indexConfig";
-import { relaySettings, type RelayConfig } from "../relay/relayConfig";
+import { relaySettings, type MailConfig, type RelayConfig } from "../relay/relayConfig";
 import { BUILT_PAGES, webSettings, type WebConfig } from "../site/webConfig";
 import { sponsorSettings, type SponsorConfig } from "../sponsor/sponsorConfig";
 
@@ -105,7 +105,7 @@ export interface SiteConfig extends Pick<
   readonly sponsor: Omit<SponsorConfig, "games">;
   readonly index: IndexConfig;
   readonly files: FilesConfig;
-  readonly relay: RelayConfig & Listening;
+  readonly relay: RelayConfig & MailConfig & Listening;
   /** Highest stake, in wei, at which pages reveal a secret without a certificate. */
   readonly certifiedAbove: bigint;
   readonly web: Omit<WebConfig, "network">;
@@ -166,6 +166,8 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
     ...{ chainId: Number(chains[0].chainId), endpoint: endpoint?.[1] as string },
     assets: chains[0].record.contracts.GameAssets?.address as string,
     keyFile: resolve(folder, file.relay.keyFile ?? join(directory, "relay/host.key")),
+    rollup: (sponsor.relayer.rollup as RollupConfig).address,
+    store: shared ?? { sqlite: join(directory, "relay/chat.sqlite") },
   };
   const web = {
     relay: urlOf(relay),
