@@ -97,6 +97,7 @@ export class Chat {
     const key = await this.keyOf(account);
     if (key === undefined || key === this.key) throw new ChatError(key ? "OWN_ACCOUNT" : "NO_CHAT");
     await this.edit("blocked", key, false);
+    if (this.lists.trusts(key) && this.friendStates.get(key) !== "none") return key;
     await this.edit("friends", key, true);
     await this.post([key], REQUEST, [["purpose", "request"]]);
     return key;
@@ -129,7 +130,9 @@ export class Chat {
 
   /** Sends a text to a key or a team. Returns the number of members who did not get it. */
   async send(conversation: string, text: string): Promise<number> {
-    if (text.trim() === "" || text.length > CHAT_LIMITS.text) throw new ChatError("BAD_TEXT");
+    // JSON makes six characters of a control character.
+    const isTooLong = text.length > CHAT_LIMITS.text || JSON.stringify(text).length > 2 * (CHAT_LIMITS.text + 1);
+    if (text.trim() === "" || isTooLong) throw new ChatError("BAD_TEXT");
     const [founder = "", nonce] = conversation.split("-");
     if (nonce === undefined) return this.post([conversation], text, []);
     // Read anew for each message, so that a removed member gets no later one.

@@ -66,7 +66,9 @@ export class Lists {
 
   /** Takes all teams of some founders. A relay does not hand out the team from which this key was removed. */
   takeTeams(founders: readonly string[], events: readonly NostrEvent[]): void {
-    for (const [place, { founder }] of this.founded) if (founders.includes(founder)) this.founded.delete(place);
+    const places = events.map((event) => `${event.pubkey} ${tagOf(event, "d")}`);
+    for (const [place, { founder }] of this.founded)
+      if (founders.includes(founder) && !places.includes(place)) this.founded.delete(place);
     for (const event of events) this.take(event);
   }
 

@@ -34,6 +34,9 @@ export function AccountPage() {
           <p>
             <a href={`/players/${holder.address}`}>{t("My ratings, items and games")}</a>
           </p>
+          <p>
+            <a href="/friends">{t("My friends and messages")}</a>
+          </p>
           <Devices holder={holder} />
           {account.wallet === undefined && <Recovery site={holder.site} account={account} />}
         </div>

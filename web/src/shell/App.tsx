@@ -3,6 +3,7 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useErrorBoundary, useRef } from "preact/hooks";
 import { LocationProvider, Route, Router, useLocation, useRoute } from "preact-iso/router";
 import { AccountBar } from "../account/AccountBar";
+import { Quietly, chatNote } from "../friends/chatAccount";
 import { OpenTables } from "../play/OpenTables";
 import { Home } from "../play/pages/Home";
 import { Icon } from "../ui/Icon";
@@ -32,6 +33,10 @@ const PAGES = Object.entries(ROUTES).map(([pattern, load]) => {
   }
   return <Route key={pattern} path={pattern} component={Page} />;
 });
+
+const notice = async () => (await import("../friends/Notice")).Notice;
+/** The shell is not rendered again for each change of what was read. */
+const ChatNotice = () => (chatNote() === null ? null : <Quietly load={notice} props={{}} />);
 
 export const App = () => (
   <QueryClientProvider client={queries}>
@@ -67,6 +72,7 @@ function Shell() {
           ))}
         </nav>
         <AccountBar />
+<ChatNotice />
       </header>
       {isSilent.value && (
         <p class="halt" role="alert">
@@ -98,6 +104,7 @@ function Footer() {
       </span>
       <a href="/explorer/roles">{t("Risks")}</a>
       <a href="/explorer/operations">{t("Status")}</a>
+      <a href="/friends">{t("Friends")}</a>
       <a href="/account">{t("Settings")}</a>
       {others.map(([tag, name]) => (
         <button key={tag} class="plain" lang={tag} onClick={() => choose("language", tag)}>

@@ -1,6 +1,7 @@
 import "../play.css";
 import type { GameResult, Page, Player } from "../../../../protocol/api/indexApi";
 import { money } from "../../account/player";
+import { Quietly } from "../../friends/chatAccount";
 import { Shelf } from "../../market/Shelf";
 import { NoSuchPage } from "../../shell/NoSuchPage";
 import { useApi } from "../../shell/readings";
@@ -12,6 +13,8 @@ import { useGames, wordsOf } from "../games";
 import { nameOf } from "../PlayerLink";
 import { QuestList } from "../QuestList";
 import { placeOf } from "../table/words";
+
+const friendButtons = async () => (await import("../../friends/FriendButtons")).FriendButtons;
 
 /** A player's ratings, items, quests and games. */
 export const PlayerPage = ({ id }: { readonly id: string }) =>
@@ -35,6 +38,7 @@ function Profile({ owner }: { readonly owner: string }) {
           <Identity address={owner} />
         </a>
       </p>
+      <Quietly load={friendButtons} props={{ owner }} />
       <Age of={player} source={t("The index")} />
       <Section title={t("Ratings")}>
         {results?.length === 0 && <p class="muted">{t("No game has been posted yet.")}</p>}
