@@ -1,5 +1,7 @@
 import type { Log } from "../../../runtime/log/log";
 import type { Clock } from "../../../runtime/ports";
+import { openPostgres } from "../../../runtime/sql/postgres";
+import { openSqlite } from "../../../runtime/sql/sqlite";
 import type { SqlEngine } from "../../../runtime/sql/sqlEngine";
 import type { MailConfig } from "../relayConfig";
 import { Mail, type MailDeps } from "./mail";
@@ -16,8 +18,8 @@ export async function openMail(
   const onError = (error: unknown): void => log.warn({ error: String(error) }, "stored events failed");
   const engine: SqlEngine<MailTables> =
     "sqlite" in config.store
-      ? (await import("../../../runtime/sql/sqlite")).openSqlite(config.store.sqlite)
-      : (await import("../../../runtime/sql/postgres")).openPostgres(config.store.postgres, onError);
+      ? openSqlite(config.store.sqlite)
+      : openPostgres(config.store.postgres, onError);
   try {
     const store = await MailStore.open(engine, clock);
     const deps = { store, clock, hasAccount, onError, realm: config, bell: engine.bell };

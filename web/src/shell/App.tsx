@@ -37,6 +37,11 @@ const PAGES = Object.entries(ROUTES).map(([pattern, load]) => {
 const notice = async () => (await import("../friends/Notice")).Notice;
 /** The shell is not rendered again for each change of what was read. */
 const ChatNotice = () => (chatNote() === null ? null : <Quietly load={notice} props={{}} />);
+/** The router matches whole parts of a path only, so the page of a name is found here. */
+function OtherPage() {
+  const [[, id], load] = [/^\/@([^/]+)$/.exec(useRoute().path) ?? [], ROUTES["/@:id"]];
+  return id && load ? <Lazy key={id} load={load} props={{ id }} /> : <NoSuchPage />;
+}
 
 export const App = () => (
   <QueryClientProvider client={queries}>
@@ -85,7 +90,7 @@ function Shell() {
       <main ref={main} id="main" tabIndex={-1}>
         <Boundary>
           <OpenTables />
-          <Router>{[<Route path="/" component={Home} />, ...PAGES, <Route default component={NoSuchPage} />]}</Router>
+          <Router>{[<Route path="/" component={Home} />, ...PAGES, <Route default component={OtherPage} />]}</Router>
         </Boundary>
         <Toast path={path} />
       </main>

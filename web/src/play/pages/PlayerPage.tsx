@@ -3,6 +3,7 @@ import type { GameResult, Page, Player } from "../../../../protocol/api/indexApi
 import { money } from "../../account/player";
 import { Quietly } from "../../friends/chatAccount";
 import { Shelf } from "../../market/Shelf";
+import { knownName } from "../../names/knownNames";
 import { NoSuchPage } from "../../shell/NoSuchPage";
 import { useApi } from "../../shell/readings";
 import { Identity } from "../../ui/Identity";
@@ -32,7 +33,7 @@ function Profile({ owner }: { readonly owner: string }) {
   };
   return (
     <div class="column">
-      <Title text={nameOf(owner)} back="/" />
+      <Title text={knownName(owner) ?? nameOf(owner)} back="/" />
       <p>
         <a href={`/explorer/addresses/${owner}`}>
           <Identity address={owner} />
