@@ -81,7 +81,9 @@ export class Chat {
     const [earlier] = await this.query({ kinds: [CHAT_KINDS.profile], "#i": [identityOf(account)] });
     const created_at = Math.max(Math.floor(Date.now() / 1_000), (earlier?.event.created_at ?? 0) + 1);
     const tags = [["i", identityOf(account), await sign(bindingData(this.options, this.key, created_at))]];
-    await this.connected().publish(finalizeEvent({ kind: CHAT_KINDS.profile, tags, content: "{}", created_at }, secret));
+    await this.connected().publish(
+      finalizeEvent({ kind: CHAT_KINDS.profile, tags, content: "{}", created_at }, secret),
+    );
     await this.load();
   }
 

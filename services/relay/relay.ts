@@ -3,7 +3,16 @@ import { matchFilters, type Filter } from "nostr-tools/filter";
 import { verifyEvent } from "nostr-tools/pure";
 import * as z from "zod/mini";
 import { CHAT_LIMITS } from "../../protocol/people/chat";
-import { KINDS, MOST_FRAME_BYTES, cardSchema, eventSchema, hex32, parseJson, poseSchema, tagOf } from "../../protocol/world/relay";
+import {
+  KINDS,
+  MOST_FRAME_BYTES,
+  cardSchema,
+  eventSchema,
+  hex32,
+  parseJson,
+  poseSchema,
+  tagOf,
+} from "../../protocol/world/relay";
 import type { NostrEvent } from "../../protocol/world/relay";
 import { RateLimit } from "../../runtime/http/rateLimit";
 import type { Clock } from "../../runtime/ports";
@@ -66,8 +75,11 @@ export class Relay {
   private readonly limits: Readonly<Record<"frames" | "events" | "pairs" | "proofs", RateLimit>>;
   private count = 0;
 
-  constructor(connectionsPerAddress: number, clock: Pick<Clock, "monotonic">,
-    { visitors, mail }: { readonly visitors?: number; readonly mail?: Mail | undefined } = {}) {
+  constructor(
+    connectionsPerAddress: number,
+    clock: Pick<Clock, "monotonic">,
+    { visitors, mail }: { readonly visitors?: number; readonly mail?: Mail | undefined } = {},
+  ) {
     [this.presence, this.mail] = [new Presence(visitors), mail];
     this.limits = {
       frames: new RateLimit(40, 400, clock),
@@ -139,7 +151,12 @@ export class Relay {
     if (!verifyEvent(event)) return "invalid: the signature is wrong";
     client.figure = new Figure(client.number, event.pubkey, client.send);
     this.clientsOf.set(event.pubkey, (this.clientsOf.get(event.pubkey) ?? new Set<Client>()).add(client));
-    client.reader = { key: event.pubkey, source: client.source, subscriptions: client.subscriptions, send: client.send };
+    client.reader = {
+      key: event.pubkey,
+      source: client.source,
+      subscriptions: client.subscriptions,
+      send: client.send,
+    };
     this.mail?.join(client.reader);
     return undefined;
   }

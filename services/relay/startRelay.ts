@@ -45,7 +45,11 @@ export function addRelay(
   app: FastifyInstance,
   config: RelayConfig,
   log: Log,
-  { clock = systemClock, holdings = holdingsAt(config), mail }: { clock?: Clock; holdings?: Holdings; mail?: Mail } = {},
+  {
+    clock = systemClock,
+    holdings = holdingsAt(config),
+    mail,
+  }: { clock?: Clock; holdings?: Holdings; mail?: Mail } = {},
 ): string {
   const host = new KeyHost(loadHostKey(config.keyFile), config, { holdings, clock, log });
   const relay = new Relay(config.connectionsPerAddress, clock, { visitors: config.visitors, mail });

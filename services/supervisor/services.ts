@@ -62,7 +62,8 @@ export const SERVICES: Readonly<Record<string, Service>> = {
     },
   },
   relay: {
-    description: "keep friends' messages, let the world's visitors meet, and give locked files' keys to the holders of tickets",
+    description:
+      "keep friends' messages, let the world's visitors meet, and give locked files' keys to the holders of tickets",
     server: ({ relay }) => relay,
     ...{ ready: "/health", hasMetrics: false },
     start: async (site, log) => (await import("../relay/startRelay")).startRelay(site.relay, log),

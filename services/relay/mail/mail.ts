@@ -107,7 +107,10 @@ export class Mail {
   /** Sends the stored events of a new subscription, of the kinds that it names. Returns the reason for a refusal, if any. */
   async read(reader: Reader, subscription: string, filters: readonly MailFilter[]): Promise<string | undefined> {
     const lookups = filters.flatMap((filter) =>
-      STORED_KINDS.filter((kind) => filter.limit !== 0 && filter.kinds?.includes(kind)).map((kind) => ({ kind, filter })),
+      STORED_KINDS.filter((kind) => filter.limit !== 0 && filter.kinds?.includes(kind)).map((kind) => ({
+        kind,
+        filter,
+      })),
     );
     if (lookups.length === 0) return undefined;
     if (lookups.length > MOST_LOOKUPS) return "restricted: ask for fewer kinds at once";
@@ -117,7 +120,8 @@ export class Mail {
       for (const { kind, filter } of lookups) {
         for (const stored of await this.deps.store.find(reader.key, kind, filter)) {
           this.limits.read.charge(reader.source, stored.bytes);
-          if (matchFilter(filter, stored.event) && (left -= stored.bytes) >= 0) hand(reader, subscription, filter, stored);
+          if (matchFilter(filter, stored.event) && (left -= stored.bytes) >= 0)
+            hand(reader, subscription, filter, stored);
         }
       }
       return undefined;
@@ -159,7 +163,7 @@ export class Mail {
     this.isPolling = true;
     return this.inTurn(async () => {
       this.isPolling = false;
-      for (let news; (news = await this.deps.store.after(this.last)).length > 0; ) {
+      for (let news; (news = await this.deps.store.after(this.last)).length > 0;) {
         for (const stored of news) this.deliver(stored);
       }
     });

@@ -17,9 +17,7 @@ export async function openMail(
 ): Promise<{ readonly mail: Mail; close(): Promise<void> }> {
   const onError = (error: unknown): void => log.warn({ error: String(error) }, "stored events failed");
   const engine: SqlEngine<MailTables> =
-    "sqlite" in config.store
-      ? openSqlite(config.store.sqlite)
-      : openPostgres(config.store.postgres, onError);
+    "sqlite" in config.store ? openSqlite(config.store.sqlite) : openPostgres(config.store.postgres, onError);
   try {
     const store = await MailStore.open(engine, clock);
     const deps = { store, clock, hasAccount, onError, realm: config, bell: engine.bell };

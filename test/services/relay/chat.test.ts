@@ -72,7 +72,10 @@ describe("Friends and chat", function () {
     const longest = "长".repeat(1_000);
     await bob.chat.send(ann.key, longest);
     const again = keep(await openChat(relay.origin, bob.ownerKey));
-    expect([again.chat.lists.entries.friends, again.chat.accounts.get(ann.key)]).to.deep.equal([[ann.key], ann.account]);
+    expect([again.chat.lists.entries.friends, again.chat.accounts.get(ann.key)]).to.deep.equal([
+      [ann.key],
+      ann.account,
+    ]);
     expect(again.texts()).to.deep.equal([...texts.slice(1), longest]);
     await again.chat.loadEarlier();
     expect([again.texts(), again.chat.hasEarlier]).to.deep.equal([[...texts, longest], false]);
@@ -153,7 +156,10 @@ describe("Friends and chat", function () {
     await bobs.greet();
     await anns.greet();
     await anns.allow(true);
-    await ann.chat.sendLine(bob.key, JSON.stringify({ table: "7", time: Date.now() + 100, allows: true, text: "rude" }));
+    await ann.chat.sendLine(
+      bob.key,
+      JSON.stringify({ table: "7", time: Date.now() + 100, allows: true, text: "rude" }),
+    );
     await ann.chat.sendLine(bob.key, JSON.stringify({ table: "7", time: 1e15, allows: true, phrase: "hello" }));
     await bob.until(() => bobs.lines.length > 0);
     expect(bobs.lines).to.deep.equal([{ account: ann.account, phrase: "hello" }]);

@@ -48,7 +48,19 @@ export async function openChat(origin: string, ownerKey = Wallet.createRandom().
   chat.open();
   await until(() => chat.state !== "connecting");
   const texts = () => chat.shown.filter(({ purpose }) => purpose === "text").map(({ text }) => text);
-  return { chat, key: chat.key, account, ownerKey, secret, news, onChange, until, sign, texts, close: () => chat.close() };
+  return {
+    chat,
+    key: chat.key,
+    account,
+    ownerKey,
+    secret,
+    news,
+    onChange,
+    until,
+    sign,
+    texts,
+    close: () => chat.close(),
+  };
 }
 
 /** Connects under a key, without the rules of `Chat`. */

@@ -23,7 +23,9 @@ export function ConversationPage({ id }: { readonly id: string }) {
   if (!isAccount && !/^[0-9a-f]{64}(-[0-9a-f]{8})?$/.test(id)) return <NoSuchPage />;
   const team = chat?.teamOf(id);
   // The last one: a friend who has a new key was added again.
-  const friend = chat?.lists.entries.friends.findLast((key) => [key, chat.accounts.get(key)].includes(id.toLowerCase()));
+  const friend = chat?.lists.entries.friends.findLast((key) =>
+    [key, chat.accounts.get(key)].includes(id.toLowerCase()),
+  );
   const conversation = team?.id ?? friend;
   return (
     <div class="column friends">
@@ -78,7 +80,9 @@ function Conversation(props: ConversationProps) {
         </div>
       </div>
       <Write most={CHAT_LIMITS.text} send={send} />
-      <Failure problem={missed.value > 0 ? t("Members who did not get that: {count}", { count: missed.value }) : undefined} />
+      <Failure
+        problem={missed.value > 0 ? t("Members who did not get that: {count}", { count: missed.value }) : undefined}
+      />
       <div class="row">
         <Act label={t("Invite to a table")} action={invite} />
         <Membership {...props} leave={() => route("/friends")} />
@@ -127,7 +131,13 @@ function Bubble({ message: { from, text, time, purpose }, isOwn, hasName }: Bubb
   const path = text.startsWith(location.origin) ? text.slice(location.origin.length) : "";
   return (
     <p class={isOwn ? "bubble own" : "bubble"}>
-      {hasName && !isOwn ? <Person of={from} /> : <span class="visually-hidden"><Person of={from} /></span>}
+      {hasName && !isOwn ? (
+        <Person of={from} />
+      ) : (
+        <span class="visually-hidden">
+          <Person of={from} />
+        </span>
+      )}
       {purpose === "request" ? (
         <em>{t("Let us be friends.")}</em>
       ) : INVITATION.test(path) ? (

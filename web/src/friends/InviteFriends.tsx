@@ -9,8 +9,13 @@ export function InviteFriends({ link }: { readonly link: string }) {
   const [chat, invited] = [currentChat(), useSignal<readonly string[]>([])];
   if (chat === undefined) return null;
   const invite = (conversation: string) => {
-    const send = async () => chat.send(conversation, link).then(() => (invited.value = [...invited.value, conversation]));
-    return invited.value.includes(conversation) ? <small>{t("Invited")}</small> : <Act label={t("Invite")} action={send} />;
+    const send = async () =>
+      chat.send(conversation, link).then(() => (invited.value = [...invited.value, conversation]));
+    return invited.value.includes(conversation) ? (
+      <small>{t("Invited")}</small>
+    ) : (
+      <Act label={t("Invite")} action={send} />
+    );
   };
   return (
     <ul class="rows friends" aria-label={t("Friends")}>

@@ -39,7 +39,10 @@ export function TableChat({ table, owners }: TableProps) {
   const own = remembered.value?.address.toLowerCase() ?? "";
   const others = owners.filter((owner) => owner !== own);
   const [chat, revision] = [currentChat(), useMemo(() => signal(0), [])];
-  const talk = useMemo(() => chat && new TableTalk(chat, table, { own, others }, () => revision.value++), [chat, `${others}`]);
+  const talk = useMemo(
+    () => chat && new TableTalk(chat, table, { own, others }, () => revision.value++),
+    [chat, `${others}`],
+  );
   const isReady = chat?.state === "ready";
   useEffect(() => {
     if (talk === undefined || !isReady) return undefined;
@@ -55,7 +58,9 @@ export function TableChat({ table, owners }: TableProps) {
   }, [last]);
   // A modal sheet makes the board inert, so that it cannot take the keys that are typed.
   const show = () =>
-    showSheet(t("Chat"), (done) => <WithChat>{(chat) => talk && <Talk {...{ chat, talk, revision, done }} />}</WithChat>);
+    showSheet(t("Chat"), (done) => (
+      <WithChat>{(chat) => talk && <Talk {...{ chat, talk, revision, done }} />}</WithChat>
+    ));
   return (
     <>
       <button class="plain table-chat" onClick={() => show().catch(ignore)}>

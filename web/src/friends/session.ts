@@ -54,7 +54,9 @@ export function markRead(messages: readonly Message[]): void {
   keepChatNote(address, JSON.stringify({ network: requireNetwork().id, seen, upTo } satisfies Read));
 }
 
-const identity = computed(() => chatNote() !== null && readyNetwork() && `${remembered.value?.address} ${readyNetwork()?.id}`);
+const identity = computed(
+  () => chatNote() !== null && readyNetwork() && `${remembered.value?.address} ${readyNetwork()?.id}`,
+);
 
 effect(() => {
   if (!identity.value) return undefined;

@@ -52,7 +52,10 @@ function keyOwner(account: Remembered): Owner {
 const walletOwner: Owner = { material: () => signByWallet(secretData(requireNetwork())), sign: signByWallet };
 
 async function signByWallet(data: TypedData): Promise<string> {
-  const [{ requireHolder }, { signTyped }] = await Promise.all([import("../account/holder"), import("../chain/wallet")]);
+  const [{ requireHolder }, { signTyped }] = await Promise.all([
+    import("../account/holder"),
+    import("../chain/wallet"),
+  ]);
   const holder = await requireHolder();
   const signature = await signTyped(holder, holder.site.home, data);
   if (!/^0x\w{128,130}$/.test(signature))

@@ -77,7 +77,7 @@ function Shell() {
           ))}
         </nav>
         <AccountBar />
-<ChatNotice />
+        <ChatNotice />
       </header>
       {isSilent.value && (
         <p class="halt" role="alert">
