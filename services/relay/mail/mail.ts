@@ -52,6 +52,7 @@ export class Mail {
   /** News go out in their order. */
   private turn: Promise<void> = Promise.resolve();
   private isPolling = false;
+  private isClosed = false;
 
   /** @param last Number of the last event that was stored before this process started. */
   constructor(
@@ -138,8 +139,9 @@ export class Mail {
     await this.inTurn(() => this.tellStates([reader], keys));
   }
 
-  /** Resolves when all news so far have gone out. */
-  settled(): Promise<void> {
+  /** Ends the news, and resolves once none of them needs the database. */
+  close(): Promise<void> {
+    this.isClosed = true;
     return this.turn;
   }
 
@@ -206,7 +208,7 @@ export class Mail {
   }
 
   private inTurn(step: () => Promise<void>): Promise<void> {
-    return (this.turn = this.turn.then(step).catch(this.deps.onError));
+    return (this.turn = this.turn.then(() => (this.isClosed ? undefined : step())).catch(this.deps.onError));
   }
 }
 

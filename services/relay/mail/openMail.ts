@@ -27,7 +27,7 @@ export async function openMail(
     const timer = setInterval(() => (swept = swept.then(sweep)), SWEEP_MS).unref();
     const close = async (): Promise<void> => {
       clearInterval(timer);
-      await Promise.all([swept, mail.settled()]);
+      await Promise.all([swept, mail.close()]);
       await engine.close();
     };
     return { mail, close };

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect } from "chai";
 import type { Browser, Page } from "playwright-core";
 import { expectAccessible, picture } from "./audit";
-import { accountOf, button, link, see } from "./holder";
+import { SLOW, accountOf, button, link, see } from "./holder";
 import { newPerson, pressAsPlayer, startBrowser } from "./person";
 import { playground } from "./playground";
 import { bySeats } from "./table";
@@ -20,16 +20,24 @@ describe("Two guests", () => {
   before(async () => ([browser] = await Promise.all([startBrowser(), playground()])));
   after(() => browser.close());
 
-  it("befriend each other, chat, and sit down at the table to which one invites", async () => {
-    const { url } = (await playground()).pages;
+  it("befriend each other by name, chat, and sit down at the table to which one invites", async () => {
+    const {
+      pages: { url },
+      giveDomain,
+    } = await playground();
     const people = [await newPerson(browser, url), await newPerson(browser, url, "phone")] as const;
     const [{ page: ada }, { page: bob }] = people;
+    await giveDomain();
+    await bob.goto("/market/names");
+    await bob.getByLabel("The name that you want").fill("bobby");
+    await pressAsPlayer(bob, "Take it for free", false);
+    await link(bob.getByRole("region", { name: "Your names" }), "bobby@guest").waitFor(SLOW);
     for (const page of [ada, bob]) {
       await page.goto("/friends");
       await pressAsPlayer(page, "Turn chat on", false);
       await button(page, "Add friend").waitFor();
     }
-    await ada.getByLabel("A friend’s name or address").fill(await accountOf(bob));
+    await ada.getByLabel("A friend’s name or address").fill("bobby@guest");
     await button(ada, "Add friend").click();
     await button(bob, "Accept").waitFor();
     await expectAccessible(bob);
@@ -59,6 +67,10 @@ describe("Two guests", () => {
     await button(bob, "Good luck!").click();
     await button(ada, "Chat").click();
     await see(ada.getByRole("log"), "Good luck!");
+    await bob.evaluate('localStorage.language = "zh-Hans"');
+    await bob.goto("/friends");
+    await see(bob, "在线");
+    await picture(bob, "friends-zh");
     for (const person of people) await person.leave();
   });
 

@@ -117,7 +117,9 @@ function Talk({ chat, talk, revision, done }: TalkProps) {
       <ul class="rows">
         {keys.map((key) => (
           <li key={key}>
-            <Person of={key} />
+            <div>
+              <Person of={key} />
+            </div>
             <Act label={t("Block player")} action={() => chat.block(key)} />
           </li>
         ))}
