@@ -38,6 +38,9 @@ export function AccountPage() {
           <p>
             <a href="/market/names">{knownName(holder.address) ?? t("Get a name")}</a>
           </p>
+          <p>
+            <a href="/friends">{t("My friends and messages")}</a>
+          </p>
           <Devices holder={holder} />
           {account.wallet === undefined && <Recovery site={holder.site} account={account} />}
         </div>
