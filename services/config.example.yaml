@@ -145,6 +145,16 @@ relay:
   # that was locked for this site opens again. Sites behind one balancer need the same one.
   # e.g. keyFile: keys/host.key
 
+# One login for all games (identity/README.md). It needs no setting, and makes its secrets at the first start.
+identity:
+  # Origin of the pages; default: the request's Host header. Give it unless your proxy passes on that header. Google and Apple need it.
+  # e.g. origin: https://play.example
+  # e.g. port: 7488
+  # Providers whose accounts players can bind; docs/people.md says what to register there. Apple's file is its key, a .p8.
+  # e.g. google: { clientId: 123-abc.apps.googleusercontent.com, secretFile: keys/google.secret }
+  # e.g. apple: { clientId: example.play.login, teamId: A1B2C3D4E5, keyId: F6G7H8J9K0, secretFile: keys/apple.p8 }
+  {}
+
 # Interval at which sequencer and sponsor poll the rollup.
 # pollMs: 2000
 

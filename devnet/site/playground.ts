@@ -1,6 +1,7 @@
 import { resolve } from "node:path";
 import { Wallet } from "ethers";
 import type { ArtifactSource } from "../../deploy/contracts";
+import type { ProviderName } from "../../protocol/api/identity";
 import { readGameFile } from "../../sdk/command/packGame";
 import { stockShop } from "../../sdk/command/stockShop";
 import { withStudio } from "../../sdk/command/studio";
@@ -13,6 +14,7 @@ import { fillFaucet, giveTestCoins } from "./faucet";
 import { startFront, type Front } from "./front";
 import { startLocalSite, type LocalSite } from "./localSite";
 import { passTime } from "./passTime";
+import { startStandIn } from "./standInProvider";
 
 const OPERATORS = 4;
 
@@ -62,10 +64,14 @@ export async function startPlayground({ artifacts, port, ...given }: PlaygroundO
       "tokens: COS and GOLD on both chains; FROST, whose counterpart away is paused, so that an exchange fails there",
     );
     pages.done("the contracts");
-    const starting = startLocalSite(deployed, tokens, options);
+    const standIn = (name: ProviderName) => startStandIn(name, pages.url, given.directory);
+    const [google, apple] = [await standIn("google"), await standIn("apple")];
+    stops.push(google.stop, apple.stop);
+    const identity = { origin: pages.url, google: google.settings, apple: apple.settings };
+    const starting = startLocalSite(deployed, tokens, { ...options, identity });
     stops.push(async () => (await starting.catch(() => undefined))?.stop());
     const [network, site] = await Promise.all([deployed.start(), starting]);
-    onProgress("site: bond paid, games registered; sequencer, sponsor, index, files, relay and web start");
+    onProgress("site: bond paid, games registered; sequencer, sponsor, index, files, relay, identity and web start");
     await site.ready();
     await pages.open(site.url, {
       giveTestCoins: (address) => giveTestCoins(network, tokens, address),

@@ -264,7 +264,7 @@ async function newKey(network: ReadyNetwork, owner: string, keys: KeyStore): Pro
 }
 
 /** Returns the leaf of the owner's richest account. */
-async function openedAccount(server: Server, owner: string): Promise<number> {
+export async function openedAccount(server: Server, owner: string): Promise<number> {
   let [account] = await accountsByCoins(apiOf(server), owner);
   if (account === undefined) {
     await askForCoins(server, owner);

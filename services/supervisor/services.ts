@@ -67,6 +67,12 @@ export const SERVICES: Readonly<Record<string, Service>> = {
     ...{ ready: "/health", hasMetrics: false },
     start: async (site, log) => (await import("../relay/startRelay")).startRelay(site.relay, log),
   },
+  identity: {
+    description: "log players in to games at other origins, as an OpenID provider",
+    server: ({ identity }) => identity,
+    ...{ ready: "/health", hasMetrics: false },
+    start: async (site, log) => (await import("../identity/startIdentity")).startIdentity(site.identity, log),
+  },
   web: {
     description: "serve the pages and all their requests",
     server: ({ web }) => web,

@@ -14,6 +14,7 @@ import { trustedProxies } from "../../runtime/config/trustedProxies";
 import type { Listening } from "../../runtime/http/listen";
 import { address } from "../../runtime/json";
 import { filesSettings, type FilesConfig } from "../files/filesConfig";
+import { identitySettings, type IdentityConfig } from "../identity/identityConfig";
 import { indexChainOf, indexSettings, type IndexConfig } from "../index/indexConfig";
 import { relaySettings, type RelayConfig } from "../relay/relayConfig";
 import { BUILT_PAGES, webSettings, type WebConfig } from "../site/webConfig";
@@ -67,13 +68,14 @@ export const siteSchema = z.strictObject({
   tournaments: z.array(tournament).max(20).default([]),
   shopkeeper: address.optional(),
   tokens: z.array(token).default([]),
-  web: webSettings.extend({ ...listening, port: port.max(65_529).default(7_480) }).prefault({}),
+  web: webSettings.extend({ ...listening, port: port.max(65_527).default(7_480) }).prefault({}),
   monitor: z.strictObject(listening).prefault({}),
   sequencer: z.union([httpUrl, ownSequencer], "give its sender, or the URL of another site's sequencer"),
   index: indexSettings.extend({ port: listening.port }).prefault({}),
   sponsor: sponsorSettings.extend({ sender: sender.unwrap(), port: listening.port, postgres }),
   files: filesSettings.extend({ port: listening.port }).prefault({}),
   relay: relaySettings.extend({ port: listening.port }).prefault({}),
+  identity: identitySettings.extend({ port: listening.port }).prefault({}),
   pollMs: rollup.unwrap().shape.pollMs,
   peers: peers.unwrap().default({ static: [], fromRegistry: true }),
   logLevel,
@@ -106,6 +108,7 @@ export interface SiteConfig extends Pick<
   readonly index: IndexConfig;
   readonly files: FilesConfig;
   readonly relay: RelayConfig & Listening;
+  readonly identity: IdentityConfig & Listening;
   /** Highest stake, in wei, at which pages reveal a secret without a certificate. */
   readonly certifiedAbove: bigint;
   readonly web: Omit<WebConfig, "network">;
@@ -167,8 +170,12 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
     assets: chains[0].record.contracts.GameAssets?.address as string,
     keyFile: resolve(folder, file.relay.keyFile ?? join(directory, "relay/host.key")),
   };
+  const identity = {
+    ...{ ...identityOf(file, folder), ...place(8, file.identity), proxies: [LOOPBACK], files: urlOf(files) },
+    ...{ chainId: relay.chainId, store: shared ?? { sqlite: join(directory, "identity/identity.sqlite") } },
+  };
   const web = {
-    relay: urlOf(relay),
+    ...{ relay: urlOf(relay), identity: urlOf(identity) },
     fallback: { peers: files.peers, denylist: files.denylist },
     ...{ ...file.web, endpoint: endpoint?.[1] as string, otherChains: Object.fromEntries(others) },
     ...{ sequencer: sequencerUrl, index: urlOf(index), sponsor: urlOf(sponsor.relayer.api), files: urlOf(files) },
@@ -182,7 +189,7 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
     chains,
     rollup: sponsor.relayer.rollup as RollupConfig,
     monitor: place(1, file.monitor),
-    ...{ sequencer, sponsor, index, files, relay, web },
+    ...{ sequencer, sponsor, index, files, relay, identity, web },
   };
 }
 
@@ -194,6 +201,15 @@ export function siteChainOf(
 ): SiteChain {
   const record = readRecord(resolve(folder, deployment), `chains.${at}.deployment`);
   return { ...given, ...chainFrom({ ...given, chainId: BigInt(record.chainId), contracts: record.contracts }), record };
+}
+
+function identityOf({ identity }: SiteFile, folder: string): SiteFile["identity"] {
+  const { origin, google, apple } = identity;
+  if (origin === undefined && (google ?? apple) !== undefined)
+    throw refuse(["identity.origin: give the pages' origin, to which Google and Apple send players back"]);
+  const found = <Given extends { secretFile: string }>(given?: Given) =>
+    given && { ...given, secretFile: resolve(folder, given.secretFile) };
+  return { ...identity, google: found(google), apple: found(apple) };
 }
 
 function chainsOf(file: SiteFile, folder: string): SiteConfig["chains"] {
