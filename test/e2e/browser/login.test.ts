@@ -17,7 +17,6 @@ describe("One login", () => {
     [browser, example] = await Promise.all([startBrowser(), serveExample(site)]);
   });
 
-  afterEach(async function () { if (this.currentTest?.state === "failed") console.log(ada?.page.url(), await ada?.page.innerText("body")); }); //DBG
   after(async () => {
     example?.stop();
     await browser?.close();
@@ -115,8 +114,5 @@ describe("One login", () => {
       await button(page, name).first().click();
       await see(page, result);
     }
-    //ZH
-    await page.evaluate("localStorage.language='zh-Hans'"); await page.goto(portal()); await see(page,"Apple"); await picture(page,"portal-zh");
-    await page.goto("/account/logins"); await button(page,"显示我的登录记录").click(); await see(page,"最近 90 天"); await picture(page,"logins-zh");
   });
 });

@@ -74,7 +74,7 @@ describe("The key that the portal grants to a game", () => {
         async () => (await as(key)).changeOwner(key.address),
         () => stake(key, 2n, 1n),
       ];
-      for (const theft of thefts) expect(await failureOf(theft())).to.be.oneOf(["WRONG_SCOPE", "WRONG_GAME", "OWNER_ONLY"]);
+      for (const theft of thefts) expect(await failureOf(theft())).to.equal("WRONG_SCOPE");
       await stake(key, 1n, 3n);
       expect(await failureOf(stake(key, 1n, 1n))).to.equal("OVER_BUDGET");
       expect((await (await as(key)).balance(0))?.amount).to.equal(FUNDS - 3n * STAKE);
