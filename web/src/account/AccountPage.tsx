@@ -1,6 +1,7 @@
 import { useSignal } from "@preact/signals";
 import { passDays } from "../chain/localNetwork";
 import type { Site } from "../chain/site";
+import { knownName } from "../names/knownNames";
 import { refreshNetwork, requireNetwork } from "../shell/networkState";
 import { chainSeconds } from "../../../sdk/site/server";
 import { LANGUAGES, choose, language, theme } from "../shell/settings";
@@ -32,6 +33,9 @@ export function AccountPage() {
           </p>
           <p>
             <a href="/account/logins">{t("My logins at games, Google and Apple")}</a>
+          </p>
+          <p>
+            <a href="/market/names">{knownName(holder.address) ?? t("Get a name")}</a>
           </p>
           <Devices holder={holder} />
           {account.wallet === undefined && <Recovery site={holder.site} account={account} />}
