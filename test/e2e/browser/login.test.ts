@@ -49,9 +49,13 @@ describe("One login", () => {
       await each.waitForURL(example.url, SLOW);
     }
     await see(page, address);
-    await see(page, /^(Your|Their) turn/);
-    const players =
-      (await page.locator("output").innerText()) === "Your turn." ? [page, other.page] : [other.page, page];
+    const begins = (each: Page) =>
+      each
+        .getByText("Your turn.")
+        .waitFor(SLOW)
+        .then(() => each);
+    const first = await Promise.any([page, other.page].map(begins));
+    const players = [first, first === page ? other.page : page];
     for (const [turn, cell] of [0, 3, 1, 4, 2].entries()) {
       const player = players[turn % 2] as Page;
       await player

@@ -8,12 +8,12 @@ import { after } from "../../../sdk/site/layer1";
 import { Devices } from "../account/Devices";
 import { currentHolder, requireHolder } from "../account/holder";
 import { SiteFrame } from "../account/HolderFrame";
-import { AccountName } from "../names/AccountName";
+import { accountText } from "../names/knownNames";
 import { useGame, wordsOf } from "../play/games";
 import { coin } from "../shell/networkState";
 import { useReading } from "../shell/readings";
 import { AmountField, Terms } from "../ui/fields";
-import { rich, t } from "../ui/language";
+import { t } from "../ui/language";
 import { Age, Skeleton } from "../ui/parts";
 import { durationText, exactAmount, exactText, momentText, parseAmount } from "../ui/text";
 import { ActionForm, Failure } from "../ui/useAction";
@@ -81,11 +81,12 @@ function Question({ request }: { readonly request: Request }) {
   useEffect(() => void (refusal && game.isListed && location.replace(refusal)), [refusal]);
   const state = new URLSearchParams(query).get("state");
   const declined = { error: "access_denied", iss: location.origin + IDENTITY_PATH, ...(state !== null && { state }) };
+  const account = currentHolder.value && { [t("Account")]: accountText(currentHolder.value.address) };
   const isFaulty = Boolean(refusal) || failure === "REQUEST_REFUSED";
   const providers = key !== null || demandsKey(query) || isFaulty ? [] : (greeting?.providers ?? []);
   return (
     <div class="column stack">
-      <Terms of={{ [t("Game")]: wordsOf(game.manifest).name, [t("Its page")]: origin }} />
+      <Terms of={{ [t("Game")]: wordsOf(game.manifest).name, [t("Its page")]: origin, ...account }} />
       {!game.isListed && (
         <p class="muted">{t("This site has not listed this game. Anyone can publish one, under any name.")}</p>
       )}
@@ -134,15 +135,14 @@ function ByKey({ request: { game, query, origin, key, budget: asked } }: { reado
   };
   return (
     <>
+      <p>
+        {key === null
+          ? t("The game learns your address. It cannot move your coins.")
+          : t("The game learns your address, and may play this game for you for {time}.", {
+              time: durationText(GAME_KEY_SECONDS),
+            })}
+      </p>
       <ActionForm look="primary" label={holder ? t("Log in") : t("Sign in, or begin")} action={logIn}>
-        <p>
-          {holder && rich("You are {account}.", { account: <AccountName address={holder.address} /> })}{" "}
-          {key === null
-            ? t("The game learns your address. It cannot move your coins.")
-            : t("The game learns your address, and may play this game for you for {time}.", {
-                time: durationText(GAME_KEY_SECONDS),
-              })}
-        </p>
         {asked > 0n && (
           <AmountField
             label={t("Budget for stakes; empty for free tables only")}
