@@ -263,7 +263,7 @@ async function newKey(network: ReadyNetwork, owner: string, keys: KeyStore): Pro
   return signerOf(network, secret);
 }
 
-/** Returns the leaf of the owner's richest account. */
+/** Returns the leaf of the owner's richest account. The sponsor opens one for an owner without. */
 export async function openedAccount(server: Server, owner: string): Promise<number> {
   let [account] = await accountsByCoins(apiOf(server), owner);
   if (account === undefined) {

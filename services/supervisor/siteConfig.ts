@@ -16,7 +16,7 @@ import { address } from "../../runtime/json";
 import { filesSettings, type FilesConfig } from "../files/filesConfig";
 import { identitySettings, type IdentityConfig } from "../identity/identityConfig";
 import { indexChainOf, indexSettings, type IndexConfig } from "../index/indexConfig";
-import { relaySettings, type RelayConfig } from "../relay/relayConfig";
+import { relaySettings, type MailConfig, type RelayConfig } from "../relay/relayConfig";
 import { BUILT_PAGES, webSettings, type WebConfig } from "../site/webConfig";
 import { sponsorSettings, type SponsorConfig } from "../sponsor/sponsorConfig";
 
@@ -107,7 +107,7 @@ export interface SiteConfig extends Pick<
   readonly sponsor: Omit<SponsorConfig, "games">;
   readonly index: IndexConfig;
   readonly files: FilesConfig;
-  readonly relay: RelayConfig & Listening;
+  readonly relay: RelayConfig & MailConfig & Listening;
   readonly identity: IdentityConfig & Listening;
   /** Highest stake, in wei, at which pages reveal a secret without a certificate. */
   readonly certifiedAbove: bigint;
@@ -170,6 +170,8 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
     ...{ chainId: Number(chains[0].chainId), endpoint: endpoint?.[1] as string },
     assets: chains[0].record.contracts.GameAssets?.address as string,
     keyFile: resolve(folder, file.relay.keyFile ?? join(directory, "relay/host.key")),
+    rollup: (sponsor.relayer.rollup as RollupConfig).address,
+    store: shared ?? { sqlite: join(directory, "relay/chat.sqlite") },
   };
   const identity = {
     ...{ ...identityOf(file, folder), ...place(8, file.identity), proxies: [LOOPBACK], files: urlOf(files) },
@@ -184,10 +186,7 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
     airdrops: file.web.airdrops && resolve(folder, file.web.airdrops),
   };
   return {
-    ...file,
-    path: resolve(path),
-    directory,
-    chains,
+    ...{ ...file, path: resolve(path), directory, chains },
     rollup: sponsor.relayer.rollup as RollupConfig,
     monitor: place(1, file.monitor),
     ...{ sequencer, sponsor, index, files, relay, identity, web },
