@@ -187,8 +187,7 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
   };
   return {
     ...{ ...file, path: resolve(path), directory, chains },
-    rollup: sponsor.relayer.rollup as RollupConfig,
-    monitor: place(1, file.monitor),
+    ...{ rollup: sponsor.relayer.rollup as RollupConfig, monitor: place(1, file.monitor) },
     ...{ sequencer, sponsor, index, files, relay, identity, web },
   };
 }
