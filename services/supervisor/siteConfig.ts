@@ -191,10 +191,9 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
     airdrops: file.web.airdrops && resolve(folder, file.web.airdrops),
   };
   return {
+    ...{ ...file, path: resolve(path), directory, chains, monitor: place(1, file.monitor) },
+    ...{ rollup: sponsor.relayer.rollup as RollupConfig, sequencer, sponsor, index, files, relay, identity, web },
     keeper: file.keeper && keeperOf(relayerOf("keeper", file.keeper, place(7, file.keeper)), chains[0], index),
-    ...{ ...file, path: resolve(path), directory, chains },
-    ...{ rollup: sponsor.relayer.rollup as RollupConfig, monitor: place(1, file.monitor) },
-    ...{ sequencer, sponsor, index, files, relay, identity, web },
   };
 }
 
