@@ -148,19 +148,19 @@ export class MailStore {
 
   /** Deletes what has expired; then, until the rest fits into `mostBytes`, that of the senders who have stored most. */
   async sweep(mostBytes: number): Promise<void> {
-    const passing = this.db.deleteFrom("relay_events").where(isPassing);
-    await passing.where("received_at", "<=", this.expiry()).execute();
+    const expiring = this.db.deleteFrom("relay_events").where(canExpire);
+    await expiring.where("received_at", "<=", this.expiry()).execute();
     const senders = await this.db
       .selectFrom("relay_events")
       .select(["sender", sql<bigint>`cast(sum(bytes) as bigint)`.as("sum")])
-      .where(isPassing)
+      .where(canExpire)
       .groupBy("sender")
       .orderBy("sum", "desc")
       .execute();
     let excess = senders.reduce((all, { sum }) => all + sum, 0n) - BigInt(mostBytes);
     for (const { sender, sum } of senders) {
       if (excess <= 0n) break;
-      await passing.where("sender", "=", sender).execute();
+      await expiring.where("sender", "=", sender).execute();
       excess -= sum;
     }
   }
@@ -196,7 +196,7 @@ const storedOf = ({ number, json }: Pick<Row, "number" | "json">): Stored => ({
 });
 
 /** Matches the rows that expire: messages, and the lists of a key that has lost its profile. */
-const isPassing = (is: ExpressionBuilder<MailTables, "relay_events">) =>
+const canExpire = (is: ExpressionBuilder<MailTables, "relay_events">) =>
   is("kind", "=", WRAP).or(
     sql<boolean>`not exists (select 1 from relay_events as profile
       where profile.owner = relay_events.owner and profile.kind = ${PROFILE})`,

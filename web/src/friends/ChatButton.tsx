@@ -1,13 +1,7 @@
 import { t } from "../ui/language";
 import { showSheet } from "../ui/Sheet";
 import { Quietly, chatNote } from "./chatAccount";
-
-export interface TableProps {
-  /** The table's name. */
-  readonly table: string;
-  /** Owners in lower case. */
-  readonly owners: readonly string[];
-}
+import type { TableProps } from "./TableChat";
 
 const tableChat = async () => (await import("./TableChat")).TableChat;
 const turningOn = async () => (await import("./TableChat")).TurningOn;

@@ -8,9 +8,15 @@ import { HolderError } from "../chain/holderError";
 import { nameOf } from "../play/PlayerLink";
 import { t } from "../ui/language";
 import { showSheet } from "../ui/Sheet";
-import type { TableProps } from "./ChatButton";
 import { Act, Person, WithChat, Write } from "./parts";
 import { currentChat, lineTakers } from "./session";
+
+export interface TableProps {
+  /** The table's name. */
+  readonly table: string;
+  /** Owners in lower case. */
+  readonly owners: readonly string[];
+}
 
 /** Time for which a line stands above the table. */
 const LINE_MS = 6_000;

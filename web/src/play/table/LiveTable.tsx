@@ -82,11 +82,10 @@ export function LiveTable({ game, session: first, guest }: LiveTableProps) {
   };
   return (
     <TableFrame
-      {...{ game, owners, seat, stake }}
+      {...{ game, owners, seat, stake, board: shown }}
       turn={{ due: phase === "playing" ? due : [], deadline }}
       menu={() => showMenu(game, session, () => loads.value++)}
       chat={<ChatButton table={tableName(session)} owners={owners} />}
-      board={shown}
     >
       <Failure problem={problem ?? (result ? uncounted : undefined)} />
       {view && <Trouble view={view} table={table} />}
