@@ -79,6 +79,7 @@ export class Keeper {
     const { module: to, request, sender, log } = this.deps;
     const { safe, planId, call } = plan;
     if (call === undefined) return "the call is not known";
+    if (plan.administers) return "only its key can run it";
     const data = SAVINGS_MODULE.encodeFunctionData("run", [safe, planId, call]);
     const simulated = { from: sender.address, to, data, gas: toQuantity(MOST_GAS) };
     const gas = await request("eth_estimateGas", [simulated], signal).then((hex) => BigInt(`${hex}`), String);

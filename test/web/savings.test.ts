@@ -30,7 +30,7 @@ describe("Savings, by the pages' code and the index", () => {
     transact(who, { label: method, call: moduleOf(scene.site).call(method, [safe, ...args]) });
   const pay = async (amount: bigint, token = scene.coin) =>
     transact(ada, await paying(scene.site, await read(), { token, to: FRIEND, amount }));
-  const run = ({ planId, call }: Plan) => act(eve, "run", planId, call);
+  const run = ({ planId, call, administers }: Plan) => act(administers ? ada : eve, "run", planId, call);
   const joint = async (query: string) => jointOf(scene.site, await read(), query);
   const codeOf = (attempt: Promise<unknown>) =>
     attempt.then(

@@ -54,7 +54,9 @@ function PlanRow({ holder: { site, address }, savings, plan }: SavingsProps & { 
       <p key={terms}>{terms}</p>
       <div class="row">
         {mayCancel && <Send action={cancel} look="plain" />}
-        {run && dueAt <= now && <Send action={{ ...run, terms: { effect: text } }} />}
+        {run && dueAt <= now && (address === key || !administers) && (
+          <Send action={{ ...run, terms: { effect: text } }} />
+        )}
       </div>
     </li>
   );
