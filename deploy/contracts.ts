@@ -21,7 +21,6 @@ import type {
   Lockbox,
   Marketplace,
   MerkleAirdrop,
-  Names,
   NodeStaking,
   QSC,
   QSCFactory,
@@ -31,7 +30,6 @@ import type {
   Rollup,
   RollupVault,
   RollupVerifier,
-  SavingsModule,
   SessionExecutor,
   Slashing,
   StateChannels,
@@ -84,8 +82,6 @@ export interface ContractTypes {
   CertificateSlashing: CertificateSlashing;
   World: World;
   Files: Files;
-  Names: Names;
-  SavingsModule: SavingsModule;
   QSCFactory: QSCFactory;
   QSC: QSC;
   Lockbox: Lockbox;
@@ -130,8 +126,6 @@ const SOURCES: Readonly<Record<ContractName, string>> = {
   CertificateSlashing: "contracts/layer2/CertificateSlashing.sol",
   World: "contracts/world/World.sol",
   Files: "contracts/world/Files.sol",
-  Names: "contracts/people/Names.sol",
-  SavingsModule: "contracts/people/SavingsModule.sol",
   QSCFactory: "contracts/qsc/QSCFactory.sol",
   QSC: "contracts/qsc/QSC.sol",
   Lockbox: "contracts/qsc/Lockbox.sol",

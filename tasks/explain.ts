@@ -30,8 +30,6 @@ const CONTRACTS: readonly ContractName[] = [
   "RollupVault",
   "World",
   "Files",
-  "Names",
-  "SavingsModule",
   "AccessManager",
 ];
 
@@ -83,7 +81,7 @@ export function inWords(error: ErrorDescription): string {
   return explained === undefined ? text : `${text}: ${explained.join("; ")}`;
 }
 
-const TIMES = /^(timestamp|earliest|validUntil|deadline|latest|withdrawableAt|readyAt|from|until|dueAt|idleAt)$/;
+const TIMES = /^(timestamp|earliest|validUntil|deadline|latest|withdrawableAt|readyAt|from|until)$/;
 
 function valueInWords(name: string, value: unknown): string {
   if (typeof value === "bigint" && TIMES.test(name) && value > 1_000_000_000n) return timeInWords(value);

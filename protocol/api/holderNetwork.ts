@@ -19,8 +19,6 @@ export const HOLDER_CONTRACT_NAMES = [
   "GameQuests",
   "World",
   "Files",
-  "Names",
-  "SavingsModule",
 ] as const;
 export type HolderContractName = (typeof HOLDER_CONTRACT_NAMES)[number];
 

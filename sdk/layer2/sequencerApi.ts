@@ -4,7 +4,6 @@ import { isHexBytes } from "../../protocol/hex";
 import { decodeLeaf, type Leaf } from "../../protocol/layer2/ledger/leaves";
 import type { Loan } from "../../protocol/layer2/loan";
 import { itemOf } from "../../protocol/game/assetId";
-import { addressOf, type NameSource } from "../chain/addressOf";
 import { SdkError } from "../errors";
 import { firstWords, request, type Answer, type Fetch } from "../transport/fetch";
 import type { SessionId } from "./terms";
@@ -205,14 +204,10 @@ const FAILURE = z.object({ error: z.string(), message: z.string() });
  * An answer about another leaf, owner or transaction than was asked for throws SEQUENCER_FAILED.
  */
 export class SequencerApi {
-  /**
-   * @param endpoint URL such as `https://layer2.example`.
-   * @param names Resolves the names that are given for owners, also to a `LedgerAccount`. The sequencer never does.
-   */
+  /** @param endpoint URL such as `https://layer2.example`. */
   constructor(
     private readonly endpoint: string,
     private readonly fetcher: Fetch,
-    readonly names?: NameSource,
   ) {}
 
   info(): Promise<LedgerInfo> {
@@ -264,24 +259,21 @@ export class SequencerApi {
    * Returns an owner's accounts with their balances: those with a session key, the richest in each asset, then the
    * oldest. Strangers can open any number for an address, but hide one only by giving it more than that one holds.
    */
-  async accountsOf(account: string): Promise<readonly LedgerHolder[]> {
-    const owner = (await addressOf(account, this.names)).toLowerCase();
+  async accountsOf(owner: string): Promise<readonly LedgerHolder[]> {
     const { accounts } = await this.get(`/rollup/owners/${owner}/accounts`, z.object({ accounts: z.array(HOLDER) }));
-    return accounts.map((each) => about(each, { owner }));
+    return accounts.map((account) => about(account, { owner: owner.toLowerCase() }));
   }
 
   /**
    * Returns some of all accounts of an owner, oldest first.
    * @param after Cursor: `next` of the page before.
    */
-  async allAccountsOf(account: string, after = 0): Promise<LeafPage> {
-    const owner = (await addressOf(account, this.names)).toLowerCase();
-    return this.page(`/rollup/owners/${owner}?after=${after}`, { owner });
+  allAccountsOf(owner: string, after = 0): Promise<LeafPage> {
+    return this.page(`/rollup/owners/${owner}?after=${after}`, { owner: owner.toLowerCase() });
   }
 
   /** Returns all withdrawals that an owner has made, oldest first. */
-  async exitsOf(account: string): Promise<readonly LeafNamed<"Exit" | "ItemExit">[]> {
-    const owner = (await addressOf(account, this.names)).toLowerCase();
+  async exitsOf(owner: string): Promise<readonly LeafNamed<"Exit" | "ItemExit">[]> {
     const found: LedgerLeaf[] = [];
     for (let after: number | undefined = 0; after !== undefined;) {
       const { leaves, next }: LeafPage = await this.get(`/rollup/owners/${owner}/exits?after=${after}`, PAGE);

@@ -133,8 +133,6 @@ describe("deployment", () => {
       "GameQuests",
       "World",
       "Files",
-      "Names",
-      "SavingsModule",
       "QSCFactory",
     ]);
     expect(record.handedOver).to.equal(true);

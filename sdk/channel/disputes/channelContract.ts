@@ -14,7 +14,6 @@ import {
   type SignedState,
 } from "../../../protocol/game/channel";
 import { STATE_CHANNELS } from "../../../protocol/abi/stateChannels";
-import { addressOf } from "../../chain/addressOf";
 import { ContractClient } from "../../chain/contractClient";
 import { pause } from "../../chain/pause";
 import { SdkError } from "../../errors";
@@ -86,15 +85,13 @@ export class ChannelContract {
   }
 
   /** Pays out an amount that the account could not receive when the channel closed. */
-  async withdraw(account: Signer, to: string): Promise<TransactionReceipt> {
-    return this.contract.write(account, "withdraw", [this.channel.token, await addressOf(to, this.contract.provider)]);
+  withdraw(account: Signer, to: string): Promise<TransactionReceipt> {
+    return this.contract.write(account, "withdraw", [this.channel.token, to]);
   }
 
   /** The amount that an account could not receive, kept until `withdraw`. */
   async owed(account: string): Promise<bigint> {
-    return (
-      await this.contract.read("owed", [await addressOf(account, this.contract.provider), this.channel.token])
-    )[0] as bigint;
+    return (await this.contract.read("owed", [account, this.channel.token]))[0] as bigint;
   }
 
   async status(): Promise<ChannelStatus> {

@@ -76,7 +76,6 @@ export async function businessParameters(change: Partial<DeploymentParameters> =
     games: undefined,
     rollup: undefined,
     world: undefined,
-    people: undefined,
     genesis,
     ...change,
   });

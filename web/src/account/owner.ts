@@ -1,7 +1,6 @@
 import { nobleSignatures } from "../../../sdk/keys/nobleSignatures";
 import { keyOfWords, wordsOfPasskey } from "../../../sdk/keys/recoveryWords";
 import { ServerError } from "../../../sdk/site/server";
-import { chatName, keepChatNote } from "../friends/chatAccount";
 import { shortHex } from "../ui/text";
 import { askPasskey, type PasskeySecret } from "./passkey";
 import { ProtectedStore } from "./protectedStore";
@@ -40,8 +39,7 @@ export async function signInByWords(words: string): Promise<void> {
 export async function signOut(address: string): Promise<void> {
   forget();
   fresh.delete(address);
-  keepChatNote(address, null);
-  await Promise.all([nameOfWords(address), chatName(address)].map((name) => store.remove(name)));
+  await store.remove(nameOfWords(address));
 }
 
 /** Returns the ways to an account's words and private key. Both may prompt for the passkey, and throw `OTHER_KEY`. */

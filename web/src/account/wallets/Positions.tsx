@@ -68,8 +68,7 @@ export function Positions({ rows, now = 0n }: PositionsProps) {
   );
 }
 
-/** Lets the browser save a calendar file. */
-export function download(calendar: string, name = "unlock.ics"): void {
+function download(calendar: string): void {
   const href = URL.createObjectURL(new Blob([calendar], { type: "text/calendar" }));
-  Object.assign(document.createElement("a"), { href, download: name }).click();
+  Object.assign(document.createElement("a"), { href, download: "unlock.ics" }).click();
 }

@@ -27,7 +27,6 @@ import { Title } from "../../ui/parts";
 import { Equation } from "./TokensPage";
 import { momentText } from "../../ui/text";
 import { rich, t } from "../../ui/language";
-import { knownName } from "../../names/knownNames";
 
 export function SearchPage() {
   const text = useLocation().query.q ?? "";
@@ -65,9 +64,7 @@ export function AddressPage({ id }: WithId) {
   return (
     <>
       <Title
-        text={
-          names.join(", ") || (token ? t("Token {symbol}", { symbol: token.symbol }) : (knownName(id) ?? t("Address")))
-        }
+        text={names.join(", ") || (token ? t("Token {symbol}", { symbol: token.symbol }) : t("Address"))}
         id={id}
       />
       <Coins id={id} />
