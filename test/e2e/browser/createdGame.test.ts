@@ -7,7 +7,7 @@ import { WebSocket } from "ws";
 import type { HostMessage, TableMessage } from "../../../protocol/game/tableProtocol";
 import { createGame, openStudio, startCommand, type Running } from "../../support/processes/studio";
 import { picture } from "./audit";
-import { act, button, see } from "./holder";
+import { SLOW, act, button, see } from "./holder";
 import { newPerson, pressAsPlayer, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
 import { boardOf, bySeats, chooseTable, playOut } from "./table";
@@ -46,6 +46,8 @@ describe("A game that is made with the packed SDK", () => {
 
   it("is shown with all seats side by side, which reload when its rules or its board change", async () => {
     const page = await browser.newPage();
+    // Each edit waits for the compiler.
+    page.setDefaultTimeout(SLOW.timeout);
     await page.goto(await start("dev", "--port", "0").said(/^Open (.*)/));
     await see(page, "build/LastStone.json cannot be read");
     edit("contracts/LastStone.sol", (text) =>
