@@ -21,6 +21,7 @@ import type {
   Lockbox,
   Marketplace,
   MerkleAirdrop,
+  Names,
   NodeStaking,
   QSC,
   QSCFactory,
@@ -30,6 +31,7 @@ import type {
   Rollup,
   RollupVault,
   RollupVerifier,
+  SavingsModule,
   SessionExecutor,
   Slashing,
   StateChannels,
@@ -82,6 +84,8 @@ export interface ContractTypes {
   CertificateSlashing: CertificateSlashing;
   World: World;
   Files: Files;
+  Names: Names;
+  SavingsModule: SavingsModule;
   QSCFactory: QSCFactory;
   QSC: QSC;
   Lockbox: Lockbox;
@@ -126,6 +130,8 @@ const SOURCES: Readonly<Record<ContractName, string>> = {
   CertificateSlashing: "contracts/layer2/CertificateSlashing.sol",
   World: "contracts/world/World.sol",
   Files: "contracts/world/Files.sol",
+  Names: "contracts/people/Names.sol",
+  SavingsModule: "contracts/people/SavingsModule.sol",
   QSCFactory: "contracts/qsc/QSCFactory.sol",
   QSC: "contracts/qsc/QSC.sol",
   Lockbox: "contracts/qsc/Lockbox.sol",

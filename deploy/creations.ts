@@ -3,6 +3,7 @@ import type { ArtifactSource, ContractName } from "./contracts";
 import type { GameParameters } from "./parameters/games";
 import type { RollupParameters } from "./parameters/layer2";
 import type { DeploymentParameters } from "./parameters";
+import type { PeopleParameters } from "./parameters/people";
 import type { PledgeParameters, RevenueParameters } from "./parameters/staking";
 import { COS_SHARES, COS_SUPPLY, type TokenParameters } from "./parameters/token";
 import type { DelegationParameters, RegistryParameters } from "./parameters/validators";
@@ -48,6 +49,7 @@ export function creationsOf(
     ...(rollup === undefined ? [] : rollupCreations(rollup)),
     ...(games === undefined ? [] : [QUESTS]),
     ...(parameters.world === undefined ? [] : worldCreations(parameters.world)),
+    ...(parameters.people === undefined ? [] : peopleCreations(parameters.people)),
     {
       name: "QSCFactory",
       args: async ({ AccessManager, Gateway }) => [
@@ -101,6 +103,13 @@ function worldCreations({ landPrice, complaintFee }: WorldParameters): readonly 
       args: ({ AccessManager, COSToken, COSStaking, RevenueSplitter }) =>
         Promise.resolve([AccessManager, COSToken, COSStaking, RevenueSplitter, complaintFee]),
     },
+  ];
+}
+
+function peopleCreations({ namePrices }: PeopleParameters): readonly Creation[] {
+  return [
+    { name: "Names", args: ({ COSToken, EcosystemVault }) => Promise.resolve([COSToken, EcosystemVault, namePrices]) },
+    { name: "SavingsModule", args: () => Promise.resolve([]) },
   ];
 }
 

@@ -32,6 +32,8 @@ import { Delegation__factory } from "../typechain-types/factories/contracts/vali
 import { Liveness__factory } from "../typechain-types/factories/contracts/validators/Liveness__factory";
 import { Slashing__factory } from "../typechain-types/factories/contracts/validators/Slashing__factory";
 import { ValidatorRegistry__factory } from "../typechain-types/factories/contracts/validators/ValidatorRegistry__factory";
+import { Names__factory } from "../typechain-types/factories/contracts/people/Names__factory";
+import { SavingsModule__factory } from "../typechain-types/factories/contracts/people/SavingsModule__factory";
 import { Files__factory } from "../typechain-types/factories/contracts/world/Files__factory";
 import { World__factory } from "../typechain-types/factories/contracts/world/World__factory";
 import { DeploymentError } from "./deploymentError";
@@ -75,6 +77,8 @@ export const abis = {
   CertificateSlashing: CertificateSlashing__factory.abi,
   World: World__factory.abi,
   Files: Files__factory.abi,
+  Names: Names__factory.abi,
+  SavingsModule: SavingsModule__factory.abi,
   QSCFactory: QSCFactory__factory.abi,
   QSC: QSC__factory.abi,
   Lockbox: Lockbox__factory.abi,

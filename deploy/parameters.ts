@@ -31,6 +31,7 @@ import {
   type DelegationParameters,
   type RegistryParameters,
 } from "./parameters/validators";
+import { PEOPLE, readPeople, type PeopleParameters } from "./parameters/people";
 import { WORLD, readWorld, type WorldParameters } from "./parameters/world";
 import { requireFollowable } from "./parameters/followerShare";
 
@@ -71,6 +72,8 @@ export interface DeploymentParameters {
   readonly rollup: RollupParameters | undefined;
   /** On the home chain only, where COS and the items are. */
   readonly world: WorldParameters | undefined;
+  /** On the home chain only, where COS is. */
+  readonly people: PeopleParameters | undefined;
   /** First signer set; epoch 0 on the home chain, where the registry installs it. */
   readonly genesis: Rotation;
   readonly multisig: string;
@@ -159,6 +162,7 @@ export function localParameters(choice: LocalChoice): DeploymentParameters {
     games: home ? LOCAL_GAMES : undefined,
     rollup: home ? localRollup(multisig, choice.sequencer) : undefined,
     world: home ? WORLD : undefined,
+    people: home ? PEOPLE : undefined,
     genesis: home ? NO_GENESIS : genesis,
     multisig,
     guardian: choice.guardian,
@@ -188,6 +192,7 @@ export function liveParameters(network: string, chainId: bigint, environment: En
     games: home ? readGames(read) : undefined,
     rollup: registry && withUsualBond(readRollup(read, multisig), read, registry),
     world: home ? readWorld(read) : undefined,
+    people: home ? readPeople(read) : undefined,
     genesis: home ? NO_GENESIS : readGenesis(read),
     multisig,
     plainMultisig: read.flag("PLAIN_MULTISIG", false),
@@ -275,6 +280,7 @@ export function validateParameters(parameters: DeploymentParameters, deployer: s
   if ((rollup === undefined) !== (games === undefined)) refuse("HOME_CHAIN", "has a rollup and games, or neither");
   if ((parameters.world === undefined) !== (games === undefined))
     refuse("HOME_CHAIN", "has land and games, or neither");
+  if (parameters.people !== undefined && token === undefined) refuse("HOME_CHAIN", "has names only with COS");
   if (delegation !== undefined) validateDelegation(delegation, accounts);
   if (token !== undefined) validateToken(token, accounts);
   if (games !== undefined) validateGames(games, live);

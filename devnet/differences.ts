@@ -1,7 +1,8 @@
 /**
  * All limits and times in which `npm start` and the browser tests differ from a public site and its operators. The contracts'
  * waiting times are those of `localParameters`. Beside these, keys are plain, chains are asked once a block, and the front (`site/front.ts`) stands in the place of the
- * proxy with TLS.
+ * proxy with TLS. The addresses of Safe 1.4.1 have the code of 1.5.0 (`safeContracts.ts`).
+ * Two providers that believe any name (`site/standInProvider.ts`) play Google and Apple.
  */
 export const LOCAL = {
   /** Chains: the home chain has BSC's block time and votes, and changes its validators in less than a minute. */

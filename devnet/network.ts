@@ -141,6 +141,7 @@ export const ACCOUNTS = {
   bob: 5,
   sequencer: 6,
   sponsor: 7,
+  keeper: 8,
   operators: 10,
   faucet: 19,
 } as const;

@@ -13,6 +13,11 @@ export const SDK_ERRORS = {
   ],
   BAD_SETUP: ["the rules refuse this setup or number of players", "use a setup that the game knows"],
 
+  // Names
+  INVALID_NAME: ["this is neither an address nor a name", "give one such as ada or ada@dice"],
+  UNKNOWN_NAME: ["nobody has this name", "check its spelling"],
+  NO_NAMES: ["the provider knows no names", "create it with `namesNetwork`"],
+
   // Turns and rounds
   NOT_YOUR_TURN: ["it is another player's turn", "wait for its move"],
   NO_ROUND: ["no round runs in this channel", "agree on a round first"],

@@ -23,7 +23,7 @@ chains:
 # Folder of the services' data. Only the sequencer's and the relay's cannot be filled again from the chain.
 # directory: data/site
 
-# Database of index and sponsor, which several sites can share; also by DATABASE_URL. Default: SQLite files.
+# Database of index, sponsor and chat, which several sites can share; also by DATABASE_URL. Default: SQLite files.
 # e.g. postgres: postgres://user:password@host:5432/database
 
 # Highest stake at a table. Players choose between no stake, a fast table (at most the sequencer's fastStakes), and this.
@@ -99,7 +99,7 @@ sponsor:
   # which counts as a ten-thousandth of dailyGifts.
   # gift: 0.005
   # dailyGifts: 0.2
-  # A day's budget for claims and for advances whose fee does not cover their gas; as much again for forced transactions, and for quests.
+  # A day's budget for claims and for advances whose fee does not cover their gas; as much again for forced transactions, for quests, and for names.
   # dailyGas: 0.02
   # Part of each budget that one network address may use.
   # addressPercent: 20
@@ -107,8 +107,14 @@ sponsor:
   # exitFee: 0.00003
   # Largest withdrawal that is advanced. Its coins return after the challenge window.
   # mostAdvance: 0.25
+  # A name that the sponsor's account holds. Each player can then take one below it for free, such as ada@dice.
+  # e.g. domain: dice
   # Time that the sequencer gets to post a transaction before that is forced.
   # forceAfterSeconds: 60
+
+# Runs the scheduled payments of savings, whose tips pay its gas. Give it a key that nothing else uses, also no other site's keeper, and
+# 0.01 BNB; its port is 7487. Without it, holders run their payments from the page.
+# e.g. keeper: { sender: { keystore: keys/keeper.json, passwordFile: keys/keeper.password } }
 
 files:
   # e.g. port: 7485
@@ -133,9 +139,12 @@ files:
 
 relay:
   # e.g. port: 7486
-  # Most connections, and most from one network address.
+  # Most visitors of the world; most connections, with those of chat; and most from one network address.
   visitors: 250
+  # connections: 2000
   # connectionsPerAddress: 8
+  # Room for all messages. Above it, those of the senders who have stored most are deleted.
+  # messageMegabytes: 2000
   # Host names under which visitors reach the site; default: the request's Host header. Give them unless your proxy passes on
   # that header, and only for its own names.
   # names: []
@@ -144,6 +153,16 @@ relay:
   # Secret key of the key host, made at the first start; default: relay/host.key in the directory. Back it up: without it no file
   # that was locked for this site opens again. Sites behind one balancer need the same one.
   # e.g. keyFile: keys/host.key
+
+# One login for all games (identity/README.md). It needs no setting, and makes its secrets at the first start.
+identity:
+  # Origin of the pages; default: the request's Host header. Give it unless your proxy passes on that header. Google and Apple need it.
+  # e.g. origin: https://play.example
+  # e.g. port: 7488
+  # Providers whose accounts players can bind; docs/people.md says what to register there. Apple's file is its key, a .p8.
+  # e.g. google: { clientId: 123-abc.apps.googleusercontent.com, secretFile: keys/google.secret }
+  # e.g. apple: { clientId: example.play.login, teamId: A1B2C3D4E5, keyId: F6G7H8J9K0, secretFile: keys/apple.p8 }
+  {}
 
 # Interval at which sequencer and sponsor poll the rollup.
 # pollMs: 2000

@@ -30,6 +30,8 @@ const CONTRACTS: readonly ContractName[] = [
   "RollupVault",
   "World",
   "Files",
+  "Names",
+  "SavingsModule",
   "AccessManager",
 ];
 
@@ -81,7 +83,7 @@ export function inWords(error: ErrorDescription): string {
   return explained === undefined ? text : `${text}: ${explained.join("; ")}`;
 }
 
-const TIMES = /^(timestamp|earliest|validUntil|deadline|latest|withdrawableAt|readyAt|from|until)$/;
+const TIMES = /^(timestamp|earliest|validUntil|deadline|latest|withdrawableAt|readyAt|from|until|dueAt|idleAt)$/;
 
 function valueInWords(name: string, value: unknown): string {
   if (typeof value === "bigint" && TIMES.test(name) && value > 1_000_000_000n) return timeInWords(value);

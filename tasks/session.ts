@@ -9,6 +9,7 @@ import { isLocalChain } from "../deploy/parameters";
 import { recordPath } from "../deploy/record/record";
 import { accountsOf, namesAccount, type TaskSigner } from "./signers/accounts";
 import { taskArtifacts } from "./artifacts";
+import { NamedAccounts } from "./namedAccounts";
 import { TaskError } from "./taskError";
 import { explain } from "./explain";
 import { Unanswered, lostEndpoint } from "./signers/unanswered";
@@ -37,8 +38,10 @@ export interface Session {
   signer(): Promise<TaskSigner>;
   /** The same; undefined where no key of it is at hand: what is only printed needs none. */
   signerAtHand(): Promise<TaskSigner | undefined>;
-  /** The account that `--from` names by its address. */
+  /** The account that `--from` names by its address or name. */
   readonly from: string | undefined;
+  /** Resolves the parameter `key`, an address or a name. */
+  account(key: string, value: string): Promise<string>;
   /** The nonce of what `account` sends next; refuses where the first one of a run is not that of `--nonce`. */
   nonce(account: TaskSigner): Promise<number>;
   /** Gas price that a transaction offers on a live network; elsewhere undefined, and the signer decides. */
@@ -48,7 +51,7 @@ export interface Session {
   say(line: string): void;
   /** Resolves once all of that is out: Hardhat ends the process without waiting for a slow reader. */
   said(): Promise<void>;
-  /** On a live network asks, unless `--yes`; refuses without a yes. */
+  /** On a live network asks, unless `--yes`; refuses without a yes, and if a resolved name has changed hands. */
   confirm(what: string): Promise<void>;
 }
 
@@ -61,7 +64,9 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
   // Chosen once: a keystore's password is asked for once.
   let accounts: Promise<readonly TaskSigner[]> | undefined;
   const signers = (): Promise<readonly TaskSigner[]> => (accounts ??= accountsOf(hre, live, chainId, process.env));
-  const from = args.from?.startsWith("0x") ? parseAccount("from", args.from) : undefined;
+  const recordFile = args.deployment ?? recordFileOf(hre.network.name);
+  const named = new NamedAccounts(hre.ethers.provider, recordFile, say);
+  const from = args.from === undefined || /^\d+$/.test(args.from) ? undefined : await named.resolve("from", args.from);
   let expected = args.nonce;
   return {
     hre,
@@ -70,8 +75,9 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
     live,
     provider: hre.ethers.provider,
     artifacts: taskArtifacts(hre, args.noCompile === true),
-    recordFile: args.deployment ?? recordFileOf(hre.network.name),
-    signer: async () => chooseSigner(hre, await signers(), args.from),
+    recordFile,
+    account: (key, value) => named.resolve(key, value),
+    signer: async () => chooseSigner(hre, await signers(), from ?? args.from),
     async signerAtHand() {
       if (live && !namesAccount(process.env)) return undefined;
       if (from === undefined) return chooseSigner(hre, await signers(), args.from);
@@ -96,14 +102,18 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
     said: () => new Promise((done) => process.stdout.write("", () => done())),
     async confirm(what) {
       say(what);
-      if (!live || args.yes === true) return;
-      if (!process.stdin.isTTY) throw new TaskError(`this is the live network ${hre.network.name}: add --yes to go on`);
-      const terminal = createInterface({ input: process.stdin, output: process.stdout });
-      const answer = await terminal.question(`Send this to ${hre.network.name} (chain ${chainId})? [y/N] `);
-      terminal.close();
-      if (!/^y(es)?$/i.test(answer.trim())) throw new TaskError("nothing was sent");
+      if (live && args.yes !== true) await askToSend(hre, chainId);
+      await named.requireUnchanged();
     },
   };
+}
+
+async function askToSend(hre: HardhatRuntimeEnvironment, chainId: bigint): Promise<void> {
+  if (!process.stdin.isTTY) throw new TaskError(`this is the live network ${hre.network.name}: add --yes to go on`);
+  const terminal = createInterface({ input: process.stdin, output: process.stdout });
+  const answer = await terminal.question(`Send this to ${hre.network.name} (chain ${chainId})? [y/N] `);
+  terminal.close();
+  if (!/^y(es)?$/i.test(answer.trim())) throw new TaskError("nothing was sent");
 }
 
 /**

@@ -40,7 +40,7 @@ export function withSessionParams(definition: ConfigurableTaskDefinition): Confi
     )
     .addOptionalParam(
       "from",
-      "Account that sends, by address or index; default: the first one",
+      "Account that sends, by address, name or index; default: the first one",
       undefined,
       types.string,
     )

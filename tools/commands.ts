@@ -31,6 +31,7 @@ export const COMMANDS = {
   example: {
     channel: [...PLAIN, "examples/channel.ts"],
     layer2: [...PLAIN, "examples/layer2.ts"],
+    login: [...PLAIN, "examples/login/serve.ts"],
     onchain: [...PLAIN, "examples/onchain.ts"],
   },
 } as const;

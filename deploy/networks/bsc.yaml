@@ -78,6 +78,10 @@ LAND_PRICE: 100
 # Whole COS for a complaint, which return unless it is dismissed; for good.
 COMPLAINT_FEE: 100
 
+# --- People ---
+# Whole COS for a name of three characters, of four, and of more; for good.
+NAME_PRICES: "5000:1000:50"
+
 # --- Layer 2 ---
 # May post batches at any time, once it has paid its bond. Empty: any bonded account, a day after the last batch.
 SEQUENCER: ""

@@ -35,6 +35,7 @@ export const NETWORK_KEYS: readonly string[] = [
   "MARKET_FEE_BPS",
   "LAND_PRICE",
   "COMPLAINT_FEE",
+  "NAME_PRICES",
   "REVENUE_TOKENS",
   "SEQUENCER",
   "SEQUENCER_BOND",

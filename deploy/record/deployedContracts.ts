@@ -30,6 +30,10 @@ export interface DeployedContracts {
   /** On the home chain. */
   readonly files: ContractTypes["Files"] | undefined;
   /** On the home chain. */
+  readonly names: ContractTypes["Names"] | undefined;
+  /** On the home chain. */
+  readonly savings: ContractTypes["SavingsModule"] | undefined;
+  /** On the home chain. */
   readonly games: GameContracts | undefined;
   /** On the home chain. */
   readonly rollup: RollupContracts | undefined;
@@ -97,6 +101,8 @@ export async function connectContracts(
     cosStaking: await ifDeployed("COSStaking"),
     world: await ifDeployed("World"),
     files: await ifDeployed("Files"),
+    names: await ifDeployed("Names"),
+    savings: await ifDeployed("SavingsModule"),
     games:
       record.contracts.GameRegistry === undefined
         ? undefined

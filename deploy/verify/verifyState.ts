@@ -15,6 +15,7 @@ import type { DeploymentRecord } from "../record/record";
 import { ADMIN_ROLE, ROLES, roleName } from "../roles/roles";
 import { verifyCode } from "./verifyCode";
 import { verifyGames } from "./verifyGames";
+import { verifyNames } from "./verifyNames";
 import { verifyWorld } from "./verifyWorld";
 import { verifyLockboxes } from "./verifyLockboxes";
 import { verifyLayer2 } from "./verifyLayer2";
@@ -49,6 +50,7 @@ export async function verifyState(options: VerifyOptions): Promise<readonly Find
     verifyRevenue(deployment),
     verifyGames(deployment),
     verifyWorld(deployment),
+    verifyNames(deployment),
     verifyLayer2(deployment, provider),
     verifyDelegation(deployment),
     verifyPledges(deployment),

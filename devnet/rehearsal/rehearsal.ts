@@ -5,6 +5,7 @@ import { JsonRpcProvider, Wallet, getAddress, isAddress, parseEther, toQuantity 
 import { networkSettings } from "../../deploy/parameters/networkFile";
 import { startBscNode } from "../bsc/bscNode";
 import { writeEnvironment } from "../environmentFile";
+import { placeSafeContracts } from "../safeContracts";
 import { rehearseSafe } from "./rehearsalSafe";
 import { createSafe } from "./safe";
 
@@ -37,6 +38,7 @@ async function main(): Promise<void> {
   for (const account of [deployer.address, guardian.address, ...accounts]) {
     await node.rpc("anvil_setBalance", [getAddress(account), toQuantity(COINS)]);
   }
+  await placeSafeContracts((method, params) => node.rpc(method, params));
   const provider = new JsonRpcProvider(node.url, chainId, { staticNetwork: true });
   const safe = await createSafe(await provider.getSigner(0));
   provider.destroy();

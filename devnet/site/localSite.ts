@@ -12,6 +12,7 @@ import { freePort } from "../nodes/nodes";
 import { startRelayerProcess } from "../relayerProcess";
 import type { LocalTokens } from "../tokens";
 import { NAME } from "./front";
+import { DOMAIN } from "./giveDomain";
 import { until } from "./passTime";
 
 /** `npm run site -- run` on a local network. */
@@ -29,13 +30,15 @@ export interface LocalSite {
 export async function startLocalSite(
   chains: LocalChains,
   tokens: LocalTokens,
-  options: LocalNetworkOptions & { readonly sitePort: number; readonly shopkeeper: string },
+  options: LocalNetworkOptions & { readonly sitePort: number; readonly shopkeeper: string; readonly identity: object },
 ): Promise<LocalSite> {
   const { home, away } = chains;
   const directory = join(options.directory, "site");
   mkdirSync(join(directory, "airdrops"), { recursive: true });
   writeFileSync(join(directory, "airdrops/local.json"), writeAirdropFile(LOCAL_AIRDROP));
-  const [web, monitor, index, sponsor, files, relay] = await Promise.all(Array.from({ length: 6 }, () => freePort()));
+  const [web, monitor, index, sponsor, files, relay, identity] = await Promise.all(
+    Array.from({ length: 7 }, () => freePort()),
+  );
   const senderOf = (account: number) => ({ privateKey: (home.account(account).signer as Wallet).privateKey });
   const chainOf = async (chain: LocalChain, names: object) => ({
     ...{ ...(await chainFile("site", chain, options)), ...names, walletRpc: chain.node.url },
@@ -52,8 +55,10 @@ export async function startLocalSite(
     index: { ...LOCAL.index, port: index },
     files: { ...LOCAL.files, port: files },
     relay: { ...LOCAL.relay, port: relay },
+    identity: { ...options.identity, port: identity },
     sequencer: { ...LOCAL.sequencer, port: options.sitePort, sender: senderOf(ACCOUNTS.sequencer) },
-    sponsor: { ...LOCAL.sponsor, port: sponsor, sender: senderOf(ACCOUNTS.sponsor) },
+    keeper: { port: await freePort(), sender: senderOf(ACCOUNTS.keeper) },
+    sponsor: { ...LOCAL.sponsor, domain: DOMAIN, port: sponsor, sender: senderOf(ACCOUNTS.sponsor) },
   };
   const url = `http://127.0.0.1:${monitor}`;
   const supervisor = await startRelayerProcess(stringify(file), { name: "site", url, directory }, "site");

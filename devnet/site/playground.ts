@@ -1,18 +1,22 @@
 import { resolve } from "node:path";
 import { Wallet } from "ethers";
 import type { ArtifactSource } from "../../deploy/contracts";
+import type { ProviderName } from "../../protocol/api/identity";
 import { readGameFile } from "../../sdk/command/packGame";
 import { stockShop } from "../../sdk/command/stockShop";
 import { withStudio } from "../../sdk/command/studio";
 import { LOCAL } from "../differences";
-import { deployLocalNetwork, type LocalNetwork, type LocalNetworkOptions } from "../network";
+import { ACCOUNTS, deployLocalNetwork, type LocalNetwork, type LocalNetworkOptions } from "../network";
 import { freePort } from "../nodes/nodes";
+import { placeSafeContracts } from "../safeContracts";
 import { createLocalTokens, type LocalTokens } from "../tokens";
 import { seedTown } from "../town/seedTown";
 import { fillFaucet, giveTestCoins } from "./faucet";
 import { startFront, type Front } from "./front";
+import { giveDomain } from "./giveDomain";
 import { startLocalSite, type LocalSite } from "./localSite";
 import { passTime } from "./passTime";
+import { startStandIn } from "./standInProvider";
 
 const OPERATORS = 4;
 
@@ -36,6 +40,8 @@ export interface Playground {
   stockShop(): Promise<void>;
   /** Builds the town, once. */
   seedTown(): Promise<void>;
+  /** Buys the domain of the site's free names, once. */
+  giveDomain(): Promise<void>;
   stop(): Promise<void>;
 }
 
@@ -57,22 +63,28 @@ export async function startPlayground({ artifacts, port, ...given }: PlaygroundO
     const deployed = await deployLocalNetwork(options);
     stops.push(() => deployed.stop());
     const tokens = await createLocalTokens(deployed);
+    await placeSafeContracts((method, params) => deployed.home.node.rpc(method, params));
     await fillFaucet(deployed, tokens);
     onProgress(
       "tokens: COS and GOLD on both chains; FROST, whose counterpart away is paused, so that an exchange fails there",
     );
     pages.done("the contracts");
-    const starting = startLocalSite(deployed, tokens, options);
+    const standIn = (name: ProviderName) => startStandIn(name, pages.url, given.directory);
+    const [google, apple] = [await standIn("google"), await standIn("apple")];
+    stops.push(google.stop, apple.stop);
+    const identity = { origin: pages.url, google: google.settings, apple: apple.settings };
+    const starting = startLocalSite(deployed, tokens, { ...options, identity });
     stops.push(async () => (await starting.catch(() => undefined))?.stop());
     const [network, site] = await Promise.all([deployed.start(), starting]);
-    onProgress("site: bond paid, games registered; sequencer, sponsor, index, files, relay and web start");
+    onProgress("site: bond paid, games registered; sequencer, sponsor, index, files, relay, identity and web start");
     await site.ready();
     await pages.open(site.url, {
       giveTestCoins: (address) => giveTestCoins(network, tokens, address),
       passDays: (days) => passTime(network, days * 86_400, pages.moved),
     });
     onProgress(`${pages.url}: ready for players`);
-    let [stocked, seeded]: (Promise<void> | undefined)[] = [];
+    const sponsor = await network.home.account(ACCOUNTS.sponsor).getAddress();
+    let [stocked, seeded, bought]: (Promise<void> | undefined)[] = [];
     return {
       network,
       pages,
@@ -81,6 +93,7 @@ export async function startPlayground({ artifacts, port, ...given }: PlaygroundO
       stop,
       stockShop: () => (stocked ??= stockHeist(pages.url, shopkeeper.privateKey)),
       seedTown: () => (seeded ??= seedTown(pages.url)),
+      giveDomain: () => (bought ??= giveDomain(pages.url, sponsor)),
     };
   } catch (error) {
     await stop();

@@ -19,6 +19,8 @@ export const HOLDER_CONTRACT_NAMES = [
   "GameQuests",
   "World",
   "Files",
+  "Names",
+  "SavingsModule",
 ] as const;
 export type HolderContractName = (typeof HOLDER_CONTRACT_NAMES)[number];
 

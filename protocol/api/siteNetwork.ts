@@ -72,6 +72,20 @@ export interface SponsorAdvances {
   readonly most: string;
 }
 
+/** A sponsor's answer to `GET /sponsor/names`. */
+export interface SponsorNames {
+  /** Label of the domain below which it gives names; absent if it holds none. */
+  readonly domain?: string;
+}
+
+/** The body of `POST /sponsor/names`. `consent` is the address's signature of `nameConsent`. */
+export interface NameWish {
+  readonly label: string;
+  readonly address: string;
+  readonly deadline: number;
+  readonly consent: string;
+}
+
 /** The sponsor's fee for paying a withdrawal at once: 0.1 % and `fixed`, in wei. Zero if that is more than half of it. */
 export function exitFee(amount: bigint, fixed: bigint): bigint {
   const fee = amount / 1_000n + fixed;

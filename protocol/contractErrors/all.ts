@@ -3,6 +3,7 @@ import { CHANNEL_ERRORS } from "./channels";
 import { GAME_ERRORS } from "./games";
 import { LAYER2_ERRORS } from "./layer2";
 import { MESSAGE_ERRORS } from "./messages";
+import { PEOPLE_ERRORS } from "./people";
 import { ROLE_ERRORS } from "./roles";
 import { STAKING_ERRORS } from "./staking";
 import { TOKEN_ERRORS } from "./tokens";
@@ -22,4 +23,5 @@ export const CONTRACT_ERRORS: ErrorCatalogue = {
   ...TOKEN_ERRORS,
   ...VALIDATOR_ERRORS,
   ...WORLD_ERRORS,
+  ...PEOPLE_ERRORS,
 };

@@ -7,6 +7,15 @@ export const MOST_BYTES = { manifest: 16_384, board: 8_000_000, picture: 256_000
 const text = (most: number) => z.string().trim().min(1).max(most);
 const file = (most: number) => z.object({ cid: z.string().regex(CID), size: z.int().min(1).max(most) });
 
+/** A URL without a fragment, with TLS or on the visitor's own machine. */
+export const secureUrl = z
+  .url()
+  .max(200)
+  .regex(
+    /^(https:\/\/[^/#@\s]+|http:\/\/(localhost|127\.0\.0\.1)(:\d+)?)(\/[^#\s]*)?$/,
+    "give an https URL without a fragment",
+  );
+
 const itemWords = z.object({ name: text(40), line: text(120) });
 const words = itemWords.extend({ rules: z.array(text(300)).max(6).default([]) });
 /** The same words in other languages, by their tags of BCP 47, such as `zh-Hans`. */
@@ -24,6 +33,8 @@ export const manifestSchema = words.extend({
     .array(z.object({ seats: z.int().min(2).max(8), moves: z.int().min(1).max(100_000) }))
     .min(1)
     .max(7),
+  /** The game's own pages, to which a site's portal sends players back after a login. */
+  redirects: z.array(secureUrl).max(8).optional(),
   /** True if the board plays a seat by itself when it is told `isProgram`. */
   practice: z.boolean().default(false),
   /** Equipment whose pieces are alike and transferable, by its number in `GameAssets`. A player may show one at a table, whose rules must implement `IGameItems`. */

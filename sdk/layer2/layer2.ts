@@ -1,6 +1,7 @@
 import type { Provider, Signer } from "ethers";
 import { ROLLUP } from "../../protocol/abi/rollup";
 import { LOAN_TYPES, type Loan } from "../../protocol/layer2/loan";
+import { addressOf } from "../chain/addressOf";
 import { ContractClient } from "../chain/contractClient";
 import { pause } from "../chain/pause";
 import { SdkError } from "../errors";
@@ -34,7 +35,7 @@ export class Layer2 {
   static async connect(rollup: string, endpoint: string, provider: Provider, fetcher: Fetch): Promise<Layer2> {
     const [vault] = (await new ContractClient(rollup, ROLLUP, provider).read("vault", [])) as readonly [string];
     const { chainId } = await provider.getNetwork();
-    const sequencer = new SequencerApi(endpoint, fetcher);
+    const sequencer = new SequencerApi(endpoint, fetcher, provider);
     const served = await sequencer.info();
     if (served.rollup !== rollup.toLowerCase() || served.chainId !== chainId) {
       throw new SdkError("OTHER_ROLLUP", { context: { rollup, chainId, served } });
@@ -101,7 +102,7 @@ export class Layer2 {
 
   /** Returns an owner's withdrawals whose receiver has not been paid yet, oldest first. */
   async unpaid(owner: string): Promise<readonly Exit[]> {
-    const exits = (await this.sequencer.exitsOf(owner.toLowerCase())).filter((leaf) => leaf.kind === "Exit");
+    const exits = (await this.sequencer.exitsOf(owner)).filter((leaf) => leaf.kind === "Exit");
     const states = await Promise.all(exits.map((exit) => this.contracts.advanceOf(exit)));
     return exits.filter((_, i) => states[i]?.claimed === false && states[i].payer === undefined);
   }
@@ -120,7 +121,8 @@ export class Layer2 {
   }
 
   /** Lends a part of the quota that the wallet's staked COS gives it. Throws SEQUENCER_REFUSED with the reason. */
-  async lend(wallet: Pick<Signer, "signTypedData">, loan: Loan): Promise<void> {
+  async lend(wallet: Pick<Signer, "signTypedData">, terms: Loan): Promise<void> {
+    const loan = { ...terms, borrower: await addressOf(terms.borrower, this.sequencer.names) };
     await this.sequencer.lend(loan, await wallet.signTypedData(ledgerDomain(this.venue), LOAN_TYPES, loan));
   }
 

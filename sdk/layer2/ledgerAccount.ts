@@ -11,6 +11,7 @@ import {
 } from "../../protocol/layer2/transactions/transactions";
 import { openingOf } from "../../protocol/layer2/transition/seats";
 import { floorAmount } from "../../protocol/layer2/wireFormat";
+import { addressOf } from "../chain/addressOf";
 import { pause } from "../chain/pause";
 import { SdkError } from "../errors";
 import { Turns } from "../turns";
@@ -121,7 +122,7 @@ export class LedgerAccount {
    */
   static async of(sequencer: SequencerApi, signer: LedgerSigner, owner?: string): Promise<readonly LedgerAccount[]> {
     const address = signer.address.toLowerCase();
-    const owned = await sequencer.accountsOf(owner?.toLowerCase() ?? address);
+    const owned = await sequencer.accountsOf(owner ?? address);
     const signable = owned.filter((leaf) => leaf.owner === address || leaf.keys.some((key) => key.address === address));
     const keyed = owner === undefined ? (await sequencer.accountsOfKey(address)).leaves : [];
     const accounts = new Set([...signable, ...keyed].map(({ index }) => index));
@@ -157,12 +158,15 @@ export class LedgerAccount {
     expected: { readonly receiver: string; readonly asset: number },
   ): Promise<Receipt> {
     const { receiver, asset } = expected;
-    return this.send({ kind: "Transfer", from, to, amount: exact(amount) }, { receiver: getBytes(receiver), asset });
+    return this.sendTo(receiver, (owner) => [
+      { kind: "Transfer", from, to, amount: exact(amount) },
+      { receiver: owner, asset },
+    ]);
   }
 
   /** Pays an address that has no account, and opens one for it; the receipt's leaves are its account and balance. */
   async transferToNew(from: number, to: string, amount: bigint, asset: number): Promise<Receipt> {
-    return this.send({ kind: "TransferToNew", from, to: getBytes(to), amount: exact(amount) }, { asset });
+    return this.sendTo(to, (owner) => [{ kind: "TransferToNew", from, to: owner, amount: exact(amount) }, { asset }]);
   }
 
   /**
@@ -177,25 +181,35 @@ export class LedgerAccount {
     fee = 0n,
   ): Promise<Receipt & { readonly exit: Exit }> {
     const { asset } = from;
-    const withdrawal = { kind: "Withdraw", from: from.index, amount, receiver: getBytes(receiver), fee } as const;
-    const { receipt, index, signedAs } = await this.create(withdrawal, { asset });
-    const terms = { owner: hexlify(signedAs.owner), asset, amount, receiver: receiver.toLowerCase(), fee };
+    const withdrawal = { kind: "Withdraw", from: from.index, amount, fee } as const;
+    const { receipt, index, signedAs, owners } = await this.create(
+      [receiver],
+      (address) => ({ ...withdrawal, receiver: address }),
+      { asset },
+    );
+    const terms = { owner: hexlify(signedAs.owner), asset, amount, receiver: concat(owners).toLowerCase(), fee };
     return { ...receipt, exit: { index, kind: "Exit", ...terms, account: this.index, nonce: signedAs.nonce } };
   }
 
   /** Gives the account, with all that it holds, to another address; owner only. Its session keys end. */
   async changeOwner(to: string): Promise<Receipt> {
-    return this.send({ kind: "ChangeOwner", account: this.index, to: getBytes(to) });
+    return this.sendTo(to, (owner) => [{ kind: "ChangeOwner", account: this.index, to: owner }, {}]);
   }
 
   /** Mints items from an allowance to an account. */
   async mintItem({ index: allowance, id }: ItemId, to: AccountId, amount: bigint): Promise<Receipt> {
-    return this.send({ kind: "ItemMint", allowance, to: to.index, amount }, { id, receiver: getBytes(to.owner) });
+    return this.sendTo(to.owner, (receiver) => [
+      { kind: "ItemMint", allowance, to: to.index, amount },
+      { id, receiver },
+    ]);
   }
 
   /** Sends items to another account. @param into Leaf of the receiver's same item to add to; 0 creates a new leaf. */
   async transferItem({ index: item, id }: ItemId, to: AccountId, amount: bigint, into = 0): Promise<Receipt> {
-    return this.send({ kind: "ItemTransfer", item, to: to.index, into, amount }, { id, receiver: getBytes(to.owner) });
+    return this.sendTo(to.owner, (receiver) => [
+      { kind: "ItemTransfer", item, to: to.index, into, amount },
+      { id, receiver },
+    ]);
   }
 
   burnItem({ index: item, id }: ItemId, amount: bigint): Promise<Receipt> {
@@ -204,7 +218,7 @@ export class LedgerAccount {
 
   /** Withdraws items to layer 1; owner only. The exit is paid as in `withdraw`. */
   async withdrawItem({ index: item, id }: ItemId, amount: bigint, receiver = this.signer.address): Promise<Receipt> {
-    return this.send({ kind: "ItemWithdraw", item, amount, receiver: getBytes(receiver) }, { id });
+    return this.sendTo(receiver, (address) => [{ kind: "ItemWithdraw", item, amount, receiver: address }, { id }]);
   }
 
   /**
@@ -214,9 +228,12 @@ export class LedgerAccount {
    */
   async offerItem(item: ItemId, market: MarketId, receive: number, terms: OfferTerms): Promise<Receipt> {
     const { amount, price, until, buyer = ZeroAddress } = terms;
-    const offer = { amount, receive, market: market.index, price: exact(price), until, buyer: getBytes(buyer) };
+    const offer = { item: item.index, amount, receive, market: market.index, price: exact(price), until };
     const { asset, feeBps } = market;
-    return this.send({ kind: "ItemOffer", item: item.index, ...offer }, { id: item.id, asset, feeBps });
+    return this.sendTo(buyer, (owner) => [
+      { kind: "ItemOffer", ...offer, buyer: owner },
+      { id: item.id, asset, feeBps },
+    ]);
   }
 
   /**
@@ -250,13 +267,14 @@ export class LedgerAccount {
     const { game, players, setup, moveSeconds, lifeSeconds, startBy, guests = [], item = NO_ITEM } = terms;
     const common = { stake: exact(terms.stake), moveSeconds, lifeSeconds, startBy };
     const items = item.index !== 0 || terms.allowsItems === true ? [item.id] : [];
-    const seats = { players, item: item.index, allowsItems: items.length, guests: getBytes(concat(guests)) };
-    const { receipt, index, signedAs } = await this.create(
-      { kind: "SessionOpen", balance, game: game.index, setup, ...common, ...seats },
+    const seats = { players, item: item.index, allowsItems: items.length };
+    const { receipt, index, signedAs, owners } = await this.create(
+      guests,
+      (bytes) => ({ kind: "SessionOpen", balance, game: game.index, setup, ...common, ...seats, guests: bytes }),
       { ...gameContext(game), id: item.id },
     );
     const opening = openingOf(signedAs, signedAs.slot, setup, hashing);
-    const session = { index, opening, game, seats: players, guests, state: hexlify(setup), items, ...common };
+    const session = { index, opening, game, seats: players, guests: owners, state: hexlify(setup), items, ...common };
     return { ...receipt, session };
   }
 
@@ -363,13 +381,24 @@ export class LedgerAccount {
     return this.queue.next(async () => (await this.submit(build(await this.account()), expected)).receipt);
   }
 
-  /** Submits a transaction that creates a leaf. */
-  private async create(transaction: Transaction, expected: LeafContext) {
-    const { receipt, signedAs } = await this.queue.next(() => this.submit(transaction, expected));
-    const [index] = receipt.leaves;
-    if (index === undefined || signedAs === undefined)
-      throw new SdkError("SEQUENCER_FAILED", { context: { ...receipt } });
-    return { receipt, index, signedAs };
+  /** Sends a transaction that names an owner. A name is resolved in the call's turn, so that the calls keep their order. */
+  private sendTo(owner: string, build: (address: Uint8Array) => readonly [Transaction, LeafContext]): Promise<Receipt> {
+    return this.queue.next(async () => {
+      const address = getBytes(await addressOf(owner, this.sequencer.names));
+      return (await this.submit(...build(address))).receipt;
+    });
+  }
+
+  /** Submits a transaction that creates a leaf. `build` gets the addresses of `accounts`, joined. */
+  private create(accounts: readonly string[], build: (addresses: Uint8Array) => Transaction, expected: LeafContext) {
+    return this.queue.next(async () => {
+      const owners = await Promise.all(accounts.map((account) => addressOf(account, this.sequencer.names)));
+      const { receipt, signedAs } = await this.submit(build(getBytes(concat(owners))), expected);
+      const [index] = receipt.leaves;
+      if (index === undefined || signedAs === undefined)
+        throw new SdkError("SEQUENCER_FAILED", { context: { ...receipt } });
+      return { receipt, index, signedAs, owners };
+    });
   }
 
   /** Signs and submits; only within a turn of the queue. */

@@ -8,6 +8,7 @@ import {
   type Transaction,
   type LeafContext,
 } from "../../protocol/layer2/transactions/transactions";
+import { addressOf } from "../chain/addressOf";
 import { ContractClient } from "../chain/contractClient";
 import { ROLLUP } from "../../protocol/abi/rollup";
 import { ROLLUP_VAULT } from "../../protocol/abi/rollupVault";
@@ -41,7 +42,12 @@ export class RollupClient {
     const [token] = await this.vault.read("tokenOf", [asset]);
     const price = await this.price("depositPrice", []);
     const value = price + (token === ZeroAddress ? amount : 0n);
-    const receipt = await this.vault.write(sender, "deposit", [asset, amount, to, balance], value);
+    const receipt = await this.vault.write(
+      sender,
+      "deposit",
+      [asset, amount, await this.addressOf(to), balance],
+      value,
+    );
     return entryOf(receipt, "Deposited");
   }
 
@@ -51,14 +57,24 @@ export class RollupClient {
    */
   async depositItems(sender: Signer, id: bigint, amount: bigint, to: string, account = 0): Promise<bigint> {
     const price = await this.price("depositPrice", []);
-    const receipt = await this.vault.write(sender, "depositItems", [id, amount, to, account], price);
+    const receipt = await this.vault.write(
+      sender,
+      "depositItems",
+      [id, amount, await this.addressOf(to), account],
+      price,
+    );
     return entryOf(receipt, "ItemDeposited");
   }
 
   /** Deposits items as an allowance: `to` may mint as many on layer 2. */
   async depositAllowance(sender: Signer, id: bigint, amount: bigint, to: string, account = 0): Promise<bigint> {
     const price = await this.price("depositPrice", []);
-    const receipt = await this.vault.write(sender, "depositAllowance", [id, amount, to, account], price);
+    const receipt = await this.vault.write(
+      sender,
+      "depositAllowance",
+      [id, amount, await this.addressOf(to), account],
+      price,
+    );
     return entryOf(receipt, "AllowanceDeposited");
   }
 
@@ -185,12 +201,16 @@ export class RollupClient {
   /** The amount of refused payments that waits for `owner`. */
   async owed(owner: string, asset: number): Promise<bigint> {
     const [token] = await this.vault.read("tokenOf", [asset]);
-    return (await this.vault.read("owed", [owner, token]))[0] as bigint;
+    return (await this.vault.read("owed", [await this.addressOf(owner), token]))[0] as bigint;
   }
 
   async withdrawOwed(owner: Signer, asset: number, to: string): Promise<void> {
     const [token] = await this.vault.read("tokenOf", [asset]);
-    await this.vault.write(owner, "withdraw", [token, to]);
+    await this.vault.write(owner, "withdraw", [token, await this.addressOf(to)]);
+  }
+
+  private addressOf(account: string): Promise<string> {
+    return addressOf(account, this.vault.provider);
   }
 
   private async price(method: "depositPrice" | "forcePrice", args: readonly unknown[]): Promise<bigint> {

@@ -4,6 +4,7 @@ import { isHexBytes } from "../../protocol/hex";
 import { decodeLeaf, type Leaf } from "../../protocol/layer2/ledger/leaves";
 import type { Loan } from "../../protocol/layer2/loan";
 import { itemOf } from "../../protocol/game/assetId";
+import { addressOf, type NameSource } from "../chain/addressOf";
 import { SdkError } from "../errors";
 import { firstWords, request, type Answer, type Fetch } from "../transport/fetch";
 import type { SessionId } from "./terms";
@@ -204,10 +205,14 @@ const FAILURE = z.object({ error: z.string(), message: z.string() });
  * An answer about another leaf, owner or transaction than was asked for throws SEQUENCER_FAILED.
  */
 export class SequencerApi {
-  /** @param endpoint URL such as `https://layer2.example`. */
+  /**
+   * @param endpoint URL such as `https://layer2.example`.
+   * @param names Resolves the names that are given for owners, also to a `LedgerAccount`. The sequencer never does.
+   */
   constructor(
     private readonly endpoint: string,
     private readonly fetcher: Fetch,
+    readonly names?: NameSource,
   ) {}
 
   info(): Promise<LedgerInfo> {
@@ -259,21 +264,24 @@ export class SequencerApi {
    * Returns an owner's accounts with their balances: those with a session key, the richest in each asset, then the
    * oldest. Strangers can open any number for an address, but hide one only by giving it more than that one holds.
    */
-  async accountsOf(owner: string): Promise<readonly LedgerHolder[]> {
+  async accountsOf(account: string): Promise<readonly LedgerHolder[]> {
+    const owner = (await addressOf(account, this.names)).toLowerCase();
     const { accounts } = await this.get(`/rollup/owners/${owner}/accounts`, z.object({ accounts: z.array(HOLDER) }));
-    return accounts.map((account) => about(account, { owner: owner.toLowerCase() }));
+    return accounts.map((each) => about(each, { owner }));
   }
 
   /**
    * Returns some of all accounts of an owner, oldest first.
    * @param after Cursor: `next` of the page before.
    */
-  allAccountsOf(owner: string, after = 0): Promise<LeafPage> {
-    return this.page(`/rollup/owners/${owner}?after=${after}`, { owner: owner.toLowerCase() });
+  async allAccountsOf(account: string, after = 0): Promise<LeafPage> {
+    const owner = (await addressOf(account, this.names)).toLowerCase();
+    return this.page(`/rollup/owners/${owner}?after=${after}`, { owner });
   }
 
   /** Returns all withdrawals that an owner has made, oldest first. */
-  async exitsOf(owner: string): Promise<readonly LeafNamed<"Exit" | "ItemExit">[]> {
+  async exitsOf(account: string): Promise<readonly LeafNamed<"Exit" | "ItemExit">[]> {
+    const owner = (await addressOf(account, this.names)).toLowerCase();
     const found: LedgerLeaf[] = [];
     for (let after: number | undefined = 0; after !== undefined;) {
       const { leaves, next }: LeafPage = await this.get(`/rollup/owners/${owner}/exits?after=${after}`, PAGE);

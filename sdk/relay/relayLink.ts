@@ -9,8 +9,8 @@ import { allowance } from "./allowance";
 const [FIRST_RETRY_MS, LAST_RETRY_MS] = [500, 30_000];
 /** Longest wait for a relay's answer. */
 export const ANSWER_MS = 10_000;
-/** Longest frame of a relay; the longest honest one introduces all visitors in sight. */
-export const MOST_RELAY_FRAME = 16_384;
+/** Longest frame of a relay; the longest honest one has a stored event of 16 KiB. */
+export const MOST_RELAY_FRAME = 17_408;
 /** Events that are opened in five seconds, and conversation keys that are kept. */
 const [MOST_EVENTS, MOST_CONVERSATIONS] = [300, 256];
 
@@ -31,6 +31,8 @@ export interface LinkHandlers {
   readonly connect?: ((url: string) => SocketLike) | undefined;
   onState(isConnected: boolean): void;
   onNear?(frame: Near): void;
+  /** Takes each frame as it came. */
+  onFrame?(text: string): void;
   /** True if an event is worth the check of its signature. */
   wants(event: NostrEvent): boolean;
   /** Takes an event that its author has signed and encrypted for this key. */
@@ -111,7 +113,8 @@ export class RelayLink {
     });
   }
 
-  private retry(): void {
+  /** Gives the connection up, and opens another after a pause. */
+  retry(): void {
     const wasConnected = this.isConnected;
     this.close();
     this.timer = setTimeout(() => this.open(), this.retryMs * (0.5 + Math.random() / 2));
@@ -120,6 +123,7 @@ export class RelayLink {
   }
 
   private receive(text: string): void {
+    this.handlers.onFrame?.(text);
     const frame = parseJson(frameSchema, text);
     if (frame?.[0] === "AUTH" && this.proof === undefined) {
       const proof = this.sign(KINDS.auth, Object.entries({ relay: this.url, challenge: frame[1] }), "");

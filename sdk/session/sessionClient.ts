@@ -1,6 +1,7 @@
 import { ZeroAddress, getAddress, getBytes, type Provider, type Signer, type TransactionReceipt } from "ethers";
 import { TOKEN_TRANSFER_ERRORS } from "../../protocol/token/tokenErrors";
 import { GAME_REGISTRY } from "../../protocol/abi/gameRegistry";
+import { addressOf } from "../chain/addressOf";
 import { ContractClient } from "../chain/contractClient";
 import { GAME_ENGINE } from "../../protocol/abi/gameEngine";
 import { pause } from "../chain/pause";
@@ -66,7 +67,8 @@ export class SessionClient {
   /** Opens a session and takes its first seat; a stake in a token must be approved first. */
   async create(player: Signer, gameId: bigint, terms: SessionTerms): Promise<bigint> {
     const value = terms.token === ZeroAddress ? terms.stake : 0n;
-    const receipt = await this.engine.write(player, "createGame", [gameId, terms], value);
+    const invited = await Promise.all(terms.invited.map((account) => addressOf(account, this.engine.provider)));
+    const receipt = await this.engine.write(player, "createGame", [gameId, { ...terms, invited }], value);
     for (const log of receipt.logs) {
       if (log.address.toLowerCase() !== this.engine.address.toLowerCase()) continue;
       const event = GAME_ENGINE.parseLog(log);
@@ -112,12 +114,12 @@ export class SessionClient {
   }
 
   async owed(account: string, token: string): Promise<bigint> {
-    return (await this.engine.read("owed", [account, token]))[0] as bigint;
+    return (await this.engine.read("owed", [await addressOf(account, this.engine.provider), token]))[0] as bigint;
   }
 
   /** Pays out everything that the player is owed in a token. */
   async withdraw(player: Signer, token: string, to: string): Promise<void> {
-    await this.engine.write(player, "withdraw", [token, to]);
+    await this.engine.write(player, "withdraw", [token, await addressOf(to, this.engine.provider)]);
   }
 
   /** Reads a session; its parts are never from before and after a move. */

@@ -263,8 +263,8 @@ async function newKey(network: ReadyNetwork, owner: string, keys: KeyStore): Pro
   return signerOf(network, secret);
 }
 
-/** Returns the leaf of the owner's richest account. */
-async function openedAccount(server: Server, owner: string): Promise<number> {
+/** Returns the leaf of the owner's richest account. The sponsor opens one for an owner without. */
+export async function openedAccount(server: Server, owner: string): Promise<number> {
   let [account] = await accountsByCoins(apiOf(server), owner);
   if (account === undefined) {
     await askForCoins(server, owner);

@@ -19,13 +19,19 @@ const TIMEOUT_MS = 10_000;
 const GATEWAY_ERRORS: readonly number[] = [502, 504];
 
 /**
- * Sends one request; `body` is JSON. Rejects if no answer comes within ten seconds, or only a proxy's error.
+ * Sends one request; `body` is JSON or a form. Rejects if no answer comes within ten seconds, or only a proxy's error.
  * Call `fetch` only here: browsers reject it when it is called as a method, such as `this.fetcher(…)`.
  */
-export async function request(fetcher: Fetch, url: string, method: "GET" | "POST", body?: string): Promise<Answer> {
-  const headers: Record<string, string> = body === undefined ? {} : { "content-type": "application/json" };
+export async function request(
+  fetcher: Fetch,
+  url: string,
+  method: "GET" | "POST",
+  body?: string | URLSearchParams,
+): Promise<Answer> {
+  const type = typeof body === "string" ? "application/json" : "application/x-www-form-urlencoded";
+  const headers: Record<string, string> = body === undefined ? {} : { "content-type": type };
   const signal = AbortSignal.timeout(TIMEOUT_MS);
-  const response = await fetcher(url, { method, headers, signal, ...(body !== undefined && { body }) });
+  const response = await fetcher(url, { method, headers, signal, ...(body !== undefined && { body: `${body}` }) });
   const text = await response.text();
   if (GATEWAY_ERRORS.includes(response.status)) throw new Error(`a proxy answers ${response.status}: ${text}`);
   return { status: response.status, text };

@@ -19,6 +19,12 @@ export class Changes {
     leaves: [],
   };
   private readonly updates = new Map<keyof Facts, [string, Update<unknown>][]>();
+  private readonly statements: [string, (string | number)[]][] = [];
+
+  /** Runs a statement during `write`, in order with the others. */
+  run(text: string, ...parameters: (string | number)[]): void {
+    this.statements.push([text, parameters]);
+  }
 
   /** Adds an event that is found by each of `subjects`. */
   add(event: IndexedEvent, subjects: readonly string[]): void {
@@ -59,6 +65,7 @@ export class Changes {
     }
     for (const table of Object.keys(this.rows) as (keyof Changes["rows"])[])
       await store.insert(table, this.rows[table]);
+    for (const [text, parameters] of this.statements) await store.query(text, parameters);
   }
 }
 

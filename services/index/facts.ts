@@ -158,6 +158,14 @@ export interface Facts {
   rewarded: true;
   /** Bits, by game and player. */
   achieved: string;
+  /** A name's ENS form and holder, by its node. */
+  name: { readonly name: string; readonly holder: string };
+  /** By holder and node. */
+  named: true;
+  /** Node of the name that an account has chosen, which it may no longer hold. */
+  primary: string;
+  /** The oldest of the names that look alike, by their outline. */
+  outline: string;
   /** By {@link parcelId}. */
   parcel: Omit<IndexedParcel, "isBlocked" | "isForSale">;
   /** Place of a parcel, by its id in `GameAssets`. */

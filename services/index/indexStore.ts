@@ -7,7 +7,7 @@ import type { SqlEngine, StoreLocation } from "../../runtime/sql/sqlEngine";
 import { LAYER2, LAYER2_POSITION, sortable, type Facts } from "./facts";
 
 /** Version of tables and facts. An index is rebuilt, never migrated. */
-const VERSION = 6;
+const VERSION = 7;
 /** Arbitrary constant of this program; PostgreSQL only. */
 const ADVISORY_LOCK = 7_117_004;
 const ROWS_AT_ONCE = 500;
@@ -30,7 +30,15 @@ const TABLES = `
   create index index_messages_lane on index_messages (lane, key);
   create table index_deliveries (lane text, leg text, seq bigint, acc_before text, body text, primary key (lane, leg, seq));
   create table index_leaves (leaf bigint primary key, owner text, body text);
-  create index index_leaves_owner on index_leaves (owner, leaf)`;
+  create index index_leaves_owner on index_leaves (owner, leaf);
+  create table index_safes (safe text primary key, holder text, unread text, genuine bigint);
+  create index index_safes_unread on index_safes (unread);
+  create table index_savers (owner text, safe text, owns bigint, acted bigint, since text, primary key (owner, safe));
+  create index index_savers_owner on index_savers (owner, owns, acted, since);
+  create index index_savers_safe on index_savers (safe);
+  create table index_plans (safe text, id bigint, administers bigint, tipped bigint, due bigint, lapse bigint, body text, primary key (safe, id));
+  create index index_plans_safe on index_plans (safe, administers, id);
+  create index index_plans_lapse on index_plans (lapse)`;
 
 export interface Rows {
   facts: [kind: string, id: string, body: string];

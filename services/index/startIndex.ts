@@ -13,6 +13,7 @@ import { ChainFollower } from "./chains/chainFollower";
 import { ChainSource } from "./chains/chainSource";
 import { followLayer2 } from "./layer2/followLayer2";
 import { HomeState } from "./chains/homeState";
+import { readSafeOwners } from "./chains/safeOwners";
 import type { IndexConfig } from "./indexConfig";
 import { IndexStore } from "./indexStore";
 
@@ -55,6 +56,7 @@ export async function startIndex(config: IndexConfig, log: Log, clock: Clock = s
     if (config.follow && home !== undefined) {
       const state = new HomeState(home, store);
       parts.push(loop("validators not read", POLLS_PER_STATE * pollMs, (signal) => state.read(signal)));
+      parts.push(loop("owners of Safes not read", pollMs, (signal) => readSafeOwners(home, store, signal)));
       parts.push(...(await followLayer2(home, { config, store, clock, log }, closables)));
     }
     const seen = () => followers.flatMap((follower) => follower.seen);

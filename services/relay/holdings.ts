@@ -47,6 +47,12 @@ export function holdingsAt(config: Pick<RelayConfig, "assets" | "endpoint" | "se
   };
 }
 
+/** Returns a function that is true if an address has an account on layer 2. It rejects if the sequencer does not answer. */
+export function accountsAt(config: Pick<RelayConfig, "sequencer">): (address: string) => Promise<boolean> {
+  const sequencer = new SequencerApi(config.sequencer, read);
+  return async (address) => (await sequencer.accountsOf(address)).length > 0;
+}
+
 async function read(url: string, { body }: { readonly body?: string }) {
   const answer = await httpRequest(new URL(url), AbortSignal.timeout(TIMEOUT_MS), body);
   const text = await answerText(answer, ANSWER_BYTES);

@@ -13,7 +13,7 @@ export function ownSocket(relay: Relay, url: string): SocketLike {
   const connection = relay.accept({ source: "own", names: [hostNameOf(url)], send, drop: () => events.emit("close") });
   return {
     readyState: WebSocket.OPEN,
-    send: (text) => connection.receive(text),
+    send: (text) => void connection.receive(text),
     close: () => connection.close(),
     addEventListener: (type: string, listener: (event: never) => void) => events.on(type, listener as () => void),
   };

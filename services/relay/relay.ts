@@ -2,10 +2,21 @@ import { randomBytes } from "node:crypto";
 import { matchFilters, type Filter } from "nostr-tools/filter";
 import { verifyEvent } from "nostr-tools/pure";
 import * as z from "zod/mini";
-import { KINDS, cardSchema, eventSchema, parseJson, poseSchema, tagOf } from "../../protocol/world/relay";
+import { CHAT_LIMITS } from "../../protocol/people/chat";
+import {
+  KINDS,
+  MOST_FRAME_BYTES,
+  cardSchema,
+  eventSchema,
+  hex32,
+  parseJson,
+  poseSchema,
+  tagOf,
+} from "../../protocol/world/relay";
 import type { NostrEvent } from "../../protocol/world/relay";
 import { RateLimit } from "../../runtime/http/rateLimit";
 import type { Clock } from "../../runtime/ports";
+import { STORED_KINDS, type Mail, type Reader } from "./mail/mail";
 import { Figure, Presence } from "./presence";
 
 export const MOST_SUBSCRIPTIONS = 4;
@@ -18,7 +29,7 @@ const name = z.string().check(z.minLength(1), z.maxLength(64));
 const filter = z.catchall(
   z.object({
     ...{ kinds: z.optional(z.array(z.int())), limit: z.optional(z.int()) },
-    ...{ since: z.optional(z.int()), until: z.optional(z.int()) },
+    ...{ since: z.optional(z.int()), until: z.optional(z.int()), before: z.optional(z.int()) },
   }),
   z.array(z.string()),
 );
@@ -29,6 +40,7 @@ const frameSchema = z.union([
   z.tuple([z.literal("AUTH"), eventSchema]),
   z.tuple([z.literal("REQ"), name], filter),
   z.tuple([z.literal("CLOSE"), name]),
+  z.tuple([z.literal("FRIENDS"), z.array(hex32).check(z.maxLength(CHAT_LIMITS.entries))]),
 ]);
 
 /** The far end of a connection. */
@@ -50,18 +62,25 @@ interface Client extends Peer {
   challenge: string | undefined;
   /** Undefined until it has proved a key. */
   figure?: Figure;
+  reader?: Reader;
   /** Frames that were read before its end still arrive. */
   isDropped?: true;
 }
 
-/** A Nostr relay (NIP-01, NIP-42) that hands ephemeral events to their recipients, with presence. It stores nothing. */
+/** A Nostr relay (NIP-01, NIP-42) that hands ephemeral events to their recipients, with presence. Only with `mail` it stores events. */
 export class Relay {
-  private readonly presence = new Presence();
+  private readonly presence: Presence;
+  private readonly mail: Mail | undefined;
   private readonly clientsOf = new Map<string, Set<Client>>();
   private readonly limits: Readonly<Record<"frames" | "events" | "pairs" | "proofs", RateLimit>>;
   private count = 0;
 
-  constructor(connectionsPerAddress: number, clock: Pick<Clock, "monotonic">) {
+  constructor(
+    connectionsPerAddress: number,
+    clock: Pick<Clock, "monotonic">,
+    { visitors, mail }: { readonly visitors?: number; readonly mail?: Mail | undefined } = {},
+  ) {
+    [this.presence, this.mail] = [new Presence(visitors), mail];
     this.limits = {
       frames: new RateLimit(40, 400, clock),
       // Five lines to all in sight at once, then one in two seconds.
@@ -73,17 +92,18 @@ export class Relay {
   }
 
   /** Takes a new connection. Returns the functions that take its frames and its end. */
-  accept(peer: Peer): { receive(text: string): void; close(): void } {
+  accept(peer: Peer): { receive(text: string): void | Promise<void>; close(): void } {
     const challenge = randomBytes(16).toString("hex");
     const client: Client = { ...peer, number: this.count++, subscriptions: new Map(), owed: new Map(), challenge };
     const timer = setTimeout(() => client.figure ?? peer.drop(), AUTH_MS).unref();
     tell(client, "AUTH", challenge);
     return {
-      receive: (text) => void (client.isDropped || this.receive(client, text)),
+      receive: (text) => (client.isDropped ? undefined : this.receive(client, text)),
       close: () => {
         clearTimeout(timer);
         if (client.figure === undefined) return;
         const { key } = client.figure;
+        this.mail?.leave(client.reader as Reader);
         this.presence.leave(client.figure);
         this.clientsOf.get(key)?.delete(client);
         if (this.clientsOf.get(key)?.size === 0) this.clientsOf.delete(key);
@@ -91,22 +111,29 @@ export class Relay {
     };
   }
 
-  private receive(client: Client, text: string): void {
+  private receive(client: Client, text: string): void | Promise<void> {
     const frame = parseJson(frameSchema, text);
     const isReply = frame?.[0] === "EVENT" && takeReply(client, frame[1]);
-    if (!isReply && !this.limits.frames.allows(`${client.number}`)) {
-      client.isDropped = true;
-      return client.drop();
-    }
+    const isStored = frame?.[0] === "EVENT" && STORED_KINDS.includes(frame[1].kind);
+    const mayBeLong = isStored || frame?.[0] === "REQ" || frame?.[0] === "FRIENDS";
+    if (!mayBeLong && Buffer.byteLength(text) > MOST_FRAME_BYTES) return drop(client);
+    if (!isReply && !this.limits.frames.allows(`${client.number}`)) return drop(client);
     if (frame === undefined) return tell(client, "NOTICE", "invalid: this is no frame of NIP-01, NIP-42 or presence");
+    const [{ mail }, { reader }] = [this, client];
+    if (isStored && mail && reader)
+      return mail.write(reader, frame[1]).then((refusal) => tell(client, "OK", frame[1].id, !refusal, refusal ?? ""));
     if (frame[0] === "AUTH" || frame[0] === "EVENT") {
       const refusal = frame[0] === "AUTH" ? this.prove(client, frame[1]) : this.deliver(client, frame[1], isReply);
       return tell(client, "OK", frame[1].id, refusal === undefined, refusal ?? "");
     }
-    if (frame[0] === "REQ") return subscribe(client, frame[1], frame.slice(2) as Filter[]);
+    if (frame[0] === "REQ") return subscribe(client, frame[1], frame.slice(2) as Filter[], mail);
     if (frame[0] === "CLOSE") return void client.subscriptions.delete(frame[1]);
     if (client.figure === undefined) return tell(client, "NOTICE", UNPROVED);
-    if (frame[0] === "POSE") return this.presence.move(client.figure, frame[1]);
+    if (frame[0] === "POSE") return void (this.presence.move(client.figure, frame[1]) || drop(client));
+    if (frame[0] === "FRIENDS") {
+      this.limits.frames.charge(`${client.number}`, 9);
+      return mail?.watch(reader as Reader, frame[1]);
+    }
     // Each viewer checks a new card's signature.
     this.limits.frames.charge(`${client.number}`, 19);
     this.presence.show(client.figure, frame[1]);
@@ -124,6 +151,13 @@ export class Relay {
     if (!verifyEvent(event)) return "invalid: the signature is wrong";
     client.figure = new Figure(client.number, event.pubkey, client.send);
     this.clientsOf.set(event.pubkey, (this.clientsOf.get(event.pubkey) ?? new Set<Client>()).add(client));
+    client.reader = {
+      key: event.pubkey,
+      source: client.source,
+      subscriptions: client.subscriptions,
+      send: client.send,
+    };
+    this.mail?.join(client.reader);
     return undefined;
   }
 
@@ -132,7 +166,7 @@ export class Relay {
     if (client.figure === undefined) return UNPROVED;
     if (event.pubkey !== client.figure.key) return "restricted: publish under the key of this connection";
     if (event.kind < 20_000 || event.kind >= 30_000 || event.kind === KINDS.auth)
-      return "restricted: this relay takes only ephemeral events";
+      return "restricted: this relay does not take events of this kind";
     const to = tagOf(event, "p");
     if (to === undefined || event.tags.filter(([tag]) => tag === "p").length > 1)
       return "invalid: name one recipient in a p tag";
@@ -159,12 +193,22 @@ const tell = ({ send }: Client, ...frame: readonly unknown[]): void => send(JSON
 /** Returns a URL's host name; empty if it is no URL. */
 export const hostNameOf = (url: string): string => (URL.canParse(url) ? new URL(url).hostname : "");
 
-function subscribe(client: Client, subscription: string, filters: Filter[]): void {
-  if (client.figure === undefined) return tell(client, "CLOSED", subscription, UNPROVED);
+function drop(client: Client): void {
+  client.isDropped = true;
+  client.drop();
+}
+
+function subscribe(client: Client, subscription: string, filters: Filter[], mail?: Mail): void | Promise<void> {
+  if (client.reader === undefined) return tell(client, "CLOSED", subscription, UNPROVED);
   if (!client.subscriptions.has(subscription) && client.subscriptions.size >= MOST_SUBSCRIPTIONS)
     return tell(client, "CLOSED", subscription, "restricted: too many subscriptions: close one");
   client.subscriptions.set(subscription, filters);
-  tell(client, "EOSE", subscription);
+  if (mail === undefined) return tell(client, "EOSE", subscription);
+  return mail.read(client.reader, subscription, filters).then((refusal) => {
+    if (refusal === undefined) return tell(client, "EOSE", subscription);
+    client.subscriptions.delete(subscription);
+    tell(client, "CLOSED", subscription, refusal);
+  });
 }
 
 /** Grants a reply that no limit counts, so that strangers' questions cannot use up a key host's limits. */

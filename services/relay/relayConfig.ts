@@ -1,12 +1,16 @@
 import { z } from "zod";
+import type { ChatRealm } from "../../protocol/people/chat";
 import { httpUrl } from "../../relayer/config/configSchema";
+import type { StoreLocation } from "../../runtime/sql/sqlEngine";
 
 const count = z.int("give a whole number").min(1).max(1_000);
 
 /** Schema of the service's own settings, documented in `../config.example.yaml`. */
 export const relaySettings = z.strictObject({
+  connections: z.int("give a whole number").min(1).max(10_000).default(2_000),
   visitors: count.default(250),
   connectionsPerAddress: count.default(8),
+  messageMegabytes: z.int("give a whole number").min(1).default(2_000),
   names: z.array(z.string().regex(/^[a-z0-9.-]+$/, "give a host name in lower case, such as play.example")).default([]),
   joins: z.array(httpUrl).max(16).default([]),
   keyFile: z.string().min(1).optional(),
@@ -24,4 +28,9 @@ export interface RelayConfig extends Readonly<z.output<typeof relaySettings>> {
   readonly endpoint: string;
   /** URL below which `/rollup` is served: a sequencer's or a site's. */
   readonly sequencer: string;
+}
+
+/** The configuration of a relay that also stores events, as a site's does. */
+export interface MailConfig extends ChatRealm, Pick<RelayConfig, "connectionsPerAddress" | "messageMegabytes"> {
+  readonly store: StoreLocation;
 }

@@ -1,5 +1,6 @@
 import { once } from "node:events";
 import type { FastifyInstance } from "fastify";
+import { CHAT_LIMITS } from "../../protocol/people/chat";
 import { MOST_FRAME_BYTES, RELAY_PATH } from "../../protocol/world/relay";
 import { createHttpApi } from "../../runtime/http/httpApi";
 import { listen, type Listening } from "../../runtime/http/listen";
@@ -8,30 +9,35 @@ import type { Started } from "../../runtime/lifecycle";
 import type { Log } from "../../runtime/log/log";
 import type { Clock } from "../../runtime/ports";
 import { systemClock } from "../../runtime/systemClock";
-import { holdingsAt, type Holdings } from "./holdings";
+import { accountsAt, holdingsAt, type Holdings } from "./holdings";
 import { ownSocket, remoteSocket } from "./hostSockets";
 import { KeyHost, loadHostKey } from "./keyHost";
+import type { Mail } from "./mail/mail";
 import { MOST_SUBSCRIPTIONS, Relay, hostNameOf } from "./relay";
-import type { RelayConfig } from "./relayConfig";
+import type { MailConfig, RelayConfig } from "./relayConfig";
 import { addWearables } from "./wearables";
 
 /** Unsent bytes after which a visitor is disconnected: half a minute of a crowd. */
 const MOST_BUFFERED = 262_144;
 
-/** Runs relay and key host on a port of their own. Throws CONFIG_INVALID. */
-export async function startRelay(config: RelayConfig & Listening, log: Log): Promise<Started> {
+/** Runs relay, stored events and key host on a port of their own. Throws CONFIG_INVALID. */
+export async function startRelay(config: RelayConfig & MailConfig & Listening, log: Log): Promise<Started> {
   const app = createHttpApi(config.proxies, log);
   app.get("/health", async () => ({ alive: true }));
-  addRelay(app, config, log);
-  const address = await listen(app, config, "relay.port").catch(async (error: unknown) => {
-    await app.close();
+  const { openMail } = await import("./mail/openMail");
+  const { mail, close } = await openMail(config, log, { clock: systemClock, hasAccount: accountsAt(config) });
+  const closables = [
+    { name: "relay", close: () => app.close() },
+    { name: "stored events", close },
+  ];
+  try {
+    addRelay(app, config, log, { mail });
+    const address = await listen(app, config, "relay.port");
+    return { address, parts: [async (signal) => signal.aborted || once(signal, "abort")], closables };
+  } catch (error) {
+    for (const part of closables) await part.close();
     throw error;
-  });
-  return {
-    address,
-    parts: [async (signal) => signal.aborted || once(signal, "abort")],
-    closables: [{ name: "relay", close: () => app.close() }],
-  };
+  }
 }
 
 /** Adds `/relay` to a server, and runs the key host until that closes. Returns its public key. Throws CONFIG_INVALID. */
@@ -39,18 +45,23 @@ export function addRelay(
   app: FastifyInstance,
   config: RelayConfig,
   log: Log,
-  { clock = systemClock, holdings = holdingsAt(config) }: { clock?: Clock; holdings?: Holdings } = {},
+  {
+    clock = systemClock,
+    holdings = holdingsAt(config),
+    mail,
+  }: { clock?: Clock; holdings?: Holdings; mail?: Mail } = {},
 ): string {
   const host = new KeyHost(loadHostKey(config.keyFile), config, { holdings, clock, log });
-  const relay = new Relay(config.connectionsPerAddress, clock);
-  const sockets = serveSockets(app, relay, config);
+  const relay = new Relay(config.connectionsPerAddress, clock, { visitors: config.visitors, mail });
+  const mostBytes = mail === undefined ? MOST_FRAME_BYTES : CHAT_LIMITS.bytes;
+  const sockets = serveSockets(app, relay, config, mostBytes);
   const own = host.join("http://localhost", (url) => ownSocket(relay, url));
   const parts = [sockets, own, ...config.joins.map((origin) => host.join(origin, remoteSocket))];
   app.addHook("preClose", async () => parts.forEach((part) => part.close()));
 
   const information = {
-    ...{ name: "COS GameNet", self: own.key, supported_nips: [1, 11, 42] },
-    limitation: { max_message_length: MOST_FRAME_BYTES, max_subscriptions: MOST_SUBSCRIPTIONS, auth_required: true },
+    ...{ name: "COS GameNet", self: own.key, supported_nips: [1, 11, 42, ...(mail ? [17, 51, 59] : [])] },
+    limitation: { max_message_length: mostBytes, max_subscriptions: MOST_SUBSCRIPTIONS, auth_required: true },
     ...{ chainId: config.chainId, assets: config.assets },
   };
   const open = Object.fromEntries(["origin", "headers", "methods"].map((it) => [`access-control-allow-${it}`, "*"]));
@@ -59,11 +70,11 @@ export function addRelay(
   return own.key;
 }
 
-function serveSockets(app: FastifyInstance, relay: Relay, config: RelayConfig): SocketServer {
+function serveSockets(app: FastifyInstance, relay: Relay, config: RelayConfig, mostBytes: number): SocketServer {
   const connections = new Map<number, ReturnType<Relay["accept"]>>();
   const settings = {
-    ...{ path: RELAY_PATH, mostBytes: MOST_FRAME_BYTES, proxies: config.proxies, mostBuffered: MOST_BUFFERED },
-    ...{ mostConnections: config.visitors, mostOfAddress: config.connectionsPerAddress },
+    ...{ path: RELAY_PATH, mostBytes, proxies: config.proxies, mostBuffered: MOST_BUFFERED },
+    ...{ mostConnections: config.connections, mostOfAddress: config.connectionsPerAddress },
   };
   const sockets: SocketServer = new SocketServer(app.server, settings, {
     opened(client, source, { headers }) {

@@ -35,6 +35,8 @@ export interface WebConfig extends Readonly<z.output<typeof webSettings>>, Liste
   readonly fallback?: { readonly peers: readonly string[]; readonly denylist: readonly string[] };
   /** Absent: no relay is served. */
   readonly relay?: string;
+  /** Absent: no login is served. */
+  readonly identity?: string;
   /** URL of an RPC endpoint of layer 1. */
   readonly endpoint: string;
   /** URLs of the other chains' endpoints, by chain id. */

@@ -17,6 +17,7 @@ import { addAirdropRoute } from "./airdropLists";
 import { addChangeStream } from "./changeStream";
 import { addChainProxy } from "./chainProxy";
 import { forward } from "./forward";
+import { addIdentityProxy } from "./identityProxy";
 import { addRelayTunnel } from "./relayTunnel";
 import type { WebConfig } from "./webConfig";
 import { addGameRoutes } from "./gameRoutes";
@@ -115,6 +116,7 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
   addAirdropRoute(app, config.airdrops);
   const upstreams = { "/rollup": sequencer, "/sponsor": sponsor, "/api": index, "/openapi.json": index };
   for (const [prefix, url] of Object.entries(upstreams)) await forward(app, prefix, url, { clock, log });
+  if (config.identity !== undefined) await addIdentityProxy(app, config.identity);
   if (config.relay !== undefined) {
     addRelayTunnel(app, config.relay, proxies);
     await forward(app, RELAY_PATH, config.relay, { clock, log });

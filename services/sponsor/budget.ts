@@ -7,7 +7,7 @@ import { GWEI, gweiOf, type SponsorDb } from "./sponsorTables";
 const DAY_MS = 86_400_000;
 
 /** Each has a budget of its own, so that gifts never use up what protects a stake. */
-export const PURPOSES = ["gifts", "exits", "forces", "quests"] as const;
+export const PURPOSES = ["gifts", "exits", "forces", "quests", "names"] as const;
 export type Purpose = (typeof PURPOSES)[number];
 
 /** The client of spending that no request caused. Its row has the sum of all. */

@@ -55,6 +55,11 @@ export class SponsorAccount {
     return abi.decodeFunctionResult(name, answer as string) as Values;
   }
 
+  /** Estimates the gas of a call of the sponsor's. Throws ContractRevert. */
+  estimate(call: Pick<Call, "to" | "data">, signal: AbortSignal): Promise<bigint> {
+    return this.deps.reader.estimateGas({ from: this.address, ...call }, signal);
+  }
+
   /** Sends a call once for each key; see `sendOnce`. One that could not be paid would block all later nonces. */
   async send(key: string, call: Call, signal: AbortSignal): Promise<Sent> {
     const { value = 0n } = call;

@@ -1,8 +1,13 @@
 import { z } from "zod";
+import { labelFault } from "../../protocol/people/names";
 import type { RelayerConfig } from "../../relayer/config/config";
 import { coins } from "../../runtime/config/coins";
 
 const PERCENT = "give more than 0, and at most 100";
+
+export const nameLabel = z
+  .string()
+  .refine((label) => !labelFault(label), "give 3 to 32 of a-z, 0-9 and single inner hyphens");
 
 /** Schema of the sponsor's limits, documented in `../config.example.yaml`. Amounts parse to wei. */
 export const sponsorSettings = z.strictObject({
@@ -12,6 +17,7 @@ export const sponsorSettings = z.strictObject({
   addressPercent: z.number(PERCENT).positive(PERCENT).max(100, PERCENT).default(20),
   exitFee: coins.prefault(0.00003),
   mostAdvance: coins.prefault(0.25),
+  domain: nameLabel.optional(),
   forceAfterSeconds: z.int("give whole seconds").min(1, "give at least 1").max(600, "give at most 600").default(60),
 });
 
@@ -22,6 +28,8 @@ export interface SponsorConfig extends Readonly<z.output<typeof sponsorSettings>
   readonly vault: string;
   /** Address of `GameQuests`. */
   readonly quests: string;
+  /** Address of `Names`. */
+  readonly names: string;
   /** URL of the sequencer. */
   readonly sequencer: string;
   /** Numbers of the site's games, which it brings to layer 2. */

@@ -9,8 +9,10 @@ import { address } from "../../runtime/json";
 import type { Clock } from "../../runtime/ports";
 import type { Exits } from "./exits";
 import type { Forces } from "./forces";
+import type { FreeNames } from "./freeNames";
 import type { Guests } from "./guests";
 import type { Quests } from "./quests";
+import { nameLabel } from "./sponsorConfig";
 
 /** Requests of one network address: a second, and at once. */
 const RATE = [5, 50] as const;
@@ -21,16 +23,27 @@ const claimBody = z.strictObject({ leaf: z.int().positive().max(0xffff_ffff) });
 const questBody = claimBody.extend({ quest: z.int().positive(), seat: z.int().min(0).max(15) });
 /** At most `Rollup.MAX_FORCED_BYTES`. */
 const forceBody = z.strictObject({ signed: z.string().regex(/^0x([0-9a-f]{2}){1,512}$/, "give lowercase hex") });
+/** Without a consent the contract would give the name to an address that has not asked for it. */
+const nameBody = guestBody.extend({
+  label: nameLabel,
+  deadline: z.int().positive(),
+  consent: z.string().regex(/^0x([0-9a-fA-F]{2}){1,900}$/, "give a signature in hex"),
+});
 
 export interface Duties {
   readonly guests: Guests;
   readonly exits: Exits;
   readonly forces: Forces;
   readonly quests: Quests;
+  readonly names: FreeNames;
 }
 
 /** Adds the sponsor's routes; `README.md` lists them. */
-export function sponsorRoutes(app: FastifyInstance, { guests, exits, forces, quests }: Duties, clock: Clock): void {
+export function sponsorRoutes(
+  app: FastifyInstance,
+  { guests, exits, forces, quests, names }: Duties,
+  clock: Clock,
+): void {
   const rate = new RateLimit(...RATE, clock);
   const closing = closingSignal(app);
   const clientOf = ({ ip }: FastifyRequest): string => {
@@ -54,6 +67,14 @@ export function sponsorRoutes(app: FastifyInstance, { guests, exits, forces, que
   app.post("/sponsor/quests", async (request) => {
     const { quest, leaf, seat } = parseRequest(questBody, request.body);
     await quests.request(BigInt(quest), leaf, seat, clientOf(request), closing);
+    return {};
+  });
+  app.get("/sponsor/names", async (request) => {
+    clientOf(request);
+    return names.offer(closing);
+  });
+  app.post("/sponsor/names", { bodyLimit: MAX_BODY_BYTES }, async (request) => {
+    await names.request(parseRequest(nameBody, request.body), clientOf(request), closing);
     return {};
   });
   app.get("/sponsor/quests/:address", async (request) => {

@@ -26,6 +26,8 @@ interface Tables {
   /** First leaf that was not searched for exits. */
   sponsor_cursor: { id: bigint; leaf: bigint };
   sponsor_forces: ForceRow;
+  /** Names that were promised and are not given yet, each with its call, and a Unix millisecond. */
+  sponsor_names: { owner: string; label: string; data: string; asked_at: bigint };
   /**
    * A player in a quest, until a Unix millisecond. `games` is the JSON of `Counted`s. `batch` is 0 until they suffice,
    * then the one that must be final, and 0 again after the claim.
@@ -51,6 +53,7 @@ const TABLES = [
   "sponsor_cursor (id bigint primary key, leaf bigint not null)",
   `sponsor_forces (subject text primary key, signed text not null, client text not null, day bigint not null,
     gwei bigint not null, due_at bigint not null, queued bigint not null)`,
+  "sponsor_names (owner text primary key, label text not null unique, data text not null, asked_at bigint not null)",
   `sponsor_questers (owner text, quest bigint, until bigint not null, games text not null, batch bigint not null,
     tried bigint not null, retry_at bigint not null, primary key (owner, quest))`,
   `sponsor_seats (owner text, quest bigint, opening text, leaf bigint not null, seat bigint not null, until bigint not null,

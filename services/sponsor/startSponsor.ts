@@ -23,6 +23,7 @@ import { SequencerApi } from "../../sdk/layer2/sequencerApi";
 import { Budget, PURPOSES } from "./budget";
 import { Exits } from "./exits";
 import { Forces } from "./forces";
+import { FreeNames } from "./freeNames";
 import { Guests } from "./guests";
 import { Quests } from "./quests";
 import { SponsorAccount } from "./sponsorAccount";
@@ -69,7 +70,13 @@ async function sponsorRole(config: SponsorConfig, context: Context, closables: C
   };
   const key = await loadPrivateKey(config.relayer.sender as KeySource, { prompt: undefined, warn: () => undefined });
   const guests = new Guests(deps, await walletSigner(new Wallet(key), { chainId, rollup }), chainId);
-  const duties: Duties = { guests, exits: new Exits(deps), forces: new Forces(deps), quests: new Quests(deps) };
+  const duties: Duties = {
+    guests,
+    exits: new Exits(deps),
+    forces: new Forces(deps),
+    quests: new Quests(deps),
+    names: new FreeNames(deps),
+  };
   let ending = new AbortController().signal;
   const run = async (signal: AbortSignal): Promise<void> => {
     ending = signal;

@@ -41,6 +41,15 @@ export const SERVICES: Readonly<Record<string, Service>> = {
       return (await import("../sponsor/startSponsor")).startSponsor({ ...site.sponsor, games }, log);
     },
   },
+  keeper: {
+    description: "run the scheduled payments of savings that are due, for their tips",
+    server: ({ keeper }) => keeper,
+    ...{ ready: "/health", hasMetrics: false },
+    async start({ keeper }, log) {
+      if (keeper === undefined) throw refuse(["keeper: give its sender"]);
+      return (await import("../keeper/startKeeper")).startKeeper(keeper, log);
+    },
+  },
   index: {
     description: "index the chains and layer 2, and serve the explorer's API",
     server: ({ index }) => index,
@@ -62,10 +71,17 @@ export const SERVICES: Readonly<Record<string, Service>> = {
     },
   },
   relay: {
-    description: "let the world's visitors meet, and give locked files' keys to the holders of tickets",
+    description:
+      "keep friends' messages, let the world's visitors meet, and give locked files' keys to the holders of tickets",
     server: ({ relay }) => relay,
     ...{ ready: "/health", hasMetrics: false },
     start: async (site, log) => (await import("../relay/startRelay")).startRelay(site.relay, log),
+  },
+  identity: {
+    description: "log players in to games at other origins, as an OpenID provider",
+    server: ({ identity }) => identity,
+    ...{ ready: "/health", hasMetrics: false },
+    start: async (site, log) => (await import("../identity/startIdentity")).startIdentity(site.identity, log),
   },
   web: {
     description: "serve the pages and all their requests",

@@ -9,13 +9,16 @@ import type { ChainConfig, RelayerConfig, RollupConfig } from "../../relayer/con
 import { documentSchema, httpUrl, sequencerSchema, type ConfigFile } from "../../relayer/config/configSchema";
 import { readRecord, type Deployed } from "../../relayer/config/deploymentRecord";
 import { coins } from "../../runtime/config/coins";
+import type { KeySource } from "../../runtime/config/keystore";
 import { parseSettings, readSettings, refuse } from "../../runtime/config/settings";
 import { trustedProxies } from "../../runtime/config/trustedProxies";
 import type { Listening } from "../../runtime/http/listen";
 import { address } from "../../runtime/json";
 import { filesSettings, type FilesConfig } from "../files/filesConfig";
+import { identitySettings, type IdentityConfig } from "../identity/identityConfig";
 import { indexChainOf, indexSettings, type IndexConfig } from "../index/indexConfig";
-import { relaySettings, type RelayConfig } from "../relay/relayConfig";
+import type { KeeperConfig } from "../keeper/keeperConfig";
+import { relaySettings, type MailConfig, type RelayConfig } from "../relay/relayConfig";
 import { BUILT_PAGES, webSettings, type WebConfig } from "../site/webConfig";
 import { sponsorSettings, type SponsorConfig } from "../sponsor/sponsorConfig";
 
@@ -67,13 +70,15 @@ export const siteSchema = z.strictObject({
   tournaments: z.array(tournament).max(20).default([]),
   shopkeeper: address.optional(),
   tokens: z.array(token).default([]),
-  web: webSettings.extend({ ...listening, port: port.max(65_529).default(7_480) }).prefault({}),
+  web: webSettings.extend({ ...listening, port: port.max(65_527).default(7_480) }).prefault({}),
   monitor: z.strictObject(listening).prefault({}),
   sequencer: z.union([httpUrl, ownSequencer], "give its sender, or the URL of another site's sequencer"),
   index: indexSettings.extend({ port: listening.port }).prefault({}),
   sponsor: sponsorSettings.extend({ sender: sender.unwrap(), port: listening.port, postgres }),
+  keeper: z.strictObject({ sender: sender.unwrap(), port: listening.port }).optional(),
   files: filesSettings.extend({ port: listening.port }).prefault({}),
   relay: relaySettings.extend({ port: listening.port }).prefault({}),
+  identity: identitySettings.extend({ port: listening.port }).prefault({}),
   pollMs: rollup.unwrap().shape.pollMs,
   peers: peers.unwrap().default({ static: [], fromRegistry: true }),
   logLevel,
@@ -103,9 +108,12 @@ export interface SiteConfig extends Pick<
   /** Undefined: another site runs it. */
   readonly sequencer: RelayerConfig | undefined;
   readonly sponsor: Omit<SponsorConfig, "games">;
+  /** Undefined without a key. */
+  readonly keeper: KeeperConfig | undefined;
   readonly index: IndexConfig;
   readonly files: FilesConfig;
-  readonly relay: RelayConfig & Listening;
+  readonly relay: RelayConfig & MailConfig & Listening;
+  readonly identity: IdentityConfig & Listening;
   /** Highest stake, in wei, at which pages reveal a secret without a certificate. */
   readonly certifiedAbove: bigint;
   readonly web: Omit<WebConfig, "network">;
@@ -148,6 +156,7 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
       storeAt("sponsor.postgres", file.sponsor.postgres) ?? shared,
     ),
     vault: chains[0].record.contracts.RollupVault?.address as string,
+    names: chains[0].record.contracts.Names?.address as string,
     quests: chains[0].record.contracts.GameQuests?.address as string,
   };
   const s3 = file.files.s3 && { ...file.files.s3, secretFile: resolve(folder, file.files.s3.secretFile) };
@@ -166,9 +175,15 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
     ...{ chainId: Number(chains[0].chainId), endpoint: endpoint?.[1] as string },
     assets: chains[0].record.contracts.GameAssets?.address as string,
     keyFile: resolve(folder, file.relay.keyFile ?? join(directory, "relay/host.key")),
+    rollup: (sponsor.relayer.rollup as RollupConfig).address,
+    store: shared ?? { sqlite: join(directory, "relay/chat.sqlite") },
+  };
+  const identity = {
+    ...{ ...identityOf(file, folder), ...place(8, file.identity), proxies: [LOOPBACK], files: urlOf(files) },
+    ...{ chainId: relay.chainId, store: shared ?? { sqlite: join(directory, "identity/identity.sqlite") } },
   };
   const web = {
-    relay: urlOf(relay),
+    ...{ relay: urlOf(relay), identity: urlOf(identity) },
     fallback: { peers: files.peers, denylist: files.denylist },
     ...{ ...file.web, endpoint: endpoint?.[1] as string, otherChains: Object.fromEntries(others) },
     ...{ sequencer: sequencerUrl, index: urlOf(index), sponsor: urlOf(sponsor.relayer.api), files: urlOf(files) },
@@ -176,13 +191,17 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
     airdrops: file.web.airdrops && resolve(folder, file.web.airdrops),
   };
   return {
-    ...file,
-    path: resolve(path),
-    directory,
-    chains,
-    rollup: sponsor.relayer.rollup as RollupConfig,
-    monitor: place(1, file.monitor),
-    ...{ sequencer, sponsor, index, files, relay, web },
+    ...{ ...file, path: resolve(path), directory, chains, monitor: place(1, file.monitor) },
+    ...{ rollup: sponsor.relayer.rollup as RollupConfig, sequencer, sponsor, index, files, relay, identity, web },
+    keeper: file.keeper && keeperOf(relayerOf("keeper", file.keeper, place(7, file.keeper)), chains[0], index),
+  };
+}
+
+function keeperOf({ sender, store, api }: RelayerConfig, chain: SiteChain, index: Listening): KeeperConfig {
+  return {
+    ...{ host: api.host, port: api.port, chain, sender: sender as KeySource, index: urlOf(index) },
+    ...(store as { readonly sqlite: string }),
+    module: chain.record.contracts.SavingsModule?.address as string,
   };
 }
 
@@ -196,11 +215,24 @@ export function siteChainOf(
   return { ...given, ...chainFrom({ ...given, chainId: BigInt(record.chainId), contracts: record.contracts }), record };
 }
 
+function identityOf({ identity }: SiteFile, folder: string): SiteFile["identity"] {
+  const { origin, google, apple } = identity;
+  if (origin === undefined && (google ?? apple) !== undefined)
+    throw refuse(["identity.origin: give the pages' origin, to which Google and Apple send players back"]);
+  const found = <Given extends { secretFile: string }>(given?: Given) =>
+    given && { ...given, secretFile: resolve(folder, given.secretFile) };
+  return { ...identity, google: found(google), apple: found(apple) };
+}
+
 function chainsOf(file: SiteFile, folder: string): SiteConfig["chains"] {
   const chains = file.chains.map((chain, at) => siteChainOf(chain, at, folder));
   const [home] = chains as [SiteChain];
   const { gift, dailyGifts, addressPercent } = file.sponsor;
+  const otherKeys = [file.sponsor, file.sequencer].map(
+    (each) => typeof each === "object" && JSON.stringify(each.sender),
+  );
   const problems = [
+    otherKeys.includes(JSON.stringify(file.keeper?.sender)) && "keeper.sender: give it a key of its own",
     home.record.contracts.RollupVault === undefined && "chains.0.deployment: name the home chain's record first",
     new Set(chains.map(({ chainId }) => chainId)).size < chains.length &&
       "chains: two deployments are of the same chain: remove one",
@@ -217,8 +249,8 @@ function chainsOf(file: SiteFile, folder: string): SiteConfig["chains"] {
 function relayerConfigs(file: SiteFile, folder: string, directory: string) {
   const NO_ROLES = documentSchema.shape.roles.parse({});
   return (
-    name: "sequencer" | "sponsor",
-    given: z.output<typeof ownSequencer> | SiteFile["sponsor"],
+    name: "sequencer" | "sponsor" | "keeper",
+    given: z.output<typeof ownSequencer> | Pick<SiteFile["sponsor"], "sender">,
     { host, port }: Listening,
     store: ConfigFile["store"] = { sqlite: join(directory, name, "store.sqlite") },
   ): RelayerConfig => {

@@ -4,7 +4,7 @@ import { timeInWords } from "../explain";
 import { TaskError } from "../taskError";
 import { openCOS } from "../openDeployment";
 import { openSession } from "../session";
-import { parseAccount, parseWhole } from "../parseValues";
+import { parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
 import { loadTree } from "./treeFile";
@@ -33,7 +33,7 @@ withCommonParams(task("airdrop:claim", "Claims what a round holds for an account
   .setAction(async (args: ClaimArgs, hre): Promise<{ readonly account: string; readonly amount: bigint }> => {
     const session = await openSession(hre, args);
     const sender = (await session.signer()).address;
-    const account = args.account === undefined ? sender : parseAccount("account", args.account);
+    const account = args.account === undefined ? sender : await session.account("account", args.account);
     const round = parseWhole("round", args.round);
     const { root, entries } = await loadTree(args.tree);
     const { cos, airdrop } = await openCOS(session);

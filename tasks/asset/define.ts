@@ -5,7 +5,7 @@ import { parseBps } from "../game/openGames";
 import { openMarket } from "../market/market";
 import { TaskError } from "../taskError";
 import { openSession } from "../session";
-import { parseAccount, parseWhole } from "../parseValues";
+import { parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
 
@@ -43,7 +43,7 @@ withCommonParams(
     const { assets } = await openMarket(session);
     const royaltyBps = parseBps("royalty", args.royalty, await assets.MAX_ROYALTY_BPS());
     const { address } = await session.signer();
-    const receiver = args.royaltyTo === undefined ? address : parseAccount("royalty-to", args.royaltyTo);
+    const receiver = args.royaltyTo === undefined ? address : await session.account("royalty-to", args.royaltyTo);
     const item = {
       kind: KIND[kind],
       unique: kind === "character" || args.unique === true,

@@ -2,7 +2,7 @@ import { task } from "hardhat/config";
 import { readAssetId } from "../../protocol/game/assetId";
 import { TaskError } from "../taskError";
 import { openSession } from "../session";
-import { parseAccount, parseWhole } from "../parseValues";
+import { parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
 import { openMarket } from "../market/market";
@@ -29,7 +29,7 @@ withCommonParams(task("asset:mint", "Mints pieces of an item, as its game's deve
     const itemId = parseWhole("item", args.item);
     const amount = parseWhole("amount", args.amount);
     const { address } = await session.signer();
-    const to = args.to === undefined ? address : parseAccount("to", args.to);
+    const to = args.to === undefined ? address : await session.account("to", args.to);
     const parts = readAssetId(itemId);
     if (parts === undefined || parts.serial !== 0n) throw new TaskError(`--item ${args.item}: not the id of an item`);
     const { assets } = await openMarket(session);

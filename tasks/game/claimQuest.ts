@@ -1,5 +1,5 @@
 import { task } from "hardhat/config";
-import { parseAccount, parseWhole } from "../parseValues";
+import { parseWhole } from "../parseValues";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
@@ -20,7 +20,7 @@ withCommonParams(task("game:claim-quest", "Mints a quest's reward to a player wh
     const { quests } = await openGames(session);
     const quest = parseNumber("quest", args.quest);
     const { address } = await session.signer();
-    const account = args.account === undefined ? address : parseAccount("account", args.account);
+    const account = args.account === undefined ? address : await session.account("account", args.account);
     const sessions = (args.sessions?.split(",") ?? []).map((id) => parseWhole("sessions", id));
     const ascending = sessions.sort((one, other) => (one < other ? -1 : 1));
     const data = quests.interface.encodeFunctionData("claimQuest", [quest, account, ascending]);

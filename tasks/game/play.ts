@@ -7,7 +7,6 @@ import { allowPayment, type Payment } from "../transactions/allowance";
 import { timeInWords } from "../explain";
 import { TaskError } from "../taskError";
 import { inWords, openSession, type Session } from "../session";
-import { parseAccount } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
 import type { Board, Position } from "./board";
@@ -102,10 +101,11 @@ async function open(session: Session, games: GameContracts, gameId: bigint, args
   const players = parseNumber("players", args.players);
   if (players > 16n) throw new TaskError(`--players ${players}: at most 16`);
   if (!/^0x([0-9a-fA-F]{2})*$/.test(args.setup)) throw new TaskError(`--setup ${args.setup}: not bytes in hex`);
-  const invited = (args.invite ?? "")
+  const invitations = (args.invite ?? "")
     .split(",")
     .filter((entry) => entry.trim() !== "")
-    .map((entry) => parseAccount("invite", entry.trim()));
+    .map((entry) => session.account("invite", entry.trim()));
+  const invited = await Promise.all(invitations);
   await inWords(session, () => registry.rulesForNew(gameId));
   const to = await engine.getAddress();
   const terms = { setup: args.setup, players, token: token.address, stake, moveSeconds, lifeSeconds, invited };

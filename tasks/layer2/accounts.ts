@@ -6,7 +6,6 @@ import { withCommonParams } from "../taskParams";
 import { SCOPE } from "../../protocol/layer2/transactions/transactions";
 import type { LedgerHolder, Receipt } from "../../sdk/layer2/sequencerApi";
 import { timeInWords } from "../explain";
-import { parseAccount } from "../parseValues";
 import {
   assetOf,
   openAccount,
@@ -27,7 +26,8 @@ withSequencer(
     const session = await openSession(hre, args);
     const layer2 = await openLayer2(session, args);
     const { sequencer } = layer2;
-    const owner = args.owner === undefined ? (await session.signer()).address : parseAccount("owner", args.owner);
+    const owner =
+      args.owner === undefined ? (await session.signer()).address : await session.account("owner", args.owner);
     const accounts: LedgerHolder[] = [];
     for (let after = 0; ;) {
       const { leaves, next } = await onLayer2(() => sequencer.allAccountsOf(owner.toLowerCase(), after));
@@ -65,7 +65,7 @@ withAccount(
   .addParam("to", "The new owner")
   .setAction(async (args: AccountArgs & { readonly to: string }, hre): Promise<Receipt> => {
     const session = await openSession(hre, args);
-    const to = parseAccount("to", args.to);
+    const to = await session.account("to", args.to);
     if (to === ZeroAddress) throw new TaskError(`--to ${to}: nobody has its key`);
     const account = await openAccount(session, await openLayer2(session, args), undefined, args.account);
     await session.confirm(`Give account ${account.index}, with its balances, items and seats, to ${to}; its keys end`);

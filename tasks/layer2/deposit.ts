@@ -2,7 +2,7 @@ import { ZeroAddress } from "ethers";
 import { task } from "hardhat/config";
 import { allowPayment } from "../transactions/allowance";
 import { openSession, type Session } from "../session";
-import { parseAccount, parseWhole } from "../parseValues";
+import { parseWhole } from "../parseValues";
 import { withCommonParams } from "../taskParams";
 import {
   balancesIn,
@@ -48,7 +48,7 @@ withAsset(
     const amount = parsePayment(asset, args.amount);
     const wait = parseWhole("wait", args.wait);
     const own = (await session.signer()).address;
-    const to = args.to === undefined ? own : parseAccount("to", args.to);
+    const to = args.to === undefined ? own : await session.account("to", args.to);
 
     const [known] = balancesIn(await onLayer2(() => sequencer.accountsOf(to.toLowerCase())), asset.number);
     const into = known?.index ?? (to === own ? await openOwnBalance(session, layer2, asset) : 0);

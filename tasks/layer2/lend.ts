@@ -7,7 +7,6 @@ import { LOAN_TYPES, type Loan } from "../../protocol/layer2/loan";
 import { ledgerDomain } from "../../sdk/layer2/ledgerDomain";
 import { timeInWords } from "../explain";
 import { parseBps, parseNumber } from "../game/openGames";
-import { parseAccount } from "../parseValues";
 import { openLayer2, timeAfter, withSequencer, type SequencerArgs } from "./layer2";
 import { onLayer2 } from "./onLayer2";
 
@@ -30,7 +29,7 @@ withSequencer(withCommonParams(task("layer2:lend", "Lends a part of the quota th
     const { contracts, sequencer } = await openLayer2(session, args);
     if ((args.to === undefined) === (args.game === undefined)) throw new TaskError("name either --to or --game");
     const loan = {
-      borrower: args.to === undefined ? ZeroAddress : parseAccount("to", args.to),
+      borrower: args.to === undefined ? ZeroAddress : await session.account("to", args.to),
       gameId: args.game === undefined ? 0n : parseNumber("game", args.game),
       shareBps: Number(parseBps("percent", args.percent, ALL_BPS)),
       until: await timeAfter(session, "seconds", args.seconds),

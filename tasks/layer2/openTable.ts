@@ -10,7 +10,6 @@ import type { LedgerAccount } from "../../sdk/layer2/ledgerAccount";
 import { NO_ITEM, type GameTerms, type ItemId } from "../../sdk/layer2/terms";
 import { timeInWords } from "../explain";
 import { parseNumber } from "../game/openGames";
-import { parseAccount } from "../parseValues";
 import type { Session } from "../session";
 import { TaskError } from "../taskError";
 import { heldItem } from "./heldItem";
@@ -61,7 +60,8 @@ export async function openTable(
   if (!/^0x([0-9a-fA-F]{2}){0,255}$/.test(args.setup)) throw new TaskError(`--setup ${args.setup}: not bytes in hex`);
   const item = await shownItem(account, args);
   const startBy = await timeAfter(session, "start-in", args.startIn);
-  const seats = { players, startBy, guests: parseGuests(args, players), item, allowsItems: args.allowItems === true };
+  const guests = await guestsOf(session, args, players);
+  const seats = { players, startBy, guests, item, allowsItems: args.allowItems === true };
   await session.confirm(
     `Open a session of ${gameInWords(game)} on layer 2, with a stake of ${asset.show(stake)} each. ` +
       `It can start until ${timeInWords(startBy)}: be there, or --leave`,
@@ -95,9 +95,10 @@ function parseTimes(args: TableArgs): { readonly moveSeconds: number; readonly l
   return { moveSeconds, lifeSeconds };
 }
 
-function parseGuests({ guests: text }: TableArgs, players: number): readonly string[] {
-  const guests = text?.split(",").map((guest) => parseAccount("guests", guest));
-  if (guests === undefined || guests.length === players - 1) return guests ?? [];
+async function guestsOf(session: Session, { guests: text }: TableArgs, players: number): Promise<readonly string[]> {
+  if (text === undefined) return [];
+  const guests = await Promise.all(text.split(",").map((guest) => session.account("guests", guest)));
+  if (guests.length === players - 1) return guests;
   throw new TaskError(`--guests ${text}: name an owner for each of the ${players - 1} other seats`);
 }
 

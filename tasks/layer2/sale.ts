@@ -4,7 +4,7 @@ import type { ConfigurableTaskDefinition, HardhatRuntimeEnvironment } from "hard
 import { isOpen } from "../../protocol/layer2/transition/items";
 import type { Receipt } from "../../sdk/layer2/sequencerApi";
 import { timeInWords } from "../explain";
-import { parseAccount, parseWhole } from "../parseValues";
+import { parseWhole } from "../parseValues";
 import { TaskError } from "../taskError";
 import { openSession } from "../session";
 import { withCommonParams } from "../taskParams";
@@ -55,7 +55,7 @@ saleTask(
     const { session, layer2, asset, account, amount } = await openSale(hre, args);
     const price = parsePayable(asset, "price", args.price);
     if (amount > 0n && price === 0n) throw new TaskError("name a --price above nothing");
-    const buyer = args.buyer === undefined ? ZeroAddress : parseAccount("buyer", args.buyer);
+    const buyer = args.buyer === undefined ? ZeroAddress : await session.account("buyer", args.buyer);
     const until = await timeAfter(session, "seconds", args.seconds);
     const item = await heldItem(account, args.item, amount);
     const receive = await openBalance(account, asset, 0n);

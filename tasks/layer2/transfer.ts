@@ -2,8 +2,7 @@ import { task } from "hardhat/config";
 import { payable } from "../../sdk/layer2/ledgerAccount";
 import type { Receipt, SequencerApi } from "../../sdk/layer2/sequencerApi";
 import { TaskError } from "../taskError";
-import { openSession } from "../session";
-import { parseAccount } from "../parseValues";
+import { openSession, type Session } from "../session";
 import { withCommonParams } from "../taskParams";
 import { balancesIn, openLayer2, parseLeaf, openSpending, withSpending, type SpendingArgs } from "./layer2";
 import { onLayer2 } from "./onLayer2";
@@ -15,7 +14,7 @@ interface TransferArgs extends SpendingArgs {
 
 withSpending(withCommonParams(task("layer2:transfer", "Pays somebody on layer 2; it costs nothing")))
   .addParam("amount", "How much, such as 1.5")
-  .addParam("to", "An address, or the number of a balance")
+  .addParam("to", "An address, a name, or the number of a balance")
   .setAction(async (args: TransferArgs, hre): Promise<Receipt> => {
     const session = await openSession(hre, args);
     const layer2 = await openLayer2(session, args);
@@ -26,7 +25,7 @@ withSpending(withCommonParams(task("layer2:transfer", "Pays somebody on layer 2;
       );
     }
 
-    const { receiver, balance } = await onLayer2(() => receiverOf(layer2.sequencer, args.to, asset.number));
+    const { receiver, balance } = await onLayer2(() => receiverOf(session, layer2.sequencer, args.to, asset.number));
     await session.confirm(`Pay ${asset.show(amount)} to ${receiver} on layer 2`);
     const receipt = await onLayer2(() =>
       balance === undefined
@@ -41,12 +40,13 @@ withSpending(withCommonParams(task("layer2:transfer", "Pays somebody on layer 2;
 
 /** The address that `--to` stands for, and its balance if it has one. */
 async function receiverOf(
+  session: Session,
   sequencer: SequencerApi,
   to: string,
   asset: number,
 ): Promise<{ readonly receiver: string; readonly balance: number | undefined }> {
   if (!/^\d+$/.test(to)) {
-    const receiver = parseAccount("to", to);
+    const receiver = await session.account("to", to);
     return { receiver, balance: balancesIn(await sequencer.accountsOf(receiver.toLowerCase()), asset)[0]?.index };
   }
   const balance = parseLeaf("to", to);

@@ -2,7 +2,6 @@ import { ZeroAddress, getAddress, keccak256 } from "ethers";
 import { task } from "hardhat/config";
 import { exitBytes } from "../../sdk/layer2/exit";
 import type { SequencerApi } from "../../sdk/layer2/sequencerApi";
-import { parseAccount } from "../parseValues";
 import { TaskError } from "../taskError";
 import { openSession, type Session } from "../session";
 import { withCommonParams } from "../taskParams";
@@ -42,7 +41,7 @@ withSpending(
 
 async function leave(session: Session, layer2: Layer2, args: WithdrawArgs): Promise<Withdrawn> {
   const { account, asset, amount, from } = await openSpending(session, layer2, args, args.amount ?? "");
-  const receiver = args.to === undefined ? (await session.signer()).address : parseAccount("to", args.to);
+  const receiver = args.to === undefined ? (await session.signer()).address : await session.account("to", args.to);
   const fee = asset.parse("fee", args.fee);
   if (fee >= amount) throw new TaskError(`--fee ${args.fee}: it is a part of the amount, so less than that`);
   const advance = fee === 0n ? "" : `; whoever pays at once keeps ${asset.show(fee)} of it`;

@@ -14,7 +14,7 @@ import { allowPayment } from "../transactions/allowance";
 import { timeInWords } from "../explain";
 import { TaskError } from "../taskError";
 import { inWords, openSession, type Session } from "../session";
-import { parseAccount, parseTime, parseWhole } from "../parseValues";
+import { parseTime, parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { openRevenue } from "../revenue/splitter";
 import { submit } from "../transactions/submit";
@@ -52,7 +52,7 @@ withCommonParams(task("market:list", "Signs an order that sells an asset, or wit
     const order: MarketOrder = {
       side: args.bid === true ? SIDE.bid : SIDE.ask,
       maker: signer.address,
-      taker: args.taker === undefined ? ZeroAddress : parseAccount("taker", args.taker),
+      taker: args.taker === undefined ? ZeroAddress : await session.account("taker", args.taker),
       id: parseWhole("id", args.id),
       amount: parseWhole("amount", args.amount),
       token: currency.address,

@@ -22,7 +22,7 @@ withCommonParams(task("payouts", "Shows everything that the contracts owe to an 
     const session = await openSession(hre, args);
     const deployment = await openDeployment(session);
     const account = session.from ?? (await session.signer()).address;
-    const to = args.to === undefined ? account : parseAccount("to", args.to);
+    const to = args.to === undefined ? account : await session.account("to", args.to);
     const payouts = await inWords(session, async () => {
       const holdings =
         args.token === undefined

@@ -7,9 +7,9 @@ import {
   parseInteroperableAddress,
 } from "../../protocol/crosschain/message";
 import { TaskError } from "../taskError";
-import { inWords, openSession } from "../session";
+import { inWords, openSession, type Session } from "../session";
 import { openDeployment } from "../openDeployment";
-import { parseAccount, parseChainId, parseWhole } from "../parseValues";
+import { parseChainId, parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
 
@@ -42,7 +42,7 @@ withCommonParams(task("qcp:send", "Sends a message to a contract on another chai
   .addFlag("reclaimable", "Final once failed, so that the sender can take back what it stood for")
   .setAction(async (args: SendArgs, hre): Promise<SentMessage> => {
     const session = await openSession(hre, args);
-    const { chainId, account } = recipientOf(args);
+    const { chainId, account } = await recipientOf(session, args);
     if (!isHexString(args.payload) || args.payload.length % 2 !== 0) {
       throw new TaskError(`--payload ${args.payload}: give whole bytes in hex, 0x-prefixed`);
     }
@@ -75,12 +75,15 @@ withCommonParams(task("qcp:send", "Sends a message to a contract on another chai
     return { id, seq: messageIdSeq(id), fee: value, transaction: receipt.hash, block: receipt.blockNumber };
   });
 
-function recipientOf(args: SendArgs): { readonly chainId: bigint; readonly account: string } {
+async function recipientOf(
+  session: Session,
+  args: SendArgs,
+): Promise<{ readonly chainId: bigint; readonly account: string }> {
   if (args.recipient === undefined) {
     if (args.chain === undefined || args.to === undefined) {
       throw new TaskError("name the recipient: --recipient, or --chain and --to");
     }
-    return { chainId: parseChainId("chain", args.chain), account: parseAccount("to", args.to) };
+    return { chainId: parseChainId("chain", args.chain), account: await session.account("to", args.to) };
   }
   if (args.chain !== undefined || args.to !== undefined) {
     throw new TaskError("name the recipient once: --recipient, or --chain and --to");

@@ -4,7 +4,7 @@ import { timeInWords } from "../explain";
 import { actForRole, withRoleParams, type RoleArgs, type RoleOutcome } from "../role/act";
 import { openDeployment } from "../openDeployment";
 import { openSession } from "../session";
-import { parseAccount, parseWhole } from "../parseValues";
+import { parseWhole } from "../parseValues";
 
 interface CertifyArgs extends RoleArgs {
   readonly issuer: string;
@@ -20,7 +20,7 @@ withRoleParams(task("qsc:certify", "Permits an account to create tokens"))
   .addOptionalParam("subject", "What identifies the issuer off chain; its hash is stored", "")
   .setAction(async (args: CertifyArgs, hre): Promise<RoleOutcome> => {
     const session = await openSession(hre, args);
-    const issuer = parseAccount("issuer", args.issuer);
+    const issuer = await session.account("issuer", args.issuer);
     const days = parseWhole("days", args.days);
     const { qscFactory, record } = await openDeployment(session);
     const now = await session.time();

@@ -3,8 +3,8 @@ import { ZeroAddress } from "ethers";
 import { timeInWords } from "../explain";
 import { TaskError } from "../taskError";
 import { openDeployment } from "../openDeployment";
-import { openSession } from "../session";
-import { parseAccount, parseChainId, parseWhole } from "../parseValues";
+import { openSession, type Session } from "../session";
+import { parseChainId, parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
 import { parseAmount } from "./amount";
@@ -68,9 +68,9 @@ withCommonParams(task("qsc:create", "Creates a token, or the counterpart of one 
       );
     }
 
-    const role = (key: string, value: string | undefined, fallback: string): string =>
-      value === undefined ? fallback : parseAccount(key, value);
-    const admin = role("admin", args.admin, sender);
+    const role = async (key: string, value: string | undefined, fallback: string): Promise<string> =>
+      value === undefined ? fallback : session.account(key, value);
+    const admin = await role("admin", args.admin, sender);
     const params = {
       name: args.name,
       symbol: args.symbol,
@@ -80,12 +80,12 @@ withCommonParams(task("qsc:create", "Creates a token, or the counterpart of one 
       roles: {
         admin,
         adminDelay: parseWhole("admin-delay", args.adminDelay),
-        freezer: role("freezer", args.freezer, admin),
-        pauser: role("pauser", args.pauser, admin),
-        banker: atHome ? role("banker", args.banker, admin) : ZeroAddress,
-        linker: role("linker", args.linker, admin),
+        freezer: await role("freezer", args.freezer, admin),
+        pauser: await role("pauser", args.pauser, admin),
+        banker: atHome ? await role("banker", args.banker, admin) : ZeroAddress,
+        linker: await role("linker", args.linker, admin),
       },
-      holdings: parseHolders(args.holders, decimals),
+      holdings: await holdingsOf(session, args.holders, decimals),
     };
     const { bytecode } = await session.artifacts("QSC");
     const data = qscFactory.interface.encodeFunctionData("createQSC", [params, bytecode]);
@@ -96,16 +96,18 @@ withCommonParams(task("qsc:create", "Creates a token, or the counterpart of one 
     return { token };
   });
 
-function parseHolders(
+async function holdingsOf(
+  session: Session,
   list: string | undefined,
   decimals: bigint,
-): { readonly account: string; readonly amount: bigint }[] {
+): Promise<{ readonly account: string; readonly amount: bigint }[]> {
   if (list === undefined) return [];
-  return list.split(",").map((entry) => {
+  const holdings = list.split(",").map(async (entry) => {
     const [account, amount, rest] = entry.trim().split(":");
     if (account === undefined || amount === undefined || rest !== undefined) {
       throw new TaskError(`--holders "${entry}": not of the form address:amount`);
     }
-    return { account: parseAccount("holders", account), amount: parseAmount("holders", amount, decimals) };
+    return { account: await session.account("holders", account), amount: parseAmount("holders", amount, decimals) };
   });
+  return Promise.all(holdings);
 }

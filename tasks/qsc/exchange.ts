@@ -8,7 +8,7 @@ import { permitPayment } from "../transactions/allowance";
 import { TaskError } from "../taskError";
 import { inWords, openSession, type Session } from "../session";
 import { openDeployment } from "../openDeployment";
-import { parseAccount, parseChainId, parseWhole } from "../parseValues";
+import { parseChainId, parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit, type Call } from "../transactions/submit";
 import { unitOf } from "./amount";
@@ -55,7 +55,7 @@ withCommonParams(task("qsc:exchange", "Moves tokens to another chain: burned or 
   .setAction(async (args: ExchangeArgs, hre): Promise<ExchangeSent> => {
     const session = await openSession(hre, args);
     const chainId = parseChainId("chain", args.chain);
-    const recipient = parseAccount("to", args.to);
+    const recipient = await session.account("to", args.to);
     const [wait, gas] = [parseWhole("wait", args.wait), parseWhole("gas", args.gas)];
     if (gas < EXCHANGE_GAS) throw new TaskError(`--gas ${gas}: an exchange has at least ${EXCHANGE_GAS}`);
     const exchanged = await openExchange(session, args.token, chainId);

@@ -2,7 +2,6 @@ import { task } from "hardhat/config";
 import { withSafeParam, type SafeArgs } from "../role/print";
 import { openSession } from "../session";
 import { openToken } from "../openDeployment";
-import { parseAccount } from "../parseValues";
 import { unitOf } from "./amount";
 import { actForTokenRole } from "./tokenRole";
 
@@ -18,7 +17,7 @@ withSafeParam(task("qsc:issue", "Issues more of a token, on its home chain and w
   .addParam("amount", "How much, such as 12.5")
   .setAction(async (args: IssueArgs, hre): Promise<{ readonly balance: bigint; readonly issued: bigint }> => {
     const session = await openSession(hre, args);
-    const to = parseAccount("to", args.to);
+    const to = await session.account("to", args.to);
     const token = await openToken(session, args.token);
     const unit = await unitOf(token);
     const amount = unit.parse("amount", args.amount);

@@ -72,13 +72,14 @@ withInboundParams(
     const terms: LockboxTerms = {
       token: address,
       gateway: await deployment.gateway.getAddress(),
-      roles: rolesOf(deployment.record, args),
+      roles: await rolesOf(session, deployment.record, args),
       links: [link],
     };
     const plan = await planLockbox(terms, session.artifacts);
     const isKnown = address === deployment.token?.cos.target || (await session.provider.getCode(plan.address)) !== "0x";
     if (args.untried !== true && !isKnown) {
-      const holder = args.holder === undefined ? (await session.signer()).address : parseAccount("holder", args.holder);
+      const holder =
+        args.holder === undefined ? (await session.signer()).address : await session.account("holder", args.holder);
       await requireWayOut(session, { token, holder, plan, link, gateway: deployment.gateway });
     }
     const what =
@@ -123,20 +124,24 @@ async function laneEnd({ gateway }: DeployedContracts, chainId: bigint): Promise
   throw new TaskError(`--chain ${chainId}: no lane leads there: qcp:add-lane opens one`);
 }
 
-function rolesOf({ holders }: DeploymentRecord, args: LockboxArgs): LockboxTerms["roles"] {
-  const role = (key: string, value: string | undefined, fallback: string | undefined): string => {
-    if (value !== undefined) return parseAccount(key, value);
+async function rolesOf(
+  session: Session,
+  { holders }: DeploymentRecord,
+  args: LockboxArgs,
+): Promise<LockboxTerms["roles"]> {
+  const role = async (key: string, value: string | undefined, fallback: string | undefined): Promise<string> => {
+    if (value !== undefined) return session.account(key, value);
     if (fallback !== undefined) return fallback;
     throw new TaskError(
       `--${key} is missing: the deployment has not been handed over to a multisig and a guardian yet`,
     );
   };
-  const admin = role("admin", args.admin, holders?.multisig);
+  const admin = await role("admin", args.admin, holders?.multisig);
   return {
     admin,
     adminDelay: parseWhole("admin-delay", args.adminDelay),
-    pauser: role("pauser", args.pauser, holders?.guardian),
-    linker: role("linker", args.linker, admin),
+    pauser: await role("pauser", args.pauser, holders?.guardian),
+    linker: await role("linker", args.linker, admin),
   };
 }
 

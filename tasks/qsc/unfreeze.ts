@@ -2,7 +2,6 @@ import { task } from "hardhat/config";
 import { withSafeParam, type SafeArgs } from "../role/print";
 import { openSession } from "../session";
 import { openToken } from "../openDeployment";
-import { parseAccount } from "../parseValues";
 import { unitOf } from "./amount";
 import { actForTokenRole } from "./tokenRole";
 
@@ -18,7 +17,7 @@ withSafeParam(task("qsc:unfreeze", "Releases a part of what is frozen"))
   .addParam("amount", "How much, such as 12.5")
   .setAction(async (args: UnfreezeArgs, hre): Promise<{ readonly frozen: bigint; readonly spendable: bigint }> => {
     const session = await openSession(hre, args);
-    const account = parseAccount("account", args.account);
+    const account = await session.account("account", args.account);
     const token = await openToken(session, args.token);
     const unit = await unitOf(token);
     const amount = unit.parse("amount", args.amount);

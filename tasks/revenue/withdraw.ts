@@ -1,7 +1,6 @@
 import { task } from "hardhat/config";
 import { TaskError } from "../taskError";
 import { openSession, type Session } from "../session";
-import { parseAccount } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
 import {
@@ -41,7 +40,7 @@ withCommonParams(task("revenue:withdraw", "Fetches revenue: a position's, or the
       throw new TaskError("--pool and --position go together: which position of which pool?");
     }
     if (args.treasury === true) return payTreasury(session, revenue, token, args);
-    const to = args.to === undefined ? (await session.signer()).address : parseAccount("to", args.to);
+    const to = args.to === undefined ? (await session.signer()).address : await session.account("to", args.to);
     if (args.pool === undefined || args.position === undefined) {
       throw new TaskError("name --pool and --position, or --treasury; a developer is paid by `payouts --withdraw`");
     }

@@ -2,7 +2,7 @@ import { formatEther } from "ethers";
 import type { ContractTypes } from "../../deploy/contracts";
 import { timeInWords } from "../explain";
 import { TaskError } from "../taskError";
-import { parseAccount, parseWhole } from "../parseValues";
+import { parseWhole } from "../parseValues";
 import type { Session } from "../session";
 import { submit } from "./submit";
 
@@ -27,7 +27,7 @@ export async function ownPosition(session: Session, pool: StakePool, position: s
 
 /** The account that is paid: `--to`, or the sender. */
 export async function receiverOf(session: Session, { to }: PositionArgs): Promise<string> {
-  return to === undefined ? (await session.signer()).address : parseAccount("to", to);
+  return to === undefined ? (await session.signer()).address : await session.account("to", to);
 }
 
 /** Claims the reward of a position that has ended. */

@@ -1,7 +1,6 @@
 import type { ContractTypes } from "../../deploy/contracts";
 import { TaskError } from "../taskError";
 import { openDeployment } from "../openDeployment";
-import { parseAccount } from "../parseValues";
 import type { Session } from "../session";
 
 /** The validators' bonds and the token that they are in. */
@@ -17,8 +16,4 @@ export async function openBonds(session: Session): Promise<Bonds> {
     throw new TaskError("this chain has no validators: bonds are on the home chain");
   }
   return { delegation, cos: token.cos, address: await delegation.getAddress() };
-}
-
-export function parseValidator(value: string): string {
-  return parseAccount("validator", value);
 }

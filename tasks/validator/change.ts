@@ -1,7 +1,7 @@
 import { task } from "hardhat/config";
 import { TaskError } from "../taskError";
 import { openSession } from "../session";
-import { parseAccount, parseUrl } from "../parseValues";
+import { parseUrl } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submitAll, type PlannedCall } from "../transactions/submit";
 import { openRegistry } from "./registry";
@@ -21,7 +21,7 @@ withCommonParams(task("validator:change", "Changes the endpoint or the payout ac
       throw new TaskError("name what changes: --endpoint, --payout, or both");
     }
     const endpoint = args.endpoint === undefined ? undefined : parseUrl("endpoint", args.endpoint);
-    const payout = args.payout === undefined ? undefined : parseAccount("payout", args.payout);
+    const payout = args.payout === undefined ? undefined : await session.account("payout", args.payout);
     const { address: operator } = await session.signer();
     const before = await registry.operatorOf(operator);
     const calls: PlannedCall[] = [];

@@ -1,9 +1,8 @@
 import { task } from "hardhat/config";
 import { openSession } from "../session";
-import { parseAccount } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
-import { openBonds, parseValidator } from "./bonds";
+import { openBonds } from "./bonds";
 import { showCOS } from "../showCOS";
 
 interface ClaimArgs extends CommonArgs {
@@ -17,9 +16,9 @@ withCommonParams(task("validator:claim", "Pays the rewards of a bond, and a vali
   .setAction(async (args: ClaimArgs, hre): Promise<{ readonly paid: bigint }> => {
     const session = await openSession(hre, args);
     const { delegation, address } = await openBonds(session);
-    const validator = parseValidator(args.validator);
+    const validator = await session.account("validator", args.validator);
     const { address: delegator } = await session.signer();
-    const to = args.to === undefined ? delegator : parseAccount("to", args.to);
+    const to = args.to === undefined ? delegator : await session.account("to", args.to);
     const { reward } = await delegation.positionOf(validator, delegator);
     const data = delegation.interface.encodeFunctionData("claim", [validator, to]);
     await submit(session, `Claim ${showCOS(reward)} at ${validator} for ${to}`, { to: address, data });

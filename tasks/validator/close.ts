@@ -2,7 +2,6 @@ import { task } from "hardhat/config";
 import { timeInWords } from "../explain";
 import { TaskError } from "../taskError";
 import { openSession } from "../session";
-import { parseAccount } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
 import { openRegistry, STATUS, STATUS_WORDS } from "./registry";
@@ -16,7 +15,7 @@ withCommonParams(task("validator:close", "Closes an inactive validator for good:
   .setAction(async (args: CloseArgs, hre): Promise<{ readonly status: string }> => {
     const session = await openSession(hre, args);
     const { registry, address } = await openRegistry(session);
-    const validator = parseAccount("validator", args.validator);
+    const validator = await session.account("validator", args.validator);
     const { status: present } = await registry.operatorOf(validator);
     if (present !== STATUS.inactive)
       throw new TaskError(`${validator} is ${STATUS_WORDS[Number(present)]}, not inactive`);

@@ -4,7 +4,7 @@ import { parseAmount } from "../qsc/amount";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
-import { openBonds, parseValidator } from "./bonds";
+import { openBonds } from "./bonds";
 import { showCOS } from "../showCOS";
 
 interface DelegateArgs extends CommonArgs {
@@ -18,7 +18,7 @@ withCommonParams(task("validator:delegate", "Bonds COS to a validator; a validat
   .setAction(async (args: DelegateArgs, hre): Promise<{ readonly bond: bigint; readonly total: bigint }> => {
     const session = await openSession(hre, args);
     const { delegation, cos, address } = await openBonds(session);
-    const validator = parseValidator(args.validator);
+    const validator = await session.account("validator", args.validator);
     const amount = parseAmount("amount", args.amount, 18n);
     const { address: delegator } = await session.signer();
     const plain = { to: address, data: delegation.interface.encodeFunctionData("delegate", [validator, amount]) };

@@ -1,7 +1,7 @@
 import { task } from "hardhat/config";
 import { TaskError } from "../taskError";
 import { openSession } from "../session";
-import { parseAccount, parseUrl, parseWhole } from "../parseValues";
+import { parseUrl, parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
 import { timeInWords } from "../explain";
@@ -42,7 +42,7 @@ withKeyParams(
     }
     const registration = {
       ...(await keyWithConsent(registry, operator, args)),
-      payout: args.payout === undefined ? operator : parseAccount("payout", args.payout),
+      payout: args.payout === undefined ? operator : await session.account("payout", args.payout),
       maxCommissionBps: parsePercent("max-commission", args.maxCommission),
       maxChangeBps: parsePercent("max-change", args.maxChange),
       commissionBps: parsePercent("commission", args.commission),

@@ -3,7 +3,6 @@ import { task } from "hardhat/config";
 import { fromWhenOn, timeInWords } from "../explain";
 import { TaskError } from "../taskError";
 import { openSession, type Session } from "../session";
-import { parseAccount } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { showCOS } from "../showCOS";
 import { ABSENCE_WORDS, openRegistry, STATUS, STATUS_WORDS, type Validators } from "./registry";
@@ -34,7 +33,7 @@ withCommonParams(task("validator:status", "Shows the validators with what stands
     const accounts =
       args.validator === undefined
         ? await validators.registry.operators()
-        : [parseAccount("validator", args.validator)];
+        : [await session.account("validator", args.validator)];
     const all: ValidatorStatus[] = [];
     for (const account of accounts) all.push(await show(session, validators, account));
     if (args.validator === undefined) await showElection(session, validators, all);

@@ -5,7 +5,7 @@ import { TaskError } from "../taskError";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
-import { openBonds, parseValidator } from "./bonds";
+import { openBonds } from "./bonds";
 import { showCOS } from "../showCOS";
 
 interface UndelegateArgs extends CommonArgs {
@@ -22,7 +22,7 @@ withCommonParams(task("validator:undelegate", "Takes COS out of a bond: to be wi
   .setAction(async (args: UndelegateArgs, hre): Promise<{ readonly id: bigint; readonly readyAt: bigint }> => {
     const session = await openSession(hre, args);
     const { delegation, address } = await openBonds(session);
-    const validator = parseValidator(args.validator);
+    const validator = await session.account("validator", args.validator);
     const { address: delegator } = await session.signer();
     const position = await delegation.positionOf(validator, delegator);
     if (position.shares === 0n) throw new TaskError(`${delegator} has no bond at ${validator}`);

@@ -2,7 +2,6 @@ import { task } from "hardhat/config";
 import { timeInWords } from "../explain";
 import { TaskError } from "../taskError";
 import { openSession } from "../session";
-import { parseAccount } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
 import { openRegistry, STATUS, STATUS_WORDS } from "./registry";
@@ -22,7 +21,7 @@ withCommonParams(
   .setAction(async (args: VoteArgs, hre): Promise<{ readonly votes: bigint; readonly status: string }> => {
     const session = await openSession(hre, args);
     const { registry, address } = await openRegistry(session);
-    const candidate = parseAccount("candidate", args.candidate);
+    const candidate = await session.account("candidate", args.candidate);
     const { address: caller } = await session.signer();
     const { status: present } = await registry.operatorOf(candidate);
     if (present !== STATUS.candidate) throw new TaskError(`${candidate} is ${STATUS_WORDS[Number(present)]}`);

@@ -2,10 +2,10 @@ import { task } from "hardhat/config";
 import { timeInWords } from "../explain";
 import { TaskError } from "../taskError";
 import { openSession, type Session } from "../session";
-import { parseAccount, parseWhole } from "../parseValues";
+import { parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submitAll, type PlannedCall } from "../transactions/submit";
-import { openBonds, parseValidator, type Bonds } from "./bonds";
+import { openBonds, type Bonds } from "./bonds";
 import { showCOS } from "../showCOS";
 
 interface WithdrawArgs extends CommonArgs {
@@ -21,9 +21,9 @@ withCommonParams(task("validator:withdraw", "Pays COS that was taken out of a bo
   .setAction(async (args: WithdrawArgs, hre): Promise<{ readonly paid: bigint; readonly ids: readonly bigint[] }> => {
     const session = await openSession(hre, args);
     const { delegation, address } = await openBonds(session);
-    const validator = parseValidator(args.validator);
+    const validator = await session.account("validator", args.validator);
     const { address: delegator } = await session.signer();
-    const to = args.to === undefined ? delegator : parseAccount("to", args.to);
+    const to = args.to === undefined ? delegator : await session.account("to", args.to);
     const ids =
       args.id === undefined ? await readyIds(session, delegation, validator, delegator) : [parseWhole("id", args.id)];
     let paid = 0n;

@@ -133,6 +133,8 @@ describe("deployment", () => {
       "GameQuests",
       "World",
       "Files",
+      "Names",
+      "SavingsModule",
       "QSCFactory",
     ]);
     expect(record.handedOver).to.equal(true);

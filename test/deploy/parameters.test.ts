@@ -153,6 +153,13 @@ describe("deployment parameters of a live network", () => {
     expect(parameters({}, "custom").world).to.equal(undefined);
   });
 
+  it("price names by their length, or as the environment says", () => {
+    const inCos = (given: Record<string, string>) =>
+      parameters(given).people?.namePrices.map((wei) => wei / 10n ** 18n);
+    expect(inCos({})).to.deep.equal([5_000n, 1_000n, 50n]);
+    expect(inCos({ NAME_PRICES: "9:8:7" })).to.deep.equal([9n, 8n, 7n]);
+  });
+
   it("put 100 BNB behind whoever posts batches, which are final after a week, or what the environment says", () => {
     const usual = {
       bond: 100n * 10n ** 18n,
@@ -272,6 +279,8 @@ describe("deployment parameters of a live network", () => {
     ["shares of games that are no numbers", "GAME_SHARES", { GAME_SHARES: "7000:2000:rest" }],
     ["shares of games that are not whole", "GAME_SHARES", { GAME_SHARES: "7000:2000:999" }],
     ["a market's fee that is no number", "MARKET_FEE_BPS", { MARKET_FEE_BPS: "2.5" }],
+    ["names for nothing", "NAME_PRICES", { NAME_PRICES: "9:8:0" }],
+    ["two prices of names", "NAME_PRICES", { NAME_PRICES: "9:8" }],
     ["land for nothing", "LAND_PRICE", { LAND_PRICE: "0" }],
     ["a market's fee above the bound", "MARKET_FEE_BPS", { MARKET_FEE_BPS: "1001" }],
     ["no bond of a sequencer", "SEQUENCER_BOND", { SEQUENCER_BOND: "0" }],

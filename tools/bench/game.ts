@@ -2,13 +2,22 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { channelGas } from "./game/channels";
 import { marketGas } from "./game/market";
+import { nameGas, savingsGas } from "./game/people";
 import { purityGas } from "./game/purity";
 import { sessionGas } from "./game/session";
 import { worldGas } from "./game/world";
 import type { EconomyGas } from "./economy/receipts";
 
 /** Measures gas of the games from receipts, on Hardhat's prague rules, with one function per subject. */
-const SUBJECTS: readonly (() => Promise<EconomyGas>)[] = [sessionGas, purityGas, marketGas, channelGas, worldGas];
+const SUBJECTS: readonly (() => Promise<EconomyGas>)[] = [
+  sessionGas,
+  purityGas,
+  marketGas,
+  channelGas,
+  worldGas,
+  nameGas,
+  savingsGas,
+];
 
 async function main(): Promise<void> {
   const results: Record<string, EconomyGas[string]> = {};

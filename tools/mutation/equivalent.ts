@@ -9,6 +9,12 @@ export interface EquivalentMutant {
 
 export const EQUIVALENT: readonly EquivalentMutant[] = [
   {
+    source: "people/SavingsModule.sol",
+    before: "block.timestamp < lapsesAt ? 0 : 1 + (block.timestamp - lapsesAt) / Math.max(plan.everySeconds, 1);",
+    after: "block.timestamp < lapsesAt ? 0 : 1 + (block.timestamp - lapsesAt) / Math.max(plan.everySeconds, 2);",
+    reason: "only a plan of one run has an interval below an hour, and one missed run ends it",
+  },
+  {
     source: "token/Payouts.sol",
     before: "if (amount != 0) _setOwed(account, token, _owedTo(account, token) + amount);",
     after: "if (true) _setOwed(account, token, _owedTo(account, token) + amount);",

@@ -218,4 +218,10 @@ export const TARGETS: readonly Target[] = [
     contracts: { [name]: `world/${name}.sol` },
     tests: [`test/contracts/world/${name}.test.ts`],
   })),
+  ...["Names", "SavingsModule"].map((name) => ({
+    module: "people",
+    sources: [`people/${name}.sol`],
+    contracts: { [name]: `people/${name}.sol` },
+    tests: [`test/contracts/people/${name}.test.ts`],
+  })),
 ];

@@ -14,6 +14,7 @@ import {
   type SignedState,
 } from "../../../protocol/game/channel";
 import { STATE_CHANNELS } from "../../../protocol/abi/stateChannels";
+import { addressOf } from "../../chain/addressOf";
 import { ContractClient } from "../../chain/contractClient";
 import { pause } from "../../chain/pause";
 import { SdkError } from "../../errors";
@@ -85,13 +86,15 @@ export class ChannelContract {
   }
 
   /** Pays out an amount that the account could not receive when the channel closed. */
-  withdraw(account: Signer, to: string): Promise<TransactionReceipt> {
-    return this.contract.write(account, "withdraw", [this.channel.token, to]);
+  async withdraw(account: Signer, to: string): Promise<TransactionReceipt> {
+    return this.contract.write(account, "withdraw", [this.channel.token, await addressOf(to, this.contract.provider)]);
   }
 
   /** The amount that an account could not receive, kept until `withdraw`. */
   async owed(account: string): Promise<bigint> {
-    return (await this.contract.read("owed", [account, this.channel.token]))[0] as bigint;
+    return (
+      await this.contract.read("owed", [await addressOf(account, this.contract.provider), this.channel.token])
+    )[0] as bigint;
   }
 
   async status(): Promise<ChannelStatus> {

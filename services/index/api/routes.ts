@@ -15,6 +15,8 @@ import { search } from "./queries/search";
 import { certifiersOf, rotationOf } from "./queries/signatures";
 import { findSlashing, slashingOf, statementsOf } from "./queries/slashings";
 import { suppliesOf } from "./queries/supplies";
+import { NAME_ROUTES } from "./nameRoutes";
+import { SAVINGS_ROUTES } from "./savingsRoutes";
 import { WORLD_ROUTES } from "./worldRoutes";
 
 const { whole, hash, address, lane, batch, key } = PARAMETER;
@@ -357,5 +359,7 @@ export const ROUTES: readonly Route[] = [
     answer: operationsOf,
   }),
   ...PLAY_ROUTES,
+  ...SAVINGS_ROUTES,
   ...WORLD_ROUTES,
+  ...NAME_ROUTES,
 ];

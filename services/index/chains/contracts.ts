@@ -13,6 +13,7 @@ import { LIVENESS } from "../../../protocol/abi/liveness";
 import { LOCKBOX } from "../../../protocol/abi/lockbox";
 import { MARKETPLACE } from "../../../protocol/abi/marketplace";
 import { MERKLE_AIRDROP } from "../../../protocol/abi/merkleAirdrop";
+import { NAMES } from "../../../protocol/abi/names";
 import { NODE_STAKING } from "../../../protocol/abi/nodeStaking";
 import { QSC } from "../../../protocol/abi/qsc";
 import { QSC_FACTORY } from "../../../protocol/abi/qscFactory";
@@ -20,6 +21,7 @@ import { RELEASE_SCHEDULE } from "../../../protocol/abi/releaseSchedule";
 import { REVENUE_SPLITTER } from "../../../protocol/abi/revenueSplitter";
 import { ROLLUP } from "../../../protocol/abi/rollup";
 import { ROLLUP_VAULT } from "../../../protocol/abi/rollupVault";
+import { SAVINGS_MODULE } from "../../../protocol/abi/savingsModule";
 import { STATE_CHANNELS } from "../../../protocol/abi/stateChannels";
 import { VALIDATOR_REGISTRY } from "../../../protocol/abi/validatorRegistry";
 import { VAULT } from "../../../protocol/abi/vault";
@@ -29,9 +31,11 @@ import type { DecodedLog } from "./decodeLog";
 import type { Handlers } from "../handlers/handler";
 import { LANE_HANDLERS } from "../handlers/laneHandlers";
 import { MARKET_HANDLERS } from "../handlers/marketHandlers";
+import { NAME_HANDLERS } from "../handlers/nameHandlers";
 import { QUEST_HANDLERS } from "../handlers/questHandlers";
 import { ACCESS_MANAGER, ROLE_HANDLERS } from "../handlers/roleHandlers";
 import { ROLLUP_HANDLERS } from "../handlers/rollupHandlers";
+import { SAVINGS_HANDLERS } from "../handlers/savingsHandlers";
 import { STAKE_HANDLERS } from "../handlers/stakeHandlers";
 import { TOKEN_HANDLERS } from "../handlers/tokenHandlers";
 import { ASSET_HANDLERS, FILES_HANDLERS, WORLD_HANDLERS } from "../handlers/worldHandlers";
@@ -65,7 +69,9 @@ export const CONTRACTS: Readonly<Record<string, { readonly abi: Interface; reado
   GameAssets: { abi: GAME_ASSETS, handlers: ASSET_HANDLERS },
   GameQuests: { abi: GAME_QUESTS, handlers: QUEST_HANDLERS },
   Marketplace: { abi: MARKETPLACE, handlers: MARKET_HANDLERS },
+  SavingsModule: { abi: SAVINGS_MODULE, handlers: SAVINGS_HANDLERS },
   StateChannels: { abi: STATE_CHANNELS },
+  Names: { abi: NAMES, handlers: NAME_HANDLERS },
   World: { abi: WORLD, handlers: WORLD_HANDLERS },
   Files: { abi: FILES, handlers: FILES_HANDLERS },
 };

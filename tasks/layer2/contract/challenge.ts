@@ -7,7 +7,6 @@ import { parseNumber } from "../../game/openGames";
 import { openRollup } from "../layer2";
 import { TaskError } from "../../taskError";
 import { inWords, openSession, type Session } from "../../session";
-import { parseAccount } from "../../parseValues";
 import { withCommonParams, type CommonArgs } from "../../taskParams";
 import { submit } from "../../transactions/submit";
 import { ENDPOINTS_HELP, NODE_HELP, withChainData, type ChainDataArgs } from "./chainData";
@@ -56,7 +55,7 @@ withCommonParams(
     const contracts = await openRollup(session);
     const range = await openRange(session, contracts, args.batch);
     const prover = args.dryRun === true ? undefined : (await session.signer()).address;
-    const payout = args.to === undefined ? (prover ?? "") : parseAccount("to", args.to);
+    const payout = args.to === undefined ? (prover ?? "") : await session.account("to", args.to);
     if (prover !== undefined) await withdrawEarlier(session, contracts, prover, payout);
     if (range === undefined) return { trueUpTo: undefined, found: undefined, isProven: false, reward: 0n };
 

@@ -6,7 +6,6 @@ import { timeInWords } from "../../explain";
 import { openRollup } from "../layer2";
 import { TaskError } from "../../taskError";
 import { inWords, openSession, type Session } from "../../session";
-import { parseAccount } from "../../parseValues";
 import { withCommonParams, type CommonArgs } from "../../taskParams";
 import { ENDPOINTS_HELP, NODE_HELP, withChainData, type ChainDataArgs } from "./chainData";
 import type * as reexecutionModule from "./reexecution";
@@ -41,7 +40,7 @@ withCommonParams(
     const session = await openSession(hre, args);
     const contracts = await openRollup(session);
     if (args.all === true && args.account !== undefined) throw new TaskError("name --account or --all, not both");
-    const named = args.account === undefined ? undefined : parseAccount("account", args.account);
+    const named = args.account === undefined ? undefined : await session.account("account", args.account);
     const owner = args.all === true ? undefined : (named ?? (await session.signer()).address);
     await requireEnd(session, contracts);
     const { Reexecution } = load("./reexecution") as typeof reexecutionModule;

@@ -7,7 +7,6 @@ import { MICROS } from "../../../protocol/layer2/batches/workClock";
 import { servedAt } from "../../../relayer/layer2/contract/servedAt";
 import { timeInWords } from "../../explain";
 import { openSession } from "../../session";
-import { parseAccount } from "../../parseValues";
 import { withCommonParams } from "../../taskParams";
 
 interface StatusArgs extends SequencerArgs {
@@ -59,7 +58,7 @@ withCommonParams(task("layer2:status", "Shows where layer 2 stands: launch, batc
     const poster =
       args.poster === undefined
         ? (session.from ?? (await session.signerAtHand())?.address)
-        : parseAccount("poster", args.poster);
+        : await session.account("poster", args.poster);
     if (poster !== undefined) {
       const { bond, leavingAt, sequencer } = await rollup.posterOf(poster);
       const role = sequencer ? "a sequencer" : "no sequencer";

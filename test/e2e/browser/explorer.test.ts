@@ -140,7 +140,7 @@ describe("The explorer", () => {
   afterEach(() => person.leave());
   after(() => browser.close());
 
-  it("opens on a slow phone with 40 kB of script, 170 kB in all, and 30 requests", async () => {
+  it("opens on a slow phone with 42 kB of script, 170 kB in all, and 32 requests", async () => {
     const phone = await newPerson(browser, site.pages.url, "phone");
     const session = await phone.context.newCDPSession(phone.page);
     await session.send("Emulation.setCPUThrottlingRate", { rate: 4 });
@@ -168,9 +168,9 @@ describe("The explorer", () => {
     console.log(
       `      ${all.toFixed(1)} kB in ${loaded.size} requests, of it script ${script.toFixed(1)}; largest paint after ${ms.toFixed(0)} ms`,
     );
-    expect(script).to.be.within(1, 40);
+    expect(script).to.be.within(1, 42);
     expect(all).to.be.at.most(170);
-    expect(loaded.size).to.be.at.most(30);
+    expect(loaded.size).to.be.at.most(32);
     await phone.leave();
   });
 

@@ -55,6 +55,20 @@ describe("LedgerAccount", () => {
       expect(await (await account(1)).balance(5)).to.equal(undefined);
     }));
 
+  it("pays to a name, in the order of the calls", () =>
+    withSequencer(async ({ endpoint }) => {
+      const resolveName = async (name: string) => (name === "bob.dice.cos" ? TO_BOB.receiver : null);
+      const api = new SequencerApi(endpoint, fetch, { resolveName });
+      const alice = new LedgerAccount(api, accountOf(0), await walletSigner(walletOf(0), VENUE));
+      const pay = (receiver: string) => alice.transfer(balanceOf(0), balanceOf(1), 5n, { receiver, asset: 0 });
+      const receipts = await Promise.all([pay("bob@dice"), alice.openBalance(1)]);
+      expect(receipts.map(({ nonce }) => nonce)).to.deep.equal([0n, 1n]);
+      expect((await failure(pay("eve"))).code).to.equal("UNKNOWN_NAME");
+      expect((await api.accountsOf("bob@dice"))[0]?.balances[0]?.amount).to.equal(FUNDS + 5n);
+      const { exit } = await alice.withdraw({ index: balanceOf(0), asset: 0 }, 5n, "bob@dice");
+      expect(exit.receiver).to.equal(TO_BOB.receiver.toLowerCase());
+    }));
+
   it("pays, signed by a wallet that shows each field", () =>
     withSequencer(async ({ api, account }) => {
       const alice = await account(0);

@@ -1,5 +1,5 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { setBalance } from "@nomicfoundation/hardhat-network-helpers";
+import { setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { Wallet, getBytes, hexlify, parseEther } from "ethers";
 import fastify from "fastify";
@@ -7,6 +7,8 @@ import { ethers } from "hardhat";
 import type { Deployment } from "../../../deploy/deployment";
 import { freePort } from "../../../devnet/nodes/nodes";
 import { exitFee, type QuestProgress } from "../../../protocol/api/siteNetwork";
+import { nameConsent } from "../../../protocol/people/nameClaims";
+import { nodeOf } from "../../../protocol/people/names";
 import { RESERVE_GAS } from "../../../relayer/app/monitor";
 import { createLog } from "../../../runtime/log/log";
 import type { ReadinessReport } from "../../../runtime/metrics/readiness";
@@ -22,6 +24,7 @@ import type { SiteConfig } from "../../../services/supervisor/siteConfig";
 import type { Rollup, RollupVault } from "../../../typechain-types";
 import { idOf, params } from "../../support/contracts/assets";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
+import { buyName } from "../../support/scenes/buyName";
 import { startLayer2, type RunningLayer2 } from "../../support/scenes/layer2";
 import { hardhatChain, siteOf } from "../../support/scenes/siteFile";
 import { running } from "../../tasks/support";
@@ -41,6 +44,7 @@ describe("The sponsor", () => {
   let [api, client, rollup, vault] = [] as unknown as [SequencerApi, RollupClient, Rollup, RollupVault];
   let sponsor: { readonly url: string; stop(): Promise<void> };
   let games: NonNullable<Deployment["games"]>;
+  let deployment: Deployment;
   let clients = 0;
 
   async function start(changes = {}): Promise<void> {
@@ -99,7 +103,8 @@ describe("The sponsor", () => {
   const claimed = (exit: Exit) => until(async () => (await client.advanceOf(exit)).claimed);
 
   before(async () => {
-    const { deployment, file } = await running();
+    const { deployment: deployed, file } = await running();
+    deployment = deployed;
     [layer2, endpoint] = [await startLayer2(deployment), await startInProcessEndpoint()];
     ({ rollup, vault } = deployment.rollup!);
     games = deployment.games!;
@@ -294,6 +299,38 @@ describe("The sponsor", () => {
     await until(async () => (await post("forces", { signed: hexlify(signed) })) === "NOT_APPLICABLE");
     await db.updateTable("sponsor_forces").set({ due_at: 0n }).execute();
     await until(async () => (await spent()) === 0n).finally(() => engine.close());
+  });
+
+  it("gives one name to each player who consents, once it holds its domain and while its budget lasts", async () => {
+    const names = deployment.names!;
+    const [ada, bob] = [Wallet.createRandom(), Wallet.createRandom()];
+    const wish = async (label: string, player: typeof ada, signer = player) => {
+      const deadline = (await time.latest()) + 3_600;
+      const { domain, types, message } = nameConsent(31_337, `${names.target}`, nodeOf(`${label}.dice.cos`), deadline);
+      return { label, address: player.address, deadline, consent: await signer.signTypedData(domain, types, message) };
+    };
+    const offer = async (): Promise<unknown> => (await fetch(`${sponsor.url}/sponsor/names`)).json();
+    await restart({ domain: "dice" });
+    expect([await offer(), await post("names", await wish("ada", ada))]).to.deep.equal([{}, "NO_DOMAIN"]);
+    await buyName(deployment, "dice", key.address);
+    expect(await offer()).to.deep.equal({ domain: "dice" });
+    expect([await post("names", await wish("ada", ada)), await post("names", await wish("eve", ada))]).to.deep.equal([
+      "OK",
+      "HAS_NAME",
+    ]);
+    await until(async () => (await names.primaryOf(ada.address)) === "ada.dice.cos");
+    const refused = [
+      await wish("eve", ada),
+      await wish("ada", bob),
+      await wish("supp0rt", bob),
+      await wish("bob", bob, ada),
+      { ...(await wish("bob", bob)), consent: "0x" },
+    ];
+    const codes = await Promise.all(refused.map((each) => post("names", each)));
+    expect(codes).to.deep.equal(["HAS_NAME", "NAME_TAKEN", "NAME_TAKEN", "BAD_CONSENT", "BAD_REQUEST"]);
+    await restart({ domain: "dice", dailyGas: 1n });
+    expect(await post("names", await wish("bob", bob))).to.equal("BUDGET_SPENT");
+    await restart();
   });
 
   it("limits the gifts of one network address and of all, also after a restart", async () => {

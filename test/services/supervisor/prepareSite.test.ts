@@ -51,6 +51,7 @@ describe("The start of a site", () => {
       chains: [{ ...hardhatChain(record, endpoint.url), ...chain }],
       ...{ web: await place({ pages: "." }), monitor: await place(), index: await place(), files: await place() },
       relay: await place(),
+      identity: await place(),
       sequencer: await place({ sender: { privateKey: SEQUENCER.privateKey } }),
       sponsor: await place({ sender: { privateKey: sponsor.privateKey } }),
     });

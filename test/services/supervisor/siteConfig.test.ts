@@ -40,7 +40,16 @@ describe("A site's file", () => {
   it("puts the services on the ports after the pages', and shares only the index's and the sponsor's store", () => {
     const site = load({ web: { port: 8_000 }, postgres: "postgres://db/site" });
     expect([site.monitor.port, ...servicesOf(site).map(({ name, port }) => `${name} ${port}`)]).to.deep.equal([
-      ...[8_001, "sequencer 8002", "sponsor 8004", "index 8003", "files 8005", "relay 8006", "web 8000"],
+      ...[
+        8_001,
+        "sequencer 8002",
+        "sponsor 8004",
+        "index 8003",
+        "files 8005",
+        "relay 8006",
+        "identity 8008",
+        "web 8000",
+      ],
     ]);
     const stores = [site.sequencer?.store, site.sponsor.relayer.store, site.index.store];
     expect(stores.map((store) => Object.keys(store ?? {})[0])).to.deep.equal(["sqlite", "postgres", "postgres"]);

@@ -76,6 +76,7 @@ export async function businessParameters(change: Partial<DeploymentParameters> =
     games: undefined,
     rollup: undefined,
     world: undefined,
+    people: undefined,
     genesis,
     ...change,
   });

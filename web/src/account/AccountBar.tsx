@@ -2,17 +2,18 @@ import { useSignal } from "@preact/signals";
 import { coin, readyNetwork } from "../shell/networkState";
 import { Icon } from "../ui/Icon";
 import { Avatar } from "../ui/Identity";
-import { amountText, shortHex } from "../ui/text";
+import { amountText } from "../ui/text";
 import { remembered } from "./remembered";
 import { useStanding } from "./standing";
 import { t } from "../ui/language";
+import { accountText } from "../names/knownNames";
 
 /** The account in the header, or the way to it. */
 export function AccountBar() {
   const address = remembered.value?.address;
   const [standing, hasFailed] = [useStanding().value, useSignal(false)];
   if (address !== undefined) {
-    const [account, count] = [shortHex(address), standing?.tables.length ?? 0];
+    const [account, count] = [accountText(address), standing?.tables.length ?? 0];
     return (
       <div class="account" data-account={address}>
         {standing !== undefined && (

@@ -1,22 +1,19 @@
 import { useSignal } from "@preact/signals";
-import { ZeroAddress } from "ethers";
 import { passDays } from "../chain/localNetwork";
 import type { Site } from "../chain/site";
-import { ownKeyOf } from "../../../sdk/site/guest";
+import { knownName } from "../names/knownNames";
 import { refreshNetwork, requireNetwork } from "../shell/networkState";
-import { useReading } from "../shell/readings";
 import { chainSeconds } from "../../../sdk/site/server";
 import { LANGUAGES, choose, language, theme } from "../shell/settings";
 import { SelectField } from "../ui/fields";
 import { Avatar } from "../ui/Identity";
-import { Age, Row, Section } from "../ui/parts";
+import { Section } from "../ui/parts";
 import { showSheet } from "../ui/Sheet";
-import { amountText, dayText } from "../ui/text";
+import { dayText } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
-import { accountsOf, ledgerAccount, unitOf } from "../wallet/layer2";
+import { Devices } from "./Devices";
 import { currentHolder } from "./holder";
-import { SiteFrame, type HolderProps } from "./HolderFrame";
-import { store } from "./owner";
+import { SiteFrame } from "./HolderFrame";
 import { forgetGuest } from "./player";
 import { Recovery } from "./Recovery";
 import { remembered, type Remembered } from "./remembered";
@@ -33,6 +30,15 @@ export function AccountPage() {
           </p>
           <p>
             <a href={`/players/${holder.address}`}>{t("My ratings, items and games")}</a>
+          </p>
+          <p>
+            <a href="/account/logins">{t("My logins at games, Google and Apple")}</a>
+          </p>
+          <p>
+            <a href="/market/names">{knownName(holder.address) ?? t("Get a name")}</a>
+          </p>
+          <p>
+            <a href="/friends">{t("My friends and messages")}</a>
           </p>
           <Devices holder={holder} />
           {account.wallet === undefined && <Recovery site={holder.site} account={account} />}
@@ -59,44 +65,6 @@ async function signOut({ address, passkey, wallet }: Remembered): Promise<void> 
     ));
   }
   await forgetGuest(address);
-}
-
-/** Lists the session keys of the account. */
-function Devices({ holder }: HolderProps) {
-  const { site, address } = holder;
-  const read = () => Promise.all([accountsOf(site, address), ownKeyOf(site.network, address, store)]);
-  const reading = useReading(`keys ${address}`, read, { topics: [address] });
-  const [accounts, own] = reading.value ?? [];
-  const keys = accounts?.flatMap(({ index, keys: slots }) =>
-    slots.filter((key) => key.address !== ZeroAddress).map((key) => ({ ...key, account: index })),
-  );
-  return (
-    <Section title={t("Devices and keys")}>
-      <p class="muted">
-        {t("Each key plays for you within its budget. Revoke the key of a device that you have lost.")}
-      </p>
-      <Age of={reading} source={t("Layer 2")} />
-      {keys?.length === 0 && <p>{t("No device may play for you yet.")}</p>}
-      <ul class="rows">
-        {keys?.map(({ address: key, account, budget, asset, expiry }) => {
-          const [amount, day] = [amountText(budget, unitOf(site, asset)), dayText(expiry)];
-          const revoke = async (): Promise<string> => {
-            await (await ledgerAccount(holder, account)).revokeKey(key);
-            return t("The key is revoked");
-          };
-          return (
-            <Row
-              key={`${account} ${key}`}
-              title={key === own ? t("This browser") : t("Another device")}
-              detail={t("It may stake {amount} more, until {day}.", { amount, day })}
-            >
-              <ActionForm label={t("Revoke")} action={revoke} />
-            </Row>
-          );
-        })}
-      </ul>
-    </Section>
-  );
 }
 
 function Settings() {

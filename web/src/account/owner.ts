@@ -1,6 +1,7 @@
 import { nobleSignatures } from "../../../sdk/keys/nobleSignatures";
 import { keyOfWords, wordsOfPasskey } from "../../../sdk/keys/recoveryWords";
 import { ServerError } from "../../../sdk/site/server";
+import { chatName, keepChatNote } from "../friends/chatAccount";
 import { shortHex } from "../ui/text";
 import { askPasskey, type PasskeySecret } from "./passkey";
 import { ProtectedStore } from "./protectedStore";
@@ -39,7 +40,8 @@ export async function signInByWords(words: string): Promise<void> {
 export async function signOut(address: string): Promise<void> {
   forget();
   fresh.delete(address);
-  await store.remove(nameOfWords(address));
+  keepChatNote(address, null);
+  await Promise.all([nameOfWords(address), chatName(address)].map((name) => store.remove(name)));
 }
 
 /** Returns the ways to an account's words and private key. Both may prompt for the passkey, and throw `OTHER_KEY`. */

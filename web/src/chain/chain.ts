@@ -1,7 +1,8 @@
 import { toQuantity, type Interface } from "ethers";
 import type { ListedChain } from "../../../protocol/api/holderNetwork";
 import { revertData } from "../../../protocol/revertData";
-import { Reverted } from "./holderError";
+import { t } from "../ui/language";
+import { HolderError, Reverted } from "./holderError";
 import { RpcError, type Rpc } from "./rpc";
 
 export interface Chain extends ListedChain {
@@ -33,6 +34,15 @@ export async function coinBalance({ rpc }: Chain, account: string): Promise<bigi
 export async function isContract({ rpc }: Chain, account: string): Promise<boolean> {
   const code = await rpc("eth_getCode", account, "latest");
   return code !== "0x" && !code.startsWith("0xef0100");
+}
+
+/** Refuses a receiver that is a contract on `origin`, such as a multisig, and nothing on `target`: no key opens it there. */
+export async function requireOnBoth(origin: Chain, target: Chain, receiver: string): Promise<void> {
+  if (origin === target || !(await isContract(origin, receiver)) || (await isContract(target, receiver))) return;
+  throw new HolderError(
+    "NOT_A_RECEIVER",
+    t("The receiver is a contract that {name} does not have.", { name: target.name }),
+  );
 }
 
 /** Executes a call without sending it, and returns its result or its gas. Throws Reverted. */

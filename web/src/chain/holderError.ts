@@ -36,6 +36,7 @@ const SENTENCES: Readonly<Record<string, string>> = {
   NotForSale: t("Its maker has ended the sale."),
   PriceAboveLimit: t("The price has risen since it was shown. Look at the new price, and buy again."),
   ItemCapExceeded: t("All pieces are sold."),
+  NameTaken: t("Somebody has this name. Choose another."),
   NothingPledged: t("Hosts keep files for those who have pledged COS. Pledge some first."),
   ComplaintNotOpen: t("This complaint has been closed."),
   ComplaintTooYoung: t("It is too early: see the complaint’s dates."),

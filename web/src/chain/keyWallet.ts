@@ -1,4 +1,12 @@
-import { Signature, Transaction, TypedDataEncoder, toQuantity, type TypedDataField } from "ethers";
+import {
+  Signature,
+  Transaction,
+  TypedDataEncoder,
+  getBytes,
+  hashMessage,
+  toQuantity,
+  type TypedDataField,
+} from "ethers";
 import { nobleSignatures } from "../../../sdk/keys/nobleSignatures";
 import type { Chain } from "./chain";
 import { HolderError } from "./holderError";
@@ -33,6 +41,8 @@ export function keyWallet(site: Site, owner: Owner): Wallet {
         case "wallet_switchEthereumChain":
           chain = site.chain(Number((params[0] as { readonly chainId: string }).chainId));
           return null;
+        case "personal_sign":
+          return (await sign(owner, hashMessage(getBytes(params[0] as string)))).serialized;
         case "eth_signTypedData_v4": {
           const { domain, types, message } = JSON.parse(params[1] as string) as TypedData;
           const { EIP712Domain: _, ...own } = types as Record<string, TypedDataField[]>;

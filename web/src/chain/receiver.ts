@@ -1,7 +1,10 @@
 import { getAddress, isAddress } from "ethers";
-import { isContract, type Chain } from "./chain";
+import { shownName } from "../../../protocol/people/shownName";
 import { HolderError } from "./holderError";
+import { holderOfName, likenessOf, parseName } from "./names";
+import type { Reviewer } from "./review";
 import type { Site } from "./site";
+import type { Holder } from "./transact";
 import { isSameAddress } from "../ui/text";
 import { t } from "../ui/language";
 
@@ -24,11 +27,41 @@ export function parseReceiver({ tokens, contracts, chains, network }: Site, text
   return getAddress(typed);
 }
 
-/** Refuses a receiver that is a contract on `origin`, such as a multisig, and nothing on `target`: no key opens it there. */
-export async function requireOnBoth(origin: Chain, target: Chain, receiver: string): Promise<void> {
-  if (origin === target || !(await isContract(origin, receiver)) || (await isContract(target, receiver))) return;
-  throw new HolderError(
-    "NOT_A_RECEIVER",
-    t("The receiver is a contract that {name} does not have.", { name: target.name }),
+/** An account as somebody has typed it. */
+export interface Account {
+  /** With its checksum. */
+  readonly address: string;
+  /** ENS form of the name that was typed, if one was. */
+  readonly name?: string;
+}
+
+/** Resolves a typed address or name, by the home chain. Refuses what `parseReceiver` refuses. Throws HolderError. */
+export async function resolveAccount(site: Site, text: string): Promise<Account> {
+  // Forty hex digits are an address that has lost its start.
+  if (/^($|0x|[0-9a-f]{40}$)/i.test(text.trim())) return { address: parseReceiver(site, text) };
+  const name = parseName(text);
+  const holder = await holderOfName(site, name);
+  if (holder === undefined)
+    throw new HolderError("UNKNOWN_NAME", t("Nobody has the name {name}.", { name: shownName(name) }));
+  return { address: parseReceiver(site, holder), name };
+}
+
+export const nameMoved = ({ name = "" }: Account): HolderError =>
+  new HolderError(
+    "NAME_MOVED",
+    t("{name} has just changed hands. Nothing was signed: ask whom you mean before you go on.", {
+      name: shownName(name),
+    }),
   );
+
+/** Returns a holder whose reviews show the receiver's name, and refuse it if it has changed hands when they are confirmed. */
+export function payingTo(holder: Holder, account: Account): Holder {
+  const { address, name } = account;
+  if (name === undefined) return holder;
+  const review: Reviewer = async (terms) => {
+    const warning = [await likenessOf(holder.site, name), terms.warning].filter(Boolean).join(" ");
+    await holder.review({ ...terms, name: shownName(name), ...(warning && { warning }) });
+    if ((await holderOfName(holder.site, name)) !== address) throw nameMoved(account);
+  };
+  return { ...holder, review };
 }

@@ -3,8 +3,12 @@ import type { Unit } from "../ui/text";
 /** A payment as its sender is asked to confirm it. Each value is made from what is signed. */
 export interface Review {
   readonly title: string;
+  /** Sentences on what a call does, beside a payment. */
+  readonly effect?: string | undefined;
   readonly leaves?: string | undefined;
   readonly arrives?: string | undefined;
+  /** The name that the receiver was typed as. */
+  readonly name?: string;
   /** The receiver's whole address. */
   readonly to?: string | undefined;
   readonly when?: string | undefined;

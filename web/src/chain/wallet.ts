@@ -76,12 +76,11 @@ async function switchChain(wallet: Wallet, { chainId: id, name, coin, walletRpc 
 export const typedFields = (fields: Readonly<Record<string, string>>) =>
   Object.entries(fields).map(([name, type]) => ({ name, type }));
 
-/** Asks for a signature of data with one type, whose domain has name, version, chain and contract. */
+/** Asks for a signature of data with one type, whose domain has chain and contract, and may have name and version. */
 export async function signTyped(account: WalletAccount, chain: Chain, data: TypedData): Promise<string> {
   await prepareWallet(account, chain);
   const EIP712Domain = typedFields({
-    name: "string",
-    version: "string",
+    ...("name" in data.domain && { name: "string", version: "string" }),
     chainId: "uint256",
     verifyingContract: "address",
   });

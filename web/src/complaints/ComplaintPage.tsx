@@ -8,11 +8,12 @@ import { NoSuchPage } from "../shell/NoSuchPage";
 import { Terms } from "../ui/fields";
 import { rich, t } from "../ui/language";
 import { Age, Empty, Section, Skeleton } from "../ui/parts";
-import { amountText, momentText, shortHex } from "../ui/text";
+import { amountText, momentText } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
 import { blockText, filesOf, stageOf, statementOf, subjectName, useFiles, type Stage } from "./arbitration";
 import { ComplaintsFrame, NextPage, StageBadge, StatementField, usePageQuery, type Arbitration } from "./parts";
 import { RulingForm } from "./RulingForm";
+import { accountText } from "../names/knownNames";
 
 type Props = Arbitration & { readonly complaint: IndexedComplaint };
 
@@ -102,7 +103,7 @@ function Subject({ complaint, rules }: Props) {
 const Statement = ({ account, time, text }: Pick<ComplaintAnswer, "account" | "time" | "text">) => (
   <>
     <small class="muted">
-      <a href={`/explorer/addresses/${account}`}>{shortHex(account)}</a> · {momentText(time)}
+      <a href={`/explorer/addresses/${account}`}>{accountText(account)}</a> · {momentText(time)}
     </small>
     <p class="statement" dir="auto" translate={false}>
       {text}

@@ -8,10 +8,11 @@ import { useApi } from "../shell/readings";
 import { SelectField } from "../ui/fields";
 import { t } from "../ui/language";
 import { Section } from "../ui/parts";
-import { DAY_SECONDS, durationText, isSameAddress, shortHex } from "../ui/text";
+import { DAY_SECONDS, durationText, isSameAddress } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
 import { FOR_EVER, filesOf } from "./arbitration";
 import type { Arbitration } from "./parts";
+import { accountText } from "../names/knownNames";
 
 type Ruling = readonly [words: string, upheld: boolean, until: bigint];
 
@@ -39,7 +40,7 @@ export function RulingForm({ site, rules, complaint }: Arbitration & { readonly 
   const home = useApi<Roles[]>("/roles").value?.find(({ chainId }) => chainId === site.home.chainId);
   const arbiters = home?.roles.find(({ name }) => name === "ARBITER")?.holders.map(({ account }) => account) ?? [];
   if (holder === undefined || !arbiters.some((account) => isSameAddress(account, holder.address))) {
-    const names = arbiters.map(shortHex).join(", ");
+    const names = arbiters.map(accountText).join(", ");
     return names === "" ? null : <p class="muted">{t("To rule, sign in as the arbiter: {names}.", { names })}</p>;
   }
   const rulings = rulingsFrom(BigInt(complaint.opened.time + rules.answerSeconds), complaint.blockedUntil > rules.now);

@@ -18,6 +18,7 @@ import { delegation, type Validator } from "./delegations";
 import { readPledges, type PledgeView } from "./pledgeView";
 import { BPS, YEAR_SECONDS, cosPledge, dailyPaid, dailyReward, type Pool, type Stake, type Term } from "./pools";
 import { t } from "../ui/language";
+import { accountText } from "../names/knownNames";
 
 const YEAR_DAYS = 365n;
 
@@ -277,7 +278,7 @@ function Candidate({ site, validator, indexed }: CandidateProps) {
   ];
   return (
     <>
-      <Identity address={address} />
+      <Identity address={address} name={accountText(address)} />
       <strong>{hasSeat ? t("{rate} a year", { rate }) : t("No seat")}</strong>
       <small>{facts.filter(Boolean).join(" · ")}</small>
     </>

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from "preact";
 import type { Match, Place } from "../../../protocol/api/indexApi";
+import { knownName } from "../names/knownNames";
 import { useApi, type Reading } from "../shell/readings";
 import { rich, t, untranslated } from "../ui/language";
 import { Badge, Title } from "../ui/parts";
@@ -22,13 +23,13 @@ export function Link({
   return <a href={`/explorer/${to}/${id}`}>{children ?? <code>{shortHex(String(id))}</code>}</a>;
 }
 
-/** A link to an address, by the contract's name if the chain's deployment has it. */
+/** A link to an address, by the contract's name if the chain's deployment has it, or by the account's. */
 export function Address({ id, chainId = 0 }: WithId & { readonly chainId?: number }) {
   const [name] =
     Object.entries(useKnown().chainOf(chainId)?.contracts ?? {}).find(([, address]) => address === id) ?? [];
   return (
     <Link to="addresses" id={id}>
-      {name}
+      {name ?? knownName(id)}
     </Link>
   );
 }

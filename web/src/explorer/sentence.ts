@@ -1,4 +1,5 @@
 import type { IndexedEvent } from "../../../protocol/api/indexApi";
+import { shownName } from "../../../protocol/people/shownName";
 import { readyNetwork } from "../shell/networkState";
 import { rich, t } from "../ui/language";
 import { isSameAddress, momentText, percentText, shortHex } from "../ui/text";
@@ -57,6 +58,7 @@ export function sentenceOf<Part>(
   const contracts = Object.entries(readyNetwork()?.holders?.contracts ?? {});
   const parts = Array.from(sentence.matchAll(/\{(([^_}]+)_?(\w*))\}/g), ([, placeholder = "", arg = "", unit = ""]) => {
     const value = `${args[arg] ?? "?"}`;
+    if (unit === "name") return [placeholder, shownName(value)] as const;
     if (/^\d+$/.test(value) && unit !== "") return [placeholder, units[unit]?.(value)] as const;
     if (value === NOBODY) return [placeholder, t("nobody")] as const;
     if (!/^0x[0-9a-f]{40}$/.test(value)) return [placeholder, shortHex(value)] as const;

@@ -217,6 +217,13 @@ export const SENTENCES: Readonly<Record<string, string>> = untranslated({
   "Marketplace.Deposited": "{account} paid {amount_coin} into the market",
   "Marketplace.FeesCredited": "Game {gameId} earned {amount_token}",
 
+  NameCommitted: "The purchase of a name was announced",
+  NameCreated: "{holder} got the name {name_name}",
+  PrimaryNameSet: "{account} chose which name to show",
+  "Names.Transfer": "A name went from {from} to {to}",
+  "Names.Approval": "{owner} allowed {approved} to move a name",
+  "Names.ApprovalForAll": "{owner} changed whether {operator} may move names",
+
   ParcelClaimed: "{holder} claimed the parcel at {x}, {y}",
   ParcelBuilt: "{holder} built on the parcel at {x}, {y}",
   WorkPriced: "{maker} priced a work at {price_cos}",
@@ -226,6 +233,16 @@ export const SENTENCES: Readonly<Record<string, string>> = untranslated({
   ComplaintAnswered: "{account} answered complaint {complaintId}",
   ComplaintRuled: "The arbiter ruled on complaint {complaintId}",
   ComplaintLapsed: "Complaint {complaintId} lapsed without a ruling",
+
+  SavingsConfigured: "{key} became the key of the savings {safe}",
+  AllowanceSet: "The savings {safe} got an allowance of {perDay_token} a day",
+  AllowanceSpent: "The savings {safe} paid {amount_token} to {to}",
+  KeyProven: "The key of the savings {safe} gave a sign of life",
+  PlanScheduled: "The savings {safe} scheduled plan {planId} for {dueAt_time}",
+  PlanRun: "{runner} ran plan {planId} of the savings {safe}",
+  PlanCancelled: "{by} cancelled plan {planId} of the savings {safe}",
+  PlansCancelled: "{by} cancelled the waiting payments of the savings {safe}",
+  HeirNamed: "{partner} named {heir} as the new key of the savings {safe}",
 
   RoleGranted: "{account} got a role",
   RoleRevoked: "{account} lost a role",

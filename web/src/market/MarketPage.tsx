@@ -15,6 +15,7 @@ import { Age, Empty, Section, Skeleton } from "../ui/parts";
 import { isSameAddress } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
 import { waresOf, type Ware } from "./catalogue";
+import { MarketTabs } from "./MarketTabs";
 import { cancel, fill, list, sells } from "./orders";
 import { Sell } from "./Sell";
 import { Shelf } from "./Shelf";
@@ -24,6 +25,7 @@ import { bringIn, buy, offer, offersOf, takeOut } from "./trade";
 /** Shop and shelf: of the listed games, or of one game by its path. */
 export const MarketPage = ({ id }: { readonly id: string }) => (
   <SiteFrame title={t("Market")} {...(id !== "" && { back: `/play/${id}` })}>
+    {id === "" && <MarketTabs />}
     {id === "" ? <Listed /> : <OneGame path={id} />}
   </SiteFrame>
 );

@@ -1,13 +1,14 @@
 import { remembered } from "../account/remembered";
+import { knownName } from "../names/knownNames";
 import { readyNetwork } from "../shell/networkState";
 import { Identity } from "../ui/Identity";
 import { t } from "../ui/language";
 import { isSameAddress } from "../ui/text";
 
-/** Returns a player's name: the start of the address, until there are names. */
+/** Returns a player's name: or else the start of the address. */
 export function nameOf(owner: string): string {
   if (isSameAddress(remembered.value?.address, owner)) return t("You");
-  const name = owner.slice(0, 6);
+  const name = knownName(owner) ?? owner.slice(0, 6);
   return readyNetwork()?.programs?.includes(owner) ? t("Program {name}", { name }) : name;
 }
 

@@ -3,8 +3,10 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useErrorBoundary, useRef } from "preact/hooks";
 import { LocationProvider, Route, Router, useLocation, useRoute } from "preact-iso/router";
 import { AccountBar } from "../account/AccountBar";
+import { Quietly, chatNote } from "../friends/chatAccount";
 import { OpenTables } from "../play/OpenTables";
 import { Home } from "../play/pages/Home";
+import { SavingsWatch } from "../savings/SavingsWatch";
 import { Icon } from "../ui/Icon";
 import { Toast } from "../ui/Toast";
 import { Halts } from "./Halts";
@@ -32,6 +34,15 @@ const PAGES = Object.entries(ROUTES).map(([pattern, load]) => {
   }
   return <Route key={pattern} path={pattern} component={Page} />;
 });
+
+const notice = async () => (await import("../friends/Notice")).Notice;
+/** The shell is not rendered again for each change of what was read. */
+const ChatNotice = () => (chatNote() === null ? null : <Quietly load={notice} props={{}} />);
+/** The router matches whole parts of a path only, so the page of a name is found here. */
+function OtherPage() {
+  const [[, id], load] = [/^\/@([^/]+)$/.exec(useRoute().path) ?? [], ROUTES["/@:id"]];
+  return id && load ? <Lazy key={id} load={load} props={{ id }} /> : <NoSuchPage />;
+}
 
 export const App = () => (
   <QueryClientProvider client={queries}>
@@ -67,6 +78,7 @@ function Shell() {
           ))}
         </nav>
         <AccountBar />
+        <ChatNotice />
       </header>
       {isSilent.value && (
         <p class="halt" role="alert">
@@ -78,8 +90,9 @@ function Shell() {
       {network.value?.state === "ready" && <Halts />}
       <main ref={main} id="main" tabIndex={-1}>
         <Boundary>
+          <SavingsWatch />
           <OpenTables />
-          <Router>{[<Route path="/" component={Home} />, ...PAGES, <Route default component={NoSuchPage} />]}</Router>
+          <Router>{[<Route path="/" component={Home} />, ...PAGES, <Route default component={OtherPage} />]}</Router>
         </Boundary>
         <Toast path={path} />
       </main>
@@ -98,6 +111,7 @@ function Footer() {
       </span>
       <a href="/explorer/roles">{t("Risks")}</a>
       <a href="/explorer/operations">{t("Status")}</a>
+      <a href="/friends">{t("Friends")}</a>
       <a href="/account">{t("Settings")}</a>
       {others.map(([tag, name]) => (
         <button key={tag} class="plain" lang={tag} onClick={() => choose("language", tag)}>

@@ -5,8 +5,10 @@ import { useArmed } from "./useArmed";
 import { t } from "./language";
 
 const ROWS = {
+  effect: t("Effect"),
   leaves: t("You pay"),
   arrives: t("Arrives"),
+  name: t("Name"),
   to: t("To"),
   when: t("When"),
   fee: t("Fee"),

@@ -6,7 +6,12 @@ const escaped = (text: string): string => text.replace(/[\\;,]/g, "\\$&").replac
 
 /** Returns a calendar file (RFC 5545) with a reminder at the end of a lock. @param uid Unique for the position. */
 export function calendarFile(title: string, lock: NonNullable<Position["lock"]>, uid: string, url: string): string {
-  const summary = escaped(t("{title} is unlocked", { title }));
+  return reminderFile(t("{title} is unlocked", { title }), lock, uid, url);
+}
+
+/** Returns a calendar file with a reminder at `until`, which was made at `from`. */
+export function reminderFile(text: string, lock: NonNullable<Position["lock"]>, uid: string, url: string): string {
+  const summary = escaped(text);
   const lines = [
     ...["BEGIN:VCALENDAR", "VERSION:2.0", "PRODID:-//COS GameNet//Pledge//EN", "BEGIN:VEVENT"],
     ...[`UID:${escaped(uid)}`, `DTSTAMP:${stamp(lock.from)}`, `DTSTART:${stamp(lock.until)}`, "DURATION:PT30M"],

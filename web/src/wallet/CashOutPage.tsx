@@ -2,10 +2,11 @@ import { useSignal } from "@preact/signals";
 import { useLocation } from "preact-iso/router";
 import { HolderFrame, type HolderProps } from "../account/HolderFrame";
 import { remembered } from "../account/remembered";
-import { parseReceiver } from "../chain/receiver";
+import { payingTo } from "../chain/receiver";
 import type { Token } from "../chain/site";
+import { AccountField, useTypedAccount } from "../names/AccountField";
 import { useReading } from "../shell/readings";
-import { AmountField, Terms, TextField, ifValid } from "../ui/fields";
+import { AmountField, Terms, ifValid } from "../ui/fields";
 import { Age } from "../ui/parts";
 import { amountText, parseAmount } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
@@ -23,7 +24,7 @@ function CashOut({ holder }: HolderProps) {
 /** The way out of layer 2. */
 export function CashOutForm({ holder, token }: HolderProps & { readonly token: Token }) {
   const { site, address } = holder;
-  const [typed, receiver, { route }] = [useSignal(""), useSignal(""), useLocation()];
+  const [typed, receiver, { route }] = [useSignal(""), useTypedAccount(site, address), useLocation()];
   const read = () => Promise.all([accountsOf(site, address), mostAtOnce(site)]);
   const reading = useReading(`cash out ${address}`, read, { topics: [address] });
   const [accounts, most = 0n] = reading.value ?? [];
@@ -31,14 +32,18 @@ export function CashOutForm({ holder, token }: HolderProps & { readonly token: T
   const terms = accounts && amount !== undefined ? exitTerms(site, token, [amount], most) : undefined;
   const what = amount === undefined ? token.symbol : amountText(amount, token);
   const [label, chain] = [t("Cash out {what}", { what }), site.home.name];
-  const to = (): string => parseReceiver(site, receiver.value.trim() || address);
   const hasWallet = remembered.value?.wallet !== undefined;
   const action = async (): Promise<string> => {
-    await cashOut(holder, token, parseAmount(typed.value, token), to());
+    const [wanted, to] = [parseAmount(typed.value, token), await receiver.resolve()];
+    await cashOut(payingTo(holder, to), token, wanted, to.address);
     if (location.pathname.startsWith("/wallet")) route("/wallet");
     return t("{what} is on its way", { what });
   };
-  const force = (): Promise<string> => forceOut(holder, token, to()).then(() => t("It is on its way"));
+  const force = async (): Promise<string> => {
+    const to = await receiver.resolve();
+    await forceOut(payingTo(holder, to), token, to.address);
+    return t("It is on its way");
+  };
   return (
     <>
       <ActionForm look="primary" amount={typed} label={label} action={action}>
@@ -48,9 +53,9 @@ export function CashOutForm({ holder, token }: HolderProps & { readonly token: T
           unit={token}
           held={accounts && totalOf(balancesIn(accounts, token.asset))}
         />
-        <TextField
+        <AccountField
           label={t("Receiver on {chain}", { chain })}
-          value={receiver}
+          of={receiver}
           placeholder={hasWallet ? t("Leave empty for your own address") : t("An exchange’s or a wallet’s address")}
         />
         <Terms

@@ -1,9 +1,11 @@
 import { useSignal } from "@preact/signals";
+import { shownName } from "../../../protocol/people/shownName";
 import { HolderFrame, type HolderProps } from "../account/HolderFrame";
 import { HolderError } from "../chain/holderError";
-import { parseReceiver } from "../chain/receiver";
+import { payingTo } from "../chain/receiver";
 import { requireFunds } from "../chain/transact";
-import { AmountField, SelectField, TextField, ifValid } from "../ui/fields";
+import { AccountField, useTypedAccount } from "../names/AccountField";
+import { AmountField, SelectField, ifValid } from "../ui/fields";
 import { Age, Empty, Skeleton } from "../ui/parts";
 import { amountText, parseAmount, shortHex } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
@@ -14,7 +16,7 @@ export const SendPage = () => <HolderFrame title={t("Send")} back="/wallet" Cont
 
 function Send({ holder }: HolderProps) {
   const places = useBelongings(holder);
-  const [chosen, receiver, typed] = [useSignal(""), useSignal(""), useSignal("")];
+  const [chosen, receiver, typed] = [useSignal(""), useTypedAccount(holder.site), useSignal("")];
   const ages = places.map((place) => <Age key={place.name} of={place} source={place.name} />);
   if (places.some(({ value, failure }) => (value ?? failure) === undefined)) return <Skeleton />;
   // A choice stays when its balance is gone, so that the form never turns to another asset by itself.
@@ -36,11 +38,12 @@ function Send({ holder }: HolderProps) {
   const { symbol, place, free, amount: all } = belonging;
   const what = ifValid(() => amountText(parseAmount(typed.value, belonging), belonging)) ?? symbol;
   const action = async (): Promise<string> => {
-    const [to, amount] = [parseReceiver(holder.site, receiver.value), parseAmount(typed.value, belonging)];
+    const account = await receiver.resolve();
+    const [to, amount] = [account.address, parseAmount(typed.value, belonging)];
     if (to === holder.address) throw new HolderError("NOT_A_RECEIVER", t("That is your own address."));
     requireFunds(all, amount, belonging, place);
-    await belonging.send(holder, to, amount === free ? "all" : amount);
-    const address = shortHex(to);
+    await belonging.send(payingTo(holder, account), to, amount === free ? "all" : amount);
+    const address = account.name ? shownName(account.name) : shortHex(to);
     return t("Send {what} to {address}", { what, address });
   };
   const frozen = amountText(all - free, belonging);
@@ -48,7 +51,7 @@ function Send({ holder }: HolderProps) {
     <div class="column">
       <ActionForm look="primary" amount={typed} label={t("Send {what}", { what })} action={action}>
         <SelectField label={t("Asset")} value={chosen} options={options} />
-        <TextField label={t("Receiver on {place}", { place })} value={receiver} placeholder="0x…" />
+        <AccountField label={t("Receiver on {place}", { place })} of={receiver} />
         <AmountField label={t("Amount")} value={typed} unit={belonging} held={all} most={free} />
         {free < all && <p class="muted">{t("{frozen} of it is frozen or bound.", { frozen })}</p>}
       </ActionForm>

@@ -1,10 +1,12 @@
 import "./wallet.css";
+import type { ComponentChildren } from "preact";
 import { HolderFrame, type HolderProps } from "../account/HolderFrame";
 import { Positions } from "../account/wallets/Positions";
 import type { Found } from "../chain/events";
 import { amountOf, type Amount, type Position } from "../chain/position";
 import { coinOf } from "../chain/site";
 import type { Holder } from "../chain/transact";
+import { watchedBy } from "../savings/watched";
 import { Lazy } from "../shell/Lazy";
 import { SOON_MS, useReading, type Reading } from "../shell/readings";
 import { chainSeconds } from "../../../sdk/site/server";
@@ -21,6 +23,8 @@ import { t } from "../ui/language";
 const PATIENCE_MS = 4_000;
 /** Longest delay of a timer. */
 const MOST_MS = 2 ** 31 - 1;
+
+type NamedReading = Reading<Found<unknown>> & { readonly name: string };
 
 const activity = async () => (await import("./Activity")).Activity;
 
@@ -58,17 +62,27 @@ function useWaiting(holder: Holder) {
   }));
 }
 
+/** Reads the holder's own savings. Their code is loaded only for somebody who has some. */
+function useSaved({ site, address }: Holder) {
+  const read = async (): Promise<Found<Amount>> => {
+    const safes = await watchedBy(address);
+    const rows = safes.length === 0 ? [] : await (await import("../savings/savings")).savedBy(site, address, safes);
+    return { rows, isComplete: true };
+  };
+  return { name: site.home.name, ...useReading(`saved ${address}`, read) };
+}
+
 function Wallet({ holder }: HolderProps) {
   const { site, address } = holder;
-  const [places, waiting] = [useBelongings(holder), useWaiting(holder)];
+  const [places, waiting, saved] = [useBelongings(holder), useWaiting(holder), useSaved(holder)];
   const readLocked = async () => (await (await import("../earn/pledgeView")).readPledges(site, address)).positions;
   const locked = { name: site.home.name, ...useReading(`locked ${address}`, readLocked, { topics: [address] }) };
-  const readings: readonly (Reading<Found<unknown>> & { readonly name: string })[] = [...places, ...waiting, locked];
+  const readings: readonly NamedReading[] = [...places, ...waiting, locked, saved];
   const isShown = useArmed(PATIENCE_MS) || readings.every(({ value, failure }) => (value ?? failure) !== undefined);
   const isWhole = readings.every(({ value }) => value !== undefined);
   const moving = waiting.flatMap(({ value }) => value?.rows ?? []);
   const lockedAmounts = locked.value?.rows.map(({ holds }) => holds);
-  const held = places.flatMap(({ value }) => value?.rows.filter(({ decimals }) => decimals > 0) ?? []);
+  const held = [...places, saved].flatMap(({ value }) => value?.rows.filter(({ decimals }) => decimals > 0) ?? []);
   const [total, others] = split(holder, [...held, ...moving.map(({ holds }) => holds), ...(lockedAmounts ?? [])]);
   const failed = new Map(readings.filter(({ failure }) => failure !== undefined).map((each) => [each.name, each]));
   const due = locked.value?.rows.filter(({ action }) => action !== undefined) ?? [];
@@ -110,6 +124,7 @@ function Wallet({ holder }: HolderProps) {
               />
             ))}
             <Balance holder={holder} title={t("Locked")} amounts={lockedAmounts} />
+            <Balance holder={holder} title={<a href="/wallet/savings">{t("Savings")}</a>} amounts={saved.value?.rows} />
           </ul>
           <Positions rows={due} now={now} />
           {readings.some(({ value }) => value?.isComplete === false) && (
@@ -144,7 +159,7 @@ function split({ site }: Holder, amounts: readonly (Amount | undefined)[]): read
 }
 
 interface BalanceProps extends HolderProps {
-  readonly title: string;
+  readonly title: ComponentChildren;
   /** Undefined while they are not known. */
   readonly amounts: readonly (Amount | undefined)[] | undefined;
 }

@@ -1,12 +1,11 @@
 import { ZeroAddress } from "ethers";
 import { GAME_ASSETS } from "../../../protocol/abi/gameAssets";
 import { QSC } from "../../../protocol/abi/qsc";
-import { Contract, type Chain } from "../chain/chain";
+import { Contract, requireOnBoth, type Chain } from "../chain/chain";
 import { eventsOf, type Found } from "../chain/events";
 import { HolderError } from "../chain/holderError";
 import { itemName } from "./itemName";
 import { gather } from "../chain/position";
-import { requireOnBoth } from "../chain/receiver";
 import type { Site } from "../chain/site";
 import { balanceOf } from "../chain/spend";
 import { amountText, exactText, shortHex, type Unit } from "../ui/text";

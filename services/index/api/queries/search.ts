@@ -1,7 +1,9 @@
 import type { Match } from "../../../../protocol/api/indexApi";
+import { shownName } from "../../../../protocol/people/shownName";
 import { findBatch, leavesWhere } from "./batches";
 import { newestEvent, type EventFilter } from "./events";
 import { findMessage, messageAt } from "./messages";
+import { findName } from "./names";
 import type { Index } from "../route";
 
 const MOST_MATCHES = 25;
@@ -27,7 +29,7 @@ async function addressesFrom({ store }: Index, start: string): Promise<Match[]> 
   return found;
 }
 
-/** Finds all that a text may mean: an address or its start, a hash, a number, or the name of a token or contract. */
+/** Finds all that a text may mean: an address or its start, a hash, a number, or the name of an account, token or contract. */
 export async function search(index: Index, given: string): Promise<Match[]> {
   const { store, chains } = index;
   const text = given.toLowerCase();
@@ -82,5 +84,8 @@ export async function search(index: Index, given: string): Promise<Match[]> {
       }
     }
   }
+  // Anybody can buy the name of a token or contract, so accounts come last.
+  const { name = "", holder } = (await findName(index, given)) ?? {};
+  if (holder !== undefined) found.push({ kind: "addresses", id: holder, label: `Account ${shownName(name)}` });
   return found.slice(0, MOST_MATCHES);
 }

@@ -68,7 +68,8 @@ export function Positions({ rows, now = 0n }: PositionsProps) {
   );
 }
 
-function download(calendar: string): void {
+/** Lets the browser save a calendar file. */
+export function download(calendar: string, name = "unlock.ics"): void {
   const href = URL.createObjectURL(new Blob([calendar], { type: "text/calendar" }));
-  Object.assign(document.createElement("a"), { href, download: "unlock.ics" }).click();
+  Object.assign(document.createElement("a"), { href, download: name }).click();
 }

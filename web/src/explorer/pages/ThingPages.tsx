@@ -27,6 +27,7 @@ import { Title } from "../../ui/parts";
 import { Equation } from "./TokensPage";
 import { momentText } from "../../ui/text";
 import { rich, t } from "../../ui/language";
+import { knownName } from "../../names/knownNames";
 
 export function SearchPage() {
   const text = useLocation().query.q ?? "";
@@ -64,7 +65,9 @@ export function AddressPage({ id }: WithId) {
   return (
     <>
       <Title
-        text={names.join(", ") || (token ? t("Token {symbol}", { symbol: token.symbol }) : t("Address"))}
+        text={
+          names.join(", ") || (token ? t("Token {symbol}", { symbol: token.symbol }) : (knownName(id) ?? t("Address")))
+        }
         id={id}
       />
       <Coins id={id} />

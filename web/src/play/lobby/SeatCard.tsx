@@ -12,7 +12,7 @@ import { t } from "../../ui/language";
 import { Failure } from "../../ui/useAction";
 import { useWaiting, wordsOf } from "../games";
 import { useItems } from "../items";
-import { clockText, keyOf, stakeText, useOffered } from "./terms";
+import { clockText, invitationPath, keyOf, newRoom, stakeText, useOffered } from "./terms";
 import { joinedGame, tournamentOf } from "./tournament";
 import { useSeeking } from "./useSeeking";
 import { Waiting } from "./Waiting";
@@ -32,7 +32,7 @@ export function SeatCard({ game }: { readonly game: HostedGame }) {
   const terms = offered?.find((each) => keyOf(each) === chosen.value) ?? (room ? undefined : offered?.[0]);
   const { wish, stage, isBusy } = seeking;
   if (stage !== undefined) {
-    const link = wish?.room && `${location.origin}/play/${game.path}?room=${wish.room}&table=${keyOf(wish)}`;
+    const link = wish?.room && location.origin + invitationPath(game, wish.room, wish);
     return <Waiting seeking={seeking} link={link} />;
   }
   if (room && offered && !terms)
@@ -67,7 +67,7 @@ export function SeatCard({ game }: { readonly game: HostedGame }) {
           {isBusy ? t("One moment…") : room ? t("Take the seat") : t("Play now")}
         </button>
         {!room && (
-          <button disabled={!isReady} onClick={seek(crypto.randomUUID().slice(-12))}>
+          <button disabled={!isReady} onClick={seek(newRoom())}>
             {t("Invite a friend")}
           </button>
         )}

@@ -1,8 +1,11 @@
 import { useSignal } from "@preact/signals";
+import { Quietly, chatNote } from "../../friends/chatAccount";
 import { t } from "../../ui/language";
 import { Failure, useAction } from "../../ui/useAction";
 import { clockText, stakeText } from "./terms";
 import type { Seeking } from "./useSeeking";
+
+const inviteFriends = async () => (await import("../../friends/InviteFriends")).InviteFriends;
 
 /** Shows a wish that waits. @param link Its invitation, if it has one. */
 export function Waiting({
@@ -52,6 +55,7 @@ export function Waiting({
         {wish && `${stakeText(wish)} · ${clockText(wish)} `}
         {t("Keep this page open. Nothing is staked until everybody is here.")}
       </p>
+      {link && chatNote() !== null && <Quietly load={inviteFriends} props={{ link }} />}
     </>
   );
 }

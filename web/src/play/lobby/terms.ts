@@ -26,6 +26,12 @@ export function clockText(terms: Pick<TableTerms, "moveSeconds"> & { readonly st
     : t("Fast: a minute for each move. You trust the game server with this one stake.");
 }
 
+/** Returns the secret of a new invitation. */
+export const newRoom = (): string => crypto.randomUUID().slice(-12);
+
+export const invitationPath = ({ path }: HostedGame, room: string, terms: TableTerms): string =>
+  `/play/${path}?room=${room}&table=${keyOf(terms)}`;
+
 /** Tells terms apart among those of one game. */
 export const keyOf = ({ seats, stake, moveSeconds }: Pick<TableTerms, "seats" | "stake" | "moveSeconds">): string =>
   `${seats}-${stake}-${moveSeconds}`;

@@ -1,7 +1,9 @@
 import "../play.css";
 import type { GameResult, Page, Player } from "../../../../protocol/api/indexApi";
 import { money } from "../../account/player";
+import { Quietly } from "../../friends/chatAccount";
 import { Shelf } from "../../market/Shelf";
+import { knownName } from "../../names/knownNames";
 import { NoSuchPage } from "../../shell/NoSuchPage";
 import { useApi } from "../../shell/readings";
 import { Identity } from "../../ui/Identity";
@@ -12,6 +14,8 @@ import { useGames, wordsOf } from "../games";
 import { nameOf } from "../PlayerLink";
 import { QuestList } from "../QuestList";
 import { placeOf } from "../table/words";
+
+const friendButtons = async () => (await import("../../friends/FriendButtons")).FriendButtons;
 
 /** A player's ratings, items, quests and games. */
 export const PlayerPage = ({ id }: { readonly id: string }) =>
@@ -29,12 +33,13 @@ function Profile({ owner }: { readonly owner: string }) {
   };
   return (
     <div class="column">
-      <Title text={nameOf(owner)} back="/" />
+      <Title text={knownName(owner) ?? nameOf(owner)} back="/" />
       <p>
         <a href={`/explorer/addresses/${owner}`}>
           <Identity address={owner} />
         </a>
       </p>
+      <Quietly load={friendButtons} props={{ owner }} />
       <Age of={player} source={t("The index")} />
       <Section title={t("Ratings")}>
         {results?.length === 0 && <p class="muted">{t("No game has been posted yet.")}</p>}

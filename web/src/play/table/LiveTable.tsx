@@ -8,6 +8,7 @@ import type { LedgerSession } from "../../../../sdk/layer2/sequencerApi";
 import type { Guest } from "../../../../sdk/site/guest";
 import type { Table, TableView } from "../../../../sdk/site/table";
 import { playOnHere } from "../../account/player";
+import { ChatButton } from "../../friends/ChatButton";
 import { isSilent } from "../../shell/networkState";
 import { t } from "../../ui/language";
 import { showSheet } from "../../ui/Sheet";
@@ -81,10 +82,10 @@ export function LiveTable({ game, session: first, guest }: LiveTableProps) {
   };
   return (
     <TableFrame
-      {...{ game, owners, seat, stake }}
+      {...{ game, owners, seat, stake, board: shown }}
       turn={{ due: phase === "playing" ? due : [], deadline }}
       menu={() => showMenu(game, session, () => loads.value++)}
-      board={shown}
+      chat={<ChatButton table={tableName(session)} owners={owners} />}
     >
       <Failure problem={problem ?? (result ? uncounted : undefined)} />
       {view && <Trouble view={view} table={table} />}

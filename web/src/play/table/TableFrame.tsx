@@ -23,13 +23,15 @@ interface TableFrameProps {
   /** The seats whose clocks run, and their deadline. */
   readonly turn?: { readonly due: readonly number[]; readonly deadline: bigint };
   readonly menu: () => void;
+  /** Stands at the player's own seat. */
+  readonly chat?: ComponentChildren;
   readonly board: ComponentChildren;
   /** Stands below the player's own seat. */
   readonly children: ComponentChildren;
 }
 
 /** A table, which fills the screen: the others above the board, and the player below it. */
-export function TableFrame({ game, owners, seat, stake, turn, menu, board, children }: TableFrameProps) {
+export function TableFrame({ game, owners, seat, stake, turn, menu, chat, board, children }: TableFrameProps) {
   const { name } = wordsOf(game.manifest);
   useEffect(() => void (document.title = `${name} · COS GameNet`), [name]);
   const seats = owners.map((owner, at) => (
@@ -37,6 +39,7 @@ export function TableFrame({ game, owners, seat, stake, turn, menu, board, child
       {(owners.length > 2 || seat === undefined) && <small>{at + 1}</small>}
       <PlayerLink owner={owner} />
       <RatingOf owner={owner} gameId={game.id} />
+      {at === seat && chat}
       {turn?.due.includes(at) && <Clock deadline={turn.deadline} />}
     </li>
   ));

@@ -4,13 +4,14 @@ import { useLocation } from "preact-iso/router";
 import { HolderFrame, type HolderProps } from "../../account/HolderFrame";
 import { crossingSeconds } from "../../chain/events";
 import { HolderError } from "../../chain/holderError";
-import { parseReceiver } from "../../chain/receiver";
+import { payingTo, type Account } from "../../chain/receiver";
 import { coinOf, type Site, type Token } from "../../chain/site";
 import { balanceOf } from "../../chain/spend";
+import { AccountField, useTypedAccount } from "../../names/AccountField";
 import { explain } from "../../shell/explain";
 import { Lazy } from "../../shell/Lazy";
 import { useReading } from "../../shell/readings";
-import { AmountField, SelectField, Terms, TextField, ifValid } from "../../ui/fields";
+import { AmountField, SelectField, Terms, ifValid } from "../../ui/fields";
 import { Icon } from "../../ui/Icon";
 import { Age } from "../../ui/parts";
 import { amountText, durationText, parseAmount } from "../../ui/text";
@@ -88,23 +89,23 @@ function Bridge({ holder }: HolderProps) {
 function CrossingForm({ holder, route, name }: HolderProps & { readonly route: Route; readonly name: string }) {
   const [{ from, to }, { site, address }] = [route, holder];
   const go = useLocation().route;
-  const [typed, receiver] = [useSignal(""), useSignal("")];
+  const [typed, receiver] = [useSignal(""), useTypedAccount(site, address)];
   const read = () => Promise.all([quote(route), balanceOf(from, address)]);
   const reading = useReading(`quote ${name} ${address}`, read, { topics: [address] });
   const [quoted, held] = reading.value ?? [];
   const seconds = useReading(`time ${name}`, () => crossingSeconds(site, from.chain.chainId, to.chain.chainId)).value;
-  const crossing = (): Crossing => {
-    const target = parseReceiver(site, receiver.value.trim() || address);
+  const crossing = ({ address: target }: Account): Crossing => {
     if (quoted === undefined) throw new HolderError("NO_QUOTE", t("The fee is not known yet. Try again in a moment."));
     return { ...route, receiver: target, amount: parseAmount(typed.value, from), ...quoted };
   };
-  const valid = ifValid(crossing);
+  const valid = ifValid(() => receiver.account && crossing(receiver.account));
   const trial = ["trial", name, address, valid?.receiver, valid?.amount, valid?.fee].join();
   const tried = useReading(trial, async () => valid && tryCrossing(address, valid)).value;
   const price = tried?.price ?? quoted;
   const isLimited = quoted !== undefined && held !== undefined && quoted.available < held;
   const action = async (): Promise<void> => {
-    await cross(holder, { ...crossing(), ...price });
+    const account = await receiver.resolve();
+    await cross(payingTo(holder, account), { ...crossing(account), ...price });
     if (location.pathname.startsWith("/wallet/bridge")) go("/wallet");
   };
   const [what, chain] = [valid ? amountText(valid.amount, from) : from.symbol, to.chain.name];
@@ -112,9 +113,9 @@ function CrossingForm({ holder, route, name }: HolderProps & { readonly route: R
     <>
       <ActionForm look="primary" amount={typed} label={t("Send {what} to {chain}", { what, chain })} action={action}>
         <AmountField label={t("Amount")} value={typed} unit={from} held={held} />
-        <TextField
+        <AccountField
           label={t("Receiver on {chain}", { chain })}
-          value={receiver}
+          of={receiver}
           placeholder={t("Leave empty for your own address")}
         />
         <Terms

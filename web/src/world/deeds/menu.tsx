@@ -8,7 +8,7 @@ import { queries, useReading } from "../../shell/readings";
 import { QueryClientProvider } from "@tanstack/preact-query";
 import { t } from "../../ui/language";
 import { showSheet } from "../../ui/Sheet";
-import { isSameAddress, shortHex } from "../../ui/text";
+import { isSameAddress } from "../../ui/text";
 import { ActionForm } from "../../ui/useAction";
 import { keyOf, type Cell } from "../land/grid";
 import type { Talk } from "../talk/talk";
@@ -18,6 +18,7 @@ import type { World } from "../world";
 import { assetsOf, parcelOn } from "./contracts";
 import { vouch } from "./door";
 import { asksOf, parcelName } from "./parcel";
+import { accountText } from "../../names/knownNames";
 
 /** Shows the visitor's looks, the parcel's holder, and the world's other pages. */
 export const showMenu = (world: World): Promise<void> =>
@@ -40,7 +41,7 @@ function Menu({ world, done }: { readonly world: World; readonly done: () => voi
       {parcel?.holder && (
         <p>
           <a href={`/players/${parcel.holder}`} onClick={done}>
-            {t("This parcel is held by {holder}", { holder: shortHex(parcel.holder) })}
+            {t("This parcel is held by {holder}", { holder: accountText(parcel.holder) })}
           </a>
         </p>
       )}

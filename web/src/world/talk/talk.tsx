@@ -4,12 +4,12 @@ import { relayInfo, wornUri } from "../../../../sdk/relay/relayInfo";
 import type { Visitor } from "../../../../sdk/relay/sight";
 import { joinRelay, type Visit } from "../../../../sdk/relay/visit";
 import { t } from "../../ui/language";
-import { shortHex } from "../../ui/text";
 import type { Land } from "../land/land";
 import type { Part } from "../models/readModels";
 import type { Town } from "../view/town";
 import { ChatForm, ChatLog, type Line } from "./Chat";
 import { readWearable } from "./wearable";
+import { accountText } from "../../names/knownNames";
 
 /** Lines that are shown, and the time for which each is. */
 const [MOST_LINES, LINE_MS] = [4, 30_000];
@@ -96,7 +96,7 @@ export class Talk {
   private hear({ key, account }: Pick<Visitor, "key" | "account">, text: string): void {
     if (this.muted.has(key) || this.muted.has(account ?? key)) return;
     const name =
-      key === this.visit.key ? t("Me") : account ? shortHex(account) : t("Visitor {key}", { key: key.slice(0, 4) });
+      key === this.visit.key ? t("Me") : account ? accountText(account) : t("Visitor {key}", { key: key.slice(0, 4) });
     const line = { key, name, text };
     this.lines.value = [...this.lines.peek(), line].slice(-MOST_LINES);
     setTimeout(() => (this.lines.value = this.lines.peek().filter((each) => each !== line)), LINE_MS);
@@ -107,7 +107,7 @@ export class Talk {
     return {
       key,
       words,
-      name: account && shortHex(account),
+      name: account && accountText(account),
       wearable: account && wears ? this.wearableOf(key, account, wears) : undefined,
     };
   }

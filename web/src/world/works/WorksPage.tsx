@@ -17,12 +17,13 @@ import { Icon } from "../../ui/Icon";
 import { t } from "../../ui/language";
 import { Age, Empty, Section, Skeleton } from "../../ui/parts";
 import { showSheet } from "../../ui/Sheet";
-import { amountText, isSameAddress, parseAmount, shortHex } from "../../ui/text";
+import { amountText, isSameAddress, parseAmount } from "../../ui/text";
 import { ActionForm } from "../../ui/useAction";
 import { buyWork, worldOf } from "../deeds/contracts";
 import { sidesOf } from "../models/glb";
 import { UNPLACED, WEARABLE, readModels } from "../models/readModels";
 import { useOwnWorks, withMetadata, type ListedWork } from "./works";
+import { accountText } from "../../names/knownNames";
 
 export const KINDS = { model: t("Model"), wearable: t("Wearable"), ticket: t("Ticket") };
 
@@ -111,7 +112,7 @@ function Tile({
   };
   const facts = [
     KINDS[work.kind],
-    t("by {maker}", { maker: shortHex(maker) }),
+    t("by {maker}", { maker: accountText(maker) }),
     t("{left} left", { left }),
     bound && t("cannot be passed on"),
   ];

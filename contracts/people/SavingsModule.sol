@@ -1,0 +1,276 @@
+// SPDX-License-Identifier: MIT
+pragma solidity 0.8.30;
+
+import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
+import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
+import {ISafe} from "./ISafe.sol";
+import {ISavingsModule} from "./ISavingsModule.sol";
+
+/// @title SavingsModule
+/// @notice See `ISavingsModule` and `DESIGN.md`.
+contract SavingsModule is ISavingsModule {
+    /// @dev Plans up to `voidPlans` are void, and up to `vetoedPlans` those that do not administer.
+    struct Account {
+        address key;
+        uint24 delaySeconds;
+        uint32 idleSeconds;
+        uint40 activeAt;
+        uint64 planCount;
+        uint64 voidPlans;
+        uint64 vetoedPlans;
+    }
+
+    struct Allowance {
+        uint112 perDay;
+        uint112 spent;
+        uint32 day;
+    }
+
+    struct Plan {
+        bytes32 callHash;
+        uint40 dueAt;
+        uint32 everySeconds;
+        uint32 runs;
+        bool administers;
+    }
+
+    struct Vote {
+        address heir;
+        uint40 castAt;
+    }
+
+    /// @inheritdoc ISavingsModule
+    uint256 public constant ADMIN_DELAY_SECONDS = 30 days;
+    /// @inheritdoc ISavingsModule
+    uint256 public constant WINDOW_SECONDS = 14 days;
+    /// @inheritdoc ISavingsModule
+    uint256 public constant MIN_REPEAT_SECONDS = 1 hours;
+    /// @inheritdoc ISavingsModule
+    uint256 public constant MIN_IDLE_SECONDS = 30 days;
+    /// @inheritdoc ISavingsModule
+    uint256 public constant NOTICE_SECONDS = 7 days;
+
+    /// @dev Head of a Safe's list of owners.
+    address private constant SENTINEL = address(1);
+
+    mapping(ISafe safe => Account) private _accounts;
+    mapping(ISafe safe => mapping(address token => Allowance)) private _allowances;
+    mapping(ISafe safe => mapping(uint64 planId => Plan)) private _plans;
+    mapping(ISafe safe => mapping(address partner => Vote)) private _votes;
+
+    /// @inheritdoc ISavingsModule
+    function configure(address key, uint24 delaySeconds, uint32 idleSeconds) external {
+        ISafe safe = ISafe(msg.sender);
+        if (!safe.isOwner(key)) revert NotSafeOwner(key);
+        if (delaySeconds > ADMIN_DELAY_SECONDS) revert DelayOutOfRange(delaySeconds, ADMIN_DELAY_SECONDS);
+        if (idleSeconds < MIN_IDLE_SECONDS) revert IdleTooShort(idleSeconds, MIN_IDLE_SECONDS);
+        _configure(safe, key, delaySeconds, idleSeconds);
+    }
+
+    /// @inheritdoc ISavingsModule
+    function setAllowance(address token, uint112 perDay) external {
+        _allowances[ISafe(msg.sender)][token].perDay = perDay;
+        emit AllowanceSet(ISafe(msg.sender), token, perDay);
+    }
+
+    /// @inheritdoc ISavingsModule
+    function pay(ISafe safe, address token, address to, uint112 amount) external {
+        // Check
+        _actAsKey(safe);
+        Allowance storage allowance = _allowances[safe][token];
+        (uint112 spent, uint256 left) = _today(allowance);
+        if (left == 0 || amount > left) revert AllowanceExceeded(amount, left);
+
+        // Effect
+        (allowance.spent, allowance.day) = (spent + amount, uint32(block.timestamp / 1 days));
+        emit AllowanceSpent(safe, token, to, amount);
+
+        // Interaction
+        if (token == address(0)) {
+            _call(safe, to, amount, "");
+        } else {
+            bytes memory result = _call(safe, token, 0, abi.encodeCall(IERC20.transfer, (to, amount)));
+            if (result.length != 0 && !abi.decode(result, (bool))) revert SafeCallFailed(result);
+        }
+    }
+
+    /// @inheritdoc ISavingsModule
+    function prove(ISafe safe) external {
+        _actAsKey(safe);
+        emit KeyProven(safe);
+    }
+
+    /// @inheritdoc ISavingsModule
+    function schedule(
+        ISafe safe,
+        Call calldata call,
+        uint40 notBefore,
+        uint32 everySeconds,
+        uint32 runs
+    ) external returns (uint64 planId) {
+        // Check
+        Account storage account = _actAsKey(safe);
+        bool administers = call.to == address(safe) || call.to == address(this);
+        if (runs == 0 || (runs > 1 && (administers || everySeconds < MIN_REPEAT_SECONDS))) {
+            revert InvalidRepetition(runs, everySeconds);
+        }
+
+        // Effect
+        uint256 earliest = block.timestamp + (administers ? ADMIN_DELAY_SECONDS : account.delaySeconds);
+        uint40 dueAt = uint40(Math.max(earliest, notBefore));
+        planId = ++account.planCount;
+        _plans[safe][planId] = Plan(keccak256(abi.encode(call)), dueAt, everySeconds, runs, administers);
+        emit PlanScheduled(safe, planId, call, dueAt, everySeconds, runs, administers);
+    }
+
+    /// @inheritdoc ISavingsModule
+    function cancel(ISafe safe, uint64 planId) external {
+        if (!_actAsOwner(safe) && _plans[safe][planId].administers) revert NotSavingsKey(msg.sender);
+        (, uint32 runs) = planOf(safe, planId);
+        if (runs == 0) revert PlanNotOpen(planId);
+        delete _plans[safe][planId];
+        emit PlanCancelled(safe, planId, msg.sender);
+    }
+
+    /// @inheritdoc ISavingsModule
+    function cancelAll(ISafe safe) external {
+        Account storage account = _accounts[safe];
+        if (_actAsOwner(safe)) account.voidPlans = account.planCount;
+        else account.vetoedPlans = account.planCount;
+        emit PlansCancelled(safe, msg.sender);
+    }
+
+    /// @inheritdoc ISavingsModule
+    function run(ISafe safe, uint64 planId, Call calldata call) external {
+        // Check
+        Plan storage plan = _plans[safe][planId];
+        (uint40 dueAt, uint32 runs) = planOf(safe, planId);
+        if (runs == 0) revert PlanNotOpen(planId);
+        if (block.timestamp < dueAt) revert PlanNotDue(block.timestamp, dueAt);
+        if (keccak256(abi.encode(call)) != plan.callHash) revert WrongCall(planId);
+        // A partner could otherwise choose the order of two removals, and with it a threshold that it meets alone.
+        if (plan.administers || msg.sender == _accounts[safe].key) _actAsKey(safe);
+
+        // Effect
+        (plan.dueAt, plan.runs) = (dueAt + plan.everySeconds, runs - 1);
+        emit PlanRun(safe, planId, msg.sender, plan.dueAt, plan.runs);
+
+        // Interaction: the tip first, because the call may disable this module.
+        if (call.tip != 0) _call(safe, msg.sender, call.tip, "");
+        _call(safe, call.to, call.value, call.data);
+        address key = _accounts[safe].key;
+        if (!safe.isOwner(key)) revert NotSafeOwner(key);
+    }
+
+    /// @inheritdoc ISavingsModule
+    function nameHeir(ISafe safe, address heir) external {
+        // Check
+        Account storage account = _accounts[safe];
+        if (msg.sender == account.key || !safe.isOwner(msg.sender) || !safe.isOwner(account.key)) {
+            revert NotPartner(msg.sender);
+        }
+        uint256 idleAt = uint256(account.activeAt) + account.idleSeconds;
+        if (block.timestamp < idleAt) revert KeyNotIdle(block.timestamp, idleAt);
+        if (heir == SENTINEL || heir == address(safe) || safe.isOwner(heir)) revert InvalidHeir(heir);
+
+        // Effect
+        if (voteOf(safe, msg.sender) != heir) _votes[safe][msg.sender] = Vote(heir, uint40(block.timestamp));
+        (, uint256 readyAt) = recoveryOf(safe);
+        emit HeirNamed(safe, msg.sender, heir, readyAt);
+    }
+
+    /// @inheritdoc ISavingsModule
+    function recover(ISafe safe) external {
+        // Check
+        (address heir, uint256 readyAt) = recoveryOf(safe);
+        if (readyAt == 0 || block.timestamp < readyAt) revert RecoveryNotReady(block.timestamp, readyAt);
+        Account memory account = _accounts[safe];
+        address[] memory owners = safe.getOwners();
+        address previous = SENTINEL;
+        for (uint256 i = 1; i < owners.length; ++i) {
+            if (owners[i] == account.key) previous = owners[i - 1];
+        }
+
+        // Effect
+        _configure(safe, heir, account.delaySeconds, account.idleSeconds);
+
+        // Interaction
+        _call(safe, address(safe), 0, abi.encodeCall(ISafe.swapOwner, (previous, account.key, heir)));
+    }
+
+    /// @inheritdoc ISavingsModule
+    function accountOf(
+        ISafe safe
+    ) external view returns (address key, uint24 delaySeconds, uint32 idleSeconds, uint40 activeAt, uint64 planCount) {
+        Account storage account = _accounts[safe];
+        return (account.key, account.delaySeconds, account.idleSeconds, account.activeAt, account.planCount);
+    }
+
+    /// @inheritdoc ISavingsModule
+    function allowanceOf(ISafe safe, address token) external view returns (uint256 perDay, uint256 left) {
+        Allowance storage allowance = _allowances[safe][token];
+        (, left) = _today(allowance);
+        perDay = allowance.perDay;
+    }
+
+    /// @inheritdoc ISavingsModule
+    function planOf(ISafe safe, uint64 planId) public view returns (uint40 dueAt, uint32 runs) {
+        Account storage account = _accounts[safe];
+        Plan storage plan = _plans[safe][planId];
+        bool isVoid = planId <= account.voidPlans || (planId <= account.vetoedPlans && !plan.administers);
+        if (plan.runs == 0 || isVoid || !safe.isOwner(account.key)) return (0, 0);
+        uint256 lapsesAt = plan.dueAt + WINDOW_SECONDS;
+        uint256 missed =
+            block.timestamp < lapsesAt ? 0 : 1 + (block.timestamp - lapsesAt) / Math.max(plan.everySeconds, 1);
+        if (missed >= plan.runs) return (0, 0);
+        // No overflow: after a missed run, the next is less than an interval ahead.
+        return (uint40(plan.dueAt + missed * plan.everySeconds), plan.runs - uint32(missed));
+    }
+
+    /// @inheritdoc ISavingsModule
+    function voteOf(ISafe safe, address partner) public view returns (address heir) {
+        Vote storage vote = _votes[safe][partner];
+        return vote.castAt > _accounts[safe].activeAt ? vote.heir : address(0);
+    }
+
+    /// @inheritdoc ISavingsModule
+    function recoveryOf(ISafe safe) public view returns (address heir, uint256 readyAt) {
+        address[] memory owners = safe.getOwners();
+        for (uint256 i = 0; i < owners.length; ++i) {
+            if (owners[i] == _accounts[safe].key) continue;
+            address named = voteOf(safe, owners[i]);
+            if (named == address(0) || (heir != address(0) && named != heir)) return (address(0), 0);
+            (heir, readyAt) = (named, Math.max(readyAt, _votes[safe][owners[i]].castAt + NOTICE_SECONDS));
+        }
+    }
+
+    function _configure(ISafe safe, address key, uint24 delaySeconds, uint32 idleSeconds) private {
+        uint64 plans = _accounts[safe].planCount;
+        _accounts[safe] = Account(key, delaySeconds, idleSeconds, uint40(block.timestamp), plans, plans, plans);
+        emit SavingsConfigured(safe, key, delaySeconds, idleSeconds);
+    }
+
+    function _actAsKey(ISafe safe) private returns (Account storage account) {
+        account = _accounts[safe];
+        if (msg.sender != account.key) revert NotSavingsKey(msg.sender);
+        _actAsOwner(safe);
+    }
+
+    /// @dev Requires an owner as the caller, and notes a sign of life if it is the key.
+    function _actAsOwner(ISafe safe) private returns (bool isKey) {
+        if (!safe.isOwner(msg.sender)) revert NotSafeOwner(msg.sender);
+        isKey = msg.sender == _accounts[safe].key;
+        if (isKey) _accounts[safe].activeAt = uint40(block.timestamp);
+    }
+
+    function _call(ISafe safe, address to, uint256 value, bytes memory data) private returns (bytes memory result) {
+        bool success;
+        (success, result) = safe.execTransactionFromModuleReturnData(to, value, data, 0);
+        if (!success) revert SafeCallFailed(result);
+    }
+
+    function _today(Allowance storage allowance) private view returns (uint112 spent, uint256 left) {
+        spent = allowance.day == block.timestamp / 1 days ? allowance.spent : 0;
+        left = Math.saturatingSub(allowance.perDay, spent);
+    }
+}

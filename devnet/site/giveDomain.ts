@@ -1,0 +1,25 @@
+import { Wallet, hexlify, randomBytes } from "ethers";
+import { COS_TOKEN } from "../../protocol/abi/cosToken";
+import { NAMES } from "../../protocol/abi/names";
+import { nameCommitment } from "../../protocol/people/nameClaims";
+import { ContractClient } from "../../sdk/chain/contractClient";
+import { waitFor, withStudio } from "../../sdk/command/studio";
+
+/** The domain of a local site's free names. */
+export const DOMAIN = "guest";
+
+/** Buys the site's domain for its sponsor as an operator would, with a new key and the faucet's coins. */
+export const giveDomain = (site: string, sponsor: string): Promise<void> =>
+  withStudio({ site, key: Wallet.createRandom().privateKey, say: () => undefined }, async (studio) => {
+    const { wallet, provider, contracts } = studio;
+    const names = new ContractClient(contracts.Names, NAMES, provider);
+    const cos = new ContractClient(contracts.COSToken, COS_TOKEN, provider);
+    const read = async (method: string, ...args: unknown[]) => (await names.read(method, args))[0] as bigint;
+    const secret = hexlify(randomBytes(32));
+    const commitment = nameCommitment(DOMAIN, sponsor, secret);
+    await names.write(wallet, "commit", [commitment]);
+    await cos.write(wallet, "approve", [contracts.Names, await read("priceOf", DOMAIN)]);
+    const from = (await read("committedAt", commitment)) + (await read("MIN_COMMITMENT_SECONDS"));
+    await waitFor("the time to buy the domain", async () => (await names.time()) >= from);
+    await names.write(wallet, "register", [DOMAIN, sponsor, secret]);
+  });

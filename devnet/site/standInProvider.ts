@@ -1,0 +1,87 @@
+import { generateKeyPairSync, randomUUID, verify, type KeyObject } from "node:crypto";
+import { once } from "node:events";
+import { mkdirSync, writeFileSync } from "node:fs";
+import { createServer, type RequestListener } from "node:http";
+import type { AddressInfo } from "node:net";
+import { resolve } from "node:path";
+import { RETURN_PATH, type ProviderName } from "../../protocol/api/identity";
+
+const CLIENT = "site";
+const SECONDS = 600;
+
+/** An OpenID provider that plays Google or Apple. */
+export interface StandIn {
+  /** Its part of `identity` in `site.yaml`. */
+  readonly settings: object;
+  stop(): Promise<void>;
+}
+
+/** Starts a provider that believes any name. As Apple it wants a signed client secret. */
+export async function startStandIn(name: ProviderName, site: string, directory: string): Promise<StandIn> {
+  const { privateKey, publicKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
+  const secret = name === "apple" ? privateKey.export({ type: "pkcs8", format: "pem" }) : randomUUID();
+  const secretFile = resolve(directory, `${name}.secret`);
+  mkdirSync(directory, { recursive: true });
+  writeFileSync(secretFile, secret);
+  let listener: Promise<RequestListener> | undefined;
+  const server = createServer((request, answer) => {
+    listener ??= listenerOf(name, issuer, site, (given) =>
+      name === "apple" ? isSignedBy(publicKey, given, issuer) : given === secret,
+    );
+    listener.then((listen) => listen(request, answer)).catch(() => answer.writeHead(400).end("Begin again."));
+  });
+  await once(server.listen(0, "127.0.0.1").unref(), "listening");
+  const issuer = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  return {
+    settings: { issuer, clientId: CLIENT, secretFile, ...(name === "apple" && { teamId: "team", keyId: "key" }) },
+    stop: async () => server.close().closeAllConnections(),
+  };
+}
+
+async function listenerOf(
+  name: ProviderName,
+  issuer: string,
+  site: string,
+  isSecret: (given: string) => boolean,
+): Promise<RequestListener> {
+  const { Provider } = await import("oidc-provider");
+  const client = { client_id: CLIENT, client_secret: "unused", redirect_uris: [site + RETURN_PATH] };
+  const provider = new Provider(issuer, {
+    clients: [{ ...client, token_endpoint_auth_method: "client_secret_post" }],
+    jwks: {
+      keys: [generateKeyPairSync("rsa", { modulusLength: 2_048 }).privateKey.export({ format: "jwk" }) as never],
+    },
+    features: { devInteractions: { enabled: false } },
+    findAccount: (_context, sub) => ({ accountId: sub, claims: () => ({ sub }) }),
+    ttl: Object.fromEntries(["Interaction", "Session", "Grant", "AccessToken", "IdToken"].map((it) => [it, SECONDS])),
+  });
+  provider.Client.prototype.compareClientSecret = isSecret;
+  const handle = provider.callback();
+  return async (request, answer) => {
+    // It asks for a name each time.
+    request.headers.cookie = request.headers.cookie?.replace(/\b_session[^;]*;? ?/g, "") ?? "";
+    const { pathname, searchParams } = new URL(request.url ?? "", issuer);
+    if (!pathname.startsWith("/interaction/")) return handle(request, answer);
+    const accountId = searchParams.get("name");
+    if (!accountId) {
+      return void answer.writeHead(200, { "content-type": "text/html" })
+        .end(`<!doctype html><html lang="en"><meta name="viewport" content="width=device-width"><title>${name}</title>
+<h1>This page plays ${name}</h1><form><label>Any name <input name="name" required></label> <button>Log in</button></form>`);
+    }
+    const grant = new provider.Grant({ accountId, clientId: CLIENT });
+    grant.addOIDCScope("openid");
+    return provider.interactionFinished(request, answer, {
+      login: { accountId },
+      consent: { grantId: await grant.save() },
+    });
+  };
+}
+
+/** True for a live client secret of Apple's kind. */
+function isSignedBy(key: KeyObject, token: string, issuer: string): boolean {
+  const [header, payload = "", signature = ""] = token.split(".");
+  const signed = Buffer.from(`${header}.${payload}`);
+  if (!verify("sha256", signed, { key, dsaEncoding: "ieee-p1363" }, Buffer.from(signature, "base64url"))) return false;
+  const { iss, sub, aud, exp } = JSON.parse(Buffer.from(payload, "base64url").toString()) as Record<string, unknown>;
+  return iss === "team" && sub === CLIENT && aud === issuer && 1_000 * Number(exp) > Date.now();
+}

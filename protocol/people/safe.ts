@@ -1,0 +1,111 @@
+import { AbiCoder, Interface, ZeroAddress, concat, keccak256, solidityPacked } from "ethers";
+
+/** Safe 1.4.1, which has these addresses on BSC and on its testnet. Source: the package `@safe-global/safe-deployments`. */
+export const SAFE_CONTRACTS = {
+  SafeL2: "0x29fcB43b46531BcA003ddC8FCB67FFE91900C762",
+  SafeProxyFactory: "0x4e1DCf7AD4e460CfD30791CCC4F9c8a4f820ec67",
+  MultiSendCallOnly: "0x9641d764fc13c8B624c04430C7356C1C7C8102e2",
+  CompatibilityFallbackHandler: "0xfd0732Dc9E303f09fCEf3a7388Ad10A83459Ec99",
+} as const;
+
+/** Code hashes of `SafeProxy` 1.4.1, and of 1.5.0, which local chains have. */
+const PROXIES = [
+  "0xd7d408ebcd99b2b70be43e20253d6d92a8ea8fab29bd3be7f55b10032331fb4c",
+  "0x4e381985ca68b3e5d27b4425fa581c19cf33146d3f887a3cfca96f55528ea46f",
+];
+
+/** Head and end of a Safe's lists. */
+export const SENTINEL = "0x0000000000000000000000000000000000000001";
+/** Slots of a Safe's lists of modules and of owners. */
+const SLOT = { modules: 1, owners: 2 } as const;
+/** A Safe with more owners is not followed. */
+const MOST_OWNERS = 8;
+
+/** The functions that savings use, of a Safe, its factory and `MultiSendCallOnly`. */
+export const SAFE = new Interface([
+  "function proxyCreationCode() view returns (bytes)",
+  "function createProxyWithNonce(address singleton, bytes initializer, uint256 saltNonce) returns (address)",
+  "function multiSend(bytes transactions)",
+  "function masterCopy() view returns (address)",
+  "function getStorageAt(uint256 slot, uint256 words) view returns (bytes)",
+  "function getThreshold() view returns (uint256)",
+  "function nonce() view returns (uint256)",
+  "function setup(address[] owners, uint256 threshold, address to, bytes data, address fallbackHandler, address paymentToken, uint256 payment, address paymentReceiver)",
+  "function enableModule(address module)",
+  "function addOwnerWithThreshold(address owner, uint256 threshold)",
+  "function removeOwner(address previous, address owner, uint256 threshold)",
+  "function swapOwner(address previous, address oldOwner, address newOwner)",
+  "function changeThreshold(uint256 threshold)",
+  "function execTransaction(address to, uint256 value, bytes data, uint8 operation, uint256 safeTxGas, uint256 baseGas, uint256 gasPrice, address gasToken, address refundReceiver, bytes signatures)",
+]);
+
+/** Fields of a Safe's transaction for EIP-712, in their order. Its domain has chain and contract only. */
+export const SAFE_TX = {
+  ...{ to: "address", value: "uint256", data: "bytes", operation: "uint8" },
+  ...{ safeTxGas: "uint256", baseGas: "uint256", gasPrice: "uint256", gasToken: "address", refundReceiver: "address" },
+  nonce: "uint256",
+} as const;
+
+export interface SafeCall {
+  readonly to: string;
+  readonly value: bigint;
+  readonly data: string;
+}
+
+export type SafeTransaction = ReturnType<typeof safeTransaction>;
+
+/** Joins calls into one transaction of a Safe. It refunds nobody, so it reverts if a call fails. */
+export function safeTransaction(calls: readonly SafeCall[], nonce: bigint) {
+  const packed = calls.map(({ to, value, data }) =>
+    solidityPacked(["uint8", "address", "uint256", "uint256", "bytes"], [0, to, value, data.length / 2 - 1, data]),
+  );
+  const batch = { to: SAFE_CONTRACTS.MultiSendCallOnly, data: SAFE.encodeFunctionData("multiSend", [concat(packed)]) };
+  const { to, value, data } = calls.length === 1 ? (calls[0] as SafeCall) : { ...batch, value: 0n };
+  return {
+    ...{ to, value, data, operation: calls.length === 1 ? 0 : 1 },
+    ...{ safeTxGas: 0n, baseGas: 0n, gasPrice: 0n, gasToken: ZeroAddress, refundReceiver: ZeroAddress, nonce },
+  };
+}
+
+/** Encodes the call that executes a transaction. An owner without a signature must be its sender. */
+export function executionOf(
+  { nonce: _, ...transaction }: SafeTransaction,
+  owners: readonly string[],
+  signatures: ReadonlyMap<string, string>,
+): string {
+  const ascending = [...owners].sort((one, other) => (BigInt(one) < BigInt(other) ? -1 : 1));
+  const all = ascending.map(
+    (owner) => signatures.get(owner) ?? solidityPacked(["uint256", "uint256", "uint8"], [owner, 0, 1]),
+  );
+  return SAFE.encodeFunctionData("execTransaction", [...Object.values(transaction), concat(all)]);
+}
+
+/** A chain's state. */
+export interface SafeReader {
+  code(account: string): Promise<string>;
+  call(to: string, data: string): Promise<string>;
+}
+
+/**
+ * Returns the owners of a Safe that has `module` enabled, in lowercase and in the order of its list; undefined for any
+ * other account. No account can make it throw: it runs Safe's own code only, and walks the list itself, because
+ * `getOwners` fails on storage that an owner has forged.
+ */
+export async function ownersOf(chain: SafeReader, safe: string, module: string): Promise<string[] | undefined> {
+  const addressIn = async (data: string, word: number): Promise<string> =>
+    `0x${(await chain.call(safe, data)).slice(26 + 64 * word, 66 + 64 * word)}`;
+  const after = (list: keyof typeof SLOT, entry: string): Promise<string> => {
+    const slot = keccak256(AbiCoder.defaultAbiCoder().encode(["address", "uint256"], [entry, SLOT[list]]));
+    return addressIn(SAFE.encodeFunctionData("getStorageAt", [slot, 1]), 2);
+  };
+  if (!PROXIES.includes(keccak256(await chain.code(safe)))) return undefined;
+  const singleton = await addressIn(SAFE.encodeFunctionData("masterCopy"), 0);
+  if (singleton !== SAFE_CONTRACTS.SafeL2.toLowerCase()) return undefined;
+  const [enabled, first] = await Promise.all([after("modules", module), after("owners", SENTINEL)]);
+  if (enabled === ZeroAddress) return undefined;
+  const owners: string[] = [];
+  for (let next = first; next !== SENTINEL; next = await after("owners", next)) {
+    if (next === ZeroAddress || owners.push(next) > MOST_OWNERS) return undefined;
+  }
+  return owners;
+}

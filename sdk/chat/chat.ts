@@ -1,0 +1,342 @@
+import { finalizeEvent, getPublicKey, verifyEvent } from "nostr-tools/pure";
+import { CHAT_KINDS, CHAT_LIMITS, FRIENDS, bindingData } from "../../protocol/people/chat";
+import type { ChatRealm, FriendState } from "../../protocol/people/chat";
+import type { LinkHandlers } from "../relay/relayLink";
+import { ChatError } from "./chatError";
+import { ChatLink, NEWEST, type Found, type Query } from "./chatLink";
+import { Lists, MOST_TEAM_NAME, type ListName, type Team } from "./lists";
+import { openMessage, wrapper, type Message } from "./messages";
+import { accountOf, identityOf } from "./profile";
+
+/** Messages of a page of history, and profiles of a query. */
+export const PAGE = 30;
+/** Messages in memory, and pages that one call reads. An honest relay keeps fewer. */
+const [MOST_MESSAGES, MOST_PAGES] = [2_000, 150];
+const AGAIN_MS = 15_000;
+/** Text of a request, for other Nostr clients. */
+const REQUEST = "Let us be friends on COS GameNet.";
+
+export interface ChatOptions extends ChatRealm, Pick<LinkHandlers, "connect"> {
+  /** Such as `https://play.example`. */
+  readonly origin: string;
+  readonly account: string;
+  readonly secret: Uint8Array;
+  /** Number of a message that this device has seen. History is read at least back to it. */
+  readonly seen?: number | undefined;
+  onChange(): void;
+  /** Takes a line at a table, unless its author is blocked. */
+  onLine?(from: string, text: string): void;
+}
+
+/** Signs by EIP-712 as the account, and returns the compact signature. */
+export type SignBinding = (data: ReturnType<typeof bindingData>) => Promise<string>;
+
+/** An account's friends, teams and messages on a site's relay. Others are named by their keys. Calls reject with ChatError. */
+export class Chat {
+  readonly key: string;
+  readonly lists: Lists;
+  /** `unbound`: the relay has no profile for this key and account. */
+  state: "connecting" | "unbound" | "ready" = "connecting";
+  hasEarlier = true;
+  /** Accounts by keys, as their profiles prove; undefined for a key without one. */
+  readonly accounts = new Map<string, string | undefined>();
+  readonly friendStates = new Map<string, FriendState>();
+  private readonly messages = new Map<string, Message>();
+  private link: ChatLink | undefined;
+  /** Numbers of the oldest message that was read, and of the newest up to which none is missing. */
+  private oldest = NEWEST;
+  private seen: number;
+  private edits: Promise<unknown> = Promise.resolve();
+  private timer: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(private readonly options: ChatOptions) {
+    [this.key, this.lists] = [getPublicKey(options.secret), new Lists(options.secret)];
+    this.seen = options.seen ?? NEWEST;
+  }
+
+  /** Connects, and stays connected until `close`. It may be called again after that. */
+  open(): void {
+    const { origin, secret, connect, onChange, onLine } = this.options;
+    this.link ??= new ChatLink(origin, secret, {
+      connect,
+      onState: (isConnected) => (isConnected ? this.start() : this.enter("connecting")),
+      onFound: (found) => this.hear(found),
+      onFriends: (states) => {
+        for (const [key, state] of states) if (this.lists.trusts(key)) this.friendStates.set(key, state);
+        onChange();
+      },
+      onLine: (from, text) => void (this.lists.entries.blocked.includes(from) || onLine?.(from, text)),
+    });
+  }
+
+  close(): void {
+    this.link?.close();
+    this.link = undefined;
+    this.enter("connecting");
+  }
+
+  /** Publishes the profile, in the place of any earlier one of the account. */
+  async bind(sign: SignBinding): Promise<void> {
+    const { account, secret } = this.options;
+    const [earlier] = await this.query({ kinds: [CHAT_KINDS.profile], "#i": [identityOf(account)] });
+    const created_at = Math.max(Math.floor(Date.now() / 1_000), (earlier?.event.created_at ?? 0) + 1);
+    const tags = [["i", identityOf(account), await sign(bindingData(this.options, this.key, created_at))]];
+    await this.connected().publish(
+      finalizeEvent({ kind: CHAT_KINDS.profile, tags, content: "{}", created_at }, secret),
+    );
+    await this.load();
+  }
+
+  /** Returns an account's key; undefined if it has not turned chat on. */
+  async keyOf(account: string): Promise<string | undefined> {
+    const found = await this.query({ kinds: [CHAT_KINDS.profile], "#i": [identityOf(account)] });
+    this.takeProfiles(found);
+    return found.find(({ event }) => this.accounts.get(event.pubkey) === account.toLowerCase())?.event.pubkey;
+  }
+
+  /** Adds a friend, and asks or tells them. Returns their key. */
+  async befriend(account: string): Promise<string> {
+    const key = await this.keyOf(account);
+    if (key === undefined || key === this.key) throw new ChatError(key ? "OWN_ACCOUNT" : "NO_CHAT");
+    await this.edit("blocked", key, false);
+    if (this.lists.trusts(key) && this.friendStates.get(key) !== "none") return key;
+    await this.edit("friends", key, true);
+    await this.post([key], REQUEST, [["purpose", "request"]]);
+    return key;
+  }
+
+  /** Ends a friendship, or declines a request. The other is sent nothing. */
+  async dismiss(key: string): Promise<void> {
+    await this.edit("friends", key, false);
+    const tags = Object.entries({ p: key, purpose: "dismissal" });
+    await this.connected().publish(wrapper(this.options.secret, "Request dismissed.", tags)(this.key));
+  }
+
+  /** Blocks a key, which ends a friendship; or leaves a team, by its id. */
+  async block(entry: string, isBlocked = true): Promise<void> {
+    await this.edit("blocked", entry, isBlocked);
+    if (isBlocked) await this.edit("friends", entry, false);
+  }
+
+  /** Founds a team, or changes an own one. Returns its id. @param others The members' keys, without the own. */
+  async saveTeam(name: string, others: readonly string[], id?: string): Promise<string> {
+    const [title, members] = [name.trim(), [...new Set([this.key, ...others])]];
+    if (title === "" || title.length > MOST_TEAM_NAME || members.length < 2 || members.length > CHAT_LIMITS.members)
+      throw new ChatError("BAD_TEAM");
+    return this.writeTeam(title, members, id);
+  }
+
+  async endTeam(id: string): Promise<void> {
+    await this.writeTeam("", [], id);
+  }
+
+  /** Sends a text to a key or a team. Returns the number of members who did not get it. */
+  async send(conversation: string, text: string): Promise<number> {
+    // JSON makes six characters of a control character.
+    const isTooLong = text.length > CHAT_LIMITS.text || JSON.stringify(text).length > 2 * (CHAT_LIMITS.text + 1);
+    if (text.trim() === "" || isTooLong) throw new ChatError("BAD_TEXT");
+    const [founder = "", nonce] = conversation.split("-");
+    if (nonce === undefined) return this.post([conversation], text, []);
+    // Read anew for each message, so that a removed member gets no later one.
+    await this.loadTeams([founder]).finally(this.options.onChange);
+    const team = this.teamOf(conversation);
+    if (team === undefined) throw new ChatError("NOT_A_MEMBER");
+    const others = team.members.filter((key) => key !== this.key && !this.lists.entries.blocked.includes(key));
+    return this.post(others, text, Object.entries({ team: team.id, subject: team.name }));
+  }
+
+  /** Sends a line at a table, which no relay stores. False if the other does not listen. */
+  async sendLine(to: string, text: string): Promise<boolean> {
+    const { link } = this.connected();
+    return (await link.publish(link.seal(CHAT_KINDS.table, to, text))) === "taken";
+  }
+
+  /** Reads another page of history. */
+  async loadEarlier(): Promise<void> {
+    await this.loadPages(this.oldest, NEWEST).finally(this.options.onChange);
+  }
+
+  teamOf(id: string): Team | undefined {
+    return this.lists.teams.find((team) => team.id === id);
+  }
+
+  /** Returns the messages of friends and teams, oldest first. A team's are those of its present members. */
+  get shown(): readonly Message[] {
+    const { teams, entries } = this.lists;
+    const isShown = ({ conversation, from, purpose }: Message): boolean =>
+      purpose !== "dismissal" &&
+      !entries.blocked.includes(from) &&
+      (entries.friends.includes(conversation) ||
+        teams.some(({ id, members }) => id === conversation && members.includes(from)));
+    return this.sorted().filter(isShown);
+  }
+
+  /** Returns each stranger's last message, unless it was dismissed or the stranger is blocked. */
+  get requests(): readonly Message[] {
+    const last = new Map<string, Message>();
+    for (const message of this.sorted()) {
+      if (message.purpose === "dismissal") last.delete(message.conversation);
+      else if (message.from === message.conversation) last.set(message.from, message);
+    }
+    return [...last.values()].filter(
+      ({ from }) => !this.lists.trusts(from) && !this.lists.entries.blocked.includes(from) && this.accounts.get(from),
+    );
+  }
+
+  private sorted(): Message[] {
+    return [...this.messages.values()].sort((one, other) => one.number - other.number);
+  }
+
+  private enter(state: Chat["state"]): void {
+    clearTimeout(this.timer);
+    this.state = state;
+    if (state === "connecting") this.friendStates.clear();
+    this.options.onChange();
+  }
+
+  private start(): void {
+    this.load().catch(() => {
+      if (this.link?.link.isConnected) this.timer = setTimeout(() => this.start(), AGAIN_MS);
+    });
+  }
+
+  private async load(): Promise<void> {
+    if ((await this.keyOf(this.options.account)) !== this.key) return this.enter("unbound");
+    await this.loadLists();
+    await this.followFriends();
+    await this.loadPages(NEWEST, this.seen);
+    this.seen = this.sorted().at(-1)?.number ?? 0;
+    this.enter("ready");
+  }
+
+  private async loadLists(): Promise<void> {
+    const authors = [this.key];
+    const lists = [{ kinds: [CHAT_KINDS.blocked] }, { kinds: [CHAT_KINDS.set], "#d": [FRIENDS] }];
+    for (const { event } of await this.query(...lists.map((list) => ({ ...list, authors })))) this.lists.take(event);
+  }
+
+  private async loadTeams(founders: readonly string[]): Promise<void> {
+    const slots = Array.from({ length: CHAT_LIMITS.teams }, (_, at) => `team-${at}`);
+    const found = await this.query({ kinds: [CHAT_KINDS.set], authors: [...founders], "#d": slots });
+    this.lists.takeTeams(
+      founders,
+      found.map(({ event }) => event),
+    );
+  }
+
+  private async followFriends(): Promise<void> {
+    const { friends } = this.lists.entries;
+    this.connected().link.send("FRIENDS", friends);
+    await this.loadTeams([this.key, ...friends]);
+    await this.loadProfiles();
+  }
+
+  /** Reads back until it has a page from friends and teams, and all that is newer than `seen`. Strangers fill no page. */
+  private async loadPages(before: number, seen: number): Promise<void> {
+    for (let [pages, wanted] = [0, PAGE]; pages < MOST_PAGES && (wanted > 0 || before > seen); pages++) {
+      const found = await this.query({ kinds: [CHAT_KINDS.wrap], limit: PAGE, before });
+      const next = Math.min(before, ...found.map(({ number }) => number));
+      if (next === before) {
+        this.hasEarlier = false;
+        break;
+      }
+      for (const each of found) {
+        const message = this.keep(each);
+        if (message && (this.lists.trusts(message.from) || this.teamOf(message.conversation))) wanted--;
+        // Opening takes milliseconds, and a page must stay able to take input.
+        await new Promise((resolve) => setTimeout(resolve));
+      }
+      [before, this.oldest] = [next, Math.min(next, this.oldest)];
+    }
+    await this.loadProfiles();
+  }
+
+  /** Reads the profiles of all keys that are shown, once each. */
+  private async loadProfiles(): Promise<void> {
+    const { entries, teams } = this.lists;
+    const keys = [
+      ...[...entries.friends, ...entries.blocked, ...teams.flatMap(({ members }) => members)],
+      ...[...this.messages.values()].map(({ from, conversation }) => (from === conversation ? from : this.key)),
+    ];
+    const unknown = [...new Set(keys)].filter((key) => !this.accounts.has(key) && !key.includes("-"));
+    for (let at = 0; at < unknown.length; at += PAGE) {
+      const authors = unknown.slice(at, at + PAGE);
+      this.takeProfiles(await this.query({ kinds: [CHAT_KINDS.profile], authors }));
+      for (const key of authors) this.accounts.set(key, this.accounts.get(key));
+    }
+  }
+
+  private takeProfiles(found: readonly Found[]): void {
+    for (const { event } of found.slice(0, PAGE)) {
+      const account = verifyEvent(event) ? accountOf(event, this.options) : undefined;
+      if (account !== undefined) this.accounts.set(event.pubkey, account);
+    }
+  }
+
+  private hear(found: Found): void {
+    const { friends } = this.lists.entries;
+    if (found.event.kind === CHAT_KINDS.wrap) this.keep(found);
+    else this.lists.take(found.event);
+    if (this.state === "ready") this.seen = Math.max(this.seen, found.number);
+    const isChanged = `${friends}` !== `${this.lists.entries.friends}`;
+    this.options.onChange();
+    // After a failure the next connection reads it all again.
+    (isChanged ? this.followFriends() : this.loadProfiles()).then(this.options.onChange, () => undefined);
+  }
+
+  private keep(found: Found): Message | undefined {
+    const message = openMessage(found, this.options.secret, this.key);
+    // A message that is wrapped again keeps its first place.
+    if (message === undefined || message.number > (this.messages.get(message.id)?.number ?? NEWEST)) return undefined;
+    this.messages.set(message.id, message);
+    if (this.messages.size <= MOST_MESSAGES) return message;
+    const all = this.sorted();
+    this.messages.delete((all.find(({ from }) => !this.lists.trusts(from)) ?? (all[0] as Message)).id);
+    return message;
+  }
+
+  /** Puts an entry on a list, or takes it off. The list is read first: another device may have changed it. */
+  private edit(name: ListName, entry: string, isListed: boolean): Promise<void> {
+    const edited = this.edits.then(async () => {
+      await this.loadLists();
+      const entries = this.lists.entries[name];
+      if (entries.includes(entry) === isListed) return;
+      const event = this.lists.listEvent(name, isListed ? [...entries, entry] : entries.filter((it) => it !== entry));
+      await this.connected().publish(event);
+      this.hear({ event, number: 0 });
+    });
+    this.edits = edited.catch(() => undefined);
+    return edited;
+  }
+
+  private async writeTeam(name: string, members: readonly string[], id: string | undefined): Promise<string> {
+    await this.loadTeams([this.key]);
+    const event = this.lists.teamEvent(name, members, id);
+    await this.connected().publish(event);
+    this.hear({ event, number: 0 });
+    return `${this.key}-${event.tags[1]?.[1]}`;
+  }
+
+  /** Sends a message to each reader, and then keeps a copy. Returns the number of refusals; throws if all refuse. */
+  private async post(readers: readonly string[], text: string, tags: string[][]): Promise<number> {
+    const wrap = wrapper(this.options.secret, text, [...readers.map((key) => ["p", key]), ...tags]);
+    const refusals: unknown[] = [];
+    for (const reader of readers) {
+      await this.connected()
+        .publish(wrap(reader))
+        .catch((error: unknown) => refusals.push(error));
+    }
+    if (refusals.length > 0 && refusals.length === readers.length) throw refusals[0];
+    await this.connected().publish(wrap(this.key));
+    return refusals.length;
+  }
+
+  private async query(...filters: readonly Query[]): Promise<readonly Found[]> {
+    return this.connected().query(...filters);
+  }
+
+  private connected(): ChatLink {
+    if (this.link === undefined) throw new ChatError("SILENT");
+    return this.link;
+  }
+}

@@ -1,0 +1,114 @@
+import type { Filter } from "nostr-tools/filter";
+import * as z from "zod/mini";
+import { CHAT_KINDS, type FriendState } from "../../protocol/people/chat";
+import { eventSchema, hex32, parseJson, type NostrEvent } from "../../protocol/world/relay";
+import { ANSWER_MS, RelayLink, type LinkHandlers } from "../relay/relayLink";
+import { ChatError } from "./chatError";
+
+/** Most events that are taken as the answer to one query. */
+const MOST_FOUND = 200;
+const CODES = { "rate-limited": "LIMITED", blocked: "FULL", mute: "NO_CHAT", error: "SILENT" } as const;
+
+const frameSchema = z.union([
+  z.tuple([z.literal("EVENT"), z.string(), eventSchema], z.int()),
+  z.tuple([z.literal("OK"), z.string(), z.boolean(), z.string()]),
+  z.tuple([z.literal("EOSE"), z.string()]),
+  z.tuple([z.literal("CLOSED"), z.string(), z.string()]),
+  z.tuple([z.literal("FRIENDS"), z.array(z.tuple([hex32, z.enum(["online", "offline", "none"])]))]),
+]);
+
+/** A filter of NIP-01. With `before` the relay goes by the order of arrival, and tells each event's number. */
+export type Query = Filter & { readonly before?: number };
+export const NEWEST = Number.MAX_SAFE_INTEGER;
+
+/** An event whose signature is not checked yet, with its number of arrival. */
+export interface Found {
+  readonly event: NostrEvent;
+  readonly number: number;
+}
+
+export interface ChatLinkHandlers extends Pick<LinkHandlers, "connect" | "onState"> {
+  /** Takes an event that the relay has just stored. */
+  onFound(found: Found): void;
+  onFriends(states: readonly (readonly [key: string, state: FriendState])[]): void;
+  /** Takes a line at a table, which `from` has signed. */
+  onLine(from: string, text: string): void;
+}
+
+/** Queries and writes stored events. Both reject with ChatError. */
+export class ChatLink {
+  readonly link: RelayLink;
+  private readonly waiting = new Map<string, { readonly found: Found[]; end(refusal?: string): void }>();
+  /** A relay allows few subscriptions, so queries take turns. */
+  private turn: Promise<unknown> = Promise.resolve();
+  private count = 0;
+
+  constructor(
+    origin: string,
+    secret: Uint8Array,
+    private readonly handlers: ChatLinkHandlers,
+  ) {
+    this.link = new RelayLink(origin, secret, {
+      connect: handlers.connect,
+      onState: (isConnected) => {
+        const kinds = [CHAT_KINDS.wrap, CHAT_KINDS.blocked, CHAT_KINDS.set];
+        if (isConnected) this.link.send("REQ", "news", { kinds, limit: 0, before: NEWEST });
+        else this.fail();
+        handlers.onState(isConnected);
+      },
+      onFrame: (text) => this.receive(text),
+      wants: ({ kind }) => kind === CHAT_KINDS.table,
+      onEvent: ({ pubkey }, text) => handlers.onLine(pubkey, text),
+    });
+  }
+
+  query(...filters: readonly Query[]): Promise<readonly Found[]> {
+    const name = `query ${this.count++}`;
+    const asked = this.turn.then(() => this.ask(name, "REQ", name, ...filters));
+    this.turn = asked.catch(() => undefined).then(() => this.link.send("CLOSE", name));
+    return asked;
+  }
+
+  async publish(event: NostrEvent): Promise<void> {
+    await this.ask(event.id, "EVENT", event);
+  }
+
+  close(): void {
+    this.link.close();
+    this.fail();
+  }
+
+  private fail(): void {
+    for (const { end } of this.waiting.values()) end("error");
+  }
+
+  private ask(name: string, ...frame: readonly unknown[]): Promise<readonly Found[]> {
+    return new Promise((resolve, reject) => {
+      if (!this.link.isConnected) return reject(new ChatError("SILENT"));
+      const found: Found[] = [];
+      const timer = setTimeout(() => this.link.retry(), ANSWER_MS);
+      const end = (refusal?: string): void => {
+        clearTimeout(timer);
+        this.waiting.delete(name);
+        if (refusal === undefined) return resolve(found);
+        const [, code = "REFUSED"] = Object.entries(CODES).find(([prefix]) => refusal.startsWith(prefix)) ?? [];
+        reject(new ChatError(code, { cause: refusal }));
+      };
+      this.waiting.set(name, { found, end });
+      this.link.send(...frame);
+    });
+  }
+
+  private receive(text: string): void {
+    const frame = parseJson(frameSchema, text);
+    if (frame === undefined) return;
+    if (frame[0] === "FRIENDS") return this.handlers.onFriends(frame[1]);
+    const waiting = this.waiting.get(frame[1]);
+    if (frame[0] === "EOSE") return waiting?.end();
+    if (frame[0] === "CLOSED") return waiting?.end(frame[2]);
+    if (frame[0] === "OK") return waiting?.end(frame[2] ? undefined : frame[3]);
+    const found = { event: frame[2], number: frame[3] ?? 0 };
+    if (frame[1] === "news") this.handlers.onFound(found);
+    else if (waiting !== undefined && waiting.found.length < MOST_FOUND) waiting.found.push(found);
+  }
+}

@@ -1,0 +1,115 @@
+import { decrypt, encrypt, getConversationKey } from "nostr-tools/nip44";
+import { finalizeEvent, getPublicKey, verifyEvent } from "nostr-tools/pure";
+import * as z from "zod/mini";
+import { CHAT_KINDS, CHAT_LIMITS, FRIENDS, friendMark, isTeam, valuesOf } from "../../protocol/people/chat";
+import { hex32, parseJson, tagOf, type NostrEvent } from "../../protocol/world/relay";
+import { ChatError } from "./chatError";
+
+export const MOST_TEAM_NAME = 40;
+const entriesSchema = z.array(z.array(z.string()));
+
+export type ListName = "friends" | "blocked";
+
+export interface Team {
+  /** The founder's key, a dash, and random digits. */
+  readonly id: string;
+  readonly founder: string;
+  readonly name: string;
+  /** Keys, with the founder's. */
+  readonly members: readonly string[];
+}
+
+/** One key's lists (NIP-51) and teams: it reads their events, and writes the next ones. */
+export class Lists {
+  /** Keys; among the blocked also the ids of teams that were left. */
+  readonly entries: Record<ListName, readonly string[]> = { friends: [], blocked: [] };
+  private readonly key: string;
+  /** Time of the newest event of each list, and the teams, both by author and slot. */
+  private readonly times = new Map<string, number>();
+  private readonly founded = new Map<string, Team>();
+
+  constructor(private readonly secret: Uint8Array) {
+    this.key = getPublicKey(secret);
+  }
+
+  /** The teams of this key and of its friends that it is in. */
+  get teams(): readonly Team[] {
+    return [...this.founded.values()].filter(
+      ({ id, founder }) => this.trusts(founder) && !this.entries.blocked.includes(id),
+    );
+  }
+
+  trusts(key: string): boolean {
+    return key === this.key || this.entries.friends.includes(key);
+  }
+
+  /** Takes a list or a team, unless it is forged, a stranger's, or older than a known one. */
+  take(event: NostrEvent): void {
+    const slot = event.kind === CHAT_KINDS.blocked ? "blocked" : tagOf(event, "d");
+    const isOwn = event.pubkey === this.key && (event.kind === CHAT_KINDS.blocked || slot === FRIENDS);
+    if (!isOwn && !(isTeam(event) && this.trusts(event.pubkey))) return;
+    const place = `${event.pubkey} ${slot}`;
+    if (event.created_at < (this.times.get(place) ?? 0) || !verifyEvent(event)) return;
+    this.times.set(place, event.created_at);
+    if (isOwn) {
+      const tags = parseJson(entriesSchema, this.open(this.key, event.content)) ?? [];
+      const entries = [...keysIn(tags), ...(slot === FRIENDS ? [] : valuesOf(tags, "team"))];
+      return void (this.entries[slot as ListName] = entries.slice(0, CHAT_LIMITS.entries));
+    }
+    const { pubkey: founder, tags } = event;
+    const [, , , sealed = ""] = tags.find(([tag, key]) => tag === "p" && key === this.key) ?? [];
+    const [name, members, nonce] = [this.open(founder, sealed), keysIn(tags), tagOf(event, "nonce") ?? ""];
+    const fits = members.length <= CHAT_LIMITS.members && name.length <= MOST_TEAM_NAME && /^[0-9a-f]{8}$/.test(nonce);
+    if (name !== "" && fits) this.founded.set(place, { id: `${founder}-${nonce}`, founder, name, members });
+    else this.founded.delete(place);
+  }
+
+  /** Takes all teams of some founders. A relay does not hand out the team from which this key was removed. */
+  takeTeams(founders: readonly string[], events: readonly NostrEvent[]): void {
+    const places = events.map((event) => `${event.pubkey} ${tagOf(event, "d")}`);
+    for (const [place, { founder }] of this.founded)
+      if (founders.includes(founder) && !places.includes(place)) this.founded.delete(place);
+    for (const event of events) this.take(event);
+  }
+
+  /** Returns the event of a list with these entries. Throws LIST_FULL. */
+  listEvent(name: ListName, entries: readonly string[]): NostrEvent {
+    if (entries.length > CHAT_LIMITS.entries) throw new ChatError("LIST_FULL");
+    const text = JSON.stringify(entries.map((entry) => [entry.includes("-") ? "team" : "p", entry]));
+    const content = this.seal(this.key, text);
+    if (name === "blocked") return this.sign(CHAT_KINDS.blocked, name, [], content);
+    const marks = entries.map((friend) => ["friend", friendMark(this.key, friend)]);
+    return this.sign(CHAT_KINDS.set, name, [["d", FRIENDS], ...marks], content);
+  }
+
+  /** Returns the event of an own team, new or known; without members it ends. Throws TOO_MANY_TEAMS. */
+  teamEvent(name: string, members: readonly string[], id?: string): NostrEvent {
+    const slots = Array.from({ length: CHAT_LIMITS.teams }, (_, at) => `team-${at}`);
+    const slot = slots.find((each) => this.founded.get(`${this.key} ${each}`)?.id === id);
+    if (slot === undefined) throw new ChatError(id === undefined ? "TOO_MANY_TEAMS" : "NOT_A_MEMBER");
+    const nonce = (id ?? crypto.randomUUID()).slice(-8);
+    const tags = members.map((member) => ["p", member, "", this.seal(member, name)]);
+    return this.sign(CHAT_KINDS.set, slot, [["d", slot], ["nonce", nonce], ...tags], "");
+  }
+
+  private sign(kind: number, slot: string, tags: string[][], content: string): NostrEvent {
+    const created_at = Math.max(Math.floor(Date.now() / 1_000), (this.times.get(`${this.key} ${slot}`) ?? 0) + 1);
+    return finalizeEvent({ kind, tags, content, created_at }, this.secret);
+  }
+
+  private seal(to: string, text: string): string {
+    return encrypt(text, getConversationKey(this.secret, to));
+  }
+
+  private open(from: string, sealed: string): string {
+    try {
+      return decrypt(sealed, getConversationKey(this.secret, from));
+    } catch {
+      return "";
+    }
+  }
+}
+
+/** Returns the keys in `p` tags, each once. */
+export const keysIn = (tags: readonly string[][]): string[] =>
+  [...new Set(valuesOf(tags, "p"))].filter((key) => hex32.safeParse(key).success);

@@ -1,0 +1,115 @@
+import { computeAddress, decodeBase64, encodeBase64, hexlify, sha256, toUtf8Bytes, toUtf8String } from "ethers";
+import { ACR, IDENTITY_PATH, PORTAL_PATH } from "../../protocol/api/identity";
+import type { ReadyNetwork } from "../../protocol/api/siteNetwork";
+import { request } from "../transport/fetch";
+import { keyName, returning, type Guest, type KeyStore } from "./guest";
+import { ServerError, ask, type Server } from "./server";
+
+/** The part of a browser's window that a login uses. */
+export interface LoginWindow {
+  readonly location: { readonly href: string; assign(url: string): void };
+  readonly history: { replaceState(data: null, unused: string, url: string): void };
+  readonly localStorage: {
+    getItem(name: string): string | null;
+    setItem(name: string, value: string): void;
+    removeItem(name: string): void;
+  };
+}
+
+export interface LoginOptions {
+  /** The game's number. Its manifest's `redirects` must name this page, without query and fragment. */
+  readonly gameId: number;
+  /** Wei that the game asks for: the sum of all its stakes. The player may give less. Default: free tables only. */
+  readonly budget?: bigint;
+  /** The player is asked again once less than this is left of the budget. Default: 0. */
+  readonly stake?: bigint;
+  /** True asks the player in any case: for new tokens, or for another account. */
+  readonly again?: boolean;
+  /** A value that the ID token repeats, for the game's own server. */
+  readonly nonce?: string;
+  readonly window?: LoginWindow;
+}
+
+export interface Login {
+  /** The player, with a key that can only play this game, within its budget. */
+  readonly guest: Guest;
+  /** The game's part of the browser's storage, for `Table`. */
+  readonly store: KeyStore;
+  /** Tokens for the game's own server, which must verify them. Absent unless the player has just been at the portal. */
+  readonly tokens?: { readonly idToken: string; readonly accessToken: string };
+}
+
+/** A login for which the player is at the portal. */
+interface Pending {
+  readonly state: string;
+  readonly verifier: string;
+  readonly secret: string;
+}
+
+/**
+ * Logs a player in to a game at its own origin; call it whenever the page loads. If the player has no key here, it leaves
+ * for the site's portal and returns undefined. Throws ServerError: `LOGIN_DECLINED`, `LOGIN_FAILED`, `KEY_NOT_GRANTED`.
+ */
+export async function logIn(server: Server, options: LoginOptions): Promise<Login | undefined> {
+  const { gameId, budget = 0n, stake = 0n, nonce, window = globalThis as unknown as LoginWindow } = options;
+  const network = await ask<ReadyNetwork>(server, "/network");
+  const store = storeIn(window, `cos-gamenet:${network.id}:${gameId}:`);
+  const { origin, pathname, searchParams: answer } = new URL(window.location.href);
+  const client = { client_id: `${gameId}`, redirect_uri: origin + pathname };
+  const pending = JSON.parse((await store.get("pending")) ?? "null") as Pending | null;
+
+  if (pending !== null && answer.get("state") === pending.state) {
+    window.history.replaceState(null, "", client.redirect_uri);
+    const { address, ...tokens } = await redeem(server, client, answer, pending.verifier);
+    await store.put(keyName(network, address), pending.secret);
+    await store.put("player", address);
+    await store.remove("pending");
+    const guest = await returning(server, network, address, store);
+    if (guest === undefined) throw new ServerError("KEY_NOT_GRANTED");
+    return { guest, store, tokens };
+  }
+
+  const player = await store.get("player");
+  const guest = player === undefined ? undefined : await returning(server, network, player, store);
+  if (guest !== undefined && guest.budget >= stake && options.again !== true) return { guest, store };
+  // A key that is in use keeps its slot and its seats; so does one whose login was broken off after the grant.
+  const secret = (guest && (await store.get(keyName(network, guest.address)))) ?? pending?.secret ?? random();
+  const next: Pending = { state: random(), verifier: random(), secret };
+  await store.put("pending", JSON.stringify(next));
+  const challenge = encodeBase64(sha256(toUtf8Bytes(next.verifier)));
+  const query = new URLSearchParams({
+    ...{ ...client, response_type: "code", scope: "openid", state: next.state, acr_values: ACR.key },
+    code_challenge: challenge.replaceAll("+", "-").replaceAll("/", "_").replace("=", ""),
+    ...{ code_challenge_method: "S256", key: computeAddress(secret), budget: `${budget}`, ...(nonce && { nonce }) },
+  });
+  window.location.assign(`${server.origin}${PORTAL_PATH}?${query}`);
+  return undefined;
+}
+
+/** Exchanges the portal's code. The ID token comes straight from the issuer, so its signature needs no check here. */
+async function redeem(server: Server, client: object, answer: URLSearchParams, verifier: string) {
+  const [issuer, code] = [server.origin + IDENTITY_PATH, answer.get("code")];
+  if (answer.get("error") === "access_denied") throw new ServerError("LOGIN_DECLINED");
+  try {
+    if (code === null || answer.get("iss") !== issuer) throw new Error(answer.get("error_description") ?? "no code");
+    const form = new URLSearchParams({ ...client, grant_type: "authorization_code", code, code_verifier: verifier });
+    const { status, text } = await request(server.fetcher, `${issuer}/token`, "POST", form);
+    if (status !== 200) throw new Error(text);
+    const { id_token: idToken, access_token: accessToken } = JSON.parse(text) as Record<
+      "id_token" | "access_token",
+      string
+    >;
+    const claims = decodeBase64(`${idToken.split(".")[1]}`.replaceAll("-", "+").replaceAll("_", "/"));
+    return { address: (JSON.parse(toUtf8String(claims)) as { readonly sub: string }).sub, idToken, accessToken };
+  } catch (cause) {
+    throw new ServerError("LOGIN_FAILED", { cause });
+  }
+}
+
+const random = (): string => hexlify(crypto.getRandomValues(new Uint8Array(32)));
+
+const storeIn = ({ localStorage }: LoginWindow, prefix: string): KeyStore => ({
+  get: async (name) => localStorage.getItem(prefix + name) ?? undefined,
+  put: async (name, value) => localStorage.setItem(prefix + name, value),
+  remove: async (name) => localStorage.removeItem(prefix + name),
+});

@@ -1,0 +1,29 @@
+import { z } from "zod";
+import { secureUrl } from "../../protocol/game/manifest";
+import type { StoreLocation } from "../../runtime/sql/sqlEngine";
+
+const text = z.string().min(1);
+const ORIGIN = "give the pages' origin, such as https://play.example";
+
+/** Schema of the service's own settings, documented in `../config.example.yaml`. */
+export const identitySettings = z.strictObject({
+  origin: secureUrl.refine((url) => URL.parse(url)?.origin === url, ORIGIN).optional(),
+  google: z
+    .strictObject({ clientId: text, secretFile: text, issuer: secureUrl.default("https://accounts.google.com") })
+    .optional(),
+  apple: z
+    .strictObject({
+      ...{ clientId: text, teamId: text, keyId: text, secretFile: text },
+      issuer: secureUrl.default("https://appleid.apple.com"),
+    })
+    .optional(),
+});
+
+export interface IdentityConfig extends Readonly<z.output<typeof identitySettings>> {
+  readonly store: StoreLocation;
+  /** Trusted reverse proxies. */
+  readonly proxies: readonly string[];
+  readonly chainId: number;
+  /** URL of the service `files`, which has the games' manifests. */
+  readonly files: string;
+}

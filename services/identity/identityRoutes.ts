@@ -1,0 +1,103 @@
+import type { FastifyInstance, FastifyRequest } from "fastify";
+import * as z from "zod";
+import { IDENTITY_PATH, PROVIDERS } from "../../protocol/api/identity";
+import { clientAddress } from "../../runtime/http/clientAddress";
+import { HttpError, parseRequest } from "../../runtime/http/httpError";
+import { RateLimit } from "../../runtime/http/rateLimit";
+import type { Clock } from "../../runtime/ports";
+import type { Logins } from "./logins";
+import type { OpenIdProvider } from "./openIdProvider";
+import type { Upstreams } from "./upstreams";
+
+/** Limits of one network address, a second and at once: of all requests, and of those that store or ask a provider. */
+const RATES = { requests: [10, 200], writes: [1 / 30, 120] } as const;
+const LIMITS = { bodyLimit: 8_192 } as const;
+const DISCOVERY = "/.well-known/openid-configuration";
+
+const query = z.string().max(2_048);
+const provider = z.enum(PROVIDERS);
+const proof = z.object({ address: z.string(), signature: z.string(), nonce: z.string(), issuedAt: z.int() });
+const answer = z.object({ provider, flow: z.string().length(64), answer: z.string() });
+const loginBody = z.union([z.object({ query, proof }), z.object({ query, bound: answer })], "give query and a proof");
+const accountBody = z.object({
+  proof,
+  end: z.string().optional(),
+  bind: answer.optional(),
+  unbind: provider.optional(),
+});
+
+export interface RouteDeps {
+  /** Returns the parts for the origin at which a request was made. */
+  readonly issuerOf: (
+    request: FastifyRequest,
+  ) => Promise<{ readonly provider: OpenIdProvider; readonly logins: Logins }>;
+  readonly upstreams: Upstreams;
+  /** Called before each request that may store something. */
+  readonly beforeWrite: () => Promise<void>;
+  readonly clock: Clock;
+}
+
+/** Adds the service's routes; `README.md` lists them. All answer in JSON. */
+export function addIdentityRoutes(app: FastifyInstance, { issuerOf, upstreams, beforeWrite, clock }: RouteDeps): void {
+  const [requests, writes] = [new RateLimit(...RATES.requests, clock), new RateLimit(...RATES.writes, clock)];
+  const count = (limit: RateLimit, { ip }: FastifyRequest): void => {
+    if (!limit.allows(clientAddress(ip)))
+      throw new HttpError(429, "RATE_LIMITED", "too many requests from one address: wait");
+  };
+  const countWrite = (request: FastifyRequest): Promise<void> => (count(writes, request), beforeWrite());
+  const post = <Body extends z.ZodType>(
+    name: string,
+    schema: Body,
+    work: (body: z.output<Body>, logins: Logins, request: FastifyRequest) => Promise<object>,
+  ): void =>
+    void app.post(`${IDENTITY_PATH}/${name}`, LIMITS, async (request) => {
+      count(requests, request);
+      return work(parseRequest(schema, request.body), (await issuerOf(request)).logins, request);
+    });
+
+  post("challenge", z.object({ query: query.optional() }), (body, logins, { ip }) => logins.greet(ip, body.query));
+  post("provider", z.object({ provider }), async (body, _logins, request) => {
+    count(writes, request);
+    return upstreams.begin(body.provider);
+  });
+  post("login", loginBody, async (body, logins, request) => {
+    await countWrite(request);
+    const { ip } = request;
+    const redirect =
+      "proof" in body ? logins.byKey(ip, body.query, body.proof) : logins.byProvider(ip, body.query, body.bound);
+    return { redirect: await redirect };
+  });
+  post("account", accountBody, async (body, logins, request) => {
+    // Neighbours at one address must not keep a player from ending something.
+    if (body.bind !== undefined) await countWrite(request);
+    return logins.account(request.ip, body.proof, body);
+  });
+
+  app.addContentTypeParser("application/x-www-form-urlencoded", { parseAs: "string" }, (_request, body, done) =>
+    done(null, body),
+  );
+  const standard = [
+    ["GET", DISCOVERY],
+    ["GET", "/jwks"],
+    ["POST", "/token"],
+    ["GET", "/userinfo"],
+    ["POST", "/userinfo"],
+  ] as const;
+  for (const [method, path] of standard) {
+    const url = IDENTITY_PATH + path;
+    app[method === "GET" ? "get" : "post"](url, LIMITS, async (request, reply) => {
+      count(requests, request);
+      const { "content-type": type, authorization } = request.headers;
+      const given = await (
+        await issuerOf(request)
+      ).provider.call(request.ip, {
+        ...{ method, url: path === DISCOVERY ? path : url },
+        headers: { ...(type && { "content-type": type }), ...(authorization && { authorization }) },
+        ...(typeof request.body === "string" && { payload: request.body }),
+      });
+      // The portal is a page, which cannot post a form to a game.
+      const modes = path === DISCOVERY && { response_modes_supported: ["query"] };
+      return reply.status(given.statusCode).send({ ...given.json<object>(), ...modes });
+    });
+  }
+}

@@ -1,0 +1,156 @@
+import { createHmac, randomBytes, randomUUID, timingSafeEqual } from "node:crypto";
+import { verifyMessage } from "ethers";
+import {
+  ACR,
+  PROOF_SECONDS,
+  demandsKey,
+  loginMessage,
+  type AccountLogins,
+  type Greeting,
+  type LogEntry,
+  type Proof,
+  type ProviderAnswer,
+  type ProviderName,
+} from "../../protocol/api/identity";
+import { clientAddress, subscriberOf } from "../../runtime/http/clientAddress";
+import { HttpError } from "../../runtime/http/httpError";
+import type { Clock } from "../../runtime/ports";
+import type { OpenIdProvider } from "./openIdProvider";
+import type { Records, Secrets } from "./records";
+import type { Upstreams } from "./upstreams";
+
+const DAY_SECONDS = 86_400;
+const LOG_SECONDS = 90 * DAY_SECONDS;
+/** A binding ends when it has not been used for this long. */
+const BINDING_SECONDS = 730 * DAY_SECONDS;
+/** Entries that an account's log keeps. */
+const MOST_ENTRIES = 500;
+/** Hex digits of a nonce's random half, and of its HMAC. */
+const HALF_NONCE = 32;
+
+export interface LoginDeps {
+  readonly origin: string;
+  readonly chainId: number;
+  readonly provider: OpenIdProvider;
+  readonly upstreams: Upstreams;
+  readonly records: Records;
+  readonly secrets: Secrets;
+  readonly clock: Pick<Clock, "now">;
+}
+
+/** A change that an account's owner asks for. */
+export interface AccountChange {
+  /** Id of a login. */
+  readonly end?: string | undefined;
+  readonly bind?: ProviderAnswer | undefined;
+  readonly unbind?: ProviderName | undefined;
+}
+
+interface Binding {
+  readonly provider: ProviderName;
+}
+
+/** The logins, bindings and audit logs of one origin. `visitor` is the network address of a request. */
+export class Logins {
+  constructor(private readonly deps: LoginDeps) {}
+
+  /** Checks a game's request, if one is given, and makes a challenge. It stores nothing. */
+  async greet(visitor: string, query?: string): Promise<Greeting> {
+    const refusal = query === undefined ? undefined : await this.deps.provider.authorize(visitor, query);
+    const issuedAt = this.seconds();
+    const nonce = this.nonceOf(randomBytes(HALF_NONCE / 2).toString("hex"), issuedAt);
+    return { nonce, issuedAt, providers: this.deps.upstreams.names, refusal };
+  }
+
+  /** Logs a player in by a signature, which works once. Returns the game's redirect. Throws `BAD_PROOF`. */
+  async byKey(visitor: string, query: string, proof: Proof): Promise<string> {
+    const address = this.signerOf(proof, query);
+    if (!(await this.deps.records.put("UsedNonce", proof.nonce, {}, { seconds: 2 * PROOF_SECONDS, isNew: true })))
+      throw badProof();
+    return this.logIn(visitor, query, address);
+  }
+
+  /** Logs a player in by a bound account. Returns the game's redirect. Throws `KEY_NEEDED` and `NOT_BOUND`. */
+  async byProvider(visitor: string, query: string, answer: ProviderAnswer): Promise<string> {
+    const { records, upstreams } = this.deps;
+    if (demandsKey(query)) throw new HttpError(400, "KEY_NEEDED", "this game asks for the account's key");
+    const [binding] = await records.find<Binding>("Binding", "id", this.mac(await upstreams.finish(answer)));
+    if (binding === undefined) throw new HttpError(400, "NOT_BOUND", "bind this account on the account's page first");
+    await records.renew("Binding", binding.id, BINDING_SECONDS);
+    return this.logIn(visitor, query, binding.owner, answer.provider);
+  }
+
+  /** Changes and returns what belongs to the signer. The signature works until it expires. Throws `BAD_PROOF`. */
+  async account(visitor: string, proof: Proof, { end, bind, unbind }: AccountChange): Promise<AccountLogins> {
+    const [owner, { records }] = [this.signerOf(proof), this.deps];
+    const grants = () => records.find<{ readonly clientId: string; readonly iat: number }>("Grant", "owner", owner);
+    const bindings = () => records.find<Binding>("Binding", "owner", owner);
+    for (const { id, payload } of (await grants()).filter((grant) => grant.id === end)) {
+      await records.remove("Grant", "id", id);
+      await this.note(visitor, owner, { event: "ended", game: Number(payload.clientId) });
+    }
+    for (const { id } of (await bindings()).filter(({ payload }) => payload.provider === unbind)) {
+      await records.remove("Binding", "id", id);
+      await this.note(visitor, owner, { event: "unbound", provider: unbind });
+    }
+    if (bind !== undefined) {
+      const [subject, { provider }] = [this.mac(await this.deps.upstreams.finish(bind)), bind];
+      const hasOne = (await bindings()).some(({ payload }) => payload.provider === provider);
+      const terms = { seconds: BINDING_SECONDS, owner, isNew: true };
+      if (hasOne || !(await records.put("Binding", subject, { provider }, terms)))
+        throw new HttpError(409, "ALREADY_BOUND", "one of the two accounts is bound already: unbind it first");
+      await this.note(visitor, owner, { event: "bound", provider });
+    }
+    return {
+      logins: (await grants()).map(({ id, payload }) => ({ id, game: Number(payload.clientId), at: payload.iat })),
+      bindings: (await bindings()).map(({ payload }) => payload.provider),
+      log: (await records.find<LogEntry>("Log", "owner", owner)).map(({ payload }) => payload),
+    };
+  }
+
+  private async logIn(visitor: string, query: string, accountId: string, provider?: ProviderName): Promise<string> {
+    const acr = provider === undefined ? ACR.key : ACR.bound;
+    const redirect = await this.deps.provider.authorize(visitor, query, { accountId, acr });
+    if (redirect === undefined) throw new HttpError(503, "IDENTITY_SILENT", "the login failed: try again");
+    const [{ origin, searchParams }, game] = [new URL(redirect), Number(new URLSearchParams(query).get("client_id"))];
+    if (searchParams.has("code")) await this.note(visitor, accountId, { event: "login", game, origin, provider });
+    return redirect;
+  }
+
+  private async note(visitor: string, owner: string, entry: Omit<LogEntry, "at">): Promise<void> {
+    const { records } = this.deps;
+    const writer = this.mac(`writer ${subscriberOf(clientAddress(visitor))}`).slice(0, 8);
+    await records.put("Log", randomUUID(), { at: this.seconds(), ...entry }, { seconds: LOG_SECONDS, owner, writer });
+    for (const { id } of (await records.find("Log", "owner", owner)).slice(MOST_ENTRIES))
+      await records.remove("Log", "id", id);
+  }
+
+  /** Returns the address of a proof that is fresh, and is signed for this origin and this request. */
+  private signerOf(proof: Proof, query?: string): string {
+    const { nonce, issuedAt, address, signature } = proof;
+    try {
+      const expected = this.nonceOf(nonce.slice(0, HALF_NONCE), issuedAt);
+      const isFresh =
+        timingSafeEqual(Buffer.from(nonce), Buffer.from(expected)) && this.seconds() < issuedAt + PROOF_SECONDS;
+      if (isFresh && verifyMessage(loginMessage(this.deps, proof, query), signature) === address) return address;
+    } catch {
+      // A malformed nonce, request or signature.
+    }
+    throw badProof();
+  }
+
+  private nonceOf(random: string, issuedAt: number): string {
+    return random + this.mac(`nonce ${this.deps.origin} ${random} ${issuedAt}`).slice(0, HALF_NONCE);
+  }
+
+  private mac(text: string): string {
+    return createHmac("sha256", this.deps.secrets.mac).update(text).digest("hex");
+  }
+
+  private seconds(): number {
+    return Math.floor(this.deps.clock.now() / 1_000);
+  }
+}
+
+const badProof = (): HttpError =>
+  new HttpError(400, "BAD_PROOF", "the signature is another's, used or expired: sign a new challenge");

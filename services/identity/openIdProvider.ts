@@ -1,0 +1,149 @@
+import fastify, { type InjectOptions, type LightMyRequestResponse } from "fastify";
+import { LRUCache } from "lru-cache";
+import type { Adapter, AdapterPayload, Configuration } from "oidc-provider";
+import { ACR, IDENTITY_PATH, PORTAL_PATH } from "../../protocol/api/identity";
+import { HttpError } from "../../runtime/http/httpError";
+import type { Log } from "../../runtime/log/log";
+import type { Records, Secrets } from "./records";
+
+const TOKEN_SECONDS = 3_600;
+const CODE_SECONDS = 60;
+/** The library's address for a login. Only this file follows it. */
+const INTERACTION = "/interaction/";
+
+type Library = typeof import("oidc-provider");
+
+export interface ProviderDeps {
+  readonly records: Records;
+  readonly secrets: Secrets;
+  readonly log: Log;
+  /** Returns the redirects of a game's manifest, asked in the name of a visitor. */
+  readonly redirectsOf: (game: number, visitor: string) => Promise<readonly string[]>;
+}
+
+export interface OpenIdProvider {
+  /** Sends a visitor's request to the library, within this process. */
+  call(visitor: string, request: InjectOptions): Promise<LightMyRequestResponse>;
+  /**
+   * Runs a game's request, and returns the game's redirect with a code or an error. Without `login` it only checks, and
+   * returns undefined for a good request. Throws `REQUEST_REFUSED` if there is no redirect to trust.
+   */
+  authorize(
+    visitor: string,
+    query: string,
+    login?: { readonly accountId: string; readonly acr: string },
+  ): Promise<string | undefined>;
+}
+
+/** Sets up `oidc-provider` for an origin. Its pages, redirects and cookies never leave this process. */
+export async function openIdProvider(origin: string, deps: ProviderDeps): Promise<OpenIdProvider> {
+  const library = await import("oidc-provider");
+  const provider = new library.Provider(origin + IDENTITY_PATH, configurationOf(library, deps));
+  provider.proxy = true;
+  provider.on("server_error", (_context, error) => deps.log.error({ error }, "request failed"));
+  const [inner, handle] = [fastify(), provider.callback()];
+  inner.addHook("onRequest", (request, reply) => void handle(request.raw, reply.hijack().raw));
+  const { host, protocol } = new URL(origin);
+  const own = { host, "x-forwarded-proto": protocol.slice(0, -1), accept: "application/json" };
+  const call: OpenIdProvider["call"] = (visitor, request) =>
+    inner.inject({ ...request, headers: { ...request.headers, ...own, "x-forwarded-for": visitor } });
+
+  const authorize: OpenIdProvider["authorize"] = async (visitor, query, login) => {
+    const asked = new URLSearchParams(query);
+    if ((asked.get("response_mode") ?? "query") !== "query") throw refused("response_mode must be query");
+    const begun = await call(visitor, { url: `${PORTAL_PATH}?${asked}` });
+    const next = locationOf(begun);
+    if (!next.startsWith(INTERACTION)) return next;
+    const interaction = await provider.Interaction.find(next.slice(INTERACTION.length));
+    if (interaction === undefined || login === undefined) return void (await interaction?.destroy());
+    const grant = new provider.Grant({ accountId: login.accountId, clientId: `${interaction.params.client_id}` });
+    grant.addOIDCScope("openid");
+    interaction.result = { login, consent: { grantId: await grant.save() } };
+    await interaction.persist();
+    const cookie = begun.cookies.map(({ name, value }) => `${name}=${value}`).join("; ");
+    const end = locationOf(await call(visitor, { url: `${PORTAL_PATH}/${interaction.uid}`, headers: { cookie } }));
+    if (!end.startsWith(INTERACTION)) return end;
+    await grant.destroy();
+    throw refused("the game asks for another account");
+  };
+  return { call, authorize };
+}
+
+const refused = (reason: string): HttpError => new HttpError(400, "REQUEST_REFUSED", reason);
+
+function locationOf(answer: LightMyRequestResponse): string {
+  if (answer.headers.location !== undefined) return answer.headers.location;
+  if (answer.statusCode >= 500) throw new HttpError(503, "IDENTITY_SILENT", "the login failed: try again");
+  throw refused(answer.json<{ readonly error_description: string }>().error_description);
+}
+
+function configurationOf(library: Library, deps: ProviderDeps): Configuration {
+  const off = { enabled: false };
+  return {
+    adapter: adapters(library, deps),
+    jwks: { keys: [deps.secrets.signing as never] },
+    routes: {
+      authorization: PORTAL_PATH,
+      ...Object.fromEntries(["token", "userinfo", "jwks"].map((name) => [name, `${IDENTITY_PATH}/${name}`])),
+    },
+    ...{ responseTypes: ["code"], scopes: ["openid"], clientAuthMethods: ["none"], acrValues: Object.values(ACR) },
+    claims: { openid: ["sub", "acr"] },
+    allowOmittingSingleRegisteredRedirectUri: false,
+    features: {
+      ...{ devInteractions: off, dPoP: off, pushedAuthorizationRequests: off },
+      ...{ resourceIndicators: off, rpInitiatedLogout: off },
+    },
+    ttl: {
+      ...{ AccessToken: TOKEN_SECONDS, IdToken: TOKEN_SECONDS, Grant: TOKEN_SECONDS + CODE_SECONDS },
+      ...{ AuthorizationCode: CODE_SECONDS, Interaction: CODE_SECONDS, Session: CODE_SECONDS },
+    },
+    interactions: { url: (_context, { uid }) => INTERACTION + uid },
+    findAccount: (_context, sub) => ({ accountId: sub, claims: () => ({ sub }) }),
+    expiresWithSession: () => false,
+    renderError: (context, error) => void (context.body = error),
+  };
+}
+
+/** The library's stores. It keeps no session, and an interaction only within one call of `authorize`. */
+function adapters({ Provider, errors }: Library, { records, redirectsOf }: ProviderDeps): (kind: string) => Adapter {
+  const nothing = async (): Promise<undefined> => undefined;
+  const none: Adapter = {
+    ...{ upsert: nothing, find: nothing, findByUid: nothing, findByUserCode: nothing },
+    ...{ consume: nothing, destroy: nothing, revokeByGrantId: nothing },
+  };
+  const running = new LRUCache<string, AdapterPayload>({ max: 1_000 });
+  const special: Readonly<Record<string, Partial<Adapter>>> = {
+    Session: {},
+    Interaction: {
+      upsert: async (id, payload) => void running.set(id, payload),
+      find: async (id) => running.get(id),
+      destroy: async (id) => void running.delete(id),
+    },
+    Client: {
+      async find(id) {
+        const visitor = Provider.ctx?.get("x-forwarded-for") ?? "";
+        const redirects = /^[1-9]\d{0,8}$/.test(id) ? await redirectsOf(Number(id), visitor) : [];
+        if (redirects.length === 0) return undefined;
+        return { client_id: id, redirect_uris: [...redirects], token_endpoint_auth_method: "none" };
+      },
+    },
+  };
+  const stored = (kind: string): Partial<Adapter> => ({
+    async upsert(id, payload, seconds = TOKEN_SECONDS) {
+      await records.put(kind, id, payload, { seconds, owner: payload.accountId ?? "", login: payload.grantId ?? "" });
+    },
+    async find(id) {
+      const [found] = await records.find<AdapterPayload>(kind, "id", id);
+      const isUsed = kind === "AuthorizationCode" && (await records.find("UsedCode", "id", id)).length > 0;
+      return found && { ...found.payload, ...(isUsed && { consumed: true }) };
+    },
+    // The library checks before it consumes, so two requests at once could both pass.
+    async consume(id) {
+      if (await records.put("UsedCode", id, {}, { seconds: 2 * CODE_SECONDS, isNew: true })) return;
+      throw new errors.InvalidGrant("authorization code already consumed");
+    },
+    destroy: (id) => records.remove(kind, "id", id),
+    revokeByGrantId: (login) => records.remove(kind, "login", login),
+  });
+  return (kind) => ({ ...none, ...(special[kind] ?? stored(kind)) });
+}

@@ -1,0 +1,133 @@
+import { generateKeyPair, randomBytes, type JsonWebKey } from "node:crypto";
+import { promisify } from "node:util";
+import { sql, type Kysely } from "kysely";
+import type { Clock } from "../../runtime/ports";
+import type { SqlEngine } from "../../runtime/sql/sqlEngine";
+
+/** Arbitrary constant of this program; PostgreSQL only. */
+const ADVISORY_LOCK = 7_117_038n;
+/** Writers whose entries one sweep may trim. */
+const TRIMMED_WRITERS = 1_000;
+
+/** The columns by which records are found beside their ids. */
+interface Marks {
+  /** The account's address. */
+  owner: string;
+  /** Id of the login that a code or a token belongs to. */
+  login: string;
+  /** Keyed hash of the network address that caused an entry of the log. */
+  writer: string;
+}
+
+export interface IdentityTables {
+  identity_secrets: { id: bigint; secrets: string };
+  /** `payload` is JSON; `expires` is a Unix millisecond. */
+  identity_records: Marks & { origin: string; kind: string; id: string; payload: string; expires: bigint };
+}
+export type IdentityDb = Kysely<IdentityTables>;
+
+const STATEMENTS = [
+  "table if not exists identity_secrets (id bigint primary key, secrets text not null)",
+  `table if not exists identity_records (origin text, kind text, id text, payload text not null, expires bigint not null,
+    owner text not null, login text not null, writer text not null, primary key (origin, kind, id))`,
+  ...["owner", "login", "expires"].map((it) => `index if not exists identity_${it} on identity_records (${it})`),
+  "index if not exists identity_writer on identity_records (kind, writer, expires)",
+];
+
+export interface Secrets {
+  /** Key of all HMACs, in hex. */
+  readonly mac: string;
+  /** RSA key that signs ID tokens. */
+  readonly signing: JsonWebKey;
+}
+
+/** Creates the tables and the secrets if they are missing. Processes that do so at once get the same secrets. */
+export function openTables({ db, kind }: SqlEngine<IdentityTables>): Promise<Secrets> {
+  return db.transaction().execute(async (tx) => {
+    if (kind === "postgres") await sql`select pg_advisory_xact_lock(${ADVISORY_LOCK})`.execute(tx);
+    for (const statement of STATEMENTS) await sql.raw(`create ${statement}`).execute(tx);
+    const kept = await tx.selectFrom("identity_secrets").select("secrets").executeTakeFirst();
+    if (kept !== undefined) return JSON.parse(kept.secrets) as Secrets;
+    const { privateKey } = await promisify(generateKeyPair)("rsa", { modulusLength: 2_048 });
+    const made = { mac: randomBytes(32).toString("hex"), signing: privateKey.export({ format: "jwk" }) };
+    await tx
+      .insertInto("identity_secrets")
+      .values({ id: 1n, secrets: JSON.stringify(made) })
+      .execute();
+    return made;
+  });
+}
+
+/** The expiring records of one origin. A request with another `Host` header reaches none of them. */
+export class Records {
+  constructor(
+    private readonly db: IdentityDb,
+    private readonly origin: string,
+    private readonly clock: Pick<Clock, "now">,
+  ) {}
+
+  /** Writes a record. With `isNew` it leaves a live one as it is, and returns false. */
+  async put(
+    kind: string,
+    id: string,
+    payload: object,
+    { seconds, isNew = false, ...marks }: Partial<Marks> & { readonly seconds: number; readonly isNew?: boolean },
+  ): Promise<boolean> {
+    const now = BigInt(this.clock.now());
+    const expires = now + BigInt(1_000 * seconds);
+    const values = { owner: "", login: "", writer: "", ...marks, payload: JSON.stringify(payload), expires };
+    const written = await this.db
+      .insertInto("identity_records")
+      .values({ origin: this.origin, kind, id, ...values })
+      .onConflict((conflict) => {
+        const update = conflict.columns(["origin", "kind", "id"]).doUpdateSet(values);
+        return isNew ? update.where("identity_records.expires", "<=", now) : update;
+      })
+      .returning("id")
+      .execute();
+    return written.length > 0;
+  }
+
+  /** Returns the live records with an id or an owner, the last to expire first. */
+  async find<Payload>(kind: string, by: "id" | "owner", value: string) {
+    const rows = await this.db
+      .selectFrom("identity_records")
+      .select(["id", "owner", "payload"])
+      .where((where) => where.and({ origin: this.origin, kind, [by]: value }))
+      .where("expires", ">", BigInt(this.clock.now()))
+      .orderBy("expires", "desc")
+      .execute();
+    return rows.map((row) => ({ ...row, payload: JSON.parse(row.payload) as Payload }));
+  }
+
+  /** Extends a record's life, unless it has been removed meanwhile. */
+  async renew(kind: string, id: string, seconds: number): Promise<void> {
+    const all = this.db.updateTable("identity_records").set({ expires: BigInt(this.clock.now() + 1_000 * seconds) });
+    await all.where((where) => where.and({ origin: this.origin, kind, id })).execute();
+  }
+
+  async remove(kind: string, by: "id" | "login", value: string): Promise<void> {
+    const all = this.db.deleteFrom("identity_records");
+    await all.where((where) => where.and({ origin: this.origin, kind, [by]: value })).execute();
+  }
+}
+
+/** Deletes expired records. Above `most` entries of the log, the heaviest writers lose their oldest. */
+export async function sweep(db: IdentityDb, now: number, most: number): Promise<void> {
+  await db.deleteFrom("identity_records").where("expires", "<=", BigInt(now)).execute();
+  const log = db.selectFrom("identity_records").where("kind", "=", "Log");
+  const counted = log.select((each) => each.fn.countAll<bigint>().as("entries"));
+  let excess = Number((await counted.executeTakeFirstOrThrow()).entries) - most;
+  if (excess <= 0) return;
+  const writers = counted.select("writer").groupBy("writer").orderBy("entries", "desc").limit(TRIMMED_WRITERS);
+  const heaviest = await writers.execute();
+  const level = Math.floor(Number(heaviest[0]?.entries) / 2);
+  for (const { writer, entries } of heaviest) {
+    const count = Number(entries) - level;
+    if (excess <= 0 || count <= 0) return;
+    const oldest = log.select("id").where("writer", "=", writer).orderBy("expires").limit(count);
+    const own = db.deleteFrom("identity_records").where("kind", "=", "Log").where("writer", "=", writer);
+    await own.where("id", "in", oldest).execute();
+    excess -= count;
+  }
+}

@@ -1,0 +1,93 @@
+import { once } from "node:events";
+import type { FastifyRequest } from "fastify";
+import { LRUCache } from "lru-cache";
+import type { HostedGame } from "../../protocol/api/hostedGames";
+import { createHttpApi } from "../../runtime/http/httpApi";
+import { HttpError } from "../../runtime/http/httpError";
+import { listen, type Listening } from "../../runtime/http/listen";
+import { RateLimit } from "../../runtime/http/rateLimit";
+import type { Started } from "../../runtime/lifecycle";
+import type { Log } from "../../runtime/log/log";
+import type { Clock } from "../../runtime/ports";
+import { openPostgres } from "../../runtime/sql/postgres";
+import { openSqlite } from "../../runtime/sql/sqlite";
+import type { SqlEngine, StoreLocation } from "../../runtime/sql/sqlEngine";
+import { systemClock } from "../../runtime/systemClock";
+import { ask, type Server, type ServerError } from "../../sdk/site/server";
+import type { IdentityConfig } from "./identityConfig";
+import { addIdentityRoutes, type RouteDeps } from "./identityRoutes";
+import { Logins } from "./logins";
+import { openIdProvider } from "./openIdProvider";
+import { Records, openTables, sweep, type IdentityTables } from "./records";
+import { Upstreams } from "./upstreams";
+
+/** Entries of all audit logs together. */
+const MOST_ENTRIES = 1_000_000;
+const SWEEPS_PER_SECOND = 1 / 60;
+const CACHED_ORIGINS = 8;
+
+/** Serves the OpenID provider. Its libraries are loaded by the first request. Throws CONFIG_INVALID. */
+export async function startIdentity(
+  config: IdentityConfig & Listening,
+  log: Log,
+  clock: Clock = systemClock,
+): Promise<Started> {
+  const upstreams = new Upstreams(config, clock, log);
+  const [engine, app] = [openStore(config.store, log), createHttpApi(config.proxies, log)];
+  const closables = [
+    { name: "identity", close: () => app.close() },
+    { name: "store", close: () => engine.close() },
+  ];
+  try {
+    const secrets = await openTables(engine);
+    const issuers = new LRUCache<string, Awaited<ReturnType<RouteDeps["issuerOf"]>>>({
+      max: CACHED_ORIGINS,
+      async fetchMethod(origin) {
+        const records = new Records(engine.db, origin, clock);
+        const provider = await openIdProvider(origin, {
+          records,
+          secrets,
+          log,
+          redirectsOf: redirectsAt(config.files),
+        });
+        const logins = new Logins({ origin, chainId: config.chainId, provider, upstreams, records, secrets, clock });
+        return { provider, logins };
+      },
+    });
+    const sweeps = new RateLimit(SWEEPS_PER_SECOND, 1, clock);
+    app.get("/health", async () => ({ alive: true }));
+    addIdentityRoutes(app, {
+      ...{ upstreams, clock },
+      issuerOf: (request) => issuers.forceFetch(config.origin ?? originOf(request)),
+      beforeWrite: async () => (sweeps.allows("") ? sweep(engine.db, clock.now(), MOST_ENTRIES) : undefined),
+    });
+    const address = await listen(app, config, "identity.port");
+    return { address, parts: [async (signal) => signal.aborted || once(signal, "abort")], closables };
+  } catch (error) {
+    for (const { close } of closables) await close();
+    throw error;
+  }
+}
+
+function openStore(store: StoreLocation, log: Log): SqlEngine<IdentityTables> {
+  if ("sqlite" in store) return openSqlite(store.sqlite);
+  return openPostgres(store.postgres, (error) => log.warn({ error }, "store connection failed"));
+}
+
+/** Returns the origin that a request names. Only this machine's own names can do without TLS. */
+function originOf({ host, protocol }: FastifyRequest): string {
+  const isPlain = protocol === "http" && /^(localhost|127\.0\.0\.1)(:|$)/.test(host);
+  const url = /^[\w.:-]{1,200}$/.test(host) ? URL.parse(`${isPlain ? "http" : "https"}://${host}`) : null;
+  if (url === null) throw new HttpError(400, "BAD_REQUEST", "the header Host has no host name");
+  return url.origin;
+}
+
+const redirectsAt =
+  (origin: string) =>
+  (game: number, visitor: string): Promise<readonly string[]> => {
+    const fetcher: Server["fetcher"] = (url, init) => fetch(url, { ...init, headers: { "x-forwarded-for": visitor } });
+    return ask<HostedGame>({ origin, fetcher }, `/games/${game}`).then(
+      ({ manifest }) => manifest.redirects ?? [],
+      (error: ServerError) => (error.code === "UNKNOWN" ? [] : Promise.reject(error)),
+    );
+  };

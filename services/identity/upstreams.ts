@@ -1,0 +1,111 @@
+import { createHash, createPrivateKey, randomBytes, sign } from "node:crypto";
+import { readFileSync } from "node:fs";
+import type { Configuration } from "openid-client";
+import { PROVIDERS, RETURN_PATH, type ProviderAnswer, type ProviderName } from "../../protocol/api/identity";
+import { refuse } from "../../runtime/config/settings";
+import { HttpError } from "../../runtime/http/httpError";
+import type { Log } from "../../runtime/log/log";
+import type { Clock } from "../../runtime/ports";
+import type { IdentityConfig } from "./identityConfig";
+
+const TIMEOUT_SECONDS = 8;
+const APPLE_SECRET_SECONDS = 300;
+
+type Settings = Pick<IdentityConfig, "origin" | ProviderName>;
+
+/** Client of Google and Apple. It stores nothing: state, nonce and verifier follow from a secret of the browser. */
+export class Upstreams {
+  readonly names: readonly ProviderName[];
+  private readonly secrets = new Map<ProviderName, () => string>();
+  private readonly discovered = new Map<ProviderName, Configuration>();
+
+  /** Reads the secrets' files. Throws CONFIG_INVALID. */
+  constructor(
+    private readonly config: Settings,
+    private readonly clock: Pick<Clock, "now">,
+    private readonly log: Log,
+  ) {
+    this.names = PROVIDERS.filter((name) => config[name] !== undefined);
+    for (const name of this.names) {
+      try {
+        const secret = readFileSync(config[name]?.secretFile ?? "", "utf8").trim();
+        this.secrets.set(name, name === "apple" ? this.appleSecrets(secret) : () => secret);
+      } catch (error) {
+        throw refuse([`identity.${name}.secretFile: give the file of its secret (${(error as Error).message})`]);
+      }
+    }
+  }
+
+  /** Begins a login: returns the provider's address, and the secret that the browser keeps meanwhile. */
+  begin(name: ProviderName): Promise<{ readonly url: string; readonly flow: string }> {
+    const flow = randomBytes(32).toString("hex");
+    return this.using(name, async (client, found) => {
+      const pkce = { code_challenge: derived(flow), code_challenge_method: "S256" };
+      const url = client.buildAuthorizationUrl(found, {
+        ...{ redirect_uri: this.config.origin + RETURN_PATH, scope: "openid" },
+        ...{ state: derived(`state ${flow}`), nonce: derived(`nonce ${flow}`) },
+        ...(name === "apple" ? { response_mode: "form_post" } : pkce),
+      });
+      return { url: url.href, flow };
+    });
+  }
+
+  /** Redeems a provider's answer, and returns its issuer and subject as one text. Throws `PROVIDER_REFUSED`. */
+  finish({ provider, flow, answer }: ProviderAnswer): Promise<string> {
+    return this.using(provider, async (client, found) => {
+      const back = new URL(`${this.config.origin}${RETURN_PATH}?${new URLSearchParams(answer)}`);
+      const tokens = await client.authorizationCodeGrant(found, back, {
+        ...{ expectedState: derived(`state ${flow}`), expectedNonce: derived(`nonce ${flow}`) },
+        ...(provider !== "apple" && { pkceCodeVerifier: flow }),
+      });
+      const { iss, sub } = tokens.claims() as { readonly iss: string; readonly sub: string };
+      return `${iss} ${sub}`;
+    });
+  }
+
+  private async using<Value>(
+    name: ProviderName,
+    work: (client: typeof import("openid-client"), found: Configuration) => Promise<Value>,
+  ): Promise<Value> {
+    const [settings, secret] = [this.config[name], this.secrets.get(name)];
+    if (settings === undefined || secret === undefined)
+      throw new HttpError(400, "PROVIDER_REFUSED", `this site has no login by ${name}`);
+    const client = await import("openid-client");
+    try {
+      const issuer = new URL(settings.issuer);
+      const found =
+        this.discovered.get(name) ??
+        (await client.discovery(issuer, settings.clientId, {}, (...all) => client.ClientSecretPost(secret())(...all), {
+          timeout: TIMEOUT_SECONDS,
+          // The settings allow HTTP only within this machine.
+          execute: issuer.protocol === "http:" ? [client.allowInsecureRequests] : [],
+        }));
+      this.discovered.set(name, found);
+      return await work(client, found);
+    } catch (error) {
+      const { message, error: code } = error as Error & { readonly error?: string };
+      this.log.warn({ provider: name, reason: `${message} ${code ?? ""}`.slice(0, 200) }, "provider's login failed");
+      throw new HttpError(400, "PROVIDER_REFUSED", `${name} has not confirmed the login: begin again`);
+    }
+  }
+
+  /** Apple's client secret is a short-lived JWT that the site signs with its key. */
+  private appleSecrets(pem: string): () => string {
+    const [key, apple] = [createPrivateKey(pem), this.config.apple as NonNullable<Settings["apple"]>];
+    return () => {
+      const iat = Math.floor(this.clock.now() / 1_000);
+      const claims = {
+        iss: apple.teamId,
+        sub: apple.clientId,
+        aud: apple.issuer,
+        iat,
+        exp: iat + APPLE_SECRET_SECONDS,
+      };
+      const parts = [{ alg: "ES256", kid: apple.keyId }, claims];
+      const signed = parts.map((part) => Buffer.from(JSON.stringify(part)).toString("base64url")).join(".");
+      return `${signed}.${sign("sha256", Buffer.from(signed), { key, dsaEncoding: "ieee-p1363" }).toString("base64url")}`;
+    };
+  }
+}
+
+const derived = (text: string): string => createHash("sha256").update(text).digest("base64url");

@@ -1,0 +1,73 @@
+import { Wallet } from "ethers";
+import type { Page } from "../../protocol/api/indexApi";
+import type { IndexedPlan } from "../../protocol/api/savingsApi";
+import { ChainAccess } from "../../relayer/app/chainAccess";
+import { Store } from "../../relayer/store/store";
+import { lockStore } from "../../relayer/store/storeLock";
+import { repeat } from "../../runtime/async/loop";
+import { loadPrivateKey } from "../../runtime/config/keystore";
+import { createHttpApi } from "../../runtime/http/httpApi";
+import { answerText, httpRequest } from "../../runtime/http/httpRequest";
+import { listen } from "../../runtime/http/listen";
+import type { Closable, Started } from "../../runtime/lifecycle";
+import type { Log } from "../../runtime/log/log";
+import type { Clock } from "../../runtime/ports";
+import { NonceSender } from "../../runtime/sender/sender";
+import { systemClock as clock } from "../../runtime/systemClock";
+import { openBarredSafes } from "./barredSafes";
+import { Keeper, type KeeperDeps } from "./keeper";
+import type { KeeperConfig } from "./keeperConfig";
+
+/** Pause between two rounds. */
+const ROUND_MS = 15_000;
+const INDEX = { timeoutMs: 10_000, mostBytes: 1_000_000, pageMs: 200 } as const;
+
+/** Starts the keeper, and serves `/health`. */
+export async function startKeeper(config: KeeperConfig, log: Log): Promise<Started> {
+  const closables: Closable[] = [];
+  try {
+    const deps = await openKeeper(config, log, clock, closables);
+    const keeper = new Keeper(deps);
+    const api = createHttpApi([], log).get("/health", async () => ({ alive: true }));
+    closables.unshift({ name: "api", close: () => api.close() });
+    const onError = (error: unknown): void => log.warn({ error }, "due plans not run");
+    const step = async (signal: AbortSignal): Promise<void> => {
+      await clock.sleep(ROUND_MS, signal);
+      await keeper.round(await deps.sender.recover(signal));
+    };
+    const parts = [(signal: AbortSignal) => repeat(step, { clock, maxBackoffMs: 4 * ROUND_MS, onError }, signal)];
+    return { address: await listen(api, config, "keeper.port"), parts, closables };
+  } catch (error) {
+    for (const { close } of closables) await close();
+    throw error;
+  }
+}
+
+/** Opens a keeper's key, store and endpoints. @param closables Receives what is open, in the order of closing. */
+export async function openKeeper(config: KeeperConfig, log: Log, clock: Clock, closables: Closable[]) {
+  const { chain, module, sqlite } = config;
+  const warn = (message: string, context: object): void => log.warn(context, message);
+  const signer = new Wallet(await loadPrivateKey(config.sender, { prompt: undefined, warn }));
+  const lock = lockStore({ sqlite });
+  closables.unshift({ name: "store lock", close: async () => lock?.release() });
+  const store = await Store.open({ sqlite });
+  closables.unshift({ name: "store", close: () => store.close() });
+  const sender = new NonceSender({
+    ...{ chainId: chain.chainId, endpoints: chain.endpoints, timeoutMs: chain.requestTimeoutMs, pollMs: chain.pollMs },
+    ...{ signer, store: store.transactions, clock },
+    fees: { minGasPrice: chain.minGasPrice, maxGasPrice: chain.maxGasPrice },
+    observe: (event) => "alert" in event && log.error(event, "transaction needs the operator"),
+  });
+  const duePlans: KeeperDeps["duePlans"] = async (before, signal) => {
+    // The index limits the requests of one address.
+    if (before !== undefined) await clock.sleep(INDEX.pageMs, signal);
+    const url = new URL(`/api/plans?limit=100${before === undefined ? "" : `&before=${before}`}`, config.index);
+    const answer = await httpRequest(url, AbortSignal.any([signal, AbortSignal.timeout(INDEX.timeoutMs)]));
+    const text = await answerText(answer, INDEX.mostBytes);
+    if (answer.status !== 200) throw new Error(`the index answers ${answer.status}: ${text}`);
+    return JSON.parse(text) as Page<IndexedPlan>;
+  };
+  const access = new ChainAccess(chain);
+  const barred = await openBarredSafes(store);
+  return { module, duePlans, request: access.request.bind(access), sender, barred, clock, log } satisfies KeeperDeps;
+}

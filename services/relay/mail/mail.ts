@@ -1,0 +1,235 @@
+import { matchFilter } from "nostr-tools/filter";
+import { verifyEvent } from "nostr-tools/pure";
+import { CHAT_KINDS, CHAT_LIMITS, FRIENDS, friendMark, isTeam, valuesOf } from "../../../protocol/people/chat";
+import type { ChatRealm, FriendState } from "../../../protocol/people/chat";
+import { hex32, tagOf, type NostrEvent } from "../../../protocol/world/relay";
+import { RateLimit } from "../../../runtime/http/rateLimit";
+import type { Clock } from "../../../runtime/ports";
+import type { SqlBell } from "../../../runtime/sql/sqlEngine";
+import { accountOf } from "../../../sdk/chat/profile";
+import type { MailFilter, MailStore, Stored } from "./mailStore";
+
+const { profile, wrap, relays, blocked, set } = CHAT_KINDS;
+export const STORED_KINDS: readonly number[] = [profile, wrap, relays, blocked, set];
+/** Bytes of the stored events in one answer: half of what a connection may leave unread. */
+const ANSWER_BYTES = 131_072;
+/** Least bytes that a read or a write counts as, and most kinds in the filters of a subscription. */
+const [LEAST_BYTES, MOST_LOOKUPS] = [2_048, 8];
+/** Seconds by which a profile may be ahead of the relay's clock. A later one could never be replaced. */
+const AHEAD_SECONDS = 86_400;
+const LIMITED = "rate-limited: too many stored events: wait";
+const FAILED = "error: the relay's database or sequencer does not answer: try again";
+const REFUSALS = {
+  old: "invalid: the relay has a newer event in this place: read it first",
+  full: "blocked: the recipient keeps no more messages of strangers: ask it to add you",
+} as const;
+
+/** A connection that has proved a key. */
+export interface Reader {
+  readonly key: string;
+  readonly source: string;
+  readonly subscriptions: ReadonlyMap<string, readonly MailFilter[]>;
+  send(text: string): void;
+}
+
+export interface MailDeps {
+  readonly store: MailStore;
+  readonly realm: ChatRealm;
+  readonly connectionsPerAddress: number;
+  readonly clock: Pick<Clock, "monotonic" | "now">;
+  readonly bell?: SqlBell | undefined;
+  /** True if an address has an account on layer 2. */
+  hasAccount(address: string): Promise<boolean>;
+  onError(error: unknown): void;
+}
+
+/** The stored part of a relay: it checks writes, hands events to their readers, and tells friends who is online. */
+export class Mail {
+  private readonly readersOf = new Map<string, Set<Reader>>();
+  /** The keys that each connection watches, with the state that it was last told. */
+  private readonly watched = new Map<Reader, Map<string, FriendState | undefined>>();
+  private readonly limits: Readonly<Record<"pairs" | "senders" | "written" | "read", RateLimit>>;
+  /** News go out in their order. */
+  private turn: Promise<void> = Promise.resolve();
+  private isPolling = false;
+  private isClosed = false;
+
+  /** @param last Number of the last event that was stored before this process started. */
+  constructor(
+    private readonly deps: MailDeps,
+    private last: number,
+  ) {
+    const [{ clock, connectionsPerAddress: share }, { perMinute, members }] = [deps, CHAT_LIMITS];
+    this.limits = {
+      pairs: new RateLimit(perMinute / 60, perMinute, clock),
+      senders: new RateLimit((members * perMinute) / 60, members * perMinute, clock),
+      written: new RateLimit(32 * share, 524_288 * share, clock),
+      read: new RateLimit(16_384 * share, 1_048_576 * share, clock),
+    };
+    deps.bell?.listen(() => void this.poll());
+  }
+
+  join(reader: Reader): void {
+    this.readersOf.set(reader.key, (this.readersOf.get(reader.key) ?? new Set<Reader>()).add(reader));
+    this.announce(reader.key);
+  }
+
+  leave(reader: Reader): void {
+    this.watched.delete(reader);
+    this.readersOf.get(reader.key)?.delete(reader);
+    if (this.readersOf.get(reader.key)?.size === 0) this.readersOf.delete(reader.key);
+    this.announce(reader.key);
+  }
+
+  /** Stores an event. Returns the reason for a refusal, if any. */
+  async write(writer: Reader, event: NostrEvent): Promise<string | undefined> {
+    const [{ store, bell }, { pairs, senders, written }] = [this.deps, this.limits];
+    const bytes = Buffer.byteLength(JSON.stringify(event));
+    const fault = faultOf(writer.key, event, bytes);
+    if (fault !== undefined) return fault;
+    const to = event.kind === wrap ? tagOf(event, "p") : "lists";
+    if (!pairs.allows(`${writer.key} ${to}`) || !senders.allows(writer.key)) return LIMITED;
+    if (!written.allows(writer.source, Math.max(bytes, LEAST_BYTES))) return LIMITED;
+    if (!verifyEvent(event)) return "invalid: the signature is wrong";
+    try {
+      const refusal = await (event.kind === profile ? this.checkProfile(event) : this.checkKeys(writer, event));
+      if (refusal !== undefined) return refusal;
+      const outcome = await store.write(writer.key, event);
+      if (outcome === "old" || outcome === "full") return REFUSALS[outcome];
+    } catch (error) {
+      this.deps.onError(error);
+      return FAILED;
+    }
+    bell?.ring();
+    await this.poll();
+    return undefined;
+  }
+
+  /** Sends the stored events of a new subscription, of the kinds that it names. Returns the reason for a refusal, if any. */
+  async read(reader: Reader, subscription: string, filters: readonly MailFilter[]): Promise<string | undefined> {
+    const lookups = filters.flatMap((filter) =>
+      STORED_KINDS.filter((kind) => filter.limit !== 0 && filter.kinds?.includes(kind)).map((kind) => ({
+        kind,
+        filter,
+      })),
+    );
+    if (lookups.length === 0) return undefined;
+    if (lookups.length > MOST_LOOKUPS) return "restricted: ask for fewer kinds at once";
+    if (!this.limits.read.allows(reader.source, lookups.length * LEAST_BYTES)) return LIMITED;
+    let left = ANSWER_BYTES;
+    try {
+      for (const { kind, filter } of lookups) {
+        for (const stored of await this.deps.store.find(reader.key, kind, filter)) {
+          this.limits.read.charge(reader.source, stored.bytes);
+          if (matchFilter(filter, stored.event) && (left -= stored.bytes) >= 0)
+            hand(reader, subscription, filter, stored);
+        }
+      }
+      return undefined;
+    } catch (error) {
+      this.deps.onError(error);
+      return FAILED;
+    }
+  }
+
+  /** Tells a connection the state of these keys, now and whenever one changes. */
+  async watch(reader: Reader, keys: readonly string[]): Promise<void> {
+    this.watched.set(reader, new Map(keys.map((key) => [key, undefined])));
+    this.limits.read.charge(reader.source, keys.length * LEAST_BYTES);
+    await this.inTurn(() => this.tellStates([reader], keys));
+  }
+
+  /** Ends the news, and resolves once none of them needs the database. */
+  close(): Promise<void> {
+    this.isClosed = true;
+    return this.turn;
+  }
+
+  private async checkProfile(event: NostrEvent): Promise<string | undefined> {
+    const account = accountOf(event, this.deps.realm);
+    if (account === undefined) return "invalid: a profile needs an i tag with its account's signature";
+    if (event.created_at > this.deps.clock.now() / 1_000 + AHEAD_SECONDS) return "invalid: set this device's clock";
+    return (await this.deps.hasAccount(account)) ? undefined : "restricted: open an account on layer 2 first";
+  }
+
+  private async checkKeys({ key }: Reader, event: NostrEvent): Promise<string | undefined> {
+    const { store } = this.deps;
+    if (!(await store.hasProfile(key))) return "restricted: bind this key to an account by a profile first";
+    if (event.kind !== wrap || (await store.hasProfile(tagOf(event, "p") as string))) return undefined;
+    return "mute: the recipient has no profile here";
+  }
+
+  /** Hands out what any process has stored since the last poll. */
+  private poll(): Promise<void> {
+    if (this.isPolling) return this.turn;
+    this.isPolling = true;
+    return this.inTurn(async () => {
+      this.isPolling = false;
+      for (let news; (news = await this.deps.store.after(this.last)).length > 0;) {
+        for (const stored of news) this.deliver(stored);
+      }
+    });
+  }
+
+  private deliver(stored: Stored): void {
+    const { event } = stored;
+    this.last = stored.number;
+    const named = event.kind === wrap || isTeam(event) ? valuesOf(event.tags, "p") : [];
+    for (const key of new Set(event.kind === wrap ? named : [event.pubkey, ...named])) {
+      for (const reader of this.readersOf.get(key) ?? []) {
+        for (const [subscription, filters] of reader.subscriptions) {
+          const filter = filters.find((each) => each.kinds?.includes(event.kind) && matchFilter(each, event));
+          if (filter !== undefined) hand(reader, subscription, filter, stored);
+        }
+      }
+    }
+    if (event.kind === set && !isTeam(event)) this.announce(event.pubkey);
+  }
+
+  private announce(key: string): void {
+    const watchers = [...this.watched].flatMap(([reader, keys]) => (keys.has(key) ? [reader] : []));
+    if (watchers.length > 0) void this.inTurn(() => this.tellStates(watchers, [key]));
+  }
+
+  /** Sends only changes, so that a stranger learns nothing from the time of a frame. */
+  private async tellStates(watchers: readonly Reader[], keys: readonly string[]): Promise<void> {
+    const marks = await this.deps.store.marksOf(keys);
+    for (const watcher of watchers) {
+      const told = this.watched.get(watcher);
+      const stateOf = (key: string): FriendState => {
+        if (!marks.get(key)?.includes(friendMark(key, watcher.key))) return "none";
+        return this.readersOf.has(key) ? "online" : "offline";
+      };
+      const states = keys.map((key) => [key, stateOf(key)] as const);
+      const news = states.filter(([key, state]) => told?.has(key) && told.get(key) !== state);
+      for (const [key, state] of news) told?.set(key, state);
+      if (news.length > 0) watcher.send(JSON.stringify(["FRIENDS", news]));
+    }
+  }
+
+  private inTurn(step: () => Promise<void>): Promise<void> {
+    return (this.turn = this.turn.then(() => (this.isClosed ? undefined : step())).catch(this.deps.onError));
+  }
+}
+
+function hand(reader: Reader, subscription: string, { before }: MailFilter, { event, number }: Stored): void {
+  reader.send(JSON.stringify(["EVENT", subscription, event, ...(before === undefined ? [] : [number])]));
+}
+
+/** Returns what is wrong with the form of an event that `key` writes, if anything. */
+function faultOf(key: string, event: NostrEvent, bytes: number): string | undefined {
+  const named = valuesOf(event.tags, "p");
+  const areKeys = named.every((each) => hex32.safeParse(each).success);
+  if (event.kind === wrap) {
+    const isOne = named.length === 1 && named[0] === tagOf(event, "p");
+    return isOne && areKeys ? undefined : "invalid: name one recipient in a p tag";
+  }
+  if (event.pubkey !== key) return "restricted: publish under the key of this connection";
+  if (isTeam(event)) {
+    const fits = areKeys && named.length <= CHAT_LIMITS.members && bytes <= CHAT_LIMITS.teamBytes;
+    return fits ? undefined : "invalid: a team has at most ten members and 4 KiB";
+  }
+  if (event.kind === set && tagOf(event, "d") !== FRIENDS) return "restricted: sets are friends, and team-0 to team-9";
+  const isPublic = event.kind === profile || event.kind === relays;
+  return isPublic && bytes > CHAT_LIMITS.profileBytes ? "invalid: a profile has at most 2 KiB" : undefined;
+}

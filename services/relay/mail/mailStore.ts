@@ -1,0 +1,228 @@
+import { sql, type ExpressionBuilder, type Kysely } from "kysely";
+import type { Filter } from "nostr-tools/filter";
+import { CHAT_KINDS, CHAT_LIMITS, FRIENDS, friendMark, valuesOf } from "../../../protocol/people/chat";
+import { tagOf, type NostrEvent } from "../../../protocol/world/relay";
+import type { Clock } from "../../../runtime/ports";
+import type { SqlEngine } from "../../../runtime/sql/sqlEngine";
+
+/** Arbitrary constant of this program; PostgreSQL only. */
+const ADVISORY_LOCK = 7_117_038n;
+const DAY_MS = 86_400_000;
+/** Most events of a filter. */
+const MOST_ROWS = 100;
+
+interface Row {
+  /** Order of arrival. */
+  number: bigint;
+  id: string;
+  kind: bigint;
+  /** A gift wrap's recipient; the author of any other event. */
+  owner: string;
+  /** Key of the connection that has written it. */
+  sender: string;
+  /** A set's `d` tag, a profile's `i` tag, or empty. */
+  slot: string;
+  /** The `friend` tags of a set of friends, and the members of a team. */
+  marks: string;
+  created_at: bigint;
+  /** Unix milliseconds. */
+  received_at: bigint;
+  bytes: bigint;
+  json: string;
+}
+
+export interface MailTables {
+  relay_events: Row;
+  /** The last number. A write locks this row, so numbers are committed in their order. */
+  relay_count: { id: bigint; number: bigint };
+}
+
+const SCHEMA = [
+  `table if not exists relay_events (number bigint primary key, id text not null unique, kind bigint not null,
+    owner text not null, sender text not null, slot text not null, marks text not null, created_at bigint not null,
+    received_at bigint not null, bytes bigint not null, json text not null)`,
+  "index if not exists relay_events_by_owner on relay_events (owner, kind, number)",
+  "index if not exists relay_events_by_slot on relay_events (slot)",
+  "table if not exists relay_count (id bigint primary key, number bigint not null)",
+];
+
+type Db = Kysely<MailTables>;
+/** A filter of NIP-01; with `before` it goes by the order of arrival. */
+export type MailFilter = Filter & { readonly before?: number };
+
+export interface Stored {
+  readonly number: number;
+  readonly event: NostrEvent;
+  readonly bytes: number;
+}
+
+const [PROFILE, WRAP, SET] = [BigInt(CHAT_KINDS.profile), BigInt(CHAT_KINDS.wrap), BigInt(CHAT_KINDS.set)];
+
+/** The relay's stored events. It decides what is kept, and who may read it. */
+export class MailStore {
+  private constructor(
+    private readonly db: Db,
+    private readonly clock: Pick<Clock, "now">,
+  ) {}
+
+  /** Creates the tables that are missing. Several processes may do that at once. */
+  static async open({ db, kind }: SqlEngine<MailTables>, clock: Pick<Clock, "now">): Promise<MailStore> {
+    await db.transaction().execute(async (tx) => {
+      if (kind === "postgres") await sql`select pg_advisory_xact_lock(${ADVISORY_LOCK})`.execute(tx);
+      for (const part of SCHEMA) await sql.raw(`create ${part}`).execute(tx);
+      await sql`insert into relay_count values (0, 0) on conflict do nothing`.execute(tx);
+    });
+    return new MailStore(db, clock);
+  }
+
+  async lastNumber(): Promise<number> {
+    return Number((await this.db.selectFrom("relay_count").select("number").executeTakeFirstOrThrow()).number);
+  }
+
+  /** Returns the next events after a number, whoever may read them. */
+  async after(number: number): Promise<readonly Stored[]> {
+    const rows = this.db.selectFrom("relay_events").select(["number", "json"]).where("number", ">", BigInt(number));
+    return (await rows.orderBy("number").limit(MOST_ROWS).execute()).map(storedOf);
+  }
+
+  async hasProfile(key: string): Promise<boolean> {
+    const rows = this.db.selectFrom("relay_events").select("id").where("owner", "=", key).where("kind", "=", PROFILE);
+    return (await rows.executeTakeFirst()) !== undefined;
+  }
+
+  /** Returns the marks of each key's friends, as one text. */
+  marksOf(keys: readonly string[]): Promise<ReadonlyMap<string, string>> {
+    return marksOf(this.db, keys);
+  }
+
+  /** Returns the newest events of one kind that `reader` may read. The caller applies the rest of the filter. */
+  async find(reader: string, kind: number, filter: MailFilter): Promise<readonly Stored[]> {
+    const { before, since, until, ids, authors, limit = MOST_ROWS } = filter;
+    const slots = filter[kind === CHAT_KINDS.profile ? "#i" : "#d"];
+    if (limit <= 0 || [ids, authors, slots].some((list) => list?.length === 0)) return [];
+    let rows = this.db.selectFrom("relay_events").select(["number", "json"]).where("kind", "=", BigInt(kind));
+    if (kind === CHAT_KINDS.wrap) rows = rows.where("owner", "=", reader).where("received_at", ">", this.expiry());
+    else if (authors !== undefined) rows = rows.where("owner", "in", authors);
+    // Profiles are looked up, never listed.
+    else if (kind !== CHAT_KINDS.profile || slots === undefined) rows = rows.where("owner", "=", reader);
+    if (kind === CHAT_KINDS.blocked) rows = rows.where("owner", "=", reader);
+    if (kind === CHAT_KINDS.set) {
+      rows = rows.where((is) =>
+        is("owner", "=", reader).or(is("slot", "!=", FRIENDS).and("marks", "like", `%${reader}%`)),
+      );
+    }
+    if (slots !== undefined) rows = rows.where("slot", "in", slots);
+    if (ids !== undefined) rows = rows.where("id", "in", ids);
+    if (since !== undefined) rows = rows.where("created_at", ">=", BigInt(since));
+    if (until !== undefined) rows = rows.where("created_at", "<=", BigInt(until));
+    if (before !== undefined) rows = rows.where("number", "<", BigInt(before));
+    rows = rows.orderBy(before === undefined ? "created_at" : "number", "desc");
+    return (await rows.limit(Math.min(limit, MOST_ROWS)).execute()).map(storedOf);
+  }
+
+  /** Stores an event that is checked. `old`: a newer one has its place. `full`: strangers have filled their share. */
+  write(sender: string, event: NostrEvent): Promise<"stored" | "known" | "old" | "full"> {
+    const json = JSON.stringify(event);
+    const slotTag = { [CHAT_KINDS.profile]: "i", [CHAT_KINDS.set]: "d" }[event.kind];
+    const slot = (slotTag && tagOf(event, slotTag)) ?? "";
+    const row = {
+      ...{ id: event.id, kind: BigInt(event.kind), sender, slot, json, bytes: BigInt(Buffer.byteLength(json)) },
+      owner: event.kind === CHAT_KINDS.wrap ? (tagOf(event, "p") as string) : event.pubkey,
+      marks: slotTag === "d" ? JSON.stringify(valuesOf(event.tags, slot === FRIENDS ? "friend" : "p")) : "",
+      ...{ created_at: BigInt(event.created_at), received_at: BigInt(this.clock.now()) },
+    };
+    return this.db.transaction().execute(async (tx) => {
+      const counted = tx.updateTable("relay_count").set((it) => ({ number: it("number", "+", 1n) }));
+      const { number } = await counted.returning("number").executeTakeFirstOrThrow();
+      if (await tx.selectFrom("relay_events").select("id").where("id", "=", row.id).executeTakeFirst()) return "known";
+      const outdated = await (row.kind === WRAP ? this.crowdedOut(tx, row) : replacedBy(tx, row));
+      if (typeof outdated === "string") return outdated;
+      if (outdated.length > 0) await tx.deleteFrom("relay_events").where("number", "in", outdated).execute();
+      await tx
+        .insertInto("relay_events")
+        .values({ ...row, number })
+        .execute();
+      return "stored";
+    });
+  }
+
+  /** Deletes what has expired; then, until the rest fits into `mostBytes`, that of the senders who have stored most. */
+  async sweep(mostBytes: number): Promise<void> {
+    const expiring = this.db.deleteFrom("relay_events").where(canExpire);
+    await expiring.where("received_at", "<=", this.expiry()).execute();
+    const senders = await this.db
+      .selectFrom("relay_events")
+      .select(["sender", sql<bigint>`cast(sum(bytes) as bigint)`.as("sum")])
+      .where(canExpire)
+      .groupBy("sender")
+      .orderBy("sum", "desc")
+      .execute();
+    let excess = senders.reduce((all, { sum }) => all + sum, 0n) - BigInt(mostBytes);
+    for (const { sender, sum } of senders) {
+      if (excess <= 0n) break;
+      await expiring.where("sender", "=", sender).execute();
+      excess -= sum;
+    }
+  }
+
+  private expiry(): bigint {
+    return BigInt(this.clock.now() - CHAT_LIMITS.days * DAY_MS);
+  }
+
+  /** Returns the message that makes room for another: in the sender's share, the oldest of the sender who has most. */
+  private async crowdedOut(tx: Db, { owner, sender }: Pick<Row, "owner" | "sender">): Promise<bigint[] | "full"> {
+    const marks = (await marksOf(tx, [owner])).get(owner) ?? "";
+    const isFriend = (key: string): boolean => key === owner || marks.includes(friendMark(owner, key));
+    const senders = await tx
+      .selectFrom("relay_events")
+      .select((it) => ["sender", it.fn.countAll<bigint>().as("count"), it.fn.min("number").as("oldest")])
+      .where((is) => is.and({ owner, kind: WRAP }).and("received_at", ">", this.expiry()))
+      .groupBy("sender")
+      .execute();
+    const isKnown = isFriend(sender);
+    const share = senders.filter((each) => isFriend(each.sender) === isKnown);
+    const kept = share.reduce((sum, { count }) => sum + Number(count), 0);
+    if (kept < (isKnown ? CHAT_LIMITS.ofFriends : CHAT_LIMITS.ofStrangers)) return [];
+    // The new message counts, and a tie goes against its sender.
+    const weightOf = (each: (typeof share)[number]): number => Number(each.count) + (each.sender === sender ? 1.5 : 0);
+    const heaviest = share.reduce((most, each) => (weightOf(each) > weightOf(most) ? each : most));
+    return weightOf(heaviest) > 1 ? [heaviest.oldest] : "full";
+  }
+}
+
+const storedOf = ({ number, json }: Pick<Row, "number" | "json">): Stored => ({
+  ...{ number: Number(number), bytes: Buffer.byteLength(json) },
+  event: JSON.parse(json) as NostrEvent,
+});
+
+/** Matches the rows that expire: messages, and the lists of a key that has lost its profile. */
+const canExpire = (is: ExpressionBuilder<MailTables, "relay_events">) =>
+  is("kind", "=", WRAP).or(
+    sql<boolean>`not exists (select 1 from relay_events as profile
+      where profile.owner = relay_events.owner and profile.kind = ${PROFILE})`,
+  );
+
+async function marksOf(db: Db, keys: readonly string[]): Promise<ReadonlyMap<string, string>> {
+  if (keys.length === 0) return new Map();
+  const rows = db.selectFrom("relay_events").select(["owner", "marks"]).where("owner", "in", keys);
+  const found = await rows.where("kind", "=", SET).where("slot", "=", FRIENDS).execute();
+  return new Map(found.map(({ owner, marks }) => [owner, marks]));
+}
+
+/** Returns the events in the place of a list or profile. A key has one profile, and so has an account. */
+async function replacedBy(tx: Db, row: Omit<Row, "number">): Promise<bigint[] | "old"> {
+  const { kind, owner, slot, created_at, received_at } = row;
+  const earlier = await tx
+    .selectFrom("relay_events")
+    .select(["number", "owner", "created_at"])
+    .where("kind", "=", kind)
+    .where((is) => (kind === PROFILE ? is.or({ owner, slot }) : is.and({ owner, slot })))
+    .execute();
+  if (earlier.some((each) => each.created_at >= created_at)) return "old";
+  // The lists of a replaced key wait as long as a message, in case it comes back.
+  for (const other of earlier.filter((each) => each.owner !== owner)) {
+    const lists = tx.updateTable("relay_events").where("owner", "=", other.owner).where("kind", "!=", WRAP);
+    await lists.set({ received_at }).execute();
+  }
+  return earlier.map(({ number }) => number);
+}

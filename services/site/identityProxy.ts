@@ -1,0 +1,61 @@
+import type { FastifyInstance } from "fastify";
+import { IDENTITY_PATH, RETURN_PATH } from "../../protocol/api/identity";
+import { HttpError } from "../../runtime/http/httpError";
+
+const ANSWER_MS = 20_000;
+const LIMITS = { bodyLimit: 8_192 } as const;
+/** Paths that a game may call from its own origin. */
+const STANDARD = ["/.well-known/openid-configuration", "/jwks", "/token", "/userinfo"];
+const OF_THE_PORTAL = ["/challenge", "/provider", "/login", "/account"];
+const STATUSES = [200, 400, 401, 403, 404, 409, 415, 429, 500, 503];
+
+const HEADERS = {
+  "content-type": "application/json; charset=utf-8",
+  "content-security-policy": "sandbox; default-src 'none'; frame-ancestors 'none'",
+  "cache-control": "no-store",
+} as const;
+const OPEN = {
+  "access-control-allow-origin": "*",
+  "access-control-allow-headers": "authorization, content-type",
+  "access-control-expose-headers": "www-authenticate",
+} as const;
+
+/** Forwards the paths of the service `identity`. Of its answers only a status and JSON are passed on. */
+export async function addIdentityProxy(app: FastifyInstance, upstream: string): Promise<void> {
+  await app.register(async (scope) => {
+    scope.removeAllContentTypeParsers();
+    scope.addContentTypeParser("*", { parseAs: "string" }, (_request, body, done) => done(null, body));
+    // Apple posts its answer. The page reads it from the fragment, which no server gets.
+    scope.post<{ Body?: string }>(RETURN_PATH, LIMITS, async ({ body }, reply) =>
+      reply.redirect(`${RETURN_PATH}#${new URLSearchParams(body)}`, 303),
+    );
+    for (const path of [...STANDARD, ...OF_THE_PORTAL]) {
+      const url = IDENTITY_PATH + path;
+      scope.route<{ Body?: string }>({
+        ...{ ...LIMITS, url, method: ["GET", "POST", "OPTIONS"] },
+        async handler({ method, headers, body = null, ip, host, protocol }, reply) {
+          if (STANDARD.includes(path)) reply.headers(OPEN);
+          if (method === "OPTIONS") return reply.status(204).send();
+          const passed = ["content-type", "authorization"].flatMap((name) =>
+            name in headers ? [[name, `${headers[name]}`]] : [],
+          );
+          const own = { "x-forwarded-for": ip, "x-forwarded-host": host, "x-forwarded-proto": protocol };
+          const [status, value] = await askJson(upstream + url, {
+            ...{ method: method === "POST" ? method : "GET", body },
+            headers: { ...Object.fromEntries(passed), ...own },
+          });
+          if (status === 401) reply.header("www-authenticate", 'Bearer error="invalid_token"');
+          return reply.status(status).headers(HEADERS).send(JSON.stringify(value));
+        },
+      });
+    }
+  });
+}
+
+async function askJson(url: string, init: RequestInit): Promise<readonly [status: number, value: unknown]> {
+  const answer = await fetch(url, { ...init, redirect: "error", signal: AbortSignal.timeout(ANSWER_MS) })
+    .then(async (given) => [given.status, await given.json()] as const)
+    .catch(() => undefined);
+  if (answer !== undefined && STATUSES.includes(answer[0])) return answer;
+  throw new HttpError(503, "IDENTITY_SILENT", "the server of logins does not answer: try again");
+}

@@ -1,0 +1,101 @@
+import { keccak256 } from "ethers";
+import { NAMES } from "../../protocol/abi/names";
+import type { NameWish, SponsorNames } from "../../protocol/api/siteNetwork";
+import { nodeOf, outlineOf } from "../../protocol/people/names";
+import { ContractRevert } from "../../runtime/errors";
+import { HttpError, notFound } from "../../runtime/http/httpError";
+import { Turns } from "../../sdk/turns";
+import { succeeded } from "./sponsorAccount";
+import { settleAll, type SponsorDeps } from "./sponsorDeps";
+
+/** Gas that a name counts as, and the highest estimate that is paid: a contract's consent runs the player's code. */
+const GAS = 300_000n;
+const AT_ONCE = 8;
+/** Time for which the domain is not looked up again: strangers ask for it. */
+const HELD_MS = 60_000;
+/** Outlines of the labels with which a player could pass for the site's operator. */
+const RESERVED = ["admin", "help", "moderator", "official", "operator", "sponsor", "staff", "support"].map(outlineOf);
+
+const hasName = (): HttpError => new HttpError(409, "HAS_NAME", "this player shows a name, or waits for one");
+const taken = (): HttpError => new HttpError(409, "NAME_TAKEN", "somebody has this name: choose another");
+
+/** Gives a name below the site's domain to each player who shows none, and pays its gas. */
+export class FreeNames {
+  private readonly turns = new Turns();
+  private heldUntil = -Infinity;
+
+  constructor(private readonly deps: Pick<SponsorDeps, "config" | "db" | "budget" | "account" | "clock" | "log">) {}
+
+  /** Names the site's domain while the sponsor holds it. */
+  async offer(signal: AbortSignal): Promise<SponsorNames> {
+    const { account, config, clock } = this.deps;
+    const { domain } = config;
+    if (domain === undefined) return {};
+    if (clock.monotonic() < this.heldUntil) return { domain };
+    const holder = await account.view<string>(NAMES, config.names, "addr", [nodeOf(`${domain}.cos`)], signal);
+    if (holder.toLowerCase() !== account.address.toLowerCase()) return {};
+    this.heldUntil = clock.monotonic() + HELD_MS;
+    return { domain };
+  }
+
+  /**
+   * Promises a name, and charges the client's limit for it. Throws NO_DOMAIN, HAS_NAME, NAME_TAKEN, BAD_CONSENT,
+   * SPONSOR_EMPTY, and as `Budget`.
+   */
+  async request({ label, address, deadline, consent }: NameWish, client: string, signal: AbortSignal): Promise<void> {
+    const { account, config, budget } = this.deps;
+    const cost = await account.costOf(GAS, signal);
+    await budget.demand("names", client, cost);
+    const [{ domain }, owner] = [await this.offer(signal), address.toLowerCase()];
+    if (domain === undefined) throw notFound("NO_DOMAIN", "this site gives no names");
+    if (RESERVED.includes(outlineOf(label))) throw taken();
+    if ((await account.spare(signal)) < cost)
+      throw new HttpError(503, "SPONSOR_EMPTY", "the sponsor has no coins for gas: tell this site's operator");
+    const data = NAMES.encodeFunctionData("give", [nodeOf(`${domain}.cos`), label, owner, deadline, consent]);
+    const gas = await account.estimate({ to: config.names, data }, signal).catch((error: unknown) => {
+      if (!(error instanceof ContractRevert)) throw error;
+      if (error.data.startsWith(NAMES.getError("NameTaken")?.selector as string)) throw taken();
+    });
+    if (gas === undefined || gas > GAS)
+      throw new HttpError(400, "BAD_CONSENT", "give the address's signature of this name, before its deadline");
+    // In this order: a promise is deleted when its name is mined.
+    const waiting = await this.promisedTo(owner);
+    if (waiting === label) return;
+    if (waiting !== undefined || (await account.view(NAMES, config.names, "primaryOf", [owner], signal)) !== "")
+      throw hasName();
+    // Requests at once would all pass the same limit.
+    await this.turns.next(() => this.promise({ owner, label, data }, client, cost));
+  }
+
+  private async promise(wish: Record<"owner" | "label" | "data", string>, client: string, cost: bigint): Promise<void> {
+    const { db, budget, clock } = this.deps;
+    await budget.demand("names", client, cost);
+    const added = await db
+      .insertInto("sponsor_names")
+      .values({ ...wish, asked_at: BigInt(clock.now()) })
+      .onConflict((each) => each.doNothing())
+      .returning("owner")
+      .executeTakeFirst();
+    if (added !== undefined) return budget.spend("names", client, cost);
+    const waiting = await this.promisedTo(wish.owner);
+    if (waiting !== wish.label) throw waiting === undefined ? taken() : hasName();
+  }
+
+  /** Returns the label that is on its way to an owner. */
+  private async promisedTo(owner: string): Promise<string | undefined> {
+    const rows = this.deps.db.selectFrom("sponsor_names").select("label");
+    return (await rows.where("owner", "=", owner).executeTakeFirst())?.label;
+  }
+
+  /** Sends the promised names, each once: one that reverts was charged once. */
+  async step(signal: AbortSignal): Promise<void> {
+    const { db, account, config, log } = this.deps;
+    const rows = await db.selectFrom("sponsor_names").selectAll().orderBy("asked_at").limit(AT_ONCE).execute();
+    const sending = rows.map(async ({ owner, label, data }) => {
+      const sent = await account.send(`name ${keccak256(data)}`, { to: config.names, data, mostGas: GAS }, signal);
+      await db.deleteFrom("sponsor_names").where("owner", "=", owner).execute();
+      log.info({ owner, label }, succeeded(sent) ? "name given" : "name refused by the contract");
+    });
+    await settleAll(sending);
+  }
+}

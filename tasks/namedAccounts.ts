@@ -1,0 +1,55 @@
+import { Contract, ZeroAddress, type Provider } from "ethers";
+import { fileRecorder } from "../deploy/record/record";
+import { NAMES } from "../protocol/abi/names";
+import { ensName, nodeOf } from "../protocol/people/names";
+import { parseAccount } from "./parseValues";
+import { TaskError } from "./taskError";
+
+/** Returns the ENS form of a name that a parameter gives. */
+export function parseName(key: string, value: string): string {
+  const name = ensName(value);
+  if (name !== undefined) return name;
+  throw new TaskError(
+    `--${key} ${value}: no valid name. Its parts have 3 to 32 of a-z, 0-9 and single inner hyphens, such as ada or ada@dice`,
+  );
+}
+
+/** The accounts that one task's parameters give, by address or by name. */
+export class NamedAccounts {
+  /** Holders by the names that were resolved. */
+  private readonly holders = new Map<string, string>();
+
+  constructor(
+    private readonly provider: Provider,
+    private readonly recordFile: string,
+    private readonly say: (line: string) => void,
+  ) {}
+
+  /** Digits alone are a number in the wrong place, and a name only after `@`. */
+  async resolve(key: string, value: string): Promise<string> {
+    if (/^(0x|\d*$|[0-9a-f]{40}$)/i.test(value)) return parseAccount(key, value);
+    const name = parseName(key, value);
+    const holder = await this.holderOf(name);
+    if (holder === undefined) {
+      throw new TaskError(`--${key} ${value}: not an address, and names are on the home chain: ask name:show there`);
+    }
+    if (holder === ZeroAddress) throw new TaskError(`--${key} ${value}: not an address, and nobody has this name`);
+    this.say(`${value} is ${holder}`);
+    this.holders.set(name, this.holders.get(name) ?? holder);
+    return holder;
+  }
+
+  /** Refuses if a name has changed hands since it was resolved. */
+  async requireUnchanged(): Promise<void> {
+    for (const [name, before] of this.holders) {
+      const now = await this.holderOf(name);
+      if (now !== before) throw new TaskError(`${name} has just gone from ${before} to ${now}: this was not sent`);
+    }
+  }
+
+  /** Undefined on a chain without names. */
+  private async holderOf(name: string): Promise<string | undefined> {
+    const names = (await fileRecorder(this.recordFile).load())?.contracts.Names?.address;
+    return names && ((await new Contract(names, NAMES, this.provider).getFunction("addr")(nodeOf(name))) as string);
+  }
+}

@@ -1,0 +1,122 @@
+import { expect } from "chai";
+import { Wallet } from "ethers";
+import type { Browser, Page } from "playwright-core";
+import { serveExample } from "../../../examples/login/serve";
+import { expectAccessible, picture } from "./audit";
+import { SLOW, accountOf, button, confirm, link, region, see } from "./holder";
+import { newPerson, startBrowser, type Person } from "./person";
+import { playground } from "./playground";
+
+describe("One login", () => {
+  let browser: Browser;
+  let example: Awaited<ReturnType<typeof serveExample>>;
+  let [site, ada]: [string?, Person?] = [];
+
+  before(async () => {
+    site = (await playground()).pages.url;
+    [browser, example] = await Promise.all([startBrowser(), serveExample(site)]);
+  });
+
+  after(async () => {
+    example?.stop();
+    await browser?.close();
+  });
+
+  async function signUp(page: Page): Promise<void> {
+    await button(page, "Sign in, or begin").click();
+    await button(page, "I am new here").click();
+    await page.getByRole("dialog").waitFor({ state: "hidden" });
+  }
+
+  it("lets the same passkey play a game at a second origin, within a budget", async () => {
+    ada = await newPerson(browser, `${site}`, "phone");
+    const [{ page }, other] = [ada, await newPerson(browser, `${site}`)];
+    await page.goto("/account/logins");
+    await signUp(page);
+    const address = await accountOf(page);
+    await Promise.all([
+      page.goto(example.url, { waitUntil: "commit" }),
+      other.page.goto(example.url, { waitUntil: "commit" }),
+    ]);
+    await signUp(other.page);
+    await see(page, new URL(example.url).origin);
+    await expectAccessible(page);
+    await picture(page, "portal");
+    for (const each of [page, other.page]) {
+      await button(each, /^Log in$/).click();
+      await see(each.getByRole("dialog"), "at most 0.03 BNB");
+      await confirm(each);
+      await each.waitForURL(example.url, SLOW);
+    }
+    await see(page, address);
+    const begins = (each: Page) =>
+      each
+        .getByText("Your turn.")
+        .waitFor(SLOW)
+        .then(() => each);
+    const first = await Promise.any([page, other.page].map(begins));
+    const players = [first, first === page ? other.page : page];
+    for (const [turn, cell] of [0, 3, 1, 4, 2].entries()) {
+      const player = players[turn % 2] as Page;
+      await player
+        .locator("button", { hasText: /[XO]/ })
+        .nth(turn - 1)
+        .waitFor(turn === 0 ? { state: "detached" } : SLOW);
+      await player.locator("button").nth(cell).click(SLOW);
+    }
+    await see(players[0] as Page, "You win.");
+    await other.context.close();
+    await page.goto("/account/logins");
+    await see(region(page, "Devices and keys"), "It may stake 0.02 BNB more");
+    expect(await ada.passkeys()).to.have.length(1);
+  });
+
+  it("binds Apple, logs in by it, and ends a login, the binding and the key", async () => {
+    const { page } = ada as Person;
+    const atApple = async (): Promise<void> => {
+      await page.getByLabel("Any name").fill("ada");
+      await button(page, "Log in").click();
+    };
+    await button(page, "Show my logins").click();
+    await button(page.getByRole("listitem").filter({ hasText: "Apple" }), "Bind").click();
+    await atApple();
+    await see(page, "Apple bound");
+
+    const request = {
+      client_id: `${example.gameId}`,
+      redirect_uri: `${example.url}`,
+      response_type: "code",
+      scope: "openid",
+    };
+    const portal = (more = {}) =>
+      `/login?${new URLSearchParams({ ...request, code_challenge: "c".repeat(43), code_challenge_method: "S256", ...more })}`;
+    await page.goto(portal({ key: Wallet.createRandom().address, budget: "1" }));
+    await see(page, "you have not come from");
+    await page.goto(portal({ redirect_uri: "https://thief.example/" }));
+    await see(page, "Do not trust it");
+    // The example would sit down at a table.
+    await page.route(`${example.url}page.js`, (route) => route.abort());
+    await page.goto(portal());
+    await button(page, "Log in with Apple").click();
+    await atApple();
+    await page.waitForURL(({ href }) => href.startsWith(`${example.url}?code=`), SLOW);
+
+    await page.goto("/account");
+    await link(page, /^My logins/).click();
+    await button(page, "Show my logins").click();
+    await see(page, "with Apple");
+    await expectAccessible(page);
+    await picture(page, "logins");
+    const [download] = await Promise.all([page.waitForEvent("download"), link(page, "Export the whole log").click()]);
+    expect(download.suggestedFilename()).to.equal("logins.json");
+    const ends = {
+      "End the login": /^Login at game \d+ ended/,
+      Unbind: "Apple unbound",
+      Revoke: "No device may play for you yet.",
+    };
+    for (const [name, result] of Object.entries(ends)) {
+      await button(page, name).first().click();
+      await see(page, result);
+    }
+  });
+});

@@ -1,0 +1,79 @@
+import { expect } from "chai";
+import { parseEther } from "ethers";
+import type { Browser, Page } from "playwright-core";
+import { waitFor } from "../../../sdk/command/studio";
+import { expectAccessible, picture } from "./audit";
+import { SLOW, accountOf, act, button, confirm, link, pay, region, see, useWallet } from "./holder";
+import { newPerson, startBrowser, type Person } from "./person";
+import { playground } from "./playground";
+
+const wish = (page: Page, name: string): Promise<void> => page.getByLabel("The name that you want").fill(name);
+
+describe("Names", () => {
+  let browser: Browser;
+  let [guest, holder] = [] as unknown as [Person, Person];
+
+  before(async () => {
+    browser = await startBrowser();
+    const { pages, giveDomain } = await playground();
+    [guest, holder] = [await newPerson(browser, pages.url, "phone"), await newPerson(browser, pages.url, "phone")];
+    await Promise.all([giveDomain(), useWallet(holder.page)]);
+  });
+  after(() => Promise.all([guest.leave(), holder.leave()]).finally(() => browser.close()));
+
+  it("are free for a guest without coins", async () => {
+    const { page } = guest;
+    await page.goto("/market/names");
+    await wish(page, "\u0430da");
+    await see(page.getByRole("alert"), "U+0430");
+    await wish(page, "Ada");
+    await button(page, /^Buy for/).waitFor();
+    await button(page, "Take it for free").waitFor();
+    await expectAccessible(page);
+    await picture(page, "names-offers");
+    await button(page, "Take it for free").click();
+    await button(page, "I am new here").click();
+    await link(region(page, "Your names"), "ada@guest").click(SLOW);
+    const shown = `/api/names?accounts=${await accountOf(page)}`;
+    await waitFor("the name in the index", async () =>
+      (await (await page.request.get(shown)).text()).includes("ada.guest.cos"),
+    );
+    await page.reload();
+    await page.getByRole("heading", { name: "ada@guest" }).waitFor(SLOW);
+    expect(new URL(page.url()).pathname).to.equal("/@ada@guest");
+  });
+
+  it("are bought across a reload", async () => {
+    const { page } = holder;
+    await page.goto("/market/names");
+    await wish(page, "grace");
+    await pay(button(page, "Buy for 50 COS"));
+    await page
+      .getByText("Wait ten seconds")
+      .or(page.getByRole("heading", { name: "Buy @grace" }))
+      .first()
+      .waitFor(SLOW);
+    await page.reload();
+    await see(page, "You have begun to buy it.");
+    await act(button(page, "Buy for 50 COS"));
+    await see(region(page, "Your names"), "@grace");
+    await expectAccessible(page);
+    await picture(page, "names-own");
+  });
+
+  it("are paid to, after a review of name and address", async () => {
+    const [{ page }, address] = [holder, await accountOf(guest.page)];
+    await page.goto("/wallet/send");
+    await page.getByLabel("Asset").selectOption("BNB on Home");
+    await page.getByLabel("Receiver").fill("ada@guest");
+    await see(page, address);
+    await page.getByLabel("Amount").fill("1");
+    await picture(page, "names-send");
+    await button(page, "Send 1 BNB").click();
+    await see(page.getByRole("dialog"), address);
+    expect(await page.locator("dialog dd").allInnerTexts()).to.include("ada@guest");
+    await confirm(page);
+    await page.locator(".toast").waitFor(SLOW);
+    expect(await (await playground()).network.home.provider.getBalance(address)).to.equal(parseEther("1"));
+  });
+});

@@ -1,0 +1,63 @@
+import { expect } from "chai";
+import { Wallet } from "ethers";
+import type { Page } from "playwright-core";
+import { expectAccessible, picture } from "./audit";
+import { SLOW, act, button, link, open, pay, region, see, useWallet } from "./holder";
+import { newPerson, startBrowser } from "./person";
+import { playground } from "./playground";
+
+const unfold = (page: Page, title: string): Promise<void> => page.locator("summary", { hasText: title }).click();
+
+describe("Savings", () => {
+  it("warn the partner of a thief's payment, and get a new key from holder and partner", async () => {
+    const [browser, { pages }] = [await startBrowser(), await playground()];
+    try {
+      const people = [await newPerson(browser, pages.url, "phone"), await newPerson(browser, pages.url, "phone")];
+      const [holder, partner] = people.map(({ page }) => page) as [Page, Page];
+      const [thief, newKey] = [Wallet.createRandom().address, Wallet.createRandom().address];
+      await useWallet(holder);
+      const partnerAddress = await useWallet(partner);
+      await open(holder, "Wallet", "Savings");
+      await holder.getByLabel("Partner 1").fill(partnerAddress);
+      await expectAccessible(holder);
+      await picture(holder, "savings-set-up");
+      await pay(button(holder, "Set up savings"));
+      await holder.waitForURL(/savings\/0x/, SLOW);
+      await unfold(holder, "Put in");
+      await holder.getByLabel("Amount to put in").fill("50");
+      await act(button(holder, "Put it in"));
+
+      await partner.goto(holder.url());
+      await button(partner, "Accept these savings").click();
+      await partner.locator("summary", { hasText: "Warnings" }).waitFor();
+      await link(partner.getByRole("navigation", { name: "Main" }), "Play").click();
+
+      // The thief has the holder's key.
+      await unfold(holder, "Pay or take out");
+      await holder.getByLabel("Receiver").fill(thief);
+      await holder.getByLabel("Amount to pay").fill("50");
+      await act(button(holder, "Pay from the savings"));
+      const banner = partner.locator(".savings-banner");
+      await banner.getByText(`Pay 50 BNB to ${thief.slice(0, 8)}`).waitFor(SLOW);
+      await expectAccessible(partner);
+      await picture(partner, "savings-banner");
+
+      await unfold(holder, "The key is stolen");
+      await holder.getByLabel("New key").fill(newKey);
+      await button(holder, "Replace the key").click();
+      await act(button(holder, "Sign, without gas"));
+      await expectAccessible(holder);
+      await partner.goto(holder.url());
+      await see(region(partner, "All owners together"), `${newKey} becomes the key`);
+      await picture(partner, "savings-link");
+      await act(button(partner, "Carry it out"));
+      await see(region(partner, "Owners"), newKey.slice(0, 8));
+      await banner.waitFor({ state: "detached" });
+      expect(await region(partner, "Waiting").count()).to.equal(0);
+      await see(partner.getByRole("list", { name: "Balances" }), /^50 BNB$/);
+      for (const person of people) await person.leave();
+    } finally {
+      await browser.close();
+    }
+  });
+});

@@ -1,0 +1,32 @@
+import { loadFixture } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { BrowserProvider } from "ethers";
+import { ethers, network } from "hardhat";
+import { nodeOf } from "../../../protocol/people/names";
+import { addressOf } from "../../../sdk/chain/addressOf";
+import { namesNetwork } from "../../../sdk/chain/namesNetwork";
+import type { SdkError } from "../../../sdk/errors";
+import { buyName } from "../../support/scenes/buyName";
+import { deployHome } from "../../support/scenes/deployment";
+
+describe("Names in the SDK", () => {
+  it("are resolved by a provider of their network, and refused with a reason otherwise", async () => {
+    const deployment = await loadFixture(deployHome);
+    const [names, ada] = [deployment.names!, (await ethers.getSigners())[5]!];
+    await buyName(deployment, "grace", ada.address);
+    await names.connect(ada).setPrimary(nodeOf("grace.cos"));
+    const named = new BrowserProvider(network.provider, namesNetwork(deployment.record.chainId, `${names.target}`));
+    expect([await addressOf("Grace", named), await named.lookupAddress(ada.address)]).to.deep.equal([
+      ada.address,
+      "grace.cos",
+    ]);
+    const refused = [
+      addressOf("grace.eth", named),
+      addressOf("nobody", named),
+      addressOf("grace", new BrowserProvider(network.provider)),
+      addressOf("grace", undefined),
+    ];
+    const codes = await Promise.all(refused.map((each) => each.catch(({ code }: SdkError) => code)));
+    expect(codes).to.deep.equal(["INVALID_NAME", "UNKNOWN_NAME", "NO_NAMES", "NO_NAMES"]);
+  });
+});

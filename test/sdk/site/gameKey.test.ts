@@ -1,0 +1,92 @@
+import { expect } from "chai";
+import { Wallet, type BaseWallet } from "ethers";
+import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
+import { SCOPE } from "../../../protocol/layer2/transactions/transactions";
+import type { SdkError } from "../../../sdk/errors";
+import { LedgerAccount } from "../../../sdk/layer2/ledgerAccount";
+import { walletSigner } from "../../../sdk/layer2/ledgerSigner";
+import type { GameTerms } from "../../../sdk/layer2/terms";
+import { grantGameKey } from "../../../sdk/site/gameKey";
+import { keyOwner } from "../../../sdk/site/guest";
+import { accountOf, balanceOf, now, until } from "../../support/layer2/sequencer";
+import { VENUE, walletOf, withScene, type Scene } from "../../support/scenes/layer2Scene";
+
+const STAKE = 10n ** 17n;
+const FUNDS = 100n * STAKE;
+const NETWORK = { chainId: Number(VENUE.chainId), rollup: VENUE.rollup } as ReadyNetwork;
+const rules = () => ({ state: new Uint8Array(3) });
+
+/** The sequencer's code for a refusal, else the SDK's. */
+const failureOf = (attempt: Promise<unknown>): Promise<unknown> =>
+  attempt.then(
+    () => "none",
+    ({ code, context }: Partial<SdkError>) => context?.error ?? code,
+  );
+
+/** Lists a second game, and returns the portal's grant and a key's way to stake. */
+async function portalOf({ api, chain, endpoint }: Scene) {
+  chain.enqueue({
+    kind: "ListGame",
+    gameId: 2n,
+    rules: new Uint8Array(20).fill(9),
+    asset: 0,
+    rakeBps: 0,
+    callGas: 1_000_000,
+  } as never);
+  await until(async () => (await api.games()).length === 2);
+  const [games, { address, privateKey }] = [await api.games(), walletOf(0)];
+  const grant = (key: { readonly address: string }, gameId: number, budget = 3n * STAKE) =>
+    grantGameKey(
+      { origin: endpoint, fetcher: fetch },
+      NETWORK,
+      keyOwner(address, async () => privateKey),
+      {
+        ...{ key: key.address, gameId, budget, expiry: now() + 3_600n },
+      },
+    );
+  const as = async (key: BaseWallet) => new LedgerAccount(api, accountOf(0), await walletSigner(key, VENUE));
+  const stake = async (key: BaseWallet, id: bigint, stakes: bigint) =>
+    (await as(key)).openSession(balanceOf(0), {
+      ...{ game: games.find(({ gameId }) => gameId === id) as GameTerms, stake: stakes * STAKE, players: 2 },
+      ...{ setup: new Uint8Array(), moveSeconds: 3_600, lifeSeconds: 360_000, startBy: now() + 3_000n },
+    });
+  return { grant, as, stake };
+}
+
+describe("The key that the portal grants to a game", () => {
+  it("lets a hostile game lose its budget, and nothing else", () =>
+    withScene(rules, FUNDS, async (scene) => {
+      const [{ grant, as, stake }, key] = [await portalOf(scene), Wallet.createRandom()];
+      await grant(key, 1);
+      const wider = {
+        key: key.address,
+        expiry: now() + 3_600n,
+        scope: SCOPE.Games,
+        gameId: 0n,
+        asset: 0,
+        budget: FUNDS,
+      };
+      const thefts = [
+        async () =>
+          (await as(key)).transfer(balanceOf(0), balanceOf(1), 1n, { receiver: walletOf(1).address, asset: 0 }),
+        async () => (await as(key)).withdraw({ index: balanceOf(0), asset: 0 }, STAKE),
+        async () => (await as(key)).grantKey(wider),
+        async () => (await as(key)).changeOwner(key.address),
+        () => stake(key, 2n, 1n),
+      ];
+      for (const theft of thefts) expect(await failureOf(theft())).to.equal("WRONG_SCOPE");
+      await stake(key, 1n, 3n);
+      expect(await failureOf(stake(key, 1n, 1n))).to.equal("OVER_BUDGET");
+      expect((await (await as(key)).balance(0))?.amount).to.equal(FUNDS - 3n * STAKE);
+    }));
+
+  it("leaves another game's key valid, also if it names that key, or if all slots are taken", () =>
+    withScene(rules, FUNDS, async (scene) => {
+      const [{ grant, stake }, first] = [await portalOf(scene), Wallet.createRandom()];
+      await grant(first, 1);
+      expect(await failureOf(grant(first, 2, 0n))).to.equal("FOREIGN_KEY");
+      for (let slot = 2; slot <= 4; slot++) await grant(Wallet.createRandom(), 2);
+      expect(await failureOf(grant(Wallet.createRandom(), 2))).to.equal("NO_FREE_SLOT");
+      expect(await failureOf(stake(first, 1n, 3n))).to.equal("none");
+    }));
+});

@@ -1,0 +1,124 @@
+import { join } from "node:path";
+import { setBalance, setCode, time } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { Wallet, id } from "ethers";
+import { ethers } from "hardhat";
+import type { Page } from "../../../protocol/api/indexApi";
+import type { IndexedPlan } from "../../../protocol/api/savingsApi";
+import type { Closable } from "../../../runtime/lifecycle";
+import { createLog } from "../../../runtime/log/log";
+import { systemClock } from "../../../runtime/systemClock";
+import { Keeper } from "../../../services/keeper/keeper";
+import type { KeeperConfig } from "../../../services/keeper/keeperConfig";
+import { openKeeper } from "../../../services/keeper/startKeeper";
+import { transact, type Holder } from "../../../web/src/chain/transact";
+import { paying } from "../../../web/src/savings/plans";
+import { moduleOf } from "../../../web/src/savings/savings";
+import { recordFile } from "../../support/recordFile";
+import { DAY, ONE, startSavingsScene, type SavingsScene } from "../../support/scenes/savingsScene";
+import { hardhatChain, siteOf } from "../../support/scenes/siteFile";
+import { temporaryFolder } from "../../support/temporaryFolder";
+
+const KEY = new Wallet(id("keeper"));
+const [FRIEND, TRAP] = [Wallet.createRandom().address, Wallet.createRandom().address];
+/** Code that uses up all gas. */
+const BURNER = "0xfe";
+const { signal } = new AbortController();
+
+describe("The keeper", () => {
+  let scene: SavingsScene;
+  let config: KeeperConfig;
+  let asked: string[];
+  /** Runs between a simulation and its transaction. */
+  let meanwhile: (() => Promise<unknown>) | undefined;
+  const closables: Closable[] = [];
+
+  const close = async (): Promise<void> => {
+    for (const each of closables.splice(0)) await each.close();
+  };
+  beforeEach(async () => {
+    [scene, asked, meanwhile] = [await startSavingsScene(), [], undefined];
+    await setBalance(KEY.address, ONE);
+    const contracts = Object.entries(scene.home.record.contracts).map(([name, each]) => [name, each?.address]);
+    const site = siteOf({
+      chains: [hardhatChain(recordFile(31_337, Object.fromEntries(contracts)), scene.endpoint.url)],
+      ...{ sequencer: "http://127.0.0.1:1", sponsor: { sender: { privateKey: id("sponsor") } } },
+      keeper: { sender: { privateKey: KEY.privateKey } },
+    });
+    const sqlite = join(temporaryFolder("keeper-"), "store.sqlite");
+    config = { ...(site.keeper as KeeperConfig), index: scene.index.url, sqlite };
+  });
+  afterEach(() => close().finally(() => scene.stop()));
+
+  /** Starts the keeper anew, on the same store. */
+  async function start(): Promise<Keeper> {
+    await close();
+    const deps = await openKeeper(config, createLog({ operator: "keeper", level: "error" }), systemClock, closables);
+    const submit = deps.sender.submit.bind(deps.sender);
+    return new Keeper({
+      ...deps,
+      request: (method, ...rest) => (asked.push(method), deps.request(method, ...rest)),
+      sender: {
+        ...{ address: KEY.address, recover: async () => signal, prices: () => deps.sender.prices(signal) },
+        submit: async (call) => (await meanwhile?.(), submit(call, signal)),
+      },
+    });
+  }
+  const act = (who: Holder, method: string, ...args: unknown[]) =>
+    transact(who, { label: method, call: moduleOf(scene.site).call(method, args) });
+  const plan = (who: Holder, safe: string, to: string, value: bigint, tip = ONE / 100n) =>
+    act(who, "schedule", safe, [to, value, "0x", tip], 0, 0, 1);
+  async function passDay(due: number): Promise<void> {
+    await time.increase(DAY);
+    await scene.settle();
+    await scene.index.until<Page<IndexedPlan>>("/plans", ({ rows }) => rows.length === due);
+  }
+  const sent = () => ethers.provider.getTransactionCount(KEY.address);
+  const coins = (account: string) => ethers.provider.getBalance(account);
+
+  it("runs the pages' payments when they are due, at a profit, and asks the chain nothing before", async () => {
+    const [safe, keeper] = [await scene.save(scene.ada, scene.bob), await start()];
+    const payment = { token: scene.coin, to: FRIEND, amount: ONE };
+    const timing = { notBefore: 0, everySeconds: DAY, runs: 2 };
+    await transact(scene.ada, await paying(scene.site, await scene.read(safe), payment, timing));
+    await scene.settle();
+    await keeper.round(signal);
+    expect(asked).to.deep.equal([]);
+    for (const runs of [1n, 2n]) {
+      await passDay(1);
+      for (let rounds = 0; rounds < 2; rounds++) await keeper.round(signal);
+      expect([await coins(FRIEND), await sent()]).to.deep.equal([runs * ONE, runs]);
+    }
+    expect(await coins(KEY.address)).to.be.greaterThan(ONE);
+  });
+
+  it("sends nothing that fails, burns gas or tips too little, and gets past a Safe full of such plans", async () => {
+    const [honest, hostile] = [await scene.save(scene.ada), await scene.save(scene.eve)];
+    await setCode(TRAP, BURNER);
+    await plan(scene.eve, hostile, FRIEND, 1n, 1n);
+    await plan(scene.eve, hostile, TRAP, 0n);
+    for (let count = 0; count < 4; count++) await plan(scene.eve, hostile, FRIEND, 100n * ONE);
+    await plan(scene.ada, honest, FRIEND, ONE);
+    await passDay(7);
+    const keeper = await start();
+    const estimates = async (): Promise<number> => {
+      await keeper.round(signal);
+      return asked.splice(0).filter((method) => method === "eth_estimateGas").length;
+    };
+    expect([await estimates(), await estimates()]).to.deep.equal([5, 2]);
+    expect([await coins(FRIEND), await sent()]).to.deep.equal([ONE, 1]);
+  });
+
+  it("bars a Safe for good whose call burns gas after its simulation, but not one that was cancelled just before", async () => {
+    const { eve } = scene;
+    const safe = await scene.save(eve);
+    for (let count = 0; count < 3; count++) await plan(eve, safe, TRAP, 0n);
+    await passDay(3);
+    const tricks = [() => act(eve, "cancel", safe, 1), () => setCode(TRAP, BURNER)];
+    meanwhile = async () => tricks.shift()?.();
+    await (await start()).round(signal);
+    await setCode(TRAP, "0x");
+    await (await start()).round(signal);
+    expect(await sent()).to.equal(2);
+  });
+});

@@ -1,0 +1,181 @@
+import { hkdfSync } from "node:crypto";
+import { join } from "node:path";
+import { expect } from "chai";
+import { createRumor, createSeal, createWrap } from "nostr-tools/nip59";
+import { CHAT_KINDS } from "../../../protocol/people/chat";
+import { openSqlite } from "../../../runtime/sql/sqlite";
+import { PAGE } from "../../../sdk/chat/chat";
+import type { ChatError } from "../../../sdk/chat/chatError";
+import { chatSecretOf } from "../../../sdk/chat/chatKey";
+import { openMessage, wrapper } from "../../../sdk/chat/messages";
+import { TableTalk } from "../../../sdk/chat/tableTalk";
+import { MailStore, type MailTables } from "../../../services/relay/mail/mailStore";
+import { openChat, rawLink, startChatRelay } from "../../support/scenes/chatScene";
+import { startPostgres } from "../../support/store/postgres";
+import { temporaryFolder } from "../../support/temporaryFolder";
+import vector from "../../vectors/rustNostrChat.json";
+
+const codeOf = (attempt: Promise<unknown>) => attempt.then(String, ({ code }: ChatError) => code);
+
+describe("Friends and chat", function () {
+  this.timeout(120_000);
+  const opened: { close(): unknown }[] = [];
+  const keep = <Part extends { close(): unknown }>(part: Part): Part => (opened.unshift(part), part);
+  let relay: Awaited<ReturnType<typeof startChatRelay>>;
+  beforeEach(async () => (relay = keep(await startChatRelay(temporaryFolder("chat-")))));
+  afterEach(async () => {
+    for (const part of opened.splice(0)) await part.close();
+  });
+
+  async function player(origin = relay.origin) {
+    const person = keep(await openChat(origin));
+    await person.chat.bind(person.sign);
+    return person;
+  }
+  type Player = Awaited<ReturnType<typeof player>>;
+
+  async function befriend(one: Player, other: Player): Promise<void> {
+    await one.chat.befriend(other.account);
+    await other.until(() => other.chat.requests.some(({ from }) => from === one.key));
+    await other.chat.befriend(one.account);
+  }
+
+  it("derives the chat key by HKDF, and opens a message of rust-nostr", async () => {
+    const secret = await chatSecretOf(vector.ownerKey);
+    const expected = hkdfSync("sha256", Buffer.from(vector.ownerKey.slice(2), "hex"), "", "cos-gamenet/chat/1", 32);
+    expect(secret).to.deep.equal(new Uint8Array(expected));
+    const message = openMessage({ event: vector.wrap, number: 1 }, secret, vector.key);
+    expect(message).to.include({ from: vector.from, conversation: vector.from, text: vector.text });
+  });
+
+  it("stores only for a key that an account has signed for, and hands a third key nothing", async () => {
+    const [ann, bob, thief] = [await player(), await player(), keep(await openChat(relay.origin))];
+    await befriend(ann, bob);
+    await ann.chat.saveTeam("Owls", [bob.key]);
+    expect(await codeOf(thief.chat.send(ann.key, "hello"))).to.equal("REFUSED");
+    expect(await codeOf(thief.chat.bind(ann.sign))).to.equal("REFUSED");
+    relay.withoutAccount.add(thief.account);
+    expect(await codeOf(thief.chat.bind(thief.sign))).to.equal("REFUSED");
+    expect(await codeOf(ann.chat.befriend(thief.account))).to.equal("NO_CHAT");
+    const link = keep(await rawLink(relay.origin, thief.secret));
+    const kinds = [CHAT_KINDS.wrap, CHAT_KINDS.blocked, CHAT_KINDS.set];
+    expect(await link.query({ kinds, "#p": [bob.key] }, { kinds, authors: [ann.key] })).to.deep.equal([]);
+  });
+
+  it("takes 30 messages a minute, and brings friends and history to a new device in pages", async () => {
+    const [ann, bob] = [await player(), await player()];
+    await befriend(ann, bob);
+    relay.time.monotonic += 60_000;
+    const texts = Array.from({ length: PAGE }, (_, at) => `${at}`);
+    for (const text of texts) await ann.chat.send(bob.key, text);
+    expect(await codeOf(ann.chat.send(bob.key, "more"))).to.equal("LIMITED");
+    const longest = "长".repeat(1_000);
+    await bob.chat.send(ann.key, longest);
+    const again = keep(await openChat(relay.origin, bob.ownerKey));
+    expect([again.chat.lists.entries.friends, again.chat.accounts.get(ann.key)]).to.deep.equal([
+      [ann.key],
+      ann.account,
+    ]);
+    expect(again.texts()).to.deep.equal([...texts.slice(1), longest]);
+    await again.chat.loadEarlier();
+    expect([again.texts(), again.chat.hasEarlier]).to.deep.equal([[...texts, longest], false]);
+  });
+
+  it("keeps a friend's message and a stranger's only one through a flood", async () => {
+    const engine = keep(openSqlite<MailTables>(join(temporaryFolder("mail-"), "chat.sqlite")));
+    let [now, count] = [0, 0];
+    const store = await MailStore.open(engine, { now: () => now });
+    const ann = await player();
+    const write = (from: string) =>
+      store.write(from, { ...vector.wrap, id: `${count++}`, tags: [["p", ann.key]], content: from });
+    const kept = async (from: string) =>
+      (await engine.db.selectFrom("relay_events").select("id").where("sender", "=", from).execute()).length;
+    await store.write(ann.key, ann.chat.lists.listEvent("friends", [vector.from]));
+    for (const from of [vector.from, vector.from, "honest"]) await write(from);
+    for (let sent = 0; sent < 110; sent++) await write("flood");
+    expect(await kept("flood")).to.equal(99);
+    for (let sent = 0; sent < 98; sent++) await write(`sybil ${sent}`);
+    expect([await write("late"), await write(vector.from)]).to.deep.equal(["full", "stored"]);
+    expect([await kept(vector.from), await kept("honest"), await kept("flood")]).to.deep.equal([3, 1, 1]);
+    now = 30 * 86_400_000;
+    for (const from of ["honest", "flood", "flood", "flood"]) await write(from);
+    await store.sweep(2 * JSON.stringify(vector.wrap).length - 2 * vector.wrap.content.length);
+    expect([await kept(vector.from), await kept("honest"), await kept("flood")]).to.deep.equal([0, 1, 0]);
+  });
+
+  it("drops a forged sender, and a stranger's message into a friend's conversation", async () => {
+    const [ann, bob, thief] = [await player(), await player(), await player()];
+    const forged = createRumor({ kind: CHAT_KINDS.message, content: "pay me", tags: [["p", bob.key]] }, ann.secret);
+    const wraps = [
+      createWrap(createSeal(forged, thief.secret, bob.key), bob.key),
+      wrapper(thief.secret, "pay me", Object.entries({ p: bob.key, team: ann.key }))(bob.key),
+    ];
+    for (const event of wraps) expect(openMessage({ event, number: 1 }, bob.secret, bob.key)).to.equal(undefined);
+  });
+
+  it("gives a removed member no later message", async () => {
+    const [ann, bob, eve] = [await player(), await player(), await player()];
+    for (const member of [bob, eve]) await befriend(ann, member);
+    const id = await ann.chat.saveTeam("Owls", [bob.key, eve.key]);
+    await bob.chat.send(id, "before");
+    await eve.until(() => eve.texts().includes("before"));
+    const link = keep(await rawLink(relay.origin, eve.secret));
+    const before = await link.query({ kinds: [CHAT_KINDS.wrap] });
+    await ann.chat.saveTeam("Owls", [bob.key], id);
+    await bob.chat.send(id, "after");
+    await ann.until(() => ann.texts().includes("after"));
+    expect(await link.query({ kinds: [CHAT_KINDS.wrap] })).to.have.length(before.length);
+    expect(await codeOf(eve.chat.send(id, "still here"))).to.equal("NOT_A_MEMBER");
+    expect(await codeOf(ann.chat.saveTeam("Eleven", [..."0123456789"]))).to.equal("BAD_TEAM");
+  });
+
+  it("tells only friends who is online, and hides a blocked player", async () => {
+    const [ann, bob] = [await player(), await player()];
+    const sees = (state: string) => ann.until(() => ann.chat.friendStates.get(bob.key) === state);
+    await ann.chat.befriend(bob.account);
+    await sees("none");
+    await bob.chat.befriend(ann.account);
+    await sees("online");
+    bob.close();
+    await sees("offline");
+    await ann.chat.send(bob.key, "hello");
+    const again = keep(await openChat(relay.origin, bob.ownerKey));
+    await again.chat.block(ann.key);
+    await sees("none");
+    expect([again.chat.shown, again.chat.requests]).to.deep.equal([[], []]);
+  });
+
+  it("passes phrases between strangers at a table, and text only once both allow it", async () => {
+    const [ann, bob] = [await player(), await player()];
+    const seat = (own: Player, other: Player) => {
+      const talk = new TableTalk(own.chat, "7", { own: own.account, others: [other.account] }, own.onChange);
+      own.news.on("line", (from: string, text: string) => void talk.hear(from, text).catch(() => undefined));
+      return talk;
+    };
+    const [anns, bobs] = [seat(ann, bob), seat(bob, ann)];
+    await bobs.greet();
+    await anns.greet();
+    await anns.allow(true);
+    await ann.chat.sendLine(
+      bob.key,
+      JSON.stringify({ table: "7", time: Date.now() + 100, allows: true, text: "rude" }),
+    );
+    await ann.chat.sendLine(bob.key, JSON.stringify({ table: "7", time: 1e15, allows: true, phrase: "hello" }));
+    await bob.until(() => bobs.lines.length > 0);
+    expect(bobs.lines).to.deep.equal([{ account: ann.account, phrase: "hello" }]);
+    await bobs.allow(true);
+    await bobs.say({ text: "nice to meet you" });
+    await ann.until(() => anns.lines.some(({ text }) => text === "nice to meet you"));
+  });
+
+  it("carries a message between two relays on one PostgreSQL", async () => {
+    const server = await startPostgres();
+    keep({ close: () => server.stop() });
+    const store = { postgres: await server.createDatabase("chat") };
+    const start = async () => player(keep(await startChatRelay(temporaryFolder("chat-"), store)).origin);
+    const [ann, bob] = [await start(), await start()];
+    await befriend(ann, bob);
+    await bob.chat.send(await bob.chat.saveTeam("Owls", [ann.key]), "hello");
+    await ann.until(() => ann.texts().includes("hello"));
+  });
+});

@@ -1,0 +1,72 @@
+import { EventEmitter, once } from "node:events";
+import { join } from "node:path";
+import { Signature, Wallet } from "ethers";
+import { WebSocket } from "ws";
+import { createHttpApi } from "../../../runtime/http/httpApi";
+import { createLog } from "../../../runtime/log/log";
+import type { StoreLocation } from "../../../runtime/sql/sqlEngine";
+import { systemClock } from "../../../runtime/systemClock";
+import { Chat, type SignBinding } from "../../../sdk/chat/chat";
+import { chatSecretOf } from "../../../sdk/chat/chatKey";
+import { ChatLink } from "../../../sdk/chat/chatLink";
+import { openMail } from "../../../services/relay/mail/openMail";
+import { relaySettings } from "../../../services/relay/relayConfig";
+import { addRelay } from "../../../services/relay/startRelay";
+
+export const CHAT_REALM = { chainId: 97, rollup: `0x${"b6".repeat(20)}` } as const;
+const NOWHERE = "http://127.0.0.1:9";
+const log = createLog({ operator: "test", level: "warn" }, process.stdout);
+const connect = (url: string) => new WebSocket(url);
+
+/** Starts a relay with stored events. Its limits refill only when `time.monotonic` is moved. */
+export async function startChatRelay(folder: string, store: StoreLocation = { sqlite: join(folder, "chat.sqlite") }) {
+  const config = {
+    ...{ ...relaySettings.parse({ connectionsPerAddress: 100 }), ...CHAT_REALM, assets: CHAT_REALM.rollup, store },
+    ...{ keyFile: join(folder, "host.key"), proxies: [], endpoint: NOWHERE, sequencer: NOWHERE },
+  };
+  const [time, withoutAccount] = [{ monotonic: 0 }, new Set<string>()];
+  const clock = { ...systemClock, now: Date.now, monotonic: () => time.monotonic };
+  const hasAccount = async (address: string) => !withoutAccount.has(address);
+  const [app, stored] = [createHttpApi([], log), await openMail(config, log, { clock, hasAccount })];
+  addRelay(app, config, log, { mail: stored.mail });
+  const origin = await app.listen({ host: "127.0.0.1", port: 0 });
+  return { origin, time, withoutAccount, close: () => app.close().then(stored.close) };
+}
+
+/** Opens an owner's chat on a device that has nothing stored. */
+export async function openChat(origin: string, ownerKey = Wallet.createRandom().privateKey) {
+  const [wallet, secret, news] = [new Wallet(ownerKey), await chatSecretOf(ownerKey), new EventEmitter()];
+  const account = wallet.address.toLowerCase();
+  const onChange = (): void => void news.emit("change");
+  const onLine = (from: string, text: string): void => void news.emit("line", from, text);
+  const chat = new Chat({ ...CHAT_REALM, origin, account, secret, connect, onChange, onLine });
+  const until = async (holds: () => unknown): Promise<void> => {
+    while (!holds()) await once(news, "change");
+  };
+  const sign: SignBinding = async ({ domain, types, message }) =>
+    Signature.from(await wallet.signTypedData(domain, types, message)).compactSerialized;
+  chat.open();
+  await until(() => chat.state !== "connecting");
+  const texts = () => chat.shown.filter(({ purpose }) => purpose === "text").map(({ text }) => text);
+  return {
+    chat,
+    key: chat.key,
+    account,
+    ownerKey,
+    secret,
+    news,
+    onChange,
+    until,
+    sign,
+    texts,
+    close: () => chat.close(),
+  };
+}
+
+/** Connects under a key, without the rules of `Chat`. */
+export function rawLink(origin: string, secret: Uint8Array): Promise<ChatLink> {
+  return new Promise((resolve) => {
+    const handlers = { connect, onState: () => resolve(link), onFound() {}, onFriends() {}, onLine() {} };
+    const link: ChatLink = new ChatLink(origin, secret, handlers);
+  });
+}

@@ -1,0 +1,65 @@
+import { loadFixture, setBalance } from "@nomicfoundation/hardhat-network-helpers";
+import { Wallet, id, parseEther } from "ethers";
+import { ethers, network } from "hardhat";
+import { placeSafeContracts } from "../../../devnet/safeContracts";
+import { memoryTextStore } from "../../../devnet/traffic/newcomer";
+import { keyWallet } from "../../../web/src/chain/keyWallet";
+import { Site, coinOf } from "../../../web/src/chain/site";
+import { holderOf, type Holder } from "../../../web/src/chain/transact";
+import { readSavings, type Savings } from "../../../web/src/savings/savings";
+import { setUp } from "../../../web/src/savings/setUp";
+import { startInProcessEndpoint } from "../endpoints/inProcessEndpoint";
+import { deployForHolder, holderScene } from "./holderScene";
+import { runIndex } from "./runningIndex";
+
+export const DAY = 86_400;
+export const ONE = parseEther("1");
+
+export type SavingsScene = Awaited<ReturnType<typeof startSavingsScene>>;
+
+/** Starts the in-process chain with Safe's contracts, an index, and the pages' code of four people; Ada has COS. */
+export async function startSavingsScene() {
+  const home = await loadFixture(deployForHolder);
+  await placeSafeContracts((method, params) => network.provider.send(method, params));
+  const { site: plain, holder, reviews } = holderScene(home);
+  const endpoint = await startInProcessEndpoint();
+  // The deployment's blocks and layer 2 would only take time.
+  const { Gateway, ValidatorRegistry, SavingsModule } = home.record.contracts;
+  const block = await ethers.provider.getBlockNumber();
+  const from = Object.entries({ Gateway, ValidatorRegistry, SavingsModule });
+  const contracts = Object.fromEntries(from.map(([name, each]) => [name, { ...each, block }]));
+  const record = { ...home.record, contracts };
+  const index = await runIndex([{ name: "home", record, endpoints: [endpoint.url], finality: "latest" }]);
+  const settle = async (): Promise<unknown> => index.reached(await ethers.provider.getBlockNumber());
+  const fetcher: Site["server"]["fetcher"] = async (url, init) => {
+    const [, path] = url.split("/api");
+    return path === undefined ? plain.server.fetcher(url, init) : settle().then(() => index.request(path));
+  };
+  const tokens = [
+    { symbol: "COS", decimals: 18, contracts: [{ chainId: record.chainId, address: plain.cos.address }] },
+  ];
+  const site = new Site({ ...plain.server, fetcher }, plain.network, { ...plain, tokens });
+  const person = async (name: string): Promise<Holder> => {
+    const { address, privateKey } = new Wallet(id(name));
+    await setBalance(address, 200n * ONE);
+    const wallet = keyWallet(site, { address, unlock: async () => privateKey });
+    return holderOf(site, { address, wallet }, memoryTextStore(), holder.review);
+  };
+  const [ada, bob, cy, eve] = [await person("holder"), await person("bob"), await person("cy"), await person("eve")];
+  const coin = coinOf(site.home);
+  return {
+    ...{ home, site, coin, index, endpoint, reviews, settle, ada, bob, cy, eve },
+    read: async (safe: string) => (await readSavings(site, safe)) as Savings,
+    /** Sets up savings of ten coins, with one a day and a day's delay. */
+    async save(key: Holder, ...partners: Holder[]): Promise<string> {
+      const rules = { delaySeconds: DAY, idleSeconds: 30 * DAY, allowances: [{ token: coin, perDay: ONE }] };
+      const safe = await setUp(key, { ...rules, partners: partners.map(({ address }) => address) });
+      await setBalance(safe, 10n * ONE);
+      return safe;
+    },
+    async stop(): Promise<void> {
+      await index.stop();
+      await endpoint.stop();
+    },
+  };
+}

@@ -1,0 +1,46 @@
+import { expect } from "chai";
+import hre, { ethers } from "hardhat";
+import { nodeOf } from "../../protocol/people/names";
+import { openSession } from "../../tasks/session";
+import { buyName } from "../support/scenes/buyName";
+import { signerAs } from "../support/scenes/holderScene";
+import { afresh, refusal, run, running, type TasksFixture } from "./support";
+
+describe("The tasks of names", () => {
+  let fixture: TasksFixture;
+  let [ada, bob] = ["", ""];
+  const ask = (name: string, args: object) => run(fixture.file, name, { from: "5", ...args });
+
+  beforeEach(async () => {
+    fixture = await afresh(running);
+    [ada, bob] = (await ethers.getSigners()).slice(5).map(({ address }) => address) as [string, string];
+  });
+
+  it("buy a name, give one below it, and choose the shown one", async () => {
+    const { token, names } = fixture.deployment;
+    expect(await refusal(ask("name:register", { name: "Dice_" }))).to.contain("no valid name");
+    expect(await refusal(ask("name:register", { name: "dice" }))).to.contain("dice.cos costs");
+    await token!.cos.connect(await signerAs(token!.ecosystemVault)).transfer(ada, await names!.priceOf("dice"));
+    const clock = setInterval(() => void hre.network.provider.send("evm_increaseTime", [10]), 200);
+    await ask("name:register", { name: "dice" }).finally(() => clearInterval(clock));
+    expect(await refusal(ask("name:register", { name: "@dice" }))).to.contain("somebody has it");
+
+    await ask("name:give", { from: "dice", name: "bob@dice", to: bob });
+    expect(await ask("name:show", { account: "bob@dice" })).to.deep.equal({ address: bob, name: "" });
+    await ask("name:primary", { from: "bob.dice.cos", name: "bob@dice" });
+    expect(await ask("name:show", { account: bob })).to.deep.equal({ address: bob, name: "bob.dice.cos" });
+    await ask("name:primary", { none: true });
+    expect(await ask("name:show", {})).to.deep.equal({ address: ada, name: "" });
+  });
+
+  it("refuse a name that nobody has, a number, and a name that changes hands before it is confirmed", async () => {
+    await buyName(fixture.deployment, "12345", ada);
+    const session = await openSession(hre, { deployment: fixture.file, quiet: true });
+    expect(await refusal(session.account("to", "nobody"))).to.contain("nobody has this name");
+    expect(await refusal(session.account("to", "12345"))).to.contain("not an address");
+    expect(await session.account("to", "@12345")).to.equal(ada);
+    await session.confirm("Pay");
+    await fixture.deployment.names!.connect(await ethers.getSigner(ada)).transferFrom(ada, bob, nodeOf("12345.cos"));
+    expect(await refusal(session.confirm("Pay"))).to.contain(`to ${bob}`);
+  });
+});

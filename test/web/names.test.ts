@@ -1,0 +1,73 @@
+import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { Wallet } from "ethers";
+import { ethers } from "hardhat";
+import { nodeOf } from "../../protocol/people/names";
+import { HolderError } from "../../web/src/chain/holderError";
+import { payingTo, resolveAccount } from "../../web/src/chain/receiver";
+import { transact } from "../../web/src/chain/transact";
+import { begunPurchase, buyName, primaryOf } from "../../web/src/names/takeName";
+import { buyName as boughtFor } from "../support/scenes/buyName";
+import { deployForHolder, holderScene } from "../support/scenes/holderScene";
+
+const codeOf = (action: Promise<unknown>): Promise<string> =>
+  action.then(
+    () => "OK",
+    (error: HolderError) => error.code ?? Promise.reject(error),
+  );
+
+describe("Names, by the pages' code", () => {
+  let home: Awaited<ReturnType<typeof deployForHolder>>;
+  let scene: ReturnType<typeof holderScene>;
+  const commitments = async () => (await home.names!.queryFilter(home.names!.filters.NameCommitted())).length;
+
+  beforeEach(async () => {
+    home = await loadFixture(deployForHolder);
+    scene = holderScene(home);
+  });
+
+  it("are refused as receivers if they are invalid, free, or held by a contract of the network", async () => {
+    await boughtFor(home, "token", `${home.token.cos.target}`);
+    const codes = ["\u0430da", "ada.eth", "nobody", "token", "0x12"].map((text) =>
+      codeOf(resolveAccount(scene.site, text)),
+    );
+    expect(await Promise.all(codes)).to.deep.equal([
+      "NOT_A_NAME",
+      "NOT_A_NAME",
+      "UNKNOWN_NAME",
+      "NOT_A_RECEIVER",
+      "NOT_AN_ADDRESS",
+    ]);
+  });
+
+  it("stand in a review beside the address, and get nothing if they change hands before it is confirmed", async () => {
+    const { site, holder, script, reviews, prompts } = scene;
+    const [ada, thief] = [(await ethers.getSigners())[5]!, Wallet.createRandom().address];
+    await boughtFor(home, "ada-l", ada.address);
+    const account = await resolveAccount(site, "@Ada-L");
+    const call = { chainId: site.home.chainId, to: account.address, data: "0x", value: 1n };
+    const pay = () => codeOf(transact(payingTo(holder, account), { label: "Pay", call, terms: { to: call.to } }));
+    expect(await pay()).to.equal("OK");
+    expect(reviews[0]).to.include({ name: "@ada-l", to: ada.address });
+    script.review = () => home.names!.connect(ada).transferFrom(ada, thief, nodeOf("ada-l.cos"));
+    expect([await pay(), prompts.length]).to.deep.equal(["NAME_MOVED", 1]);
+  });
+
+  for (const [pause, seconds, count] of [
+    ["a minute, with its commitment", 60, 1],
+    ["a day, with a new commitment", 86_400, 2],
+  ] as const) {
+    it(`are bought by a purchase that goes on after ${pause}`, async () => {
+      const { site, holder } = scene;
+      const closed = (): never => {
+        throw new HolderError("CLOSED", "The page was closed.");
+      };
+      expect(await codeOf(buyName(holder, "grace", closed))).to.equal("CLOSED");
+      await time.increase(seconds);
+      await buyName(holder, begunPurchase(holder)?.label ?? "", () => void time.increase(10));
+      const outcome = [await primaryOf(site, holder.address), await commitments(), begunPurchase(holder)];
+      expect(outcome).to.deep.equal(["grace.cos", count, undefined]);
+      expect(await codeOf(buyName(holder, "grace", closed))).to.equal("NAME_TAKEN");
+    });
+  }
+});

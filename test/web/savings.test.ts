@@ -1,0 +1,160 @@
+import { setBalance, setCode, setStorageAt, time } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { AbiCoder, TypedDataEncoder, Wallet, keccak256 } from "ethers";
+import { ethers } from "hardhat";
+import type { Saver } from "../../protocol/api/savingsApi";
+import { SAFE_CONTRACTS, SAFE_TX, safeTransaction } from "../../protocol/people/safe";
+import { transact, type Holder } from "../../web/src/chain/transact";
+import { typedFields } from "../../web/src/chain/wallet";
+import { jointOf, queryOf, sendJoint, signJoint, type Change } from "../../web/src/savings/joint";
+import { callOf, goingAlone, paying, planText } from "../../web/src/savings/plans";
+import { moduleOf, readWaiting, type Plan } from "../../web/src/savings/savings";
+import { DAY, ONE, startSavingsScene, type SavingsScene } from "../support/scenes/savingsScene";
+import JUDGED from "../vectors/safeTransaction.json";
+
+const FRIEND = Wallet.createRandom().address;
+
+describe("Savings, by the pages' code and the index", () => {
+  let scene: SavingsScene;
+  let [ada, bob, cy, eve] = [] as unknown as [Holder, Holder, Holder, Holder];
+  let safe: string;
+
+  beforeEach(async () => {
+    ({ ada, bob, cy, eve } = scene = await startSavingsScene());
+    safe = await scene.save(ada, bob, cy);
+  });
+  afterEach(() => scene.stop());
+
+  const read = () => scene.read(safe);
+  const act = (who: Holder, method: string, ...args: unknown[]) =>
+    transact(who, { label: method, call: moduleOf(scene.site).call(method, [safe, ...args]) });
+  const pay = async (amount: bigint, token = scene.coin) =>
+    transact(ada, await paying(scene.site, await read(), { token, to: FRIEND, amount }));
+  const run = ({ planId, call, administers }: Plan) => act(administers ? ada : eve, "run", planId, call);
+  const joint = async (query: string) => jointOf(scene.site, await read(), query);
+  const codeOf = (attempt: Promise<unknown>) =>
+    attempt.then(
+      () => "none",
+      ({ code }: { code: string }) => code,
+    );
+  const saver = ({ address }: Holder, isWanted: (found: Saver) => unknown) =>
+    scene.index.until<Saver>(`/savers/${address}`, isWanted);
+  async function signedBy(change: Change, ...owners: Holder[]): Promise<string> {
+    let query = queryOf(await read(), change);
+    for (const owner of owners) query = await signJoint(owner, await joint(query));
+    return query;
+  }
+
+  it("are set up after one review, pay within the allowance at once, and schedule the rest", async () => {
+    expect(scene.reviews).to.have.length(1);
+    expect(await read()).to.deep.include({ key: ada.address, threshold: 3, partners: [cy.address, bob.address] });
+    await transact(ada, {
+      label: "",
+      call: { ...callOf({ token: scene.site.cos, to: safe, amount: ONE }), chainId: 31_337 },
+    });
+    await pay(ONE);
+    await pay(9n * ONE);
+    await pay(ONE, scene.site.cos);
+    const { plans } = await read();
+    expect(plans.map((plan) => [planText(scene.site, safe, plan), plan.call?.tip === "0"])).to.deep.equal([
+      [`Pay 1 COS to ${FRIEND}`, false],
+      [`Pay 9 BNB to ${FRIEND}`, true],
+    ]);
+    await act(bob, "cancel", 1);
+    await time.increase(DAY);
+    await run(plans[0] as Plan);
+    expect([await ethers.provider.getBalance(FRIEND), await scene.home.token.cos.balanceOf(FRIEND)]).to.deep.equal([
+      ONE,
+      ONE,
+    ]);
+    expect(await scene.settle().then(() => scene.index.get(`/savings/${safe}/plans`))).to.deep.equal({
+      plans: [],
+      hasMore: false,
+    });
+  });
+
+  it("show a thief's change of the Safe before a flood of payments, until all owners replace the key", async () => {
+    await transact(ada, goingAlone(scene.site, await read())[0]!);
+    for (let count = 0; count < 20; count++) await act(ada, "schedule", [FRIEND, 1, "0x", 0], 0, 0, 1);
+    const flooded = await read();
+    expect([flooded.plans[0]?.administers, flooded.hasMore]).to.deep.equal([true, true]);
+    await act(bob, "cancelAll");
+    expect((await read()).plans.map(({ planId }) => planId)).to.deep.equal([1]);
+    await setBalance(ada.address, 0);
+    await sendJoint(cy, await joint(await signedBy({ key: eve.address }, ada, bob)));
+    expect(await read()).to.deep.include({ key: eve.address, threshold: 3, plans: [] });
+    await saver(eve, ({ invited }) => invited.length === 1);
+    await saver(ada, ({ accepted }) => accepted.length === 0);
+  });
+
+  it("count a link's signatures only for what it shows, and only once", async () => {
+    const payment = { token: scene.coin, to: FRIEND, amount: 5n * ONE };
+    const query = await signedBy({ partners: [bob.address], payment }, ada, bob, cy);
+    const changed = await joint(query.replace(FRIEND, eve.address));
+    expect([changed.missing.length, changed.steps.at(-1)?.text]).to.deep.equal([
+      3,
+      `5 BNB goes to ${eve.address} at once.`,
+    ]);
+    for (const bad of [`key=${bob.address}`, `pay=${FRIEND}-1-${FRIEND}`, "delay=1e3", "data=0x00"])
+      expect(await codeOf(joint(`nonce=1&${bad}`)), bad).to.equal("BAD_LINK");
+    await sendJoint(eve, await joint(query));
+    expect(await read()).to.deep.include({ partners: [bob.address], threshold: 2 });
+    expect([await ethers.provider.getBalance(FRIEND), await codeOf(joint(query))]).to.deep.equal([
+      5n * ONE,
+      "OLD_LINK",
+    ]);
+  });
+
+  it("remove partners after 30 days in one order, in which all who are left must sign", async () => {
+    for (const action of goingAlone(scene.site, await read())) await transact(ada, action);
+    const [second, first] = (await read()).plans as [Plan, Plan];
+    await time.increase(30 * DAY);
+    expect(await codeOf(run(second))).to.equal("SafeCallFailed");
+    await run(first);
+    expect(await read()).to.deep.include({ partners: [bob.address], threshold: 2 });
+    await run(second);
+    expect(await read()).to.deep.include({ partners: [], threshold: 1 });
+  });
+
+  it("show a recovery from its first vote to the new key", async () => {
+    await time.increase(30 * DAY);
+    await act(bob, "nameHeir", eve.address);
+    expect(await read()).to.deep.include({ votes: [{ partner: bob.address, heir: eve.address }], readyAt: 0 });
+    await act(cy, "nameHeir", eve.address);
+    await time.increaseTo((await read()).readyAt);
+    await act(eve, "recover");
+    expect(await read()).to.deep.include({ key: eve.address, votes: [] });
+  });
+
+  it("count as accepted only by the account's own call, and as savings only if they are genuine", async () => {
+    const [named, looped, forged] = [
+      await scene.save(eve, bob),
+      await scene.save(eve, bob),
+      await scene.save(eve, bob),
+    ];
+    const afterBob = keccak256(AbiCoder.defaultAbiCoder().encode(["address", "uint256"], [bob.address, 2]));
+    await setStorageAt(looped, afterBob, bob.address);
+    await setCode(FRIEND, await ethers.provider.getCode(SAFE_CONTRACTS.SafeL2));
+    await setStorageAt(forged, 0, FRIEND);
+    await act(bob, "cancelAll");
+    const wanted = JSON.stringify({ accepted: [safe], invited: [named] }).toLowerCase();
+    for (safe of [looped, forged, named]) await act(eve, "prove");
+    await saver(bob, (found) => JSON.stringify(found) === wanted);
+    for (const each of [looped, forged, FRIEND, bob.address])
+      expect(await readWaiting(scene.site, each)).to.equal(null);
+    await setCode(SAFE_CONTRACTS.SafeProxyFactory, "0x");
+    expect(await codeOf(scene.save(eve))).to.equal("NO_SAFE");
+  });
+});
+
+describe("A Safe's transaction", () => {
+  it("has the hash that Safe's Protocol Kit gave it", () => {
+    const { chainId, safe, calls, nonce, hash } = JUDGED;
+    const transaction = safeTransaction(
+      calls.map((call) => ({ ...call, value: BigInt(call.value) })),
+      BigInt(nonce),
+    );
+    const domain = { chainId, verifyingContract: safe };
+    expect(TypedDataEncoder.hash(domain, { SafeTx: typedFields(SAFE_TX) }, transaction)).to.equal(hash);
+  });
+});

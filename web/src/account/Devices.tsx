@@ -1,0 +1,57 @@
+import { ZeroAddress } from "ethers";
+import { ownKeyOf } from "../../../sdk/site/guest";
+import { useGame, wordsOf } from "../play/games";
+import { useReading } from "../shell/readings";
+import { t } from "../ui/language";
+import { Age, Row, Section } from "../ui/parts";
+import { amountText, dayText } from "../ui/text";
+import { ActionForm } from "../ui/useAction";
+import { accountsOf, ledgerAccount, unitOf } from "../wallet/layer2";
+import type { HolderProps } from "./HolderFrame";
+import { store } from "./owner";
+
+/** Lists the session keys of the account. */
+export function Devices({ holder }: HolderProps) {
+  const { site, address } = holder;
+  const read = () => Promise.all([accountsOf(site, address), ownKeyOf(site.network, address, store)]);
+  const reading = useReading(`keys ${address}`, read, { topics: [address] });
+  const [accounts, own] = reading.value ?? [];
+  const keys = accounts?.flatMap(({ index, keys: slots }) =>
+    slots.filter((key) => key.address !== ZeroAddress).map((key) => ({ ...key, account: index })),
+  );
+  return (
+    <Section title={t("Devices and keys")}>
+      <p class="muted">
+        {t("Each key plays for you within its budget. Revoke the key of a device that you have lost.")}
+      </p>
+      <Age of={reading} source={t("Layer 2")} />
+      {keys?.length === 0 && <p>{t("No device may play for you yet.")}</p>}
+      <ul class="rows">
+        {keys?.map(({ address: key, account, budget, asset, expiry, gameId }) => {
+          const [amount, day] = [amountText(budget, unitOf(site, asset)), dayText(expiry)];
+          const revoke = async (): Promise<string> => {
+            await (await ledgerAccount(holder, account)).revokeKey(key);
+            return t("The key is revoked");
+          };
+          return (
+            <Row
+              key={`${account} ${key}`}
+              title={
+                gameId !== 0n ? <GameName id={Number(gameId)} /> : key === own ? t("This browser") : t("Another device")
+              }
+              detail={t("It may stake {amount} more, until {day}.", { amount, day })}
+            >
+              <ActionForm label={t("Revoke")} action={revoke} />
+            </Row>
+          );
+        })}
+      </ul>
+    </Section>
+  );
+}
+
+/** A game's name with its number, since two games can have one name. */
+export function GameName({ id }: { readonly id: number }) {
+  const game = useGame(id).value;
+  return <>{t("{name} (game {id})", { name: game?.id === id ? wordsOf(game.manifest).name : "", id })}</>;
+}

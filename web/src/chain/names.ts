@@ -1,0 +1,53 @@
+import { Interface, ZeroAddress } from "ethers";
+import type { IndexedName } from "../../../protocol/api/namesApi";
+import { labelFault, labelsOf, nodeOf } from "../../../protocol/people/names";
+import { shownName } from "../../../protocol/people/shownName";
+import { ask } from "../../../sdk/site/server";
+import { t } from "../ui/language";
+import { HolderError } from "./holderError";
+import type { Site } from "./site";
+
+/** The one function of `Names` that every address field needs. */
+const RESOLVER = new Interface(["function addr(bytes32 node) view returns (address)"]);
+
+const FAULTS = {
+  length: t("A name has 3 to 32 characters."),
+  hyphen: t("A hyphen stands only between two letters or digits."),
+  address: t("A name cannot begin with 0x, as addresses do."),
+};
+
+/** Throws HolderError `NOT_A_NAME` unless a label is valid. */
+export function requireLabel(label: string): void {
+  const fault = labelFault(label);
+  if (fault === undefined) return;
+  if (!("character" in fault)) throw new HolderError("NOT_A_NAME", FAULTS[fault.kind]);
+  const { character } = fault;
+  const code = `U+${character.codePointAt(0)?.toString(16).toUpperCase().padStart(4, "0")}`;
+  throw new HolderError(
+    "NOT_A_NAME",
+    fault.kind === "foreign"
+      ? t("“{character}” ({code}) is none of a to z, even if it looks so. Type the name yourself.", { character, code })
+      : t("A name has only a to z, digits and hyphens, and no “{character}”.", { character }),
+  );
+}
+
+/** Returns the ENS form of a typed name. Throws HolderError `NOT_A_NAME`. */
+export function parseName(text: string): string {
+  const labels = labelsOf(text);
+  labels.forEach(requireLabel);
+  return [...labels, "cos"].join(".");
+}
+
+/** Reads the holder of an ENS form from the chain; undefined for a free name. */
+export async function holderOfName(site: Site, name: string): Promise<string | undefined> {
+  const holder = await site.contract("Names", RESOLVER).read<string>("addr", [nodeOf(name)]);
+  return holder === ZeroAddress ? undefined : holder;
+}
+
+/** Returns a warning if the index knows an older name that looks like this one. */
+export async function likenessOf({ server }: Site, name: string): Promise<string | undefined> {
+  const found = await ask<IndexedName>(server, `/api/names/${name}`).catch(() => undefined);
+  if (found?.resembles === undefined) return undefined;
+  const [given, older] = [shownName(name), shownName(found.resembles)];
+  return t("{given} looks like the older name {older}. Read it letter by letter.", { given, older });
+}

@@ -1,0 +1,159 @@
+import { useSignal } from "@preact/signals";
+import { isAddress } from "ethers";
+import { useEffect } from "preact/hooks";
+import type { HostedGame } from "../../../protocol/api/hostedGames";
+import { IDENTITY_PATH, demandsKey, type Greeting } from "../../../protocol/api/identity";
+import { GAME_KEY_SECONDS, grantGameKey } from "../../../sdk/site/gameKey";
+import { after } from "../../../sdk/site/layer1";
+import { Devices } from "../account/Devices";
+import { currentHolder, requireHolder } from "../account/holder";
+import { SiteFrame } from "../account/HolderFrame";
+import { accountText } from "../names/knownNames";
+import { useGame, wordsOf } from "../play/games";
+import { coin } from "../shell/networkState";
+import { useReading } from "../shell/readings";
+import { AmountField, Terms } from "../ui/fields";
+import { t } from "../ui/language";
+import { Age, Skeleton } from "../ui/parts";
+import { durationText, exactAmount, exactText, momentText, parseAmount } from "../ui/text";
+import { ActionForm, Failure } from "../ui/useAction";
+import { PROVIDER_NAMES, askIdentity, finishLogin, prove, rethrow, visitProvider, wayBack } from "./identity";
+
+/** A game's request, whose redirect its manifest names. */
+interface Request {
+  readonly game: HostedGame;
+  readonly query: string;
+  readonly origin: string;
+  /** Address of the key that it asks for, if any. */
+  readonly key: string | null;
+  /** In wei. */
+  readonly budget: bigint;
+}
+
+/** The page at which a game of another origin asks for a login, and for a key with a budget. */
+export const PortalPage = () => (
+  <SiteFrame title={t("Log in to a game")}>
+    <Checked />
+  </SiteFrame>
+);
+
+function Checked() {
+  const query = location.search.slice(1);
+  const asked = new URLSearchParams(query);
+  const [id, redirect, key] = [asked.get("client_id") ?? "0", asked.get("redirect_uri") ?? "", asked.get("key")];
+  const reading = useGame(id);
+  const { value: game, failure } = reading;
+  if (game === undefined && failure !== "UNKNOWN")
+    return failure ? <Age of={reading} source={t("The server")} /> : <Skeleton />;
+  if (
+    `${game?.id}` !== id ||
+    !game?.manifest.redirects?.includes(redirect) ||
+    new URL(redirect).origin === location.origin
+  )
+    return <Failure problem={t("This link does not lead back to a page that the game names. Do not trust it.")} />;
+  const [{ origin }, budget] = [new URL(redirect), asked.get("budget") ?? "0"];
+  if (key !== null && !(isAddress(key) && /^\d{1,24}$/.test(budget)))
+    return <Failure problem={t("This game’s request is faulty. Tell its studio.")} />;
+  if (key !== null && !hasComeFrom(origin))
+    return (
+      <Failure problem={t("This link asks for a key, but you have not come from {origin}. Begin there.", { origin })} />
+    );
+  return (
+    <Question
+      key={query}
+      request={{ game, query, origin, key, budget: key !== null && game.isListed ? BigInt(budget) : 0n }}
+    />
+  );
+}
+
+/** True if a page of this origin has opened this very address. Anyone can write a link with a game's name and their own key. */
+const hasComeFrom = (origin: string): boolean =>
+  `${document.referrer}/`.startsWith(`${origin}/`) &&
+  performance.getEntriesByType("navigation")[0]?.name === location.href;
+
+function Question({ request }: { readonly request: Request }) {
+  const { game, query, origin, key } = request;
+  const { value: greeting, failure } = useReading(`login ${query}`, () =>
+    askIdentity<Greeting>("challenge", { query }),
+  );
+  const refusal = greeting?.refusal && wayBack(query, greeting.refusal);
+  // Anyone can register a game, so only a listed one gets its visitors back unasked.
+  useEffect(() => void (refusal && game.isListed && location.replace(refusal)), [refusal]);
+  const state = new URLSearchParams(query).get("state");
+  const declined = { error: "access_denied", iss: location.origin + IDENTITY_PATH, ...(state !== null && { state }) };
+  const account = currentHolder.value && { [t("Account")]: accountText(currentHolder.value.address) };
+  const isFaulty = Boolean(refusal) || failure === "REQUEST_REFUSED";
+  const providers = key !== null || demandsKey(query) || isFaulty ? [] : (greeting?.providers ?? []);
+  return (
+    <div class="column stack">
+      <Terms of={{ [t("Game")]: wordsOf(game.manifest).name, [t("Its page")]: origin, ...account }} />
+      {!game.isListed && (
+        <p class="muted">{t("This site has not listed this game. Anyone can publish one, under any name.")}</p>
+      )}
+      {isFaulty ? (
+        <Failure problem={t("This game’s request is faulty. Tell its studio.")} />
+      ) : (
+        <ByKey request={request} />
+      )}
+      {providers.map((provider) => (
+        <ActionForm
+          key={provider}
+          label={t("Log in with {provider}", { provider: PROVIDER_NAMES[provider] })}
+          action={() => visitProvider({ provider, query })}
+        />
+      ))}
+      <a href={refusal || wayBack(query, `?${new URLSearchParams(declined)}`)}>
+        {t("Back to the game without a login")}
+      </a>
+    </div>
+  );
+}
+
+function ByKey({ request: { game, query, origin, key, budget: asked } }: { readonly request: Request }) {
+  const [holder, typed, isFull] = [currentHolder.value, useSignal(exactAmount(asked, coin())), useSignal(false)];
+  const logIn = async (): Promise<void> => {
+    if (holder === undefined) return void (await requireHolder());
+    const { site, review } = holder;
+    const budget = /^0?$/.test(typed.value.trim()) ? 0n : parseAmount(typed.value, coin());
+    const expiry = key === null ? 0n : await after(site.server, GAME_KEY_SECONDS);
+    if (budget > 0n) {
+      await review({
+        ...{ title: t("Let {name} stake your coins", { name: wordsOf(game.manifest).name }), to: origin },
+        leaves: t("at most {amount}", { amount: exactText(budget, coin()) }),
+        when: t("Until {time}.", { time: momentText(expiry) }),
+        warning: t("The game’s page can lose this whole budget, and nothing else."),
+      });
+    }
+    const { proof, owner } = await prove(holder, query);
+    if (key !== null) {
+      await grantGameKey(site.server, site.network, owner, { key, gameId: game.id, budget, expiry }).catch((error) => {
+        isFull.value ||= error.code === "NO_FREE_SLOT";
+        rethrow(error);
+      });
+    }
+    await finishLogin(query, { proof });
+  };
+  return (
+    <>
+      <p>
+        {key === null
+          ? t("The game learns your address. It cannot move your coins.")
+          : t("The game learns your address, and may play this game for you for {time}.", {
+              time: durationText(GAME_KEY_SECONDS),
+            })}
+      </p>
+      <ActionForm look="primary" label={holder ? t("Log in") : t("Sign in, or begin")} action={logIn}>
+        {asked > 0n && (
+          <AmountField
+            label={t("Budget for stakes; empty for free tables only")}
+            value={typed}
+            unit={coin()}
+            held={undefined}
+            most={asked}
+          />
+        )}
+      </ActionForm>
+      {isFull.value && holder && <Devices holder={holder} />}
+    </>
+  );
+}

@@ -1,0 +1,146 @@
+import "./savings.css";
+import { isAddress } from "ethers";
+import { useMemo } from "preact/hooks";
+import { useLocation } from "preact-iso/router";
+import { HolderFrame, type HolderProps } from "../account/HolderFrame";
+import { Send } from "../account/wallets/Positions";
+import { HolderError } from "../chain/holderError";
+import type { Holder } from "../chain/transact";
+import { AccountName } from "../names/AccountName";
+import { MINUTE_MS, useReading } from "../shell/readings";
+import { Age, Empty, Row, Section, Skeleton } from "../ui/parts";
+import { amountText } from "../ui/text";
+import { ActionForm } from "../ui/useAction";
+import { Folded, Forms, type SavingsProps } from "./forms";
+import { CopyLink, JointCard } from "./JointCard";
+import { moduleOf, readSavings, type Savings } from "./savings";
+import { WaitingList } from "./WaitingList";
+import { IGNORED, MOST_WATCHED, note, saverOf, watchedBy } from "./watched";
+import { t } from "../ui/language";
+
+export function SafePage({ id }: { readonly id: string }) {
+  const Content = useMemo(
+    () =>
+      ({ holder }: HolderProps) => <Safe holder={holder} safe={id.toLowerCase()} />,
+    [id],
+  );
+  return <HolderFrame title={t("Savings")} back="/wallet/savings" Content={Content} />;
+}
+
+async function read({ site, address }: Holder, safe: string) {
+  const [savings, watched, saver] = await Promise.all([
+    safe.startsWith("0x") && isAddress(safe) ? readSavings(site, safe) : null,
+    watchedBy(address),
+    saverOf(address).catch(() => undefined),
+  ]);
+  return { savings, watched, isLocalOnly: saver?.accepted.includes(safe) === false };
+}
+
+function Safe({ holder, safe }: HolderProps & { readonly safe: string }) {
+  const [{ site, address }, [, query = ""]] = [holder, useLocation().url.split(/[?#]/)];
+  const reading = useReading(`savings ${safe} ${address}`, () => read(holder, safe), {
+    topics: [safe],
+    // No event tells that a plan or a recovery has become due.
+    everyMs: (last) => (last?.savings?.plans.length || last?.savings?.readyAt ? 2 * MINUTE_MS : undefined),
+  });
+  const age = <Age of={reading} source={site.home.name} />;
+  if (reading.value === undefined) return reading.failure ? age : <Skeleton />;
+  const { savings, watched, isLocalOnly } = reading.value;
+  const isWatched = watched.includes(safe);
+  const ignore = isWatched && (
+    <ActionForm label={t("Stop all warnings")} action={async () => note(address, safe, IGNORED)} />
+  );
+  if (savings === null) return <Empty text={t("This address is no genuine Safe with savings.")}>{ignore}</Empty>;
+  const [props, isOwner] = [{ holder, savings }, savings.owners.includes(address)];
+  return (
+    <div class="column savings">
+      {age}
+      {new URLSearchParams(query).has("nonce") && <JointCard {...props} query={query} />}
+      {isOwner && !isWatched && <Accept {...props} count={watched.length} />}
+      {savings.threshold < savings.owners.length && (
+        <p class="problem">{t("Not all owners must sign here, so some of them can take everything at once.")}</p>
+      )}
+      <WaitingList {...props} />
+      <Holdings savings={savings} />
+      <Owners {...props} />
+      {isOwner && <Forms {...props} isAccepted={isWatched} />}
+      {isWatched && (
+        <Folded title={t("Warnings")}>
+          <p>{t("Every page of this site warns you of all that waits here.")}</p>
+          {isOwner && isLocalOnly && <Everywhere {...props} />}
+          {ignore}
+        </Folded>
+      )}
+    </div>
+  );
+}
+
+function Accept({ holder: { address }, savings, count }: SavingsProps & { readonly count: number }) {
+  const accept = async (): Promise<void> => {
+    if (count >= MOST_WATCHED)
+      throw new HolderError("TOO_MANY", t("You watch eight savings already. Stop the warnings of one first."));
+    note(address, savings.safe, 0);
+  };
+  return (
+    <div class="panel">
+      <p>
+        {savings.key === address
+          ? t("You are named as the key. Accept only savings that you have set up: others may have a back door.")
+          : t("You are named as a partner. Accept if you know the holder: then this site warns you of all that waits.")}
+      </p>
+      <ActionForm look="primary" label={t("Accept these savings")} action={accept} />
+    </div>
+  );
+}
+
+/** Records the acceptance on the chain. A partner's only call for that ends all payments, so none may wait. */
+function Everywhere({ holder: { site, address }, savings: { safe, key, plans, hasMore } }: SavingsProps) {
+  const call = moduleOf(site).call(key === address ? "prove" : "cancelAll", [safe]);
+  const isPossible = key === address || (plans.length === 0 && !hasMore);
+  return (
+    <>
+      <p>{t("So far only in this browser. On another device, open the link of this page and accept again.")}</p>
+      {isPossible && <Send action={{ label: t("Warn me on all devices"), call }} />}
+    </>
+  );
+}
+
+const Holdings = ({ savings }: { readonly savings: Savings }) => (
+  <ul class="rows" aria-label={t("Balances")}>
+    {savings.holdings
+      .filter(({ amount, perDay }, at) => at === 0 || amount + perDay > 0n)
+      .map(({ token, amount, perDay, left }) => (
+        <Row
+          key={token.address}
+          title={<span translate={false}>{amountText(amount, token)}</span>}
+          detail={t("{left} of {perDay} left today", {
+            left: amountText(left, token),
+            perDay: amountText(perDay, token),
+          })}
+        />
+      ))}
+  </ul>
+);
+
+function Owners({ holder, savings: { safe, key, partners } }: SavingsProps) {
+  return (
+    <Section title={t("Owners")}>
+      <ul class="rows">
+        {[key, ...partners].map((owner) => (
+          <Row key={owner} title={<AccountName address={owner} />}>
+            <span>{owner === key ? t("Key") : t("Partner")}</span>
+          </Row>
+        ))}
+      </ul>
+      {partners.length === 0 && (
+        <p class="problem">{t("There is no partner, so the key alone can take everything.")}</p>
+      )}
+      {key === holder.address && partners.length > 0 && (
+        <>
+          <p>{t("Partners are warned only after they have accepted. Send them the link of this page.")}</p>
+          <CopyLink path={`/wallet/savings/${safe}`} />
+        </>
+      )}
+    </Section>
+  );
+}

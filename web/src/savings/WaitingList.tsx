@@ -1,0 +1,80 @@
+import { Send } from "../account/wallets/Positions";
+import { Section } from "../ui/parts";
+import { ActionForm } from "../ui/useAction";
+import { recoveryText } from "./Banner";
+import type { SavingsProps } from "./forms";
+import { planTerms, planText } from "./plans";
+import { moduleOf, type Plan } from "./savings";
+import { note, notesOf } from "./watched";
+import { t } from "../ui/language";
+
+/** The plans and the recovery that wait, each with what the account can do about it. */
+export function WaitingList(props: SavingsProps) {
+  const { site, address } = props.holder;
+  const { safe, key, owners, plans, hasMore, votes } = props.savings;
+  if (plans.length + votes.length === 0 && !hasMore) return null;
+  const isOwner = owners.includes(address);
+  const newest = Math.max(...plans.map(({ planId }) => planId));
+  const isKnown = !hasMore && plans.every(({ call, administers }) => call !== undefined && !administers);
+  const cancelAll = {
+    label: key === address ? t("Cancel all") : t("Cancel all payments"),
+    call: moduleOf(site).call("cancelAll", [safe]),
+  };
+  return (
+    <Section title={t("Waiting")}>
+      <ul class="positions">
+        {votes.length > 0 && <Recovery {...props} />}
+        {plans.map((plan) => (
+          <PlanRow key={plan.planId} {...props} plan={plan} />
+        ))}
+      </ul>
+      {hasMore && <p class="problem">{t("More may wait than is listed.")}</p>}
+      {isOwner && (plans.length > 0 || hasMore) && (
+        <>
+          <p>{t("If the holder has not planned this, the key is stolen: cancel all, and replace the key together.")}</p>
+          <Send action={cancelAll} />
+          {isKnown && newest > (notesOf(address)[safe.toLowerCase()] ?? 0) && (
+            <ActionForm label={t("These payments are right")} action={async () => note(address, safe, newest)} />
+          )}
+        </>
+      )}
+    </Section>
+  );
+}
+
+function PlanRow({ holder: { site, address }, savings, plan }: SavingsProps & { readonly plan: Plan }) {
+  const [{ safe, key, owners, now }, { planId, call, dueAt, administers }] = [savings, plan];
+  const [module, text, terms] = [moduleOf(site), planText(site, safe, plan), planTerms(site, plan)];
+  const mayCancel = address === key || (owners.includes(address) && administers !== true);
+  const cancel = { label: t("Cancel plan {planId}", { planId }), call: module.call("cancel", [safe, planId]) };
+  const run = call && { label: t("Run plan {planId}", { planId }), call: module.call("run", [safe, planId, call]) };
+  return (
+    <li>
+      <strong key={text}>{text}</strong>
+      <p key={terms}>{terms}</p>
+      <div class="row">
+        {mayCancel && <Send action={cancel} look="plain" />}
+        {run && dueAt <= now && (address === key || !administers) && (
+          <Send action={{ ...run, terms: { effect: text } }} />
+        )}
+      </div>
+    </li>
+  );
+}
+
+function Recovery({ holder: { site, address }, savings }: SavingsProps) {
+  const { safe, key, votes, readyAt, now } = savings;
+  const module = moduleOf(site);
+  return (
+    <li>
+      <strong>{recoveryText(savings)}</strong>
+      {votes.map((vote) => (
+        <p key={vote.partner + vote.heir}>{t("{partner} names {heir}.", vote)}</p>
+      ))}
+      {key === address && <Send action={{ label: t("I still have my key"), call: module.call("prove", [safe]) }} />}
+      {key !== address && readyAt !== 0 && readyAt <= now && (
+        <Send action={{ label: t("Let the new key take over"), call: module.call("recover", [safe]) }} />
+      )}
+    </li>
+  );
+}

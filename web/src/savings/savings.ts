@@ -1,0 +1,127 @@
+import { ZeroAddress, getAddress } from "ethers";
+import { SAVINGS_MODULE } from "../../../protocol/abi/savingsModule";
+import type { IndexedPlan, OpenPlans } from "../../../protocol/api/savingsApi";
+import { SAFE, ownersOf } from "../../../protocol/people/safe";
+import { ask } from "../../../sdk/site/server";
+import { Contract, timeOf } from "../chain/chain";
+import { amountOf, gather, type Amount } from "../chain/position";
+import type { Site, Token } from "../chain/site";
+import { balanceOf } from "../chain/spend";
+
+/** Newest plans that are asked of the chain, whatever the index says. */
+const NEWEST_PLANS = 8;
+
+/** An open plan. Its time and runs are the chain's; the rest is the index's, and absent until that has it. */
+export interface Plan extends Partial<Pick<IndexedPlan, "call" | "administers" | "everySeconds">> {
+  readonly planId: number;
+  readonly dueAt: number;
+  readonly runs: number;
+}
+
+/** The owners and rules of savings, and all that waits in them. Addresses have their checksums; times are Unix seconds. */
+export interface Waiting {
+  readonly safe: string;
+  readonly key: string;
+  /** Key and partners, in the order of the Safe's list. */
+  readonly owners: readonly string[];
+  readonly partners: readonly string[];
+  readonly delaySeconds: number;
+  readonly idleSeconds: number;
+  readonly activeAt: number;
+  /** Those that administer first, then the newest. */
+  readonly plans: readonly Plan[];
+  /** True if there may be more plans. */
+  readonly hasMore: boolean;
+  /** The new keys that partners have named. */
+  readonly votes: readonly { readonly partner: string; readonly heir: string }[];
+  /** Time from which the new key can take over; 0 unless all partners agree. */
+  readonly readyAt: number;
+}
+
+export interface Holding {
+  readonly token: Token;
+  readonly amount: bigint;
+  readonly perDay: bigint;
+  readonly left: bigint;
+}
+
+export interface Savings extends Waiting {
+  /** The coin comes first. */
+  readonly holdings: readonly Holding[];
+  readonly threshold: number;
+  readonly nonce: bigint;
+  readonly now: number;
+}
+
+export const moduleOf = (site: Site): Contract => site.contract("SavingsModule", SAVINGS_MODULE);
+export const safeAt = (site: Site, address: string): Contract => new Contract(site.home, address, SAFE);
+
+/** Reads what waits in savings; null unless the address is a genuine Safe with the module, and has a key. */
+export async function readWaiting(site: Site, address: string): Promise<Waiting | null> {
+  const [safe, module, { rpc }] = [getAddress(address), moduleOf(site), site.home];
+  const chain = {
+    code: (account: string) => rpc("eth_getCode", account, "latest"),
+    call: (to: string, data: string) => rpc("eth_call", { to, data }, "latest"),
+  };
+  const [listed, [key, delay, idle, activeAt, planCount]] = await Promise.all([
+    ownersOf(chain, safe, module.address),
+    module.read<[string, bigint, bigint, bigint, bigint]>("accountOf", [safe]),
+  ]);
+  const owners = listed?.map((owner) => getAddress(owner));
+  if (!owners?.includes(key)) return null;
+  const partners = owners.filter((owner) => owner !== key);
+  const [plans, votes, [, readyAt]] = await Promise.all([
+    plansOf(site, safe, Number(planCount)),
+    gather(partners, async (partner) => {
+      const heir = await module.read<string>("voteOf", [safe, partner]);
+      return heir === ZeroAddress ? [] : [{ partner, heir }];
+    }),
+    module.read<[string, bigint]>("recoveryOf", [safe]),
+  ]);
+  const times = { delaySeconds: Number(delay), idleSeconds: Number(idle), activeAt: Number(activeAt) };
+  return { safe, key, owners, partners, ...times, ...plans, votes, readyAt: Number(readyAt) };
+}
+
+async function plansOf(site: Site, safe: string, count: number): Promise<Pick<Waiting, "plans" | "hasMore">> {
+  const { plans: indexed, hasMore } = await ask<OpenPlans>(
+    site.server,
+    `/api/savings/${safe.toLowerCase()}/plans`,
+  ).catch((): OpenPlans => ({ plans: [], hasMore: count > NEWEST_PLANS }));
+  const newest = Array.from({ length: Math.min(count, NEWEST_PLANS) }, (_, back) => count - back);
+  const ids = new Set([...indexed.map(({ planId }) => planId), ...newest]);
+  const plans = await gather([...ids], async (planId): Promise<Plan[]> => {
+    const [dueAt, runs] = await moduleOf(site).read<[bigint, bigint]>("planOf", [safe, planId]);
+    const told = indexed.find((plan) => plan.planId === planId);
+    return runs === 0n ? [] : [{ ...told, planId, dueAt: Number(dueAt), runs: Number(runs) }];
+  });
+  return { plans, hasMore };
+}
+
+/** Like `readWaiting`, with balances and allowances. */
+export async function readSavings(site: Site, address: string): Promise<Savings | null> {
+  const waiting = await readWaiting(site, address);
+  if (waiting === null) return null;
+  const safe = safeAt(site, waiting.safe);
+  const holdingOf = async (token: Token): Promise<Holding> => {
+    const [amount, [perDay, left]] = await Promise.all([
+      balanceOf(token, safe.address),
+      moduleOf(site).read<[bigint, bigint]>("allowanceOf", [safe.address, token.address]),
+    ]);
+    return { token, amount, perDay, left };
+  };
+  const [holdings, threshold, nonce, now] = await Promise.all([
+    Promise.all(site.tokensOn(site.home).map(holdingOf)),
+    safe.read("getThreshold"),
+    safe.read("nonce"),
+    timeOf(site.home),
+  ]);
+  return { ...waiting, holdings, threshold: Number(threshold), nonce, now: Number(now) };
+}
+
+/** Returns what an account has in those of the Safes whose key it is. */
+export function savedBy(site: Site, account: string, safes: readonly string[]): Promise<readonly Amount[]> {
+  return gather(safes, async (safe) => {
+    const savings = await readSavings(site, safe);
+    return savings?.key === account ? savings.holdings.map(({ amount, token }) => amountOf(amount, token)) : [];
+  });
+}

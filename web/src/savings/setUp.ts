@@ -1,0 +1,86 @@
+import { ZeroAddress, concat, getCreate2Address, id, keccak256, toBeHex } from "ethers";
+import { SAFE, SAFE_CONTRACTS, executionOf, safeTransaction } from "../../../protocol/people/safe";
+import { coinBalance, isContract } from "../chain/chain";
+import { HolderError } from "../chain/holderError";
+import type { Reviewer } from "../chain/review";
+import { coinOf, type Site } from "../chain/site";
+import { requireFunds, transact, type Holder } from "../chain/transact";
+import { effectOf, stepsOf, type Change } from "./joint";
+import { safeAt } from "./savings";
+import { t } from "../ui/language";
+
+/** The first salt. Safe's own app counts from 0, for Safes that are no savings. */
+const SALT = BigInt(id("COS GameNet savings"));
+/** Savings that one key can set up. */
+const MOST_OWN = 8;
+/** More gas than both transactions take. The second cannot be estimated before the first. */
+const SETUP_GAS = 1_000_000n;
+
+const initializerOf = (key: string): string =>
+  SAFE.encodeFunctionData("setup", [
+    ...[[key], 1, ZeroAddress, "0x", SAFE_CONTRACTS.CompatibilityFallbackHandler],
+    ...[ZeroAddress, 0, ZeroAddress],
+  ]);
+
+/** Returns the Safes that begin with `key` as their only owner, whether they exist or not. Throws HolderError `NO_SAFE`. */
+export async function ownSafes(site: Site, key: string) {
+  const { home } = site;
+  if ((await Promise.all(Object.values(SAFE_CONTRACTS).map((each) => isContract(home, each)))).includes(false)) {
+    const sentence = t("{name} lacks the contracts of Safe 1.4.1, so there are no savings here.", { name: home.name });
+    throw new HolderError("NO_SAFE", sentence);
+  }
+  const factory = safeAt(site, SAFE_CONTRACTS.SafeProxyFactory);
+  const code = await site.constant<string>(factory, "proxyCreationCode");
+  const codeHash = keccak256(concat([code, toBeHex(SAFE_CONTRACTS.SafeL2, 32)]));
+  const safeOf = async (salt: bigint) => {
+    const mixed = keccak256(concat([keccak256(initializerOf(key)), toBeHex(salt, 32)]));
+    const safe = getCreate2Address(factory.address, mixed, codeHash);
+    const exists = await isContract(home, safe);
+    return { safe, salt, exists, isUsed: exists && (await safeAt(site, safe).read("nonce")) > 0n };
+  };
+  return Promise.all(Array.from({ length: MOST_OWN }, (_, count) => safeOf(SALT + BigInt(count))));
+}
+
+/** Refuses contracts as owners: these pages take only a key's signature. */
+export async function requireKeys({ home }: Site, accounts: readonly string[]): Promise<void> {
+  for (const account of accounts) {
+    if (await isContract(home, account))
+      throw new HolderError("NOT_A_KEY", t("{account} is a contract. Owners of savings need a key.", { account }));
+  }
+}
+
+/**
+ * Creates a Safe, and then gives it the module, the partners and the rules in one transaction. Returns its address.
+ * After an interruption it goes on with the same Safe.
+ */
+export async function setUp(holder: Holder, change: Change): Promise<string> {
+  const { site, address: key } = holder;
+  const { home, contracts } = site;
+  await requireKeys(site, [key, ...(change.partners ?? [])]);
+  const free = (await ownSafes(site, key)).find(({ isUsed }) => !isUsed);
+  if (free === undefined) throw new HolderError("TOO_MANY", t("This key has set up as many savings as it can."));
+  const { safe, salt, exists } = free;
+  const blank = { safe, key, owners: [key], threshold: 1, delaySeconds: 0, idleSeconds: 0, holdings: [] };
+  const steps = stepsOf(site, blank, change);
+  const enabling = { to: safe, value: 0n, data: SAFE.encodeFunctionData("enableModule", [contracts.SavingsModule]) };
+  const data = executionOf(safeTransaction([enabling, ...steps], 0n), [key], new Map());
+
+  const [label, coin] = [t("Set up savings"), coinOf(home)];
+  let left = SETUP_GAS * BigInt(await home.rpc("eth_gasPrice"));
+  requireFunds(await coinBalance(home, key), left, coin, home.name, t("for gas"));
+  const alone = !change.partners?.length && {
+    warning: t(
+      "Without a partner, a thief with your key can take everything at once, and nobody can replace a lost key.",
+    ),
+  };
+  await holder.review({ title: label, effect: effectOf(steps), gas: { wei: left, coin }, ...alone });
+  // A step is reviewed again only if it costs more than was shown.
+  const review: Reviewer = async (step) => ((left -= step.gas?.wei ?? 0n) < 0n ? holder.review(step) : undefined);
+  if (!exists) {
+    const factory = safeAt(site, SAFE_CONTRACTS.SafeProxyFactory);
+    const call = factory.call("createProxyWithNonce", [SAFE_CONTRACTS.SafeL2, initializerOf(key), salt]);
+    await transact({ ...holder, review }, { label, call });
+  }
+  await transact({ ...holder, review }, { label, call: { chainId: home.chainId, to: safe, data } });
+  return safe;
+}

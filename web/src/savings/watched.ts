@@ -1,0 +1,29 @@
+import type { Saver } from "../../../protocol/api/savingsApi";
+import { ask } from "../../../sdk/site/server";
+import { readyNetwork, server } from "../shell/networkState";
+
+/** Each one takes a topic of the page's socket. */
+export const MOST_WATCHED = 8;
+/** Note of a Safe that the account wants no warnings of. */
+export const IGNORED = -1;
+
+const keyOf = (account: string): string => `savings ${readyNetwork()?.id} ${account.toLowerCase()}`;
+
+/** Returns the Safes that an account has accepted in this browser, in lowercase, each with the last plan that it knows. */
+export const notesOf = (account: string): Readonly<Record<string, number>> =>
+  JSON.parse(localStorage.getItem(keyOf(account)) ?? "{}") as Record<string, number>;
+
+export const note = (account: string, safe: string, planId: number): void =>
+  localStorage.setItem(keyOf(account), JSON.stringify({ ...notesOf(account), [safe.toLowerCase()]: planId }));
+
+export const saverOf = (account: string): Promise<Saver> => ask(server, `/api/savers/${account.toLowerCase()}`);
+
+/** Returns the Safes that an account has accepted, here or by a transaction. Being named an owner is not enough. */
+export async function watchedBy(account: string): Promise<readonly string[]> {
+  const onChain = await saverOf(account)
+    .then(({ accepted }) => accepted.filter((safe) => /^0x[0-9a-f]{40}$/.test(safe)))
+    .catch(() => []);
+  const notes = notesOf(account);
+  const all = [...new Set([...Object.keys(notes), ...onChain])];
+  return all.filter((safe) => notes[safe] !== IGNORED).slice(0, MOST_WATCHED);
+}
