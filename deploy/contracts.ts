@@ -34,11 +34,13 @@ import type {
   SavingsModule,
   SessionExecutor,
   Slashing,
+  StakeGovernor,
   StateChannels,
   TicTacToe,
   ValidatorRegistry,
   Vault,
   Vesting,
+  VestingFactory,
   World,
 } from "../typechain-types";
 import { DeploymentError } from "./deploymentError";
@@ -86,6 +88,9 @@ export interface ContractTypes {
   Files: Files;
   Names: Names;
   SavingsModule: SavingsModule;
+  VestingFactory: VestingFactory;
+  OrdinaryGovernor: StakeGovernor;
+  ConstitutionalGovernor: StakeGovernor;
   QSCFactory: QSCFactory;
   QSC: QSC;
   Lockbox: Lockbox;
@@ -132,6 +137,9 @@ const SOURCES: Readonly<Record<ContractName, string>> = {
   Files: "contracts/world/Files.sol",
   Names: "contracts/people/Names.sol",
   SavingsModule: "contracts/people/SavingsModule.sol",
+  VestingFactory: "contracts/token/VestingFactory.sol",
+  OrdinaryGovernor: "contracts/governance/StakeGovernor.sol",
+  ConstitutionalGovernor: "contracts/governance/StakeGovernor.sol",
   QSCFactory: "contracts/qsc/QSCFactory.sol",
   QSC: "contracts/qsc/QSC.sol",
   Lockbox: "contracts/qsc/Lockbox.sol",

@@ -1,6 +1,8 @@
 import { ZeroAddress, keccak256 } from "ethers";
+import { GOVERNORS, GOVERNOR_KINDS } from "../protocol/governance/proposal";
 import type { ArtifactSource, ContractName } from "./contracts";
 import type { GameParameters } from "./parameters/games";
+import type { GovernanceParameters } from "./parameters/governance";
 import type { RollupParameters } from "./parameters/layer2";
 import type { DeploymentParameters } from "./parameters";
 import type { PeopleParameters } from "./parameters/people";
@@ -50,6 +52,7 @@ export function creationsOf(
     ...(games === undefined ? [] : [QUESTS]),
     ...(parameters.world === undefined ? [] : worldCreations(parameters.world)),
     ...(parameters.people === undefined ? [] : peopleCreations(parameters.people)),
+    ...(parameters.governance === undefined ? [] : governanceCreations(parameters.governance)),
     {
       name: "QSCFactory",
       args: async ({ AccessManager, Gateway }) => [
@@ -111,6 +114,16 @@ function peopleCreations({ namePrices }: PeopleParameters): readonly Creation[] 
     { name: "Names", args: ({ COSToken, EcosystemVault }) => Promise.resolve([COSToken, EcosystemVault, namePrices]) },
     { name: "SavingsModule", args: () => Promise.resolve([]) },
   ];
+}
+
+/** The governors, which hold no role until one is handed over to them. */
+function governanceCreations(rules: GovernanceParameters): readonly Creation[] {
+  const governors = GOVERNOR_KINDS.map((kind): Creation => ({
+    name: GOVERNORS[kind],
+    args: ({ AccessManager, COSStaking, Delegation, VestingFactory }) =>
+      Promise.resolve([`COS ${kind} governor`, AccessManager, COSStaking, Delegation, VestingFactory, rules[kind]]),
+  }));
+  return [{ name: "VestingFactory", args: () => Promise.resolve([]) }, ...governors];
 }
 
 /** Layer 2: who re-executes it, where its data is, its batches, what it holds, and who answers for false certificates. */

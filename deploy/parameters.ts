@@ -5,6 +5,7 @@ import { DeploymentError } from "./deploymentError";
 import { EnvironmentReader, type Environment } from "./parameters/environment";
 import { AccountRules, readAccount } from "./parameters/accounts";
 import { LOCAL_GAMES, readGames, validateGames, type GameParameters } from "./parameters/games";
+import { LOCAL_GOVERNANCE, readGovernance, type GovernanceParameters } from "./parameters/governance";
 import { LANE_FEES, LANE_LIMITS, LOCAL_LANE_LIMITS, NO_FEES, readLanes, type LaneParameters } from "./parameters/lanes";
 import { localRollup, readRollup, validateRollup, type RollupParameters } from "./parameters/layer2";
 import {
@@ -74,6 +75,8 @@ export interface DeploymentParameters {
   readonly world: WorldParameters | undefined;
   /** On the home chain only, where COS is. */
   readonly people: PeopleParameters | undefined;
+  /** On the home chain only, where COS is locked. */
+  readonly governance: GovernanceParameters | undefined;
   /** First signer set; epoch 0 on the home chain, where the registry installs it. */
   readonly genesis: Rotation;
   readonly multisig: string;
@@ -163,6 +166,7 @@ export function localParameters(choice: LocalChoice): DeploymentParameters {
     rollup: home ? localRollup(multisig, choice.sequencer) : undefined,
     world: home ? WORLD : undefined,
     people: home ? PEOPLE : undefined,
+    governance: home ? LOCAL_GOVERNANCE : undefined,
     genesis: home ? NO_GENESIS : genesis,
     multisig,
     guardian: choice.guardian,
@@ -193,6 +197,7 @@ export function liveParameters(network: string, chainId: bigint, environment: En
     rollup: registry && withUsualBond(readRollup(read, multisig), read, registry),
     world: home ? readWorld(read) : undefined,
     people: home ? readPeople(read) : undefined,
+    governance: home ? readGovernance(read) : undefined,
     genesis: home ? NO_GENESIS : readGenesis(read),
     multisig,
     plainMultisig: read.flag("PLAIN_MULTISIG", false),
@@ -281,6 +286,7 @@ export function validateParameters(parameters: DeploymentParameters, deployer: s
   if ((parameters.world === undefined) !== (games === undefined))
     refuse("HOME_CHAIN", "has land and games, or neither");
   if (parameters.people !== undefined && token === undefined) refuse("HOME_CHAIN", "has names only with COS");
+  if (parameters.governance !== undefined && token === undefined) refuse("HOME_CHAIN", "has governors only with COS");
   if (delegation !== undefined) validateDelegation(delegation, accounts);
   if (token !== undefined) validateToken(token, accounts);
   if (games !== undefined) validateGames(games, live);

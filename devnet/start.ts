@@ -62,7 +62,7 @@ async function run(once: boolean, signal: AbortSignal): Promise<void> {
       say(`${reason}: compiling the contracts`);
       await compileContracts();
     });
-  const { network, pages, tokens, stockShop, seedTown, giveDomain, stop } = await startPlayground({
+  const { network, pages, tokens, stockShop, seedTown, giveDomain, seedGovernance, stop } = await startPlayground({
     directory: resolve(DATA, "local"),
     artifacts,
     onProgress: say,
@@ -71,10 +71,10 @@ async function run(once: boolean, signal: AbortSignal): Promise<void> {
     signal.removeEventListener("abort", quit);
     if (once) await runOnce(network, pages, tokens, signal);
     else {
-      for (const work of [seedTown(), stockShop(), giveDomain(), playAsPrograms(pages, signal)])
+      for (const work of [seedTown(), stockShop(), giveDomain(), seedGovernance(), playAsPrograms(pages, signal)])
         work.catch(
           (error: unknown) =>
-            signal.aborted || say(`the town, the shop, the domain or the programs have failed: ${String(error)}`),
+            signal.aborted || say(`the town, the shop, the domain, the votes or the programs have failed: ${String(error)}`),
         );
       await runLive(network, pages, tokens, signal);
     }

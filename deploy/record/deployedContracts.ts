@@ -1,4 +1,5 @@
 import type { Provider, Signer } from "ethers";
+import type { GovernorKind } from "../../protocol/governance/proposal";
 import { buildArtifacts, connect, type ArtifactSource, type ContractName, type ContractTypes } from "../contracts";
 import { DeploymentError } from "../deploymentError";
 import type { VestingGroup } from "../parameters/token";
@@ -33,6 +34,8 @@ export interface DeployedContracts {
   readonly names: ContractTypes["Names"] | undefined;
   /** On the home chain. */
   readonly savings: ContractTypes["SavingsModule"] | undefined;
+  /** On the home chain. */
+  readonly governors: Readonly<Record<GovernorKind, ContractTypes["OrdinaryGovernor"]>> | undefined;
   /** On the home chain. */
   readonly games: GameContracts | undefined;
   /** On the home chain. */
@@ -87,6 +90,7 @@ export async function connectContracts(
     connect(name, address(name), runner, artifacts);
   const ifDeployed = async <Name extends ContractName>(name: Name): Promise<ContractTypes[Name] | undefined> =>
     record.contracts[name] === undefined ? undefined : contract(name);
+  const [ordinary, constitutional] = [await ifDeployed("OrdinaryGovernor"), await ifDeployed("ConstitutionalGovernor")];
   return {
     record,
     accessManager: await contract("AccessManager"),
@@ -103,6 +107,7 @@ export async function connectContracts(
     files: await ifDeployed("Files"),
     names: await ifDeployed("Names"),
     savings: await ifDeployed("SavingsModule"),
+    governors: ordinary && constitutional && { ordinary, constitutional },
     games:
       record.contracts.GameRegistry === undefined
         ? undefined

@@ -180,6 +180,17 @@ export class DecisionReader {
   }
 }
 
+/** Returns the record with a decision in its place by block, and with the lanes that it opened. */
+export function withDecision(record: DeploymentRecord, decision: DecisionRecord): DeploymentRecord {
+  const others = (record.decisions ?? []).filter(({ transaction }) => transaction !== decision.transaction);
+  const decisions = [...others, decision].sort((one, other) => one.block - other.block);
+  const opened = decision.events
+    .filter(({ event }) => event === "LaneAdded")
+    .map(({ args }) => ({ chainId: String(args.chainId), gateway: String(args.gateway) }))
+    .filter(({ chainId }) => !record.lanes.some((lane) => lane.chainId === chainId));
+  return { ...record, lanes: [...record.lanes, ...opened], decisions };
+}
+
 function namedArgs(args: Result): Args {
   const [named] = recordableArgs([args.toObject()]);
   return named as Args;

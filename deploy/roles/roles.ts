@@ -31,6 +31,9 @@ export interface RoleDefinition {
 export const ADMIN_ROLE = 0n;
 export const LANE_ADMIN_ROLE = 1n;
 export const GUARDIAN_ROLE = 2n;
+export const PARAMETERS_ROLE = 4n;
+export const TREASURER_ROLE = 8n;
+export const ARBITER_ROLE = 13n;
 
 /** The table of roles: the deployment applies it, `verify:state` checks it, DESIGN.md prints it. */
 export const ROLES: readonly RoleDefinition[] = [
@@ -73,7 +76,7 @@ export const ROLES: readonly RoleDefinition[] = [
     ],
   },
   {
-    id: 4n,
+    id: PARAMETERS_ROLE,
     name: "PARAMETERS",
     purpose: "sets what later pledges weigh, the market's fee and the division of revenue; names no receiver of money",
     functions: {
@@ -102,7 +105,7 @@ export const ROLES: readonly RoleDefinition[] = [
     cancelledBy: GUARDIAN_ROLE,
   },
   {
-    id: 8n,
+    id: TREASURER_ROLE,
     name: "TREASURER",
     purpose:
       "spends from the vaults, opens airdrop rounds, changes future phases, and names the receivers of the platform's income",
@@ -149,7 +152,7 @@ export const ROLES: readonly RoleDefinition[] = [
     cancelledBy: GUARDIAN_ROLE,
   },
   {
-    id: 13n,
+    id: ARBITER_ROLE,
     name: "ARBITER",
     purpose: "rules on complaints about files, parcels and works",
     functions: { Files: ["rule"] },

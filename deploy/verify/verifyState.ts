@@ -15,6 +15,7 @@ import type { DeploymentRecord } from "../record/record";
 import { ADMIN_ROLE, ROLES, roleName } from "../roles/roles";
 import { verifyCode } from "./verifyCode";
 import { verifyGames } from "./verifyGames";
+import { verifyGovernors } from "./verifyGovernors";
 import { verifyNames } from "./verifyNames";
 import { verifyWorld } from "./verifyWorld";
 import { verifyLockboxes } from "./verifyLockboxes";
@@ -51,6 +52,7 @@ export async function verifyState(options: VerifyOptions): Promise<readonly Find
     verifyGames(deployment),
     verifyWorld(deployment),
     verifyNames(deployment),
+    verifyGovernors(deployment),
     verifyLayer2(deployment, provider),
     verifyDelegation(deployment),
     verifyPledges(deployment),

@@ -5,6 +5,7 @@ import type { ProviderName } from "../../protocol/api/identity";
 import { readGameFile } from "../../sdk/command/packGame";
 import { stockShop } from "../../sdk/command/stockShop";
 import { withStudio } from "../../sdk/command/studio";
+import { Turns } from "../../sdk/turns";
 import { LOCAL } from "../differences";
 import { ACCOUNTS, deployLocalNetwork, type LocalNetwork, type LocalNetworkOptions } from "../network";
 import { freePort } from "../nodes/nodes";
@@ -16,6 +17,7 @@ import { startFront, type Front } from "./front";
 import { giveDomain } from "./giveDomain";
 import { startLocalSite, type LocalSite } from "./localSite";
 import { passTime } from "./passTime";
+import { seedGovernance } from "./seedGovernance";
 import { startStandIn } from "./standInProvider";
 
 const OPERATORS = 4;
@@ -42,6 +44,8 @@ export interface Playground {
   seedTown(): Promise<void>;
   /** Buys the domain of the site's free names, once. */
   giveDomain(): Promise<void>;
+  /** Hands the parameters over to the votes, and passes a grant. @param pass Moves the clock; default: it waits. */
+  seedGovernance(pass?: (seconds: bigint) => Promise<void>): Promise<void>;
   stop(): Promise<void>;
 }
 
@@ -78,8 +82,10 @@ export async function startPlayground({ artifacts, port, ...given }: PlaygroundO
     const [network, site] = await Promise.all([deployed.start(), starting]);
     onProgress("site: bond paid, games registered; sequencer, sponsor, index, files, relay, identity and web start");
     await site.ready();
+    const gifts = new Turns();
+    const fund = (address: string): Promise<void> => gifts.next(() => giveTestCoins(network, tokens, address));
     await pages.open(site.url, {
-      giveTestCoins: (address) => giveTestCoins(network, tokens, address),
+      giveTestCoins: fund,
       passDays: (days) => passTime(network, days * 86_400, pages.moved),
     });
     onProgress(`${pages.url}: ready for players`);
@@ -93,6 +99,7 @@ export async function startPlayground({ artifacts, port, ...given }: PlaygroundO
       stop,
       stockShop: () => (stocked ??= stockHeist(pages.url, shopkeeper.privateKey)),
       seedTown: () => (seeded ??= seedTown(pages.url)),
+      seedGovernance: (pass) => seedGovernance(network, resolve(given.directory, "home.json"), fund, pass),
       giveDomain: () => (bought ??= giveDomain(pages.url, sponsor)),
     };
   } catch (error) {

@@ -21,6 +21,12 @@ export const HOLDER_CONTRACT_NAMES = [
   "Files",
   "Names",
   "SavingsModule",
+  "OrdinaryGovernor",
+  "ConstitutionalGovernor",
+  "AccessManager",
+  "GameRegistry",
+  "EcosystemVault",
+  "AirdropVault",
 ] as const;
 export type HolderContractName = (typeof HOLDER_CONTRACT_NAMES)[number];
 

@@ -1,6 +1,7 @@
 import { ASSET_ERRORS } from "./assets";
 import { CHANNEL_ERRORS } from "./channels";
 import { GAME_ERRORS } from "./games";
+import { GOVERNANCE_ERRORS } from "./governance";
 import { LAYER2_ERRORS } from "./layer2";
 import { MESSAGE_ERRORS } from "./messages";
 import { PEOPLE_ERRORS } from "./people";
@@ -16,6 +17,7 @@ export const CONTRACT_ERRORS: ErrorCatalogue = {
   ...ASSET_ERRORS,
   ...CHANNEL_ERRORS,
   ...GAME_ERRORS,
+  ...GOVERNANCE_ERRORS,
   ...LAYER2_ERRORS,
   ...MESSAGE_ERRORS,
   ...ROLE_ERRORS,

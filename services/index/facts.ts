@@ -186,6 +186,10 @@ export interface Facts {
   answer: ComplaintAnswer;
   /** End of a block, by its subject. */
   blocked: number;
+  /** By account. @property units Its pledged votes and shares, a sum that only tells whether it has any. */
+  voter: { readonly units: string; readonly since: number };
+  /** By governor, proposal and voter. */
+  voted: true;
   /** The rest has one value each, under the id {@link ONLY}. */
   head: string;
   frozen: number;

@@ -7,7 +7,7 @@ import type { SqlEngine, StoreLocation } from "../../runtime/sql/sqlEngine";
 import { LAYER2, LAYER2_POSITION, sortable, type Facts } from "./facts";
 
 /** Version of tables and facts. An index is rebuilt, never migrated. */
-const VERSION = 7;
+const VERSION = 8;
 /** Arbitrary constant of this program; PostgreSQL only. */
 const ADVISORY_LOCK = 7_117_004;
 const ROWS_AT_ONCE = 500;
@@ -38,7 +38,10 @@ const TABLES = `
   create index index_savers_safe on index_savers (safe);
   create table index_plans (safe text, id bigint, administers bigint, tipped bigint, due bigint, lapse bigint, body text, primary key (safe, id));
   create index index_plans_safe on index_plans (safe, administers, id);
-  create index index_plans_lapse on index_plans (lapse)`;
+  create index index_plans_lapse on index_plans (lapse);
+  create table index_proposals (id text primary key, key text, support bigint, deadline bigint, eta bigint, lapse bigint, body text, content text);
+  create index index_proposals_key on index_proposals (key);
+  create index index_proposals_lapse on index_proposals (lapse)`;
 
 export interface Rows {
   facts: [kind: string, id: string, body: string];

@@ -5,6 +5,7 @@ import { enteredExecution } from "../../deploy/roles/decisions";
 import type { DeploymentRecord } from "../../deploy/record/record";
 import { holdingRecord } from "../../deploy/record/recordLock";
 import { ADMIN_ROLE, roleName } from "../../deploy/roles/roles";
+import { GOVERNORS, GOVERNOR_KINDS } from "../../protocol/governance/proposal";
 import { timeInWords } from "../explain";
 import { requireFuture } from "../transactions/future";
 import { TaskError } from "../taskError";
@@ -12,6 +13,7 @@ import type { TaskSigner } from "../signers/accounts";
 import { inWords, type Session } from "../session";
 import { rehearse, submit, type Call } from "../transactions/submit";
 import { enterDecision, enterTransaction, findExecution } from "./enterDecision";
+import { argsOf, restrictedFunctions } from "./functions";
 import { holderOf, knownAccounts, requiredRole, type Holder, type Manager } from "./holder";
 import { printStep, withSafeParam, type SafeArgs } from "./print";
 
@@ -77,8 +79,26 @@ export function actForRole(context: RoleContext, what: string, call: Call): Prom
   return inWords(context.session, async () => {
     const wanted = await understand(context, what, call);
     if (context.args.cancel === true) return cancel(context, wanted);
+    await refuseForGovernor(context, wanted);
     return (await findDone(context, wanted)) ?? advance(context, wanted);
   });
+}
+
+/** Refuses a call whose role a governor holds, and names the command that proposes it. */
+async function refuseForGovernor(
+  { session, record }: RoleContext,
+  { what, call, role, holder }: Wanted,
+): Promise<void> {
+  const kind = GOVERNOR_KINDS.find((each) => record.contracts[GOVERNORS[each]]?.address === holder.account);
+  if (kind === undefined) return;
+  const known = (await restrictedFunctions(record, session.artifacts)).find(
+    ({ address, fragment }) => address === call.to && call.data.startsWith(fragment.selector),
+  );
+  const calls = known === undefined ? "…" : `${known.contract}.${known.fragment.name}(${argsOf(known, call)})`;
+  throw new TaskError(
+    `${what}: the ${kind} governor holds ${roleName(role)}, so this needs a vote: npx hardhat govern:propose ` +
+      `--network ${session.network} --calls '${calls}' --description '…'`,
+  );
 }
 
 /** Refuses a call that could not be executed once its delay is over: for a task that schedules another one before it. */

@@ -1,7 +1,7 @@
 import type { TransactionReceipt } from "ethers";
-import { DecisionReader } from "../../deploy/roles/decisions";
+import { DecisionReader, withDecision } from "../../deploy/roles/decisions";
 import { eventsSince } from "../../deploy/eventLogs";
-import { fileRecorder, type DecisionRecord, type DeploymentRecord, type LaneRecord } from "../../deploy/record/record";
+import { fileRecorder, type DecisionRecord, type DeploymentRecord } from "../../deploy/record/record";
 import { holdingRecord } from "../../deploy/record/recordLock";
 import { TaskError } from "../taskError";
 import { loadRecord } from "../openDeployment";
@@ -16,18 +16,8 @@ export async function enterDecision(
   const record = await loadRecord(session);
   const decision = (await DecisionReader.over(record, session.artifacts)).decisionOf(receipt);
   if (decision === undefined) return undefined;
-  const others = (record.decisions ?? []).filter(({ transaction }) => transaction !== decision.transaction);
-  const decisions = [...others, decision].sort((one, other) => one.block - other.block);
-  const lanes = [...record.lanes, ...openedLanes(record, decision)];
-  await fileRecorder(session.recordFile).save({ ...record, lanes, decisions });
+  await fileRecorder(session.recordFile).save(withDecision(record, decision));
   return decision;
-}
-
-function openedLanes({ lanes }: DeploymentRecord, { events }: DecisionRecord): readonly LaneRecord[] {
-  return events
-    .filter(({ event }) => event === "LaneAdded")
-    .map(({ args }) => ({ chainId: String(args.chainId), gateway: String(args.gateway) }))
-    .filter(({ chainId }) => !lanes.some((lane) => lane.chainId === chainId));
 }
 
 /** The same of a transaction by its hash. */

@@ -47,7 +47,7 @@ function typeInWords({ name, type, components, arrayChildren }: ParamType): stri
 }
 
 /** The call with arguments as a person writes them: `56,[4,1000000,1000]`. */
-export function callOf({ address, fragment }: RestrictedFunction, args: string): Call {
+export function callOf({ address, fragment }: Pick<RestrictedFunction, "address" | "fragment">, args: string): Call {
   // Each bare word becomes a string of JSON, so that no number is rounded.
   const quoted = args.replace(/"(?:[^"\\]|\\.)*"|[^\s,[\]]+/g, (word) =>
     word.startsWith('"') || word === "true" || word === "false" ? word : JSON.stringify(word),
@@ -62,7 +62,10 @@ export function callOf({ address, fragment }: RestrictedFunction, args: string):
 }
 
 /** `Gateway.pauseLane(chainId 56)` */
-export function callInWords({ contract, fragment }: RestrictedFunction, { data }: Call): string {
+export function callInWords(
+  { contract, fragment }: Omit<RestrictedFunction, "role">,
+  { data }: Pick<Call, "data">,
+): string {
   const args = new Interface([fragment]).decodeFunctionData(fragment, data);
   return `${contract}.${fragment.name}(${argsInWords(fragment.inputs, args)})`;
 }

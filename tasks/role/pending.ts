@@ -34,6 +34,8 @@ withCommonParams(
   }
   const expiration = await manager.expiration();
   const latest = new Map(events.map((event) => [event.args.operationId, event.args]));
+  const contracts = Object.entries(record.contracts).map(([name, { address }]) => [name, address]);
+  const names = [...Object.entries(record.holders ?? {}), ...contracts];
   const pending: PendingCall[] = [];
   for (const [operation, { caller, target, data }] of latest) {
     const readyAt = await manager.getSchedule(operation);
@@ -41,7 +43,7 @@ withCommonParams(
     const call = { to: target, data };
     const known = functions.find(({ address, fragment }) => address === target && data.startsWith(fragment.selector));
     const what = known === undefined ? `a call to ${target} with ${data}` : callInWords(known, call);
-    const by = Object.entries(record.holders ?? {}).find(([, account]) => account === caller)?.[0] ?? "an account";
+    const by = names.find(([, account]) => account === caller)?.[0] ?? "an account";
     const expiresAt = readyAt + expiration;
     pending.push({ what, by: caller, readyAt, expiresAt });
     session.say(what);

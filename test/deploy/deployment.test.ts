@@ -135,6 +135,9 @@ describe("deployment", () => {
       "Files",
       "Names",
       "SavingsModule",
+      "VestingFactory",
+      "OrdinaryGovernor",
+      "ConstitutionalGovernor",
       "QSCFactory",
     ]);
     expect(record.handedOver).to.equal(true);

@@ -1,6 +1,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { channelGas } from "./game/channels";
+import { governanceGas } from "./game/governance";
 import { marketGas } from "./game/market";
 import { nameGas, savingsGas } from "./game/people";
 import { purityGas } from "./game/purity";
@@ -17,6 +18,7 @@ const SUBJECTS: readonly (() => Promise<EconomyGas>)[] = [
   worldGas,
   nameGas,
   savingsGas,
+  governanceGas,
 ];
 
 async function main(): Promise<void> {

@@ -224,4 +224,10 @@ export const TARGETS: readonly Target[] = [
     contracts: { [name]: `people/${name}.sol` },
     tests: [`test/contracts/people/${name}.test.ts`],
   })),
+  {
+    module: "governance",
+    sources: ["governance/StakeGovernor.sol"],
+    contracts: { StakeGovernor: "governance/StakeGovernor.sol" },
+    tests: ["test/contracts/governance/StakeGovernor.test.ts"],
+  },
 ];

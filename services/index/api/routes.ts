@@ -15,6 +15,7 @@ import { search } from "./queries/search";
 import { certifiersOf, rotationOf } from "./queries/signatures";
 import { findSlashing, slashingOf, statementsOf } from "./queries/slashings";
 import { suppliesOf } from "./queries/supplies";
+import { GOVERNANCE_ROUTES } from "./governanceRoutes";
 import { NAME_ROUTES } from "./nameRoutes";
 import { SAVINGS_ROUTES } from "./savingsRoutes";
 import { WORLD_ROUTES } from "./worldRoutes";
@@ -117,7 +118,7 @@ export const ROUTES: readonly Route[] = [
       subject: z
         .string()
         .regex(
-          /^(batch|exit|game|item|leaf|session|table):(0x)?[0-9a-f]{1,78}$/,
+          /^(batch|constitutional|exit|game|item|leaf|ordinary|session|table):(0x)?[0-9a-f]{1,78}$/,
           "give a kind and an id, such as leaf:7",
         )
         .optional(),
@@ -360,6 +361,7 @@ export const ROUTES: readonly Route[] = [
   }),
   ...PLAY_ROUTES,
   ...SAVINGS_ROUTES,
+  ...GOVERNANCE_ROUTES,
   ...WORLD_ROUTES,
   ...NAME_ROUTES,
 ];

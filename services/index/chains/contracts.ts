@@ -22,12 +22,14 @@ import { REVENUE_SPLITTER } from "../../../protocol/abi/revenueSplitter";
 import { ROLLUP } from "../../../protocol/abi/rollup";
 import { ROLLUP_VAULT } from "../../../protocol/abi/rollupVault";
 import { SAVINGS_MODULE } from "../../../protocol/abi/savingsModule";
+import { STAKE_GOVERNOR } from "../../../protocol/abi/stakeGovernor";
 import { STATE_CHANNELS } from "../../../protocol/abi/stateChannels";
 import { VALIDATOR_REGISTRY } from "../../../protocol/abi/validatorRegistry";
 import { VAULT } from "../../../protocol/abi/vault";
 import { VESTING } from "../../../protocol/abi/vesting";
 import { WORLD } from "../../../protocol/abi/world";
 import type { DecodedLog } from "./decodeLog";
+import { governorHandlers } from "../handlers/governorHandlers";
 import type { Handlers } from "../handlers/handler";
 import { LANE_HANDLERS } from "../handlers/laneHandlers";
 import { MARKET_HANDLERS } from "../handlers/marketHandlers";
@@ -72,6 +74,8 @@ export const CONTRACTS: Readonly<Record<string, { readonly abi: Interface; reado
   SavingsModule: { abi: SAVINGS_MODULE, handlers: SAVINGS_HANDLERS },
   StateChannels: { abi: STATE_CHANNELS },
   Names: { abi: NAMES, handlers: NAME_HANDLERS },
+  OrdinaryGovernor: { abi: STAKE_GOVERNOR, handlers: governorHandlers("ordinary") },
+  ConstitutionalGovernor: { abi: STAKE_GOVERNOR, handlers: governorHandlers("constitutional") },
   World: { abi: WORLD, handlers: WORLD_HANDLERS },
   Files: { abi: FILES, handlers: FILES_HANDLERS },
 };
@@ -82,6 +86,8 @@ const NAMING: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   GameEngine: { sessionId: "session" },
   GameRegistry: { gameId: "game" },
   Marketplace: { id: "item" },
+  OrdinaryGovernor: { proposalId: "ordinary" },
+  ConstitutionalGovernor: { proposalId: "constitutional" },
   Rollup: { batchHash: "batch" },
   RollupVault: { id: "item", itemId: "item", leaf: "leaf", gameId: "game", exitHash: "exit" },
   World: { id: "item", itemId: "item" },

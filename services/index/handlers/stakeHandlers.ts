@@ -1,6 +1,7 @@
 import type { IndexedPosition } from "../../../protocol/api/indexApi";
 import type { Changes } from "../changes";
 import { plus } from "../facts";
+import { countVotes } from "./governorHandlers";
 import type { Handlers, Occurrence } from "./handler";
 
 function countNode(changes: Changes, owner: string, { isCore }: IndexedPosition, by: number): void {
@@ -39,6 +40,12 @@ function delegate({ changes, text }: Occurrence, sign: bigint): void {
   });
 }
 
+/** A bond votes for its delegator, and in its validator's pool. */
+function countBond(event: Occurrence, sign: bigint): void {
+  for (const name of ["delegator", "validator"])
+    countVotes(event, event.text(name), sign * BigInt(event.text("shares")));
+}
+
 /** Handlers of nodes, pledges, delegations and the validator registry. */
 export const STAKE_HANDLERS: Handlers = {
   RevenueCredited: ({ changes, text }) =>
@@ -52,7 +59,13 @@ export const STAKE_HANDLERS: Handlers = {
   NodeWithdrawn: close,
   Pledged: (event) => open(event, { contract: "COSStaking", amount: event.text("amount") }),
   PledgeWithdrawn: close,
-  Delegated: (event) => delegate(event, 1n),
+  DelegateVotesChanged: (event) =>
+    countVotes(event, event.text("delegate"), BigInt(event.text("newVotes")) - BigInt(event.text("previousVotes"))),
+  Delegated(event) {
+    delegate(event, 1n);
+    countBond(event, 1n);
+  },
+  Undelegated: (event) => countBond(event, -1n),
   Withdrawn: (event) => delegate(event, -1n),
   OperatorRegistered: ({ changes, text }) => changes.set("operator", text("operator"), true),
 };

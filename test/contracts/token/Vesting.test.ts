@@ -44,6 +44,14 @@ describe("Vesting", function () {
     });
   });
 
+  it("is created by the factory with the same arguments", async function () {
+    const [{ alice }, factory] = [await actors(), await ethers.deployContract("VestingFactory")];
+    const wallet = await ethers.getContractAt("Vesting", await factory.create.staticCall(alice, 1_000, 300, 20));
+    await factory.create(alice, 1_000, 300, 20);
+    const terms = await Promise.all([wallet.owner(), wallet.start(), wallet.cliff(), wallet.end()]);
+    expect(terms).to.deep.equal([alice.address, 1_000n, 1_020n, 1_300n]);
+  });
+
   describe("transferOwnership and renounceOwnership", function () {
     it("revert for the beneficiary", async function () {
       const { wallet, alice, bob } = await loadFixture(deploy);

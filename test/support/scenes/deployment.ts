@@ -77,6 +77,7 @@ export async function businessParameters(change: Partial<DeploymentParameters> =
     rollup: undefined,
     world: undefined,
     people: undefined,
+    governance: undefined,
     genesis,
     ...change,
   });

@@ -1,4 +1,5 @@
 import { useSignal } from "@preact/signals";
+import { useDueVotes } from "../govern/dueVotes";
 import { coin, readyNetwork } from "../shell/networkState";
 import { Icon } from "../ui/Icon";
 import { Avatar } from "../ui/Identity";
@@ -11,9 +12,9 @@ import { accountText } from "../names/knownNames";
 /** The account in the header, or the way to it. */
 export function AccountBar() {
   const address = remembered.value?.address;
-  const [standing, hasFailed] = [useStanding().value, useSignal(false)];
+  const [standing, votes, hasFailed] = [useStanding().value, useDueVotes(), useSignal(false)];
   if (address !== undefined) {
-    const [account, count] = [accountText(address), standing?.tables.length ?? 0];
+    const [account, count] = [accountText(address), (standing?.tables.length ?? 0) + votes];
     return (
       <div class="account" data-account={address}>
         {standing !== undefined && (

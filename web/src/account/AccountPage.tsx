@@ -1,6 +1,7 @@
 import { useSignal } from "@preact/signals";
 import { passDays } from "../chain/localNetwork";
 import type { Site } from "../chain/site";
+import { useDueVotes } from "../govern/dueVotes";
 import { knownName } from "../names/knownNames";
 import { refreshNetwork, requireNetwork } from "../shell/networkState";
 import { chainSeconds } from "../../../sdk/site/server";
@@ -21,6 +22,7 @@ import { t } from "../ui/language";
 
 export function AccountPage() {
   const [holder, account] = [currentHolder.value, remembered.value];
+  const votes = useDueVotes();
   return (
     <SiteFrame title={t("Account")}>
       {holder && account && (
@@ -28,6 +30,11 @@ export function AccountPage() {
           <p class="identity">
             <Avatar address={holder.address} /> <code>{holder.address}</code>
           </p>
+          {votes > 0 && (
+            <p class="note">
+              <a href="/govern">{t("Votes that wait for you: {votes}", { votes })}</a>
+            </p>
+          )}
           <p>
             <a href={`/players/${holder.address}`}>{t("My ratings, items and games")}</a>
           </p>

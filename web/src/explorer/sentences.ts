@@ -244,6 +244,17 @@ export const SENTENCES: Readonly<Record<string, string>> = untranslated({
   PlansCancelled: "{by} cancelled the waiting payments of the savings {safe}",
   HeirNamed: "{partner} named {heir} as the new key of the savings {safe}",
 
+  ProposalCreated: "{proposer} made a proposal",
+  VoteCast: "{voter} voted with {weight_cos}",
+  VoteCastWithParams: "{voter} voted with {weight_cos}",
+  ProposalExtended: "A vote was extended until {extendedDeadline_time}",
+  ProposalQueued: "A proposal was queued for {etaSeconds_time}",
+  ProposalExecuted: "A proposal was executed",
+  ProposalCanceled: "A proposal was cancelled",
+  GrantPaid: "{receiver} got a grant of {amount_cos}",
+  BaseDelaySet: "The rules of a governor were set",
+  AccessManagerIgnoredSet: "The rules of a governor were set",
+
   RoleGranted: "{account} got a role",
   RoleRevoked: "{account} lost a role",
   RoleLabel: "A role was named",

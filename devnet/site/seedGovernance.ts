@@ -1,0 +1,69 @@
+import { parseEther } from "ethers";
+import { fileRecorder } from "../../deploy/record/record";
+import { DecisionReader, withDecision } from "../../deploy/roles/decisions";
+import { handoverCalls } from "../../deploy/roles/handovers";
+import { callArguments } from "../../protocol/governance/proposal";
+import { AMPLE_GAS } from "../economy";
+import { ACCOUNTS, type LocalNetwork } from "../network";
+import { until } from "./passTime";
+
+/** Four of these are more than three local quorums, and one gift of the faucet outvotes each. */
+const BOND = parseEther("8000");
+const GRANT = { amount: parseEther("2000"), vestingSeconds: 365 * 86_400, purpose: "A board for Liar's Dice" } as const;
+
+/**
+ * Makes governance live: the validators bond COS, the multisig hands the parameters over, and two validators pass a grant,
+ * which the keeper then executes.
+ * @param fund Sends an account test coins.
+ * @param pass Resolves once some seconds have passed on the chain.
+ */
+export async function seedGovernance(
+  { home, artifacts, relayers }: LocalNetwork,
+  recordFile: string,
+  fund: (address: string) => Promise<void>,
+  pass = (seconds: bigint) => waitOut(home.provider, seconds),
+): Promise<void> {
+  const { deployment } = home;
+  const { accessManager, token, delegation, governors, parameters } = deployment;
+  if (!token || !delegation || !governors) throw new Error("not the home chain");
+  const multisig = home.account(ACCOUNTS.multisig);
+  const manager = accessManager.connect(multisig);
+  const calls = await handoverCalls(deployment, "parameters", parameters.multisig);
+  const send = async (encode: (data: string) => string) => {
+    // Tasks use this account, too.
+    multisig.reset();
+    return (await manager.multicall(calls.map(({ data }) => encode(data)), AMPLE_GAS)).wait();
+  };
+  await send((data) => manager.interface.encodeFunctionData("schedule", [manager.target, data, 0]));
+
+  const validators = relayers.map((_, index) => home.account(ACCOUNTS.operators + index));
+  const bonded = [];
+  for (const validator of validators) {
+    if ((await delegation.poolOf(validator)).closed) continue;
+    await fund(await validator.getAddress());
+    validator.reset();
+    await token.cos.connect(validator).approve(delegation, BOND, AMPLE_GAS);
+    await (await delegation.connect(validator).delegate(validator, BOND, AMPLE_GAS)).wait();
+    bonded.push(governors.ordinary.connect(validator));
+  }
+  await pass(1n);
+  const [first = governors.ordinary, second = first] = bonded;
+  const receiver = await home.account(ACCOUNTS.alice).getAddress();
+  const data = first.interface.encodeFunctionData("grant", [receiver, GRANT.amount, GRANT.vestingSeconds, GRANT.purpose]);
+  const proposal = [...callArguments([{ to: `${first.target}`, value: "0", data }]), `Grant: ${GRANT.purpose}`] as const;
+  const id = await first.propose.staticCall(...proposal);
+  await (await first.propose(...proposal, AMPLE_GAS)).wait();
+
+  await pass(parameters.delays.admin);
+  for (const voter of [first, second]) await voter.castVote(id, 1, AMPLE_GAS);
+  const receipt = await send((data) => manager.interface.encodeFunctionData("execute", [manager.target, data]));
+  const [recorder, reader] = [fileRecorder(recordFile), await DecisionReader.over(deployment.record, artifacts)];
+  const [record, decision] = [await recorder.load(), receipt && reader.decisionOf(receipt)];
+  if (record && decision) await recorder.save(withDecision(record, decision));
+}
+
+async function waitOut(provider: LocalNetwork["home"]["provider"], seconds: bigint): Promise<void> {
+  const now = async (): Promise<number> => (await provider.getBlock("latest"))?.timestamp ?? 0;
+  const end = (await now()) + Number(seconds);
+  await until("the end of a delay", async () => (await now()) >= end);
+}

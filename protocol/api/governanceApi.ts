@@ -1,0 +1,45 @@
+import * as z from "zod";
+import { address, amount, count, time } from "./indexApi";
+
+/* The index's answers about governance. Pages import their types only. */
+
+export const proposalSchema = z
+  .object({
+    governor: z.enum(["ordinary", "constitutional"]),
+    id: amount.describe("The proposal's id, in decimal digits."),
+    proposer: address,
+    title: z.string().describe("The beginning of its description's first line."),
+    created: time,
+    snapshot: time,
+    deadline: time.describe("The end of the vote, with its extensions."),
+    eta: time.describe("Unix seconds from which it can be executed; 0 until it is queued."),
+  })
+  .describe("A proposal. Its state and its tally are read from the governor.");
+export type IndexedProposal = z.infer<typeof proposalSchema>;
+
+export const wholeProposalSchema = proposalSchema.extend({
+  content: z
+    .object({ description: z.string(), calls: z.array(z.object({ to: address, value: amount, data: z.string() })) })
+    .optional()
+    .describe("Absent if it is longer than 32,768 characters, or its description is not UTF-8."),
+});
+export type WholeProposal = z.infer<typeof wholeProposalSchema>;
+
+export const openProposalsSchema = z.object({
+  rows: z.array(proposalSchema),
+  more: count.describe("Open proposals that are left out. None of them has got more votes for it."),
+  now: time.describe("Time of the last block that was read."),
+});
+export type OpenProposals = z.infer<typeof openProposalsSchema>;
+
+export const dueVotesSchema = z.object({
+  due: count,
+  nextSeconds: count.optional().describe("Seconds until a vote of this account begins or ends."),
+});
+export type DueVotes = z.infer<typeof dueVotesSchema>;
+
+export const simulationSchema = z.object({
+  succeeds: z.boolean(),
+  error: z.string().optional().describe("The name of the error, if it is one of this network's contracts."),
+});
+export type Simulation = z.infer<typeof simulationSchema>;

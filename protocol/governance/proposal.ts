@@ -1,0 +1,59 @@
+import { AbiCoder, keccak256 } from "ethers";
+
+/** The governors' names in a deployment's record. */
+export const GOVERNORS = { ordinary: "OrdinaryGovernor", constitutional: "ConstitutionalGovernor" } as const;
+export type GovernorKind = keyof typeof GOVERNORS;
+export const GOVERNOR_KINDS = Object.keys(GOVERNORS) as readonly GovernorKind[];
+
+/** `IGovernor.ProposalState`, by its number. */
+export const PROPOSAL_STATES = [
+  "pending",
+  "active",
+  "cancelled",
+  "defeated",
+  "succeeded",
+  "queued",
+  "expired",
+  "executed",
+] as const;
+export type ProposalState = (typeof PROPOSAL_STATES)[number];
+
+/** A vote's `support`, by its number. */
+export const SUPPORTS = ["against", "for", "abstain"] as const;
+export type Support = (typeof SUPPORTS)[number];
+
+/** Seconds for which a proposal that has passed can be queued, and then executed. */
+export const EXPIRY_SECONDS = 7 * 86_400;
+
+export interface ProposalCall {
+  readonly to: string;
+  /** Wei, in decimal digits. */
+  readonly value: string;
+  readonly data: string;
+}
+
+/** Returns the first three arguments of `propose`, `queue`, `execute` and `cancel`. */
+export const callArguments = (calls: readonly ProposalCall[]): [string[], string[], string[]] => [
+  calls.map(({ to }) => to),
+  calls.map(({ value }) => value),
+  calls.map(({ data }) => data),
+];
+
+/** Computes a proposal's id, in decimal digits, as `hashProposal` does. */
+export function proposalIdOf(calls: readonly ProposalCall[], descriptionHash: string): string {
+  const types = ["address[]", "uint256[]", "bytes[]", "bytes32"];
+  return `${BigInt(keccak256(AbiCoder.defaultAbiCoder().encode(types, [...callArguments(calls), descriptionHash])))}`;
+}
+
+/** Encodes the `params` with which a delegator votes with its bonds. */
+export function voteParams(validators: readonly string[]): string {
+  const ascending = validators.map((address) => address.toLowerCase()).sort();
+  return validators.length === 0 ? "0x" : AbiCoder.defaultAbiCoder().encode(["address[]"], [ascending]);
+}
+
+/** Returns a description that only `proposer` can propose, so that nobody can copy a pending proposal and cancel it. */
+export const signedDescription = (text: string, proposer: string): string =>
+  `${text.trim()}\n#proposer=${proposer.toLowerCase()}`;
+
+/** Returns the text of a description for readers. Its first line is the title. */
+export const descriptionText = (description: string): string => description.replace(/\s*#proposer=0x\w{40}$/, "");

@@ -1,0 +1,65 @@
+import { id as hashOf } from "ethers";
+import {
+  EXPIRY_SECONDS,
+  SUPPORTS,
+  descriptionText,
+  proposalIdOf,
+  type GovernorKind,
+} from "../../../protocol/governance/proposal";
+import { plus } from "../facts";
+import type { Handlers, Occurrence } from "./handler";
+
+/** Longest description and calls that are kept, in characters of JSON. */
+const MOST_CHARACTERS = 32_768;
+const TITLE_CHARACTERS = 120;
+const COS = 10n ** 18n;
+
+/** Notes that an account's votes have changed by some units. */
+export function countVotes({ changes, time }: Occurrence, account: string, by: bigint): void {
+  changes.update("voter", account, (known) => {
+    const units = plus(known?.units, by);
+    return units === "0" ? undefined : { units, since: known?.since ?? time };
+  });
+}
+
+function contentOf({ args, text }: Occurrence): string {
+  const { targets, values, calldatas } = args as Record<"targets" | "values" | "calldatas", string[]>;
+  const calls = targets.map((to, at) => ({ to, value: `${values[at]}`, data: `${calldatas[at]}` }));
+  const content = JSON.stringify({ description: text("description"), calls });
+  if (content.length > MOST_CHARACTERS) return "";
+  return proposalIdOf(calls, hashOf(text("description"))) === text("proposalId") ? content : "";
+}
+
+/** Handlers of a `StakeGovernor`. A proposal's `lapse` is the time from which nothing can come of it. */
+export function governorHandlers(governor: GovernorKind): Handlers {
+  const idOf = ({ text }: Occurrence): string => `${governor}-${text("proposalId")}`;
+  const set = (event: Occurrence, columns: string, ...values: number[]): void =>
+    event.changes.run(`update index_proposals set ${columns} where id = ?`, ...values, idOf(event));
+  const moved = (column: string, name: string) => (event: Occurrence) =>
+    set(event, `${column} = ?, lapse = ?`, event.number(name), event.number(name) + EXPIRY_SECONDS);
+  const voted = (event: Occurrence): void => {
+    const { changes, text, number } = event;
+    changes.set("voted", `${idOf(event)}:${text("voter")}`, true);
+    // Overrides are not taken off: it only orders the list.
+    if (SUPPORTS[number("support")] === "for")
+      set(event, "support = support + ?", Number(BigInt(text("weight")) / COS));
+  };
+  return {
+    ProposalCreated(event) {
+      const { changes, key, time: created, text, number } = event;
+      const [line = ""] = descriptionText(text("description")).split("\n");
+      const [title, snapshot, deadline] = [line.slice(0, TITLE_CHARACTERS), number("voteStart"), number("voteEnd")];
+      const body = { governor, id: text("proposalId"), proposer: text("proposer"), title, created, snapshot };
+      changes.run(
+        "insert into index_proposals values (?, ?, 0, ?, 0, ?, ?, ?)",
+        ...[idOf(event), key, deadline, deadline + EXPIRY_SECONDS, JSON.stringify(body), contentOf(event)],
+      );
+    },
+    VoteCast: voted,
+    VoteCastWithParams: voted,
+    ProposalExtended: moved("deadline", "extendedDeadline"),
+    ProposalQueued: moved("eta", "etaSeconds"),
+    ProposalExecuted: (event) => set(event, "lapse = 0"),
+    ProposalCanceled: (event) => set(event, "lapse = 0"),
+  };
+}

@@ -1,0 +1,65 @@
+import { id as hashOf, toQuantity } from "ethers";
+import { STAKE_GOVERNOR } from "../../protocol/abi/stakeGovernor";
+import type { IndexedProposal, OpenProposals, WholeProposal } from "../../protocol/api/governanceApi";
+import { PROPOSAL_STATES, callArguments, type GovernorKind } from "../../protocol/governance/proposal";
+import { gasLimitFor } from "../../runtime/sender/fees/gasLimit";
+import { requireCoins, type KeeperDeps } from "./keeper";
+
+/** Highest estimate of a step, which nobody repays. Only a vote that has passed causes one. */
+const MOST_GAS = 2_000_000n;
+/** Pause after a step that could not be made. */
+const PAUSE_MS = 600_000;
+
+export interface ProposalDeps extends Pick<KeeperDeps, "request" | "sender" | "clock" | "log"> {
+  readonly governors: Readonly<Record<GovernorKind, string>>;
+  /** Returns an answer of the index, by its path below `/api`. */
+  readonly ask: <Answer>(path: string, signal: AbortSignal) => Promise<Answer>;
+}
+
+/** Queues the proposals that have passed, and executes them after their delay. */
+export class ProposalKeeper {
+  /** Monotonic time until which a step is left alone. */
+  private pauses = new Map<string, number>();
+
+  constructor(private readonly deps: ProposalDeps) {}
+
+  /** Goes through the open proposals once. It asks no endpoint while no step is due. */
+  async round(signal: AbortSignal): Promise<void> {
+    const { ask, clock, log } = this.deps;
+    const { rows, now } = await ask<OpenProposals>("/open-proposals", signal);
+    const pauses = new Map<string, number>();
+    for (const proposal of rows) {
+      const { governor, id, deadline, eta } = proposal;
+      const step = eta === 0 ? "queue" : "execute";
+      const name = `${step} ${governor} ${id}`;
+      let until = this.pauses.get(name) ?? 0;
+      if (now > Math.max(deadline, eta) && clock.monotonic() >= until) {
+        until = (await this.attempt(name, step, proposal, signal)) ? Infinity : clock.monotonic() + PAUSE_MS;
+        if (until !== Infinity) log.warn({ governor, id, step }, "proposal passed over: its step would fail");
+      }
+      for (const each of [pauses, this.pauses]) each.set(name, until);
+    }
+    this.pauses = pauses;
+  }
+
+  /** Takes a step. Resolves to false if that is worth another attempt. */
+  private async attempt(key: string, step: string, { governor, id }: IndexedProposal, signal: AbortSignal) {
+    const { governors, ask, request, sender, log } = this.deps;
+    const to = governors[governor];
+    const state = await request("eth_call", [{ to, data: STAKE_GOVERNOR.encodeFunctionData("state", [id]) }, "latest"], signal);
+    // The endpoint may be behind the index.
+    if (PROPOSAL_STATES[Number(state)] === "active") return false;
+    if (PROPOSAL_STATES[Number(state)] !== (step === "queue" ? "succeeded" : "queued")) return true;
+    const { content } = await ask<WholeProposal>(`/proposals/${governor}-${id}`, signal);
+    if (content === undefined) return true;
+    const data = STAKE_GOVERNOR.encodeFunctionData(step, [...callArguments(content.calls), hashOf(content.description)]);
+    const simulated = { from: sender.address, to, data, gas: toQuantity(MOST_GAS) };
+    const gas = await request("eth_estimateGas", [simulated], signal).then((hex) => BigInt(`${hex}`), () => undefined);
+    if (gas === undefined || gas > MOST_GAS) return false;
+    const gasLimit = gasLimitFor(gas);
+    await requireCoins(this.deps, gasLimit * (await sender.prices(signal)).gas, signal);
+    const { hash, succeeded } = await sender.submit({ key, to, data, gasLimit }, signal);
+    log.info({ governor, id, step, hash, succeeded }, "proposal sent");
+    return true;
+  }
+}

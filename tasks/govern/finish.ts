@@ -1,0 +1,49 @@
+import { task } from "hardhat/config";
+import { eventsSince } from "../../deploy/eventLogs";
+import { callArguments, type ProposalState } from "../../protocol/governance/proposal";
+import { enterTransaction } from "../role/enterDecision";
+import { openSession, type Session } from "../session";
+import { TaskError } from "../taskError";
+import { withCommonParams, type CommonArgs } from "../taskParams";
+import { submit } from "../transactions/submit";
+import { callsInWords, findProposal, openGovernors, stateOf, type Proposal } from "./proposals";
+
+const STEPS = {
+  queue: "Queues a proposal that has passed; anybody can",
+  execute: "Executes a queued proposal, and enters it into the record, also if somebody else was faster",
+  cancel: "Cancels a proposal: its proposer before the vote, the guardian an ordinary one until it is executed",
+} as const;
+
+for (const [step, description] of Object.entries(STEPS) as [keyof typeof STEPS, string][]) {
+  withCommonParams(task(`govern:${step}`, description))
+    .addParam("proposal", "Its name, as govern:show prints it")
+    .setAction(async (args: CommonArgs & { readonly proposal: string }, hre): Promise<ProposalState> => {
+      const session = await openSession(hre, args);
+      const governed = await openGovernors(session);
+      const proposal = await findProposal(session, governed, args.proposal);
+      const { governor, calls, descriptionHash } = proposal;
+      const state = await stateOf(session, proposal);
+      if (step === "execute" && state === "executed") return enter(session, await executionOf(session, proposal));
+      if (step !== "cancel" && state !== (step === "queue" ? "succeeded" : "queued"))
+        throw new TaskError(`this proposal is ${state}: one that has succeeded is queued, and then executed`);
+      const data = governor.interface.encodeFunctionData(step as "queue", [...callArguments(calls), descriptionHash]);
+      const what = `${step} this proposal:\n${await callsInWords(session, governed.record, calls)}`;
+      const { hash } = await submit(session, what, { to: `${governor.target}`, data });
+      return step === "execute" ? enter(session, hash) : stateOf(session, proposal);
+    });
+}
+
+async function executionOf({ provider }: Session, { governor, id, block }: Proposal): Promise<string> {
+  const events = await eventsSince(provider, block, (from, to) =>
+    governor.queryFilter(governor.filters.ProposalExecuted(), from, to),
+  );
+  const found = events?.find(({ args }) => args.proposalId === id);
+  if (found === undefined) throw new TaskError("it was executed: enter that by role:enter --transaction 0x…");
+  return found.transactionHash;
+}
+
+async function enter(session: Session, hash: string): Promise<"executed"> {
+  const decision = await enterTransaction(session, hash);
+  session.say(`  executed by ${hash}${decision === undefined ? "" : `, which ${session.recordFile} has`}`);
+  return "executed";
+}

@@ -1,0 +1,109 @@
+import { AbiCoder, keccak256, toUtf8String, Utf8ErrorFuncs, type FunctionFragment } from "ethers";
+import { interfaceOf, type ContractName, type ContractTypes } from "../../deploy/contracts";
+import { eventsSince } from "../../deploy/eventLogs";
+import type { DeployedContracts } from "../../deploy/record/deployedContracts";
+import type { DeploymentRecord } from "../../deploy/record/record";
+import {
+  GOVERNORS,
+  GOVERNOR_KINDS,
+  PROPOSAL_STATES,
+  descriptionText,
+  type GovernorKind,
+  type ProposalCall,
+  type ProposalState,
+} from "../../protocol/governance/proposal";
+import { openDeployment } from "../openDeployment";
+import { callInWords } from "../role/functions";
+import { inWords, type Session } from "../session";
+import { TaskError } from "../taskError";
+
+export type Governor = ContractTypes["OrdinaryGovernor"];
+export type Governed = DeployedContracts & { readonly governors: Readonly<Record<GovernorKind, Governor>> };
+
+export interface Proposal {
+  readonly kind: GovernorKind;
+  readonly governor: Governor;
+  readonly id: bigint;
+  readonly block: number;
+  readonly calls: readonly ProposalCall[];
+  /** Without control characters: a stranger wrote it. */
+  readonly text: string;
+  readonly descriptionHash: string;
+}
+
+/** The arguments of `ProposalCreated`, with the description as bytes: it need not be UTF-8. */
+const CREATED = ["uint256", "address", "address[]", "uint256[]", "bytes[]", "bytes[]", "uint256", "uint256", "bytes"];
+
+export async function openGovernors(session: Session): Promise<Governed> {
+  const { governors, ...others } = await openDeployment(session);
+  if (governors === undefined) throw new TaskError(`the governors are on the home chain, not on ${session.network}`);
+  return { ...others, governors };
+}
+
+/** Reads all proposals from the logs, oldest first. */
+export async function proposalsOf(session: Session, { governors, record }: Governed): Promise<readonly Proposal[]> {
+  const found: Proposal[] = [];
+  for (const kind of GOVERNOR_KINDS) {
+    const governor = governors[kind];
+    const logs = await inWords(session, () =>
+      eventsSince(session.provider, record.contracts[GOVERNORS[kind]]?.block ?? 0, (from, to) =>
+        governor.queryFilter(governor.filters.ProposalCreated(), from, to),
+      ),
+    );
+    if (logs === undefined) {
+      throw new TaskError(
+        `the endpoint of ${session.network} does not serve the logs since the deployment, which alone have a ` +
+          "proposal's calls: name another one (.env.example), or use a site's page /govern",
+      );
+    }
+    for (const { data, blockNumber: block } of logs) {
+      const [id, , targets, values, , datas, , , description] = AbiCoder.defaultAbiCoder().decode(CREATED, data);
+      const calls = (targets as string[]).map((to, at) => ({ to, value: `${values[at]}`, data: `${datas[at]}` }));
+      const text = descriptionText(toUtf8String(description, Utf8ErrorFuncs.replace)).replace(/[^\P{C}\n]/gu, " ");
+      found.push({ kind, governor, id, block, calls, text, descriptionHash: keccak256(description) });
+    }
+  }
+  return found.sort((one, other) => one.block - other.block);
+}
+
+/** Returns the name by which tasks take a proposal: its governor's initial, and its id. */
+export const nameOf = ({ kind, id }: Pick<Proposal, "kind" | "id">): string => `${kind.charAt(0)}${id}`;
+
+/** Finds a proposal by the beginning of its name. */
+export async function findProposal(session: Session, governed: Governed, name: string): Promise<Proposal> {
+  const [found, other] = (await proposalsOf(session, governed)).filter((each) => nameOf(each).startsWith(name));
+  if (found === undefined) throw new TaskError(`--proposal ${name}: there is none; govern:show lists all`);
+  if (other !== undefined) throw new TaskError(`--proposal ${name}: several begin so; give more of its digits`);
+  return found;
+}
+
+/** Reads a proposal's state in the next block: a local node without traffic stands at the time of its latest one. */
+export async function stateOf({ live }: Session, { governor, id }: Proposal): Promise<ProposalState> {
+  return PROPOSAL_STATES[Number(await governor.state(id, { blockTag: live ? "latest" : "pending" }))] as ProposalState;
+}
+
+/** Finds a function of a contract of the deployment, by its name or its selector. */
+export async function functionOf(session: Session, record: DeploymentRecord, contract: string, key: string) {
+  const address = Object.entries(record.contracts).find(([name]) => name === contract)?.[1].address;
+  if (address === undefined) return undefined;
+  const { fragments } = interfaceOf((await session.artifacts(contract as ContractName)).abi);
+  const functions = fragments.filter((each): each is FunctionFragment => each.type === "function");
+  const fragment = functions.find(({ name, selector }) => name === key || selector === key);
+  return fragment && { contract: contract as ContractName, address, fragment };
+}
+
+/** Tells what a proposal's calls do, a line for each. */
+export function callsInWords(session: Session, record: DeploymentRecord, calls: readonly ProposalCall[]) {
+  const lines = calls.map(async (call) => {
+    const [contract = ""] = Object.entries(record.contracts).find(([, { address }]) => address === call.to) ?? [];
+    const known = await functionOf(session, record, contract, call.data.slice(0, 10));
+    const paying = call.value === "0" ? "" : `, paying ${call.value} wei`;
+    try {
+      if (known !== undefined) return `  ${callInWords(known, call).replace(/\p{C}/gu, " ")}${paying}`;
+    } catch {
+      // Its arguments cannot be read: said below.
+    }
+    return `  WARNING, a call that cannot be decoded: to ${call.to} with ${call.data}${paying}`;
+  });
+  return Promise.all(lines).then((all) => all.join("\n"));
+}

@@ -1,0 +1,34 @@
+import { formatEther } from "ethers";
+import { task } from "hardhat/config";
+import { timeInWords } from "../explain";
+import { openSession } from "../session";
+import { withSessionParams, type CommonArgs } from "../taskParams";
+import { callsInWords, findProposal, nameOf, openGovernors, proposalsOf, stateOf } from "./proposals";
+
+/** Characters of a name in the list: too many for a stranger to find another proposal that begins so. */
+const NAME_LENGTH = 32;
+
+withSessionParams(task("govern:show", "Lists the proposals, or shows one with its calls and its tally"))
+  .addOptionalParam("proposal", "Its name in the list, or the beginning of that")
+  .setAction(async (args: CommonArgs & { readonly proposal?: string }, hre): Promise<readonly string[]> => {
+    const session = await openSession(hre, args);
+    const governed = await openGovernors(session);
+    const one = args.proposal === undefined ? undefined : await findProposal(session, governed, args.proposal);
+    const states: string[] = [];
+    for (const proposal of one === undefined ? await proposalsOf(session, governed) : [one]) {
+      states.push(await stateOf(session, proposal));
+      const [title = ""] = proposal.text.split("\n");
+      session.say(`${nameOf(proposal).slice(0, NAME_LENGTH)}  ${states.at(-1)}  ${title.slice(0, 80)}`);
+    }
+    if (states.length === 0) session.say("nothing was proposed");
+    if (one === undefined) return states;
+    const { governor, id, calls, text } = one;
+    const [against, inFavour, abstain] = (await governor.proposalVotes(id)).map(formatEther);
+    const [from, until] = [await governor.proposalSnapshot(id), await governor.proposalDeadline(id)].map(timeInWords);
+    const [eta, quorum] = [await governor.proposalEta(id), formatEther(await governor.quorum(0))];
+    session.say(`its proposer says, unchecked:\n${text.replace(/^/gm, "  > ")}`);
+    session.say(`it does:\n${await callsInWords(session, governed.record, calls)}`);
+    session.say(`vote from ${from} until ${until}${eta === 0n ? "" : `; execution from ${timeInWords(eta)}`}`);
+    session.say(`${inFavour} COS for, ${against} against, ${abstain} abstain; the quorum is ${quorum}`);
+    return states;
+  });

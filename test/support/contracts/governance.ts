@@ -1,0 +1,55 @@
+import { time } from "@nomicfoundation/hardhat-network-helpers";
+import { MaxUint256, id as hashOf, type BaseContract, type Signer } from "ethers";
+import { ethers } from "hardhat";
+import { GOVERNANCE } from "../../../deploy/parameters/governance";
+import { GUARDIAN_ROLE, PARAMETERS_ROLE } from "../../../deploy/roles/roles";
+import { callArguments, proposalIdOf, voteParams, type ProposalCall } from "../../../protocol/governance/proposal";
+import type { StakeGovernor } from "../../../typechain-types";
+import { DAY, cos, deployDelegation, type Account } from "./delegation";
+import { UNCAPPED_BPS } from "./token";
+
+export const millions = (count: number): bigint => cos(count * 1_000_000);
+
+/**
+ * Both governors with the live rules, over real pledges and bonds. The ordinary one may set the pledges' multipliers.
+ * Four validators and six delegators have 10 M COS each, and nothing is locked.
+ */
+export async function deployGovernors() {
+  const fixture = await deployDelegation();
+  const { manager, token, delegation, vault, timelock: guardian } = fixture;
+  const terms = { minimum: cos(1), cooldownSeconds: 7n * DAY, termSeconds: [0, 90n * DAY], maxYearlyBps: UNCAPPED_BPS };
+  const pledges = await ethers.deployContract("COSStaking", [manager, token, manager, terms]);
+  const parts = [manager, pledges, delegation, await ethers.deployContract("VestingFactory")] as const;
+  const ordinary = await ethers.deployContract("StakeGovernor", ["ordinary", ...parts, GOVERNANCE.ordinary]);
+  const constitutional = await ethers.deployContract("StakeGovernor", ["other", ...parts, GOVERNANCE.constitutional]);
+  const { selector } = pledges.interface.getFunction("setMultiplier");
+  await manager.setTargetFunctionRole(pledges, [selector], PARAMETERS_ROLE);
+  await manager.setRoleGuardian(PARAMETERS_ROLE, GUARDIAN_ROLE);
+  await manager.grantRole(GUARDIAN_ROLE, guardian.address, 0);
+  for (const governor of [ordinary, constitutional]) await manager.grantRole(PARAMETERS_ROLE, governor, 2n * DAY);
+  for (const { signer } of [...fixture.validators, ...fixture.delegators])
+    await token.connect(signer).approve(pledges, MaxUint256);
+  return { ...fixture, guardian, pledges, parts, ordinary, constitutional };
+}
+
+export const callTo = ({ target, interface: abi }: BaseContract, method: string, ...args: unknown[]): ProposalCall => ({
+  to: `${target}`,
+  value: "0",
+  data: abi.encodeFunctionData(method, args),
+});
+
+/** Makes a proposal, and returns it with its further steps. */
+export async function propose(governor: StakeGovernor, by: Signer, calls: readonly ProposalCall[], text = "why") {
+  const sent = await governor.connect(by).propose(...callArguments(calls), text);
+  const [id, args] = [proposalIdOf(calls, hashOf(text)), [...callArguments(calls), hashOf(text)] as const];
+  return {
+    ...{ sent, id, args },
+    /** Moves the clock to the snapshot, so that the next block is the first of the vote. */
+    open: async () => time.increaseTo(await governor.proposalSnapshot(id)),
+    close: async () => time.increaseTo((await governor.proposalDeadline(id)) + 1n),
+    vote({ signer }: Pick<Account, "signer">, support: number, ...validators: Account[]) {
+      const params = voteParams(validators.map(({ address }) => address));
+      return governor.connect(signer).castVoteWithReasonAndParams(id, support, "", params);
+    },
+  };
+}

@@ -1,0 +1,173 @@
+import { time } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { Wallet, parseEther } from "ethers";
+import { ethers } from "hardhat";
+import { ADMIN_ROLE, GUARDIAN_ROLE, PARAMETERS_ROLE, ROLES, TREASURER_ROLE } from "../../deploy/roles/roles";
+import { callArguments } from "../../protocol/governance/proposal";
+import { callTo } from "../support/contracts/governance";
+import { parts } from "../support/scenes/deployment";
+import { signerAs } from "../support/scenes/holderScene";
+import { afresh, differences, recordingSay, refusal, run, running, type TasksFixture } from "./support";
+
+/** Accounts by their numbers: the first validator, and a holder who has bonded with it. */
+const [MULTISIG, GUARDIAN, VALIDATOR, HOLDER] = ["1", "2", "3", "7"];
+/** Longer than each of the local waits and delays, and than a local vote. */
+const [DELAY, VOTE] = [60, 300];
+
+/** The holder has bonded 20,000 COS and the validator 30,000: three ordinary quorums, and one constitutional. */
+async function bonded(): Promise<TasksFixture> {
+  const fixture = await running();
+  const [{ token, delegation, governors }, { operators, user }] = [fixture.deployment, await parts()];
+  const vault = token!.cos.connect(await signerAs(token!.ecosystemVault));
+  for (const [signer, amount] of [
+    [operators[0]!, parseEther("30000")],
+    [user, parseEther("20000")],
+  ] as const) {
+    await vault.transfer(signer, parseEther("200000"));
+    await token!.cos.connect(signer).approve(delegation!, parseEther("200000"));
+    await delegation!.connect(signer).delegate(operators[0]!, amount);
+  }
+  await vault.transfer(governors!.ordinary, parseEther("500"));
+  return fixture;
+}
+
+describe("The tasks of governance", () => {
+  let fixture: TasksFixture;
+  beforeEach(async () => void (fixture = await afresh(bonded)));
+
+  const ask = <Result>(name: string, from: string, args: object) => run<Result>(fixture.file, name, { from, ...args });
+  const handOver = (roles: string) => ask<string[]>("govern:hand-over", MULTISIG, { roles });
+  async function handedOver(roles: string): Promise<void> {
+    await handOver(roles);
+    await time.increase(DELAY);
+    await handOver(roles);
+  }
+  const propose = (calls: string) => ask<string>("govern:propose", VALIDATOR, { calls, description: "why" });
+  async function queued(proposal: string): Promise<void> {
+    await time.increase(DELAY);
+    await ask("govern:vote", VALIDATOR, { proposal, choice: "for" });
+    await time.increase(VOTE);
+    await ask("govern:queue", HOLDER, { proposal });
+    await time.increase(DELAY);
+  }
+
+  it("hand the parameters over, and change the market's fee by a vote that verify:state follows", async () => {
+    expect(await refusal(propose("Marketplace.setFee(300)"))).to.contain("no governor holds");
+    await handedOver("parameters");
+    const call = { contract: "Marketplace", function: "setFee", args: "300" };
+    expect(await refusal(ask("role:call", MULTISIG, call))).to.contain("--calls 'Marketplace.setFee(300)'");
+    expect(await refusal(propose("Marketplace.setFee(9999)"))).to.contain("Fee out of range");
+    expect(await refusal(propose("Marketplace.setFee(1); Marketplace.setFee(1)"))).to.contain("twice");
+
+    const proposal = (await propose("Marketplace.setFee(300)")).slice(0, 12);
+    expect(await refusal(ask("govern:vote", HOLDER, { proposal, choice: "for" }))).to.contain("is pending");
+    await time.increase(DELAY);
+    expect(await ask("govern:vote", HOLDER, { proposal, choice: "against" })).to.equal(parseEther("20000"));
+    expect(await refusal(ask("govern:vote", GUARDIAN, { proposal, choice: "for" }))).to.contain("No votes");
+    await queued(proposal);
+    expect(await ask("govern:execute", HOLDER, { proposal })).to.equal("executed");
+    expect(await fixture.deployment.games!.marketplace.feeBps()).to.equal(300);
+    expect(await differences(fixture)).to.deep.equal([]);
+    expect(await ask("govern:show", HOLDER, {})).to.deep.equal(["executed"]);
+  });
+
+  it("execute no part of a hand-over while another part is not scheduled", async () => {
+    const { accessManager, governors } = fixture.deployment;
+    const { multisig } = await parts();
+    await handOver("parameters");
+    const { data } = callTo(accessManager, "grantRole", PARAMETERS_ROLE, governors!.ordinary.target, DELAY);
+    await accessManager.connect(multisig).cancel(multisig, accessManager, data);
+    await time.increase(DELAY);
+    expect([await handOver("parameters"), await handOver("parameters")]).to.deep.equal([["scheduled"], ["scheduled"]]);
+    expect((await accessManager.hasRole(PARAMETERS_ROLE, multisig)).isMember).to.equal(true);
+  });
+
+  it("pay a grant, and rule on a complaint", async () => {
+    const { token, files } = fixture.deployment;
+    const [{ address: to }, { user }] = [Wallet.createRandom(), await parts()];
+    const grant = { to, amount: "501", purpose: "a game" };
+    expect(await refusal(ask("govern:grant", VALIDATOR, grant))).to.contain("nsufficient");
+    await token!.cos.connect(user).approve(files!, await files!.COMPLAINT_FEE());
+    await files!.connect(user).complain(ethers.id("a file"), "stolen");
+    await handedOver("arbitration");
+    await time.increase(await files!.ANSWER_SECONDS());
+    const steps = [
+      () => ask<string>("govern:grant", VALIDATOR, { ...grant, amount: "500" }),
+      () => propose("Files.rule(1,true,7)"),
+    ];
+    for (const step of steps) {
+      const proposal = await step();
+      await queued(proposal);
+      await ask("govern:execute", HOLDER, { proposal });
+    }
+    expect([await token!.cos.balanceOf(to), await files!.blockedUntil(ethers.id("a file"))]).to.deep.equal([
+      parseEther("500"),
+      7n,
+    ]);
+  });
+
+  it("warn of a call that nobody can decode, and let the guardian cancel it although its description is no text", async () => {
+    const [{ ordinary }, { operators }] = [fixture.deployment.governors!, await parts()];
+    const calls = callArguments([{ to: Wallet.createRandom().address, value: "0", data: "0x12345678" }]);
+    const data = ordinary.interface.encodeFunctionData("propose", [...calls, "~~~"]).replace("7e7e7e", "ff1bfe");
+    await operators[0]!.sendTransaction({ to: ordinary, data });
+    const { lines } = await recordingSay(() => ask<object>("govern:show", HOLDER, { proposal: "o", quiet: false }));
+    expect(lines.join()).to.contain("cannot be decoded").and.not.contain("\u001b");
+    expect(await ask("govern:cancel", GUARDIAN, { proposal: "o" })).to.equal("cancelled");
+  });
+
+  it("let the votes replace the multisig and the guardian after both hand-overs, which the guardian cannot stop", async () => {
+    const { accessManager: manager, governors, delegation, token } = fixture.deployment;
+    const { multisig, guardian, operators, user } = await parts();
+    await handedOver("parameters");
+    expect(await refusal(handOver("constitution"))).to.contain("needs 150000.0");
+    await delegation!.connect(user).delegate(operators[0]!, parseEther("100000"));
+    await handedOver("constitution");
+    expect(await handOver("constitution")).to.deep.equal([]);
+
+    const spending = await propose(`EcosystemVault.transfer(${token!.cos.target},${await user.getAddress()},1)`);
+    await queued(spending);
+    const transfer = {
+      contract: "EcosystemVault",
+      function: "transfer",
+      args: `${token!.cos.target},${await user.getAddress()},1`,
+    };
+    await ask("role:call", GUARDIAN, { ...transfer, cancel: true });
+    expect(await ask("govern:show", HOLDER, { proposal: spending })).to.deep.equal(["cancelled"]);
+
+    const heirs = new Map([
+      [await multisig.getAddress(), Wallet.createRandom().address],
+      [await guardian.getAddress(), Wallet.createRandom().address],
+    ]);
+    const changes: (readonly [bigint, string, string, bigint])[] = [];
+    for (const { id } of ROLES) {
+      for (const [old, heir] of heirs) {
+        const [isMember, delay] = await manager.hasRole(id, old);
+        if (isMember) changes.push([id, old, heir, delay]);
+      }
+    }
+    expect(changes.map(([role]) => role))
+      .to.include(GUARDIAN_ROLE)
+      .and.not.include(ADMIN_ROLE)
+      .and.not.include(TREASURER_ROLE);
+    const calls = changes.map(
+      ([role, old, heir, delay]) =>
+        `AccessManager.grantRole(${role},${heir},${delay}); AccessManager.revokeRole(${role},${old})`,
+    );
+    const proposal = await propose(calls.join(";"));
+    await queued(proposal);
+    expect(await refusal(ask("govern:cancel", GUARDIAN, { proposal }))).to.contain("unable to cancel");
+    const { data } = callTo(manager, "revokeRole", GUARDIAN_ROLE, await guardian.getAddress());
+    for (const signer of [guardian, multisig]) {
+      const cancelling = manager.connect(signer).cancel(governors!.constitutional, manager, data);
+      await expect(cancelling).to.be.revertedWithCustomError(manager, "AccessManagerUnauthorizedCancel");
+    }
+    await ask("govern:execute", HOLDER, { proposal });
+    for (const [role, old, heir] of changes)
+      expect([(await manager.hasRole(role, old))[0], (await manager.hasRole(role, heir))[0]]).to.deep.equal([
+        false,
+        true,
+      ]);
+    expect(await differences(fixture)).to.deep.equal([]);
+  });
+});

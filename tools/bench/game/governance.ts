@@ -1,0 +1,23 @@
+import type { Account } from "../../../test/support/contracts/delegation";
+import { callTo, deployGovernors, millions, propose } from "../../../test/support/contracts/governance";
+import { gasOf, type EconomyGas } from "../economy/receipts";
+
+const DESCRIPTION = "x".repeat(500);
+
+/** Measures whole transactions. Each vote is its proposal's first, and so pays for the tally's storage. */
+export async function governanceGas(): Promise<EconomyGas> {
+  const { ordinary, delegation, pledges, validators, delegators } = await deployGovernors();
+  const [[validator], [voter], three] = [validators as [Account], delegators as [Account], validators.slice(1)];
+  for (const { address } of three) await delegation.connect(voter.signer).delegate(address, millions(2));
+  await delegation.connect(validator.signer).delegate(validator.address, millions(6));
+  for (const { signer } of [validator, voter]) await pledges.connect(signer).pledge(0, millions(4), 0);
+  const make = (bps: number) =>
+    propose(ordinary, validator.signer, [callTo(pledges, "setMultiplier", 0, bps)], DESCRIPTION);
+  const [first, second] = [await make(20_000), await make(30_000)];
+  await second.open();
+  return {
+    governPropose: await gasOf(Promise.resolve(first.sent)),
+    governVote: await gasOf(first.vote(validator, 1)),
+    governOverrideThree: await gasOf(second.vote(voter, 1, ...three)),
+  };
+}

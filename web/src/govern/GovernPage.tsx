@@ -1,0 +1,136 @@
+import { COS_STAKING } from "../../../protocol/abi/cosStaking";
+import type { IndexedProposal, OpenProposals } from "../../../protocol/api/governanceApi";
+import type { Page, Roles } from "../../../protocol/api/indexApi";
+import { GOVERNORS, GOVERNOR_KINDS, type GovernorKind } from "../../../protocol/governance/proposal";
+import { ask } from "../../../sdk/site/server";
+import { currentHolder } from "../account/holder";
+import { payingTo } from "../chain/receiver";
+import type { Site } from "../chain/site";
+import { transact, type Holder } from "../chain/transact";
+import { NextPage, usePageQuery } from "../complaints/parts";
+import { ROLE_WORDS } from "../explorer/roleWords";
+import { AccountField, useTypedAccount } from "../names/AccountField";
+import { accountText } from "../names/knownNames";
+import { MINUTE_MS, useReading } from "../shell/readings";
+import { Terms } from "../ui/fields";
+import { t } from "../ui/language";
+import { Age, Row, Section, Skeleton } from "../ui/parts";
+import { amountText, dayText, durationText, isSameAddress } from "../ui/text";
+import { ActionForm } from "../ui/useAction";
+import { pathOf, rulesOf, stateOf, weightOf } from "./governor";
+import { GovernFrame, KIND_NAMES, StateBadge, WeightRows, useGoverned, type SiteProps } from "./parts";
+
+const PAGE_ROWS = 10;
+
+export const GovernPage = () => <GovernFrame title={t("Governance")} Content={Overview} />;
+
+const withStates = (site: Site, rows: readonly IndexedProposal[]) =>
+  Promise.all(rows.map(async (row) => ({ ...row, state: await stateOf(site, row) })));
+
+/** Reads a page of proposals; the first one begins with those that are open, by their votes. */
+async function readLists(site: Site, query: string) {
+  const [open, all] = await Promise.all([
+    query === "" ? ask<OpenProposals>(site.server, "/api/open-proposals") : { rows: [], more: 0 },
+    ask<Page<IndexedProposal>>(site.server, `/api/proposals${query || "?"}${query && "&"}limit=${PAGE_ROWS}`),
+  ]);
+  const others = all.rows.filter((row) => !open.rows.some((each) => pathOf(each) === pathOf(row)));
+  return { rows: await withStates(site, [...open.rows, ...others]), more: open.more, next: all.next };
+}
+
+function Overview({ site }: SiteProps) {
+  const [holder, query] = [currentHolder.value, usePageQuery()];
+  const isRunning = ({ state }: { state: string }): boolean => ["pending", "active"].includes(state);
+  const lists = useGoverned(site, `proposals ${query}`, () => readLists(site, query), (value) => (value?.rows.some(isRunning) ? MINUTE_MS : undefined));
+  const { rows, more = 0, next } = lists.value ?? {};
+  return (
+    <>
+      <p>{t("Those who have pledged or bonded COS decide. COS in a wallet does not vote.")}</p>
+      <Section title={t("Proposals")}>
+        <Age of={lists} source={t("This site’s server")} />
+        {rows === undefined && lists.failure === undefined && <Skeleton />}
+        {rows?.length === 0 && <p class="muted">{t("None so far.")}</p>}
+        {more > 0 && <p class="problem">{t("{more} more proposals are open, on the next pages. A flood can hide a harmful one.", { more })}</p>}
+        <ul class="rows">
+          {rows?.map((row) => (
+            <Row
+              key={pathOf(row)}
+              title={
+                <a class="statement" dir="auto" href={pathOf(row)}>
+                  {row.title.trim() || t("Without a title")}
+                </a>
+              }
+              detail={`${KIND_NAMES[row.governor]} · ${accountText(row.proposer)} · ${dayText(row.created)}`}
+            >
+              <StateBadge state={row.state} />
+            </Row>
+          ))}
+        </ul>
+        <NextPage next={next} />
+        <p>
+          <a class="button" href="/govern/propose">
+            {t("Make a proposal")}
+          </a>
+        </p>
+      </Section>
+      {holder && <OwnWeight key={holder.address} holder={holder} />}
+      {GOVERNOR_KINDS.map((kind) => (
+        <Governor key={kind} site={site} kind={kind} />
+      ))}
+    </>
+  );
+}
+
+function OwnWeight({ holder }: { readonly holder: Holder }) {
+  const { site, address } = holder;
+  const [pledges, typed] = [site.contract("COSStaking", COS_STAKING), useTypedAccount(site, address)];
+  const read = () => Promise.all([weightOf(site, address), pledges.read<string>("delegates", [address])]);
+  const [weight, delegate = "0"] = useReading(`weight ${address}`, read, { topics: [address] }).value ?? [];
+  const label = t("Let this account vote");
+  const change = async (): Promise<string> => {
+    const account = await typed.resolve();
+    const call = pledges.call("delegate", [account.address]);
+    return (await transact(payingTo(holder, account), { label, call, terms: { to: account.address } })).label;
+  };
+  return (
+    <Section title={t("Your weight")}>
+      {weight === undefined ? <Skeleton /> : <WeightRows site={site} weight={weight} />}
+      {weight?.total === 0n && <a href="/earn">{t("Pledge or delegate COS to vote")}</a>}
+      {BigInt(delegate) !== 0n && (
+        <details>
+          <summary>
+            {isSameAddress(delegate, address) ? t("You vote with your pledges yourself") : t("{delegate} votes with your pledges", { delegate: accountText(delegate) })}
+          </summary>
+          <ActionForm label={label} action={change}>
+            <AccountField label={t("Who votes with them in later votes")} of={typed} placeholder={t("Yourself")} />
+          </ActionForm>
+        </details>
+      )}
+    </Section>
+  );
+}
+
+function Governor({ site, kind }: SiteProps & { readonly kind: GovernorKind }) {
+  const rules = useReading(`rules ${kind}`, () => rulesOf(site, kind)).value;
+  const all = useReading("roles", () => ask<Roles[]>(site.server, "/api/roles"), { topics: [site.contracts.AccessManager] }).value;
+  const roles = all
+    ?.find(({ chainId }) => chainId === site.home.chainId)
+    ?.roles.filter(({ holders }) => holders.some(({ account }) => isSameAddress(account, site.contracts[GOVERNORS[kind]])));
+  if (rules === undefined) return null;
+  return (
+    <Section title={KIND_NAMES[kind]}>
+      {roles?.length === 0 && <p>{t("The multisig has not handed any role over to it yet.")}</p>}
+      {roles?.map(({ name }) => <p key={name}>{Object.hasOwn(ROLE_WORDS, name) ? ROLE_WORDS[name] : name}</p>)}
+      {kind === "ordinary" && <p>{t("Pays grants from its budget. The guardian can cancel its proposals.")}</p>}
+      <Terms
+        of={{
+          [t("To propose")]: amountText(rules.threshold, site.cos),
+          [t("Quorum")]: amountText(rules.quorum, site.cos),
+          [t("Majority")]: t("more than {odds} to 1", { odds: rules.odds }),
+          [t("Before the vote")]: durationText(rules.waitSeconds),
+          [t("The vote")]: durationText(rules.voteSeconds),
+          [t("Before the execution")]: durationText(rules.delaySeconds),
+        }}
+      />
+    </Section>
+  );
+}

@@ -1,0 +1,69 @@
+import { VESTING } from "../../../protocol/abi/vesting";
+import type { IndexedEvent, Page } from "../../../protocol/api/indexApi";
+import { ask } from "../../../sdk/site/server";
+import { Send } from "../account/wallets/Positions";
+import { Contract } from "../chain/chain";
+import type { Site } from "../chain/site";
+import { balanceOf } from "../chain/spend";
+import { NextPage, usePageQuery } from "../complaints/parts";
+import { accountText } from "../names/knownNames";
+import { t } from "../ui/language";
+import { Age, Row, Section, Skeleton } from "../ui/parts";
+import { amountText, dayText } from "../ui/text";
+import { GovernFrame, useGoverned, type SiteProps } from "./parts";
+
+const PAGE_ROWS = 10;
+
+export const GrantsPage = () => <GovernFrame title={t("Governance")} Content={Grants} />;
+
+/** Reads the budget, and a page of paid grants with what each one's wallet would release. */
+async function readGrants(site: Site, query: string) {
+  const path = `/api/events${query || "?"}${query && "&"}name=GrantPaid&limit=${PAGE_ROWS}`;
+  const [budget, { rows, next }] = await Promise.all([balanceOf(site.cos, site.contracts.OrdinaryGovernor), ask<Page<IndexedEvent>>(site.server, path)]);
+  const grants = rows.map(async ({ key, time, args }) => {
+    const grant = args as Record<"receiver" | "wallet" | "amount" | "vestingSeconds" | "purpose", string>;
+    const wallet = new Contract(site.home, grant.wallet, VESTING);
+    const due = grant.vestingSeconds === "0" ? 0n : await wallet.read("releasable(address)", [site.cos.address]);
+    return { ...grant, key, time, due, call: wallet.call("release(address)", [site.cos.address]) };
+  });
+  return { budget, grants: await Promise.all(grants), next };
+}
+
+function Grants({ site }: SiteProps) {
+  const query = usePageQuery();
+  const reading = useGoverned(site, `grants ${query}`, () => readGrants(site, query));
+  const { budget, grants, next } = reading.value ?? {};
+  const cos = (amount: bigint | string): string => amountText(BigInt(amount), site.cos);
+  return (
+    <>
+      <Age of={reading} source={t("This site’s server")} />
+      <Section title={t("The budget")}>
+        {budget === undefined ? <Skeleton /> : <p class="price">{cos(budget)}</p>}
+        <p>{t("An ordinary vote pays a grant from it, at once or over time. The treasurer refills it from the ecosystem’s vault.")}</p>
+        <a class="button primary" href="/govern/propose">
+          {t("Propose a grant")}
+        </a>
+      </Section>
+      <Section title={t("Paid grants")}>
+        {grants?.length === 0 && <p class="muted">{t("None so far.")}</p>}
+        <ul class="rows">
+          {grants?.map(({ key, time, receiver, amount, vestingSeconds, purpose, due, call }) => (
+            <Row
+              key={key}
+              title={<a href={`/explorer/addresses/${receiver}`}>{t("{amount} to {receiver}", { amount: cos(amount), receiver: accountText(receiver) })}</a>}
+              detail={
+                <>
+                  <bdi class="statement">{purpose.slice(0, 500)}</bdi> · {dayText(time)}
+                  {vestingSeconds !== "0" && ` · ${t("All is free from {day} on.", { day: dayText(time + Number(vestingSeconds)) })}`}
+                </>
+              }
+            >
+              {due > 0n && <Send look="plain" action={{ label: t("Release {amount}", { amount: cos(due) }), call, terms: { to: receiver } }} />}
+            </Row>
+          ))}
+        </ul>
+        <NextPage next={next} />
+      </Section>
+    </>
+  );
+}

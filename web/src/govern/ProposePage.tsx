@@ -1,0 +1,93 @@
+import { signal, useSignal } from "@preact/signals";
+import { useMemo } from "preact/hooks";
+import { useLocation } from "preact-iso/router";
+import type { GovernorKind, ProposalCall } from "../../../protocol/governance/proposal";
+import { requireHolder } from "../account/holder";
+import { timeOf } from "../chain/chain";
+import { HolderError } from "../chain/holderError";
+import { parseReceiver } from "../chain/receiver";
+import type { Site } from "../chain/site";
+import { StatementField } from "../complaints/parts";
+import { SelectField, TextField, ifValid } from "../ui/fields";
+import { t } from "../ui/language";
+import { Section } from "../ui/parts";
+import { ActionForm } from "../ui/useAction";
+import { ACTIONS, actionNamed, callOf, sentenceOf, type Action } from "./actions";
+import { FIELDS, parseFields } from "./fields";
+import { governorFor, pathOf, propose } from "./governor";
+import { Calls, GovernFrame, KIND_NAMES, type SiteProps } from "./parts";
+
+/** Longest title and reasons, well within what an index keeps. */
+const MOST_CHARACTERS = 8_000;
+
+interface Draft {
+  readonly governor: GovernorKind;
+  readonly calls: readonly ProposalCall[];
+}
+
+/** Puts a proposal together. `?action=Contract.function` chooses its first call, and further parameters fill it in. */
+export const ProposePage = () => <GovernFrame title={t("Make a proposal")} back="/govern" Content={Composer} />;
+
+/** Adds a call. Throws HolderError unless the draft's governor can make it. */
+async function withCall(site: Site, draft: Draft | undefined, action: Action, values: readonly unknown[]): Promise<Draft> {
+  if (action.fragment.name === "grant") parseReceiver(site, `${values[0]}`);
+  const call = ifValid(() => callOf(site, action, values));
+  if (call === undefined) throw new HolderError("BAD_VALUE", t("A value is too large, or has the wrong length."));
+  const governor = await governorFor(site, call);
+  if (governor === undefined) throw new HolderError("NOT_GOVERNED", t("The multisig still decides this. No vote can."));
+  if (draft !== undefined && (draft.governor !== governor || draft.calls.some(({ to, data }) => to + data === call.to + call.data)))
+    throw new HolderError("OTHER_VOTE", t("This call is there already, or needs the other kind of vote. Propose it by itself."));
+  return { governor, calls: [...(draft?.calls ?? []), call] };
+}
+
+function Composer({ site }: SiteProps) {
+  const { query, route } = useLocation();
+  const [draft, title, reasons] = [useSignal<Draft | undefined>(undefined), useSignal(""), useSignal("")];
+  const chosen = useSignal(actionNamed(query.action ?? "")?.name ?? "OrdinaryGovernor.grant");
+  const action = actionNamed(chosen.value) as Action;
+  const fields = useMemo(
+    () =>
+      action.fragment.inputs.map(({ name }) => {
+        const [label, { options }] = FIELDS[name] as (typeof FIELDS)[string];
+        const given = (action.name === query.action ? query[name] : undefined) ?? (name === "token" ? site.cos.address : options?.(site)[0]?.[0]);
+        return { name, label, options: options?.(site), value: signal(given ?? "") };
+      }),
+    [action],
+  );
+  const add = async (): Promise<void> => {
+    const values = await parseFields(site, Object.fromEntries(fields.map(({ name, value }) => [name, value.value])));
+    draft.value = await withCall(site, draft.value, action, values);
+  };
+  const send = async ({ governor, calls }: Draft): Promise<void> => {
+    const text = `${title.value.trim()}\n${reasons.value.trim()}`;
+    if (title.value.trim() === "" || text.length > MOST_CHARACTERS)
+      throw new HolderError("BAD_TEXT", t("Give a title, and reasons of at most {most} characters.", { most: MOST_CHARACTERS }));
+    // The day makes it another proposal than an equal one that was defeated.
+    const day = new Date(1_000 * Number(await timeOf(site.home))).toISOString().slice(0, 10);
+    route(pathOf(await propose(await requireHolder(), governor, calls, `${text.trim()}\n${day}`)));
+  };
+  const present = draft.value;
+  const form = (
+    <ActionForm look={present ? undefined : "primary"} label={t("Add this call")} action={add}>
+      <SelectField label={t("What shall be done")} value={chosen} options={ACTIONS.map((each) => [each.name, sentenceOf(site, each)])} />
+      {fields.map(({ name, options, ...field }) => (options ? <SelectField key={name} {...field} options={options} /> : <TextField key={name} {...field} />))}
+    </ActionForm>
+  );
+  if (present === undefined) return form;
+  return (
+    <Section title={KIND_NAMES[present.governor]}>
+      <Calls site={site} {...present} />
+      <button class="plain" onClick={() => (draft.value = undefined)}>
+        {t("Begin anew")}
+      </button>
+      <details key={present.calls.length}>
+        <summary>{t("Add another call")}</summary>
+        {form}
+      </details>
+      <ActionForm look="primary" label={t("Propose")} action={() => send(present)}>
+        <TextField label={t("Title")} value={title} />
+        <StatementField label={t("Your reasons")} value={reasons} />
+      </ActionForm>
+    </Section>
+  );
+}

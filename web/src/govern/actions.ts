@@ -1,0 +1,93 @@
+import { FunctionFragment, Interface } from "ethers";
+import type { HolderContractName } from "../../../protocol/api/holderNetwork";
+import type { ProposalCall } from "../../../protocol/governance/proposal";
+import type { Site } from "../chain/site";
+import { t, untranslated } from "../ui/language";
+import { isSameAddress } from "../ui/text";
+import { fieldText } from "./fields";
+
+/** A function that a governor may call, by `Contract.function`. */
+export interface Action {
+  readonly name: string;
+  readonly contract: HolderContractName;
+  /** Its arguments are named as in `FIELDS`. */
+  readonly fragment: FunctionFragment;
+  /** Untranslated, with a placeholder for each argument. */
+  readonly sentence: string;
+}
+
+/** All functions of the roles that can be handed over, and grants. */
+const SENTENCES = untranslated({
+  "OrdinaryGovernor.grant(address to, uint256 cos, uint64 vesting, string purpose)":
+    "Grant {cos} from the budget to {to}, vesting over {vesting}, for: {purpose}",
+  "Marketplace.setFee(uint16 fee)": "Set the market’s fee to {fee}",
+  "GameRegistry.setShares(uint16 developers, uint16 stakers, uint16 treasury)":
+    "Divide new games’ revenue: {developers} to the developer, {stakers} to nodes and pledges, {treasury} to the treasury",
+  "RevenueSplitter.setNodeShare(uint16 nodes)": "Give nodes {nodes} of the stakers’ revenue, and pledges the rest",
+  "RevenueSplitter.setTokenAllowed(address token, bool allowed)": "Accept revenue in {token}: {allowed}",
+  "COSStaking.setMultiplier(uint256 term, uint256 weight)": "Weigh new pledges of term {term} with {weight}",
+  "ReleaseSchedule.setPhase(uint256 phase, uint128 cos)": "Release {cos} in phase {phase} of the issuance",
+  "ReleaseSchedule.setRecipient(address to)": "Pay all further issuance to {to}",
+  "RevenueSplitter.setTreasury(address to)": "Pay the treasury’s share of revenue to {to}",
+  "NodeStaking.setTreasury(address to)": "Pay slashed deposits to {to}",
+  "Delegation.setTreasury(address to)": "Pay slashed bonds to {to}",
+  "Delegation.setCommunity(address to)": "Pay the community’s share of rewards to {to}",
+  "EcosystemVault.transfer(address token, address to, uint256 amount)": "Send {amount} from the ecosystem’s vault to {to}",
+  "EcosystemVault.approve(address token, address to, uint256 amount)": "Let {to} take {amount} from the ecosystem’s vault",
+  "EcosystemVault.fund(address token, address to, uint256 amount, uint64 until)":
+    "Fund the rewards of {to} until {until} with {amount} from the ecosystem’s vault",
+  "AirdropVault.transfer(address token, address to, uint256 amount)": "Send {amount} from the airdrop’s vault to {to}",
+  "AirdropVault.approve(address token, address to, uint256 amount)": "Let {to} take {amount} from the airdrop’s vault",
+  "AirdropVault.fund(address token, address to, uint256 amount, uint64 until)":
+    "Fund the rewards of {to} until {until} with {amount} from the airdrop’s vault",
+  "MerkleAirdrop.openRound(bytes32 root, uint256 cos, uint64 from, uint64 until)":
+    "Open an airdrop of {cos} from {from} until {until}, for the list {root}, whose receivers this page cannot see",
+  "MerkleAirdrop.topUp(uint256 round, uint256 cos)": "Add {cos} to airdrop {round}",
+  "Files.rule(uint256 complaint, bool upheld, uint64 until)":
+    "Uphold complaint {complaint}: {upheld}. If so, block its subject until {until}",
+  "AccessManager.grantRole(uint64 role, address to, uint32 delay)": "Give the role {role} to {to}, with a notice of {delay}",
+  "AccessManager.revokeRole(uint64 role, address to)": "Take the role {role} from {to}",
+  "AccessManager.setRoleAdmin(uint64 role, uint64 other)": "Let the role {other} give and take the role {role}",
+  "AccessManager.setRoleGuardian(uint64 role, uint64 other)": "Let the role {other} cancel the calls of the role {role}",
+  "AccessManager.setGrantDelay(uint64 role, uint32 delay)": "Let new holders of the role {role} wait {delay}",
+  "AccessManager.setTargetFunctionRole(address target, bytes4[] selectors, uint64 role)":
+    "Let the role {role} call the functions {selectors} of {target}",
+  "AccessManager.setTargetClosed(address target, bool closed)": "Shut all roles out of {target}: {closed}",
+  "AccessManager.setTargetAdminDelay(address target, uint32 delay)": "Let changes of the roles for {target} wait {delay}",
+  "AccessManager.updateAuthority(address target, address to)": "Give all power over {target} to {to}",
+});
+
+export const ACTIONS: readonly Action[] = Object.entries(SENTENCES).map(([key, sentence]) => {
+  const [contract, signature] = key.split(".") as [HolderContractName, string];
+  const fragment = FunctionFragment.from(signature);
+  return { name: `${contract}.${fragment.name}`, contract, fragment, sentence };
+});
+
+export const actionNamed = (name: string): Action | undefined => ACTIONS.find((action) => action.name === name);
+
+export const callOf = (site: Site, { contract, fragment }: Action, values: readonly unknown[]): ProposalCall => ({
+  to: site.contracts[contract],
+  value: "0",
+  data: new Interface([fragment]).encodeFunctionData(fragment, values),
+});
+
+/** Tells an action with the values of its arguments, or with dots without them. */
+export function sentenceOf(site: Site, { fragment, sentence }: Action, values?: readonly unknown[]): string {
+  const named = Object.fromEntries(fragment.inputs.map(({ name }, at) => [name, values?.[at]]));
+  const texts = Object.keys(named).map((name) => [name, values === undefined ? "…" : fieldText(site, name, named)]);
+  return t(sentence, Object.fromEntries(texts));
+}
+
+/** Tells what a call does. Undefined unless it is a known action in its one encoding, without a payment. */
+export function callText(site: Site, { to, value, data }: ProposalCall): string | undefined {
+  const action = ACTIONS.find(
+    ({ contract, fragment }) => isSameAddress(to, site.contracts[contract]) && data.startsWith(fragment.selector),
+  );
+  if (action === undefined || value !== "0") return undefined;
+  try {
+    const values = new Interface([action.fragment]).decodeFunctionData(action.fragment, data).toArray(true);
+    return callOf(site, action, values).data === data ? sentenceOf(site, action, values) : undefined;
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,20 @@
+import type { DueVotes } from "../../../protocol/api/governanceApi";
+import { ask } from "../../../sdk/site/server";
+import { remembered } from "../account/remembered";
+import { readyNetwork, server } from "../shell/networkState";
+import { SOON_MS, useReading } from "../shell/readings";
+
+/** Longer timers overflow. */
+const MOST_SECONDS = 86_400;
+
+/** Counts the running votes that wait for the account that is signed in. */
+export function useDueVotes(): number {
+  const contracts = readyNetwork()?.holders?.contracts;
+  const account = contracts && remembered.value?.address.toLowerCase();
+  const read = async (): Promise<DueVotes> => (account ? ask(server, `/api/voters/${account}`) : { due: 0 });
+  const { value } = useReading(`votes ${account}`, () => read().catch((): DueVotes => ({ due: 0 })), {
+    topics: account ? [contracts.OrdinaryGovernor, contracts.ConstitutionalGovernor] : [],
+    everyMs: (due) => due?.nextSeconds && SOON_MS + 1_000 * Math.min(due.nextSeconds, MOST_SECONDS),
+  });
+  return value?.due ?? 0;
+}

@@ -1,0 +1,184 @@
+import { Interface, id as hashOf } from "ethers";
+import { COS_STAKING } from "../../../protocol/abi/cosStaking";
+import { COS_TOKEN } from "../../../protocol/abi/cosToken";
+import { DELEGATION } from "../../../protocol/abi/delegation";
+import { STAKE_GOVERNOR } from "../../../protocol/abi/stakeGovernor";
+import { VALIDATOR_REGISTRY } from "../../../protocol/abi/validatorRegistry";
+import type { IndexedProposal, WholeProposal } from "../../../protocol/api/governanceApi";
+import {
+  GOVERNORS,
+  GOVERNOR_KINDS,
+  PROPOSAL_STATES,
+  SUPPORTS,
+  callArguments,
+  proposalIdOf,
+  signedDescription,
+  voteParams,
+  type GovernorKind,
+  type ProposalCall,
+  type ProposalState,
+  type Support,
+} from "../../../protocol/governance/proposal";
+import { ask } from "../../../sdk/site/server";
+import { timeOf, type Contract } from "../chain/chain";
+import { HolderError } from "../chain/holderError";
+import { gather } from "../chain/position";
+import type { Site } from "../chain/site";
+import { transact, type Action, type Holder } from "../chain/transact";
+import { t } from "../ui/language";
+import { amountText, isSameAddress } from "../ui/text";
+import { callText } from "./actions";
+
+const MANAGER = new Interface([
+  "function canCall(address, address, bytes4) view returns (bool immediate, uint32 delay)",
+  "function hasRole(uint64, address) view returns (bool isMember, uint32 delay)",
+  "error AccessManagerAlreadyScheduled(bytes32 operationId)",
+]);
+const GUARDIAN_ROLE = 2;
+
+/** `GovernorRules` of the contract. */
+export type Rules = Readonly<Record<"threshold" | "quorum" | "odds" | `${"wait" | "vote" | "answer" | "delay"}Seconds`, bigint>>;
+type Key = Pick<IndexedProposal, "governor" | "id">;
+
+export const governorOf = (site: Site, kind: GovernorKind): Contract =>
+  site.contract(GOVERNORS[kind], STAKE_GOVERNOR, MANAGER, COS_TOKEN);
+export const rulesOf = (site: Site, kind: GovernorKind): Promise<Rules> => site.constant(governorOf(site, kind), "rules");
+export const pathOf = ({ governor, id }: Key): string => `/govern/${governor}-${id}`;
+
+export const stateOf = async (site: Site, { governor, id }: Key): Promise<ProposalState> =>
+  PROPOSAL_STATES[Number(await governorOf(site, governor).read("state", [id]))] as ProposalState;
+
+/** A proposal as the chain has it. Times are Unix seconds. */
+export interface Proposal extends Key, Readonly<Record<"snapshot" | "deadline" | "eta" | "now", bigint>> {
+  readonly proposer: string;
+  readonly state: ProposalState;
+  /** Wei of COS, by `SUPPORTS`. */
+  readonly votes: readonly bigint[];
+  readonly rules: Rules;
+  /** Undefined unless the index has description and calls, and their hash is the id. */
+  readonly content: WholeProposal["content"];
+}
+
+/** Reads a proposal. Only its content is the index's, so that a wrong index can hide a call but not forge one. */
+export async function readProposal(site: Site, key: Key): Promise<Proposal> {
+  const read = <Value = bigint>(method: string) => governorOf(site, key.governor).read<Value>(method, [key.id]);
+  const { content: given } = await ask<WholeProposal>(site.server, `/api/proposals/${key.governor}-${key.id}`);
+  const [state, proposer, votes, snapshot, deadline, eta, rules, now] = await Promise.all([
+    stateOf(site, key),
+    read<string>("proposalProposer"),
+    read<readonly bigint[]>("proposalVotes"),
+    read("proposalSnapshot"),
+    read("proposalDeadline"),
+    read("proposalEta"),
+    rulesOf(site, key.governor),
+    timeOf(site.home),
+  ]);
+  const content = given && proposalIdOf(given.calls, hashOf(given.description)) === key.id ? given : undefined;
+  return { ...key, state, proposer, votes: [...votes], snapshot, deadline, eta, rules, now, content };
+}
+
+/** An account's votes at one time, in wei of COS. */
+export interface Weight {
+  readonly total: bigint;
+  /** Its own pledges and those of others that are delegated to it. */
+  readonly pledges: bigint;
+  /** As a validator, without the delegators who have voted. */
+  readonly pool: bigint;
+  readonly bonds: readonly { readonly validator: string; readonly amount: bigint; readonly choice: Support | undefined }[];
+  /** Its own vote. */
+  readonly choice: Support | undefined;
+}
+
+/** Reads an account's weight in a proposal's vote; before its snapshot, and without one, the present weight. */
+export async function weightOf(site: Site, account: string, proposal?: Proposal): Promise<Weight> {
+  const isFixed = proposal !== undefined && proposal.snapshot < proposal.now;
+  const moment = isFixed ? proposal.snapshot : (proposal?.now ?? (await timeOf(site.home))) - 1n;
+  const ballotOf = async (voter: string) => {
+    if (!isFixed) return { choice: undefined, overridden: 0n };
+    const governor = governorOf(site, proposal.governor);
+    const [voted, support, overridden] = await governor.read<[boolean, bigint, bigint]>("ballotOf", [proposal.id, voter]);
+    return { choice: voted ? SUPPORTS[Number(support)] : undefined, overridden };
+  };
+  const delegation = site.contract("Delegation", DELEGATION);
+  const [pledges, whole, { choice, overridden }, operators] = await Promise.all([
+    site.contract("COSStaking", COS_STAKING).read("getPastVotes", [account, moment]),
+    delegation.read("pastBondOf", [account, moment]),
+    ballotOf(account),
+    site.contract("ValidatorRegistry", VALIDATOR_REGISTRY).read<readonly string[]>("operators"),
+  ]);
+  const bonds = await gather([...operators], async (validator) => {
+    const amount = isSameAddress(validator, account) ? 0n : await delegation.read("pastDelegationOf", [validator, account, moment]);
+    return amount === 0n ? [] : [{ validator, amount, choice: (await ballotOf(validator)).choice }];
+  });
+  const pool = whole - overridden;
+  return { pledges, pool, bonds, choice, total: bonds.reduce((sum, { amount }) => sum + amount, pledges + pool) };
+}
+
+export const UNREADABLE = t("This page cannot tell what this does, whatever its proposer says. Do not vote for it unless you can.");
+
+/** The terms of a review, which has the calls and never the description. */
+function effectOf(site: Site, calls: readonly ProposalCall[] | undefined): Action["terms"] {
+  const texts = calls?.map((call) => callText(site, call)) ?? [undefined];
+  return { effect: texts.filter(Boolean).join(" · "), ...(texts.includes(undefined) && { warning: UNREADABLE }) };
+}
+
+export const CHOICE_NAMES: Readonly<Record<Support, string>> = { for: t("For"), against: t("Against"), abstain: t("Abstain") };
+
+/** Votes with all of the holder's weight. Throws HolderError if that is none. */
+export async function vote(holder: Holder, proposal: Proposal, choice: Support, reason: string): Promise<void> {
+  const { site, address } = holder;
+  const { total, bonds } = await weightOf(site, address, proposal);
+  if (total === 0n) throw new HolderError("NoVotes", t("You had no COS pledged or bonded when this vote began."));
+  const args = [proposal.id, SUPPORTS.indexOf(choice), reason.trim(), voteParams(bonds.map(({ validator }) => validator))];
+  await transact(holder, {
+    label: t("Vote “{choice}” with {amount}", { choice: CHOICE_NAMES[choice], amount: amountText(total, site.cos) }),
+    call: governorOf(site, proposal.governor).call("castVoteWithReasonAndParams", args),
+    terms: { ...effectOf(site, proposal.content?.calls), when: t("A vote cannot be changed.") },
+  });
+}
+
+/** Returns the steps that an account can take beside voting: anybody's next one, and cancelling. */
+export async function stepsOf(site: Site, proposal: Proposal, account?: string): Promise<readonly Action[]> {
+  const { content, state, governor, eta, now, proposer } = proposal;
+  if (content === undefined || !["pending", "active", "succeeded", "queued"].includes(state)) return [];
+  const manager = site.contract("AccessManager", MANAGER);
+  const isGuardian =
+    account !== undefined && governor === "ordinary" && (await manager.read<[boolean]>("hasRole", [GUARDIAN_ROLE, account]))[0];
+  const possible = [
+    [state === "succeeded", "queue", t("Queue it")],
+    [state === "queued" && eta <= now, "execute", t("Execute it")],
+    [isGuardian || (state === "pending" && isSameAddress(account, proposer)), "cancel", t("Cancel it")],
+  ] as const;
+  const args = [...callArguments(content.calls), hashOf(content.description)];
+  return possible.flatMap(([isPossible, method, label]) =>
+    isPossible ? [{ label, call: governorOf(site, governor).call(method, args), terms: { ...effectOf(site, content.calls) } }] : [],
+  );
+}
+
+/** Finds the governor that can make a call; undefined while the multisig holds its role. */
+export async function governorFor(site: Site, { to, data }: Pick<ProposalCall, "to" | "data">): Promise<GovernorKind | undefined> {
+  if (isSameAddress(to, site.contracts.OrdinaryGovernor)) return "ordinary";
+  for (const kind of GOVERNOR_KINDS) {
+    const args = [site.contracts[GOVERNORS[kind]], to, data.slice(0, 10)];
+    const [immediate, delay] = await site.contract("AccessManager", MANAGER).read<[boolean, bigint]>("canCall", args);
+    if (immediate || delay > 0n) return kind;
+  }
+  return undefined;
+}
+
+/** Makes a proposal, and returns its key. Throws HolderError. */
+export async function propose(holder: Holder, kind: GovernorKind, calls: readonly ProposalCall[], text: string): Promise<Key> {
+  const { site, address } = holder;
+  const [{ threshold }, { pledges, pool }] = await Promise.all([rulesOf(site, kind), weightOf(site, address)]);
+  if (pledges + pool < threshold) {
+    const [needed, held] = [threshold, pledges + pool].map((amount) => amountText(amount, site.cos));
+    throw new HolderError(
+      "TOO_FEW_VOTES",
+      t("A proposer needs {needed} in pledges, or in its pool as a validator. You have {held}.", { needed, held }),
+    );
+  }
+  const description = signedDescription(text, address);
+  const call = governorOf(site, kind).call("propose", [...callArguments(calls), description]);
+  await transact(holder, { label: t("Propose"), call, terms: { ...effectOf(site, calls) } });
+  return { governor: kind, id: proposalIdOf(calls, hashOf(description)) };
+}

@@ -1,0 +1,99 @@
+import { COS_STAKING } from "../../../protocol/abi/cosStaking";
+import { GAME_REGISTRY } from "../../../protocol/abi/gameRegistry";
+import { MARKETPLACE } from "../../../protocol/abi/marketplace";
+import { RELEASE_SCHEDULE } from "../../../protocol/abi/releaseSchedule";
+import { REVENUE_SPLITTER } from "../../../protocol/abi/revenueSplitter";
+import { timeOf } from "../chain/chain";
+import { gather, upTo } from "../chain/position";
+import type { Site } from "../chain/site";
+import { t } from "../ui/language";
+import { amountText, dayText, durationText, percentText } from "../ui/text";
+
+/** `PHASES` of `EmissionSchedule`. */
+const PHASES = 7n;
+/** Later than any week: the nodes' share that was decided last holds in it. */
+const LATER_EPOCH = 2n ** 64n;
+
+/** One value of a parameter. */
+export interface Setting {
+  readonly name: string;
+  readonly value: string;
+  /** The fields that a proposal for it begins with; undefined if it cannot change any more. */
+  readonly fields: Readonly<Record<string, string>> | undefined;
+}
+
+export interface Parameter {
+  readonly title: string;
+  /** Name of the action that sets it. */
+  readonly action: string;
+  /** The event that tells each change, with the action's arguments first. */
+  readonly event: string;
+  read(site: Site): Promise<{ readonly bounds: string; readonly settings: readonly Setting[] }>;
+}
+
+const between = (least: bigint, most: bigint): string => t("From {least} to {most}.", { least: percentText(least), most: percentText(most) });
+const one = (name: string, bps: bigint): readonly Setting[] => [{ name, value: percentText(bps), fields: {} }];
+
+/** Everything that a vote can set to a value. */
+export const PARAMETERS: readonly Parameter[] = [
+  {
+    ...{ title: t("The market’s fee"), action: "Marketplace.setFee", event: "FeeSet" },
+    async read(site) {
+      const market = site.contract("Marketplace", MARKETPLACE);
+      const [fee, most] = await Promise.all([market.read("feeBps"), site.constant(market, "MAX_FEE_BPS")]);
+      return { bounds: between(0n, most), settings: one(t("Of each sale"), fee) };
+    },
+  },
+  {
+    ...{ title: t("Shares of a game’s revenue"), action: "GameRegistry.setShares", event: "SharesSet" },
+    async read(site) {
+      const shares = await site.contract("GameRegistry", GAME_REGISTRY).read<readonly bigint[]>("currentShares");
+      const setting = { name: t("Developer / stakers / treasury"), value: [...shares].map(percentText).join(" / "), fields: {} };
+      return { bounds: t("Together 100 %. A game keeps the shares of its registration."), settings: [setting] };
+    },
+  },
+  {
+    ...{ title: t("The nodes’ share"), action: "RevenueSplitter.setNodeShare", event: "NodeShareSet" },
+    async read(site) {
+      const share = await site.contract("RevenueSplitter", REVENUE_SPLITTER).read("nodeShareBps", [LATER_EPOCH]);
+      return { bounds: between(0n, 10_000n), settings: one(t("Of the stakers’ revenue"), share) };
+    },
+  },
+  {
+    ...{ title: t("Tokens for revenue"), action: "RevenueSplitter.setTokenAllowed", event: "TokenAllowed" },
+    read: async (site) => ({
+      bounds: t("Any token. What was credited stays."),
+      settings: await gather(site.tokensOn(site.home), async ({ symbol: name, address: token }) => {
+        const isAllowed = await site.contract("RevenueSplitter", REVENUE_SPLITTER).read<boolean>("isTokenAllowed", [token]);
+        return [{ name, value: isAllowed ? t("yes") : t("no"), fields: { token, allowed: `${!isAllowed}` } }];
+      }),
+    }),
+  },
+  {
+    ...{ title: t("Weights of new pledges"), action: "COSStaking.setMultiplier", event: "MultiplierSet" },
+    async read(site) {
+      const pool = site.contract("COSStaking", COS_STAKING);
+      const constant = (name: string) => site.constant(pool, name);
+      const [count, least, most] = await Promise.all([constant("termCount"), constant("MIN_MULTIPLIER_BPS"), constant("MAX_MULTIPLIER_BPS")]);
+      const settings = await gather(upTo(count), async (term) => {
+        const [seconds, bps] = await pool.read<readonly [bigint, bigint]>("termOf", [term]);
+        const name = t("Term {term}: {length}", { term, length: seconds === 0n ? t("Until I leave") : durationText(seconds) });
+        return [{ name, value: percentText(bps), fields: { term: `${term}` } }];
+      });
+      return { bounds: between(least, most), settings };
+    },
+  },
+  {
+    ...{ title: t("Issuance to validators"), action: "ReleaseSchedule.setPhase", event: "PhaseSet" },
+    async read(site) {
+      const schedule = site.contract("ReleaseSchedule", RELEASE_SCHEDULE);
+      const [budget, now] = await Promise.all([site.constant(schedule, "BUDGET"), timeOf(site.home)]);
+      const settings = await gather(upTo(PHASES), async (phase) => {
+        const [total, start] = await schedule.read<readonly [bigint, bigint]>("phaseOf", [phase]);
+        const name = t("Phase {phase}, from {day}", { phase, day: dayText(start) });
+        return [{ name, value: amountText(total, site.cos), fields: now < start ? { phase: `${phase}` } : undefined }];
+      });
+      return { bounds: t("Together at most {budget}. A phase that has begun is fixed.", { budget: amountText(budget, site.cos) }), settings };
+    },
+  },
+];
