@@ -23,7 +23,7 @@ chains:
 # Folder of the services' data. Only the sequencer's and the relay's cannot be filled again from the chain.
 # directory: data/site
 
-# Database of index, sponsor and chat, which several sites can share; also by DATABASE_URL. Default: SQLite files.
+# Database of index, sponsor, chat and logins, which several sites can share; also by DATABASE_URL. Default: SQLite files.
 # e.g. postgres: postgres://user:password@host:5432/database
 
 # Highest stake at a table. Players choose between no stake, a fast table (at most the sequencer's fastStakes), and this.

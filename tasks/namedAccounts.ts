@@ -1,7 +1,7 @@
 import { Contract, ZeroAddress, type Provider } from "ethers";
 import { fileRecorder } from "../deploy/record/record";
 import { NAMES } from "../protocol/abi/names";
-import { ensName, nodeOf } from "../protocol/people/names";
+import { ensName, meansAddress, nodeOf } from "../protocol/people/names";
 import { parseAccount } from "./parseValues";
 import { TaskError } from "./taskError";
 
@@ -27,11 +27,13 @@ export class NamedAccounts {
 
   /** Digits alone are a number in the wrong place, and a name only after `@`. */
   async resolve(key: string, value: string): Promise<string> {
-    if (/^(0x|\d*$|[0-9a-f]{40}$)/i.test(value)) return parseAccount(key, value);
+    if (meansAddress(value) || /^\d*$/.test(value)) return parseAccount(key, value);
     const name = parseName(key, value);
     const holder = await this.holderOf(name);
     if (holder === undefined) {
-      throw new TaskError(`--${key} ${value}: not an address, and names are on the home chain: ask name:show there`);
+      throw new TaskError(
+        `--${key} ${value}: not an address, and this chain has no names. Give the address that name:show prints on the home chain`,
+      );
     }
     if (holder === ZeroAddress) throw new TaskError(`--${key} ${value}: not an address, and nobody has this name`);
     this.say(`${value} is ${holder}`);

@@ -29,8 +29,9 @@ export const CHAT_LIMITS = {
 
 /** The `d` tag of the set of friends; that of a team is `team-0` to `team-9`. */
 export const FRIENDS = "friends";
+export const TEAM_SLOTS = Array.from({ length: CHAT_LIMITS.teams }, (_, at) => `team-${at}`);
 export const isTeam = (event: NostrEvent): boolean =>
-  event.kind === CHAT_KINDS.set && /^team-\d$/.test(tagOf(event, "d") ?? "");
+  event.kind === CHAT_KINDS.set && TEAM_SLOTS.includes(tagOf(event, "d") ?? "");
 
 /** Returns the values of all tags with a name. */
 export const valuesOf = (tags: readonly (readonly string[])[], name: string): string[] =>

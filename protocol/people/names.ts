@@ -1,7 +1,7 @@
 import { ZeroHash, concat, id, keccak256 } from "ethers";
 
 /** Least and most characters of a label. */
-export const LABEL_LENGTH = { least: 3, most: 32 } as const;
+const LABEL_LENGTH = { least: 3, most: 32 } as const;
 
 /** The reason why a text is no label. A `foreign` character is outside of ASCII, and may look like a letter of it. */
 export type LabelFault =
@@ -17,8 +17,11 @@ export function labelFault(label: string): LabelFault | undefined {
   return /^-|--|-$/.test(label) ? { kind: "hyphen" } : undefined;
 }
 
+/** True for a text that is meant as an address, right or wrong. Forty hex digits are one that has lost its start. */
+export const meansAddress = (text: string): boolean => /^(0x|[0-9a-f]{40}$)/i.test(text);
+
 /** Trims a typed name, and lowers its capitals. Only those of ASCII: the Kelvin sign must not become a k. */
-export const asTyped = (text: string): string => text.trim().replace(/[A-Z]/g, (letter) => letter.toLowerCase());
+const asTyped = (text: string): string => text.trim().replace(/[A-Z]/g, (letter) => letter.toLowerCase());
 
 /** Splits `ada`, `@ada` or `ada.cos` into one label, and `ada@dice` or `ada.dice.cos` into two, without checking them. */
 export function labelsOf(text: string): readonly string[] {

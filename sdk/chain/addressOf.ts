@@ -1,5 +1,5 @@
 import type { Provider } from "ethers";
-import { ensName } from "../../protocol/people/names";
+import { ensName, meansAddress } from "../../protocol/people/names";
 import { SdkError } from "../errors";
 
 /** A provider whose network is a `namesNetwork`. */
@@ -10,7 +10,7 @@ export type NameSource = Pick<Provider, "resolveName">;
  * UNKNOWN_NAME, NO_NAMES or CHAIN_FAILED.
  */
 export async function addressOf(account: string, provider: NameSource | undefined): Promise<string> {
-  if (/^(0x|[0-9a-f]{40}$)/i.test(account)) return account;
+  if (meansAddress(account)) return account;
   const [name, context] = [ensName(account), { account }];
   if (name === undefined) throw new SdkError("INVALID_NAME", { context });
   if (provider === undefined) throw new SdkError("NO_NAMES", { context });

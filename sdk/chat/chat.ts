@@ -1,5 +1,5 @@
 import { finalizeEvent, getPublicKey, verifyEvent } from "nostr-tools/pure";
-import { CHAT_KINDS, CHAT_LIMITS, FRIENDS, bindingData } from "../../protocol/people/chat";
+import { CHAT_KINDS, CHAT_LIMITS, FRIENDS, TEAM_SLOTS, bindingData } from "../../protocol/people/chat";
 import type { ChatRealm, FriendState } from "../../protocol/people/chat";
 import type { LinkHandlers } from "../relay/relayLink";
 import { ChatError } from "./chatError";
@@ -216,8 +216,7 @@ export class Chat {
   }
 
   private async loadTeams(founders: readonly string[]): Promise<void> {
-    const slots = Array.from({ length: CHAT_LIMITS.teams }, (_, at) => `team-${at}`);
-    const found = await this.query({ kinds: [CHAT_KINDS.set], authors: [...founders], "#d": slots });
+    const found = await this.query({ kinds: [CHAT_KINDS.set], authors: [...founders], "#d": TEAM_SLOTS });
     this.lists.takeTeams(
       founders,
       found.map(({ event }) => event),

@@ -1,7 +1,7 @@
 import { decrypt, encrypt, getConversationKey } from "nostr-tools/nip44";
 import { finalizeEvent, getPublicKey, verifyEvent } from "nostr-tools/pure";
 import * as z from "zod/mini";
-import { CHAT_KINDS, CHAT_LIMITS, FRIENDS, friendMark, isTeam, valuesOf } from "../../protocol/people/chat";
+import { CHAT_KINDS, CHAT_LIMITS, FRIENDS, TEAM_SLOTS, friendMark, isTeam, valuesOf } from "../../protocol/people/chat";
 import { hex32, parseJson, tagOf, type NostrEvent } from "../../protocol/world/relay";
 import { ChatError } from "./chatError";
 
@@ -84,8 +84,7 @@ export class Lists {
 
   /** Returns the event of an own team, new or known; without members it ends. Throws TOO_MANY_TEAMS. */
   teamEvent(name: string, members: readonly string[], id?: string): NostrEvent {
-    const slots = Array.from({ length: CHAT_LIMITS.teams }, (_, at) => `team-${at}`);
-    const slot = slots.find((each) => this.founded.get(`${this.key} ${each}`)?.id === id);
+    const slot = TEAM_SLOTS.find((each) => this.founded.get(`${this.key} ${each}`)?.id === id);
     if (slot === undefined) throw new ChatError(id === undefined ? "TOO_MANY_TEAMS" : "NOT_A_MEMBER");
     const nonce = (id ?? crypto.randomUUID()).slice(-8);
     const tags = members.map((member) => ["p", member, "", this.seal(member, name)]);

@@ -6,7 +6,7 @@ import { keyName, returning, type Guest, type KeyStore } from "./guest";
 import { ServerError, ask, type Server } from "./server";
 
 /** The part of a browser's window that a login uses. */
-export interface LoginWindow {
+interface LoginWindow {
   readonly location: { readonly href: string; assign(url: string): void };
   readonly history: { replaceState(data: null, unused: string, url: string): void };
   readonly localStorage: {
@@ -27,7 +27,6 @@ export interface LoginOptions {
   readonly again?: boolean;
   /** A value that the ID token repeats, for the game's own server. */
   readonly nonce?: string;
-  readonly window?: LoginWindow;
 }
 
 export interface Login {
@@ -51,7 +50,8 @@ interface Pending {
  * for the site's portal and returns undefined. Throws ServerError: `LOGIN_DECLINED`, `LOGIN_FAILED`, `KEY_NOT_GRANTED`.
  */
 export async function logIn(server: Server, options: LoginOptions): Promise<Login | undefined> {
-  const { gameId, budget = 0n, stake = 0n, nonce, window = globalThis as unknown as LoginWindow } = options;
+  const { gameId, budget = 0n, stake = 0n, nonce } = options;
+  const window = globalThis as unknown as LoginWindow;
   const network = await ask<ReadyNetwork>(server, "/network");
   const store = storeIn(window, `cos-gamenet:${network.id}:${gameId}:`);
   const { origin, pathname, searchParams: answer } = new URL(window.location.href);

@@ -1,11 +1,10 @@
 import { generateKeyPair, randomBytes, type JsonWebKey } from "node:crypto";
 import { promisify } from "node:util";
-import { sql, type Kysely } from "kysely";
+import type { Kysely } from "kysely";
 import type { Clock } from "../../runtime/ports";
+import { createMissing } from "../../runtime/sql/openEngine";
 import type { SqlEngine } from "../../runtime/sql/sqlEngine";
 
-/** Arbitrary constant of this program; PostgreSQL only. */
-const ADVISORY_LOCK = 7_117_038n;
 /** Writers whose entries one sweep may trim. */
 const TRIMMED_WRITERS = 1_000;
 
@@ -27,11 +26,11 @@ export interface IdentityTables {
 export type IdentityDb = Kysely<IdentityTables>;
 
 const STATEMENTS = [
-  "table if not exists identity_secrets (id bigint primary key, secrets text not null)",
-  `table if not exists identity_records (origin text, kind text, id text, payload text not null, expires bigint not null,
+  "create table if not exists identity_secrets (id bigint primary key, secrets text not null)",
+  `create table if not exists identity_records (origin text, kind text, id text, payload text not null, expires bigint not null,
     owner text not null, login text not null, writer text not null, primary key (origin, kind, id))`,
-  ...["owner", "login", "expires"].map((it) => `index if not exists identity_${it} on identity_records (${it})`),
-  "index if not exists identity_writer on identity_records (kind, writer, expires)",
+  ...["owner", "login", "expires"].map((it) => `create index if not exists identity_${it} on identity_records (${it})`),
+  "create index if not exists identity_writer on identity_records (kind, writer, expires)",
 ];
 
 export interface Secrets {
@@ -42,20 +41,16 @@ export interface Secrets {
 }
 
 /** Creates the tables and the secrets if they are missing. Processes that do so at once get the same secrets. */
-export function openTables({ db, kind }: SqlEngine<IdentityTables>): Promise<Secrets> {
-  return db.transaction().execute(async (tx) => {
-    if (kind === "postgres") await sql`select pg_advisory_xact_lock(${ADVISORY_LOCK})`.execute(tx);
-    for (const statement of STATEMENTS) await sql.raw(`create ${statement}`).execute(tx);
-    const kept = await tx.selectFrom("identity_secrets").select("secrets").executeTakeFirst();
-    if (kept !== undefined) return JSON.parse(kept.secrets) as Secrets;
+export async function openTables(engine: SqlEngine<IdentityTables>): Promise<Secrets> {
+  await createMissing(engine, STATEMENTS);
+  const kept = engine.db.selectFrom("identity_secrets").select("secrets");
+  if ((await kept.executeTakeFirst()) === undefined) {
     const { privateKey } = await promisify(generateKeyPair)("rsa", { modulusLength: 2_048 });
-    const made = { mac: randomBytes(32).toString("hex"), signing: privateKey.export({ format: "jwk" }) };
-    await tx
-      .insertInto("identity_secrets")
-      .values({ id: 1n, secrets: JSON.stringify(made) })
-      .execute();
-    return made;
-  });
+    const made: Secrets = { mac: randomBytes(32).toString("hex"), signing: privateKey.export({ format: "jwk" }) };
+    const adding = engine.db.insertInto("identity_secrets").values({ id: 1n, secrets: JSON.stringify(made) });
+    await adding.onConflict((conflict) => conflict.doNothing()).execute();
+  }
+  return JSON.parse((await kept.executeTakeFirstOrThrow()).secrets) as Secrets;
 }
 
 /** The expiring records of one origin. A request with another `Host` header reaches none of them. */

@@ -9,9 +9,7 @@ import { RateLimit } from "../../runtime/http/rateLimit";
 import type { Started } from "../../runtime/lifecycle";
 import type { Log } from "../../runtime/log/log";
 import type { Clock } from "../../runtime/ports";
-import { openPostgres } from "../../runtime/sql/postgres";
-import { openSqlite } from "../../runtime/sql/sqlite";
-import type { SqlEngine, StoreLocation } from "../../runtime/sql/sqlEngine";
+import { openEngine } from "../../runtime/sql/openEngine";
 import { systemClock } from "../../runtime/systemClock";
 import { ask, type Server, type ServerError } from "../../sdk/site/server";
 import type { IdentityConfig } from "./identityConfig";
@@ -33,23 +31,20 @@ export async function startIdentity(
   clock: Clock = systemClock,
 ): Promise<Started> {
   const upstreams = new Upstreams(config, clock, log);
-  const [engine, app] = [openStore(config.store, log), createHttpApi(config.proxies, log)];
+  const engine = openEngine<IdentityTables>(config.store, (error) => log.warn({ error }, "store connection failed"));
+  const app = createHttpApi(config.proxies, log);
   const closables = [
     { name: "identity", close: () => app.close() },
     { name: "store", close: () => engine.close() },
   ];
   try {
     const secrets = await openTables(engine);
+    const redirectsOf = redirectsAt(config.files);
     const issuers = new LRUCache<string, Awaited<ReturnType<RouteDeps["issuerOf"]>>>({
       max: CACHED_ORIGINS,
       async fetchMethod(origin) {
         const records = new Records(engine.db, origin, clock);
-        const provider = await openIdProvider(origin, {
-          records,
-          secrets,
-          log,
-          redirectsOf: redirectsAt(config.files),
-        });
+        const provider = await openIdProvider(origin, { records, secrets, log, redirectsOf });
         const logins = new Logins({ origin, chainId: config.chainId, provider, upstreams, records, secrets, clock });
         return { provider, logins };
       },
@@ -67,11 +62,6 @@ export async function startIdentity(
     for (const { close } of closables) await close();
     throw error;
   }
-}
-
-function openStore(store: StoreLocation, log: Log): SqlEngine<IdentityTables> {
-  if ("sqlite" in store) return openSqlite(store.sqlite);
-  return openPostgres(store.postgres, (error) => log.warn({ error }, "store connection failed"));
 }
 
 /** Returns the origin that a request names. Only this machine's own names can do without TLS. */

@@ -1,8 +1,8 @@
 import { CompiledQuery, type Kysely } from "kysely";
 import { RelayerError } from "../../runtime/errors";
 import { unusableFile } from "../../runtime/files/unusableFile";
-import { openPostgres } from "../../runtime/sql/postgres";
-import { openSqlite, sqliteFiles } from "../../runtime/sql/sqlite";
+import { openEngine } from "../../runtime/sql/openEngine";
+import { sqliteFiles } from "../../runtime/sql/sqlite";
 import type { SqlEngine, StoreLocation } from "../../runtime/sql/sqlEngine";
 import { LAYER2, LAYER2_POSITION, sortable, type Facts } from "./facts";
 
@@ -77,9 +77,7 @@ export class IndexStore {
   ): Promise<IndexStore> {
     let store: IndexStore | undefined;
     try {
-      store = new IndexStore(
-        "sqlite" in location ? openSqlite(location.sqlite) : openPostgres(location.postgres, onIdleError),
-      );
+      store = new IndexStore(openEngine(location, onIdleError));
       await store.write((inner) => inner.prepare(`${VERSION} ${identity}`));
       return store;
     } catch (error) {

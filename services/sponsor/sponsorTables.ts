@@ -1,8 +1,6 @@
-import { sql, type Kysely } from "kysely";
+import type { Kysely } from "kysely";
+import { createMissing } from "../../runtime/sql/openEngine";
 import type { SqlEngine } from "../../runtime/sql/sqlEngine";
-
-/** Arbitrary constant of this program; PostgreSQL only. */
-const ADVISORY_LOCK = 7_117_005n;
 
 /** A transaction to force; there is one for each seat or balance. */
 export interface ForceRow {
@@ -65,11 +63,9 @@ export const GWEI = 10n ** 9n;
 /** Rounds wei up to gwei. */
 export const gweiOf = (wei: bigint): bigint => (wei + GWEI - 1n) / GWEI;
 
-/** Creates the tables that are missing. Several processes may do that at once. */
-export async function openTables<Others>({ db, kind }: SqlEngine<Others>): Promise<SponsorDb> {
-  await db.transaction().execute(async (tx) => {
-    if (kind === "postgres") await sql`select pg_advisory_xact_lock(${ADVISORY_LOCK})`.execute(tx);
-    for (const table of TABLES) await sql.raw(`create table if not exists ${table}`).execute(tx);
-  });
-  return db as unknown as SponsorDb;
+/** Creates the tables that are missing. */
+export async function openTables<Others>(engine: SqlEngine<Others>): Promise<SponsorDb> {
+  const statements = TABLES.map((table) => `create table if not exists ${table}`);
+  await createMissing(engine, statements);
+  return engine.db as unknown as SponsorDb;
 }

@@ -33,6 +33,12 @@ describe("The tasks of names", () => {
     expect(await ask("name:show", {})).to.deep.equal({ address: ada, name: "" });
   });
 
+  it("refuse a name on a chain that has none, and say where its address is told", async () => {
+    const session = await openSession(hre, { deployment: `${fixture.file}.other`, quiet: true });
+    expect(await refusal(session.account("to", "ada"))).to.contain("name:show prints on the home chain");
+    expect(await session.account("to", ada)).to.equal(ada);
+  });
+
   it("refuse a name that nobody has, a number, and a name that changes hands before it is confirmed", async () => {
     await buyName(fixture.deployment, "12345", ada);
     const session = await openSession(hre, { deployment: fixture.file, quiet: true });

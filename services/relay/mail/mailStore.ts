@@ -3,10 +3,9 @@ import type { Filter } from "nostr-tools/filter";
 import { CHAT_KINDS, CHAT_LIMITS, FRIENDS, friendMark, valuesOf } from "../../../protocol/people/chat";
 import { tagOf, type NostrEvent } from "../../../protocol/world/relay";
 import type { Clock } from "../../../runtime/ports";
+import { createMissing } from "../../../runtime/sql/openEngine";
 import type { SqlEngine } from "../../../runtime/sql/sqlEngine";
 
-/** Arbitrary constant of this program; PostgreSQL only. */
-const ADVISORY_LOCK = 7_117_038n;
 const DAY_MS = 86_400_000;
 /** Most events of a filter. */
 const MOST_ROWS = 100;
@@ -38,12 +37,13 @@ export interface MailTables {
 }
 
 const SCHEMA = [
-  `table if not exists relay_events (number bigint primary key, id text not null unique, kind bigint not null,
+  `create table if not exists relay_events (number bigint primary key, id text not null unique, kind bigint not null,
     owner text not null, sender text not null, slot text not null, marks text not null, created_at bigint not null,
     received_at bigint not null, bytes bigint not null, json text not null)`,
-  "index if not exists relay_events_by_owner on relay_events (owner, kind, number)",
-  "index if not exists relay_events_by_slot on relay_events (slot)",
-  "table if not exists relay_count (id bigint primary key, number bigint not null)",
+  "create index if not exists relay_events_by_owner on relay_events (owner, kind, number)",
+  "create index if not exists relay_events_by_slot on relay_events (slot)",
+  "create table if not exists relay_count (id bigint primary key, number bigint not null)",
+  "insert into relay_count values (0, 0) on conflict do nothing",
 ];
 
 type Db = Kysely<MailTables>;
@@ -65,14 +65,9 @@ export class MailStore {
     private readonly clock: Pick<Clock, "now">,
   ) {}
 
-  /** Creates the tables that are missing. Several processes may do that at once. */
-  static async open({ db, kind }: SqlEngine<MailTables>, clock: Pick<Clock, "now">): Promise<MailStore> {
-    await db.transaction().execute(async (tx) => {
-      if (kind === "postgres") await sql`select pg_advisory_xact_lock(${ADVISORY_LOCK})`.execute(tx);
-      for (const part of SCHEMA) await sql.raw(`create ${part}`).execute(tx);
-      await sql`insert into relay_count values (0, 0) on conflict do nothing`.execute(tx);
-    });
-    return new MailStore(db, clock);
+  static async open(engine: SqlEngine<MailTables>, clock: Pick<Clock, "now">): Promise<MailStore> {
+    await createMissing(engine, SCHEMA);
+    return new MailStore(engine.db, clock);
   }
 
   async lastNumber(): Promise<number> {

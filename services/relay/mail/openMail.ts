@@ -1,8 +1,6 @@
 import type { Log } from "../../../runtime/log/log";
 import type { Clock } from "../../../runtime/ports";
-import { openPostgres } from "../../../runtime/sql/postgres";
-import { openSqlite } from "../../../runtime/sql/sqlite";
-import type { SqlEngine } from "../../../runtime/sql/sqlEngine";
+import { openEngine } from "../../../runtime/sql/openEngine";
 import type { MailConfig } from "../relayConfig";
 import { Mail, type MailDeps } from "./mail";
 import { MailStore, type MailTables } from "./mailStore";
@@ -16,8 +14,7 @@ export async function openMail(
   { clock, hasAccount }: Pick<MailDeps, "hasAccount"> & { readonly clock: Pick<Clock, "now" | "monotonic"> },
 ): Promise<{ readonly mail: Mail; close(): Promise<void> }> {
   const onError = (error: unknown): void => log.warn({ error: String(error) }, "stored events failed");
-  const engine: SqlEngine<MailTables> =
-    "sqlite" in config.store ? openSqlite(config.store.sqlite) : openPostgres(config.store.postgres, onError);
+  const engine = openEngine<MailTables>(config.store, onError);
   try {
     const store = await MailStore.open(engine, clock);
     const deps = { store, clock, hasAccount, onError, realm: config, bell: engine.bell };

@@ -13,7 +13,7 @@ import { openMail } from "../../../services/relay/mail/openMail";
 import { relaySettings } from "../../../services/relay/relayConfig";
 import { addRelay } from "../../../services/relay/startRelay";
 
-export const CHAT_REALM = { chainId: 97, rollup: `0x${"b6".repeat(20)}` } as const;
+const CHAT_REALM = { chainId: 97, rollup: `0x${"b6".repeat(20)}` } as const;
 const NOWHERE = "http://127.0.0.1:9";
 const log = createLog({ operator: "test", level: "warn" }, process.stdout);
 const connect = (url: string) => new WebSocket(url);

@@ -56,7 +56,7 @@ describe("The calendar file of a lock", () => {
     expect(file.replaceAll("\r\n ", "").split("\r\n")).to.include.members([
       "DTSTART:20281219T000000Z",
       `UID:${"x".repeat(200)}`,
-      "SUMMARY:1\\,000 A\\;\\nEND:VEVENT is unlocked",
+      "SUMMARY:1\\,000 A\\;\\nEND:VEVENT",
     ]);
   });
 });

@@ -17,7 +17,7 @@ const FAULTS = {
 };
 
 /** Throws HolderError `NOT_A_NAME` unless a label is valid. */
-export function requireLabel(label: string): void {
+function requireLabel(label: string): void {
   const fault = labelFault(label);
   if (fault === undefined) return;
   if (!("character" in fault)) throw new HolderError("NOT_A_NAME", FAULTS[fault.kind]);

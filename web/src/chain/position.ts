@@ -11,6 +11,8 @@ export const amountOf = (amount: bigint, { symbol, decimals }: Unit): Amount => 
 export interface Position {
   readonly key: string;
   readonly title: string;
+  /** An account whose short address is in the title. Pages show its name there. */
+  readonly account?: string;
   /** Its state, in sentences. */
   readonly state: string;
   /** The part of the holder's total that it has, and no balance shows. */

@@ -1,4 +1,5 @@
 import { getAddress, isAddress } from "ethers";
+import { meansAddress } from "../../../protocol/people/names";
 import { shownName } from "../../../protocol/people/shownName";
 import { HolderError } from "./holderError";
 import { holderOfName, likenessOf, parseName } from "./names";
@@ -37,8 +38,7 @@ export interface Account {
 
 /** Resolves a typed address or name, by the home chain. Refuses what `parseReceiver` refuses. Throws HolderError. */
 export async function resolveAccount(site: Site, text: string): Promise<Account> {
-  // Forty hex digits are an address that has lost its start.
-  if (/^($|0x|[0-9a-f]{40}$)/i.test(text.trim())) return { address: parseReceiver(site, text) };
+  if (text.trim() === "" || meansAddress(text.trim())) return { address: parseReceiver(site, text) };
   const name = parseName(text);
   const holder = await holderOfName(site, name);
   if (holder === undefined)

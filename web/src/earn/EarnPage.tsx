@@ -10,7 +10,6 @@ import { coinOf, type Site } from "../chain/site";
 import { spend } from "../chain/spend";
 import { useApi, useReading } from "../shell/readings";
 import { AmountField, SelectField, Terms, ifValid } from "../ui/fields";
-import { Identity } from "../ui/Identity";
 import { Age, Section, Skeleton, Tabs } from "../ui/parts";
 import { amountText, dayText, durationText, figure, isSameAddress, parseAmount, percentText } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
@@ -18,7 +17,7 @@ import { delegation, type Validator } from "./delegations";
 import { readPledges, type PledgeView } from "./pledgeView";
 import { BPS, YEAR_SECONDS, cosPledge, dailyPaid, dailyReward, type Pool, type Stake, type Term } from "./pools";
 import { t } from "../ui/language";
-import { accountText } from "../names/knownNames";
+import { AccountName } from "../names/AccountName";
 
 const YEAR_DAYS = 365n;
 
@@ -278,7 +277,7 @@ function Candidate({ site, validator, indexed }: CandidateProps) {
   ];
   return (
     <>
-      <Identity address={address} name={accountText(address)} />
+      <AccountName address={address} />
       <strong>{hasSeat ? t("{rate} a year", { rate }) : t("No seat")}</strong>
       <small>{facts.filter(Boolean).join(" · ")}</small>
     </>

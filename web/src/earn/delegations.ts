@@ -126,6 +126,7 @@ export function delegationsOf(
       return [
         {
           key: `unbonding-${address}-${id}`,
+          account: address,
           title: t("{amount} leaving {address}", { amount: cos(amount), address: shortHex(address) }),
           state: slashed + (now < until ? waiting : t("The wait is over.")),
           holds: amountOf(amount, site.cos),
@@ -141,6 +142,7 @@ export function delegationsOf(
     const label = t("Undelegate, and wait {duration}", { duration: durationText(offer.unbondingSeconds) });
     const bonded: Position = {
       key: `bond-${address}`,
+      account: address,
       title:
         shares === 0n
           ? t("Reward from validator {address}", { address: shortHex(address) })

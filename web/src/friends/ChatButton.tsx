@@ -1,6 +1,7 @@
+import { Lazy } from "../shell/Lazy";
 import { t } from "../ui/language";
 import { showSheet } from "../ui/Sheet";
-import { Quietly, chatNote } from "./chatAccount";
+import { chatNote } from "./chatAccount";
 import type { TableProps } from "./TableChat";
 
 const tableChat = async () => (await import("./TableChat")).TableChat;
@@ -8,9 +9,8 @@ const turningOn = async () => (await import("./TableChat")).TurningOn;
 
 /** The way to a table's talk. It loads nothing for a player who has not turned chat on. */
 export function ChatButton(props: TableProps) {
-  if (chatNote() !== null) return <Quietly load={tableChat} props={props} />;
-  const show = () =>
-    showSheet(t("Chat"), (done) => <Quietly load={turningOn} props={{ done }} />).catch(() => undefined);
+  if (chatNote() !== null) return <Lazy isQuiet load={tableChat} props={props} />;
+  const show = () => showSheet(t("Chat"), (done) => <Lazy load={turningOn} props={{ done }} />).catch(() => undefined);
   return (
     <button class="plain table-chat" onClick={show}>
       {t("Chat")}

@@ -1,7 +1,4 @@
 import { signal } from "@preact/signals";
-import type { ComponentType } from "preact";
-import { h } from "preact";
-import { useEffect, useState } from "preact/hooks";
 import { remembered } from "../account/remembered";
 
 /* All that the first page has of chat. */
@@ -20,11 +17,4 @@ export function keepChatNote(address: string, note: string | null): void {
   if (note === null) localStorage.removeItem(chatName(address));
   else localStorage.setItem(chatName(address), note);
   revision.value++;
-}
-
-/** A part of another page, which shows nothing until its code is there. */
-export function Quietly<Props extends object>(part: { load(): Promise<ComponentType<Props>>; readonly props: Props }) {
-  const [[Part], keep] = useState<ComponentType<Props>[]>([]);
-  useEffect(() => void part.load().then((loaded) => keep([loaded]), console.warn), []);
-  return Part ? h(Part, part.props) : null;
 }

@@ -19,7 +19,7 @@ export async function chooseTable(players: number): Promise<string> {
   await showSheet(t("Invite to a table"), (done) => (
     <div class="stack">
       {tables.map(({ game, seats, path }) => (
-        <button key={path} onClick={() => [() => (chosen = path), done].forEach((step) => step())}>
+        <button key={path} onClick={() => ((chosen = path), done())}>
           {t("{game}, for {seats}", { game: wordsOf(game.manifest).name, seats })}
         </button>
       ))}

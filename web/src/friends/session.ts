@@ -73,7 +73,7 @@ effect(() => {
     });
     current.value = { chat };
     const stop = effect(() => (isWanted.asVisible.value || isWanted.asFirst.value ? chat.open() : chat.close()));
-    end = () => [stop, () => chat.close()].forEach((step) => step());
+    end = () => (stop(), chat.close());
   });
   return () => {
     isEnded = true;

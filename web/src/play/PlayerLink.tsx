@@ -5,7 +5,7 @@ import { Identity } from "../ui/Identity";
 import { t } from "../ui/language";
 import { isSameAddress } from "../ui/text";
 
-/** Returns a player's name: or else the start of the address. */
+/** Returns a player's name, or else the start of the address. */
 export function nameOf(owner: string): string {
   if (isSameAddress(remembered.value?.address, owner)) return t("You");
   const name = knownName(owner) ?? owner.slice(0, 6);

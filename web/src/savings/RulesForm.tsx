@@ -10,7 +10,7 @@ import type { Savings } from "./savings";
 import { requireKeys } from "./setUp";
 import { t } from "../ui/language";
 
-const DAY = 86_400;
+export const DAY = 86_400;
 const DELAYS = [0, 3_600, DAY, 3 * DAY, 7 * DAY, 30 * DAY];
 const IDLE_TIMES = [30 * DAY, 90 * DAY, 365 * DAY];
 /** A day's allowance of new savings: a tenth of a coin. */

@@ -10,18 +10,17 @@ import { balanceOf } from "../chain/spend";
 import { requireFunds, transact } from "../chain/transact";
 import { AccountField, useTypedAccount } from "../names/AccountField";
 import { useReading } from "../shell/readings";
-import { reminderFile } from "../ui/calendar";
+import { calendarFile } from "../ui/calendar";
 import { AmountField, SelectField, TextField } from "../ui/fields";
 import { amountText, dayText, exactText, parseAmount } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
 import { queryOf, stepsOf, type Change } from "./joint";
 import { ONCE, callOf, goingAlone, paying, type Timing } from "./plans";
-import { RulesForm, durations } from "./RulesForm";
+import { DAY, RulesForm, durations } from "./RulesForm";
 import { moduleOf, type Holding, type Savings } from "./savings";
 import { requireKeys } from "./setUp";
 import { t } from "../ui/language";
 
-const DAY = 86_400;
 /** Time by which the calendar reminds before the key counts as lost. */
 const REMINDER_SECONDS = 3 * DAY;
 
@@ -188,7 +187,7 @@ function Alive({ holder: { site }, savings: { safe, activeAt, idleSeconds, now }
   const times = { from: BigInt(now), until: BigInt(Math.max(now, activeAt + idleSeconds - REMINDER_SECONDS)) };
   const [uid, url] = [`${safe}-${activeAt}@${location.host}`, `${location.origin}/wallet/savings/${safe}`];
   const remind = (): void =>
-    download(reminderFile(t("Give your savings a sign of life"), times, uid, url), "savings.ics");
+    download(calendarFile(t("Give your savings a sign of life"), times, uid, url), "savings.ics");
   return (
     <Folded title={t("Sign of life")}>
       <p>

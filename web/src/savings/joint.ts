@@ -11,7 +11,7 @@ import { callOf, type Payment } from "./plans";
 import type { Savings } from "./savings";
 import { t } from "../ui/language";
 
-export const MOST_PARTNERS = 3;
+const MOST_PARTNERS = 3;
 const MOST_ALLOWANCE = 2n ** 112n - 1n;
 const TYPES = { SafeTx: typedFields(SAFE_TX) };
 

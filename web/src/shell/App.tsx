@@ -3,7 +3,7 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useErrorBoundary, useRef } from "preact/hooks";
 import { LocationProvider, Route, Router, useLocation, useRoute } from "preact-iso/router";
 import { AccountBar } from "../account/AccountBar";
-import { Quietly, chatNote } from "../friends/chatAccount";
+import { chatNote } from "../friends/chatAccount";
 import { OpenTables } from "../play/OpenTables";
 import { Home } from "../play/pages/Home";
 import { SavingsWatch } from "../savings/SavingsWatch";
@@ -37,7 +37,7 @@ const PAGES = Object.entries(ROUTES).map(([pattern, load]) => {
 
 const notice = async () => (await import("../friends/Notice")).Notice;
 /** The shell is not rendered again for each change of what was read. */
-const ChatNotice = () => (chatNote() === null ? null : <Quietly load={notice} props={{}} />);
+const ChatNotice = () => (chatNote() === null ? null : <Lazy isQuiet load={notice} props={{}} />);
 /** The router matches whole parts of a path only, so the page of a name is found here. */
 function OtherPage() {
   const [[, id], load] = [/^\/@([^/]+)$/.exec(useRoute().path) ?? [], ROUTES["/@:id"]];

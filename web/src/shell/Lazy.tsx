@@ -6,13 +6,15 @@ import { t } from "../ui/language";
 interface LazyProps<Props> {
   readonly load: () => Promise<ComponentType<Props>>;
   readonly props: Props;
+  /** True for a side part of a page: it shows nothing until its code is there. */
+  readonly isQuiet?: boolean;
 }
 
 /** Loaded code by its loader. A page that is shown again is there at once, so that Back finds its position. */
 const loaded = new WeakMap<object, { readonly Page: unknown }>();
 
 /** A page whose code is loaded when it is first shown. */
-export function Lazy<Props extends object>({ load, props }: LazyProps<Props>) {
+export function Lazy<Props extends object>({ load, props, isQuiet }: LazyProps<Props>) {
   type Loaded = { readonly Page: ComponentType<Props> };
   const page = useSignal<Loaded | "failed" | undefined>(loaded.get(load) as Loaded | undefined);
   useEffect(() => {
@@ -22,6 +24,7 @@ export function Lazy<Props extends object>({ load, props }: LazyProps<Props>) {
       () => (page.value = "failed"),
     );
   }, []);
+  if (isQuiet && typeof page.value !== "object") return null;
   if (page.value === "failed") {
     return (
       <p class="problem" role="alert">

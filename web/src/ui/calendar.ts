@@ -1,16 +1,10 @@
 import type { Position } from "../chain/position";
-import { t } from "./language";
 
 const stamp = (seconds: bigint): string => new Date(1_000 * Number(seconds)).toISOString().replace(/[-:]|\.\d+/g, "");
 const escaped = (text: string): string => text.replace(/[\\;,]/g, "\\$&").replace(/[\r\n]+/g, "\\n");
 
 /** Returns a calendar file (RFC 5545) with a reminder at the end of a lock. @param uid Unique for the position. */
-export function calendarFile(title: string, lock: NonNullable<Position["lock"]>, uid: string, url: string): string {
-  return reminderFile(t("{title} is unlocked", { title }), lock, uid, url);
-}
-
-/** Returns a calendar file with a reminder at `until`, which was made at `from`. */
-export function reminderFile(text: string, lock: NonNullable<Position["lock"]>, uid: string, url: string): string {
+export function calendarFile(text: string, lock: NonNullable<Position["lock"]>, uid: string, url: string): string {
   const summary = escaped(text);
   const lines = [
     ...["BEGIN:VCALENDAR", "VERSION:2.0", "PRODID:-//COS GameNet//Pledge//EN", "BEGIN:VEVENT"],

@@ -1,6 +1,7 @@
 import { calendarFile } from "../../ui/calendar";
 import type { Position } from "../../chain/position";
-import { dayText } from "../../ui/text";
+import { accountText } from "../../names/knownNames";
+import { dayText, shortHex } from "../../ui/text";
 import { transact, type Action } from "../../chain/transact";
 import { ActionForm } from "../../ui/useAction";
 import { requireHolder } from "../holder";
@@ -28,12 +29,17 @@ interface PositionsProps {
   readonly now?: bigint;
 }
 
+const withName = ({ account, title, ...rest }: Position): Position => ({
+  ...rest,
+  title: account === undefined ? title : title.replace(shortHex(account), accountText(account)),
+});
+
 /** Shows each position as a bar from its start to its end, with the next thing to do. */
 export function Positions({ rows, now = 0n }: PositionsProps) {
   if (rows.length === 0) return null;
   return (
     <ul class="positions">
-      {rows.map(({ key, title, state, lock, action, option, link }) => (
+      {rows.map(withName).map(({ key, title, state, lock, action, option, link }) => (
         <li key={key} class={action && "due"}>
           <h2 key={title}>{link === undefined ? title : <a href={link}>{title}</a>}</h2>
           <p key={state}>{state}</p>
@@ -55,7 +61,14 @@ export function Positions({ rows, now = 0n }: PositionsProps) {
               <button
                 class="plain"
                 onClick={() =>
-                  download(calendarFile(title, lock, `${key}-${lock.from}@${location.host}`, location.href))
+                  download(
+                    calendarFile(
+                      t("{title} is unlocked", { title }),
+                      lock,
+                      `${key}-${lock.from}@${location.host}`,
+                      location.href,
+                    ),
+                  )
                 }
               >
                 {t("Add to calendar")}

@@ -1,5 +1,6 @@
 import { useSignal } from "@preact/signals";
-import { Quietly, chatNote } from "../../friends/chatAccount";
+import { chatNote } from "../../friends/chatAccount";
+import { Lazy } from "../../shell/Lazy";
 import { t } from "../../ui/language";
 import { Failure, useAction } from "../../ui/useAction";
 import { clockText, stakeText } from "./terms";
@@ -55,7 +56,7 @@ export function Waiting({
         {wish && `${stakeText(wish)} · ${clockText(wish)} `}
         {t("Keep this page open. Nothing is staked until everybody is here.")}
       </p>
-      {link && chatNote() !== null && <Quietly load={inviteFriends} props={{ link }} />}
+      {link && chatNote() !== null && <Lazy isQuiet load={inviteFriends} props={{ link }} />}
     </>
   );
 }

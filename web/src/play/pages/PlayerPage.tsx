@@ -1,9 +1,9 @@
 import "../play.css";
 import type { GameResult, Page, Player } from "../../../../protocol/api/indexApi";
 import { money } from "../../account/player";
-import { Quietly } from "../../friends/chatAccount";
 import { Shelf } from "../../market/Shelf";
 import { knownName } from "../../names/knownNames";
+import { Lazy } from "../../shell/Lazy";
 import { NoSuchPage } from "../../shell/NoSuchPage";
 import { useApi } from "../../shell/readings";
 import { Identity } from "../../ui/Identity";
@@ -39,7 +39,7 @@ function Profile({ owner }: { readonly owner: string }) {
           <Identity address={owner} />
         </a>
       </p>
-      <Quietly load={friendButtons} props={{ owner }} />
+      <Lazy isQuiet load={friendButtons} props={{ owner }} />
       <Age of={player} source={t("The index")} />
       <Section title={t("Ratings")}>
         {results?.length === 0 && <p class="muted">{t("No game has been posted yet.")}</p>}
