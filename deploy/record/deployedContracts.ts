@@ -32,8 +32,6 @@ export interface DeployedContracts {
   /** On the home chain. */
   readonly names: ContractTypes["Names"] | undefined;
   /** On the home chain. */
-  readonly savings: ContractTypes["SavingsModule"] | undefined;
-  /** On the home chain. */
   readonly games: GameContracts | undefined;
   /** On the home chain. */
   readonly rollup: RollupContracts | undefined;
@@ -70,6 +68,18 @@ export interface TokenContracts {
   readonly releaseSchedule: ContractTypes["ReleaseSchedule"];
 }
 
+type Connect = <Name extends ContractName>(name: Name) => Promise<ContractTypes[Name]>;
+
+const gamesOf = async (contract: Connect): Promise<GameContracts> => ({
+  registry: await contract("GameRegistry"),
+  revenue: await contract("GameRevenue"),
+  engine: await contract("GameEngine"),
+  assets: await contract("GameAssets"),
+  quests: await contract("GameQuests"),
+  marketplace: await contract("Marketplace"),
+  channels: await contract("StateChannels"),
+});
+
 /** Connects to what a record names. */
 export async function connectContracts(
   record: DeploymentRecord,
@@ -83,8 +93,7 @@ export async function connectContracts(
     }
     return found;
   };
-  const contract = <Name extends ContractName>(name: Name): Promise<ContractTypes[Name]> =>
-    connect(name, address(name), runner, artifacts);
+  const contract: Connect = (name) => connect(name, address(name), runner, artifacts);
   const ifDeployed = async <Name extends ContractName>(name: Name): Promise<ContractTypes[Name] | undefined> =>
     record.contracts[name] === undefined ? undefined : contract(name);
   return {
@@ -102,19 +111,7 @@ export async function connectContracts(
     world: await ifDeployed("World"),
     files: await ifDeployed("Files"),
     names: await ifDeployed("Names"),
-    savings: await ifDeployed("SavingsModule"),
-    games:
-      record.contracts.GameRegistry === undefined
-        ? undefined
-        : {
-            registry: await contract("GameRegistry"),
-            revenue: await contract("GameRevenue"),
-            engine: await contract("GameEngine"),
-            assets: await contract("GameAssets"),
-            quests: await contract("GameQuests"),
-            marketplace: await contract("Marketplace"),
-            channels: await contract("StateChannels"),
-          },
+    games: record.contracts.GameRegistry === undefined ? undefined : await gamesOf(contract),
     rollup:
       record.contracts.Rollup === undefined
         ? undefined

@@ -2,11 +2,11 @@ import { formatEther, toQuantity } from "ethers";
 import { SAVINGS_MODULE } from "../../protocol/abi/savingsModule";
 import type { Page } from "../../protocol/api/indexApi";
 import type { IndexedPlan } from "../../protocol/api/savingsApi";
-import { ownersOf, type SafeReader } from "../../protocol/people/safe";
 import { RelayerError } from "../../runtime/errors";
 import type { Log } from "../../runtime/log/log";
 import type { Clock, GasMarket, TransactionOutcome, TransactionSender } from "../../runtime/ports";
 import { gasLimitFor } from "../../runtime/sender/fees/gasLimit";
+import { ownersOf, type SafeReader } from "../../sdk/chain/safeOwners";
 import type { BarredSafes } from "./barredSafes";
 
 /** Highest estimate of a run. With its margin that is less gas than a new Safe with a plan costs. */

@@ -1,4 +1,4 @@
-import { ownersOf, type SafeReader } from "../../../protocol/people/safe";
+import { ownersOf, type SafeReader } from "../../../sdk/chain/safeOwners";
 import type { IndexStore } from "../indexStore";
 import type { ChainSource } from "./chainSource";
 

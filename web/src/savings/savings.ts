@@ -1,7 +1,8 @@
 import { ZeroAddress, getAddress } from "ethers";
 import { SAVINGS_MODULE } from "../../../protocol/abi/savingsModule";
 import type { IndexedPlan, OpenPlans } from "../../../protocol/api/savingsApi";
-import { SAFE, ownersOf } from "../../../protocol/people/safe";
+import { SAFE } from "../../../protocol/people/safe";
+import { ownersOf } from "../../../sdk/chain/safeOwners";
 import { ask } from "../../../sdk/site/server";
 import { Contract, timeOf } from "../chain/chain";
 import { amountOf, gather, type Amount } from "../chain/position";
