@@ -42,12 +42,8 @@ export class RollupClient {
     const [token] = await this.vault.read("tokenOf", [asset]);
     const price = await this.price("depositPrice", []);
     const value = price + (token === ZeroAddress ? amount : 0n);
-    const receipt = await this.vault.write(
-      sender,
-      "deposit",
-      [asset, amount, await this.addressOf(to), balance],
-      value,
-    );
+    const owner = await this.addressOf(to);
+    const receipt = await this.vault.write(sender, "deposit", [asset, amount, owner, balance], value);
     return entryOf(receipt, "Deposited");
   }
 
@@ -57,24 +53,16 @@ export class RollupClient {
    */
   async depositItems(sender: Signer, id: bigint, amount: bigint, to: string, account = 0): Promise<bigint> {
     const price = await this.price("depositPrice", []);
-    const receipt = await this.vault.write(
-      sender,
-      "depositItems",
-      [id, amount, await this.addressOf(to), account],
-      price,
-    );
+    const owner = await this.addressOf(to);
+    const receipt = await this.vault.write(sender, "depositItems", [id, amount, owner, account], price);
     return entryOf(receipt, "ItemDeposited");
   }
 
   /** Deposits items as an allowance: `to` may mint as many on layer 2. */
   async depositAllowance(sender: Signer, id: bigint, amount: bigint, to: string, account = 0): Promise<bigint> {
     const price = await this.price("depositPrice", []);
-    const receipt = await this.vault.write(
-      sender,
-      "depositAllowance",
-      [id, amount, await this.addressOf(to), account],
-      price,
-    );
+    const owner = await this.addressOf(to);
+    const receipt = await this.vault.write(sender, "depositAllowance", [id, amount, owner, account], price);
     return entryOf(receipt, "AllowanceDeposited");
   }
 
