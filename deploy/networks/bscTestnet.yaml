@@ -82,6 +82,11 @@ COMPLAINT_FEE: 100
 # Whole COS for a name of three characters, of four, and of more; for good.
 NAME_PRICES: "5000:1000:50"
 
+# --- Governance ---
+# Rules of a governor, for good: whole COS to propose and for a quorum, then the days of wait, vote and delay.
+ORDINARY_GOVERNOR: "1000000:10000000:1:5:2"
+CONSTITUTIONAL_GOVERNOR: "5000000:50000000:2:14:7"
+
 # --- Layer 2 ---
 # May post batches at any time, once it has paid its bond. Empty: any bonded account, a day after the last batch.
 SEQUENCER: ""

@@ -1,3 +1,4 @@
+import type { GovernorKind } from "../../protocol/governance/proposal";
 import type { ChainConfig } from "../../relayer/config/config";
 import type { KeySource } from "../../runtime/config/keystore";
 import type { Listening } from "../../runtime/http/listen";
@@ -7,6 +8,8 @@ export interface KeeperConfig extends Listening {
   readonly chain: ChainConfig;
   /** Address of `SavingsModule`. */
   readonly module: string;
+  /** Their addresses. */
+  readonly governors: Readonly<Record<GovernorKind, string>>;
   readonly sender: KeySource;
   /** Path of its store. */
   readonly sqlite: string;

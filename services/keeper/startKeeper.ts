@@ -17,6 +17,7 @@ import { systemClock as clock } from "../../runtime/systemClock";
 import { openBarredSafes } from "./barredSafes";
 import { Keeper, type KeeperDeps } from "./keeper";
 import type { KeeperConfig } from "./keeperConfig";
+import { ProposalKeeper } from "./proposals";
 
 /** Pause between two rounds. */
 const ROUND_MS = 15_000;
@@ -27,13 +28,15 @@ export async function startKeeper(config: KeeperConfig, log: Log): Promise<Start
   const closables: Closable[] = [];
   try {
     const deps = await openKeeper(config, log, clock, closables);
-    const keeper = new Keeper(deps);
+    const [keeper, proposals] = [new Keeper(deps), new ProposalKeeper(deps)];
     const api = createHttpApi([], log).get("/health", async () => ({ alive: true }));
     closables.unshift({ name: "api", close: () => api.close() });
-    const onError = (error: unknown): void => log.warn({ error }, "due plans not run");
+    const onError = (error: unknown): void => log.warn({ error }, "round of the keeper failed");
     const step = async (signal: AbortSignal): Promise<void> => {
       await clock.sleep(ROUND_MS, signal);
-      await keeper.round(await deps.sender.recover(signal));
+      const ready = await deps.sender.recover(signal);
+      await proposals.round(ready).catch(onError);
+      await keeper.round(ready);
     };
     const parts = [(signal: AbortSignal) => repeat(step, { clock, maxBackoffMs: 4 * ROUND_MS, onError }, signal)];
     return { address: await listen(api, config, "keeper.port"), parts, closables };
@@ -45,7 +48,7 @@ export async function startKeeper(config: KeeperConfig, log: Log): Promise<Start
 
 /** Opens a keeper's key, store and endpoints. @param closables Receives what is open, in the order of closing. */
 export async function openKeeper(config: KeeperConfig, log: Log, clock: Clock, closables: Closable[]) {
-  const { chain, module, sqlite } = config;
+  const { chain, module, governors, sqlite } = config;
   const warn = (message: string, context: object): void => log.warn(context, message);
   const signer = new Wallet(await loadPrivateKey(config.sender, { prompt: undefined, warn }));
   const lock = lockStore({ sqlite });
@@ -58,16 +61,19 @@ export async function openKeeper(config: KeeperConfig, log: Log, clock: Clock, c
     fees: { minGasPrice: chain.minGasPrice, maxGasPrice: chain.maxGasPrice },
     observe: (event) => "alert" in event && log.error(event, "transaction needs the operator"),
   });
-  const duePlans: KeeperDeps["duePlans"] = async (before, signal) => {
-    // The index limits the requests of one address.
-    if (before !== undefined) await clock.sleep(INDEX.pageMs, signal);
-    const url = new URL(`/api/plans?limit=100${before === undefined ? "" : `&before=${before}`}`, config.index);
+  const ask = async <Answer>(path: string, signal: AbortSignal): Promise<Answer> => {
+    const url = new URL(`/api${path}`, config.index);
     const answer = await httpRequest(url, AbortSignal.any([signal, AbortSignal.timeout(INDEX.timeoutMs)]));
     const text = await answerText(answer, INDEX.mostBytes);
     if (answer.status !== 200) throw new Error(`the index answers ${answer.status}: ${text}`);
-    return JSON.parse(text) as Page<IndexedPlan>;
+    return JSON.parse(text) as Answer;
+  };
+  const duePlans: KeeperDeps["duePlans"] = async (before, signal) => {
+    // The index limits the requests of one address.
+    if (before !== undefined) await clock.sleep(INDEX.pageMs, signal);
+    return ask<Page<IndexedPlan>>(`/plans?limit=100${before === undefined ? "" : `&before=${before}`}`, signal);
   };
   const access = new ChainAccess(chain);
   const barred = await openBarredSafes(store);
-  return { module, duePlans, request: access.request.bind(access), sender, barred, clock, log } satisfies KeeperDeps;
+  return { module, governors, ask, duePlans, request: access.request.bind(access), sender, barred, clock, log };
 }

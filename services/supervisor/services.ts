@@ -42,7 +42,7 @@ export const SERVICES: Readonly<Record<string, Service>> = {
     },
   },
   keeper: {
-    description: "run the scheduled payments of savings that are due, for their tips",
+    description: "run what is due: scheduled payments of savings, and proposals that have passed",
     server: ({ keeper }) => keeper,
     ...{ ready: "/health", hasMetrics: false },
     async start({ keeper }, log) {

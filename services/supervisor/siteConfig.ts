@@ -202,6 +202,10 @@ function keeperOf({ sender, store, api }: RelayerConfig, chain: SiteChain, index
     ...{ host: api.host, port: api.port, chain, sender: sender as KeySource, index: urlOf(index) },
     ...(store as { readonly sqlite: string }),
     module: chain.record.contracts.SavingsModule?.address as string,
+    governors: {
+      ordinary: chain.record.contracts.OrdinaryGovernor?.address as string,
+      constitutional: chain.record.contracts.ConstitutionalGovernor?.address as string,
+    },
   };
 }
 

@@ -49,8 +49,8 @@ function Composer({ site }: SiteProps) {
     () =>
       action.fragment.inputs.map(({ name }) => {
         const [label, { options }] = FIELDS[name] as (typeof FIELDS)[string];
-        const given = (action.name === query.action ? query[name] : undefined) ?? (name === "token" ? site.cos.address : options?.(site)[0]?.[0]);
-        return { name, label, options: options?.(site), value: signal(given ?? "") };
+        const given = (action.name === query.action ? query[name] : undefined) ?? (name === "token" ? site.cos.address : options?.()[0]?.[0]);
+        return { name, label, options: options?.(), value: signal(given ?? "") };
       }),
     [action],
   );

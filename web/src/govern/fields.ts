@@ -21,7 +21,7 @@ interface Kind {
   text(value: string, site: Site, others: Values): string;
   /** Throws HolderError. */
   parse(typed: string, site: Site, others: Values): unknown;
-  readonly options?: (site: Site) => readonly (readonly [value: string, text: string])[];
+  readonly options?: () => readonly (readonly [value: string, text: string])[];
 }
 
 function matching(typed: string, pattern: RegExp, remedy: string): string {

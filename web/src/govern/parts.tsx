@@ -53,7 +53,7 @@ const STATES: Readonly<Record<ProposalState, readonly [name: string, colour: str
   active: [t("being voted on"), "open"],
   succeeded: [t("passed"), "sent"],
   queued: [t("passed, and waits"), "sent"],
-  executed: [t("executed"), "delivered"],
+  executed: [t("executed"), "executed"],
   defeated: [t("defeated"), ""],
   cancelled: [t("cancelled"), ""],
   expired: [t("expired"), ""],
